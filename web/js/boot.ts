@@ -99,6 +99,7 @@ const api = {
     ]));
     return all.map((m) => m.default);
   },
+  exerciseTools: () => lazy(import("./exercise")).then((m) => m.tools),
   // Compression of text for URLs.
   pack: (text: string) => lazy(import("./input-log")).then((m) => m.pack(new TextEncoder().encode(text))),
   unpack: (packed: string) =>

@@ -33,6 +33,8 @@ export interface Editor {
   mark(list: [number, number, number, number, number, number][]): void;
   suggestions(from: number, words: [string, string][]): void;
   show(byte: number): void;
+  // Moves the focus to the start of a line, counted from 1.
+  goToLine(line: number): void;
   focus(): void;
   dispose(): void;
 }
@@ -216,6 +218,11 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
     show(byte) {
       const at = toUtf16(view.state.doc.toString(), [byte]).get(byte) ?? 0;
       view.dispatch({ effects: EditorView.scrollIntoView(at, { y: "nearest" }) });
+    },
+    goToLine(line) {
+      const { doc } = view.state;
+      view.dispatch({ selection: { anchor: doc.line(Math.min(Math.max(line, 1), doc.lines)).from }, scrollIntoView: true });
+      view.focus();
     },
     focus: () => view.focus(),
     dispose: () => view.destroy(),

@@ -18,6 +18,7 @@ export type Request =
   | { type: "share" }
   | { type: "start-lesson"; boot: Bytes; keepRunning: boolean }
   | { type: "replay"; boot: Bytes; log: Bytes; start: [event: number, inputs: number] }
+  | { type: "preview"; boot: Bytes; log?: Bytes }
   | { type: "leave-guest" }
   | { type: "export-result"; learner: string }
   | { type: "load-progress" }
@@ -47,6 +48,7 @@ export type Message =
   | { type: "restoring" }
   | { type: "switching" }
   | { type: "guest" }
+  | { type: "preview" }
   | { type: "saved"; revision: number }
   | { type: "loaded"; revision: number }
   | { type: "forked"; end: number; firstLine: string }

@@ -75,6 +75,8 @@ function dispatch(supervisor: Supervisor, request: ClusterRequest): void {
       return switching(supervisor.startLesson(request.boot, request.keepRunning));
     case "replay":
       return guarded(() => supervisor.replay(request.boot, request.log, { event: BigInt(request.start[0]), inputs: request.start[1] }));
+    case "preview":
+      return guarded(() => supervisor.preview(request.boot, request.log));
     case "leave-guest":
       return switching(supervisor.leaveGuest());
     case "export-cluster":

@@ -31,7 +31,9 @@ use crate::state::frame;
 use crate::state::link::{Link, Slots, deal};
 use crate::state::prefs::Prefs;
 use crate::state::session::Session;
+use crate::state::teach::TeachTab;
 use crate::state::view::{View, ViewKind};
+use crate::teach::editor::{Cluster, ExerciseEditor};
 use crate::teach::{self, Teach};
 use crate::ui::Ui;
 use crate::views;
@@ -76,7 +78,7 @@ fn frame(props: &Props) -> Html {
         Keys { ui: ui.clone(), session: session.clone(), view: view.clone(), link: props.linked.clone() };
 
     // Only the user's own cluster is saved: not that of an embedded view, a lesson or a second tab.
-    let own = !embedded && session.lesson.is_none() && !session.elsewhere;
+    let own = !embedded && session.lesson.is_none() && !session.preview && !session.elsewhere;
     let live = session.ready && !session.another && !session.guest && !session.looking_back();
     effects::browser::use_worker(&ui, own && live);
     effects::browser::use_theme(&prefs);
@@ -101,6 +103,7 @@ fn frame(props: &Props) -> Html {
         .unwrap_or_else(|| session.slots.clone());
     let mode = match &session.lesson {
         _ if embedded => Mode::Embed,
+        _ if view.teach == Some(TeachTab::Editor) => Mode::Editor,
         Some(_) => Mode::Lesson,
         None => Mode::Normal,
     };
@@ -110,7 +113,7 @@ fn frame(props: &Props) -> Html {
     let reading = view.lesson_step.clone().filter(|_| replay.is_none());
     html! {
         <ContextProvider<Glossary> context={glossary}><ContextProvider<Ptr<Slots>> context={slots}>
-            <div class={classes!("app", layout.classes(), session.looking_back().then_some("past"), view.teach.map(|tab| format!("teach-{}", tab.id())))} style={layout.style()}
+            <div class={classes!("app", layout.classes(), session.looking_back().then_some("past"), (session.ran.mode == protocol::Mode::Paused).then_some("paused"), view.teach.map(|tab| format!("teach-{}", tab.id())))} style={layout.style()}
                 data-now={session.ran.now.to_string()} data-event={session.ran.event.to_string()} data-ready={session.ready.to_string()}
                 data-revision={session.ran.revision.to_string()} data-saved={session.saved.map(|r| r.to_string())}>
                 if layout.presenting {
@@ -118,7 +121,7 @@ fn frame(props: &Props) -> Html {
                 } else if !embedded {
                     <TopBar ui={ui.clone()} view_kind={view.teach.is_none().then_some(view.view_kind)} panel={view.panel} prefs={prefs.clone()} members={session.cluster.members.len()} saved={session.saved} narrow={layout.narrow} />
                 }
-                { notice::notices(&ui, &session, replay.map(|replay| teach::replay::bar(&ui, &session, replay)).unwrap_or_default()) }
+                { notice::notices(&ui, &session, teach::bar(&ui, &session, &view)) }
                 if let Some(panel) = view.panel {
                     <Sheet ui={ui.clone()} {panel} word={view.word.clone()} link={session.link.clone()}
                         files={html! { <FileList ui={ui.clone()} view={view.clone()} entries={session.files.clone()} /> }}
@@ -128,6 +131,7 @@ fn frame(props: &Props) -> Html {
                     <LessonPanel ui={ui.clone()} {lesson} {reading} view_kind={view.view_kind} terminal_idle={!session.busy(1)} />
                 }
                 <Teach ui={ui.clone()} tab={view.teach} cluster={session.began} narrow={layout.narrow} />
+                <ExerciseEditor ui={ui.clone()} visible={mode == Mode::Editor} cluster={Cluster::of(&session)} />
                 if view.teach.is_none() { <MainArea ui={ui.clone()} session={session.clone()} view={view.clone()} detail={layout.inline_detail() && views::needs_detail(&session, &view)} /> }
                 if view.frame.timeline { <Timeline ui={ui.clone()} session={session.clone()} table={view.table} even={view.frame.even} /> }
                 <div class="transport-slot" id="region-transport"><Transport ui={ui.clone()} session={session.clone()} view={view.clone()} /></div>

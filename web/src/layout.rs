@@ -24,6 +24,8 @@ const SLIDE: (f64, f64) = (950.0, 635.0);
 pub enum Mode {
     Normal,
     Lesson,
+    /// The exercise editor, with a lesson and the dock as its preview.
+    Editor,
     /// One view in another site's iframe.
     Embed,
 }
@@ -49,7 +51,7 @@ impl Layout {
     pub fn new((width, height): (i32, i32), mode: Mode, frame: &Frame) -> Layout {
         let (large, narrow, lesson) = (width >= LARGE, width < NARROW, mode == Mode::Lesson);
         let fits = width >= if lesson { LARGE } else { SIDE_COLUMN };
-        let side_column = fits && mode != Mode::Embed && !frame.presenting;
+        let side_column = fits && matches!(mode, Mode::Normal | Mode::Lesson) && !frame.presenting;
         let column = if width >= LAPTOP { 416 } else { 330 };
         let lesson_width = if lesson && !narrow && !frame.presenting { column } else { 0 };
 

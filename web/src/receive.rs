@@ -42,6 +42,7 @@ fn receive(session: &Dispatcher, message: Message) {
             session.dispatch(SessionAction::Another);
         }
         Message::Guest => session.dispatch(SessionAction::Guest),
+        Message::Preview => session.dispatch(SessionAction::Preview),
         Message::Saved { revision } => session.dispatch(SessionAction::Saved(revision)),
         Message::Loaded { revision } => {
             terminals::recall();
@@ -76,6 +77,7 @@ fn receive_response(session: &Dispatcher, response: &Response) -> Result<(), Str
     for event in &events {
         terminals::deliver(sequence, event);
         editor::deliver(event);
+        host::recorder::deliver(event);
     }
     session.dispatch(SessionAction::Answer {
         ran: progress,

@@ -74,7 +74,7 @@ export class Saver {
 
   private needsSave(): boolean {
     const { timeline, guest } = this.cluster;
-    if (guest === "replay") return false;
+    if (guest === "replay" || guest === "preview") return false;
     const { event, mode, dirty } = timeline.head;
     const guestMoved = event !== this.saved.event && (mode === "paused" || performance.now() - this.last.at > SLOW_INTERVAL_MS);
     this.unsaved ||= timeline.truncations !== this.saved.truncations || (guest ? guestMoved : dirty);

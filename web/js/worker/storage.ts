@@ -92,7 +92,7 @@ export const moveToBackup = (): Promise<unknown> =>
 export const loadBackup = (): Promise<Saved | undefined> => run("readonly", (s) => s.get("before"));
 
 // A "replay" shows a learner's work to the teacher. It is never saved.
-export type GuestKind = "lesson" | "link" | "replay";
+export type GuestKind = "lesson" | "link" | "replay" | "preview";
 
 // A running cluster of a lesson or share link: its boot message and inputs.
 export interface Guest {

@@ -85,6 +85,15 @@ export class Supervisor implements RunningCluster {
     this.timeline.replayRun(decodeLog(log).runs[0], position);
   }
 
+  // Starts a draft from the exercise editor, and replays the inputs in `log`. Nothing of it is saved.
+  preview(boot: Bytes, log?: Bytes) {
+    this.prepareSwitch();
+    this.start(boot, [], log ? "replaying" : "started");
+    this.guest = "preview";
+    if (log) this.timeline.replayRun(decodeLog(log).runs[0]);
+    this.outbox.post({ type: "preview" });
+  }
+
   // Returns to the user's own cluster.
   async leaveGuest() {
     this.outbox.post({ type: "switching" });

@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use crate::actions::lesson;
 use crate::state::session::Session;
-use crate::state::teach::TeachTab;
 use crate::state::view::{View, ViewAction};
 use crate::ui::Ui;
 
@@ -16,8 +15,8 @@ pub fn use_lifecycle(ui: &Ui, session: &Session, view: &View) {
             lesson::follow(&starter, linked);
         }
     });
-    // A lesson that is started from the class results replaces them.
-    let (dispatcher, covered) = (ui.view.clone(), view.teach == Some(TeachTab::Results));
+    // A lesson that is started from the teacher's tools replaces them.
+    let (dispatcher, covered) = (ui.view.clone(), view.teach.is_some() && !session.preview);
     use_effect_with(session.lesson.is_some().then_some(session.began), move |started| {
         if covered && started.is_some_and(|cluster| cluster > 1) {
             dispatcher.dispatch(ViewAction::Teach(None));

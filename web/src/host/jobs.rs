@@ -34,11 +34,19 @@ extern "C" {
 
 /// Queues a job, and calls `done` when it has ended. Jobs start in order, and can end in any.
 pub fn run(request: &Job, done: impl FnOnce(Result<JobResult, JobError>) + 'static) {
-    super::then(job(&protocol::encode(request), TIMEOUT * 1000), |value| {
-        done(match serde_wasm_bindgen::from_value(value).expect("messages.ts declares the same type") {
+    let outcome = outcome(request);
+    wasm_bindgen_futures::spawn_local(async move { done(outcome.await) });
+}
+
+/// Like [`run`], as a future. The job is queued at once.
+pub fn outcome(request: &Job) -> impl Future<Output = Result<JobResult, JobError>> + use<> {
+    let job = wasm_bindgen_futures::JsFuture::from(job(&protocol::encode(request), TIMEOUT * 1000));
+    async move {
+        let value = job.await.map_err(|error| JobError::Crashed(format!("{error:?}")))?;
+        match serde_wasm_bindgen::from_value(value).expect("messages.ts declares the same type") {
             Outcome::Done { bytes } => protocol::decode(&bytes).map_err(JobError::Crashed),
             Outcome::Timeout => Err(JobError::Timeout),
             Outcome::Crashed { detail } => Err(JobError::Crashed(detail)),
-        });
-    });
+        }
+    }
 }

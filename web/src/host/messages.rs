@@ -35,6 +35,8 @@ pub enum Request<'a> {
     StartLesson { boot: &'a Bytes, keep_running: bool },
     /// Starts a guest with the [`protocol::teach::Replay::log`] of a learner, at one of its `starts`.
     Replay { boot: &'a Bytes, log: &'a Bytes, start: (u64, u32) },
+    /// Starts a draft as a guest that is never saved, and replays the `log` of a [`protocol::teach::Job::Solve`].
+    Preview { boot: &'a Bytes, log: Option<&'a Bytes> },
     /// Returns to the user's own cluster.
     LeaveGuest,
     /// Requests the running lesson's result as a [`Message::File`].
@@ -63,6 +65,8 @@ pub enum Message {
     Switching,
     /// The cluster that has just started is a guest, but not a lesson.
     Guest,
+    /// The cluster that has just started is the preview of a draft.
+    Preview,
     /// The cluster was saved at this revision.
     Saved { revision: u64 },
     /// The cluster that has just started was loaded at this revision.

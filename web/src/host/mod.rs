@@ -1,8 +1,10 @@
 //! Bindings to the browser services that `web/js/boot.ts` exposes as `globalThis.etcdscope`.
 
+pub mod exercise;
 pub mod files;
 pub mod jobs;
 pub mod messages;
+pub mod recorder;
 
 use js_sys::{Array, Function, Object, Promise, Reflect, Uint8Array};
 use protocol::{Command, Input, Run, View};
@@ -117,6 +119,8 @@ extern "C" {
     pub fn suggestions(this: &Editor, from: u32, words: &Array);
     #[wasm_bindgen(method)]
     pub fn show(this: &Editor, byte: u32);
+    #[wasm_bindgen(method, js_name = goToLine)]
+    pub fn go_to_line(this: &Editor, line: u32);
     #[wasm_bindgen(method, js_name = dispose)]
     pub fn dispose_editor(this: &Editor);
 }
@@ -143,6 +147,7 @@ pub fn send(command: Command) {
 }
 
 pub fn input(input: Input) {
+    recorder::input(&input);
     send(Command::Input(input));
 }
 

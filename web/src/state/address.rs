@@ -116,7 +116,7 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     }
     out.extend(v.teach.map(|tab| ("teach", tab.id().to_owned())));
     // After a reload, the URL of a replay or a preview must not start the lesson.
-    if v.teach.is_some() || v.replay(s.began).is_some() {
+    if v.teach.is_some() || s.preview || v.replay(s.began).is_some() {
         return out;
     }
     out.extend(v.lesson_step.as_ref().map(|(_, index)| ("step", (index + 1).to_string())));

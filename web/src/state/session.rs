@@ -152,6 +152,8 @@ pub struct Session {
     pub elsewhere: bool,
     /// The world is somebody's else; the own one is kept beside it.
     pub guest: bool,
+    /// The cluster runs a draft from the exercise editor.
+    pub preview: bool,
     pub slots: Ptr<Slots>,
     pub terms: Vec<TermState>,
     pub diagnostics: Ptr<Vec<Diagnostic>>,
@@ -369,6 +371,7 @@ pub enum SessionAction {
     ForgetListing,
     Elsewhere,
     Guest,
+    Preview,
     Left(Option<(u64, String)>),
 }
 
@@ -473,6 +476,7 @@ impl Reducible for Session {
             SessionAction::ForgetFile => (s.file, s.no_file) = (None, None),
             SessionAction::Elsewhere => s.elsewhere = true,
             SessionAction::Guest => s.guest = true,
+            SessionAction::Preview => s.preview = true,
             SessionAction::Left(left) => s.left = left,
         }
         s.into()

@@ -1,5 +1,6 @@
 //! The teacher's tools: class results and the exercise editor.
 
+pub mod editor;
 pub mod library;
 pub mod replay;
 mod results;
@@ -7,8 +8,9 @@ mod results;
 use yew::prelude::*;
 
 use self::results::{ClassResults, Results};
+use crate::state::session::Session;
 use crate::state::teach::TeachTab;
-use crate::state::view::ViewAction;
+use crate::state::view::{View, ViewAction};
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]
@@ -24,22 +26,32 @@ pub struct Props {
 #[component(Teach)]
 pub fn teach(props: &Props) -> Html {
     let results = use_reducer(Results::default);
-    let Some(tab) = props.tab else { return Html::default() };
-    let t = props.ui.t;
-    let button = |other: TeachTab| {
-        let view = props.ui.view.clone();
+    if props.tab != Some(TeachTab::Results) {
+        return Html::default();
+    }
+    html! {
+        <main class="teach" id="region-main" tabindex="-1" aria-label={props.ui.t.s("teach.title")}>
+            <ClassResults ui={props.ui.clone()} {results} cluster={props.cluster} narrow={props.narrow}>{ tabs(&props.ui, TeachTab::Results) }</ClassResults>
+        </main>
+    }
+}
+
+fn tabs(ui: &Ui, current: TeachTab) -> Html {
+    let button = |tab: TeachTab| {
+        let view = ui.view.clone();
         html! {
-            <button class="tab" data-teach={other.id()} aria-current={(other == tab).then_some("page")}
-                onclick={move |_| view.dispatch(ViewAction::Teach(Some(other)))}>{ t.f(&format!("teach.{}", other.id()), &[]) }</button>
+            <button class="tab" data-teach={tab.id()} aria-current={(tab == current).then_some("page")}
+                onclick={move |_| view.dispatch(ViewAction::Teach(Some(tab)))}>{ ui.t.f(&format!("teach.{}", tab.id()), &[]) }</button>
         }
     };
-    let tabs = html! { <nav class="teach-tabs" aria-label={t.s("teach.title")}>{ for TeachTab::ALL.map(button) }</nav> };
-    html! {
-        <main class="teach" id="region-main" tabindex="-1" aria-label={t.s("teach.title")}>
-            { match tab {
-                TeachTab::Results => html! { <ClassResults ui={props.ui.clone()} {results} cluster={props.cluster} narrow={props.narrow}>{ tabs }</ClassResults> },
-                TeachTab::Editor => tabs,
-            } }
-        </main>
+    html! { <nav class="teach-tabs" aria-label={ui.t.s("teach.title")}>{ for TeachTab::ALL.map(button) }</nav> }
+}
+
+/// Renders the bar above the view of a replay or a preview.
+pub fn bar(ui: &Ui, session: &Session, view: &View) -> Html {
+    match view.replay(session.began) {
+        Some(replaying) => replay::bar(ui, session, replaying),
+        None if session.preview && view.teach.is_none() => editor::preview::bar(ui),
+        None => Html::default(),
     }
 }

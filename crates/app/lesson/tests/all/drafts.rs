@@ -1,0 +1,48 @@
+//! What the exercise editor asks of the engine.
+
+use lesson::{Move, Player, job};
+use protocol::teach::{Job, JobResult};
+use protocol::{Command, Fault, View};
+
+const TEMPLATES: [&str; 3] = [
+    include_str!("../../../../../static/templates/blank.yaml"),
+    include_str!("../../../../../static/templates/question.yaml"),
+    include_str!("../../../../../static/templates/repair.yaml"),
+];
+
+#[test]
+fn the_templates_pass_the_check() {
+    // The first one leaves the solution to the teacher.
+    let solved = format!("{}solution: [[kubectl create configmap demo]]", TEMPLATES[0]);
+    for exercise in [&solved, TEMPLATES[1], TEMPLATES[2]] {
+        assert_eq!(job::run(Job::Check { exercise: exercise.into() }), JobResult::Check(Vec::new()));
+    }
+}
+
+#[test]
+fn a_changed_goal_is_evaluated_in_the_running_cluster() {
+    let draft = |cel: &str| {
+        format!(
+            "{{format: 1, id: a, title: A, steps: [{{text: B, remember: {{leader: leader}}, goals: [{{text: C, cel: '{cel}'}}]}}]}}"
+        )
+    };
+    let mut player = Player::new(&draft("false")).unwrap();
+    player.play(&Move::Line { terminal: 1, line: "kubectl get pods".into(), wait: true }).unwrap();
+    player.play(&Move::Fault(Fault::Crash { process: "leader".into() })).unwrap();
+    player.play(&Move::Sleep(5_000_000_000)).unwrap();
+    let mut is_met = |cel| {
+        player.engine.handle(Command::View(View::Draft { text: draft(cel), step: 0 }));
+        player.engine.attempt().unwrap().steps[0].goals[0].met
+    };
+    assert!(is_met(r#"leader != "" && leader != was.leader"#));
+    assert!(!is_met("revision < 0"));
+    assert!(is_met(r#"requests.exists(r, r.resource == "pods")"#));
+}
+
+#[test]
+fn a_draft_is_one_exercise() {
+    let JobResult::Parse(problems) = job::run(Job::Parse { exercise: "id: a\n---\nid: b".into() }) else {
+        panic!()
+    };
+    assert_eq!(problems.iter().map(|problem| problem.line).collect::<Vec<_>>(), [2]);
+}

@@ -1,0 +1,138 @@
+//! The form's controls. Each shows the value at a path of the draft, and writes it back.
+
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+use crate::host::exercise::{Exercise, Tools};
+use crate::i18n::T;
+use crate::ui::{icon, typed};
+
+/// A draft that is being edited.
+#[derive(Clone, PartialEq)]
+pub struct Form {
+    pub t: T,
+    pub exercise: Exercise,
+    pub tools: Tools,
+    /// Receives the draft's new text.
+    pub edit: Callback<String>,
+}
+
+/// What a text field holds.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Kind {
+    Text,
+    /// Text that is removed from the draft when it is empty.
+    Optional,
+    Code,
+    OptionalCode,
+}
+
+impl Form {
+    /// Returns a handler that replaces the draft with the result of `change`.
+    pub fn on<E: 'static>(&self, change: impl Fn(&Form, E) -> String + 'static) -> Callback<E> {
+        let form = self.clone();
+        Callback::from(move |event| form.edit.emit(change(&form, event)))
+    }
+
+    /// Applies a second edit to the text that a first one returned.
+    pub fn then(&self, text: String, change: impl FnOnce(&Exercise) -> String) -> String {
+        self.tools.parse(&text, self.t.0.tag()).map_or(text, |exercise| change(&exercise))
+    }
+
+    /// Renders a labelled text field, which grows with its text.
+    pub fn text(&self, label: &str, path: &str, kind: Kind) -> Html {
+        html! { <label class="field"><span>{ label }</span>{ self.input(None, path, kind) }</label> }
+    }
+
+    fn input(&self, label: Option<String>, path: &str, kind: Kind) -> Html {
+        let (value, target) = (self.exercise.get(path), path.to_owned());
+        // Emptying one translation must not remove the others.
+        let optional =
+            matches!(kind, Kind::Optional | Kind::OptionalCode) && !self.exercise.is_translated(path);
+        let oninput = self.on(move |form, e: InputEvent| match typed(&e) {
+            text if text.is_empty() && optional => form.exercise.remove(&target),
+            text => form.exercise.set(&target, text),
+        });
+        let code = matches!(kind, Kind::Code | Kind::OptionalCode);
+        let rows = value.split('\n').map(|line| line.len() / 60 + 1).sum::<usize>().min(8);
+        html! {
+            <textarea class={classes!("area", code.then_some("mono"))} data-field={path.to_owned()} aria-label={label} rows={rows.to_string()}
+                spellcheck={(!code).to_string()} autocapitalize={code.then_some("off")} {value} {oninput} />
+        }
+    }
+
+    /// Renders a choice of `(value, label)`. The empty value removes the field, and a number is written as one.
+    pub fn choice(&self, label: &str, path: &str, mut options: Vec<(String, String)>) -> Html {
+        let (current, target) = (self.exercise.get(path), path.to_owned());
+        if !options.iter().any(|(value, _)| *value == current) {
+            options.push((current.clone(), current.clone()));
+        }
+        let onchange = self.on(move |form, e: Event| {
+            let value = e.target_unchecked_into::<HtmlSelectElement>().value();
+            match value.parse::<u32>() {
+                Ok(number) => form.exercise.set(&target, number),
+                Err(_) if value.is_empty() => form.exercise.remove(&target),
+                Err(_) => form.exercise.set(&target, value),
+            }
+        });
+        // A browser ignores `selected` on an option that the user has chosen before, so such an option is replaced.
+        let option = |(value, label): (String, String)| {
+            let selected = value == current;
+            html! { <option key={format!("{value}-{selected}")} {value} {selected}>{ label }</option> }
+        };
+        html! {
+            <label class="field"><span>{ label }</span>
+                <select class="pick" data-field={path.to_owned()} {onchange}>{ for options.into_iter().map(option) }</select></label>
+        }
+    }
+
+    /// Renders a button that changes the draft.
+    pub fn button(
+        &self,
+        action: &'static str,
+        label: &str,
+        change: impl Fn(&Form) -> String + 'static,
+    ) -> Html {
+        html! { <button class="btn sm" data-do={action} onclick={self.on(move |form, _| change(form))}>{ label }</button> }
+    }
+
+    /// Renders a button that adds an empty text to a list, and moves the focus there.
+    pub fn add(&self, action: &'static str, label: &str, path: &str) -> Html {
+        let path = path.to_owned();
+        self.button(action, label, move |form| {
+            focus(format!("[data-field='{path}.{}']", form.exercise.count(&path)));
+            form.exercise.append(&path, &[""])
+        })
+    }
+
+    /// Renders the button that removes the item called `name`.
+    pub fn remove(&self, name: &str, change: impl Fn(&Form) -> String + 'static) -> Html {
+        let label = self.t.f("exercise.remove", &[("name", name.into())]);
+        html! { <button class="tool" data-do="remove" aria-label={label.clone()} title={label} onclick={self.on(move |form, _| change(form))}>{ icon("delete") }</button> }
+    }
+
+    /// Renders a list of texts or moves. `name` is the locale key of an item's name.
+    pub fn list(&self, name: &str, path: &str, kind: Kind) -> Html {
+        let item = |index: usize| {
+            let (name, path) = (self.t.f(name, &[("n", (index + 1).to_string())]), format!("{path}.{index}"));
+            // A move other than a command is edited in the YAML.
+            let content = if kind == Kind::Code && !self.exercise.is_scalar(&path) {
+                html! { <code class="area" lang="en">{ self.exercise.get(&path) }</code> }
+            } else {
+                self.input(Some(name.clone()), &path, kind)
+            };
+            html! { <li class="row"><span class="lab" aria-hidden="true">{ index + 1 }</span>{ content }{ self.remove(&name, move |form| form.exercise.remove(&path)) }</li> }
+        };
+        html! { <ol>{ for (0..self.exercise.count(path)).map(item) }</ol> }
+    }
+}
+
+/// Moves the focus to an element once the next render has created it.
+pub fn focus(selector: String) {
+    gloo::timers::callback::Timeout::new(0, move || {
+        if let Ok(Some(element)) = gloo::utils::document().query_selector(&selector) {
+            _ = wasm_bindgen::JsCast::unchecked_into::<web_sys::HtmlElement>(element).focus();
+        }
+    })
+    .forget();
+}

@@ -1,0 +1,210 @@
+//! Hands out drafts and built-in lessons as one assignment: a link, its QR code, or a file.
+
+use std::rc::Rc;
+
+use protocol::teach::{Job, exercises};
+use web_sys::{HtmlDialogElement, HtmlInputElement};
+use yew::prelude::*;
+
+use super::Resources;
+use super::drafts::Drafts;
+use super::fields::focus;
+use super::problems::found;
+use super::toolbar::file_name;
+use crate::host::exercise::Tools;
+use crate::host::{self, jobs};
+use crate::i18n::{T, num};
+use crate::teach::library;
+
+/// Mail and chat programs may cut a link with more characters than this.
+const LONG_LINK: usize = 8000;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub t: T,
+    pub drafts: Drafts,
+    pub resources: Resources,
+    pub onclose: Callback<()>,
+}
+
+/// An exercise that can be chosen.
+#[derive(Clone)]
+struct Item {
+    id: String,
+    title: String,
+    text: String,
+    is_draft: bool,
+}
+
+#[derive(Clone, PartialEq)]
+struct Choice {
+    /// The indexes of the items, in the order in which they were chosen.
+    items: Vec<usize>,
+    solutions: bool,
+    hints: bool,
+}
+
+#[derive(PartialEq)]
+struct Assignment {
+    /// The stem of its file names.
+    name: String,
+    link: String,
+    qr_code: Option<String>,
+    learners_copy: String,
+    teachers_copy: String,
+}
+
+/// Why an assignment was refused: a sentence, and the engine's message.
+type Refusal = (String, String);
+
+/// Validates the items, and packs them into a link.
+async fn prepare(t: T, tools: Tools, items: Vec<Item>, choice: &Choice) -> Result<Assignment, Refusal> {
+    let (mut learners, mut teachers) = (Vec::new(), Vec::new());
+    for (index, item) in items.iter().enumerate() {
+        let invalid = |reason| (t.f("handout.invalid", &[("title", item.title.clone())]), reason);
+        // Starting the cluster also finds a configuration or a set-up that does not work.
+        if item.is_draft {
+            let problems = found(jobs::outcome(&Job::Solve { exercise: item.text.clone(), steps: 0 }).await);
+            if let Some(problem) = problems.into_iter().next() {
+                return Err(invalid(problem.message));
+            }
+        }
+        if items[..index].iter().any(|other| other.id == item.id) {
+            return Err((t.f("handout.duplicate", &[("id", item.id.clone())]), String::new()));
+        }
+        let exercise = tools.parse(&item.text, t.0.tag()).ok_or_else(|| invalid(String::new()))?;
+        learners.push(exercise.handout(choice.solutions, choice.hints));
+        teachers.extend(exercises(&item.text).into_iter().map(|(_, text)| format!("{}\n", text.trim_end())));
+    }
+    let learners_copy = learners.join("---\n");
+    let packed = wasm_bindgen_futures::JsFuture::from(host::pack(&learners_copy)).await;
+    let packed = packed.ok().and_then(|packed| packed.as_string());
+    let link =
+        format!("{}#pack={}", host::place(), packed.ok_or((t.s("notice.outdated").into(), String::new()))?);
+    let name = if let [item] = &items[..] { item.id.clone() } else { "assignment".into() };
+    Ok(Assignment {
+        name,
+        qr_code: tools.qr_code(&link),
+        link,
+        learners_copy,
+        teachers_copy: teachers.join("---\n"),
+    })
+}
+
+#[component(Handout)]
+pub(super) fn handout(Props { t, drafts, resources, onclose }: &Props) -> Html {
+    let (t, tools, node) = (*t, &resources.tools, use_node_ref());
+    use_effect_with(node.clone(), |node| {
+        _ = node.cast::<HtmlDialogElement>().map(|dialog| dialog.show_modal())
+    });
+    let items = use_memo((), |()| {
+        let own = drafts.list.iter().map(|draft| (&draft.text, true));
+        let item = |(text, is_draft): (&String, bool)| {
+            let (id, title) = tools.heading(text, t.0.tag());
+            let title = if title.is_empty() { t.s("exercise.untitled").into() } else { title };
+            Item { id, title, text: text.clone(), is_draft }
+        };
+        own.chain(resources.lessons.iter().map(|text| (text, false))).map(item).collect::<Vec<_>>()
+    });
+    let choice = use_state(|| Choice { items: vec![drafts.open], solutions: false, hints: true });
+    // The choice that was submitted last, and its outcome once there is one.
+    let submitted = use_state(|| None::<(Choice, Option<Result<Rc<Assignment>, Refusal>>)>);
+    let outcome = submitted.as_ref().filter(|(of, _)| *of == *choice).map(|(_, outcome)| outcome.as_ref());
+    let busy = matches!(outcome, Some(None));
+
+    let create = {
+        let (choice, submitted, tools, items) =
+            ((*choice).clone(), submitted.setter(), tools.clone(), items.clone());
+        move |_| {
+            let (choice, submitted, tools) = (choice.clone(), submitted.clone(), tools.clone());
+            let items = choice.items.iter().map(|index| items[*index].clone()).collect();
+            submitted.set(Some((choice.clone(), None)));
+            wasm_bindgen_futures::spawn_local(async move {
+                let outcome = prepare(t, tools, items, &choice).await;
+                if let Ok(assignment) = &outcome {
+                    library::remember(&assignment.teachers_copy);
+                    focus("[data-do=copy-link]".into());
+                }
+                submitted.set(Some((choice, Some(outcome.map(Rc::new)))));
+            });
+        }
+    };
+    let checkbox = |name: String, label: Html, checked: bool, toggled: Choice| {
+        let choice = choice.setter();
+        html! { <label class="row"><input type="checkbox" data-choose={name} {checked} onchange={move |_| choice.set(toggled.clone())} />{ label }</label> }
+    };
+    let item = |(index, item): (usize, &Item)| {
+        let (mut toggled, position) =
+            ((*choice).clone(), choice.items.iter().position(|other| *other == index));
+        match position {
+            Some(position) => _ = toggled.items.remove(position),
+            None => toggled.items.push(index),
+        }
+        let order = position.filter(|_| choice.items.len() > 1).map(|position| position + 1);
+        let label = html! { <><span class="sp"><bdi>{ &item.title }</bdi>{ " " }<code class="ink2">{ &item.id }</code></span><b>{ order }</b></> };
+        checkbox(item.id.clone(), label, position.is_some(), toggled)
+    };
+    let group = |label, is_draft| {
+        html! { <fieldset><legend>{ t.s(label) }</legend>{ for items.iter().enumerate().filter(|(_, item)| item.is_draft == is_draft).map(item) }</fieldset> }
+    };
+    let dialog = node.clone();
+    let close = move |_| dialog.cast::<HtmlDialogElement>().iter().for_each(HtmlDialogElement::close);
+    html! {
+        <dialog class="file-dialog handout" ref={node} aria-labelledby="handout-title" onclose={onclose.reform(|_| ())}>
+            <h2 id="handout-title">{ t.s("handout.open") }</h2>
+            if let Some(Some(Ok(assignment))) = outcome { <Links {t} assignment={assignment.clone()} /> } else {
+                <p class="ink2">{ t.s("handout.choose") }</p>
+                <div class="handout-items scroll">{ group("exercise.drafts", true) }{ group("exercise.built-in", false) }</div>
+                { checkbox("with-hints".into(), t.s("handout.hints").into(), choice.hints, Choice { hints: !choice.hints, ..(*choice).clone() }) }
+                { checkbox("with-solutions".into(), t.s("handout.solutions").into(), choice.solutions, Choice { solutions: !choice.solutions, ..(*choice).clone() }) }
+                if let Some(Some(Err((sentence, reason)))) = outcome { <p class="err" role="alert">{ sentence }{ " " }<code lang="en">{ reason }</code></p> }
+            }
+            <div class="dialog-buttons">
+                <span role="status">if busy { { t.s("handout.preparing") } }</span>
+                <button class="btn" data-do="close-handout" onclick={close}>{ t.s("panel.close") }</button>
+                if !matches!(outcome, Some(Some(Ok(_)))) {
+                    <button class="btn primary" data-do="create-handout" disabled={choice.items.is_empty()} onclick={create}>{ t.s("handout.create") }</button>
+                }
+            </div>
+        </dialog>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct LinksProps {
+    t: T,
+    assignment: Rc<Assignment>,
+}
+
+#[component(Links)]
+fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
+    let Assignment { name, link, qr_code, learners_copy, teachers_copy } = &**assignment;
+    let copied = use_state(|| false);
+    let copy = {
+        let (link, copied) = (link.clone(), copied.setter());
+        move |_| {
+            let copied = copied.clone();
+            host::then(host::copy(&link), move |_| copied.set(true));
+        }
+    };
+    let download = |suffix, text: &String| {
+        let (name, text) = (file_name(name, suffix), text.clone());
+        move |_| host::download(&name, text.as_bytes())
+    };
+    html! {
+        <div class="handout-links">
+            <div>
+                <label class="field"><span>{ t.s("handout.link") }</span>
+                    <input class="mono" data-cell="handout-link" readonly=true value={link.clone()} onfocus={|e: FocusEvent| e.target_unchecked_into::<HtmlInputElement>().select()} /></label>
+                <p class="row wrap">
+                    <button class="btn sm primary" data-do="copy-link" onclick={copy}>{ t.s("handout.copy") }</button>
+                    <button class="btn sm" data-do="download-handout" onclick={download("", learners_copy)}>{ t.s("handout.file") }</button>
+                    <span role="status">if *copied { { t.s("handout.copied") } }</span></p>
+                if link.len() > LONG_LINK { <p class="warn">{ t.f("handout.long", &[("n", num(link.len() as u64))]) }</p> } else if qr_code.is_none() { <p class="ink2">{ t.s("handout.no-qr") }</p> }
+                <p>{ t.s("handout.kept") }</p>
+                <p><button class="btn sm" data-do="download-teachers-copy" onclick={download("-teacher", teachers_copy)}>{ t.s("handout.teacher") }</button></p>
+            </div>
+            if let Some(image) = qr_code { <img data-cell="qr-code" src={image.clone()} alt={t.s("handout.qr")} /> }
+        </div>
+    }
+}

@@ -1,0 +1,159 @@
+//! The exercise editor: a form and its YAML, beside a live preview.
+//!
+//! A draft's text is the only state. The form edits it through [`Exercise`], the engine validates it in the background, and
+//! the preview runs its last valid version in the page's lesson panel and terminals.
+
+mod drafts;
+mod fields;
+mod form;
+mod goals;
+mod handout;
+pub mod preview;
+mod problems;
+mod recording;
+mod source;
+mod toolbar;
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use self::drafts::{Action, Drafts};
+use self::fields::Form;
+use self::handout::Handout;
+pub use self::preview::Cluster;
+use self::preview::{Target, use_preview};
+use self::problems::use_problems;
+use self::recording::use_recorder;
+use self::source::Source;
+use self::toolbar::DraftBar;
+use crate::actions::lesson;
+use crate::host::exercise::{self, Tools};
+use crate::state::Ptr;
+use crate::state::teach::TeachTab;
+use crate::ui::Ui;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    /// Once opened, the editor stays mounted, so that a recording continues in the views.
+    pub visible: bool,
+    pub cluster: Cluster,
+}
+
+/// What the editor loads when it is first opened.
+#[derive(Clone, PartialEq)]
+struct Resources {
+    tools: Tools,
+    /// The files of the built-in lessons.
+    lessons: Rc<[String]>,
+}
+
+#[component(ExerciseEditor)]
+pub fn exercise_editor(Props { ui, visible, cluster }: &Props) -> Html {
+    let resources = use_state(|| None);
+    use_effect_with(*visible && resources.is_none(), {
+        let resources = resources.setter();
+        move |needed| {
+            if *needed {
+                exercise::load(|tools| {
+                    lesson::load(move |lessons| {
+                        resources.set(Some(Resources { tools, lessons: lessons.into() }))
+                    })
+                });
+            }
+        }
+    });
+    match (*resources).clone() {
+        Some(resources) => {
+            html! { <Workspace ui={ui.clone()} visible={*visible} cluster={cluster.clone()} {resources} /> }
+        }
+        None => Html::default(),
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct WorkspaceProps {
+    ui: Ui,
+    visible: bool,
+    cluster: Cluster,
+    resources: Resources,
+}
+
+#[component(Workspace)]
+fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps) -> Html {
+    let (t, tools) = (ui.t, &resources.tools);
+    let drafts = use_reducer_eq(Drafts::load);
+    use_effect_with(drafts.list.is_empty(), {
+        let (drafts, tools) = (drafts.dispatcher(), tools.clone());
+        move |empty| {
+            if *empty {
+                drafts.dispatch(Action::Add(tools.templates(t.0.tag()).swap_remove(0)));
+            }
+        }
+    });
+    let (key, text) =
+        drafts.current().map(|draft| (draft.key.clone(), draft.text.clone())).unwrap_or_default();
+    let exercise = use_memo((text.clone(), t), |(text, t)| tools.parse(text, t.0.tag()));
+    let selected = use_state(|| (String::new(), 0));
+    let last_step = exercise.as_ref().as_ref().map_or(usize::MAX, |e| e.count("steps").saturating_sub(1));
+    let step = if selected.0 == key { selected.1.min(last_step) } else { 0 };
+    let edit = {
+        let drafts = drafts.dispatcher();
+        Callback::from(move |text| drafts.dispatch(Action::Edit(text)))
+    };
+    let select = {
+        let key = key.clone();
+        Callback::from(move |step| selected.set((key.clone(), step)))
+    };
+
+    let problems = use_problems(&text);
+    let valid = exercise.as_ref().clone().filter(|_| problems.is_valid());
+    let target = valid.as_ref().map(|exercise| Target::new(&key, &text, exercise, step));
+    let preview = use_preview(ui, cluster, target, *visible);
+    let recorder = use_recorder(cluster, &preview, valid, &key, &edit);
+    let (handing_out, cursor) = (use_state(|| false), use_state(|| None));
+    if !visible {
+        return Html::default();
+    }
+
+    let go_to_line = {
+        let cursor = cursor.setter();
+        Callback::from(move |line| cursor.set(Some(Ptr::new(line))))
+    };
+    let hand_out = |open| {
+        let handing_out = handing_out.setter();
+        Callback::from(move |()| handing_out.set(open))
+    };
+    let form = exercise.as_ref().clone().map(|exercise| Form {
+        t,
+        exercise,
+        tools: tools.clone(),
+        edit: edit.clone(),
+    });
+    html! {
+        <>
+            <main class="teach" id="region-main" tabindex="-1" aria-label={t.s("teach.title")} data-preview={preview.state()}>
+                <div class="ph">{ super::tabs(ui, TeachTab::Editor) }<span class="sp" />
+                    <button class="btn sm" data-do="check-exercise" onclick={problems.check.reform(|_| ())}>{ t.s("exercise.check") }</button>
+                    <button class="btn sm primary" data-do="hand-out" onclick={hand_out(true).reform(|_| ())}>{ t.s("handout.open") }</button></div>
+                <DraftBar {t} drafts={drafts.clone()} resources={resources.clone()} />
+                if drafts.unsaved { <p class="err" role="alert">{ t.s("exercise.unsaved") }</p> }
+                <div class="exercise-panes">
+                    <div class="exercise-form scroll">
+                        if let Some(form) = &form {
+                            { form::render(form, step, &select, preview.goals(cluster, step), &recorder) }
+                        } else { <p class="ink2">{ t.s("exercise.syntax") }</p> }
+                    </div>
+                    <Source {key} label={t.s("exercise.yaml")} {text} {edit} errors={problems.errors()} cursor={(*cursor).clone()} />
+                </div>
+                { problems.render(t, &go_to_line) }
+                if *handing_out { <Handout {t} drafts={(*drafts).clone()} resources={resources.clone()} onclose={hand_out(false)} /> }
+            </main>
+            <section class="preview-head" aria-labelledby="preview-title">
+                <span class="sp" id="preview-title">{ t.s("exercise.preview.title") }</span>
+                <button class="btn sm" data-do="restart-preview" disabled={!problems.is_valid()} onclick={preview.restart.reform(move |_| step)}>{ t.s("exercise.restart") }</button>
+            </section>
+        </>
+    }
+}

@@ -1,0 +1,115 @@
+//! Records the set-up or a step's solution in the preview, and writes the moves into the draft.
+
+use yew::prelude::*;
+
+use super::preview::{Cluster, Preview};
+use crate::host::exercise::Exercise;
+use crate::host::recorder;
+use crate::i18n::T;
+
+/// A list of moves in an exercise.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Part {
+    Setup,
+    /// The solution of the step with this index.
+    Solution(usize),
+}
+
+impl Part {
+    pub fn path(self) -> String {
+        match self {
+            Part::Setup => "setup".into(),
+            Part::Solution(step) => format!("solution.{step}"),
+        }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum State {
+    Idle,
+    Recording(Part),
+    /// The recording has ended without this many inputs.
+    Incomplete(Part, usize),
+}
+
+pub struct Recorder {
+    state: State,
+    /// The preview has restarted, so inputs are recorded.
+    running: bool,
+    /// The draft is valid, which starting and stopping require.
+    enabled: bool,
+    start: Callback<Part>,
+    stop: Callback<Part>,
+}
+
+/// `exercise` is the draft with this `key`, if it is valid.
+#[hook]
+pub fn use_recorder(
+    cluster: &Cluster,
+    preview: &Preview,
+    exercise: Option<Exercise>,
+    key: &str,
+    edit: &Callback<String>,
+) -> Recorder {
+    let state = use_state_eq(|| State::Idle);
+    // A recording ends with its draft or with the preview.
+    use_effect_with((key.to_owned(), preview.left), {
+        let state = state.setter();
+        move |_| state.set(State::Idle)
+    });
+    // A restart or a rewind undoes the moves so far.
+    use_effect_with((matches!(*state, State::Recording(_)), cluster.restored), |(recording, _)| {
+        if *recording { recorder::start() } else { drop(recorder::stop()) }
+    });
+    let start = {
+        let (state, restart) = (state.setter(), preview.restart.clone());
+        Callback::from(move |part| {
+            restart.emit(if let Part::Solution(step) = part { step } else { 0 });
+            state.set(State::Recording(part));
+        })
+    };
+    let enabled = exercise.is_some();
+    let (setter, edit) = (state.setter(), edit.clone());
+    let stop = Callback::from(move |part: Part| {
+        let recorder::Recording { moves, skipped, .. } = recorder::stop();
+        if let Some(exercise) = exercise.as_ref().filter(|_| !moves.is_empty()) {
+            // The preview started after the existing set-up, but before the existing solution.
+            edit.emit(match part {
+                Part::Setup => exercise.append(&part.path(), &moves),
+                Part::Solution(_) => exercise.set(&part.path(), &moves),
+            });
+        }
+        setter.set(if skipped > 0 { State::Incomplete(part, skipped) } else { State::Idle });
+    });
+    Recorder { state: *state, running: preview.running, enabled, start, stop }
+}
+
+impl Recorder {
+    /// Returns the part being recorded.
+    pub fn active(&self) -> Option<Part> {
+        if let State::Recording(part) = self.state { Some(part) } else { None }
+    }
+
+    /// Renders the button that starts and stops the recording of a part, and its status.
+    pub fn controls(&self, t: T, part: Part) -> Html {
+        let active = self.active() == Some(part);
+        let (action, label, callback) = match part {
+            _ if active => ("stop-recording", "exercise.record.stop", &self.stop),
+            Part::Setup => ("record-setup", "exercise.record.setup", &self.start),
+            Part::Solution(_) => ("record-solution", "exercise.record.solution", &self.start),
+        };
+        let status = match self.state {
+            _ if active && self.running => t.s("exercise.recording").into(),
+            _ if active => t.s("exercise.record.starting").into(),
+            State::Incomplete(of, n) if of == part => t.f("exercise.record.skipped", &[("n", n.to_string())]),
+            _ => String::new(),
+        };
+        let disabled = !self.enabled || !active && self.active().is_some();
+        html! {
+            <>
+                <button class={classes!("btn", "sm", if active { "primary" } else { "strong" })} data-do={action} {disabled} onclick={callback.reform(move |_| part)}>{ t.s(label) }</button>
+                <span class="record-status" role="status" data-recording={(active && self.running).then_some("")}>{ status }</span>
+            </>
+        }
+    }
+}

@@ -1,0 +1,113 @@
+//! Chooses, creates, opens, downloads and deletes drafts.
+
+use gloo::utils::window;
+use protocol::teach::exercises;
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+use super::Resources;
+use super::drafts::{Action, Drafts};
+use crate::host;
+use crate::i18n::T;
+use crate::ui::icon;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub t: T,
+    pub drafts: UseReducerHandle<Drafts>,
+    pub resources: Resources,
+}
+
+/// Returns `id`, or the first of `id-2`, `id-3` and so on that is not taken.
+fn unused_id(id: &str, taken: &[String]) -> String {
+    let numbered = (2..).map(|n| format!("{id}-{n}"));
+    std::iter::once(id.to_owned())
+        .chain(numbered)
+        .find(|id| !taken.contains(id))
+        .expect("there are more numbers than IDs")
+}
+
+/// Returns the name of an exercise's file.
+pub fn file_name(id: &str, suffix: &str) -> String {
+    format!("{}{suffix}.yaml", if id.is_empty() { "exercise" } else { id })
+}
+
+#[component(DraftBar)]
+pub(super) fn draft_bar(Props { t, drafts, resources }: &Props) -> Html {
+    let (t, lang, tools) = (*t, t.0.tag(), &resources.tools);
+    // The templates, then the built-in lessons, each with its ID and title.
+    let sources = use_memo(lang, |lang| {
+        let all = tools.templates(lang).into_iter().chain(resources.lessons.iter().cloned());
+        all.map(|text| (tools.heading(&text, lang), text)).collect::<Vec<_>>()
+    });
+    let templates = sources.len() - resources.lessons.len();
+    let headings: Vec<_> = drafts.list.iter().map(|draft| tools.heading(&draft.text, lang)).collect();
+    let (id, title) = headings.get(drafts.open).cloned().unwrap_or_default();
+    let source = use_state(|| 0);
+
+    // A copy gets its own ID, because progress and results are kept by ID.
+    let create = {
+        let built_in = sources[templates..].iter().map(|(heading, _)| heading);
+        let taken: Vec<String> = headings.iter().chain(built_in).map(|(id, _)| id.clone()).collect();
+        let (drafts, tools, ((id, _), text)) = (drafts.dispatcher(), tools.clone(), sources[*source].clone());
+        move |_| {
+            if let Some(exercise) = tools.parse(&text, lang) {
+                drafts.dispatch(Action::Add(exercise.set("id", unused_id(&id, &taken))));
+            }
+        }
+    };
+    let dispatcher = drafts.dispatcher();
+    let open_file = move |_| {
+        let drafts = dispatcher.clone();
+        host::read_chosen_file(move |bytes| {
+            let text = String::from_utf8_lossy(&bytes).replace("\r\n", "\n");
+            exercises(&text).into_iter().for_each(|(_, text)| drafts.dispatch(Action::Add(text.into())));
+        });
+    };
+    let text = drafts.current().map(|draft| draft.text.clone()).unwrap_or_default();
+    let download = move |_| host::download(&file_name(&id, ""), text.as_bytes());
+    let dispatcher = drafts.dispatcher();
+    let delete = move |_| {
+        if window().confirm_with_message(&t.f("exercise.delete.confirm", &[("title", title.clone())]))
+            == Ok(true)
+        {
+            dispatcher.dispatch(Action::Delete);
+        }
+    };
+    let index = |e: Event| e.target_unchecked_into::<HtmlSelectElement>().selected_index() as usize;
+    let option = |selected: bool, index: usize, (id, title): &(String, String)| {
+        let label = if title.is_empty() { t.s("exercise.untitled") } else { title };
+        html! { <option key={format!("{index}-{selected}")} value={id.clone()} {selected}>{ label }</option> }
+    };
+    let group = |range: std::ops::Range<usize>| {
+        range.map(|i| option(i == *source, i, &sources[i].0)).collect::<Html>()
+    };
+    let (dispatcher, setter) = (drafts.dispatcher(), source.setter());
+    html! {
+        <div class="draft-bar">
+            <label class="row">{ t.s("exercise.draft") }
+                <select class="pick" data-do="draft" onchange={move |e| dispatcher.dispatch(Action::Open(index(e)))}>
+                    { for headings.iter().enumerate().map(|(i, heading)| option(i == drafts.open, i, heading)) }
+                </select></label>
+            <button class="tool" data-do="download-draft" aria-label={t.s("exercise.download")} title={t.s("exercise.download")} onclick={download}>{ icon("download") }</button>
+            <button class="tool" data-do="delete-draft" aria-label={t.s("exercise.delete")} title={t.s("exercise.delete")} onclick={delete}>{ icon("delete") }</button>
+            <span class="sp" />
+            <label class="row">{ t.s("exercise.from") }
+                <select class="pick" data-do="draft-source" onchange={move |e| setter.set(index(e))}>
+                    <optgroup label={t.s("exercise.templates")}>{ group(0..templates) }</optgroup>
+                    <optgroup label={t.s("exercise.built-in")}>{ group(templates..sources.len()) }</optgroup>
+                </select></label>
+            <button class="btn sm" data-do="new-draft" onclick={create}>{ t.s("exercise.new") }</button>
+            <button class="btn sm" data-do="open-exercise" onclick={open_file}>{ t.s("exercise.open") }</button>
+        </div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_copy_gets_an_unused_id() {
+        let taken = ["apply".to_owned(), "apply-2".to_owned()];
+        assert_eq!(["apply", "bytes"].map(|id| super::unused_id(id, &taken)), ["apply-3", "bytes"]);
+    }
+}
