@@ -7,6 +7,8 @@ export {};
 // Defined by `cargo xtask build`: the hashed files in dist/.
 declare const ASSETS: string[];
 const FILES = [...ASSETS, "./"];
+// Like index.html, it has the same name in every build.
+const SCHEMA = "lesson.schema.json";
 // worker/download.ts adds the engine to this cache.
 const CACHE = "etcdscope";
 
@@ -18,7 +20,7 @@ self.addEventListener("install", (e) => {
       const wanted = FILES.map((f) => new URL(f, self.registration.scope).href);
       // index.html has the same name in every build, so replace it only after its assets are cached.
       await Promise.all(wanted.filter((url) => url !== self.registration.scope && !have.has(url)).map((url) => cache.add(url)));
-      await cache.add(new Request(self.registration.scope, { cache: "reload" }));
+      for (const name of [SCHEMA, "./"]) await cache.add(new Request(new URL(name, self.registration.scope), { cache: "reload" }));
     })(),
   );
 });
@@ -45,7 +47,7 @@ self.addEventListener("fetch", (e) => {
         try {
           return await fetch(e.request);
         } catch {
-          return (await cache.match(new URL("./", self.registration.scope).href)) ?? Response.error();
+          return (await cache.match(new URL(url.pathname.endsWith(SCHEMA) ? SCHEMA : "./", self.registration.scope).href)) ?? Response.error();
         }
       }
       return (await cache.match(e.request, { ignoreVary: true })) ?? fetch(e.request);

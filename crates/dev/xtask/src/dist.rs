@@ -149,6 +149,8 @@ pub fn build(options: Options) -> Result {
         manifest = manifest.replace(icon, &write_hashed(&dist, icon, sh::read(&icons.join(icon))?)?);
     }
     let manifest = write_hashed(&dist, "app.webmanifest", manifest)?;
+    // Exercise files refer to the schema by its URL, so its name has no hash.
+    sh::write(&dist.join("lesson.schema.json"), sh::read(&root().join("static/lesson.schema.json"))?)?;
 
     let files = sh::file_names(&dist);
     let script = |prefix| files.iter().find(|f| f.starts_with(prefix)).expect("esbuild wrote the script");

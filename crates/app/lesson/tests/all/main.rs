@@ -1,7 +1,9 @@
 //! Integration tests for playing and grading lessons.
 
 mod aliases;
+mod drafts;
 mod exercises;
 mod lessons;
 mod results;
+mod schema;
 mod tabs;

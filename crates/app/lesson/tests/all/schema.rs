@@ -1,0 +1,79 @@
+//! Keeps the published JSON Schema in step with the parser, whose errors list the fields and values that it accepts.
+
+use lesson::Lesson;
+use serde_json::Value;
+use std::collections::BTreeSet;
+
+const SCHEMA: &str = include_str!("../../../../../static/lesson.schema.json");
+
+/// Asserts that the names at `pointer` in the schema are `aliases` and those that the parser offers in place of `bogus`.
+fn assert_same(pointer: &str, exercise: &str, aliases: &[&str]) {
+    let schema: Value = serde_json::from_str(SCHEMA).unwrap();
+    let published: BTreeSet<&str> = match schema.pointer(pointer).expect(pointer) {
+        Value::Object(fields) => fields.keys().map(String::as_str).collect(),
+        values => values.as_array().unwrap().iter().filter_map(Value::as_str).collect(),
+    };
+    let problems = Lesson::parse(exercise).unwrap_err();
+    let problem = problems.iter().find(|problem| problem.to_string().contains("bogus")).expect(exercise);
+    let accepted = problem.message.split_once("one of ").unwrap().1.split(", ");
+    assert_eq!(published, accepted.chain(aliases.iter().copied()).collect(), "{pointer}");
+}
+
+#[test]
+fn the_schema_has_the_fields_and_values_of_the_format() {
+    for (pointer, exercise) in [
+        ("/properties", "bogus: 1"),
+        ("/properties/track/enum", "track: bogus"),
+        ("/properties/refused/items/properties", "refused: [{bogus: 1}]"),
+        ("/$defs/text/anyOf/1/properties", "title: {bogus: 1}"),
+        ("/$defs/world/properties", "world: {bogus: 1}"),
+    ] {
+        assert_same(pointer, exercise, &[]);
+    }
+    for (pointer, step) in [
+        ("", "bogus: 1"),
+        ("/stage/properties", "stage: {bogus: 1}"),
+        ("/stage/properties/tab/enum", "stage: {view: encryption, tab: bogus}"),
+        ("/stop/properties", "stop: {bogus: 1}"),
+        ("/stop/properties/verb/enum", "stop: {verb: bogus}"),
+        ("/predict/properties", "predict: {bogus: 1}"),
+        ("/goals/items/properties", "goals: [{bogus: 1}]"),
+    ] {
+        assert_same(&format!("/$defs/step/properties{pointer}"), &format!("steps: [{{{step}}}]"), &[]);
+    }
+    let old_views = ["system", "pipeline", "keyspace", "consensus"];
+    assert_same(
+        "/$defs/step/properties/stage/properties/view/enum",
+        "steps: [{stage: {view: bogus}}]",
+        &old_views,
+    );
+    assert_same("/$defs/stage/enum", "setup: [{hold: bogus}]", &["answer"]);
+}
+
+#[test]
+fn the_schema_has_every_move() {
+    let moves = [
+        "answer: 1",
+        "line: a",
+        "interrupt: 1",
+        "fault: crash",
+        "fault: cut",
+        "encryption: a",
+        "file: a",
+        "hold: a",
+        "release: a",
+        "sleep: 1s",
+    ];
+    for (n, fields) in (1..).zip(moves) {
+        assert_same(
+            &format!("/$defs/move/anyOf/{n}/properties"),
+            &format!("setup: [{{bogus: 1, {fields}}}]"),
+            &[],
+        );
+    }
+    let problems = Lesson::parse("setup: [{}]").unwrap_err();
+    let kinds = problems.iter().find_map(|problem| problem.message.split_once("or one of ")).unwrap().1;
+    for kind in kinds.split(", ") {
+        assert!(moves.iter().any(|fields| fields.starts_with(kind)), "{kind}");
+    }
+}
