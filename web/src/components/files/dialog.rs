@@ -26,9 +26,13 @@ pub fn file_dialog(Props { ui, session, view }: &Props) -> Html {
         move |()| files::accept_drops(&ui)
     });
     // Names must not be checked against an old listing.
+    let listed = use_state_eq(|| None::<String>);
     use_effect_with(view.listed_folder().map(str::to_owned), {
-        let session = session.dispatcher();
-        move |_| move || session.dispatch(SessionAction::ForgetListing)
+        let (session, listed) = (session.dispatcher(), listed.setter());
+        move |folder| {
+            session.dispatch(SessionAction::ForgetListing);
+            listed.set(folder.clone());
+        }
     });
     use_effect_with(session.download.clone(), {
         let (ui, requested) = (ui.clone(), view.files.download.is_some());
@@ -40,7 +44,8 @@ pub fn file_dialog(Props { ui, session, view }: &Props) -> Html {
     });
 
     let folder = view.listed_folder().unwrap_or(HOME);
-    let taken = session.files.as_ref().map(|entries| view.taken_names(entries));
+    let entries = session.files.as_ref().filter(|_| listed.as_deref() == view.listed_folder());
+    let taken = entries.map(|entries| view.taken_names(entries));
     let importable = match (&view.files.prompt, &taken) {
         (Some(Prompt::Import { name, text }), Some(taken)) if check_name(name, taken).is_ok() => {
             Some((join(folder, name), text.clone()))
