@@ -133,7 +133,10 @@ fn key_grid(props: &GridProps) -> Html {
     }
     // Scroll to a key that was selected elsewhere.
     {
-        let (node, cursor, found) = (node.clone(), cursor.clone(), keys.found.clone());
+        // A result for the previous search can still arrive.
+        let found =
+            keys.found.clone().filter(|(key, _)| String::from_utf8_lossy(key).contains(&props.search));
+        let (node, cursor) = (node.clone(), cursor.clone());
         use_effect_with(found.as_ref().map(|(key, _)| key.clone()), move |_| {
             if let (Some((_, index)), Some(element)) = (found, node.cast::<web_sys::Element>()) {
                 let (y, top, height) = (index as i32 * ROW, element.scroll_top(), element.client_height());
