@@ -39,7 +39,8 @@ pub fn next(ui: &Ui, session: &Session, view: &View) {
         return;
     }
     show(ui, session, Position::Move(index, stride));
-    if steps.landing(index, stride).is_none() {
+    // During a rewind the page still has the later steps. The engine does not run if it has passed this one.
+    if steps.landing(index, stride).is_none() || session.paused() && !steps.finished {
         host::run(Run::UntilStep { index, stride });
     }
 }
