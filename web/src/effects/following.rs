@@ -3,6 +3,7 @@
 use gloo::timers::callback::Timeout;
 use protocol::Run;
 use protocol::query::Stride;
+use trace::Stage;
 use yew::prelude::*;
 
 use crate::actions::{apply, hold, message_step, step};
@@ -18,6 +19,16 @@ const SETTLE: u32 = 100;
 /// How long Play shows a phase, and a stage or a message, in ms.
 const PLAY_PHASE: u32 = 3000;
 const PLAY_STAGE: u32 = 1500;
+
+const READ_STAGES: [Stage; 7] = [
+    Stage::Route,
+    Stage::CacheWait,
+    Stage::CacheRead,
+    Stage::ReadIndex,
+    Stage::Range,
+    Stage::Decrypt,
+    Stage::Deserialize,
+];
 
 /// The programs whose commands "Step commands" pauses.
 const CLIENTS: [&str; 3] = ["kubectl", "etcdctl", "curl"];
@@ -39,9 +50,9 @@ fn use_typed_commands(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRe
         || session.looking_back()
         || session.at_breakpoint()
         || in_progress && (session.paused() || hold::held(&session.now).is_some());
-    // A lesson step that names a stage is about the write of an earlier step, whatever has been read since.
-    let about_write =
-        session.lesson.is_some() && matches!(view.stepper.position(&session.path), Position::Stage(_));
+    // A lesson step that names a write's stage is about the write of an earlier step, whatever has been read since.
+    let about_write = session.lesson.is_some()
+        && matches!(view.stepper.position(&session.path), Position::Stage(stage) if !READ_STAGES.contains(&stage));
     let last_write = session.requests.iter().find(|r| r.write && r.client.is_user()).map(|r| r.trace);
     let wanted = if about_write { last_write } else { session.now.typed };
     let handled = use_mut_ref(|| None);
