@@ -61,7 +61,7 @@ impl EngineSession {
             engine = Player::set_up(engine, &lesson.setup).map_err(|reason| format!("setup: {reason}"))?;
             engine.failed_setup = engine.session.command_log().take_finished();
             engine.failed_setup.retain(|command| command.status != Some(0));
-            engine.session.forget_last_command();
+            engine.session.forget_commands();
         }
         engine.attempt = Some(Box::new(Attempt::new(lesson, &engine.session)));
         Ok(engine)

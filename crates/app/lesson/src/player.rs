@@ -14,6 +14,8 @@ const STEP_TIMEOUT: u64 = 60_000_000_000;
 const SLICE: u64 = 50;
 /// Added to the numbers of the set-up's terminals, so that they are not the learner's.
 const SETUP_TERMINALS: u32 = 1000;
+/// The time after the set-up in which its last write reaches the backend, in virtual nanoseconds.
+const SETUP_PAUSE: u64 = 200_000_000;
 
 /// A scripted learner.
 pub struct Player {
@@ -55,6 +57,7 @@ impl Player {
         let terminals = core::mem::take(&mut player.terminals);
         terminals.iter().for_each(|&term| player.input(Input::TermClose { term }));
         player.settle(|d| !terminals.iter().any(|term| d.session().command_log().is_running(*term)));
+        player.wait(SETUP_PAUSE, |_| false);
         player.collect_rejections();
         Ok(player.engine)
     }

@@ -82,9 +82,10 @@ impl Session {
         &self.terminals.log
     }
 
-    /// Stops treating the last command as the user's, so that the page does not follow its request.
-    pub fn forget_last_command(&mut self) {
+    /// Forgets the finished requests of the terminals, so that the page does not present them as the user's.
+    pub fn forget_commands(&mut self) {
         self.before_last_command = None;
+        self.world.sim().trace().evict(&|t| t.client.is_user() && !t.is_open());
     }
 
     /// Stops sampling metrics, which speeds up a replay without a page.
