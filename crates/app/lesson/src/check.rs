@@ -120,7 +120,7 @@ fn stuck_at(player: &Player) -> Option<(u16, u16, String)> {
     Some((player.step(), unmet.map_or(0, |i| i as u16 + 1), reason))
 }
 
-/// Checks that the keys, fields and files that steps refer to exist after the solution has been played.
+/// Checks that the keys, fields, resources and files that steps refer to exist after the solution has been played.
 fn check_references(lesson: &Lesson, player: &Player, problems: &Diagnostics) {
     let session = player.engine.session();
     for (i, view) in lesson.steps.iter().enumerate().filter_map(|(i, s)| Some((i, s.view.as_ref()?))) {
@@ -129,6 +129,10 @@ fn check_references(lesson: &Lesson, player: &Player, problems: &Diagnostics) {
         }
         if !view.field.is_empty() && !session.probe().has_field(&view.key, &view.field) {
             problems.report(&format!("steps[{i}].stage.field"), format!("no object has {}", view.field));
+        }
+        if !view.cache.is_empty() && !session.probe().has_resource(&view.cache) {
+            let message = format!("there is no resource {}; name it as in deployments.apps", view.cache);
+            problems.report(&format!("steps[{i}].stage.cache"), message);
         }
         if !view.open.is_empty() && !session.probe().has_file(&view.open) {
             problems.report(&format!("steps[{i}].stage.open"), format!("there is no {}", view.open));

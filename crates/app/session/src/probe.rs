@@ -239,6 +239,11 @@ impl Probe<'_> {
         f(&*registry.ok_or_else(|| format!("the server doesn't have a resource type {resource:?}"))?)
     }
 
+    /// Reports whether a running API server has a resource, which is qualified as in `deployments.apps`.
+    pub fn has_resource(&self, resource: &str) -> bool {
+        self.with_registry(resource, None, |_| Ok(())).is_ok()
+    }
+
     /// Reports whether a file exists. `~/` is the home directory.
     pub fn has_file(&self, path: &str) -> bool {
         self.world.files().read(&cluster::home_path(path)).is_ok()

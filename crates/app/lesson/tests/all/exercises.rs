@@ -81,3 +81,14 @@ fn only_what_affects_a_grade_changes_the_version() {
         assert_ne!(digest(from, to), original, "{from}");
     }
 }
+
+#[test]
+fn a_step_must_name_a_cache_that_exists() {
+    let text = format!(
+        "{SMALLEST}  stage: {{view: cache, cache: replicasets}}\nsolution: [[kubectl create cm demo]]"
+    );
+    assert_eq!(
+        problems(&text),
+        ["line 9: steps[0].stage.cache: there is no resource replicasets; name it as in deployments.apps"]
+    );
+}
