@@ -12,7 +12,7 @@ import repair from "../../static/templates/repair.yaml";
 type Path = (string | number)[];
 
 const LANGUAGES = ["en", "ko", "ja"];
-const STYLE = { lineWidth: 0, indentSeq: false, flowCollectionPadding: false };
+const STYLE = { lineWidth: 0, indentSeq: false, flowCollectionPadding: false, doubleQuotedAsJSON: true };
 
 const keys = (path: string): Path => path.split(".").map((key) => (/^\d+$/.test(key) ? Number(key) : key));
 const isTranslated = (node: unknown) => isMap(node) && node.items.length > 0 && node.items.every(({ key }) => LANGUAGES.includes(String(key)));
@@ -66,7 +66,9 @@ class Exercise {
     return this.edit((doc) => {
       if (!solutions) for (const key of ["solution", "also", "refused", "note"]) doc.delete(key);
       if (!hints) for (let step = 0; step < this.count("steps"); step++) doc.deleteIn(["steps", step, "hints"]);
-      doc.comment = doc.commentBefore = doc.directives!.docStart = null;
+      doc.comment = doc.commentBefore = null;
+      // A document marker would split the assignment.
+      Object.assign(doc.directives!, { docStart: null, docEnd: false, yaml: { explicit: false, version: "1.1" } });
       visit(doc, { Node: (_, node) => void (node.comment = node.commentBefore = null) });
     });
   }
@@ -91,6 +93,7 @@ class Exercise {
 
 // Sets a value. Missing parents are created, and a list of lists is padded with empty ones.
 function put(doc: Document, path: Path, value: unknown) {
+  let inFlow = isMap(doc.contents) && doc.contents.flow;
   for (let depth = 1; depth < path.length; depth++) {
     const [at, key] = [path.slice(0, depth), path[depth]];
     const isList = typeof key === "number";
@@ -98,12 +101,18 @@ function put(doc: Document, path: Path, value: unknown) {
     if (!(isList ? isSeq(existing) : isMap(existing))) doc.setIn(at, doc.createNode(isList ? [] : {}));
     const parent = doc.getIn(at, true);
     if (isCollection(parent) && parent.items.length === 0) parent.flow = false;
+    inFlow ||= isCollection(parent) && parent.flow;
     while (isList && isSeq(parent) && parent.items.length < key) parent.add(new YAMLSeq());
   }
   const [old, node] = [doc.getIn(path, true), doc.createNode(value, { aliasDuplicateObjects: false })];
   if (isNode(old)) [node.comment, node.commentBefore] = [old.comment, old.commentBefore];
-  // A block scalar cannot hold every combination of leading and trailing white space.
-  if (isScalar(node) && typeof value === "string" && value.includes("\n") && /^\s|[ \t]\n*$/.test(value)) node.type = Scalar.QUOTE_DOUBLE;
+  // Quote what the library would not read back: punctuation in a flow collection, and white space around several lines.
+  const unsafe = inFlow ? /[^\p{L}\p{N} ]/u : /^\s[^]*\n|^\n|\n[^]*[ \t]\n*$|[ \t]\n+$/;
+  visit(node as Node, {
+    Scalar(_, scalar) {
+      if (typeof scalar.value === "string" && unsafe.test(scalar.value)) scalar.type = Scalar.QUOTE_DOUBLE;
+    },
+  });
   doc.setIn(path, node);
 }
 
