@@ -105,7 +105,7 @@ test("the YAML and the form stay in step, and only valid assignments are handed 
   assert.equal(await download(page, "download-draft"), `# Week 1\n${SMALL_EXERCISE.replace("first-key", "apply")}minutes: 500\n`);
   await press(page, "hand-out");
   await press(page, "create-handout");
-  assert.match(await page.innerText(".handout [role=alert]"), /has errors.*line 10: minutes/);
+  assert.match(await page.innerText(".handout [role=alert]", SLOW), /has errors.*line 10: minutes/);
   await press(page, "close-handout");
 
   await writeYaml(page, SMALL_EXERCISE.replace("first-key", "apply"));

@@ -95,9 +95,11 @@ fn step_tabs(form: &Form, step: usize, select: &Callback<usize>, recording: bool
     };
     html! {
         <fieldset class="step-tabs" disabled={recording} aria-label={t.s("exercise.steps")}>
-            { for (0..count).map(tab) }<span class="sp" />
-            { form.button("add-step", t.s("exercise.step.add"), add) }
-            if count > 1 { { form.remove(&name(step), remove) } }
+            { for (0..count).map(tab) }
+            <span class="row">
+                { form.button("add-step", t.s("exercise.step.add"), add) }
+                if count > 1 { { form.remove(&name(step), remove) } }
+            </span>
         </fieldset>
     }
 }

@@ -110,12 +110,15 @@ pub(super) fn handout(Props { t, drafts, resources, onclose }: &Props) -> Html {
     // The choice that was submitted last, and its outcome once there is one.
     let submitted = use_state(|| None::<(Choice, Option<Result<Rc<Assignment>, Refusal>>)>);
     let outcome = submitted.as_ref().filter(|(of, _)| *of == *choice).map(|(_, outcome)| outcome.as_ref());
-    let busy = matches!(outcome, Some(None));
+    let busy = matches!(*submitted, Some((_, None)));
 
     let create = {
         let (choice, submitted, tools, items) =
             ((*choice).clone(), submitted.setter(), tools.clone(), items.clone());
         move |_| {
+            if busy {
+                return;
+            }
             let (choice, submitted, tools) = (choice.clone(), submitted.clone(), tools.clone());
             let items = choice.items.iter().map(|index| items[*index].clone()).collect();
             submitted.set(Some((choice.clone(), None)));

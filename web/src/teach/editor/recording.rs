@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::fields::focus;
 use super::preview::{Cluster, Preview};
 use crate::host::exercise::Exercise;
 use crate::host::recorder;
@@ -60,6 +61,11 @@ pub fn use_recorder(
     // A restart or a rewind undoes the moves so far.
     use_effect_with((matches!(*state, State::Recording(_)), cluster.restored), |(recording, _)| {
         if *recording { recorder::start() } else { drop(recorder::stop()) }
+    });
+    use_effect_with(matches!(*state, State::Recording(_)) && preview.running, |started| {
+        if *started {
+            focus("[data-term='1'] textarea".into());
+        }
     });
     let start = {
         let (state, restart) = (state.setter(), preview.restart.clone());

@@ -77,7 +77,7 @@ pub(super) fn draft_bar(Props { t, drafts, resources }: &Props) -> Html {
     let index = |e: Event| e.target_unchecked_into::<HtmlSelectElement>().selected_index() as usize;
     let option = |selected: bool, index: usize, (id, title): &(String, String)| {
         let label = if title.is_empty() { t.s("exercise.untitled") } else { title };
-        html! { <option key={format!("{index}-{selected}")} value={id.clone()} {selected}>{ label }</option> }
+        html! { <option key={format!("{index}-{selected}")} value={id.clone()} {selected}>{ format!("{label} ({id})") }</option> }
     };
     let group = |range: std::ops::Range<usize>| {
         range.map(|i| option(i == *source, i, &sources[i].0)).collect::<Html>()
