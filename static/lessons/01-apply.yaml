@@ -40,19 +40,19 @@ steps:
       ko: "`kubectl apply -f dnsutils.yaml` 명령을 처음 실행하면 kubectl은 이 파드에 대해 어떤 요청을 보낼까요?"
       ja: "`kubectl apply -f dnsutils.yaml`を初めて実行すると、kubectlはこのPodについてどのリクエストを送るでしょうか。"
     options:
-    - en: One POST with the YAML
-      ko: POST 1건(본문은 YAML)
-      ja: POSTが1件(ボディはYAML)
     - en: A GET, then a POST of JSON with an annotation that is not in the file
       ko: GET, 그다음 POST(본문은 JSON, 파일에 없는 어노테이션이 붙음)
       ja: GETの次にPOST(ボディはJSONで、ファイルにないアノテーション付き)
+    - en: One POST with the YAML
+      ko: POST 1건(본문은 YAML)
+      ja: POSTが1件(ボディはYAML)
     - en: One PUT that creates or replaces the Pod
       ko: PUT 1건(없으면 생성, 있으면 교체)
       ja: PUTが1件(なければ作成し、あれば置き換える)
     - en: One PATCH
       ko: PATCH 1건
       ja: PATCHが1件
-    right: 2
+    right: 1
     why:
       en: >-
         kubectl first sends a GET to check whether the Pod exists.
@@ -281,7 +281,7 @@ steps:
     ko: "`sed -i /tier:/d dnsutils.yaml`, 그다음 `kubectl apply -f dnsutils.yaml`"
     ja: "`sed -i /tier:/d dnsutils.yaml`、続けて`kubectl apply -f dnsutils.yaml`"
 solution:
-- - answer: 2
+- - answer: 1
   - kubectl apply -f dnsutils.yaml
 - - continue
 - - kubectl get pod dnsutils -o yaml
@@ -293,7 +293,7 @@ solution:
   - kubectl apply -f dnsutils.yaml
 also:
 # apply from standard input, read the value from etcd, patch instead of label, edit the file
-- - answer: 1
+- - answer: 2
   - cat dnsutils.yaml | kubectl apply -f -
   - continue
   - etcdctl get /registry/pods/default/dnsutils --print-value-only | strings | grep Cluster
@@ -318,13 +318,13 @@ also:
 refused:
 # create also sends a POST, but no GET and no annotation
 - moves:
-  - answer: 1
+  - answer: 2
   - kubectl create -f dnsutils.yaml
   step: 1
   goal: 1
 # the annotation is not the stored Pod
 - moves:
-  - answer: 2
+  - answer: 1
   - kubectl apply -f dnsutils.yaml
   - continue
   - kubectl apply view-last-applied pod dnsutils
@@ -333,7 +333,7 @@ refused:
   goal: 1
 # the label is added through the manifest
 - moves:
-  - answer: 2
+  - answer: 1
   - kubectl apply -f dnsutils.yaml
   - continue
   - kubectl get pod dnsutils -o yaml
@@ -345,7 +345,7 @@ refused:
   goal: 1
 # recreating the Pod loses the owner label
 - moves:
-  - answer: 2
+  - answer: 1
   - kubectl apply -f dnsutils.yaml
   - continue
   - kubectl get pod dnsutils -o yaml
@@ -359,7 +359,7 @@ refused:
   goal: 1
 # the label is removed without the manifest, so the next apply would restore it
 - moves:
-  - answer: 2
+  - answer: 1
   - kubectl apply -f dnsutils.yaml
   - continue
   - kubectl get pod dnsutils -o yaml

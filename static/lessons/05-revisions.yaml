@@ -107,13 +107,13 @@ steps:
       ja: >-
         `/test/piyo2`はリビジョン{key("/test/piyo2").create_revision}で作成されました。このリビジョンで`/test/piyo`を読み込むと、何が返るでしょうか。
     options:
+    - {en: Its first value, ko: 처음에 쓴 값, ja: 最初に書いた値}
     - en: "Nothing: the revision belongs to `/test/piyo2`"
       ko: "아무것도 나오지 않음: `/test/piyo2` 키의 리비전이므로"
       ja: "何も返らない: `/test/piyo2`のリビジョンであるため"
-    - {en: Its first value, ko: 처음에 쓴 값, ja: 最初に書いた値}
     - {en: Its latest value, ko: 가장 나중에 쓴 값, ja: 最後に書いた値}
     - {en: An error, ko: 오류, ja: エラー}
-    right: 2
+    right: 1
     why:
       en: At that revision, `/test/piyo` had been written only once.
       ko: 이 리비전까지 `/test/piyo` 키에는 한 번만 썼습니다.
@@ -292,7 +292,7 @@ solution:
   - etcdctl put /test/piyo2 piyo2
   - etcdctl put /test/piyo3 piyo3
   - etcdctl put /test/piyo hoge
-- - answer: 2
+- - answer: 1
   - etcdctl get /test/piyo --rev=3
 - - etcdctl txn < two.txt
 - - etcdctl del /test/piyo
@@ -304,7 +304,7 @@ also:
 - - answer: 3
   - for k in piyo piyo2 piyo3; do etcdctl put /test/$k first; done
   - etcdctl put /test/piyo second
-  - answer: 1
+  - answer: 2
   - etcdctl get /test/piyo --rev=4 -w json
   - "printf '\\nput /test/b x\\nput /test/a y\\n\\n\\n' | etcdctl txn"
   - etcdctl del /test/piyo --prefix
@@ -341,7 +341,7 @@ refused:
   - etcdctl put /test/piyo2 piyo2
   - etcdctl put /test/piyo3 piyo3
   - etcdctl put /test/piyo hoge
-  - answer: 2
+  - answer: 1
   - etcdctl get /test/piyo --rev=3
   - etcdctl put /test/a one && etcdctl put /test/b two
   step: 3
@@ -353,7 +353,7 @@ refused:
   - etcdctl put /test/piyo2 piyo2
   - etcdctl put /test/piyo3 piyo3
   - etcdctl put /test/piyo hoge
-  - answer: 2
+  - answer: 1
   - etcdctl get /test/piyo --rev=3
   - etcdctl txn < two.txt
   - etcdctl put /test/piyo ''
@@ -367,7 +367,7 @@ refused:
   - etcdctl put /test/piyo2 piyo2
   - etcdctl put /test/piyo3 piyo3
   - etcdctl put /test/piyo hoge
-  - answer: 2
+  - answer: 1
   - etcdctl get /test/piyo --rev=3
   - etcdctl txn < two.txt
   - etcdctl del /test/piyo

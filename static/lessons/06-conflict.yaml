@@ -223,16 +223,16 @@ steps:
       ko: A와 B의 변경은 어떻게 될까요?
       ja: AさんとBさんの変更はどうなるでしょうか。
     options:
-    - en: "They are kept: 409 Conflict"
-      ko: "남음: 409 Conflict"
-      ja: "残る: 409 Conflict"
-    - en: "They are kept: the file is merged into the object"
-      ko: "남음: 파일이 오브젝트에 병합됨"
-      ja: "残る: ファイルがオブジェクトにマージされる"
     - en: "Both are lost: 200"
       ko: "둘 다 사라짐: 200"
       ja: "どちらも失われる: 200"
-    right: 3
+    - en: "They are kept: the file is merged into the object"
+      ko: "남음: 파일이 오브젝트에 병합됨"
+      ja: "残る: ファイルがオブジェクトにマージされる"
+    - en: "They are kept: 409 Conflict"
+      ko: "남음: 409 Conflict"
+      ja: "残る: 409 Conflict"
+    right: 1
     why:
       en: >-
         The file has no `resourceVersion`, so kubectl fetches the current one and adds it to the PUT. The check passes, and the file replaces the stored object.
@@ -336,7 +336,7 @@ solution:
 - - kubectl get cm cm -o yaml > b.yaml
   - "sed -i 's/size: \"3\"/size: \"5\"/' b.yaml"
   - kubectl replace -f b.yaml
-- - answer: 3
+- - answer: 1
   - kubectl replace -f cm.yaml
 - - kubectl patch cm cm --patch-file color.yaml
   - kubectl patch cm cm --patch-file size.yaml
@@ -351,7 +351,7 @@ also:
   - kubectl apply -f b.yaml
   - continue
   - "kubectl patch cm cm --type merge -p '{\"data\":{\"size\":\"4\"}}'"
-  - answer: 1
+  - answer: 3
   - kubectl apply -f cm.yaml
   - "kubectl patch cm cm -p 'data: {color: red}'"
   - "kubectl patch cm cm --type json -p '[{\"op\":\"replace\",\"path\":\"/data/size\",\"value\":\"4\"}]'"
@@ -412,7 +412,7 @@ refused:
   - kubectl replace -f b.yaml
   - continue
   - "kubectl get cm cm -o yaml | sed 's/size: \"3\"/size: \"5\"/' | kubectl replace -f -"
-  - answer: 3
+  - answer: 1
   - kubectl replace -f cm.yaml
   - kubectl replace -f color.yaml
   - kubectl replace -f size.yaml

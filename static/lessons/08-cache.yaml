@@ -285,19 +285,19 @@ steps:
       ko: 링 버퍼에 남아 있지 않은 오래된 리비전부터 워치를 요청하면 클라이언트는 무엇을 받을까요?
       ja: リングバッファーに残っていない古いリビジョンからWatchを要求すると、クライアントは何を受け取るでしょうか。
     options:
-    - en: The missing events, read from etcd
-      ko: 누락된 워치 이벤트(etcd에서 읽음)
-      ja: 不足分のWatchイベント(etcdから読み込む)
     - en: "Status 200, then an event of type `ERROR` with code 410"
       ko: "상태 코드 200, 그다음 코드 410이 담긴 `ERROR` 워치 이벤트"
       ja: "ステータス200、続けてコード410の`ERROR`イベント"
+    - en: The missing events, read from etcd
+      ko: 누락된 워치 이벤트(etcd에서 읽음)
+      ja: 不足分のWatchイベント(etcdから読み込む)
     - en: Status 410 and no stream
       ko: 상태 코드 410, 스트림 없음
       ja: ステータス410。ストリームは始まらない
     - en: Only future changes
       ko: 앞으로의 변경만
       ja: 今後の変更だけ
-    right: 2
+    right: 1
     why:
       en: >-
         kube-apiserver accepts the watch, then sends the error in the stream.
@@ -349,7 +349,7 @@ solution:
 - - {terminal: 2, line: kubectl get pods -w, wait: false}
   - {sleep: 1s}
   - kubectl label pod dnsutils tier=test
-- - answer: 2
+- - answer: 1
   - "echo '# again' >> /etc/kubernetes/manifests/kube-apiserver.yaml"
   - {sleep: 5s}
   - kubectl get --raw '/api/v1/pods?watch=1&resourceVersion=1&timeoutSeconds=1'
@@ -364,7 +364,7 @@ also:
   - kubectl get --raw /api/v1/configmaps
   - kubectl get --raw '/api/v1/namespaces/default/pods?watch=1&timeoutSeconds=2'
   - kubectl annotate pod dnsutils note=hoge
-  - answer: 1
+  - answer: 2
   - for i in $(seq 90); do kubectl label pod dnsutils n=$i --overwrite; done > /dev/null
   - {sleep: 80s}
   - for i in $(seq 30); do kubectl label pod dnsutils n=x$i --overwrite; done > /dev/null

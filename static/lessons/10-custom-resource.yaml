@@ -104,19 +104,19 @@ steps:
         어떤 키에 어떤 형식으로 저장될까요?
       ja: "`my-cron`は、グループ`stable.example.com`、バージョン`v1`の`CronTab`で、名前空間は`default`です。どのキーに、どの形式で保存されるでしょうか。"
     options:
-    - en: "`/registry/crontabs/default/my-cron`, protobuf"
-      ko: "`/registry/crontabs/default/my-cron`, protobuf"
-      ja: "`/registry/crontabs/default/my-cron`、protobuf"
     - en: "`/registry/stable.example.com/crontabs/default/my-cron`, JSON"
       ko: "`/registry/stable.example.com/crontabs/default/my-cron`, JSON"
       ja: "`/registry/stable.example.com/crontabs/default/my-cron`、JSON"
+    - en: "`/registry/crontabs/default/my-cron`, protobuf"
+      ko: "`/registry/crontabs/default/my-cron`, protobuf"
+      ja: "`/registry/crontabs/default/my-cron`、protobuf"
     - en: "`/registry/stable.example.com/v1/crontabs/default/my-cron`, JSON"
       ko: "`/registry/stable.example.com/v1/crontabs/default/my-cron`, JSON"
       ja: "`/registry/stable.example.com/v1/crontabs/default/my-cron`、JSON"
     - en: "`/registry/customresources/default/my-cron`, protobuf"
       ko: "`/registry/customresources/default/my-cron`, protobuf"
       ja: "`/registry/customresources/default/my-cron`、protobuf"
-    right: 2
+    right: 1
     why:
       en: >-
         The key contains the API group, but not the version.
@@ -332,7 +332,7 @@ steps:
     ko: "`kubectl apply -f crd-v2.yaml`, 그다음 `kubectl get crontab my-cron -o json | kubectl replace -f -`"
     ja: "`kubectl apply -f crd-v2.yaml`、続けて`kubectl get crontab my-cron -o json | kubectl replace -f -`"
 solution:
-- - answer: 2
+- - answer: 1
   - kubectl apply -f crd.yaml
   - kubectl wait --for=condition=Established crd/crontabs.stable.example.com
   - kubectl apply -f my-cron.yaml
@@ -346,7 +346,7 @@ solution:
   - kubectl get crontab my-cron -o json | kubectl replace -f -
 also:
 # read by prefix, and rewrite by labelling
-- - answer: 1
+- - answer: 2
   - kubectl create -f crd.yaml
   - {sleep: 5s}
   - kubectl create -f my-cron.yaml
@@ -361,13 +361,13 @@ also:
 refused:
 # the kind is not defined
 - moves:
-  - answer: 1
+  - answer: 2
   - kubectl apply -f my-cron.yaml
   step: 1
   goal: 1
 # the key has no group, and kubectl does not show the stored value
 - moves:
-  - answer: 1
+  - answer: 2
   - kubectl apply -f crd.yaml
   - {sleep: 3s}
   - kubectl apply -f my-cron.yaml
@@ -377,7 +377,7 @@ refused:
   goal: 1
 # the Deployment's key has no group
 - moves:
-  - answer: 2
+  - answer: 1
   - kubectl apply -f crd.yaml
   - {sleep: 3s}
   - kubectl apply -f my-cron.yaml
@@ -389,7 +389,7 @@ refused:
   goal: 2
 # an unchanged apply and a read write nothing
 - moves:
-  - answer: 2
+  - answer: 1
   - kubectl apply -f crd.yaml
   - {sleep: 3s}
   - kubectl apply -f my-cron.yaml

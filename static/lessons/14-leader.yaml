@@ -136,19 +136,19 @@ steps:
         리더 선출이 끝난 뒤에도 파드가 있을까요?
       ja: Podを保存しているのは、リーダーとフォロワー1台だけです。リーダーがクラッシュし、3台目のメンバーが再起動します。リーダー選出のあとも、Podは存在するでしょうか。
     options:
-    - en: It depends on which member wins
-      ko: 어느 멤버가 선출되느냐에 따라 다름
-      ja: どちらが選出されるかによる
-    - en: Only after the crashed leader restarts
-      ko: 강제 종료된 리더가 재시작된 뒤에만 있음
-      ja: クラッシュしたリーダーが再起動すれば存在する
     - en: "Yes: only the follower that has it can win"
       ko: "있음: 파드가 있는 팔로워만 리더가 될 수 있으므로"
       ja: "存在する: Podを持つフォロワーしか選出されないため"
+    - en: Only after the crashed leader restarts
+      ko: 강제 종료된 리더가 재시작된 뒤에만 있음
+      ja: クラッシュしたリーダーが再起動すれば存在する
+    - en: It depends on which member wins
+      ko: 어느 멤버가 선출되느냐에 따라 다름
+      ja: どちらが選出されるかによる
     - en: "No: it was not stored on all three members"
       ko: "없음: 멤버 3개에 모두 저장되지 않았으므로"
       ja: "存在しない: 3台すべてには保存されていないため"
-    right: 3
+    right: 1
     why:
       en: >-
         A member does not vote for a candidate whose log is behind its own.
@@ -328,7 +328,7 @@ solution:
 - - {fault: crash, member: m3}
 - - answer: 2
   - kubectl apply -f dnsutils.yaml
-- - answer: 3
+- - answer: 1
   - {fault: crash, member: leader}
   - {fault: restart, member: m3}
   - {sleep: 5s}
@@ -345,7 +345,7 @@ also:
 - - {fault: crash, member: m2}
   - answer: 1
   - kubectl create -f dnsutils.yaml
-  - answer: 1
+  - answer: 3
   - {fault: crash, member: leader}
   - {fault: restart, member: m2}
   - kubectl get pods
@@ -371,7 +371,7 @@ refused:
   - {fault: crash, member: m3}
   - answer: 2
   - kubectl apply -f dnsutils.yaml
-  - answer: 3
+  - answer: 1
   - etcdctl move-leader 9e737febb6b99eee
   - kubectl get pods
   step: 3
@@ -392,7 +392,7 @@ refused:
   - {fault: crash, member: m3}
   - answer: 2
   - kubectl apply -f dnsutils.yaml
-  - answer: 3
+  - answer: 1
   - {fault: crash, member: leader}
   - {fault: restart, member: m3}
   - {sleep: 5s}
@@ -406,7 +406,7 @@ refused:
   - {fault: crash, member: m3}
   - answer: 2
   - kubectl apply -f dnsutils.yaml
-  - answer: 3
+  - answer: 1
   - {fault: crash, member: leader}
   - {fault: restart, member: m3}
   - {sleep: 5s}

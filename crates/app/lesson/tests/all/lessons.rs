@@ -45,6 +45,18 @@ fn lessons_are_valid_4() {
 }
 
 #[test]
+fn correct_options_are_balanced() {
+    let parse = |file| lesson::Lesson::parse(&std::fs::read_to_string(file).expect("a lesson is text"));
+    let steps = files().into_iter().flat_map(|file| parse(file).expect("a valid lesson").steps);
+    let correct: Vec<u16> = steps.filter_map(|step| Some(step.predict?.right)).collect();
+    for position in 1..=6 {
+        let (n, all) = (correct.iter().filter(|right| **right == position).count(), correct.len());
+        let balanced = n * 2 <= all && (position > 3 || n * 100 >= all * 15);
+        assert!(balanced, "option {position} is correct in {n} of {all} questions");
+    }
+}
+
+#[test]
 fn template_is_valid() {
     let text = include_str!("../../new.yaml").replace("id: NAME", "id: new");
     assert_eq!(lesson::check::check(&text, Rules::Strict), []);
