@@ -1,16 +1,17 @@
-// Plays each lesson's solution in the page in every language, two of them by keyboard only. Each listed wrong answer is tried,
-// rejected and undone. The lessons are split over two test files so that they run in parallel.
+// Plays a sample of the lessons in the page, in every language; the native tests play them all. Each listed wrong answer is tried,
+// rejected and undone. The sample is split over two test files so that they run in parallel.
 
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import { parse } from "yaml";
-import { clock, close, enter, launch, open, soon, speed, step, terminal, withOptions } from "./browser.mjs";
+import { clock, close, enter, launch, open, soon, terminal, withOptions } from "./browser.mjs";
 
 const DIR = new URL("../../static/lessons/", import.meta.url);
-export const LESSONS = await Promise.all(
+const LESSONS = await Promise.all(
   (await readdir(DIR)).filter((name) => name.endsWith(".yaml")).sort().map(async (name) => parse(await readFile(new URL(name, DIR), "utf8"))),
 );
+export const lessonById = (id) => LESSONS.find((lesson) => lesson.id === id);
 
 before(launch);
 after(close);
@@ -33,6 +34,13 @@ async function idle(page, n) {
   await page.waitForFunction((n) => /\$ $/.test(document.querySelector(`[data-term="${n}"]`)?.terminalText?.().trimEnd() + " "), n, { timeout: 60_000, polling: 50 });
 }
 
+// Selects an API server by its number or by the name of its process.
+async function selectServer(page, server, keys) {
+  const n = Number(/\d$/.exec(server)?.[0] ?? 1);
+  await press(page, `.api-servers .seg button:nth-child(${n})`, keys);
+  await page.waitForSelector(`.api-servers .seg button:nth-child(${n})[aria-pressed="true"]`);
+}
+
 export async function play(page, move, keys) {
   if (move === "continue") {
     await page.waitForSelector('.lesson [data-do="on"]:not([disabled])');
@@ -51,13 +59,24 @@ export async function play(page, move, keys) {
   } else if ("line" in move) {
     await enter(page, move.terminal ?? 1, move.line);
     if (move.wait !== false) await idle(page, move.terminal ?? 1);
-  } else if ("fault" in move) {
+  } else if (move.member?.startsWith("kube-apiserver")) {
+    await press(page, "[data-view=overview]", keys);
+    await selectServer(page, move.member, keys);
+    await press(page, `.api-servers [data-fault="${move.fault}"]`, keys);
+    await page.waitForSelector(`.api-servers [data-fault="${move.fault}"]`, { state: "detached" });
+  } else if ((move.hold ?? move.release) === "reflector") {
+    await press(page, "[data-view=cache]", keys);
+    if (move.process) await selectServer(page, move.process, keys);
+    await press(page, '[data-do="hold-reflector"]', keys);
+    await page.waitForSelector(`[data-do="hold-reflector"][aria-pressed="${"hold" in move}"]`);
+  } else if ("member" in move) {
     await press(page, "[data-view=raft]", keys);
     const member = move.member === "leader" ? await page.locator('.mem[data-role="leader"]').getAttribute("data-member") : move.member;
     await press(page, `.mem[data-member="${member}"] .disc`, keys);
     await press(page, `[data-do="${move.fault}-${member}"]`, keys);
   } else if ("encryption" in move) {
     await press(page, "[data-view=encryption]", keys);
+    if (move.server) await selectServer(page, move.server, keys);
     await press(page, ".enc .seg button:nth-child(2)", keys);
     await page.waitForSelector('[data-do="encryption-on"],[data-do="encryption-edit"]');
     if (await page.locator('[data-do="encryption-edit"][aria-pressed="false"]').count()) await press(page, '[data-do="encryption-edit"]', keys);
@@ -121,11 +140,10 @@ async function again(page, keys) {
   await hasten(page);
 }
 
-// Defines tests for the given lessons. Each runs in every language, with its wrong answers divided among the languages.
-export function lessons(from, to) {
-  for (const [i, lesson] of [...LESSONS.entries()].slice(from - 1, to)) {
-    const keys = i < 2;
-    test(`lesson ${i + 1}, ${lesson.id}${keys ? ", by keyboard" : ""}`, async (t) => {
+// Defines tests for the lessons with these IDs. Each runs in every language, with its wrong answers divided among the languages.
+export function lessons(ids, { keys = false } = {}) {
+  for (const lesson of ids.map(lessonById)) {
+    test(`lesson ${lesson.id}${keys ? ", by keyboard" : ""}`, async (t) => {
       const { page, context, errors } = await begin(lesson, "en-US", keys);
       for (const [turn, lang] of ["en", "ko", "ja"].entries()) {
         await t.test(lang, async () => {

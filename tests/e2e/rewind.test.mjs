@@ -54,7 +54,7 @@ test("a link opens a built-in or custom lesson", async () => {
   await page.click('[data-do="share"]');
   const link = () => page.getAttribute("[data-link]", "data-link", { timeout: 1000 });
   await soon(async () => assert.match(await link(), /#lesson=revisions$/));
-  const packed = await page.evaluate(async () => etcdscope.pack((await etcdscope.lessons())[2].replace("id: revisions", "id: mine")));
+  const packed = await page.evaluate(async () => etcdscope.pack((await etcdscope.lessons()).find((text) => text.includes("\nid: revisions\n")).replace("id: revisions", "id: mine")));
   const place = page.url().split("#")[0];
   await page.goto("about:blank");
   await page.goto(`${place}#pack=${packed}`);

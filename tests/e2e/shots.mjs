@@ -79,7 +79,7 @@ const STATES = Object.entries({
   },
   lesson: async (page) => {
     await page.locator("body").press("l");
-    await page.locator("[data-lesson]").nth(1).click();
+    await page.click('[data-lesson="bytes"]');
     await page.waitForSelector(".lesson-progress", { state: "attached" });
   },
 });

@@ -33,6 +33,19 @@ const settled = worker.started.then(() => new Promise((done) => setTimeout(done,
 const pageJs = document.getElementById("page-js") as Href;
 const offline = pageJs !== null && "serviceWorker" in navigator;
 
+// Defined by `cargo xtask`: the file that holds every lesson in static/lessons.
+declare const LESSONS_FILE: string;
+let lessons: Promise<string[]> | undefined;
+
+// Downloads the built-in lessons once. After a failure, the next call tries again.
+const loadLessons = () =>
+  (lessons ??= fetch(new URL(LESSONS_FILE, import.meta.url))
+    .then((response) => response.json() as Promise<string[]>)
+    .catch((why) => {
+      lessons = undefined;
+      throw why;
+    }));
+
 const api = {
   // Messages from and to worker.ts.
   listen: (listener: (message: Message) => void) => worker.listen(listener),
@@ -86,20 +99,7 @@ const api = {
   editor(host: HTMLElement, text: string, hooks: EditorHooks): Promise<Editor> {
     return lazy(import("./editor")).then((m) => m.open(host, text, hooks));
   },
-  async lessons(): Promise<string[]> {
-    const all = await lazy(Promise.all([
-      import("../../static/lessons/01-apply.yaml"),
-      import("../../static/lessons/03-bytes.yaml"),
-      import("../../static/lessons/05-revisions.yaml"),
-      import("../../static/lessons/06-conflict.yaml"),
-      import("../../static/lessons/12-encryption.yaml"),
-      import("../../static/lessons/08-cache.yaml"),
-      import("../../static/lessons/14-leader.yaml"),
-      import("../../static/lessons/10-custom-resource.yaml"),
-    ]));
-    return all.map((m) => m.default);
-  },
-  exerciseTools: () => lazy(import("./exercise")).then((m) => m.tools),
+  lessons: () => lazy(loadLessons()),
   // Compression of text for URLs.
   pack: (text: string) => lazy(import("./input-log")).then((m) => m.pack(new TextEncoder().encode(text))),
   unpack: (packed: string) =>
@@ -135,6 +135,9 @@ const api = {
 
 export type Api = typeof api;
 (globalThis as unknown as { etcdscope: Api }).etcdscope = api;
+
+// A linked lesson downloads alongside the engine.
+if (api.param("lesson")) loadLessons().catch(() => undefined);
 
 // Release the storage lock promptly: after a reload, the next page waits for it.
 addEventListener("pagehide", (e) => e.persisted || worker.terminate());

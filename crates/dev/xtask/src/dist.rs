@@ -97,15 +97,25 @@ fn esbuild(args: &[&str]) -> Command {
     command
 }
 
-/// Writes the engine and the scripts that load it to `out`. `entry_names` is an esbuild name template.
+/// Writes the engine, the lessons and the scripts that load them to `out`. `entry_names` is an esbuild name template.
 fn write_engine_and_scripts(options: Options, out: &Path, entry_names: &str) -> Result {
     let engine = sh::read(&options.engine())?;
     run(esbuild(&["web/js/boot.ts", "web/js/worker.ts", "--format=esm", "--splitting"])
         .args(["--loader:.yaml=text", "--chunk-names=[name]-[hash]", "--legal-comments=none"])
         .arg(format!("--define:ENGINE_FILE={:?}", write_hashed(out, "engine.wasm", &engine)?))
+        .arg(format!("--define:LESSONS_FILE={:?}", write_hashed(out, "lessons.json", lessons()?)?))
         .arg(format!("--define:ENGINE_SIZE={}", engine.len()))
         .arg(format!("--entry-names={entry_names}"))
         .arg(format!("--outdir={}", out.display())))
+}
+
+/// Returns the files in `static/lessons` as a JSON array of strings, in the order of their names.
+fn lessons() -> Result<String> {
+    let mut files = sh::files(&root().join("static/lessons"));
+    files.retain(|path| path.extension().is_some_and(|e| e == "yaml"));
+    files.sort();
+    let texts = files.iter().map(|path| sh::read_text(path)).collect::<Result<Vec<_>>>()?;
+    Ok(serde_json::Value::from(texts).to_string())
 }
 
 /// Concatenates and minifies our style sheets and xterm's.

@@ -1,0 +1,3 @@
+import { lessons } from "./lessons.mjs";
+
+lessons(["encryption", "leader", "one-server-fails"]);
