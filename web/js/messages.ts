@@ -20,9 +20,10 @@ export type Request =
   | { type: "replay"; boot: Bytes; log: Bytes; start: [event: number, inputs: number] }
   | { type: "preview"; boot: Bytes; log?: Bytes }
   | { type: "leave-guest" }
-  | { type: "export-result"; learner: string }
-  | { type: "load-progress" }
-  | { type: "export-progress" }
+  | { type: "export-result"; learner: string; assignment: Bytes[] }
+  | { type: "load-progress"; boots: Bytes[] }
+  | { type: "export-progress"; learner: string }
+  | { type: "clear-progress" }
   | { type: "import-progress"; bytes: Bytes }
   | ({ type: "start" } & StartOptions)
   // The page has painted `count` responses and wants background updates at most every `interval` ms.
@@ -56,7 +57,7 @@ export type Message =
   | { type: "share-link"; payload: string }
   | { type: "share-lesson"; boot: Bytes }
   | { type: "share-unavailable" }
-  | { type: "progress"; lessons: LessonProgress[] }
+  | { type: "progress"; lessons: (LessonProgress | null)[]; running?: RunningLesson }
   | { type: "progress-imported"; count: number }
   | { type: "notice"; kind: NoticeKind; detail: string };
 
@@ -69,8 +70,13 @@ export type Compiled = { type: "compiled"; module: WebAssembly.Module };
 
 export type Cause = "update" | "started" | "replaying" | "rewound";
 
+export interface RunningLesson {
+  index?: number;
+  firstTries: unknown[];
+  behind: boolean;
+}
+
 export interface LessonProgress {
-  id: string;
   done: number;
   steps: number;
 }

@@ -3,7 +3,6 @@
 import { type JobOutcome, type JobRequest, type Request, errorMessage } from "./messages";
 import { isInput, isTerminalInput, isTerminalSetup } from "./worker/commands";
 import { Engine, OP } from "./worker/engine";
-import { exportProgress, exportResult, importProgress, loadProgress } from "./worker/lessons";
 import { Outbox } from "./worker/outbox";
 import { share } from "./worker/share";
 import { Startup } from "./worker/startup";
@@ -22,12 +21,6 @@ onmessage = ({ data: request }: MessageEvent<Request | JobRequest>) => {
       return startup.retryDownload();
     case "acknowledge":
       return outbox.acknowledge(request.count, request.interval);
-    case "load-progress":
-      return loadProgress(outbox);
-    case "export-progress":
-      return exportProgress(outbox);
-    case "import-progress":
-      return importProgress(outbox, request.bytes);
     case "command": {
       // The page opens its terminals and subscribes again when the cluster starts, so only other inputs wait for it.
       const waits = isInput(request.bytes) && !isTerminalInput(request.bytes);
@@ -46,12 +39,14 @@ function runJob({ module, bytes }: JobRequest): JobOutcome {
   }
 }
 
-type ClusterRequest = Exclude<Request, { type: "start" | "retry-download" | "acknowledge" | `${string}-progress` }>;
+type ClusterRequest = Exclude<Request, { type: "start" | "retry-download" | "acknowledge" }>;
 
 function dispatch(supervisor: Supervisor, request: ClusterRequest): void {
-  const { timeline, runner } = supervisor;
+  const { timeline, runner, lessons } = supervisor;
   const guarded = (work: () => void) => supervisor.guarded(work);
-  const switching = (work: Promise<void>) => void work.catch((error) => outbox.notice("rejected", errorMessage(error)));
+  const switching = (work: Promise<unknown>) => void work.catch((error) => outbox.notice("rejected", errorMessage(error)));
+  // Saving is throttled, and stops while an earlier moment is shown.
+  if (supervisor.guest === "lesson" && ["rewind", "rewind-to-revision", "undo"].includes(request.type)) switching(lessons.save());
   switch (request.type) {
     case "command":
       // Opening or resizing a terminal is an input, which would discard the rest of the learner's work.
@@ -82,7 +77,15 @@ function dispatch(supervisor: Supervisor, request: ClusterRequest): void {
     case "export-cluster":
       return guarded(() => supervisor.exportCluster());
     case "export-result":
-      return guarded(() => exportResult(outbox, timeline, request.learner));
+      return switching(lessons.exportResult(request.learner, request.assignment));
+    case "load-progress":
+      return switching(lessons.list(request.boots));
+    case "export-progress":
+      return switching(lessons.exportProgress(request.learner));
+    case "import-progress":
+      return switching(lessons.importProgress(request.bytes));
+    case "clear-progress":
+      return switching(supervisor.clearProgress());
     case "share":
       return guarded(() => share(outbox, supervisor));
     default:

@@ -91,6 +91,7 @@ fn frame(props: &Props) -> Html {
     effects::following::use_following(&ui, &session, &view);
     effects::scenario::use_scenario(&ui, &session, &view);
     effects::editor::use_documents(&ui, &session, &view, own);
+    effects::course::use_course(&ui, &session, &view);
     effects::lesson::use_lifecycle(&ui, &session, &view);
 
     // Bytes can show another object than the editor does, and then colours that object's fields.
@@ -111,6 +112,8 @@ fn frame(props: &Props) -> Html {
     let replay = view.replay(session.began);
     // The step of a replay is wherever the learner was.
     let reading = view.lesson_step.clone().filter(|_| replay.is_none());
+    let course =
+        (replay.is_none() && view.teach.is_none() && !session.preview).then(|| session.course.clone());
     html! {
         <ContextProvider<Glossary> context={glossary}><ContextProvider<Ptr<Slots>> context={slots}>
             <div class={classes!("app", layout.classes(), session.looking_back().then_some("past"), (session.ran.mode == protocol::Mode::Paused).then_some("paused"), view.teach.map(|tab| format!("teach-{}", tab.id())))} style={layout.style()}
@@ -125,10 +128,10 @@ fn frame(props: &Props) -> Html {
                 if let Some(panel) = view.panel {
                     <Sheet ui={ui.clone()} {panel} word={view.word.clone()} link={session.link.clone()}
                         files={html! { <FileList ui={ui.clone()} view={view.clone()} entries={session.files.clone()} /> }}
-                        lessons={html! { <LessonList ui={ui.clone()} world={session.began} list={session.lessons.clone()} reached={session.reached.clone()} taken={session.taken} /> }} />
+                        lessons={html! { <LessonList ui={ui.clone()} course={session.course.clone()} summaries={session.lessons.clone()} taken={session.taken} /> }} />
                 }
                 if let Some(lesson) = session.lesson.clone() {
-                    <LessonPanel ui={ui.clone()} {lesson} {reading} view_kind={view.view_kind} terminal_idle={!session.busy(1)} />
+                    <LessonPanel ui={ui.clone()} {lesson} {reading} {course} view_kind={view.view_kind} terminal_idle={!session.busy(1)} />
                 }
                 <Teach ui={ui.clone()} tab={view.teach} cluster={session.began} narrow={layout.narrow} />
                 <ExerciseEditor ui={ui.clone()} visible={mode == Mode::Editor} cluster={Cluster::of(&session)} />

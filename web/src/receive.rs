@@ -7,6 +7,7 @@ use crate::actions::lesson;
 use crate::components::{editor, terminals};
 use crate::host;
 use crate::host::messages::{Cause, Message, NoticeKind, Response};
+use crate::state::course::CourseAction;
 use crate::state::session::{Notice, Session, SessionAction};
 
 type Dispatcher = UseReducerDispatcher<Session>;
@@ -58,7 +59,9 @@ fn receive(session: &Dispatcher, message: Message) {
         }
         Message::ShareLesson { boot } => lesson::share(session.clone(), &boot),
         Message::ShareUnavailable => session.dispatch(SessionAction::Linked(None)),
-        Message::Progress { lessons } => session.dispatch(SessionAction::Reached(lessons)),
+        Message::Progress { lessons, running } => {
+            session.dispatch(SessionAction::Course(CourseAction::Progress(lessons, running)))
+        }
         Message::ProgressImported { count } => session.dispatch(SessionAction::Progressed(count)),
         Message::Notice { kind, detail } => notify(session, kind, detail),
     }

@@ -4,11 +4,12 @@
 import type { Bytes } from "../messages";
 
 const COMMAND = { input: 0, view: 1, run: 2 };
-const INPUT = { termLine: 2, writeFile: 6 };
+const INPUT = { termLine: 2, writeFile: 6, lesson: 12 };
 const VIEW = { follow: 3 };
 const RUN = { pause: 0, go: 1 };
 
 export const isInput = (command: Bytes) => command[0] === COMMAND.input;
+export const isLessonAction = (command: Bytes) => isInput(command) && command[1] === INPUT.lesson;
 export const isView = (command: Bytes) => command[0] === COMMAND.view;
 export const isFollow = (command: Bytes) => isView(command) && command[1] === VIEW.follow;
 

@@ -1,10 +1,11 @@
-// Produces the running lesson's result file, and saves, resumes, exports and imports lesson progress.
+// Saves, resumes, reports, exports and imports the learner's results. A replay or a preview is never recorded.
 
-import { decodeLog, encodeLog } from "../input-log";
-import { type Bytes, errorMessage } from "../messages";
-import { EngineError, OP } from "./engine";
+import { type LoggedInput, decodeLog, encodeLog } from "../input-log";
+import { type Bytes, type LessonProgress, errorMessage } from "../messages";
+import { Engine, EngineError, OP } from "./engine";
 import type { Outbox } from "./outbox";
 import * as progress from "./progress";
+import type { RunningCluster } from "./saver";
 import type { Timeline } from "./timeline";
 
 function lengthPrefixed(text: string): number[] {
@@ -12,60 +13,146 @@ function lengthPrefixed(text: string): number[] {
   return [...new Uint8Array(new Uint32Array([bytes.length]).buffer), ...bytes];
 }
 
-function resultFile(timeline: Timeline, learner: string, firstTries: unknown[] = []): Bytes {
-  const head = [...lengthPrefixed(learner), ...lengthPrefixed(JSON.stringify(firstTries))];
-  const inputs = encodeLog([], timeline.run().inputs);
+// Returns the engine's result. The first tries are added when it is stored, and the learner's name when it is exported.
+function resultOf(engine: Engine, log: LoggedInput[]): progress.Result {
+  const head = [...lengthPrefixed(""), ...lengthPrefixed("[]")];
+  const inputs = encodeLog([], log);
   const body = new Uint8Array(head.length + inputs.length);
   body.set(head);
   body.set(inputs, head.length);
-  return timeline.engine.query(OP.result, body);
+  return progress.parse(engine.query(OP.result, body));
 }
 
-const parse = (file: Bytes): progress.Result => JSON.parse(new TextDecoder().decode(file));
-const report = (outbox: Outbox, all: progress.Progress) => outbox.post({ type: "progress", lessons: progress.summary(all) });
+// The length and the 32-bit FNV-1a hash of a boot message.
+const hash = (boot: Bytes) => `${boot.length}-${boot.reduce((h, byte) => Math.imul(h ^ byte, 0x01000193), 0x811c9dc5) >>> 0}`;
 
-export function exportResult(outbox: Outbox, timeline: Timeline, learner: string) {
-  const bytes = resultFile(timeline, learner);
-  // Include the learner's name, because a teacher collects many files.
-  const name = `${parse(bytes).lesson.id}-${learner}`.replace(/[^\p{L}\p{N}]+/gu, "-").replace(/-$/, "");
-  outbox.post({ type: "file", name: `${name}.json`, bytes });
-}
+// Reports whether the text of an exercise seems to declare the ID of a stored result.
+const hasStoredId = (all: progress.Progress, text: string) =>
+  all.entries.some(({ result }) => new RegExp(`\\bid["']?\\s*:\\s*["']?${result.lesson.id}(?![a-z0-9-])`).test(text));
 
-// Saves the running lesson's progress, if storage is available.
-export async function saveProgress(outbox: Outbox, timeline: Timeline) {
-  const all = await progress.merge([parse(resultFile(timeline, ""))], { replaceTies: true }).catch(() => undefined);
-  if (all) report(outbox, all);
-}
+export class Lessons {
+  // The exercises whose progress the page shows.
+  private listed: { boot: Bytes; hash: string; text: string }[] = [];
+  private reported = "";
+  private attempt: { timeline: Timeline; id: number; hash: string } | undefined;
 
-// Replays the stored progress of the lesson that has just started, unless it is finished or the lesson or engine has changed.
-export function resumeLesson(outbox: Outbox, timeline: Timeline, all: progress.Progress) {
-  const { lesson } = parse(resultFile(timeline, ""));
-  const stored = all[lesson.id];
-  if (!stored || progress.finished(stored)) return;
-  if (stored.lesson.digest !== lesson.digest) return outbox.notice("lesson-restarted");
-  try {
-    timeline.replayRun(decodeLog(timeline.engine.query(OP.open, new TextEncoder().encode(JSON.stringify(stored)))).runs[0]);
-  } catch (error) {
-    if (!(error instanceof EngineError)) throw error;
-    outbox.notice("lesson-restarted", error.message);
+  constructor(
+    private readonly module: WebAssembly.Module,
+    private readonly outbox: Outbox,
+    private readonly cluster: RunningCluster,
+  ) {}
+
+  // Stores the running lesson's state, unless an earlier moment is shown. Returns all progress.
+  async save(): Promise<progress.Progress> {
+    const running = this.running();
+    if (!running || running.timeline.inPast) return progress.load();
+    const result = resultOf(running.timeline.engine, running.timeline.run().inputs);
+    const all = await progress.change((all) => {
+      all.versions[running.hash] = progress.versionOf(result);
+      progress.add(all, result, running.id);
+    });
+    this.report(all);
+    return all;
   }
-}
 
-export async function loadProgress(outbox: Outbox) {
-  const all = await progress.load().catch(() => undefined);
-  if (all) report(outbox, all);
-}
+  // Replays the stored result of the lesson that has just started, unless it is finished or from another build.
+  resume(all: progress.Progress) {
+    const { timeline } = this.cluster;
+    const stored = progress.find(all, progress.versionOf(resultOf(timeline.engine, [])))?.result;
+    try {
+      if (stored && !progress.finished(stored)) timeline.replayRun(decodeLog(timeline.engine.query(OP.open, progress.serialize(stored))).runs[0]);
+    } catch (error) {
+      if (!(error instanceof EngineError)) throw error;
+      this.outbox.notice("lesson-restarted", error.message);
+    }
+    void this.save();
+  }
 
-export async function exportProgress(outbox: Outbox) {
-  outbox.post({ type: "file", name: "etcdscope-lessons.json", bytes: progress.toFile(await progress.load()) });
-}
+  // Reports the progress of these exercises, now and whenever it changes.
+  async list(boots: Bytes[]) {
+    const listed = (this.listed = boots.map((boot) => ({ boot, hash: hash(boot), text: new TextDecoder().decode(boot) })));
+    this.reported = "";
+    let all = await this.save();
+    this.report(all);
+    // An imported result, or one from before an exercise was reworded, is recognized by its digest.
+    for (const { boot, hash, text } of listed) {
+      if (hash in all.versions || !hasStoredId(all, text)) continue;
+      const blank = this.blankResult(boot);
+      all = await progress.change((all) => (all.versions[hash] = blank ? progress.versionOf(blank) : ""));
+      this.report(all);
+    }
+  }
 
-export async function importProgress(outbox: Outbox, file: Bytes) {
-  try {
-    const results = progress.fromFile(file);
-    report(outbox, await progress.merge(results));
-    outbox.post({ type: "progress-imported", count: results.length });
-  } catch (error) {
-    outbox.notice("progress-unreadable", errorMessage(error));
+  // Downloads the results of an assignment's exercises, started or not, or else that of the running lesson.
+  async exportResult(learner: string, assignment: Bytes[]) {
+    const boots = assignment.length > 0 ? assignment : [this.cluster.timeline.boot];
+    const all = await this.save();
+    const results = boots.flatMap((boot) => {
+      const found = progress.find(all, all.versions[hash(boot)])?.result ?? this.blankResult(boot);
+      return found ? [{ ...(progress.find(all, progress.versionOf(found))?.result ?? found), learner }] : [];
+    });
+    if (results.length === 0) return;
+    const single = boots.length === 1;
+    this.download(single ? results[0].lesson.id : "assignment", learner, single ? progress.serialize(results[0]) : progress.toFile(results));
+  }
+
+  async exportProgress(learner: string) {
+    const { entries } = await this.save();
+    this.download("etcdscope-lessons", learner, progress.toFile(entries.map(({ result }) => ({ ...result, learner }))));
+  }
+
+  async importProgress(file: Bytes) {
+    let results: progress.Result[];
+    try {
+      results = progress.fromFile(file);
+    } catch (error) {
+      return this.outbox.notice("progress-unreadable", errorMessage(error));
+    }
+    await progress.change((all) => results.forEach((result) => progress.add(all, result)));
+    await this.list(this.listed.map(({ boot }) => boot));
+    this.outbox.post({ type: "progress-imported", count: results.length });
+  }
+
+  // Deletes every result. No lesson may be running.
+  async clear() {
+    this.report(await progress.change((all) => (all.entries = [])));
+  }
+
+  private running() {
+    const { timeline, guest } = this.cluster;
+    if (guest !== "lesson") return undefined;
+    if (this.attempt?.timeline !== timeline) this.attempt = { timeline, id: Math.random(), hash: hash(timeline.boot) };
+    return this.attempt;
+  }
+
+  // Returns the result of an exercise in which nothing was done, if it can be started.
+  private blankResult(boot: Bytes): progress.Result | undefined {
+    try {
+      const engine = new Engine(this.module);
+      engine.call(OP.boot, boot);
+      return resultOf(engine, []);
+    } catch {
+      return undefined;
+    }
+  }
+
+  // The file's name includes the learner's, because a teacher collects many files.
+  private download(title: string, learner: string, bytes: Bytes) {
+    const name = `${title}-${learner}`.replace(/[^\p{L}\p{N}]+/gu, "-").replace(/-$/, "");
+    this.outbox.post({ type: "file", name: `${name}.json`, bytes });
+  }
+
+  private report(all: progress.Progress) {
+    const attempt = this.running();
+    const lessons = this.listed.map(({ hash }): LessonProgress | null => {
+      const result = progress.find(all, all.versions[hash])?.result;
+      return result ? { done: progress.completedSteps(result), steps: result.claims.length } : null;
+    });
+    const entry = attempt && progress.find(all, all.versions[attempt.hash]);
+    const index = this.listed.findIndex(({ hash }) => hash === attempt?.hash);
+    const running = entry && { index: index < 0 ? undefined : index, firstTries: entry.result.first_tries ?? [], behind: entry.attempt !== attempt.id };
+    const text = JSON.stringify([lessons, running, attempt?.id]);
+    if (text !== this.reported) this.outbox.post({ type: "progress", lessons, running });
+    this.reported = text;
   }
 }

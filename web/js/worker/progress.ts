@@ -1,49 +1,113 @@
-// Lesson progress, stored as one result file per lesson. A result contains every input, so the lesson can be resumed from it.
+// Lesson progress, stored as one result for each version of an exercise. A result contains every input, so the exercise can be
+// resumed from it.
 
-import type { Bytes, LessonProgress } from "../messages";
+import type { Bytes } from "../messages";
 import { update } from "./storage";
+
+// `FirstTry` and `Claim` of crates/app/protocol/src/teach/mod.rs.
+export interface FirstTry {
+  answer?: number | null;
+  hints: number;
+  solution: boolean;
+}
+interface Claim extends FirstTry {
+  goals: boolean[];
+  done: boolean;
+}
 
 // As crates/app/lesson/src/result.rs writes it.
 export interface Result {
   format: string;
   engine: string;
   lesson: { id: string; digest: string };
-  claims: { done: boolean }[];
+  learner: string;
+  claims: Claim[];
+  first_tries?: FirstTry[];
   end: number;
   inputs: unknown[];
 }
 
-// By the lesson's id.
-export type Progress = Record<string, Result>;
+export interface Progress {
+  // `attempt` identifies the run of the exercise that produced the result.
+  entries: { result: Result; attempt?: number }[];
+  // The version of each exercise seen so far, by a hash of its boot message.
+  versions: Record<string, string>;
+}
 
 const FORMAT = "etcdscope progress";
 const VERSION = 1;
 const KEY = "lessons";
-// The page counts steps in 16 bits.
-const MAX_STEPS = 0xffff;
+// The page counts steps, options and hints in 16 bits.
+const MAX_COUNT = 0xffff;
 
-const completedSteps = (r?: Result) => (r ? r.claims.filter((c) => c.done).length : -1);
+export const versionOf = ({ lesson }: Result) => `${lesson.id}@${lesson.digest}`;
+export const find = (all: Progress, version?: string) => all.entries.find((entry) => versionOf(entry.result) === version);
+export const completedSteps = (r: Result) => r.claims.filter((c) => c.done).length;
 export const finished = (r: Result) => completedSteps(r) === r.claims.length;
+const goalsMet = (r: Result) => r.claims.flatMap((c) => c.goals).filter(Boolean).length;
+// Positive if `a` got further than `b`.
+const compare = (a: Result, b: Result) => completedSteps(a) - completedSteps(b) || goalsMet(a) - goalsMet(b);
 
-// Stores results that have more completed steps than the stored ones, and returns all progress.
-export const merge = (results: Result[], { replaceTies = false } = {}): Promise<Progress> =>
-  update<Progress>(KEY, (all = {}) => {
-    const further = results.filter((r) => completedSteps(r) + (replaceTies ? 1 : 0) > completedSteps(all[r.lesson.id]));
-    return { ...all, ...Object.fromEntries(further.map((r) => [r.lesson.id, r])) };
+// Returns the first answers and the most help of these results, oldest first.
+function firstTries(results: Result[]): FirstTry[] {
+  return results.at(-1)!.claims.map((_, step) => {
+    const tries = results.flatMap((r) => [r.first_tries?.[step], r.claims[step]]);
+    return {
+      answer: tries.find((t) => t?.answer)?.answer ?? null,
+      hints: Math.max(...tries.map((t) => t?.hints ?? 0)),
+      solution: tries.some((t) => t?.solution),
+    };
   });
+}
 
-export const load = () => merge([]);
+// Adds a result; an imported one has no `attempt`. An attempt's latest state replaces its earlier ones, unless one of them was finished.
+// Another attempt has to catch up first, so that an idle tab or a restart after an update discards nothing. First tries are always merged.
+export function add(all: Progress, result: Result, attempt?: number) {
+  const old = find(all, versionOf(result));
+  const first_tries = firstTries(old ? [old.result, result] : [result]);
+  if (!old) return void all.entries.push({ result: { ...result, first_tries }, attempt });
+  const lead = compare(result, old.result);
+  const replaces = attempt === undefined ? lead > 0 : lead >= 0 || (attempt === old.attempt && !finished(old.result));
+  if (replaces) Object.assign(old, { result, attempt });
+  old.result = { ...old.result, first_tries };
+}
 
-export const summary = (all: Progress): LessonProgress[] =>
-  Object.entries(all).map(([id, r]) => ({ id, done: completedSteps(r), steps: r.claims.length }));
+// Earlier builds stored an object of results by ID.
+const upgrade = (stored: Progress | Record<string, Result> = {}): Progress =>
+  Array.isArray(stored.entries) ? (stored as Progress) : { entries: Object.values(stored).map((result) => ({ result })), versions: {} };
 
-export const toFile = (all: Progress): Bytes =>
-  new TextEncoder().encode(JSON.stringify({ format: FORMAT, version: VERSION, lessons: Object.values(all) }, undefined, 1) + "\n");
+// If storage is disabled or full, progress lasts until the page is closed.
+let memory = upgrade();
+let unsaved = false;
+
+// Changes the stored progress in one transaction, and returns it.
+export async function change(edit: (all: Progress) => void): Promise<Progress> {
+  let edited = false;
+  const apply = (stored?: Progress) => {
+    if (!unsaved) memory = upgrade(stored);
+    edit(memory);
+    edited = true;
+    return memory;
+  };
+  unsaved = await update<Progress>(KEY, apply).then(() => false, () => true);
+  if (!edited) edit(memory);
+  return memory;
+}
+
+export const load = () => change(() => {});
+
+// A seed can exceed the precision of a JavaScript number, so a long one is held as a string.
+export const parse = (bytes: Uint8Array) => JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes).replace(/("seed":\s*)(\d{16,})/g, '$1"$2"'));
+export const serialize = (file: object): Bytes => new TextEncoder().encode(JSON.stringify(file, undefined, 1).replace(/("seed": )"(\d+)"/g, "$1$2") + "\n");
+
+export const toFile = (lessons: Result[]) => serialize({ format: FORMAT, version: VERSION, lessons });
 
 // Parses a progress file or a single result. Throws if it is malformed.
 export function fromFile(bytes: Uint8Array): Result[] {
-  const file = JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes));
+  const file = parse(bytes);
   const lessons: Result[] = file?.format === FORMAT && file.version === VERSION ? file.lessons : [file];
+  const isCount = (n: number) => Number.isInteger(n) && n >= 0 && n <= MAX_COUNT;
+  const isTry = (t?: FirstTry) => isCount(t?.answer ?? 0) && isCount(t?.hints ?? 0);
   const isValid = (r?: Result) =>
     r?.format === "etcdscope result" &&
     /^[a-z0-9-]+$/.test(r.lesson?.id) &&
@@ -52,8 +116,9 @@ export function fromFile(bytes: Uint8Array): Result[] {
     Array.isArray(r.inputs) &&
     Array.isArray(r.claims) &&
     r.claims.length > 0 &&
-    r.claims.length <= MAX_STEPS &&
-    r.claims.every((c) => typeof c?.done === "boolean");
+    isCount(r.claims.length) &&
+    r.claims.every((c) => typeof c?.done === "boolean" && Array.isArray(c.goals) && isTry(c)) &&
+    (r.first_tries ?? []).every(isTry);
   if (!Array.isArray(lessons) || !lessons.every(isValid)) throw new Error(String(file?.format ?? ""));
   return lessons;
 }

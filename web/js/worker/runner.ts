@@ -1,7 +1,7 @@
 // Advances virtual time in short slices, executes the page's commands between them, and paces updates and checkpoints.
 
 import type { Bytes } from "../messages";
-import { isInput, isView } from "./commands";
+import { isInput, isLessonAction, isView } from "./commands";
 import { FOREVER } from "./engine";
 import type { Outbox } from "./outbox";
 import type { RunningCluster, Saver } from "./saver";
@@ -50,7 +50,9 @@ export class Runner {
     const { timeline } = this.cluster;
     this.saver.saveBeforeOutput();
     const before = this.head;
-    timeline.send(timeline.execute(command));
+    const response = timeline.execute(command);
+    if (isLessonAction(command)) this.saver.saveFirstTry();
+    timeline.send(response);
     if (this.head.mode !== before.mode || this.head.speed !== before.speed) {
       this.resetOrigin();
       // The start of a step is a likely rewind target.

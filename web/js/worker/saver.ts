@@ -3,7 +3,7 @@
 
 import { errorMessage } from "../messages";
 import { BUILD } from "./download";
-import { saveProgress } from "./lessons";
+import type { Lessons } from "./lessons";
 import type { Outbox } from "./outbox";
 import * as storage from "./storage";
 import type { Timeline } from "./timeline";
@@ -12,6 +12,7 @@ export interface RunningCluster {
   readonly timeline: Timeline;
   // Undefined while the user's own cluster runs.
   readonly guest: storage.GuestKind | undefined;
+  readonly lessons: Lessons;
   // Runs `work`, reporting an engine error and recovering from a panic.
   guarded(work: () => void): void;
 }
@@ -72,6 +73,13 @@ export class Saver {
     if (this.inProgress) this.outbox.holdUntil(Promise.race([this.inProgress, new Promise((resolve) => setTimeout(resolve, OUTPUT_TIMEOUT_MS))]));
   }
 
+  // Holds back the response to an answer or a request for help until it is recorded, so that an immediate reload cannot undo it.
+  saveFirstTry() {
+    if (this.cluster.guest !== "lesson") return;
+    const saved = this.cluster.lessons.save().catch((error) => this.reportOnce(errorMessage(error)));
+    this.outbox.holdUntil(Promise.race([saved, new Promise((resolve) => setTimeout(resolve, OUTPUT_TIMEOUT_MS))]));
+  }
+
   private needsSave(): boolean {
     const { timeline, guest } = this.cluster;
     if (guest === "replay" || guest === "preview") return false;
@@ -90,7 +98,7 @@ export class Saver {
     this.last = { at: performance.now(), costMs: performance.now() - start, bytes: blob?.length ?? 0 };
     this.saved = { event: run.end, truncations };
     this.unsaved = false;
-    if (guest === "lesson") void saveProgress(this.outbox, timeline);
+    if (guest === "lesson") void this.cluster.lessons.save();
     if (!this.hasLock) return;
     const written = blob
       ? storage.save({ build: BUILD, blob, revision: String(revision), runs: earlierRuns && [...earlierRuns, run] })

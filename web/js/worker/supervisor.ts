@@ -7,7 +7,7 @@ import type { Bytes, Cause } from "../messages";
 import { bootWithSaved, go, printableText, seed } from "./commands";
 import { BUILD } from "./download";
 import { EngineError, EnginePanic } from "./engine";
-import { resumeLesson, saveProgress } from "./lessons";
+import { Lessons } from "./lessons";
 import type { Outbox } from "./outbox";
 import * as progress from "./progress";
 import { Runner } from "./runner";
@@ -23,6 +23,7 @@ export class Supervisor implements RunningCluster {
   timeline!: Timeline;
   guest: storage.GuestKind | undefined;
   readonly runner: Runner;
+  readonly lessons: Lessons;
   private readonly saver: Saver;
 
   constructor(
@@ -33,6 +34,7 @@ export class Supervisor implements RunningCluster {
     // Whether this tab may write the saved cluster.
     private readonly hasLock: boolean,
   ) {
+    this.lessons = new Lessons(module, outbox, this);
     this.saver = new Saver(this, outbox, hasLock);
     this.runner = new Runner(this, outbox, this.saver);
   }
@@ -71,10 +73,10 @@ export class Supervisor implements RunningCluster {
   async startLesson(boot: Bytes, keepRunning: boolean) {
     if (keepRunning && this.guest === "lesson" && String(boot) === String(this.timeline.boot)) return;
     this.prepareSwitch();
-    const stored = await progress.load().catch(() => ({}));
+    const stored = await progress.load();
     this.start(boot, []);
     this.guest = "lesson";
-    resumeLesson(this.outbox, this.timeline, stored);
+    this.lessons.resume(stored);
   }
 
   // Starts a lesson with a learner's inputs as its future, and moves to `position`. The user's progress is not touched.
@@ -97,11 +99,17 @@ export class Supervisor implements RunningCluster {
   // Returns to the user's own cluster.
   async leaveGuest() {
     this.outbox.post({ type: "switching" });
-    if (this.guest === "lesson") await saveProgress(this.outbox, this.timeline).catch(ignore);
+    if (this.guest === "lesson") await this.lessons.save().catch(ignore);
     this.startOwn(this.hasLock ? await storage.load().catch(ignore) : undefined);
     // Cleared last, so that the guest is never saved as the user's own cluster.
     this.guest = undefined;
     if (this.hasLock) await storage.forgetGuest().catch(ignore);
+  }
+
+  // Leaves the running lesson, and deletes all lesson progress.
+  async clearProgress() {
+    if (this.guest === "lesson") await this.leaveGuest();
+    await this.lessons.clear();
   }
 
   // Starts a new cluster. The user's own is kept as a backup; resetting a guest leaves it untouched.
@@ -153,10 +161,11 @@ export class Supervisor implements RunningCluster {
     this.runner.start();
   }
 
-  // Announces another cluster, and saves the user's own so that it can be returned to.
+  // Announces another cluster, and saves the user's own or the lesson so that it can be returned to.
   private prepareSwitch() {
     this.outbox.post({ type: "switching" });
     if (!this.guest) this.guarded(() => this.saver.saveNow());
+    if (this.guest === "lesson") this.lessons.save().catch(ignore);
   }
 
   private saveAsOwn() {

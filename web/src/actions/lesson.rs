@@ -4,17 +4,22 @@ use js_sys::Array;
 use protocol::host::Boot;
 use protocol::lesson::{Lang as Language, LessonAction, Step, ViewSelection};
 use protocol::{View as ViewCommand, view::Breakpoint};
-use serde_bytes::Bytes;
+use serde_bytes::{ByteBuf, Bytes};
 use yew::UseReducerDispatcher;
 
 use crate::host::{self, messages::Request};
 use crate::i18n::Lang;
+use crate::state::course::{CourseAction, split};
 use crate::state::frame::{FrameAction, Tab};
 use crate::state::link::LinkAction;
 use crate::state::session::{Notice, Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
-use crate::state::view::{KeysAction, Select, ViewAction, ViewKind};
+use crate::state::view::{KeysAction, Panel, Select, ViewAction, ViewKind};
 use crate::ui::Ui;
+
+/// The preferences that hold the assignment, and the index in it of the exercise started last.
+const ASSIGNMENT: &str = "assignment";
+const EXERCISE: &str = "assignment.exercise";
 
 /// Converts the page's language to the engine's.
 pub fn language(lang: Lang) -> Language {
@@ -32,9 +37,9 @@ pub fn load(done: impl FnOnce(Vec<String>) + 'static) {
     });
 }
 
-/// Requests each lesson's summary. The request IDs are the indexes into `texts`.
-pub fn request_summaries(texts: &[String], lang: Lang) {
-    for (request_id, text) in (0..).zip(texts) {
+/// Requests each lesson's summary. The request IDs count from `first`.
+pub fn request_summaries(first: u32, texts: &[String], lang: Lang) {
+    for (request_id, text) in (first..).zip(texts) {
         host::view(ViewCommand::Lesson { request_id, text: text.clone(), lang: language(lang) });
     }
 }
@@ -44,20 +49,48 @@ pub fn begin(text: &str) {
     start(text, false);
 }
 
-fn start(text: &str, linked: bool) {
-    let boot = protocol::encode(&Boot { lesson: Some(text.to_string()), ..Boot::default() });
-    host::post(Request::StartLesson { boot: Bytes::new(&boot), keep_running: linked });
+fn boot(text: &str) -> ByteBuf {
+    ByteBuf::from(protocol::encode(&Boot { lesson: Some(text.to_string()), ..Boot::default() }))
 }
 
-/// Loads the file of the next built-in lesson, if there is one.
-pub fn load_next(id: &str, done: impl FnOnce(Option<String>) + 'static) {
-    let id = id.to_string();
-    load(move |all| done(all.into_iter().skip_while(|text| !has_id(text, &id)).nth(1)));
+fn start(text: &str, keep_running: bool) {
+    let index = stored_assignment().iter().position(|exercise| exercise == text);
+    host::set_pref(EXERCISE, &index.map(|index| index.to_string()).unwrap_or_default());
+    host::post(Request::StartLesson { boot: Bytes::new(&boot(text)), keep_running });
 }
 
 /// Reports whether a lesson file has this ID.
 fn has_id(text: &str, id: &str) -> bool {
-    text.lines().any(|line| line.strip_prefix("id: ").is_some_and(|it| it.trim() == id))
+    let mut values = text.lines().filter_map(|line| line.strip_prefix("id:")?.split_whitespace().next());
+    values.any(|value| value.trim_matches(['"', '\'']) == id)
+}
+
+/// Returns the exercises of the link or file that was opened last.
+pub fn stored_assignment() -> Vec<String> {
+    split(&host::pref(ASSIGNMENT).unwrap_or_default())
+}
+
+/// Replaces the assignment. The results of the previous one stay stored.
+pub fn set_assignment(session: &UseReducerDispatcher<Session>, text: &str) {
+    host::set_pref(ASSIGNMENT, text);
+    session.dispatch(SessionAction::Course(CourseAction::Assign(split(text))));
+}
+
+/// Starts a valid assignment. A learner who returns to the `current` one chooses among its exercises.
+pub fn assign(ui: &Ui, text: &str, current: &[String]) {
+    let exercises = split(text);
+    set_assignment(&ui.session, text);
+    match &exercises[..] {
+        [_, _, ..] if exercises == current => ui.view.dispatch(ViewAction::Panel(Some(Panel::Lessons))),
+        [first, ..] => start(first, true),
+        [] => {}
+    }
+}
+
+/// Has the exercises of a link or file validated, and then assigned.
+fn open(session: &UseReducerDispatcher<Session>, text: &str) {
+    let text = text.trim_start_matches('\u{feff}').to_owned();
+    session.dispatch(SessionAction::Course(CourseAction::Opened(Some(text))));
 }
 
 /// The lesson that a link refers to.
@@ -65,7 +98,7 @@ fn has_id(text: &str, id: &str) -> bool {
 pub enum Linked {
     /// A built-in lesson.
     Id(String),
-    /// The compressed file of any other lesson.
+    /// A compressed assignment.
     Packed(String),
 }
 
@@ -80,18 +113,28 @@ pub fn linked() -> Option<(Linked, bool)> {
 /// Starts the lesson that a link refers to.
 pub fn follow(ui: &Ui, (linked, shared): &(Linked, bool)) {
     let (session, shared) = (ui.session.clone(), *shared);
-    let begin = move |text: Option<String>, key| match text {
-        Some(text) => start(&text, true),
-        None if shared => session.dispatch(SessionAction::Notice(Notice { key, text: String::new() })),
-        None => {}
+    let missing = move |session: &UseReducerDispatcher<Session>, key| {
+        if shared {
+            session.dispatch(SessionAction::Notice(Notice { key, text: String::new() }));
+        }
     };
     match linked {
-        Linked::Packed(packed) => {
-            host::then(host::unpack(packed), move |text| begin(text.as_string(), "notice.cut"));
-        }
+        Linked::Packed(packed) => host::then(host::unpack(packed), move |text| match text.as_string() {
+            Some(text) => open(&session, &text),
+            None => missing(&session, "notice.cut"),
+        }),
         Linked::Id(id) => {
+            // After a reload the ID is that of the exercise started last, even if a built-in lesson has it too.
+            let last = host::pref(EXERCISE)
+                .and_then(|index| stored_assignment().into_iter().nth(index.parse().ok()?));
+            if let Some(text) = last.filter(|text| !shared && has_id(text, id)) {
+                return start(&text, true);
+            }
             let id = id.clone();
-            load(move |all| begin(all.into_iter().find(|text| has_id(text, &id)), "notice.nolesson"));
+            load(move |all| match all.iter().find(|text| has_id(text, &id)) {
+                Some(text) => start(text, true),
+                None => missing(&session, "notice.nolesson"),
+            });
         }
     }
 }
@@ -114,9 +157,9 @@ pub fn share(session: UseReducerDispatcher<Session>, boot: &[u8]) {
     });
 }
 
-/// Lets the user choose a lesson file, and starts it.
-pub fn pick() {
-    host::read_chosen_file(|bytes| begin(&String::from_utf8_lossy(&bytes)));
+/// Lets the user choose an exercise or an assignment, and opens it.
+pub fn pick(session: UseReducerDispatcher<Session>) {
+    host::read_chosen_file(move |bytes| open(&session, &String::from_utf8_lossy(&bytes)));
 }
 
 /// Imports progress from a file that the user chooses.
@@ -124,19 +167,28 @@ pub fn import() {
     host::read_chosen_file(|bytes| host::post(Request::ImportProgress { bytes: Bytes::new(&bytes) }));
 }
 
-/// Requests the stored progress of all lessons.
-pub fn load_progress() {
-    host::post(Request::LoadProgress);
+/// Requests the stored progress of these lesson files.
+pub fn load_progress<'a>(files: impl Iterator<Item = &'a String>) {
+    host::post(Request::LoadProgress { boots: files.map(|text| boot(text)).collect() });
 }
 
 /// Downloads the progress of all lessons.
-pub fn export_progress() {
-    host::post(Request::ExportProgress);
+pub fn export_progress(learner: &str) {
+    host::post(Request::ExportProgress { learner });
 }
 
-/// Downloads the running lesson's result.
-pub fn export_result(learner: &str) {
-    host::post(Request::ExportResult { learner });
+/// Downloads the results of an assignment in one file. If it is empty, downloads the running lesson's result.
+pub fn export_result(learner: &str, assignment: &[String]) {
+    host::post(Request::ExportResult {
+        learner,
+        assignment: assignment.iter().map(|text| boot(text)).collect(),
+    });
+}
+
+/// Deletes the learner's name and progress.
+pub fn start_over(ui: &Ui) {
+    set_learner(ui, String::new());
+    host::post(Request::ClearProgress);
 }
 
 /// Returns the name last entered for a result.
@@ -144,8 +196,9 @@ pub fn learner() -> String {
     host::pref("name").unwrap_or_default()
 }
 
-pub fn set_learner(name: &str) {
-    host::set_pref("name", name);
+pub fn set_learner(ui: &Ui, name: String) {
+    host::set_pref("name", &name);
+    ui.session.dispatch(SessionAction::Course(CourseAction::Learner(name)));
 }
 
 pub fn act(action: LessonAction) {

@@ -63,7 +63,7 @@ fn notice(ui: &Ui, notice: &Notice) -> Html {
     };
     html! {
         <div class={classes!("notice", if key == "notice.replaced" { "left" } else { "err" })} role="alert" key={key}>
-            <span>{ ui.t.f(notice.key, &[]) }</span><code lang="en">{ &notice.text }</code><span class="sp" />
+            <span>{ ui.t.f(notice.key, &[]) }</span><code lang="en" class={classes!((key == "notice.invalid-exercise").then_some("lines"))}>{ &notice.text }</code><span class="sp" />
             if let Some((name, act)) = help { <button class="btn sm" onclick={Callback::from(move |_: MouseEvent| act())}>{ ui.t.f(name, &[]) }</button> }
             <button class="tool sm" aria-label={ui.t.s("panel.close")} onclick={close}>{ icon("cross") }</button>
         </div>

@@ -135,7 +135,8 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
         Box::new(move || ask::restart_server(&server, paused)),
     );
     add(t.s("terminal.new").to_string(), "", view(|| ViewAction::Frame(FrameAction::NewTerminal)));
-    add(t.s("lesson.file").to_string(), "", Box::new(lesson::pick));
+    let session = props.ui.session.clone();
+    add(t.s("lesson.file").to_string(), "", Box::new(move || lesson::pick(session.clone())));
     if props.session.lesson.is_some() {
         add(t.s("lesson.leave").to_string(), "", Box::new(world::leave_guest));
     } else if props.session.guest {

@@ -2,6 +2,7 @@
 
 pub mod browser;
 pub mod cluster;
+pub mod course;
 pub mod editor;
 pub mod engine;
 pub mod following;

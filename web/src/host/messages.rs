@@ -2,6 +2,7 @@
 //!
 //! A *guest* cluster belongs to a lesson or a share link. The user's own cluster stays saved while it runs.
 
+use protocol::teach::FirstTry;
 use serde::{Deserialize, Serialize};
 use serde_bytes::{ByteBuf, Bytes};
 
@@ -39,12 +40,14 @@ pub enum Request<'a> {
     Preview { boot: &'a Bytes, log: Option<&'a Bytes> },
     /// Returns to the user's own cluster.
     LeaveGuest,
-    /// Requests the running lesson's result as a [`Message::File`].
-    ExportResult { learner: &'a str },
-    /// Requests a [`Message::Progress`].
-    LoadProgress,
+    /// Requests the results of an assignment, given as boot messages, as a [`Message::File`]. Without any, it has the running lesson's.
+    ExportResult { learner: &'a str, assignment: Vec<ByteBuf> },
+    /// Requests a [`Message::Progress`] for these exercises, now and after every change.
+    LoadProgress { boots: Vec<ByteBuf> },
     /// Requests the progress of all lessons as a [`Message::File`].
-    ExportProgress,
+    ExportProgress { learner: &'a str },
+    /// Leaves the running lesson, and deletes all progress.
+    ClearProgress,
     /// Merges a progress file into the stored progress.
     ImportProgress { bytes: &'a Bytes },
 }
@@ -83,8 +86,8 @@ pub enum Message {
     ShareLesson { boot: ByteBuf },
     /// The cluster cannot be shared, because it cannot be reproduced from its inputs.
     ShareUnavailable,
-    /// The stored progress of every lesson that was started.
-    Progress { lessons: Vec<LessonProgress> },
+    /// The stored progress of each exercise in the last [`Request::LoadProgress`].
+    Progress { lessons: Vec<Option<LessonProgress>>, running: Option<RunningLesson> },
     /// A progress file with `count` lessons was imported.
     ProgressImported { count: u32 },
     /// Something to report to the user. `detail` is untranslated, and may be empty.
@@ -120,10 +123,20 @@ pub enum Cause {
     Rewound,
 }
 
+/// What is stored of the lesson that the learner is taking.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct RunningLesson {
+    /// Its index in the last [`Request::LoadProgress`].
+    pub index: Option<usize>,
+    pub first_tries: Vec<FirstTry>,
+    /// An earlier attempt got further, and remains the stored result.
+    pub behind: bool,
+}
+
 /// The stored progress of one lesson.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct LessonProgress {
-    pub id: String,
     /// The number of completed steps.
     pub done: u16,
     pub steps: u16,
@@ -153,7 +166,7 @@ pub enum NoticeKind {
     LinkDamaged,
     /// The link is from another build.
     LinkIncompatible,
-    /// The stored progress is from another version of the lesson or the engine.
+    /// The stored progress is from another version of the engine. It is kept, but cannot be resumed.
     LessonRestarted,
     ProgressUnreadable,
 }

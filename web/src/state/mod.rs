@@ -4,6 +4,7 @@
 pub mod address;
 pub mod api_server;
 pub mod bytes;
+pub mod course;
 pub mod documents;
 pub mod files;
 pub mod frame;

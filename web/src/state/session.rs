@@ -8,8 +8,8 @@ use protocol::{Diagnostic, Event, Mode, RunProgress, SubscriptionId, TermId, Tra
 use yew::Reducible;
 
 use super::Ptr;
+use super::course::{Course, CourseAction, request};
 use super::link::{Slots, deal};
-use crate::host::messages::LessonProgress;
 use crate::news;
 
 /// The windows of the page. One number each: a view that shows another thing subscribes its window again.
@@ -169,8 +169,7 @@ pub struct Session {
     pub lesson: Option<Ptr<lesson::Lesson>>,
     /// What lessons say of themselves, by the number they were requested with.
     pub lessons: Ptr<Vec<(u32, Result<lesson::LessonSummary, String>)>>,
-    /// How far lessons were played in this browser.
-    pub reached: Ptr<Vec<LessonProgress>>,
+    pub course: Course,
     /// How many lessons a file of progress had that was just read.
     pub taken: Option<u32>,
     pub edit: Option<EditRequest>,
@@ -358,7 +357,7 @@ pub enum SessionAction {
     DismissNotModelled,
     /// A link to this world, or that there can be none.
     Linked(Option<String>),
-    Reached(Vec<LessonProgress>),
+    Course(CourseAction),
     /// A file of progress was read, with so many lessons in it.
     Progressed(u32),
     EditTaken,
@@ -385,9 +384,9 @@ impl Reducible for Session {
                 if began {
                     let (restored, began, notices) =
                         (s.restored, s.began + 1, core::mem::take(&mut s.notices));
-                    let (reached, elsewhere) = (s.reached.clone(), s.elsewhere);
+                    let (course, elsewhere) = (Course { running: None, ..s.course.clone() }, s.elsewhere);
                     let first = ran.event;
-                    s = Session { first, restored, began, notices, reached, elsewhere, ..Session::default() };
+                    s = Session { first, restored, began, notices, course, elsewhere, ..Session::default() };
                 }
                 let before = core::mem::replace(&mut s.ran, ran).event;
                 s.newest = newest.max(ran.event);
@@ -458,7 +457,18 @@ impl Reducible for Session {
             SessionAction::DismissNotModelled => s.not_modelled_dismissed = true,
             SessionAction::Heard(key) => s.notices.retain(|n| n.key != key),
             SessionAction::Linked(link) => s.link = Some(link),
-            SessionAction::Reached(list) => s.reached = Ptr::new(list),
+            SessionAction::Course(action) => {
+                // The summaries of the previous files are obsolete.
+                if matches!(action, CourseAction::Opened(_) | CourseAction::Assign(_)) {
+                    let first = if matches!(action, CourseAction::Assign(_)) {
+                        request::ASSIGNMENT
+                    } else {
+                        request::OPENED
+                    };
+                    s.lessons = Ptr::new(s.lessons.iter().filter(|(id, _)| *id < first).cloned().collect());
+                }
+                s.course.apply(action);
+            }
             SessionAction::Progressed(lessons) => s.taken = Some(lessons),
             SessionAction::EditTaken => s.edit = None,
             SessionAction::Follow(trace) => {

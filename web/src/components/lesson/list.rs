@@ -1,77 +1,191 @@
-//! The list of lessons, with import and export of progress.
+//! The Lessons panel: the assignment, the course by track, and the learner's progress.
 
-use protocol::lesson::LessonSummary;
+use protocol::lesson::{LessonSummary, Line, Run, Track};
 use yew::prelude::*;
 
+use super::finish::name_field;
 use super::text::line;
 use crate::actions::lesson;
 use crate::components::glossary::Glossary;
 use crate::host::messages::LessonProgress;
+use crate::i18n::T;
 use crate::state::Ptr;
+use crate::state::course::{Course, request};
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    /// Counts the clusters started. Each engine instance is asked for the summaries again.
-    pub world: u32,
-    pub list: Ptr<Vec<(u32, Result<LessonSummary, String>)>>,
-    pub reached: Ptr<Vec<LessonProgress>>,
+    pub course: Course,
+    /// By the ID of their [`request`].
+    pub summaries: Ptr<Vec<(u32, Result<LessonSummary, String>)>>,
     /// The number of lessons in the progress file just imported.
     pub taken: Option<u32>,
 }
 
+/// A numbered lesson of the course or exercise of the assignment.
+struct Entry<'a> {
+    number: usize,
+    about: &'a LessonSummary,
+    progress: Option<&'a LessonProgress>,
+    begin: Callback<MouseEvent>,
+}
+
+impl Entry<'_> {
+    fn state(&self) -> &'static str {
+        match self.progress {
+            Some(p) if p.done == p.steps => "finished",
+            Some(p) if p.done > 0 => "started",
+            _ => "new",
+        }
+    }
+
+    fn status(&self, t: T) -> Option<String> {
+        let p = self.progress.filter(|p| p.done > 0)?;
+        let step = [("n", p.done.saturating_add(1).to_string()), ("all", p.steps.to_string())];
+        Some(if p.done == p.steps { t.s("lesson.finished").into() } else { t.f("lesson.reached", &step) })
+    }
+}
+
+/// Returns the entries of `files` once all have a summary, so that buttons do not move under the pointer. Their requests are
+/// numbered from `first`, and `skipped` files precede them in the progress.
+fn entries<'a>(
+    props: &'a Props,
+    files: &Ptr<Vec<String>>,
+    first: u32,
+    skipped: usize,
+) -> Option<Vec<Entry<'a>>> {
+    let mut all = Vec::new();
+    for index in 0..files.len() {
+        let (_, summary) = props.summaries.iter().find(|(id, _)| *id == first + index as u32)?;
+        let files = files.clone();
+        all.extend(summary.as_ref().ok().map(|about| Entry {
+            number: index + 1,
+            about,
+            progress: props.course.progress.get(skipped + index).and_then(Option::as_ref),
+            begin: Callback::from(move |_| lesson::begin(&files[index])),
+        }));
+    }
+    Some(all)
+}
+
 #[component(LessonList)]
 pub fn lesson_list(props: &Props) -> Html {
-    let t = props.ui.t;
-    let glossary = use_context::<Glossary>().unwrap_or_default();
-    let texts = use_state(Vec::<String>::new);
-    {
-        let (texts, lang) = (texts.clone(), t.0);
-        use_effect_with((lang, props.world), move |&(lang, _)| {
-            lesson::load(move |all| {
-                lesson::request_summaries(&all, lang);
-                texts.set(all);
-            });
-        });
-    }
-    use_effect_with((), |()| lesson::load_progress());
-    let progress = |id: &str| {
-        let it = props.reached.iter().find(|r| r.id == id && r.done > 0)?;
-        Some(if it.done == it.steps {
-            html! { <span class="ok">{ "✓ " }{ t.s("lesson.finished") }</span> }
-        } else {
-            html! { t.f("lesson.reached", &[("n", (it.done + 1).to_string()), ("all", it.steps.to_string())]) }
-        })
-    };
-    // Wait for the whole list, so that buttons do not move under the pointer.
-    let loaded = !texts.is_empty() && props.list.len() >= texts.len();
+    let Props { ui, course, .. } = props;
+    let t = ui.t;
+    let assigned = entries(props, &course.assignment, request::ASSIGNMENT, 0);
+    let lessons = entries(props, &course.built_in, request::BUILT_IN, course.assignment.len());
+    let loaded = assigned.zip(lessons).filter(|(_, lessons)| !lessons.is_empty());
+    let (session, learner) = (ui.session.clone(), course.learner.clone());
     html! {
         <div class="lesson-list">
-            <p>{ t.s("lesson.list.text") }</p>
-            <ol class="plain lessons">
-                { for props.list.iter().filter(|_| loaded).filter_map(|(i, about)| {
-                    let about = about.as_ref().ok()?;
-                    let text = texts.get(*i as usize)?.clone();
-                    Some(html! {
-                        <li><button type="button" onclick={Callback::from(move |_| lesson::begin(&text))} data-lesson={about.id.clone()}>
-                            <b>{ line(&props.ui, &glossary, &about.title) }</b>
-                            <span>{ line(&props.ui, &glossary, &about.question) }</span>
-                            <span class="lab">{ t.f("lesson.minutes", &[("n", about.minutes.to_string())]) }
-                                if let Some(it) = progress(&about.id) { { " · " }{ it } }</span></button></li>
-                    })
-                }) }
-            </ol>
-            if !loaded { <p class="lab" role="status">{ t.s("lesson.loading") }</p> }
-            <div class="row gap wrap"><button class="btn sm" onclick={Callback::from(|_| lesson::pick())} data-do="pick">{ t.s("lesson.file") }</button></div>
+            if let Some((assigned, lessons)) = &loaded {
+                if !assigned.is_empty() { { assignment(props, assigned) } }
+                { built_in(ui, lessons) }
+            } else { <p class="lab" role="status">{ t.s("lesson.loading") }</p> }
+            <div class="row gap wrap"><button class="btn sm" onclick={move |_| lesson::pick(session.clone())} data-do="pick">{ t.s("lesson.file") }</button></div>
             <p class="lab">{ t.s("lesson.world") }</p>
             <h3>{ t.s("lesson.progress") }</h3>
             <p>{ t.s("lesson.progress.text") }</p>
             <div class="row gap wrap">
-                <button class="btn sm" onclick={Callback::from(|_| lesson::export_progress())} data-do="progress">{ t.s("lesson.export") }</button>
+                <button class="btn sm" onclick={move |_| lesson::export_progress(&learner)} data-do="progress">{ t.s("lesson.export") }</button>
                 <button class="btn sm" onclick={Callback::from(|_| lesson::import())} data-do="progressed">{ t.s("lesson.import") }</button>
             </div>
             if let Some(n) = props.taken { <p class="lab" role="status" data-taken={n.to_string()}>{ t.f("lesson.taken", &[("n", n.to_string())]) }</p> }
+            <StartOver ui={ui.clone()} />
         </div>
     }
+}
+
+fn heading(t: T, title: &str, entries: &[Entry]) -> Html {
+    let finished = entries.iter().filter(|entry| entry.state() == "finished").count();
+    let counts = [("n", finished.to_string()), ("all", entries.len().to_string())];
+    html! { <div class="row"><h3>{ title }</h3><span class="sp" /><span class="lab" data-cell="finished">{ t.f("course.finished", &counts) }</span></div> }
+}
+
+fn assignment(Props { ui, course, .. }: &Props, entries: &[Entry]) -> Html {
+    let (t, session) = (ui.t, ui.session.clone());
+    let (learner, files) = (course.learner.clone(), course.assignment.clone());
+    html! {
+        <section class="assignment">
+            { heading(t, t.s("assignment.title"), entries) }
+            <ol class="plain lessons">{ for entries.iter().map(|entry| item(ui, entry)) }</ol>
+            <div class="row wrap">{ name_field(ui, course, "assignment-learner") }
+                <button class="btn sm" data-do="assignment-result" onclick={move |_| lesson::export_result(&learner, &files)}>
+                    { t.s(if entries.len() > 1 { "assignment.save" } else { "lesson.result" }) }</button></div>
+            <button class="l lab" data-do="assignment-remove" onclick={move |_| lesson::set_assignment(&session, "")}>{ t.s("assignment.remove") }</button>
+        </section>
+    }
+}
+
+/// Renders the map of the course, and then each track.
+fn built_in(ui: &Ui, entries: &[Entry]) -> Html {
+    let t = ui.t;
+    let tracks = || {
+        let of = |track| entries.iter().filter(move |entry| entry.about.track == Some(track));
+        let named =
+            move |track: Track| (track.id(), t.f(&format!("course.track.{}", track.id()), &[]), of(track));
+        Track::ALL.into_iter().filter(move |track| of(*track).next().is_some()).map(named)
+    };
+    let node = |entry: &Entry| {
+        let title = format!("{}. {}", entry.number, plain(&entry.about.title));
+        let label = [title].into_iter().chain(entry.status(t)).collect::<Vec<_>>().join(" · ");
+        html! { <button class="lesson-number" data-state={entry.state()} title={label.clone()} aria-label={label} onclick={entry.begin.clone()}>{ entry.number }</button> }
+    };
+    html! {
+        <section class="course">
+            { heading(t, t.s("course.title"), entries) }
+            <dl class="course-map">{ for tracks().map(|(id, name, entries)| html! {
+                <div data-track={id}><dt>{ name }</dt><dd>{ for entries.map(node) }</dd></div>
+            }) }</dl>
+            <p>{ t.s("lesson.list.text") }</p>
+            { for tracks().map(|(id, name, entries)| html! {
+                <section data-track={id}><h4>{ name }</h4>
+                    if id == Track::Incidents.id() { <p class="lab">{ t.s("course.incidents") }</p> }
+                    <ol class="plain lessons">{ for entries.map(|entry| item(ui, entry)) }</ol></section>
+            }) }
+        </section>
+    }
+}
+
+fn plain(line: &Line) -> String {
+    line.iter().map(|(Run::Text(s) | Run::Code(s) | Run::Term(s) | Run::Value(s))| s.as_str()).collect()
+}
+
+fn item(ui: &Ui, entry: &Entry) -> Html {
+    // A button cannot contain the glossary's buttons.
+    let (t, about, glossary) = (ui.t, entry.about, Glossary::default());
+    let minutes = (about.minutes > 0).then(|| t.f("lesson.minutes", &[("n", about.minutes.to_string())]));
+    let details: Vec<String> = minutes.into_iter().chain(entry.status(t)).collect();
+    html! {
+        <li><button type="button" onclick={entry.begin.clone()} data-lesson={about.id.clone()}>
+            <span class="lesson-number" data-state={entry.state()}>{ entry.number }</span>
+            <span class="lesson-about"><b>{ line(ui, &glossary, &about.title) }</b>
+                if !about.question.is_empty() { <span>{ line(ui, &glossary, &about.question) }</span> }
+                if !details.is_empty() { <span class="lab">{ details.join(" · ") }</span> }</span></button></li>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct StartOverProps {
+    ui: Ui,
+}
+
+/// Deletes the name and all progress after a confirmation, for the next learner at a shared computer.
+#[component(StartOver)]
+fn start_over(props: &StartOverProps) -> Html {
+    let (t, ui) = (props.ui.t, props.ui.clone());
+    let asking = use_state(|| false);
+    let (toggle, done) = (asking.clone(), asking.clone());
+    let confirm = move |_| {
+        done.set(false);
+        lesson::start_over(&ui);
+    };
+    html! { <>
+        <p>{ t.s("course.reset.text") }</p>
+        <div class="row wrap">
+            <button class="btn sm" data-do="start-over" onclick={move |_| toggle.set(!*toggle)}>{ t.s(if *asking { "course.reset.cancel" } else { "course.reset" }) }</button>
+            if *asking { <button class="btn sm strong" data-do="start-over-confirm" onclick={confirm}>{ t.s("course.reset.confirm") }</button> }
+        </div>
+    </> }
 }

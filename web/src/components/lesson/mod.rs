@@ -9,7 +9,6 @@ pub mod text;
 use protocol::lesson::{Goal, Lesson, LessonAction, Line, Step};
 use yew::prelude::*;
 
-use self::finish::{NextLesson, SaveResult};
 pub use self::list::LessonList;
 use self::prediction::prediction;
 use super::glossary::Glossary;
@@ -18,6 +17,7 @@ use crate::actions::{lesson, world};
 use crate::i18n::T;
 use crate::keys::reveal;
 use crate::state::Ptr;
+use crate::state::course::Course;
 use crate::state::view::{Panel, ViewAction, ViewKind};
 use crate::ui::{Ui, icon};
 
@@ -27,6 +27,8 @@ pub struct Props {
     pub lesson: Ptr<Lesson>,
     /// The lesson and step being read. A completed step stays until the learner continues.
     pub reading: Option<(String, usize)>,
+    /// `None` while the teacher replays or previews.
+    pub course: Option<Course>,
     pub view_kind: ViewKind,
     /// Terminal 1 is at its prompt.
     pub terminal_idle: bool,
@@ -65,6 +67,13 @@ pub fn lesson_panel(props: &Props) -> Html {
         }
     });
     use_reveal_additions(index, lesson.steps.get(index));
+    let (finished, course) = (lesson.done && index == last, props.course.as_ref());
+    use_effect_with((finished, course.is_some_and(|course| course.next().is_some())), |(finished, _)| {
+        if *finished {
+            [".lesson .hand-in", ".lesson .done"].into_iter().for_each(reveal);
+        }
+    });
+    let first_tries = course.and_then(|c| c.running.as_ref()).map_or(&[][..], |running| &running.first_tries);
     let Some(step) = lesson.steps.get(index) else { return Html::default() };
 
     let render = |line: &Line| text::line(ui, &glossary, line);
@@ -86,6 +95,7 @@ pub fn lesson_panel(props: &Props) -> Html {
             </div>
             <div class="lesson-body scroll" ref={body} tabindex="0" role="group" aria-label={t.s("lesson.step")}>
                 { progress(t, number, lesson.about.steps) }
+                if let Some(link) = course.and_then(|course| assignment_link(ui, course)) { { link } }
                 { for step.text.iter().map(|paragraph| html! { <p>{ render(paragraph) }</p> }) }
                 if let Some(offer) = other_view(props, step) { { offer } }
                 if let Some(predict) = &step.predict { { prediction(t, &render, predict, number, all_met) } }
@@ -102,11 +112,12 @@ pub fn lesson_panel(props: &Props) -> Html {
                 { help(t, &render, step, current) }
                 if !step.after.is_empty() { <p class="takeaway">{ render(&step.after) }</p> }
                 if unanswered && all_met && !step.goals.is_empty() { <p class="lab" role="status" data-do="unanswered">{ t.s("lesson.predict") }</p> }
-                if lesson.done && index == last {
+                if finished {
                     <div class="done" role="status"><p>{ icon("check") }{ t.s("lesson.done") }</p>
-                        <NextLesson ui={ui.clone()} id={id.clone()} />
-                        <SaveResult ui={ui.clone()} /></div>
+                        { finish::summary(t, &render, lesson, first_tries) }
+                        if let Some(course) = course { { finish::next(t, course) } }</div>
                 }
+                if let Some(course) = course { { finish::save(ui, course) } }
             </div>
             { footer(props, step, index) }
         </section>
@@ -144,6 +155,16 @@ fn progress(t: T, number: u16, steps: u16) -> Html {
             { for (1..=steps).map(|n| html! { <i class={classes!((n < number).then_some("passed"), (n == number).then_some("current"))} /> }) }
         </div>
     }
+}
+
+/// Names the exercise's place in an assignment of several, and opens their list.
+fn assignment_link(ui: &Ui, course: &Course) -> Option<Html> {
+    let (all, view) = (course.assignment.len(), ui.view.clone());
+    let number = course.position().filter(|_| all > 1)? + 1;
+    let label = ui.t.f("assignment.at", &[("n", number.to_string()), ("all", all.to_string())]);
+    Some(
+        html! { <button class="l lab" data-do="assignment" onclick={move |_| view.dispatch(ViewAction::Panel(Some(Panel::Lessons)))}>{ label }</button> },
+    )
 }
 
 /// Offers to return to the step's view if another one is open.

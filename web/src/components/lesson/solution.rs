@@ -1,6 +1,7 @@
 //! Renders the inputs of a step's solution.
 
 use protocol::{Fault, Input};
+use trace::Stage;
 use yew::prelude::*;
 
 use crate::i18n::T;
@@ -10,15 +11,26 @@ pub fn input(t: T, input: &Input) -> Html {
     let code = |text: &str| html! { <code lang="en" class="cmd">{ text.trim_end() }</code> };
     let leader =
         |name: &str| if name == "leader" { t.s("role.leader").to_string() } else { name.to_string() };
-    let fault = |target: String, key| format!("{} › {target} › {}", t.s("view.raft"), t.s(key));
+    let fault = |target: String, key| {
+        let place = t.s(if target.starts_with("kube-apiserver") { "servers.one" } else { "view.raft" });
+        format!("{place} › {target} › {}", t.s(key))
+    };
+    let encryption = |server: &Option<usize>| {
+        let server = server.map(|index| format!(" › {} {}", t.s("servers.one"), index + 1));
+        format!("{}{}", t.s("view.encryption"), server.unwrap_or_default())
+    };
+    let reflector = |process: &Option<String>, action: &str| {
+        let process = process.as_ref().map(|name| format!(" › {name}"));
+        format!("{}{} › {action}", t.s("view.cache"), process.unwrap_or_default())
+    };
     let (place, text) = match input {
         Input::TermLine { term: 1, line } => (String::new(), code(line)),
         Input::TermLine { term, line } => (t.f("terminal.name", &[("n", term.to_string())]), code(line)),
         Input::TermInterrupt { term } => (t.f("terminal.name", &[("n", term.to_string())]), code("^C")),
         Input::WriteFile { path, data } => (path.clone(), code(&String::from_utf8_lossy(data))),
-        Input::Encryption { config: Some(config), .. } => (t.s("view.encryption").to_string(), code(config)),
-        Input::Encryption { config: None, .. } => {
-            (format!("{} › {}", t.s("view.encryption"), t.s("encryption.off")), Html::default())
+        Input::Encryption { config: Some(config), server } => (encryption(server), code(config)),
+        Input::Encryption { config: None, server } => {
+            (format!("{} › {}", encryption(server), t.s("encryption.off")), Html::default())
         }
         Input::Fault(f) => {
             let place = match f {
@@ -31,6 +43,12 @@ pub fn input(t: T, input: &Input) -> Html {
                 _ => return Html::default(),
             };
             (place, Html::default())
+        }
+        Input::Hold { stage: Stage::Reflector, process, .. } => {
+            (reflector(process, t.s("cache.hold.server")), Html::default())
+        }
+        Input::Release { stage: Stage::Reflector, process, .. } => {
+            (reflector(process, t.s("hold.release")), Html::default())
         }
         Input::Hold { stage, .. } => (t.f("hold.hold", &[("stage", stage.name().into())]), Html::default()),
         Input::Release { stage, .. } => (format!("{}: {}", stage.id(), t.s("hold.release")), Html::default()),

@@ -1,0 +1,89 @@
+//! The learner's name, assignment and progress. They outlast the running cluster.
+
+use protocol::teach::exercises;
+
+use super::Ptr;
+use crate::host::messages::{LessonProgress, RunningLesson};
+
+/// The first ID of a request for a lesson's summary, for each list of files.
+pub mod request {
+    pub const BUILT_IN: u32 = 0;
+    pub const ASSIGNMENT: u32 = 1000;
+    pub const OPENED: u32 = 2000;
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Course {
+    pub learner: String,
+    /// The files of the built-in lessons, once they have loaded.
+    pub built_in: Ptr<Vec<String>>,
+    /// The exercises of the link or file that was opened last.
+    pub assignment: Ptr<Vec<String>>,
+    /// The text of a link or file that is being validated.
+    pub opened: Option<Ptr<String>>,
+    /// The progress of each of [`Course::files`].
+    pub progress: Ptr<Vec<Option<LessonProgress>>>,
+    pub running: Option<RunningLesson>,
+}
+
+pub enum CourseAction {
+    Learner(String),
+    BuiltIn(Vec<String>),
+    Assign(Vec<String>),
+    Opened(Option<String>),
+    Progress(Vec<Option<LessonProgress>>, Option<RunningLesson>),
+}
+
+/// Splits an assignment into its exercises.
+pub fn split(assignment: &str) -> Vec<String> {
+    exercises(assignment).into_iter().map(|(_, text)| text.to_owned()).collect()
+}
+
+impl Course {
+    pub fn apply(&mut self, action: CourseAction) {
+        match action {
+            CourseAction::Learner(name) => self.learner = name,
+            CourseAction::BuiltIn(files) => self.built_in = Ptr::new(files),
+            CourseAction::Assign(files) => {
+                (self.assignment, self.progress, self.running) = (Ptr::new(files), Ptr::default(), None)
+            }
+            CourseAction::Opened(text) => self.opened = text.map(Ptr::new),
+            CourseAction::Progress(all, running) => (self.progress, self.running) = (Ptr::new(all), running),
+        }
+    }
+
+    /// Returns the assignment's exercises, followed by the built-in lessons.
+    pub fn files(&self) -> impl Iterator<Item = &String> {
+        self.assignment.iter().chain(self.built_in.iter())
+    }
+
+    /// Returns the index of the running exercise, if it belongs to the assignment.
+    pub fn position(&self) -> Option<usize> {
+        self.running.as_ref()?.index.filter(|index| *index < self.assignment.len())
+    }
+
+    /// Returns the file that follows the running one in the assignment or in the course.
+    pub fn next(&self) -> Option<&String> {
+        let next = self.running.as_ref()?.index? + 1;
+        self.files().nth(next).filter(|_| next != self.assignment.len())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_assignment_does_not_continue_into_the_course() {
+        let next = |index| {
+            let course = Course {
+                assignment: Ptr::new(split("a\n---\nb")),
+                built_in: Ptr::new(vec!["c".into(), "d".into()]),
+                running: Some(RunningLesson { index: Some(index), ..RunningLesson::default() }),
+                ..Course::default()
+            };
+            course.next().cloned().unwrap_or_default()
+        };
+        assert_eq!([0, 1, 2, 3].map(next), ["b", "", "d", ""]);
+    }
+}
