@@ -100,6 +100,7 @@ const api = {
     return lazy(import("./editor")).then((m) => m.open(host, text, hooks));
   },
   lessons: () => lazy(loadLessons()),
+  exerciseTools: () => lazy(import("./exercise")).then((m) => m.tools),
   // Compression of text for URLs.
   pack: (text: string) => lazy(import("./input-log")).then((m) => m.pack(new TextEncoder().encode(text))),
   unpack: (packed: string) =>
