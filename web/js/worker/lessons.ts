@@ -8,20 +8,8 @@ import * as progress from "./progress";
 import type { RunningCluster } from "./saver";
 import type { Timeline } from "./timeline";
 
-function lengthPrefixed(text: string): number[] {
-  const bytes = new TextEncoder().encode(text);
-  return [...new Uint8Array(new Uint32Array([bytes.length]).buffer), ...bytes];
-}
-
 // Returns the engine's result. The first tries are added when it is stored, and the learner's name when it is exported.
-function resultOf(engine: Engine, log: LoggedInput[]): progress.Result {
-  const head = [...lengthPrefixed(""), ...lengthPrefixed("[]")];
-  const inputs = encodeLog([], log);
-  const body = new Uint8Array(head.length + inputs.length);
-  body.set(head);
-  body.set(inputs, head.length);
-  return progress.parse(engine.query(OP.result, body));
-}
+const resultOf = (engine: Engine, log: LoggedInput[]): progress.Result => progress.parse(engine.query(OP.result, encodeLog([], log)));
 
 // The length and the 32-bit FNV-1a hash of a boot message.
 const hash = (boot: Bytes) => `${boot.length}-${boot.reduce((h, byte) => Math.imul(h ^ byte, 0x01000193), 0x811c9dc5) >>> 0}`;

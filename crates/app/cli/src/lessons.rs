@@ -37,7 +37,7 @@ fn solve(file: &str) -> Result<(), String> {
     let solution = Lesson::parse(&text).map_err(|problems| format!("{file}: {}", problems[0]))?.solution;
     let mut player = Player::new(&text)?;
     player.solve(&solution)?;
-    print!("{}", String::from_utf8_lossy(&player.engine.result_file("", Vec::new(), player.log)?.to_bytes()));
+    print!("{}", String::from_utf8_lossy(&player.engine.result_file(player.log)?.to_bytes()));
     Ok(())
 }
 

@@ -43,19 +43,9 @@ fn dispatch(state: &mut Option<EngineSession>, request: &[u8]) -> Result<(RunPro
         }
         (Op::Save, Some(session)) => session.save(),
         (Op::Link, Some(session)) => session.link(body)?,
-        (Op::Result, Some(session)) => {
-            let (learner, body) = length_prefixed(body)?;
-            let (first_tries, log) = length_prefixed(body)?;
-            session.result(&String::from_utf8_lossy(learner), first_tries, log)?
-        }
+        (Op::Result, Some(session)) => session.result(body)?,
     };
     Ok((state.as_ref().map(EngineSession::progress).unwrap_or_default(), response))
-}
-
-/// Splits off a field that starts with its length, a u32.
-fn length_prefixed(body: &[u8]) -> Result<(&[u8], &[u8]), &'static str> {
-    let (len, rest) = body.split_first_chunk::<4>().ok_or("truncated request")?;
-    rest.split_at_checked(u32::from_le_bytes(*len) as usize).ok_or("truncated request")
 }
 
 /// Runs a script in a separate cluster. Returns its length-prefixed output, followed by its traces.
@@ -106,8 +96,8 @@ mod tests {
         assert_eq!(progress.event, start + 10);
         assert!(protocol::decode::<Vec<Event>>(&events).is_ok());
         assert!(!send(Op::Save, &[]).1.is_empty());
-        let (_, file) = send(Op::Result, b"\x02\0\0\0me");
-        assert_eq!(ResultFile::parse(&file).unwrap().learner, "me");
+        let (_, file) = send(Op::Result, &[]);
+        assert_eq!(ResultFile::parse(&file).unwrap().end, start + 10);
         assert_eq!(send(Op::Open, &file).0.event, start + 10, "opening a file leaves the session unchanged");
         let script = protocol::encode(&(Config { kube: false, ..Config::default() }, "echo a"));
         assert!(send(Op::Script, &script).1.starts_with(b"\x02\0\0\0a\n"));
@@ -123,6 +113,6 @@ mod tests {
         assert!(call(state, Op::Boot, &corrupt).is_err());
         call(state, Op::Boot, &boot_lesson()).unwrap();
         assert_eq!(call(state, Op::Run, &[1, 2]).unwrap_err(), "run: expected 17 bytes");
-        assert_eq!(call(state, Op::Result, b"\x09\0\0\0me").unwrap_err(), "result: truncated learner name");
+        assert_eq!(call(state, Op::Result, b"\x09\0\0\0me").unwrap_err(), "the input log is truncated");
     }
 }

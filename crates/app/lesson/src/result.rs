@@ -72,22 +72,16 @@ pub fn claims(attempt: &Attempt) -> Vec<Claim> {
 }
 
 impl EngineSession {
-    /// Serializes the result file from the worker's first tries, as JSON, and its input log.
+    /// Serializes the result file from the worker's input log.
     ///
     /// # Errors
     /// Fails if no lesson is running or the log is malformed.
-    pub fn result(&self, learner: &str, first_tries: &[u8], log_bytes: &[u8]) -> Result<Vec<u8>, String> {
-        let first_tries = serde_json::from_slice(first_tries).map_err(|e| e.to_string())?;
-        self.result_file(learner, first_tries, input_log::parse(log_bytes)?).map(|o| o.to_bytes())
+    pub fn result(&self, log: &[u8]) -> Result<Vec<u8>, String> {
+        self.result_file(input_log::parse(log)?).map(|result| result.to_bytes())
     }
 
-    /// Builds the result of the running lesson. Fails if there is none.
-    pub fn result_file(
-        &self,
-        learner: &str,
-        first_tries: Vec<FirstTry>,
-        mut inputs: Vec<LoggedInput>,
-    ) -> Result<ResultFile, String> {
+    /// Builds the result of the running lesson, without a name or first tries. Fails if there is none.
+    pub fn result_file(&self, mut inputs: Vec<LoggedInput>) -> Result<ResultFile, String> {
         let attempt = self.attempt().ok_or("no lesson is running")?;
         for (input, time) in inputs.iter_mut().zip(&attempt.input_times) {
             input.time = Some(*time);
@@ -97,10 +91,10 @@ impl EngineSession {
             version: VERSION,
             engine: ENGINE_VERSION.to_owned(),
             lesson: LessonVersion { id: attempt.lesson.id.clone(), digest: attempt.lesson.digest.clone() },
-            learner: learner.to_owned(),
+            learner: String::new(),
             config: self.session().world().config().clone(),
             claims: claims(attempt),
-            first_tries,
+            first_tries: Vec::new(),
             end: self.progress().event,
             duration: Some(self.progress().now - attempt.start),
             inputs,

@@ -41,8 +41,7 @@ pub enum Op {
     Run = 2,
     /// Returns the next chunk of the saved cluster; an empty chunk ends it. No body.
     Save = 3,
-    /// Returns the JSON result file of the running lesson. Body: the learner's name and a JSON list of
-    /// [`crate::teach::FirstTry`] (each a u32 length and UTF-8), then the input log.
+    /// Returns the JSON result file of the running lesson, without a name or first tries. Body: the input log.
     /// Each log entry is a u64 event index, a u32 length and an encoded [`crate::Command`].
     Result = 4,
     /// Returns the text of a share link. Body: the input logs of earlier runs, each ended by an empty entry

@@ -55,7 +55,7 @@ fn played(moves: &[Move]) -> Player {
 }
 
 fn result_file(p: &Player) -> ResultFile {
-    p.engine.result_file("piyo", Vec::new(), p.log.clone()).expect("a lesson runs")
+    ResultFile { learner: "piyo".into(), ..p.engine.result_file(p.log.clone()).expect("a lesson runs") }
 }
 
 fn graded(bytes: &[u8]) -> Grade {
