@@ -42,6 +42,7 @@ test("an assignment keeps first tries and saves all results in one file", async 
   await page.click('[data-do="hint"]');
   await page.waitForSelector(".hints li");
   await enter(page, 1, "etcdctl put /a 1");
+  await page.waitForSelector('[data-do="on"]:enabled');
   await page.click('[data-do="again"]');
   await answer(page, 2);
   await enter(page, 1, "etcdctl put /a 1");

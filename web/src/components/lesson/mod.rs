@@ -247,7 +247,7 @@ fn footer(Props { ui, lesson, .. }: &Props, step: &Step, index: usize) -> Html {
     html! {
         <div class="lesson-foot">
             if index > 0 { <button class="btn" data-do="before" onclick={go_to(index - 1)}>{ t.s("lesson.before") }</button> }
-            if !current || index > 0 { <button class="btn" data-do="again" onclick={restart}>{ t.s("lesson.again") }</button> }
+            <button class="btn" data-do="again" onclick={restart}>{ t.s("lesson.again") }</button>
             <span class="lab sp">if current && step.goals.iter().any(|goal| !goal.met) { { t.s("lesson.goal.unmet") } }</span>
             if let Some((title, action)) = next_help(t, step).filter(|_| current && answered) {
                 <button class="btn next-help" data-do="next-help" onclick={send(action)}>{ title }</button>
