@@ -82,6 +82,10 @@ test("an assignment keeps first tries and saves all results in one file", async 
 test("a result from another build can still be saved", async () => {
   const { page, context, errors } = await open({ path: link(exercise("/a")) });
   await answer(page, 2);
+  // Saving asks for a name first.
+  await page.click('[data-do="result"]');
+  await page.waitForSelector('[data-do="learner"]:invalid:focus');
+  await page.fill('[data-do="learner"]', "Ann");
   const result = await download(page, '[data-do="result"]');
   result.engine = "0.0.0+earlier";
   Object.assign(result.claims[0], { goals: [true], done: true });

@@ -64,7 +64,7 @@ pub fn next(t: T, course: &Course) -> Html {
 pub fn name_field(ui: &Ui, course: &Course, id: &'static str) -> Html {
     let (t, ui) = (ui.t, ui.clone());
     html! {
-        <input class="learner-name" data-do={id} aria-label={t.s("lesson.name")} placeholder={t.s("lesson.name")} maxlength="100" autocomplete="off"
+        <input class="learner-name" data-do={id} aria-label={t.s("lesson.name")} placeholder={t.s("lesson.name")} required=true maxlength="100" autocomplete="off"
             value={course.learner.clone()} oninput={move |e: InputEvent| lesson::set_learner(&ui, typed(&e))} />
     }
 }
@@ -74,11 +74,14 @@ pub fn save(ui: &Ui, course: &Course) -> Html {
     let (t, all) = (ui.t, course.assignment.len());
     let several = course.position().is_some() && all > 1;
     let (learner, assignment) = (course.learner.clone(), course.assignment.clone());
-    let onclick = move |_| lesson::export_result(&learner, if several { &assignment[..] } else { &[] });
+    let onsubmit = move |e: SubmitEvent| {
+        e.prevent_default();
+        lesson::export_result(&learner, if several { &assignment[..] } else { &[] });
+    };
     html! {
         <div class="hand-in">
-            <div class="row wrap">{ name_field(ui, course, "learner") }
-                <button class="btn sm" data-do="result" {onclick}>{ t.s(if several { "assignment.save" } else { "lesson.result" }) }</button></div>
+            <form class="row wrap" {onsubmit}>{ name_field(ui, course, "learner") }
+                <button class="btn sm" data-do="result">{ t.s(if several { "assignment.save" } else { "lesson.result" }) }</button></form>
             <p class="lab">{ if several { t.f("assignment.save.text", &[("n", all.to_string())]) } else { t.s("lesson.result.text").into() } }</p>
             if course.running.as_ref().is_some_and(|running| running.behind) { <p class="lab" data-cell="earlier-result">{ t.s("lesson.result.earlier") }</p> }
         </div>
