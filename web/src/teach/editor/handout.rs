@@ -24,6 +24,8 @@ pub(super) struct Props {
     pub t: T,
     pub drafts: Drafts,
     pub resources: Resources,
+    /// Whether the open draft has failed its check.
+    pub failed_check: bool,
     pub onclose: Callback<()>,
 }
 
@@ -92,7 +94,7 @@ async fn prepare(t: T, tools: Tools, items: Vec<Item>, choice: &Choice) -> Resul
 }
 
 #[component(Handout)]
-pub(super) fn handout(Props { t, drafts, resources, onclose }: &Props) -> Html {
+pub(super) fn handout(Props { t, drafts, resources, failed_check, onclose }: &Props) -> Html {
     let (t, tools, node) = (*t, &resources.tools, use_node_ref());
     use_effect_with(node.clone(), |node| {
         _ = node.cast::<HtmlDialogElement>().map(|dialog| dialog.show_modal())
@@ -155,6 +157,7 @@ pub(super) fn handout(Props { t, drafts, resources, onclose }: &Props) -> Html {
     html! {
         <dialog class="file-dialog handout" ref={node} aria-labelledby="handout-title" onclose={onclose.reform(|_| ())}>
             <h2 id="handout-title">{ t.s("handout.open") }</h2>
+            if *failed_check && choice.items.contains(&drafts.open) { <p class="warn" data-cell="failed-check">{ t.s("handout.failed-check") }</p> }
             if let Some(Some(Ok(assignment))) = outcome { <Links {t} assignment={assignment.clone()} /> } else {
                 <p class="ink2">{ t.s("handout.choose") }</p>
                 <div class="handout-items scroll">{ group("exercise.drafts", true) }{ group("exercise.built-in", false) }</div>

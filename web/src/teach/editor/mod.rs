@@ -148,7 +148,7 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                     <Source {key} label={t.s("exercise.yaml")} {text} {edit} errors={problems.errors()} cursor={(*cursor).clone()} />
                 </div>
                 { problems.render(t, &go_to_line) }
-                if *handing_out { <Handout {t} drafts={(*drafts).clone()} resources={resources.clone()} onclose={hand_out(false)} /> }
+                if *handing_out { <Handout {t} drafts={(*drafts).clone()} resources={resources.clone()} failed_check={problems.failed_check()} onclose={hand_out(false)} /> }
             </main>
             <section class="preview-head" aria-labelledby="preview-title">
                 <span class="sp" id="preview-title">{ t.s("exercise.preview.title") }</span>

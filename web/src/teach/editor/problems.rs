@@ -83,6 +83,11 @@ impl Problems {
         self.valid
     }
 
+    /// Reports whether Check has found an error in the current text, such as a solution that does not work.
+    pub fn failed_check(&self) -> bool {
+        self.state == "failed" && self.list.iter().any(|problem| problem.warning.is_none())
+    }
+
     pub fn errors(&self) -> Vec<Problem> {
         self.list.iter().filter(|problem| problem.warning.is_none() && problem.line > 0).cloned().collect()
     }
