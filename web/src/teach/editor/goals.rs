@@ -80,13 +80,25 @@ fn quote(text: &str) -> String {
 
 /// Converts a field path such as `data.log-level` to CEL, in which only identifiers can follow a dot.
 fn selector(path: &str) -> String {
-    let (names, indexes) = path.split_at(path.find('[').unwrap_or(path.len()));
-    let select = |name: &str| {
+    // The keys of these maps can contain dots, as `app.kubernetes.io/name` does.
+    const MAPS: [&str; 6] = ["data", "binaryData", "labels", "annotations", "matchLabels", "nodeSelector"];
+    let (mut out, mut rest, mut in_map) = (String::new(), path.trim_start_matches('.'), false);
+    while !rest.is_empty() {
+        let end = match rest.starts_with('[') {
+            true => rest.find(']').map(|bracket| bracket + 1),
+            false => rest.find(|c| c == '[' || c == '.' && !in_map),
+        };
+        let (name, after) = rest.split_at(end.unwrap_or(rest.len()));
         let is_identifier = name.starts_with(|c: char| c.is_ascii_alphabetic())
             && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
-        if is_identifier { format!(".{name}") } else { format!("[{}]", quote(name)) }
-    };
-    names.split('.').filter(|name| !name.is_empty()).map(select).collect::<String>() + indexes
+        out += &match name {
+            _ if name.starts_with('[') => name.to_owned(),
+            _ if is_identifier => format!(".{name}"),
+            _ => format!("[{}]", quote(name)),
+        };
+        (rest, in_map) = (after.trim_start_matches('.'), MAPS.contains(&name));
+    }
+    out
 }
 
 /// Renders the goals of the step with this index. `evaluated` is empty while the preview is behind the draft.
@@ -134,6 +146,7 @@ fn picker(Props { form, step }: &Props) -> Html {
     let (t, step) = (form.t, *step);
     // The index of the chosen preset, and the values of its parameters.
     let chosen = use_state(|| None::<(usize, Vec<String>)>);
+    use_effect_with(chosen.as_ref().map(|(index, _)| *index), |_| crate::keys::reveal("[data-do=add-goal]"));
     let setter = chosen.setter();
     let onchange = move |e: Event| {
         let id = e.target_unchecked_into::<HtmlSelectElement>().value();
@@ -202,5 +215,10 @@ mod tests {
         assert_eq!(quote(r#"a"b\"#), r#""a\"b\\""#);
         assert_eq!(selector("data.log-level"), r#".data["log-level"]"#);
         assert_eq!(selector(".spec.containers[0].image"), ".spec.containers[0].image");
+        assert_eq!(
+            selector("metadata.labels.app.kubernetes.io/name"),
+            r#".metadata.labels["app.kubernetes.io/name"]"#
+        );
+        assert_eq!(selector(r#"spec["a.b"].c-d"#), r#".spec["a.b"]["c-d"]"#);
     }
 }
