@@ -116,7 +116,13 @@ const api = {
     return btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(count))));
   },
   async copy(text: string): Promise<void> {
-    await navigator.clipboard.writeText(text);
+    if (navigator.clipboard) return navigator.clipboard.writeText(text);
+    // A page that is served over plain HTTP has only the older interface.
+    const oncopy = (e: ClipboardEvent) => (e.clipboardData?.setData("text/plain", text), e.preventDefault());
+    document.addEventListener("copy", oncopy, { capture: true });
+    const copied = document.execCommand("copy");
+    document.removeEventListener("copy", oncopy, { capture: true });
+    if (!copied) throw new Error("the browser refused to copy");
   },
   pref(key: string): string | null {
     try {
