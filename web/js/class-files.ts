@@ -40,9 +40,13 @@ class Reader {
   private async archive(name: string, zip: Uint8Array) {
     const { unzipSync } = await import("./unzip");
     const isFile = (entry: { name: string }) => !entry.name.endsWith("/") && !isMetadata(entry.name);
+    const before = [this.bytesLeft, this.countLeft];
     let fits = true;
     unzipSync(zip, { filter: (entry) => ((fits &&= !isFile(entry) || this.reserve(Math.max(entry.size, entry.originalSize))), false) });
-    if (!fits) return void this.files.push({ name, error: "too-large" });
+    if (!fits) {
+      [this.bytesLeft, this.countLeft] = before;
+      return void this.files.push({ name, error: "too-large" });
+    }
     for (const [path, bytes] of Object.entries(unzipSync(zip, { filter: isFile }))) this.files.push({ name: path, bytes });
   }
 
