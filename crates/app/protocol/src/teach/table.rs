@@ -20,21 +20,24 @@ const HEADER: [&str; 10] = [
     "hints",
 ];
 
-/// Rejects each result that repeats an earlier one of the same learner, and notes a copy of another learner's.
+/// Rejects each result that repeats an earlier one of the same learner, and notes those that have the same inputs as
+/// another learner's. Nothing tells which of them is the copy.
 pub fn mark_duplicates(rows: &mut [Row]) {
+    let same = |a: &Grade, b: &Grade| {
+        a.refused.is_none()
+            && b.refused.is_none()
+            && (&a.lesson, &a.fingerprint) == (&b.lesson, &b.fingerprint)
+    };
     for i in 0..rows.len() {
-        let (earlier, [(_, grade), ..]) = rows.split_at_mut(i) else { continue };
-        let same = |(_, other): &&Row| {
-            other.refused.is_none()
-                && (&other.lesson, &other.fingerprint) == (&grade.lesson, &grade.fingerprint)
-                && (!grade.fingerprint.is_empty() || other.learner == grade.learner)
-        };
-        let copies: Vec<_> = earlier.iter().filter(same).filter(|_| grade.refused.is_none()).collect();
-        if let Some((file, _)) = copies.iter().find(|(_, other)| other.learner == grade.learner) {
+        let grade = &rows[i].1;
+        if let Some((file, _)) =
+            rows[..i].iter().find(|(_, other)| same(grade, other) && other.learner == grade.learner)
+        {
             let (learner, lesson) = (grade.learner.clone(), grade.lesson.clone());
-            *grade = Grade { learner, lesson, ..Grade::refused(format!("duplicate of {file}")) };
-        } else {
-            grade.same_inputs = copies.first().map(|(file, _)| file.clone());
+            rows[i].1 = Grade { learner, lesson, ..Grade::refused(format!("duplicate of {file}")) };
+        } else if !grade.fingerprint.is_empty() {
+            let twin = rows.iter().find(|(_, other)| same(grade, other) && other.learner != grade.learner);
+            rows[i].1.same_inputs = twin.map(|(file, _)| file.clone());
         }
     }
 }
@@ -154,6 +157,9 @@ mod tests {
         let mut rows = [row("a", "Ann"), row("a (1)", "Ann"), row("b", "Bob")];
         mark_duplicates(&mut rows);
         let verdicts: Vec<_> = cells(&rows)[1..].iter().map(|cells| cells[3..5].join(": ")).collect();
-        assert_eq!(verdicts, ["not done: ", "refused: duplicate of a", "not done: same inputs as a"]);
+        assert_eq!(
+            verdicts,
+            ["not done: same inputs as b", "refused: duplicate of a", "not done: same inputs as a"]
+        );
     }
 }
