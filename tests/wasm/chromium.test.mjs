@@ -77,8 +77,8 @@ test(`a cluster is the same in Chromium and natively, for ${SEEDS} seeds`, async
       async ([seed, { members, controllers, script }]) => {
         const varint = (n) => (n < 128 ? [n] : [(n & 127) | 128, ...varint(Math.floor(n / 128))]);
         const text = new TextEncoder().encode(script);
-        // crates/app/protocol: Config { seed, members, nodes, hollow, controllers, kube, encryption, two flag strings, samples }, then the script.
-        const body = [7, ...varint(seed), members, controllers, 0, controllers, 1, 0, 0, 0, 0, ...varint(text.length), ...text];
+        // crates/app/protocol: Config { seed, members, nodes, hollow, controllers, kube, encryption, two flag strings, samples, apiservers }, then the script.
+        const body = [7, ...varint(seed), members, controllers, 0, controllers, 1, 0, 0, 0, 0, 1, ...varint(text.length), ...text];
         const x = (await WebAssembly.instantiate(window.module, {})).exports;
         const ptr = x.alloc(body.length);
         new Uint8Array(x.memory.buffer, ptr, body.length).set(body);

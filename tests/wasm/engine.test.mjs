@@ -15,8 +15,8 @@ const text = (s) => {
   const bytes = new TextEncoder().encode(s);
   return [...varint(bytes.length), ...bytes];
 };
-// crates/app/protocol: Boot { Config { seed, members, nodes, hollow, controllers, kube, encryption, two flag strings, samples }, lesson, saved }.
-const boot = (seed) => [...varint(seed), 3, 1, 0, 1, 0, 0, 0, 0, 0, 0, 0];
+// crates/app/protocol: Boot { Config { seed, members, nodes, hollow, controllers, kube, encryption, two flag strings, samples, apiservers }, lesson, saved }.
+const boot = (seed) => [...varint(seed), 3, 1, 0, 1, 0, 0, 0, 0, 0, 1, 0, 0];
 const TERM_OPEN = [0, 0, 1, 80, 24];
 const line = (s) => [0, 2, 1, ...text(s)];
 const FAST = [2, 2];
@@ -198,16 +198,16 @@ test("a lesson result from the module gets the same grade natively", async () =>
     input(line(`etcdctl put /piyo ${value}`));
     shown = settle(e, shown + 1);
   }
-  const file = e.call(4, [4, 0, 0, 0, ...new TextEncoder().encode("piyo"), ...log]).slice(40);
+  const file = e.call(4, log).slice(40);
 
   const folder = await mkdtemp(join(tmpdir(), "etcdscope-"));
   try {
     await writeFile(join(folder, "lesson.yaml"), lesson);
     await writeFile(join(folder, "result.json"), file);
     const args = ["grade", "--replay", join(folder, "result.json"), "--lessons", folder];
-    const grade = JSON.parse(execFileSync(native, args, { encoding: "utf8" }));
-    const steps = [{ answer: 2, hints: 0, goals: [true], done: true }];
-    assert.deepEqual(grade, { learner: "piyo", lesson: "new", refused: null, steps, right: [2] });
+    const [{ fingerprint, ...grade }] = JSON.parse(execFileSync(native, args, { encoding: "utf8" }));
+    const steps = [{ answer: 2, hints: 0, solution: false, goals: [true], done: true }];
+    assert.deepEqual(grade, { learner: "", lesson: "new", refused: null, unverified: null, same_inputs: null, steps, right: [2] });
   } finally {
     await rm(folder, { recursive: true });
   }
