@@ -83,7 +83,7 @@ test("held messages and network links can be controlled by keyboard", async () =
 
 test("a browser failure is reported once, with a remedy", async () => {
   const context = await (await launch()).newContext({ serviceWorkers: "block" });
-  await context.route(/01-apply/, (route) => route.abort());
+  await context.route(/lessons-\w+\.json/, (route) => route.abort());
   const full = () => {
     IDBObjectStore.prototype.put = () => {
       throw new Error("no room");
