@@ -135,9 +135,8 @@ export class Runner {
   }
 
   private sendUpdate() {
-    const { timeline, guest } = this.cluster;
+    const { timeline } = this.cluster;
     const start = performance.now();
-    if (guest && this.head.pendingOutput) this.saver.markUnsaved();
     this.saver.saveBeforeOutput();
     const response = timeline.engine.run(0n, 0n, {});
     this.updateCostMs = performance.now() - start;

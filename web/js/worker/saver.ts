@@ -65,10 +65,11 @@ export class Saver {
     if (this.needsSave()) this.save();
   }
 
-  // Holds terminal output until the state is saved, so that an acknowledged write survives an immediate reload.
+  // Holds terminal output until the state is saved, so that an acknowledged write or a met goal survives an immediate reload.
   saveBeforeOutput() {
     const { timeline, guest } = this.cluster;
-    if (!timeline.head.pendingOutput || guest || this.last.bytes > LARGE_BYTES || !timeline.hasUserInput) return;
+    if (guest && timeline.head.pendingOutput) this.markUnsaved();
+    if (!timeline.head.pendingOutput || (guest && guest !== "lesson") || this.last.bytes > LARGE_BYTES || !timeline.hasUserInput) return;
     this.saveNow();
     if (this.inProgress) this.outbox.holdUntil(Promise.race([this.inProgress, new Promise((resolve) => setTimeout(resolve, OUTPUT_TIMEOUT_MS))]));
   }
