@@ -75,6 +75,8 @@ test("the decoder in Bytes gives the same messages, and keeps its input", async 
   const paste = '[data-do="paste"]';
   await drop(page, [localFile("value.hex", "6b387300")], paste);
   await soon(async () => assert.equal(await page.inputValue(paste), "6b387300"));
+  // The text box shrinks when the result arrives; a drop aimed before that would miss it.
+  await page.waitForSelector(".own.small");
   const large = localFile("snapshot.db", "");
   truncateSync(large, 50e6);
   mkdirSync(join(DIR, "member"));
