@@ -11,6 +11,7 @@ pub mod net;
 mod path;
 pub mod replication;
 mod steps;
+pub mod storage;
 mod value;
 
 pub use cluster::{ApiServer, Cluster, Entry, Link, Member, Process, RaftRole, Setting};
