@@ -108,8 +108,9 @@ fn frame(props: &Props) -> Html {
         Some(_) => Mode::Lesson,
         None => Mode::Normal,
     };
-    let layout = Layout::new(window, mode, &view.frame);
     let replay = view.replay(session.began);
+    let bars = i32::from(ui.server.several) + i32::from(replay.is_some() || session.preview);
+    let layout = Layout::new(window, mode, &view.frame, bars);
     // The step of a replay is wherever the learner was.
     let reading = view.lesson_step.clone().filter(|_| replay.is_none());
     let course =

@@ -17,6 +17,10 @@ const LAPTOP: i32 = 1366;
 const SIDE_COLUMN: i32 = 1280;
 /// Below this width a lesson is above the main area.
 const NARROW: i32 = 950;
+/// The top bar, a lesson's subject and the transport.
+const LESSON_HEIGHT: i32 = 40 + 288 + 48;
+/// The height of a bar above the view.
+const BAR: i32 = 37;
 /// The main area and transport that presenter mode scales to the screen.
 const SLIDE: (f64, f64) = (950.0, 635.0);
 
@@ -48,7 +52,9 @@ pub struct Layout {
 }
 
 impl Layout {
-    pub fn new((width, height): (i32, i32), mode: Mode, frame: &Frame) -> Layout {
+    /// `bars` is the number of one-line bars above the view. Under a lesson the terminal makes room for them, because a step's
+    /// subject needs the view's full height.
+    pub fn new((width, height): (i32, i32), mode: Mode, frame: &Frame, bars: i32) -> Layout {
         let (large, narrow, lesson) = (width >= LARGE, width < NARROW, mode == Mode::Lesson);
         let fits = width >= if lesson { LARGE } else { SIDE_COLUMN };
         let side_column = fits && matches!(mode, Mode::Normal | Mode::Lesson) && !frame.presenting;
@@ -68,6 +74,7 @@ impl Layout {
             (_, true) => 316,
             (true, false) => 292,
             (false, false) if lesson && narrow => 152,
+            (false, false) if lesson => (height - LESSON_HEIGHT - bars * BAR).clamp(274 - bars * BAR, 274),
             (false, false) => 274,
         });
         let terminal_range = 120..=(height - 220).max(120);
@@ -116,7 +123,7 @@ mod tests {
     #[test]
     fn the_side_column_needs_room() {
         let side = |width, mode| {
-            let layout = Layout::new((width, 800), mode, &Frame::default());
+            let layout = Layout::new((width, 800), mode, &Frame::default(), 0);
             layout.side_column.then_some(layout.side_width)
         };
         assert_eq!(
@@ -128,9 +135,17 @@ mod tests {
     }
 
     #[test]
+    fn the_terminal_makes_room_for_bars_only_in_a_short_window() {
+        let terminal =
+            |height, bars| Layout::new((1366, height), Mode::Lesson, &Frame::default(), bars).terminal_height;
+        assert_eq!([0, 1, 2].map(|bars| terminal(650, bars)), [274, 237, 200]);
+        assert_eq!([terminal(768, 2), terminal(500, 1)], [274, 237]);
+    }
+
+    #[test]
     fn remembered_sizes_leave_room_for_the_main_area() {
         let frame = Frame { side_width: Some(2000), terminal_height: Some(900), ..Frame::default() };
-        let layout = Layout::new((1366, 650), Mode::Normal, &frame);
+        let layout = Layout::new((1366, 650), Mode::Normal, &frame, 0);
         assert_eq!((layout.side_width, layout.terminal_height), (886, 430));
     }
 }

@@ -1,6 +1,7 @@
 //! The bar that selects one of several API servers, stops or freezes it, and flags where they disagree.
 
 use protocol::Fault;
+use protocol::lesson::Track;
 use protocol::query::ApiServer;
 use yew::prelude::*;
 
@@ -20,6 +21,11 @@ pub fn bar(ui: &Ui, session: &Session, kind: ViewKind) -> Html {
         false => format!("{} {}", index + 1, state(server)).into(),
     };
     let options: Vec<_> = all.iter().enumerate().map(option).collect();
+    // In an incident, finding the disagreement is the learner's task.
+    let diagnosing = session
+        .lesson
+        .as_ref()
+        .is_some_and(|lesson| lesson.about.track == Some(Track::Incidents) && !lesson.done);
     let process = || selected.process.name.clone();
     let fault = |name: &str, fault: Fault| {
         html! { <button class="btn sm" data-fault={name.to_owned()} onclick={move |_| world::inject(fault.clone())}>{ t.f(&format!("fault.{name}"), &[]) }</button> }
@@ -35,7 +41,7 @@ pub fn bar(ui: &Ui, session: &Session, kind: ViewKind) -> Html {
                 if selected.process.paused { { fault("resume", Fault::Resume { process: process() }) } } else { { fault("pause", Fault::Pause { process: process() }) } }
                 { fault("crash", Fault::Crash { process: process() }) }
             }
-            <span class="disagreements" role="status">{ disagreements(ui, all) }</span>
+            if !diagnosing { <span class="disagreements" role="status">{ disagreements(ui, all) }</span> }
         </div>
     }
 }
