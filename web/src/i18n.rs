@@ -112,6 +112,24 @@ pub fn num(n: impl Into<u64>) -> String {
     out
 }
 
+/// Formats a number of bytes with a decimal unit, as etcdctl does: `512 B`, `1,413 kB`, `45.2 MB`, `2.1 GB`.
+pub fn size(bytes: u64) -> String {
+    let tenths = |unit: u64| (bytes + unit / 20) / (unit / 10);
+    match bytes {
+        0..1_000 => format!("{bytes}\u{a0}B"),
+        1_000..9_950 => format!("{}.{}\u{a0}kB", tenths(1_000) / 10, tenths(1_000) % 10),
+        9_950..9_999_500 => format!("{}\u{a0}kB", num((bytes + 500) / 1_000)),
+        9_999_500..999_950_000 => format!("{}.{}\u{a0}MB", tenths(1_000_000) / 10, tenths(1_000_000) % 10),
+        _ => format!("{}.{}\u{a0}GB", tenths(1_000_000_000) / 10, tenths(1_000_000_000) % 10),
+    }
+}
+
+/// Formats a ratio as a percentage without the sign. Below 1 it has two decimals.
+pub fn percent(part: u64, whole: u64) -> String {
+    let percent = 100.0 * part as f64 / whole.max(1) as f64;
+    format!("{percent:.*}", if percent < 1.0 { 2 } else { 0 })
+}
+
 /// A stretch of virtual time with its unit: `66 µs`, `1.2 ms`, `3.5 s`.
 pub fn duration(ns: u64) -> String {
     match ns {
@@ -132,6 +150,14 @@ mod tests {
         assert_eq!(fill("{n} {n|key|keys}", &args("1")), "1 key");
         assert_eq!(fill("{n} {n|key|keys}", &args("1,773")), "1,773 keys");
         assert_eq!(fill("no end {n", &args("1")), "no end {n");
+    }
+
+    #[test]
+    fn sizes_and_percentages() {
+        let sizes =
+            [999, 9_216, 9_960, 1_413_120, 45_150_000, 2_147_483_648].map(|n| size(n).replace('\u{a0}', " "));
+        assert_eq!(sizes, ["999 B", "9.2 kB", "10 kB", "1,413 kB", "45.2 MB", "2.1 GB"]);
+        assert_eq!([percent(876_544, 1_413_120), percent(1_413_120, 1 << 31)], ["62", "0.07"]);
     }
 
     #[test]

@@ -6,7 +6,9 @@ use protocol::view::View as Ask;
 use protocol::{SubscriptionId, TraceId};
 
 use crate::host;
+use crate::state::files::Download;
 use crate::state::session::{Session, id};
+use crate::state::storage::{StorageSelection, ZOOMED_PAGES};
 use crate::state::view::{Subject, View, ViewKind};
 use crate::views::keys::COUNT;
 use crate::views::raft::messages::SEARCHED;
@@ -107,6 +109,7 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
                 list.extend(compared_values(s, v));
             }
         }
+        ViewKind::Storage => list.extend(storage(s, &v.storage)),
         ViewKind::Metrics => list.push((id::METRICS, Query::Metrics)),
         _ => {}
     }
@@ -134,8 +137,12 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
     if let Some(folder) = v.listed_folder() {
         list.push((id::FILES, Query::Files { dir: folder.into() }));
     }
-    if let Some(path) = &v.files.download {
-        list.push((id::DOWNLOAD, Query::File { path: path.clone() }));
+    match &v.files.download {
+        Some(Download::File(path)) => list.push((id::DOWNLOAD, Query::File { path: path.clone() })),
+        Some(Download::Snapshot(member)) => {
+            list.push((id::DOWNLOAD, Query::SnapshotFile { member: *member }))
+        }
+        None => {}
     }
     // The editor's own file too: a command may write it.
     if let Some(path) =
@@ -155,6 +162,15 @@ fn compared_values(s: &Session, v: &View) -> impl Iterator<Item = (SubscriptionI
     });
     let search = |search| Query::Keys { search, first: 0, count: 50, at: None, find: None, open: None };
     values.chain(v.selection.compare_search.clone().map(|text| (id::OFFERED, search(text))))
+}
+
+/// Returns the queries of the Storage view.
+fn storage(s: &Session, selection: &StorageSelection) -> impl Iterator<Item = (SubscriptionId, Query)> {
+    let member = selection.member;
+    let page = selection.page.clone().map(|page| (id::PAGE, Query::Page { member, page }));
+    let around = s.page.as_ref().filter(|_| selection.zoomed).map(|page| page.id - page.id % ZOOMED_PAGES);
+    let map = around.map(|first| (id::PAGE_MAP, Query::PageMap { member, first, pages: ZOOMED_PAGES }));
+    [Some((id::DATABASE, Query::Database { member })), page, map].into_iter().flatten()
 }
 
 /// Sends the engine what has changed between two lists.

@@ -6,7 +6,7 @@ use protocol::query::File;
 use crate::file_rules::{self, MAX_BYTES, MAX_MIB, OpenError};
 use crate::host::{self, files::Upload};
 use crate::keys;
-use crate::state::files::{FilesAction, Prompt};
+use crate::state::files::{Download, FilesAction, Prompt};
 use crate::state::view::{DocumentAction, View, ViewAction};
 use crate::ui::Ui;
 
@@ -69,7 +69,7 @@ pub fn delete(ui: &Ui, path: &str) {
 pub fn download(ui: &Ui, view: &View, path: &str) {
     match view.unsaved_text(path) {
         Some(text) => host::download(file_rules::file_name(path), text.as_bytes()),
-        None => dispatch(ui, FilesAction::Download(Some(path.into()))),
+        None => dispatch(ui, FilesAction::Download(Some(Download::File(path.into())))),
     }
 }
 

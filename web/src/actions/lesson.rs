@@ -2,7 +2,8 @@
 
 use js_sys::Array;
 use protocol::host::Boot;
-use protocol::lesson::{Lang as Language, LessonAction, Step, ViewSelection};
+use protocol::lesson::{Lang as Language, LessonAction, Step, ViewSelection, ViewTab};
+use protocol::query::storage::PageRef;
 use protocol::{View as ViewCommand, view::Breakpoint};
 use serde_bytes::{ByteBuf, Bytes};
 use yew::UseReducerDispatcher;
@@ -14,6 +15,7 @@ use crate::state::frame::{FrameAction, Tab};
 use crate::state::link::LinkAction;
 use crate::state::session::{Notice, Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
+use crate::state::storage::StorageAction;
 use crate::state::view::{KeysAction, Panel, Select, ViewAction, ViewKind};
 use crate::ui::Ui;
 
@@ -244,8 +246,15 @@ fn select(ui: &Ui, selection: &ViewSelection) {
     if let Some(index) = selection.server {
         ui.view.dispatch(ViewAction::Select(Select::ApiServer(index)));
     }
-    if let Some(tab) = selection.tab {
-        ui.view.dispatch(ViewAction::Select(Select::EncryptionTab(tab)));
+    match selection.tab {
+        Some(ViewTab::Encryption(tab)) => ui.view.dispatch(ViewAction::Select(Select::EncryptionTab(tab))),
+        Some(ViewTab::Storage(tab)) => ui.view.dispatch(ViewAction::Storage(StorageAction::Tab(tab))),
+        None => {}
+    }
+    if selection.view == ViewKind::Storage.id() {
+        let row = PageRef::Row { key: selection.key.clone().into(), revision: selection.revision };
+        ui.view
+            .dispatch(ViewAction::Storage(StorageAction::Page((!selection.key.is_empty()).then_some(row))));
     }
     if !selection.open.is_empty() {
         ui.view.dispatch(ViewAction::Opening(Some(selection.open.clone())));

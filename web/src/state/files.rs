@@ -28,13 +28,22 @@ pub enum Prompt {
     },
 }
 
+/// A file for the user's computer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Download {
+    /// The terminals' file at this path.
+    File(String),
+    /// A snapshot of the member with this index.
+    Snapshot(usize),
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Files {
     /// The folder in the file list.
     pub folder: String,
     pub prompt: Option<Prompt>,
-    /// The path of a file that is being read for a download.
-    pub download: Option<String>,
+    /// What is being read for a download.
+    pub download: Option<Download>,
     /// The selector of the element that gets the focus once the dialog has closed.
     pub focus: Option<&'static str>,
 }
@@ -48,7 +57,7 @@ impl Default for Files {
 pub enum FilesAction {
     Browse(String),
     Prompt(Option<Prompt>),
-    Download(Option<String>),
+    Download(Option<Download>),
     Focus(Option<&'static str>),
     /// A file was deleted or replaced, so its unsaved changes are dropped. The editor keeps showing its text.
     Discard(String),
@@ -63,7 +72,7 @@ impl View {
         match action {
             FilesAction::Browse(folder) => self.files.folder = abbreviate(&folder),
             FilesAction::Prompt(prompt) => self.files.prompt = prompt,
-            FilesAction::Download(path) => self.files.download = path,
+            FilesAction::Download(download) => self.files.download = download,
             FilesAction::Focus(selector) => self.files.focus = selector,
             FilesAction::Discard(path) => {
                 self.editor.drafts.remove(&path);

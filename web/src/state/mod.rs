@@ -16,6 +16,7 @@ pub mod scenario;
 pub mod selection;
 pub mod session;
 pub mod stepper;
+pub mod storage;
 pub mod teach;
 pub mod view;
 pub mod view_kind;

@@ -38,6 +38,9 @@ pub mod id {
     pub const REPLICATION: SubscriptionId = SubscriptionId(21);
     pub const COMPARED: [SubscriptionId; 2] = [SubscriptionId(30), SubscriptionId(31)];
     pub const RECENT_MESSAGES: SubscriptionId = SubscriptionId(41);
+    pub const DATABASE: SubscriptionId = SubscriptionId(22);
+    pub const PAGE_MAP: SubscriptionId = SubscriptionId(23);
+    pub const PAGE: SubscriptionId = SubscriptionId(24);
     pub const OFFERED: SubscriptionId = SubscriptionId(19);
 }
 
@@ -141,6 +144,10 @@ pub struct Session {
     pub replication: Ptr<query::replication::Replication>,
     pub axis: Ptr<query::axis::Axis>,
     pub metrics: Option<Ptr<query::metrics::Metrics>>,
+    pub database: Option<Ptr<query::storage::Database>>,
+    /// The pages around the selected one.
+    pub page_map: Option<Ptr<query::storage::PageMap>>,
+    pub page: Option<Ptr<query::storage::Page>>,
     /// The entries of the listed folder, once they have arrived.
     pub files: Option<Ptr<Vec<query::FileEntry>>>,
     /// The last file read for a download, or the path that could not be read.
@@ -301,6 +308,9 @@ impl Session {
             QueryResult::Replication(replication) => self.replication = Ptr::new(*replication),
             QueryResult::Axis(axis) => self.axis = Ptr::new(axis),
             QueryResult::Metrics(metrics) => self.metrics = Some(Ptr::new(metrics)),
+            QueryResult::Database(database) => self.database = Some(Ptr::new(*database)),
+            QueryResult::PageMap(map) => self.page_map = Some(Ptr::new(map)),
+            QueryResult::Page(page) => self.page = Some(Ptr::new(*page)),
             QueryResult::Files(files) => self.files = Some(Ptr::new(files)),
             QueryResult::File(file) if id == id::DOWNLOAD => self.download = Some(Ptr::new(Ok(file))),
             QueryResult::FileNotFound(path) if id == id::DOWNLOAD => {
@@ -318,8 +328,10 @@ impl Session {
                     self.value = None;
                     self.value_gone = Some(why);
                 }
-
                 id::CACHE => self.cache = None,
+                id::DATABASE => self.database = None,
+                id::PAGE_MAP => self.page_map = None,
+                id::PAGE => self.page = None,
                 _ => {}
             },
         }

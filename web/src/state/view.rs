@@ -20,6 +20,7 @@ use super::scenario::Progress;
 use super::selection::Selection;
 pub use super::selection::{Select, ValueFormat};
 use super::stepper::{Position, Stepper, StepperAction};
+use super::storage::{StorageAction, StorageSelection};
 use super::teach::{Replaying, TeachTab};
 pub use super::view_kind::ViewKind;
 use crate::file_rules::abbreviate;
@@ -38,6 +39,7 @@ pub struct View {
     pub keys: KeySelection,
     pub bytes: BytesSource,
     pub selection: Selection,
+    pub storage: StorageSelection,
     pub stepper: Stepper,
     /// The events at which stepping by Raft message has stopped.
     pub message_stops: BTreeSet<u64>,
@@ -72,6 +74,7 @@ pub enum ViewAction {
     Carried(Carried),
     Own(Rc<Own>),
     Select(Select),
+    Storage(StorageAction),
     Stepper(StepperAction),
     /// Records a stop, or with `None` starts a new series of them.
     MessageStop(Option<u64>),
@@ -104,6 +107,7 @@ impl View {
             keys: KeySelection::default(),
             bytes: BytesSource::default(),
             selection: Selection::default(),
+            storage: StorageSelection::default(),
             stepper: Stepper::default(),
             message_stops: BTreeSet::new(),
             scenario: None,
@@ -215,6 +219,12 @@ impl Reducible for View {
                 }
                 v.selection.apply(action);
             }
+            ViewAction::Storage(action) => {
+                if matches!(action, StorageAction::Page(Some(_))) {
+                    v.frame.side_tab = Tab::Detail;
+                }
+                v.storage.apply(action);
+            }
             ViewAction::Stepper(action) => {
                 if matches!(action, StepperAction::Go(..) | StepperAction::Begin(_)) {
                     v.bytes.carried.span = None;
@@ -233,6 +243,7 @@ impl Reducible for View {
                 v.editor.forget_cluster();
                 v.keys = KeySelection::default();
                 v.selection.forget_cluster();
+                v.storage = StorageSelection::default();
                 v.breakpoints.clear();
                 v.message_stops.clear();
                 v.scenario = None;

@@ -10,17 +10,19 @@ pub enum ViewKind {
     Raft,
     Cache,
     Encryption,
+    Storage,
     Metrics,
 }
 
 impl ViewKind {
-    pub const ALL: [ViewKind; 7] = [
+    pub const ALL: [ViewKind; 8] = [
         ViewKind::Overview,
         ViewKind::Bytes,
         ViewKind::Keys,
         ViewKind::Raft,
         ViewKind::Cache,
         ViewKind::Encryption,
+        ViewKind::Storage,
         ViewKind::Metrics,
     ];
 
@@ -33,6 +35,7 @@ impl ViewKind {
             ViewKind::Raft => "view.raft",
             ViewKind::Cache => "view.cache",
             ViewKind::Encryption => "view.encryption",
+            ViewKind::Storage => "view.storage",
             ViewKind::Metrics => "view.metrics",
         }
     }

@@ -6,9 +6,10 @@ pub mod keys;
 pub mod metrics;
 pub mod overview;
 pub mod raft;
+pub mod storage;
 pub mod watch_cache;
 
-use protocol::lesson::EncryptionTab;
+use protocol::lesson::{EncryptionTab, StorageTab};
 use protocol::query::Value;
 use yew::prelude::*;
 
@@ -18,6 +19,7 @@ use self::keys::KeysView;
 use self::metrics::{Definition, MetricsView};
 use self::overview::{Overview, Scene};
 use self::raft::{MemberDetail, RaftView};
+use self::storage::{PageDetail, StorageView};
 use self::watch_cache::{CacheView, ReadDetail};
 use crate::components::inspector::{Inspector, absent};
 use crate::components::size::Size;
@@ -65,6 +67,10 @@ pub fn main(ui: &Ui, session: &Session, view: &View, size: Size) -> Html {
         ViewKind::Encryption => {
             html! { <EncryptionView {ui} encryption={session.encryption.clone()} selection={view.selection.clone()} values={session.compared.clone()} suggestions={session.offered.clone()} {paused} {size} /> }
         }
+        ViewKind::Storage => html! {
+            <StorageView {ui} cluster={session.cluster.clone()} database={session.database.clone()} zoomed_map={session.page_map.clone()}
+                page={session.page.clone().filter(|_| view.storage.page.is_some())} selection={view.storage.clone()} {paused} {size} />
+        },
         ViewKind::Metrics => {
             html! { <MetricsView {ui} metrics={session.metrics.clone()} selected={view.selection.metric} {table} /> }
         }
@@ -80,6 +86,7 @@ pub fn needs_detail(session: &Session, view: &View) -> bool {
             view.selection.encryption_tab != EncryptionTab::Values
                 || session.encryption.as_ref().is_none_or(|e| e.text.is_empty())
         }
+        ViewKind::Storage => view.storage.page.is_some() && view.storage.tab == StorageTab::Pages,
         _ => false,
     }
 }
@@ -92,6 +99,7 @@ pub fn detail_title(kind: ViewKind) -> &'static str {
         ViewKind::Raft => "detail.member",
         ViewKind::Cache => "detail.read",
         ViewKind::Encryption => "detail.configuration",
+        ViewKind::Storage => "detail.page",
         ViewKind::Metrics => "detail.metric",
     }
 }
@@ -130,6 +138,9 @@ pub fn detail(ui: &Ui, session: &Session, view: &View) -> Html {
         }
         ViewKind::Encryption => {
             html! { <Configuration {ui} encryption={session.encryption.clone()} draft={view.selection.encryption_draft.clone()} paused={!session.going()} /> }
+        }
+        ViewKind::Storage => {
+            html! { <PageDetail {ui} page={session.page.clone()} selected={view.storage.page.clone()} /> }
         }
         ViewKind::Metrics => {
             html! { <Definition {ui} metrics={session.metrics.clone()} selected={view.selection.metric} /> }

@@ -7,7 +7,7 @@ use apimachinery::json;
 use apimachinery::json::Json;
 use cel::Program;
 use protocol::Config;
-use protocol::lesson::{EncryptionTab, Stop, Track};
+use protocol::lesson::{EncryptionTab, Stop, StorageTab, Track, ViewTab};
 use protocol::teach::Problem;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
@@ -16,7 +16,7 @@ use trace::Stage;
 /// Maximum size of a lesson file, in bytes.
 pub const MAX_FILE_SIZE: usize = 1 << 20;
 /// The views that a step may open.
-const VIEWS: [&str; 7] = ["overview", "bytes", "keys", "raft", "cache", "encryption", "metrics"];
+const VIEWS: [&str; 8] = ["overview", "bytes", "keys", "raft", "cache", "encryption", "storage", "metrics"];
 
 /// A validated lesson, with all its expressions parsed.
 #[derive(Clone, Debug, PartialEq)]
@@ -89,8 +89,8 @@ pub struct ViewSelection {
     pub cache: String,
     /// A file for the editor.
     pub open: String,
-    /// The tab of the Encryption view.
-    pub tab: Option<EncryptionTab>,
+    /// The tab within the view.
+    pub tab: Option<ViewTab>,
     /// The index of the API server to select.
     pub server: Option<usize>,
 }
@@ -340,18 +340,27 @@ fn view_name(node: &Node) -> String {
     }
 }
 
-fn tab(node: &Node, view: &str) -> Option<EncryptionTab> {
-    if !node.is_missing() && view != "encryption" {
-        node.report("requires view: encryption");
-        return None;
-    }
-    match node.one_of(&["values", "providers", "rotation", "kms"]).as_str() {
-        "values" => Some(EncryptionTab::Values),
-        "providers" => Some(EncryptionTab::Providers),
-        "rotation" => Some(EncryptionTab::Rotation),
-        "kms" => Some(EncryptionTab::Kms),
-        _ => None,
-    }
+fn tab(node: &Node, view: &str) -> Option<ViewTab> {
+    let tabs: &[(&str, ViewTab)] = match view {
+        "encryption" => &[
+            ("values", ViewTab::Encryption(EncryptionTab::Values)),
+            ("providers", ViewTab::Encryption(EncryptionTab::Providers)),
+            ("rotation", ViewTab::Encryption(EncryptionTab::Rotation)),
+            ("kms", ViewTab::Encryption(EncryptionTab::Kms)),
+        ],
+        "storage" => &[
+            ("pages", ViewTab::Storage(StorageTab::Pages)),
+            ("space", ViewTab::Storage(StorageTab::Space)),
+            ("maintenance", ViewTab::Storage(StorageTab::Maintenance)),
+        ],
+        _ if node.is_missing() => return None,
+        _ => {
+            node.report("requires view: encryption or view: storage");
+            return None;
+        }
+    };
+    let name = node.one_of(&tabs.iter().map(|(name, _)| *name).collect::<Vec<_>>());
+    tabs.iter().find(|(other, _)| *other == name).map(|(_, tab)| *tab)
 }
 
 fn view(node: &Node) -> Option<ViewSelection> {

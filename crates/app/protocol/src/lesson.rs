@@ -146,7 +146,7 @@ pub struct Step {
 /// A view and the item to select in it. An empty string selects nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ViewSelection {
-    /// `overview`, `bytes`, `keys`, `raft`, `cache`, `encryption` or `metrics`.
+    /// `overview`, `bytes`, `keys`, `raft`, `cache`, `encryption`, `storage` or `metrics`.
     pub view: String,
     /// A key in etcd: `/registry/pods/default/web`.
     pub key: String,
@@ -159,10 +159,28 @@ pub struct ViewSelection {
     pub cache: String,
     /// A file for the editor.
     pub open: String,
-    /// The tab of the Encryption view.
-    pub tab: Option<EncryptionTab>,
+    pub tab: Option<ViewTab>,
     /// The index of the API server.
     pub server: Option<usize>,
+}
+
+/// A tab within a view.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ViewTab {
+    Encryption(EncryptionTab),
+    Storage(StorageTab),
+}
+
+/// A section of the Storage view. They are tabs if there is no space for all of them.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum StorageTab {
+    /// The page map.
+    #[default]
+    Pages,
+    /// Space by resource, namespace or key.
+    Space,
+    /// The previews of compaction and defragmentation.
+    Maintenance,
 }
 
 /// A tab of the Encryption view.

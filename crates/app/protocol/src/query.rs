@@ -81,6 +81,14 @@ pub enum Query {
     Lesson { lang: Lang },
     /// The terms in each Raft log, and the entry of the user's latest write.
     Replication,
+    /// The summary of the database file of the member with this index. A stopped member's is not found.
+    Database { member: usize },
+    /// A range of the pages of that file.
+    PageMap { member: usize, first: u64, pages: u64 },
+    /// The contents of one of its pages.
+    Page { member: usize, page: storage::PageRef },
+    /// What `etcdctl snapshot save` would receive from that member now, as a [`QueryResult::File`]. Evaluated once.
+    SnapshotFile { member: usize },
 }
 
 /// Filters requests by client.
@@ -142,6 +150,9 @@ pub enum QueryResult {
     /// The path of a [`Query::File`] that cannot be read.
     FileNotFound(String),
     Replication(Box<replication::Replication>),
+    Database(Box<storage::Database>),
+    PageMap(storage::PageMap),
+    Page(Box<storage::Page>),
 }
 
 /// A file or folder in the shell's file system.

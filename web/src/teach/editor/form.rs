@@ -9,7 +9,7 @@ use super::goals;
 use super::recording::{Part, Recorder};
 
 /// The views that a step can open.
-const VIEWS: [&str; 7] = ["overview", "bytes", "keys", "raft", "cache", "encryption", "metrics"];
+const VIEWS: [&str; 8] = ["overview", "bytes", "keys", "raft", "cache", "encryption", "storage", "metrics"];
 
 #[derive(Serialize)]
 struct NewStep {

@@ -1,9 +1,9 @@
-//! A step can choose a tab of the Encryption view.
+//! A step can choose a tab of the Encryption or Storage view.
 
-use protocol::lesson::EncryptionTab;
+use protocol::lesson::{EncryptionTab, StorageTab, ViewTab};
 
 /// Parses a one-step lesson with this `stage`, and returns its tab or its first problem.
-fn tab(stage: &str) -> Result<Option<EncryptionTab>, String> {
+fn tab(stage: &str) -> Result<Option<ViewTab>, String> {
     let text = "{en: a, ko: a, ja: a}";
     let refused = "{moves: [continue], step: 1, goal: 1}";
     let file = format!(
@@ -17,8 +17,12 @@ fn tab(stage: &str) -> Result<Option<EncryptionTab>, String> {
 #[test]
 fn the_tab_is_optional_and_validated() {
     assert_eq!(tab("{view: encryption}"), Ok(None));
-    assert_eq!(tab("{view: encryption, tab: rotation}"), Ok(Some(EncryptionTab::Rotation)));
+    assert_eq!(
+        tab("{view: encryption, tab: rotation}"),
+        Ok(Some(ViewTab::Encryption(EncryptionTab::Rotation)))
+    );
+    assert_eq!(tab("{view: storage, tab: space}"), Ok(Some(ViewTab::Storage(StorageTab::Space))));
     let unknown = r#""keys" is not one of values, providers, rotation, kms"#;
     assert_eq!(tab("{view: encryption, tab: keys}"), Err(unknown.into()));
-    assert_eq!(tab("{view: raft, tab: values}"), Err("requires view: encryption".into()));
+    assert_eq!(tab("{view: raft, tab: values}"), Err("requires view: encryption or view: storage".into()));
 }

@@ -163,6 +163,17 @@ pub enum AlarmKind {
     Corrupt,
 }
 
+/// Selects a page.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum PageRef {
+    Id(u64),
+    /// Whichever page holds a revision of a key, by default the latest. Commits move a row from page to page.
+    Row {
+        key: Vec<u8>,
+        revision: Option<i64>,
+    },
+}
+
 /// One page, with its overflow pages.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Page {

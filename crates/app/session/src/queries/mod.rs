@@ -159,6 +159,10 @@ impl QueryContext<'_> {
                 Ok(data) => QueryResult::File(File { path: path.clone(), data: data.to_vec() }),
                 Err(_) => QueryResult::FileNotFound(path.clone()),
             },
+            Query::Database { .. }
+            | Query::PageMap { .. }
+            | Query::Page { .. }
+            | Query::SnapshotFile { .. } => not_found(),
             Query::Lesson { .. } => not_found(),
         }
     }

@@ -1,0 +1,117 @@
+//! What fills the file, by resource, namespace or key, and the values that need attention.
+
+use protocol::query::storage::{Database, PageRef, UndecodableRow, Usage};
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+use super::select;
+use super::sizes::segment;
+use crate::i18n::{num, size};
+use crate::state::storage::{Listing, StorageAction};
+use crate::state::view::{KeysAction, ViewAction, ViewKind};
+use crate::ui::{Ui, key_text};
+
+const LISTINGS: [(Listing, &str); 6] = [
+    (Listing::Resources, "storage.by.resource"),
+    (Listing::Namespaces, "storage.by.namespace"),
+    (Listing::LargestKeys, "storage.by.largest"),
+    (Listing::MostRewrittenKeys, "storage.by.rewritten"),
+    (Listing::UnencryptedSecrets, "storage.by.secrets"),
+    (Listing::Undecodable, "storage.by.undecodable"),
+];
+
+/// Opens a key's history, with a revision of it selected.
+pub fn open_key(ui: &Ui, key: &[u8], revision: Option<i64>, view: ViewKind) {
+    ui.view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.into()))));
+    ui.view.dispatch(ViewAction::Keys(KeysAction::Revision(revision)));
+    ui.view.dispatch(ViewAction::Subject(crate::state::view::Subject::Stored));
+    ui.view.dispatch(ViewAction::Show(view));
+}
+
+pub fn panel(ui: &Ui, database: &Database, listing: Listing) -> Html {
+    let t = ui.t;
+    let onchange = {
+        let ui = ui.clone();
+        move |e: Event| {
+            let index = e.target_unchecked_into::<HtmlSelectElement>().selected_index() as usize;
+            LISTINGS
+                .get(index)
+                .into_iter()
+                .for_each(|(listing, _)| select(&ui, StorageAction::Listing(*listing)));
+        }
+    };
+    let (items, count): (&[Usage], u64) = match listing {
+        Listing::Resources => (&database.resources.items, database.resources.count),
+        Listing::Namespaces => (&database.namespaces.items, database.namespaces.count),
+        Listing::LargestKeys => (&database.largest_keys, 0),
+        Listing::MostRewrittenKeys => (&database.most_rewritten_keys, 0),
+        Listing::UnencryptedSecrets => {
+            (&database.unencrypted_secrets.items, database.unencrypted_secrets.count)
+        }
+        Listing::Undecodable => (&[], database.undecodable.count),
+    };
+    let undecodable = if listing == Listing::Undecodable { &database.undecodable.items[..] } else { &[] };
+    let (largest, shown) =
+        (items.iter().map(Usage::bytes).max().unwrap_or(0), items.len() + undecodable.len());
+    html! {
+        <section class="listing">
+            <div class="section-head">
+                <select data-do="listing" aria-label={t.s("storage.by")} {onchange}>
+                    { for LISTINGS.map(|(option, title)| html! { <option key={format!("{title}{}", option == listing)} selected={option == listing}>{ t.s(title) }</option> }) }
+                </select>
+                if !items.is_empty() { <span class="lab">{ t.s("storage.by.note") }</span> }
+            </div>
+            <ol class="scroll" tabindex="0" aria-label={t.s("storage.by")}>
+                { for items.iter().map(|item| usage(ui, item, largest, listing)) }
+                { for undecodable.iter().map(|row| undecodable_row(ui, row)) }
+                if shown == 0 { <li class="ink2">{ t.s("storage.by.none") }</li> }
+                if count > shown as u64 { <li class="ink2">{ t.f("storage.by.more", &[("n", num(count - shown as u64))]) }</li> }
+            </ol>
+        </section>
+    }
+}
+
+fn key_link(ui: &Ui, key: &[u8], revision: Option<i64>) -> Html {
+    let (ui, text, key) = (ui.clone(), key_text(key), key.to_vec());
+    html! { <button class="l name" lang="en" onclick={move |_| open_key(&ui, &key, revision, ViewKind::Keys)}>{ text }</button> }
+}
+
+fn usage(ui: &Ui, item: &Usage, largest: u64, listing: Listing) -> Html {
+    let t = ui.t;
+    let is_group = matches!(listing, Listing::Resources | Listing::Namespaces);
+    let count = match is_group {
+        true => t.f("storage.by.keys", &[("n", num(item.keys))]),
+        false if item.keys == 0 => t.s("storage.by.deleted").into(),
+        false => t.f("storage.by.revisions", &[("n", num(item.rows))]),
+    };
+    let split =
+        t.f("storage.by.split", &[("current", size(item.current_bytes)), ("old", size(item.old_bytes))]);
+    html! {
+        <li>
+            if !is_group {
+                { key_link(ui, &item.name, None) }
+            } else if item.name.is_empty() {
+                <span class="name">{ t.s("storage.by.unnamed") }</span>
+            } else {
+                <span class="name" lang="en">{ key_text(&item.name) }</span>
+            }
+            <span class="lab">{ count }</span><span>{ size(item.bytes()) }</span>
+            <div class="usage-bar" role="img" aria-label={split.clone()} title={split}>
+                { segment("current", item.current_bytes, largest) }{ segment("old", item.old_bytes, largest) }
+            </div>
+        </li>
+    }
+}
+
+fn undecodable_row(ui: &Ui, row: &UndecodableRow) -> Html {
+    let (t, page, page_ui) = (ui.t, row.page, ui.clone());
+    let show_page = move |_| select(&page_ui, StorageAction::Page(Some(PageRef::Id(page))));
+    html! {
+        <li>
+            if row.key.is_empty() { <span class="name" /> } else { { key_link(ui, &row.key, Some(row.revision)) } }
+            <span class="lab">{ t.f("storage.row.revision", &[("revision", num(row.revision.unsigned_abs()))]) }</span>
+            <button class="l" onclick={show_page}>{ t.f("storage.page.number", &[("id", num(page))]) }</button>
+            <code class="lab reason" lang="en">{ &row.error }</code>
+        </li>
+    }
+}

@@ -1,0 +1,112 @@
+//! Storage: a database file's sizes and pages, what fills them, and what maintenance would free.
+
+mod listing;
+mod page_detail;
+mod page_map;
+mod previews;
+mod sizes;
+
+use protocol::lesson::StorageTab;
+use protocol::query::storage::{Database, Owner, Page, PageMap};
+use protocol::query::{Cluster, RaftRole};
+use yew::prelude::*;
+
+pub use self::page_detail::PageDetail;
+use self::page_map::PageMapPanel;
+use crate::components::size::Size;
+use crate::state::Ptr;
+use crate::state::files::{Download, FilesAction};
+use crate::state::storage::{StorageAction, StorageSelection};
+use crate::state::view::ViewAction;
+use crate::ui::{Seg, Ui};
+
+/// Below this height, in px, a wide view shows one section at a time.
+const MIN_FULL_HEIGHT: i32 = 480;
+const TABS: [(StorageTab, &str); 3] = [
+    (StorageTab::Pages, "storage.tab.pages"),
+    (StorageTab::Space, "storage.tab.space"),
+    (StorageTab::Maintenance, "storage.tab.maintenance"),
+];
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub cluster: Ptr<Cluster>,
+    pub database: Option<Ptr<Database>>,
+    /// The pages around the selected one, while the map is zoomed.
+    pub zoomed_map: Option<Ptr<PageMap>>,
+    pub page: Option<Ptr<Page>>,
+    pub selection: StorageSelection,
+    pub paused: bool,
+    pub size: Size,
+}
+
+fn select(ui: &Ui, action: StorageAction) {
+    ui.view.dispatch(ViewAction::Storage(action));
+}
+
+/// Returns an etcdctl command line that is addressed to a member.
+fn etcdctl(owner: &Owner, arguments: &str) -> String {
+    format!("etcdctl {arguments} --endpoints={}", owner.client_url)
+}
+
+#[component(StorageView)]
+pub fn storage_view(props: &Props) -> Html {
+    let Props { ui, selection, size, .. } = props;
+    let t = ui.t;
+    let tabbed = size.height < MIN_FULL_HEIGHT;
+    let shows = |tab| !tabbed || selection.tab == tab;
+    let stopped =
+        props.cluster.members.get(selection.member).filter(|member| member.role == RaftRole::Stopped);
+    html! {
+        <div class={classes!("storage", tabbed.then_some("tabbed"))}>
+            { page_map::patterns() }
+            { header(props, tabbed) }
+            if let Some(database) = &props.database {
+                <div class="storage-body scroll" tabindex="0" role="group" aria-label={t.s("storage.title")}>
+                    { sizes::file(ui, database) }
+                    { sizes::limits(ui, database, props.paused) }
+                    if shows(StorageTab::Pages) {
+                        <PageMapPanel ui={ui.clone()} database={database.clone()} page={props.page.clone()}
+                            zoomed_map={props.zoomed_map.clone().filter(|_| selection.zoomed)} />
+                    }
+                    if shows(StorageTab::Space) { { listing::panel(ui, database, selection.listing) } }
+                    if shows(StorageTab::Maintenance) { { previews::panels(ui, database, props.paused) } }
+                </div>
+            } else if let Some(member) = stopped {
+                <p class="pad ink2" role="status">{ t.f("storage.stopped", &[("name", member.name.clone())]) }</p>
+            }
+        </div>
+    }
+}
+
+fn header(props: &Props, tabbed: bool) -> Html {
+    let Props { ui, selection, .. } = props;
+    let t = ui.t;
+    let members: Vec<AttrValue> =
+        props.cluster.members.iter().map(|member| member.name.clone().into()).collect();
+    let choose_member = {
+        let ui = ui.clone();
+        move |index| select(&ui, StorageAction::Member(index))
+    };
+    let choose_tab = {
+        let ui = ui.clone();
+        move |index: usize| select(&ui, StorageAction::Tab(TABS[index].0))
+    };
+    let (view, member) = (ui.view.clone(), selection.member);
+    let save =
+        move |_| view.dispatch(ViewAction::Files(FilesAction::Download(Some(Download::Snapshot(member)))));
+    html! {
+        <div class="ph">
+            <h3>{ t.s("storage.title") }</h3>
+            if !members.is_empty() { <Seg label={t.s("storage.member")} options={members} chosen={selection.member} choose={choose_member} /> }
+            <code class="path dimtext" lang="en">{ "member/snap/db" }</code>
+            if tabbed {
+                <Seg label={t.s("view.section")} options={TABS.map(|(_, title)| AttrValue::from(t.s(title))).to_vec()}
+                    chosen={TABS.iter().position(|(tab, _)| *tab == selection.tab).unwrap_or(0)} choose={choose_tab} />
+            }
+            <span class="sp" />
+            <button class="btn sm" data-do="save-snapshot" disabled={props.database.is_none()} onclick={save}>{ t.s("storage.save") }</button>
+        </div>
+    }
+}

@@ -1,0 +1,101 @@
+//! The Storage view's detail panel: the contents of the selected page.
+
+use protocol::query::storage::{Page, PageRef, PageUse, Row, RowState};
+use yew::prelude::*;
+
+use super::listing::open_key;
+use super::page_map::use_name;
+use super::select;
+use crate::i18n::{T, num, size};
+use crate::state::Ptr;
+use crate::state::storage::StorageAction;
+use crate::state::view::ViewKind;
+use crate::ui::{Ui, key_text};
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub page: Option<Ptr<Page>>,
+    /// How the page was selected. A key's row is listed first.
+    pub selected: Option<PageRef>,
+}
+
+/// Returns a page's number and use, such as "Page 7: leaf, current data".
+pub fn title(t: T, page: &Page) -> String {
+    t.f(
+        "storage.page.title",
+        &[("id", num(page.id)), ("use", t.f(&format!("storage.use.{}", use_name(page.usage)), &[]))],
+    )
+}
+
+#[component(PageDetail)]
+pub fn page_detail(Props { ui, page, selected }: &Props) -> Html {
+    let t = ui.t;
+    let Some(page) = page.as_ref().filter(|_| selected.is_some()) else {
+        let text = if matches!(selected, Some(PageRef::Row { .. })) {
+            "storage.page.no-row"
+        } else {
+            "storage.page.select"
+        };
+        return html! { <p class="pad ink2">{ t.s(text) }</p> };
+    };
+    let link = |id: u64| {
+        let ui = ui.clone();
+        html! { <button class="l" onclick={move |_| select(&ui, StorageAction::Page(Some(PageRef::Id(id))))}>{ num(id) }</button> }
+    };
+    let fact =
+        |name: &'static str, value: Html| html! { <div><dt>{ t.s(name) }</dt><dd>{ value }</dd></div> };
+    let capacity = u64::from(page.page_size) * (1 + u64::from(page.overflow));
+    let is_selected = |row: &Row| matches!(selected, Some(PageRef::Row { key, revision }) if *key == row.key && revision.map_or(row.state == RowState::Current, |r| r == row.revision));
+    let (first, rest): (Vec<_>, Vec<_>) = page.rows.iter().partition(|row| is_selected(row));
+    let other_keys: Vec<_> = page.other_keys.iter().map(|key| key_text(key)).collect();
+    html! {
+        <div class="page-detail scroll" tabindex="0" role="group" aria-label={t.s("detail.page")} data-page={page.id.to_string()}>
+            <h3>{ title(t, page) }</h3>
+            { for first.into_iter().map(|r| html! { <ul class="page-rows">{ row(ui, r, true) }</ul> }) }
+            <dl class="facts">
+                { fact("storage.page.offset", html! { <code>{ format!("{:#x}", page.id * u64::from(page.page_size)) }</code> }) }
+                if page.overflow > 0 { { fact("storage.page.overflow", t.f("storage.page.pages", &[("n", num(page.overflow))]).into()) } }
+                if !matches!(page.usage, PageUse::Free | PageUse::Pending) {
+                    { fact("storage.page.used", t.f("storage.page.fill", &[("used", num(page.used_bytes)), ("capacity", num(capacity))]).into()) }
+                }
+                if !page.bucket.is_empty() { { fact("storage.page.bucket", html! { <code lang="en">{ &page.bucket }</code> }) } }
+                if let Some((transaction, root)) = page.meta {
+                    { fact("storage.page.transaction", num(transaction).into()) }
+                    { fact("storage.page.root", link(root)) }
+                }
+                if !page.children.is_empty() { { fact("storage.page.children", html! { <span class="children">{ for page.children.iter().copied().map(link) }</span> }) } }
+                if !other_keys.is_empty() { { fact("storage.keys", html! { <code lang="en">{ other_keys.join(" ") }</code> }) } }
+            </dl>
+            <p class="explanation">{ t.f(&format!("storage.about.{}", use_name(page.usage)), &[]) }</p>
+            <ul class="page-rows">{ for rest.into_iter().map(|r| row(ui, r, false)) }</ul>
+        </div>
+    }
+}
+
+fn row(ui: &Ui, row: &Row, selected: bool) -> Html {
+    let t = ui.t;
+    let revision = ("revision", num(row.revision.unsigned_abs()));
+    let (class, state) = match row.state {
+        RowState::Current => ("current", t.f("storage.row.current", &[revision])),
+        RowState::Superseded(by) => {
+            ("old", t.f("storage.row.superseded", &[revision, ("by", num(by.unsigned_abs()))]))
+        }
+        RowState::Tombstone => ("old", t.f("storage.row.tombstone", &[revision])),
+    };
+    let open = |view| {
+        let (ui, key, revision) = (ui.clone(), row.key.clone(), row.revision);
+        move |_| open_key(&ui, &key, Some(revision), view)
+    };
+    html! {
+        <li aria-current={selected.then_some("true")}>
+            <code lang="en">{ key_text(&row.key) }</code>
+            <span><i {class} />{ state }</span>
+            <span class="lab">{ t.f("storage.row.position", &[("size", size(row.size.into())), ("offset", num(row.offset))]) }</span>
+            <span class="row wrap">
+                if row.state != RowState::Tombstone { <button class="l" data-do="open-bytes" onclick={open(ViewKind::Bytes)}>{ t.s("storage.row.bytes") }</button> }
+                <button class="l" data-do="open-keys" onclick={open(ViewKind::Keys)}>{ t.s("storage.row.history") }</button>
+            </span>
+        </li>
+    }
+}

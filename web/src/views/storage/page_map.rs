@@ -1,0 +1,228 @@
+//! The pages of a file as a grid of cells, in file order.
+//!
+//! The grid is one slider for keyboards and screen readers. Each use of a page is drawn as one SVG path, so the number of elements
+//! does not grow with the file.
+
+use std::fmt::Write;
+
+use protocol::query::storage::{Database, Page, PageMap, PageRef, PageUse};
+use yew::prelude::*;
+
+use super::select;
+use crate::components::size::use_size;
+use crate::i18n::num;
+use crate::state::Ptr;
+use crate::state::storage::StorageAction;
+use crate::ui::Ui;
+
+/// Each use of a page: its CSS class, which is also the end of its locale key, and the letter on its cells.
+const USES: [(PageUse, &str, &str); 9] = [
+    (PageUse::Meta, "meta", "M"),
+    (PageUse::Freelist, "freelist", "F"),
+    (PageUse::Branch, "branch", "B"),
+    (PageUse::Bookkeeping, "bookkeeping", "R"),
+    (PageUse::Current, "current", ""),
+    (PageUse::Mixed, "mixed", ""),
+    (PageUse::Old, "old", ""),
+    (PageUse::Pending, "pending", ""),
+    (PageUse::Free, "free", ""),
+];
+/// The smallest pitch at which letters are drawn, in px.
+const LETTER_PITCH: usize = 14;
+
+/// Returns the name of a page's use in CSS classes and locale keys.
+pub fn use_name(usage: PageUse) -> &'static str {
+    USES.iter().find(|(other, ..)| *other == usage).map_or("", |(_, name, _)| name)
+}
+
+/// Square cells in rows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Grid {
+    pub columns: usize,
+    pub rows: usize,
+    /// The distance between cells, in px.
+    pub pitch: usize,
+}
+
+impl Grid {
+    /// Returns the grid with the largest pitch, up to `max_pitch`, at which all cells fit.
+    pub fn fit(cells: usize, (width, height): (usize, usize), max_pitch: usize) -> Grid {
+        let at = |pitch: usize| {
+            let columns = (width / pitch).max(1);
+            Grid { columns, rows: cells.div_ceil(columns), pitch }
+        };
+        (3..=max_pitch).rev().map(at).find(|grid| grid.rows * grid.pitch <= height).unwrap_or(at(2))
+    }
+
+    /// Returns the top left corner of a cell.
+    fn corner(self, cell: usize) -> (usize, usize) {
+        (cell % self.columns * self.pitch, cell / self.columns * self.pitch)
+    }
+
+    /// Returns the path of a square for each cell, or of the lower left half of each.
+    fn squares(self, cells: impl Iterator<Item = usize>, half: bool) -> String {
+        let side = self.pitch - if self.pitch > 8 { 3 } else { 1 };
+        cells.map(|cell| self.corner(cell)).fold(String::new(), |mut path, (x, y)| {
+            let top = if half { String::new() } else { format!("v-{side}") };
+            _ = write!(path, "M{x}.5 {y}.5v{side}h{side}{top}z");
+            path
+        })
+    }
+
+    /// Returns the path of an outline around the cells from `first` to `last`, with one rectangle for each row.
+    fn outline(self, first: usize, last: usize) -> String {
+        (first / self.columns..=last / self.columns).fold(String::new(), |mut path, row| {
+            let (from, to) = (first.max(row * self.columns), last.min((row + 1) * self.columns - 1));
+            let ((x, y), width) = (self.corner(from), (to - from + 1) * self.pitch);
+            _ = write!(path, "M{x} {y}m-1 -1h{width}v{}h-{width}z", self.pitch);
+            path
+        })
+    }
+
+    /// Draws cells. The patterns that fill them are in [`patterns`].
+    pub fn draw(self, cells: &[PageUse]) -> Html {
+        let of = |usage| (0..cells.len()).filter(move |cell| cells[*cell] == usage);
+        let letters =
+            USES.into_iter().filter(|(.., letter)| !letter.is_empty() && self.pitch >= LETTER_PITCH);
+        html! { <>
+            { for USES.map(|(usage, class, _)| html! { <path {class} d={self.squares(of(usage), false)} /> }) }
+            <path class="current" d={self.squares(of(PageUse::Mixed), true)} />
+            { for letters.flat_map(|(usage, class, letter)| of(usage).map(move |cell| {
+                let ((x, y), middle) = (self.corner(cell), self.pitch / 2 - 1);
+                html! { <text {class} x={(x + middle).to_string()} y={(y + middle).to_string()}>{ letter }</text> }
+            })) }
+        </> }
+    }
+}
+
+/// Defines the hatching of pages with old revisions.
+pub fn patterns() -> Html {
+    html! {
+        <svg class="patterns" aria-hidden="true">
+            <pattern id="old-pages" width="4" height="4" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+                <rect width="4" height="4" /><path d="M2 0v4" />
+            </pattern>
+        </svg>
+    }
+}
+
+/// Returns the page that a key moves the selection to. `step` is the number of pages in a cell.
+fn moved(key: &str, page: Option<&Page>, step: u64, columns: u64, pages: u64) -> Option<u64> {
+    let (first, last) = page.map_or((0, 0), |page| (page.id, page.id + u64::from(page.overflow)));
+    let target = match key {
+        "Home" => 0,
+        "End" => u64::MAX,
+        "ArrowLeft" | "ArrowRight" | "ArrowUp" | "ArrowDown" if page.is_none() => 0,
+        "ArrowLeft" => first.saturating_sub(step),
+        "ArrowUp" => first.checked_sub(step * columns).unwrap_or(first),
+        // A page's overflow pages would select it again.
+        "ArrowRight" => (first + step).max(last + 1),
+        "ArrowDown" => (first + step * columns).max(last + 1),
+        _ => return None,
+    };
+    Some(target.min(pages.saturating_sub(1)))
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub database: Ptr<Database>,
+    pub zoomed_map: Option<Ptr<PageMap>>,
+    pub page: Option<Ptr<Page>>,
+}
+
+#[component(PageMapPanel)]
+pub fn page_map_panel(Props { ui, database, zoomed_map, page }: &Props) -> Html {
+    let (t, node) = (ui.t, use_node_ref());
+    let size = use_size(&node).unwrap_or_default();
+    let (map, pages) = (zoomed_map.as_deref().unwrap_or(&database.file.map), database.file.map.pages);
+    let grid =
+        Grid::fit(map.cells.len(), (size.width as usize, size.height as usize), size.font as usize * 2 - 8);
+    let (first, step, count) = (map.first, map.pages_per_cell.max(1), map.cells.len());
+    let onclick = {
+        let (ui, node) = (ui.clone(), node.clone());
+        move |e: MouseEvent| {
+            let Some(area) = node.cast::<web_sys::Element>() else { return };
+            // The ratio undoes the magnification of presenter mode.
+            let bounds = area.get_bounding_client_rect();
+            let pitch = grid.pitch as f64 * bounds.width() / f64::from(area.client_width());
+            let column = ((f64::from(e.client_x()) - bounds.left()) / pitch) as usize;
+            let cell = ((f64::from(e.client_y()) - bounds.top()) / pitch) as usize * grid.columns + column;
+            let page =
+                (column < grid.columns && cell < count).then(|| PageRef::Id(first + cell as u64 * step));
+            select(&ui, StorageAction::Page(page));
+        }
+    };
+    let onkeydown = {
+        let (ui, page) = (ui.clone(), page.clone());
+        move |e: KeyboardEvent| {
+            if let Some(id) = moved(&e.key(), page.as_deref(), step, grid.columns as u64, pages) {
+                e.prevent_default();
+                e.stop_propagation();
+                select(&ui, StorageAction::Page(Some(PageRef::Id(id))));
+            }
+        }
+    };
+    let outline = page.as_ref().and_then(|page| {
+        let cell = |id: u64| (id.saturating_sub(first) / step) as usize;
+        let last = page.id + u64::from(page.overflow);
+        (last >= first && cell(page.id) < count)
+            .then(|| grid.outline(cell(page.id), cell(last).min(count - 1)))
+    });
+    let counts = [("n", num(pages)), ("size", num(database.page_size)), ("each", num(step))];
+    let caption = match zoomed_map {
+        Some(map) => t.f(
+            "storage.map.range",
+            &[("from", num(first)), ("to", num((first + map.pages).saturating_sub(1)))],
+        ),
+        None if step > 1 => t.f("storage.map.grouped", &counts),
+        None => t.f("storage.map.pages", &counts),
+    };
+    let (zoomed, zoom_ui) = (zoomed_map.is_some(), ui.clone());
+    let value = page
+        .as_ref()
+        .map_or_else(|| t.s("storage.page.none").into(), |page| super::page_detail::title(t, page));
+    html! {
+        <section class="pages">
+            <div class="section-head">
+                <h4>{ t.s("storage.map") }</h4><span class="lab">{ caption }</span>
+                if zoomed || step > 1 && page.is_some() {
+                    <button class="l" data-do="zoom" onclick={move |_| select(&zoom_ui, StorageAction::Zoom(!zoomed))}>{ t.s(if zoomed { "storage.zoom.out" } else { "storage.zoom.in" }) }</button>
+                }
+            </div>
+            <div class="page-grid" ref={node} tabindex="0" role="slider" aria-label={t.s("storage.map")} aria-valuemin="0" aria-valuemax={pages.saturating_sub(1).to_string()}
+                aria-valuenow={page.as_ref().map_or(0, |page| page.id).to_string()} aria-valuetext={value} {onclick} {onkeydown}>
+                <svg class="page-cells" aria-hidden="true">{ grid.draw(&map.cells) }<path class="selected" d={outline} /></svg>
+            </div>
+            <ul class="space-legend lab">{ for USES.iter().filter(|(usage, ..)| map.cells.contains(usage)).map(|(_, name, letter)| html! {
+                <li><i class={*name} aria-hidden="true">{ *letter }</i>{ t.f(&format!("storage.use.{name}"), &[]) }</li>
+            }) }</ul>
+        </section>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn cells_shrink_until_they_fit() {
+        assert_eq!(Grid::fit(345, (576, 200), 20), Grid { columns: 32, rows: 11, pitch: 18 });
+        assert_eq!(Grid::fit(6, (576, 200), 20), Grid { columns: 28, rows: 1, pitch: 20 });
+        assert_eq!(Grid::fit(1024, (0, 0), 0).pitch, 2);
+    }
+
+    #[test]
+    fn an_outline_wraps_with_the_rows() {
+        let grid = Grid { columns: 4, rows: 2, pitch: 10 };
+        assert_eq!(grid.outline(3, 5), "M30 0m-1 -1h10v10h-10zM0 10m-1 -1h20v10h-20z");
+    }
+
+    #[test]
+    fn arrows_skip_overflow_pages_and_stay_in_the_file() {
+        let page = Page { id: 5, overflow: 2, ..Page::default() };
+        let keys = ["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", "End", "a"];
+        let targets = keys.map(|key| moved(key, Some(&page), 1, 10, 12));
+        assert_eq!(targets, [Some(4), Some(8), Some(5), Some(11), Some(11), None]);
+    }
+}

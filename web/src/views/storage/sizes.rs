@@ -1,0 +1,107 @@
+//! The size of the file against what is in use, and against the quota.
+
+use protocol::query::storage::{AlarmKind, Database, Owner};
+use yew::prelude::*;
+
+use super::{etcdctl, select};
+use crate::actions::ask;
+use crate::i18n::{T, num, percent, size};
+use crate::state::storage::{Listing, StorageAction};
+use crate::ui::Ui;
+
+/// Renders one segment of a meter.
+pub fn segment(class: &'static str, part: u64, whole: u64) -> Html {
+    html! { if part > 0 { <i {class} style={format!("width:{:.2}%", 100.0 * part as f64 / whole.max(part) as f64)} /> } }
+}
+
+/// Renders the file's size, divided into current values, old revisions, overhead and free pages.
+pub fn file(ui: &Ui, database: &Database) -> Html {
+    let (t, file, rows) = (ui.t, &database.file, &database.total);
+    let parts = [
+        ("current", "storage.part.current", rows.current_bytes),
+        ("old", "storage.part.old", rows.old_bytes),
+        ("overhead", "storage.part.overhead", file.size_in_use.saturating_sub(rows.bytes())),
+        ("free", "storage.part.free", file.size.saturating_sub(file.size_in_use)),
+    ];
+    html! {
+        <section class="file-size">
+            <p class="figures">
+                <span>{ t.s("storage.in-use") }</span><b data-cell="in-use" data-bytes={file.size_in_use.to_string()}>{ size(file.size_in_use) }</b>
+                <span class="dimtext share">{ t.f("storage.of-file", &[("percent", percent(file.size_in_use, file.size))]) }</span>
+                <span class="sp" />
+                <span>{ t.s("storage.size") }</span><b data-cell="size" data-bytes={file.size.to_string()}>{ size(file.size) }</b>
+            </p>
+            <div class="space-meter" aria-hidden="true">{ for parts.map(|(class, _, bytes)| segment(class, bytes, file.size)) }</div>
+            <ul class="space-legend lab">{ for parts.map(|(class, text, bytes)| html! {
+                <li title={(class == "overhead").then(|| t.s("storage.overhead"))}><i {class} />{ t.f(text, &[("size", size(bytes))]) }</li>
+            }) }</ul>
+        </section>
+    }
+}
+
+/// Renders a member's quota and alarms, or what a snapshot file contains.
+pub fn limits(ui: &Ui, database: &Database, paused: bool) -> Html {
+    let (t, file_size) = (ui.t, database.file.size);
+    let Some(owner) = &database.owner else {
+        return html! {
+            <section class="limits">
+                <p class="figures">
+                    <span>{ t.s("storage.revision") }</span><b data-cell="revision">{ num(database.revision.unsigned_abs()) }</b>
+                    <span>{ t.s("storage.keys") }</span><b data-cell="keys">{ num(database.keys) }</b>
+                </p>
+                { alarms(t, database, None, paused) }
+                { findings(ui, database) }
+            </section>
+        };
+    };
+    html! {
+        <section class="limits">
+            if let Some(quota) = owner.quota {
+                <p class="figures">
+                    <span>{ t.s("storage.quota") }</span><b>{ size(quota) }</b>
+                    <span class="dimtext share">{ t.f("storage.quota.share", &[("percent", percent(file_size, quota))]) }</span>
+                </p>
+                <div class="space-meter" aria-hidden="true">{ segment(if file_size >= quota { "over" } else { "taken" }, file_size, quota) }</div>
+                if database.alarms.is_empty() { <p class="lab">{ t.s("storage.quota.effect") }</p> }
+            } else {
+                <p class="figures"><span>{ t.s("storage.quota.none") }</span></p>
+            }
+            { alarms(t, database, Some(owner), paused) }
+        </section>
+    }
+}
+
+fn alarms(t: T, database: &Database, owner: Option<&Owner>, paused: bool) -> Html {
+    let kinds =
+        [(AlarmKind::NoSpace, "storage.alarm.nospace"), (AlarmKind::Corrupt, "storage.alarm.corrupt")];
+    let active =
+        kinds.into_iter().filter(|(kind, _)| database.alarms.iter().any(|alarm| alarm.kind == *kind));
+    let disarm = owner.map(|owner| etcdctl(owner, "alarm disarm"));
+    html! {
+        <div role="status">if !database.alarms.is_empty() {
+            <p class="alarm" data-cell="alarm">
+                <span>{ for active.map(|(_, text)| html! { <b>{ t.s(text) }</b> }) }</span>
+                if let Some(command) = disarm {
+                    <button class="l" data-do="disarm" title={command.clone()} onclick={move |_| ask::run(&command, paused)}>{ t.s("storage.disarm") }</button>
+                }
+            </p>
+        }</div>
+    }
+}
+
+/// Renders links to the lists of unencrypted Secrets and undecodable values.
+fn findings(ui: &Ui, database: &Database) -> Html {
+    let t = ui.t;
+    let link = |listing, text, count: u64| {
+        let ui = ui.clone();
+        html! { if count > 0 {
+            <li><button class="l" onclick={move |_| select(&ui, StorageAction::Listing(listing))}>{ t.f(text, &[("n", num(count))]) }</button></li>
+        } }
+    };
+    html! {
+        <ul class="findings">
+            { link(Listing::UnencryptedSecrets, "storage.found.secrets", database.unencrypted_secrets.count) }
+            { link(Listing::Undecodable, "storage.found.undecodable", database.undecodable.count) }
+        </ul>
+    }
+}
