@@ -11,8 +11,9 @@ const GROUPS: [&str; 6] = ["base", "etcd", "kubernetes", "terminal", "app", "dev
 
 /// Crates that only the listed crates and the `app` and `dev` groups may use. Clients reach a server over
 /// the simulated network.
-const RESTRICTED: [(&str, &[&str]); 5] = [
+const RESTRICTED: [(&str, &[&str]); 6] = [
     ("etcd/raft", &["etcd/server", "etcd/checker"]),
+    ("etcd/bolt", &["etcd/mvcc"]),
     ("etcd/mvcc", &["etcd/server", "etcd/checker"]),
     ("etcd/server", &["etcd/checker"]),
     ("kubernetes/storage", &["kubernetes/apiserver"]),
