@@ -35,6 +35,8 @@ pub const BRANCH: u16 = 0x01;
 pub const LEAF: u16 = 0x02;
 /// The page flag of a meta page.
 pub const META: u16 = 0x04;
+/// The page flag of a stored freelist.
+pub const FREELIST: u16 = 0x10;
 /// The leaf element flag of a bucket.
 pub const BUCKET: u32 = 0x01;
 /// The freelist page ID of a file that does not store its freelist.

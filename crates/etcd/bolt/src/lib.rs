@@ -53,6 +53,7 @@ mod freelist;
 mod layout;
 mod node;
 mod page;
+pub mod read;
 mod rebalance;
 mod row;
 mod spill;

@@ -1,0 +1,172 @@
+//! Reads a bbolt file into a [`Database`] with the same page IDs. Any input ends in a database or an [`Error`].
+//!
+//! [`layout`] reads a file that is in memory. A [`Reader`] does no I/O, and requests a large file in slices.
+//! Whatever follows the last page, such as the SHA-256 of a snapshot, is ignored.
+
+mod error;
+mod parse;
+mod schedule;
+#[cfg(test)]
+mod tests;
+
+pub use error::{Error, Problem};
+
+use crate::format::{BRANCH, FREELIST, LEAF};
+use crate::{BucketRoot, Database, Key, Layout, Meta, PageId, Row, Value};
+use bytes::Bytes;
+use parse::{Entry, HEAD_SIZE, MetaPage};
+use schedule::{Schedule, Visit};
+use std::ops::Range;
+
+/// Reads a whole file. `value` converts each row's value, given the bucket's name and the key, to one of the same
+/// [`Value::size`].
+///
+/// # Errors
+/// An [`Error`] if the file is not a valid database, or else the first error of `value`.
+pub fn layout<V: Value, E: From<Error>>(
+    file: &Bytes,
+    mut value: impl FnMut(&[u8], &[u8], &Bytes) -> Result<V, E>,
+) -> Result<Database<V>, E> {
+    let mut reader = Reader::new(file.len() as u64);
+    while let Some(range) = reader.wanted() {
+        reader.feed(&file.slice(range.start as usize..range.end as usize), &mut value)?;
+    }
+    Ok(reader.finish()?)
+}
+
+/// Reads a file in slices. Call [`Reader::feed`] with the bytes at [`Reader::wanted`] until there are none.
+pub struct Reader<V> {
+    file_size: u64,
+    /// `None` until the meta pages have been read.
+    walk: Option<Walk<V>>,
+}
+
+impl<V: Value> Reader<V> {
+    /// Starts to read a file of `file_size` bytes.
+    pub fn new(file_size: u64) -> Reader<V> {
+        Reader { file_size, walk: None }
+    }
+
+    /// Returns the byte range to supply next, or `None` when every page in use has been read.
+    pub fn wanted(&self) -> Option<Range<u64>> {
+        self.walk.as_ref().map_or(Some(0..self.file_size.min(HEAD_SIZE)), |walk| walk.schedule.wanted())
+    }
+
+    /// Takes the bytes at [`Reader::wanted`], and converts the rows in them as [`layout`] does. Rows do not arrive
+    /// in key order.
+    ///
+    /// # Errors
+    /// An [`Error`] if the file is damaged or `data` is short, or else the first error of `value`.
+    pub fn feed<E: From<Error>>(
+        &mut self,
+        data: &Bytes,
+        mut value: impl FnMut(&[u8], &[u8], &Bytes) -> Result<V, E>,
+    ) -> Result<(), E> {
+        let Some(walk) = &mut self.walk else {
+            self.walk = Some(Walk::start(data, self.file_size)?);
+            return Ok(());
+        };
+        let Some(slice) = walk.schedule.wanted() else { return Ok(()) };
+        if (data.len() as u64) < slice.end - slice.start {
+            return Err(truncated(walk.head.meta, slice.start + data.len() as u64).into());
+        }
+        while let Some(page) = walk.schedule.take(slice.start, data)? {
+            walk.visit(page, &mut value)?;
+        }
+        walk.schedule.advance();
+        Ok(())
+    }
+
+    /// Links the pages into a database.
+    ///
+    /// # Errors
+    /// If the pages do not form ordered and balanced trees.
+    pub fn finish(self) -> Result<Database<V>, Error> {
+        Ok(self.walk.ok_or(Error::Invalid)?.layout.finish()?)
+    }
+}
+
+fn database_size(meta: Meta) -> u64 {
+    meta.pages.saturating_mul(meta.page_size.into())
+}
+
+/// Returns the error for a file that ends after `size` bytes.
+fn truncated(meta: Meta, size: u64) -> Error {
+    Problem::Truncated { size, expected: database_size(meta) }.at(size / u64::from(meta.page_size))
+}
+
+struct Walk<V> {
+    head: MetaPage,
+    schedule: Schedule,
+    layout: Layout<V>,
+}
+
+impl<V: Value> Walk<V> {
+    fn start(data: &[u8], file_size: u64) -> Result<Walk<V>, Error> {
+        let head = MetaPage::newest(data)?;
+        if file_size < database_size(head.meta) {
+            return Err(truncated(head.meta, file_size));
+        }
+        let mut schedule = Schedule::new(head.meta);
+        head.freelist
+            .into_iter()
+            .chain([head.meta.root])
+            .try_for_each(|id| schedule.add(head.id, id, None))?;
+        schedule.advance();
+        Ok(Walk { head, schedule, layout: Layout::new(head.meta) })
+    }
+
+    fn visit<E: From<Error>>(
+        &mut self,
+        Visit { header, bytes, bucket }: Visit,
+        value: &mut impl FnMut(&[u8], &[u8], &Bytes) -> Result<V, E>,
+    ) -> Result<(), E> {
+        let (id, overflow) = (header.id, header.overflow);
+        let entries =
+            || parse::leaf(&bytes, header).map(|(entries, _)| entries).map_err(|problem| problem.at(id));
+        match (header.flags, self.head.freelist == Some(id), bucket) {
+            // Its contents are not needed: a page is free if nothing refers to it.
+            (FREELIST, true, _) => self.layout.freelist(id, overflow),
+            (BRANCH, false, bucket) => {
+                let children = parse::branch(&bytes, header).map_err(|problem| problem.at(id))?;
+                children.iter().try_for_each(|(_, child)| self.schedule.add(id, *child, bucket.clone()))?;
+                self.layout.branch(id, overflow, children);
+            }
+            (LEAF, false, Some(bucket)) => {
+                self.layout.leaf(id, overflow, rows(id, &bucket, entries()?, value)?)
+            }
+            (LEAF, false, None) => {
+                let mut buckets = Vec::new();
+                for (i, entry) in entries()?.into_iter().enumerate() {
+                    let root = match parse::bucket(&entry).ok_or(Problem::InvalidElement(i).at(id))? {
+                        (0, inline) => BucketRoot::Inline(rows(id, &entry.key, inline, value)?),
+                        (root, _) => {
+                            self.schedule.add(id, root, Some(entry.key.clone()))?;
+                            BucketRoot::Page(root)
+                        }
+                    };
+                    buckets.push((entry.key, root));
+                }
+                self.layout.root_leaf(id, overflow, buckets);
+            }
+            (flags, ..) => return Err(Problem::WrongType(flags).at(id).into()),
+        }
+        Ok(())
+    }
+}
+
+fn rows<V, E: From<Error>>(
+    page: PageId,
+    bucket: &Key,
+    entries: Vec<Entry>,
+    value: &mut impl FnMut(&[u8], &[u8], &Bytes) -> Result<V, E>,
+) -> Result<Vec<Row<V>>, E> {
+    let mut rows = Vec::with_capacity(entries.len());
+    for (i, entry) in entries.into_iter().enumerate() {
+        if entry.is_bucket {
+            return Err(Problem::NestedBucket(i).at(page).into());
+        }
+        rows.push(Row { value: value(bucket, &entry.key, &entry.value)?, key: entry.key });
+    }
+    Ok(rows)
+}

@@ -1,0 +1,146 @@
+//! Parses single pages. [`crate::format`] has their layout.
+
+use super::{Error, Problem};
+use crate::format::{self, BUCKET, BUCKET_HEADER, ELEMENT, LEAF, MAGIC, NO_FREELIST, PAGE_HEADER, VERSION};
+use crate::{Key, Meta, PageId};
+use bytes::Bytes;
+use std::ops::RangeInclusive;
+
+/// Page sizes are those of the operating system: 4 KiB on most, up to 64 KiB on ARM and POWER.
+const PAGE_SIZES: RangeInclusive<u32> = 1024..=65_536;
+/// The length of a meta page's fields, in bytes.
+const META_SIZE: usize = 64;
+/// The number of bytes at the start of a file that contain both meta pages, whatever the page size.
+pub(super) const HEAD_SIZE: u64 = *PAGE_SIZES.end() as u64 + (PAGE_HEADER + META_SIZE) as u64;
+
+fn field<const N: usize>(bytes: &[u8], at: usize) -> Option<[u8; N]> {
+    bytes.get(at..)?.first_chunk().copied()
+}
+
+fn u32_at(bytes: &[u8], at: usize) -> Option<u32> {
+    field(bytes, at).map(u32::from_le_bytes)
+}
+
+fn u64_at(bytes: &[u8], at: usize) -> Option<u64> {
+    field(bytes, at).map(u64::from_le_bytes)
+}
+
+/// A valid meta page.
+#[derive(Clone, Copy)]
+pub(super) struct MetaPage {
+    pub id: PageId,
+    pub meta: Meta,
+    pub freelist: Option<PageId>,
+}
+
+impl MetaPage {
+    /// Returns the valid meta page with the higher transaction ID, given the start of a file.
+    pub fn newest(head: &[u8]) -> Result<MetaPage, Error> {
+        let second =
+            |size: u32| MetaPage::parse(1, head.get(size as usize..)?).filter(|m| m.meta.page_size == size);
+        match MetaPage::parse(0, head) {
+            Some(first) => {
+                Ok(second(first.meta.page_size).filter(|m| m.meta.txid > first.meta.txid).unwrap_or(first))
+            }
+            None => PAGE_SIZES.filter(|size| size.is_power_of_two()).find_map(second).ok_or(Error::Invalid),
+        }
+    }
+
+    fn parse(id: PageId, page: &[u8]) -> Option<MetaPage> {
+        let m = page.get(PAGE_HEADER..PAGE_HEADER + META_SIZE)?;
+        let meta = Meta {
+            page_size: u32_at(m, 8)?,
+            root: u64_at(m, 16)?,
+            pages: u64_at(m, 40)?,
+            txid: u64_at(m, 48)?,
+        };
+        let intact =
+            (u32_at(m, 0)?, u32_at(m, 4)?, u64_at(m, 56)?) == (MAGIC, VERSION, format::checksum(&m[..56]));
+        // Later commits must be able to increment the transaction ID.
+        let plausible = PAGE_SIZES.contains(&meta.page_size) && meta.txid < 1 << 63;
+        let freelist = u64_at(m, 32).filter(|page| *page != NO_FREELIST);
+        (intact && plausible).then_some(MetaPage { id, meta, freelist })
+    }
+}
+
+/// The header of a page.
+#[derive(Clone, Copy)]
+pub(super) struct Header {
+    pub id: PageId,
+    pub flags: u16,
+    pub count: u16,
+    pub overflow: u32,
+}
+
+impl Header {
+    pub fn parse(page: &[u8]) -> Option<Header> {
+        let (flags, count) = (u16::from_le_bytes(field(page, 8)?), u16::from_le_bytes(field(page, 10)?));
+        Some(Header { id: u64_at(page, 0)?, flags, count, overflow: u32_at(page, 12)? })
+    }
+}
+
+/// Takes the keys and values from a page. bbolt writes them in order and without gaps, and the offsets that a
+/// [`crate::Database`] reports depend on that.
+struct Cursor<'a> {
+    page: &'a Bytes,
+    next: usize,
+}
+
+impl Cursor<'_> {
+    /// Takes as many bytes as the u32 at `size_at` says.
+    fn take(&mut self, size_at: usize) -> Option<Bytes> {
+        let start = self.next;
+        self.next =
+            start.checked_add(u32_at(self.page, size_at)? as usize).filter(|end| *end <= self.page.len())?;
+        Some(self.page.slice(start..self.next))
+    }
+
+    /// Takes the key of the element at `element`, whose offset and size are the two u32 at `fields`.
+    fn key(&mut self, element: usize, fields: usize) -> Option<Key> {
+        let follows = element.checked_add(u32_at(self.page, fields)? as usize)? == self.next;
+        Some(self.take(fields + 4).filter(|key| follows && !key.is_empty())?[..].into())
+    }
+}
+
+/// Parses each element with `parse`, which gets its offset. Returns them and the number of bytes used.
+fn elements<T>(
+    page: &Bytes,
+    header: Header,
+    parse: impl Fn(&mut Cursor, usize) -> Option<T>,
+) -> Result<(Vec<T>, usize), Problem> {
+    let count = usize::from(header.count);
+    let mut cursor = Cursor { page, next: PAGE_HEADER + count * ELEMENT };
+    let element = |i| parse(&mut cursor, PAGE_HEADER + i * ELEMENT).ok_or(Problem::InvalidElement(i));
+    Ok(((0..count).map(element).collect::<Result<_, _>>()?, cursor.next))
+}
+
+/// Returns the first key and the page ID of each child of a branch.
+pub(super) fn branch(page: &Bytes, header: Header) -> Result<Vec<(Key, PageId)>, Problem> {
+    Ok(elements(page, header, |cursor, at| Some((cursor.key(at, at)?, u64_at(page, at + 8)?)))?.0)
+}
+
+/// An element of a leaf.
+pub(super) struct Entry {
+    pub is_bucket: bool,
+    pub key: Key,
+    pub value: Bytes,
+}
+
+/// Returns the elements of a leaf and the number of bytes used.
+pub(super) fn leaf(page: &Bytes, header: Header) -> Result<(Vec<Entry>, usize), Problem> {
+    elements(page, header, |cursor, at| {
+        let is_bucket = u32_at(page, at)? & BUCKET != 0;
+        Some(Entry { is_bucket, key: cursor.key(at, at + 4)?, value: cursor.take(at + 12)? })
+    })
+}
+
+/// Parses the value of a bucket: its root page ID, or else 0 and the elements of its inline leaf.
+pub(super) fn bucket(entry: &Entry) -> Option<(PageId, Vec<Entry>)> {
+    let root = u64_at(entry.value.get(..BUCKET_HEADER).filter(|_| entry.is_bucket)?, 0)?;
+    let inline = entry.value.slice(BUCKET_HEADER..);
+    let (entries, used) = match root {
+        0 => leaf(&inline, Header::parse(&inline).filter(|header| header.flags == LEAF)?).ok()?,
+        _ => (Vec::new(), 0),
+    };
+    (used == inline.len()).then_some((root, entries))
+}
