@@ -35,6 +35,8 @@ pub struct LinkState {
 pub(crate) struct NetState {
     /// Links with faults, by sender and receiver.
     links: BTreeMap<String, BTreeMap<String, LinkState>>,
+    /// IP addresses by host name.
+    host_names: BTreeMap<String, String>,
     streams: stream::Streams,
     packets: packet::Packets,
 }
@@ -44,6 +46,19 @@ pub(crate) struct NetState {
 pub struct Net(pub(crate) Sim);
 
 impl Net {
+    /// Makes the host name `name` resolve to `ip`, like a line of `/etc/hosts`.
+    pub fn add_host_name(&self, name: &str, ip: &str) {
+        self.0.0.net.borrow_mut().host_names.insert(name.to_owned(), ip.to_owned());
+    }
+
+    /// Replaces the host name in `addr` (`host:port`) with its IP address. An unknown name is returned unchanged.
+    pub fn resolve_host(&self, addr: &str) -> String {
+        let Some((host, port)) = addr.rsplit_once(':') else { return addr.to_owned() };
+        let net = self.0.0.net.borrow();
+        let default = if host == "localhost" { "127.0.0.1" } else { host };
+        format!("{}:{port}", net.host_names.get(host).map_or(default, String::as_str))
+    }
+
     /// Returns the state of a link.
     pub fn link(&self, from: &str, to: &str) -> LinkState {
         self.0.0.net.borrow().links.get(from).and_then(|l| l.get(to)).cloned().unwrap_or_default()

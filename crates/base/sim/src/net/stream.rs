@@ -110,16 +110,16 @@ struct ConnHandle {
 impl Net {
     /// Listens on `addr` (`host:port`), replacing any existing listener.
     pub fn listen(&self, process: &Process, addr: &str) -> Listener {
-        let id = self.0.next_sequence();
+        let (id, addr) = (self.0.next_sequence(), self.resolve_host(addr));
         let state = ListenerState { process: process.clone(), id, backlog: VecDeque::new(), waker: None };
-        let old = self.0.0.net.borrow_mut().streams.listeners.insert(addr.to_owned(), state);
+        let old = self.0.0.net.borrow_mut().streams.listeners.insert(addr.clone(), state);
         drop(old);
-        Listener { sim: self.0.clone(), addr: addr.to_owned(), id }
+        Listener { sim: self.0.clone(), addr, id }
     }
 
     /// Returns whether `addr` has a listener.
     pub fn listening(&self, addr: &str) -> bool {
-        self.0.0.net.borrow().streams.listeners.contains_key(addr)
+        self.0.0.net.borrow().streams.listeners.contains_key(&self.resolve_host(addr))
     }
 
     /// Makes new connections to `addr` reach the first of `targets` that a process listens on, like a virtual IP address
@@ -138,7 +138,7 @@ impl Net {
     pub async fn connect(&self, process: &Process, addr: &str) -> Result<Conn, ConnectError> {
         let sim = &self.0;
         let deadline = sim.now() + CONNECT_TIMEOUT;
-        let addr = &self.resolve(addr);
+        let addr = &self.resolve(&self.resolve_host(addr));
         loop {
             let target = sim.0.net.borrow().streams.listeners.get(addr).map(|l| l.process.clone());
             let Some(server) = target else {
