@@ -29,8 +29,8 @@ pub use core::time::Duration;
 pub use disk::Disk;
 pub use executor::{Elapsed, Sim, Sleep, Yield};
 pub use net::{
-    Closed, Conn, ConnectError, DeliveryStatus, Frame, HeldPacket, HoldRule, Inbox, LinkState, Listener,
-    MessageRecord, Net, Packet,
+    Closed, Conn, ConnectError, Credentials, DeliveryStatus, Frame, HeldPacket, HoldRule, Inbox, LinkState,
+    Listener, MessageRecord, Net, Packet,
 };
 pub use process::{Process, Task};
 pub use recorder::{

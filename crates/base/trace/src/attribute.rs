@@ -30,12 +30,10 @@ pub enum Attribute {
         method: Name,
     },
     Http(Box<RequestInfo>),
-    /// `subject_header` names the header that replaces a TLS client certificate.
     Authn {
         method: AuthMethod,
         user: String,
         groups: Vec<String>,
-        subject_header: Name,
     },
     Authz {
         allowed: bool,

@@ -93,11 +93,9 @@ impl Rows {
                 .non_empty("subresource", &info.subresource)
                 .non_empty("name", &info.name)
                 .add("passed through", &info.skipped_filters),
-            A::Authn { method, user, groups, subject_header } => self
-                .add("by", method)
-                .add("user", user)
-                .add("groups", &groups.join(","))
-                .add("certificate subject header", subject_header),
+            A::Authn { method, user, groups } => {
+                self.add("by", method).add("user", user).add("groups", &groups.join(","))
+            }
             A::Authz { allowed, reason } => self.export("allowed", allowed).non_empty("reason", reason),
             A::Decode { content_type, field_validation } => self
                 .add("content type", content_type)

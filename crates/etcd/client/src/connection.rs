@@ -2,19 +2,21 @@
 //!
 //! ```text
 //!   connecting ──ok──▶ ready ──lost──▶ connecting (at once)
-//!       │ refused, timeout
+//!       │ refused, timeout, failed TLS handshake
 //!       └──▶ failed, waits 1 s × 1.6ⁿ (±20 %, at most 120 s) ──▶ connecting
 //! ```
 
-use crate::http2;
+use crate::{Options, http2};
 use bytes::Bytes;
 use core::cell::{Cell, RefCell};
+use core::net::IpAddr;
 use core::task::{Poll, Waker};
 use core::time::Duration;
 use futures::channel::mpsc;
 use sim::{Conn, ConnectError, Ctx, Process, Rng, Sim};
 use std::collections::BTreeMap;
 use std::rc::{Rc, Weak};
+use tls::{ClientConfig, DialError, HandshakeError};
 use wire::grpc::{Frame, Headers, header, trailers_status};
 use wire::rpc::{Code, Status};
 
@@ -37,19 +39,61 @@ struct Endpoint {
 pub(crate) struct Endpoints {
     pub(crate) sim: Sim,
     pub(crate) rng: Rng,
+    pub(crate) options: Options,
     list: RefCell<Vec<Endpoint>>,
     next: Cell<usize>,
     waiting: RefCell<Vec<Waker>>,
 }
 
-/// Extracts `host:port` from an endpoint, which may be a URL.
+/// Extracts `host:port` from an endpoint, which may be a URL or only `:port`.
 pub(crate) fn address(endpoint: &str) -> String {
     let rest = endpoint.split_once("://").map_or(endpoint, |(_, rest)| rest);
-    rest.split('/').next().unwrap_or(rest).to_owned()
+    match rest.split('/').next().unwrap_or(rest) {
+        port if port.starts_with(':') => format!("localhost{port}"),
+        address => address.to_owned(),
+    }
+}
+
+/// Lets the scheme of the first endpoint decide whether all connections use TLS (clientv3 `credentialsForEndpoint`).
+fn transport_security(endpoints: &[String], tls: Option<ClientConfig>) -> Option<ClientConfig> {
+    match endpoints.first().and_then(|endpoint| endpoint.split_once("://")) {
+        Some(("http", _)) => None,
+        Some(("https", _)) => Some(tls.unwrap_or_default()),
+        _ => tls,
+    }
+}
+
+/// Formats a failed connection attempt as grpc-go does.
+fn dial_error(sim: &Sim, addr: &str, error: &DialError) -> String {
+    let description = match error {
+        DialError::Connect(error) => {
+            let resolved = sim.net().resolve_host(addr);
+            let host = resolved.rsplit_once(':').map_or(resolved.as_str(), |(host, _)| host);
+            let reason = match error {
+                ConnectError::Refused if host.trim_matches(['[', ']']).parse::<IpAddr>().is_err() => {
+                    format!(": lookup {host} on 127.0.0.53:53: no such host")
+                }
+                ConnectError::Refused => format!(" {resolved}: connect: connection refused"),
+                ConnectError::Timeout => format!(" {resolved}: i/o timeout"),
+            };
+            format!("transport: Error while dialing: dial tcp{reason}")
+        }
+        DialError::Handshake(e) if *e == HandshakeError::PlaintextClient || e.client_rejected().is_some() => {
+            format!("error reading server preface: {e}")
+        }
+        DialError::Handshake(e) => format!("transport: authentication handshake failed: {e}"),
+    };
+    format!("connection error: desc = {description:?}")
 }
 
 impl Endpoints {
-    pub(crate) fn new(sim: &Sim, process: &Process, endpoints: Vec<String>) -> Rc<Endpoints> {
+    pub(crate) fn new(
+        sim: &Sim,
+        process: &Process,
+        endpoints: Vec<String>,
+        mut options: Options,
+    ) -> Rc<Endpoints> {
+        options.tls = transport_security(&endpoints, options.tls);
         let rng = sim.rng(&format!("etcd-client/{}", process.name()));
         let list: Vec<Endpoint> =
             endpoints.iter().map(|e| Endpoint { addr: address(e), state: State::Connecting }).collect();
@@ -58,6 +102,7 @@ impl Endpoints {
         let this = Rc::new(Endpoints {
             sim: sim.clone(),
             rng,
+            options,
             list: RefCell::new(list),
             next: Cell::new(start),
             waiting: RefCell::default(),
@@ -129,8 +174,9 @@ impl Drop for Endpoints {
 async fn keep_connected(endpoints: Weak<Endpoints>, sim: Sim, process: Process, index: usize) {
     let mut failures = 0u32;
     loop {
-        let Some(addr) = endpoints.upgrade().map(|e| e.list.borrow()[index].addr.clone()) else { return };
-        let attempt = sim.net().connect(&process, &addr).await;
+        let target = |e: Rc<Endpoints>| (e.list.borrow()[index].addr.clone(), e.options.tls.clone());
+        let Some((addr, tls)) = endpoints.upgrade().map(target) else { return };
+        let attempt = tls::dial(&process, &addr, tls.as_ref()).await;
         let Some(this) = endpoints.upgrade() else { return };
         match attempt {
             Ok(conn) => {
@@ -143,13 +189,10 @@ async fn keep_connected(endpoints: Weak<Endpoints>, sim: Sim, process: Process, 
                 this.set(index, State::Connecting);
             }
             Err(e) => {
-                let reason = match e {
-                    ConnectError::Refused => "connect: connection refused",
-                    ConnectError::Timeout => "i/o timeout",
-                };
-                let text = format!(
-                    "connection error: desc = \"transport: Error while dialing: dial tcp {addr}: {reason}\""
-                );
+                let text = dial_error(&sim, &addr, &e);
+                if let Some(callback) = &this.options.on_dial_error {
+                    callback(&addr, &text);
+                }
                 let mut delay = BASE_DELAY;
                 for _ in 0..failures {
                     delay = (delay * 8 / 5).min(MAX_DELAY);

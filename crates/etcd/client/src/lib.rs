@@ -37,10 +37,33 @@ use std::rc::Rc;
 use wire::etcdserverpb::*;
 use wire::rpc::{Code, Status};
 
-/// Maximum request size in bytes (clientv3's default).
-pub const MAX_CALL_SEND: usize = 2 * 1024 * 1024;
-/// Maximum response size in bytes (clientv3's default).
-pub const MAX_CALL_RECV: u32 = i32::MAX as u32;
+/// Receives an endpoint's `host:port` and grpc-go's message for a failed attempt to connect to it.
+pub type DialErrorHandler = Rc<dyn Fn(&str, &str)>;
+
+/// The connection settings of a client (clientv3 `Config`).
+#[derive(Clone)]
+pub struct Options {
+    /// Used unless the first endpoint starts with `http://`. Without it, an `https://` endpoint is verified against the
+    /// public CAs, and an endpoint without a scheme is plaintext.
+    pub tls: Option<tls::ClientConfig>,
+    /// Maximum size of a request message; 2 MiB by default.
+    pub max_send_bytes: u32,
+    /// Maximum size of a response message; 2 GiB by default.
+    pub max_receive_bytes: u32,
+    /// Called where grpc-go would log a warning.
+    pub on_dial_error: Option<DialErrorHandler>,
+}
+
+impl Default for Options {
+    fn default() -> Options {
+        Options {
+            tls: None,
+            max_send_bytes: 2 << 20,
+            max_receive_bytes: i32::MAX.unsigned_abs(),
+            on_dial_error: None,
+        }
+    }
+}
 
 /// A client of an etcd cluster. Clones are cheap and share their connections; the connections close with the last clone.
 #[derive(Clone)]
@@ -56,8 +79,13 @@ impl Client {
     /// Creates a client in `process` and starts connecting to all `endpoints` (`host:port` or URLs). Calls
     /// wait until one is connected.
     pub fn new(sim: &Sim, process: &Process, endpoints: Vec<String>) -> Client {
+        Client::with_options(sim, process, endpoints, Options::default())
+    }
+
+    /// Like [`Client::new`], with other than the default settings.
+    pub fn with_options(sim: &Sim, process: &Process, endpoints: Vec<String>, options: Options) -> Client {
         Client {
-            endpoints: Endpoints::new(sim, process, endpoints),
+            endpoints: Endpoints::new(sim, process, endpoints, options),
             timeout: None,
             metadata: Rc::new([]),
             on_failure: None,
@@ -96,6 +124,21 @@ impl Client {
     /// Returns the endpoints as `host:port`, in the order given.
     pub fn endpoints(&self) -> Vec<String> {
         self.endpoints.addresses()
+    }
+
+    /// Reports whether the connections use TLS.
+    pub fn uses_tls(&self) -> bool {
+        self.endpoints.options.tls.is_some()
+    }
+
+    /// Fails if an encoded gRPC message exceeds [`Options::max_send_bytes`].
+    pub(crate) fn check_size(&self, message: &[u8]) -> Result<(), Status> {
+        let (size, limit) = (message.len() - wire::grpc::PREFIX_LEN, self.endpoints.options.max_send_bytes);
+        if size as u64 > u64::from(limit) {
+            let text = format!("trying to send message larger than max ({size} vs. {limit})");
+            return Err(Status::new(Code::ResourceExhausted, text));
+        }
+        Ok(())
     }
 
     pub(crate) fn sim(&self) -> &Sim {

@@ -5,12 +5,12 @@
 //! it has tried a quorum of endpoints.
 
 use crate::connection::{Incoming, connection_lost};
-use crate::{Client, MAX_CALL_RECV, MAX_CALL_SEND, deadline_exceeded};
+use crate::{Client, deadline_exceeded};
 use core::cell::{Cell, RefCell};
 use core::time::Duration;
 use futures::StreamExt;
 use sim::{Ctx, Time};
-use wire::grpc::{MessageReader, PREFIX_LEN, encode_message, request_headers};
+use wire::grpc::{MessageReader, encode_message, request_headers};
 use wire::rpc::{Code, Status, errors};
 
 /// Maximum attempts per call (clientv3 `defaultUnaryMaxRetries`).
@@ -121,18 +121,14 @@ async fn call_once<Resp: prost::Message + Default>(
     let mut call = loop {
         let channel = client.endpoints.pick().await;
         attempt.peer.replace(Some(channel.authority().to_owned()));
-        let size = message.len() - PREFIX_LEN;
-        if size > MAX_CALL_SEND {
-            let text = format!("trying to send message larger than max ({size} vs. {MAX_CALL_SEND})");
-            return Err(Status::new(Code::ResourceExhausted, text));
-        }
+        client.check_size(message)?;
         let remaining = deadline.map(|d| d.since(client.sim().now()));
         let headers = request_headers(attempt.method, channel.authority(), remaining, client.metadata());
         if let Some(call) = channel.open(headers, Some(message.clone()), ctx) {
             break call;
         }
     };
-    let mut messages = MessageReader::new(MAX_CALL_RECV);
+    let mut messages = MessageReader::new(client.endpoints.options.max_receive_bytes);
     let mut response = None;
     loop {
         match call.incoming.next().await {

@@ -1,7 +1,7 @@
 //! Bidirectional streaming calls.
 
+use crate::Client;
 use crate::connection::{Call, Incoming, connection_lost};
-use crate::{Client, MAX_CALL_RECV};
 use core::cell::RefCell;
 use core::marker::PhantomData;
 use futures::StreamExt;
@@ -16,7 +16,7 @@ pub struct Stream<Req, Resp> {
     ctx: Option<Ctx>,
     last_ctx: core::cell::Cell<Option<Ctx>>,
     /// Keeps the connections up while the stream is in use.
-    _client: Client,
+    client: Client,
     _types: PhantomData<fn(Req) -> Resp>,
 }
 
@@ -33,10 +33,10 @@ impl<Req: prost::Message, Resp: prost::Message + Default> Stream<Req, Resp> {
             let Some(call) = channel.open(headers, None, ctx) else { continue };
             return Ok(Stream {
                 call: RefCell::new(call),
-                messages: RefCell::new(MessageReader::new(MAX_CALL_RECV)),
+                messages: RefCell::new(MessageReader::new(client.endpoints.options.max_receive_bytes)),
                 ctx,
                 last_ctx: core::cell::Cell::new(None),
-                _client: client.clone(),
+                client: client.clone(),
                 _types: PhantomData,
             });
         }
@@ -45,9 +45,11 @@ impl<Req: prost::Message, Resp: prost::Message + Default> Stream<Req, Resp> {
     /// Sends a request.
     ///
     /// # Errors
-    /// `Unavailable` if the connection is closed.
+    /// `Unavailable` if the connection is closed, and `ResourceExhausted` if the request is too large.
     pub fn send(&self, req: &Req) -> Result<(), Status> {
-        self.call.borrow().send(encode_message(req), self.ctx)
+        let message = encode_message(req);
+        self.client.check_size(&message)?;
+        self.call.borrow().send(message, self.ctx)
     }
 
     /// Half-closes the stream: no more messages will be sent.

@@ -7,12 +7,12 @@
 //!
 //! The signature is RSASSA-PKCS1-v1_5 with SHA-256 over the first two parts. It needs no randomness.
 
-use crate::keyutil::{self, elements, inner};
 use apimachinery::json::Json;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use rsa::BoxedUint;
 use sha2::{Digest, Sha256};
+use tls::keyutil::{self, elements, inner};
 
 /// The signing key of a new cluster, as PEM. It was generated once for this project, because generating an
 /// RSA key would slow the start down. It is not a secret.

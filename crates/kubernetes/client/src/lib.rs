@@ -10,7 +10,6 @@ mod discovery;
 mod events;
 mod informer;
 pub mod jwt;
-pub mod keyutil;
 mod resource;
 mod rest;
 mod signal;
@@ -45,3 +44,5 @@ pub fn now_micro(sim: &Sim) -> String {
 pub fn object<const N: usize>(members: [(&str, Json); N]) -> Json {
     members.into_iter().filter(|(_, v)| !v.is_null()).map(|(k, v)| (k.to_owned(), v)).collect()
 }
+
+pub use tls::keyutil;

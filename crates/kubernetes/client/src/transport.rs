@@ -1,17 +1,13 @@
 //! An HTTP client on the simulated network.
 //!
-//! Every request opens a new connection. TLS is modelled only as far as negotiating the HTTP version.
+//! Every request opens a new connection.
 
 use bytes::Bytes;
+use core::net::IpAddr;
 use sim::{Conn, ConnectError, Ctx, Process, Sim};
 use std::collections::VecDeque;
+use tls::{ClientConfig, ClientIdentity, DialError, HandshakeError, Subject, Trust};
 use wire::http::{Event, Limits, ParseError, Parser, Request, Response, ResponseHead, Version};
-
-/// Simulation-only header that carries the subject of the client certificate.
-pub const CERTIFICATE_SUBJECT: &str = "X-Etcdscope-Client-Certificate-Subject";
-
-/// Simulation-only header that marks an HTTP/1.1 connection as using TLS.
-pub const OVER_TLS: &str = "X-Etcdscope-Over-Tls";
 
 /// A failure to obtain a response. `Display` matches Go's `net/http`.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -27,9 +23,9 @@ pub enum ClientError {
     /// The host name does not resolve on the simulated network.
     #[error("dial tcp: lookup {0} on 127.0.0.53:53: no such host")]
     Unknown(String),
-    /// Verification of the server certificate failed.
+    /// The TLS handshake failed.
     #[error("{0}")]
-    Untrusted(&'static str),
+    Handshake(HandshakeError),
     /// The server closed the connection before responding.
     #[error("EOF")]
     Closed,
@@ -51,6 +47,7 @@ pub struct HttpClient {
     sim: Sim,
     process: Process,
     addr: String,
+    tls: Option<ClientConfig>,
     version: Version,
     headers: Vec<(String, String)>,
 }
@@ -59,13 +56,19 @@ impl HttpClient {
     /// Creates a plaintext client for `addr`, such as `127.0.0.1:6443`.
     pub fn new(sim: &Sim, process: &Process, addr: &str) -> HttpClient {
         let (sim, process, addr) = (sim.clone(), process.clone(), addr.to_owned());
-        HttpClient { sim, process, addr, version: Version::Http1, headers: Vec::new() }
+        HttpClient { sim, process, addr, tls: None, version: Version::Http1, headers: Vec::new() }
     }
 
-    /// Enables TLS, which always negotiates HTTP/2.
+    /// Enables TLS with HTTP/2, and accepts any server certificate.
     #[must_use]
     pub fn with_tls(self) -> HttpClient {
-        HttpClient { version: Version::Http2, ..self }
+        self.with_tls_config(ClientConfig { trust: Trust::Any, ..ClientConfig::default() }, Version::Http2)
+    }
+
+    /// Enables TLS with `config`, and negotiates the HTTP `version`.
+    #[must_use]
+    pub fn with_tls_config(self, config: ClientConfig, version: Version) -> HttpClient {
+        HttpClient { tls: Some(config), version, ..self }
     }
 
     /// Returns the HTTP version in use.
@@ -80,10 +83,11 @@ impl HttpClient {
         self
     }
 
-    /// Sets the client certificate's subject, such as `CN=kubernetes-admin,O=system:masters`.
+    /// Enables TLS as a component whose certificate has `subject`, such as `CN=kubernetes-admin,O=system:masters`.
     #[must_use]
     pub fn with_certificate(self, subject: &str) -> HttpClient {
-        self.with_header(CERTIFICATE_SUBJECT, subject)
+        let identity = ClientIdentity::Component(Subject::parse(subject));
+        self.with_tls_config(ClientConfig { trust: Trust::Any, identity }, Version::Http2)
     }
 
     /// Returns the process that owns the client.
@@ -91,20 +95,29 @@ impl HttpClient {
         &self.process
     }
 
-    /// Returns the address to connect to, with `localhost` resolved.
+    /// Returns the address to connect to, with its host name resolved.
     pub fn addr(&self) -> String {
-        self.addr
-            .strip_prefix("localhost:")
-            .map_or_else(|| self.addr.clone(), |port| format!("127.0.0.1:{port}"))
+        self.sim.net().resolve_host(&self.addr)
     }
 
-    fn dial_error(&self, error: ConnectError) -> ClientError {
-        let host = self.addr.rsplit_once(':').map_or(self.addr.as_str(), |a| a.0);
-        let ip = host.trim_matches(['[', ']']).parse::<core::net::IpAddr>().is_ok();
-        if ip || host == "localhost" || error != ConnectError::Refused {
-            return ClientError::Connect { addr: self.addr.clone(), error };
-        }
-        ClientError::Unknown(host.to_owned())
+    async fn connect(&self) -> Result<Conn, ClientError> {
+        let result = match &self.tls {
+            Some(config) => tls::dial(&self.process, &self.addr, Some(config)).await,
+            // An HTTPS server decides for itself how to respond to plaintext.
+            None => self.sim.net().connect(&self.process, &self.addr).await.map_err(DialError::Connect),
+        };
+        result.map_err(|error| match error {
+            DialError::Handshake(error) => ClientError::Handshake(error),
+            DialError::Connect(error) => {
+                let resolved = self.addr();
+                let host = resolved.rsplit_once(':').map_or(resolved.as_str(), |(host, _)| host);
+                if error == ConnectError::Refused && host.trim_matches(['[', ']']).parse::<IpAddr>().is_err()
+                {
+                    return ClientError::Unknown(host.to_owned());
+                }
+                ClientError::Connect { addr: self.addr.clone(), error }
+            }
+        })
     }
 
     async fn send(&self, ctx: Option<Ctx>, mut req: Request) -> Result<Conn, ClientError> {
@@ -116,12 +129,7 @@ impl HttpClient {
         let defaults: Vec<_> = defaults.collect();
         req.headers.extend(defaults);
         req.version = self.version;
-        let conn = self
-            .sim
-            .net()
-            .connect(&self.process, &self.addr())
-            .await
-            .map_err(|error| self.dial_error(error))?;
+        let conn = self.connect().await?;
         conn.send(req.encode(), ctx).await.map_err(|_| ClientError::Closed)?;
         Ok(conn)
     }

@@ -54,7 +54,6 @@ impl Url {
 
     /// Returns the `host:port` to connect to.
     pub fn addr(&self) -> String {
-        let ip = if self.host == "localhost" { "127.0.0.1" } else { self.host.as_str() };
-        format!("{ip}:{}", self.port)
+        format!("{}:{}", self.host, self.port)
     }
 }

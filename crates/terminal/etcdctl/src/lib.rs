@@ -4,20 +4,20 @@
 //! format or option value, 5 interrupted, 128 bad arguments.
 
 mod cmd;
+mod connect;
 mod flags;
 pub mod log;
 pub mod printer;
-mod tls;
 mod usage;
 
 use cmd::Command;
+use connect::Connector;
 use flags::Flags;
 use log::Log;
 use printer::Format;
 use shell::{Cmd, CommandResult, Commands, command};
 use sim::Ctx;
 use std::rc::Rc;
-use tls::Transport;
 use usage::Found;
 use wire::rpc::{Code, Status};
 
@@ -40,8 +40,7 @@ pub(crate) struct Call {
     pub(crate) cmd: Cmd,
     pub(crate) flags: Flags,
     pub(crate) client: etcd_client::Client,
-    /// User name and password, if given.
-    user: Option<(String, String)>,
+    connector: Connector,
     pub(crate) ctx: Option<Ctx>,
     log: Rc<Log>,
 }
@@ -190,7 +189,8 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> RunResult {
     }
     let endpoints: Vec<String> = flags.get("endpoints").split(',').map(|e| e.trim().to_owned()).collect();
     let user = cmd::auth::credentials(&cmd, &flags).await?;
-    let mut client = connect(&cmd, &flags, &log, log::LIBRARY, user.as_ref(), endpoints).await?;
+    let connector = Connector::new(&cmd, &flags, user)?;
+    let mut client = connector.connect(&cmd, &log, log::LIBRARY, endpoints).await?;
     if !matches!(
         name,
         "watch" | "lease keep-alive" | "lease timetolive" | "lease list" | "lock" | "elect" | "make-mirror"
@@ -201,7 +201,7 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> RunResult {
     let (command, operands) = line.split_once(' ').unwrap_or_default();
     let request = trace::Request::etcdctl(command, operands.trim_end());
     let ctx = Some(cmd.sim().trace().begin(request, trace::Client::Etcdctl));
-    let call = Call { cmd, flags, client: client.with_client_stages(), user, ctx, log };
+    let call = Call { cmd, flags, client: client.with_client_stages(), connector, ctx, log };
     match name {
         "put" => cmd::put::put(&call).await,
         "get" => cmd::get::get(&call).await,
@@ -240,25 +240,4 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> RunResult {
             _ => Err(ExitError(GENERIC, format!("not modelled here: etcdctl {name}"))),
         },
     }
-}
-
-/// Creates a client, authenticating if a user is given.
-async fn connect(
-    cmd: &Cmd,
-    flags: &Flags,
-    log: &Rc<Log>,
-    logger: &'static str,
-    user: Option<&(String, String)>,
-    endpoints: Vec<String>,
-) -> Result<etcd_client::Client, ExitError> {
-    let transport = Transport::of(cmd, flags)?;
-    let endpoints = endpoints.into_iter().map(|e| transport.address(e)).collect();
-    let client = log.of(&etcd_client::Client::new(cmd.sim(), cmd.process(), endpoints), logger);
-    let Some((name, password)) = user.filter(|(_, p)| !p.is_empty()) else { return Ok(client) };
-    let timeout = flags.duration("dial-timeout");
-    let login = cmd.sim().timeout(timeout, client.login(name, password)).await;
-    let text = "context deadline exceeded";
-    login
-        .unwrap_or_else(|_| Err(Status::new(Code::DeadlineExceeded, text)))
-        .map_err(|s| ExitError(CONNECTION, error_text(&s)))
 }

@@ -83,16 +83,17 @@ impl Log {
         let place = 0x1000_0000_0000 + self.rng.below(1 << 40) * 32;
         let first = client.endpoints().first().cloned().unwrap_or_default();
         let target = format!("etcd-endpoints://{place:#x}/{first}");
-        client.on_failed_attempt(Rc::new(move |f: FailedAttempt| log.failure(logger, &target, &f)))
+        let security = if client.uses_tls() { "tls" } else { "insecure" };
+        client.on_failed_attempt(Rc::new(move |f: FailedAttempt| log.failure(logger, &target, security, &f)))
     }
 
-    fn failure(&self, logger: &str, target: &str, f: &FailedAttempt) {
+    fn failure(&self, logger: &str, target: &str, security: &str, f: &FailedAttempt) {
         let peer = match &f.peer {
             None => "Peer{Addr: <nil>, LocalAddr: <nil>, AuthInfo: <nil>}".to_owned(),
             Some(addr) => {
                 let port = || 32_768 + self.rng.below(28_232);
                 let port = *self.ports.borrow_mut().entry(addr.clone()).or_insert_with(port);
-                format!("Peer{{Addr: '{addr}', LocalAddr: '127.0.0.1:{port}', AuthInfo: 'insecure'}}")
+                format!("Peer{{Addr: '{addr}', LocalAddr: '127.0.0.1:{port}', AuthInfo: '{security}'}}")
             }
         };
         let error = format!("rpc error: code = {} desc = {}", f.status.code.name(), f.status.message);

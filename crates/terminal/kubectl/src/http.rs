@@ -36,8 +36,6 @@ pub(crate) struct Http {
     pub(crate) log: Log,
     /// Whether a token is sent.
     token: bool,
-    /// Whether the server's self-signed certificate is trusted.
-    trusts: bool,
     /// `--request-timeout`
     timeout: Option<sim::Duration>,
     /// Deadline of the current stream.
@@ -128,15 +126,17 @@ impl Http {
         let server = if server.is_empty() { "http://localhost:8080" } else { &server };
         let url = if server.contains("://") { server.to_owned() } else { format!("http://{server}") };
         let url = url.trim_end_matches('/').to_owned();
-        let trusts = !url.starts_with("https:")
-            || flags.on("insecure-skip-tls-verify")
+        // The API server's certificate is not modelled, so naming any CA is enough.
+        let trusts = flags.on("insecure-skip-tls-verify")
             || cluster.bool_at("insecure-skip-tls-verify") == Some(true)
             || ["certificate-authority", "certificate-authority-data"]
                 .iter()
                 .any(|k| !cluster.str_at(k).is_empty());
         let mut client = HttpClient::new(cmd.sim(), cmd.process(), host(&url));
         if url.starts_with("https:") {
-            client = client.with_tls();
+            let trust = if trusts { tls::Trust::Any } else { tls::Trust::System };
+            let config = tls::ClientConfig { trust, ..tls::ClientConfig::default() };
+            client = client.with_tls_config(config, wire::http::Version::Http2);
         }
         let token = named("token", user.str_at("token"));
         if !token.is_empty() {
@@ -187,7 +187,6 @@ impl Http {
             log,
             token: !token.is_empty(),
             timeout: timeout.map(sim::Duration::from_nanos),
-            trusts,
             until: Cell::default(),
             warned: Rc::default(),
             purpose,
@@ -245,25 +244,11 @@ impl Http {
         KubectlError::Url { verb: verb.to_owned(), url: format!("{}{}", self.url, req.target), error }
     }
 
-    /// Verifies the server's certificate before a request is sent.
-    async fn verify(&self, req: &Request) -> Result<(), KubectlError> {
-        if self.trusts {
-            return Ok(());
-        }
-        let process = self.client.process();
-        let reached = self.sim.net().connect(process, &self.client.addr()).await;
-        let Ok(conn) = reached else { return Ok(()) }; // the request reports the error
-        conn.close();
-        let why = "tls: failed to verify certificate: x509: certificate signed by unknown authority";
-        Err(self.lost(req, &ClientError::Untrusted(why)))
-    }
-
     /// Sends a request and reads the response, whatever its status.
     pub(crate) async fn send(&self, req: Request, manifest: &str) -> Result<Response, KubectlError> {
         self.usable()?;
         let (span, req) = self.begin(req, manifest).await;
         self.log.request(&req, &self.url, self.token).await?;
-        self.verify(&req).await?;
         let start = self.sim.unix_nanos();
         let response = self.client.request(Some(span.ctx()), req.clone()).await;
         let response = end(span, response).map_err(|e| self.lost(&req, &e))?;
@@ -373,7 +358,6 @@ impl Http {
         self.usable()?;
         let (span, req) = self.begin(req, "").await;
         self.log.request(&req, &self.url, self.token).await?;
-        self.verify(&req).await?;
         let start = self.sim.unix_nanos();
         self.until.set(self.timeout.map(|p| self.sim.now() + p));
         let s = self.client.stream(Some(span.ctx()), req.clone()).await;

@@ -10,7 +10,7 @@ mod packet;
 mod stream;
 
 pub use packet::{DeliveryStatus, HeldPacket, HoldRule, Inbox, MessageRecord, Packet};
-pub use stream::{Closed, Conn, ConnectError, Frame, Listener};
+pub use stream::{Closed, Conn, ConnectError, Credentials, Frame, Listener};
 
 use crate::{Process, Sim, latency};
 use core::time::Duration;

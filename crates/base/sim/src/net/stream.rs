@@ -6,6 +6,7 @@
 use super::Net;
 use crate::{Ctx, Process, Sim, Time, process::ProcId};
 use bytes::Bytes;
+use core::any::Any;
 use core::task::{Poll, Waker};
 use core::time::Duration;
 use std::collections::{BTreeMap, VecDeque};
@@ -13,6 +14,10 @@ use std::rc::Rc;
 
 /// Timeout for connecting across a partition.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(20);
+
+/// What one side presents to the other when a connection is established, such as its TLS configuration. The network
+/// carries it without interpreting it.
+pub type Credentials = Rc<dyn Any>;
 
 /// The data of one `send` call.
 #[derive(Clone, Debug)]
@@ -52,6 +57,7 @@ pub(super) struct Streams {
 struct ListenerState {
     process: Process,
     id: u64,
+    credentials: Option<Credentials>,
     backlog: VecDeque<Conn>,
     waker: Option<Waker>,
 }
@@ -105,13 +111,21 @@ struct ConnHandle {
     id: u64,
     side: usize,
     peer: Rc<str>,
+    /// Those of the client, then those of the server.
+    credentials: [Option<Credentials>; 2],
 }
 
 impl Net {
     /// Listens on `addr` (`host:port`), replacing any existing listener.
     pub fn listen(&self, process: &Process, addr: &str) -> Listener {
         let (id, addr) = (self.0.next_sequence(), self.resolve_host(addr));
-        let state = ListenerState { process: process.clone(), id, backlog: VecDeque::new(), waker: None };
+        let state = ListenerState {
+            process: process.clone(),
+            id,
+            credentials: None,
+            backlog: VecDeque::new(),
+            waker: None,
+        };
         let old = self.0.0.net.borrow_mut().streams.listeners.insert(addr.clone(), state);
         drop(old);
         Listener { sim: self.0.clone(), addr, id }
@@ -136,6 +150,16 @@ impl Net {
 
     /// Connects to `addr`; takes one round trip.
     pub async fn connect(&self, process: &Process, addr: &str) -> Result<Conn, ConnectError> {
+        self.connect_with(process, addr, None).await
+    }
+
+    /// Like [`Net::connect`], but presents `credentials` to the server.
+    pub async fn connect_with(
+        &self,
+        process: &Process,
+        addr: &str,
+        credentials: Option<Credentials>,
+    ) -> Result<Conn, ConnectError> {
         let sim = &self.0;
         let deadline = sim.now() + CONNECT_TIMEOUT;
         let addr = &self.resolve(&self.resolve_host(addr));
@@ -159,8 +183,10 @@ impl Net {
                 return Err(ConnectError::Refused);
             };
             let id = sim.next_sequence();
+            let credentials = [credentials, listener.credentials.clone()];
             let handle = |side, peer: &str| {
-                Conn(Rc::new(ConnHandle { sim: sim.clone(), id, side, peer: peer.into() }))
+                let credentials = credentials.clone();
+                Conn(Rc::new(ConnHandle { sim: sim.clone(), id, side, peer: peer.into(), credentials }))
             };
             listener.backlog.push_back(handle(1, &from));
             let waker = listener.waker.take();
@@ -282,6 +308,14 @@ fn arrive(sim: &Sim, id: u64, side: usize, frame: Option<Frame>) {
 }
 
 impl Listener {
+    /// Presents `credentials` to the clients that connect from now on.
+    pub fn set_credentials(&self, credentials: Credentials) {
+        let mut net = self.sim.0.net.borrow_mut();
+        if let Some(listener) = net.streams.listeners.get_mut(&self.addr).filter(|l| l.id == self.id) {
+            listener.credentials = Some(credentials);
+        }
+    }
+
     /// Accepts the next connection. Returns `None` once the listener is replaced or its process crashes.
     pub async fn accept(&self) -> Option<Conn> {
         core::future::poll_fn(|cx| {
@@ -370,6 +404,21 @@ impl Conn {
     /// Returns the name of the peer process.
     pub fn peer(&self) -> &str {
         &self.0.peer
+    }
+
+    /// Returns the credentials that the client presented, if they are a `T`.
+    pub fn client_credentials<T: Any>(&self) -> Option<&T> {
+        self.0.credentials[0].as_deref()?.downcast_ref()
+    }
+
+    /// Returns the credentials that the listener presented, if they are a `T`.
+    pub fn server_credentials<T: Any>(&self) -> Option<&T> {
+        self.0.credentials[1].as_deref()?.downcast_ref()
+    }
+
+    /// Returns the simulation that the connection belongs to.
+    pub fn sim(&self) -> &Sim {
+        &self.0.sim
     }
 }
 

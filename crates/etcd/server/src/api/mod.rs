@@ -44,10 +44,9 @@ pub(crate) fn listen(shared: &Shared, index: usize) -> Ports {
     let peer = shared.peer(index);
     let addr = |url: &str| url.strip_prefix("http://").unwrap_or(url).to_owned();
     let net = shared.sim.net();
-    Ports {
-        clients: net.listen(&peer.process, &addr(&peer.client_url)),
-        peers: net.listen(&peer.process, &addr(&peer.peer_url)),
-    }
+    let clients = net.listen(&peer.process, &addr(&peer.client_url));
+    tls::secure(&clients, tls::fixtures::server_config().or_plaintext());
+    Ports { clients, peers: net.listen(&peer.process, &addr(&peer.peer_url)) }
 }
 
 /// Spawns the accept loops.
@@ -90,6 +89,9 @@ struct ActiveCall {
 }
 
 async fn connection(m: Rc<Member>, conn: Conn) {
+    if tls::accept(&conn).is_err() {
+        return;
+    }
     let mut calls: BTreeMap<u32, ActiveCall> = BTreeMap::new();
     let mut first = true;
     while let Some(frame) = conn.recv().await {

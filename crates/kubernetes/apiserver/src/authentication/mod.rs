@@ -1,14 +1,12 @@
 //! Authentication by client certificate or bearer token. A request with neither is anonymous.
 //!
-//! Tokens come from `--token-auth-file` or are signed ServiceAccount tokens. TLS is not
-//! modelled, so a certificate is represented by its subject in the [`CERTIFICATE_SUBJECT`] header, such as
-//! `CN=kubernetes-admin,O=system:masters`.
+//! Tokens come from `--token-auth-file` or are signed ServiceAccount tokens. A certificate is the one
+//! that the connection carries, which only the control plane's components have.
 
 pub mod service_account;
 
 use crate::lister::Lister;
 use apimachinery::json::Json;
-use kube_client::transport::CERTIFICATE_SUBJECT;
 use service_account::{ServiceAccountTokens, TokenError};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -167,29 +165,17 @@ impl Authenticator {
         Ok(identity)
     }
 
-    /// Identifies the request's user. `now` is Unix time.
+    /// Identifies the request's user by the connection's verified `certificate` or by its token. `now` is Unix time.
     pub async fn authenticate(
         &self,
         lister: &dyn Lister,
         req: &Request,
+        certificate: Option<tls::Subject>,
         now: i64,
     ) -> Result<Authenticated, AuthenticationError> {
-        if let Some(subject) = req.header(CERTIFICATE_SUBJECT) {
-            let mut name = "";
-            let mut groups = Vec::new();
-            for part in subject.split(',') {
-                match part.trim().split_once('=') {
-                    Some(("CN", v)) => name = v,
-                    Some(("O", v)) => groups.push(v.to_owned()),
-                    _ => {}
-                }
-            }
-            if !name.is_empty() {
-                return Ok(Authenticated {
-                    user: User::authenticated(name, "", groups),
-                    by: AuthMethod::ClientCertificate,
-                });
-            }
+        if let Some(subject) = certificate.filter(|subject| !subject.common_name.is_empty()) {
+            let user = User::authenticated(&subject.common_name, "", subject.organizations);
+            return Ok(Authenticated { user, by: AuthMethod::ClientCertificate });
         }
         if let Some(token) = bearer(req) {
             let user = self.authenticate_token(lister, token, &[], now).await?.user;

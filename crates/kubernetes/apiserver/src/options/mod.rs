@@ -36,8 +36,10 @@ pub enum StartError {
 /// The parsed flags. Durations are in virtual time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flags {
-    /// `--etcd-servers`, as addresses without a scheme.
+    /// `--etcd-servers`
     pub etcd_servers: Vec<String>,
+    /// `--etcd-cafile`, `--etcd-certfile` and `--etcd-keyfile`
+    pub etcd_tls: tls::TlsInfo,
     /// `--etcd-prefix` with a leading slash and none at the end.
     pub etcd_prefix: String,
     /// `--etcd-compaction-interval`; zero disables compaction.
@@ -111,6 +113,7 @@ impl Default for Flags {
         let secs = Duration::from_secs;
         Flags {
             etcd_servers: vec!["127.0.0.1:2379".into()],
+            etcd_tls: tls::TlsInfo::default(),
             etcd_prefix: "/registry".into(),
             etcd_compaction_interval: secs(300),
             etcd_count_metric_poll_period: secs(60),
@@ -189,6 +192,9 @@ impl Flags {
             &mut self.encryption_provider_config_automatic_reload,
         )?;
         raw.text("encryption-provider-config", &mut self.encryption_provider_config);
+        raw.text("etcd-cafile", &mut self.etcd_tls.trusted_ca_file);
+        raw.text("etcd-certfile", &mut self.etcd_tls.cert_file);
+        raw.text("etcd-keyfile", &mut self.etcd_tls.key_file);
         raw.text("service-cluster-ip-range", &mut self.service_cluster_ip_range);
         raw.text("advertise-address", &mut self.advertise_address);
         raw.text("token-auth-file", &mut self.token_auth_file);
@@ -220,7 +226,7 @@ impl Flags {
         if raw.given("authorization-mode") {
             self.authorization_mode = raw.list("authorization-mode");
         }
-        self.etcd_servers = raw.list("etcd-servers").iter().map(|u| address(u)).collect();
+        self.etcd_servers = raw.list("etcd-servers");
         if raw.given("default-watch-cache-size") {
             self.warnings.push(
                 "Flag --default-watch-cache-size has been deprecated, watch caches are sized automatically and this \
@@ -334,13 +340,6 @@ fn aggregate(mut errors: Vec<String>) -> Result<(), String> {
     }
 }
 
-/// Converts a URL to an address on the simulated network, ignoring its scheme.
-fn address(url: &str) -> String {
-    let rest = url.split_once("://").map_or(url, |(_, r)| r);
-    let rest = rest.trim_end_matches('/');
-    rest.replace("localhost:", "127.0.0.1:")
-}
-
 fn watch_cache_size(entry: &str) -> Result<(String, i64), String> {
     let Some((resource, size)) = entry.split_once('#').filter(|(_, s)| !s.contains('#')) else {
         return Err(format!("invalid value of watch cache size: {entry}"));
@@ -383,7 +382,7 @@ mod tests {
             "--authorization-mode=RBAC",
         ])
         .unwrap();
-        assert_eq!(f.etcd_servers, ["127.0.0.1:2379", "127.0.0.1:22379"]);
+        assert_eq!(f.etcd_servers, ["https://127.0.0.1:2379", "https://127.0.0.1:22379"]);
         assert!(f.uncached.contains("pods") && !f.uncached.contains("services"));
         assert_eq!(f.etcd_prefix, "/registry");
         assert!(!f.watch_cache);

@@ -3,10 +3,9 @@
 use super::{ApiServer, handler_chain};
 use crate::endpoints::Reply;
 use bytes::Bytes;
-use kube_client::transport::OVER_TLS;
 use sim::{Conn, Ctx, Listener};
 use std::rc::Rc;
-use wire::http::{Limits, Parser, Request, Response, Version};
+use wire::http::{Limits, Parser, Request, Response};
 
 /// Go's response to plain HTTP on a TLS port.
 const PLAIN_HTTP_ERROR: &[u8] =
@@ -20,13 +19,14 @@ pub(super) async fn accept(server: Rc<ApiServer>, listener: Listener) {
 }
 
 async fn serve(server: Rc<ApiServer>, conn: Conn) {
+    let uses_tls = tls::accept(&conn).is_ok();
     let limits = Limits { body: 64 << 20, ..Limits::default() };
     let mut parser = Parser::requests(limits);
     let mut partial: Option<Request> = None;
     let mut ctx: Option<Ctx> = None;
     loop {
         match parser.next_request(&mut partial) {
-            Ok(Some(req)) if req.version == Version::Http1 && req.header(OVER_TLS).is_none() => {
+            Ok(Some(_)) if !uses_tls => {
                 let _ = conn.send(Bytes::from_static(PLAIN_HTTP_ERROR), ctx).await;
                 conn.close();
                 return;

@@ -8,7 +8,6 @@ use crate::endpoints::{Call, Reply, discovery, handlers, negotiation, response};
 use crate::request::{Query, RequestInfo};
 use apimachinery::errors::ApiError;
 
-use kube_client::transport::CERTIFICATE_SUBJECT;
 use sim::{Conn, Ctx};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -154,8 +153,13 @@ fn deadline(call: &Call) -> Result<Duration, ApiError> {
 async fn authorize_and_route(server: &ApiServer, call: &mut Call, conn: &Conn) -> Result<Reply, ApiError> {
     let env = &server.deps.env;
     let span = env.stage(call.ctx, Stage::Authn).await;
-    let identity =
-        server.deps.authenticator.authenticate(&*server.deps.registries, &call.req, env.unix_seconds());
+    let certificate = tls::accept(conn).ok().and_then(|session| session.client);
+    let identity = server.deps.authenticator.authenticate(
+        &*server.deps.registries,
+        &call.req,
+        certificate,
+        env.unix_seconds(),
+    );
     let identity = identity.await.map_err(|e| {
         span.record(|| Attribute::Rejected(e.to_string()));
         ApiError::unauthorized()
@@ -164,7 +168,6 @@ async fn authorize_and_route(server: &ApiServer, call: &mut Call, conn: &Conn) -
         method: identity.by,
         user: identity.user.name.clone(),
         groups: identity.user.groups.clone(),
-        subject_header: CERTIFICATE_SUBJECT.into(),
     });
     drop(span);
     call.user = identity.user;

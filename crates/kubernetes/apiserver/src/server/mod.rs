@@ -19,6 +19,7 @@ use crate::healthz::Health;
 use crate::options::{Files, Flags, StartError};
 use crate::registry::service::Allocator;
 use crate::registry::{Registries, Registry, StorageFactory, WriteHooks};
+use apimachinery::klog;
 use encryption::TransformerMap;
 use etcd_client::Client;
 use kube_client::jwt::{self, SigningKey, VerifyingKey};
@@ -42,8 +43,8 @@ impl ApiServer {
     /// Starts a server in `process`, listening on [`Flags::listen_address`].
     ///
     /// # Errors
-    /// Fails if the address is in use, or the encryption configuration, the token file or a ServiceAccount key is missing
-    /// or invalid.
+    /// Fails if the address is in use, or the encryption configuration, the token file, a ServiceAccount key or a
+    /// certificate for etcd is missing or invalid.
     pub fn start(
         sim: &Sim,
         process: Process,
@@ -61,7 +62,7 @@ impl ApiServer {
             EncryptionConfig::start(&env, &controlplane::identity(&hostname), &flags, files.clone())?;
         let authenticator = load_authenticator(&flags, &*files)?;
         let flags = Rc::new(flags);
-        let etcd = Client::new(sim, &process, flags.etcd_servers.clone());
+        let etcd = connect_to_etcd(&process, &flags, &files)?;
 
         let factory = StorageFactory {
             env: env.clone(),
@@ -90,6 +91,7 @@ impl ApiServer {
         let control_plane = Rc::new(ControlPlane { factory, loopback, health: health.clone(), hostname });
 
         let listener = sim.net().listen(&process, &address);
+        tls::secure(&listener, tls::ServerConfig::kubernetes());
         let deps = HandlerDeps { env, flags, etcd, registries, authenticator, authorizer, admission, hooks };
         let server = Rc::new(ApiServer {
             deps: Rc::new(deps),
@@ -163,6 +165,27 @@ impl ApiServer {
     ) -> Option<CacheView> {
         Some(self.registry(group, resource)?.storage.cacher.as_ref()?.view(events, objects))
     }
+}
+
+/// Creates the etcd client, which logs every failed attempt to connect (`storagebackend/factory.newETCD3Client`).
+fn connect_to_etcd(process: &Process, flags: &Flags, files: &Rc<dyn Files>) -> Result<Client, StartError> {
+    let (sim, reader, log) = (process.sim().clone(), files.clone(), files.clone());
+    let read: tls::ReadFile = Rc::new(move |path| reader.read(path).map(Into::into));
+    let config = flags.etcd_tls.client_config(&read);
+    let config = config.map_err(|e| StartError::Failed(format!("error creating storage factory: {e}")))?;
+    let on_dial_error = move |addr: &str, error: &str| {
+        let text = format!(
+            "[core] grpc: addrConn.createTransport failed to connect to {{Addr: \"{addr}\", ServerName: \"{addr}\", }}. \
+             Err: {error}"
+        );
+        log.log(&klog::line('W', sim.unix_nanos(), "logging.go:55", &text));
+    };
+    let options = etcd_client::Options {
+        tls: (flags.etcd_tls != tls::TlsInfo::default()).then_some(config),
+        on_dial_error: Some(Rc::new(on_dial_error)),
+        ..etcd_client::Options::default()
+    };
+    Ok(Client::with_options(process.sim(), process, flags.etcd_servers.clone(), options))
 }
 
 fn load_authenticator(flags: &Flags, files: &dyn Files) -> Result<Authenticator, StartError> {

@@ -166,11 +166,14 @@ impl World {
 }
 
 fn start(sim: &Sim, args: &[&str], files: Rc<TestFiles>) -> Rc<ApiServer> {
-    // Repeating `--authorization-mode` would add to its list.
+    // Repeating these flags would add to their lists.
     let mode = (!args.iter().any(|a| a.starts_with("--authorization-mode")))
         .then_some("--authorization-mode=Node,RBAC");
-    let base = ["--etcd-servers=http://127.0.0.1:2379", "--service-cluster-ip-range=10.96.0.0/12"];
-    let all: Vec<String> = base.iter().chain(&mode).chain(args).map(|a| (*a).to_owned()).collect();
+    let etcd = (!args.iter().any(|a| a.starts_with("--etcd-servers")))
+        .then_some("--etcd-servers=http://127.0.0.1:2379");
+    let base = ["--service-cluster-ip-range=10.96.0.0/12"];
+    let all: Vec<String> =
+        base.iter().chain(&mode).chain(&etcd).chain(args).map(|a| (*a).to_owned()).collect();
     let flags = Flags::parse(&all).expect("flags");
     ApiServer::start(sim, sim.process("kube-apiserver"), flags, files).expect("a server")
 }

@@ -87,6 +87,34 @@ fn anonymous_auth() {
 }
 
 #[test]
+fn etcd_certificates() {
+    let flags = |ca: &str, client: &str| {
+        let files =
+            [format!("cafile={ca}.crt"), format!("certfile={client}.crt"), format!("keyfile={client}.key")];
+        let servers = "--etcd-servers=https://localhost:2379".to_owned();
+        files.map(|flag| format!("--etcd-{flag}")).into_iter().chain([servers]).collect::<Vec<_>>()
+    };
+    let mut w = World::with(&[], &tls::fixtures::FILES);
+    for (ca, client, ready) in [
+        ("ca", "apiserver-etcd-client", true),
+        ("front-proxy-ca", "apiserver-etcd-client", false),
+        ("ca", "front-proxy-client", false),
+    ] {
+        w.restart(&flags(ca, client).iter().map(String::as_str).collect::<Vec<_>>());
+        w.sim.run_until_time(w.sim.now() + Duration::from_secs(10));
+        assert_eq!(w.server.ready(), ready, "{ca}, {client}");
+    }
+
+    let missing = Flags::parse(&flags("/nope", "peer")).unwrap();
+    let flags = Flags { secure_port: 8443, etcd_tls: missing.etcd_tls, ..Flags::default() };
+    let error = ApiServer::start(&w.sim, w.sim.process("second"), flags, w.files.clone()).err().unwrap();
+    assert_eq!(
+        error.to_string(),
+        "error creating storage factory: open /nope.crt: no such file or directory"
+    );
+}
+
+#[test]
 fn token_auth_file() {
     let w = World::with(&["--token-auth-file=/t"], &[("/t", "secret,jane,1,system:masters")]);
     assert_eq!([Some("secret"), Some("wrong")].map(|token| get_as(&w, PODS, token).0), [200, 401]);

@@ -1,16 +1,15 @@
 //! `curl` over the simulated network, with one connection per transfer.
-//!
-//! There is no TLS handshake: a client certificate's subject is passed to the server along with the request.
 
+mod certificates;
 mod config;
 
 use crate::getopt::{Opt, Opts};
-use kube_client::transport::{CERTIFICATE_SUBJECT, ClientError, HttpClient, OVER_TLS};
+use kube_client::transport::{ClientError, HttpClient};
 use kube_client::url::{Url, UrlError};
 use shell::{Cmd, CommandResult, Exit, Output};
 use sim::{ConnectError, Duration};
 use std::collections::BTreeMap;
-use wire::http::{Request, escape};
+use wire::http::{Request, Version, escape};
 
 const OPTIONS: &[Opt] = &[
     Opt::value('X', "request"),
@@ -122,13 +121,6 @@ fn write_out(format: &str, facts: &BTreeMap<&str, String>) -> String {
     out
 }
 
-/// The subject a certificate file names in a `subject=` line; the file has no other use here.
-fn subject(data: &[u8]) -> Option<String> {
-    let text = String::from_utf8_lossy(data).into_owned();
-    let line = text.lines().find_map(|l| l.trim().strip_prefix("subject=").map(str::to_owned))?;
-    Some(line.trim().trim_start_matches('/').to_owned())
-}
-
 pub(crate) async fn curl(cmd: Cmd) -> CommandResult {
     let words = match config::words(&cmd).await {
         Ok(words) => words,
@@ -189,10 +181,10 @@ pub(crate) async fn curl(cmd: Cmd) -> CommandResult {
 }
 
 /// The explanation that follows error 60.
-const UNVERIFIED: &str = "More details here: https://curl.se/docs/sslcerts.html\n\n\
+const UNVERIFIED: &str = "\nMore details here: https://curl.se/docs/sslcerts.html\n\n\
 curl failed to verify the legitimacy of the server and therefore could not\n\
 establish a secure connection to it. To learn more about this situation and\n\
-how to fix it, please visit the web page mentioned above.\n";
+how to fix it, please visit the web page mentioned above.";
 
 /// Prints the error unless silenced, and returns `status`.
 async fn report_error(cmd: &Cmd, o: &Opts, status: i32, text: &str) -> Result<i32, Exit> {
@@ -279,20 +271,6 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
         Err(e @ UrlError::Scheme(_)) => return report_error(cmd, o, 1, &e.to_string()).await,
         Err(e @ UrlError::Malformed) => return report_error(cmd, o, 3, &e.to_string()).await,
     };
-    if let Some(file) = o.long("cacert").filter(|_| url.https && !o.has('k')) {
-        let pem = cmd.fs().read(&cmd.path(file)).unwrap_or_default();
-        if !pem.windows(17).any(|w| w == b"BEGIN CERTIFICATE") {
-            return report_error(
-                cmd,
-                o,
-                77,
-                &format!(
-                    "error setting certificate verify locations:  CAfile: {file} CApath: /etc/ssl/certs"
-                ),
-            )
-            .await;
-        }
-    }
     let data = match body(cmd, o).await {
         Ok(data) => data,
         Err((status, text)) => return report_error(cmd, o, status, &text).await,
@@ -337,9 +315,6 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
     let named =
         o.given.iter().filter(|g| g.0 == 'H').filter_map(|g| g.2.split_once(':').or(g.2.split_once(';')));
     for (name, value) in named {
-        if name.eq_ignore_ascii_case(CERTIFICATE_SUBJECT) {
-            continue;
-        }
         headers.retain(|(n, _)| !n.eq_ignore_ascii_case(name));
         if !value.trim().is_empty() {
             headers.push((name.to_owned(), value.trim().to_owned()));
@@ -350,20 +325,10 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
     }
     let mut client = HttpClient::new(cmd.sim(), cmd.process(), &url.addr());
     if url.https {
-        client = if o.has_long("http1.1") { client.with_header(OVER_TLS, "1") } else { client.with_tls() };
-    }
-    if let Some(file) = o.get('E') {
-        let file = file.split(':').next().unwrap_or(file);
-        match cmd.read_file(file).await {
-            Ok(bytes) => {
-                if let Some(subject) = subject(&bytes) {
-                    client = client.with_certificate(&subject);
-                }
-            }
-            Err(_) => {
-                let text = "could not load PEM client certificate, OpenSSL error error:80000002:system library::No such file or directory, (no key found, wrong pass phrase, or wrong file format?)";
-                return report_error(cmd, o, 58, text).await;
-            }
+        let version = if o.has_long("http1.1") { Version::Http1 } else { Version::Http2 };
+        match certificates::client_config(cmd, o) {
+            Ok(config) => client = client.with_tls_config(config, version),
+            Err((status, text)) => return report_error(cmd, o, status, &text).await,
         }
     }
     let mut request = Request::new(method, target);
@@ -378,20 +343,6 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
         cmd.err(text + &verbose_lines('>', &request.encode())).await?;
     }
     let meter = Meter::begin(cmd, o).await?;
-    // Verify the certificate before sending the request.
-    if url.https && !o.has('k') && o.long("cacert").is_none() {
-        let reached = cmd.sim().net().connect(cmd.process(), &client.addr()).await;
-        if let Ok(conn) = reached {
-            conn.close();
-            meter.end(cmd, 0, None, 0).await?;
-            let text = "SSL certificate problem: self-signed certificate in certificate chain";
-            let status = report_error(cmd, o, 60, text).await?;
-            if !o.has('s') || o.has('S') {
-                cmd.err(UNVERIFIED).await?;
-            }
-            return Ok(status);
-        }
-    }
     let sent = request.body.len() as u64;
     let response = client.stream(None, request).await;
     if response.is_err() {
@@ -417,6 +368,13 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
         }
         Err(ClientError::Unknown(host)) => {
             return report_error(cmd, o, 6, &format!("Could not resolve host: {host}")).await;
+        }
+        Err(ClientError::Handshake(error)) => {
+            let (status, mut text) = certificates::handshake_error(&error, &url);
+            if status == certificates::PEER_FAILED_VERIFICATION {
+                text += UNVERIFIED;
+            }
+            return report_error(cmd, o, status, &text).await;
         }
         Err(ClientError::Closed) => return report_error(cmd, o, 52, "Empty reply from server").await,
         Err(_) => return report_error(cmd, o, 1, "Received HTTP/0.9 when not allowed").await,

@@ -2,7 +2,7 @@
 
 use crate::log::{COMMAND, LIBRARY};
 use crate::printer::{self, Format, Obj};
-use crate::{Call, ExitError, GENERIC, RunResult, UNSUPPORTED, connect, error_text};
+use crate::{Call, ExitError, GENERIC, RunResult, UNSUPPORTED, error_text};
 use gocompat::strconv::quote_bytes;
 use wire::etcdserverpb::*;
 
@@ -26,9 +26,7 @@ pub(super) async fn endpoints(
     let timeout = call.flags.duration("command-timeout");
     let mut out = Vec::new();
     for name in names {
-        let client =
-            connect(&call.cmd, &call.flags, &call.log, logger, call.user.as_ref(), vec![name.clone()])
-                .await?;
+        let client = call.connector.connect(&call.cmd, &call.log, logger, vec![name.clone()]).await?;
         out.push((name, client.with_timeout(timeout)));
     }
     Ok(out)

@@ -2,6 +2,7 @@
 //! `mirror`).
 
 use super::get;
+use crate::connect::Connector;
 use crate::log::LIBRARY;
 use crate::{BAD_ARGS, Call, ExitError, GENERIC, RunResult};
 use bytes::Bytes;
@@ -38,18 +39,11 @@ pub(crate) async fn make(call: &Call) -> RunResult {
     let password = call.flags.get("dest-password");
     let user = user.split_once(':').filter(|_| password.is_empty()).unwrap_or((user, password));
     let user = (!user.0.is_empty()).then(|| (user.0.to_owned(), user.1.to_owned()));
+    let connector = Connector::with_prefix(&call.cmd, &call.flags, "dest-", user)?;
     let start = call.flags.int("rev") - 1;
     let mirror = Mirror {
         call,
-        to: crate::connect(
-            &call.cmd,
-            &call.flags,
-            &call.log,
-            LIBRARY,
-            user.as_ref(),
-            vec![destination.clone()],
-        )
-        .await?,
+        to: connector.connect(&call.cmd, &call.log, LIBRARY, vec![destination.clone()]).await?,
         prefix,
         dest_prefix: if start <= 0 && !nowhere && dest_prefix.is_empty() { prefix } else { dest_prefix },
         total: Cell::new(0),

@@ -188,8 +188,14 @@ async fn parse_op(call: &Call, line: &str) -> Result<Op, ExitError> {
         io: shell::Io { stdin: shell::Input::empty(), ..call.cmd.io.clone() },
         shell: call.cmd.shell.clone(),
     };
-    let inner =
-        Call { cmd, flags, client: call.client.clone(), user: None, ctx: call.ctx, log: call.log.clone() };
+    let inner = Call {
+        cmd,
+        flags,
+        client: call.client.clone(),
+        connector: call.connector.clone(),
+        ctx: call.ctx,
+        log: call.log.clone(),
+    };
     let request = match name {
         "put" => request_op::Request::RequestPut(put::put_request(&inner).await?),
         "get" => request_op::Request::RequestRange(get::get_request(&inner)?),

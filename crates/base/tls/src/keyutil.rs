@@ -2,12 +2,13 @@
 //!
 //! No cryptography is involved: a private key file also stores its public key.
 
-use apimachinery::codec::base64_decode;
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
 
 const INTEGER: u8 = 2;
 const BIT_STRING: u8 = 3;
 const OCTET_STRING: u8 = 4;
-const SEQUENCE: u8 = 0x30;
+pub(crate) const SEQUENCE: u8 = 0x30;
 /// The context-specific tags `[0]` and `[1]`.
 const FIELD_0: u8 = 0xa0;
 const FIELD_1: u8 = 0xa1;
@@ -21,7 +22,7 @@ pub fn pem_blocks(data: &[u8]) -> Vec<(String, Vec<u8>)> {
     let block = |part: &str| {
         let (label, rest) = part.split_once("-----")?;
         let body: String = rest.split_once("-----END ")?.0.split_whitespace().collect();
-        Some((label.to_owned(), base64_decode(body.as_bytes()).ok()?))
+        Some((label.to_owned(), STANDARD.decode(body).ok()?))
     };
     String::from_utf8_lossy(data).split("-----BEGIN ").skip(1).filter_map(block).collect()
 }

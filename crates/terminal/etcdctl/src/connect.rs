@@ -1,0 +1,92 @@
+//! Creates clients from the connection flags (clientv3 `NewClientConfig`).
+
+use crate::flags::Flags;
+use crate::log::Log;
+use crate::{BAD_ARGS, CONNECTION, ExitError, error_text};
+use etcd_client::{Client, Options};
+use shell::{Cmd, Fs};
+use std::rc::Rc;
+use tls::{ClientConfig, ReadFile, TlsInfo};
+
+/// Everything but the endpoints that a client needs.
+#[derive(Clone)]
+pub(crate) struct Connector {
+    options: Options,
+    /// User name and password, if given.
+    user: Option<(String, String)>,
+    dial_timeout: sim::Duration,
+}
+
+impl Connector {
+    /// Reads the global flags. Fails if a file is missing or invalid.
+    pub(crate) fn new(
+        cmd: &Cmd,
+        flags: &Flags,
+        user: Option<(String, String)>,
+    ) -> Result<Connector, ExitError> {
+        let empty = |name: &&str| flags.was_given(name) && flags.get(name).is_empty();
+        if let Some(name) = ["cert", "key", "cacert"].into_iter().find(empty) {
+            return Err(ExitError(BAD_ARGS, format!("empty string is passed to --{name} option")));
+        }
+        Connector::with_prefix(cmd, flags, "", user)
+    }
+
+    /// Reads the TLS flags whose names start with `prefix`, such as `dest-`.
+    pub(crate) fn with_prefix(
+        cmd: &Cmd,
+        flags: &Flags,
+        prefix: &str,
+        user: Option<(String, String)>,
+    ) -> Result<Connector, ExitError> {
+        let mut options = Options { tls: tls_config(cmd, flags, prefix)?, ..Options::default() };
+        let limit = |name| u32::try_from(flags.int(name).clamp(0, u32::MAX.into())).ok().filter(|n| *n > 0);
+        let (send, receive) = (limit("max-request-bytes"), limit("max-recv-bytes"));
+        if let (Some(send), Some(receive)) = (send, receive)
+            && send > receive
+        {
+            let text = format!(
+                "gRPC message recv limit ({receive} bytes) must be greater than send limit ({send} bytes)"
+            );
+            return Err(ExitError(CONNECTION, text));
+        }
+        options.max_send_bytes = send.unwrap_or(options.max_send_bytes);
+        options.max_receive_bytes = receive.unwrap_or(options.max_receive_bytes);
+        Ok(Connector { options, user, dial_timeout: flags.duration("dial-timeout") })
+    }
+
+    /// Creates a client that logs as `logger`, and authenticates it if there is a user.
+    pub(crate) async fn connect(
+        &self,
+        cmd: &Cmd,
+        log: &Rc<Log>,
+        logger: &'static str,
+        endpoints: Vec<String>,
+    ) -> Result<Client, ExitError> {
+        let client =
+            log.of(&Client::with_options(cmd.sim(), cmd.process(), endpoints, self.options.clone()), logger);
+        let Some((name, password)) = self.user.as_ref().filter(|(_, p)| !p.is_empty()) else {
+            return Ok(client);
+        };
+        let timeout = Some(self.dial_timeout).filter(|timeout| !timeout.is_zero());
+        client.login_within(name, password, timeout).await.map_err(|s| ExitError(CONNECTION, error_text(&s)))
+    }
+}
+
+/// Returns `None` if no flag asks for TLS.
+fn tls_config(cmd: &Cmd, flags: &Flags, prefix: &str) -> Result<Option<ClientConfig>, ExitError> {
+    let path = |name: &str| flags.get(&format!("{prefix}{name}")).to_owned();
+    let on = |name: &str| flags.on(&format!("{prefix}{name}"));
+    let info = TlsInfo {
+        cert_file: path("cert"),
+        key_file: path("key"),
+        trusted_ca_file: path("cacert"),
+        insecure_skip_verify: on("insecure-skip-tls-verify"),
+        ..TlsInfo::default()
+    };
+    if info == TlsInfo::default() && on("insecure-transport") {
+        return Ok(None);
+    }
+    let (fs, directory) = (cmd.fs().clone(), cmd.path("."));
+    let read: ReadFile = Rc::new(move |path| fs.read(&Fs::resolve(&directory, path)).ok());
+    info.client_config(&read).map(Some).map_err(|e| ExitError(BAD_ARGS, e.to_string()))
+}
