@@ -127,7 +127,7 @@ fn frame(props: &Props) -> Html {
                 }
                 { notice::notices(&ui, &session, teach::bar(&ui, &session, &view)) }
                 if let Some(panel) = view.panel {
-                    <Sheet ui={ui.clone()} {panel} word={view.word.clone()} link={session.link.clone()}
+                    <Sheet ui={ui.clone()} {panel} word={view.word.clone()} link={session.link.clone()} cluster={session.cluster.clone()} messages={session.messages.clone()}
                         files={html! { <FileList ui={ui.clone()} view={view.clone()} entries={session.files.clone()} /> }}
                         lessons={html! { <LessonList ui={ui.clone()} course={session.course.clone()} summaries={session.lessons.clone()} taken={session.taken} /> }} />
                 }

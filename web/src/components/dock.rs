@@ -3,6 +3,7 @@
 //! As a side column it shows a panel above a terminal, each with its own tabs. As a drawer it shows one of them. The editor and the
 //! terminals stay mounted in both forms, so they keep their history.
 
+use protocol::Profile;
 use protocol::query::RaftRole;
 use yew::prelude::*;
 
@@ -102,6 +103,10 @@ pub fn dock(props: &Props) -> Html {
     let members = &session.cluster.members;
     let endpoint_down =
         members.len() > 1 && members.iter().any(|m| m.name == "m1" && m.role == RaftRole::Stopped);
+    let other_endpoint = endpoint_down.then_some(match session.cluster.profile {
+        Profile::Basic => "127.0.0.1:22379",
+        Profile::Kubeadm => "https://etcd2:2379",
+    });
     let file_buttons = visible(Tab::Editor).then(|| html! { <FileButtons ui={ui.clone()} doc={view.editor.doc.clone()} ready={session.ready} paused={session.paused()} /> });
     html! {
         <aside class={classes!("dock", (!column && !frame.drawer_open).then_some("closed"))} aria-label={t.s("dock.label")} inert={session.restoring}>
@@ -127,7 +132,7 @@ pub fn dock(props: &Props) -> Html {
                 <div class="terminals">
                     { for frame.terminals.iter().map(|&id| html! {
                         <TerminalPane key={id} ui={ui.clone()} {id} visible={visible(Tab::Terminal(id))} busy={session.busy(id)} paused={session.paused()}
-                            waits_for_editor={waiting(id) && !shown_in_editor(id)} {endpoint_down} speed={view.speed} />
+                            waits_for_editor={waiting(id) && !shown_in_editor(id)} {other_endpoint} speed={view.speed} />
                     }) }
                 </div>
             </div>

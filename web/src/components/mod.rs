@@ -11,6 +11,7 @@ pub mod files;
 pub mod glossary;
 pub mod help;
 pub mod hex;
+pub mod hosts;
 pub mod inspector;
 pub mod lesson;
 pub mod main_area;

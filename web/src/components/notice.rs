@@ -1,8 +1,9 @@
 //! Lines above the stage: what a person must know, and the future that was left.
 
+use protocol::query::{Outage, OutageCause};
 use yew::prelude::*;
 
-use crate::actions::{page, world};
+use crate::actions::{files, page, world};
 use crate::i18n::num;
 use crate::state::session::{Notice, Session, SessionAction};
 use crate::ui::{Ui, icon};
@@ -10,7 +11,7 @@ use crate::ui::{Ui, icon};
 /// Renders all notices, followed by `extra`.
 pub fn notices(ui: &Ui, session: &Session, extra: Html) -> Html {
     let guest = session.guest && !crate::state::address::embedded();
-    html! { <div class="notices">{ download_error(ui, session) }{ not_modelled(ui, session) }{ for session.notices.iter().map(|n| notice(ui, n)) }if guest { { self::guest(ui) } }{ left(ui, session) }{ extra }</div> }
+    html! { <div class="notices">{ download_error(ui, session) }{ outages(ui, session) }{ not_modelled(ui, session) }{ for session.notices.iter().map(|n| notice(ui, n)) }if guest { { self::guest(ui) } }{ left(ui, session) }{ extra }</div> }
 }
 
 /// Shows a failed engine download. It cannot be dismissed, because nothing works without the engine.
@@ -24,7 +25,37 @@ fn download_error(ui: &Ui, session: &Session) -> Html {
     }
 }
 
-/// Lists the API server's settings that are not modelled. Once closed, it returns when the list changes.
+/// Says which static Pods are down and why. Once closed, it returns when another goes down.
+fn outages(ui: &Ui, session: &Session) -> Html {
+    let (t, outages) = (ui.t, &session.cluster.outages);
+    if outages.is_empty() || session.outages_dismissed {
+        return Html::default();
+    }
+    let line = |Outage { process, cause }: &Outage| {
+        let name = [("process", process.clone())];
+        match cause {
+            OutageCause::ManifestMissing { manifest } => html! {
+                <p>{ t.f("notice.manifest-missing", &name) }{ " " }<code lang="en">{ manifest }</code></p>
+            },
+            OutageCause::Failed { error, log } => {
+                let (ui, path) = (ui.clone(), log.clone());
+                html! {
+                    <p>{ t.f("notice.process-failed", &name) }{ " " }<code lang="en">{ error }</code>{ " " }
+                        <button class="l" lang="en" onclick={move |_| files::open(&ui, &path)}>{ log }</button></p>
+                }
+            }
+        }
+    };
+    let dispatch = ui.session.clone();
+    html! {
+        <div class="notice warning outages" role="status" data-cell="outages">
+            <div>{ for outages.iter().map(line) }</div>
+            <button class="tool sm" aria-label={t.s("panel.close")} onclick={move |_| dispatch.dispatch(SessionAction::DismissOutages)}>{ icon("cross") }</button>
+        </div>
+    }
+}
+
+/// Lists the static Pods' settings that are not modelled. Once closed, it returns when the list changes.
 fn not_modelled(ui: &Ui, session: &Session) -> Html {
     let settings = &session.cluster.not_modelled;
     if settings.is_empty() || session.not_modelled_dismissed {
@@ -35,7 +66,7 @@ fn not_modelled(ui: &Ui, session: &Session) -> Html {
     html! {
         <div class="notice warning" role="status" data-cell="not-modelled">
             <span>{ ui.t.s("notice.not-modelled") }</span>
-            { for settings.iter().map(|s| html! { <code lang="en">{ format!("--{}={}", s.flag, s.value) }</code> }) }
+            { for settings.iter().map(|s| html! { <code lang="en">{ format!("{} --{}={}", s.program, s.flag, s.value) }</code> }) }
             <span class="sp" />
             <button class="tool sm" aria-label={ui.t.s("panel.close")} onclick={close}>{ icon("cross") }</button>
         </div>

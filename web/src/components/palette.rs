@@ -203,6 +203,10 @@ fn named_otherwise(props: &Props) -> Vec<Action> {
         let fault = if alive { Fault::Crash { process } } else { Fault::Restart { process } };
         add("find.crash", name, Box::new(move || world::inject(fault.clone())));
     }
+    for host in &cluster.hosts {
+        let (label, fault) = super::hosts::toggle(t, host);
+        add("find.crash", format!("{label}: {}", host.name), Box::new(move || world::inject(fault.clone())));
+    }
     for p in cluster.processes.iter().filter(|p| p.alive) {
         let process = p.name.clone();
         let name = t.s(if p.paused { "fault.resume" } else { "fault.pause" });

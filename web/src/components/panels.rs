@@ -1,13 +1,16 @@
 //! The panels that open over the main area: lessons, files, cluster, help and glossary.
 
-use protocol::Config;
+use protocol::query::Cluster;
+use protocol::query::net::Messages;
+use protocol::{Config, Profile, Topology};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use super::glossary::{Prose, Words};
-use super::help;
+use super::{help, hosts};
 use crate::actions::world;
 use crate::i18n::num;
+use crate::state::Ptr;
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Ui, icon};
 
@@ -18,6 +21,8 @@ pub struct Props {
     pub files: Html,
     pub word: Option<String>,
     pub link: Option<Option<String>>,
+    pub cluster: Ptr<Cluster>,
+    pub messages: Ptr<Messages>,
     /// The list of lessons.
     pub lessons: Html,
 }
@@ -42,7 +47,8 @@ pub fn sheet(props: &Props) -> Html {
         Panel::Lessons => (t.s("lesson.title"), props.lessons.clone()),
         Panel::Files => (t.s("panel.files"), props.files.clone()),
         Panel::Cluster => {
-            (t.s("world.title"), html! { <World ui={props.ui.clone()} link={props.link.clone()} /> })
+            let hosts = hosts::hosts(t, &props.cluster, &props.messages);
+            (t.s("world.title"), html! { <World ui={props.ui.clone()} link={props.link.clone()} {hosts} /> })
         }
         Panel::Help => (t.s("help.title"), help::help(&props.ui)),
         Panel::Glossary => {
@@ -62,6 +68,7 @@ pub fn sheet(props: &Props) -> Html {
 struct WorldProps {
     ui: Ui,
     link: Option<Option<String>>,
+    hosts: Html,
 }
 
 #[component(World)]
@@ -90,6 +97,21 @@ fn world_panel(props: &WorldProps) -> Html {
             }
         })
     };
+    let choice = |name: &'static str, values: [&'static str; 2], current: usize, f: fn(&mut Config, &str)| {
+        let config = config.clone();
+        let onchange = move |e: Event| {
+            let mut next = (*config).clone();
+            f(&mut next, &e.target_unchecked_into::<web_sys::HtmlSelectElement>().value());
+            config.set(next);
+        };
+        let option = |(i, value): (usize, &'static str)| {
+            html! { <option {value} selected={i == current}>{ t.f(&format!("{name}.{value}"), &[]) }</option> }
+        };
+        html! { <label class="wide">{ t.f(&format!("{name}.title"), &[]) }<select data-do={name} {onchange}>{ for values.into_iter().enumerate().map(option) }</select></label> }
+    };
+    let set_profile: fn(&mut Config, &str) = |config, name| {
+        (config.profile, config.topology) = (Profile::from_name(name).unwrap_or_default(), None);
+    };
     let begin = {
         let config = config.clone();
         Callback::from(move |_: MouseEvent| world::reset((*config).clone()))
@@ -98,6 +120,10 @@ fn world_panel(props: &WorldProps) -> Html {
         <>
             <p><Prose ui={props.ui.clone()} text={t.s("world.text")} /></p>
             <div class="form">
+                { choice("profile", Profile::NAMES, config.profile as usize, set_profile) }
+                if let Some(topology) = config.effective_topology() {
+                    { choice("topology", Topology::NAMES, topology as usize, |c, name| c.topology = Topology::from_name(name)) }
+                }
                 <label>{ t.s("world.seed") }<input type="number" min="0" value={config.seed.to_string()} onchange={number(|c, n| c.seed = n)} /></label>
                 <label>{ t.s("world.size") }
                     <select onchange={number(|c, n| c.members = n as u8)}>
@@ -114,6 +140,7 @@ fn world_panel(props: &WorldProps) -> Html {
                 <button class="btn" onclick={begin} data-do="reset">{ t.s("world.reset") }</button>
             </div>
             <p class="lab">{ t.s("world.reset.text") }</p>
+            { props.hosts.clone() }
             <h3>{ t.s("world.link") }</h3>
             <p>{ t.s("world.link.text") }</p>
             <div class="row gap wrap"><button class="btn" onclick={Callback::from(|_| world::share())} data-do="share">{ t.s("world.share") }</button></div>

@@ -28,6 +28,10 @@ pub enum Move {
         to: String,
         both: bool,
     },
+    Host {
+        fault: &'static str,
+        host: String,
+    },
     Encryption {
         encryption: Option<String>,
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -91,13 +95,18 @@ impl Recording {
             Input::Fault(Fault::Resume { process: name }) => process("resume", name),
             Input::Fault(Fault::Cut { from, to, both }) => Move::Link { fault: "cut", from, to, both },
             Input::Fault(Fault::Heal { from, to, both }) => Move::Link { fault: "heal", from, to, both },
+            Input::Fault(Fault::StopHost { host }) => Move::Host { fault: "stop-host", host },
+            Input::Fault(Fault::StartHost { host }) => Move::Host { fault: "start-host", host },
             Input::Hold { trace: None, stage, process } => Move::Hold { hold: stage.id(), process },
             Input::Release { trace: None, stage, process } => Move::Release { release: stage.id(), process },
             _ => return self.skipped += 1,
         };
         self.end_command(false);
         // A person waits for an election or a restart before going on.
-        let disrupts = matches!(next, Move::Process { .. } | Move::Link { .. } | Move::Encryption { .. });
+        let disrupts = matches!(
+            next,
+            Move::Process { .. } | Move::Link { .. } | Move::Host { .. } | Move::Encryption { .. }
+        );
         self.moves.push(next);
         self.moves.extend(disrupts.then_some(Move::Sleep { sleep: "5s" }));
     }

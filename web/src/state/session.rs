@@ -170,6 +170,8 @@ pub struct Session {
     pub notices: Vec<Notice>,
     /// Whether the notice about the current settings that are not modelled has been closed.
     pub not_modelled_dismissed: bool,
+    /// Whether the notice about static Pods that are down has been closed.
+    pub outages_dismissed: bool,
     /// What came of asking for a link to this world: the link, or that there can be none.
     pub link: Option<Option<String>>,
     /// The running lesson.
@@ -297,6 +299,8 @@ impl Session {
                     self.news = news::since(&self.cluster, &cluster, self.ran.now).or(self.news.take());
                 }
                 self.not_modelled_dismissed &= self.cluster.not_modelled == cluster.not_modelled;
+                let was_down = |name: &String| self.cluster.outages.iter().any(|o| o.process == *name);
+                self.outages_dismissed &= cluster.outages.iter().all(|outage| was_down(&outage.process));
                 self.cluster = Ptr::new(cluster);
             }
             QueryResult::Cache(cache) => self.cache = Some(Ptr::new(*cache)),
@@ -367,6 +371,8 @@ pub enum SessionAction {
     Heard(&'static str),
     /// Closes the notice about settings that are not modelled.
     DismissNotModelled,
+    /// Closes the notice about static Pods that are down.
+    DismissOutages,
     /// A link to this world, or that there can be none.
     Linked(Option<String>),
     Course(CourseAction),
@@ -467,6 +473,7 @@ impl Reducible for Session {
                 s.tell(notice);
             }
             SessionAction::DismissNotModelled => s.not_modelled_dismissed = true,
+            SessionAction::DismissOutages => s.outages_dismissed = true,
             SessionAction::Heard(key) => s.notices.retain(|n| n.key != key),
             SessionAction::Linked(link) => s.link = Some(link),
             SessionAction::Course(action) => {

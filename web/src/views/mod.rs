@@ -143,7 +143,7 @@ pub fn detail(ui: &Ui, session: &Session, view: &View) -> Html {
             html! { <PageDetail {ui} page={session.page.clone()} selected={view.storage.page.clone()} /> }
         }
         ViewKind::Metrics => {
-            html! { <Definition {ui} metrics={session.metrics.clone()} selected={view.selection.metric} /> }
+            html! { <Definition {ui} profile={session.cluster.profile} metrics={session.metrics.clone()} selected={view.selection.metric} /> }
         }
     }
 }

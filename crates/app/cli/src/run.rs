@@ -1,7 +1,7 @@
 //! `etcdscope run`: runs a shell script in a new cluster.
 
 use cluster::{ScriptStatus, UnmodelledSetting};
-use protocol::Config;
+use protocol::{Config, Profile, Topology};
 use std::io::{Read, Write};
 
 #[derive(clap::Args)]
@@ -18,6 +18,12 @@ pub struct Options {
     /// kube: etcd with an API server; etcd: an empty etcd cluster at revision 1
     #[arg(long, value_parser = ["kube", "etcd"], default_value = "kube")]
     world: String,
+    /// basic: plaintext etcd on 127.0.0.1; kubeadm: etcd in static Pods, with data directories and TLS
+    #[arg(long, value_parser = Profile::NAMES, default_value = "basic")]
+    profile: String,
+    /// Whether etcd shares the API servers' hosts or has its own [default with --profile kubeadm: stacked]
+    #[arg(long, value_parser = Topology::NAMES)]
+    topology: Option<String>,
     /// Number of nodes with a kubelet; with 0, Pods stay Pending
     #[arg(long, value_name = "N", default_value_t = 1)]
     nodes: u8,
@@ -54,6 +60,8 @@ impl Options {
             members: self.members,
             apiservers: self.apiservers,
             kube: self.world == "kube",
+            profile: Profile::from_name(&self.profile).unwrap_or_default(),
+            topology: self.topology.as_deref().and_then(Topology::from_name),
             nodes: self.nodes,
             hollow: self.kubelet == "hollow",
             controllers: self.controllers == "on",
@@ -120,6 +128,8 @@ mod tests {
         assert_eq!((c.seed, c.members, c.nodes, c.apiservers), (7, 5, 0, 2));
         let c = config(&["--world=etcd", "--kubelet=hollow", "--controllers=off"]);
         assert_eq!((c.kube, c.hollow, c.controllers), (false, true, false));
+        let c = config(&["--profile", "kubeadm", "--topology=external"]);
+        assert_eq!((c.profile, c.topology), (Profile::Kubeadm, Some(Topology::External)));
         let c = config(&["--apiserver-flags", "--x=y --z", "--etcd-flags=--a=b"]);
         assert_eq!([c.apiserver_flags, c.etcd_flags], ["--x=y --z", "--a=b"]);
     }

@@ -13,15 +13,19 @@
 mod apiserver_instance;
 mod apiserver_supervisor;
 mod commands;
+mod hosts;
 mod pki;
 mod save;
+mod static_pod;
 mod world;
 
 pub use apiserver::UnmodelledSetting;
 pub use apiserver_instance::ApiServerInstance;
 pub use apiserver_supervisor::ApiServerSupervisor;
 pub use commands::commands;
+pub use hosts::UnknownHost;
 pub use save::{LoadError, SavedCluster};
+pub use static_pod::StaticPod;
 pub use world::{ScriptStatus, World, home_path};
 
 #[cfg(test)]

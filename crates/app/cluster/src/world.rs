@@ -3,7 +3,7 @@
 use crate::apiserver_supervisor::SERVICE_ACCOUNT_KEY;
 use crate::commands::commands;
 use crate::save::SavedCluster;
-use crate::{ApiServerInstance, ApiServerSupervisor};
+use crate::{ApiServerInstance, ApiServerSupervisor, StaticPod};
 use apiserver::ApiServer;
 use controllers::{Controllers, kubelet::Profile};
 use etcd_server::{Cluster, ClusterConfig};
@@ -12,6 +12,7 @@ use protocol::{Config, MAX_APISERVERS};
 use shell::{Commands, Fs, Host, NoHost, Session, SessionEvent};
 use sim::{Duration, Process, Sim};
 use std::cell::{Cell, RefCell};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// Virtual time after which a script is abandoned.
@@ -41,6 +42,7 @@ pub struct World {
     controllers: Option<Controllers>,
     fs: Fs,
     commands: Rc<Commands>,
+    pub(crate) stopped_hosts: RefCell<BTreeSet<String>>,
 }
 
 fn controllers_config(config: &Config, fs: &Fs) -> controllers::Config {
@@ -136,7 +138,16 @@ impl World {
             controllers = Some(Controllers::start(&sim, controllers_config(&config, &fs), address));
             sim.net().add_virtual_address(VIRTUAL_ADDRESS, addresses);
         }
-        Ok(World { sim, config, etcd, apiservers, controllers, fs, commands: Rc::new(commands()) })
+        Ok(World {
+            sim,
+            config,
+            etcd,
+            apiservers,
+            controllers,
+            fs,
+            commands: Rc::new(commands()),
+            stopped_hosts: RefCell::default(),
+        })
     }
 
     /// Reports whether etcd has a leader, all members have published their client URLs, and the API servers
@@ -177,6 +188,26 @@ impl World {
     /// Returns the supervisors of the API servers; none if only etcd runs.
     pub fn apiservers(&self) -> &[ApiServerSupervisor] {
         &self.apiservers
+    }
+
+    /// Returns the static Pods.
+    pub fn static_pods(&self) -> impl Iterator<Item = &Rc<StaticPod>> {
+        self.apiservers.iter().map(ApiServerSupervisor::pod)
+    }
+
+    /// Returns the static Pod that runs a process, if one does.
+    pub fn static_pod(&self, process: &str) -> Option<&Rc<StaticPod>> {
+        self.static_pods().find(|pod| pod.name() == process)
+    }
+
+    /// Returns the indexes of the etcd members.
+    pub fn member_indexes(&self) -> Vec<usize> {
+        (0..self.etcd.len()).collect()
+    }
+
+    /// Returns the index of the etcd member that runs in a process.
+    pub fn member_index(&self, process: &str) -> Option<usize> {
+        (0..self.etcd.len()).find(|i| self.etcd.process(*i).name() == process)
     }
 
     /// Returns the KMS plugin, or `None` if only etcd runs.

@@ -6,9 +6,9 @@ use crate::reader::{Diagnostics, Node, Rules};
 use apimachinery::json;
 use apimachinery::json::Json;
 use cel::Program;
-use protocol::Config;
 use protocol::lesson::{EncryptionTab, Stop, StorageTab, Track, ViewTab};
 use protocol::teach::Problem;
+use protocol::{Config, Profile, Topology};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
 use trace::Stage;
@@ -270,6 +270,8 @@ fn config(node: &Node) -> Config {
         "seed",
         "members",
         "apiservers",
+        "profile",
+        "topology",
         "nodes",
         "controllers",
         "kube",
@@ -285,6 +287,8 @@ fn config(node: &Node) -> Config {
         seed: node.get("seed").number(0, i64::MAX as u64, Some(default.seed)),
         members,
         apiservers: node.get("apiservers").number(1, protocol::MAX_APISERVERS.into(), Some(1)) as u8,
+        profile: Profile::from_name(&node.get("profile").one_of(&Profile::NAMES)).unwrap_or_default(),
+        topology: Topology::from_name(&node.get("topology").one_of(&Topology::NAMES)),
         nodes: node.get("nodes").number(0, 10, Some(u64::from(default.nodes))) as u8,
         controllers: node.get("controllers").boolean(default.controllers),
         kube: node.get("kube").boolean(default.kube),

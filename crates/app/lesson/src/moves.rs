@@ -55,7 +55,17 @@ fn duration(text: &str) -> Option<u64> {
 
 fn fault(node: &Node) -> Option<Fault> {
     let field = node.get("fault");
-    let action = field.one_of(&["crash", "restart", "pause", "resume", "cut", "heal"]);
+    let action =
+        field.one_of(&["crash", "restart", "pause", "resume", "cut", "heal", "stop-host", "start-host"]);
+    if ["stop-host", "start-host"].contains(&action.as_str()) {
+        node.allow_fields(&["fault", "host"]);
+        let host = node.get("host").required_string();
+        return Some(if action == "stop-host" {
+            Fault::StopHost { host }
+        } else {
+            Fault::StartHost { host }
+        });
+    }
     if ["cut", "heal"].contains(&action.as_str()) {
         node.allow_fields(&["fault", "from", "to", "both"]);
         let (from, to, both) = (
@@ -175,6 +185,8 @@ impl Move {
                 Fault::Resume { process } => format!("resume {process}"),
                 Fault::Cut { from, to, both: b } => format!("cut {from} → {to}{}", both(*b)),
                 Fault::Heal { from, to, both: b } => format!("heal {from} → {to}{}", both(*b)),
+                Fault::StopHost { host } => format!("stop host {host}"),
+                Fault::StartHost { host } => format!("start host {host}"),
                 other => format!("{other:?}"),
             },
             Move::Encryption(None, _) => "encryption: off".to_owned(),

@@ -11,6 +11,7 @@
 //! [`Input`] and [`Config`] are persisted in share links, results and saves: do not rename or reorder their
 //! variants and fields. Other types are only exchanged within one build. [`host`] describes the framing.
 
+mod deployment;
 pub mod host;
 pub mod lesson;
 pub mod query;
@@ -18,6 +19,7 @@ pub mod samples;
 pub mod teach;
 pub mod view;
 
+pub use deployment::{Profile, Topology};
 pub use query::{Query, QueryResult, SubscriptionId};
 pub use view::{Diagnostic, Suggestion, View};
 
@@ -66,6 +68,12 @@ pub struct Config {
     /// API servers: 1 to [`MAX_APISERVERS`].
     #[serde(default = "one")]
     pub apiservers: u8,
+    /// How etcd is installed.
+    #[serde(default)]
+    pub profile: Profile,
+    /// Which processes share a host. See [`Config::effective_topology`] for the default.
+    #[serde(default)]
+    pub topology: Option<Topology>,
 }
 
 /// The largest number of API servers.
@@ -79,6 +87,11 @@ impl Config {
     /// Returns the configuration for a first visit to the page.
     pub fn page() -> Config {
         Config { samples: true, ..Config::default() }
+    }
+
+    /// Returns the topology. If none is set, a kubeadm cluster is stacked and a basic one has no hosts.
+    pub fn effective_topology(&self) -> Option<Topology> {
+        self.topology.or((self.profile == Profile::Kubeadm).then_some(Topology::Stacked))
     }
 }
 
@@ -96,6 +109,8 @@ impl Default for Config {
             etcd_flags: String::new(),
             samples: false,
             apiservers: 1,
+            profile: Profile::Basic,
+            topology: None,
         }
     }
 }
@@ -182,7 +197,7 @@ pub enum Tamper {
 pub enum Fault {
     /// Kills a process. Unsynced writes are lost.
     Crash { process: String },
-    /// Restarts a crashed process from its disk.
+    /// Restarts a crashed process from its disk. If its host is stopped, starts the host.
     Restart { process: String },
     /// Suspends a process, like SIGSTOP.
     Pause { process: String },
@@ -206,6 +221,10 @@ pub enum Fault {
     Drop { message: u64 },
     /// Delivers a copy of a held message and keeps holding it.
     Duplicate { message: u64 },
+    /// Cuts the power of a [`query::Host`], which crashes its processes.
+    StopHost { host: String },
+    /// Starts a stopped host and its processes.
+    StartHost { host: String },
 }
 
 /// Controls virtual time.

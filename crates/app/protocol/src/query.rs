@@ -14,7 +14,9 @@ mod steps;
 pub mod storage;
 mod value;
 
-pub use cluster::{ApiServer, Cluster, Entry, Link, Member, Process, RaftRole, Setting};
+pub use cluster::{
+    ApiServer, Cluster, Entry, Host, Link, Member, Outage, OutageCause, Process, RaftRole, Setting,
+};
 pub use keys::{Key, KeyRow, Keys, Write};
 pub use path::{Held, Now, Outcome, Path, Request, StageDetail, StageSpan, Strip, StripSpan, WatchEvent};
 pub use steps::{RequestStep, Steps, Stride};

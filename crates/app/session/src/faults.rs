@@ -29,10 +29,6 @@ enum ProcessAction {
     Resume,
 }
 
-fn member_index(world: &World, name: &str) -> Option<usize> {
-    (0..world.etcd().len()).find(|i| world.etcd().process(*i).name() == name)
-}
-
 /// Returns the affected process and the cluster event that a fault is recorded as, if any.
 fn cluster_event(fault: &Fault) -> Option<(&str, ClusterEventKind)> {
     match fault {
@@ -43,6 +39,8 @@ fn cluster_event(fault: &Fault) -> Option<(&str, ClusterEventKind)> {
         Fault::Cut { from, to, .. } => Some((from, ClusterEventKind::LinkCut(to.clone()))),
         Fault::Heal { from, to, .. } => Some((from, ClusterEventKind::LinkHealed(to.clone()))),
         Fault::Link { .. } | Fault::Lead { .. } => None,
+        // An event is recorded for each process of the host.
+        Fault::StopHost { .. } | Fault::StartHost { .. } => None,
         // The sequence diagram shows faults of single messages.
         Fault::HoldMessages { .. } | Fault::ReleaseMessages { .. } => None,
         Fault::Deliver { .. } | Fault::Drop { .. } | Fault::Duplicate { .. } => None,
@@ -51,6 +49,11 @@ fn cluster_event(fault: &Fault) -> Option<(&str, ClusterEventKind)> {
 
 impl FaultInjector {
     pub fn inject(&mut self, fault: Fault, world: &World, outbox: &Outbox) {
+        if let Fault::Restart { process } = &fault
+            && let Some(host) = world.hosts().iter().find(|h| !h.running && h.processes.contains(process))
+        {
+            return self.set_host_running(&host.name, true, world, outbox);
+        }
         if let Some((process, kind)) = cluster_event(&fault) {
             world.sim().trace().record_cluster_event(process, kind, "");
         }
@@ -76,7 +79,7 @@ impl FaultInjector {
                 };
                 net.set_link(&from, &to, state);
             }
-            Fault::Lead { process } => match member_index(world, &process) {
+            Fault::Lead { process } => match world.member_index(&process) {
                 Some(to) if etcd.leader() == Some(to) => {}
                 Some(to) if etcd.transfer_leader(to) => self.transferee = Some(to),
                 Some(_) => outbox.reject(&process, "etcdserver: no leader"),
@@ -92,28 +95,53 @@ impl FaultInjector {
             Fault::Deliver { message } => drop(net.deliver(message)),
             Fault::Drop { message } => drop(net.drop_held(message)),
             Fault::Duplicate { message } => drop(net.duplicate_held(message)),
+            Fault::StopHost { host } => self.set_host_running(&host, false, world, outbox),
+            Fault::StartHost { host } => self.set_host_running(&host, true, world, outbox),
         }
+    }
+
+    fn set_host_running(&mut self, host: &str, running: bool, world: &World, outbox: &Outbox) {
+        let processes = match world.set_host_running(host, running) {
+            Ok(processes) => processes,
+            Err(error) => return outbox.reject(host, &error.to_string()),
+        };
+        for process in processes {
+            let kind = if running { ClusterEventKind::Restarted } else { ClusterEventKind::Crashed };
+            world.sim().trace().record_cluster_event(&process, kind, "");
+            if !running {
+                self.read_disk(&process, world);
+            }
+        }
+    }
+
+    /// Records the persisted Raft state of a process that has crashed, if it is a member.
+    fn read_disk(&mut self, process: &str, world: &World) {
+        let Some(i) = world.member_index(process) else { return };
+        self.crashed_members.extend(members::member_on_disk(world, i).map(|m| (i, m)));
+        self.crashed_terms.insert(i, replication::terms_on_disk(world, i).unwrap_or_default());
     }
 
     fn control(&mut self, name: &str, action: ProcessAction, world: &World, outbox: &Outbox) {
         use ProcessAction::{Crash, Pause, Restart, Resume};
-        if let Some(i) = member_index(world, name) {
+        if let Some(pod) = world.static_pod(name) {
+            match action {
+                Crash => {
+                    pod.crash();
+                    self.read_disk(name, world);
+                }
+                Restart => drop(pod.start()), // A failure is written to its log.
+                Pause => pod.process().pause(),
+                Resume => pod.process().resume(),
+            }
+        } else if let Some(i) = world.member_index(name) {
             match action {
                 Crash => {
                     world.etcd().crash(i);
-                    self.crashed_members.extend(members::member_on_disk(world, i).map(|m| (i, m)));
-                    self.crashed_terms.insert(i, replication::terms_on_disk(world, i).unwrap_or_default());
+                    self.read_disk(name, world);
                 }
                 Restart => world.etcd().restart(i),
                 Pause => world.etcd().pause(i),
                 Resume => world.etcd().resume(i),
-            }
-        } else if let Some(apiserver) = world.apiservers().iter().find(|s| s.process().name() == name) {
-            match action {
-                Crash => apiserver.crash(),
-                Restart => drop(apiserver.start()), // A failure is written to its log.
-                Pause => apiserver.process().pause(),
-                Resume => apiserver.process().resume(),
             }
         } else if let Some(plugin) = world.kms_plugin().filter(|plugin| plugin.process().name() == name) {
             match action {

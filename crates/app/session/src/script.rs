@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 /// Runs `script` in a new cluster. If `traced`, also returns all traces as [`crate::traces_data`].
 ///
-/// `print` receives the script's output, and `warn` the name of an API server and each of its settings that is not
+/// `print` receives the script's output, and `warn` the name of a process and each of its settings that is not
 /// modelled, including those that the script adds to the manifest.
 ///
 /// # Errors
@@ -20,9 +20,9 @@ pub fn run_script(
 ) -> Result<(ScriptStatus, String), String> {
     let world = World::boot(config, None)?;
     let warn = Rc::new(warn);
-    for apiserver in world.apiservers() {
-        let (warn, name) = (warn.clone(), apiserver.instance().name());
-        apiserver.on_not_modelled(move |setting| warn(&name, setting));
+    for pod in world.static_pods() {
+        let (warn, name) = (warn.clone(), pod.name().to_owned());
+        pod.on_not_modelled(move |setting| warn(&name, setting));
     }
     if traced {
         world.sim().trace().keep_all();

@@ -107,8 +107,6 @@ pub(crate) fn config(script: &Script) -> Result<Config, String> {
     let number =
         |key: &str| script.get(key).parse::<u8>().map_err(|_| format!("{key}: {:?}", script.get(key)));
     Ok(Config {
-        apiservers: 1,
-        seed: 1,
         members: number("members")?,
         nodes: number("nodes")?,
         controllers: script.get("controllers") == "on",
@@ -118,7 +116,7 @@ pub(crate) fn config(script: &Script) -> Result<Config, String> {
         encryption: Some(script.get("encryption-config").to_owned()).filter(|e| !e.is_empty()),
         apiserver_flags: script.get("apiserver-flags").to_owned(),
         etcd_flags: script.get("etcd-flags").to_owned(),
-        samples: false,
+        ..Config::default()
     })
 }
 

@@ -20,8 +20,8 @@ pub struct Props {
     pub paused: bool,
     /// The command waits for a document that the editor is not showing.
     pub waits_for_editor: bool,
-    /// etcdctl's default endpoint is stopped, but the cluster has other members.
-    pub endpoint_down: bool,
+    /// Another member's endpoint, while etcdctl's default endpoint is stopped.
+    pub other_endpoint: Option<&'static str>,
     /// The speed to resume at, in thousandths of real time.
     pub speed: u32,
 }
@@ -48,7 +48,7 @@ fn note(props: &Props) -> Option<Html> {
         true if props.paused => html! {
             <>{ t.s("terminal.paused") }{ " " }<button class="l" data-do="run-terminal" onclick={move |_| world::run(speed)}>{ t.s("terminal.resume") }</button></>
         },
-        false if props.endpoint_down => t.s("terminal.unreached").into(),
+        false => t.f("terminal.unreached", &[("endpoint", props.other_endpoint?.into())]).into(),
         _ => return None,
     };
     Some(html! { <p class={classes!("terminal-note", props.busy.then_some("waiting"))}>{ content }</p> })

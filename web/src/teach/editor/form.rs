@@ -1,6 +1,7 @@
 //! The form: the exercise's common fields, and one step at a time. Other fields are edited in the YAML.
 
 use protocol::lesson::Goal;
+use protocol::{Profile, Topology};
 use serde::Serialize;
 use yew::prelude::*;
 
@@ -53,6 +54,12 @@ fn cluster(form: &Form, recorder: &Recorder) -> Html {
         let default = vec![(String::new(), t.s("exercise.default").to_owned())];
         form.choice(t.s(label), path, [default, numbers(values.iter().copied())].concat())
     };
+    let named = |field: &str, names: [&str; 2]| {
+        let default = (String::new(), t.s("exercise.default").to_owned());
+        let options = names.map(|name| (name.to_owned(), t.f(&format!("{field}.{name}"), &[])));
+        let label = t.f(&format!("{field}.title"), &[]);
+        form.choice(&label, &format!("world.{field}"), [default].into_iter().chain(options).collect())
+    };
     html! {
         <details data-cell="setup">
             <summary>{ t.f("exercise.setup", &[("n", form.exercise.count("setup").to_string())]) }</summary>
@@ -61,6 +68,7 @@ fn cluster(form: &Form, recorder: &Recorder) -> Html {
                 { count("exercise.apiservers", "world.apiservers", &[1, 2, 3]) }
                 { count("exercise.nodes", "world.nodes", &[0, 1, 2, 3]) }
             </div>
+            <div class="field-row">{ named("profile", Profile::NAMES) }{ named("topology", Topology::NAMES) }</div>
             <p class="ink2">{ t.s("exercise.setup.help") }</p>
             { moves(form, Part::Setup, recorder) }
         </details>

@@ -1,5 +1,6 @@
 //! The Metrics view's detail panel: what the selected metric measures, and how to read it from a terminal.
 
+use protocol::Profile;
 use protocol::query::metrics::{Metrics, SeriesKind};
 use yew::prelude::*;
 
@@ -11,10 +12,11 @@ pub struct Props {
     pub ui: Ui,
     pub metrics: Option<Ptr<Metrics>>,
     pub selected: usize,
+    pub profile: Profile,
 }
 
 #[component(Definition)]
-pub fn definition(Props { ui, metrics, selected }: &Props) -> Html {
+pub fn definition(Props { ui, metrics, selected, profile }: &Props) -> Html {
     let t = ui.t;
     let Some(series) = metrics.as_ref().and_then(|metrics| metrics.series.get(*selected)) else {
         return Html::default();
@@ -27,6 +29,7 @@ pub fn definition(Props { ui, metrics, selected }: &Props) -> Html {
     };
     // `etcd_requests_total` counts the requests of the API server's etcd client.
     let (source, scrape) = match name.starts_with("etcd_") && name != "etcd_requests_total" {
+        true if *profile == Profile::Kubeadm => ("etcd", "curl -s http://127.0.0.1:2381/metrics"),
         true => ("etcd", "curl -s http://127.0.0.1:2379/metrics"),
         false => ("kube-apiserver", "kubectl get --raw /metrics"),
     };

@@ -33,6 +33,22 @@ fn arrow(points: &[(f64, f64)], travelled: bool, watch: bool) -> Html {
     html! { <g class={classes!("arrow", travelled.then_some("travelled"), watch.then_some("watch"))}><path class="line" d={line} /><path d={head} /></g> }
 }
 
+/// Returns the API server that the diagram shows.
+fn api_server_name(scene: &Scene) -> &str {
+    scene.path.request.server.as_deref().unwrap_or(&scene.ui.server.name)
+}
+
+/// Renders the host of a process, if it has one. A host that the API server shares with a member is emphasized.
+fn host(scene: &Scene, process: &str, with_caption: bool) -> Html {
+    let Some(host) = scene.cluster.host_of(process) else { return Html::default() };
+    let shared = host.processes.len() > 1 && host.processes.iter().any(|name| name == api_server_name(scene));
+    let args = [("host", host.name.clone()), ("processes", host.processes.join(", "))];
+    html! {
+        <span class={classes!("host", shared.then_some("shared"), (!host.running).then_some("down"))} title={scene.ui.t.f("host.runs", &args)}>
+            <span class={(!with_caption).then_some("vh")}>{ scene.ui.t.s("host.one") }{ " " }</span>{ &host.name }</span>
+    }
+}
+
 /// Reports whether the request has passed a stage, up to the current step.
 fn passed(scene: &Scene, stage: Stage) -> bool {
     let count = scene.cursor().step.map_or(0, |step| step + 1);
@@ -72,7 +88,7 @@ pub fn diagram(props: &Props) -> Html {
     let current = scene.current_box();
     let entering = arrows.iter().find(|a| Some(a.into) == current && !a.watch && travelled(a));
     let plugin = kms_plugin(scene, layout, &boxes);
-    let name = path.request.server.as_deref().unwrap_or(&scene.ui.server.name);
+    let name = api_server_name(scene);
     let api_server = scene.cluster.processes.iter().find(|p| p.name == name);
     let api_state = match api_server {
         Some(p) if !p.alive => Some(t.s("process.stopped")),
@@ -82,7 +98,7 @@ pub fn diagram(props: &Props) -> Html {
     html! {
         <div class="diagram" style={format!("zoom:{:.3};width:{WIDTH}px;height:{HEIGHT}px", props.scale)} role="group" aria-label={t.s("overview.diagram")}>
             <div class={classes!("process", "api-server", api_state.map(|_| "inactive"))} style={if direct { place(250.0, 205.0, 390.0, 77.0) } else { place(122.0, 10.0, 518.0, 272.0) }}>
-                <b lang="en">{ name }</b>{ " " }{ api_state }</div>
+                <b lang="en">{ name }</b>{ " " }{ api_state }{ host(scene, name, true) }</div>
             { for plugin.iter().map(|(process, _)| process.clone()) }
             { client(scene, direct) }
             { members(scene, layout.write) }
@@ -194,13 +210,15 @@ fn members(scene: &Scene, write: bool) -> Html {
     let running = main.role != RaftRole::Stopped;
     // A finished request is replayed beside the cluster's present state.
     let revision = if scene.path.steps.finished { "overview.revision.now" } else { "summary.revision" };
+    // A row has space for either this or the host.
+    let prefix = scene.cluster.hosts.is_empty().then_some("etcd ");
     let mark = |done: bool| done.then_some("done");
     let row = |(i, row): (usize, &Vec<&Member>)| {
         let y = 41.0 - 31.0 * i as f64;
         html! { <>
             <div class="process member" style={place(736.0, y, 129.0, 26.0)}>
-                if let [m] = row.as_slice() { <b lang="en">{ format!("etcd {}", m.name) }</b><span class={(m.role == RaftRole::Stopped).then_some("down")}>{ t.s(role_key(m.role)) }</span> } else {
-                    { for row.iter().map(|m| html! { <b lang="en" class={(m.role == RaftRole::Stopped).then_some("down")} title={t.s(role_key(m.role))}>{ &m.name }</b> }) }
+                if let [m] = row.as_slice() { <b lang="en">{ prefix }{ &m.name }</b><span class={(m.role == RaftRole::Stopped).then_some("down")}>{ t.s(role_key(m.role)) }</span>{ host(scene, &m.name, false) } } else {
+                    { for row.iter().map(|m| html! { <><b lang="en" class={(m.role == RaftRole::Stopped).then_some("down")} title={t.s(role_key(m.role))}>{ &m.name }</b>if row.len() == 2 { { host(scene, &m.name, false) } }</> }) }
                 }
             </div>
             <div class="disk" style={place(884.0, y - 1.0, 56.0, 28.0)}>{ t.s("overview.disk") }</div>
@@ -209,7 +227,7 @@ fn members(scene: &Scene, write: bool) -> Html {
     html! { <>
         <div class="process etcd" style={place(652.0, 72.0, 213.0, 210.0)}>
             <span><b lang="en">{ format!("etcd {}", main.name) }</b>{ " " }<span class={(main.role == RaftRole::Stopped).then_some("down")}>{ t.s(role_key(main.role)) }</span></span>
-            if running { <span class="lab">{ t.f(revision, &[("n", num(main.revision))]) }</span> }</div>
+            if running { <span class="lab">{ t.f(revision, &[("n", num(main.revision))]) }</span> }{ host(scene, &main.name, true) }</div>
         { for rows.iter().enumerate().map(row) }
         <div class={classes!("disk", committing.then_some("current"))} style={place(884.0, 80.0, 56.0, 134.0)}>
             <b>{ t.s("overview.disk") }</b>

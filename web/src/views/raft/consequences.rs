@@ -1,7 +1,7 @@
 //! Describes what a fault would do, before it is injected.
 
 use protocol::Fault;
-use protocol::query::{Cluster, Link, Member};
+use protocol::query::{Cluster, Host, Link, Member};
 
 use super::faults::Action;
 use super::quorum::{Network, Outlook, is_degraded};
@@ -56,6 +56,20 @@ pub fn of_link(t: T, network: Network, toggle: &Fault) -> String {
     let condition =
         if matches!(toggle, Fault::Cut { .. }) { t.s("raft.if.cut") } else { t.s("raft.if.heal") };
     format!("{condition} {}", outlook(t, network, std::slice::from_ref(toggle)))
+}
+
+/// Describes the effect of stopping a host, on etcd and on the Kubernetes API.
+pub fn of_host(t: T, network: Network, host: &Host) -> String {
+    let faults: Vec<_> = host.processes.iter().map(|name| Fault::Crash { process: name.clone() }).collect();
+    let servers = network.cluster.apiservers.iter().filter(|server| server.process.alive);
+    let (lost, left): (Vec<_>, Vec<_>) =
+        servers.partition(|server| host.processes.contains(&server.process.name));
+    let api = match (lost.is_empty(), left.is_empty()) {
+        (true, _) => "",
+        (false, true) => t.s("host.then.no_api"),
+        (false, false) => t.s("host.then.other_api"),
+    };
+    format!("{} {} {api}", t.s("host.if.stop"), outlook(t, network, &faults)).trim_end().to_owned()
 }
 
 /// Describes the effect of holding messages of a type on a link. An empty type matches all.

@@ -24,6 +24,7 @@ use protocol::query::net::{Message, Messages};
 use protocol::query::replication::Replication;
 use yew::prelude::*;
 
+pub use self::consequences::of_host as describe_host_failure;
 pub use self::member::MemberDetail;
 pub use self::quorum::Network;
 pub use self::scenario_controls::describe as describe_scenario;

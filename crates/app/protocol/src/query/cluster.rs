@@ -17,8 +17,49 @@ pub struct Cluster {
     pub links: Vec<Link>,
     /// Each resource that the selected API server configures, with the provider that encrypts its writes, in matching order.
     pub encryption: Vec<(String, String)>,
-    /// The settings in the API servers' manifests that have no effect in the simulation.
+    /// The settings in the static Pod manifests that have no effect in the simulation.
     pub not_modelled: Vec<Setting>,
+    /// How etcd is installed, which decides its endpoints.
+    pub profile: crate::Profile,
+    /// Empty if the cluster has no topology.
+    pub hosts: Vec<Host>,
+    /// The static Pods that are down for a reason other than an injected fault.
+    pub outages: Vec<Outage>,
+}
+
+impl Cluster {
+    /// Returns the host that a process runs on.
+    pub fn host_of(&self, process: &str) -> Option<&Host> {
+        self.hosts.iter().find(|host| host.processes.iter().any(|name| name == process))
+    }
+}
+
+/// A machine, whose processes fail together.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Host {
+    /// `cp1`, `cp2`, … for a control plane host, and `etcd1`, `etcd2`, … for a host of external etcd.
+    pub name: String,
+    /// False from [`crate::Fault::StopHost`] until it is started.
+    pub running: bool,
+    /// The names of its API server and etcd member.
+    pub processes: Vec<String>,
+}
+
+/// A static Pod that is down.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Outage {
+    /// The name of its process.
+    pub process: String,
+    pub cause: OutageCause,
+}
+
+/// Why a static Pod is down.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum OutageCause {
+    /// The file at the path `manifest` has been moved or removed.
+    ManifestMissing { manifest: String },
+    /// The manifest is invalid or the program exited. `error` is also in the file at the path `log`.
+    Failed { error: String, log: String },
 }
 
 /// An API server, and how it disagrees with the others.
@@ -36,6 +77,8 @@ pub struct ApiServer {
 /// A command-line setting, written as `--flag=value`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Setting {
+    /// `etcd` or `kube-apiserver`.
+    pub program: String,
     /// The name of the flag, without dashes.
     pub flag: String,
     /// Its value, or one item of its list.

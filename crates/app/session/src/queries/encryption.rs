@@ -94,11 +94,15 @@ pub(super) fn encryption(
                 next: next.map(|d| d.lookup(&r.info.group, &r.info.resource)),
             })
             .collect();
-        (resources, rules(&transformers), server.flags().encryption_provider_config.clone())
+        (
+            resources,
+            rules(&transformers),
+            supervisor.pod().host_path(&server.flags().encryption_provider_config),
+        )
     });
     let Some((resources, rules, path)) = snapshot else {
         out.stopped = true;
-        out.error = supervisor.start_error().unwrap_or_default();
+        out.error = supervisor.pod().error().unwrap_or_default();
         out.path = supervisor.instance().encryption_config();
         out.text = read(world, &out.path);
         out.examples = examples(world, DEFAULT_SECRETS, &[]);
@@ -167,7 +171,8 @@ pub(super) fn effective_config(world: &World, supervisor: &ApiServerSupervisor) 
     let running =
         supervisor.with_server(|s| ServerConfig { text: s.encryption_config(), starting: !s.ready() });
     running.unwrap_or_else(|| {
-        let path = supervisor.flags().map(|flags| flags.encryption_provider_config);
+        let path =
+            supervisor.flags().map(|flags| supervisor.pod().host_path(&flags.encryption_provider_config));
         let text = read(world, &path.unwrap_or_else(|_| supervisor.instance().encryption_config()));
         ServerConfig { text, starting: false }
     })

@@ -1,7 +1,7 @@
 //! Members, processes and links.
 
 use cluster::{ApiServerSupervisor, World};
-use protocol::query::{Cluster, Entry, Link, Member, Process, RaftRole, Setting};
+use protocol::query::{Cluster, Entry, Link, Member, Outage, Process, RaftRole, Setting};
 use raft::StateRole;
 use std::collections::BTreeMap;
 
@@ -59,8 +59,8 @@ pub(super) fn cluster(
 ) -> Cluster {
     let cluster = world.etcd();
     let sim = world.sim();
-    let mut out = Cluster::default();
-    for i in 0..cluster.len() {
+    let mut out = Cluster { profile: world.config().profile, hosts: world.hosts(), ..Cluster::default() };
+    for i in world.member_indexes() {
         let process = cluster.process(i);
         out.processes.push(row(&process, true));
         let Some(s) = cluster.status(i, MAX_LOG_ENTRIES) else {
@@ -99,10 +99,15 @@ pub(super) fn cluster(
     out.apiservers = super::apiservers::apiservers(world);
     out.processes.extend(out.apiservers.iter().map(|server| server.process.clone()));
     out.encryption = selected.and_then(|server| server.with_server(writing_providers)).unwrap_or_default();
-    for setting in world.apiservers().iter().flat_map(ApiServerSupervisor::not_modelled) {
-        let setting = Setting { flag: setting.flag, value: setting.value };
-        if !out.not_modelled.contains(&setting) {
-            out.not_modelled.push(setting);
+    for pod in world.static_pods() {
+        for setting in pod.not_modelled() {
+            let setting = Setting { program: pod.program().into(), flag: setting.flag, value: setting.value };
+            if !out.not_modelled.contains(&setting) {
+                out.not_modelled.push(setting);
+            }
+        }
+        if out.processes.iter().any(|process| process.name == pod.name()) {
+            out.outages.extend(pod.outage().map(|cause| Outage { process: pod.name().to_owned(), cause }));
         }
     }
     out.processes.extend(world.kms_plugin().map(|plugin| row(plugin.process(), true)));

@@ -1,0 +1,63 @@
+//! Assigns the etcd members and API servers to hosts, and stops and starts a host's processes together.
+//!
+//! ```text
+//!   stacked    cp1: kube-apiserver, m1     cp2: m2     cp3: m3
+//!   external   cp1: kube-apiserver         etcd1: m1   etcd2: m2   etcd3: m3
+//! ```
+//!
+//! The scheduler, the controllers and the KMS plugin exist once and stand in for the replicas of every control plane
+//! host, so they belong to none.
+
+use crate::World;
+use protocol::Topology;
+use protocol::query::Host;
+
+/// The cluster has no host of the given name.
+#[derive(Debug, PartialEq, Eq, thiserror::Error)]
+#[error("no such host")]
+pub struct UnknownHost;
+
+impl World {
+    /// Returns the hosts in the order of their names; none if the cluster has no topology.
+    pub fn hosts(&self) -> Vec<Host> {
+        let Some(topology) = self.config().effective_topology() else { return Vec::new() };
+        let prefix = if topology == Topology::Stacked { "cp" } else { "etcd" };
+        let apiservers = self.apiservers().iter().map(|s| ("cp", s.instance().0, s.process().clone()));
+        let members = self.member_indexes().into_iter().map(|i| (prefix, i, self.etcd().process(i)));
+        let mut hosts: Vec<Host> = Vec::new();
+        for (prefix, index, process) in apiservers.chain(members) {
+            let (name, process) = (format!("{prefix}{}", index + 1), process.name().to_owned());
+            match hosts.iter_mut().find(|host| host.name == name) {
+                Some(host) => host.processes.push(process),
+                None => {
+                    let running = !self.stopped_hosts.borrow().contains(&name);
+                    hosts.push(Host { name, running, processes: vec![process] });
+                }
+            }
+        }
+        hosts
+    }
+
+    /// Crashes the processes of a host and keeps them down, or starts them again. Returns their names, or none if the
+    /// host was already in that state.
+    pub fn set_host_running(&self, name: &str, running: bool) -> Result<Vec<String>, UnknownHost> {
+        let host = self.hosts().into_iter().find(|host| host.name == name).ok_or(UnknownHost)?;
+        if host.running == running {
+            return Ok(Vec::new());
+        }
+        if running {
+            self.stopped_hosts.borrow_mut().remove(name);
+        } else {
+            self.stopped_hosts.borrow_mut().insert(host.name);
+        }
+        for process in &host.processes {
+            match (self.static_pod(process), self.member_index(process)) {
+                (Some(pod), _) => pod.set_host_stopped(!running),
+                (None, Some(member)) if running => self.etcd().restart(member),
+                (None, Some(member)) => self.etcd().crash(member),
+                (None, None) => {}
+            }
+        }
+        Ok(host.processes)
+    }
+}

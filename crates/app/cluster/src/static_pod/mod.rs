@@ -1,0 +1,279 @@
+//! Runs a program from its static Pod manifest, as a kubelet does.
+//!
+//! Saving the manifest restarts the program with the flags in it, and removing the file stops the program. An
+//! invalid manifest or flag leaves it down, with the reason in its log. A program that exits is started again after
+//! a back-off, if its Pod asks for that. One that a fault has crashed stays down, so that the failure can be studied.
+
+mod manifest;
+
+pub(crate) use manifest::Container;
+
+use apiserver::UnmodelledSetting;
+use protocol::query::OutageCause;
+use shell::Fs;
+use sim::{Duration, Process, Sim, Task, Time};
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+/// The process in which manifests are watched.
+const KUBELET: &str = "kubelet";
+/// Delay between a change to the manifest and the restart, so that the writer can finish.
+const RESTART_DELAY: Duration = Duration::from_millis(100);
+/// The kubelet's delay before it restarts a container. It doubles with each exit, up to `MAX_BACKOFF`.
+const INITIAL_BACKOFF: Duration = Duration::from_secs(10);
+const MAX_BACKOFF: Duration = Duration::from_secs(300);
+/// A log that exceeds this many bytes loses its older half.
+const MAX_LOG_SIZE: usize = 128 << 10;
+
+/// What runs in a static Pod.
+pub(crate) trait Program {
+    /// The name of the executable.
+    fn name(&self) -> &'static str;
+    /// Reports whether the program is running.
+    fn is_running(&self) -> bool;
+    /// Starts the program, which is not running. It logs its own error.
+    fn launch(&self, pod: &Rc<StaticPod>, container: Container) -> Result<(), Failure>;
+    /// Shuts the program down gracefully.
+    fn stop(&self);
+    /// Kills the program.
+    fn crash(&self);
+}
+
+/// Why a program did not start, or exited.
+pub(crate) struct Failure {
+    /// The error alone.
+    pub message: String,
+    /// The error as the page shows it, which may be a whole log line.
+    pub report: String,
+}
+
+impl From<String> for Failure {
+    fn from(message: String) -> Failure {
+        Failure { report: message.clone(), message }
+    }
+}
+
+/// The process and files of a static Pod.
+pub(crate) struct PodSpec {
+    /// The name of the process.
+    pub process: String,
+    /// The path of the manifest.
+    pub manifest: String,
+    /// The path of the log.
+    pub log: String,
+    /// Whether the program is started again after it has failed.
+    pub restart_on_failure: bool,
+}
+
+type WarningHandler = Box<dyn Fn(&UnmodelledSetting)>;
+
+/// Starts, stops and restarts the program in one static Pod.
+pub struct StaticPod {
+    sim: Sim,
+    fs: Fs,
+    spec: PodSpec,
+    program: Box<dyn Program>,
+    /// Why the program is down, if it failed.
+    error: RefCell<Option<String>>,
+    host_stopped: Cell<bool>,
+    /// The time of the last failure and the delay that followed it.
+    backoff: Cell<Option<(Time, Duration)>>,
+    /// The task that waits for the back-off to end.
+    retry: RefCell<Option<Task<()>>>,
+    /// The settings of the last valid manifest that are not modelled.
+    not_modelled: RefCell<Vec<UnmodelledSetting>>,
+    on_not_modelled: RefCell<Option<WarningHandler>>,
+}
+
+impl StaticPod {
+    /// Begins to watch the manifest for changes. Does not start the program.
+    pub(crate) fn new(sim: &Sim, fs: &Fs, spec: PodSpec, program: impl Program + 'static) -> Rc<StaticPod> {
+        let pod = Rc::new(StaticPod {
+            sim: sim.clone(),
+            fs: fs.clone(),
+            spec,
+            program: Box::new(program),
+            error: RefCell::default(),
+            host_stopped: Cell::default(),
+            backoff: Cell::default(),
+            retry: RefCell::default(),
+            not_modelled: RefCell::default(),
+            on_not_modelled: RefCell::default(),
+        });
+        sim.process(KUBELET).spawn(pod.clone().watch_manifest(pod.manifest_version()));
+        pod
+    }
+
+    /// Returns the manifest's modification time and size, if it exists.
+    fn manifest_version(&self) -> Option<(i64, u64)> {
+        self.fs.stat(&self.spec.manifest).ok().map(|stat| (stat.mtime, stat.size))
+    }
+
+    /// Restarts the program whenever its manifest differs from the version `last`.
+    async fn watch_manifest(self: Rc<Self>, mut last: Option<(i64, u64)>) {
+        loop {
+            if self.manifest_version() == last {
+                self.fs.changed(self.fs.changes()).await;
+                continue;
+            }
+            self.sim.sleep(RESTART_DELAY).await;
+            last = self.manifest_version();
+            self.reset();
+            self.program.stop();
+            if last.is_none() {
+                self.not_modelled.take();
+            }
+            let _ = self.start(); // the error is logged
+        }
+    }
+
+    /// Forgets earlier failures, and cancels the restart that follows one.
+    fn reset(&self) {
+        self.error.take();
+        self.backoff.take();
+        self.retry.take().inspect(|task| task.abort());
+    }
+
+    /// Starts the program, unless it is running, has no manifest or its host is stopped.
+    ///
+    /// # Errors
+    /// The manifest or a flag is invalid. The error is also appended to the log.
+    pub fn start(self: &Rc<Self>) -> Result<(), String> {
+        if self.program.is_running() || self.host_stopped.get() || !self.has_manifest() {
+            return Ok(());
+        }
+        self.error.take();
+        self.fs.set_clock(self.sim.unix_nanos());
+        let result = match self.container().and_then(|c| c.set_up_volumes(&self.fs).map(|()| c)) {
+            Ok(container) => self.program.launch(self, container),
+            Err(message) => {
+                let report = format!("Error: {message}");
+                self.log(&report);
+                Err(Failure { message, report })
+            }
+        };
+        result.map_err(|Failure { message, report }| {
+            self.program.crash();
+            self.exited(report);
+            message
+        })
+    }
+
+    /// Records that the program has exited with `error`, and schedules its restart.
+    pub(crate) fn exited(self: &Rc<Self>, error: String) {
+        self.error.replace(Some(error));
+        if !self.spec.restart_on_failure {
+            return;
+        }
+        let now = self.sim.now();
+        let delay = match self.backoff.get() {
+            Some((failed, delay)) if now.since(failed) < 2 * MAX_BACKOFF => (2 * delay).min(MAX_BACKOFF),
+            _ => INITIAL_BACKOFF,
+        };
+        self.backoff.set(Some((now, delay)));
+        let pod = self.clone();
+        let retry = self.sim.process(KUBELET).spawn(async move {
+            pod.sim.sleep(delay).await;
+            pod.retry.take();
+            let _ = pod.start(); // the error is logged
+        });
+        self.retry.replace(Some(retry)).inspect(|task| task.abort());
+    }
+
+    /// Kills the program. Unlike a real kubelet, the supervisor does not restart it.
+    pub fn crash(&self) {
+        self.reset();
+        self.program.crash();
+    }
+
+    /// Kills the program and keeps it down, or starts it again.
+    pub(crate) fn set_host_stopped(self: &Rc<Self>, stopped: bool) {
+        self.host_stopped.set(stopped);
+        if stopped {
+            self.crash();
+        } else {
+            let _ = self.start(); // the error is logged
+        }
+    }
+
+    /// Reads the container from the manifest.
+    pub(crate) fn container(&self) -> Result<Container, String> {
+        Container::read(&self.fs, &self.spec.manifest, self.program.name())
+    }
+
+    /// Returns the path on the host of a file that the program opens as `path`.
+    pub fn host_path(&self, path: &str) -> String {
+        self.container().unwrap_or_default().host_path(path)
+    }
+
+    /// Reports whether the manifest exists.
+    pub fn has_manifest(&self) -> bool {
+        self.manifest_version().is_some()
+    }
+
+    /// Returns the name of the program: `etcd` or `kube-apiserver`.
+    pub fn program(&self) -> &'static str {
+        self.program.name()
+    }
+
+    /// Returns the name of the program's process.
+    pub fn name(&self) -> &str {
+        &self.spec.process
+    }
+
+    /// Returns the program's process.
+    pub fn process(&self) -> Process {
+        self.sim.process(&self.spec.process)
+    }
+
+    /// Returns the error if the program is down because it failed.
+    pub fn error(&self) -> Option<String> {
+        self.error.borrow().clone()
+    }
+
+    /// Returns why the program is down, unless it is running or a fault has stopped it.
+    pub fn outage(&self) -> Option<OutageCause> {
+        if let Some(error) = self.error() {
+            return Some(OutageCause::Failed { error, log: self.spec.log.clone() });
+        }
+        let is_missing = !self.program.is_running() && !self.has_manifest();
+        is_missing.then(|| OutageCause::ManifestMissing { manifest: self.spec.manifest.clone() })
+    }
+
+    /// Appends a line to the log. A failure to log does not affect the program.
+    pub(crate) fn log(&self, line: &str) {
+        let (path, line) = (&self.spec.log, format!("{line}\n"));
+        self.fs.set_clock(self.sim.unix_nanos());
+        if self.fs.stat(path).is_ok_and(|stat| stat.size <= MAX_LOG_SIZE as u64) {
+            return self.fs.append(path, line.as_bytes());
+        }
+        let old = self.fs.read(path).unwrap_or_default();
+        let recent = &old[old.len().saturating_sub(MAX_LOG_SIZE / 2)..];
+        let whole_lines = recent.splitn(2, |byte| *byte == b'\n').nth(1).unwrap_or_default();
+        let _ = self.fs.write_all(path, &[whole_lines, line.as_bytes()].concat());
+    }
+
+    /// Logs the settings that are not modelled, and passes those that the previous manifest lacked to the handler.
+    pub(crate) fn report_not_modelled(&self, settings: Vec<UnmodelledSetting>) {
+        let previous = self.not_modelled.replace(settings.clone());
+        for setting in &settings {
+            self.log(&format!("not modelled here: {setting}"));
+            if let Some(handler) =
+                self.on_not_modelled.borrow().as_ref().filter(|_| !previous.contains(setting))
+            {
+                handler(setting);
+            }
+        }
+    }
+
+    /// Returns the settings in the last valid manifest that are not modelled.
+    pub fn not_modelled(&self) -> Vec<UnmodelledSetting> {
+        self.not_modelled.borrow().clone()
+    }
+
+    /// Calls `handler` for each setting that is not modelled, now and whenever a restart adds one.
+    pub fn on_not_modelled(&self, handler: impl Fn(&UnmodelledSetting) + 'static) {
+        self.not_modelled.borrow().iter().for_each(&handler);
+        *self.on_not_modelled.borrow_mut() = Some(Box::new(handler));
+    }
+}

@@ -1,0 +1,41 @@
+//! The hosts of the cluster, with the processes that fail together and the effect of stopping each host.
+
+use protocol::Fault;
+use protocol::query::net::Messages;
+use protocol::query::{Cluster, Host};
+use yew::prelude::*;
+
+use crate::actions::world;
+use crate::i18n::T;
+use crate::views::raft::{Network, describe_host_failure};
+
+/// Returns the label and the fault that stop a running host or start a stopped one.
+pub fn toggle(t: T, host: &Host) -> (&'static str, Fault) {
+    match (host.running, host.name.clone()) {
+        (true, host) => (t.s("host.stop"), Fault::StopHost { host }),
+        (false, host) => (t.s("host.start"), Fault::StartHost { host }),
+    }
+}
+
+/// Renders the hosts, if the cluster has a topology.
+pub fn hosts(t: T, cluster: &Cluster, messages: &Messages) -> Html {
+    if cluster.hosts.is_empty() {
+        return Html::default();
+    }
+    let row = |host: &Host| {
+        let (label, fault) = toggle(t, host);
+        let preview = match host.running {
+            true => describe_host_failure(t, Network { cluster, holds: &messages.rules }, host),
+            false => t.s("host.stopped").to_owned(),
+        };
+        let id = format!("host-preview-{}", host.name);
+        html! {
+            <li data-host={host.name.clone()}>
+                <span lang="en"><b class={(!host.running).then_some("down")}>{ &host.name }</b>{ " " }{ host.processes.join(", ") }</span>
+                <button class="btn sm" aria-label={format!("{label}: {}", host.name)} aria-describedby={id.clone()} onclick={move |_| world::inject(fault.clone())}>{ label }</button>
+                <span class="lab" {id}>{ preview }</span>
+            </li>
+        }
+    };
+    html! { <><h3>{ t.s("host.title") }</h3><ul class="hosts">{ for cluster.hosts.iter().map(row) }</ul></> }
+}
