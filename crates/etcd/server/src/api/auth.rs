@@ -13,16 +13,39 @@ use wire::rpc::{Code, Status, errors};
 const TOKEN_LETTERS: &[u8; 52] = b"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
 const TOKEN_LENGTH: usize = 16;
 
+/// What a client presents with a call.
+#[derive(Clone, Default)]
+pub(crate) struct Credentials {
+    /// The token from `Authenticate`.
+    pub token: Option<String>,
+    /// The Common Name of the client certificate, with `--client-cert-auth`.
+    pub common_name: Option<String>,
+}
+
 impl Member {
-    /// Resolves a token to its user, first waiting for the entry that issued it. The caller is anonymous if
-    /// there is no token or authentication is disabled.
+    /// Rejects anonymous callers if authentication is enabled.
+    pub(super) fn require_user(&self, caller: &AuthInfo) -> Result<(), Status> {
+        if self.auth.borrow().enabled() && caller.user.is_empty() {
+            Err(errors::USER_EMPTY.into())
+        } else {
+            Ok(())
+        }
+    }
+
+    /// Identifies the caller by its token, first waiting for the entry that issued it, or else by its certificate.
+    /// The caller is anonymous if it has neither or authentication is disabled.
     ///
     /// # Errors
     /// `etcdserver: invalid auth token`
-    pub(crate) async fn auth_info(&self, token: Option<&str>) -> Result<AuthInfo, Status> {
-        let Some(token) = token.filter(|_| self.auth.borrow().enabled()) else {
+    pub(crate) async fn auth_info(&self, credentials: &Credentials) -> Result<AuthInfo, Status> {
+        if !self.auth.borrow().enabled() {
             return Ok(AuthInfo::default());
+        }
+        let Some(token) = &credentials.token else {
+            let caller = AuthInfo { user: credentials.common_name.clone().unwrap_or_default(), revision: 0 };
+            return Ok(self.auth.borrow().at_current_revision(&caller));
         };
+        let token = token.strip_prefix("Bearer ").unwrap_or(token);
         let index = token::index(token).ok_or(errors::INVALID_AUTH_TOKEN)?;
         let applied = self.raft.apply.until(|| self.raft.applied.get() >= index);
         let _ = self.sim.timeout(self.shared.config.request_timeout(), applied).await; // the lookup fails on timeout

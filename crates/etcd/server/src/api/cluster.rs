@@ -1,7 +1,6 @@
 //! The Cluster service (etcd `server/etcdserver/api/v3rpc/member.go`).
 
-use super::http;
-use super::lease::require_user;
+use super::{Credentials, http};
 use crate::auth::AuthInfo;
 use crate::id;
 use crate::member::Member;
@@ -22,18 +21,19 @@ pub(super) async fn member_list(
     if r.linearizable {
         m.linearizable_read().await?;
     }
-    require_user(m, caller)?;
+    m.require_user(caller)?;
     // Headers of this service have no revision.
     Ok(MemberListResponse { header: Some(m.member_header()), members: m.membership.borrow().list() })
 }
 
 pub(super) async fn member_add(
     m: &Rc<Member>,
-    caller: &AuthInfo,
+    credentials: &Credentials,
     r: MemberAddRequest,
 ) -> Result<MemberAddResponse, Status> {
     let peer_urls = etcd_client::parse_urls(&r.peer_urls).map_err(|_| errors::MEMBER_BAD_URLS)?;
-    m.auth.borrow().check_admin(caller)?;
+    let caller = m.auth_info(credentials).await?;
+    m.auth.borrow().check_admin(&caller)?;
     m.may_add(r.is_learner)?;
     let id = id::joining_id(&peer_urls, m.sim.unix_nanos().div_euclid(1_000_000_000));
     let info = MemberInfo { id, peer_urls, is_learner: r.is_learner, ..MemberInfo::default() };
@@ -70,13 +70,13 @@ pub(super) async fn member_update(
 
 pub(super) async fn member_promote(
     m: &Rc<Member>,
+    credentials: &Credentials,
     caller: &AuthInfo,
     r: MemberPromoteRequest,
 ) -> Result<MemberPromoteResponse, Status> {
-    m.auth.borrow().check_admin(caller)?;
-    let members = match promote_local(m, r.id).await {
+    let members = match promote_local(m, caller, r.id).await {
         // Only the leader knows the learner's progress.
-        Err(s) if s.is(errors::NOT_LEADER) => http::promote_at_leader(m, r.id).await?,
+        Err(s) if s.is(errors::NOT_LEADER) => http::promote_at_leader(m, credentials, r.id).await?,
         result => result?,
     };
     Ok(MemberPromoteResponse { header: Some(m.member_header()), members })
@@ -84,8 +84,10 @@ pub(super) async fn member_promote(
 
 pub(super) async fn promote_local(
     m: &Rc<Member>,
+    caller: &AuthInfo,
     id: u64,
 ) -> Result<Vec<wire::etcdserverpb::Member>, Status> {
+    m.auth.borrow().check_admin(caller)?;
     m.may_promote(id)?;
     let info = MemberInfo { id, is_promote: true, ..MemberInfo::default() };
     m.configure(change(CONF_CHANGE_ADD_NODE, id, Some(&info))).await

@@ -1,7 +1,7 @@
 //! HTTP/1.1 endpoints: health, version and metrics for clients, members and leases for the other members (etcd
 //! `server/etcdserver/api/etcdhttp`, `server/lease/leasehttp`).
 
-use super::{cluster, gateway, lease};
+use super::{Credentials, cluster, gateway, lease};
 use crate::member::{CLUSTER_VERSION, Member, VERSION};
 use crate::metrics::{BACKEND_COMMIT, MetricsSample, WAL_FSYNC};
 use bytes::Bytes;
@@ -231,26 +231,36 @@ async fn handle_peer(m: &Rc<Member>, req: &Request) -> Response {
         }
         ("POST", path) if path.starts_with(PROMOTE) => {
             let id = path[PROMOTE.len()..].parse().unwrap_or(0);
-            match cluster::promote_local(m, id).await {
+            let token = req.header("authorization").filter(|token| !token.is_empty()).map(str::to_owned);
+            let credentials = Credentials { token, common_name: None };
+            let promotion = async { cluster::promote_local(m, &m.auth_info(&credentials).await?, id).await };
+            match promotion.await {
                 Ok(_) => json(200, "[]\n"),
-                Err(s) if s.is(errors::MEMBER_NOT_FOUND) => text(404, s.message + "\n"),
-                Err(s) => text(412, s.message + "\n"),
+                Err(s) if s.is(errors::MEMBER_NOT_FOUND) => text(404, "membership: ID not found\n"),
+                Err(s) if s.is(errors::MEMBER_NOT_LEARNER) || s.is(errors::LEARNER_NOT_READY) => {
+                    text(412, s.message + "\n")
+                }
+                Err(_) => json(500, "{\"message\":\"Internal Server Error\"}"),
             }
         }
         _ => not_found(),
     }
 }
 
-/// Forwards a learner promotion to the leader and returns the updated member list.
+/// Forwards a learner promotion to the leader, with the caller's token, and returns the updated member list.
 pub(super) async fn promote_at_leader(
     m: &Rc<Member>,
+    credentials: &Credentials,
     id: u64,
 ) -> Result<Vec<wire::etcdserverpb::Member>, Status> {
-    match post_to_leader(m, &format!("{PROMOTE}{id}"), Vec::new()).await {
+    let mut req = Request::new("POST", format!("{PROMOTE}{id}")).with_body(Vec::new());
+    req.headers.extend(credentials.token.clone().map(|token| ("Authorization".to_owned(), token)));
+    match post_to_leader(m, req).await {
         Some((200, _)) => {
             m.linearizable_read().await?;
             Ok(m.membership.borrow().list())
         }
+        Some((404, _)) => Err(errors::MEMBER_NOT_FOUND.into()),
         Some((_, body)) => {
             let message = String::from_utf8_lossy(&body);
             let known = errors::ALL.iter().find(|e| e.text == message.trim_end());
@@ -262,16 +272,13 @@ pub(super) async fn promote_at_leader(
 
 /// Posts to the leader's peer URL. Returns the status and body, or `None` if there is no leader or no
 /// response.
-pub(super) async fn post_to_leader(m: &Rc<Member>, path: &str, body: Vec<u8>) -> Option<(u16, Bytes)> {
+pub(super) async fn post_to_leader(m: &Rc<Member>, req: Request) -> Option<(u16, Bytes)> {
     let lead = m.raft.lead.get();
     let peer = m.shared.peer_by_id(lead).filter(|p| p.id != m.id)?;
     let addr = peer.peer_url.strip_prefix("http://").unwrap_or(&peer.peer_url);
     let exchange = async {
         let conn = m.sim.net().connect(&m.process, addr).await.ok()?;
-        let req = Request::new("POST", path)
-            .with_header("Host", addr)
-            .with_header("Content-Type", "application/protobuf")
-            .with_body(body);
+        let req = req.with_header("Host", addr).with_header("Content-Type", "application/protobuf");
         conn.send(req.encode(), None).await.ok()?;
         let mut parser = Parser::responses(Limits::default());
         let mut partial = None;

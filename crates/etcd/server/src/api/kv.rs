@@ -1,5 +1,6 @@
 //! The KV service (etcd `server/etcdserver/api/v3rpc/key.go`, `quota.go`, `server/etcdserver/v3_server.go`).
 
+use super::Credentials;
 use crate::auth::AuthInfo;
 use crate::member::{ApplyResponse, Member, put_cost, txn_cost};
 use sim::Ctx;
@@ -19,11 +20,12 @@ fn fill_header(m: &Member, header: &mut Option<ResponseHeader>) {
 
 pub(super) async fn range(
     m: &Rc<Member>,
-    caller: &AuthInfo,
+    credentials: &Credentials,
     ctx: Option<Ctx>,
     r: RangeRequest,
 ) -> Result<RangeResponse, Status> {
     mvcc::validate::range_request(&r)?;
+    let caller = &m.auth_info(credentials).await?;
     let mut resp = super::range::range(m, caller, ctx, &r).await?;
     fill_header(m, &mut resp.header);
     Ok(resp)
@@ -31,12 +33,13 @@ pub(super) async fn range(
 
 pub(super) async fn put(
     m: &Rc<Member>,
-    caller: &AuthInfo,
+    credentials: &Credentials,
     ctx: Option<Ctx>,
     r: PutRequest,
 ) -> Result<PutResponse, Status> {
     m.check_quota(put_cost(&r)).await?;
     mvcc::validate::put_request(&r)?;
+    let caller = &m.auth_info(credentials).await?;
     let req = InternalRaftRequest { put: Some(r), ..Default::default() };
     let ApplyResponse::Put(mut resp) = m.raft_request_as(caller, ctx, req).await? else {
         return Err(unexpected_result());
@@ -47,11 +50,12 @@ pub(super) async fn put(
 
 pub(super) async fn delete_range(
     m: &Rc<Member>,
-    caller: &AuthInfo,
+    credentials: &Credentials,
     ctx: Option<Ctx>,
     r: DeleteRangeRequest,
 ) -> Result<DeleteRangeResponse, Status> {
     mvcc::validate::delete_request(&r)?;
+    let caller = &m.auth_info(credentials).await?;
     let req = InternalRaftRequest { delete_range: Some(r), ..Default::default() };
     let ApplyResponse::DeleteRange(mut resp) = m.raft_request_as(caller, ctx, req).await? else {
         return Err(unexpected_result());
@@ -62,12 +66,13 @@ pub(super) async fn delete_range(
 
 pub(super) async fn txn(
     m: &Rc<Member>,
-    caller: &AuthInfo,
+    credentials: &Credentials,
     ctx: Option<Ctx>,
     r: TxnRequest,
 ) -> Result<TxnResponse, Status> {
     m.check_quota(txn_cost(&r)).await?;
     mvcc::validate::txn_request(&r, m.shared.config.max_txn_ops)?;
+    let caller = &m.auth_info(credentials).await?;
     let mut resp = if mvcc::txn::is_readonly(&r) {
         super::range::read_only_txn(m, caller, ctx, &r).await?
     } else {
@@ -89,7 +94,7 @@ pub(super) async fn compact(
 ) -> Result<CompactionResponse, Status> {
     m.auth.borrow().check_admin(caller)?;
     let req = InternalRaftRequest { compaction: Some(r), ..Default::default() };
-    let ApplyResponse::Compaction(mut resp) = m.raft_request(ctx, req).await? else {
+    let ApplyResponse::Compaction(mut resp) = m.raft_request_as(caller, ctx, req).await? else {
         return Err(unexpected_result());
     };
     if r.physical {

@@ -13,6 +13,7 @@ use prost::Message;
 use sim::Ctx;
 use std::rc::Rc;
 use wire::etcdserverpb::*;
+use wire::http::Request;
 use wire::leasepb::{LeaseInternalRequest, LeaseInternalResponse};
 use wire::rpc::{Status, errors};
 
@@ -20,11 +21,6 @@ use wire::rpc::{Status, errors};
 const RETRY: Duration = Duration::from_millis(50);
 /// How long a renewal waits for an expired lease to be revoked.
 const EXPIRED_WAIT: Duration = Duration::from_secs(1);
-
-/// Rejects anonymous callers if authentication is enabled.
-pub(super) fn require_user(m: &Member, caller: &AuthInfo) -> Result<(), Status> {
-    if m.auth.borrow().enabled() && caller.user.is_empty() { Err(errors::USER_EMPTY.into()) } else { Ok(()) }
-}
 
 /// Checks that the caller may read every key attached to a lease.
 fn may_read_keys(m: &Member, caller: &AuthInfo, id: i64) -> Result<(), Status> {
@@ -38,15 +34,17 @@ fn may_read_keys(m: &Member, caller: &AuthInfo, id: i64) -> Result<(), Status> {
 
 pub(super) async fn grant(
     m: &Rc<Member>,
+    caller: &AuthInfo,
     ctx: Option<Ctx>,
     mut r: LeaseGrantRequest,
 ) -> Result<LeaseGrantResponse, Status> {
     m.check_quota(64).await?;
+    m.require_user(caller)?;
     while r.id == 0 {
         r.id = (m.ids.next_id() & (u64::MAX >> 1)) as i64;
     }
     let req = InternalRaftRequest { lease_grant: Some(r), ..Default::default() };
-    let ApplyResponse::LeaseGrant(mut resp) = m.raft_request(ctx, req).await? else {
+    let ApplyResponse::LeaseGrant(mut resp) = m.raft_request_as(caller, ctx, req).await? else {
         return Err(unexpected_result());
     };
     resp.header = Some(m.header(0));
@@ -59,6 +57,7 @@ pub(super) async fn revoke(
     ctx: Option<Ctx>,
     r: LeaseRevokeRequest,
 ) -> Result<LeaseRevokeResponse, Status> {
+    m.require_user(caller)?;
     let req = InternalRaftRequest { lease_revoke: Some(r), ..Default::default() };
     let ApplyResponse::LeaseRevoke(mut resp) = m.raft_request_as(caller, ctx, req).await? else {
         return Err(unexpected_result());
@@ -72,6 +71,7 @@ pub(super) async fn leases(
     caller: &AuthInfo,
     _: LeaseLeasesRequest,
 ) -> Result<LeaseLeasesResponse, Status> {
+    m.require_user(caller)?;
     for lease in m.store.borrow().lessor().leases() {
         may_read_keys(m, caller, lease.id())?;
     }
@@ -82,8 +82,8 @@ pub(super) async fn leases(
 pub(super) async fn keep_alive(call: &mut Call) -> Result<(), Status> {
     let m = call.m.clone();
     while let Some((req, ctx)) = call.next::<LeaseKeepAliveRequest>().await? {
-        let caller = m.auth_info(call.token.as_deref()).await?;
-        require_user(&m, &caller)?;
+        let caller = m.auth_info(&call.credentials).await?;
+        m.require_user(&caller)?;
         m.auth.borrow().may_use_lease(&caller, req.id, m.store.borrow().lessor())?;
         let header = Some(m.header(0));
         let ttl = match renew(&m, req.id).await {
@@ -107,7 +107,7 @@ async fn renew(m: &Rc<Member>, id: i64) -> Result<i64, Status> {
             }
         }
         let body = LeaseKeepAliveRequest { id }.encode_to_vec();
-        match http::post_to_leader(m, "/leases", body).await {
+        match http::post_to_leader(m, Request::new("POST", "/leases").with_body(body)).await {
             Some((200, body)) => {
                 let r = LeaseKeepAliveResponse::decode(body).unwrap_or_default();
                 return if r.ttl > 0 { Ok(r.ttl) } else { Err(errors::LEASE_NOT_FOUND.into()) };
@@ -146,7 +146,7 @@ pub(super) async fn time_to_live(
     caller: &AuthInfo,
     r: LeaseTimeToLiveRequest,
 ) -> Result<LeaseTimeToLiveResponse, Status> {
-    require_user(m, caller)?;
+    m.require_user(caller)?;
     if r.keys {
         may_read_keys(m, caller, r.id)?;
     }
@@ -156,7 +156,8 @@ pub(super) async fn time_to_live(
             return Ok(time_to_live_local(m, &r));
         }
         let body = LeaseInternalRequest { lease_time_to_live_request: Some(r) }.encode_to_vec();
-        if let Some((200, body)) = http::post_to_leader(m, "/leases/internal", body).await
+        if let Some((200, body)) =
+            http::post_to_leader(m, Request::new("POST", "/leases/internal").with_body(body)).await
             && let Ok(LeaseInternalResponse { lease_time_to_live_response: Some(mut resp) }) =
                 LeaseInternalResponse::decode(body)
         {

@@ -4,7 +4,6 @@
 
 use super::Call;
 use super::kv::unexpected_result;
-use super::lease::require_user;
 use crate::auth::AuthInfo;
 use crate::member::{ApplyResponse, CLUSTER_VERSION, Member, VERSION};
 use bytes::Bytes;
@@ -19,7 +18,7 @@ pub(super) async fn status(
     caller: &AuthInfo,
     _: StatusRequest,
 ) -> Result<StatusResponse, Status> {
-    require_user(m, caller)?;
+    m.require_user(caller)?;
     let mut problems = Vec::new();
     if m.raft.lead.get() == raft::NONE {
         problems.push(errors::NO_LEADER.text.to_owned());
@@ -54,12 +53,12 @@ pub(super) async fn alarm(
     r: AlarmRequest,
 ) -> Result<AlarmResponse, Status> {
     if r.action == alarm_request::AlarmAction::Get as i32 {
-        require_user(m, caller)?;
+        m.require_user(caller)?;
     } else {
         m.auth.borrow().check_admin(caller)?;
     }
     let req = InternalRaftRequest { alarm: Some(r), ..Default::default() };
-    let ApplyResponse::Alarm(mut resp) = m.raft_request(None, req).await? else {
+    let ApplyResponse::Alarm(mut resp) = m.raft_request_as(caller, None, req).await? else {
         return Err(unexpected_result());
     };
     resp.header = Some(m.header(0));

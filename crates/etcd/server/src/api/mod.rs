@@ -12,7 +12,9 @@ mod maintenance;
 mod range;
 mod watch;
 
+use crate::auth::AuthInfo;
 use crate::member::{Member, Shared};
+use auth::Credentials;
 use bytes::Bytes;
 use core::time::Duration;
 use etcd_client::deadline_exceeded;
@@ -77,7 +79,7 @@ pub(crate) struct Call {
     stream: u32,
     path: String,
     requires_leader: bool,
-    token: Option<String>,
+    credentials: Credentials,
     incoming: mpsc::UnboundedReceiver<Result<Incoming, Status>>,
     started: bool,
 }
@@ -149,11 +151,12 @@ fn open(m: &Rc<Member>, conn: &Conn, stream: u32, headers: &Headers) -> ActiveCa
     let path = header(headers, ":path").unwrap_or_default().to_owned();
     let timeout = header(headers, "grpc-timeout").and_then(decode_timeout);
     let requires_leader = header(headers, "hasleader") == Some("true");
-    let token = header(headers, "token").map(|t| t.trim_start_matches("Bearer ").to_owned());
+    let token = header(headers, "token").or(header(headers, "authorization")).map(str::to_owned);
+    let credentials = Credentials { token, common_name: None };
     let (m, conn) = (m.clone(), conn.clone());
     let process = m.process.clone();
     let largest = u32::try_from(m.shared.config.max_message_bytes()).unwrap_or(u32::MAX);
-    let call = Call { m, conn, stream, path, requires_leader, token, incoming, started: false };
+    let call = Call { m, conn, stream, path, requires_leader, credentials, incoming, started: false };
     let task = process.spawn(run(call, timeout));
     ActiveCall { tx, messages: MessageReader::new(largest), task }
 }
@@ -187,16 +190,16 @@ async fn dispatch(call: &mut Call) -> Result<(), Status> {
     if m.is_learner() && !learner_methods.iter().any(|p| path.ends_with(p)) {
         return Err(errors::NOT_SUPPORTED_FOR_LEARNER.into());
     }
-    let caller = &m.auth_info(call.token.as_deref()).await?;
-    if path.starts_with("/etcdserverpb.Auth/") {
-        return auth::dispatch(call, caller).await;
-    }
+    // These calls validate the request first, or identify the caller again for each message.
+    let credentials = &call.credentials.clone();
     match path.as_str() {
-        "/etcdserverpb.KV/Range" => call.unary(|ctx, r| kv::range(&m, caller, ctx, r)).await,
-        "/etcdserverpb.KV/Put" => call.unary(|ctx, r| kv::put(&m, caller, ctx, r)).await,
-        "/etcdserverpb.KV/DeleteRange" => call.unary(|ctx, r| kv::delete_range(&m, caller, ctx, r)).await,
-        "/etcdserverpb.KV/Txn" => call.unary(|ctx, r| kv::txn(&m, caller, ctx, r)).await,
-        "/etcdserverpb.KV/Compact" => call.unary(|ctx, r| kv::compact(&m, caller, ctx, r)).await,
+        "/etcdserverpb.KV/Range" => call.unary(|ctx, r| kv::range(&m, credentials, ctx, r)).await,
+        "/etcdserverpb.KV/Put" => call.unary(|ctx, r| kv::put(&m, credentials, ctx, r)).await,
+        "/etcdserverpb.KV/DeleteRange" => {
+            call.unary(|ctx, r| kv::delete_range(&m, credentials, ctx, r)).await
+        }
+        "/etcdserverpb.KV/Txn" => call.unary(|ctx, r| kv::txn(&m, credentials, ctx, r)).await,
+        "/etcdserverpb.Cluster/MemberAdd" => call.unary(|_, r| cluster::member_add(&m, credentials, r)).await,
         "/etcdserverpb.Watch/Watch" => {
             let lost = leader_lost(&m, call.requires_leader);
             futures::pin_mut!(lost);
@@ -207,13 +210,24 @@ async fn dispatch(call: &mut Call) -> Result<(), Status> {
                 futures::future::Either::Right(_) => Err(errors::NO_LEADER.into()),
             }
         }
-        "/etcdserverpb.Lease/LeaseGrant" => call.unary(|ctx, r| lease::grant(&m, ctx, r)).await,
-        "/etcdserverpb.Lease/LeaseRevoke" => call.unary(|ctx, r| lease::revoke(&m, caller, ctx, r)).await,
         "/etcdserverpb.Lease/LeaseKeepAlive" => lease::keep_alive(call).await,
+        _ => dispatch_as(call, credentials, &m.auth_info(credentials).await?).await,
+    }
+}
+
+/// Serves the calls that begin by identifying the `caller`.
+async fn dispatch_as(call: &mut Call, credentials: &Credentials, caller: &AuthInfo) -> Result<(), Status> {
+    let (m, path) = (call.m.clone(), call.path.clone());
+    if path.starts_with("/etcdserverpb.Auth/") {
+        return auth::dispatch(call, caller).await;
+    }
+    match path.as_str() {
+        "/etcdserverpb.KV/Compact" => call.unary(|ctx, r| kv::compact(&m, caller, ctx, r)).await,
+        "/etcdserverpb.Lease/LeaseGrant" => call.unary(|ctx, r| lease::grant(&m, caller, ctx, r)).await,
+        "/etcdserverpb.Lease/LeaseRevoke" => call.unary(|ctx, r| lease::revoke(&m, caller, ctx, r)).await,
         "/etcdserverpb.Lease/LeaseTimeToLive" => call.unary(|_, r| lease::time_to_live(&m, caller, r)).await,
         "/etcdserverpb.Lease/LeaseLeases" => call.unary(|_, r| lease::leases(&m, caller, r)).await,
         "/etcdserverpb.Cluster/MemberList" => call.unary(|_, r| cluster::member_list(&m, caller, r)).await,
-        "/etcdserverpb.Cluster/MemberAdd" => call.unary(|_, r| cluster::member_add(&m, caller, r)).await,
         "/etcdserverpb.Cluster/MemberRemove" => {
             call.unary(|_, r| cluster::member_remove(&m, caller, r)).await
         }
@@ -221,7 +235,7 @@ async fn dispatch(call: &mut Call) -> Result<(), Status> {
             call.unary(|_, r| cluster::member_update(&m, caller, r)).await
         }
         "/etcdserverpb.Cluster/MemberPromote" => {
-            call.unary(|_, r| cluster::member_promote(&m, caller, r)).await
+            call.unary(|_, r| cluster::member_promote(&m, credentials, caller, r)).await
         }
         "/etcdserverpb.Maintenance/Status" => call.unary(|_, r| maintenance::status(&m, caller, r)).await,
         "/etcdserverpb.Maintenance/Alarm" => call.unary(|_, r| maintenance::alarm(&m, caller, r)).await,

@@ -68,7 +68,7 @@ pub(super) async fn serve(call: &mut Call) -> Result<(), Status> {
             Next::Request(Some((req, ctx))) => {
                 watch_trace = ctx.map(|ctx| ctx.trace.0);
                 let span = create_stage(call, &req, ctx).await;
-                if let Some(rejection) = authorize(call, &req).await? {
+                if let Some(rejection) = authorize(call, &req).await {
                     let message = rejection.cancel_reason.clone();
                     span.inspect(|span| span.record(|| Attribute::WatchFailed { code: 0, message }));
                     call.send(&rejection, None);
@@ -93,23 +93,20 @@ enum Next {
 }
 
 /// Authorizes a create request. Returns the cancellation to send if access is denied.
-async fn authorize(call: &Call, req: &WatchRequest) -> Result<Option<WatchResponse>, Status> {
+async fn authorize(call: &Call, req: &WatchRequest) -> Option<WatchResponse> {
     let m = &call.m;
-    let Some(RequestUnion::CreateRequest(r)) = &req.request_union else { return Ok(None) };
-    if !m.auth.borrow().enabled() {
-        return Ok(None);
-    }
-    let caller = m.auth_info(call.token.as_deref()).await?;
+    let Some(RequestUnion::CreateRequest(r)) = &req.request_union else { return None };
+    let caller = m.auth_info(&call.credentials).await;
     let key: &[u8] = if r.key.is_empty() { &[0] } else { &r.key };
-    let checked = m.auth.borrow().may_read(&caller, key, &r.range_end);
-    Ok(checked.err().map(|s| WatchResponse {
+    let checked = caller.and_then(|caller| m.auth.borrow().may_read(&caller, key, &r.range_end));
+    checked.err().map(|s| WatchResponse {
         header: Some(m.header(0)),
         watch_id: mvcc::INVALID_WATCH_ID,
         canceled: true,
         created: true,
         cancel_reason: s.to_string(),
         ..WatchResponse::default()
-    }))
+    })
 }
 
 /// Enters the watch stage of a traced create request.
