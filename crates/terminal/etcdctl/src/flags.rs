@@ -156,6 +156,22 @@ impl Flags {
         self.parsed.get(name).unwrap_or_else(default)
     }
 
+    /// Reports whether a flag was omitted or given its default value.
+    pub(crate) fn is_default(&self, name: &str) -> bool {
+        self.defaults.iter().any(|(flag, default)| *flag == name && default == self.get(name))
+    }
+
+    /// Returns the items of every `--endpoints`.
+    pub(crate) fn endpoints(&self) -> Vec<String> {
+        let lists = if self.was_given("endpoints") {
+            self.parsed.all("endpoints")
+        } else {
+            vec![self.get("endpoints")]
+        };
+        let items = lists.into_iter().filter(|list| !list.is_empty()).flat_map(|list| list.split(','));
+        items.map(|item| item.trim().to_owned()).collect()
+    }
+
     pub(crate) fn on(&self, name: &str) -> bool {
         parse_bool(self.get(name)) == Ok(true)
     }

@@ -8,6 +8,7 @@ mod connect;
 mod flags;
 pub mod log;
 pub mod printer;
+mod settings;
 mod usage;
 
 use cmd::Command;
@@ -178,17 +179,24 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> RunResult {
         cmd.err(log::line(&cmd, "fatal", "flags/flag.go:86", text, &more)).await?;
         return Ok(GENERIC);
     }
-    if flags.get("endpoints").is_empty() {
+    let warnings = settings::warnings(name, &flags);
+    if !warnings.is_empty() {
+        cmd.err(warnings).await?;
+    }
+    if !flags.get("discovery-srv").is_empty() {
+        return Ok(GENERIC); // --endpoints could be another cluster than the intended one
+    }
+    let endpoints = flags.endpoints();
+    if endpoints.is_empty() {
         return Err(ExitError(CONNECTION, "etcdclient: no available endpoints".to_owned()));
     }
     if Format::parse(flags.get("write-out")).is_none() {
         return Err(ExitError(UNSUPPORTED, "unsupported output format".to_owned()));
     }
     if flags.on("debug") {
-        cmd.err(flags.as_environment()).await?;
+        cmd.err(flags.as_environment() + "not modelled here: gRPC's debug log\n").await?;
     }
-    let endpoints: Vec<String> = flags.get("endpoints").split(',').map(|e| e.trim().to_owned()).collect();
-    let user = cmd::auth::credentials(&cmd, &flags).await?;
+    let user = cmd::auth::credentials(&cmd, flags.get("user"), flags.get("password"), "Password: ").await?;
     let connector = Connector::new(&cmd, &flags, user)?;
     let mut client = connector.connect(&cmd, &log, log::LIBRARY, endpoints).await?;
     if !matches!(

@@ -307,12 +307,13 @@ async fn role_get(call: &Call, role: &str) -> RunResult {
     show(call, &r, r.header.as_ref(), json, Some(fields), simple).await
 }
 
-/// Returns the credentials from `--user` and `--password`, prompting for a missing password.
+/// Returns the credentials from the values of `--user` and `--password`, showing `prompt` for a missing password.
 pub(crate) async fn credentials(
     cmd: &shell::Cmd,
-    flags: &crate::flags::Flags,
+    user: &str,
+    password: &str,
+    prompt: &'static str,
 ) -> Result<Option<(String, String)>, ExitError> {
-    let (user, password) = (flags.get("user"), flags.get("password"));
     if user.is_empty() {
         return Ok(None);
     }
@@ -322,7 +323,7 @@ pub(crate) async fn credentials(
     if let Some((name, password)) = user.split_once(':') {
         return Ok(Some((name.to_owned(), password.to_owned())));
     }
-    cmd.out("Password: ").await?;
+    cmd.out(prompt).await?;
     let line = cmd.io.stdin.line().await.unwrap_or_default();
     cmd.out("\n").await?;
     Ok(Some((user.to_owned(), String::from_utf8_lossy(&line).into_owned())))

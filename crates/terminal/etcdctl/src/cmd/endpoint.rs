@@ -21,7 +21,7 @@ pub(super) async fn endpoints(
         })?;
         r.members.into_iter().flat_map(|m| m.client_urls).collect()
     } else {
-        call.flags.get("endpoints").split(',').map(str::to_owned).collect()
+        call.flags.endpoints()
     };
     let timeout = call.flags.duration("command-timeout");
     let mut out = Vec::new();

@@ -35,10 +35,8 @@ pub(crate) async fn make(call: &Call) -> RunResult {
         let text = "`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one";
         return Err(ExitError(BAD_ARGS, text.to_owned()));
     }
-    let user = call.flags.get("dest-user");
-    let password = call.flags.get("dest-password");
-    let user = user.split_once(':').filter(|_| password.is_empty()).unwrap_or((user, password));
-    let user = (!user.0.is_empty()).then(|| (user.0.to_owned(), user.1.to_owned()));
+    let (user, password) = (call.flags.get("dest-user"), call.flags.get("dest-password"));
+    let user = super::auth::credentials(&call.cmd, user, password, "Destination Password: ").await?;
     let connector = Connector::with_prefix(&call.cmd, &call.flags, "dest-", user)?;
     let start = call.flags.int("rev") - 1;
     let mirror = Mirror {

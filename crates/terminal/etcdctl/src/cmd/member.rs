@@ -119,12 +119,8 @@ pub(crate) async fn list(call: &Call) -> RunResult {
     let linearizable = match call.flags.get("consistency") {
         "l" => true,
         "s" => false,
-        other => {
-            return Err(ExitError(
-                UNSUPPORTED,
-                format!("unknown consistency flag {}", quote_bytes(other.as_bytes())),
-            ));
-        }
+        // Upstream's message shows the default of `get --consistency` instead of the invalid value.
+        _ => return Err(ExitError(UNSUPPORTED, "unknown consistency flag \"l\"".to_owned())),
     };
     let r = call.client.member_list(call.ctx, MemberListRequest { linearizable }).await?;
     if call.format() == Format::Protobuf {

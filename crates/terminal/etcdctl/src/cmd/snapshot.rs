@@ -4,18 +4,27 @@ use crate::log::COMMAND;
 use crate::{BAD_ARGS, Call, ExitError, INTERRUPTED, RunResult, error_text, printer};
 use apimachinery::json::Json;
 
+/// Saves a snapshot. Unlike other commands, it waits indefinitely unless `--command-timeout` is given.
 pub(crate) async fn save(call: &Call) -> RunResult {
+    if !call.flags.was_given("command-timeout") {
+        return download(call).await;
+    }
+    let result = call.cmd.sim().timeout(call.flags.duration("command-timeout"), download(call)).await;
+    result.unwrap_or_else(|_| Err(ExitError(INTERRUPTED, error_text(&etcd_client::deadline_exceeded()))))
+}
+
+async fn download(call: &Call) -> RunResult {
     let [file] = call.args() else {
         return Err(ExitError(BAD_ARGS, "snapshot save expects one argument <filename>".to_owned()));
     };
-    let endpoints = call.flags.get("endpoints");
-    if endpoints.contains(',') {
+    let endpoints = call.flags.endpoints();
+    let [endpoint] = endpoints.as_slice() else {
         let text = format!(
             "snapshot must be requested to one selected node, not multiple [{}]",
-            endpoints.replace(',', " ")
+            endpoints.join(" ")
         );
         return Err(ExitError(INTERRUPTED, text));
-    }
+    };
     let failed = |s: wire::rpc::Status| ExitError(INTERRUPTED, error_text(&s));
     let start = call.cmd.sim().now();
     let log_info = |logger: &str, caller: &str, message: &str, more: &[(&str, Json)]| {
@@ -25,7 +34,7 @@ pub(crate) async fn save(call: &Call) -> RunResult {
     log_info("", "snapshot/v3_snapshot.go:83", "created temporary db file", &[("path", part)]);
     let stream = call.client.snapshot(call.ctx).await.map_err(failed)?;
     log_info(COMMAND, "v3@v3.6.14/maintenance.go:236", "opened snapshot stream; downloading", &[]);
-    let endpoint = ("endpoint", Json::from(endpoints));
+    let endpoint = ("endpoint", Json::from(endpoint));
     log_info("", "snapshot/v3_snapshot.go:96", "fetching snapshot", core::slice::from_ref(&endpoint));
     let (mut all, mut version) = (Vec::new(), String::new());
     while let Some(r) = stream.recv().await.map_err(failed)? {
