@@ -27,7 +27,7 @@ type Script struct {
 
 var keys = map[string]string{
 	"world": "", "members": "1", "nodes": "0", "controllers": "off",
-	"apiserver-flags": "", "etcd-flags": "", "encryption-config": "",
+	"apiserver-flags": "", "etcd-flags": "", "encryption-config": "", "certificates": "off",
 }
 
 // Get returns the value of a directive, or its default.

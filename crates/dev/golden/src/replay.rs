@@ -224,6 +224,14 @@ pub(crate) fn start(config: Config) -> Result<Runner, String> {
 /// Replays a script in a newly started cluster.
 pub(crate) fn replay(runner: &Runner, script: &Script, rules: &Rules) -> Replay {
     let mut replay = Replay { commands: script.steps.len(), ..Replay::default() };
+    if script.get("certificates") == "on" {
+        for (name, text) in tls::fixtures::FILES {
+            runner
+                .world
+                .write_file(&format!("pki/{name}"), text.as_bytes())
+                .expect("the home directory is empty");
+        }
+    }
     let world = script.get("world");
     let (mut was, mut is) = (rules.begin(world), rules.begin(world));
     for step in &script.steps {

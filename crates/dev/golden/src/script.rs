@@ -24,7 +24,7 @@ pub struct Script {
     pub steps: Vec<Step>,
 }
 
-const DIRECTIVES: [(&str, &str); 7] = [
+const DIRECTIVES: [(&str, &str); 8] = [
     ("world", ""),
     ("members", "1"),
     ("nodes", "0"),
@@ -32,6 +32,7 @@ const DIRECTIVES: [(&str, &str); 7] = [
     ("apiserver-flags", ""),
     ("etcd-flags", ""),
     ("encryption-config", ""),
+    ("certificates", "off"),
 ];
 
 impl Script {

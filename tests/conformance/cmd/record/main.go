@@ -150,6 +150,16 @@ func spawn(file, g string) (string, error) {
 	if err := os.WriteFile(filepath.Join(work, "masks.json"), rules, 0o644); err != nil {
 		return "", err
 	}
+	s, err := script.Load(file)
+	if err != nil {
+		return "", err
+	}
+	if s.Get("certificates") == "on" {
+		fixtures := os.DirFS(filepath.Join(g, "..", "..", "crates", "base", "tls", "data"))
+		if err := os.CopyFS(filepath.Join(work, "root", "pki"), fixtures); err != nil {
+			return "", err
+		}
+	}
 	out, err := c.CombinedOutput()
 	if err != nil {
 		return string(out), err
