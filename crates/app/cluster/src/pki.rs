@@ -56,8 +56,10 @@ pub fn install(fs: &Fs) -> Result<(), String> {
 }
 
 /// Replaces the outdated fixtures among a saved cluster's files, including the copies that the user made.
-pub(crate) fn migrate(mut files: Vec<(String, Bytes)>) -> Vec<(String, Bytes)> {
-    for (_, content) in files.iter_mut().filter(|(_, content)| content.starts_with(b"-----BEGIN ")) {
+pub(crate) fn migrate(mut files: Vec<(String, Vec<Bytes>)>) -> Vec<(String, Vec<Bytes>)> {
+    for content in
+        files.iter_mut().flat_map(|(_, parts)| parts).filter(|content| content.starts_with(b"-----BEGIN "))
+    {
         let digest = Sha256::digest(&content);
         let outdated = OUTDATED.iter().find(|(prefix, _)| digest.starts_with(&prefix.to_be_bytes()));
         if let Some(current) = outdated.and_then(|(_, name)| tls::fixtures::file(name)) {

@@ -26,8 +26,8 @@ pub struct SavedCluster {
     pub now: sim::Time,
     /// Disks by process, with their files.
     pub disks: Vec<(String, Vec<FileParts>)>,
-    /// The terminals' files, by absolute path.
-    pub files: Vec<(String, Bytes)>,
+    /// The terminals' files, by absolute path. They include the data directories of mounted disks.
+    pub files: Vec<FileParts>,
 }
 
 /// An error reading a saved cluster.
@@ -64,7 +64,7 @@ impl SavedCluster {
             .into_iter()
             .flat_map(|(p, files)| files.into_iter().map(move |(f, d)| (format!("disk/{p}/{f}"), d)));
         let files: Vec<FileParts> =
-            disks.chain(self.files.into_iter().map(|(f, d)| (format!("files{f}"), vec![d]))).collect();
+            disks.chain(self.files.into_iter().map(|(f, d)| (format!("files{f}"), d))).collect();
         let head = Header { config: self.config, now_nanos: self.now.0, files: files.len() as u32 };
         let head = serde_json::to_vec(&head).expect("plain data is always JSON");
         let mut out: Vec<Bytes> =
@@ -116,7 +116,7 @@ impl SavedCluster {
                     None => saved.disks.push((process.to_owned(), vec![(file.to_owned(), vec![data])])),
                 }
             } else if let Some(path) = name.strip_prefix("files") {
-                saved.files.push((path.to_owned(), data));
+                saved.files.push((path.to_owned(), vec![data]));
             } else {
                 return Err(LoadError::Corrupt("a file name is invalid"));
             }

@@ -329,7 +329,10 @@ impl World {
     pub fn save(&self) -> SavedCluster {
         let names = (0..self.etcd.len()).map(|i| self.etcd.process(i).name().to_owned());
         let names = names.chain(self.kms_plugin().map(|plugin| plugin.process().name().to_owned()));
-        let disks = names.map(|n| (n.clone(), self.sim.disk(&n).export())).collect();
+        let disks = names
+            .filter(|n| !self.fs.is_mounted(n))
+            .map(|n| (n.clone(), self.sim.disk(&n).export()))
+            .collect();
         SavedCluster { config: self.config.clone(), now: self.sim.now(), disks, files: self.fs.export() }
     }
 }

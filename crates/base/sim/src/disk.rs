@@ -17,7 +17,20 @@ use std::rc::Rc;
 pub(crate) struct DiskState {
     files: BTreeMap<String, File>,
     changes: u64,
+    observer: Option<DiskObserver>,
 }
+
+/// A change to the set of files on a disk.
+#[derive(Clone, Copy)]
+pub enum DiskEvent<'a> {
+    /// A file was created.
+    Created,
+    /// This file is about to be removed, and can still be read.
+    Removing(&'a str),
+}
+
+/// Receives the events of a disk.
+pub type DiskObserver = Rc<dyn Fn(&Disk, DiskEvent)>;
 
 #[derive(Clone, Default)]
 struct File {
@@ -68,8 +81,31 @@ impl Disk {
     }
 
     fn change<T>(&self, f: impl FnOnce(&mut DiskState) -> T) -> T {
-        self.state.borrow_mut().changes += 1;
-        self.with(f)
+        let (result, created) = self.with(|d| {
+            let files = d.files.len();
+            d.changes += 1;
+            (f(d), d.files.len() > files)
+        });
+        if created {
+            self.notify(DiskEvent::Created);
+        }
+        result
+    }
+
+    fn notify(&self, event: DiskEvent) {
+        if let Some(observer) = self.with(|d| d.observer.clone()) {
+            observer(self, event);
+        }
+    }
+
+    /// Sets or removes the disk's observer.
+    pub fn observe(&self, observer: Option<DiskObserver>) {
+        self.with(|d| d.observer = observer);
+    }
+
+    /// Returns the name of the process that owns the disk.
+    pub fn name(&self) -> &str {
+        &self.name
     }
 
     /// Appends `data` to `file`, creating it if necessary. The data is durable only after [`Disk::fsync`].
@@ -139,6 +175,7 @@ impl Disk {
 
     /// Removes `file`.
     pub fn remove(&self, file: &str) {
+        self.notify(DiskEvent::Removing(file));
         self.change(|d| d.files.remove(file));
     }
 
@@ -168,6 +205,11 @@ impl Disk {
                 }
             }
         });
+    }
+
+    /// Returns the contents of `file` without copying them. A missing file is empty.
+    pub fn parts(&self, file: &str) -> Vec<Bytes> {
+        self.with(|d| d.files.get(file).map(|f| f.parts.clone()).unwrap_or_default())
     }
 
     /// Returns all files, including unsynced data, without copying their contents.

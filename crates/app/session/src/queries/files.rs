@@ -3,11 +3,10 @@
 use protocol::query::FileEntry;
 
 pub fn list(fs: &shell::Fs, dir: &str) -> Vec<FileEntry> {
-    let below = if dir == "/" { "/".to_owned() } else { format!("{dir}/") };
-    let entry = |(p, d): (String, bytes::Bytes)| {
-        let path = p.trim_end_matches('/');
-        let name = path.strip_prefix(&below).filter(|name| !name.is_empty() && !name.contains('/'));
-        name.map(|_| FileEntry { path: path.to_owned(), dir: p.ends_with('/'), size: d.len() as u32 })
+    let entry = |name: String| {
+        let path = shell::Fs::resolve(dir, &name);
+        let stat = fs.stat(&path).ok()?;
+        Some(FileEntry { path, dir: stat.dir, size: if stat.dir { 0 } else { stat.size as u32 } })
     };
-    fs.export().into_iter().filter_map(entry).collect()
+    fs.list(dir).unwrap_or_default().into_iter().filter_map(entry).collect()
 }

@@ -3,8 +3,11 @@
 //! Paths must be absolute and normalized; see [`Fs::resolve`]. Change counters let other components notice
 //! changes, such as an edit of the API server's static Pod manifest.
 
+mod mount;
+
 use bytes::Bytes;
 use core::task::{Poll, Waker};
+use mount::{Content, Inode, Mount};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -46,7 +49,7 @@ enum Node {
         mtime: i64,
     },
     File {
-        data: Rc<RefCell<Vec<u8>>>,
+        data: Inode,
         mtime: i64,
         mode: u16,
     },
@@ -55,6 +58,8 @@ enum Node {
 #[derive(Default)]
 struct Tree {
     nodes: BTreeMap<String, Node>,
+    /// The mounted disks, by name.
+    mounts: BTreeMap<String, Mount>,
     /// Whether a symbolic link was ever created.
     links: bool,
     changes: u64,
@@ -213,7 +218,7 @@ impl Fs {
                 Ok(Stat { link: false, dir: true, size: 4096, mtime: *mtime, mode: 0o755 })
             }
             Some(Node::File { data, mtime, mode }) => {
-                let size = data.borrow().len() as u64;
+                let size = data.borrow().len();
                 Ok(Stat { link: false, dir: false, size, mtime: *mtime, mode: *mode })
             }
             _ => Err(self.missing(path)),
@@ -247,7 +252,7 @@ impl Fs {
             return Ok(Bytes::new());
         }
         match self.0.borrow().nodes.get(path) {
-            Some(Node::File { data, .. }) => Ok(Bytes::copy_from_slice(&data.borrow())),
+            Some(Node::File { data, .. }) => Ok(data.borrow().read()),
             Some(Node::Dir { .. }) => Err(FsError::IsDirectory),
             _ => Err(self.missing(path)),
         }
@@ -270,11 +275,11 @@ impl Fs {
             let clock = t.clock;
             match t.nodes.get_mut(path) {
                 Some(Node::File { data, mtime, .. }) => {
-                    *data.borrow_mut() = content.to_vec();
+                    data.borrow_mut().write(content);
                     *mtime = clock;
                 }
                 _ => {
-                    let data = Rc::new(RefCell::new(content.to_vec()));
+                    let data = Rc::new(RefCell::new(Content::Memory(content.to_vec())));
                     t.nodes.insert(path.to_owned(), Node::File { data, mtime: clock, mode: 0o644 });
                 }
             }
@@ -296,7 +301,7 @@ impl Fs {
             let mut t = self.0.borrow_mut();
             let clock = t.clock;
             if let Some(Node::File { data, mtime, .. }) = t.nodes.get_mut(path) {
-                data.borrow_mut().extend_from_slice(content);
+                data.borrow_mut().append(content);
                 *mtime = clock;
             }
         }
@@ -344,6 +349,7 @@ impl Fs {
         }
         let mut t = self.0.borrow_mut();
         t.nodes.remove(path);
+        t.mounts.values_mut().for_each(|mount| mount.directories.retain(|_, p| p != path));
         drop(t);
         self.record_change();
         Ok(())
@@ -358,6 +364,9 @@ impl Fs {
         let below = format!("{path}/");
         let mut t = self.0.borrow_mut();
         t.nodes.retain(|p, _| *p != *path && !p.starts_with(&below));
+        for mount in t.mounts.values_mut() {
+            mount.directories.retain(|_, p| p != path && !p.starts_with(&below));
+        }
         drop(t);
         self.record_change();
         Ok(())
@@ -379,6 +388,11 @@ impl Fs {
         for p in moved {
             if let Some(n) = t.nodes.remove(&p) {
                 t.nodes.insert(format!("{to}{}", &p[from.len()..]), n);
+            }
+        }
+        for p in t.mounts.values_mut().flat_map(|mount| mount.directories.values_mut()) {
+            if p == from || p.starts_with(&below) {
+                p.replace_range(..from.len(), to);
             }
         }
         drop(t);
@@ -446,21 +460,22 @@ impl Fs {
         .await;
     }
 
-    /// Returns all entries for saving. Directory names end with `/`; link names end with `//` and hold their
+    /// Returns all entries for saving, as slices. Directory names end with `/`; link names end with `//` and hold their
     /// target.
-    pub fn export(&self) -> Vec<(String, Bytes)> {
+    pub fn export(&self) -> Vec<(String, Vec<Bytes>)> {
         let entry = |(p, n): (&String, &Node)| match n {
-            Node::Dir { .. } => (format!("{}/", p.trim_end_matches('/')), Bytes::new()),
-            Node::Link { to, .. } => (format!("{p}//"), Bytes::copy_from_slice(to.as_bytes())),
-            Node::File { data, .. } => (p.clone(), Bytes::copy_from_slice(&data.borrow())),
+            Node::Dir { .. } => (format!("{}/", p.trim_end_matches('/')), Vec::new()),
+            Node::Link { to, .. } => (format!("{p}//"), vec![Bytes::copy_from_slice(to.as_bytes())]),
+            Node::File { data, .. } => (p.clone(), data.borrow().parts()),
         };
         self.0.borrow().nodes.iter().map(entry).collect()
     }
 
     /// Replaces the contents with exported entries, skipping invalid ones.
-    pub fn import(&self, saved: Vec<(String, Bytes)>) {
+    pub fn import(&self, saved: Vec<(String, Vec<Bytes>)>) {
         self.0.borrow_mut().nodes.retain(|p, _| p == "/");
-        for (p, data) in saved {
+        for (p, parts) in saved {
+            let data = parts.concat();
             let clean = Fs::resolve("/", &p);
             let _ = if p.len() > 2 && p.ends_with("//") {
                 self.link(&String::from_utf8_lossy(&data), &clean)
