@@ -13,6 +13,7 @@
 mod apiserver_instance;
 mod apiserver_supervisor;
 mod commands;
+pub mod etcd_launch;
 mod hosts;
 mod pki;
 mod save;

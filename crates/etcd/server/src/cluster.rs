@@ -1,142 +1,153 @@
-//! Starts, inspects and injects faults into a cluster on the simulated network.
+//! Starts, inspects and injects faults into members on the simulated network.
 //!
-//! Members are named m1, m2, … and addressed by index from 0. As in etcd's Procfile, their client ports are
-//! 2379, 22379, 32379, … and their peer ports are 2380, 22380, 32380, ….
+//! A [`Cluster`] is a row of slots, addressed by index from 0. A slot is a process with its disk and log. Each start
+//! brings its own [`MemberConfig`], so which cluster a member belongs to is decided by its flags and its disk.
 
-use crate::member::{EntryView, LogLine, Member, MemberStatus, Peer, Shared};
+use crate::initial_cluster::InitialCluster;
+use crate::member::{EntryView, LogLine, Member, MemberStatus, Shared, Slot};
 use crate::metrics::MetricsSample;
 use crate::wal::Wal;
-use crate::{ClusterConfig, api, id};
-use bytes::Bytes;
+use crate::{ClusterConfig, ExitReason, MemberConfig, api, id};
 use etcd_client::Client;
 use sim::{Process, Sim};
 use std::rc::Rc;
 use wire::raftpb::HardState;
 
-/// Returns the name, client URL and peer URL of member `index`.
-fn member_address(index: u32) -> (String, String, String) {
-    let url = |port: &str| match index {
-        0 => format!("http://127.0.0.1:{port}"),
-        i => format!("http://127.0.0.1:{}{port}", i + 1),
-    };
-    (format!("m{}", index + 1), url("2379"), url("2380"))
-}
-
-/// No running member knows the peer URL given to [`Cluster::join`].
-#[derive(Debug, PartialEq, Eq, thiserror::Error)]
-#[error("error validating peerURLs: member count is unequal")]
-pub struct UnknownPeerUrl;
-
-/// A handle to a running cluster. Clones refer to the same cluster.
+/// A handle to a group of members. Clones refer to the same group.
 #[derive(Clone)]
 pub struct Cluster {
     shared: Rc<Shared>,
 }
 
 impl Cluster {
-    /// Starts each member from its disk. Members with empty disks bootstrap a new cluster.
+    /// Creates a cluster without slots.
+    pub fn new(sim: &Sim) -> Cluster {
+        Cluster { shared: Rc::new(Shared::new(sim)) }
+    }
+
+    /// Starts the members m1, m2, … from their disks. Members with empty disks bootstrap a new cluster.
     ///
     /// # Panics
-    /// If `config.members` is not between 1 and 9.
+    /// If `config.members` is not between 1 and 9, or `config.args` is invalid.
     pub fn start(sim: &Sim, config: ClusterConfig) -> Cluster {
         assert!((1..=9).contains(&config.members), "a cluster has 1 to 9 members");
-        let peer = |i| {
-            let (name, client_url, peer_url) = member_address(i);
-            let id = id::member_id(core::slice::from_ref(&peer_url), &config.token);
-            Rc::new(Peer::new(sim.process(&name), id, client_url, peer_url, false))
-        };
-        Cluster::with_peers(sim, &config, (0..config.members).map(peer).collect())
-    }
-
-    /// Starts a single-member cluster in the process `process_name`.
-    pub(crate) fn standalone(
-        sim: &Sim,
-        process_name: &str,
-        name: &str,
-        client_url: String,
-        peer_url: String,
-    ) -> Cluster {
-        let config = ClusterConfig { members: 1, ..ClusterConfig::default() };
-        let id = id::member_id(core::slice::from_ref(&peer_url), &config.token);
-        let mut peer = Peer::new(sim.process(process_name), id, client_url, peer_url, false);
-        peer.name = name.to_owned();
-        Cluster::with_peers(sim, &config, vec![Rc::new(peer)])
-    }
-
-    fn with_peers(sim: &Sim, config: &ClusterConfig, peers: Vec<Rc<Peer>>) -> Cluster {
-        let cluster = Cluster { shared: Rc::new(Shared::new(sim, config.clone(), peers)) };
-        (0..cluster.len()).for_each(|index| cluster.start_member(index));
+        let cluster = Cluster::new(sim);
+        for i in 0..config.members {
+            let member = config.member(i).expect("validated flags");
+            cluster.start_member(cluster.push_slot(&member.name), member);
+        }
         cluster
     }
 
-    /// Opens a member's ports, loads its disk and serves requests. The process exits if the disk is unreadable.
-    fn start_member(&self, index: usize) {
-        let shared = self.shared.clone();
-        let ports = api::listen(&shared, index);
+    /// Adds a slot with the process and disk `name`, and returns its index. Nothing runs in it yet.
+    pub fn add_slot(&self, name: &str) -> usize {
+        let index = self.push_slot(name);
+        self.process(index).stop();
+        index
+    }
+
+    fn push_slot(&self, name: &str) -> usize {
+        self.shared.slots.borrow_mut().push(Rc::new(Slot::new(self.shared.sim.process(name))));
+        self.len() - 1
+    }
+
+    /// Starts a member from the disk of slot `index`, after stopping the one that runs there. If it cannot start, the
+    /// process exits now or later, and [`Cluster::exit_reason`] says why.
+    pub fn start_member(&self, index: usize, config: impl Into<Rc<MemberConfig>>) {
+        let (shared, slot, config) = (self.shared.clone(), self.shared.slot(index), config.into());
+        if slot.config.replace(Some(config.clone())).is_some() {
+            slot.stop();
+        }
+        slot.exit_reason.take();
+        slot.process.restart();
+        // Views need the IDs before the member has read its WAL.
+        if slot.ids.get().node_id == 0
+            && config.flags.get("initial-cluster-state") == "new"
+            && let Ok(cluster) = InitialCluster::parse(&config.initial_cluster, &config.name)
+        {
+            slot.ids.set(id::of_new_cluster(
+                &cluster.members(config.flags.get("initial-cluster-token")),
+                &config.name,
+            ));
+        }
+        for (flag, value) in &config.not_modelled {
+            slot.log("warn", format!("not modelled here: --{flag}={value}"), Vec::new());
+        }
+        let listeners = match api::listen(&slot.process, &config) {
+            Ok(listeners) => listeners,
+            Err(reason) => return slot.exit(reason),
+        };
         self.process(index).spawn(async move {
-            match Member::load(&shared, index).await {
+            match Member::load(&shared, &slot, config).await {
                 Ok((member, wal)) => {
                     member.run(wal);
-                    api::serve(&member, ports);
+                    api::serve(&member, listeners);
                 }
-                Err(e) => {
-                    shared.log(index, "fatal", e.to_string());
-                    shared.peer(index).process.crash();
-                }
+                Err(reason) => slot.exit(reason),
             }
         });
     }
 
-    /// Starts a member that was registered with `member add`, and returns its index. It catches up from the
-    /// leader's log or a snapshot.
-    pub fn join(&self, peer_url: &str) -> Result<usize, UnknownPeerUrl> {
-        let index = self.len();
-        let known = self.shared.peers().iter().find_map(|p| {
-            let m = p.running.borrow().clone()?;
-            let members = m.membership.borrow();
-            members.members.values().find(|i| i.peer_urls.iter().any(|u| u == peer_url)).map(|i| i.id)
-        });
-        let id = known.ok_or(UnknownPeerUrl)?;
-        let (name, client_url, _) = member_address(u32::try_from(index).unwrap_or(u32::MAX));
-        let peer = Peer::new(self.shared.sim.process(&name), id, client_url, peer_url.to_owned(), true);
-        self.shared.peers.borrow_mut().push(Rc::new(peer));
-        self.start_member(index);
-        Ok(index)
+    /// Stops slot `index` for a `reason` that arose outside the member, such as an invalid command line.
+    pub fn fail(&self, index: usize, reason: ExitReason) {
+        self.shared.slot(index).exit(reason);
     }
 
-    /// Returns the number of members, including stopped and removed ones.
+    /// Returns why a member exited by itself. `None` while it runs, and after [`Cluster::stop`] or [`Cluster::crash`].
+    pub fn exit_reason(&self, index: usize) -> Option<ExitReason> {
+        self.shared.slot(index).exit_reason.borrow().clone()
+    }
+
+    /// Waits until [`Cluster::exit_reason`] has a value, and returns it.
+    pub async fn exited(&self, index: usize) -> ExitReason {
+        let slot = self.shared.slot(index);
+        loop {
+            if let Some(reason) = self.exit_reason(index) {
+                return reason;
+            }
+            slot.exited.changed_since(slot.exited.count()).await;
+        }
+    }
+
+    /// Passes each later line of a slot's log to `sink`, unless `--log-level` suppresses it.
+    pub fn on_log(&self, index: usize, sink: impl Fn(&LogLine) + 'static) {
+        self.shared.slot(index).sink.replace(Some(Box::new(sink)));
+    }
+
+    /// Returns the number of slots, including those of stopped and removed members.
     pub fn len(&self) -> usize {
-        self.shared.peers.borrow().len()
+        self.shared.slots.borrow().len()
     }
 
-    /// Always returns false.
+    /// Returns whether there are no slots.
     pub fn is_empty(&self) -> bool {
-        self.shared.peers.borrow().is_empty()
+        self.len() == 0
     }
 
-    /// Returns the cluster ID.
-    pub fn id(&self) -> u64 {
-        self.shared.cluster_id
+    /// Returns the ID of the cluster that the last member in slot `index` belonged to, or 0.
+    pub fn cluster_id(&self, index: usize) -> u64 {
+        self.shared.slot(index).ids.get().cluster_id
     }
 
-    /// Returns the ID of member `index`.
+    /// Returns the ID of the last member in slot `index`, or 0.
     pub fn member_id(&self, index: usize) -> u64 {
-        self.shared.peer(index).id
+        self.shared.slot(index).ids.get().node_id
     }
 
     /// Returns the process of member `index`.
     pub fn process(&self, index: usize) -> Process {
-        self.shared.peer(index).process.clone()
+        self.shared.slot(index).process.clone()
     }
 
-    /// Returns the configuration that the cluster was started with.
-    pub fn config(&self) -> &ClusterConfig {
-        &self.shared.config
+    /// Returns the configuration that a slot was last started with.
+    pub fn config(&self, index: usize) -> Option<Rc<MemberConfig>> {
+        self.shared.slot(index).config.borrow().clone()
     }
 
-    /// Returns the client URLs of all members.
+    /// Returns the first advertised client URL of each slot. It is empty for a slot that was never started.
     pub fn client_urls(&self) -> Vec<String> {
-        self.shared.peers().iter().map(|p| p.client_url.clone()).collect()
+        let url = |index| self.config(index)?.advertise_client_urls.first().cloned();
+        (0..self.len()).map(|index| url(index).unwrap_or_default()).collect()
     }
 
     /// Creates a client in `process` that connects to all members.
@@ -159,27 +170,20 @@ impl Cluster {
 
     /// Kills a member. Its unsynced writes are lost or torn.
     pub fn crash(&self, index: usize) {
-        let peer = self.shared.peer(index);
-        peer.process.crash();
-        peer.running.take();
+        let slot = self.shared.slot(index);
+        slot.process.crash();
+        slot.running.take();
     }
 
     /// Commits a member's backend and stops it without losing writes.
     pub fn stop(&self, index: usize) {
-        let peer = self.shared.peer(index);
-        if let Some(m) = peer.running.borrow().as_ref() {
-            m.commit();
-        }
-        peer.process.stop();
-        peer.running.take();
+        self.shared.slot(index).stop();
     }
 
-    /// Restarts a member from its disk. Does nothing if it is running.
+    /// Starts a member again with its last configuration. Does nothing if it is running or was never started.
     pub fn restart(&self, index: usize) {
-        let p = self.process(index);
-        if !p.alive() {
-            p.restart();
-            self.start_member(index);
+        if let Some(config) = self.config(index).filter(|_| !self.process(index).alive()) {
+            self.start_member(index, config);
         }
     }
 
@@ -197,8 +201,8 @@ impl Cluster {
     pub fn leader(&self) -> Option<usize> {
         (0..self.len())
             .filter_map(|i| {
-                let peer = self.shared.peer(i);
-                let m = peer.running.borrow();
+                let slot = self.shared.slot(i);
+                let m = slot.running.borrow();
                 let m = m.as_ref().filter(|m| m.process.alive() && m.is_leader())?;
                 let term = m.node.borrow().status().hard_state.term;
                 Some((term, i))
@@ -210,7 +214,7 @@ impl Cluster {
     /// Starts a leadership transfer to member `to`. Returns false if there is no leader.
     pub fn transfer_leader(&self, to: usize) -> bool {
         let Some(leader) = self.leader() else { return false };
-        let Some(m) = self.shared.peer(leader).running.borrow().clone() else { return false };
+        let Some(m) = self.shared.slot(leader).running.borrow().clone() else { return false };
         m.node.borrow_mut().transfer_leader(self.member_id(to));
         m.raft.wake.notify();
         true
@@ -218,17 +222,17 @@ impl Cluster {
 
     /// Returns a running member's status, including its last `window` log entries.
     pub fn status(&self, index: usize, window: u64) -> Option<MemberStatus> {
-        self.shared.peer(index).running.borrow().as_ref().map(|m| m.view(window))
+        self.shared.slot(index).running.borrow().as_ref().map(|m| m.view(window))
     }
 
     /// Returns an entry of a running member's Raft log, unless it has been compacted.
     pub fn log_entry(&self, index: usize, log_index: u64) -> Option<wire::raftpb::Entry> {
-        self.shared.peer(index).running.borrow().as_ref()?.log_entry(log_index)
+        self.shared.slot(index).running.borrow().as_ref()?.log_entry(log_index)
     }
 
     /// Returns a running member's applied index.
     pub fn applied(&self, index: usize) -> Option<u64> {
-        self.shared.peer(index).running.borrow().as_ref().map(|m| m.raft.applied.get())
+        self.shared.slot(index).running.borrow().as_ref().map(|m| m.raft.applied.get())
     }
 
     /// Returns [`Cluster::status`] for every member.
@@ -238,24 +242,16 @@ impl Cluster {
 
     /// Returns a member's recent log output, across restarts.
     pub fn log(&self, index: usize) -> Vec<LogLine> {
-        self.shared.peer(index).log.borrow().iter().cloned().collect()
-    }
-
-    /// Exports a running member's database as a bbolt file.
-    pub(crate) fn export_database(&self, index: usize) -> Option<Bytes> {
-        let member = self.shared.peer(index).running.borrow().clone()?;
-        member.commit();
-        let backend = member.backend.borrow();
-        Some(mvcc::bolt::write(backend.rows()))
+        self.shared.slot(index).lines.borrow().iter().cloned().collect()
     }
 
     /// Calls `f` with a member's store. Returns `None` if the member is not running.
     pub fn with_store<T>(&self, index: usize, f: impl FnOnce(&mvcc::Store) -> T) -> Option<T> {
-        self.shared.peer(index).running.borrow().as_ref().map(|m| f(&m.store.borrow()))
+        self.shared.slot(index).running.borrow().as_ref().map(|m| f(&m.store.borrow()))
     }
 
     /// Samples a running member's metrics for charts.
     pub fn sample_metrics(&self, index: usize) -> Option<MetricsSample> {
-        self.shared.peer(index).running.borrow().as_ref().map(|m| m.sample_metrics())
+        self.shared.slot(index).running.borrow().as_ref().map(|m| m.sample_metrics())
     }
 }

@@ -1,168 +1,259 @@
-//! Parses the `etcd` flags that the simulation supports (etcd `server/config`, `server/embed`).
+//! Parses etcd's command line and `ETCD_*` variables (etcd `server/etcdmain/config.go`, `pkg/flags`).
+//!
+//! `data/flags.tsv` lists every flag of etcd 3.6 with its type, its default and one of these kinds of support:
+//!
+//! | Support | Meaning |
+//! |---|---|
+//! | implemented | [`MemberConfig`](crate::MemberConfig) reads it |
+//! | irrelevant | It has no observable effect in the simulation |
+//! | not modelled | The member starts, and reports a value other than the default |
+//! | rejected | Not modelled, and the member would join the wrong cluster without it |
+//! | alias | The deprecated name of another flag |
+//!
+//! The syntax is that of Go's `flag` package: one dash is the same as two, and a boolean value needs `=`.
 
-use crate::{ClusterConfig, ConfigError, Retention};
+use crate::ConfigError;
 use core::time::Duration;
-use gocompat::time::parse_std_duration;
+use gocompat::strconv::{parse_bool, parse_int, parse_uint};
+use gocompat::time::parse_duration;
+use std::collections::BTreeMap;
 
-/// Names of all flags of etcd 3.6.
-const KNOWN: &str = "
-advertise-client-urls auth-token auth-token-ttl auto-compaction-mode auto-compaction-retention auto-tls
-backend-batch-interval backend-batch-limit backend-bbolt-freelist-type bcrypt-cost
-bootstrap-defrag-threshold-megabytes cert-file cipher-suites client-cert-allowed-hostname client-cert-auth
-client-cert-file client-crl-file client-key-file compact-hash-check-time compaction-batch-limit
-compaction-sleep-interval corrupt-check-time cors data-dir discovery discovery-cacert discovery-cert
-discovery-dial-timeout discovery-endpoints discovery-fallback discovery-insecure-skip-tls-verify
-discovery-insecure-transport discovery-keepalive-time discovery-keepalive-timeout discovery-key
-discovery-password discovery-proxy discovery-request-timeout discovery-srv discovery-srv-name discovery-token
-discovery-user distributed-tracing-address distributed-tracing-instance-id distributed-tracing-sampling-rate
-distributed-tracing-service-name downgrade-check-time election-timeout enable-distributed-tracing
-enable-grpc-gateway enable-log-rotation enable-pprof experimental-bootstrap-defrag-threshold-megabytes
-experimental-compact-hash-check-enabled experimental-compact-hash-check-time
-experimental-compaction-batch-limit experimental-compaction-sleep-interval experimental-corrupt-check-time
-experimental-distributed-tracing-address experimental-distributed-tracing-instance-id
-experimental-distributed-tracing-sampling-rate experimental-distributed-tracing-service-name
-experimental-downgrade-check-time experimental-enable-distributed-tracing experimental-enable-lease-checkpoint
-experimental-enable-lease-checkpoint-persist experimental-initial-corrupt-check experimental-memory-mlock
-experimental-peer-skip-client-san-verification experimental-snapshot-catchup-entries
-experimental-stop-grpc-service-on-defrag experimental-txn-mode-write-with-shared-buffer
-experimental-warning-apply-duration experimental-warning-unary-request-duration
-experimental-watch-progress-notify-interval feature-gates force-new-cluster grpc-keepalive-interval
-grpc-keepalive-min-time grpc-keepalive-timeout heartbeat-interval host-whitelist initial-advertise-peer-urls
-initial-cluster initial-cluster-state initial-cluster-token initial-election-tick-advance key-file
-listen-client-http-urls listen-client-urls listen-metrics-urls listen-peer-urls log-format log-level
-log-outputs log-rotation-config-json logger max-concurrent-streams max-learners max-request-bytes
-max-snapshots max-txn-ops max-wals memory-mlock metrics name peer-auto-tls peer-cert-allowed-cn
-peer-cert-allowed-hostname peer-cert-file peer-client-cert-auth peer-client-cert-file peer-client-key-file
-peer-crl-file peer-key-file peer-skip-client-san-verification peer-trusted-ca-file pre-vote
-quota-backend-bytes raft-read-timeout raft-write-timeout self-signed-cert-validity snapshot-catchup-entries
-snapshot-count socket-reuse-address socket-reuse-port strict-reconfig-check tls-max-version tls-min-version
-trusted-ca-file unsafe-no-fsync v2-deprecation wal-dir warning-apply-duration warning-unary-request-duration
-watch-progress-notify-interval";
+const TABLE: &str = include_str!("../data/flags.tsv");
 
-impl ClusterConfig {
-    /// Applies the flags of an etcd command line. A quota of 0 selects the default; a negative quota disables
-    /// the limit.
-    pub fn with_flags(mut self, line: &str) -> Result<ClusterConfig, ConfigError> {
-        let mut words = line.split_whitespace();
-        let (mut mode, mut keep) = ("periodic", "0");
-        while let Some(word) = words.next() {
-            let name = word.trim_start_matches('-');
-            let (name, value) = match name.split_once('=') {
-                Some((n, v)) => (n, v),
-                None => (name, words.next().unwrap_or_default()),
+/// A row of the flag table.
+#[derive(Clone, Copy)]
+struct Definition {
+    name: &'static str,
+    value_type: &'static str,
+    default: &'static str,
+    support: &'static str,
+    effect: &'static str,
+}
+
+fn definitions() -> impl Iterator<Item = Definition> {
+    TABLE.lines().filter_map(Definition::parse)
+}
+
+fn definition(name: &str) -> Option<Definition> {
+    let is_named = |row: &&str| row[2..].strip_prefix(name).is_some_and(|rest| rest.starts_with('\t'));
+    TABLE.lines().find(is_named).and_then(Definition::parse)
+}
+
+impl Definition {
+    fn parse(row: &'static str) -> Option<Definition> {
+        let mut columns = row.strip_prefix("--")?.split('\t');
+        let [name, value_type, default, support, effect] =
+            [(); 5].map(|()| columns.next().unwrap_or_default());
+        Some(Definition { name, value_type, default, support, effect })
+    }
+
+    /// Checks a value and returns its canonical form, or Go's description of the problem.
+    fn canonical(self, value: &str) -> Result<String, String> {
+        let number_error = |e: String| {
+            if e.ends_with("out of range") { "value out of range" } else { "parse error" }.to_owned()
+        };
+        match self.value_type {
+            "bool" => parse_bool(value).map(|b| b.to_string()).map_err(number_error),
+            "int" => parse_int(value, 10).map(|n| n.to_string()).map_err(number_error),
+            "uint" => parse_uint(value, 10).map(|n| n.to_string()).map_err(number_error),
+            "duration" => parse_duration(value).map(gocompat::time::format_duration).map_err(number_error),
+            "state" if !matches!(value, "new" | "existing") => Err(format!("invalid value {value:?}")),
+            "urls" if !value.is_empty() => {
+                let urls: Vec<String> = value.split(',').map(str::to_owned).collect();
+                let mut urls = etcd_client::parse_urls(&urls).map_err(|e| e.to_string())?;
+                urls.dedup();
+                Ok(urls.join(","))
+            }
+            _ => Ok(value.to_owned()),
+        }
+    }
+
+    fn variable(self) -> String {
+        format!("ETCD_{}", self.name.to_uppercase().replace('-', "_"))
+    }
+}
+
+/// Returns the text of `etcd --help`: each flag that has an effect here, with its default.
+pub fn usage() -> String {
+    let describe = |d: Definition| format!("  --{} '{}'\n    {}.\n", d.name, d.default, d.effect);
+    let flags: String = definitions().filter(|d| d.support == "implemented").map(describe).collect();
+    format!(
+        "Usage:\n\n  etcd [flags]\n    Start an etcd server.\n\nFlags that are implemented here:\n{flags}"
+    )
+}
+
+/// The flags that were set, by name without dashes. Their values are valid for their types.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Flags(BTreeMap<&'static str, String>);
+
+impl Flags {
+    /// Parses the arguments after the program name, then the variables in `env`.
+    pub(crate) fn parse(args: &[String], env: &BTreeMap<String, String>) -> Result<Flags, ConfigError> {
+        let mut flags = Flags::from_args(args)?;
+        if flags.on("version") {
+            return Err(ConfigError::VersionRequested);
+        }
+        for (variable, value) in env.iter().filter(|(variable, _)| variable.starts_with("ETCD_")) {
+            let Some(d) = definitions().find(|d| d.variable() == *variable && d.name != "version") else {
+                continue;
             };
-            match name {
-                "quota-backend-bytes" => {
-                    self.quota_backend_bytes = match number::<i64>(name, value)? {
-                        0 => crate::QUOTA_BACKEND_BYTES,
-                        n => u64::try_from(n).unwrap_or(u64::MAX),
-                    };
-                }
-                "heartbeat-interval" => self.heartbeat = Duration::from_millis(number(name, value)?),
-                "election-timeout" => self.election = Duration::from_millis(number(name, value)?),
-                "snapshot-count" => self.snapshot_count = number(name, value)?,
-                "snapshot-catchup-entries" => self.catch_up_entries = number(name, value)?,
-                "max-txn-ops" => self.max_txn_ops = number(name, value)?,
-                "max-request-bytes" => self.max_request_bytes = number(name, value)?,
-                "auto-compaction-mode" if matches!(value, "periodic" | "revision") => mode = value,
-                "auto-compaction-mode" => return Err(ConfigError::CompactionMode(value.into())),
-                "auto-compaction-retention" => keep = value,
-                _ if KNOWN.split_whitespace().any(|known| known == name) => {
-                    return Err(ConfigError::NotModelled(name.into()));
-                }
-                _ => return Err(ConfigError::UnknownFlag(name.into())),
+            if flags.is_set(d.name) {
+                return Err(ConfigError::ShadowedVariable(variable.clone()));
+            }
+            if !value.is_empty() {
+                let invalid = |problem| ConfigError::InvalidVariable {
+                    variable: variable.clone(),
+                    value: value.clone(),
+                    problem,
+                };
+                flags.0.insert(d.name, d.canonical(value).map_err(invalid)?);
             }
         }
-        self.retention = retention(mode, keep)?;
-        self.validate()?;
-        Ok(self)
+        for alias in definitions().filter(|d| d.support == "alias") {
+            let name = &alias.effect[2..];
+            if let Some(value) = flags.0.remove(alias.name)
+                && flags.0.insert(name, value).is_some()
+            {
+                return Err(ConfigError::DeprecatedAndCurrent(name));
+            }
+        }
+        match flags.changed("rejected").first() {
+            Some((name, _)) => Err(ConfigError::NotModelled(name.clone())),
+            None => Ok(flags),
+        }
     }
-}
 
-fn number<T: core::str::FromStr>(name: &str, value: &str) -> Result<T, ConfigError> {
-    value.parse().map_err(|_| ConfigError::InvalidNumber { flag: name.into(), value: value.into() })
-}
-
-/// Parses the retention (etcd `parseCompactionRetention`). A plain number means hours or revisions, depending
-/// on the mode.
-fn retention(mode: &str, text: &str) -> Result<Option<Retention>, ConfigError> {
-    let number = text.parse::<i64>().ok().filter(|n| *n >= 0);
-    let time = match number {
-        Some(0) => return Ok(None),
-        Some(n) if mode == "revision" => return Ok(Some(Retention::Revisions(n))),
-        Some(hours) => Duration::from_secs(hours.unsigned_abs().saturating_mul(3600)),
-        None => parse_std_duration(text).map_err(|e| ConfigError::CompactionRetention(e.to_string()))?,
-    };
-    if time.is_zero() {
-        return Ok(None);
+    fn from_args(args: &[String]) -> Result<Flags, ConfigError> {
+        let mut flags = Flags::default();
+        let mut args = args.iter().map(String::as_str).peekable();
+        while let Some(arg) = args.next_if(|arg| arg.len() > 1 && arg.starts_with('-')) {
+            if arg == "--" {
+                break;
+            }
+            let word = arg.strip_prefix("--").unwrap_or(&arg[1..]);
+            if word.starts_with(['-', '=']) {
+                return Err(ConfigError::Syntax(arg.to_owned()));
+            }
+            let (name, value) =
+                word.split_once('=').map_or((word, None), |(name, value)| (name, Some(value)));
+            let d = definition(name).ok_or_else(|| match name {
+                "h" | "help" => ConfigError::HelpRequested,
+                _ => ConfigError::UnknownFlag(name.to_owned()),
+            })?;
+            let implied = matches!(d.value_type, "bool" | "ignored").then_some("true");
+            let value = value.or(implied).or_else(|| args.next()).ok_or(ConfigError::MissingValue(d.name))?;
+            let invalid = |problem| match d.value_type {
+                "bool" => ConfigError::InvalidBoolean { flag: d.name, value: value.to_owned() },
+                _ => ConfigError::InvalidValue { flag: d.name, value: value.to_owned(), problem },
+            };
+            flags.0.insert(d.name, d.canonical(value).map_err(invalid)?);
+        }
+        args.next().map_or(Ok(flags), |arg| Err(ConfigError::Positional(arg.to_owned())))
     }
-    // As in etcd, revision mode reads a duration as its number of nanoseconds.
-    Ok(Some(match mode {
-        "revision" => Retention::Revisions(i64::try_from(time.as_nanos()).unwrap_or(i64::MAX)),
-        _ => Retention::Time(time),
-    }))
+
+    /// Returns the flags of one kind of support that differ from their defaults, with their values.
+    pub(crate) fn changed(&self, support: &str) -> Vec<(String, String)> {
+        let differs =
+            |name, value| definition(name).is_some_and(|d| d.support == support && d.default != value);
+        let changed = self.0.iter().filter(|(name, value)| differs(name, value.as_str()));
+        changed.map(|(name, value)| ((*name).to_owned(), value.clone())).collect()
+    }
+
+    /// Returns the names of the flags that were set.
+    pub(crate) fn names(&self) -> impl Iterator<Item = &'static str> {
+        self.0.keys().copied()
+    }
+
+    /// Returns whether an argument or a variable set the flag.
+    pub fn is_set(&self, name: &str) -> bool {
+        self.0.contains_key(name)
+    }
+
+    /// Returns the value of a flag, or its default.
+    ///
+    /// # Panics
+    /// If etcd has no such flag.
+    pub fn get(&self, name: &str) -> &str {
+        self.0
+            .get(name)
+            .map_or_else(|| definition(name).expect("a flag of the table").default, String::as_str)
+    }
+
+    /// Returns the value of a boolean flag.
+    pub fn on(&self, name: &str) -> bool {
+        self.get(name) == "true"
+    }
+
+    /// Splits the value of a flag at commas.
+    pub fn list(&self, name: &str) -> Vec<String> {
+        self.get(name).split(',').filter(|item| !item.is_empty()).map(str::to_owned).collect()
+    }
+
+    /// Returns the value of an integer flag. A negative number counts as 0.
+    pub(crate) fn number(&self, name: &str) -> u64 {
+        self.get(name).parse().unwrap_or(0)
+    }
+
+    /// Returns the value of a duration flag, or `None` if it is not positive, which selects etcd's default.
+    pub(crate) fn duration(&self, name: &str) -> Option<Duration> {
+        let nanos = u64::try_from(parse_duration(self.get(name)).ok()?).ok()?;
+        (nanos > 0).then(|| Duration::from_nanos(nanos))
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn config(line: &str) -> Result<ClusterConfig, String> {
-        ClusterConfig::default().with_flags(line).map_err(|e| e.to_string())
+    fn parse(line: &str, env: &[(&str, &str)]) -> Result<Flags, String> {
+        let args: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
+        let env = env.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect();
+        Flags::parse(&args, &env).map_err(|e| e.to_string())
     }
 
     #[test]
-    fn compaction_retention() {
-        let keep = |line: &str| config(line).map(|c| c.retention);
-        assert_eq!(keep("--auto-compaction-retention=0"), Ok(None));
-        assert_eq!(
-            keep("--auto-compaction-retention=1"),
-            Ok(Some(Retention::Time(Duration::from_secs(3600))))
-        );
-        assert_eq!(
-            keep("--auto-compaction-retention=1m30s"),
-            Ok(Some(Retention::Time(Duration::from_secs(90))))
-        );
-        let revisions = "--auto-compaction-retention=1000 --auto-compaction-mode=revision";
-        assert_eq!(keep(revisions), Ok(Some(Retention::Revisions(1000))));
-        assert!(keep("--auto-compaction-retention=soon").is_err_and(|e| e.contains("invalid duration")));
+    fn table_is_sorted_and_consistent() {
+        assert!(definitions().map(|d| d.name).is_sorted());
+        for d in definitions() {
+            assert!(["implemented", "irrelevant", "not modelled", "rejected", "alias"].contains(&d.support));
+            assert!(d.default.is_empty() || d.canonical(d.default).as_deref() == Ok(d.default), "{}", d.name);
+            assert!(d.support != "alias" || definition(&d.effect[2..]).is_some(), "{}", d.name);
+            assert!(!d.effect.is_empty(), "{}", d.name);
+        }
     }
 
     #[test]
-    fn quota() {
-        let quota = |line: &str| config(line).map(|c| c.quota_backend_bytes);
-        assert_eq!(quota("--quota-backend-bytes=4194304"), Ok(4_194_304));
-        assert_eq!(quota("--quota-backend-bytes 0"), Ok(crate::QUOTA_BACKEND_BYTES));
-        assert_eq!(quota("--quota-backend-bytes=-1"), Ok(u64::MAX));
+    fn syntax_of_go() {
+        let flags = parse("-name a --pre-vote=0 --force-new-cluster --data-dir=--x", &[]).unwrap();
+        assert_eq!((flags.get("name"), flags.get("data-dir")), ("a", "--x"));
+        assert_eq!((flags.on("pre-vote"), flags.on("force-new-cluster")), (false, true));
+        for (line, error) in [
+            ("--pre-vote false", "\"false\" is not a valid flag"),
+            ("--pre-vote=no", "invalid boolean value \"no\" for -pre-vote: parse error"),
+            ("--name", "flag needs an argument: -name"),
+            ("---name", "bad flag syntax: ---name"),
+            ("--nope=1", "flag provided but not defined: -nope"),
+            ("--snapshot-count=-1", "invalid value \"-1\" for flag -snapshot-count: parse error"),
+            ("--discovery-srv=example.com", "not modelled here: the flag --discovery-srv of etcd"),
+        ] {
+            assert_eq!(parse(line, &[]), Err(error.into()));
+        }
+    }
+
+    #[test]
+    fn variables_and_aliases() {
+        assert_eq!(parse("", &[("ETCD_DATA_DIR", "d"), ("ETCD_VERSION", "3")]).unwrap().get("data-dir"), "d");
+        assert!(parse("--name a", &[("ETCD_NAME", "a")]).unwrap_err().starts_with("conflicting environment"));
+        let old = "--experimental-compaction-batch-limit=7";
+        assert_eq!(parse(old, &[]).unwrap().number("compaction-batch-limit"), 7);
         assert!(
-            quota("--quota-backend-bytes=x").is_err_and(|e| e.ends_with("-quota-backend-bytes: parse error"))
+            parse(&format!("{old} --compaction-batch-limit=8"), &[]).unwrap_err().starts_with("cannot set")
         );
-        assert_eq!(quota("--name=x"), Err("not modelled here: the flag --name of etcd".into()));
-        assert_eq!(quota("--nope=1"), Err("flag provided but not defined: -nope".into()));
     }
 
     #[test]
-    fn times_and_limits() {
-        let slow = config("--heartbeat-interval=500 --election-timeout=5000").unwrap();
-        assert_eq!((slow.election_ticks(), slow.request_timeout()), (10, Duration::from_secs(15)));
-        assert_eq!(slow.store().min_lease_ttl, 8);
-        assert_eq!(ClusterConfig::default().store(), mvcc::Config::default());
-        assert_eq!(
-            config("--heartbeat-interval=300"),
-            Err("--election-timeout[1000ms] should be at least as 5 times as --heartbeat-interval[300ms]"
-                .into())
-        );
-        assert_eq!(
-            config("--election-timeout=60000"),
-            Err("--election-timeout[60000ms] is too long, and should be set less than 50000ms".into())
-        );
-        assert_eq!(
-            config("--heartbeat-interval 0"),
-            Err("--heartbeat-interval must be >0 (set to 0ms)".into())
-        );
-        assert_eq!(
-            config("--snapshot-count=-1"),
-            Err("invalid value \"-1\" for flag -snapshot-count: parse error".into())
-        );
+    fn a_default_value_is_not_reported() {
+        let flags = parse("--auto-tls=false --raft-read-timeout=5000ms --bcrypt-cost=4", &[]).unwrap();
+        assert_eq!(flags.changed("not modelled"), [("bcrypt-cost".to_owned(), "4".to_owned())]);
     }
 }

@@ -1,7 +1,9 @@
 //! Generates member, cluster, request and lease IDs (etcd `server/etcdserver/api/membership`, `pkg/idutil`).
 
+use crate::membership::MemberInfo;
 use core::cell::Cell;
 use sha1::{Digest, Sha1};
+use wire::etcdserverpb::Metadata;
 
 /// Returns the first eight bytes of the SHA-1 of `data`, big-endian.
 fn first8(data: &[u8]) -> u64 {
@@ -28,6 +30,13 @@ pub fn cluster_id(members: &[u64]) -> u64 {
     let mut ids = members.to_vec();
     ids.sort_unstable();
     first8(&ids.iter().flat_map(|id| id.to_be_bytes()).collect::<Vec<u8>>())
+}
+
+/// Returns the IDs of the member called `name` in a new cluster of `members`.
+pub(crate) fn of_new_cluster(members: &[MemberInfo], name: &str) -> Metadata {
+    let ids: Vec<u64> = members.iter().map(|member| member.id).collect();
+    let node_id = members.iter().find(|member| member.name == name).map_or(0, |member| member.id);
+    Metadata { node_id, cluster_id: cluster_id(&ids) }
 }
 
 /// Generates cluster-unique IDs: the low 16 bits of the member ID, 40 bits of the start time in milliseconds,

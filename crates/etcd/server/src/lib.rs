@@ -7,7 +7,8 @@
 //!                                                        └──▶ mvcc ──▶ backend (every 100 ms or 10,000 operations)
 //! ```
 //!
-//! [`Cluster`] starts and controls the members. A write passes through `api/kv.rs`, `member/propose.rs`,
+//! [`Cluster`] starts and controls the members, each with its own [`MemberConfig`]. A member recovers its state in
+//! `member/bootstrap.rs` and reaches its peers through `transport.rs`. A write passes through `api/kv.rs`, `member/propose.rs`,
 //! `member/raft_loop.rs`, `member/apply.rs` and `member/backend_loop.rs`. A linearizable read waits in
 //! `member/read_index.rs`. Time, randomness, network and disks come from [`sim`].
 
@@ -17,19 +18,25 @@ mod api;
 mod auth;
 pub mod backend;
 mod cluster;
+mod cluster_config;
 mod config;
+mod exit;
 mod flags;
 pub mod id;
+mod initial_cluster;
 mod member;
 mod membership;
 pub mod metrics;
 mod notify;
 mod snapshot;
-mod standalone;
+mod transport;
 pub mod wal;
 
-pub use cluster::{Cluster, UnknownPeerUrl};
-pub use config::{ClusterConfig, ConfigError, QUOTA_BACKEND_BYTES, Retention};
+pub use cluster::Cluster;
+pub use cluster_config::ClusterConfig;
+pub use config::{ConfigError, MemberConfig, QUOTA_BACKEND_BYTES, Retention};
+pub use exit::ExitReason;
+pub use flags::{Flags, usage};
+pub use initial_cluster::InitialClusterError;
 pub use member::{CLUSTER_VERSION, EntryView, FollowerView, LogLine, MemberStatus, VERSION};
 pub use snapshot::{SnapshotError, SnapshotStatus, hash_kv};
-pub use standalone::{StandaloneConfig, StandaloneMember};

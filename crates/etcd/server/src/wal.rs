@@ -49,7 +49,7 @@ pub enum WalError {
     /// An invalid frame or record, with its file name and byte offset.
     #[error("wal: malformed record at byte {1} of {0}")]
     Malformed(String, u64),
-    /// The WAL belongs to a different member or cluster.
+    /// Two segments belong to different members or clusters.
     #[error("wal: conflicting metadata found")]
     MetadataConflict,
 }
@@ -175,7 +175,7 @@ impl Wal {
 
     /// Reads an existing WAL, truncates a torn final frame and opens it for appending. Returns `None` if
     /// there is no WAL or no entry ever became durable.
-    pub fn open(disk: &Disk, metadata: Metadata) -> Result<Option<(Wal, Contents)>, WalError> {
+    pub fn open(disk: &Disk) -> Result<Option<(Wal, Contents)>, WalError> {
         let files: Vec<String> = disk.list().into_iter().filter(|f| f.starts_with(DIR)).collect();
         let mut contents = Contents::default();
         let mut crc = 0;
@@ -193,10 +193,7 @@ impl Wal {
                 .and_then(|(_, h)| u64::from_str_radix(h, 16).ok());
             segments.push((f.clone(), first.unwrap_or(0)));
         }
-        let Some(found) = contents.metadata else { return Ok(None) };
-        if found != metadata {
-            return Err(WalError::MetadataConflict);
-        }
+        let Some(metadata) = contents.metadata else { return Ok(None) };
         if contents.entries.is_empty() && contents.snapshot.index == 0 {
             return Ok(None);
         }
@@ -207,7 +204,7 @@ impl Wal {
             .and_then(|(s, _)| u64::from_str_radix(s, 16).ok())
             .unwrap_or(0);
         let last_index = contents.entries.last().map_or(contents.snapshot.index, |e| e.index);
-        contents.hard_state.commit = contents.hard_state.commit.min(last_index);
+        contents.hard_state.commit = contents.hard_state.commit.clamp(contents.snapshot.index, last_index);
         let state = contents.hard_state;
         let wal = Wal { disk: disk.clone(), metadata, seq, file, crc, last_index, state, segments };
         Ok(Some((wal, contents)))
@@ -295,6 +292,11 @@ impl Wal {
         }
     }
 
+    /// Returns the member and cluster IDs.
+    pub fn metadata(&self) -> Metadata {
+        self.metadata
+    }
+
     /// Returns the name of the current segment.
     pub fn file(&self) -> &str {
         &self.file
@@ -343,7 +345,12 @@ fn read_file(
             *crc = sum;
         }
         match record.r#type {
-            METADATA => contents.metadata = Some(Metadata::decode(data).map_err(|_| malformed())?),
+            METADATA => {
+                let metadata = Metadata::decode(data).map_err(|_| malformed())?;
+                if contents.metadata.replace(metadata).is_some_and(|earlier| earlier != metadata) {
+                    return Err(WalError::MetadataConflict);
+                }
+            }
             ENTRY => {
                 let e = Entry::decode(data).map_err(|_| malformed())?;
                 let offset = contents.snapshot.index;
@@ -359,8 +366,9 @@ fn read_file(
             STATE => contents.hard_state = HardState::decode(data).map_err(|_| malformed())?,
             SNAPSHOT => {
                 let s = Snapshot::decode(data).map_err(|_| malformed())?;
-                // Only the oldest segment's snapshot record determines the first index.
-                if first {
+                // Only the oldest segment's snapshot records determine the first index.
+                if first && s.index >= contents.snapshot.index {
+                    contents.entries.retain(|e| e.index > s.index);
                     contents.snapshot = s;
                 }
             }

@@ -1,6 +1,5 @@
 //! `etcdutl`, which operates on snapshot files.
 
-use super::etcd::{DATABASE, DEFAULT_PEER_URL, WAL};
 use etcd_server::SnapshotStatus;
 use etcdctl::log::line;
 use etcdctl::{BAD_ARGS, GENERIC, UNSUPPORTED, printer};
@@ -8,6 +7,9 @@ use gocompat::pflag::{Flag, FlagSet, FlagType, Flags};
 use sha2::{Digest, Sha256};
 use shell::{Cmd, CommandResult};
 
+const DATABASE: &str = "member/snap/db";
+const WAL: &str = "member/wal/0000000000000000-0000000000000000.wal";
+const DEFAULT_PEER_URL: &str = "http://localhost:2380";
 const SNAPSHOT: &str = "member/snap/0000000000000001-0000000000000001.snap";
 
 const GLOBAL: &[Flag] = &[("write-out", 'w', FlagType::String), ("help", 'h', FlagType::NotModelledBool)];

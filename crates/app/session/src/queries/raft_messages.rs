@@ -68,13 +68,13 @@ pub(super) fn newest_per_link(world: &World) -> Vec<Message> {
 
 fn timers(world: &World) -> Vec<Timer> {
     let cluster = world.etcd();
-    let tick = world.etcd().config().heartbeat;
-    let time = |ticks: u32| (tick * ticks).as_nanos() as u64;
-    let timer = |s: etcd_server::MemberStatus| {
+    let timer = |index| {
+        let (s, tick) = (cluster.status(index, 0).filter(|s| s.alive)?, cluster.config(index)?.heartbeat);
+        let time = |ticks: u32| (tick * ticks).as_nanos() as u64;
         // A leader sends a heartbeat with every tick.
         let leads = s.role == raft::StateRole::Leader;
         let (elapsed, timeout) = if leads { (0, 1) } else { s.election_timer };
-        Timer { member: s.name, elapsed: time(elapsed), timeout: time(timeout) }
+        Some(Timer { member: s.name, elapsed: time(elapsed), timeout: time(timeout) })
     };
-    (0..cluster.len()).filter_map(|i| cluster.status(i, 0).filter(|s| s.alive)).map(timer).collect()
+    (0..cluster.len()).filter_map(timer).collect()
 }

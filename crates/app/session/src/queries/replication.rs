@@ -25,7 +25,7 @@ pub(super) fn replication(world: &World, crashed_terms: &BTreeMap<usize, Vec<Ter
             client_url,
             terms: term_ranges(status.first_index, status.last_index, term_at),
             entry_at_write: entry.map(|entry| members::entry(&EntryView::new(&entry))),
-            steps_down_in: steps_down_in(world, &status),
+            steps_down_in: steps_down_in(world, i, &status),
         }
     };
     let members = etcd.client_urls().into_iter().enumerate().map(replica).collect();
@@ -56,8 +56,8 @@ fn term_ranges(mut first: u64, end: u64, term_at: impl Fn(u64) -> u64) -> Vec<Te
 }
 
 /// A leader checks once per election timeout whether a majority has responded since the previous check.
-fn steps_down_in(world: &World, status: &MemberStatus) -> Option<u64> {
-    let config = world.etcd().config();
+fn steps_down_in(world: &World, member: usize, status: &MemberStatus) -> Option<u64> {
+    let config = world.etcd().config(member)?;
     let next_check = config.election.saturating_sub(config.heartbeat * status.election_timer.0);
     let active = status.progress.iter().filter(|peer| peer.recent_active || peer.id == status.id).count();
     let left = if active > status.progress.len() / 2 { next_check + config.election } else { next_check };

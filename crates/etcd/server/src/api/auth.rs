@@ -48,7 +48,7 @@ impl Member {
         let token = token.strip_prefix("Bearer ").unwrap_or(token);
         let index = token::index(token).ok_or(errors::INVALID_AUTH_TOKEN)?;
         let applied = self.raft.apply.until(|| self.raft.applied.get() >= index);
-        let _ = self.sim.timeout(self.shared.config.request_timeout(), applied).await; // the lookup fails on timeout
+        let _ = self.sim.timeout(self.config.request_timeout(), applied).await; // the lookup fails on timeout
         let caller = self.auth.borrow_mut().token_user(token, self.sim.now());
         caller.ok_or(errors::INVALID_AUTH_TOKEN.into())
     }

@@ -316,8 +316,8 @@ struct Call {
 impl Call {
     async fn open(m: &Member, path: &str, body: &[u8], req: &Request) -> Result<Call, Status> {
         let lost = |_| Status::new(Code::Unavailable, "connection error");
-        let url = m.shared.peer_by_id(m.id).map(|p| p.client_url.clone()).unwrap_or_default();
-        let addr = url.strip_prefix("http://").unwrap_or(&url);
+        let url = m.config.listen_client_urls.first().map_or("", String::as_str);
+        let addr = &crate::transport::address(&m.sim.net(), url);
         let conn = m.sim.net().connect(&m.process, addr).await.map_err(|_| lost(()))?;
         let token = req.header("authorization").map(|t| ("token".to_owned(), t.to_owned()));
         let headers = request_headers(path, addr, None, token.as_slice());

@@ -1,9 +1,10 @@
 //! HTTP/1.1 endpoints: health, version and metrics for clients, members and leases for the other members (etcd
 //! `server/etcdserver/api/etcdhttp`, `server/lease/leasehttp`).
 
-use super::{Credentials, cluster, gateway, lease};
+use super::{Credentials, Port, cluster, gateway, lease};
 use crate::member::{CLUSTER_VERSION, Member, VERSION};
 use crate::metrics::{BACKEND_COMMIT, MetricsSample, WAL_FSYNC};
+use crate::transport;
 use bytes::Bytes;
 use prost::Message;
 use sim::Conn;
@@ -23,24 +24,22 @@ pub(super) fn looks_like_http(bytes: &[u8]) -> bool {
         .any(|m| bytes.starts_with(m.as_bytes()))
 }
 
-pub(super) async fn client_connection(m: Rc<Member>, conn: Conn, first: Bytes) {
-    serve(m, conn, first, false).await;
-}
-
-pub(super) async fn peer_connection(m: Rc<Member>, conn: Conn) {
-    serve(m, conn, Bytes::new(), true).await;
-}
-
-async fn serve(m: Rc<Member>, conn: Conn, first: Bytes, peer: bool) {
+/// Serves the requests of a connection whose `first` bytes have been read.
+pub(super) async fn serve(m: Rc<Member>, conn: Conn, first: Bytes, port: Port) {
     let mut parser = Parser::requests(Limits::default());
     let mut partial = None;
     parser.push(&first);
     loop {
         match parser.next_request(&mut partial) {
             Ok(Some(req)) => {
-                let resp = if peer {
-                    handle_peer(&m, &req).await
-                } else if ["/v3/", "/v3beta/"].iter().any(|p| req.path().starts_with(p)) {
+                let resp = if port == Port::Peer {
+                    handle_peer(&m, &req, &conn).await
+                } else if port == Port::Metrics && req.path() == "/version" {
+                    not_found()
+                } else if port == Port::Client
+                    && ["/v3/", "/v3beta/"].iter().any(|p| req.path().starts_with(p))
+                    && m.config.flags.on("enable-grpc-gateway")
+                {
                     match gateway::handle(&m, &req, &conn).await {
                         Some(r) => r,
                         None => continue,
@@ -185,8 +184,12 @@ async fn probe(m: &Rc<Member>, req: &Request, checks: &[&str]) -> Response {
     }
 }
 
-async fn handle_peer(m: &Rc<Member>, req: &Request) -> Response {
+async fn handle_peer(m: &Rc<Member>, req: &Request, conn: &Conn) -> Response {
     match (req.method.as_str(), req.path()) {
+        ("GET", path) if path.starts_with(transport::STREAM) => match m.accept_stream(req, conn) {
+            Ok(()) => text(200, ""),
+            Err((status, reason)) => text(status, format!("{reason}\n")),
+        },
         ("GET", "/members") => {
             let members = m.membership.borrow();
             let list: Vec<String> = members
@@ -195,7 +198,7 @@ async fn handle_peer(m: &Rc<Member>, req: &Request) -> Response {
                 .map(|i| String::from_utf8_lossy(&i.to_json()).into_owned())
                 .collect();
             json(200, format!("[{}]\n", list.join(",")))
-                .with_header("X-Etcd-Cluster-ID", format!("{:x}", m.shared.cluster_id))
+                .with_header(transport::CLUSTER_ID, format!("{:x}", m.cluster_id))
         }
         ("GET", "/version") => handle_client(m, req).await,
         ("POST", "/leases") => {
@@ -273,23 +276,11 @@ pub(super) async fn promote_at_leader(
 /// Posts to the leader's peer URL. Returns the status and body, or `None` if there is no leader or no
 /// response.
 pub(super) async fn post_to_leader(m: &Rc<Member>, req: Request) -> Option<(u16, Bytes)> {
-    let lead = m.raft.lead.get();
-    let peer = m.shared.peer_by_id(lead).filter(|p| p.id != m.id)?;
-    let addr = peer.peer_url.strip_prefix("http://").unwrap_or(&peer.peer_url);
-    let exchange = async {
-        let conn = m.sim.net().connect(&m.process, addr).await.ok()?;
-        let req = req.with_header("Host", addr).with_header("Content-Type", "application/protobuf");
-        conn.send(req.encode(), None).await.ok()?;
-        let mut parser = Parser::responses(Limits::default());
-        let mut partial = None;
-        loop {
-            if let Some(r) = parser.next_response(&mut partial).ok()? {
-                return Some((r.status, r.body));
-            }
-            parser.push(&conn.recv().await?.body);
-        }
-    };
-    m.sim.timeout(m.shared.config.request_timeout(), exchange).await.ok().flatten()
+    let url = m.peer_urls().remove(&m.raft.lead.get())?.into_iter().next()?;
+    let req = req.with_header("Content-Type", "application/protobuf");
+    let exchange = transport::round_trip(&m.process, &m.config, &url, req);
+    let (_, response) = m.sim.timeout(m.config.request_timeout(), exchange).await.ok()?.ok()?;
+    Some((response.status, response.body))
 }
 
 impl Member {
@@ -327,7 +318,7 @@ impl Member {
             ("etcd_server_is_learner", i64::from(self.is_learner())),
             ("etcd_server_proposals_committed_total", self.raft.committed.get() as i64),
             ("etcd_server_proposals_applied_total", self.raft.applied.get() as i64),
-            ("etcd_server_quota_backend_bytes", self.shared.config.quota_backend_bytes as i64),
+            ("etcd_server_quota_backend_bytes", self.config.quota_backend_bytes as i64),
             ("etcd_mvcc_db_total_size_in_bytes", backend.rows().size() as i64),
             ("etcd_mvcc_db_total_size_in_use_in_bytes", backend.rows().size_in_use() as i64),
             ("etcd_mvcc_put_total", c.puts as i64),

@@ -71,7 +71,7 @@ pub(super) async fn txn(
     r: TxnRequest,
 ) -> Result<TxnResponse, Status> {
     m.check_quota(txn_cost(&r)).await?;
-    mvcc::validate::txn_request(&r, m.shared.config.max_txn_ops)?;
+    mvcc::validate::txn_request(&r, m.config.max_txn_ops)?;
     let caller = &m.auth_info(credentials).await?;
     let mut resp = if mvcc::txn::is_readonly(&r) {
         super::range::read_only_txn(m, caller, ctx, &r).await?

@@ -98,7 +98,7 @@ pub(super) async fn keep_alive(call: &mut Call) -> Result<(), Status> {
 
 /// Renews a lease, forwarding the request to the leader if necessary.
 async fn renew(m: &Rc<Member>, id: i64) -> Result<i64, Status> {
-    let deadline = m.sim.now() + m.shared.config.request_timeout();
+    let deadline = m.sim.now() + m.config.request_timeout();
     while m.sim.now() < deadline {
         if m.is_leader() {
             match renew_local(m, id).await {
@@ -150,7 +150,7 @@ pub(super) async fn time_to_live(
     if r.keys {
         may_read_keys(m, caller, r.id)?;
     }
-    let deadline = m.sim.now() + m.shared.config.request_timeout();
+    let deadline = m.sim.now() + m.config.request_timeout();
     while m.sim.now() < deadline {
         if m.is_leader() && m.store.borrow().lessor().is_primary() {
             return Ok(time_to_live_local(m, &r));

@@ -42,7 +42,7 @@ pub(super) async fn status(
         errors: problems,
         is_learner: m.is_learner(),
         storage_version: storage.unwrap_or_default(),
-        db_size_quota: m.shared.config.quota_backend_bytes as i64,
+        db_size_quota: m.config.quota_backend_bytes as i64,
         downgrade_info: Some(DowngradeInfo::default()),
     })
 }
@@ -114,13 +114,13 @@ pub(super) async fn move_leader(
     }
     m.node.borrow_mut().transfer_leader(r.target_id);
     m.raft.wake.notify();
-    let deadline = m.sim.now() + m.shared.config.request_timeout();
+    let deadline = m.sim.now() + m.config.request_timeout();
     while m.raft.lead.get() != r.target_id {
         if m.sim.now() >= deadline {
             let text = "etcdserver: request timed out, leader transfer took too long";
             return Err(Status::new(Code::Unknown, text));
         }
-        m.sim.sleep(m.shared.config.heartbeat).await;
+        m.sim.sleep(m.config.heartbeat).await;
     }
     Ok(MoveLeaderResponse::default())
 }

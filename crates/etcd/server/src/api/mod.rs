@@ -13,7 +13,8 @@ mod range;
 mod watch;
 
 use crate::auth::AuthInfo;
-use crate::member::{Member, Shared};
+use crate::member::Member;
+use crate::{ExitReason, MemberConfig, transport};
 use auth::Credentials;
 use bytes::Bytes;
 use core::time::Duration;
@@ -22,7 +23,7 @@ use etcd_client::http2;
 use futures::StreamExt;
 use futures::channel::mpsc;
 use prost::Message;
-use sim::{Conn, Ctx, Listener, Task};
+use sim::{Conn, Ctx, Listener, Process, Task};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use trace::Attribute;
@@ -35,35 +36,51 @@ use wire::rpc::{Code, Status, errors};
 /// Number of election timeouts without a leader after which streams that require one are closed.
 const MAX_NO_LEADER: u32 = 3;
 
-/// A member's client and peer listeners.
-pub(crate) struct Ports {
-    clients: Listener,
-    peers: Listener,
+/// What a listener serves.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Port {
+    Peer,
+    Client,
+    Metrics,
 }
 
 /// Listens on the member's URLs. Connections queue until [`serve`] is called.
-pub(crate) fn listen(shared: &Shared, index: usize) -> Ports {
-    let peer = shared.peer(index);
-    let addr = |url: &str| url.strip_prefix("http://").unwrap_or(url).to_owned();
-    let net = shared.sim.net();
-    let clients = net.listen(&peer.process, &addr(&peer.client_url));
-    tls::secure(&clients, tls::fixtures::server_config().or_plaintext());
-    Ports { clients, peers: net.listen(&peer.process, &addr(&peer.peer_url)) }
+pub(crate) fn listen(process: &Process, config: &MemberConfig) -> Result<Vec<(Port, Listener)>, ExitReason> {
+    let net = process.sim().net();
+    let mut listeners = Vec::new();
+    for (port, urls) in [
+        (Port::Peer, &config.listen_peer_urls),
+        (Port::Client, &config.listen_client_urls),
+        (Port::Metrics, &config.listen_metrics_urls),
+    ] {
+        for url in urls {
+            let address = transport::address(&net, url);
+            if net.listening(&address) {
+                return Err(ExitReason::AddressInUse(address));
+            }
+            let listener = net.listen(process, &address);
+            if port == Port::Client && config.accepts_both_schemes {
+                tls::secure(&listener, tls::fixtures::server_config().or_plaintext());
+            }
+            listeners.push((port, listener));
+        }
+    }
+    Ok(listeners)
 }
 
 /// Spawns the accept loops.
-pub(crate) fn serve(m: &Rc<Member>, ports: Ports) {
-    let (c, p) = (m.clone(), m.clone());
-    m.process.spawn(async move {
-        while let Some(conn) = ports.clients.accept().await {
-            c.process.spawn(connection(c.clone(), conn));
-        }
-    });
-    m.process.spawn(async move {
-        while let Some(conn) = ports.peers.accept().await {
-            p.process.spawn(http::peer_connection(p.clone(), conn));
-        }
-    });
+pub(crate) fn serve(m: &Rc<Member>, listeners: Vec<(Port, Listener)>) {
+    for (port, listener) in listeners {
+        let m = m.clone();
+        m.process.clone().spawn(async move {
+            while let Some(conn) = listener.accept().await {
+                match port {
+                    Port::Client => m.process.spawn(connection(m.clone(), conn)),
+                    _ => m.process.spawn(http::serve(m.clone(), conn, Bytes::new(), port)),
+                };
+            }
+        });
+    }
 }
 
 /// A request message and its trace context.
@@ -98,7 +115,7 @@ async fn connection(m: Rc<Member>, conn: Conn) {
     let mut first = true;
     while let Some(frame) = conn.recv().await {
         if core::mem::take(&mut first) && http::looks_like_http(&frame.body) {
-            return http::client_connection(m, conn, frame.body).await;
+            return http::serve(m, conn, frame.body, Port::Client).await;
         }
         m.metrics.client_received.add(frame.body.len() as u64);
         let Ok(frames) = http2::split(frame.body) else { break };
@@ -155,7 +172,7 @@ fn open(m: &Rc<Member>, conn: &Conn, stream: u32, headers: &Headers) -> ActiveCa
     let credentials = Credentials { token, common_name: None };
     let (m, conn) = (m.clone(), conn.clone());
     let process = m.process.clone();
-    let largest = u32::try_from(m.shared.config.max_message_bytes()).unwrap_or(u32::MAX);
+    let largest = u32::try_from(m.config.max_message_bytes()).unwrap_or(u32::MAX);
     let call = Call { m, conn, stream, path, requires_leader, credentials, incoming, started: false };
     let task = process.spawn(run(call, timeout));
     ActiveCall { tx, messages: MessageReader::new(largest), task }
@@ -273,7 +290,7 @@ async fn leader_lost(m: &Member, required: bool) {
         if !required {
             core::future::pending::<()>().await;
         }
-        m.sim.sleep(m.shared.config.election).await;
+        m.sim.sleep(m.config.election).await;
         without = if m.raft.lead.get() == raft::NONE { without + 1 } else { 0 };
         if without >= MAX_NO_LEADER {
             return;

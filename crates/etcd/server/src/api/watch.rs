@@ -12,8 +12,6 @@ use wire::etcdserverpb::watch_request::RequestUnion;
 use wire::etcdserverpb::{WatchRequest, WatchResponse};
 use wire::rpc::{Status, errors};
 
-/// Interval between progress notifications to idle watchers, before up to 10% of jitter.
-const PROGRESS_INTERVAL: Duration = Duration::from_secs(600);
 /// Maximum number of events traced per response.
 const MAX_TRACED_EVENTS: usize = 16;
 
@@ -36,8 +34,9 @@ pub(super) async fn serve(call: &mut Call) -> Result<(), Status> {
     let stream = StoreStream { m: m.clone(), id };
     let ready = Rc::new(Notify::default());
     m.watch_streams.borrow_mut().insert(id, ready.clone());
-    let jitter = m.sim.rng(&format!("watch/{}", m.name())).below(PROGRESS_INTERVAL.as_millis() as u64 / 10);
-    let interval = PROGRESS_INTERVAL + Duration::from_millis(jitter);
+    let jitter =
+        m.sim.rng(&format!("watch/{}", m.name())).below(m.config.progress_interval.as_millis() as u64 / 10);
+    let interval = m.config.progress_interval + Duration::from_millis(jitter);
     let mut progress_at = m.sim.now() + interval;
     let mut seen = 0;
     let mut open = true;

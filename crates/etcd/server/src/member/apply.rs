@@ -30,6 +30,7 @@ pub(super) async fn apply_loop(m: Rc<Member>, mut rx: mpsc::UnboundedReceiver<Ap
             }
             Apply::Snapshot(snapshot, done) => {
                 install(&m, &snapshot);
+                m.update_peers();
                 let _ = done.send(()); // the Raft loop lives as long as this one
             }
         }
@@ -44,7 +45,7 @@ fn install(m: &Member, snapshot: &Snapshot) {
     m.store.borrow_mut().take_writes();
     let mut backend = m.backend.borrow_mut();
     if let Err(e) = backend.install(&snapshot.data.clone().unwrap_or_default()) {
-        return m.shared.log(m.index, "ERROR", format!("failed to open snapshot backend: {e}"));
+        return m.log("ERROR", format!("failed to open snapshot backend: {e}"));
     }
     let mut store = m.store.borrow_mut();
     store.restore_snapshot(backend.rows());
@@ -55,7 +56,7 @@ fn install(m: &Member, snapshot: &Snapshot) {
     m.raft.applied.set(meta.index);
     m.raft.applied_term.set(meta.term);
     m.consistent_index.set(meta.index);
-    m.shared.peer(m.index).durable.set(meta.index);
+    m.slot.durable.set(meta.index);
     m.sync_wake.notify();
 }
 
@@ -69,6 +70,7 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
     if e.r#type == ENTRY_CONF_CHANGE {
         if let Ok(change) = ConfChange::decode(e.data.clone().unwrap_or_default()) {
             let outcome = conf_change::apply(m, &change, should_apply);
+            m.update_peers();
             mark_applied(m, &e);
             notify_waiter(m, change.id, outcome);
         }
@@ -77,7 +79,7 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
     if e.payload().is_empty() {
         m.raft.first_commit_in_term.notify();
         if m.is_leader() {
-            let election = m.shared.config.election;
+            let election = m.config.election;
             let extend = u64::try_from(election.as_nanos()).unwrap_or(0);
             m.store.borrow_mut().lessor_mut().promote(m.nanos(), extend);
             m.lease_wake.notify();
@@ -85,7 +87,7 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
         return mark_applied(m, &e);
     }
     let Ok(req) = InternalRaftRequest::decode(e.data.clone().unwrap_or_default()) else {
-        m.shared.log(m.index, "ERROR", format!("failed to unmarshal entry at index {}", e.index));
+        m.log("ERROR", format!("failed to unmarshal entry at index {}", e.index));
         return mark_applied(m, &e);
     };
     let id = req.header.as_ref().map_or(req.id, |h| h.id);

@@ -9,25 +9,19 @@ use mvcc::{Bucket, CompactionStep};
 use std::rc::Rc;
 use trace::Attribute;
 
-/// Maximum delay before an applied change is committed (`--backend-batch-interval`).
-const COMMIT_INTERVAL: Duration = Duration::from_millis(100);
-/// Number of pending writes that triggers an early commit (`--backend-batch-limit`).
-const COMMIT_OPERATIONS: u64 = 10_000;
-/// Pause between two batches of a compaction (`--compaction-sleep-interval`).
-const COMPACTION_PAUSE: Duration = Duration::from_millis(10);
 /// Interval between passes over unsynced watchers.
 const SYNC_INTERVAL: Duration = Duration::from_millis(100);
 
 pub(super) async fn commit_loop(m: Rc<Member>) {
     let disk = m.sim.disk(m.name());
     let mut seen = 0;
-    let mut next = m.sim.now() + COMMIT_INTERVAL;
+    let mut next = m.sim.now() + m.config.batch_interval;
     loop {
         if m.dirty() {
             let due = m.sim.now() >= next;
             if due
                 || m.store.borrow().commit_forced()
-                || m.store.borrow().pending_writes() >= COMMIT_OPERATIONS
+                || m.store.borrow().pending_writes() >= m.config.batch_limit
             {
                 let start = m.sim.now();
                 let index = m.commit();
@@ -38,10 +32,10 @@ pub(super) async fn commit_loop(m: Rc<Member>) {
                     s.record(|| Attribute::DbPage { file: FILE.into(), consistent_index: index });
                 }
                 drop(spans);
-                let durable = &m.shared.peer(m.index).durable;
+                let durable = &m.slot.durable;
                 durable.set(durable.get().max(index));
                 m.raft.apply.notify();
-                next = m.sim.now() + COMMIT_INTERVAL;
+                next = m.sim.now() + m.config.batch_interval;
                 if m.store.borrow().compaction_pending() && !m.compacting.replace(true) {
                     m.process.spawn(compaction(m.clone()));
                 }
@@ -54,21 +48,21 @@ pub(super) async fn commit_loop(m: Rc<Member>) {
             continue;
         }
         seen = m.backend_wake.changed_since(seen).await;
-        next = next.max(m.sim.now() + COMMIT_INTERVAL / 2);
+        next = next.max(m.sim.now() + m.config.batch_interval / 2);
     }
 }
 
 /// Runs the scheduled compactions to completion, one batch at a time.
 async fn compaction(m: Rc<Member>) {
     loop {
-        let step = m.store.borrow_mut().compaction_step(mvcc::COMPACTION_BATCH);
+        let step = m.store.borrow_mut().compaction_step(m.config.compaction_batch_limit);
         m.backend_wake.notify();
         m.raft.apply.notify();
         if step == CompactionStep::Idle {
             m.compacting.set(false);
             return;
         }
-        m.sim.sleep(COMPACTION_PAUSE).await;
+        m.sim.sleep(m.config.compaction_pause).await;
     }
 }
 

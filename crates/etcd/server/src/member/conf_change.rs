@@ -1,8 +1,10 @@
 //! Proposes, validates and applies membership changes (etcd `server/etcdserver/server.go`, `configure`;
 //! `api/membership/cluster.go`).
 
-use super::{ApplyResponse, ApplyResult, Member, PeerState};
+use super::{ApplyResponse, ApplyResult, Member};
+use crate::ExitReason;
 use crate::membership::{MemberInfo, Membership};
+use crate::transport::PeerState;
 use bytes::Bytes;
 use core::time::Duration;
 use futures::channel::oneshot;
@@ -13,12 +15,8 @@ use wire::rpc::{Code, Status, errors};
 
 /// How long a peer must have been connected to count as healthy.
 const HEALTH_INTERVAL: Duration = Duration::from_secs(5);
-/// Delay before a removed member stops, so that the others can learn of the removal.
-const STOP_DELAY: Duration = Duration::from_secs(1);
 /// The share of the leader's log, in tenths, that a learner needs before promotion.
 const READY_TENTHS: u64 = 9;
-/// `--max-learners`
-const MAX_LEARNERS: usize = 1;
 
 impl Member {
     /// Proposes a configuration change, waits until it is applied locally and returns the new member list.
@@ -58,6 +56,9 @@ impl Member {
 
     /// Checks that adding a member would not lose quorum.
     pub(crate) fn may_add(&self, learner: bool) -> Result<(), Status> {
+        if !self.config.flags.on("strict-reconfig-check") {
+            return Ok(());
+        }
         let voters = self.membership.borrow().voters().count();
         let started = self.membership.borrow().started();
         if !learner && started < quorum(voters + 1) && !(started == 1 && voters == 1) {
@@ -72,7 +73,9 @@ impl Member {
     /// Checks that removing a member would not lose quorum.
     pub(crate) fn may_remove(&self, id: u64) -> Result<(), Status> {
         let members = self.membership.borrow();
-        if members.members.get(&id).is_some_and(|m| m.is_learner) {
+        if !self.config.flags.on("strict-reconfig-check")
+            || members.members.get(&id).is_some_and(|m| m.is_learner)
+        {
             return Ok(());
         }
         let others = members.voters().filter(|m| m.id != id);
@@ -98,7 +101,9 @@ impl Member {
         }
         let members = self.membership.borrow();
         // The learner counts as started.
-        if members.started() + 1 < quorum(members.voters().count() + 1) {
+        if self.config.flags.on("strict-reconfig-check")
+            && members.started() + 1 < quorum(members.voters().count() + 1)
+        {
             return Err(errors::MEMBER_NOT_ENOUGH_STARTED.as_sent());
         }
         Ok(())
@@ -110,7 +115,8 @@ fn quorum(n: usize) -> usize {
 }
 
 /// Validates a committed change against the current membership.
-fn validate(members: &Membership, change: &ConfChange, info: Option<&MemberInfo>) -> Result<(), Status> {
+fn validate(m: &Member, change: &ConfChange, info: Option<&MemberInfo>) -> Result<(), Status> {
+    let members = m.membership.borrow();
     let known = members.members.get(&change.node_id);
     let taken = |info: &MemberInfo| {
         let others = members.members.values().filter(|m| m.id != change.node_id);
@@ -126,12 +132,12 @@ fn validate(members: &Membership, change: &ConfChange, info: Option<&MemberInfo>
             Some(_) => Ok(()),
         },
         (CONF_CHANGE_ADD_NODE | CONF_CHANGE_ADD_LEARNER_NODE, Some(i)) => {
-            let learners = members.members.values().filter(|m| m.is_learner).count();
+            let learners = members.members.values().filter(|m| m.is_learner).count() as u64;
             if known.is_some() {
                 Err(errors::MEMBER_EXIST.into())
             } else if taken(i) {
                 Err(errors::PEER_URL_EXIST.into())
-            } else if i.is_learner && learners >= MAX_LEARNERS {
+            } else if i.is_learner && learners >= m.config.flags.number("max-learners") {
                 Err(errors::TOO_MANY_LEARNERS.into())
             } else {
                 Ok(())
@@ -145,10 +151,24 @@ fn validate(members: &Membership, change: &ConfChange, info: Option<&MemberInfo>
     }
 }
 
+/// Infers from the membership in the backend whether a change that it already reflects was valid.
+fn was_valid(members: &Membership, change: &ConfChange) -> Result<(), Status> {
+    let present = change.r#type != CONF_CHANGE_REMOVE_NODE && members.members.contains_key(&change.node_id);
+    if present || members.removed.contains(&change.node_id) {
+        Ok(())
+    } else {
+        Err(errors::MEMBER_NOT_FOUND.into())
+    }
+}
+
 /// Applies a committed change to Raft and, if `should_apply` is set, to the membership and the backend.
 pub(super) fn apply(m: &Member, change: &ConfChange, should_apply: bool) -> ApplyResult {
     let info = change.context.as_deref().and_then(MemberInfo::from_json);
-    let valid = if should_apply { validate(&m.membership.borrow(), change, info.as_ref()) } else { Ok(()) };
+    let valid = if should_apply {
+        validate(m, change, info.as_ref())
+    } else {
+        was_valid(&m.membership.borrow(), change)
+    };
     if let Err(status) = valid {
         // Raft must be notified of every committed change. Node ID 0 makes it a no-op.
         m.node.borrow_mut().apply_conf_change(&ConfChange { node_id: raft::NONE, ..change.clone() });
@@ -171,7 +191,7 @@ pub(super) fn apply(m: &Member, change: &ConfChange, should_apply: bool) -> Appl
         tx.delete(Bucket::Members, key.clone());
         tx.put(Bucket::MembersRemoved, key, "removed");
         if change.node_id == m.id {
-            stop_later(m);
+            m.stop_later(ExitReason::Removed);
         }
     } else if let Some(mut info) = info {
         match members.members.get(&change.node_id) {
@@ -183,20 +203,6 @@ pub(super) fn apply(m: &Member, change: &ConfChange, should_apply: bool) -> Appl
         members.members.insert(info.id, info);
     }
     Ok(ApplyResponse::Members(members.list()))
-}
-
-/// Schedules the shutdown of a removed member.
-fn stop_later(m: &Member) {
-    let text = "the member has been permanently removed from the cluster";
-    m.shared.log(m.index, "ERROR", text.to_owned());
-    let (shared, index, sim) = (m.shared.clone(), m.index, m.sim.clone());
-    // Run in another process, because stopping this one cancels its tasks.
-    sim.clone().process("init").spawn(async move {
-        sim.sleep(STOP_DELAY).await;
-        let peer = shared.peer(index);
-        peer.process.stop();
-        peer.running.take();
-    });
 }
 
 /// Encodes a `ConfState` as Go's `encoding/json` does.

@@ -13,6 +13,7 @@
 
 mod apply;
 mod backend_loop;
+mod bootstrap;
 mod compactor;
 mod conf_change;
 mod lease_expiry;
@@ -20,21 +21,27 @@ mod propose;
 mod raft_loop;
 mod read_index;
 mod shared;
+mod slot;
 mod status;
 
 pub(crate) use propose::{ApplyResponse, ApplyResult, put_cost, txn_cost};
-pub use shared::LogLine;
-pub(crate) use shared::{Peer, Shared};
+pub(crate) use shared::Shared;
+pub use slot::LogLine;
+pub(crate) use slot::Slot;
 pub use status::{EntryView, FollowerView, MemberStatus};
 
 use crate::auth::AuthStore;
 use crate::backend::DiskBackend;
 use crate::id::IdGenerator;
-use crate::membership::Membership;
+use crate::membership::{MemberInfo, Membership};
 use crate::metrics::Metrics;
 use crate::notify::Notify;
+use crate::transport::PeerState;
 use crate::wal::Wal;
+use crate::{ExitReason, MemberConfig};
+use bootstrap::{Bootstrapped, Origin, meta_number};
 use core::cell::{Cell, RefCell};
+use core::time::Duration;
 use futures::channel::{mpsc, oneshot};
 use mvcc::{Bucket, Store, StreamId};
 use prost::Message as _;
@@ -42,13 +49,16 @@ use raft::{MemoryStorage, RawNode, StateRole};
 use sim::{Process, Sim, Span, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
-use wire::etcdserverpb::{AlarmMember, Metadata, ResponseHeader};
-use wire::raftpb::{ConfState, Entry, Snapshot, SnapshotMetadata};
+use wire::etcdserverpb::{AlarmMember, ResponseHeader};
+use wire::raftpb::{ConfState, Entry, Snapshot};
 
 /// The etcd version that members report.
 pub const VERSION: &str = "3.6.14";
 /// The cluster version and storage schema version.
 pub const CLUSTER_VERSION: &str = "3.6.0";
+/// Delay before a removed member stops, so that the others can learn of the removal.
+const STOP_DELAY: Duration = Duration::from_secs(1);
+
 /// Raft state and notifications shared between the member's tasks.
 #[derive(Default)]
 pub(crate) struct RaftState {
@@ -74,20 +84,17 @@ pub(crate) struct RaftState {
     pub apply: Notify,
 }
 
-/// The state of the connection to a peer.
-#[derive(Clone, Copy, Default)]
-pub(crate) struct PeerState {
-    pub active_since: Option<Time>,
-    pub cut_since: Option<Time>,
-}
-
 /// A running member.
 pub(crate) struct Member {
     pub shared: Rc<Shared>,
     pub sim: Sim,
     pub process: Process,
-    pub index: usize,
+    pub slot: Rc<Slot>,
+    pub config: Rc<MemberConfig>,
     pub id: u64,
+    pub cluster_id: u64,
+    /// The members of the cluster that this member created or joined. Empty after a restart.
+    pub initial_members: Vec<MemberInfo>,
     pub node: RefCell<RawNode>,
     pub storage: MemoryStorage,
     pub store: RefCell<Store>,
@@ -119,72 +126,37 @@ pub(crate) struct Member {
     compacting: Cell<bool>,
 }
 
-/// An error recovering a member from disk.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum StartError {
-    #[error("failed to read WAL, cannot be repaired: {0}")]
-    Wal(#[from] crate::wal::WalError),
-    #[error("failed to open backend: {0}")]
-    Backend(#[from] mvcc::backend::RecordError),
-}
-
 impl Member {
-    /// Recovers a member from its WAL and backend. With an empty disk, an initial member bootstraps a new cluster.
-    pub(crate) async fn load(shared: &Rc<Shared>, index: usize) -> Result<(Rc<Member>, Wal), StartError> {
-        let sim = shared.sim.clone();
-        let peer = shared.peer(index);
-        let (process, id) = (peer.process.clone(), peer.id);
-        let disk = sim.disk(process.name());
-        let metadata = Metadata { node_id: id, cluster_id: shared.cluster_id };
-        let backend = DiskBackend::open(&disk)?;
-        let opened = Wal::open(&disk, metadata)?;
-        let storage = MemoryStorage::new();
-        let bootstrap = opened.is_none();
-        let wal = match opened {
-            Some((wal, contents)) => {
-                if contents.snapshot.index > 0 {
-                    let conf = contents.snapshot.conf_state.unwrap_or_default();
-                    let conf_state = ConfState::decode(conf).unwrap_or_default();
-                    let metadata = SnapshotMetadata {
-                        conf_state,
-                        index: contents.snapshot.index,
-                        term: contents.snapshot.term,
-                    };
-                    storage.apply_snapshot(Snapshot { data: None, metadata });
-                }
-                storage.set_hard_state(contents.hard_state);
-                storage.append(&contents.entries);
-                wal
-            }
-            None => Wal::create(&disk, metadata).await,
-        };
+    /// Recovers a member from its WAL and backend. Without a WAL, it creates or joins a cluster.
+    pub(crate) async fn load(
+        shared: &Rc<Shared>,
+        slot: &Rc<Slot>,
+        config: Rc<MemberConfig>,
+    ) -> Result<(Rc<Member>, Wal), ExitReason> {
+        let Bootstrapped { origin, ids, wal, storage, backend, initial_members } =
+            bootstrap::bootstrap(shared, slot, &config).await?;
+        let (sim, process, id) = (shared.sim.clone(), slot.process.clone(), ids.node_id);
         let rng = sim.rng(&format!("raft/{}", process.name()));
-        let logs = shared.clone();
+        let logs = slot.clone();
         let mut node = RawNode::new(raft::Config {
-            election_tick: shared.config.election_ticks(),
+            election_tick: config.election_ticks(),
+            pre_vote: config.flags.on("pre-vote"),
             random: Box::new(move |n| rng.below(n)),
-            on_role_change: raft_loop::record_elections(peer.process.clone()),
-            logger: Rc::new(move |level, text| logs.log(index, level, text)),
+            on_role_change: raft_loop::record_elections(process.clone()),
+            logger: Rc::new(move |level, text| logs.log(level, text, Vec::new())),
             ..raft::Config::new(id, storage.clone())
         });
-        if bootstrap && !peer.joined {
-            let first = shared.peers().into_iter().filter(|p| !p.joined);
-            let mut list: Vec<_> = first.map(|p| (p.id, p.info().to_json())).collect();
-            list.sort_by_key(|(id, _)| *id);
-            node.bootstrap(&list);
+        if origin == Origin::NewCluster {
+            node.bootstrap(&initial_members.iter().map(|info| (info.id, info.to_json())).collect::<Vec<_>>());
         }
-        let mut store = Store::restore(shared.config.store(), backend.rows());
+        let mut store = Store::restore(config.store(), backend.rows());
         let auth = AuthStore::restore(backend.rows(), store.batch_tx());
-        let u64_of = |key: &[u8]| {
-            let v = backend.rows().get(Bucket::Meta, key);
-            v.and_then(|v| v[..].try_into().ok()).map_or(0, u64::from_be_bytes)
-        };
-        let consistent = u64_of(mvcc::backend::meta::CONSISTENT_INDEX);
-        let term = u64_of(mvcc::backend::meta::TERM);
-        peer.durable.set(consistent);
+        let consistent = meta_number(backend.rows(), mvcc::backend::meta::CONSISTENT_INDEX);
+        slot.durable.set(consistent);
         let alarms = stored_alarms(backend.rows());
         let raft = RaftState::default();
-        raft.applied_term.set(term);
+        raft.applied.set(storage.first_index() - 1);
+        raft.applied_term.set(meta_number(backend.rows(), mvcc::backend::meta::TERM));
         let millis = u64::try_from(sim.unix_nanos() / 1_000_000).unwrap_or(0);
         let conf_state = node.conf_state();
         let member = Rc::new(Member {
@@ -194,8 +166,11 @@ impl Member {
             shared: shared.clone(),
             sim,
             process,
-            index,
+            slot: slot.clone(),
+            config,
             id,
+            cluster_id: ids.cluster_id,
+            initial_members,
             node: RefCell::new(node),
             storage,
             store: RefCell::new(store),
@@ -223,7 +198,7 @@ impl Member {
 
     /// Spawns the member's background tasks.
     pub(crate) fn run(self: &Rc<Self>, wal: Wal) {
-        *self.shared.peer(self.index).running.borrow_mut() = Some(self.clone());
+        self.slot.running.replace(Some(self.clone()));
         let p = self.process.clone();
         let inbox = self.sim.net().bind(&p, p.name());
         let (tx, rx) = mpsc::unbounded();
@@ -233,13 +208,27 @@ impl Member {
         p.spawn(apply::apply_loop(self.clone(), rx));
         p.spawn(backend_loop::commit_loop(self.clone()));
         p.spawn(lease_expiry::expiry_loop(self.clone()));
-        if let Some(keep) = self.shared.config.retention {
+        if let Some(keep) = self.config.retention {
             p.spawn(compactor::compaction_loop(self.clone(), keep));
         }
         p.spawn(backend_loop::watch_sync_loop(self.clone()));
         p.spawn(read_index::read_loop(self.clone()));
         p.spawn(propose::publish(self.clone()));
         p.spawn(propose::monitor_version(self.clone()));
+        self.update_peers();
+    }
+
+    pub(crate) fn log(&self, level: &'static str, text: String) {
+        self.slot.log(level, text, Vec::new());
+    }
+
+    /// Makes the member exit after [`STOP_DELAY`].
+    pub(crate) fn stop_later(&self, reason: ExitReason) {
+        let (slot, delay) = (self.slot.clone(), self.sim.sleep(STOP_DELAY));
+        self.process.spawn(async move {
+            delay.await;
+            slot.exit(reason);
+        });
     }
 
     pub(crate) fn name(&self) -> &str {
@@ -267,7 +256,7 @@ impl Member {
     /// Builds a response header without a revision.
     pub(crate) fn member_header(&self) -> ResponseHeader {
         ResponseHeader {
-            cluster_id: self.shared.cluster_id,
+            cluster_id: self.cluster_id,
             member_id: self.id,
             revision: 0,
             raft_term: self.raft.applied_term.get(),

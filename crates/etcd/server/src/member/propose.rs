@@ -95,7 +95,7 @@ impl Member {
         req.header =
             Some(RequestHeader { id, username: caller.user.clone(), auth_revision: caller.revision });
         let data: Bytes = req.encode_to_vec().into();
-        if data.len() as u64 > self.shared.config.max_request_bytes {
+        if data.len() as u64 > self.config.max_request_bytes {
             return Err(errors::REQUEST_TOO_LARGE.into());
         }
         let (tx, mut rx) = oneshot::channel();
@@ -110,7 +110,7 @@ impl Member {
             span.end();
             self.sim.trace().link(id, next);
         }
-        let left = |m: &Member| (start + m.shared.config.request_timeout()).since(m.sim.now());
+        let left = |m: &Member| (start + m.config.request_timeout()).since(m.sim.now());
         let known = self.raft.soft.until(|| self.raft.lead.get() != raft::NONE);
         if self.sim.timeout(left(self), known).await.is_err() {
             self.metrics.proposals_failed.inc();
@@ -118,9 +118,11 @@ impl Member {
         }
         if let Some(ctx) = ctx.and_then(|_| self.sim.trace().linked(id)) {
             let lead = self.raft.lead.get();
-            let leader =
-                self.shared.peer_by_id(lead).map_or_else(|| self.name().to_owned(), |p| p.name.clone());
-            let span = self.sim.stage(&ctx, Stage::Append, &leader).await;
+            let leader = self
+                .shared
+                .slot_of(self.cluster_id, lead)
+                .map_or_else(|| self.process.clone(), |slot| slot.process.clone());
+            let span = self.sim.stage(&ctx, Stage::Append, leader.name()).await;
             self.shared.append_spans.borrow_mut().insert(id, span);
         }
         if let Err(e) = self.node.borrow_mut().propose(data) {
@@ -142,7 +144,7 @@ impl Member {
 
     /// Picks the most likely cause of a timeout (etcd `parseProposeCtxErr`).
     fn timeout_error(&self, start: Time) -> wire::rpc::Error {
-        let election = self.shared.config.election;
+        let election = self.config.election;
         if let Some(elected) = self.raft.elected_at.get() {
             let lost = Time(elected.0.saturating_sub(2 * u64::try_from(election.as_nanos()).unwrap_or(0)));
             if start > lost && start < elected {
@@ -151,7 +153,7 @@ impl Member {
         }
         let lead = self.raft.lead.get();
         let peers = self.peers.borrow();
-        let since = |s: &super::PeerState| s.active_since.is_some_and(|t| t <= start);
+        let since = |s: &crate::transport::PeerState| s.active_since.is_some_and(|t| t <= start);
         let connected = if lead == raft::NONE {
             true
         } else if lead == self.id {
@@ -164,7 +166,7 @@ impl Member {
 
     /// Rejects a write that would exceed the backend quota, and raises the NOSPACE alarm.
     pub(crate) async fn check_quota(&self, cost: u64) -> Result<(), Status> {
-        if cost == 0 || self.backend.borrow().rows().size() + cost < self.shared.config.quota_backend_bytes {
+        if cost == 0 || self.backend.borrow().rows().size() + cost < self.config.quota_backend_bytes {
             return Ok(());
         }
         let alarm = AlarmRequest {
@@ -200,15 +202,16 @@ pub(crate) fn txn_cost(r: &TxnRequest) -> u64 {
 
 /// Publishes this member's name and client URLs through Raft, retrying until it succeeds.
 pub(super) async fn publish(m: Rc<Member>) {
-    let peer = m.shared.peer(m.index);
-    let attributes = Attributes { name: peer.name.clone(), client_urls: vec![peer.client_url.clone()] };
+    let attributes =
+        Attributes { name: m.config.name.clone(), client_urls: m.config.advertise_client_urls.clone() };
     let set = ClusterMemberAttrSetRequest { member_id: m.id, member_attributes: Some(attributes) };
     loop {
         let req = InternalRaftRequest { cluster_member_attr_set: Some(set.clone()), ..Default::default() };
         if m.raft_request(None, req).await.is_ok() {
-            return;
+            m.log("info", "published local member to cluster through raft".into());
+            return m.log("info", "ready to serve client requests".into());
         }
-        m.sim.sleep(m.shared.config.heartbeat).await;
+        m.sim.sleep(m.config.heartbeat).await;
     }
 }
 

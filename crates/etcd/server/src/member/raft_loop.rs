@@ -10,7 +10,9 @@
 //! 7. Advance the node.
 
 use super::{Apply, Member, Shared};
+use crate::ExitReason;
 use crate::metrics::WAL_FSYNC;
+use crate::transport::READ_TIMEOUT;
 use crate::wal::Wal;
 use bytes::Bytes;
 use core::time::Duration;
@@ -25,20 +27,18 @@ use wire::raftpb::{Entry, Message, MessageType, Snapshot, SnapshotMetadata};
 
 /// Interval at which a starting member checks for active peers.
 const PEER_CHECK: Duration = Duration::from_millis(50);
-/// Idle time after which a peer connection counts as lost (etcd `ConnReadTimeout`).
-const READ_TIMEOUT: Duration = Duration::from_secs(5);
 /// The log is only compacted when more than this many entries can be dropped.
 const LOG_COMPACTION_THRESHOLD: u64 = 100;
 
 pub(super) async fn tick_loop(m: Rc<Member>) {
-    m.check_peers();
-    let ticks = m.shared.config.election_ticks();
+    let ticks = m.config.election_ticks();
     // Fast-forward the first election (`--initial-election-tick-advance`).
-    if m.shared.peers().len() == 1 {
+    let advance = m.config.flags.on("initial-election-tick-advance");
+    if advance && m.peer_urls().is_empty() {
         for _ in 0..ticks - 1 {
             m.node.borrow_mut().tick();
         }
-    } else {
+    } else if advance {
         let m = m.clone();
         let process = m.process.clone();
         process.spawn(async move {
@@ -57,7 +57,7 @@ pub(super) async fn tick_loop(m: Rc<Member>) {
     }
     loop {
         m.raft.wake.notify();
-        m.sim.sleep(m.shared.config.heartbeat).await;
+        m.sim.sleep(m.config.heartbeat).await;
         m.check_peers();
         m.node.borrow_mut().tick();
     }
@@ -68,8 +68,19 @@ pub(super) async fn inbox_loop(m: Rc<Member>, inbox: Inbox) {
         let len = packet.body.len() as u64;
         let Ok(mut msg) = Message::decode(packet.body) else { continue };
         *m.metrics.peer_received.borrow_mut().entry(msg.from).or_default() += len;
-        if msg.kind() == MessageType::MsgApp {
-            m.shared.share_payloads(&mut msg.entries);
+        let last_index = m.node.borrow().last_index();
+        match msg.kind() {
+            // A held packet can outlive the member that it was sent to.
+            _ if msg.to != m.id => continue,
+            MessageType::MsgApp => m.shared.share_payloads(&mut msg.entries),
+            // The Raft library panics on the first, and the second comes from a member with another history.
+            MessageType::MsgHeartbeat
+                if msg.commit > last_index && msg.term >= m.node.borrow().status().hard_state.term =>
+            {
+                return m.slot.exit(ExitReason::LogLost { commit: msg.commit, last_index });
+            }
+            MessageType::MsgAppResp if !msg.reject && msg.index > last_index => continue,
+            _ => {}
         }
         // A rejected message, such as a proposal without a leader, is dropped. The proposer times out.
         let _ = m.node.borrow_mut().step(msg);
@@ -221,7 +232,6 @@ fn send(m: &Member, messages: Vec<Message>) {
         if kind == MessageType::MsgAppResp && Some(i) != last_ack {
             continue;
         }
-        let Some(peer) = m.shared.peer_by_id(msg.to) else { continue };
         let mut ctx: Option<Ctx> = None;
         if kind == MessageType::MsgApp {
             m.shared.cache_payloads(&msg.entries);
@@ -229,10 +239,9 @@ fn send(m: &Member, messages: Vec<Message>) {
         }
         let msg = if kind == MessageType::MsgSnap { attach_snapshot(m, msg) } else { msg };
         let body: Bytes = msg.encode_to_vec().into();
-        *m.metrics.peer_sent.borrow_mut().entry(peer.id).or_default() += body.len() as u64;
-        m.sim.net().send(m.name(), &peer.name, kind.name(), body, ctx);
-        if !peer.process.alive() {
-            m.node.borrow_mut().report_unreachable(peer.id);
+        *m.metrics.peer_sent.borrow_mut().entry(msg.to).or_default() += body.len() as u64;
+        if !m.send_packet(msg.to, kind.name(), body, ctx) {
+            m.node.borrow_mut().report_unreachable(msg.to);
         }
     }
 }
@@ -245,7 +254,7 @@ fn attach_snapshot(m: &Member, mut msg: Message) -> Message {
     let metadata = SnapshotMetadata { conf_state: m.conf_state.borrow().clone(), index, term };
     let rows = mvcc::backend::encode_record(&m.backend.borrow().rows().snapshot());
     msg.snapshot = Some(Snapshot { data: Some(rows), metadata });
-    if let Some(me) = m.shared.peer(m.index).running.borrow().clone() {
+    if let Some(me) = m.slot.running.borrow().clone() {
         let to = msg.to;
         m.process.spawn(async move {
             me.sim.sleep(READ_TIMEOUT).await;
@@ -258,13 +267,12 @@ fn attach_snapshot(m: &Member, mut msg: Message) -> Message {
 
 /// Compacts the Raft log and releases old WAL segments. Members that are too far behind will need a snapshot.
 fn compact_log(m: &Member, wal: &mut Wal) {
-    let (durable, config) = (m.shared.peer(m.index).durable.get(), &m.shared.config);
+    let (durable, config) = (m.slot.durable.get(), &m.config);
     if durable.saturating_sub(config.catch_up_entries) <= m.compacted_index.get() + LOG_COMPACTION_THRESHOLD {
         return;
     }
-    let peers = m.shared.peers();
-    let in_use = peers.iter().filter(|p| m.membership.borrow().members.contains_key(&p.id));
-    let min_durable = in_use.map(|p| p.durable.get()).min().unwrap_or(0);
+    let slots = m.peer_urls().into_keys().filter_map(|id| m.shared.slot_of(m.cluster_id, id));
+    let min_durable = slots.map(|slot| slot.durable.get()).fold(durable, u64::min);
     let kept = durable.saturating_sub(config.snapshot_count);
     let index = min_durable.max(kept).saturating_sub(config.catch_up_entries);
     if index > m.compacted_index.get() + LOG_COMPACTION_THRESHOLD && index >= m.storage.first_index() {
@@ -273,24 +281,6 @@ fn compact_log(m: &Member, wal: &mut Wal) {
         // Cannot fail: the index is within the log.
         let _ = m.storage.compact(index);
         wal.release(index);
-    }
-}
-
-impl Member {
-    /// Updates peer connectivity. A peer is active if it is running and its link has not been cut for longer
-    /// than the read timeout.
-    fn check_peers(&self) {
-        let now = self.sim.now();
-        let net = self.sim.net();
-        let mut peers = self.peers.borrow_mut();
-        for p in self.shared.peers().iter().filter(|p| p.id != self.id) {
-            let state = peers.entry(p.id).or_default();
-            let cut = net.link(self.name(), &p.name).cut || net.link(&p.name, self.name()).cut;
-            state.cut_since = if cut { state.cut_since.or(Some(now)) } else { None };
-            let lost = state.cut_since.is_some_and(|t| now - t > READ_TIMEOUT);
-            let reachable = p.process.alive() && !lost && !(cut && state.active_since.is_none());
-            state.active_since = if reachable { state.active_since.or(Some(now)) } else { None };
-        }
     }
 }
 

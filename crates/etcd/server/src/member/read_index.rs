@@ -82,7 +82,7 @@ async fn current_index(m: &Member) -> Result<u64, Status> {
         m.raft.wake.notify();
     };
     send_request();
-    let timeout = m.sim.sleep(m.shared.config.request_timeout()).fuse();
+    let timeout = m.sim.sleep(m.config.request_timeout()).fuse();
     let changed = m.raft.leader_changed.changed_since(leader_changed).fuse();
     let first = m.raft.first_commit_in_term.changed_since(first_commit).fuse();
     pin_mut!(timeout, changed, first);

@@ -114,7 +114,7 @@ impl Member {
             applied: self.raft.applied.get(),
             first_index: self.storage.first_index(),
             last_index: last,
-            consistent_index: self.shared.peer(self.index).durable.get(),
+            consistent_index: self.slot.durable.get(),
             revision: store.revision(),
             compact_revision: store.compact_revision(),
             election_timer: node.election_timer(),

@@ -31,12 +31,10 @@ fn frames_as_etcd_writes_them() {
     assert_eq!(&bytes[..16], b"\x04\0\0\0\0\0\0\x84\x08\x04\x10\0\0\0\0\0");
     // every frame is a multiple of eight bytes
     assert_eq!(bytes.len() % 8, 0);
-    let (_, c) = Wal::open(&disk, metadata()).unwrap().unwrap();
+    let (_, c) = Wal::open(&disk).unwrap().unwrap();
     assert_eq!(c.metadata, Some(metadata()));
     assert_eq!(c.entries, [entry(1, b"foo")]);
     assert_eq!(c.hard_state, HardState { term: 2, vote: 5, commit: 1 });
-    let other = Metadata { node_id: 1, ..metadata() };
-    assert!(matches!(Wal::open(&disk, other), Err(WalError::MetadataConflict)));
 }
 
 #[test]
@@ -49,7 +47,7 @@ fn large_payloads_are_shared_and_read_back() {
         w.save(None, &[c]);
         w.sync().await;
     });
-    let (_, c) = Wal::open(&disk, metadata()).unwrap().unwrap();
+    let (_, c) = Wal::open(&disk).unwrap().unwrap();
     assert_eq!(c.entries, [e]);
 }
 
@@ -61,7 +59,7 @@ fn later_entries_replace_earlier_ones() {
         w.save(None, &[entry(2, b"x")]);
         w.sync().await;
     });
-    let (_, c) = Wal::open(&disk, metadata()).unwrap().unwrap();
+    let (_, c) = Wal::open(&disk).unwrap().unwrap();
     assert_eq!(c.entries, [entry(1, b"a"), entry(2, b"x")]);
 }
 
@@ -79,12 +77,12 @@ fn a_torn_tail_is_cut_at_every_length() {
     let mut seen = std::collections::BTreeSet::new();
     for len in 0..=all.len() {
         disk.replace(file, all.slice(..len));
-        let entries = match Wal::open(&disk, metadata()).unwrap() {
+        let entries = match Wal::open(&disk).unwrap() {
             Some((mut wal, c)) => {
                 let n = c.entries.len() as u64;
                 // Appending continues at the truncation point.
                 wal.save(None, &[entry(n + 1, b"next")]);
-                let (_, again) = Wal::open(&disk, metadata()).unwrap().unwrap();
+                let (_, again) = Wal::open(&disk).unwrap().unwrap();
                 assert_eq!(again.entries.len() as u64, n + 1);
                 n
             }
@@ -109,7 +107,7 @@ fn damage_in_a_synced_file_is_an_error() {
     let at = bytes.windows(5).position(|w| w == b"hello").unwrap();
     bytes[at] ^= 1;
     disk.replace(first, bytes.into());
-    assert_eq!(Wal::open(&disk, metadata()).err(), Some(WalError::CrcMismatch));
+    assert_eq!(Wal::open(&disk).err(), Some(WalError::CrcMismatch));
 }
 
 #[test]
@@ -129,7 +127,7 @@ fn recovers_after_old_segments_are_released() {
         w.release(3);
     });
     assert_eq!(disk.list().len(), 3);
-    let (_, c) = Wal::open(&disk, metadata()).unwrap().unwrap();
+    let (_, c) = Wal::open(&disk).unwrap().unwrap();
     assert_eq!((c.snapshot.index, c.snapshot.term), (2, 2));
     assert_eq!(ConfState::decode(c.snapshot.conf_state.unwrap()).unwrap(), cs);
     assert_eq!(c.entries.iter().map(|e| e.index).collect::<Vec<_>>(), [3, 4, 5, 6, 7]);

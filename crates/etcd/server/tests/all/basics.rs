@@ -34,7 +34,7 @@ fn put_get_and_headers() {
         let r = w.put("foo", "bar");
         assert_eq!(r.header.unwrap().revision, 2);
         assert_eq!(r.header.unwrap().raft_term, 2);
-        assert_eq!(r.header.unwrap().cluster_id, w.cluster.id());
+        assert_eq!(r.header.unwrap().cluster_id, w.cluster.cluster_id(0));
         assert_eq!(w.put("foo", "baz").header.unwrap().revision, 3);
         let g = w.get("foo");
         assert_eq!((g.count, &g.kvs[0].value[..]), (1, &b"baz"[..]));
@@ -197,7 +197,7 @@ fn the_quota_raises_its_alarm() {
     let sim = sim::Sim::new(1);
     let cluster = etcd_server::Cluster::start(
         &sim,
-        etcd_server::ClusterConfig { members: 1, quota_backend_bytes: 2_000_000, ..Default::default() },
+        etcd_server::ClusterConfig { members: 1, args: vec!["--quota-backend-bytes=2000000".into()] },
     );
     let client = cluster.client(&sim.process("client"));
     let (c, s) = (client.clone(), sim.clone());

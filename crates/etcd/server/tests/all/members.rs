@@ -38,11 +38,8 @@ fn learner_catches_up_from_a_snapshot_and_is_promoted() {
         let id = add(&w, FOURTH, true).unwrap().member.unwrap().id;
         assert_eq!(promote(&w, id).unwrap_err(), errors::LEARNER_NOT_READY.status(), "seed {seed}");
         assert_eq!(add(&w, "http://h:1", true).unwrap_err(), errors::TOO_MANY_LEARNERS.status());
-        assert_eq!(
-            w.cluster.join("http://h:1").map_err(|e| e.to_string()),
-            Err("error validating peerURLs: member count is unequal".into())
-        );
-        let index = w.cluster.join(FOURTH).unwrap();
+        let index = w.cluster.add_slot("m4");
+        w.cluster.start_member(index, etcd_server::ClusterConfig::default().member(3).unwrap());
         w.run(Duration::from_secs(8));
         w.settle();
         let s = w.cluster.status(index, 0).unwrap();

@@ -1,0 +1,83 @@
+//! The place where a member runs: a process with its disk and log, which outlive the member.
+
+use super::Member;
+use crate::notify::Notify;
+use crate::{ExitReason, MemberConfig};
+use core::cell::{Cell, RefCell};
+use sim::{Process, Time};
+use std::collections::VecDeque;
+use std::rc::Rc;
+use wire::etcdserverpb::Metadata;
+
+/// Maximum number of log lines kept per member.
+const LOG_LINES: usize = 500;
+
+/// A line of a member's log output.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LogLine {
+    /// The virtual time at which the line was logged.
+    pub time: Time,
+    /// One of zap's levels. The Raft library reports them in upper case.
+    pub level: &'static str,
+    /// The message.
+    pub text: String,
+    /// Structured fields, such as `error`.
+    pub fields: Vec<(&'static str, String)>,
+}
+
+/// Receives the lines that `--log-level` lets through.
+pub(crate) type LogSink = Box<dyn Fn(&LogLine)>;
+
+pub(crate) struct Slot {
+    pub process: Process,
+    /// The configuration of the last start.
+    pub config: RefCell<Option<Rc<MemberConfig>>>,
+    /// The member and cluster IDs of the last start, or zeros.
+    pub ids: Cell<Metadata>,
+    pub running: RefCell<Option<Rc<Member>>>,
+    /// Why the member exited by itself since its last start.
+    pub exit_reason: RefCell<Option<ExitReason>>,
+    pub exited: Notify,
+    /// The consistent index of the last synced backend commit.
+    pub durable: Cell<u64>,
+    pub lines: RefCell<VecDeque<LogLine>>,
+    pub sink: RefCell<Option<LogSink>>,
+}
+
+impl Slot {
+    pub fn new(process: Process) -> Slot {
+        let (config, ids, running, exit_reason, exited, durable, lines, sink) = Default::default();
+        Slot { process, config, ids, running, exit_reason, exited, durable, lines, sink }
+    }
+
+    pub fn log(&self, level: &'static str, text: impl Into<String>, fields: Vec<(&'static str, String)>) {
+        let line = LogLine { time: self.process.sim().now(), level, text: text.into(), fields };
+        if let Some(sink) = &*self.sink.borrow()
+            && self.config.borrow().as_ref().is_none_or(|config| config.logs(level))
+        {
+            sink(&line);
+        }
+        let mut lines = self.lines.borrow_mut();
+        if lines.len() >= LOG_LINES {
+            lines.pop_front();
+        }
+        lines.push_back(line);
+    }
+
+    /// Commits the backend and stops the process without losing writes.
+    pub fn stop(&self) {
+        if let Some(member) = self.running.take() {
+            member.commit();
+        }
+        self.process.stop();
+    }
+
+    /// Logs `reason` and stops the process.
+    pub fn exit(&self, reason: ExitReason) {
+        let (level, text) = reason.log_heading();
+        self.log(level, text, vec![("error", reason.to_string())]);
+        self.stop();
+        self.exit_reason.replace(Some(reason));
+        self.exited.notify();
+    }
+}
