@@ -1,13 +1,13 @@
 //! Installs kube-apiserver's configuration files and runs it as a static Pod.
 
 use crate::apiserver_instance::{ApiServerInstance, PORT};
-use crate::static_pod::{Container, Failure, PodSpec, Program, StaticPod};
+use crate::static_pod::{Container, Failure, PodSpec, Program, StaticPod, command_items};
 use apimachinery::klog;
 use apiserver::{ApiServer, Files, Flags, StartError};
 use kube_client::jwt;
 use protocol::{Config, Profile};
 use shell::Fs;
-use sim::{Process, Sim};
+use sim::{Duration, Process, Sim};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -17,6 +17,9 @@ pub(crate) const SERVICE_ACCOUNT_KEY: &str = "/etc/kubernetes/pki/sa.key";
 const SERVICE_ACCOUNT_PUBLIC_KEY: &str = "/etc/kubernetes/pki/sa.pub";
 const HOME: &str = "/root";
 const ADMIN_TOKEN: &str = "etcdscope-admin";
+/// How long kube-apiserver waits for its first connection to etcd (`storagebackend/factory/etcd3.go`).
+const ETCD_DIAL_TIMEOUT: Duration = Duration::from_secs(20);
+const PKI: &str = "/etc/kubernetes/pki";
 
 /// Gives the API server access to the terminals' file system, through the volumes of its container.
 struct Disk {
@@ -60,6 +63,16 @@ impl ApiServerProgram {
         ApiServer::start(&self.sim, self.process.clone(), flags, Rc::new(disk))
     }
 
+    /// Exits if etcd cannot be reached in time.
+    async fn require_etcd(self, pod: Rc<StaticPod>) {
+        self.sim.sleep(ETCD_DIAL_TIMEOUT).await;
+        let Some(cause) = self.startup_error() else { return };
+        let error = StartError::Failed("error creating storage factory: context deadline exceeded".into());
+        let Failure { message, .. } = self.log_failure(&pod, &error);
+        pod.exited(format!("{message} ({cause})"));
+        self.crash();
+    }
+
     /// Logs an error as upstream does when it exits.
     fn log_failure(&self, pod: &StaticPod, error: &StartError) -> Failure {
         let report = match error {
@@ -86,7 +99,15 @@ impl Program for ApiServerProgram {
     fn launch(&self, pod: &Rc<StaticPod>, container: Container) -> Result<(), Failure> {
         let server = self.try_launch(pod, container).map_err(|error| self.log_failure(pod, &error))?;
         *self.server.borrow_mut() = Some(server);
+        // A server that nothing would restart keeps waiting.
+        if pod.restarts_on_failure() {
+            self.process.spawn(self.clone().require_etcd(pod.clone()));
+        }
         Ok(())
+    }
+
+    fn startup_error(&self) -> Option<String> {
+        self.server.borrow().as_ref()?.etcd_startup_error()
     }
 
     fn stop(&self) {
@@ -136,6 +157,15 @@ fn manifest(instance: ApiServerInstance, config: &Config, etcd: &[String]) -> St
         format!("--bind-address={}", instance.bind_address()),
         format!("--secure-port={PORT}"),
         format!("--etcd-servers={}", etcd.join(",")),
+    ];
+    if config.profile == Profile::Kubeadm {
+        flags.extend([
+            format!("--etcd-cafile={PKI}/etcd/ca.crt"),
+            format!("--etcd-certfile={PKI}/apiserver-etcd-client.crt"),
+            format!("--etcd-keyfile={PKI}/apiserver-etcd-client.key"),
+        ]);
+    }
+    flags.extend([
         "--authorization-mode=Node,RBAC".to_owned(),
         "--allow-privileged=true".to_owned(),
         "--service-account-issuer=https://kubernetes.default.svc".to_owned(),
@@ -143,13 +173,13 @@ fn manifest(instance: ApiServerInstance, config: &Config, etcd: &[String]) -> St
         format!("--service-account-signing-key-file={SERVICE_ACCOUNT_KEY}"),
         format!("--token-auth-file={TOKEN_FILE}"),
         "--service-cluster-ip-range=10.96.0.0/12".to_owned(),
-    ];
+    ]);
     if config.encryption.is_some() {
         flags.push(format!("--encryption-provider-config={}", instance.encryption_config()));
     }
-    flags.extend(config.apiserver_flags.split_whitespace().map(str::to_owned));
+    let flags = command_items(flags.iter().map(String::as_str).chain(config.apiserver_flags.split_whitespace()));
     let name = instance.name();
-    let mut text = format!(
+    format!(
         "apiVersion: v1
 kind: Pod
 metadata:
@@ -161,15 +191,9 @@ spec:
     image: registry.k8s.io/kube-apiserver:v1.36.2
     command:
     - kube-apiserver
+{flags}  hostNetwork: true
 ",
-    );
-    for f in flags {
-        text.push_str("    - ");
-        text.push_str(&f);
-        text.push('\n');
-    }
-    text.push_str("  hostNetwork: true\n");
-    text
+    )
 }
 
 impl ApiServerSupervisor {

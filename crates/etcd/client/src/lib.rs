@@ -126,6 +126,11 @@ impl Client {
         self.endpoints.addresses()
     }
 
+    /// Returns grpc-go's message for a failed connection attempt, or `None` if any endpoint is connected.
+    pub fn connection_error(&self) -> Option<String> {
+        self.endpoints.error()
+    }
+
     /// Reports whether the connections use TLS.
     pub fn uses_tls(&self) -> bool {
         self.endpoints.options.tls.is_some()

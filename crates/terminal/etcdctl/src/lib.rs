@@ -111,7 +111,8 @@ pub fn completions(words: &[String]) -> (Vec<&'static str>, Vec<&'static str>) {
     (names, flags)
 }
 
-async fn etcdctl(cmd: Cmd) -> CommandResult {
+/// Runs `etcdctl`.
+pub async fn etcdctl(cmd: Cmd) -> CommandResult {
     let io = cmd.io.clone();
     let log = Log::new(cmd.sim(), &io);
     let ended = run(cmd, log.clone()).await;

@@ -92,6 +92,15 @@ impl Container {
     }
 }
 
+/// Formats arguments as lines of a container's `command`. A value on its own is quoted, since it might be a number.
+pub(crate) fn command_items<'a>(args: impl Iterator<Item = &'a str>) -> String {
+    let item = |arg: &str| match arg.starts_with("--") && !arg.ends_with(':') {
+        true => format!("    - {arg}\n"),
+        false => format!("    - {}\n", Json::from(arg).to_text()),
+    };
+    args.map(item).collect()
+}
+
 fn mounts(pod: &Json, container: &Json) -> Result<Vec<Mount>, String> {
     let mut mounts = Vec::new();
     for (i, mount) in container.items_at("volumeMounts").iter().enumerate() {

@@ -6,7 +6,7 @@
 
 mod manifest;
 
-pub(crate) use manifest::Container;
+pub(crate) use manifest::{Container, command_items};
 
 use apiserver::UnmodelledSetting;
 use protocol::query::OutageCause;
@@ -33,6 +33,10 @@ pub(crate) trait Program {
     fn is_running(&self) -> bool;
     /// Starts the program, which is not running. It logs its own error.
     fn launch(&self, pod: &Rc<StaticPod>, container: Container) -> Result<(), Failure>;
+    /// Returns the error that keeps the running program from completing its start.
+    fn startup_error(&self) -> Option<String> {
+        None
+    }
     /// Shuts the program down gracefully.
     fn stop(&self);
     /// Kills the program.
@@ -180,6 +184,11 @@ impl StaticPod {
         self.retry.replace(Some(retry)).inspect(|task| task.abort());
     }
 
+    /// Reports whether the program is started again after it has failed.
+    pub(crate) fn restarts_on_failure(&self) -> bool {
+        self.spec.restart_on_failure
+    }
+
     /// Kills the program. Unlike a real kubelet, the supervisor does not restart it.
     pub fn crash(&self) {
         self.reset();
@@ -233,7 +242,7 @@ impl StaticPod {
 
     /// Returns why the program is down, unless it is running or a fault has stopped it.
     pub fn outage(&self) -> Option<OutageCause> {
-        if let Some(error) = self.error() {
+        if let Some(error) = self.error().or_else(|| self.program.startup_error()) {
             return Some(OutageCause::Failed { error, log: self.spec.log.clone() });
         }
         let is_missing = !self.program.is_running() && !self.has_manifest();

@@ -115,6 +115,11 @@ impl ApiServer {
         self.health.failing()
     }
 
+    /// Returns the connection error that has kept the server from reaching etcd since it started, if there is one.
+    pub fn etcd_startup_error(&self) -> Option<String> {
+        self.deps.etcd.connection_error().filter(|_| !self.health.etcd_checked.get())
+    }
+
     /// Returns the flags that the server was started with.
     pub fn flags(&self) -> &Flags {
         &self.deps.flags
