@@ -57,6 +57,7 @@ impl ApiServerProgram {
     fn try_launch(&self, pod: &Rc<StaticPod>, container: Container) -> Result<Rc<ApiServer>, StartError> {
         let flags = Flags::parse(&container.args)?;
         flags.warnings.iter().for_each(|warning| pod.log(warning));
+        flags.not_modelled.iter().for_each(|setting| pod.log(&format!("not modelled here: {setting}")));
         pod.report_not_modelled(flags.not_modelled.clone());
         self.process.restart();
         let disk = Disk { fs: self.fs.clone(), pod: pod.clone(), container, instance: self.instance };
@@ -177,7 +178,8 @@ fn manifest(instance: ApiServerInstance, config: &Config, etcd: &[String]) -> St
     if config.encryption.is_some() {
         flags.push(format!("--encryption-provider-config={}", instance.encryption_config()));
     }
-    let flags = command_items(flags.iter().map(String::as_str).chain(config.apiserver_flags.split_whitespace()));
+    let flags =
+        command_items(flags.iter().map(String::as_str).chain(config.apiserver_flags.split_whitespace()));
     let name = instance.name();
     format!(
         "apiVersion: v1

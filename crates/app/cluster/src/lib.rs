@@ -1,7 +1,7 @@
-//! Composes the processes of a simulated cluster, supervises the API servers, and saves what survives a restart.
+//! Composes the processes of a simulated cluster, supervises its static Pods, and saves what survives a restart.
 //!
 //! ```text
-//!   Config ───────┐            ┌─ etcd members, each with a disk
+//!   Config ───────┐            ┌─ etcd members, each with a disk and, under kubeadm, a manifest
 //!                 ├─▶ World ───┼─ kube-apiservers, each run from its static Pod manifest
 //!   SavedCluster ─┘     │      ├─ scheduler, controllers, kubelets
 //!        ▲              │      └─ terminals, which share one file system
@@ -15,6 +15,7 @@ mod apiserver_supervisor;
 mod commands;
 pub mod etcd_launch;
 mod hosts;
+mod kubeadm;
 mod pki;
 mod save;
 mod static_pod;

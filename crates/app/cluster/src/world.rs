@@ -3,12 +3,12 @@
 use crate::apiserver_supervisor::SERVICE_ACCOUNT_KEY;
 use crate::commands::commands;
 use crate::save::SavedCluster;
-use crate::{ApiServerInstance, ApiServerSupervisor, StaticPod};
+use crate::{ApiServerInstance, ApiServerSupervisor, StaticPod, kubeadm};
 use apiserver::ApiServer;
-use controllers::{Controllers, kubelet::Profile};
+use controllers::{Controllers, kubelet};
 use etcd_server::{Cluster, ClusterConfig};
 use protocol::samples::SAMPLES;
-use protocol::{Config, MAX_APISERVERS};
+use protocol::{Config, MAX_APISERVERS, Profile};
 use shell::{Commands, Fs, Host, NoHost, Session, SessionEvent};
 use sim::{Duration, Process, Sim};
 use std::cell::{Cell, RefCell};
@@ -38,6 +38,8 @@ pub struct World {
     sim: Sim,
     config: Config,
     etcd: Cluster,
+    /// The static Pod of each possible member, by index; none in the basic profile.
+    etcd_pods: Vec<Rc<StaticPod>>,
     apiservers: Vec<ApiServerSupervisor>,
     controllers: Option<Controllers>,
     fs: Fs,
@@ -49,7 +51,7 @@ fn controllers_config(config: &Config, fs: &Fs) -> controllers::Config {
     controllers::Config {
         nodes: u32::from(config.nodes),
         controllers: config.controllers,
-        kubelet: if config.hollow { Profile::Hollow } else { Profile::Full },
+        kubelet: if config.hollow { kubelet::Profile::Hollow } else { kubelet::Profile::Full },
         service_account_key: fs.read(SERVICE_ACCOUNT_KEY).unwrap_or_default().to_vec(),
         ..controllers::Config::default()
     }
@@ -106,6 +108,7 @@ impl World {
             .map_err(|e| e.to_string())?;
         let sim = Sim::new(config.seed);
         let fs = Fs::new();
+        let restored = saved.is_some();
         let saved_apiservers = saved.as_ref().filter(|s| s.config.kube).map_or(0, |s| s.config.apiservers);
         if let Some(saved) = saved {
             sim.run_until_time(saved.now);
@@ -118,7 +121,20 @@ impl World {
                 fs.write(&home_path(name), text.as_bytes()).expect("there is a home folder");
             }
         }
-        let etcd = Cluster::start(&sim, etcd_config);
+        let mut commands = commands();
+        let (etcd, etcd_pods, etcd_urls) = match config.profile {
+            Profile::Basic => {
+                let etcd = Cluster::start(&sim, etcd_config);
+                let urls = etcd.client_urls();
+                (etcd, Vec::new(), urls)
+            }
+            Profile::Kubeadm => {
+                let etcd = Cluster::new(&sim);
+                let pods = kubeadm::install_etcd(&sim, &fs, &etcd, &config, restored)?;
+                kubeadm::etcdctl::register(&mut commands);
+                (etcd, pods, kubeadm::client_urls(&config))
+            }
+        };
         let (mut apiservers, mut controllers) = (Vec::new(), None);
         if config.kube {
             kms::Plugin::new(&sim).start();
@@ -129,7 +145,7 @@ impl World {
                     &fs,
                     instance,
                     &config,
-                    &etcd.client_urls(),
+                    &etcd_urls,
                     instance.0 < usize::from(saved_apiservers),
                 )?);
                 addresses.push(instance.address());
@@ -142,10 +158,11 @@ impl World {
             sim,
             config,
             etcd,
+            etcd_pods,
             apiservers,
             controllers,
             fs,
-            commands: Rc::new(commands()),
+            commands: Rc::new(commands),
             stopped_hosts: RefCell::default(),
         })
     }
@@ -192,7 +209,7 @@ impl World {
 
     /// Returns the static Pods.
     pub fn static_pods(&self) -> impl Iterator<Item = &Rc<StaticPod>> {
-        self.apiservers.iter().map(ApiServerSupervisor::pod)
+        self.etcd_pods.iter().chain(self.apiservers.iter().map(ApiServerSupervisor::pod))
     }
 
     /// Returns the static Pod that runs a process, if one does.
@@ -200,9 +217,17 @@ impl World {
         self.static_pods().find(|pod| pod.name() == process)
     }
 
-    /// Returns the indexes of the etcd members.
+    /// Returns the indexes of the etcd members, without those that have left the cluster and have no manifest.
     pub fn member_indexes(&self) -> Vec<usize> {
-        (0..self.etcd.len()).collect()
+        let is_present = |index: &usize| {
+            let Some(pod) = self.etcd_pods.get(*index) else { return true };
+            if pod.has_manifest() || pod.is_host_stopped() || pod.process().alive() {
+                return true;
+            }
+            let id = self.etcd.member_id(*index);
+            self.etcd.has_member(id).unwrap_or(id != 0 || *index < usize::from(self.config.members))
+        };
+        (0..self.etcd.len()).filter(is_present).collect()
     }
 
     /// Returns the index of the etcd member that runs in a process.
@@ -286,7 +311,11 @@ impl World {
         emit: impl Fn(SessionEvent) + 'static,
     ) -> Rc<Session> {
         let process: Process = self.sim.process(name);
-        Rc::new(Session::new(&process, &self.fs, self.commands.clone(), host, emit))
+        let session = Session::new(&process, &self.fs, self.commands.clone(), host, emit);
+        if self.config.profile == Profile::Kubeadm {
+            kubeadm::etcdctl::export_presets(session.shell());
+        }
+        Rc::new(session)
     }
 
     /// Runs a script in a new terminal. `print` receives standard output and standard error in the order

@@ -14,10 +14,12 @@ const MAX_DELAY: u64 = 60_000_000_000;
 
 #[derive(Default)]
 pub struct FaultInjector {
-    /// The persisted Raft state of each member at its last crash, by member index.
+    /// The persisted Raft state of each member when it last stopped, by member index.
     pub crashed_members: BTreeMap<usize, Member>,
-    /// The terms in each member's WAL at its last crash, by member index.
+    /// The terms in each member's WAL when it last stopped, by member index.
     pub crashed_terms: BTreeMap<usize, Vec<TermRange>>,
+    /// How often each member had started when those were read.
+    starts_read: BTreeMap<usize, u32>,
     /// The target of the leadership transfer in progress.
     transferee: Option<usize>,
 }
@@ -100,7 +102,7 @@ impl FaultInjector {
         }
     }
 
-    fn set_host_running(&mut self, host: &str, running: bool, world: &World, outbox: &Outbox) {
+    fn set_host_running(&self, host: &str, running: bool, world: &World, outbox: &Outbox) {
         let processes = match world.set_host_running(host, running) {
             Ok(processes) => processes,
             Err(error) => return outbox.reject(host, &error.to_string()),
@@ -108,37 +110,32 @@ impl FaultInjector {
         for process in processes {
             let kind = if running { ClusterEventKind::Restarted } else { ClusterEventKind::Crashed };
             world.sim().trace().record_cluster_event(&process, kind, "");
-            if !running {
-                self.read_disk(&process, world);
+        }
+    }
+
+    /// Records the persisted Raft state of each member that has stopped since the last call.
+    pub fn read_stopped_members(&mut self, world: &World) {
+        for i in 0..world.etcd().len() {
+            let process = world.etcd().process(i);
+            if !process.alive() && self.starts_read.insert(i, process.starts()) != Some(process.starts()) {
+                self.crashed_members.insert(i, members::member_on_disk(world, i).unwrap_or_default());
+                self.crashed_terms.insert(i, replication::terms_on_disk(world, i).unwrap_or_default());
             }
         }
     }
 
-    /// Records the persisted Raft state of a process that has crashed, if it is a member.
-    fn read_disk(&mut self, process: &str, world: &World) {
-        let Some(i) = world.member_index(process) else { return };
-        self.crashed_members.extend(members::member_on_disk(world, i).map(|m| (i, m)));
-        self.crashed_terms.insert(i, replication::terms_on_disk(world, i).unwrap_or_default());
-    }
-
-    fn control(&mut self, name: &str, action: ProcessAction, world: &World, outbox: &Outbox) {
+    fn control(&self, name: &str, action: ProcessAction, world: &World, outbox: &Outbox) {
         use ProcessAction::{Crash, Pause, Restart, Resume};
         if let Some(pod) = world.static_pod(name) {
             match action {
-                Crash => {
-                    pod.crash();
-                    self.read_disk(name, world);
-                }
+                Crash => pod.crash(),
                 Restart => drop(pod.start()), // A failure is written to its log.
                 Pause => pod.process().pause(),
                 Resume => pod.process().resume(),
             }
         } else if let Some(i) = world.member_index(name) {
             match action {
-                Crash => {
-                    world.etcd().crash(i);
-                    self.read_disk(name, world);
-                }
+                Crash => world.etcd().crash(i),
                 Restart => world.etcd().restart(i),
                 Pause => world.etcd().pause(i),
                 Resume => world.etcd().resume(i),

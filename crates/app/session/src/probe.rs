@@ -133,7 +133,7 @@ impl Probe<'_> {
             let (term, applied) = status.map_or((0, 0), |s| (s.term, s.applied));
             MemberState { name: process.name().to_owned(), role, term, applied }
         };
-        (0..cluster.len()).map(member).collect()
+        self.world.member_indexes().into_iter().map(member).collect()
     }
 
     /// Returns the name of each API server, and whether it is ready and not paused.

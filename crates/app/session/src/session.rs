@@ -260,6 +260,7 @@ impl Session {
     /// Returns the pending events. Queries are evaluated only here, never for the states in between.
     pub fn take_events(&mut self) -> Vec<Event> {
         self.faults.check_leader_transfer(&self.world, &self.outbox);
+        self.faults.read_stopped_members(&self.world);
         self.terminals.report_running(&self.outbox);
         let context = QueryContext {
             world: &self.world,

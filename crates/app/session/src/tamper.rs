@@ -60,7 +60,7 @@ impl Tamperer {
         }
         let (sim, outbox) = (world.sim(), outbox.clone());
         let process = sim.process(PROCESS);
-        let connect = || etcd_client::Client::new(sim, &process, world.etcd().client_urls());
+        let connect = || world.etcd().client(&process);
         let client = self.client.get_or_insert_with(connect).with_timeout(TIMEOUT);
         process.spawn(async move {
             match client.txn(None, txn).await {

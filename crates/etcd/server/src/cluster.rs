@@ -8,7 +8,7 @@ use crate::member::{EntryView, LogLine, Member, MemberStatus, Shared, Slot};
 use crate::metrics::MetricsSample;
 use crate::wal::Wal;
 use crate::{ClusterConfig, ExitReason, MemberConfig, api, id};
-use etcd_client::Client;
+use etcd_client::{Client, Options};
 use sim::{Process, Sim};
 use std::rc::Rc;
 use wire::raftpb::HardState;
@@ -134,6 +134,13 @@ impl Cluster {
         self.shared.slot(index).ids.get().node_id
     }
 
+    /// Reports whether `id` is in the membership of the running member with the highest applied index. `None` if none runs.
+    pub fn has_member(&self, id: u64) -> Option<bool> {
+        let running = (0..self.len()).filter_map(|index| self.shared.slot(index).running.borrow().clone());
+        let newest = running.max_by_key(|member| member.raft.applied.get())?;
+        Some(newest.membership.borrow().members.contains_key(&id))
+    }
+
     /// Returns the process of member `index`.
     pub fn process(&self, index: usize) -> Process {
         self.shared.slot(index).process.clone()
@@ -150,9 +157,11 @@ impl Cluster {
         (0..self.len()).map(|index| url(index).unwrap_or_default()).collect()
     }
 
-    /// Creates a client in `process` that connects to all members.
+    /// Creates a client in `process` that connects to all members, with the [`tls::fixtures`] if they use TLS.
     pub fn client(&self, process: &Process) -> Client {
-        Client::new(&self.shared.sim, process, self.client_urls())
+        let urls: Vec<_> = self.client_urls().into_iter().filter(|url| !url.is_empty()).collect();
+        let tls = urls.iter().any(|url| url.starts_with("https://")).then(tls::fixtures::client_config);
+        Client::with_options(&self.shared.sim, process, urls, Options { tls, ..Options::default() })
     }
 
     /// Returns the trace context of the request that created `revision`, if it is still known.

@@ -16,7 +16,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 /// The process in which manifests are watched.
-const KUBELET: &str = "kubelet";
+pub(crate) const KUBELET: &str = "kubelet";
 /// Delay between a change to the manifest and the restart, so that the writer can finish.
 const RESTART_DELAY: Duration = Duration::from_millis(100);
 /// The kubelet's delay before it restarts a container. It doubles with each exit, up to `MAX_BACKOFF`.
@@ -205,6 +205,11 @@ impl StaticPod {
         }
     }
 
+    /// Reports whether the Pod's host is stopped.
+    pub(crate) fn is_host_stopped(&self) -> bool {
+        self.host_stopped.get()
+    }
+
     /// Reads the container from the manifest.
     pub(crate) fn container(&self) -> Result<Container, String> {
         Container::read(&self.fs, &self.spec.manifest, self.program.name())
@@ -262,16 +267,11 @@ impl StaticPod {
         let _ = self.fs.write_all(path, &[whole_lines, line.as_bytes()].concat());
     }
 
-    /// Logs the settings that are not modelled, and passes those that the previous manifest lacked to the handler.
+    /// Records the settings that are not modelled, and passes those that the previous manifest lacked to the handler.
     pub(crate) fn report_not_modelled(&self, settings: Vec<UnmodelledSetting>) {
         let previous = self.not_modelled.replace(settings.clone());
-        for setting in &settings {
-            self.log(&format!("not modelled here: {setting}"));
-            if let Some(handler) =
-                self.on_not_modelled.borrow().as_ref().filter(|_| !previous.contains(setting))
-            {
-                handler(setting);
-            }
+        if let Some(handler) = self.on_not_modelled.borrow().as_ref() {
+            settings.iter().filter(|setting| !previous.contains(setting)).for_each(handler);
         }
     }
 

@@ -106,9 +106,10 @@ pub(super) fn cluster(
                 out.not_modelled.push(setting);
             }
         }
-        if out.processes.iter().any(|process| process.name == pod.name()) {
-            out.outages.extend(pod.outage().map(|cause| Outage { process: pod.name().to_owned(), cause }));
-        }
+        // The manifest of a member that the cluster does not have is not missing.
+        let is_listed = out.processes.iter().any(|process| process.name == pod.name());
+        let cause = pod.outage().filter(|_| is_listed || pod.has_manifest());
+        out.outages.extend(cause.map(|cause| Outage { process: pod.name().to_owned(), cause }));
     }
     out.processes.extend(world.kms_plugin().map(|plugin| row(plugin.process(), true)));
     if let Some(controllers) = world.controllers() {

@@ -28,7 +28,8 @@ pub(super) fn replication(world: &World, crashed_terms: &BTreeMap<usize, Vec<Ter
             steps_down_in: steps_down_in(world, i, &status),
         }
     };
-    let members = etcd.client_urls().into_iter().enumerate().map(replica).collect();
+    let urls = etcd.client_urls();
+    let members = world.member_indexes().into_iter().map(|i| replica((i, urls[i].clone()))).collect();
     Replication { members, write, messages: raft_messages::newest_per_link(world) }
 }
 
