@@ -71,6 +71,8 @@ fn cluster_saved_in_format_1_opens() {
     let saved = SavedCluster::from_bytes(&bytes).unwrap();
     let (out, _) = World::start(saved.config.clone(), Some(saved)).unwrap().script_output(
         "cat f; kubectl scale deploy web --replicas=2
+        P=/etc/kubernetes/pki/etcd
+        export ETCDCTL_CACERT=$P/ca.crt ETCDCTL_CERT=$P/server.crt ETCDCTL_KEY=$P/server.key
         etcdctl get /registry/secrets/default/db --print-value-only | head -c 23
         kubectl get secret db -o jsonpath='{.data.password}' | base64 -d",
     );

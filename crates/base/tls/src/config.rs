@@ -61,6 +61,21 @@ pub enum ClientIdentity {
     Component(Subject),
 }
 
+/// Restricts the other side's verified certificate to certain names. The default allows all.
+#[derive(Clone, Default)]
+pub struct AllowedNames {
+    common_names: Vec<String>,
+    hostnames: Vec<String>,
+}
+
+impl AllowedNames {
+    pub(crate) fn allows(&self, certificate: &Certificate) -> bool {
+        (self.common_names.is_empty() && self.hostnames.is_empty())
+            || self.common_names.contains(&certificate.subject.common_name)
+            || self.hostnames.iter().any(|host| certificate.check_name(host).is_ok())
+    }
+}
+
 /// The client side of a handshake.
 #[derive(Clone, Default)]
 pub struct ClientConfig {
@@ -68,6 +83,8 @@ pub struct ClientConfig {
     pub trust: Trust,
     /// The client certificate.
     pub identity: ClientIdentity,
+    /// The names that the server's certificate may have.
+    pub allowed: AllowedNames,
 }
 
 /// The server side of a handshake.
@@ -77,8 +94,7 @@ pub struct ServerConfig {
     pub(crate) certificate: Option<KeyPairFiles>,
     /// The CAs of the client certificates, which are required if this is set.
     pub(crate) client_roots: Option<Vec<Certificate>>,
-    pub(crate) allowed_cns: Vec<String>,
-    pub(crate) allowed_hostnames: Vec<String>,
+    pub(crate) allowed: AllowedNames,
     pub(crate) accepts_plaintext: bool,
 }
 
@@ -113,9 +129,9 @@ pub struct TlsInfo {
     pub client_cert_auth: bool,
     /// Makes a client accept any server certificate.
     pub insecure_skip_verify: bool,
-    /// If not empty, a client certificate must have one of these Common Names.
+    /// If not empty, the other side's certificate must have one of these Common Names.
     pub allowed_cns: Vec<String>,
-    /// If not empty, a client certificate must be valid for one of these names.
+    /// If not empty, the other side's certificate must be valid for one of these names.
     pub allowed_hostnames: Vec<String>,
 }
 
@@ -134,8 +150,7 @@ impl TlsInfo {
         Ok(ServerConfig {
             certificate: Some(certificate),
             client_roots: self.roots(read)?.or_else(|| self.client_cert_auth.then(Vec::new)),
-            allowed_cns: self.allowed_cns.clone(),
-            allowed_hostnames: self.allowed_hostnames.clone(),
+            allowed: self.allowed_names(),
             accepts_plaintext: false,
         })
     }
@@ -155,7 +170,11 @@ impl TlsInfo {
             Some(roots) => Trust::Roots(roots.into()),
             None => Trust::System,
         };
-        Ok(ClientConfig { trust, identity })
+        Ok(ClientConfig { trust, identity, allowed: self.allowed_names() })
+    }
+
+    fn allowed_names(&self) -> AllowedNames {
+        AllowedNames { common_names: self.allowed_cns.clone(), hostnames: self.allowed_hostnames.clone() }
     }
 
     /// Returns the key pairs for incoming and for outgoing connections.

@@ -50,6 +50,9 @@ pub enum HandshakeError {
     /// The client rejected the server's certificate.
     #[error("tls: failed to verify certificate: {0}")]
     ServerCertificate(VerifyError),
+    /// The server's certificate is valid, but has none of the allowed names.
+    #[error("client certificate authentication failed")]
+    ServerNotAllowed,
     /// The server requires a certificate and the client has none.
     #[error("remote error: tls: {}", Alert::CertificateRequired)]
     NoClientCertificate,
@@ -94,7 +97,9 @@ impl HandshakeError {
             HandshakeError::PlaintextServer => "EOF".to_owned(),
             HandshakeError::ServerFiles(error) => error.to_string(),
             HandshakeError::ClientFiles(_) => format!("remote error: tls: {}", Alert::InternalError),
-            HandshakeError::ServerCertificate(_) => format!("remote error: tls: {}", Alert::BadCertificate),
+            HandshakeError::ServerCertificate(_) | HandshakeError::ServerNotAllowed => {
+                format!("remote error: tls: {}", Alert::BadCertificate)
+            }
             HandshakeError::NoClientCertificate => "tls: client didn't provide a certificate".to_owned(),
             HandshakeError::ClientCertificate(error) => format!("tls: failed to verify certificate: {error}"),
             HandshakeError::ClientNotAllowed => "client certificate authentication failed".to_owned(),
@@ -183,8 +188,10 @@ pub(crate) fn handshake(
         Trust::Any => Ok(()),
     }
     .map_err(HandshakeError::ServerCertificate)?;
+    if !matches!(client.trust, Trust::Any) && !client.allowed.allows(&pair.leaf) {
+        return Err(HandshakeError::ServerNotAllowed);
+    }
 
-    let restricts_names = !server.allowed_cns.is_empty() || !server.allowed_hostnames.is_empty();
     let Some(roots) = &server.client_roots else {
         return Ok(Session { tls: true, client: None });
     };
@@ -196,9 +203,7 @@ pub(crate) fn handshake(
         ClientIdentity::Files(files) => files.load().map_err(HandshakeError::ClientFiles)?,
     };
     verify(&pair, Role::Client, roots, now).map_err(HandshakeError::ClientCertificate)?;
-    let allowed = server.allowed_cns.contains(&pair.leaf.subject.common_name)
-        || server.allowed_hostnames.iter().any(|host| pair.leaf.check_name(host).is_ok());
-    if restricts_names && !allowed {
+    if !server.allowed.allows(&pair.leaf) {
         return Err(HandshakeError::ClientNotAllowed);
     }
     Ok(Session { tls: true, client: Some(pair.leaf.subject) })

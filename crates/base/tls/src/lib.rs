@@ -25,7 +25,9 @@ mod signature;
 mod verify;
 
 pub use certificate::{Certificate, KeyPair, LoadError, Subject};
-pub use config::{ClientConfig, ClientIdentity, KeyPairFiles, ReadFile, ServerConfig, TlsInfo, Trust};
+pub use config::{
+    AllowedNames, ClientConfig, ClientIdentity, KeyPairFiles, ReadFile, ServerConfig, TlsInfo, Trust,
+};
 pub use handshake::{Alert, DialError, HandshakeError, Session, accept, dial, secure};
 pub use verify::VerifyError;
 

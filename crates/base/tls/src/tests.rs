@@ -70,17 +70,16 @@ fn the_server_decides_which_clients_it_accepts() {
 }
 
 #[test]
-fn a_client_certificate_cannot_authenticate_a_server() {
-    let pair = KeyPair::from_pem(
-        &fixtures::file("healthcheck-client.crt").unwrap(),
-        &fixtures::file("healthcheck-client.key").unwrap(),
-    );
-    let error = connect(&client(), "m1", &client(), EPOCH).unwrap_err();
+fn the_client_checks_the_name_of_the_server() {
+    let error = |host, server: &TlsInfo| connect(&client(), host, server, EPOCH).unwrap_err().to_string();
+    assert!(error("etcd7", &fixtures::info("server")).ends_with("m5, etcd5, m6, etcd6, not etcd7"));
+    assert!(error("m1", &client()).ends_with("not valid for any names, but wanted to match m1"));
+    assert!(error("::1", &client()).ends_with("for ::1 because it doesn't contain any IP SANs"));
+    let restricted = TlsInfo { allowed_cns: vec!["etcd-peer".into()], ..client() };
     assert_eq!(
-        error,
-        HandshakeError::ServerCertificate(VerifyError::Name { host: "m1".into(), valid: vec![] })
+        connect(&restricted, "m1", &fixtures::info("server"), EPOCH),
+        Err(HandshakeError::ServerNotAllowed)
     );
-    assert_eq!(pair.unwrap().leaf.subject.common_name, "kube-etcd-healthcheck-client");
 }
 
 #[test]

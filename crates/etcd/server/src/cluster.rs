@@ -73,7 +73,7 @@ impl Cluster {
         for (flag, value) in &config.not_modelled {
             slot.log("warn", format!("not modelled here: --{flag}={value}"), Vec::new());
         }
-        let listeners = match api::listen(&slot.process, &config) {
+        let listeners = match api::listen(&slot, &config) {
             Ok(listeners) => listeners,
             Err(reason) => return slot.exit(reason),
         };

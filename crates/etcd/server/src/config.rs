@@ -43,6 +43,8 @@ pub struct MemberConfig {
     pub flags: Flags,
     /// Reads certificates and keys. By default every file is missing.
     pub read_file: tls::ReadFile,
+    /// `--client-cert-auth`
+    pub client_cert_auth: bool,
     /// The settings that have no effect here, as flag names without dashes and their values.
     pub not_modelled: Vec<(String, String)>,
     /// `--name`
@@ -183,6 +185,7 @@ impl MemberConfig {
         let level = flags.get("log-level");
         let mut config = MemberConfig {
             read_file: Rc::new(|_| None),
+            client_cert_auth: flags.on("client-cert-auth"),
             not_modelled: flags.changed("not modelled"),
             wal_dir: text("wal-dir", format!("{}/member/wal", data_dir.trim_end_matches('/'))),
             listen_client_urls: flags.list("listen-client-urls"),

@@ -17,6 +17,7 @@
 mod api;
 mod auth;
 pub mod backend;
+mod certificates;
 mod cluster;
 mod cluster_config;
 mod config;

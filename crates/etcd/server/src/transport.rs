@@ -8,14 +8,16 @@
 //! Each member dials every other member and keeps the connection open. Raft messages flow while a stream that
 //! either side opened is open. They travel as packets beside it, so that they can be lost, held and reordered.
 
+use crate::ExitReason;
+use crate::certificates::is_https;
 use crate::config::host_port;
-use crate::member::Member;
-use crate::{ExitReason, MemberConfig};
+use crate::member::{Member, Slot};
 use bytes::Bytes;
 use core::time::Duration;
-use sim::{Conn, Ctx, Net, Process, Task, Time};
+use sim::{Conn, ConnectError, Ctx, Net, Task, Time};
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use tls::{DialError, HandshakeError};
 use wire::http::{Limits, Parser, Request, Response};
 
 /// The peer endpoint that opens a stream. The ID of the dialing member follows.
@@ -26,7 +28,7 @@ pub(crate) const CLUSTER_ID: &str = "X-Etcd-Cluster-ID";
 pub(crate) const READ_TIMEOUT: Duration = Duration::from_secs(5);
 /// Pause before a peer is dialed again.
 const DIAL_INTERVAL: Duration = Duration::from_millis(100);
-/// Additional pause after a peer has rejected a stream, which both sides log.
+/// Additional pause after a peer has rejected a stream or the TLS handshake has failed, which both sides log.
 const REJECTION_PAUSE: Duration = Duration::from_secs(1);
 
 /// The state of the connection to a peer.
@@ -55,29 +57,53 @@ pub(crate) fn address(net: &Net, url: &str) -> String {
     }
 }
 
-/// Connects to a peer URL. The error is Go's.
-pub(crate) async fn dial(process: &Process, _config: &MemberConfig, url: &str) -> Result<Conn, String> {
-    let net = process.sim().net();
-    let address = address(&net, url);
-    net.connect(process, &address).await.map_err(|e| format!("dial tcp {address}: connect: {e}"))
+/// A failed request to a peer. The messages are Go's.
+#[derive(Debug, PartialEq, Eq, thiserror::Error)]
+pub(crate) enum PeerError {
+    #[error("dial tcp {0}: connect: {1}")]
+    Connect(String, ConnectError),
+    #[error(transparent)]
+    Handshake(HandshakeError),
+    #[error("EOF")]
+    Closed,
+    #[error("malformed HTTP response")]
+    Malformed,
+    #[error("context deadline exceeded")]
+    Timeout,
+}
+
+/// Connects to a peer URL, with the member's peer certificate if the URL uses https.
+async fn dial(slot: &Slot, url: &str) -> Result<Conn, PeerError> {
+    let address = address(&slot.process.sim().net(), url);
+    let result = if is_https(url) {
+        let security = slot.outgoing.borrow().peer.clone();
+        tls::dial(&slot.process, host_port(url), Some(&security)).await
+    } else {
+        tls::dial(&slot.process, &address, None).await
+    };
+    result.map_err(|error| match error {
+        DialError::Connect(error) => PeerError::Connect(address, error),
+        DialError::Handshake(error) => PeerError::Handshake(error),
+    })
 }
 
 /// Sends a request to a peer URL on a new connection, and returns the connection and the response.
 pub(crate) async fn round_trip(
-    process: &Process,
-    config: &MemberConfig,
+    slot: &Slot,
     url: &str,
     request: Request,
-) -> Result<(Conn, Response), String> {
-    let conn = dial(process, config, url).await?;
-    conn.send(request.with_header("Host", host_port(url)).encode(), None).await.map_err(|e| e.to_string())?;
+) -> Result<(Conn, Response), PeerError> {
+    let conn = dial(slot, url).await?;
+    conn.send(request.with_header("Host", host_port(url)).encode(), None)
+        .await
+        .map_err(|_| PeerError::Closed)?;
     let mut parser = Parser::responses(Limits::default());
     let mut partial = None;
     loop {
         match parser.next_response(&mut partial) {
             Ok(Some(response)) => return Ok((conn, response)),
-            Ok(None) => parser.push(&conn.recv().await.ok_or("EOF")?.body),
-            Err(_) => return Err("malformed HTTP response".into()),
+            Ok(None) => parser.push(&conn.recv().await.ok_or(PeerError::Closed)?.body),
+            Err(_) => return Err(PeerError::Malformed),
         }
     }
 }
@@ -90,7 +116,7 @@ async fn dial_loop(m: Rc<Member>, id: u64, urls: Vec<String>) {
             .with_header(CLUSTER_ID, format!("{:x}", m.cluster_id))
             .with_header("X-Raft-To", format!("{id:x}"));
         let peer = ("remote-peer-id", format!("{id:x}"));
-        match round_trip(&m.process, &m.config, url, request).await {
+        match round_trip(&m.slot, url, request).await {
             Ok((conn, response)) if response.status == 200 => {
                 last_error.clear();
                 m.add_stream(id, conn.clone());
@@ -103,11 +129,16 @@ async fn dial_loop(m: Rc<Member>, id: u64, urls: Vec<String>) {
                 m.slot.log("warn", text, vec![peer, ("error", error)]);
                 m.sim.sleep(REJECTION_PAUSE).await;
             }
-            Err(error) if error != last_error => {
-                last_error = error.clone();
-                m.slot.log("warn", "prober detected unhealthy status", vec![peer, ("error", error)]);
+            Err(error) => {
+                let text = error.to_string();
+                if text != last_error {
+                    last_error = text.clone();
+                    m.slot.log("warn", "prober detected unhealthy status", vec![peer, ("error", text)]);
+                }
+                if matches!(error, PeerError::Handshake(_)) {
+                    m.sim.sleep(REJECTION_PAUSE).await;
+                }
             }
-            Err(_) => {}
         }
         m.sim.sleep(DIAL_INTERVAL).await;
     }

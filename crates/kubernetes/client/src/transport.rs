@@ -87,7 +87,10 @@ impl HttpClient {
     #[must_use]
     pub fn with_certificate(self, subject: &str) -> HttpClient {
         let identity = ClientIdentity::Component(Subject::parse(subject));
-        self.with_tls_config(ClientConfig { trust: Trust::Any, identity }, Version::Http2)
+        self.with_tls_config(
+            ClientConfig { trust: Trust::Any, identity, ..ClientConfig::default() },
+            Version::Http2,
+        )
     }
 
     /// Returns the process that owns the client.

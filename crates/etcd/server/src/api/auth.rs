@@ -4,7 +4,7 @@ use super::Call;
 use super::kv::unexpected_result;
 use crate::auth::{AuthInfo, AuthResult, password, token};
 use crate::member::{ApplyResponse, Member};
-use sim::Ctx;
+use sim::{Conn, Ctx};
 use std::rc::Rc;
 use wire::etcdserverpb::*;
 use wire::rpc::{Code, Status, errors};
@@ -23,6 +23,14 @@ pub(crate) struct Credentials {
 }
 
 impl Member {
+    /// Returns the Common Name of the client certificate of `conn`, if `--client-cert-auth` makes it a user name.
+    pub(super) fn certificate_user(&self, conn: &Conn) -> Option<String> {
+        if !self.config.client_cert_auth {
+            return None;
+        }
+        Some(tls::accept(conn).ok()?.client?.common_name).filter(|name| !name.is_empty())
+    }
+
     /// Rejects anonymous callers if authentication is enabled.
     pub(super) fn require_user(&self, caller: &AuthInfo) -> Result<(), Status> {
         if self.auth.borrow().enabled() && caller.user.is_empty() {

@@ -18,6 +18,9 @@ use wire::http::{LAST_CHUNK, Request, Response, chunk};
 use wire::rpc::{Code, Status};
 use wire::spans::{Field, Kind, Message, message};
 
+/// The metadata key that marks a call from the gateway.
+pub(super) const MARKER: &str = "grpcgateway-accept";
+
 /// Maps paths under `/v3/` to gRPC methods. An empty method is not modelled here.
 const PATHS: [(&str, &str); 47] = [
     ("auth/authenticate", "Auth/Authenticate"),
@@ -318,9 +321,11 @@ impl Call {
         let lost = |_| Status::new(Code::Unavailable, "connection error");
         let url = m.config.listen_client_urls.first().map_or("", String::as_str);
         let addr = &crate::transport::address(&m.sim.net(), url);
-        let conn = m.sim.net().connect(&m.process, addr).await.map_err(|_| lost(()))?;
+        let security = m.slot.outgoing.borrow().gateway.clone();
+        let conn = tls::dial(&m.process, addr, security.as_ref()).await.map_err(|_| lost(()))?;
         let token = req.header("authorization").map(|t| ("token".to_owned(), t.to_owned()));
-        let headers = request_headers(path, addr, None, token.as_slice());
+        let metadata: Vec<_> = token.into_iter().chain([(MARKER.to_owned(), "*/*".to_owned())]).collect();
+        let headers = request_headers(path, addr, None, &metadata);
         let mut message = BytesMut::with_capacity(PREFIX_LEN + body.len());
         message.put_u8(0);
         message.put_u32(u32::try_from(body.len()).unwrap_or(u32::MAX));
@@ -366,6 +371,10 @@ impl Drop for Call {
 
 /// Handles a gateway request. Returns `None` if the response was streamed directly to `conn`.
 pub(super) async fn handle(m: &Rc<Member>, req: &Request, conn: &Conn) -> Option<Response> {
+    if m.auth.borrow().enabled() && m.certificate_user(conn).is_some() {
+        let text = "CommonName of client sending a request against gateway will be ignored and not used as expected\n";
+        return Some(super::http::text(400, text).with_header("X-Content-Type-Options", "nosniff"));
+    }
     let path = req.path().trim_start_matches("/v3beta/").trim_start_matches("/v3/");
     let Some((_, method)) = PATHS.iter().find(|p| p.0 == path) else {
         return Some(error_response(&Status::new(Code::NotFound, "Not Found")));

@@ -64,7 +64,7 @@ pub(super) async fn serve(m: Rc<Member>, conn: Conn, first: Bytes, port: Port) {
     }
 }
 
-fn text(status: u16, body: impl Into<Bytes>) -> Response {
+pub(super) fn text(status: u16, body: impl Into<Bytes>) -> Response {
     Response::new(status).with_header("Content-Type", "text/plain; charset=utf-8").with_body(body)
 }
 
@@ -278,7 +278,7 @@ pub(super) async fn promote_at_leader(
 pub(super) async fn post_to_leader(m: &Rc<Member>, req: Request) -> Option<(u16, Bytes)> {
     let url = m.peer_urls().remove(&m.raft.lead.get())?.into_iter().next()?;
     let req = req.with_header("Content-Type", "application/protobuf");
-    let exchange = transport::round_trip(&m.process, &m.config, &url, req);
+    let exchange = transport::round_trip(&m.slot, &url, req);
     let (_, response) = m.sim.timeout(m.config.request_timeout(), exchange).await.ok()?.ok()?;
     Some((response.status, response.body))
 }

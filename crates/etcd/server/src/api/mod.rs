@@ -13,7 +13,8 @@ mod range;
 mod watch;
 
 use crate::auth::AuthInfo;
-use crate::member::Member;
+use crate::certificates::{self, Outgoing, is_https};
+use crate::member::{Member, Slot};
 use crate::{ExitReason, MemberConfig, transport};
 use auth::Credentials;
 use bytes::Bytes;
@@ -23,7 +24,7 @@ use etcd_client::http2;
 use futures::StreamExt;
 use futures::channel::mpsc;
 use prost::Message;
-use sim::{Conn, Ctx, Listener, Process, Task};
+use sim::{Conn, Ctx, Listener, Task};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use trace::Attribute;
@@ -44,9 +45,9 @@ pub(crate) enum Port {
     Metrics,
 }
 
-/// Listens on the member's URLs. Connections queue until [`serve`] is called.
-pub(crate) fn listen(process: &Process, config: &MemberConfig) -> Result<Vec<(Port, Listener)>, ExitReason> {
-    let net = process.sim().net();
+/// Loads the member's certificates and listens on its URLs. Connections queue until [`serve`] is called.
+pub(crate) fn listen(slot: &Slot, config: &MemberConfig) -> Result<Vec<(Port, Listener)>, ExitReason> {
+    let net = slot.process.sim().net();
     let mut listeners = Vec::new();
     for (port, urls) in [
         (Port::Peer, &config.listen_peer_urls),
@@ -55,16 +56,26 @@ pub(crate) fn listen(process: &Process, config: &MemberConfig) -> Result<Vec<(Po
     ] {
         for url in urls {
             let address = transport::address(&net, url);
+            // One client address may be listed with both schemes.
+            let has_both_schemes = port == Port::Client
+                && urls.iter().any(|other| {
+                    is_https(other) != is_https(url) && transport::address(&net, other) == address
+                });
+            let security = certificates::listener(slot, config, port, url)?;
+            if has_both_schemes && !is_https(url) {
+                continue;
+            }
             if net.listening(&address) {
                 return Err(ExitReason::AddressInUse(address));
             }
-            let listener = net.listen(process, &address);
-            if port == Port::Client && config.accepts_both_schemes {
-                tls::secure(&listener, tls::fixtures::server_config().or_plaintext());
+            let listener = net.listen(&slot.process, &address);
+            if let Some(security) = security {
+                tls::secure(&listener, if has_both_schemes { security.or_plaintext() } else { security });
             }
             listeners.push((port, listener));
         }
     }
+    slot.outgoing.replace(Outgoing::load(config)?);
     Ok(listeners)
 }
 
@@ -74,6 +85,13 @@ pub(crate) fn serve(m: &Rc<Member>, listeners: Vec<(Port, Listener)>) {
         let m = m.clone();
         m.process.clone().spawn(async move {
             while let Some(conn) = listener.accept().await {
+                if let Err(error) = tls::accept(&conn) {
+                    let endpoint = if port == Port::Peer { "peer" } else { "client" };
+                    let fields =
+                        vec![("remote-addr", conn.peer().to_owned()), ("error", error.server_message())];
+                    m.slot.log("warn", format!("rejected connection on {endpoint} endpoint"), fields);
+                    continue;
+                }
                 match port {
                     Port::Client => m.process.spawn(connection(m.clone(), conn)),
                     _ => m.process.spawn(http::serve(m.clone(), conn, Bytes::new(), port)),
@@ -108,9 +126,6 @@ struct ActiveCall {
 }
 
 async fn connection(m: Rc<Member>, conn: Conn) {
-    if tls::accept(&conn).is_err() {
-        return;
-    }
     let mut calls: BTreeMap<u32, ActiveCall> = BTreeMap::new();
     let mut first = true;
     while let Some(frame) = conn.recv().await {
@@ -169,7 +184,9 @@ fn open(m: &Rc<Member>, conn: &Conn, stream: u32, headers: &Headers) -> ActiveCa
     let timeout = header(headers, "grpc-timeout").and_then(decode_timeout);
     let requires_leader = header(headers, "hasleader") == Some("true");
     let token = header(headers, "token").or(header(headers, "authorization")).map(str::to_owned);
-    let credentials = Credentials { token, common_name: None };
+    // The gateway presents the member's certificate, which does not identify its client.
+    let common_name = m.certificate_user(conn).filter(|_| header(headers, gateway::MARKER).is_none());
+    let credentials = Credentials { token, common_name };
     let (m, conn) = (m.clone(), conn.clone());
     let process = m.process.clone();
     let largest = u32::try_from(m.config.max_message_bytes()).unwrap_or(u32::MAX);

@@ -10,7 +10,7 @@ use super::{Shared, Slot};
 use crate::backend::DiskBackend;
 use crate::initial_cluster::{InitialCluster, compare_urls};
 use crate::membership::MemberInfo;
-use crate::transport::{CLUSTER_ID, round_trip};
+use crate::transport::{CLUSTER_ID, PeerError, round_trip};
 use crate::wal::{Contents, Wal};
 use crate::{ExitReason, MemberConfig, id};
 use core::time::Duration;
@@ -146,8 +146,8 @@ async fn fetch_members(
     // Members that start together would only wait for each other.
     let is_joining = timeout == JOIN_TIMEOUT;
     for url in urls.filter(|url| is_joining || !shared.is_starting(url)).collect::<BTreeSet<_>>() {
-        let exchange = round_trip(&slot.process, config, url, Request::new("GET", "/members"));
-        let timed_out = |_| Err("context deadline exceeded".to_owned());
+        let exchange = round_trip(slot, url, Request::new("GET", "/members"));
+        let timed_out = |_| Err(PeerError::Timeout);
         match shared.sim.timeout(timeout, exchange).await.unwrap_or_else(timed_out) {
             Ok((_, response)) => {
                 let id = response.header(CLUSTER_ID).and_then(|id| u64::from_str_radix(id, 16).ok());
@@ -156,7 +156,7 @@ async fn fetch_members(
                 }
             }
             Err(error) if is_joining => {
-                let fields = vec![("address", format!("{url}/members")), ("error", error)];
+                let fields = vec![("address", format!("{url}/members")), ("error", error.to_string())];
                 slot.log("warn", "failed to get cluster response", fields);
             }
             Err(_) => {}

@@ -1,6 +1,7 @@
 //! The place where a member runs: a process with its disk and log, which outlive the member.
 
 use super::Member;
+use crate::certificates::Outgoing;
 use crate::notify::Notify;
 use crate::{ExitReason, MemberConfig};
 use core::cell::{Cell, RefCell};
@@ -32,6 +33,8 @@ pub(crate) struct Slot {
     pub process: Process,
     /// The configuration of the last start.
     pub config: RefCell<Option<Rc<MemberConfig>>>,
+    /// The TLS configuration that the last start loaded.
+    pub outgoing: RefCell<Outgoing>,
     /// The member and cluster IDs of the last start, or zeros.
     pub ids: Cell<Metadata>,
     pub running: RefCell<Option<Rc<Member>>>,
@@ -46,8 +49,8 @@ pub(crate) struct Slot {
 
 impl Slot {
     pub fn new(process: Process) -> Slot {
-        let (config, ids, running, exit_reason, exited, durable, lines, sink) = Default::default();
-        Slot { process, config, ids, running, exit_reason, exited, durable, lines, sink }
+        let (config, outgoing, ids, running, exit_reason, exited, durable, lines, sink) = Default::default();
+        Slot { process, config, outgoing, ids, running, exit_reason, exited, durable, lines, sink }
     }
 
     pub fn log(&self, level: &'static str, text: impl Into<String>, fields: Vec<(&'static str, String)>) {
