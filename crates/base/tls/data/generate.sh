@@ -64,9 +64,11 @@ issue ca apiserver-etcd-client /CN=kube-apiserver-etcd-client clientAuth
 authority front-proxy-ca front-proxy-ca
 issue front-proxy-ca front-proxy-client /CN=front-proxy-client clientAuth
 
-# An expired predecessor of server.crt, with the same key.
+# Two faulty variants of server.crt, with the same key.
+cp server.key server-only.key
+issue ca server-only /CN=etcd-server serverAuth "$names"
 cp server.key expired.key
 start=20240101000000Z end=20250101000000Z issue ca expired /CN=etcd-server serverAuth,clientAuth "$names"
 
-rm ca.key front-proxy-ca.key expired.key
+rm ca.key front-proxy-ca.key server-only.key expired.key
 install -m 644 ./*.crt ./*.key "$out"

@@ -7,6 +7,7 @@
 //! | `server.*`, `peer.*` | `ca.crt` | Members m1 to m6, also as etcd1 to etcd6, localhost and their addresses |
 //! | `healthcheck-client.*`, `apiserver-etcd-client.*` | `ca.crt` | Clients |
 //! | `expired.crt` | `ca.crt` | Like `server.crt` and with its key, but valid only in 2024 |
+//! | `server-only.crt` | `ca.crt` | Like `server.crt` and with its key, but not valid for clients |
 //! | `front-proxy-ca.crt` | itself | A CA that etcd does not trust |
 //! | `front-proxy-client.*` | `front-proxy-ca.crt` | A client |
 
@@ -19,7 +20,7 @@ macro_rules! files {
 }
 
 /// The name and PEM text of each file.
-pub static FILES: [(&str, &str); 13] = files![
+pub static FILES: [(&str, &str); 14] = files![
     "ca.crt",
     "server.crt",
     "server.key",
@@ -30,6 +31,7 @@ pub static FILES: [(&str, &str); 13] = files![
     "apiserver-etcd-client.crt",
     "apiserver-etcd-client.key",
     "expired.crt",
+    "server-only.crt",
     "front-proxy-ca.crt",
     "front-proxy-client.crt",
     "front-proxy-client.key"
