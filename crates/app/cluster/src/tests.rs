@@ -69,7 +69,13 @@ fn cluster_saved_in_format_1_opens() {
     let mut bytes = Vec::new();
     std::io::copy(&mut file, &mut bytes).unwrap();
     let saved = SavedCluster::from_bytes(&bytes).unwrap();
-    let (out, _) = World::start(saved.config.clone(), Some(saved)).unwrap().script_output(
+    let databases = |saved: &SavedCluster| -> Vec<String> {
+        let names = saved.disks.iter().flat_map(|(_, files)| files).map(|(name, _)| name.clone());
+        names.filter(|name| name.starts_with("member/snap/")).take(1).collect()
+    };
+    assert_eq!(databases(&saved), ["member/snap/db.records"]);
+    let world = World::start(saved.config.clone(), Some(saved)).unwrap();
+    let (out, _) = world.script_output(
         "cat f; kubectl scale deploy web --replicas=2
         P=/etc/kubernetes/pki/etcd
         export ETCDCTL_CACERT=$P/ca.crt ETCDCTL_CERT=$P/server.crt ETCDCTL_KEY=$P/server.key
@@ -77,4 +83,5 @@ fn cluster_saved_in_format_1_opens() {
         kubectl get secret db -o jsonpath='{.data.password}' | base64 -d",
     );
     assert_eq!(out, "note\ndeployment.apps/web scaled\nk8s:enc:aescbc:v1:key1:hunter2");
+    assert_eq!(databases(&world.save()), ["member/snap/db"]);
 }

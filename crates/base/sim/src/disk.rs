@@ -6,9 +6,13 @@
 //!   append ──▶ │ synced │ unsynced │     fsync moves the boundary to the end
 //!   crash  ──▶ │ synced │ unsy           a random prefix of the unsynced bytes survives
 //! ```
+//!
+//! A file can also be a [`FileImage`], whose bytes are produced on demand. A crash keeps or loses an unsynced image
+//! as a whole.
 
 use crate::{Sim, latency};
 use bytes::{Bytes, BytesMut};
+use std::any::Any;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -32,14 +36,61 @@ pub enum DiskEvent<'a> {
 /// Receives the events of a disk.
 pub type DiskObserver = Rc<dyn Fn(&Disk, DiskEvent)>;
 
+/// Immutable file contents that are serialized only when they are read.
+pub trait FileImage: Any {
+    /// Returns the size in bytes.
+    fn size(&self) -> u64;
+
+    /// Returns the contents as consecutive slices.
+    fn parts(&self) -> Vec<Bytes>;
+}
+
 #[derive(Clone, Default)]
 struct File {
     parts: Vec<Bytes>,
     len: u64,
     synced: u64,
+    /// The durable image. If there is one, `parts` is empty.
+    image: Option<Rc<dyn FileImage>>,
+    /// The images written since, oldest first.
+    unsynced_images: Vec<Rc<dyn FileImage>>,
 }
 
 impl File {
+    fn durable(parts: Vec<Bytes>) -> File {
+        let len = parts.iter().map(|part| part.len() as u64).sum();
+        File { parts, len, synced: len, ..File::default() }
+    }
+
+    fn newest_image(&self) -> Option<&Rc<dyn FileImage>> {
+        self.unsynced_images.last().or(self.image.as_ref())
+    }
+
+    fn size(&self) -> u64 {
+        self.newest_image().map_or(self.len, |image| image.size())
+    }
+
+    fn contents(&self) -> Vec<Bytes> {
+        self.newest_image().map_or_else(|| self.parts.clone(), |image| image.parts())
+    }
+
+    /// Serializes the file's image, if it has one, so that its bytes can be modified.
+    fn materialize(&mut self) -> &mut File {
+        if self.newest_image().is_some() {
+            *self = File::durable(self.contents());
+        }
+        self
+    }
+
+    /// Makes the oldest `count` unsynced images durable.
+    fn sync_images(&mut self, count: usize) {
+        let unsynced_images = self.unsynced_images.split_off(count);
+        match self.unsynced_images.pop() {
+            Some(image) => *self = File { image: Some(image), unsynced_images, ..File::default() },
+            None => self.unsynced_images = unsynced_images,
+        }
+    }
+
     fn truncate(&mut self, len: u64) {
         while self.len > len {
             let Some(last) = self.parts.pop() else { break };
@@ -114,7 +165,7 @@ impl Disk {
             return;
         }
         self.change(|d| {
-            let f = d.files.entry(file.to_owned()).or_default();
+            let f = d.files.entry(file.to_owned()).or_default().materialize();
             f.len += data.len() as u64;
             f.parts.push(data);
         });
@@ -122,19 +173,35 @@ impl Disk {
 
     /// Replaces `file` atomically and durably, like renaming a synced temporary file.
     pub fn replace(&self, file: &str, data: Bytes) {
-        let len = data.len() as u64;
         let parts = if data.is_empty() { Vec::new() } else { vec![data] };
-        self.change(|d| d.files.insert(file.to_owned(), File { parts, len, synced: len }));
+        self.change(|d| d.files.insert(file.to_owned(), File::durable(parts)));
     }
 
-    /// Makes the data appended so far durable, after the fsync latency.
+    /// Like [`Disk::replace`], with contents that are produced on demand.
+    pub fn replace_image(&self, file: &str, image: Rc<dyn FileImage>) {
+        self.change(|d| d.files.insert(file.to_owned(), File { image: Some(image), ..File::default() }));
+    }
+
+    /// Replaces the contents of `file` atomically. They are durable only after [`Disk::fsync`].
+    pub fn write_image(&self, file: &str, image: Rc<dyn FileImage>) {
+        self.change(|d| d.files.entry(file.to_owned()).or_default().unsynced_images.push(image));
+    }
+
+    /// Returns the contents of `file` if they are an image.
+    pub fn image(&self, file: &str) -> Option<Rc<dyn FileImage>> {
+        self.with(|d| d.files.get(file)?.newest_image().cloned())
+    }
+
+    /// Makes the data written so far durable, after the fsync latency.
     pub async fn fsync(&self, file: &str) {
-        let upto = self.len(file);
+        let (upto, image) = (self.len(file), self.image(file));
         self.sim.sleep(latency::FSYNC).await;
         self.with(|d| {
-            if let Some(f) = d.files.get_mut(file) {
-                f.synced = f.synced.max(upto.min(f.len));
-            }
+            let Some(f) = d.files.get_mut(file) else { return };
+            f.synced = f.synced.max(upto.min(f.len));
+            let position =
+                image.and_then(|image| f.unsynced_images.iter().position(|i| Rc::ptr_eq(i, &image)));
+            f.sync_images(position.map_or(0, |i| i + 1));
         });
     }
 
@@ -142,11 +209,11 @@ impl Disk {
     pub fn read(&self, file: &str) -> Bytes {
         self.with(|d| {
             let Some(f) = d.files.get(file) else { return Bytes::new() };
-            match f.parts.as_slice() {
+            match f.contents().as_slice() {
                 [] => Bytes::new(),
                 [one] => one.clone(),
                 parts => {
-                    let mut all = BytesMut::with_capacity(f.len as usize);
+                    let mut all = BytesMut::with_capacity(f.size() as usize);
                     parts.iter().for_each(|p| all.extend_from_slice(p));
                     all.freeze()
                 }
@@ -156,7 +223,7 @@ impl Disk {
 
     /// Returns the size of `file` in bytes, or 0 if it is missing.
     pub fn len(&self, file: &str) -> u64 {
-        self.with(|d| d.files.get(file).map_or(0, |f| f.len))
+        self.with(|d| d.files.get(file).map_or(0, File::size))
     }
 
     /// Returns whether the disk has no files.
@@ -168,7 +235,7 @@ impl Disk {
     pub fn truncate(&self, file: &str, len: u64) {
         self.change(|d| {
             if let Some(f) = d.files.get_mut(file) {
-                f.truncate(len);
+                f.materialize().truncate(len);
             }
         });
     }
@@ -185,7 +252,12 @@ impl Disk {
     }
 
     pub(crate) fn sync_all(&self) {
-        self.with(|d| d.files.values_mut().for_each(|f| f.synced = f.len));
+        self.with(|d| {
+            for f in d.files.values_mut() {
+                f.synced = f.len;
+                f.sync_images(f.unsynced_images.len());
+            }
+        });
     }
 
     /// Simulates a power failure: each file keeps none, some or all of its unsynced bytes.
@@ -193,6 +265,10 @@ impl Disk {
         let rng = self.sim.rng(&format!("disk/{}", self.name));
         self.change(|d| {
             for f in d.files.values_mut() {
+                if !f.unsynced_images.is_empty() {
+                    f.sync_images(rng.below(f.unsynced_images.len() as u64 + 1) as usize);
+                    f.unsynced_images.clear();
+                }
                 let unsynced = f.len - f.synced;
                 if unsynced > 0 {
                     let kept = match rng.below(3) {
@@ -209,20 +285,17 @@ impl Disk {
 
     /// Returns the contents of `file` without copying them. A missing file is empty.
     pub fn parts(&self, file: &str) -> Vec<Bytes> {
-        self.with(|d| d.files.get(file).map(|f| f.parts.clone()).unwrap_or_default())
+        self.with(|d| d.files.get(file).map(File::contents).unwrap_or_default())
     }
 
     /// Returns all files, including unsynced data, without copying their contents.
     pub fn export(&self) -> Vec<(String, Vec<Bytes>)> {
-        self.with(|d| d.files.iter().map(|(name, f)| (name.clone(), f.parts.clone())).collect())
+        self.with(|d| d.files.iter().map(|(name, f)| (name.clone(), f.contents())).collect())
     }
 
     /// Replaces the disk's contents with exported files, which become durable.
     pub fn import(&self, files: Vec<(String, Vec<Bytes>)>) {
-        let file = |(name, parts): (String, Vec<Bytes>)| {
-            let len = parts.iter().map(|part| part.len() as u64).sum();
-            (name, File { parts, len, synced: len })
-        };
+        let file = |(name, parts)| (name, File::durable(parts));
         self.change(|d| d.files = files.into_iter().map(file).collect());
     }
 }

@@ -26,7 +26,7 @@ mod rng;
 mod time;
 
 pub use core::time::Duration;
-pub use disk::{Disk, DiskEvent, DiskObserver};
+pub use disk::{Disk, DiskEvent, DiskObserver, FileImage};
 pub use executor::{Elapsed, Sim, Sleep, Yield};
 pub use net::{
     Closed, Conn, ConnectError, Credentials, DeliveryStatus, Frame, HeldPacket, HoldRule, Inbox, LinkState,

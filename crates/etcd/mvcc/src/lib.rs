@@ -64,7 +64,6 @@
 #![warn(missing_docs)]
 
 pub mod backend;
-pub mod bolt;
 mod compaction;
 mod hash;
 mod index;
@@ -79,6 +78,7 @@ mod watch;
 mod write_txn;
 
 pub use backend::{Backend, Bucket, Write};
+pub use bolt;
 pub use compaction::{COMPACTION_BATCH, CompactionStep};
 pub use hash::KeyValueHash;
 pub use key_index::{Generation, KeyIndex};

@@ -49,13 +49,14 @@ pub struct BucketKey {
 impl BucketKey {
     /// Encodes the key as 17 bytes, or 18 for a tombstone.
     pub fn to_bytes(self) -> Bytes {
-        let b = self.rev.to_bytes();
-        if !self.tombstone {
-            return Bytes::copy_from_slice(&b);
-        }
-        let mut t = [b't'; 18];
-        t[..17].copy_from_slice(&b);
-        Bytes::copy_from_slice(&t)
+        Bytes::copy_from_slice(&self.to_key())
+    }
+
+    /// Encodes the key without allocating.
+    pub fn to_key(self) -> bolt::Key {
+        let mut b = [b't'; 18];
+        b[..17].copy_from_slice(&self.rev.to_bytes());
+        b[..17 + usize::from(self.tombstone)].into()
     }
 
     /// Decodes a key. Returns `None` if it is malformed or has a negative revision.

@@ -241,8 +241,7 @@ impl Store {
         self.tx.pending()
     }
 
-    /// Returns whether an immediate commit was requested. Compaction requests one when it is scheduled and
-    /// between batches.
+    /// Returns whether an immediate commit was requested. See [`BatchTx::commit_forced`].
     pub fn commit_forced(&self) -> bool {
         self.tx.commit_forced()
     }

@@ -8,6 +8,7 @@ use crate::member::{EntryView, LogLine, Member, MemberStatus, Shared, Slot};
 use crate::metrics::MetricsSample;
 use crate::wal::Wal;
 use crate::{ClusterConfig, ExitReason, MemberConfig, api, id};
+use bytes::Bytes;
 use etcd_client::{Client, Options};
 use sim::{Process, Sim};
 use std::rc::Rc;
@@ -257,6 +258,16 @@ impl Cluster {
     /// Calls `f` with a member's store. Returns `None` if the member is not running.
     pub fn with_store<T>(&self, index: usize, f: impl FnOnce(&mvcc::Store) -> T) -> Option<T> {
         self.shared.slot(index).running.borrow().as_ref().map(|m| f(&m.store.borrow()))
+    }
+
+    /// Calls `f` with a member's committed rows and their pages. Returns `None` if the member is not running.
+    pub fn with_backend<T>(&self, index: usize, f: impl FnOnce(&mvcc::Backend) -> T) -> Option<T> {
+        self.shared.slot(index).running.borrow().as_ref().map(|m| f(m.backend.borrow().rows()))
+    }
+
+    /// Returns the file that `etcdctl snapshot save` would write, with its SHA-256, without disturbing the member.
+    pub fn snapshot_file(&self, index: usize) -> Option<Bytes> {
+        self.shared.slot(index).running.borrow().as_ref().map(|m| m.snapshot_file())
     }
 
     /// Samples a running member's metrics for charts.

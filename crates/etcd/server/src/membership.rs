@@ -78,7 +78,7 @@ impl Membership {
             .filter_map(|(_, json)| MemberInfo::from_json(json))
             .map(|m| (m.id, m))
             .collect();
-        let id = |k: &Bytes| u64::from_str_radix(core::str::from_utf8(k).ok()?, 16).ok();
+        let id = |k: &[u8]| u64::from_str_radix(core::str::from_utf8(k).ok()?, 16).ok();
         let removed = backend.bucket(Bucket::MembersRemoved).filter_map(|(k, _)| id(k)).collect();
         let cluster_version =
             backend.get(Bucket::Cluster, b"clusterVersion").map(|v| String::from_utf8_lossy(v).into_owned());

@@ -15,7 +15,7 @@ const PAGE: u64 = 4096;
 pub enum SnapshotError {
     /// The file is not a valid bbolt database.
     #[error(transparent)]
-    Bolt(#[from] bolt::BoltError),
+    Bolt(#[from] bolt::read::Error),
     /// A key in the `key` bucket is not an encoded revision.
     #[error("invalid revision in the key bucket")]
     InvalidRowKey,
@@ -52,15 +52,15 @@ pub struct SnapshotStatus {
 
 impl SnapshotStatus {
     /// Summarizes a snapshot file.
-    pub fn read(file: &Bytes) -> Result<SnapshotStatus, bolt::BoltError> {
+    pub fn read(file: &Bytes) -> Result<SnapshotStatus, bolt::read::Error> {
         if file.len() < PAGE as usize {
-            return Err(bolt::BoltError::Invalid);
+            return Err(bolt::read::Error::Invalid);
         }
         // Round down to whole pages to exclude the trailing SHA-256.
         let total_size = file.len() as u64 / PAGE * PAGE;
         let mut s = SnapshotStatus { total_size, ..SnapshotStatus::default() };
         let mut keys = BTreeSet::new();
-        for (name, rows) in bolt::read(file)? {
+        for (name, rows) in buckets(file)? {
             s.hash = crc32c::crc32c_append(s.hash, &name);
             for (k, v) in rows {
                 s.hash = crc32c::crc32c_append(crc32c::crc32c_append(s.hash, &k), &v);
@@ -82,10 +82,20 @@ impl SnapshotStatus {
     }
 }
 
+/// A bucket's name and rows.
+type Rows = (Bytes, Vec<(Bytes, Bytes)>);
+
+fn buckets(file: &Bytes) -> Result<Vec<Rows>, bolt::read::Error> {
+    let db = bolt::read::layout(file, |_, _, value| Ok::<_, bolt::read::Error>(value.clone()))?;
+    let rows =
+        |name| db.rows(name).map(|row| (Bytes::copy_from_slice(&row.key), row.value.clone())).collect();
+    Ok(db.buckets().map(|name| (Bytes::copy_from_slice(name), rows(name))).collect())
+}
+
 /// Reads the rows to restore from a database file. The old cluster's membership is omitted.
 pub(crate) fn restorable_rows(file: &Bytes) -> Result<Vec<Write>, SnapshotError> {
     let mut out = Vec::new();
-    for (name, rows) in bolt::read(file)? {
+    for (name, rows) in buckets(file)? {
         let Some(bucket) = Bucket::ALL.into_iter().find(|b| b.name().as_bytes() == &name[..]) else {
             continue;
         };

@@ -1,46 +1,45 @@
 //! The storage backend: buckets of ordered rows, updated in batches (etcd `server/storage/backend`).
 //!
 //! etcd stores rows in a bbolt file and commits every 100 ms or 10,000 operations. Here a [`BatchTx`] buffers
-//! [`Write`]s and a [`Backend`] holds the committed rows. Rows of the `key` bucket are encoded on demand, so
-//! their values share memory with the Raft entry. [`crate::bolt`] exports a real bbolt file.
+//! [`Write`]s and a [`Backend`] commits them to a [`bolt::Database`]. Rows of the `key` bucket are encoded on
+//! demand, so their values share memory with the Raft entry.
 
-mod pages;
-mod record;
+mod preview;
+mod value;
 
-pub use record::{RecordError, decode_records, encode_record};
+pub use preview::compacted;
+pub use value::Value;
 
 use crate::revision::BucketKey;
+use bolt::{Commit, Database, Location};
 use bytes::Bytes;
-use pages::Pages;
 use prost::Message;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 use wire::mvccpb::KeyValue;
 
 /// The buckets of etcd's backend, in the byte order of their names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[repr(u8)]
 pub enum Bucket {
     /// Encoded AlarmMember → empty.
-    Alarm = 0,
+    Alarm,
     /// Whether authentication is enabled, and the auth revision.
-    Auth = 1,
+    Auth,
     /// Role name → encoded authpb.Role.
-    AuthRoles = 2,
+    AuthRoles,
     /// User name → encoded authpb.User.
-    AuthUsers = 3,
+    AuthUsers,
     /// `clusterVersion`, `downgrade`.
-    Cluster = 4,
+    Cluster,
     /// Revision bytes → encoded mvccpb.KeyValue.
-    Key = 5,
+    Key,
     /// Lease id, 8 bytes big-endian → encoded leasepb.Lease.
-    Lease = 6,
+    Lease,
     /// Member id in hexadecimal → JSON.
-    Members = 7,
+    Members,
     /// Member id in hexadecimal → `removed`.
-    MembersRemoved = 8,
+    MembersRemoved,
     /// `consistent_index`, `term`, `confState`, `scheduledCompactRev`, `finishedCompactRev`, `storageVersion`.
-    Meta = 9,
+    Meta,
 }
 
 impl Bucket {
@@ -59,7 +58,7 @@ impl Bucket {
     ];
 
     /// Returns the bucket's name in the bbolt file.
-    pub fn name(self) -> &'static str {
+    pub const fn name(self) -> &'static str {
         match self {
             Bucket::Alarm => "alarm",
             Bucket::Auth => "auth",
@@ -104,24 +103,6 @@ pub enum Write {
     Delete(Bucket, Bytes),
 }
 
-impl Write {
-    /// Returns the bucket that the write modifies.
-    pub fn bucket(&self) -> Bucket {
-        match self {
-            Write::Row(..) | Write::DeleteRow(_) => Bucket::Key,
-            Write::Put(b, ..) | Write::Delete(b, _) => *b,
-        }
-    }
-
-    /// Returns the encoded row key.
-    pub fn key(&self) -> Bytes {
-        match self {
-            Write::Row(k, _) | Write::DeleteRow(k) => k.to_bytes(),
-            Write::Put(_, k, _) | Write::Delete(_, k) => k.clone(),
-        }
-    }
-}
-
 /// The writes since the last commit, in order.
 #[derive(Debug, Default)]
 pub struct BatchTx {
@@ -137,10 +118,11 @@ impl BatchTx {
 
     /// Deletes a row from any bucket except `key`.
     pub fn delete(&mut self, bucket: Bucket, key: impl Into<Bytes>) {
-        self.writes.push(Write::Delete(bucket, key.into()));
+        self.push(Write::Delete(bucket, key.into()));
     }
 
     pub(crate) fn push(&mut self, w: Write) {
+        self.force |= matches!(w, Write::Delete(..) | Write::DeleteRow(_));
         self.writes.push(w);
     }
 
@@ -148,13 +130,18 @@ impl BatchTx {
         self.force = true;
     }
 
+    /// Returns the uncommitted writes.
+    pub fn writes(&self) -> &[Write] {
+        &self.writes
+    }
+
     /// Returns the number of uncommitted writes.
     pub fn pending(&self) -> u64 {
         self.writes.len() as u64
     }
 
-    /// Returns whether an immediate commit was requested. Compaction requests one when it is scheduled and
-    /// between batches.
+    /// Returns whether an immediate commit was requested. As in etcd, every deletion of a row requests one, and so
+    /// does compaction when it is scheduled and between batches.
     pub fn commit_forced(&self) -> bool {
         self.force
     }
@@ -165,150 +152,158 @@ impl BatchTx {
     }
 }
 
-/// The bbolt page size in bytes.
-const PAGE: u64 = 4096;
-/// Sizes in bytes of a page header and of a leaf element header.
-const PAGE_HEADER: u64 = 16;
-const LEAF_ELEMENT: u64 = 16;
+/// An error opening a database file.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum OpenError {
+    /// The file is not a valid bbolt database.
+    #[error(transparent)]
+    Bolt(#[from] bolt::read::Error),
+    /// A key in the `key` bucket is not an encoded revision.
+    #[error("invalid revision in the key bucket")]
+    InvalidRowKey,
+    /// The value at this revision is not a `KeyValue` message as etcd encodes it.
+    #[error("failed to unmarshal mvccpb.KeyValue at revision {0}")]
+    InvalidRowValue(i64),
+}
 
-/// The committed rows of all buckets.
-#[derive(Clone, Debug, Default)]
+/// The committed rows of all buckets. A clone takes constant time.
+#[derive(Clone, Debug)]
 pub struct Backend {
-    rows: BTreeMap<BucketKey, Rc<KeyValue>>,
-    others: BTreeMap<(Bucket, Bytes), Bytes>,
-    bytes: u64,
-    pages: Pages,
-    /// The exact file size after defragmentation. Cleared by the next write.
-    exact_size: Option<u64>,
+    db: Database<Value>,
+}
+
+impl Default for Backend {
+    fn default() -> Backend {
+        Backend::new()
+    }
 }
 
 impl Backend {
-    /// Creates an empty backend.
+    /// Creates a backend with empty buckets.
     pub fn new() -> Backend {
-        Backend::default()
+        Backend::with_all_buckets(Database::new())
     }
 
-    /// Commits a batch.
-    pub fn commit(&mut self, writes: impl IntoIterator<Item = Write>) {
-        for w in writes {
-            self.exact_size = None;
-            match w {
-                Write::Row(k, kv) => {
-                    let bytes = row_bytes(17 + u64::from(k.tombstone), kv.encoded_len() as u64);
-                    self.bytes += bytes;
-                    self.pages.put(k, bytes);
-                    if let Some(old) = self.rows.insert(k, kv) {
-                        self.bytes -= row_bytes(17 + u64::from(k.tombstone), old.encoded_len() as u64);
-                    }
-                }
-                Write::DeleteRow(k) => {
-                    self.pages.delete(k);
-                    if let Some(old) = self.rows.remove(&k) {
-                        self.bytes -= row_bytes(17 + u64::from(k.tombstone), old.encoded_len() as u64);
-                    }
-                }
-                Write::Put(b, k, v) => {
-                    let n = k.len() as u64;
-                    self.bytes += row_bytes(n, v.len() as u64);
-                    if let Some(old) = self.others.insert((b, k), v) {
-                        self.bytes -= row_bytes(n, old.len() as u64);
-                    }
-                }
-                Write::Delete(b, k) => {
-                    let n = k.len() as u64;
-                    if let Some(old) = self.others.remove(&(b, k)) {
-                        self.bytes -= row_bytes(n, old.len() as u64);
-                    }
-                }
+    /// Opens a snapshot or a `member/snap/db` file. Its pages keep their IDs.
+    ///
+    /// # Errors
+    /// The file is not a valid etcd database.
+    pub fn open(file: &Bytes) -> Result<Backend, OpenError> {
+        bolt::read::layout(file, decode_value).map(Backend::with_all_buckets)
+    }
+
+    fn with_all_buckets(mut db: Database<Value>) -> Backend {
+        let names = Bucket::ALL.map(|bucket| bucket.name().as_bytes());
+        if !names.iter().all(|name| db.buckets().any(|existing| **existing == **name)) {
+            let mut tx = db.begin();
+            for name in names {
+                tx.bucket(name);
+            }
+            tx.commit();
+        }
+        Backend { db }
+    }
+
+    /// Returns the backend as it is after closing and opening its file.
+    pub fn reopened(&self) -> Backend {
+        let mut db = self.db.clone();
+        db.release_pending();
+        Backend { db }
+    }
+
+    /// Returns the B+ trees and their pages.
+    pub fn database(&self) -> &Database<Value> {
+        &self.db
+    }
+
+    /// Serializes a snapshot of the database as a bbolt file.
+    pub fn to_bytes(&self) -> Bytes {
+        self.db.snapshot().concat().into()
+    }
+
+    /// Commits a batch and returns the pages that it changed.
+    pub fn commit(&mut self, writes: impl IntoIterator<Item = Write>) -> Commit {
+        let mut tx = self.db.begin();
+        for write in writes {
+            match write {
+                Write::Row(key, kv) => tx.bucket(KEY_BUCKET).put_sequential(&key.to_key(), kv.into()),
+                Write::DeleteRow(key) => tx.bucket(KEY_BUCKET).delete(&key.to_key()),
+                Write::Put(bucket, key, value) => tx.bucket(bucket.name().as_bytes()).put(&key, value.into()),
+                Write::Delete(bucket, key) => tx.bucket(bucket.name().as_bytes()).delete(&key),
             }
         }
-        self.pages.commit();
+        tx.commit()
     }
 
     /// Returns a value from any bucket except `key`.
     pub fn get(&self, bucket: Bucket, key: &[u8]) -> Option<&Bytes> {
-        self.others.get(&(bucket, Bytes::copy_from_slice(key)))
+        self.db.get(bucket.name().as_bytes(), key)?.bytes()
+    }
+
+    /// Returns the position in the file of a row of the `key` bucket.
+    pub fn locate(&self, key: BucketKey) -> Option<Location> {
+        self.db.locate(KEY_BUCKET, &key.to_key())
     }
 
     /// Iterates over the `key` bucket in revision order.
-    pub fn rows(&self) -> impl DoubleEndedIterator<Item = (BucketKey, &Rc<KeyValue>)> {
-        self.rows.iter().map(|(k, kv)| (*k, kv))
+    pub fn rows(&self) -> impl Iterator<Item = (BucketKey, &Rc<KeyValue>)> {
+        self.db.rows(KEY_BUCKET).filter_map(|row| BucketKey::from_bytes(&row.key).zip(row.value.key_value()))
     }
 
     /// Iterates over any bucket except `key`, in key order.
-    pub fn bucket(&self, bucket: Bucket) -> impl Iterator<Item = (&Bytes, &Bytes)> {
-        let from = (bucket, Bytes::new());
-        self.others.range(from..).take_while(move |((b, _), _)| *b == bucket).map(|((_, k), v)| (k, v))
+    pub fn bucket(&self, bucket: Bucket) -> impl Iterator<Item = (&[u8], &Bytes)> {
+        self.db.rows(bucket.name().as_bytes()).filter_map(|row| Some((&*row.key, row.value.bytes()?)))
     }
 
     /// Iterates over a bucket's encoded keys and values, in key order.
-    pub fn encoded(&self, bucket: Bucket) -> Box<dyn Iterator<Item = (Bytes, Bytes)> + '_> {
-        if bucket == Bucket::Key {
-            return Box::new(self.rows().map(|(k, kv)| (k.to_bytes(), kv.encode_to_vec().into())));
-        }
-        Box::new(self.bucket(bucket).map(|(k, v)| (k.clone(), v.clone())))
-    }
-
-    /// Returns the writes that recreate this backend, in file order.
-    pub fn snapshot(&self) -> Vec<Write> {
-        let mut out = Vec::with_capacity(self.rows.len() + self.others.len());
-        for b in Bucket::ALL {
-            if b == Bucket::Key {
-                out.extend(self.rows.iter().map(|(k, kv)| Write::Row(*k, kv.clone())));
-            } else {
-                out.extend(self.bucket(b).map(|(k, v)| Write::Put(b, k.clone(), v.clone())));
-            }
-        }
-        out
+    pub fn encoded(&self, bucket: Bucket) -> impl Iterator<Item = (Bytes, Bytes)> {
+        self.db
+            .rows(bucket.name().as_bytes())
+            .map(|row| (Bytes::copy_from_slice(&row.key), row.value.encoded()))
     }
 
     /// Computes `Maintenance.Hash`: the CRC-32C of all bucket names and rows, excluding member-specific
     /// `meta` keys.
     pub fn hash(&self) -> u32 {
         let mut h = 0;
-        for b in Bucket::ALL {
-            h = crc32c::crc32c_append(h, b.name().as_bytes());
-            for (k, v) in self.encoded(b) {
-                let differs = [meta::TERM, meta::CONSISTENT_INDEX, meta::STORAGE_VERSION].contains(&&k[..]);
-                if b == Bucket::Meta && differs {
-                    continue;
+        for name in self.db.buckets() {
+            h = crc32c::crc32c_append(h, name);
+            for row in self.db.rows(name) {
+                let differs =
+                    [meta::TERM, meta::CONSISTENT_INDEX, meta::STORAGE_VERSION].contains(&&*row.key);
+                if !(differs && **name == *Bucket::Meta.name().as_bytes()) {
+                    h = crc32c::crc32c_append(crc32c::crc32c_append(h, &row.key), &row.value.encoded());
                 }
-                h = crc32c::crc32c_append(h, &k);
-                h = crc32c::crc32c_append(h, &v);
             }
         }
         h
     }
 
-    /// Returns the file size in bytes. Only defragmentation shrinks the file.
+    /// Returns `dbSize`, in bytes. Only defragmentation reduces it.
     pub fn size(&self) -> u64 {
-        self.exact_size.unwrap_or_else(|| self.pages.bytes().max(self.size_in_use()))
+        self.db.size()
     }
 
-    /// Estimates the bytes in use, assuming that leaf pages are 90% full.
+    /// Returns `dbSizeInUse`, in bytes. The pages that a commit frees count until the next commit.
     pub fn size_in_use(&self) -> u64 {
-        if let Some(size) = self.exact_size {
-            return size - 2 * PAGE;
-        }
-        let fill = PAGE * 9 / 10 - PAGE_HEADER;
-        // Two meta pages, the free list, the root.
-        (4 + self.bytes.div_ceil(fill)) * PAGE
+        self.db.size_in_use()
     }
 
-    /// Rewrites the file without its free pages.
+    /// Replaces the database with a copy that has full pages.
     pub fn defragment(&mut self) {
-        let bytes =
-            |k: &BucketKey, kv: &KeyValue| row_bytes(17 + u64::from(k.tombstone), kv.encoded_len() as u64);
-        self.pages = Pages::default();
-        self.rows.iter().for_each(|(k, kv)| self.pages.put(*k, bytes(k, kv)));
-        self.pages.commit();
-        // The copy's last transaction leaves two pages free.
-        let size = crate::bolt::write(self).len() as u64 + PAGE;
-        self.pages.grow_to(size / PAGE);
-        self.exact_size = Some(size);
+        self.db = self.db.defragmented();
     }
 }
 
-fn row_bytes(key: u64, value: u64) -> u64 {
-    LEAF_ELEMENT + key + value
+const KEY_BUCKET: &[u8] = Bucket::Key.name().as_bytes();
+
+/// Converts a row of a file. The value is copied, so that it does not keep the whole file in memory.
+fn decode_value(bucket: &[u8], key: &[u8], value: &Bytes) -> Result<Value, OpenError> {
+    let copy = Bytes::copy_from_slice(value);
+    if bucket != KEY_BUCKET {
+        return Ok(copy.into());
+    }
+    let key = BucketKey::from_bytes(key).ok_or(OpenError::InvalidRowKey)?;
+    let kv = KeyValue::decode(copy).ok().filter(|kv| kv.encoded_len() == value.len());
+    Ok(Rc::new(kv.ok_or(OpenError::InvalidRowValue(key.rev.main))?).into())
 }

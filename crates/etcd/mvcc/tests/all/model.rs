@@ -156,7 +156,7 @@ fn run(seed: u64) {
             }
             16 => drop(s.sync_watchers(1 + r.below(3) as u32)),
             17 => take(&mut s, stream, &mut watchers),
-            18 => backend.commit(s.take_writes()),
+            18 => drop(backend.commit(s.take_writes())),
             _ => {
                 backend.commit(s.take_writes());
                 let restored = Store::restore(config, &backend);

@@ -104,6 +104,8 @@ pub(super) async fn compact(
             s.finished_compaction() >= Some(r.revision) && s.pending_writes() == 0
         };
         m.raft.apply.until(deleted).await;
+        // As in etcd, one more commit makes the freed pages reusable.
+        m.commit();
         m.sim.disk(m.name()).fsync(crate::backend::FILE).await;
     }
     fill_header(m, &mut resp.header);

@@ -7,7 +7,6 @@ use super::kv::unexpected_result;
 use crate::auth::AuthInfo;
 use crate::member::{ApplyResponse, CLUSTER_VERSION, Member, VERSION};
 use bytes::Bytes;
-use mvcc::bolt;
 use sha2::{Digest, Sha256};
 use std::rc::Rc;
 use wire::etcdserverpb::*;
@@ -162,7 +161,7 @@ pub(super) async fn snapshot(call: &mut Call, caller: &AuthInfo) -> Result<(), S
     m.auth.borrow().check_admin(caller)?;
     call.next::<SnapshotRequest>().await?;
     m.commit();
-    let file = bolt::write(m.backend.borrow().rows());
+    let file = m.backend.borrow().rows().to_bytes();
     let sum = Bytes::copy_from_slice(&Sha256::digest(&file));
     let chunks = (0..file.len()).step_by(CHUNK).map(|at| file.slice(at..file.len().min(at + CHUNK)));
     let mut left = (file.len() + sum.len()) as u64;

@@ -73,8 +73,8 @@ impl AuthStore {
     pub(crate) fn restore(backend: &Backend, tx: &mut BatchTx) -> AuthStore {
         let enabled = backend.get(Bucket::Auth, ENABLED).is_some_and(|v| v[..] == [1]);
         let revision = backend.get(Bucket::Auth, REVISION).and_then(|v| v[..].try_into().ok());
-        let user = |(k, v): (&Bytes, &Bytes)| Some((text(k), User::decode(v.clone()).ok()?));
-        let role = |(k, v): (&Bytes, &Bytes)| Some((text(k), Role::decode(v.clone()).ok()?));
+        let user = |(k, v): (&[u8], &Bytes)| Some((text(k), User::decode(v.clone()).ok()?));
+        let role = |(k, v): (&[u8], &Bytes)| Some((text(k), Role::decode(v.clone()).ok()?));
         let mut s = AuthStore {
             enabled,
             revision: revision.map_or(0, u64::from_be_bytes),

@@ -3,9 +3,11 @@
 use super::Member;
 use crate::backend::FILE;
 use crate::metrics::BACKEND_COMMIT;
+use bytes::Bytes;
 use core::time::Duration;
 use mvcc::backend::meta;
-use mvcc::{Bucket, CompactionStep};
+use mvcc::{Bucket, CompactionStep, Write};
+use sha2::{Digest, Sha256};
 use std::rc::Rc;
 use trace::Attribute;
 
@@ -99,16 +101,33 @@ impl Member {
 
     /// Writes the pending batch and returns its consistent index. The batch is durable only after an fsync.
     pub(crate) fn commit(&self) -> u64 {
-        let mut store = self.store.borrow_mut();
-        let index = self.raft.applied.get().max(self.consistent_index.get());
-        if index > self.consistent_index.get() {
-            let term = self.raft.applied_term.get();
-            store.batch_tx().put(Bucket::Meta, meta::CONSISTENT_INDEX, index.to_be_bytes().to_vec());
-            store.batch_tx().put(Bucket::Meta, meta::TERM, term.to_be_bytes().to_vec());
-            self.consistent_index.set(index);
-        }
-        let writes = store.take_writes();
+        let mut writes = self.store.borrow_mut().take_writes();
+        let index = self.add_consistent_index(&mut writes);
+        self.consistent_index.set(index);
         self.backend.borrow_mut().commit(writes);
         index
+    }
+
+    /// Adds the rows that etcd saves with every commit, and returns the index.
+    fn add_consistent_index(&self, writes: &mut Vec<Write>) -> u64 {
+        let index = self.raft.applied.get().max(self.consistent_index.get());
+        // While the log is replayed, the applied term is behind the stored one.
+        let term = (index > self.consistent_index.get()).then(|| (meta::TERM, self.raft.applied_term.get()));
+        for (key, value) in term.into_iter().chain((index > 0).then_some((meta::CONSISTENT_INDEX, index))) {
+            writes.push(Write::Put(Bucket::Meta, key.into(), value.to_be_bytes().to_vec().into()));
+        }
+        index
+    }
+
+    /// Returns a snapshot that includes the pending batch, followed by its SHA-256. Only a clone is committed.
+    pub(crate) fn snapshot_file(&self) -> Bytes {
+        let mut writes = self.store.borrow_mut().batch_tx().writes().to_vec();
+        self.add_consistent_index(&mut writes);
+        let mut backend = self.backend.borrow().rows().clone();
+        backend.commit(writes);
+        let mut parts = backend.database().snapshot();
+        let digest = parts.iter().fold(Sha256::new(), Sha256::chain_update).finalize();
+        parts.push(Bytes::copy_from_slice(&digest));
+        parts.concat().into()
     }
 }

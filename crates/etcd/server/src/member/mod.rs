@@ -288,6 +288,6 @@ pub(crate) enum Apply {
 
 /// Reads the active alarms as (member ID, alarm type) pairs.
 fn stored_alarms(rows: &mvcc::Backend) -> BTreeSet<(u64, i32)> {
-    let alarms = rows.bucket(Bucket::Alarm).filter_map(|(k, _)| AlarmMember::decode(k.clone()).ok());
+    let alarms = rows.bucket(Bucket::Alarm).filter_map(|(k, _)| AlarmMember::decode(k).ok());
     alarms.map(|a| (a.member_id, a.alarm)).collect()
 }

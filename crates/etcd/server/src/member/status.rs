@@ -49,7 +49,7 @@ pub struct MemberStatus {
     pub progress: Vec<FollowerView>,
     /// The most recent log entries.
     pub log: Vec<EntryView>,
-    /// Estimated database size and size in use, in bytes.
+    /// Database size and size in use, in bytes.
     pub db_size: (u64, u64),
 }
 
