@@ -4,6 +4,7 @@ pub mod cbor;
 pub mod json;
 mod json_encode;
 pub mod proto;
+mod proto_check;
 mod proto_encode;
 pub mod spans;
 #[cfg(test)]

@@ -8,6 +8,7 @@
 //! are written even when zero, maps are sorted by key, and repeated scalars are unpacked. Decoding drops
 //! unknown fields.
 
+pub use super::proto_check::check;
 pub use super::proto_encode::{encode, put_varint};
 
 use crate::catalog::Gvk;
@@ -210,7 +211,7 @@ pub fn decode_message(ty: TypeId, b: &[u8]) -> Result<Struct, ProtoError> {
 }
 
 /// Protects the small WebAssembly stack. Upstream has no limit.
-const MAX_DEPTH: u32 = 500;
+pub(super) const MAX_DEPTH: u32 = 500;
 
 fn text(b: &[u8]) -> String {
     String::from_utf8_lossy(b).into_owned()
@@ -343,7 +344,7 @@ fn read(
 }
 
 /// Decodes a type that has a custom protobuf encoding.
-fn read_custom(kind: &Kind, b: &[u8], depth: u32) -> Result<Value, ProtoError> {
+pub(super) fn read_custom(kind: &Kind, b: &[u8], depth: u32) -> Result<Value, ProtoError> {
     let empty = b.is_empty();
     let mut r = Reader { b, at: 0 };
     let (mut ints, mut payloads): ([i64; 3], BTreeMap<u32, Vec<Vec<u8>>>) = ([0; 3], BTreeMap::new());

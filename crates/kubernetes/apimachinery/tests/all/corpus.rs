@@ -125,3 +125,14 @@ fn corrupt_input_never_panics() {
         }
     }
 }
+
+#[test]
+fn checking_agrees_with_decoding() {
+    for record in records().iter().filter(|record| record.proto.len() < 4096) {
+        for at in (0..record.proto.len()).step_by(41) {
+            let mut damaged = record.proto.clone();
+            damaged[at] ^= 1 << (at % 8);
+            assert_eq!(proto::check(&damaged), proto::decode(&damaged).map(drop), "{} at {at}", record.name);
+        }
+    }
+}
