@@ -4,13 +4,13 @@
 //! The caller writes a request into a buffer from `alloc`, passes it to `call`, and releases the request and the
 //! response with `free`. After a trap, `panic_ptr` and `panic_len` locate the panic message.
 
-use lesson::EngineSession;
+use crate::State;
 use std::cell::RefCell;
 use std::io::{Cursor, Write};
 use std::sync::Once;
 
 thread_local! {
-    static SESSION: RefCell<Option<EngineSession>> = const { RefCell::new(None) };
+    static STATE: RefCell<State> = RefCell::default();
     /// A fixed buffer, because the heap may be exhausted when a panic occurs.
     static PANIC: RefCell<Cursor<[u8; 4096]>> = const { RefCell::new(Cursor::new([0; 4096])) };
 }
@@ -46,7 +46,7 @@ unsafe extern "C" fn call(ptr: *const u8, len: usize) -> u64 {
     });
     // SAFETY: guaranteed by the caller.
     let request = unsafe { std::slice::from_raw_parts(ptr, len) };
-    let response = SESSION.with_borrow_mut(|session| crate::respond(session, request)).into_boxed_slice();
+    let response = STATE.with_borrow_mut(|state| crate::respond(state, request)).into_boxed_slice();
     let len = response.len() as u64;
     ((Box::into_raw(response).cast::<u8>() as u64) << 32) | len
 }

@@ -3,30 +3,44 @@
 use lesson::EngineSession;
 use protocol::host::{self, Op};
 use protocol::{Config, Event, RunProgress};
+use session::SnapshotSession;
 use std::cell::RefCell;
 use std::rc::Rc;
 
 /// First byte of an error response; the message follows.
 const ERROR: u8 = 255;
 
+/// Everything that an instance keeps between requests. It has either a cluster or a database file.
+#[derive(Default)]
+pub struct State {
+    cluster: Option<EngineSession>,
+    snapshot: SnapshotSession,
+}
+
 /// Handles one request in the format of [`protocol::host`]. [`Op::Boot`] creates the session in `state`.
-pub fn respond(state: &mut Option<EngineSession>, request: &[u8]) -> Vec<u8> {
+pub fn respond(state: &mut State, request: &[u8]) -> Vec<u8> {
     match dispatch(state, request) {
         Ok((progress, body)) => [&host::head(&progress)[..], &body].concat(),
         Err(message) => [&[ERROR], message.as_bytes()].concat(),
     }
 }
 
-fn dispatch(state: &mut Option<EngineSession>, request: &[u8]) -> Result<(RunProgress, Vec<u8>), String> {
+fn dispatch(state: &mut State, request: &[u8]) -> Result<(RunProgress, Vec<u8>), String> {
+    let State { cluster, snapshot } = state;
     let (op, body) = request.split_first().ok_or("empty request")?;
     let op = Op::from_byte(*op).ok_or_else(|| format!("unknown operation {op}"))?;
-    let response = match (op, state.as_mut()) {
+    let response = match (op, cluster.as_mut()) {
         (Op::Boot, _) => {
-            protocol::encode(&state.insert(EngineSession::boot(protocol::decode(body)?)?).take_events())
+            protocol::encode(&cluster.insert(EngineSession::boot(protocol::decode(body)?)?).take_events())
         }
         (Op::Open, _) => EngineSession::open(body)?,
         (Op::Script, _) => return Ok((RunProgress::default(), run_script(body)?)),
         (Op::Job, _) => protocol::encode(&lesson::job::run(protocol::decode(body)?)),
+        (Op::SnapshotOpen, _) => snapshot
+            .open(u64::from_le_bytes(body.try_into().map_err(|_| "snapshot: expected 8 bytes")?))?
+            .encode(),
+        (Op::SnapshotData, _) => snapshot.supply(body.to_vec().into())?.encode(),
+        (Op::SnapshotRequest, _) => snapshot.request(protocol::decode(body)?)?.encode(),
         (_, None) => return Err("the cluster has not been started".into()),
         (Op::Command, Some(session)) => {
             session.handle(protocol::decode(body)?);
@@ -45,7 +59,7 @@ fn dispatch(state: &mut Option<EngineSession>, request: &[u8]) -> Result<(RunPro
         (Op::Link, Some(session)) => session.link(body)?,
         (Op::Result, Some(session)) => session.result(body)?,
     };
-    Ok((state.as_ref().map(EngineSession::progress).unwrap_or_default(), response))
+    Ok((cluster.as_ref().map(EngineSession::progress).unwrap_or_default(), response))
 }
 
 /// Runs a script in a separate cluster. Returns its length-prefixed output, followed by its traces.
@@ -71,11 +85,7 @@ mod tests {
     use protocol::host::Boot;
     use protocol::{Command, Mode, Run};
 
-    fn call(
-        state: &mut Option<EngineSession>,
-        op: Op,
-        body: &[u8],
-    ) -> Result<(RunProgress, Vec<u8>), String> {
+    fn call(state: &mut State, op: Op, body: &[u8]) -> Result<(RunProgress, Vec<u8>), String> {
         let response = respond(state, &[&[op as u8], body].concat());
         host::split(&response).map(|(progress, body)| (progress, body.to_vec()))
     }
@@ -87,7 +97,7 @@ mod tests {
 
     #[test]
     fn dispatches_requests() {
-        let mut state = None;
+        let mut state = State::default();
         let mut send = |op, body: &[u8]| call(&mut state, op, body).unwrap();
         let start = send(Op::Boot, &boot_lesson()).0.event;
         assert_eq!(send(Op::Command, &protocol::encode(&Command::Run(Run::Fast))).0.mode, Mode::Fast);
@@ -105,7 +115,7 @@ mod tests {
 
     #[test]
     fn reports_invalid_requests() {
-        let state = &mut None;
+        let state = &mut State::default();
         assert_eq!(respond(state, &[]), b"\xffempty request");
         assert_eq!(respond(state, &[77]), b"\xffunknown operation 77");
         assert_eq!(call(state, Op::Save, &[]).unwrap_err(), "the cluster has not been started");

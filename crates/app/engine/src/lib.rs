@@ -13,4 +13,4 @@ mod host;
 #[cfg(target_arch = "wasm32")]
 mod memcmp;
 
-pub use host::respond;
+pub use host::{State, respond};

@@ -100,6 +100,27 @@ fn transformer(map: &TransformerMap, key: &[u8], stored: &[u8]) -> Transformer {
     any.cloned().unwrap_or_else(Transformer::identity)
 }
 
+/// Builds the transformers of an EncryptionConfiguration, given as text, for the same API server as `server`.
+///
+/// # Errors
+/// kube-apiserver's message, if the configuration is invalid.
+pub fn load_transformers(config: &str, server: &TransformerMap) -> Result<TransformerMap, String> {
+    let config = EncryptionConfiguration::load("encryption.yaml", Some(config.as_bytes()), false);
+    config.and_then(|config| server.with_config(&config)).map_err(|e| e.to_string())
+}
+
+/// Decrypts the value of an etcd key. Plaintext is returned unchanged.
+///
+/// # Errors
+/// kube-apiserver's message, if no provider can decrypt the value.
+pub fn decrypt(map: &TransformerMap, key: &[u8], stored: &Bytes) -> Result<Bytes, String> {
+    if !stored.starts_with(ENCRYPTED_PREFIX) {
+        return Ok(stored.clone());
+    }
+    let output = transformer(map, key, stored).decrypt_locally(stored, key);
+    output.result.map(|(plain, _)| plain.into()).map_err(|e| e.to_string())
+}
+
 /// Decodes user-supplied `data` in any supported input format. Returns `None` if it is empty.
 ///
 /// `key` is the etcd key, which may be empty. `config` is the text of an EncryptionConfiguration; if it is blank,
@@ -131,33 +152,22 @@ pub fn decode_input(
     let map = if config.trim().is_empty() {
         fallback
     } else {
-        let read = EncryptionConfiguration::load("encryption.yaml", Some(config.as_bytes()), false);
-        match read.and_then(|c| fallback.unwrap_or_default().with_config(&c)) {
+        match load_transformers(config, &fallback.unwrap_or_default()) {
             Ok(map) => Some(map),
             Err(e) => {
-                out.steps.push(failed(DecodeStage::Transformer, "EncryptionConfiguration", e.to_string()));
+                out.steps.push(failed(DecodeStage::Transformer, "EncryptionConfiguration", e));
                 return Some(out);
             }
         }
     };
     let map = map.unwrap_or_else(TransformerMap::none);
     let mut stored = Bytes::from(value);
-    let open = |b: &Bytes| -> Result<Bytes, String> {
-        if !b.starts_with(ENCRYPTED_PREFIX) {
-            return Ok(b.clone());
-        }
-        transformer(&map, &key, b)
-            .decrypt_locally(b, &key)
-            .result
-            .map(|(p, _)| p.into())
-            .map_err(|e| e.to_string())
-    };
-    let mut decrypted = open(&stored);
+    let mut decrypted = decrypt(&map, &key, &stored);
     // etcdctl appends a newline to the value.
     let readable = |o: &Result<Bytes, String>| o.as_ref().is_ok_and(|b| object_json(b).is_ok());
     if !readable(&decrypted) && stored.last() == Some(&b'\n') {
         let shorter = stored.slice(..stored.len() - 1);
-        let again = open(&shorter);
+        let again = decrypt(&map, &key, &shorter);
         if readable(&again) {
             (stored, decrypted) = (shorter, again);
             if let Some(input) = out.steps.first_mut() {
@@ -232,6 +242,7 @@ pub fn object_json(b: &[u8]) -> Result<Option<Json>, String> {
 
 /// Returns a printable prefix that identifies the format of a value.
 pub fn value_prefix(v: &[u8]) -> String {
+    let v = &v[..v.len().min(96)];
     if v.starts_with(ENCRYPTED_PREFIX) {
         let end = v.iter().enumerate().filter(|(_, b)| **b == b':').nth(4).map_or(v.len(), |(i, _)| i + 1);
         return String::from_utf8_lossy(&v[..end.min(64)]).into_owned();

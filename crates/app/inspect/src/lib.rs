@@ -5,15 +5,19 @@
 //!                 input_format      └──── decode ────┘
 //!   layers: the byte ranges of each field in each form      provenance: who set each field
 //! ```
+//!
+//! [`database`] analyses a whole bbolt database, which is either a member's or one that [`snapshot`] read from a file.
 
 #![warn(missing_docs)]
 
+pub mod database;
 pub mod decode;
 pub mod encodings;
 mod etcd_message;
 mod input_format;
 pub mod layers;
 pub mod provenance;
+pub mod snapshot;
 
 /// The prefix of a value that is encrypted at rest.
 pub const ENCRYPTED_PREFIX: &[u8] = b"k8s:enc:";

@@ -55,6 +55,13 @@ pub enum Op {
     Script = 7,
     /// Runs a job without a cluster of its own. Body: postcard [`crate::teach::Job`]. Returns a [`crate::teach::JobResult`].
     Job = 8,
+    /// Starts to read a database file, in an instance without a cluster. Body: the file's size, u64. This and the
+    /// next two operations return a [`crate::snapshot::Step`].
+    SnapshotOpen = 9,
+    /// Body: the bytes of the file that the last response wanted.
+    SnapshotData = 10,
+    /// Body: postcard [`crate::snapshot::Request`].
+    SnapshotRequest = 11,
 }
 
 impl Op {
@@ -62,6 +69,7 @@ impl Op {
     pub fn from_byte(byte: u8) -> Option<Op> {
         [Op::Boot, Op::Command, Op::Run, Op::Save, Op::Result, Op::Link, Op::Open, Op::Script, Op::Job]
             .into_iter()
+            .chain([Op::SnapshotOpen, Op::SnapshotData, Op::SnapshotRequest])
             .find(|op| *op as u8 == byte)
     }
 }

@@ -54,6 +54,8 @@ pub struct Key {
     pub revision: i64,
     /// Oldest first; a tombstone has version 0 and no value.
     pub history: Vec<KeyRow>,
+    /// The number of older revisions that `history` leaves out.
+    pub omitted: u32,
     /// Details of the latest entries of `history`, newest first.
     pub writes: Vec<Write>,
 }

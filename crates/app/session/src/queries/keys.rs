@@ -5,10 +5,10 @@ use crate::store;
 use cluster::{ApiServerSupervisor, World};
 use inspect::decode::value_prefix;
 use mvcc::{Row, Store};
-use protocol::query::{Key, KeyRow, Keys, Write};
+use protocol::query::{Change, Key, KeyRow, Keys, Write};
 
 /// Limits for computing changed fields: the number of revisions and the value size in bytes.
-const DIFF_LIMITS: (usize, u32) = (16, 16 * 1024);
+pub(crate) const DIFF_LIMITS: (usize, u32) = (16, 16 * 1024);
 
 fn row(r: &Row) -> KeyRow {
     let kv = &r.kv;
@@ -90,7 +90,7 @@ pub(super) fn keys(
     find: Option<&[u8]>,
     open: Option<&[Vec<u8>]>,
 ) -> Keys {
-    let mut keys = Keys {
+    let keys = Keys {
         revision: at.unwrap_or(s.revision()).max(0) as u64,
         compacted: s.compact_revision().max(0) as u64,
         first,
@@ -99,13 +99,30 @@ pub(super) fn keys(
     if at.is_some_and(|at| at < s.compact_revision()) {
         return keys; // etcd refuses this
     }
-    let mut groups = open.map(|open| Groups { open, path: Vec::new() });
     // Counting needs only the index. The backend is read for the requested page.
-    for (key, ki) in s.key_indexes(&store::prefix_range("")) {
+    let all = store::prefix_range("");
+    let live = s.key_indexes(&all).filter_map(|(key, index)| {
+        let newest = index.put_at(at.unwrap_or(i64::MAX))?;
+        Some((&key[..], move || s.row(newest).map(row).unwrap_or_default()))
+    });
+    list(keys, live, search, count, find, open)
+}
+
+/// Adds the `live` keys that contain `search` to an empty page of `count` rows. Each key comes with a function that
+/// describes it.
+pub(crate) fn list<'a>(
+    mut keys: Keys,
+    live: impl Iterator<Item = (&'a [u8], impl FnOnce() -> KeyRow)>,
+    search: &str,
+    count: u16,
+    find: Option<&[u8]>,
+    open: Option<&[Vec<u8>]>,
+) -> Keys {
+    let mut groups = open.map(|open| Groups { open, path: Vec::new() });
+    for (key, describe) in live {
         if !search.is_empty() && !key.windows(search.len()).any(|part| part == search.as_bytes()) {
             continue;
         }
-        let Some(newest) = ki.put_at(at.unwrap_or(i64::MAX)) else { continue };
         keys.keys += 1;
         let depth = match &mut groups {
             Some(groups) => groups.enter(key, &mut keys, count),
@@ -115,7 +132,7 @@ pub(super) fn keys(
         if find == Some(key) {
             keys.found = Some((key.to_vec(), keys.total));
         }
-        keys.add(count, || KeyRow { depth, ..s.row(newest).map(row).unwrap_or_default() });
+        keys.add(count, || KeyRow { depth, ..describe() });
     }
     keys
 }
@@ -137,7 +154,7 @@ pub(super) fn key(world: &World, server: Option<&ApiServerSupervisor>, key: &[u8
             compacted: s.compact_revision(),
             revision: s.revision(),
             history: history.collect(),
-            writes: Vec::new(),
+            ..Key::default()
         }
     };
     let mut result = world.with_store(look).unwrap_or_default();
@@ -154,10 +171,18 @@ fn write_of(world: &World, server: Option<&ApiServerSupervisor>, row: &KeyRow) -
         kv.filter(|_| row.size <= DIFF_LIMITS.1).and_then(|kv| store::decrypt(server, key, &kv.value).ok());
     let changes =
         plain.map(|plain| value::changes(world, server, key, revision, &plain, None)).unwrap_or_default();
+    Write {
+        client: trace.map(|t| t.client.name().to_owned()).unwrap_or_default(),
+        fields: changed_fields(&changes),
+    }
+}
+
+/// Returns the text of [`Write::fields`].
+pub(crate) fn changed_fields(changes: &[Change]) -> String {
     let mut fields: Vec<&str> = changes.iter().map(|change| two_levels(&change.path)).collect();
     fields.retain(|field| *field != "metadata.managedFields");
     fields.dedup();
-    Write { client: trace.map(|t| t.client.name().to_owned()).unwrap_or_default(), fields: fields.join(", ") }
+    fields.join(", ")
 }
 
 #[cfg(test)]

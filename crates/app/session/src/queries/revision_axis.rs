@@ -22,18 +22,30 @@ fn group_of(key: &[u8], prefix: usize) -> &[u8] {
 
 pub(super) fn axis(s: &Store, prefix: &str) -> Axis {
     let range = crate::store::prefix_range(prefix);
-    let last = s.revision();
+    let keys = s.key_indexes(&range).map(|(key, index)| {
+        let revisions = index.generations().iter().flat_map(|g| &g.revs);
+        (&key[..], revisions.filter_map(|rev| Some((rev.main, s.row(*rev)?.tombstone))))
+    });
+    of_keys(keys, prefix, s.revision(), s.compact_revision().max(0))
+}
+
+/// Builds the axis up to revision `last`. Each key comes with its revisions, and whether each is a tombstone.
+pub(crate) fn of_keys<'a>(
+    keys: impl Iterator<Item = (&'a [u8], impl Iterator<Item = (i64, bool)>)>,
+    prefix: &str,
+    last: i64,
+    compacted: i64,
+) -> Axis {
     let column_width = (last / COLUMNS + 1).max(1);
-    let mut groups: BTreeMap<Vec<u8>, Group> = BTreeMap::new();
-    for (key, index) in s.key_indexes(&range) {
-        let group = groups.entry(group_of(key, prefix.len()).to_vec()).or_default();
+    let mut groups: BTreeMap<&[u8], Group> = BTreeMap::new();
+    for (key, revisions) in keys {
+        let group = groups.entry(group_of(key, prefix.len())).or_default();
         let mut live = false;
-        for rev in index.generations().iter().flat_map(|g| &g.revs) {
-            let Some(row) = s.row(*rev) else { continue };
-            live = !row.tombstone;
-            let marks = if row.tombstone { &mut group.deletes } else { &mut group.puts };
-            marks.entry(rev.main / column_width).or_insert(rev.main);
-            group.newest = group.newest.max(rev.main);
+        for (revision, tombstone) in revisions {
+            live = !tombstone;
+            let marks = if tombstone { &mut group.deletes } else { &mut group.puts };
+            marks.entry(revision / column_width).or_insert(revision);
+            group.newest = group.newest.max(revision);
         }
         group.keys += u32::from(live);
     }
@@ -41,14 +53,14 @@ pub(super) fn axis(s: &Store, prefix: &str) -> Axis {
     by_age.sort_unstable_by_key(|r| core::cmp::Reverse(*r));
     let shown: BTreeSet<i64> = by_age.iter().take(ROWS).copied().collect();
     let more = groups.len().saturating_sub(ROWS) as u32;
-    let row = |(prefix, g): (Vec<u8>, Group)| AxisRow {
-        prefix: String::from_utf8_lossy(&prefix).into_owned(),
+    let row = |(prefix, g): (&[u8], Group)| AxisRow {
+        prefix: String::from_utf8_lossy(prefix).into_owned(),
         keys: g.keys,
         puts: g.puts.into_values().collect(),
         deletes: g.deletes.into_values().collect(),
     };
     let rows = groups.into_iter().filter(|(_, g)| shown.contains(&g.newest)).take(ROWS).map(row).collect();
-    Axis { first: 1, last, compacted: s.compact_revision().max(0), rows, more }
+    Axis { first: 1, last, compacted, rows, more }
 }
 
 #[cfg(test)]

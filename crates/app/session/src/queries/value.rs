@@ -86,9 +86,16 @@ pub(super) fn changes(
     };
     let before =
         world.with_store(before).flatten().and_then(|stored| store::decrypt(server, key, &stored).ok());
-    let Some(before) = before.filter(|before| before != plain) else { return Vec::new() };
+    before.map(|before| diff(&before, plain, from)).unwrap_or_default()
+}
+
+/// Compares two plaintext values of a key.
+pub(crate) fn diff(before: &Bytes, plain: &Bytes, from: Option<&Provenance>) -> Vec<Change> {
+    if before == plain {
+        return Vec::new();
+    }
     let object = |b: &Bytes| object_json(b).ok().flatten();
-    match (object(&before), object(plain)) {
+    match (object(before), object(plain)) {
         (Some(old), Some(new)) => {
             let own = Provenance::of_object(&new);
             let (old, new) = (old.to_text(), new.to_text());
@@ -96,7 +103,7 @@ pub(super) fn changes(
         }
         _ => {
             let text = |b: &Bytes| Some(layers::display_text(b));
-            vec![Change { before: text(&before), after: text(plain), ..Change::default() }]
+            vec![Change { before: text(before), after: text(plain), ..Change::default() }]
         }
     }
 }

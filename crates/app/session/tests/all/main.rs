@@ -7,6 +7,7 @@ mod kms;
 mod leader_crash;
 mod queries;
 mod script;
+mod snapshot;
 mod stepping;
 mod storage_formats;
 mod tamper;

@@ -1,0 +1,82 @@
+//! Reads a snapshot of etcd 3.4 to 3.6, or a member's `member/snap/db`, without keeping its values in memory.
+//!
+//! Nothing here does I/O. A [`Scan`] requests the file in slices and yields a [`Snapshot`], which knows the byte
+//! range of every row. The caller reads a range when it needs the value.
+
+mod export;
+mod scan;
+
+pub use export::{Decrypter, ValueError};
+pub use scan::{OpenError, Scan};
+
+use crate::database::{History, Model, Row};
+use bytes::Bytes;
+use protocol::query::storage::Database;
+use protocol::snapshot::FileInfo;
+use std::ops::Range;
+use wire::Message;
+use wire::mvccpb::KeyValue;
+use wire::rpc::errors;
+
+/// A database file that has been scanned.
+pub struct Snapshot {
+    /// The file's size, checksum and version.
+    pub info: FileInfo,
+    /// The pages and rows. The tree has only the length of each value.
+    pub model: Model<u32>,
+    /// The result of [`Model::summary`].
+    pub summary: Database,
+}
+
+/// Why a key has no value at a revision.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum LookupError {
+    /// The key did not exist.
+    #[error("key not found")]
+    Absent,
+    /// The key was deleted at this revision.
+    #[error("the key was deleted at revision {0}")]
+    Deleted(i64),
+    /// The file no longer tells.
+    #[error("{}", errors::COMPACTED.text)]
+    Compacted,
+    /// The revision is later than the file's.
+    #[error("{}", errors::FUTURE_REV.text)]
+    Future,
+}
+
+impl Snapshot {
+    /// Finds the put that is visible at a revision, by default the latest. Unlike etcd, this also finds a put from
+    /// before the last compaction if its row remains.
+    pub fn find(&self, key: &[u8], revision: Option<i64>) -> Result<(History<'_>, &Row), LookupError> {
+        let at = revision.unwrap_or(self.summary.revision);
+        if at > self.summary.revision {
+            return Err(LookupError::Future);
+        }
+        let history = self.model.index().history(key);
+        history.and_then(|history| Some((history, history.put_at(revision)?))).ok_or_else(|| {
+            match history.and_then(|history| history.rows().rfind(|row| row.revision <= at)) {
+                Some(tombstone) => LookupError::Deleted(tombstone.revision),
+                None if at < self.summary.compacted => LookupError::Compacted,
+                None => LookupError::Absent,
+            }
+        })
+    }
+
+    /// Returns where the encoded `KeyValue` of one of this file's rows is, for [`decode_row`].
+    pub fn range_of(&self, row: &Row) -> Range<u64> {
+        let at = self.model.locate(row).expect("the index and the tree have the same rows");
+        let page = at.page * u64::from(self.summary.page_size);
+        page + at.value.start as u64..page + at.value.end as u64
+    }
+}
+
+/// Decodes the bytes at [`Snapshot::range_of`] a row.
+///
+/// # Errors
+/// If the file has changed since it was scanned.
+pub fn decode_row(row: &Row, data: Bytes) -> Result<KeyValue, ValueError> {
+    let complete = data.len() == row.size as usize;
+    let kv = KeyValue::decode(data).ok().filter(|_| complete);
+    kv.ok_or_else(|| ValueError::Invalid("the file has changed since it was opened".to_owned()))
+}

@@ -1,0 +1,221 @@
+//! Opens a database file for the page and evaluates its requests (see [`protocol::snapshot`]).
+//!
+//! A request that needs a row's value fails with its byte range, and is evaluated again once that has arrived.
+
+use crate::queries::{keys, revision_axis, value};
+use bytes::Bytes;
+use inspect::database::{History, Row};
+use inspect::decode::{self, add_layers};
+use inspect::layers::ValueBytes;
+use inspect::snapshot::{Decrypter, LookupError, Scan, Snapshot, ValueError, decode_row};
+use protocol::query::{Change, Key, Keys, Query, QueryResult, Source, Value, Write};
+use protocol::snapshot::{Reply, Request, Step};
+use std::collections::BTreeMap;
+use std::ops::Range;
+use wire::Message;
+use wire::mvccpb::KeyValue;
+
+/// The maximum length of a key's history. A Lease in a cluster without compaction has millions of revisions.
+const MAX_HISTORY: usize = 1000;
+
+/// A database file, from its first byte until it is closed.
+#[derive(Default)]
+pub struct SnapshotSession {
+    scan: Option<Scan>,
+    file: Option<OpenFile>,
+    /// The request that waits for the bytes from an offset.
+    waiting: Option<(Request, u64)>,
+}
+
+impl SnapshotSession {
+    /// Starts to read a file of `size` bytes, in place of any other.
+    pub fn open(&mut self, size: u64) -> Result<Step, String> {
+        *self = SnapshotSession::default();
+        self.continue_scan(Scan::new(size))
+    }
+
+    /// Takes the bytes that the last step wanted.
+    ///
+    /// # Errors
+    /// If the file is not a valid etcd database. It is then closed.
+    pub fn supply(&mut self, data: Bytes) -> Result<Step, String> {
+        if let Some(mut scan) = self.scan.take() {
+            scan.feed(&data).map_err(|e| e.to_string())?;
+            return self.continue_scan(scan);
+        }
+        let ((request, offset), file) =
+            self.waiting.take().zip(self.file.as_mut()).ok_or("no bytes are wanted")?;
+        file.fetched.insert(offset, data);
+        self.request(request)
+    }
+
+    fn continue_scan(&mut self, scan: Scan) -> Result<Step, String> {
+        if let Some(range) = scan.wanted() {
+            return Ok(Step::Read { range, percent: self.scan.insert(scan).percent() });
+        }
+        let snapshot = scan.finish().map_err(|e| e.to_string())?;
+        let info = snapshot.info.clone();
+        self.file = Some(OpenFile { snapshot, decrypter: Decrypter::default(), fetched: BTreeMap::new() });
+        Ok(Step::Done(Reply::Opened(info)))
+    }
+
+    /// Starts to evaluate a request.
+    ///
+    /// # Errors
+    /// If no file is open.
+    pub fn request(&mut self, request: Request) -> Result<Step, String> {
+        let file = self.file.as_mut().ok_or("no file is open")?;
+        Ok(match file.reply(&request) {
+            Ok(reply) => {
+                file.fetched.clear();
+                Step::Done(reply)
+            }
+            Err(Missing(range)) => {
+                self.waiting = Some((request, range.start));
+                Step::Read { range, percent: 100 }
+            }
+        })
+    }
+}
+
+/// Bytes of the file that a request needs.
+struct Missing(Range<u64>);
+
+struct OpenFile {
+    snapshot: Snapshot,
+    decrypter: Decrypter,
+    /// The bytes read for the current request, by offset.
+    fetched: BTreeMap<u64, Bytes>,
+}
+
+fn not_found(reason: impl ToString) -> QueryResult {
+    QueryResult::NotFound { reason: reason.to_string() }
+}
+
+impl OpenFile {
+    fn reply(&mut self, request: &Request) -> Result<Reply, Missing> {
+        Ok(match request {
+            Request::Query { id, query } => Reply::Query { id: *id, result: Box::new(self.evaluate(query)?) },
+            Request::Configure(text) => {
+                self.decrypter = Decrypter::default();
+                Reply::Configure(Decrypter::new(text).map(|decrypter| self.decrypter = decrypter))
+            }
+            Request::Export { key, revision } => {
+                Reply::Export(match self.snapshot.find(key, Some(*revision)) {
+                    Ok((_, row)) => {
+                        self.read(row)?.and_then(|kv| self.export(&kv)).map_err(|e| e.to_string())
+                    }
+                    Err(error) => Err(error.to_string()),
+                })
+            }
+        })
+    }
+
+    fn read(&self, row: &Row) -> Result<Result<KeyValue, ValueError>, Missing> {
+        let range = self.snapshot.range_of(row);
+        Ok(decode_row(row, self.fetched.get(&range.start).ok_or(Missing(range))?.clone()))
+    }
+
+    /// Returns a file name such as `web-42.yaml`, and the YAML.
+    fn export(&self, kv: &KeyValue) -> Result<(String, String), ValueError> {
+        let key = String::from_utf8_lossy(&kv.key);
+        let name = key.rsplit('/').find(|segment| !segment.is_empty()).unwrap_or("value");
+        let yaml = apimachinery::yaml::from_json(&self.decrypter.object(kv)?);
+        Ok((format!("{name}-{}.yaml", kv.mod_revision), yaml))
+    }
+
+    fn evaluate(&self, query: &Query) -> Result<QueryResult, Missing> {
+        let Snapshot { model, summary, .. } = &self.snapshot;
+        Ok(match query {
+            Query::Database { .. } => QueryResult::Database(Box::new(summary.clone())),
+            Query::PageMap { first, pages, .. } => QueryResult::PageMap(model.map(*first, *pages)),
+            Query::Page { page, .. } => model
+                .selected_page(page)
+                .map_or_else(|| not_found(""), |page| QueryResult::Page(Box::new(page))),
+            Query::Keys { search, first, count, at, find, open } => {
+                let (revision, compacted) =
+                    (at.unwrap_or(summary.revision).max(0) as u64, summary.compacted as u64);
+                let empty = Keys { revision, compacted, first: *first, ..Keys::default() };
+                let live =
+                    model.index().histories(b"").filter(|_| revision >= compacted).filter_map(|history| {
+                        let row = history.put_at(*at)?;
+                        Some((history.key, move || history.describe(row)))
+                    });
+                QueryResult::Keys(keys::list(empty, live, search, *count, find.as_deref(), open.as_deref()))
+            }
+            Query::Key { key } => QueryResult::Key(self.key(key)?),
+            Query::Axis { prefix } => {
+                let keys = model.index().histories(prefix.as_bytes());
+                let keys = keys.map(|h| (h.key, h.rows().map(|row| (row.revision, row.is_tombstone()))));
+                QueryResult::Axis(revision_axis::of_keys(keys, prefix, summary.revision, summary.compacted))
+            }
+            Query::Value { source: Source::Stored { key, revision }, at, len } => {
+                match self.snapshot.find(key, *revision) {
+                    Ok((history, row)) => self.value(history, row, (*at, *len))?,
+                    Err(LookupError::Absent | LookupError::Deleted(_)) => not_found(""),
+                    Err(error) => not_found(error),
+                }
+            }
+            _ => not_found(""),
+        })
+    }
+
+    fn key(&self, key: &[u8]) -> Result<Key, Missing> {
+        let summary = &self.snapshot.summary;
+        let mut result = Key {
+            key: key.to_vec(),
+            compacted: summary.compacted,
+            revision: summary.revision,
+            ..Key::default()
+        };
+        let Some(history) = self.snapshot.model.index().history(key) else { return Ok(result) };
+        let (revisions, max_size) = keys::DIFF_LIMITS;
+        let is_small = |row: &Row| !row.is_tombstone() && row.size <= max_size;
+        // Read every row before decoding any, because each missing one restarts the request.
+        let newest = || history.rows().rev();
+        newest()
+            .take(revisions + 1)
+            .filter(|row| is_small(row))
+            .try_for_each(|row| self.read(row).map(drop))?;
+        for row in newest().take(revisions) {
+            let comparable = is_small(row) && history.previous(row).is_some_and(is_small);
+            let changes = if comparable { self.changes(history, row)? } else { Vec::new() };
+            result.writes.push(Write { client: String::new(), fields: keys::changed_fields(&changes) });
+        }
+        let omitted = history.rows().len().saturating_sub(MAX_HISTORY);
+        result.history = history.rows().skip(omitted).map(|row| history.describe(row)).collect();
+        result.omitted = omitted as u32;
+        Ok(result)
+    }
+
+    /// Returns the changes since the key's previous value, or none if either is absent or unreadable.
+    fn changes(&self, history: History, row: &Row) -> Result<Vec<Change>, Missing> {
+        let Some(previous) = history.previous(row) else { return Ok(Vec::new()) };
+        let [before, after] = [self.read(previous)?, self.read(row)?].map(|kv| self.decrypter.decrypt(&kv?));
+        Ok(before
+            .ok()
+            .zip(after.ok())
+            .map(|(before, after)| value::diff(&before, &after, None))
+            .unwrap_or_default())
+    }
+
+    fn value(&self, history: History, row: &Row, window: (u32, u32)) -> Result<QueryResult, Missing> {
+        let kv = match self.read(row)? {
+            Ok(kv) => kv,
+            Err(error) => return Ok(not_found(error)),
+        };
+        let changes = self.changes(history, row)?;
+        let decrypted = self.decrypter.decrypt(&kv).map_err(|e| e.to_string());
+        let mut value = Value {
+            title: String::from_utf8_lossy(&kv.key).into_owned(),
+            revision: Some(row.revision),
+            steps: decode::steps(&kv.value, &decrypted),
+            error: decrypted.as_ref().err().cloned(),
+            changes,
+            ..Value::default()
+        };
+        let known = ValueBytes { plain: decrypted.ok(), stored: Some(kv.value.clone()) };
+        add_layers(&mut value, &known, None, Some((&kv.encode_to_vec().into(), "mvccpb.KeyValue")), window);
+        Ok(QueryResult::Value(Box::new(value)))
+    }
+}
