@@ -1,6 +1,7 @@
 //! `etcdscope`: runs the simulated cluster from the command line.
 
 mod grade;
+mod inspect;
 mod lessons;
 mod run;
 
@@ -23,6 +24,8 @@ enum Command {
     Lesson(lessons::Command),
     /// Replay a directory of lesson results and write a table of grades
     Grade(grade::Options),
+    /// Summarize an etcd snapshot or database file, or decode one of its values
+    Inspect(inspect::Options),
 }
 
 fn main() {
@@ -30,6 +33,7 @@ fn main() {
         Some(Command::Run(options)) => run::run(options),
         Some(Command::Lesson(command)) => Ok(lessons::run(command)),
         Some(Command::Grade(options)) => grade::run(&options).map(|()| 0),
+        Some(Command::Inspect(options)) => inspect::run(&options),
         None => Cli::command().print_help().map(|()| 0).map_err(|e| e.to_string()),
     };
     std::process::exit(status.unwrap_or_else(|error| {

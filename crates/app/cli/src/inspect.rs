@@ -1,0 +1,113 @@
+//! `etcdscope inspect`: summarizes a snapshot or a member's database file, or decodes one of its values.
+
+mod summary;
+mod table;
+
+use apimachinery::json::Json;
+use inspect::snapshot::{Decrypter, Scan, Snapshot, decode_row};
+use std::fs::File;
+use std::io::{ErrorKind, Read, Seek, SeekFrom, Write};
+use std::ops::Range;
+
+#[derive(clap::Args)]
+pub struct Options {
+    /// A snapshot of etcd 3.4 to 3.6, or a copy of member/snap/db
+    file: String,
+    /// Print the decoded value of this key instead of a summary
+    #[arg(long, value_name = "KEY", allow_hyphen_values = true)]
+    key: Option<String>,
+    /// With --key: print the value as of this revision instead of the latest
+    #[arg(long, value_name = "N", requires = "key", value_parser = clap::value_parser!(i64).range(1..))]
+    revision: Option<i64>,
+    /// With --key: decrypt with this EncryptionConfiguration
+    #[arg(long, value_name = "FILE", requires = "key")]
+    encryption_config: Option<String>,
+    /// The default is table for a summary and yaml for a value. With --key, table also lists the key's revisions
+    #[arg(long)]
+    format: Option<Format>,
+}
+
+#[derive(clap::ValueEnum, Clone, Copy)]
+enum Format {
+    Table,
+    Json,
+    Yaml,
+}
+
+/// Why the command failed.
+enum Failure {
+    /// A file cannot be read, or the configuration is invalid.
+    Input(String),
+    /// The database is damaged, or does not have a readable value for the key.
+    Data(String),
+}
+
+/// Returns the exit status: 0, or 1 for a problem with the database's contents.
+pub fn run(options: &Options) -> Result<i32, String> {
+    match output(options) {
+        Ok(text) => match std::io::stdout().write_all(text.as_bytes()) {
+            Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error.to_string()),
+            _ => Ok(0),
+        },
+        Err(Failure::Input(error)) => Err(error),
+        Err(Failure::Data(error)) => {
+            eprintln!("etcdscope: {error}");
+            Ok(1)
+        }
+    }
+}
+
+fn output(options: &Options) -> Result<String, Failure> {
+    let decrypter = match &options.encryption_config {
+        Some(path) => std::fs::read_to_string(path)
+            .map_err(|e| e.to_string())
+            .and_then(|text| Decrypter::new(&text))
+            .map_err(|e| Failure::Input(format!("{path}: {e}")))?,
+        None => Decrypter::default(),
+    };
+    let path = &options.file;
+    let unreadable = |e: std::io::Error| Failure::Input(format!("{path}: {e}"));
+    let damaged = |e| Failure::Data(format!("{path}: {e}"));
+    let file = File::open(path).map_err(unreadable)?;
+    let mut scan = Scan::new(size(&file).map_err(unreadable)?);
+    while let Some(range) = scan.wanted() {
+        scan.feed(&read(&file, range).map_err(unreadable)?.into()).map_err(damaged)?;
+    }
+    let snapshot = scan.finish().map_err(damaged)?;
+    let Some(key) = &options.key else { return Ok(format_summary(&snapshot, options.format)) };
+
+    let failed = |error: &dyn std::fmt::Display| Failure::Data(format!("{key}: {error}"));
+    let (history, row) = snapshot.find(key.as_bytes(), options.revision).map_err(|e| failed(&e))?;
+    let data = read(&file, snapshot.range_of(row)).map_err(unreadable)?;
+    let object = decode_row(row, data.into()).and_then(|kv| decrypter.object(&kv)).map_err(|e| failed(&e))?;
+    Ok(match options.format {
+        Some(Format::Json) => object.pretty("    ") + "\n",
+        Some(Format::Yaml) | None => apimachinery::yaml::from_json(&object),
+        Some(Format::Table) => table::history(history) + "\n" + &apimachinery::yaml::from_json(&object),
+    })
+}
+
+fn format_summary(snapshot: &Snapshot, format: Option<Format>) -> String {
+    let summary = summary::Summary::new(snapshot);
+    let json = || serde_json::to_string_pretty(&summary).expect("the summary has only strings and numbers");
+    match format {
+        Some(Format::Table) | None => table::summary(&summary),
+        Some(Format::Json) => json() + "\n",
+        Some(Format::Yaml) => {
+            apimachinery::yaml::from_json(&Json::parse(json().as_bytes()).expect("serde_json writes JSON"))
+        }
+    }
+}
+
+/// Returns the length of a file. A pipe has none, and cannot be read out of order.
+fn size(file: &File) -> std::io::Result<u64> {
+    let metadata = file.metadata()?;
+    if metadata.is_file() { Ok(metadata.len()) } else { Err(std::io::Error::other("not a regular file")) }
+}
+
+fn read(mut file: &File, range: Range<u64>) -> std::io::Result<Vec<u8>> {
+    let mut data = Vec::with_capacity((range.end - range.start) as usize);
+    file.seek(SeekFrom::Start(range.start))?;
+    file.take(range.end - range.start).read_to_end(&mut data)?;
+    Ok(data)
+}

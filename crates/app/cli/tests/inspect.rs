@@ -1,0 +1,146 @@
+//! `etcdscope inspect` on files that upstream etcd wrote (`tests/conformance/snapshots/record.sh`).
+
+use serde_json::{Value, json};
+use std::io::Read;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+/// Set `SNAPSHOTS` to check a larger recording of `kubernetes`.
+fn recording(name: &str) -> PathBuf {
+    let committed = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../tests/golden/snapshots").join(name);
+    let other = std::env::var_os("SNAPSHOTS").map(|dir| Path::new(&dir).join(name));
+    other.filter(|path| path.exists()).unwrap_or(committed)
+}
+
+fn text(name: &str) -> String {
+    std::fs::read_to_string(recording(name)).unwrap()
+}
+
+fn database(name: &str) -> Vec<u8> {
+    let mut data = Vec::new();
+    let file = std::fs::File::open(recording(&format!("{name}.db.gz"))).unwrap();
+    flate2::read::GzDecoder::new(file).read_to_end(&mut data).unwrap();
+    data
+}
+
+/// Returns the output, or else the exit status and the error message.
+fn inspect(data: &[u8], args: &[&str]) -> Result<String, (i32, String)> {
+    let name = format!("inspect-{}.db", std::thread::current().name().unwrap());
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    std::fs::write(&path, data).unwrap();
+    let output =
+        Command::new(env!("CARGO_BIN_EXE_etcdscope")).arg("inspect").arg(&path).args(args).output().unwrap();
+    match output.status.code().unwrap() {
+        0 => Ok(String::from_utf8(output.stdout).unwrap()),
+        status => Err((status, String::from_utf8(output.stderr).unwrap())),
+    }
+}
+
+fn json(data: &[u8], args: &[&str]) -> Value {
+    serde_json::from_str(&inspect(data, &[args, &["--format", "json"]].concat()).unwrap()).unwrap()
+}
+
+#[track_caller]
+fn assert_fails(data: &[u8], args: &[&str], message: &str) {
+    let (status, error) = inspect(data, args).unwrap_err();
+    assert!(status == 1 && error.contains(message), "{status}: {error}");
+}
+
+#[test]
+fn counts_and_sizes_are_those_of_etcd() {
+    for (name, version, checksum) in
+        [("etcd-3.4", "3.4.0", "absent"), ("etcd-3.5", "3.5.0", "valid"), ("kubernetes", "3.6.0", "valid")]
+    {
+        let summary = json(&database(name), &[]);
+        let expected: Value = serde_json::from_str(&text(&format!("{name}.json"))).unwrap();
+        for field in ["revision", "keys", "size"] {
+            assert_eq!(summary[field], expected[field], "{name}: {field}");
+        }
+        assert_eq!((&summary["version"], &summary["checksum"]), (&json!(version), &json!(checksum)));
+        // A running member counts its pending pages as in use, and etcd 3.4 drops the last tombstones too.
+        let after = &summary["afterCompactionAndDefragmentation"]["size"];
+        for (ours, field) in
+            [(&summary["sizeInUse"], "sizeInUse"), (after, "sizeAfterCompactionAndDefragmentation")]
+        {
+            let ratio = ours.as_f64().unwrap() / expected[field].as_f64().unwrap();
+            assert!((0.95..1.05).contains(&ratio), "{name}: {field} is {ours}");
+        }
+    }
+}
+
+#[test]
+fn reports_what_fills_a_cluster() {
+    let data = database("kubernetes");
+    let summary = json(&data, &[]);
+    let expected: Value = serde_json::from_str(&text("kubernetes.json")).unwrap();
+    let largest = &summary["resources"]["items"][0];
+    assert_eq!((&largest["name"], &largest["keys"]), (&json!("configmaps"), &expected["configmaps"]));
+    let shop =
+        summary["namespaces"]["items"].as_array().unwrap().iter().find(|n| n["name"] == "shop").unwrap();
+    // Three Secrets, a Deployment, a ConfigMap and the damaged Pod.
+    assert_eq!(shop["keys"], 6);
+    let rewritten = &summary["mostRewrittenKeys"][0];
+    assert_eq!(
+        (&rewritten["name"], &rewritten["rows"]),
+        (&json!("/registry/configmaps/shop/big"), &json!(31))
+    );
+    assert_eq!(summary["secrets"], 3);
+    let unencrypted = summary["unencryptedSecrets"]["items"].as_array().unwrap();
+    let unencrypted: Vec<_> =
+        unencrypted.iter().map(|secret| json!([secret["name"], secret["keys"]])).collect();
+    assert_eq!(
+        json!(unencrypted),
+        json!([["/registry/secrets/shop/plain", 1], ["/registry/secrets/shop/rewritten", 0]])
+    );
+    let undecodable = &summary["undecodable"];
+    assert_eq!(
+        (&undecodable["count"], &undecodable["items"][0]["error"]),
+        (&json!(1), &json!("unexpected EOF"))
+    );
+    assert!(inspect(&data, &[]).unwrap().contains("/registry/pods/shop/damaged"));
+    assert!(inspect(&data, &["--format", "yaml"]).unwrap().contains("\nsecrets: 3\n"));
+}
+
+#[test]
+fn exports_objects_as_kubectl_shows_them() {
+    let data = database("kubernetes");
+    assert_eq!(inspect(&data, &["--key", "/registry/deployments/shop/web"]), Ok(text("deployment.yaml")));
+    let (key, config) = ("/registry/secrets/shop/encrypted", recording("encryption.yaml"));
+    assert_eq!(
+        inspect(&data, &["--key", key, "--encryption-config", config.to_str().unwrap()]),
+        Ok(text("secret.yaml"))
+    );
+    assert_fails(&data, &["--key", key], "encrypted (k8s:enc:aesgcm:v1:key1:)");
+    assert_fails(&data, &["--key", "/registry/pods/shop/damaged"], "unexpected EOF");
+    assert_fails(&data, &["--key", "/registry/configmaps/shop/deleted"], "deleted at revision");
+    assert_fails(&data, &["--key", "/nothing"], "key not found");
+}
+
+#[test]
+fn reads_earlier_revisions() {
+    // Revisions 2 to 102 each create 100 keys, 103 to 105 rewrite the first 300, and 104 is compacted.
+    let data = database("etcd-3.5");
+    assert_eq!(
+        json(&data, &["--key", "/app/00300"]),
+        json!({"key": "/app/00300", "revision": 105, "value": "second"})
+    );
+    assert_eq!(json(&data, &["--key", "/app/00300", "--revision", "104"])["value"], "first");
+    assert_fails(&data, &["--key", "/app/00001", "--revision", "50"], "required revision has been compacted");
+    assert_fails(
+        &data,
+        &["--key", "/app/00001", "--revision", "107"],
+        "required revision is a future revision",
+    );
+    assert!(
+        inspect(&data, &["--key", "/app/00300", "--format", "table"]).unwrap().contains("replaced at 105")
+    );
+}
+
+#[test]
+fn reports_damaged_files() {
+    let mut data = database("etcd-3.5");
+    assert_fails(&data[..50_000], &[], "page 12: the file is truncated");
+    assert_fails(b"a picture of a cat", &[], "neither page 0 nor page 1");
+    *data.last_mut().unwrap() ^= 1;
+    assert_eq!(json(&data, &[])["checksum"], "mismatch");
+}
