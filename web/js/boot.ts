@@ -7,7 +7,8 @@ import * as classFiles from "./class-files";
 import type { Editor, EditorHooks } from "./editor";
 import * as files from "./files";
 import { JobPool } from "./jobs";
-import { type Message, type Request, errorMessage } from "./messages";
+import { type Message, type Request, type SnapshotMessage, errorMessage } from "./messages";
+import { SnapshotFile } from "./snapshot-file";
 import type { Term, TermHooks } from "./term";
 import { WorkerClient, afterFrame } from "./worker-client";
 
@@ -18,6 +19,7 @@ const link = (id: string, fallback: string): string =>
 const workerUrl = link("worker-js", "parts/worker.js");
 const worker = new WorkerClient(workerUrl);
 const jobs = new JobPool(workerUrl, worker.engine);
+const snapshot = new SnapshotFile(workerUrl, worker.engine);
 
 // Reports a failed dynamic import. After a deployment the host may no longer have the file.
 const lazy = <T>(part: Promise<T>): Promise<T> =>
@@ -51,6 +53,12 @@ const api = {
   listen: (listener: (message: Message) => void) => worker.listen(listener),
   post: (request: Request) => worker.post(request),
   job: (bytes: Uint8Array, timeoutMs: number) => jobs.run(bytes.slice(), timeoutMs),
+  snapshot: {
+    listen: (listener: (message: SnapshotMessage) => void) => snapshot.listen(listener),
+    choose: () => void files.choose().then((file) => file && snapshot.open(file)),
+    request: (slot: number, bytes: Uint8Array) => snapshot.request(slot, bytes.slice()),
+    close: () => snapshot.close(),
+  },
   start(boot: Uint8Array, persistent: boolean) {
     worker.post({ type: "start", boot: boot.slice(), persistent, link: api.param("world") ?? undefined, offline });
   },

@@ -15,7 +15,7 @@ export function download(name: string, bytes: Uint8Array) {
 }
 
 // Shows the browser's file chooser.
-function choose(): Promise<File | undefined> {
+export function choose(): Promise<File | undefined> {
   return new Promise((resolve) => {
     const input = Object.assign(document.createElement("input"), { type: "file" });
     input.onchange = input.oncancel = () => resolve(input.files?.[0]);

@@ -65,6 +65,15 @@ export type Message =
 export type JobRequest = { type: "job"; module: WebAssembly.Module; bytes: Bytes };
 export type JobOutcome = { type: "done"; bytes: Bytes } | { type: "timeout" } | { type: "crashed"; detail: string };
 
+// Between snapshot-file.ts and the worker of an open database file. `bytes` are a postcard `Request` and `Reply`.
+export type SnapshotRequest = { type: "snapshot-open"; module: WebAssembly.Module; file: File } | { type: "snapshot-request"; bytes: Bytes };
+// Declared in Rust in web/src/host/snapshot.rs.
+export type SnapshotMessage =
+  | { type: "opening"; name: string }
+  | { type: "progress"; percent: number }
+  | { type: "reply"; bytes: Bytes }
+  | { type: "failed"; error: string };
+
 // Sent once by the cluster's worker. The page's JavaScript keeps the compiled engine for jobs.
 export type Compiled = { type: "compiled"; module: WebAssembly.Module };
 

@@ -1,20 +1,25 @@
 // Entry point of the worker, which owns the engine. It dispatches the page's requests to the modules in worker/.
 
-import { type JobOutcome, type JobRequest, type Request, errorMessage } from "./messages";
+import { type JobOutcome, type JobRequest, type Request, type SnapshotRequest, errorMessage } from "./messages";
 import { isInput, isTerminalInput, isTerminalSetup } from "./worker/commands";
 import { Engine, OP } from "./worker/engine";
 import { Outbox } from "./worker/outbox";
 import { share } from "./worker/share";
+import { SnapshotReader } from "./worker/snapshot";
 import { Startup } from "./worker/startup";
 import type { Supervisor } from "./worker/supervisor";
 
 const outbox = new Outbox();
 const startup = new Startup(outbox);
+const snapshot = new SnapshotReader((message) => postMessage(message));
 
-onmessage = ({ data: request }: MessageEvent<Request | JobRequest>) => {
+onmessage = ({ data: request }: MessageEvent<Request | JobRequest | SnapshotRequest>) => {
   switch (request.type) {
     case "job":
       return postMessage(runJob(request));
+    case "snapshot-open":
+    case "snapshot-request":
+      return snapshot.handle(request);
     case "start":
       return startup.start(request);
     case "retry-download":

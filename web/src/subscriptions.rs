@@ -132,7 +132,8 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
                 open: v.keys.list.groups(),
             },
         ));
-        list.push((id::AXIS, Query::Axis { prefix: v.keys.list.axis_prefix(s.served()).into() }));
+        let has_registry = v.snapshot.file().map_or(s.served(), |file| file.info.has_registry);
+        list.push((id::AXIS, Query::Axis { prefix: v.keys.list.axis_prefix(has_registry).into() }));
     }
     if let Some(folder) = v.listed_folder() {
         list.push((id::FILES, Query::Files { dir: folder.into() }));

@@ -13,6 +13,7 @@ pub mod message_step;
 pub mod open;
 pub mod page;
 pub mod scenario;
+pub mod snapshot;
 pub mod step;
 pub mod terminal;
 pub mod world;

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use super::api_servers;
 use super::size::use_size;
+use super::snapshot_bar::SnapshotBar;
 use crate::state::session::Session;
 use crate::state::view::View;
 use crate::ui::Ui;
@@ -26,7 +27,8 @@ pub fn main_area(Props { ui, session, view, detail }: &Props) -> Html {
     html! {
         <main class="main" inert={session.restoring}>
             <div class="view-column">
-                { api_servers::bar(ui, session, kind) }
+                <SnapshotBar ui={ui.clone()} view={view.clone()} value={session.value.clone()} />
+                if view.shown_file().is_none() { { api_servers::bar(ui, session, kind) } }
                 <section class="view" id="region-main" ref={node} tabindex="-1" aria-label={t.s(kind.key())}>
                     <h2 class="vh">{ t.s(kind.key()) }</h2>
                     if let Some(size) = size { { views::main(ui, session, view, size) } }

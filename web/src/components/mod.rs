@@ -23,6 +23,7 @@ pub mod popover;
 pub mod presenter;
 pub mod sight;
 pub mod size;
+pub mod snapshot_bar;
 pub mod splitter;
 pub mod tabs;
 pub mod terminals;

@@ -41,6 +41,10 @@ pub fn use_inputs(session: &Session, view: &View) {
 pub fn use_subscriptions(ui: &Ui, session: &Session, view: &View, lang: Lang) {
     let previous = use_mut_ref(|| (0, Vec::new()));
     let wanted = if session.ready { subscriptions::wanted(session, view, lang) } else { Vec::new() };
+    let (of_file, wanted): (Vec<_>, Vec<_>) = wanted
+        .into_iter()
+        .partition(|(_, query)| view.shown_file().is_some() && protocol::snapshot::supports(query));
+    super::snapshot::use_file(ui, session, view, of_file);
     let followed = session.followed;
     use_effect_with((session.restored, wanted), move |(restored, wanted)| {
         let (before, active) = previous.replace((*restored, wanted.clone()));

@@ -8,3 +8,4 @@ pub mod engine;
 pub mod following;
 pub mod lesson;
 pub mod scenario;
+mod snapshot;

@@ -81,7 +81,8 @@ pub fn read(view: View) -> View {
 /// What the address says of what is open, as names and values.
 pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     let mut out = vec![("view", v.view_kind.id().to_string())];
-    let stored = matches!(v.view_kind, ViewKind::Keys | ViewKind::Bytes);
+    // Nothing of an open file appears in the URL.
+    let stored = matches!(v.view_kind, ViewKind::Keys | ViewKind::Bytes) && v.snapshot.file().is_none();
     // A key that is no text cannot appear in an address.
     if let Some(key) = v.keys.key.as_ref().filter(|key| stored && key_text(key).as_bytes() == &***key) {
         out.push(("key", key_text(key)));

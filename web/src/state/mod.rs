@@ -15,6 +15,7 @@ pub mod prefs;
 pub mod scenario;
 pub mod selection;
 pub mod session;
+pub mod snapshot;
 pub mod stepper;
 pub mod storage;
 pub mod teach;

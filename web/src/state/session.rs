@@ -182,6 +182,8 @@ pub struct Session {
     /// How many lessons a file of progress had that was just read.
     pub taken: Option<u32>,
     pub edit: Option<EditRequest>,
+    /// The subscriptions whose results come from the open database file instead of the cluster.
+    pub from_file: Vec<SubscriptionId>,
 }
 
 impl PartialEq for Session {
@@ -256,6 +258,21 @@ impl Session {
             }
         };
         &mut self.terms[at]
+    }
+
+    /// Changes which results come from the file. Those that change their source are cleared, so that the cluster's data never
+    /// appears as the file's, or the reverse.
+    fn set_from_file(&mut self, ids: Vec<SubscriptionId>) {
+        let before = core::mem::replace(&mut self.from_file, ids.clone());
+        for id in before.iter().chain(&ids).filter(|id| before.contains(id) != ids.contains(id)) {
+            match *id {
+                id::KEYS => self.keys = Ptr::default(),
+                id::OFFERED => self.offered = Ptr::default(),
+                id::AXIS => self.axis = Ptr::default(),
+                id::VALUE => (self.value, self.value_gone) = (None, None),
+                other => self.set_result(other, QueryResult::NotFound { reason: String::new() }),
+            }
+        }
     }
 
     fn set_result(&mut self, id: SubscriptionId, result: QueryResult) {
@@ -384,6 +401,9 @@ pub enum SessionAction {
     Await(Option<(TermId, bool)>),
     /// The value shown so far is no longer the one requested.
     ForgetValue,
+    /// Sets [`Session::from_file`].
+    FromFile(Vec<SubscriptionId>),
+    FileResult(SubscriptionId, Box<QueryResult>),
     ForgetFile,
     ForgetListing,
     Elsewhere,
@@ -432,6 +452,7 @@ impl Reducible for Session {
                             let term = s.term(term);
                             (term.busy, term.since) = (Some(command), at);
                         }
+                        Event::QueryResult { id, .. } if s.from_file.contains(&id) => {}
                         Event::QueryResult { id, result } => s.set_result(id, *result),
                         Event::Lesson { request_id, about } => {
                             let mut all = (*s.lessons).clone();
@@ -501,6 +522,10 @@ impl Reducible for Session {
                 s.value = None;
                 s.value_gone = None;
             }
+            SessionAction::FromFile(ids) if ids == s.from_file => return self,
+            SessionAction::FromFile(ids) => s.set_from_file(ids),
+            SessionAction::FileResult(id, result) if s.from_file.contains(&id) => s.set_result(id, *result),
+            SessionAction::FileResult(..) => return self,
             SessionAction::ForgetListing => s.files = None,
             SessionAction::ForgetFile => (s.file, s.no_file) = (None, None),
             SessionAction::Elsewhere => s.elsewhere = true,

@@ -19,6 +19,7 @@ pub use super::keys::KeysAction;
 use super::scenario::Progress;
 use super::selection::Selection;
 pub use super::selection::{Select, ValueFormat};
+use super::snapshot::{Snapshot, SnapshotAction};
 use super::stepper::{Position, Stepper, StepperAction};
 use super::storage::{StorageAction, StorageSelection};
 use super::teach::{Replaying, TeachTab};
@@ -36,6 +37,7 @@ pub struct View {
     pub frame: Frame,
     pub editor: Documents,
     pub files: Files,
+    pub snapshot: Snapshot,
     pub keys: KeySelection,
     pub bytes: BytesSource,
     pub selection: Selection,
@@ -68,6 +70,7 @@ pub enum ViewAction {
     /// Requests a file for the editor, or ends the request.
     Opening(Option<String>),
     Files(FilesAction),
+    Snapshot(SnapshotAction),
     Keys(KeysAction),
     KeyList(KeyListAction),
     Subject(Subject),
@@ -104,6 +107,7 @@ impl View {
             frame: Frame::default(),
             editor: Documents::new(path, text),
             files: Files::default(),
+            snapshot: Snapshot::default(),
             keys: KeySelection::default(),
             bytes: BytesSource::default(),
             selection: Selection::default(),
@@ -129,7 +133,7 @@ impl View {
         self.scenario.as_ref().filter(|progress| progress.step().is_some())
     }
 
-    fn show(&mut self, kind: ViewKind) {
+    pub(super) fn show(&mut self, kind: ViewKind) {
         // A document that a command waits for stays visible.
         if self.editor.doc.effect.is_none() {
             self.frame.follow_view(kind);
@@ -140,7 +144,8 @@ impl View {
 
     /// In Keys, selects the key of the user's latest write if it has not been shown yet.
     fn select_latest_write(&mut self) {
-        if let Some(key) = self.keys.list.latest.take_if(|_| self.view_kind == ViewKind::Keys) {
+        let shows_cluster = self.view_kind == ViewKind::Keys && self.snapshot.file().is_none();
+        if let Some(key) = self.keys.list.latest.take_if(|_| shows_cluster) {
             let follows_writes = self.keys.follows_writes;
             self.keys.apply(KeysAction::Select(Some(key.into())));
             self.keys.follows_writes = follows_writes;
@@ -173,7 +178,8 @@ impl Reducible for View {
         match action {
             ViewAction::Show(kind) => {
                 v.show(kind);
-                if kind == ViewKind::Bytes && v.bytes.subject == Subject::Stored && v.keys.key.is_none() {
+                let nothing_selected = v.keys.key.is_none() && v.snapshot.file().is_none();
+                if kind == ViewKind::Bytes && v.bytes.subject == Subject::Stored && nothing_selected {
                     v.bytes.subject = Subject::Request;
                 }
             }
@@ -196,6 +202,7 @@ impl Reducible for View {
                 v.editor.opening = path.as_deref().map(abbreviate);
             }
             ViewAction::Files(action) => v.apply_files(action),
+            ViewAction::Snapshot(action) => v.apply_snapshot(action),
             ViewAction::Keys(action) => {
                 if matches!(action, KeysAction::Select(_)) {
                     v.frame.side_tab = Tab::Detail;
@@ -238,6 +245,7 @@ impl Reducible for View {
             ViewAction::Breakpoints(list) => v.breakpoints = list,
             ViewAction::LessonStep(step) => v.lesson_step = step,
             ViewAction::NewCluster => {
+                v.apply_snapshot(SnapshotAction::Close);
                 v.bytes.carried = Carried::default();
                 v.stepper.apply(StepperAction::Go(None, Position::Latest));
                 v.editor.forget_cluster();

@@ -31,6 +31,7 @@ use crate::ui::Ui;
 /// Renders the current view for a main area of the given size.
 pub fn main(ui: &Ui, session: &Session, view: &View, size: Size) -> Html {
     let (ui, table, paused) = (ui.clone(), view.table, !session.going());
+    let file = view.shown_file().is_some();
     match view.view_kind {
         ViewKind::Overview => {
             let live = session.trace().is_some() && !session.path.steps.finished && !session.looking_back();
@@ -48,12 +49,12 @@ pub fn main(ui: &Ui, session: &Session, view: &View, size: Size) -> Html {
         }
         ViewKind::Bytes => html! {
             <BytesView {ui} subject={view.bytes.subject} own={view.bytes.own.clone()} key_name={view.keys.key.clone()} typing={view.keys.typing.clone()} suggestions={session.offered.clone()} revision={view.keys.revision} history={session.key.clone()}
-                value={session.value.clone()} not_found={session.value_gone.clone()} path={session.path.clone()} requests={session.requests.clone()} carried={view.bytes.carried} {paused} stride={view.stepper.stride} {size} />
+                value={session.value.clone()} not_found={session.value_gone.clone()} path={session.path.clone()} requests={session.requests.clone()} carried={view.bytes.carried} read_only={file} {paused} stride={view.stepper.stride} {size} />
         },
         ViewKind::Keys => html! {
             <KeysView {ui} keys={session.keys.clone()} history={session.key.clone()} selected={view.keys.key.clone()}
                 revision={view.keys.revision} search={view.keys.list.search.clone()} groups={view.keys.list.groups()} value={session.value.clone()} axis={session.axis.clone()} at={view.keys.at}
-                latest={session.latest as i64} now={session.looking_back().then_some(session.newest)} {table} rows={(size.height / 24).max(8) as u32} />
+                read_only={file} latest={if file { 0 } else { session.latest as i64 }} now={(session.looking_back() && !file).then_some(session.newest)} {table} rows={(size.height / 24).max(8) as u32} />
         },
         ViewKind::Raft => html! {
             <RaftView key={session.began} {ui} replication={session.replication.clone()} {paused} cluster={session.cluster.clone()} messages={session.messages.clone()} election={session.election()} heartbeats={view.selection.heartbeats}
@@ -68,7 +69,7 @@ pub fn main(ui: &Ui, session: &Session, view: &View, size: Size) -> Html {
             html! { <EncryptionView {ui} encryption={session.encryption.clone()} selection={view.selection.clone()} values={session.compared.clone()} suggestions={session.offered.clone()} {paused} {size} /> }
         }
         ViewKind::Storage => html! {
-            <StorageView {ui} cluster={session.cluster.clone()} database={session.database.clone()} zoomed_map={session.page_map.clone()}
+            <StorageView {ui} read_only={file} cluster={session.cluster.clone()} database={session.database.clone()} zoomed_map={session.page_map.clone()}
                 page={session.page.clone().filter(|_| view.storage.page.is_some())} selection={view.storage.clone()} {paused} {size} />
         },
         ViewKind::Metrics => {

@@ -44,6 +44,8 @@ pub struct Props {
     /// The newest writes.
     pub requests: Ptr<Vec<Request>>,
     pub carried: Carried,
+    /// Whether stored values come from a database file.
+    pub read_only: bool,
     pub paused: bool,
     pub stride: Stride,
     pub size: Size,
@@ -84,7 +86,7 @@ pub fn bytes_view(props: &Props) -> Html {
         .key_name
         .clone()
         .zip(props.value.clone())
-        .filter(|_| props.subject == Subject::Stored && props.revision.is_none());
+        .filter(|_| props.subject == Subject::Stored && props.revision.is_none() && !props.read_only);
     let tamper_open = use_state(|| false);
     let tampered = current.as_ref().is_some_and(|(_, value)| value.tampered.is_some());
     let toggle_tamper = tamper_open.clone();
@@ -127,7 +129,12 @@ fn empty_state(props: &Props) -> Html {
     if props.subject == Subject::Request {
         return html! { <p class="pad ink2">{ t.s("bytes.follow") }</p> };
     }
-    let written = props.path.spans.iter().find_map(|s| s.attributes.key()).filter(|key| key.starts_with('/'));
+    let written = props
+        .path
+        .spans
+        .iter()
+        .find_map(|s| s.attributes.key())
+        .filter(|key| key.starts_with('/') && !props.read_only);
     let view = props.ui.view.clone();
     let open = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Show(ViewKind::Keys)));
     html! {

@@ -23,6 +23,8 @@ pub struct Props {
     pub latest: i64,
     /// While the cluster is rewound, the index of the latest event.
     pub now: Option<u64>,
+    /// Whether the keys come from a database file, which cannot be rewound.
+    pub read_only: bool,
     pub table: bool,
 }
 
@@ -71,12 +73,13 @@ pub fn axis_view(props: &Props) -> Html {
         Some(event) => step::to(&ui, event),
         None => ui.view.dispatch(ViewAction::Keys(KeysAction::At(None))),
     };
-    let ui = props.ui.clone();
+    let (ui, read_only) = (props.ui.clone(), props.read_only);
     let go = {
         let back = back.clone();
         Callback::from(move |e: Event| {
             let value = e.target_dyn_into::<web_sys::HtmlInputElement>().and_then(|i| i.value().parse().ok());
             match value.filter(|revision| *revision < last) {
+                Some(_) if read_only => {}
                 Some(revision) => step::to_revision(&ui, revision),
                 None => back(),
             }

@@ -45,6 +45,8 @@ pub struct Props {
     pub latest: i64,
     /// While the cluster is rewound, the index of the latest event.
     pub now: Option<u64>,
+    /// Whether the keys come from a database file, which cannot be rewound.
+    pub read_only: bool,
     pub table: bool,
     /// The number of rows that would fit without the axis.
     pub rows: u32,
@@ -92,7 +94,7 @@ pub fn keys_view(props: &Props) -> Html {
             </section>
             { history(props, &hot, history_pane) }
             <AxisView ui={props.ui.clone()} axis={props.axis.clone()} at={props.at} table={props.table}
-                latest={props.latest} now={props.now} history={props.history.clone().filter(|k| props.selected.as_deref() == Some(k.key.as_slice()))} />
+                read_only={props.read_only} latest={props.latest} now={props.now} history={props.history.clone().filter(|k| props.selected.as_deref() == Some(k.key.as_slice()))} />
         </div>
     }
 }
@@ -300,6 +302,7 @@ fn history(props: &Props, hot: &FieldHighlight, pane: NodeRef) -> Html {
             if key.compacted > 0 {
                 <p class="lab padx">{ t.f("history.compacted", &[("revision", num(key.compacted as u64))]) }</p>
             }
+            if key.omitted > 0 { <p class="lab padx">{ t.f("history.omitted", &[("n", num(key.omitted))]) }</p> }
             <div class="scroll fill" ref={pane} tabindex="0" role="group" aria-label={t.s("history.label")}>
                 <table class="tbl hist">
                     <thead><tr><th class="r" lang="en">{ "mod" }</th><th class="r" lang="en">{ "create" }</th><th class="r" lang="en">{ "version" }</th><th>{ t.s("history.begins") }</th><th class="r">{ t.s("tree.bytes") }</th></tr></thead>

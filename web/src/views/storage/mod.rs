@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 pub use self::page_detail::PageDetail;
 use self::page_map::PageMapPanel;
+use crate::actions::snapshot;
 use crate::components::size::Size;
 use crate::state::Ptr;
 use crate::state::files::{Download, FilesAction};
@@ -37,6 +38,8 @@ pub struct Props {
     pub zoomed_map: Option<Ptr<PageMap>>,
     pub page: Option<Ptr<Page>>,
     pub selection: StorageSelection,
+    /// Whether the database is that of a file which the user opened, and not a member's.
+    pub read_only: bool,
     pub paused: bool,
     pub size: Size,
 }
@@ -56,8 +59,11 @@ pub fn storage_view(props: &Props) -> Html {
     let t = ui.t;
     let tabbed = size.height < MIN_FULL_HEIGHT;
     let shows = |tab| !tabbed || selection.tab == tab;
-    let stopped =
-        props.cluster.members.get(selection.member).filter(|member| member.role == RaftRole::Stopped);
+    let stopped = props
+        .cluster
+        .members
+        .get(selection.member)
+        .filter(|member| member.role == RaftRole::Stopped && !props.read_only);
     html! {
         <div class={classes!("storage", tabbed.then_some("tabbed"))}>
             { page_map::patterns() }
@@ -99,14 +105,15 @@ fn header(props: &Props, tabbed: bool) -> Html {
     html! {
         <div class="ph">
             <h3>{ t.s("storage.title") }</h3>
-            if !members.is_empty() { <Seg label={t.s("storage.member")} options={members} chosen={selection.member} choose={choose_member} /> }
-            <code class="path dimtext" lang="en">{ "member/snap/db" }</code>
+            if !members.is_empty() && !props.read_only { <Seg label={t.s("storage.member")} options={members} chosen={selection.member} choose={choose_member} /> }
+            if !props.read_only { <code class="path dimtext" lang="en">{ "member/snap/db" }</code> }
             if tabbed {
                 <Seg label={t.s("view.section")} options={TABS.map(|(_, title)| AttrValue::from(t.s(title))).to_vec()}
                     chosen={TABS.iter().position(|(tab, _)| *tab == selection.tab).unwrap_or(0)} choose={choose_tab} />
             }
             <span class="sp" />
-            <button class="btn sm" data-do="save-snapshot" disabled={props.database.is_none()} onclick={save}>{ t.s("storage.save") }</button>
+            if !props.read_only { <button class="btn sm" data-do="save-snapshot" disabled={props.database.is_none()} onclick={save}>{ t.s("storage.save") }</button> }
+            <button class="btn sm" data-do="open-snapshot" onclick={|_| snapshot::choose()}>{ t.s("snapshot.open") }</button>
         </div>
     }
 }

@@ -1,0 +1,59 @@
+// The page's end of a database file that the user opened (crates/app/protocol/src/snapshot.rs).
+//
+// The file gets a worker and an engine instance of its own. Closing the file, or cancelling, terminates the worker.
+
+import type { Bytes, SnapshotMessage, SnapshotRequest } from "./messages";
+
+export class SnapshotFile {
+  private worker: Worker | undefined;
+  private busy = false;
+  // Requests that wait for the worker, by slot. One replaces an older one in its slot, so that scrolling does not pile them up.
+  private readonly queue = new Map<number, Bytes>();
+  private listener: (message: SnapshotMessage) => void = () => {};
+
+  constructor(
+    private readonly url: string,
+    private readonly module: Promise<WebAssembly.Module>,
+  ) {}
+
+  listen(listener: (message: SnapshotMessage) => void) {
+    this.listener = listener;
+  }
+
+  // Reads a file in place of the current one.
+  async open(file: File) {
+    this.close();
+    const worker = (this.worker = new Worker(this.url, { type: "module" }));
+    const receive = (message: SnapshotMessage) => {
+      if (this.worker !== worker) return;
+      if (message.type === "failed") this.close();
+      if (message.type === "reply") this.sendNext();
+      this.listener(message);
+    };
+    worker.onmessage = ({ data }) => receive(data);
+    worker.onerror = (e) => receive({ type: "failed", error: e.message ?? "" });
+    this.busy = true;
+    this.listener({ type: "opening", name: file.name });
+    worker.postMessage({ type: "snapshot-open", module: await this.module, file } satisfies SnapshotRequest);
+  }
+
+  request(slot: number, bytes: Bytes) {
+    this.queue.delete(slot);
+    this.queue.set(slot, bytes);
+    if (!this.busy) this.sendNext();
+  }
+
+  close() {
+    this.worker?.terminate();
+    this.worker = undefined;
+    this.queue.clear();
+  }
+
+  private sendNext() {
+    const [next] = this.queue;
+    this.busy = next !== undefined;
+    if (!next) return;
+    this.queue.delete(next[0]);
+    this.worker?.postMessage({ type: "snapshot-request", bytes: next[1] } satisfies SnapshotRequest);
+  }
+}

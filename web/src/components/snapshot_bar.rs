@@ -1,0 +1,127 @@
+//! The bar above the view while a database file is being read or is open. It says what the view shows.
+
+use protocol::query::{DecodeStage, Value};
+use protocol::snapshot::Checksum;
+use yew::prelude::*;
+
+use crate::actions::snapshot::{self, dispatch};
+use crate::state::Ptr;
+use crate::state::snapshot::{OpenFile, SnapshotAction, Status};
+use crate::state::view::{View, ViewAction, ViewKind};
+use crate::ui::{Ui, icon, typed};
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub view: UseReducerHandle<View>,
+    /// The value of the selected key.
+    pub value: Option<Ptr<Value>>,
+}
+
+#[component(SnapshotBar)]
+pub fn snapshot_bar(props: &Props) -> Html {
+    let Props { ui, view, .. } = props;
+    let t = ui.t;
+    let editing = use_state(|| false);
+    let close = |label: &'static str| {
+        let (ui, editing) = (ui.clone(), editing.setter());
+        let onclick = move |_| {
+            editing.set(false);
+            dispatch(&ui, SnapshotAction::Close);
+        };
+        html! { <button class="btn sm" data-do="snapshot-close" {onclick}>{ label }</button> }
+    };
+    let name = |name: &str| html! { <code class="name">{ name }</code> };
+    let (state, content) = match &view.snapshot.status {
+        Status::Closed => return Html::default(),
+        Status::Reading { name: file, percent } => (
+            "reading",
+            html! { <>
+                <span class="about" role="status">{ name(file) }{ t.s("snapshot.reading") }</span>
+                <progress max="100" value={percent.to_string()} aria-label={t.s("snapshot.progress")} />
+                { close(t.s("snapshot.cancel")) }
+            </> },
+        ),
+        Status::Failed { name: file, error } => (
+            "failed",
+            html! { <>
+                <span class="about" role="alert">{ name(file) }{ t.s("snapshot.failed") }{ " " }<code lang="en">{ error }</code></span>
+                <button class="btn sm" onclick={|_| snapshot::choose()}>{ t.s("snapshot.another") }</button>
+                { close(t.s("panel.close")) }
+            </> },
+        ),
+        Status::Open(file) if view.shown_file().is_none() => {
+            let dispatcher = ui.view.clone();
+            (
+                "hidden",
+                html! { <>
+                    <span class="about" role="status">{ t.f("snapshot.simulated", &[("name", file.name.clone())]) }</span>
+                    <button class="btn sm" data-do="snapshot-show" onclick={move |_| dispatcher.dispatch(ViewAction::Show(ViewKind::Storage))}>{ t.s("snapshot.show") }</button>
+                    { close(t.s("snapshot.close")) }
+                </> },
+            )
+        }
+        Status::Open(file) => {
+            let toggle = editing.clone();
+            (
+                "shown",
+                html! { <>
+                    <span class="about" role="status">{ icon("lock") }{ name(&file.name) }{ t.s("snapshot.read-only") }</span>
+                    { export_button(props) }
+                    <button class="btn sm" data-do="snapshot-decrypt" aria-expanded={editing.to_string()} onclick={move |_| toggle.set(!*toggle)}>{ t.s("snapshot.decrypt") }</button>
+                    { close(t.s("snapshot.close")) }
+                    if *editing { { configuration(props) } }
+                    { warnings(props, file) }
+                </> },
+            )
+        }
+    };
+    html! { <section class="snapshot-bar" data-state={state} aria-label={t.s("snapshot.label")}>{ content }</section> }
+}
+
+/// Returns the value that Keys or Bytes shows.
+fn selected(props: &Props) -> Option<&Value> {
+    props
+        .value
+        .as_deref()
+        .filter(|_| props.view.view_kind != ViewKind::Storage && props.view.keys.key.is_some())
+}
+
+fn export_button(props: &Props) -> Html {
+    let revision = selected(props).filter(|value| value.error.is_none()).and_then(|value| value.revision);
+    let Some((key, revision)) = props.view.keys.key.clone().zip(revision) else { return Html::default() };
+    html! { <button class="btn sm" data-do="snapshot-export" onclick={move |_| snapshot::export(&key, revision)}>{ props.ui.t.s("snapshot.export") }</button> }
+}
+
+/// Renders the form for the EncryptionConfiguration.
+fn configuration(Props { ui, view, .. }: &Props) -> Html {
+    let (t, typist, chooser) = (ui.t, ui.clone(), ui.clone());
+    html! {
+        <div class="configuration">
+            <label><span class="lab">{ t.s("snapshot.config") }</span>
+                <textarea class="mono area" data-do="snapshot-config" lang="en" rows="4" spellcheck="false" autocomplete="off" placeholder={"kind: EncryptionConfiguration"}
+                    value={view.snapshot.config.to_string()} oninput={move |e| dispatch(&typist, SnapshotAction::Config(typed(&e).into()))} /></label>
+            <button class="btn sm" onclick={move |_| snapshot::choose_config(&chooser)}>{ t.s("own.open") }</button>
+        </div>
+    }
+}
+
+/// Reports a wrong checksum or an invalid configuration, and explains why the selected value is not decrypted.
+fn warnings(props: &Props, file: &OpenFile) -> Html {
+    let (t, state) = (props.ui.t, &props.view.snapshot);
+    let steps = selected(props).into_iter().flat_map(|value| &value.steps);
+    let encrypted =
+        steps.filter(|step| step.stage == DecodeStage::Transformer).find(|step| step.error.is_some());
+    html! { <>
+        if file.info.checksum == Checksum::Mismatch { <p class="bad" role="alert">{ t.s("snapshot.checksum") }</p> }
+        if let Some(error) = &state.config_error {
+            <p class="bad" role="alert"><code lang="en">{ error }</code></p>
+        } else if let Some(step) = encrypted {
+            <p data-cell="snapshot-encrypted">{ match () {
+                () if step.found.starts_with("k8s:enc:kms:") => t.s("snapshot.kms"),
+                () if state.config.trim().is_empty() => t.s("snapshot.encrypted"),
+                () => t.s("snapshot.wrong-key"),
+            } }</p>
+        }
+    </> }
+}

@@ -1,0 +1,60 @@
+//! The database file that the user opened. `web/js/snapshot-file.ts` owns its worker.
+
+use protocol::snapshot::Request;
+use serde::Deserialize;
+use serde_bytes::ByteBuf;
+use wasm_bindgen::prelude::*;
+
+/// News about the file.
+#[derive(Debug, Deserialize)]
+#[serde(tag = "type", rename_all = "kebab-case")]
+pub enum Message {
+    /// A file was chosen, and replaces any other.
+    Opening {
+        name: String,
+    },
+    Progress {
+        percent: u8,
+    },
+    /// A postcard [`protocol::snapshot::Reply`].
+    Reply {
+        bytes: ByteBuf,
+    },
+    /// The file is invalid or cannot be read, and has been closed.
+    Failed {
+        error: String,
+    },
+}
+
+#[wasm_bindgen]
+extern "C" {
+    /// Shows the file chooser, and starts to read the file unless it is cancelled.
+    #[wasm_bindgen(js_namespace = ["etcdscope", "snapshot"])]
+    pub fn choose();
+    /// Closes the file, or stops reading it.
+    #[wasm_bindgen(js_namespace = ["etcdscope", "snapshot"])]
+    pub fn close();
+    #[wasm_bindgen(js_namespace = ["etcdscope", "snapshot"], js_name = listen)]
+    fn set_listener(listener: &Closure<dyn FnMut(JsValue)>);
+    #[wasm_bindgen(js_namespace = ["etcdscope", "snapshot"], js_name = request)]
+    fn post(slot: i32, bytes: &[u8]);
+}
+
+/// Calls `handler` with every message, for the lifetime of the page.
+pub fn listen(handler: impl Fn(Message) + 'static) {
+    let listener = Closure::new(move |value| {
+        handler(serde_wasm_bindgen::from_value(value).expect("messages.ts declares the same type"));
+    });
+    set_listener(&listener);
+    listener.forget();
+}
+
+/// Queues a request. It replaces one for the same purpose that has not started.
+pub fn request(request: &Request) {
+    let slot = match request {
+        Request::Query { id, .. } => id.0 as i32,
+        Request::Configure(_) => -1,
+        Request::Export { .. } => -2,
+    };
+    post(slot, &protocol::encode(request));
+}
