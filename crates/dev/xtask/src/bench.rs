@@ -22,13 +22,19 @@ pub enum Part {
     Engine,
     /// Native engine throughput, and grading
     Native,
+    /// Opening a 1 GB snapshot, natively and in Chromium
+    Snapshot,
     /// A cold build, in an empty target directory
     Build,
 }
 
 /// Measures `parts`, or all but the cold build if it is empty.
 pub fn bench(parts: &[Part]) -> Result {
-    let parts = if parts.is_empty() { &[Part::Load, Part::Page, Part::Engine, Part::Native] } else { parts };
+    let parts = if parts.is_empty() {
+        &[Part::Load, Part::Page, Part::Engine, Part::Native, Part::Snapshot]
+    } else {
+        parts
+    };
     let mut table = Table::start();
     parts.iter().try_for_each(|p| step(&format!("bench {p:?}").to_lowercase(), || measure(*p, &mut table)))
 }
@@ -56,6 +62,22 @@ fn measure(part: Part, table: &mut Table) -> Result {
             table.collect(&mut cargo(&["bench", "-q", "-p", "etcdscope-mvcc", "--bench", "store"]))?;
             table.collect(&mut cargo(&["bench", "-q", "-p", "etcdscope-bench", "--", "50000"]))?;
             grading(table)
+        }
+        Part::Snapshot => {
+            dist::build(options)?;
+            sh::run(&mut cargo(&["build", "--release", "--quiet", "-p", "etcdscope-cli"]))?;
+            let dir = target().join("xtask/snapshot");
+            sh::recreate_dir(&dir)?;
+            let file = dir.join("large.db");
+            sh::run(
+                cargo(&["run", "--release", "-q", "-p", "etcdscope-bench", "--example", "large_snapshot"])
+                    .arg(&file),
+            )?;
+            let program = target().join("release/etcdscope");
+            table.collect(
+                browser::node(&["tests/e2e/bench-snapshot.mjs"])?.arg(file).env("ETCDSCOPE", program),
+            )?;
+            sh::recreate_dir(&dir)
         }
         Part::Build => {
             let dir = target().join("xtask/cold");
