@@ -55,7 +55,7 @@ pub async fn create(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         Err(e) if is_too_large(&e) => {
             // Retry without managedFields.
             obj.remove_at("metadata.managedFields");
-            scope.registry.create(&call.deps.hooks, &params, obj).await.map_err(|_| e)?
+            scope.registry.create(&call.deps.hooks, &params, obj).await?
         }
         other => other?,
     };

@@ -86,7 +86,7 @@ pub async fn update(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let updated = match registry.update(&call.deps.hooks, &params, ns, name, &mut new).await {
         Err(e) if is_too_large(&e) => {
             new.track = false;
-            registry.update(&call.deps.hooks, &params, ns, name, &mut new).await.map_err(|_| e)?
+            registry.update(&call.deps.hooks, &params, ns, name, &mut new).await?
         }
         other => other?,
     };
