@@ -6,6 +6,8 @@
 pub enum UrlError {
     #[error("no valid URLs given")]
     Empty,
+    #[error("parse {0:?}: first path segment in URL cannot contain colon")]
+    NoScheme(String),
     #[error("URL scheme must be http, https, unix, or unixs: {0}")]
     Scheme(String),
     #[error("URL address does not have the form \"host:port\": {0}")]
@@ -26,7 +28,8 @@ pub fn parse_urls(urls: &[String]) -> Result<Vec<String>, UrlError> {
 
 fn validate(url: String) -> Result<String, UrlError> {
     let Some(rest) = url.strip_prefix("http://").or_else(|| url.strip_prefix("https://")) else {
-        return Err(UrlError::Scheme(url));
+        let is_address = url.starts_with(|c: char| c.is_ascii_digit()) && url.contains(':');
+        return Err(if is_address { UrlError::NoScheme(url) } else { UrlError::Scheme(url) });
     };
     let (address, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
     if address.rsplit_once(':').is_none_or(|(host, _)| host.contains(':') && !host.starts_with('[')) {

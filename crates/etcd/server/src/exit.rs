@@ -90,7 +90,6 @@ impl ExitReason {
             ExitReason::Config(_) => ("warn", "failed to verify flags"),
             ExitReason::DataDirLocked(_) => ("warn", "failed to lock the database"),
             ExitReason::Manifest(_) => ("fatal", "failed to start"),
-            ExitReason::Wal(_) => ("fatal", "failed to read WAL, cannot be repaired"),
             ExitReason::Backend(_) => ("panic", "failed to open database"),
             ExitReason::DatabaseMissing => ("panic", "failed to recover v3 backend from snapshot"),
             ExitReason::LogLost { .. } => ("panic", "failed to commit"),

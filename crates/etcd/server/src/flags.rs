@@ -57,7 +57,7 @@ impl Definition {
             "int" => parse_int(value, 10).map(|n| n.to_string()).map_err(number_error),
             "uint" => parse_uint(value, 10).map(|n| n.to_string()).map_err(number_error),
             "duration" => parse_duration(value).map(gocompat::time::format_duration).map_err(number_error),
-            "state" if !matches!(value, "new" | "existing") => Err(format!("invalid value {value:?}")),
+            "state" if !matches!(value, "new" | "existing") => Err("invalid value".to_owned()),
             "urls" if !value.is_empty() => {
                 let urls: Vec<String> = value.split(',').map(str::to_owned).collect();
                 let mut urls = etcd_client::parse_urls(&urls).map_err(|e| e.to_string())?;

@@ -93,15 +93,17 @@ impl fmt::Display for InitialCluster {
     }
 }
 
-/// Compares two lists of URLs after resolving their hosts. The error describes the first difference.
+/// Compares two lists of URLs after resolving their hosts, except `localhost`. The error describes the first difference.
 pub(crate) fn compare_urls(net: &Net, a: &[String], b: &[String]) -> Result<(), String> {
     if a.len() != b.len() {
         let quoted = |urls: &[String]| format!("{urls:?}").replace("\", \"", "\" \"");
         return Err(format!("len({}) != len({})", quoted(a), quoted(b)));
     }
-    let resolve = |url: &String| {
-        let scheme = url.split_once("://").map_or("", |(scheme, _)| scheme);
-        format!("{scheme}://{}", crate::transport::address(net, url))
+    let resolve = |url: &String| match url.split_once("://") {
+        Some((scheme, address)) if !address.starts_with("localhost:") => {
+            format!("{scheme}://{}", net.resolve_host(address))
+        }
+        _ => url.clone(),
     };
     let [a, b] = [a, b].map(|urls| urls.iter().map(resolve).collect::<BTreeSet<String>>());
     a.iter()

@@ -29,6 +29,8 @@ mod member;
 mod membership;
 pub mod metrics;
 mod notify;
+pub mod restore;
+mod snap;
 mod snapshot;
 mod transport;
 pub mod wal;

@@ -11,16 +11,16 @@
 //! number and first index. Large payloads are shared with the Raft log instead of copied.
 //!
 //! Each segment also starts with a snapshot record for the preceding entry, including the Raft configuration,
-//! so that older segments can be deleted.
+//! so that older segments can be deleted. Every `.snap` file has such a record too.
 //!
-//! Not modelled here: `.snap` files and segment preallocation.
+//! Not modelled here: segment preallocation.
 
 use bytes::{BufMut, Bytes, BytesMut};
 use prost::Message;
 use prost::encoding::encode_varint;
 use sim::Disk;
 use wire::etcdserverpb::Metadata;
-use wire::raftpb::{ConfState, Entry, HardState};
+use wire::raftpb::{ConfState, Entry, HardState, SnapshotMetadata};
 use wire::walpb::{Record, Snapshot};
 
 /// Type of a record with an `etcdserverpb.Metadata`: the member and cluster IDs.
@@ -43,7 +43,7 @@ const DIR: &str = "member/wal/";
 /// An error reading the WAL.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum WalError {
-    /// A record that had been synced does not match its checksum.
+    /// A complete record does not match its checksum.
     #[error("walpb: crc mismatch")]
     CrcMismatch,
     /// An invalid frame or record, with its file name and byte offset.
@@ -254,6 +254,15 @@ impl Wal {
         self.disk.len(&self.file) - before
     }
 
+    /// Appends a record for a snapshot whose rows are durable in the backend. Recovery may start there.
+    pub fn save_snapshot(&mut self, snapshot: &SnapshotMetadata) {
+        let conf_state = Some(snapshot.conf_state.encode_to_vec().into());
+        let record = Snapshot { index: snapshot.index, term: snapshot.term, conf_state };
+        let mut rope = Rope::default();
+        frame(&mut rope, &mut self.crc, SNAPSHOT, &record.encode_to_vec(), None);
+        rope.finish().into_iter().for_each(|part| self.disk.append(&self.file, part));
+    }
+
     /// Flushes appended records to disk.
     pub async fn sync(&self) {
         self.disk.fsync(&self.file).await;
@@ -310,7 +319,8 @@ impl Wal {
     }
 }
 
-/// Reads one segment into `contents` and returns the length of its valid prefix.
+/// Reads one segment into `contents` and returns the length of its valid prefix. A crash only shortens a file, so an
+/// incomplete frame may end the last segment, and any other damage is an error.
 fn read_file(
     name: &str,
     bytes: &Bytes,
@@ -325,12 +335,15 @@ fn read_file(
         let malformed = || WalError::Malformed(name.to_owned(), at as u64);
         let Some(field) = bytes.get(at..at + 8) else { return torn(malformed()) };
         let field = u64::from_le_bytes(field.try_into().map_err(|_| malformed())?);
+        if field == 0 {
+            break; // the rest of a preallocated segment
+        }
         let len = field & ((1 << 56) - 1);
         let padding = if field >> 63 == 1 { field >> 56 & 7 } else { 0 };
         let end = usize::try_from(len + padding).ok().and_then(|n| (at + 8).checked_add(n));
         let Some(end) = end.filter(|e| *e <= bytes.len()) else { return torn(malformed()) };
         let body = bytes.slice(at + 8..end - padding as usize);
-        let Ok(record) = Record::decode(body) else { return torn(malformed()) };
+        let record = Record::decode(body).map_err(|_| malformed())?;
         let data = record.data.clone().unwrap_or_default();
         if record.r#type == CRC {
             if !first && at == 0 && record.crc != *crc {
@@ -340,7 +353,7 @@ fn read_file(
         } else {
             let sum = crc32c::crc32c_append(*crc, &data);
             if sum != record.crc {
-                return torn(WalError::CrcMismatch);
+                return Err(WalError::CrcMismatch);
             }
             *crc = sum;
         }

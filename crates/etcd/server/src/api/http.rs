@@ -2,6 +2,7 @@
 //! `server/etcdserver/api/etcdhttp`, `server/lease/leasehttp`).
 
 use super::{Credentials, Port, cluster, gateway, lease};
+use crate::member::corrupt_check::HASH_KV;
 use crate::member::{CLUSTER_VERSION, Member, VERSION};
 use crate::metrics::{BACKEND_COMMIT, MetricsSample, WAL_FSYNC};
 use crate::transport;
@@ -200,6 +201,10 @@ async fn handle_peer(m: &Rc<Member>, req: &Request, conn: &Conn) -> Response {
             json(200, format!("[{}]\n", list.join(",")))
                 .with_header(transport::CLUSTER_ID, format!("{:x}", m.cluster_id))
         }
+        ("GET", HASH_KV) => match m.serve_peer_hash(req) {
+            Ok(hash) => json(200, hash),
+            Err((status, reason)) => text(status, reason + "\n"),
+        },
         ("GET", "/version") => handle_client(m, req).await,
         ("POST", "/leases") => {
             let Ok(r) = LeaseKeepAliveRequest::decode(req.body.clone()) else {

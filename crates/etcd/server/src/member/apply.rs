@@ -92,6 +92,10 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
     };
     let id = req.header.as_ref().map_or(req.id, |h| h.id);
     let traced = m.shared.traced(&e).map(|(_, ctx)| ctx);
+    if !should_apply {
+        // A waiter exists only if the backend is ahead of the whole log. As in etcd, it times out.
+        return mark_applied(m, &e);
+    }
     let has_waiter = m.wait.borrow().contains_key(&id);
     match traced {
         Some(ctx) => {
@@ -102,7 +106,7 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
             span.end();
             let span = enter(m, &ctx, Stage::Mvcc, has_waiter).await;
             let before = m.store.borrow().revision();
-            let outcome = execute(m, req, e.index, has_waiter, should_apply);
+            let outcome = execute(m, req, e.index, has_waiter);
             record_outcome(m, &span, before, &outcome);
             let ctx = span.ctx();
             m.shared.link_revision(m.store.borrow().revision(), before, ctx);
@@ -112,7 +116,7 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
             notify_waiter(m, id, outcome);
         }
         None => {
-            let outcome = execute(m, req, e.index, has_waiter, should_apply);
+            let outcome = execute(m, req, e.index, has_waiter);
             mark_applied(m, &e);
             notify_waiter(m, id, outcome);
         }
@@ -167,16 +171,7 @@ fn notify_waiter(m: &Member, id: u64, outcome: super::ApplyResult) {
 
 /// Executes a request against the store. `needs_response` is true if a local client is waiting for the
 /// result.
-fn execute(
-    m: &Member,
-    req: InternalRaftRequest,
-    index: u64,
-    needs_response: bool,
-    should_apply: bool,
-) -> super::ApplyResult {
-    if !should_apply {
-        return Ok(ApplyResponse::Nothing);
-    }
+fn execute(m: &Member, req: InternalRaftRequest, index: u64, needs_response: bool) -> super::ApplyResult {
     let corrupt = alarm_raised(m, AlarmType::Corrupt);
     let full = alarm_raised(m, AlarmType::NoSpace);
     let mut s = m.store.borrow_mut();

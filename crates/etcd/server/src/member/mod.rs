@@ -16,6 +16,7 @@ mod backend_loop;
 mod bootstrap;
 mod compactor;
 mod conf_change;
+pub(crate) mod corrupt_check;
 mod lease_expiry;
 mod propose;
 mod raft_loop;
@@ -122,6 +123,8 @@ pub(crate) struct Member {
     pub sync_wake: Notify,
     /// The consistent index written with the last commit.
     consistent_index: Cell<u64>,
+    /// The index of the newest `.snap` file.
+    snapshot_index: Cell<u64>,
     compacted_index: Cell<u64>,
     compacting: Cell<bool>,
 }
@@ -190,9 +193,13 @@ impl Member {
             lease_wake: Notify::default(),
             sync_wake: Notify::default(),
             consistent_index: Cell::new(consistent),
+            snapshot_index: Cell::new(crate::snap::last_index(&shared.sim.disk(slot.process.name()))),
             compacted_index: Cell::new(0),
             compacting: Cell::new(false),
         });
+        if origin == Origin::Restarted && member.config.initial_corrupt_check {
+            member.initial_corrupt_check().await?;
+        }
         Ok((member, wal))
     }
 

@@ -207,10 +207,15 @@ pub(super) async fn publish(m: Rc<Member>) {
     let set = ClusterMemberAttrSetRequest { member_id: m.id, member_attributes: Some(attributes) };
     loop {
         let req = InternalRaftRequest { cluster_member_attr_set: Some(set.clone()), ..Default::default() };
-        if m.raft_request(None, req).await.is_ok() {
+        let Err(status) = m.raft_request(None, req).await else {
             m.log("info", "published local member to cluster through raft".into());
             return m.log("info", "ready to serve client requests".into());
-        }
+        };
+        m.slot.log(
+            "warn",
+            "failed to publish local member to cluster through raft",
+            vec![("error", status.message)],
+        );
         m.sim.sleep(m.config.heartbeat).await;
     }
 }

@@ -10,10 +10,10 @@
 //! 7. Advance the node.
 
 use super::{Apply, Member, Shared};
-use crate::ExitReason;
 use crate::metrics::WAL_FSYNC;
 use crate::transport::READ_TIMEOUT;
 use crate::wal::Wal;
+use crate::{ExitReason, snap};
 use bytes::Bytes;
 use core::time::Duration;
 use futures::channel::{mpsc, oneshot};
@@ -182,6 +182,12 @@ async fn handle_ready(
     if let Some(mut snapshot) = rd.snapshot {
         let meta = snapshot.metadata.clone();
         wal.install(meta.index, meta.term, &meta.conf_state).await;
+        save_snap_file(m, &meta);
+        m.slot.log(
+            "info",
+            "applied snapshot",
+            vec![("incoming-leader-snapshot-index", meta.index.to_string())],
+        );
         snapshot.data = None; // the backend has it
         m.storage.apply_snapshot(snapshot);
     }
@@ -196,7 +202,23 @@ async fn handle_ready(
         let conf = m.conf_state.borrow().clone();
         wal.cut(term, &conf).await;
     }
+    let index = m.slot.durable.get();
+    if index.saturating_sub(m.snapshot_index.get()) > m.config.snapshot_count
+        && let Ok(term) = m.storage.term(index)
+    {
+        let snapshot = SnapshotMetadata { conf_state: m.conf_state.borrow().clone(), index, term };
+        save_snap_file(m, &snapshot);
+        wal.save_snapshot(&snapshot);
+        m.slot.log("info", "saved snapshot to disk", vec![("snapshot-index", index.to_string())]);
+    }
     compact_log(m, wal);
+}
+
+fn save_snap_file(m: &Member, snapshot: &SnapshotMetadata) {
+    let disk = m.sim.disk(m.name());
+    snap::save(&disk, snapshot, m.membership.borrow().members.values());
+    snap::purge(&disk, m.config.flags.number("max-snapshots"));
+    m.snapshot_index.set(snapshot.index);
 }
 
 /// Opens append spans for traced entries. The leader reuses the span opened by the proposer.

@@ -111,6 +111,20 @@ fn damage_in_a_synced_file_is_an_error() {
 }
 
 #[test]
+fn damage_in_the_last_file_does_not_discard_the_entries_after_it() {
+    let disk = written(&Sim::new(1), async |w| {
+        w.save(None, &[entry(1, b"hello"), entry(2, b"world")]);
+    });
+    let file = &disk.list()[0];
+    let mut bytes = disk.read(file).to_vec();
+    let at = bytes.windows(5).position(|w| w == b"hello").unwrap();
+    bytes[at] ^= 1;
+    disk.replace(file, bytes.clone().into());
+    assert_eq!(Wal::open(&disk).err(), Some(WalError::CrcMismatch));
+    assert_eq!(disk.read(file), bytes);
+}
+
+#[test]
 fn recovers_after_old_segments_are_released() {
     let sim = Sim::new(1);
     let cs = ConfState { voters: vec![1, 2], ..ConfState::default() };
