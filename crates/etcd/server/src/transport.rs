@@ -112,7 +112,7 @@ pub(crate) async fn round_trip(
 async fn dial_loop(m: Rc<Member>, id: u64, urls: Vec<String>) {
     let mut last_error = String::new();
     for url in urls.iter().cycle() {
-        let request = Request::new("GET", &format!("{STREAM}{:x}", m.id))
+        let request = Request::new("GET", format!("{STREAM}{:x}", m.id))
             .with_header(CLUSTER_ID, format!("{:x}", m.cluster_id))
             .with_header("X-Raft-To", format!("{id:x}"));
         let peer = ("remote-peer-id", format!("{id:x}"));
