@@ -285,7 +285,7 @@ test("metrics: the view matches /metrics", async () => {
   const { page, context, errors } = await open({ view: "metrics" });
   await run(page);
   await seen(page, ".multiple", /etcd_mvcc_db_total_size_in_bytes[\s\S]*m1\s+\d+\skB/);
-  await soon(async () => assert.equal(await page.locator(".multiple").count(), 12));
+  await soon(async () => assert.equal(await page.locator(".multiple").count(), 16));
   // The definition's command prints the metric.
   await page.click('.multiple:has-text("etcd_mvcc_db_total_size_in_bytes") button');
   await seen(page, ".detail", /grep \^etcd_mvcc_db_total_size_in_bytes/);

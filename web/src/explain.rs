@@ -188,7 +188,10 @@ impl Sentences<'_> {
             A::Apply { .. } => say("say.apply", &[]),
             A::Mvcc { result: MvccResult::Unchanged, .. } => say("say.mvcc.none", &[]),
             A::Mvcc { revision, .. } => say("say.mvcc", &[("revision", revision)]),
-            A::DbPage { .. } => say("say.db-page", &[]),
+            A::DbPage { .. } => match find!(self.span.attributes, A::DbRow(row) => row) {
+                Some(row) => say("say.db-page.row", &[("revision", &row.revision), ("page", &row.page)]),
+                None => say("say.db-page", &[]),
+            },
             A::TxnResponse { .. } => say("say.txn-response", &[]),
             A::Response { code, .. } => say("say.response", &[("status", code)]),
             A::ErrorResponse { code, reason, .. } => {
@@ -235,7 +238,7 @@ impl Sentences<'_> {
             | A::TxnResult { .. }
             | A::WalWritten { .. }
             | A::QuorumReached { .. } => None,
-            A::ResponseSize(_) => None,
+            A::DbRow(_) | A::ResponseSize(_) => None,
         }
     }
 

@@ -192,6 +192,11 @@ impl Disk {
         self.with(|d| d.files.get(file)?.newest_image().cloned())
     }
 
+    /// Waits for as long as the disk needs to read or write `bytes`.
+    pub async fn transfer(&self, bytes: u64) {
+        self.sim.sleep(crate::Duration::from_nanos(bytes.saturating_mul(latency::DISK_NANOS_PER_BYTE))).await;
+    }
+
     /// Makes the data written so far durable, after the fsync latency.
     pub async fn fsync(&self, file: &str) {
         let (upto, image) = (self.len(file), self.image(file));

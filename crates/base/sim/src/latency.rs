@@ -14,6 +14,8 @@ pub(crate) const ETCD_LINK: Duration = Duration::from_micros(250);
 /// One-way latency between two etcd members.
 pub const PEER_LINK: Duration = Duration::from_micros(150);
 pub(crate) const FSYNC: Duration = Duration::from_millis(1);
+/// The time to read or write one byte of a database file: 200 MB/s, an estimate for a cloud disk.
+pub(crate) const DISK_NANOS_PER_BYTE: u64 = 5;
 
 /// Returns the processing time of a stage. It is zero for stages that only wait for the network or the disk.
 pub(crate) fn of_stage(stage: Stage) -> Duration {

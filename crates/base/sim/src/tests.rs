@@ -133,6 +133,37 @@ fn held_packets_can_be_delivered_dropped_or_duplicated() {
 }
 
 #[test]
+fn crash_keeps_or_loses_an_unsynced_image_as_a_whole() {
+    struct Text(&'static str);
+    impl crate::FileImage for Text {
+        fn size(&self) -> u64 {
+            self.0.len() as u64
+        }
+
+        fn parts(&self) -> Vec<Bytes> {
+            vec![self.0.into()]
+        }
+    }
+    let after_crash = |seed| {
+        let sim = Sim::new(seed);
+        let (process, disk) = (sim.process("m1"), sim.disk("m1"));
+        disk.replace("db", "old".into());
+        disk.write_image("db", Rc::new(Text("synced")));
+        let d = disk.clone();
+        process.spawn(async move { d.fsync("db").await });
+        sim.step();
+        // The fsync in progress does not cover this one.
+        disk.write_image("db", Rc::new(Text("unsynced")));
+        while sim.step() {}
+        process.crash();
+        disk.append("db", "!".into());
+        disk.read("db")
+    };
+    let outcomes: std::collections::BTreeSet<_> = (0..20).map(after_crash).collect();
+    assert_eq!(Vec::from_iter(outcomes), ["synced!", "unsynced!"]);
+}
+
+#[test]
 fn crash_keeps_synced_data_and_a_prefix_of_the_rest() {
     let mut kept = std::collections::BTreeSet::new();
     for seed in 0..60 {

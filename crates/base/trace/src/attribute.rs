@@ -4,7 +4,7 @@
 
 #![allow(missing_docs, reason = "fields and plain variants have upstream's names")]
 
-use crate::{CachePart, ProviderAttempt, RangeRead, ReadSource, RouteReason};
+use crate::{BackendCommit, CachePart, ProviderAttempt, RangeRead, ReadSource, RouteReason, RowLocation};
 use core::time::Duration;
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
@@ -177,7 +177,10 @@ pub enum Attribute {
     DbPage {
         file: Name,
         consistent_index: u64,
+        commit: Box<BackendCommit>,
     },
+    /// Where the commit put the first row of the request's revision.
+    DbRow(Box<RowLocation>),
     /// `method` is the gRPC method's path.
     TxnResponse {
         method: String,

@@ -13,6 +13,7 @@
 
 mod attribute;
 mod cluster_event;
+mod database;
 mod envelope;
 mod key;
 mod phase;
@@ -26,6 +27,7 @@ pub use attribute::{
     StorageOp, StorageResult, StrategyStep, TxnKind,
 };
 pub use cluster_event::{ClusterEvent, ClusterEventKind};
+pub use database::{BackendCommit, PageSet, RowLocation};
 pub use envelope::EnvelopeKeys;
 pub use key::KeyParts;
 pub use phase::Phase;

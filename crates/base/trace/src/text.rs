@@ -181,9 +181,13 @@ impl Rows {
             A::LeadershipLost => self.export("error", &"leadership lost"),
             A::Commit { index } => self.add("commit", index),
             A::Mvcc { revision, result } => self.mvcc(revision, result),
-            A::DbPage { file, consistent_index } => {
-                self.add("file", file).add("consistent index", consistent_index)
-            }
+            A::DbPage { file, consistent_index, commit } => self
+                .add("file", file)
+                .add("consistent index", consistent_index)
+                .add("txid", &commit.txid)
+                .add("pages written", &commit.written)
+                .add("pages freed", &commit.freed),
+            A::DbRow(row) => self.export("page", &row.page).export("offset", &row.value.start),
             A::TxnResponse { method } => self.add("method", method),
             A::Response { code, content_type } => {
                 self.add("status", code).optional("content type", content_type.as_deref())

@@ -2,7 +2,7 @@
 
 use crate::database::{Database, Version};
 use crate::format::{BUCKET_HEADER, ELEMENT, Extent, PAGE_HEADER, PageId};
-use crate::node::{Entries, Node, search};
+use crate::node::{Entries, Node, page_bytes, search};
 use crate::row::{Key, Row, Value};
 use std::ops::Range;
 
@@ -66,6 +66,8 @@ pub struct Location {
     pub key: Range<usize>,
     /// The value.
     pub value: Range<usize>,
+    /// The size in bytes of the page without its padding.
+    pub used: usize,
     /// The pages from the root bucket's root to `page`, inclusive.
     pub path: Vec<PageId>,
 }
@@ -100,9 +102,9 @@ impl<V: Value> Node<V> {
 
     /// Finds a row in a tree whose root, if it is inline, is at `outer`'s value.
     fn locate(&self, key: &[u8], outer: Option<Location>) -> Option<Location> {
-        let (mut path, mut extent, mut start) = (Vec::new(), Extent::default(), 0);
+        let (mut path, mut extent, mut start, mut used) = (Vec::new(), Extent::default(), 0, 0);
         if let Some(outer) = outer {
-            path = outer.path;
+            (path, used) = (outer.path, outer.used);
             extent = Extent { first: outer.page, count: u64::from(outer.overflow) + 1 };
             start = outer.value.start + BUCKET_HEADER;
         }
@@ -112,6 +114,9 @@ impl<V: Value> Node<V> {
                 path.push(extent.first);
             }
         });
+        if start == 0 {
+            used = page_bytes(rows);
+        }
         let i = search(rows, key).ok()?;
         let found = elements(rows, start, |row| Content::Value(&row.value)).swap_remove(i);
         let (element, value) = (start + PAGE_HEADER + i * ELEMENT, found.offset + key.len());
@@ -121,6 +126,7 @@ impl<V: Value> Node<V> {
             element: element..element + ELEMENT,
             key: found.offset..value,
             value: value..value + found.value_size,
+            used,
             path,
         })
     }

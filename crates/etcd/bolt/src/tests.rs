@@ -111,7 +111,7 @@ fn locations_point_at_the_serialized_bytes() {
             assert_eq!((&page[at.key.clone()], &page[at.value]), (&key[..], &value[..]));
             let key_offset = (at.key.start - at.element.start) as u32;
             assert_eq!(page[at.element], [0, key_offset, 4, size].map(u32::to_le_bytes).concat());
-            assert_eq!(at.path.len(), depth);
+            assert_eq!((at.path.len(), at.used), (depth, db.page(at.page).unwrap().used));
         }
         assert_eq!(db.locate(KEY, b"missing"), None);
     }

@@ -9,10 +9,12 @@ mod records;
 use bytes::Bytes;
 use mvcc::backend::OpenError;
 use mvcc::bolt::{self, Commit};
-use mvcc::{Backend, Write};
+use mvcc::{Backend, Bucket, BucketKey, Write};
 use sim::{Disk, FileImage};
 use std::any::Any;
+use std::ops::Range;
 use std::rc::Rc;
+use trace::RowLocation;
 
 /// The file's name on a member's disk.
 pub const FILE: &str = "member/snap/db";
@@ -84,6 +86,27 @@ impl DiskBackend {
     fn image(&self) -> Rc<Image> {
         Rc::new(Image(self.rows.clone()))
     }
+}
+
+/// Returns the position in `db` of the row `row`, which belongs to `etcd_key`.
+pub fn locate<V: bolt::Value>(
+    db: &bolt::Database<V>,
+    row: BucketKey,
+    etcd_key: &[u8],
+) -> Option<RowLocation> {
+    let mut at = db.locate(Bucket::Key.name().as_bytes(), &row.to_key())?;
+    let narrow = |range: Range<usize>| range.start as u32..range.end as u32;
+    Some(RowLocation {
+        etcd_key: etcd_key.to_vec(),
+        revision: row.rev.main,
+        page: at.path.pop()?,
+        overflow: at.overflow,
+        page_size: db.page_size(),
+        ancestors: at.path,
+        key: narrow(at.key),
+        value: narrow(at.value),
+        used: at.used as u32,
+    })
 }
 
 /// Converts the database of a cluster saved by an earlier version.

@@ -41,6 +41,14 @@ pub struct MetricsSample {
     pub backend_commit: (f64, f64),
     /// `etcd_mvcc_db_total_size_in_bytes`
     pub db_size: u64,
+    /// `etcd_mvcc_db_total_size_in_use_in_bytes`
+    pub db_size_in_use: u64,
+    /// `etcd_debugging_mvcc_db_compaction_keys_total`
+    pub compacted_rows: u64,
+    /// `etcd_disk_backend_defrag_duration_seconds`
+    pub defragmentation: (f64, f64),
+    /// `etcd_server_slow_apply_total`
+    pub slow_applies: f64,
 }
 
 /// A member's counters since it last started. They are updated for every message, so they are kept in plain
@@ -68,15 +76,35 @@ pub struct Metrics {
 
 pub(crate) const WAL_FSYNC: &str = "etcd_disk_wal_fsync_duration_seconds";
 pub(crate) const BACKEND_COMMIT: &str = "etcd_disk_backend_commit_duration_seconds";
+pub(crate) const BACKEND_SNAPSHOT: &str = "etcd_disk_backend_snapshot_duration_seconds";
+pub(crate) const COMPACTION_LAST: &str = "etcd_debugging_mvcc_db_compaction_last";
+pub(crate) const COMPACTION_PAUSE: &str = "etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds";
+pub(crate) const COMPACTION_TOTAL: &str = "etcd_debugging_mvcc_db_compaction_total_duration_milliseconds";
+pub(crate) const DEFRAG: &str = "etcd_disk_backend_defrag_duration_seconds";
+pub(crate) const DEFRAG_INFLIGHT: &str = "etcd_disk_defrag_inflight";
+pub(crate) const SLOW_APPLIES: &str = "etcd_server_slow_apply_total";
+pub(crate) const SNAPSHOT_FSYNC: &str = "etcd_snap_db_fsync_duration_seconds";
+pub(crate) const SNAPSHOT_SAVE: &str = "etcd_snap_db_save_total_duration_seconds";
 
-const DISK_BUCKETS: &[f64] =
-    &[0.001, 0.002, 0.004, 0.008, 0.016, 0.032, 0.064, 0.128, 0.256, 0.512, 1.024, 2.048, 4.096, 8.192];
+const DISK_BUCKETS: &[f64] = &doubling::<14>(0.001);
+
+/// Returns `N` bucket bounds, each twice the previous one.
+const fn doubling<const N: usize>(first: f64) -> [f64; N] {
+    let mut bounds = [first; N];
+    let mut i = 1;
+    while i < N {
+        bounds[i] = 2.0 * bounds[i - 1];
+        i += 1;
+    }
+    bounds
+}
 
 /// Creates a member's registry.
 pub(crate) fn registry() -> Registry {
     let registry = Registry::new(FAMILIES);
-    registry.init(WAL_FSYNC);
-    registry.init(BACKEND_COMMIT);
+    let histograms =
+        FAMILIES.iter().filter(|(kind, ..)| matches!(kind, Kind::Histogram(_))).map(|family| family.1);
+    histograms.chain([COMPACTION_LAST, DEFRAG_INFLIGHT, SLOW_APPLIES]).for_each(|name| registry.init(name));
     registry
 }
 
@@ -94,6 +122,17 @@ const FAMILIES: &[Family] = &[
     (Kind::Gauge, "etcd_debugging_mvcc_compact_revision", "The revision of the last compaction in store."),
     (Kind::Gauge, "etcd_debugging_mvcc_current_revision", "The current revision of store."),
     (Kind::Counter, "etcd_debugging_mvcc_db_compaction_keys_total", "Total number of db keys compacted."),
+    (Kind::Gauge, COMPACTION_LAST, "The unix time of the last db compaction. Resets to 0 on start."),
+    (
+        Kind::Histogram(&doubling::<13>(1.0)),
+        COMPACTION_PAUSE,
+        "Bucketed histogram of db compaction pause duration.",
+    ),
+    (
+        Kind::Histogram(&doubling::<14>(100.0)),
+        COMPACTION_TOTAL,
+        "Bucketed histogram of db compaction total duration.",
+    ),
     (Kind::Counter, "etcd_debugging_mvcc_events_total", "Total number of events sent by this member."),
     (Kind::Gauge, "etcd_debugging_mvcc_keys_total", "Total number of keys."),
     (Kind::Gauge, "etcd_debugging_mvcc_slow_watcher_total", "Total number of unsynced slow watchers."),
@@ -111,6 +150,17 @@ const FAMILIES: &[Family] = &[
     ),
     (Kind::Counter, "etcd_debugging_server_lease_expired_total", "The total number of expired leases."),
     (Kind::Histogram(DISK_BUCKETS), BACKEND_COMMIT, "The latency distributions of commit called by backend."),
+    (Kind::Histogram(&doubling::<13>(0.1)), DEFRAG, "The latency distribution of backend defragmentation."),
+    (
+        Kind::Histogram(&doubling::<17>(0.01)),
+        BACKEND_SNAPSHOT,
+        "The latency distribution of backend snapshots.",
+    ),
+    (
+        Kind::Gauge,
+        DEFRAG_INFLIGHT,
+        "Whether or not defrag is active on the member. 1 means active, 0 means not.",
+    ),
     (Kind::Histogram(DISK_BUCKETS), WAL_FSYNC, "The latency distributions of fsync called by WAL."),
     (Kind::Gauge, "etcd_disk_wal_write_bytes_total", "Total number of bytes written in WAL."),
     (
@@ -166,6 +216,11 @@ const FAMILIES: &[Family] = &[
     (Kind::Counter, "etcd_server_read_indexes_failed_total", "The total number of failed read indexes seen."),
     (
         Kind::Counter,
+        SLOW_APPLIES,
+        "The total number of slow apply requests (likely overloaded from slow disk).",
+    ),
+    (
+        Kind::Counter,
         "etcd_server_slow_read_indexes_total",
         "The total number of pending read indexes not in sync with leader's or timed out read index requests.",
     ),
@@ -173,6 +228,12 @@ const FAMILIES: &[Family] = &[
         Kind::Gauge,
         "etcd_server_version",
         "Which version is running. 1 for 'server_version' label with current version.",
+    ),
+    (Kind::Histogram(DISK_BUCKETS), SNAPSHOT_FSYNC, "The latency distributions of fsyncing .snap.db file"),
+    (
+        Kind::Histogram(&doubling::<10>(0.1)),
+        SNAPSHOT_SAVE,
+        "The total latency distributions of v3 snapshot save",
     ),
     (
         Kind::Counter,

@@ -30,11 +30,15 @@ const SERVER: [(&str, SeriesKind, Option<Label>); 8] = [
 ];
 
 /// The metrics of each etcd member: name, kind and accessor.
-const MEMBER: [(&str, SeriesKind, Read); 4] = [
+const MEMBER: [(&str, SeriesKind, Read); 8] = [
     ("etcd_server_proposals_committed_total", SeriesKind::Rate, |f| (f.committed as f64, 0.0)),
     ("etcd_disk_wal_fsync_duration_seconds", SeriesKind::Mean, |f| f.wal_fsync),
     ("etcd_disk_backend_commit_duration_seconds", SeriesKind::Mean, |f| f.backend_commit),
     ("etcd_mvcc_db_total_size_in_bytes", SeriesKind::Bytes, |f| (f.db_size as f64, 0.0)),
+    ("etcd_mvcc_db_total_size_in_use_in_bytes", SeriesKind::Bytes, |f| (f.db_size_in_use as f64, 0.0)),
+    ("etcd_debugging_mvcc_db_compaction_keys_total", SeriesKind::Rate, |f| (f.compacted_rows as f64, 0.0)),
+    ("etcd_disk_backend_defrag_duration_seconds", SeriesKind::Mean, |f| f.defragmentation),
+    ("etcd_server_slow_apply_total", SeriesKind::Rate, |f| (f.slow_applies, 0.0)),
 ];
 
 type ServerTotals = [Total; SERVER.len()];

@@ -11,7 +11,7 @@ pub use preview::compacted;
 pub use value::Value;
 
 use crate::revision::BucketKey;
-use bolt::{Commit, Database, Location};
+use bolt::{Commit, Database};
 use bytes::Bytes;
 use prost::Message;
 use std::rc::Rc;
@@ -238,11 +238,6 @@ impl Backend {
     /// Returns a value from any bucket except `key`.
     pub fn get(&self, bucket: Bucket, key: &[u8]) -> Option<&Bytes> {
         self.db.get(bucket.name().as_bytes(), key)?.bytes()
-    }
-
-    /// Returns the position in the file of a row of the `key` bucket.
-    pub fn locate(&self, key: BucketKey) -> Option<Location> {
-        self.db.locate(KEY_BUCKET, &key.to_key())
     }
 
     /// Iterates over the `key` bucket in revision order.

@@ -4,7 +4,7 @@
 use super::{Credentials, Port, cluster, gateway, lease};
 use crate::member::corrupt_check::HASH_KV;
 use crate::member::{CLUSTER_VERSION, Member, VERSION};
-use crate::metrics::{BACKEND_COMMIT, MetricsSample, WAL_FSYNC};
+use crate::metrics::{BACKEND_COMMIT, DEFRAG, MetricsSample, SLOW_APPLIES, WAL_FSYNC};
 use crate::transport;
 use bytes::Bytes;
 use prost::Message;
@@ -295,6 +295,10 @@ impl Member {
             wal_fsync: self.registry.total(WAL_FSYNC, None),
             backend_commit: self.registry.total(BACKEND_COMMIT, None),
             db_size: self.backend.borrow().rows().size(),
+            db_size_in_use: self.backend.borrow().rows().size_in_use(),
+            compacted_rows: self.store.borrow().counters().compacted,
+            defragmentation: self.registry.total(DEFRAG, None),
+            slow_applies: self.registry.total(SLOW_APPLIES, None).0,
         }
     }
 

@@ -99,14 +99,11 @@ pub(super) async fn compact(
     };
     if r.physical {
         // Wait until the rows are deleted and the deletion is durable.
-        let deleted = || {
-            let s = m.store.borrow();
-            s.finished_compaction() >= Some(r.revision) && s.pending_writes() == 0
-        };
+        let deleted = || m.store.borrow().finished_compaction() >= Some(r.revision);
         m.raft.apply.until(deleted).await;
         // As in etcd, one more commit makes the freed pages reusable.
         m.commit();
-        m.sim.disk(m.name()).fsync(crate::backend::FILE).await;
+        m.sync_backend().await;
     }
     fill_header(m, &mut resp.header);
     Ok(resp)

@@ -38,7 +38,7 @@ pub(super) async fn grant(
     ctx: Option<Ctx>,
     mut r: LeaseGrantRequest,
 ) -> Result<LeaseGrantResponse, Status> {
-    m.check_quota(64).await?;
+    m.check_quota(crate::member::LEASE_COST).await?;
     m.require_user(caller)?;
     while r.id == 0 {
         r.id = (m.ids.next_id() & (u64::MAX >> 1)) as i64;

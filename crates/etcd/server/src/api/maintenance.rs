@@ -6,7 +6,6 @@ use super::Call;
 use super::kv::unexpected_result;
 use crate::auth::AuthInfo;
 use crate::member::{ApplyResponse, CLUSTER_VERSION, Member, VERSION};
-use bytes::Bytes;
 use sha2::{Digest, Sha256};
 use std::rc::Rc;
 use wire::etcdserverpb::*;
@@ -70,6 +69,7 @@ pub(super) async fn hash_kv(
     r: HashKVRequest,
 ) -> Result<HashKVResponse, Status> {
     m.auth.borrow().check_admin(caller)?;
+    m.backend_available().await;
     let (h, revision) = m.store.borrow().hash_by_rev(r.revision)?;
     Ok(HashKVResponse {
         header: Some(m.header(revision)),
@@ -81,6 +81,7 @@ pub(super) async fn hash_kv(
 
 pub(super) async fn hash(m: &Rc<Member>, caller: &AuthInfo, _: HashRequest) -> Result<HashResponse, Status> {
     m.auth.borrow().check_admin(caller)?;
+    m.backend_available().await;
     m.commit();
     let hash = m.backend.borrow().rows().hash();
     Ok(HashResponse { header: Some(m.header(0)), hash })
@@ -93,8 +94,7 @@ pub(super) async fn defragment(
     _: DefragmentRequest,
 ) -> Result<DefragmentResponse, Status> {
     m.auth.borrow().check_admin(caller)?;
-    m.commit();
-    m.backend.borrow_mut().defragment();
+    m.defragment().await;
     Ok(DefragmentResponse::default())
 }
 
@@ -160,9 +160,8 @@ pub(super) async fn snapshot(call: &mut Call, caller: &AuthInfo) -> Result<(), S
     let m = call.m.clone();
     m.auth.borrow().check_admin(caller)?;
     call.next::<SnapshotRequest>().await?;
-    m.commit();
-    let file = m.backend.borrow().rows().to_bytes();
-    let sum = Bytes::copy_from_slice(&Sha256::digest(&file));
+    let mut file = m.read_snapshot().await;
+    let sum = file.split_off(file.len() - Sha256::output_size());
     let chunks = (0..file.len()).step_by(CHUNK).map(|at| file.slice(at..file.len().min(at + CHUNK)));
     let mut left = (file.len() + sum.len()) as u64;
     for blob in chunks.chain([sum]) {

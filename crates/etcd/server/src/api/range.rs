@@ -23,7 +23,10 @@ pub(super) async fn range(
     ctx: Option<Ctx>,
     r: &RangeRequest,
 ) -> Result<RangeResponse, Status> {
-    let span = begin_read(m, ctx, r.serializable).await?;
+    let start = m.sim.now();
+    let span = begin_read(m, ctx, r.serializable).await;
+    m.report_if_slow(start, "read-only range ", || format!("key:\"{}\" ", r.key.escape_ascii()));
+    let span = span?;
     let current = m.auth.borrow().at_current_revision(caller);
     let permitted = m.auth.borrow().may_read(&current, &r.key, &r.range_end);
     let result = permitted.and_then(|()| m.store.borrow_mut().range(r));
@@ -46,7 +49,10 @@ pub(super) async fn read_only_txn(
     ctx: Option<Ctx>,
     r: &TxnRequest,
 ) -> Result<TxnResponse, Status> {
-    let span = begin_read(m, ctx, mvcc::txn::is_serializable(r)).await?;
+    let start = m.sim.now();
+    let span = begin_read(m, ctx, mvcc::txn::is_serializable(r)).await;
+    m.report_if_slow(start, "read-only txn ", || "txn".into());
+    let span = span?;
     let current = m.auth.borrow().at_current_revision(caller);
     let permitted = m.auth.borrow().may_txn(&current, r, m.store.borrow().lessor());
     let result = permitted.and_then(|()| m.store.borrow_mut().txn(r));
@@ -67,6 +73,7 @@ async fn begin_read(m: &Member, ctx: Option<Ctx>, serializable: bool) -> Result<
         if !serializable {
             m.linearizable_read().await?;
         }
+        m.backend_available().await;
         return Ok(None);
     };
     if !serializable {
@@ -79,6 +86,7 @@ async fn begin_read(m: &Member, ctx: Option<Ctx>, serializable: bool) -> Result<
         });
         result?;
     }
+    m.backend_available().await;
     Ok(Some(m.sim.stage(&ctx, Stage::Range, m.name()).await))
 }
 

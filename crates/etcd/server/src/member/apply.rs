@@ -2,9 +2,9 @@
 //!
 //! Entries at or below the consistent index are already in the backend, so replaying them only updates Raft's
 //! configuration. As in etcd's applier chain, the CORRUPT alarm rejects all writes and the NOSPACE alarm
-//! rejects those that need space.
+//! rejects those that need space. Every member also checks its own quota, so one full member raises the alarm.
 
-use super::propose::{ApplyResponse, put_cost, txn_cost};
+use super::propose::{ApplyResponse, LEASE_COST, put_cost, txn_cost};
 use super::{Apply, CLUSTER_VERSION, Member, conf_change, stored_alarms};
 use crate::auth::AuthStore;
 use crate::membership::Membership;
@@ -29,6 +29,7 @@ pub(super) async fn apply_loop(m: Rc<Member>, mut rx: mpsc::UnboundedReceiver<Ap
                 }
             }
             Apply::Snapshot(snapshot, done) => {
+                m.save_snapshot(snapshot.data.as_ref().map_or(0, |data| data.len() as u64)).await;
                 install(&m, &snapshot);
                 m.update_peers();
                 let _ = done.send(()); // the Raft loop lives as long as this one
@@ -61,6 +62,8 @@ fn install(m: &Member, snapshot: &Snapshot) {
 }
 
 async fn apply_entry(m: &Rc<Member>, e: Entry) {
+    let start = m.sim.now();
+    m.backend_available().await;
     let should_apply = e.index > m.consistent_index.get();
     let commit = m.commit_spans.borrow_mut().remove(&e.index);
     if commit.is_some() {
@@ -97,7 +100,8 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
         return mark_applied(m, &e);
     }
     let has_waiter = m.wait.borrow().contains_key(&id);
-    match traced {
+    let cost = quota_cost(&req);
+    let outcome = match traced {
         Some(ctx) => {
             let span = enter(m, &ctx, Stage::Apply, has_waiter).await;
             span.record_input(|| e.data.clone().unwrap_or_default());
@@ -111,17 +115,33 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
             let ctx = span.ctx();
             m.shared.link_revision(m.store.borrow().revision(), before, ctx);
             span.end();
-            m.db_spans.borrow_mut().push(m.sim.trace().stage_span(&ctx, Stage::DbPage, m.name()));
-            mark_applied(m, &e);
-            notify_waiter(m, id, outcome);
+            let created = Some(m.store.borrow().revision()).filter(|after| *after > before);
+            let span = m.sim.trace().stage_span(&ctx, Stage::DbPage, m.name());
+            m.backend_state.spans.borrow_mut().push((span, created));
+            outcome
         }
-        None => {
-            let outcome = execute(m, req, e.index, has_waiter);
-            mark_applied(m, &e);
-            notify_waiter(m, id, outcome);
-        }
+        None => execute(m, req, e.index, has_waiter),
+    };
+    mark_applied(m, &e);
+    m.report_if_slow(start, "", || super::EntryView::new(&e).summary);
+    if outcome.is_ok() && !m.has_space(cost) {
+        m.process.spawn(report_no_space(m.clone(), id));
+    } else {
+        notify_waiter(m, id, outcome);
     }
     m.wake_watchers();
+}
+
+fn quota_cost(req: &InternalRaftRequest) -> u64 {
+    let lease = || req.lease_grant.as_ref().map(|_| LEASE_COST);
+    req.put.as_ref().map(put_cost).or_else(|| req.txn.as_ref().map(txn_cost)).or_else(lease).unwrap_or(0)
+}
+
+/// Raises the alarm for a write that exceeded this member's quota. The write has been applied, but fails.
+async fn report_no_space(m: Rc<Member>, id: u64) {
+    m.log("warn", "message exceeded backend quota; raising alarm".into());
+    m.raise_no_space().await;
+    notify_waiter(&m, id, Err(errors::NO_SPACE.into()));
 }
 
 /// Enters a traced stage. Stage latency and holds only apply on the member that serves the client; the others
@@ -208,7 +228,7 @@ fn execute(m: &Member, req: InternalRaftRequest, index: u64, needs_response: boo
         return s.compact(r).map(ApplyResponse::Compaction);
     }
     if let Some(r) = &req.lease_grant {
-        admit(64)?;
+        admit(LEASE_COST)?;
         let resp = s.lease_grant(r, m.nanos()).map(ApplyResponse::LeaseGrant);
         m.metrics.lease_granted.add(u64::from(resp.is_ok()));
         m.lease_wake.notify();

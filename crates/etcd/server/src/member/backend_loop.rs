@@ -1,70 +1,62 @@
-//! Background tasks of the store: backend commits, compaction batches and watcher syncing.
+//! Background tasks of the store: backend commits and watcher syncing.
 
-use super::Member;
-use crate::backend::FILE;
+use super::{Member, backend_maintenance};
+use crate::backend::{self, FILE};
 use crate::metrics::BACKEND_COMMIT;
-use bytes::Bytes;
+use core::cell::{Cell, RefCell};
 use core::time::Duration;
 use mvcc::backend::meta;
-use mvcc::{Bucket, CompactionStep, Write};
-use sha2::{Digest, Sha256};
+use mvcc::bolt::{Commit, Extent};
+use mvcc::{Bucket, BucketKey, Revision, Write};
+use sim::{Span, Time};
 use std::rc::Rc;
-use trace::Attribute;
+use trace::{Attribute, BackendCommit};
 
 /// Interval between passes over unsynced watchers.
 const SYNC_INTERVAL: Duration = Duration::from_millis(100);
 
+/// The backend's work in progress.
+#[derive(Default)]
+pub(crate) struct BackendState {
+    /// The `db page` spans of the pending batch, each with the revision that its request created.
+    pub(super) spans: RefCell<Vec<(Span, Option<i64>)>>,
+    unsynced: RefCell<Vec<UnsyncedCommit>>,
+    pub(super) compacting: Cell<bool>,
+    pub(super) defragmenting: Cell<bool>,
+}
+
+/// A commit that is not yet durable.
+struct UnsyncedCommit {
+    start: Time,
+    consistent_index: u64,
+    /// The size of the pages that it wrote.
+    bytes: u64,
+    /// They end when the commit is durable.
+    _spans: Vec<(Span, Option<i64>)>,
+}
+
 pub(super) async fn commit_loop(m: Rc<Member>) {
-    let disk = m.sim.disk(m.name());
     let mut seen = 0;
     let mut next = m.sim.now() + m.config.batch_interval;
     loop {
-        if m.dirty() {
-            let due = m.sim.now() >= next;
-            if due
-                || m.store.borrow().commit_forced()
-                || m.store.borrow().pending_writes() >= m.config.batch_limit
-            {
-                let start = m.sim.now();
-                let index = m.commit();
-                let spans = core::mem::take(&mut *m.db_spans.borrow_mut());
-                disk.fsync(FILE).await;
-                m.registry.observe_duration(BACKEND_COMMIT, vec![], m.sim.now() - start);
-                for s in &spans {
-                    s.record(|| Attribute::DbPage { file: FILE.into(), consistent_index: index });
-                }
-                drop(spans);
-                let durable = &m.slot.durable;
-                durable.set(durable.get().max(index));
-                m.raft.apply.notify();
-                next = m.sim.now() + m.config.batch_interval;
-                if m.store.borrow().compaction_pending() && !m.compacting.replace(true) {
-                    m.process.spawn(compaction(m.clone()));
-                }
-                continue;
+        let urgent =
+            m.store.borrow().commit_forced() || m.store.borrow().pending_writes() >= m.config.batch_limit;
+        if m.dirty() && (urgent || m.sim.now() >= next) {
+            m.commit();
+        }
+        if !m.backend_state.unsynced.borrow().is_empty() {
+            m.sync_backend().await;
+            next = m.sim.now() + m.config.batch_interval;
+            if m.store.borrow().compaction_pending() && !m.backend_state.compacting.replace(true) {
+                m.process.spawn(backend_maintenance::compaction(m.clone()));
             }
+        } else if m.dirty() {
             let wait = next.since(m.sim.now());
-            if let Ok(n) = m.sim.timeout(wait, m.backend_wake.changed_since(seen)).await {
-                seen = n;
-            }
-            continue;
+            seen = m.sim.timeout(wait, m.backend_wake.changed_since(seen)).await.unwrap_or(seen);
+        } else {
+            seen = m.backend_wake.changed_since(seen).await;
+            next = next.max(m.sim.now() + m.config.batch_interval / 2);
         }
-        seen = m.backend_wake.changed_since(seen).await;
-        next = next.max(m.sim.now() + m.config.batch_interval / 2);
-    }
-}
-
-/// Runs the scheduled compactions to completion, one batch at a time.
-async fn compaction(m: Rc<Member>) {
-    loop {
-        let step = m.store.borrow_mut().compaction_step(m.config.compaction_batch_limit);
-        m.backend_wake.notify();
-        m.raft.apply.notify();
-        if step == CompactionStep::Idle {
-            m.compacting.set(false);
-            return;
-        }
-        m.sim.sleep(m.config.compaction_pause).await;
     }
 }
 
@@ -99,17 +91,62 @@ impl Member {
         self.store.borrow().pending_writes() > 0 || self.raft.applied.get() > self.consistent_index.get()
     }
 
-    /// Writes the pending batch and returns its consistent index. The batch is durable only after an fsync.
-    pub(crate) fn commit(&self) -> u64 {
+    /// Writes the pending batch. It becomes durable in the background, or with [`Member::sync_backend`].
+    pub(crate) fn commit(&self) {
         let mut writes = self.store.borrow_mut().take_writes();
-        let index = self.add_consistent_index(&mut writes);
-        self.consistent_index.set(index);
-        self.backend.borrow_mut().commit(writes);
-        index
+        let consistent_index = self.add_consistent_index(&mut writes);
+        self.consistent_index.set(consistent_index);
+        let commit = self.backend.borrow_mut().commit(writes);
+        let spans = self.backend_state.spans.take();
+        self.record_pages(&spans, &commit);
+        let pages = commit.written.iter().map(|extent| extent.count).sum::<u64>();
+        let bytes = pages * u64::from(self.backend.borrow().rows().database().page_size());
+        let unsynced = UnsyncedCommit { start: self.sim.now(), consistent_index, bytes, _spans: spans };
+        self.backend_state.unsynced.borrow_mut().push(unsynced);
+        self.backend_wake.notify();
+    }
+
+    /// Makes the commits so far durable.
+    pub(crate) async fn sync_backend(&self) {
+        let (commits, disk) = (self.backend_state.unsynced.take(), self.sim.disk(self.name()));
+        disk.transfer(commits.iter().map(|commit| commit.bytes).sum()).await;
+        disk.fsync(FILE).await;
+        for commit in commits {
+            self.registry.observe_duration(BACKEND_COMMIT, vec![], self.sim.now() - commit.start);
+            self.slot.durable.set(self.slot.durable.get().max(commit.consistent_index));
+        }
+        self.raft.apply.notify();
+    }
+
+    /// Records in each span what `commit` wrote, and where the span's revision now is.
+    fn record_pages(&self, spans: &[(Span, Option<i64>)], commit: &Commit) {
+        let pages = |extents: &[Extent]| extents.iter().map(|extent| extent.first..extent.end()).collect();
+        let summary = core::cell::LazyCell::new(|| BackendCommit {
+            txid: commit.txid,
+            written: pages(&commit.written),
+            freed: pages(&commit.freed),
+        });
+        let locate = |main| {
+            let (rev, store) = (Revision::new(main, 0), self.store.borrow());
+            let row = store.row(rev)?;
+            let key = BucketKey { rev, tombstone: row.tombstone };
+            backend::locate(self.backend.borrow().rows().database(), key, &row.kv.key)
+        };
+        for (span, revision) in spans {
+            let consistent_index = self.consistent_index.get();
+            span.record(|| Attribute::DbPage {
+                file: FILE.into(),
+                consistent_index,
+                commit: Box::new(summary.clone()),
+            });
+            if let Some(row) = revision.and_then(locate) {
+                span.record(|| Attribute::DbRow(Box::new(row)));
+            }
+        }
     }
 
     /// Adds the rows that etcd saves with every commit, and returns the index.
-    fn add_consistent_index(&self, writes: &mut Vec<Write>) -> u64 {
+    pub(super) fn add_consistent_index(&self, writes: &mut Vec<Write>) -> u64 {
         let index = self.raft.applied.get().max(self.consistent_index.get());
         // While the log is replayed, the applied term is behind the stored one.
         let term = (index > self.consistent_index.get()).then(|| (meta::TERM, self.raft.applied_term.get()));
@@ -117,17 +154,5 @@ impl Member {
             writes.push(Write::Put(Bucket::Meta, key.into(), value.to_be_bytes().to_vec().into()));
         }
         index
-    }
-
-    /// Returns a snapshot that includes the pending batch, followed by its SHA-256. Only a clone is committed.
-    pub(crate) fn snapshot_file(&self) -> Bytes {
-        let mut writes = self.store.borrow_mut().batch_tx().writes().to_vec();
-        self.add_consistent_index(&mut writes);
-        let mut backend = self.backend.borrow().rows().clone();
-        backend.commit(writes);
-        let mut parts = backend.database().snapshot();
-        let digest = parts.iter().fold(Sha256::new(), Sha256::chain_update).finalize();
-        parts.push(Bytes::copy_from_slice(&digest));
-        parts.concat().into()
     }
 }

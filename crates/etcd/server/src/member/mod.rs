@@ -13,6 +13,7 @@
 
 mod apply;
 mod backend_loop;
+mod backend_maintenance;
 mod bootstrap;
 mod compactor;
 mod conf_change;
@@ -23,9 +24,10 @@ mod raft_loop;
 mod read_index;
 mod shared;
 mod slot;
+mod slow_requests;
 mod status;
 
-pub(crate) use propose::{ApplyResponse, ApplyResult, put_cost, txn_cost};
+pub(crate) use propose::{ApplyResponse, ApplyResult, LEASE_COST, put_cost, txn_cost};
 pub(crate) use shared::Shared;
 pub use slot::LogLine;
 pub(crate) use slot::Slot;
@@ -115,8 +117,7 @@ pub(crate) struct Member {
     pub watch_streams: RefCell<BTreeMap<StreamId, Rc<Notify>>>,
     /// Spans of traced writes that are committed but not yet applied, by log index.
     pub commit_spans: RefCell<BTreeMap<u64, Span>>,
-    /// Spans of traced writes that end with the next backend commit.
-    pub db_spans: RefCell<Vec<Span>>,
+    pub backend_state: backend_loop::BackendState,
     /// These wake the backend commit, lease expiry and watcher sync loops.
     pub backend_wake: Notify,
     pub lease_wake: Notify,
@@ -126,7 +127,6 @@ pub(crate) struct Member {
     /// The index of the newest `.snap` file.
     snapshot_index: Cell<u64>,
     compacted_index: Cell<u64>,
-    compacting: Cell<bool>,
 }
 
 impl Member {
@@ -188,14 +188,13 @@ impl Member {
             peers: RefCell::default(),
             watch_streams: RefCell::default(),
             commit_spans: RefCell::default(),
-            db_spans: RefCell::default(),
+            backend_state: backend_loop::BackendState::default(),
             backend_wake: Notify::default(),
             lease_wake: Notify::default(),
             sync_wake: Notify::default(),
             consistent_index: Cell::new(consistent),
             snapshot_index: Cell::new(crate::snap::last_index(&shared.sim.disk(slot.process.name()))),
             compacted_index: Cell::new(0),
-            compacting: Cell::new(false),
         });
         if origin == Origin::Restarted && member.config.initial_corrupt_check {
             member.initial_corrupt_check().await?;

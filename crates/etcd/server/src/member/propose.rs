@@ -166,20 +166,32 @@ impl Member {
 
     /// Rejects a write that would exceed the backend quota, and raises the NOSPACE alarm.
     pub(crate) async fn check_quota(&self, cost: u64) -> Result<(), Status> {
-        if cost == 0 || self.backend.borrow().rows().size() + cost < self.config.quota_backend_bytes {
+        if self.has_space(cost) {
             return Ok(());
         }
+        self.raise_no_space().await;
+        Err(errors::NO_SPACE.into())
+    }
+
+    /// Returns whether the file, including its free pages, leaves room for `cost` bytes.
+    pub(super) fn has_space(&self, cost: u64) -> bool {
+        cost == 0 || self.backend.borrow().rows().size() + cost < self.config.quota_backend_bytes
+    }
+
+    pub(super) async fn raise_no_space(&self) {
         let alarm = AlarmRequest {
             action: alarm_request::AlarmAction::Activate as i32,
             member_id: self.id,
             alarm: AlarmType::NoSpace as i32,
         };
-        // Reject the write even if raising the alarm fails.
+        // The write is rejected even if raising the alarm fails.
         let _ =
             self.raft_request(None, InternalRaftRequest { alarm: Some(alarm), ..Default::default() }).await;
-        Err(errors::NO_SPACE.into())
     }
 }
+
+/// The quota cost of granting a lease, in bytes.
+pub(crate) const LEASE_COST: u64 = 64;
 
 /// Estimates the quota cost of a put, in bytes.
 pub(crate) fn put_cost(r: &PutRequest) -> u64 {

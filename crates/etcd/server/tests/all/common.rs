@@ -14,8 +14,13 @@ pub struct World {
 
 impl World {
     pub fn new(seed: u64, members: u32) -> World {
+        World::with_flags(seed, members, "")
+    }
+
+    pub fn with_flags(seed: u64, members: u32, flags: &str) -> World {
         let sim = Sim::new(seed);
-        let cluster = Cluster::start(&sim, ClusterConfig { members, ..ClusterConfig::default() });
+        let config = ClusterConfig { members, ..ClusterConfig::default() };
+        let cluster = Cluster::start(&sim, config.with_flags(flags).unwrap());
         let client = cluster.client(&sim.process("client"));
         let w = World { sim, cluster, client };
         w.settle();

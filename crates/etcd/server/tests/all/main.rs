@@ -5,3 +5,4 @@ mod basics;
 mod common;
 mod faults;
 mod members;
+mod storage;
