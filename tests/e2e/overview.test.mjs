@@ -39,6 +39,7 @@ test("a first visit reaches the stored bytes and reads them back", async () => {
 
   assert.deepEqual(await walk(page), ["Encode", "Encrypt", "Replicate", "Store", "Notify", "Disk"]);
   await page.waitForSelector('.payload[data-stage="db-page"] .hexbox');
+  assert.match(await page.innerText(".payload .placement"), /Page \d+\s+[\d,]+\sbytes at offset [\d,]+ of the page/);
   assert.equal(await label(page), "Read it back");
   await step(page);
   await stepTo(page, "range");

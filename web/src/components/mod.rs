@@ -19,6 +19,7 @@ pub mod menu;
 pub mod notice;
 pub mod palette;
 pub mod panels;
+pub mod placement;
 pub mod popover;
 pub mod presenter;
 pub mod sight;

@@ -17,6 +17,7 @@ use self::paste::DecoderForm;
 use self::tamper::TamperPanel;
 use crate::components::hex::{Hex, LayerRef};
 use crate::components::inspector::{absent, fields, layer};
+use crate::components::placement::placement;
 use crate::components::size::Size;
 use crate::i18n::num;
 use crate::state::Ptr;
@@ -110,6 +111,7 @@ pub fn bytes_view(props: &Props) -> Html {
             if props.subject == Subject::Own { <DecoderForm ui={props.ui.clone()} own={props.own.clone()} small={props.value.is_some()} /> }
             if let Some(value) = &props.value {
                 if !short || *show_layers || failed { { steps(props, value) } }
+                if let Some(at) = value.placement.as_ref().filter(|_| !short || *show_layers) { { placement(&props.ui, at.member.as_deref(), &at.row) } }
                 if !short || *show_layers { <Icicle ui={props.ui.clone()} value={value.clone()} size={props.size} /> }
                 if !short || !*show_layers { { hex(props, value) } }
             } else if let Some(why) = props.not_found.as_ref().filter(|why| !why.is_empty()) {

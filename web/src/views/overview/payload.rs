@@ -13,6 +13,7 @@ use super::members::members;
 use super::{Scene, envelope, key, layers, phases, read};
 use crate::actions::{hold, step};
 use crate::components::glossary::Prose;
+use crate::components::placement::placement;
 use crate::components::size::Size;
 use crate::explain;
 use crate::i18n::{T, duration};
@@ -115,6 +116,7 @@ pub fn payload(props: &Props) -> Html {
                     if events_first { { cluster_events(t, path) } }
                     { find!(span.attributes, Attribute::Envelope(keys) => envelope::key_chain(t, span.stage, keys)) }
                     if phase == Phase::Notify && span.stage != Stage::DbPage { { watchers(t, path) } }
+                    { find!(span.attributes, Attribute::DbRow(row) => placement(&scene.ui, Some(&span.process), row)) }
                     if in_raft { { members(t, path, &scene.cluster) } }
                     if let Some(detail) = detail {
                         { encodings(t, &detail.encodings) }

@@ -194,6 +194,16 @@ pub struct Value {
     pub tampered: Option<TamperEffect>,
     /// If the tampering flipped a bit: the offset of its byte in the stored value.
     pub flipped: Option<u32>,
+    /// Where the value is in a database file, once a backend commit has written it.
+    pub placement: Option<Placement>,
+}
+
+/// The position of a value in a database file.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Placement {
+    /// The name of the member that owns the file; `None` for a snapshot file.
+    pub member: Option<String>,
+    pub row: trace::RowLocation,
 }
 
 /// The consequence of tampering, which depends on the provider and on the part of the value.

@@ -60,6 +60,7 @@ pub enum Fingerprint {
         revision: i64,
         compacted: i64,
         error: Option<String>,
+        placement: Option<protocol::query::Placement>,
     },
     FinishedRequest {
         trace: TraceId,
@@ -102,7 +103,8 @@ impl QueryContext<'_> {
                     world.with_store(|s| (store::get(s, key, *revision), s.compact_revision()))?;
                 let kv = kv.ok()??;
                 let error = store::decrypt(self.server, key, &kv.value).err();
-                Some(Fingerprint::StoredValue { revision: kv.mod_revision, compacted, error })
+                let placement = value::placement(world, &kv);
+                Some(Fingerprint::StoredValue { revision: kv.mod_revision, compacted, error, placement })
             }
             Query::Metrics => Some(Fingerprint::Metrics { next_sample: self.metrics.next() }),
             _ => None,

@@ -9,10 +9,10 @@ use cluster::{ApiServerSupervisor, World};
 use inspect::decode::{self, add_layers, object_json};
 use inspect::layers::{self, ValueBytes};
 use inspect::provenance::{Provenance, differences};
-use mvcc::Store;
-use protocol::query::{Change, Value};
+use mvcc::{BucketKey, Store};
+use protocol::query::{Change, Placement, Value};
 use sim::{TraceId, TraceRecord};
-use trace::Stage;
+use trace::{Attribute, Stage, find};
 use wire::Message;
 use wire::mvccpb::KeyValue;
 
@@ -34,6 +34,7 @@ pub(super) fn stored_value(
         read_command,
         tampered: tampering.map(|t| t.effect),
         flipped: tampering.and_then(|t| t.flipped),
+        placement: placement(world, kv),
         ..Value::default()
     };
     value.siblings = world.with_store(|s| siblings(s, &value.title)).unwrap_or_default();
@@ -48,6 +49,21 @@ pub(super) fn stored_value(
     let known = ValueBytes { plain, stored: Some(kv.value.clone()) };
     add_layers(&mut value, &known, from, Some((&kv.encode_to_vec().into(), "mvccpb.KeyValue")), window);
     value
+}
+
+/// Finds the row of `kv` in the file of the first running member that has committed it.
+pub(super) fn placement(world: &World, kv: &KeyValue) -> Option<Placement> {
+    let revision = |s: &Store| {
+        let mut revisions = s.key_index(&kv.key)?.generations().iter().flat_map(|g| &g.revs);
+        revisions.rfind(|r| r.main == kv.mod_revision).copied()
+    };
+    let row = BucketKey { rev: world.with_store(revision)??, tombstone: false };
+    let etcd = world.etcd();
+    (0..etcd.len()).find_map(|i| {
+        let row =
+            etcd.with_backend(i, |backend| etcd_server::backend::locate(backend.database(), row, &kv.key))??;
+        Some(Placement { member: Some(etcd.process(i).name().to_owned()), row })
+    })
 }
 
 /// Returns the first other keys that exist below the same parent as `key`.
@@ -119,9 +135,17 @@ pub(super) fn request_value(
     let at = span.and_then(|span| t.spans.iter().position(|s| s.id == sim::SpanId(span)));
     let spans = &t.spans[..at.map_or(t.spans.len(), |at| at + 1)];
     let newer = newer(world, &t);
-    let mut value = Value { title: t.request.to_string(), newer, ..Value::default() };
+    // Of an earlier stage, the bytes are not yet in a file.
+    let placement = spans[at.unwrap_or(0)..].iter().find_map(|span| {
+        let row = find!(span.attributes, Attribute::DbRow(row) => trace::RowLocation::clone(row))?;
+        Some(Placement { member: Some(span.process.to_string()), row })
+    });
+    let mut value = Value { title: t.request.to_string(), newer, placement, ..Value::default() };
     let (mut known, mut entry) = carried(&t, spans);
-    if let Some((bytes, name, all)) = at.and_then(|at| payload::primary(payload::source(&t, &t.spans[at]))) {
+    // By default a write that has reached a page is shown as the row in that page.
+    let committed = || spans.iter().find(|s| s.stage == Some(Stage::DbPage) && value.placement.is_some());
+    let shown = at.map(|at| &t.spans[at]).or_else(committed);
+    if let Some((bytes, name, all)) = shown.and_then(|span| payload::primary(payload::source(&t, span))) {
         let bytes = Some(bytes);
         if all {
             (known, entry) = (ValueBytes { plain: bytes, stored: None }, None);

@@ -1,0 +1,52 @@
+//! The position of a row in its database page: the offsets in words, and the page drawn to scale.
+
+use protocol::query::storage::PageRef;
+use trace::RowLocation;
+use yew::prelude::*;
+
+use crate::i18n::num;
+use crate::state::storage::StorageAction;
+use crate::state::view::{ViewAction, ViewKind};
+use crate::ui::Ui;
+
+/// Renders `row`. `member` owns the file, unless it is a snapshot file.
+pub fn placement(ui: &Ui, member: Option<&str>, row: &RowLocation) -> Html {
+    let t = ui.t;
+    let capacity = (row.overflow + 1) * row.page_size;
+    let part = |class: &'static str, name: &str, size: u32| {
+        let label = format!("{name} {}", num(size));
+        html! { if size > 0 { <i {class} style={format!("flex-grow:{size}")} title={label.clone()}><span>{ label }</span></i> } }
+    };
+    let (view, key, revision) = (ui.view.clone(), row.etcd_key.clone(), Some(row.revision));
+    let index = member.and_then(|name| name.strip_prefix('m')?.parse::<usize>().ok()?.checked_sub(1));
+    let onclick = move |_| {
+        index.into_iter().for_each(|index| view.dispatch(ViewAction::Storage(StorageAction::Member(index))));
+        view.dispatch(ViewAction::Storage(StorageAction::Page(Some(PageRef::Row {
+            key: key.clone(),
+            revision,
+        }))));
+        view.dispatch(ViewAction::Show(ViewKind::Storage));
+    };
+    let path: Vec<_> = row.ancestors.iter().chain([&row.page]).map(u64::to_string).collect();
+    let position =
+        [("size", t.f("bytes", &[("n", num(row.value.len() as u32))])), ("offset", num(row.value.start))];
+    html! {
+        <div class="placement full" data-page={row.page.to_string()} data-offset={row.value.start.to_string()}>
+            <div class="row wrap">
+                <b>{ member.map(|name| format!("{name} · ")) }{ t.f("storage.page.number", &[("id", row.page.to_string())]) }</b>
+                <span>{ t.f("storage.row.position", &position) }</span>
+                <span class="lab">{ t.s("storage.page.offset") }{ " " }{ num(row.file_offset()) }</span>
+                if row.overflow > 0 { <span class="lab">{ t.f("storage.page.pages", &[("n", row.overflow.to_string())]) }</span> }
+                <span class="lab">{ t.f("placement.path", &[("pages", path.join(" → "))]) }</span>
+                <span class="sp" /><button class="btn sm" data-do="open-page" {onclick}>{ t.s("placement.open") }</button>
+            </div>
+            <div class="page-bar" aria-hidden="true">
+                { part("", t.s("placement.before"), row.key.start) }
+                { part("own", t.s("placement.key"), row.key.len() as u32) }
+                { part("own", "mvccpb.KeyValue", row.value.len() as u32) }
+                { part("", t.s("placement.after"), row.used - row.value.end) }
+                { part("unused", t.s("placement.unused"), capacity - row.used) }
+            </div>
+        </div>
+    }
+}
