@@ -41,7 +41,7 @@ resources:
   - aesgcm: {keys: [{name: key1, secret: $(printf 0123456789abcdef0123456789abcdef | base64)}]}
   - identity: {}
 EOF
-  sed -i '/- kube-apiserver$/a\    - --encryption-provider-config=/root/encryption.yaml' /etc/kubernetes/manifests/kube-apiserver.yaml
+  sed -i '/- kube-apiserver$/a\    - --encryption-provider-config='"$PWD/encryption.yaml" /etc/kubernetes/manifests/kube-apiserver.yaml
   sleep 5
   until kubectl get --raw /readyz; do sleep 1; done
   kubectl create secret generic encrypted -n shop --from-literal=password=third
