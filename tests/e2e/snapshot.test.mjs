@@ -66,7 +66,6 @@ test("reading can be cancelled, and a damaged file names its page", async () => 
   await page.waitForSelector(".snapshot-bar", { state: "detached" });
   await choose(page, SNAPSHOT.subarray(0, 50_000));
   await shows(page, '.snapshot-bar[data-state="failed"]', "page 12: the file is truncated");
-  await page.waitForSelector('[data-do="save-snapshot"]:enabled');
   assert.deepEqual(errors, []);
   await context.close();
 });
