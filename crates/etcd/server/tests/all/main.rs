@@ -5,4 +5,5 @@ mod basics;
 mod common;
 mod faults;
 mod members;
+mod startup;
 mod storage;
