@@ -31,6 +31,10 @@ enum ProcessAction {
     Resume,
 }
 
+fn slot(world: &World, process: &str) -> Option<(etcd_server::Cluster, usize)> {
+    members::slots(world).into_iter().find(|(etcd, index)| etcd.process(*index).name() == process)
+}
+
 /// Returns the affected process and the cluster event that a fault is recorded as, if any.
 fn cluster_event(fault: &Fault) -> Option<(&str, ClusterEventKind)> {
     match fault {
@@ -84,8 +88,13 @@ impl FaultInjector {
             Fault::Lead { process } => match world.member_index(&process) {
                 Some(to) if etcd.leader() == Some(to) => {}
                 Some(to) if etcd.transfer_leader(to) => self.transferee = Some(to),
-                Some(_) => outbox.reject(&process, "etcdserver: no leader"),
-                None => outbox.reject(&process, "no such process"),
+                // The leader or the target may run in a terminal.
+                _ => match slot(world, &process).map(|(etcd, index)| etcd.member_id(index)) {
+                    Some(id)
+                        if members::slots(world).iter().any(|(etcd, _)| etcd.transfer_leader_to_id(id)) => {}
+                    Some(_) => outbox.reject(&process, "etcdserver: no leader"),
+                    None => outbox.reject(&process, "no such process"),
+                },
             },
             Fault::HoldMessages { from, to, kind } => {
                 let rule = sim::HoldRule { from, to, kind };
@@ -133,12 +142,12 @@ impl FaultInjector {
                 Pause => pod.process().pause(),
                 Resume => pod.process().resume(),
             }
-        } else if let Some(i) = world.member_index(name) {
+        } else if let Some((etcd, i)) = slot(world, name) {
             match action {
-                Crash => world.etcd().crash(i),
-                Restart => world.etcd().restart(i),
-                Pause => world.etcd().pause(i),
-                Resume => world.etcd().resume(i),
+                Crash => etcd.crash(i),
+                Restart => etcd.restart(i),
+                Pause => etcd.pause(i),
+                Resume => etcd.resume(i),
             }
         } else if let Some(plugin) = world.kms_plugin().filter(|plugin| plugin.process().name() == name) {
             match action {

@@ -73,6 +73,7 @@ pub(crate) struct Inner {
     pub(crate) net: RefCell<NetState>,
     pub(crate) disks: RefCell<BTreeMap<String, Rc<RefCell<DiskState>>>>,
     pub(crate) trace: RefCell<TraceState>,
+    extensions: RefCell<Vec<Rc<dyn core::any::Any>>>,
     stop: Cell<bool>,
 }
 
@@ -98,8 +99,19 @@ impl Sim {
             net: RefCell::default(),
             disks: RefCell::default(),
             trace: RefCell::default(),
+            extensions: RefCell::default(),
             stop: Cell::new(false),
         }))
+    }
+
+    /// Returns the simulation's only value of type `T`, creating it on first use. It replaces a global variable.
+    pub fn extension<T: Default + 'static>(&self) -> Rc<T> {
+        let mut all = self.0.extensions.borrow_mut();
+        all.iter().find_map(|value| value.clone().downcast().ok()).unwrap_or_else(|| {
+            let value = Rc::<T>::default();
+            all.push(value.clone());
+            value
+        })
     }
 
     /// Returns the seed.

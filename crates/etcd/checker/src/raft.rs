@@ -131,6 +131,7 @@ mod tests {
             })
             .collect();
         MemberStatus {
+            is_learner: false,
             name: format!("m{id}"),
             id,
             alive: true,

@@ -135,11 +135,16 @@ impl Cluster {
         self.shared.slot(index).ids.get().node_id
     }
 
-    /// Reports whether `id` is in the membership of the running member with the highest applied index. `None` if none runs.
-    pub fn has_member(&self, id: u64) -> Option<bool> {
+    /// Returns the cluster ID and the members that the running member with the highest applied index knows.
+    pub fn membership(&self) -> Option<(u64, Vec<wire::etcdserverpb::Member>)> {
         let running = (0..self.len()).filter_map(|index| self.shared.slot(index).running.borrow().clone());
         let newest = running.max_by_key(|member| member.raft.applied.get())?;
-        Some(newest.membership.borrow().members.contains_key(&id))
+        Some((newest.cluster_id, newest.membership.borrow().list()))
+    }
+
+    /// Reports whether `id` is in [`Cluster::membership`]. `None` if no member runs.
+    pub fn has_member(&self, id: u64) -> Option<bool> {
+        Some(self.membership()?.1.iter().any(|member| member.id == id))
     }
 
     /// Returns the process of member `index`.
@@ -223,9 +228,14 @@ impl Cluster {
 
     /// Starts a leadership transfer to member `to`. Returns false if there is no leader.
     pub fn transfer_leader(&self, to: usize) -> bool {
+        self.transfer_leader_to_id(self.member_id(to))
+    }
+
+    /// Like [`Cluster::transfer_leader`], for a member that need not have a slot here.
+    pub fn transfer_leader_to_id(&self, id: u64) -> bool {
         let Some(leader) = self.leader() else { return false };
         let Some(m) = self.shared.slot(leader).running.borrow().clone() else { return false };
-        m.node.borrow_mut().transfer_leader(self.member_id(to));
+        m.node.borrow_mut().transfer_leader(id);
         m.raft.wake.notify();
         true
     }

@@ -1,6 +1,7 @@
 //! `etcd`: runs a member in a process of its own until it exits or the command is interrupted.
 
 use crate::etcd_launch::{format_log, launch};
+use crate::guests;
 use etcd_server::{Cluster, ConfigError, ExitReason, MemberConfig, VERSION};
 use futures::future::{Either, select};
 use futures::{StreamExt, channel::mpsc};
@@ -20,6 +21,7 @@ impl Drop for Running {
     fn drop(&mut self) {
         self.etcd.stop(0);
         self.etcd.on_log(0, |_| {});
+        guests::unregister(&self.etcd);
         let process = self.etcd.process(0);
         self.fs.unmount(&process.sim().disk(process.name()));
     }
@@ -42,8 +44,7 @@ pub(super) async fn etcd(cmd: Cmd) -> CommandResult {
         }
         config => config.map(|config| config.name).unwrap_or_default(),
     };
-    let (sim, etcd) = (cmd.sim().clone(), Cluster::new(cmd.sim()));
-    let index = etcd.add_slot(&format!("{name}@{}", sim.event()));
+    let (sim, etcd, index) = (cmd.sim().clone(), guests::register(cmd.sim(), &name), 0);
     let (sender, mut lines) = mpsc::unbounded();
     etcd.on_log(index, move |line| drop(sender.unbounded_send(format_log(&sim, line))));
     let _running = Running { fs: cmd.fs().clone(), etcd: etcd.clone() };

@@ -52,6 +52,50 @@ pub fn member_on_disk(world: &World, index: usize) -> Option<Member> {
     })
 }
 
+/// Adds the member in slot `index` and its process. `on_disk` is its state while it is stopped.
+fn add_member(out: &mut Cluster, etcd: &etcd_server::Cluster, index: usize, on_disk: Option<&Member>) {
+    let process = etcd.process(index);
+    out.processes.push(row(&process, true));
+    let Some(s) = etcd.status(index, MAX_LOG_ENTRIES) else {
+        let (name, id) = (process.name().to_owned(), etcd.member_id(index));
+        return out.members.push(Member {
+            name,
+            id,
+            role: RaftRole::Stopped,
+            ..on_disk.cloned().unwrap_or_default()
+        });
+    };
+    let role = match s.role {
+        _ if !process.alive() => RaftRole::Stopped,
+        _ if s.is_learner => RaftRole::Learner,
+        StateRole::Follower => RaftRole::Follower,
+        StateRole::Candidate => RaftRole::Candidate,
+        StateRole::PreCandidate => RaftRole::PreCandidate,
+        StateRole::Leader => RaftRole::Leader,
+    };
+    out.elected = out.elected.max(s.elected_in);
+    out.members.push(Member {
+        name: s.name,
+        id: s.id,
+        role,
+        term: s.term,
+        vote: s.vote,
+        first_index: s.first_index,
+        last_index: s.last_index,
+        commit: s.commit,
+        applied: s.applied,
+        revision: s.revision.max(0) as u64,
+        db_size: s.db_size.0,
+        log: s.log.iter().map(entry).collect(),
+    });
+}
+
+/// Returns the cluster and slot of every member that has a process, including those in terminals.
+pub(crate) fn slots(world: &World) -> Vec<(etcd_server::Cluster, usize)> {
+    let own = (0..world.etcd().len()).map(|index| (world.etcd().clone(), index));
+    own.chain(world.guests().into_iter().filter_map(|guest| Some((guest.etcd?, 0)))).collect()
+}
+
 pub(super) fn cluster(
     world: &World,
     selected: Option<&ApiServerSupervisor>,
@@ -61,40 +105,15 @@ pub(super) fn cluster(
     let sim = world.sim();
     let mut out = Cluster { profile: world.config().profile, hosts: world.hosts(), ..Cluster::default() };
     for i in world.member_indexes() {
-        let process = cluster.process(i);
-        out.processes.push(row(&process, true));
-        let Some(s) = cluster.status(i, MAX_LOG_ENTRIES) else {
-            let gone = Member {
-                name: process.name().to_owned(),
-                id: cluster.member_id(i),
-                role: RaftRole::Stopped,
-                ..crashed.get(&i).cloned().unwrap_or_default()
-            };
-            out.members.push(gone);
-            continue;
-        };
-        let role = match s.role {
-            _ if !process.alive() => RaftRole::Stopped,
-            StateRole::Follower => RaftRole::Follower,
-            StateRole::Candidate => RaftRole::Candidate,
-            StateRole::PreCandidate => RaftRole::PreCandidate,
-            StateRole::Leader => RaftRole::Leader,
-        };
-        out.elected = out.elected.max(s.elected_in);
-        out.members.push(Member {
-            name: s.name,
-            id: s.id,
-            role,
-            term: s.term,
-            vote: s.vote,
-            first_index: s.first_index,
-            last_index: s.last_index,
-            commit: s.commit,
-            applied: s.applied,
-            revision: s.revision.max(0) as u64,
-            db_size: s.db_size.0,
-            log: s.log.iter().map(entry).collect(),
-        });
+        add_member(&mut out, cluster, i, crashed.get(&i));
+    }
+    for guest in world.guests() {
+        // A learner has no vote even while it is stopped.
+        let role = if guest.is_learner { RaftRole::Learner } else { RaftRole::Stopped };
+        match guest.etcd {
+            Some(etcd) => add_member(&mut out, &etcd, 0, None),
+            None => out.members.push(Member { name: guest.name, id: guest.id, role, ..Member::default() }),
+        }
     }
     out.apiservers = super::apiservers::apiservers(world);
     out.processes.extend(out.apiservers.iter().map(|server| server.process.clone()));

@@ -37,10 +37,20 @@ fn message(
     }
 }
 
+/// Returns the latest messages between the cluster's members. Terminals can run other clusters on the same network.
+fn message_log(world: &World, count: usize, heartbeats: bool) -> Vec<sim::MessageRecord> {
+    let processes: Vec<_> =
+        super::members::slots(world).iter().map(|(etcd, index)| etcd.process(*index)).collect();
+    let is_member = |name: &str| processes.iter().any(|process| process.name() == name);
+    world.sim().net().message_log(count, |m| {
+        (heartbeats || !m.kind.starts_with("MsgHeartbeat")) && is_member(&m.from) && is_member(&m.to)
+    })
+}
+
 /// Returns the latest `count` messages.
 pub(super) fn messages(world: &World, count: u16, heartbeats: bool) -> Messages {
     let net = world.sim().net();
-    let log = net.message_log(usize::from(count), |m| heartbeats || !m.kind.starts_with("MsgHeartbeat"));
+    let log = message_log(world, usize::from(count), heartbeats);
     let rule = |r: sim::HoldRule| HoldRule { from: r.from, to: r.to, kind: r.kind };
     Messages {
         now: world.sim().now().0,
@@ -60,15 +70,14 @@ pub(super) fn messages(world: &World, count: u16, heartbeats: bool) -> Messages 
 
 /// Returns the newest message in each direction of each link, among the latest 64.
 pub(super) fn newest_per_link(world: &World) -> Vec<Message> {
-    let log = world.sim().net().message_log(64, |_| true);
+    let log = message_log(world, 64, true);
     let superseded = |i: usize| log[i + 1..].iter().any(|m| m.from == log[i].from && m.to == log[i].to);
     let newest = (0..log.len()).filter(|i| !superseded(*i)).map(|i| &log[i]);
     newest.map(|m| message(m.id, &m.from, &m.to, m.kind, m.sent, m.status, &m.body)).collect()
 }
 
 fn timers(world: &World) -> Vec<Timer> {
-    let cluster = world.etcd();
-    let timer = |index| {
+    let timer = |(cluster, index): (etcd_server::Cluster, usize)| {
         let (s, tick) = (cluster.status(index, 0).filter(|s| s.alive)?, cluster.config(index)?.heartbeat);
         let time = |ticks: u32| (tick * ticks).as_nanos() as u64;
         // A leader sends a heartbeat with every tick.
@@ -76,5 +85,5 @@ fn timers(world: &World) -> Vec<Timer> {
         let (elapsed, timeout) = if leads { (0, 1) } else { s.election_timer };
         Some(Timer { member: s.name, elapsed: time(elapsed), timeout: time(timeout) })
     };
-    (0..cluster.len()).filter_map(timer).collect()
+    super::members::slots(world).into_iter().filter_map(timer).collect()
 }

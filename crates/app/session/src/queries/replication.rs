@@ -3,19 +3,18 @@
 use super::{members, raft_messages};
 use crate::request_trace::outcome;
 use cluster::World;
-use etcd_server::{EntryView, MemberStatus};
+use etcd_server::{Cluster, EntryView, MemberStatus};
 use protocol::query::replication::{Replica, Replication, TermRange, UserWrite};
 use sim::{TraceId, TraceRecord};
 use std::collections::BTreeMap;
 use trace::{Attribute, Stage, find};
 
 pub(super) fn replication(world: &World, crashed_terms: &BTreeMap<usize, Vec<TermRange>>) -> Replication {
-    let etcd = world.etcd();
     let write = world.sim().trace().scan(TraceId(0), |all| all.rev().find_map(user_write));
-    let replica = |(i, client_url): (usize, String)| {
-        let name = etcd.process(i).name().to_owned();
+    let replica = |etcd: &Cluster, i: usize, crashed_terms: Option<&Vec<TermRange>>| {
+        let (name, client_url) = (etcd.process(i).name().to_owned(), etcd.client_urls().swap_remove(i));
         let Some(status) = etcd.status(i, 0) else {
-            let terms = crashed_terms.get(&i).cloned().unwrap_or_default();
+            let terms = crashed_terms.cloned().unwrap_or_default();
             return Replica { name, client_url, terms, ..Replica::default() };
         };
         let term_at = |index| etcd.log_entry(i, index).map_or(0, |entry| entry.term);
@@ -25,11 +24,15 @@ pub(super) fn replication(world: &World, crashed_terms: &BTreeMap<usize, Vec<Ter
             client_url,
             terms: term_ranges(status.first_index, status.last_index, term_at),
             entry_at_write: entry.map(|entry| members::entry(&EntryView::new(&entry))),
-            steps_down_in: steps_down_in(world, i, &status),
+            steps_down_in: steps_down_in(etcd, i, &status),
         }
     };
-    let urls = etcd.client_urls();
-    let members = world.member_indexes().into_iter().map(|i| replica((i, urls[i].clone()))).collect();
+    let own = world.member_indexes().into_iter().map(|i| replica(world.etcd(), i, crashed_terms.get(&i)));
+    let guests = world.guests().into_iter().map(|guest| match guest.etcd {
+        Some(etcd) => replica(&etcd, 0, None),
+        None => Replica { name: guest.name, ..Replica::default() },
+    });
+    let members = own.chain(guests).collect();
     Replication { members, write, messages: raft_messages::newest_per_link(world) }
 }
 
@@ -57,8 +60,8 @@ fn term_ranges(mut first: u64, end: u64, term_at: impl Fn(u64) -> u64) -> Vec<Te
 }
 
 /// A leader checks once per election timeout whether a majority has responded since the previous check.
-fn steps_down_in(world: &World, member: usize, status: &MemberStatus) -> Option<u64> {
-    let config = world.etcd().config(member)?;
+fn steps_down_in(etcd: &Cluster, member: usize, status: &MemberStatus) -> Option<u64> {
+    let config = etcd.config(member)?;
     let next_check = config.election.saturating_sub(config.heartbeat * status.election_timer.0);
     let active = status.progress.iter().filter(|peer| peer.recent_active || peer.id == status.id).count();
     let left = if active > status.progress.len() / 2 { next_check + config.election } else { next_check };

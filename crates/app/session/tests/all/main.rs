@@ -2,6 +2,7 @@
 
 mod apiservers;
 mod common;
+mod guests;
 mod hosts;
 mod kms;
 mod leader_crash;

@@ -19,6 +19,8 @@ pub struct MemberStatus {
     pub paused: bool,
     /// The Raft role.
     pub role: StateRole,
+    /// Whether the member is a learner.
+    pub is_learner: bool,
     /// Current term.
     pub term: u64,
     /// The member voted for in this term, or 0.
@@ -107,6 +109,7 @@ impl Member {
             alive: self.process.alive(),
             paused: self.process.paused(),
             role: s.soft_state.role,
+            is_learner: self.is_learner(),
             term: s.hard_state.term,
             vote: s.hard_state.vote,
             lead: s.soft_state.lead,

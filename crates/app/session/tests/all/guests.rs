@@ -1,0 +1,47 @@
+//! A member that is added and started in a terminal appears beside those of the cluster.
+
+use crate::common::Page;
+use protocol::query::{Query, QueryResult, RaftRole};
+use protocol::{Config, Fault};
+
+fn rows(page: &mut Page) -> Vec<(String, RaftRole)> {
+    let QueryResult::Cluster(cluster) = page.query(Query::Cluster) else { panic!("a cluster") };
+    let QueryResult::Replication(replication) = page.query(Query::Replication) else { panic!("the logs") };
+    assert!(cluster.members.iter().map(|m| &m.name).eq(replication.members.iter().map(|m| &m.name)));
+    cluster.members.into_iter().map(|member| (member.name, member.role)).collect()
+}
+
+#[test]
+fn a_member_in_a_terminal_is_listed_and_takes_faults() {
+    let mut page = Page::new(Config { kube: false, members: 1, ..Config::default() }, 2);
+    let id = page.enter(
+        1,
+        "etcdctl member add n --learner --peer-urls http://127.0.0.1:3380 | awk 'NR==1 {print $2}'",
+    );
+    assert_eq!(rows(&mut page)[1], (id.trim().to_owned(), RaftRole::Learner));
+    page.enter(
+        2,
+        "etcd --name n --listen-client-urls http://127.0.0.1:3379 --advertise-client-urls http://127.0.0.1:3379 \
+         --listen-peer-urls http://127.0.0.1:3380 --initial-cluster m1=http://127.0.0.1:2380,n=http://127.0.0.1:3380 \
+         --initial-cluster-state existing 2> log & sleep 2",
+    );
+    assert_eq!(rows(&mut page)[1], ("n@1".to_owned(), RaftRole::Learner));
+    page.enter(1, &format!("etcdctl member promote {}; sleep 1", id.trim()));
+    page.fault(Fault::Lead { process: "n@1".into() });
+    page.pass(1);
+    assert_eq!(
+        rows(&mut page),
+        [("m1".to_owned(), RaftRole::Follower), ("n@1".to_owned(), RaftRole::Leader)]
+    );
+    assert_eq!(page.enter(1, "etcdctl put a 1").trim(), "OK");
+    let trace = page.writes()[0].trace;
+    assert!(page.path(Some(trace)).spans.iter().any(|span| span.process == "n@1"));
+
+    page.fault(Fault::Crash { process: "n@1".into() });
+    assert_eq!(rows(&mut page)[1], ("n@1".to_owned(), RaftRole::Stopped));
+    page.fault(Fault::Restart { process: "n@1".into() });
+    page.pass(5);
+    assert_eq!(page.enter(1, "etcdctl put a 2").trim(), "OK");
+    page.enter(2, "kill %1; sleep 1");
+    assert_eq!(rows(&mut page)[1], ("n".to_owned(), RaftRole::Stopped));
+}
