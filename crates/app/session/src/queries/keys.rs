@@ -103,7 +103,7 @@ pub(super) fn keys(
     let all = store::prefix_range("");
     let live = s.key_indexes(&all).filter_map(|(key, index)| {
         let newest = index.put_at(at.unwrap_or(i64::MAX))?;
-        Some((&key[..], move || s.row(newest).map(row).unwrap_or_default()))
+        Some((key, move || s.row(newest).map(row).unwrap_or_default()))
     });
     list(keys, live, search, count, find, open)
 }

@@ -24,7 +24,7 @@ pub(super) fn axis(s: &Store, prefix: &str) -> Axis {
     let range = crate::store::prefix_range(prefix);
     let keys = s.key_indexes(&range).map(|(key, index)| {
         let revisions = index.generations().iter().flat_map(|g| &g.revs);
-        (&key[..], revisions.filter_map(|rev| Some((rev.main, s.row(*rev)?.tombstone))))
+        (key, revisions.filter_map(|rev| Some((rev.main, s.row(*rev)?.tombstone))))
     });
     of_keys(keys, prefix, s.revision(), s.compact_revision().max(0))
 }
