@@ -8,7 +8,7 @@ use inspect::database::{History, Row};
 use inspect::decode::{self, add_layers};
 use inspect::layers::ValueBytes;
 use inspect::snapshot::{Decrypter, LookupError, Scan, Snapshot, ValueError, decode_row};
-use protocol::query::{Change, Key, Keys, Query, QueryResult, Source, Value, Write};
+use protocol::query::{Change, Key, Keys, Placement, Query, QueryResult, Source, Value, Write};
 use protocol::snapshot::{Reply, Request, Step};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -206,7 +206,9 @@ impl OpenFile {
         };
         let changes = self.changes(history, row)?;
         let decrypted = self.decrypter.decrypt(&kv).map_err(|e| e.to_string());
+        let location = etcd_server::backend::locate(self.snapshot.model.tree(), row.bucket_key(), &kv.key);
         let mut value = Value {
+            placement: location.map(|row| Placement { member: None, row }),
             title: String::from_utf8_lossy(&kv.key).into_owned(),
             revision: Some(row.revision),
             steps: decode::steps(&kv.value, &decrypted),

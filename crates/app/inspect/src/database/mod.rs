@@ -64,6 +64,11 @@ impl<V: Value> Model<V> {
         Model { uses: pages::uses(&tree, &contents.index), tree, contents, marker }
     }
 
+    /// Returns the pages.
+    pub fn tree(&self) -> &bolt::Database<V> {
+        &self.tree
+    }
+
     /// Returns the rows of the `key` bucket.
     pub fn index(&self) -> &Index {
         &self.contents.index
