@@ -201,7 +201,8 @@ test("bytes: the last write is shown at each stage", async () => {
   await terminal(page, 1, /created/);
   // Nothing is followed and no key was chosen.
   await showView(page, "bytes");
-  await seen(page, ".icicle", /walpb\.Record/);
+  await seen(page, ".placement", /Page \d+/);
+  await seen(page, ".icicle", /^mvccpb\.KeyValue/);
   const stages = page.locator('[data-do="stage"]');
   await stages.selectOption({ label: "codec" });
   await soon(async () => assert.match(await text(page, ".icicle"), /^v1\.ConfigMap/));

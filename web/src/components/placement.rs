@@ -36,14 +36,14 @@ pub fn placement(ui: &Ui, member: Option<&str>, row: &RowLocation) -> Html {
                 <b>{ member.map(|name| format!("{name} · ")) }{ t.f("storage.page.number", &[("id", row.page.to_string())]) }</b>
                 <span>{ t.f("storage.row.position", &position) }</span>
                 <span class="lab">{ t.s("storage.page.offset") }{ " " }{ num(row.file_offset()) }</span>
-                if row.overflow > 0 { <span class="lab">{ t.f("storage.page.pages", &[("n", row.overflow.to_string())]) }</span> }
+                if row.overflow > 0 { <span class="lab">{ t.s("storage.page.overflow") }{ ": " }{ t.f("storage.page.pages", &[("n", row.overflow.to_string())]) }</span> }
                 <span class="lab">{ t.f("placement.path", &[("pages", path.join(" → "))]) }</span>
                 <span class="sp" /><button class="btn sm" data-do="open-page" {onclick}>{ t.s("placement.open") }</button>
             </div>
             <div class="page-bar" aria-hidden="true">
                 { part("", t.s("placement.before"), row.key.start) }
-                { part("own", t.s("placement.key"), row.key.len() as u32) }
-                { part("own", "mvccpb.KeyValue", row.value.len() as u32) }
+                { part("this-row", t.s("placement.key"), row.key.len() as u32) }
+                { part("this-row", "mvccpb.KeyValue", row.value.len() as u32) }
                 { part("", t.s("placement.after"), row.used - row.value.end) }
                 { part("unused", t.s("placement.unused"), capacity - row.used) }
             </div>

@@ -167,7 +167,9 @@ fn stage(path: &Path, span: &StageSpan) -> String {
 
 /// Returns the spans that have a payload, one for each name.
 fn stages(path: &Path) -> Vec<(String, &StageSpan)> {
-    let carried = |s: &&StageSpan| s.passed && s.before.or(s.after).is_some_and(|n| n > 0);
+    let carried = |s: &&StageSpan| {
+        s.passed && (s.stage == Stage::DbPage || s.before.or(s.after).is_some_and(|n| n > 0))
+    };
     let mut out: Vec<(String, &StageSpan)> = Vec::new();
     for span in path.spans.iter().filter(carried) {
         let name = stage(path, span);

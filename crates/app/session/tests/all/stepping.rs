@@ -185,7 +185,7 @@ fn a_write_and_its_read_back_take_few_moves_by_phase() {
     assert!(names(&path.steps).ends_with("watch-cache watcher db-page"));
     assert_eq!(page.detail(&path, Stage::DbPage).after.expect("the row").name, "mvccpb.KeyValue");
     let row = find!(attributes(&path, Stage::DbPage), Attribute::DbRow(row) => row.clone()).unwrap();
-    let source = protocol::query::Source::Stored { key: row.etcd_key.clone(), revision: None };
+    let source = protocol::query::Source::Stored { key: row.etcd_key.clone(), revision: Some(row.revision) };
     let value = page.query(Query::Value { source, at: 0, len: 0 });
     let QueryResult::Value(value) = value else { panic!("{value:?}") };
     assert_eq!(value.placement.unwrap().row.value.len(), row.value.len());
