@@ -30,7 +30,7 @@ test("Overview shows the server that a request went to", async () => {
   await text(page, ".diagram .api-server", /kube-apiserver-2/);
   await text(page, ".api-servers code", /127.0.0.2/);
   await select(page, 1);
-  await text(page, ".diagram .api-server", /^kube-apiserver\s*$/);
+  await text(page, ".diagram .api-server", /^kube-apiserver\s+Host cp1$/);
   await page.click('.api-servers [data-fault="crash"]');
   await text(page, ".diagram .api-server", /stopped/);
   await enter(page, 1, `kubectl get cm a; ${SECOND} get cm a -o name`);

@@ -15,9 +15,9 @@ test("the palette finds and runs an action", async () => {
     await page.fill(".palette input", words);
     return page.locator(".palette li span").allInnerTexts();
   };
-  // Each process is listed once, and the leader is labelled.
+  // Each process and host is listed once, and the leader is labelled.
   await soon(async () => {
-    const killed = (await found("election")).map((name) => name.match(/^Crash(?: the leader,|:) (.*)$/)[1]);
+    const killed = (await found("election")).map((name) => name.match(/^(?:Crash the leader,|Crash:|Stop host:) (.*)$/)[1]);
     assert.deepEqual(killed.filter((name) => /^m\d$/.test(name)), ["m1", "m2", "m3"]);
     assert.equal(new Set(killed).size, killed.length);
   });

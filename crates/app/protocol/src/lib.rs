@@ -87,7 +87,7 @@ fn one() -> u8 {
 impl Config {
     /// Returns the configuration for a first visit to the page.
     pub fn page() -> Config {
-        Config { samples: true, ..Config::default() }
+        Config { samples: true, profile: Profile::Kubeadm, ..Config::default() }
     }
 
     /// Returns the topology. If none is set, a kubeadm cluster is stacked and a basic one has no hosts.

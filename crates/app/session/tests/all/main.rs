@@ -6,6 +6,7 @@ mod guests;
 mod hosts;
 mod kms;
 mod leader_crash;
+mod operations;
 mod queries;
 mod script;
 mod snapshot;
