@@ -9,6 +9,7 @@ use bytes::Bytes;
 use core::any::Any;
 use core::task::{Poll, Waker};
 use core::time::Duration;
+use futures::channel::oneshot;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
@@ -39,7 +40,7 @@ pub enum ConnectError {
     /// No process is listening on the address.
     #[error("connection refused")]
     Refused,
-    /// A partition outlasted the connect timeout.
+    /// A partition, or a held listener, outlasted the connect timeout.
     #[error("i/o timeout")]
     Timeout,
 }
@@ -58,6 +59,8 @@ struct ListenerState {
     process: Process,
     id: u64,
     credentials: Option<Credentials>,
+    /// The connection attempts that wait for [`Listener::release`]. Dropping a sender resumes one.
+    held: Option<Vec<oneshot::Sender<()>>>,
     backlog: VecDeque<Conn>,
     waker: Option<Waker>,
 }
@@ -123,6 +126,7 @@ impl Net {
             process: process.clone(),
             id,
             credentials: None,
+            held: None,
             backlog: VecDeque::new(),
             waker: None,
         };
@@ -177,6 +181,12 @@ impl Net {
                 }
                 continue;
             }
+            if let Some(released) = self.wait_for_release(addr) {
+                if sim.timeout(deadline.since(sim.now()), released).await.is_err() {
+                    return Err(ConnectError::Timeout);
+                }
+                continue;
+            }
             sim.sleep(self.latency(&from, &to) + self.latency(&to, &from)).await;
             let mut net = sim.0.net.borrow_mut();
             let Some(listener) = net.streams.listeners.get_mut(addr) else {
@@ -198,6 +208,16 @@ impl Net {
             }
             return Ok(handle(0, &to));
         }
+    }
+
+    /// If the listener on `addr` is held, returns a future that ends when it is released or closed.
+    fn wait_for_release(&self, addr: &str) -> Option<oneshot::Receiver<()>> {
+        let mut net = self.0.0.net.borrow_mut();
+        let waiting = net.streams.listeners.get_mut(addr)?.held.as_mut()?;
+        waiting.retain(|sender| !sender.is_canceled());
+        let (sender, receiver) = oneshot::channel();
+        waiting.push(sender);
+        Some(receiver)
     }
 
     /// Waits until neither direction between two processes is partitioned.
@@ -308,6 +328,24 @@ fn arrive(sim: &Sim, id: u64, side: usize, frame: Option<Frame>) {
 }
 
 impl Listener {
+    /// Makes connection attempts wait until [`Listener::release`], like a bound port on which no server completes
+    /// handshakes yet.
+    pub fn hold(&self) {
+        self.set_held(Some(Vec::new()));
+    }
+
+    /// Lets connection attempts proceed.
+    pub fn release(&self) {
+        self.set_held(None);
+    }
+
+    fn set_held(&self, mut held: Option<Vec<oneshot::Sender<()>>>) {
+        let mut net = self.sim.0.net.borrow_mut();
+        if let Some(state) = net.streams.listeners.get_mut(&self.addr).filter(|state| state.id == self.id) {
+            core::mem::swap(&mut state.held, &mut held);
+        }
+    }
+
     /// Presents `credentials` to the clients that connect from now on.
     pub fn set_credentials(&self, credentials: Credentials) {
         let mut net = self.sim.0.net.borrow_mut();

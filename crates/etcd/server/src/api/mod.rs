@@ -72,6 +72,9 @@ pub(crate) fn listen(slot: &Slot, config: &MemberConfig) -> Result<Vec<(Port, Li
             if let Some(security) = security {
                 tls::secure(&listener, if has_both_schemes { security.or_plaintext() } else { security });
             }
+            if waits_until_ready(port, config) {
+                listener.hold();
+            }
             listeners.push((port, listener));
         }
     }
@@ -79,11 +82,22 @@ pub(crate) fn listen(slot: &Slot, config: &MemberConfig) -> Result<Vec<(Port, Li
     Ok(listeners)
 }
 
+/// Reports whether a port serves only once the member has published itself, which takes a leader (etcd `embed/serve.go`).
+/// Otherwise a watch that reconnects to a restarted member would end with "no leader". The members of
+/// [`crate::Cluster::start`] serve at once, because recorded inputs depend on their timing.
+fn waits_until_ready(port: Port, config: &MemberConfig) -> bool {
+    port == Port::Client && !config.accepts_both_schemes
+}
+
 /// Spawns the accept loops.
 pub(crate) fn serve(m: &Rc<Member>, listeners: Vec<(Port, Listener)>) {
     for (port, listener) in listeners {
         let m = m.clone();
         m.process.clone().spawn(async move {
+            if waits_until_ready(port, &m.config) {
+                m.published.changed_since(0).await;
+                listener.release();
+            }
             while let Some(conn) = listener.accept().await {
                 if let Err(error) = tls::accept(&conn) {
                     let endpoint = if port == Port::Peer { "peer" } else { "client" };

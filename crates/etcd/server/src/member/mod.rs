@@ -122,6 +122,8 @@ pub(crate) struct Member {
     pub backend_wake: Notify,
     pub lease_wake: Notify,
     pub sync_wake: Notify,
+    /// Notified once the member has published its name and client URLs.
+    pub published: Notify,
     /// The consistent index written with the last commit.
     consistent_index: Cell<u64>,
     /// The index of the newest `.snap` file.
@@ -192,6 +194,7 @@ impl Member {
             backend_wake: Notify::default(),
             lease_wake: Notify::default(),
             sync_wake: Notify::default(),
+            published: Notify::default(),
             consistent_index: Cell::new(consistent),
             snapshot_index: Cell::new(crate::snap::last_index(&shared.sim.disk(slot.process.name()))),
             compacted_index: Cell::new(0),

@@ -221,6 +221,7 @@ pub(super) async fn publish(m: Rc<Member>) {
         let req = InternalRaftRequest { cluster_member_attr_set: Some(set.clone()), ..Default::default() };
         let Err(status) = m.raft_request(None, req).await else {
             m.log("info", "published local member to cluster through raft".into());
+            m.published.notify();
             return m.log("info", "ready to serve client requests".into());
         };
         m.slot.log(
