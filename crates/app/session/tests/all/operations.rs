@@ -88,6 +88,8 @@ fn after_a_plain_restore_the_watch_cache_is_stale_until_a_restart() {
         run(&mut page, &restore(members).replace(BUMP, ""));
         assert_eq!(run(&mut page, "kubectl get deployment web -o name"), "deployment.apps/web\n");
         assert_eq!(cached(&mut page), "", "{members} members");
+        run(&mut page, "sleep 60");
+        assert_eq!(cached(&mut page), "", "{members} members, a minute later");
         run(&mut page, procedure("Restart kube-apiserver"));
         assert_eq!(cached(&mut page), "web\n", "{members} members");
     }
