@@ -113,6 +113,14 @@ fn a_restored_directory_is_selected_by_the_volume_or_by_the_flag() {
 }
 
 #[test]
+fn touching_a_manifest_restarts_its_member() {
+    let mut page = etcd_only(1);
+    let before = page.session.world().etcd().process(0).starts();
+    run(&mut page, &format!("touch {ETCD}; sleep 1"));
+    assert_eq!(page.session.world().etcd().process(0).starts(), before + 1);
+}
+
+#[test]
 fn a_dead_member_is_replaced() {
     let mut page = etcd_only(3);
     let old_id = cluster(&mut page).members[2].id;

@@ -407,8 +407,9 @@ impl Fs {
             Some(Node::Dir { mtime } | Node::Link { mtime, .. } | Node::File { mtime, .. }) => {
                 *mtime = unix_nanos
             }
-            None => {}
+            None => return,
         }
+        self.record_change();
     }
 
     /// Sets a file's permission bits.
