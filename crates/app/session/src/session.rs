@@ -3,7 +3,7 @@
 use crate::faults::FaultInjector;
 use crate::outbox::Outbox;
 use crate::queries::requests::{RequestQueries, SpanCache};
-use crate::queries::{QueryContext, diagnostics, manifest_completion, metrics, shell_completion};
+use crate::queries::{QueryContext, diagnostics, manifest_completion, metrics, shell_completion, storage};
 use crate::saver::Saver;
 use crate::stepper::Stepper;
 use crate::subscriptions::Subscriptions;
@@ -32,6 +32,7 @@ pub struct Session {
     evictor: TraceEvictor,
     metrics: metrics::History,
     span_cache: SpanCache,
+    analyses: storage::AnalysisCache,
     /// The newest trace when the last command was entered.
     before_last_command: Option<TraceId>,
     /// User-supplied input for the value decoder.
@@ -61,6 +62,7 @@ impl Session {
             evictor: TraceEvictor::default(),
             metrics: metrics::History::default(),
             span_cache: SpanCache::default(),
+            analyses: storage::AnalysisCache::default(),
             before_last_command: None,
             decoder_input: Vec::new(),
             selected_apiserver: 0,
@@ -98,7 +100,11 @@ impl Session {
         match command {
             Command::Input(input) => self.handle_input(input),
             Command::View(view) => self.handle_view(view),
-            Command::Run(run) => self.stepper.start(run, self.world.sim()),
+            Command::Run(run) => {
+                // A pause brings the results that lag behind a running cluster up to date.
+                self.subscriptions.invalidate();
+                self.stepper.start(run, self.world.sim());
+            }
         }
     }
 
@@ -262,6 +268,9 @@ impl Session {
         self.faults.check_leader_transfer(&self.world, &self.outbox);
         self.faults.read_stopped_members(&self.world);
         self.terminals.report_running(&self.outbox);
+        if !self.subscriptions.has_database() {
+            self.analyses.clear();
+        }
         let context = QueryContext {
             world: &self.world,
             server: self.world.apiservers().get(self.selected_apiserver).or(self.world.apiservers().first()),
@@ -277,6 +286,7 @@ impl Session {
             tamperer: &self.tamperer,
             metrics: &self.metrics,
             decoder_input: &self.decoder_input,
+            analyses: &self.analyses,
         };
         self.subscriptions.refresh(&context, &self.outbox);
         self.outbox.take()

@@ -27,6 +27,11 @@ impl Subscriptions {
         self.active.remove(&id);
     }
 
+    /// Reports whether the Storage view is open.
+    pub fn has_database(&self) -> bool {
+        self.active.values().any(|subscription| matches!(subscription.query, Query::Database { .. }))
+    }
+
     /// Records that the cluster may have changed since the last refresh.
     pub fn invalidate(&mut self) {
         self.stale = true;

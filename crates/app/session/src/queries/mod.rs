@@ -19,6 +19,7 @@ pub mod requests;
 pub(crate) mod revision_axis;
 mod rotation;
 pub mod shell_completion;
+pub mod storage;
 mod trace_strip;
 pub(crate) mod value;
 pub mod watch_cache;
@@ -27,11 +28,13 @@ use crate::store;
 use crate::tamper::Tamperer;
 use cluster::{ApiServerSupervisor, World, home_path};
 use inspect::decode::{decode_input, decode_manifest};
+use protocol::Mode;
 use protocol::query::replication::TermRange;
 use protocol::query::{File, Member, Query, QueryResult, Source};
 use requests::RequestQueries;
 use sim::{Time, TraceId};
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 /// Everything that queries can read. Each query is given only the part it needs.
 pub struct QueryContext<'a> {
@@ -44,6 +47,7 @@ pub struct QueryContext<'a> {
     pub tamperer: &'a Tamperer,
     pub metrics: &'a metrics::History,
     pub decoder_input: &'a [u8],
+    pub analyses: &'a storage::AnalysisCache,
 }
 
 /// A cheap summary of the inputs of an expensive query. The result is recomputed only when it changes.
@@ -70,6 +74,7 @@ pub enum Fingerprint {
     Metrics {
         next_sample: Time,
     },
+    Database(storage::FileVersion),
 }
 
 fn not_found() -> QueryResult {
@@ -81,8 +86,10 @@ impl QueryContext<'_> {
     pub fn fingerprint(&self, query: &Query) -> Option<Fingerprint> {
         let world = self.world;
         match query {
-            Query::Value { source: Source::Text { .. } | Source::DecoderInput { .. }, .. } => {
-                Some(Fingerprint::Constant)
+            Query::Value { source: Source::Text { .. } | Source::DecoderInput { .. }, .. }
+            | Query::SnapshotFile { .. } => Some(Fingerprint::Constant),
+            Query::Database { member } | Query::PageMap { member, .. } | Query::Page { member, .. } => {
+                Some(Fingerprint::Database(self.analysis(*member)?.version))
             }
             Query::Keys { .. } | Query::Key { .. } | Query::Axis { .. } => {
                 world.with_store(|s| Fingerprint::Store {
@@ -161,12 +168,24 @@ impl QueryContext<'_> {
                 Ok(data) => QueryResult::File(File { path: path.clone(), data: data.to_vec() }),
                 Err(_) => QueryResult::FileNotFound(path.clone()),
             },
-            Query::Database { .. }
-            | Query::PageMap { .. }
-            | Query::Page { .. }
-            | Query::SnapshotFile { .. } => not_found(),
+            Query::Database { member } => self.analysis(*member).map_or_else(not_found, |file| {
+                QueryResult::Database(Box::new(storage::database(world, &file)))
+            }),
+            Query::PageMap { member, first, pages } => self
+                .analysis(*member)
+                .map_or_else(not_found, |file| QueryResult::PageMap(file.model.map(*first, *pages))),
+            Query::Page { member, page } => self
+                .analysis(*member)
+                .and_then(|file| file.model.selected_page(page))
+                .map(Box::new)
+                .map_or_else(not_found, QueryResult::Page),
+            Query::SnapshotFile { member } => storage::snapshot_file(world, *member),
             Query::Lesson { .. } => not_found(),
         }
+    }
+
+    fn analysis(&self, member: usize) -> Option<Rc<storage::Analysis>> {
+        self.analyses.get(self.world, member, self.requests.mode == Mode::Paused)
     }
 
     fn value(&self, source: &Source, slice: (u32, u32)) -> QueryResult {
