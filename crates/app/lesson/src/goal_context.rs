@@ -8,11 +8,13 @@ use std::rc::Rc;
 use trace::{Client, ReadSource};
 
 /// All valid names. Functions end in `()`.
-const NAMES: [&str; 28] = [
+const NAMES: [&str; 32] = [
     "revision",
     "compacted",
     "members",
     "leader",
+    "membership",
+    "alarms",
     "apiservers",
     "requests",
     "all_requests",
@@ -21,6 +23,8 @@ const NAMES: [&str; 28] = [
     "was",
     "key()",
     "keys()",
+    "page()",
+    "file()",
     "object()",
     "objects()",
     "size()",
@@ -221,8 +225,21 @@ impl Scope for GoalScope<'_> {
                     ("role", m.role.into()),
                     ("term", Value::Int(m.term as i64)),
                     ("applied", Value::Int(m.applied as i64)),
+                    ("id", member_id(m.id)),
+                    ("revision", Value::Int(m.revision)),
+                    ("db_size", Value::Int(m.db_size.0 as i64)),
+                    ("db_size_in_use", Value::Int(m.db_size.1 as i64)),
+                    ("quota", Value::Int(m.quota.unwrap_or(0) as i64)),
                 ])
             })),
+            "membership" => Value::list(self.session.probe().membership().into_iter().map(|m| {
+                Value::map([
+                    ("id", member_id(m.id)),
+                    ("name", m.name.as_str().into()),
+                    ("learner", Value::Bool(m.is_learner)),
+                ])
+            })),
+            "alarms" => Value::list(self.session.probe().alarms().into_iter().map(|alarm| alarm.into())),
             "leader" => {
                 let leader = self.session.probe().members().into_iter().find(|m| m.role == "leader");
                 leader.map(|m| m.name).unwrap_or_default().as_str().into()
@@ -251,6 +268,17 @@ impl Scope for GoalScope<'_> {
             ("keys", [Value::Text(prefix)]) => {
                 Ok(Value::list(session.probe().key_names(prefix).iter().map(|k| k.as_str().into())))
             }
+            ("page", [Value::Text(key)]) => Ok(session.probe().locate(key).map_or(Value::Null, |at| {
+                Value::map([
+                    ("id", Value::Int(at.page as i64)),
+                    ("overflow", Value::Int(at.overflow.into())),
+                    ("offset", Value::Int(at.value.start as i64)),
+                ])
+            })),
+            ("file", [Value::Text(path)]) => Ok(session.probe().file(path).map_or(Value::Null, |data| {
+                let text = core::str::from_utf8(&data).unwrap_or_default();
+                Value::map([("size", Value::Int(data.len() as i64)), ("text", text.into())])
+            })),
             ("object", [Value::Text(resource), Value::Text(namespace), Value::Text(name), rest @ ..]) => {
                 let server = match rest {
                     [] => None,
@@ -266,6 +294,11 @@ impl Scope for GoalScope<'_> {
             _ => return None,
         })
     }
+}
+
+/// Formats a member ID as `etcdctl member list` does.
+fn member_id(id: u64) -> Value {
+    format!("{id:x}").as_str().into()
 }
 
 fn stored(s: Option<&session::StoredKey>) -> Value {

@@ -72,18 +72,21 @@ pub enum Track {
     Encryption,
     /// Raft and consistency.
     Replication,
+    /// The database file, its maintenance and backups.
+    Operations,
     /// Clusters that start broken.
     Incidents,
 }
 
 impl Track {
     /// All tracks, in the order of the course.
-    pub const ALL: [Track; 6] = [
+    pub const ALL: [Track; 7] = [
         Track::Storage,
         Track::Reads,
         Track::Versions,
         Track::Encryption,
         Track::Replication,
+        Track::Operations,
         Track::Incidents,
     ];
 
@@ -95,6 +98,7 @@ impl Track {
             Track::Versions => "versions",
             Track::Encryption => "encryption",
             Track::Replication => "replication",
+            Track::Operations => "operations",
             Track::Incidents => "incidents",
         }
     }

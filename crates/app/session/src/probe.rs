@@ -1,18 +1,23 @@
 //! Reads keys, objects, members and requests for lesson goals. Reads have no side effects, not even on
 //! metrics.
 
+use crate::queries::storage;
 use crate::queries::watch_cache::qualified;
 use crate::request_trace::{full_target, info, outcome, server};
 use crate::store;
 use apimachinery::json::Json;
 use bytes::Bytes;
-use cluster::{ApiServerSupervisor, World};
-use mvcc::Store;
+use cluster::{ApiServerSupervisor, World, home_path};
+use etcd_server::MemberInfo;
+use mvcc::bolt::Location;
+use mvcc::{Backend, Bucket, BucketKey, Store};
+use prost::Message;
 use raft::StateRole;
 use sim::TraceRecord;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use trace::{Attribute, Client, ReadSource, Stage, find};
+use wire::etcdserverpb::{AlarmMember, AlarmType};
 use wire::mvccpb::KeyValue;
 
 /// A stored key.
@@ -110,6 +115,14 @@ pub struct MemberState {
     pub term: u64,
     /// Index of the last entry applied.
     pub applied: u64,
+    /// The member ID.
+    pub id: u64,
+    /// The revision of its store; 0 while it is stopped.
+    pub revision: i64,
+    /// The size of its database file and the size in use, in bytes; 0 while it is stopped.
+    pub db_size: (u64, u64),
+    /// Its quota in bytes.
+    pub quota: Option<u64>,
 }
 
 /// Read-only access to the state of a cluster.
@@ -130,10 +143,49 @@ impl Probe<'_> {
                 StateRole::Candidate => "candidate",
                 StateRole::PreCandidate => "pre-candidate",
             });
-            let (term, applied) = status.map_or((0, 0), |s| (s.term, s.applied));
-            MemberState { name: process.name().to_owned(), role, term, applied }
+            let (term, applied, revision, db_size) =
+                status.map(|s| (s.term, s.applied, s.revision, s.db_size)).unwrap_or_default();
+            let (id, quota) = (cluster.member_id(i), storage::quota(self.world, i));
+            MemberState { name: process.name().to_owned(), role, term, applied, id, revision, db_size, quota }
         };
         self.world.member_indexes().into_iter().map(member).collect()
+    }
+
+    /// Calls `f` with the committed rows of the leader, or else of the first running member.
+    fn with_backend<T>(&self, f: impl FnOnce(&Backend) -> T) -> Option<T> {
+        let etcd = self.world.etcd();
+        etcd.with_backend(etcd.leader().or_else(|| (0..etcd.len()).find(|i| etcd.applied(*i).is_some()))?, f)
+    }
+
+    /// Returns the members that `etcdctl member list` shows, running or not.
+    pub fn membership(&self) -> Vec<MemberInfo> {
+        let members = |b: &Backend| {
+            b.bucket(Bucket::Members).filter_map(|(_, json)| MemberInfo::from_json(json)).collect()
+        };
+        self.with_backend(members).unwrap_or_default()
+    }
+
+    /// Returns the names of the active alarms, one for each member that raised it.
+    pub fn alarms(&self) -> Vec<&'static str> {
+        let name = |key: &[u8]| match AlarmMember::decode(key).ok()?.alarm() {
+            AlarmType::None => None,
+            AlarmType::NoSpace => Some("NOSPACE"),
+            AlarmType::Corrupt => Some("CORRUPT"),
+        };
+        let alarms = |b: &Backend| b.bucket(Bucket::Alarm).filter_map(|(key, _)| name(key)).collect();
+        self.with_backend(alarms).unwrap_or_default()
+    }
+
+    /// Finds the current value of a key in the first member's database file. It is there only after a backend commit.
+    pub fn locate(&self, key: &str) -> Option<Location> {
+        let etcd = self.world.etcd();
+        let rev = etcd.with_store(0, |s| Some(s.key_index(key.as_bytes())?.modified()))??;
+        etcd.with_backend(0, |backend| backend.locate(BucketKey { rev, tombstone: false }))?
+    }
+
+    /// Reads a file of the terminals.
+    pub fn file(&self, path: &str) -> Option<Bytes> {
+        self.world.files().read(&home_path(path)).ok()
     }
 
     /// Returns the name of each API server, and whether it is ready and not paused.

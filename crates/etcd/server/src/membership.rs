@@ -14,6 +14,7 @@ use wire::etcdserverpb::Member;
 pub struct MemberInfo {
     /// Decimal in JSON, though logs print it in hexadecimal.
     pub id: u64,
+    /// Where the other members reach it.
     #[serde(rename = "peerURLs", deserialize_with = "nullable")]
     pub peer_urls: Vec<String>,
     /// Receives the log, does not vote.
@@ -22,6 +23,7 @@ pub struct MemberInfo {
     /// Empty until the member has started.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub name: String,
+    /// Empty until the member has published them.
     #[serde(rename = "clientURLs", default, skip_serializing_if = "Vec::is_empty")]
     pub client_urls: Vec<String>,
     /// Marks a configuration change that promotes a learner.
@@ -40,6 +42,7 @@ impl MemberInfo {
         serde_json::to_vec(self).unwrap_or_default().into()
     }
 
+    /// Decodes a row of the `members` bucket. Returns `None` if it is malformed.
     pub fn from_json(json: &[u8]) -> Option<MemberInfo> {
         serde_json::from_slice(json).ok()
     }
@@ -49,6 +52,7 @@ impl MemberInfo {
         format!("{:x}", self.id).into()
     }
 
+    /// Converts it to the message of the Cluster service.
     pub fn to_member(&self) -> Member {
         Member {
             id: self.id,
