@@ -69,6 +69,13 @@ export async function play(page, move, keys) {
     if (move.process) await selectServer(page, move.process, keys);
     await press(page, '[data-do="hold-reflector"]', keys);
     await page.waitForSelector(`[data-do="hold-reflector"][aria-pressed="${"hold" in move}"]`);
+  } else if (move.fault === "cut" || move.fault === "heal") {
+    // The lessons cut or heal all links of one member, which is one action in the page.
+    const [action, inverse] = move.fault === "cut" ? ["isolate", "reconnect"] : ["reconnect", "isolate"];
+    await press(page, "[data-view=raft]", keys);
+    await press(page, `.mem[data-member="${move.from}"] .disc`, keys);
+    if (!(await page.locator(`[data-do="${inverse}-${move.from}"]`).count())) await press(page, `[data-do="${action}-${move.from}"]`, keys);
+    await page.waitForSelector(`[data-do="${inverse}-${move.from}"]`, { state: "attached" });
   } else if ("member" in move) {
     await press(page, "[data-view=raft]", keys);
     const member = move.member === "leader" ? await page.locator('.mem[data-role="leader"]').getAttribute("data-member") : move.member;
