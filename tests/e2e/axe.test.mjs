@@ -35,7 +35,7 @@ for (const dark of [false, true]) {
     found.push(...(await violations(page, dark)).map((v) => `keys: ${v}`));
     await page.locator("[data-view=raft]").click();
     found.push(...(await violations(page, dark)).map((v) => `raft: ${v}`));
-    for (const view of ["bytes", "cache", "encryption", "metrics"]) {
+    for (const view of ["bytes", "cache", "encryption", "storage", "metrics"]) {
       await page.click(`[data-view=${view}]`);
       await page.waitForTimeout(300);
       found.push(...(await violations(page, dark, ".main, .dock, .timeline")).map((v) => `${view}: ${v}`));

@@ -59,6 +59,7 @@ const STATES = Object.entries({
   bytes: (page) => showView(page, "bytes"),
   raft: (page) => showView(page, "raft"),
   cache: (page) => showView(page, "cache"),
+  storage: (page) => showView(page, "storage"),
   metrics: (page) => showView(page, "metrics"),
   encryption: async (page) => {
     await showView(page, "encryption");

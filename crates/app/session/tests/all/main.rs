@@ -3,6 +3,7 @@
 mod apiservers;
 mod common;
 mod guests;
+mod database;
 mod hosts;
 mod kms;
 mod leader_crash;
