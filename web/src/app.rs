@@ -21,7 +21,6 @@ use crate::components::timeline::Timeline;
 use crate::components::top_bar::TopBar;
 use crate::components::transport::Transport;
 use crate::effects;
-use crate::i18n::T;
 use crate::keys::Keys;
 use crate::layout::{Layout, Mode};
 use crate::state::Ptr;
@@ -37,6 +36,7 @@ use crate::teach::editor::{Cluster, ExerciseEditor};
 use crate::teach::{self, Teach};
 use crate::ui::Ui;
 use crate::views;
+use i18n::T;
 
 /// Owns the highlighted field outside the frame, so that moving the pointer renders only the components that show fields.
 #[component(App)]

@@ -4,7 +4,7 @@
 use protocol::query::{Cluster, Member, RaftRole};
 use trace::{ClusterEvent, ClusterEventKind};
 
-use crate::i18n::T;
+use i18n::T;
 
 /// The latest of what changed between two windows; an election's end is reported rather than what led to it.
 pub fn since(before: &Cluster, now: &Cluster, time: u64) -> Option<ClusterEvent> {
@@ -70,8 +70,8 @@ pub fn election(t: T, c: &Cluster) -> Option<(String, String)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::i18n::Lang;
     use crate::views::overview::cluster_events::sentence;
+    use i18n::Lang;
     use protocol::query::Process;
 
     fn cluster(roles: [RaftRole; 3], term: u64) -> Cluster {

@@ -2,13 +2,13 @@
 
 use yew::prelude::*;
 
-use crate::i18n::T;
 use crate::state::api_server::SelectedServer;
 use crate::state::frame::FrameAction;
 use crate::state::link::Link;
 use crate::state::session::Session;
 use crate::state::stepper::StepperAction;
 use crate::state::view::{View, ViewAction};
+use i18n::T;
 
 /// Handed down as one property; equal as long as the language and the selected API server are.
 #[derive(Clone, PartialEq)]

@@ -9,7 +9,6 @@ use serde_bytes::{ByteBuf, Bytes};
 use yew::UseReducerDispatcher;
 
 use crate::host::{self, messages::Request};
-use crate::i18n::Lang;
 use crate::state::course::{CourseAction, split};
 use crate::state::frame::{FrameAction, Tab};
 use crate::state::link::LinkAction;
@@ -18,6 +17,7 @@ use crate::state::stepper::{Position, StepperAction};
 use crate::state::storage::StorageAction;
 use crate::state::view::{KeysAction, Panel, Select, ViewAction, ViewKind};
 use crate::ui::Ui;
+use i18n::Lang;
 
 /// The preferences that hold the assignment, and the index in it of the exercise started last.
 const ASSIGNMENT: &str = "assignment";

@@ -6,8 +6,8 @@ use protocol::query::{Cluster, Host};
 use yew::prelude::*;
 
 use crate::actions::world;
-use crate::i18n::T;
 use crate::views::raft::{Network, describe_host_failure};
+use i18n::T;
 
 /// Returns the label and the fault that stop a running host or start a stopped one.
 pub fn toggle(t: T, host: &Host) -> (&'static str, Fault) {

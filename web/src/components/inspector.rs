@@ -8,10 +8,10 @@ use super::hex::{Hex, LayerRef};
 use super::size::{Size, use_size};
 use super::text::Text;
 use super::tree::{Tree, count};
-use crate::i18n::{T, num};
 use crate::state::Ptr;
 use crate::state::view::{Select, ValueFormat, ViewAction};
 use crate::ui::{Seg, Ui};
+use i18n::{T, num};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

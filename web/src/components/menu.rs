@@ -4,12 +4,12 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::popover::{MenuHandle, use_menu};
-use crate::i18n::{Lang, T, num};
 use crate::state::frame::FrameAction;
 use crate::state::prefs::{Prefs, PrefsAction};
 use crate::state::teach::TeachTab;
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Ui, icon};
+use i18n::{Lang, T, num};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

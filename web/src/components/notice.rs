@@ -4,9 +4,9 @@ use protocol::query::{Outage, OutageCause};
 use yew::prelude::*;
 
 use crate::actions::{files, page, world};
-use crate::i18n::num;
 use crate::state::session::{Notice, Session, SessionAction};
 use crate::ui::{Ui, icon};
+use i18n::num;
 
 /// Renders all notices, followed by `extra`.
 pub fn notices(ui: &Ui, session: &Session, extra: Html) -> Html {

@@ -7,7 +7,6 @@ use yew::prelude::*;
 
 use crate::actions::{ask, encrypt, lesson, open, page, step, world};
 use crate::components::transport::primary;
-use crate::i18n::{Lang, T, num};
 use crate::keys::{self, Keys, reveal};
 use crate::state::frame::FrameAction;
 use crate::state::link::use_highlight;
@@ -15,6 +14,7 @@ use crate::state::prefs::{Prefs, PrefsAction, Theme};
 use crate::state::session::Session;
 use crate::state::view::{Panel, Subject, View, ViewAction, ViewKind};
 use crate::ui::{Ui, typed};
+use i18n::{Lang, T, num};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

@@ -9,10 +9,10 @@ use yew::prelude::*;
 use super::glossary::{Prose, Words};
 use super::{help, hosts};
 use crate::actions::world;
-use crate::i18n::num;
 use crate::state::Ptr;
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Ui, icon};
+use i18n::num;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

@@ -4,10 +4,10 @@ use protocol::query::storage::PageRef;
 use trace::RowLocation;
 use yew::prelude::*;
 
-use crate::i18n::num;
 use crate::state::storage::StorageAction;
 use crate::state::view::{ViewAction, ViewKind};
 use crate::ui::Ui;
+use i18n::num;
 
 /// Renders `row`. `member` owns the file, unless it is a snapshot file.
 pub fn placement(ui: &Ui, member: Option<&str>, row: &RowLocation) -> Html {

@@ -120,7 +120,7 @@ pub fn text<W: 'static>(props: &Props<W>) -> Html {
                 html! { <Line ui={props.ui.clone()} pieces={pieces.clone()} {hot} number={props.numbers.then_some(n + 1)} alone={lines.len() == 1} /> }
             }) }
             if more > 0 {
-                <div class="lab">{ props.ui.t.f("text.more", &[("n", crate::i18n::num(more as u64))]) }</div>
+                <div class="lab">{ props.ui.t.f("text.more", &[("n", i18n::num(more as u64))]) }</div>
             }
         </div>
     }

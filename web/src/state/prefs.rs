@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::Reducible;
 
 use crate::host;
-use crate::i18n::Lang;
+use i18n::Lang;
 
 /// Which surfaces are used.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -6,11 +6,11 @@ use yew::prelude::*;
 use super::name_form::NameForm;
 use crate::actions::files;
 use crate::file_rules::{HOME, OpenError, Taken, check_name, file_name, join, unused_name};
-use crate::i18n::T;
 use crate::state::files::Prompt;
 use crate::state::session::{Session, SessionAction};
 use crate::state::view::View;
 use crate::ui::Ui;
+use i18n::T;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

@@ -5,11 +5,11 @@ use yew::prelude::*;
 
 use crate::actions::{files, open};
 use crate::file_rules::{HOME, abbreviate, file_name, join, parent};
-use crate::i18n::num;
 use crate::state::Ptr;
 use crate::state::files::Prompt;
 use crate::state::view::View;
 use crate::ui::{Ui, icon};
+use i18n::num;
 
 /// Holds the static Pod manifests and the EncryptionConfiguration.
 const CONTROL_PLANE: &str = "/etc/kubernetes";

@@ -4,8 +4,8 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::file_rules::{NameError, Taken, check_name};
-use crate::i18n::T;
 use crate::ui::typed;
+use i18n::T;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

@@ -6,9 +6,9 @@ use yew::prelude::*;
 
 use super::Render;
 use crate::actions::lesson;
-use crate::i18n::T;
 use crate::state::course::Course;
 use crate::ui::{Ui, icon, typed};
+use i18n::T;
 
 /// Renders the goals, first answers and hints. `recorded` includes the tries that were rewound.
 pub fn summary(t: T, render: Render, lesson: &Lesson, recorded: &[FirstTry]) -> Html {

@@ -8,10 +8,10 @@ use super::text::line;
 use crate::actions::lesson;
 use crate::components::glossary::Glossary;
 use crate::host::messages::LessonProgress;
-use crate::i18n::T;
 use crate::state::Ptr;
 use crate::state::course::{Course, request};
 use crate::ui::Ui;
+use i18n::T;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

@@ -14,12 +14,12 @@ use self::prediction::prediction;
 use super::glossary::Glossary;
 use super::terminals;
 use crate::actions::{lesson, world};
-use crate::i18n::T;
 use crate::keys::reveal;
 use crate::state::Ptr;
 use crate::state::course::Course;
 use crate::state::view::{Panel, ViewAction, ViewKind};
 use crate::ui::{Ui, icon};
+use i18n::T;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

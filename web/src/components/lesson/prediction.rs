@@ -4,8 +4,8 @@ use protocol::lesson::{LessonAction, Predict};
 use yew::prelude::*;
 
 use super::{Render, send};
-use crate::i18n::T;
 use crate::ui::icon;
+use i18n::T;
 
 /// Renders the question. The correct option is revealed only after the step's goals are met (`ran`).
 pub fn prediction(t: T, render: Render, p: &Predict, step: u16, ran: bool) -> Html {

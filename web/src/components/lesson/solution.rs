@@ -4,7 +4,7 @@ use protocol::{Fault, Input};
 use trace::Stage;
 use yew::prelude::*;
 
-use crate::i18n::T;
+use i18n::T;
 
 /// Renders a command as typed, and any other input as the path to its button.
 pub fn input(t: T, input: &Input) -> Html {

@@ -4,10 +4,10 @@ use protocol::query::{Strip, StripSpan};
 use yew::prelude::*;
 
 use crate::actions::step;
-use crate::i18n::{duration, num};
 use crate::state::Ptr;
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
+use i18n::{duration, num};
 
 /// The maximum number of rows. A busy cluster has thousands of spans.
 const ROWS: usize = 100;

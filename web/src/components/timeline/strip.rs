@@ -7,11 +7,11 @@ use protocol::query::{Strip, StripSpan};
 use yew::prelude::*;
 
 use crate::actions::step;
-use crate::i18n::duration;
 use crate::state::Ptr;
 use crate::state::api_server;
 use crate::subscriptions::STRIP;
 use crate::ui::Ui;
+use i18n::duration;
 
 const LEFT: f64 = 124.0;
 const LABELS: f64 = 112.0;

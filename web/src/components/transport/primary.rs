@@ -5,12 +5,12 @@ use protocol::query::Stride;
 use trace::{Phase, Stage};
 
 use crate::actions::{apply, hold, message_step, scenario, step};
-use crate::explain;
-use crate::i18n::T;
 use crate::state::scenario::Step;
 use crate::state::session::Session;
 use crate::state::view::View;
 use crate::ui::Ui;
+use i18n::T;
+use i18n::explain;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Primary {
@@ -171,11 +171,11 @@ pub fn label(t: T, s: &Session, v: &View) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::i18n::Lang;
     use crate::state::Ptr;
     use crate::state::scenario::tests::progress;
     use crate::state::stepper::tests::{GET, path};
     use crate::state::stepper::{Position, StepperAction};
+    use i18n::Lang;
     use protocol::query::Path;
     use protocol::{Mode, RunProgress};
 

@@ -3,13 +3,13 @@
 use trace::Stage;
 
 use crate::actions::hold;
-use crate::explain;
-use crate::i18n::{T, num};
 use crate::news;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewKind};
 use crate::views::overview::{cluster_events, phases};
 use crate::views::raft;
+use i18n::explain;
+use i18n::{T, num};
 
 /// How long a fault or an election is reported, in virtual nanoseconds.
 const RECENT: u64 = 10_000_000_000;
@@ -147,8 +147,8 @@ fn idle(t: T, s: &Session) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::i18n::Lang;
     use crate::state::Ptr;
+    use i18n::Lang;
     use protocol::query::{ApiServer, Cluster, Process};
 
     #[test]

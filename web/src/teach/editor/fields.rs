@@ -4,8 +4,8 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::host::exercise::{Exercise, Tools};
-use crate::i18n::T;
 use crate::ui::{icon, typed};
+use i18n::T;
 
 /// A draft that is being edited.
 #[derive(Clone, PartialEq)]

@@ -13,8 +13,8 @@ use super::problems::found;
 use super::toolbar::file_name;
 use crate::host::exercise::Tools;
 use crate::host::{self, jobs};
-use crate::i18n::{T, num};
 use crate::teach::library;
+use i18n::{T, num};
 
 /// Mail and chat programs may cut a link with more characters than this.
 const LONG_LINK: usize = 8000;

@@ -5,8 +5,8 @@ use protocol::teach::{Job, JobResult, Problem, Warning};
 use yew::prelude::*;
 
 use crate::host::jobs::{self, JobError};
-use crate::i18n::T;
 use crate::ui::icon;
+use i18n::T;
 
 /// How long a draft must stay unchanged before it is validated, in milliseconds.
 const DELAY: u32 = 200;

@@ -6,7 +6,7 @@ use super::fields::focus;
 use super::preview::{Cluster, Preview};
 use crate::host::exercise::Exercise;
 use crate::host::recorder;
-use crate::i18n::T;
+use i18n::T;
 
 /// A list of moves in an exercise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -8,8 +8,8 @@ use yew::prelude::*;
 use super::Resources;
 use super::drafts::{Action, Drafts};
 use crate::host;
-use crate::i18n::T;
 use crate::ui::icon;
+use i18n::T;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {

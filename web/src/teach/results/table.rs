@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::class::Class;
 use super::state::{Action, Entry};
 use super::{Props, detail, plain};
-use crate::i18n::T;
+use i18n::T;
 
 /// Renders whether a goal was met. The step's hints are noted at its last goal.
 pub fn goal_state(t: T, entry: &Entry, step: usize, goal: usize) -> Html {

@@ -191,7 +191,7 @@ pub fn blocks(props: &Props) -> Html {
                     }) }
                 </div>
             </div>
-            if layer.total as usize > len { <p class="lab">{ t.f("text.more", &[("n", crate::i18n::num(layer.total - len as u32))]) }</p> }
+            if layer.total as usize > len { <p class="lab">{ t.f("text.more", &[("n", i18n::num(layer.total - len as u32))]) }</p> }
         </div>
     }
 }

@@ -5,10 +5,10 @@ use yew::prelude::*;
 
 use crate::components::size::Size;
 use crate::components::tree::origin_class;
-use crate::i18n::num;
 use crate::state::Ptr;
 use crate::state::link::{FieldHighlight, LinkAction, use_highlight};
 use crate::ui::Ui;
+use i18n::num;
 
 /// A named byte range.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -19,10 +19,10 @@ use crate::components::hex::{Hex, LayerRef};
 use crate::components::inspector::{absent, fields, layer};
 use crate::components::placement::placement;
 use crate::components::size::Size;
-use crate::i18n::num;
 use crate::state::Ptr;
 use crate::state::view::{Carried, KeysAction, Own, Subject, ViewAction, ViewKind};
 use crate::ui::{Seg, Ui, key_text, typed};
+use i18n::num;
 
 /// Below this height in px, the layers and the hex do not fit together.
 const SHORT: i32 = 440;

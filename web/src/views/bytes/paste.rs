@@ -5,9 +5,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::actions::decoder;
-use crate::i18n::num;
 use crate::state::view::{Own, ViewAction};
 use crate::ui::{Ui, typed};
+use i18n::num;
 
 /// The longest input shown in the text area, in bytes. A browser lays all of it out on every key press.
 const MAX_SHOWN: usize = 64 * 1024;

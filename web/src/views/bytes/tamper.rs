@@ -7,10 +7,10 @@ use protocol::query::{Layer, Role, Stride, TamperEffect, Value};
 use yew::prelude::*;
 
 use crate::actions::{apply, encrypt};
-use crate::i18n::T;
 use crate::state::Ptr;
 use crate::state::view::{ViewAction, ViewKind};
 use crate::ui::{Ui, key_text, typed};
+use i18n::T;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

@@ -7,10 +7,10 @@ use yew::prelude::*;
 
 use super::servers::restart_note;
 use crate::actions::encrypt;
-use crate::i18n::{T, num};
 use crate::state::Ptr;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::{Ui, typed};
+use i18n::{T, num};
 
 const QUOTES: [char; 2] = ['"', '\''];
 

@@ -3,9 +3,9 @@
 use protocol::query::encryption::{Encryption, StoredState, StoredValues};
 use yew::prelude::*;
 
-use crate::i18n::num;
 use crate::state::view::{KeysAction, ViewAction, ViewKind};
 use crate::ui::{Ui, key_text};
+use i18n::num;
 
 /// Returns the locale key of a state's description.
 pub fn state_key(state: StoredState) -> &'static str {

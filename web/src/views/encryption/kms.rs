@@ -6,8 +6,8 @@ use yew::prelude::*;
 use super::rotation::rewrite_command;
 use super::servers::restart_note;
 use crate::actions::{apply, ask, encrypt};
-use crate::i18n::{T, duration, num};
 use crate::ui::Ui;
+use i18n::{T, duration, num};
 
 /// The delays on offer, in seconds. The provider's default timeout is 3.
 const DELAYS: [u64; 3] = [0, 1, 5];

@@ -19,13 +19,13 @@ pub use self::configuration::Configuration;
 use self::value::StoredValue;
 use crate::actions::encrypt;
 use crate::components::size::Size;
-use crate::i18n::T;
 use crate::state::Ptr;
 use crate::state::frame::{FrameAction, Tab};
 use crate::state::selection::Selection;
 use crate::state::session::Compared;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::{Seg, Ui};
+use i18n::T;
 
 /// The tabs and the locale keys of their titles.
 const TABS: [(EncryptionTab, &str); 4] = [
@@ -131,7 +131,7 @@ fn summary(ui: &Ui, e: &Encryption) -> String {
     prefixes.dedup();
     let resources = ("resources", resources.join(", "));
     let shared = prefixes.first().filter(|_| prefixes.len() == 1);
-    match shared.and_then(|prefix| crate::explain::provider(prefix)) {
+    match shared.and_then(|prefix| i18n::explain::provider(prefix)) {
         Some((provider, key)) => {
             t.f("encryption.summary.key", &[resources, ("provider", provider.into()), ("key", key.into())])
         }

@@ -3,7 +3,7 @@
 use protocol::query::encryption::{Encryption, EncryptionRule};
 use yew::prelude::*;
 
-use crate::i18n::T;
+use i18n::T;
 
 /// Lists the active providers, and those of the draft if it differs.
 pub fn tables(t: T, e: &Encryption, draft: Option<&str>) -> Html {

@@ -6,8 +6,8 @@ use protocol::query::encryption::{
 use yew::prelude::*;
 
 use crate::actions::{ask, encrypt};
-use crate::i18n::num;
 use crate::ui::{Ui, icon};
+use i18n::num;
 
 pub fn steps(ui: &Ui, e: &Encryption, paused: bool) -> Html {
     if e.rotation.is_empty() {

@@ -4,9 +4,9 @@ use protocol::query::encryption::{Encryption, ServerKeys};
 use yew::prelude::*;
 
 use super::providers::prefix_text;
-use crate::explain::provider;
-use crate::i18n::num;
 use crate::ui::Ui;
+use i18n::explain::provider;
+use i18n::num;
 
 /// Names the servers that cannot read some of the stored values.
 pub fn alerts(ui: &Ui, e: &Encryption) -> Html {

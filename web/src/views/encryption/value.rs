@@ -10,10 +10,10 @@ use yew::prelude::*;
 use super::counts::state_key;
 use super::excerpt::{Excerpt, Line, Note};
 use super::key_picker::KeyPicker;
-use crate::i18n::{T, num};
 use crate::state::Ptr;
 use crate::state::session::Compared;
 use crate::ui::Ui;
+use i18n::{T, num};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

@@ -6,11 +6,11 @@ use protocol::query::{Key, KeyRow};
 use yew::prelude::*;
 
 use crate::actions::step;
-use crate::i18n::{T, num};
 use crate::state::Ptr;
 use crate::state::key_list::KeyListAction;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::ui::{Twin, Ui, key_text};
+use i18n::{T, num};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -175,7 +175,7 @@ mod tests {
 
     #[test]
     fn consecutive_revisions_form_a_range() {
-        assert_eq!(ranges(T(crate::i18n::Lang::En), &[3, 38, 39, 40, 1257]), "3 38–40 1,257");
+        assert_eq!(ranges(T(i18n::Lang::En), &[3, 38, 39, 40, 1257]), "3 38–40 1,257");
     }
 
     #[test]

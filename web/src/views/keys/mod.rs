@@ -9,13 +9,13 @@ use protocol::query::{Change, Key, KeyRow, Keys, Origin, Value};
 use yew::prelude::*;
 
 use self::axis::AxisView;
-use crate::i18n::num;
 use crate::state::Ptr;
 use crate::state::key_list::KeyListAction;
 use crate::state::link::{FieldHighlight, use_highlight};
 use crate::state::view::{KeysAction, ViewAction};
 use crate::ui::{Ui, key_text};
 use crate::views::overview::changes::changes;
+use i18n::num;
 
 /// Height of a row, px.
 const ROW: i32 = 24;

@@ -6,10 +6,10 @@ use protocol::query::metrics::{Line, Metrics, Series, SeriesKind};
 use yew::prelude::*;
 
 pub use self::definition::Definition;
-use crate::i18n::{T, duration, num};
 use crate::state::Ptr;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::{Twin, Ui};
+use i18n::{T, duration, num};
 
 const WIDTH: f32 = 300.0;
 const HEIGHT: f32 = 64.0;

@@ -4,9 +4,9 @@ use protocol::query::Change;
 use yew::prelude::*;
 
 use crate::components::tree::{origin_class, origin_key};
-use crate::i18n::num;
 use crate::state::link::{FieldHighlight, LinkAction};
 use crate::ui::Ui;
+use i18n::num;
 
 /// A table of the changes; a click on one follows its field.
 pub fn changes(ui: &Ui, hot: &FieldHighlight, changes: &[Change]) -> Html {

@@ -4,7 +4,7 @@ use protocol::query::Path;
 use trace::{ClusterEvent, ClusterEventKind};
 use yew::prelude::*;
 
-use crate::i18n::{T, duration, num};
+use i18n::{T, duration, num};
 
 /// Describes a cluster event.
 pub fn sentence(t: T, h: &ClusterEvent) -> String {
@@ -53,7 +53,7 @@ pub fn cluster_events(t: T, path: &Path) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::i18n::Lang;
+    use i18n::Lang;
 
     #[test]
     fn who_leads_is_said_with_the_term() {

@@ -8,10 +8,10 @@ use super::geometry::{Arrangement, BOX, HEIGHT, WIDTH, arrow_data, path_data};
 use super::phase_button::{State, phase_button, stage_buttons, state};
 use super::start::role_key;
 use super::{Scene, phases};
-use crate::explain::provider;
-use crate::i18n::num;
 use crate::news::newest_leader;
 use crate::state::stepper::Position;
+use i18n::explain::provider;
+use i18n::num;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -275,7 +275,7 @@ fn notes(scene: &Scene, layout: Arrangement) -> Html {
             }
         }
         if let Some(route) = route.filter(|_| !layout.write && passed(scene, Stage::Route) && scene.expanded().is_none()) {
-            <p class="note reason">{ crate::explain::sentence(t, path, route) }</p>
+            <p class="note reason">{ i18n::explain::sentence(t, path, route) }</p>
         }
     </> }
 }

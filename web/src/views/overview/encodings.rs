@@ -4,7 +4,7 @@ use protocol::query::{Encoding, StorageSupport};
 use yew::prelude::*;
 
 use crate::components::inspector::layer_key;
-use crate::i18n::{T, num};
+use i18n::{T, num};
 
 /// Renders the sizes in one line, which expands to a row for each encoding.
 pub fn encodings(t: T, encodings: &[Encoding]) -> Html {

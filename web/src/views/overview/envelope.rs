@@ -3,7 +3,7 @@
 use trace::{EnvelopeKeys, Stage};
 use yew::prelude::*;
 
-use crate::i18n::T;
+use i18n::T;
 
 /// The number of bytes shown of each key.
 const SHOWN: usize = 6;

@@ -9,10 +9,10 @@ use crate::components::hex::{Hex, LayerRef};
 use crate::components::size::Size;
 use crate::components::text::Text;
 use crate::components::tree::{origin_class, origin_key};
-use crate::i18n::{T, num};
 use crate::state::Ptr;
 use crate::state::link::FieldHighlight;
 use crate::ui::Ui;
+use i18n::{T, num};
 
 /// The width of a pane with 16 bytes per row, in px.
 const WIDE_PANE: i32 = 660;

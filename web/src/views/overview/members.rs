@@ -5,7 +5,7 @@ use trace::Stage;
 use yew::prelude::*;
 
 use super::start::role_key;
-use crate::i18n::{T, duration};
+use i18n::{T, duration};
 
 /// When a member had passed one of some stages, ns after the request began.
 fn passed(path: &Path, member: &str, stages: &[Stage]) -> Option<u64> {
@@ -15,7 +15,7 @@ fn passed(path: &Path, member: &str, stages: &[Stage]) -> Option<u64> {
 
 /// The log entry's index, once a member has given it one.
 fn index(path: &Path) -> Option<u64> {
-    path.spans.iter().find_map(crate::explain::entry_index)
+    path.spans.iter().find_map(i18n::explain::entry_index)
 }
 
 /// A row a member; members that have not got it yet say so.

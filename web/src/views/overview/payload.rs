@@ -15,14 +15,14 @@ use crate::actions::{hold, step};
 use crate::components::glossary::Prose;
 use crate::components::placement::placement;
 use crate::components::size::Size;
-use crate::explain;
-use crate::i18n::{T, duration};
 use crate::news::newest_leader;
 use crate::state::Ptr;
 use crate::state::link::{LinkAction, use_highlight};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::{Carried, KeysAction, Subject, ViewAction, ViewKind};
 use crate::ui::Seg;
+use i18n::explain;
+use i18n::{T, duration};
 
 /// The height of the header and the body's padding, and the width of the column of results, in px.
 const HEADER: i32 = 56;

@@ -3,8 +3,8 @@
 use protocol::query::{Cluster, Path, RaftRole, StageSpan};
 use trace::{Attribute as A, Client, MvccResult, Phase, ProviderResult, ReadSource, Stage, find};
 
-use crate::explain::{is_revision_probe, media_name, provider};
-use crate::i18n::{T, num};
+use i18n::explain::{is_revision_probe, media_name, provider};
+use i18n::{T, num};
 
 /// Reports whether the diagram shows the write path. An update is drawn as a read while it gets the current object.
 pub fn is_write(path: &Path, current: Phase) -> bool {

@@ -6,10 +6,10 @@ use yew::prelude::*;
 
 use super::following::title;
 use crate::actions::step;
-use crate::explain::provider;
-use crate::i18n::{T, num};
 use crate::state::stepper::{Position, StepperAction};
 use crate::ui::Ui;
+use i18n::explain::provider;
+use i18n::{T, num};
 
 /// Renders the rules for gets and lists, marking the one that applied. Returns `None` if none of them did.
 pub fn routing_rules(t: T, reason: RouteReason) -> Option<Html> {

@@ -3,8 +3,8 @@
 use protocol::query::{Field, Layer, Part, Role};
 use yew::prelude::*;
 
-use crate::i18n::T;
 use crate::state::link::FieldHighlight;
+use i18n::T;
 
 /// Left and right edge of a stretch, px.
 fn span(layer: &Layer, start: u32, end: u32, longest: u32, width: f64) -> (f64, f64) {
@@ -68,7 +68,7 @@ pub fn ruler(
     let (anchor, at) = if x > width / 2.0 { ("end", x - 4.0) } else { ("start", x + 12.0) };
     html! {
         <svg class="ruler" width={width.to_string()} height="74" role="img" aria-label={t.f("ruler.label", &[
-            ("before", crate::i18n::num(before.total)), ("after", crate::i18n::num(after.total))])}>
+            ("before", i18n::num(before.total)), ("after", i18n::num(after.total))])}>
             <defs>
                 <pattern id="chain" width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
                     <line x1="0" y1="0" x2="0" y2="5" stroke={fill.clone()} stroke-width="1.4" />

@@ -5,10 +5,10 @@ use yew::prelude::*;
 
 use crate::actions::open;
 use crate::components::glossary::Prose;
-use crate::i18n::num;
 use crate::state::Ptr;
 use crate::state::view::{ViewAction, ViewKind};
 use crate::ui::Ui;
+use i18n::num;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

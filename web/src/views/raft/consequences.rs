@@ -5,7 +5,7 @@ use protocol::query::{Cluster, Host, Link, Member};
 
 use super::faults::Action;
 use super::quorum::{Network, Outlook, is_degraded};
-use crate::i18n::T;
+use i18n::T;
 
 /// Returns the second half of a sentence that starts with a condition.
 fn outlook(t: T, network: Network, faults: &[Fault]) -> String {
@@ -105,7 +105,7 @@ mod tests {
 
     use super::super::quorum::tests::cluster;
     use super::*;
-    use crate::i18n::Lang;
+    use i18n::Lang;
 
     /// Previews an action on member `n`. m1 leads, and its link to m3 has this delay and loss.
     fn preview(action: Action, n: usize, (delay, loss): (u64, u16)) -> String {

@@ -5,7 +5,7 @@ use protocol::query::replication::{Replica, Replication, UserWrite};
 use yew::prelude::*;
 
 use super::quorum::{Network, Outlook};
-use crate::i18n::{T, num};
+use i18n::{T, num};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {

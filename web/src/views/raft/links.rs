@@ -9,8 +9,8 @@ use super::quorum::Network;
 use super::{consequences, faults};
 use crate::actions::world;
 use crate::components::glossary::Prose;
-use crate::i18n::{T, duration};
 use crate::ui::Ui;
+use i18n::{T, duration};
 
 /// The selectable delays, in ns.
 const SLOWER: [u64; 5] = [0, 10_000_000, 100_000_000, 500_000_000, 2_000_000_000];

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::quorum::Network;
 use super::term_color;
-use crate::i18n::{T, num};
+use i18n::{T, num};
 
 /// An inclusive range of indexes.
 type Column = (u64, u64);

@@ -7,10 +7,10 @@ use yew::prelude::*;
 use super::faults::{self, Action};
 use super::quorum::Network;
 use super::{consequences, role_key};
-use crate::i18n::num;
 use crate::news::newest_leader;
 use crate::state::Ptr;
 use crate::ui::Ui;
+use i18n::num;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

@@ -2,7 +2,7 @@
 
 use protocol::query::net::{Delivery, Message};
 
-use crate::i18n::{T, duration, num};
+use i18n::{T, duration, num};
 
 /// Describes a message's type, term and entries.
 pub fn describe(t: T, m: &Message) -> String {
@@ -111,7 +111,7 @@ pub fn status(t: T, log: &[Message], now: u64) -> Option<(String, String)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::i18n::Lang;
+    use i18n::Lang;
 
     fn message(kind: &str, from: &str, to: &str, sent: u64) -> Message {
         let (kind, from, to) = (kind.into(), from.into(), to.into());

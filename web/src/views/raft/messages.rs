@@ -6,10 +6,10 @@ use yew::prelude::*;
 
 use super::faults;
 use super::message_text::{describe, sentence};
-use crate::i18n::{T, duration, num};
 use crate::state::session::Session;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::Ui;
+use i18n::{T, duration, num};
 
 /// The number of recent messages that are searched for those in flight.
 pub const SEARCHED: u16 = 512;
@@ -102,8 +102,8 @@ mod tests {
     use protocol::{Mode, RunProgress};
 
     use super::*;
-    use crate::i18n::Lang;
     use crate::state::Ptr;
+    use i18n::Lang;
 
     #[test]
     fn messages_are_pending_until_they_arrive() {

@@ -7,9 +7,9 @@ use super::scenario::healthy_leader;
 use super::{Props, faults};
 use crate::actions::scenario::{begin_step, exit};
 use crate::components::popover::{MenuHandle, use_menu};
-use crate::i18n::T;
 use crate::state::scenario::{Progress, Scenario};
 use crate::ui::{Ui, icon};
+use i18n::T;
 
 #[component(ScenarioMenu)]
 pub fn scenario_menu(props: &Props) -> Html {

@@ -8,10 +8,10 @@ use yew::prelude::*;
 use super::message_text::{describe, fate};
 use super::messages::held_actions;
 use crate::actions::step;
-use crate::i18n::{T, num};
 use crate::state::Ptr;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::Ui;
+use i18n::{T, num};
 
 /// The distance between lifelines, in px.
 const LANE: f64 = 56.0;

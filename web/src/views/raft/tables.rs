@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::faults::{self, Action};
 use super::{Props, consequences, node};
-use crate::i18n::num;
+use i18n::num;
 
 /// The number of log entries listed.
 const ENTRIES: usize = 8;

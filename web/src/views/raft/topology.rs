@@ -7,7 +7,7 @@ use super::geometry::{self, Point, Rect, Space, between, text_width};
 use super::quorum::{Network, Outlook, is_voter};
 use super::traffic::traffic;
 use super::{Props, consequences, faults, node};
-use crate::i18n::T;
+use i18n::T;
 
 pub fn at((x, y): Point) -> String {
     format!("left:{x:.0}px;top:{y:.0}px;")

@@ -6,10 +6,10 @@ use yew::prelude::*;
 
 use super::select;
 use super::sizes::segment;
-use crate::i18n::{num, size};
 use crate::state::storage::{Listing, StorageAction};
 use crate::state::view::{KeysAction, ViewAction, ViewKind};
 use crate::ui::{Ui, key_text};
+use i18n::{num, size};
 
 const LISTINGS: [(Listing, &str); 6] = [
     (Listing::Resources, "storage.by.resource"),

@@ -6,11 +6,11 @@ use yew::prelude::*;
 use super::listing::open_key;
 use super::page_map::use_name;
 use super::select;
-use crate::i18n::{T, num, size};
 use crate::state::Ptr;
 use crate::state::storage::StorageAction;
 use crate::state::view::ViewKind;
 use crate::ui::{Ui, key_text};
+use i18n::{T, num, size};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

@@ -10,10 +10,10 @@ use yew::prelude::*;
 
 use super::select;
 use crate::components::size::use_size;
-use crate::i18n::num;
 use crate::state::Ptr;
 use crate::state::storage::StorageAction;
 use crate::ui::Ui;
+use i18n::num;
 
 /// Each use of a page: its CSS class, which is also the end of its locale key, and the letter on its cells.
 const USES: [(PageUse, &str, &str); 9] = [

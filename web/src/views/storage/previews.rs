@@ -6,8 +6,8 @@ use yew::prelude::*;
 use super::etcdctl;
 use super::page_map::Grid;
 use crate::actions::ask;
-use crate::i18n::{T, num, size};
 use crate::ui::Ui;
+use i18n::{T, num, size};
 
 /// The size of a miniature page map, in px.
 const MINIATURE: (usize, usize) = (160, 56);

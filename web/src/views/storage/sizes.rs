@@ -5,9 +5,9 @@ use yew::prelude::*;
 
 use super::{etcdctl, select};
 use crate::actions::ask;
-use crate::i18n::{T, num, percent, size};
 use crate::state::storage::{Listing, StorageAction};
 use crate::ui::Ui;
+use i18n::{T, num, percent, size};
 
 /// Renders one segment of a meter.
 pub fn segment(class: &'static str, part: u64, whole: u64) -> Html {

@@ -13,10 +13,10 @@ pub use self::reads::ReadDetail;
 use self::ring::TRACKS;
 use crate::actions::{self, ask};
 use crate::components::glossary::Prose;
-use crate::i18n::{duration, num};
 use crate::state::Ptr;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::{Twin, Ui};
+use i18n::{duration, num};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

@@ -5,10 +5,10 @@ use trace::{Client, ReadSource};
 use yew::prelude::*;
 
 use crate::actions::ask;
-use crate::i18n::{T, num};
 use crate::state::Ptr;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::Ui;
+use i18n::{T, num};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

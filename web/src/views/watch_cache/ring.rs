@@ -5,7 +5,7 @@ use protocol::query::cache::{Cache, CacheEvent, CacheWatcher, Change};
 use trace::Client;
 use yew::prelude::*;
 
-use crate::i18n::T;
+use i18n::T;
 
 /// Width and height of the diagram in px.
 pub const SIZE: f64 = 420.0;

@@ -2,8 +2,8 @@
 
 mod apiservers;
 mod common;
-mod guests;
 mod database;
+mod guests;
 mod hosts;
 mod kms;
 mod leader_crash;

@@ -109,7 +109,10 @@ pub fn page_strings(files: &[File], report: &mut Report) {
     }
     let used: Vec<(&str, usize, &str)> = files
         .iter()
-        .filter(|f| f.name.starts_with("web/src/") && f.name.ends_with(".rs"))
+        .filter(|f| {
+            ["web/src/", "crates/app/i18n/"].iter().any(|dir| f.name.starts_with(dir))
+                && f.name.ends_with(".rs")
+        })
         .flat_map(|f| f.text.lines().enumerate().map(move |(n, line)| (f.name.as_str(), n + 1, line)))
         .flat_map(|(name, n, line)| keys(line).into_iter().map(move |key| (name, n, key)))
         .collect();

@@ -20,8 +20,8 @@ const RESTRICTED: [(&str, &[&str]); 6] = [
     ("kubernetes/apiserver", &[]),
 ];
 
-/// The page and the crates of plain types that it shares with the engine. They depend only on each other.
-const PAGE: [&str; 3] = ["web", "app/protocol", "base/trace"];
+/// The page, its text, and the crates of plain types that it shares with the engine. They depend only on each other.
+const PAGE: [&str; 4] = ["web", "app/i18n", "app/protocol", "base/trace"];
 
 /// Third-party crates that need a browser. Only `web` may use them.
 const BROWSER: [&str; 7] =

@@ -3,6 +3,8 @@
 //! `{name}` is replaced by a value; `{n|key|keys}` chooses by whether the value `n` is "1". Texts that the upstream
 //! programs print never come through here: they are shown as they are.
 
+pub mod explain;
+
 use std::sync::LazyLock;
 
 mod tables {

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 fn main() {
-    let dir =
-        Path::new(&std::env::var("CARGO_MANIFEST_DIR").expect("cargo sets it")).join("../static/locales");
+    let dir = Path::new(&std::env::var("CARGO_MANIFEST_DIR").expect("cargo sets it"))
+        .join("../../../static/locales");
     println!("cargo::rerun-if-changed={}", dir.display());
     let read = |lang: &str| -> BTreeMap<String, String> {
         let path = dir.join(format!("{lang}.json"));

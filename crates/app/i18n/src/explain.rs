@@ -8,7 +8,7 @@ use trace::{
     RouteReason, Stage, StorageOp, StorageResult, StrategyStep, TxnKind, find,
 };
 
-use crate::i18n::{T, duration, num};
+use crate::{T, duration, num};
 
 /// Returns the name of a step's phase. The backend commit is part of Store, but follows Notify, so it has its own.
 pub fn phase_name(t: T, stage: Stage, phase: Phase) -> String {
@@ -352,7 +352,7 @@ pub fn details(span: &StageSpan) -> Vec<(&'static str, String)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::i18n::Lang;
+    use crate::Lang;
     use AdmissionResult::{Mutated, Passed};
 
     fn span(stage: Stage, attributes: &[A]) -> StageSpan {
