@@ -34,11 +34,12 @@ assert.equal(checksum, "valid");
 row("1 GB snapshot: rows", rows);
 
 const { page } = await open({ view: "storage" });
+const { processInfo } = await (await (await launch()).newBrowserCDPSession()).send("SystemInfo.getProcessInfo");
+const tabPeak = () => Math.max(...processInfo.filter(({ type }) => type === "renderer").map(({ id }) => peak(id)));
+row("1 GB snapshot: peak memory of the tab before opening it, MB", tabPeak());
 const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.click('[data-do="open-snapshot"]')]);
 const shows = (selector) => page.locator(selector, { hasText: keys.toLocaleString("en-US") }).waitFor({ timeout: 300_000 });
 row("1 GB snapshot: summary in Chromium, s", await seconds(() => chooser.setFiles(file).then(() => shows('[data-cell="keys"]'))), 30);
 row("1 GB snapshot: Keys view in Chromium, s", await seconds(() => showView(page, "keys").then(() => shows(".ks .ph"))));
-const { processInfo } = await (await (await launch()).newBrowserCDPSession()).send("SystemInfo.getProcessInfo");
-const renderers = processInfo.filter(({ type }) => type === "renderer");
-row("1 GB snapshot: peak memory of the whole tab, MB", Math.max(...renderers.map(({ id }) => peak(id))), 500);
+row("1 GB snapshot: peak memory of the whole tab, MB", tabPeak(), 500);
 await close();

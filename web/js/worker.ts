@@ -19,7 +19,7 @@ onmessage = ({ data: request }: MessageEvent<Request | JobRequest | SnapshotRequ
       return postMessage(runJob(request));
     case "snapshot-open":
     case "snapshot-request":
-      return snapshot.handle(request);
+      return void snapshot.handle(request);
     case "start":
       return startup.start(request);
     case "retry-download":

@@ -3,33 +3,54 @@
 import { type SnapshotMessage, type SnapshotRequest, errorMessage } from "../messages";
 import { Engine, OP } from "./engine";
 
-// Only workers have it.
-declare const FileReaderSync: new () => { readAsArrayBuffer(blob: Blob): ArrayBuffer };
-
 export class SnapshotReader {
   private opened: { engine: Engine; file: File } | undefined;
+  private buffer = new ArrayBuffer(0);
 
   constructor(private readonly post: (message: SnapshotMessage) => void) {}
 
-  handle(request: SnapshotRequest) {
+  // The page sends a request only after the reply to the previous one.
+  async handle(request: SnapshotRequest) {
     try {
-      if (request.type === "snapshot-request") return this.run(OP.snapshotRequest, request.bytes);
+      if (request.type === "snapshot-request") return await this.run(OP.snapshotRequest, request.bytes);
       this.opened = { engine: new Engine(request.module), file: request.file };
-      this.run(OP.snapshotOpen, new Uint8Array(BigUint64Array.of(BigInt(request.file.size)).buffer));
+      await this.run(OP.snapshotOpen, new Uint8Array(BigUint64Array.of(BigInt(request.file.size)).buffer));
     } catch (error) {
       this.post({ type: "failed", error: errorMessage(error) });
     }
   }
 
   // Calls the engine, and reads what it wants until it has a reply.
-  private run(op: number, body: Uint8Array) {
+  private async run(op: number, body: Uint8Array) {
     const { engine, file } = this.opened!;
     let step = engine.query(op, body);
     for (let reported = 0; step[0] === 0; ) {
       if (op === OP.snapshotOpen && step[1] !== reported) this.post({ type: "progress", percent: (reported = step[1]) });
       const [start, end] = [2, 10].map((at) => Number(new DataView(step.buffer).getBigUint64(at, true)));
-      step = engine.query(OP.snapshotData, new Uint8Array(new FileReaderSync().readAsArrayBuffer(file.slice(start, end))));
+      step = engine.query(OP.snapshotData, await this.read(file.slice(start, end)));
     }
     this.post({ type: "reply", bytes: step.slice(1) });
+  }
+
+  // Reads a slice into the same buffer each time. With a new one for each, hundreds of megabytes would await garbage collection.
+  private async read(slice: Blob): Promise<Uint8Array> {
+    let reader: ReadableStreamBYOBReader;
+    try {
+      reader = slice.stream().getReader({ mode: "byob" });
+    } catch {
+      // Not every browser has byte streams for files.
+      return new Uint8Array(await slice.arrayBuffer());
+    }
+    if (this.buffer.byteLength < slice.size) this.buffer = new ArrayBuffer(slice.size);
+    let filled = 0;
+    while (filled < slice.size) {
+      const { value, done } = await reader.read(new Uint8Array(this.buffer, filled, slice.size - filled));
+      // Each read transfers the buffer.
+      this.buffer = value!.buffer;
+      filled += value!.length;
+      if (done) break;
+    }
+    await reader.cancel();
+    return new Uint8Array(this.buffer, 0, filled);
   }
 }
