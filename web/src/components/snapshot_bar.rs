@@ -97,7 +97,7 @@ fn export_button(props: &Props) -> Html {
 fn configuration(Props { ui, view, .. }: &Props) -> Html {
     let (t, typist, chooser) = (ui.t, ui.clone(), ui.clone());
     html! {
-        <div class="configuration">
+        <div class="snapshot-config">
             <label><span class="lab">{ t.s("snapshot.config") }</span>
                 <textarea class="mono area" data-do="snapshot-config" lang="en" rows="4" spellcheck="false" autocomplete="off" placeholder={"kind: EncryptionConfiguration"}
                     value={view.snapshot.config.to_string()} oninput={move |e| dispatch(&typist, SnapshotAction::Config(typed(&e).into()))} /></label>
