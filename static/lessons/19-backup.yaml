@@ -251,7 +251,7 @@ solution:
   - kubectl get --raw '/apis/apps/v1/deployments?resourceVersion=0' | jq '[.items[].metadata.name]'
 also:
 # a bumped revision needs no restart
-- - etcdctl --endpoints=https://etcd1:2379 snapshot save /root/backup.db
+- - etcdctl --endpoints=https://etcd1:2379 snapshot save $HOME/backup.db
   - kubectl create configmap later && kubectl delete deployment web
   - answer: 2
   - etcdutl snapshot restore backup.db --data-dir /var/lib/etcd-restored --bump-revision 1000000 --mark-compacted

@@ -272,7 +272,7 @@ impl Scope for GoalScope<'_> {
                 Value::map([
                     ("id", Value::Int(at.page as i64)),
                     ("overflow", Value::Int(at.overflow.into())),
-                    ("offset", Value::Int(at.value.start as i64)),
+                    ("offset", Value::Int(at.value.start.into())),
                 ])
             })),
             ("file", [Value::Text(path)]) => Ok(session.probe().file(path).map_or(Value::Null, |data| {

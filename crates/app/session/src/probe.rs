@@ -8,15 +8,14 @@ use crate::store;
 use apimachinery::json::Json;
 use bytes::Bytes;
 use cluster::{ApiServerSupervisor, World, home_path};
-use etcd_server::MemberInfo;
-use mvcc::bolt::Location;
+use etcd_server::{MemberInfo, backend};
 use mvcc::{Backend, Bucket, BucketKey, Store};
 use prost::Message;
 use raft::StateRole;
 use sim::TraceRecord;
 use std::collections::BTreeSet;
 use std::rc::Rc;
-use trace::{Attribute, Client, ReadSource, Stage, find};
+use trace::{Attribute, Client, ReadSource, RowLocation, Stage, find};
 use wire::etcdserverpb::{AlarmMember, AlarmType};
 use wire::mvccpb::KeyValue;
 
@@ -177,10 +176,12 @@ impl Probe<'_> {
     }
 
     /// Finds the current value of a key in the first member's database file. It is there only after a backend commit.
-    pub fn locate(&self, key: &str) -> Option<Location> {
+    pub fn locate(&self, key: &str) -> Option<RowLocation> {
         let etcd = self.world.etcd();
         let rev = etcd.with_store(0, |s| Some(s.key_index(key.as_bytes())?.modified()))??;
-        etcd.with_backend(0, |backend| backend.locate(BucketKey { rev, tombstone: false }))?
+        etcd.with_backend(0, |b| {
+            backend::locate(b.database(), BucketKey { rev, tombstone: false }, key.as_bytes())
+        })?
     }
 
     /// Reads a file of the terminals.
