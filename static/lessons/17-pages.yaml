@@ -54,13 +54,13 @@ steps:
     cel: page("/registry/configmaps/default/small") != null
   after:
     en: >-
-      The value is a *row* in page {page("/registry/configmaps/default/small").id}.
+      The value was written as a *row* of page {page("/registry/configmaps/default/small").id}.
       It can move, because a commit never changes a page in place.
       It writes a copy, and then switches a meta page (M) to the new tree.
     ko: >-
-      값은 {page("/registry/configmaps/default/small").id}번 페이지의 *행*(row)입니다.
+      값은 {page("/registry/configmaps/default/small").id}번 페이지에 *행*(row)으로 기록되었습니다.
       커밋은 페이지를 제자리에서 고치지 않으므로 행의 위치는 바뀔 수 있습니다. 사본을 쓴 뒤 메타 페이지(M)가 새 트리를 가리키게 합니다.
-    ja: 値は、ページ{page("/registry/configmaps/default/small").id}の*行*(row)です。コミットはページをその場で書き換えないため、行は移動することがあります。コピーを書き込んでから、メタページ(M)を新しいツリーに切り替えます。
+    ja: 値は、ページ{page("/registry/configmaps/default/small").id}に*行*(row)として書き込まれました。コミットはページをその場で書き換えないため、行は移動することがあります。コピーを書き込んでから、メタページ(M)を新しいツリーに切り替えます。
   hints:
   - en: Any content will do.
     ko: 내용은 무엇이든 좋습니다.

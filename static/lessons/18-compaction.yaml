@@ -104,7 +104,7 @@ steps:
       en: Drop the old revisions of `big`
       ko: "`big` 컨피그맵의 이전 리비전 삭제"
       ja: "`big`の古いリビジョンを削除する"
-    cel: compacted >= was.last_update
+    cel: compacted >= was.last_update && members[0].db_size_in_use < 500000
     unmet:
       en: Compact to revision {was.last_update} or later.
       ko: 리비전 {was.last_update} 이상까지 컴팩션하세요.

@@ -86,17 +86,19 @@ steps:
     ko: 데이터를 잃은 멤버는 새 멤버로 다시 합류해야 합니다. `etcdctl member --help` 명령을 참고하세요.
     ja: データを失ったメンバーは、新しいメンバーとして参加し直す必要があります。`etcdctl member --help`を参照してください。
   - en: >-
-      Remove its ID, and add its peer URL again.
+      Stop it, remove its ID, and add its peer URL again.
       It must then start with an empty directory and `--initial-cluster-state=existing`.
-    ko: 기존 ID를 제거하고 피어 URL을 다시 추가하세요. 그다음 빈 디렉터리와 `--initial-cluster-state=existing` 플래그로 시작해야 합니다.
-    ja: 古いIDを削除し、ピアURLを追加し直してください。その後、空のディレクトリと`--initial-cluster-state=existing`で起動します。
+    ko: 멤버를 중지하고 기존 ID를 제거한 뒤 피어 URL을 다시 추가하세요. 그다음 빈 디렉터리와 `--initial-cluster-state=existing` 플래그로 시작해야 합니다.
+    ja: メンバーを停止し、古いIDを削除して、ピアURLを追加し直してください。その後、空のディレクトリと`--initial-cluster-state=existing`で起動します。
   - en: >-
       Find the ID with `etcdctl member list`.
-      Run `etcdctl member remove ID`, `etcdctl member add m3 --peer-urls=https://etcd3:2380` and `sed -i s/state=new/state=existing/ /etc/kubernetes/manifests/etcd-3.yaml`.
+      Run `mv /etc/kubernetes/manifests/etcd-3.yaml ~`, `etcdctl member remove ID` and `etcdctl member add m3 --peer-urls=https://etcd3:2380`.
+      Then run `rm -rf /var/lib/etcd-3` and `sed s/state=new/state=existing/ ~/etcd-3.yaml > /etc/kubernetes/manifests/etcd-3.yaml`.
     ko: >-
       `etcdctl member list` 명령으로 ID를 찾으세요.
-      `etcdctl member remove ID`, `etcdctl member add m3 --peer-urls=https://etcd3:2380`, `sed -i s/state=new/state=existing/ /etc/kubernetes/manifests/etcd-3.yaml` 명령을 실행하세요.
-    ja: "`etcdctl member list`でIDを調べます。`etcdctl member remove ID`、`etcdctl member add m3 --peer-urls=https://etcd3:2380`、`sed -i s/state=new/state=existing/ /etc/kubernetes/manifests/etcd-3.yaml`を実行してください。"
+      `mv /etc/kubernetes/manifests/etcd-3.yaml ~`, `etcdctl member remove ID`, `etcdctl member add m3 --peer-urls=https://etcd3:2380` 명령을 실행하세요.
+      그다음 `rm -rf /var/lib/etcd-3`, `sed s/state=new/state=existing/ ~/etcd-3.yaml > /etc/kubernetes/manifests/etcd-3.yaml` 명령을 실행하세요.
+    ja: "`etcdctl member list`でIDを調べます。`mv /etc/kubernetes/manifests/etcd-3.yaml ~`、`etcdctl member remove ID`、`etcdctl member add m3 --peer-urls=https://etcd3:2380`、`rm -rf /var/lib/etcd-3`、`sed s/state=new/state=existing/ ~/etcd-3.yaml > /etc/kubernetes/manifests/etcd-3.yaml`の順に実行してください。"
 # 3: the debrief
 - text:
     en: The cluster tolerates a failure again. For the runbook, decide the order of the two membership changes.
@@ -132,9 +134,11 @@ steps:
 solution:
 - - etcdctl endpoint health --cluster
   - tail -3 /var/log/etcd-3.log
-- - etcdctl member remove $(etcdctl member list | grep m3 | cut -d, -f1)
+- - mv /etc/kubernetes/manifests/etcd-3.yaml ~
+  - etcdctl member remove $(etcdctl member list | grep m3 | cut -d, -f1)
   - etcdctl member add m3 --peer-urls=https://etcd3:2380
-  - sed -i s/state=new/state=existing/ /etc/kubernetes/manifests/etcd-3.yaml
+  - rm -rf /var/lib/etcd-3
+  - sed s/state=new/state=existing/ ~/etcd-3.yaml > /etc/kubernetes/manifests/etcd-3.yaml
 - - answer: 2
   - continue
 also:
