@@ -47,12 +47,15 @@ pub fn page_detail(Props { ui, page, selected }: &Props) -> Html {
         |name: &'static str, value: Html| html! { <div><dt>{ t.s(name) }</dt><dd>{ value }</dd></div> };
     let capacity = u64::from(page.page_size) * (1 + u64::from(page.overflow));
     let is_selected = |row: &Row| matches!(selected, Some(PageRef::Row { key, revision }) if *key == row.key && revision.map_or(row.state == RowState::Current, |r| r == row.revision));
-    let (first, rest): (Vec<_>, Vec<_>) = page.rows.iter().partition(|row| is_selected(row));
+    // One row comes before the page's other facts, so that a key is visible without scrolling.
+    let mut rows: Vec<_> = page.rows.iter().collect();
+    rows.sort_by_key(|row| !is_selected(row));
+    let (first, rest) = rows.split_at(rows.len().min(1));
     let other_keys: Vec<_> = page.other_keys.iter().map(|key| key_text(key)).collect();
     html! {
         <div class="page-detail scroll" tabindex="0" role="group" aria-label={t.s("detail.page")} data-page={page.id.to_string()}>
             <h3>{ title(t, page) }</h3>
-            { for first.into_iter().map(|r| html! { <ul class="page-rows">{ row(ui, r, true) }</ul> }) }
+            <ul class="page-rows">{ for first.iter().map(|r| row(ui, r, is_selected(r))) }</ul>
             <dl class="facts">
                 { fact("storage.page.offset", html! { <code>{ format!("{:#x}", page.id * u64::from(page.page_size)) }</code> }) }
                 if page.overflow > 0 { { fact("storage.page.overflow", t.f("storage.page.pages", &[("n", num(page.overflow))]).into()) } }
@@ -68,7 +71,7 @@ pub fn page_detail(Props { ui, page, selected }: &Props) -> Html {
                 if !other_keys.is_empty() { { fact("storage.keys", html! { <code lang="en">{ other_keys.join(" ") }</code> }) } }
             </dl>
             <p class="explanation">{ t.f(&format!("storage.about.{}", use_name(page.usage)), &[]) }</p>
-            <ul class="page-rows">{ for rest.into_iter().map(|r| row(ui, r, false)) }</ul>
+            <ul class="page-rows">{ for rest.iter().map(|r| row(ui, r, false)) }</ul>
         </div>
     }
 }

@@ -136,11 +136,8 @@ pub fn page_map_panel(Props { ui, database, zoomed_map, page }: &Props) -> Html 
     let (t, node) = (ui.t, use_node_ref());
     let size = use_size(&node).unwrap_or_default();
     let (map, pages) = (zoomed_map.as_deref().unwrap_or(&database.file.map), database.file.map.pages);
-    let grid = Grid::fit(
-        map.cells.len(),
-        (size.width as usize, size.height as usize),
-        (size.font as usize * 2).saturating_sub(8),
-    );
+    let grid =
+        Grid::fit(map.cells.len(), (size.width as usize, size.height as usize), size.font as usize * 2);
     let (first, step, count) = (map.first, map.pages_per_cell.max(1), map.cells.len());
     let onclick = {
         let (ui, node) = (ui.clone(), node.clone());
