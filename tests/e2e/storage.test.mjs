@@ -39,3 +39,27 @@ test("storage: the keyboard selects pages, and the buttons compact, defragment a
   assert.deepEqual(errors, []);
   await context.close();
 });
+
+test("storage: the buttons recover from NOSPACE", async () => {
+  const { page, context, errors } = await open({ width: 1366, height: 650, view: "storage" });
+  const quota = "sed -i 's#^    - etcd$#&\\n    - --quota-backend-bytes=2000000#' /etc/kubernetes/manifests/etcd*.yaml";
+  await enter(page, 1, `${quota}; until etcdctl endpoint health --cluster; do sleep 1; done 2>/dev/null | wc -l; echo ready-$?`);
+  await terminal(page, 1, /ready-0\s+.*\$/, 60_000);
+  await enter(page, 1, 'while etcdctl put /junk "$(seq 20000)" 2>/dev/null; do :; done | tail -1; sleep 1; echo full-$?');
+  await terminal(page, 1, /full-0\s+.*\$/, 60_000);
+  await soon(async () => assert.match(await page.innerText('[data-cell="alarm"]'), /NOSPACE on m\d/));
+  assert.ok((await page.locator(".limits .space-meter i").boundingBox()).height < 30, "the quota's bar stays in its meter");
+
+  await page.click('[data-do="compact"]');
+  await terminal(page, 1, /compacted revision \d+\s+.*\$/);
+  for (const n of [1, 2, 3]) {
+    await page.click(`.storage .seg button:text-is("m${n}")`);
+    await page.click(`[data-do="defragment"][title$="etcd${n}:2379"]`);
+    await terminal(page, 1, new RegExp(`Finished defragmenting etcd member\\[https://etcd${n}[^$]*\\$`));
+    if (n === 1) await soon(async () => assert.match(await page.innerText('[data-cell="larger"]'), /m2 .*m3 /));
+  }
+  await page.click('[data-do="disarm"]');
+  await page.waitForSelector('[data-cell="alarm"]', { state: "detached" });
+  assert.deepEqual(errors, []);
+  await context.close();
+});

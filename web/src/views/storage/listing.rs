@@ -50,6 +50,12 @@ pub fn panel(ui: &Ui, database: &Database, listing: Listing) -> Html {
         }
         Listing::Undecodable => (&[], database.undecodable.count),
     };
+    // The largest keys are ranked by their current value, so their old revisions are left out.
+    let counted = |item: &Usage| Usage {
+        old_bytes: if listing == Listing::LargestKeys { 0 } else { item.old_bytes },
+        ..item.clone()
+    };
+    let items: Vec<Usage> = items.iter().map(counted).collect();
     let undecodable = if listing == Listing::Undecodable { &database.undecodable.items[..] } else { &[] };
     let (largest, shown) =
         (items.iter().map(Usage::bytes).max().unwrap_or(0), items.len() + undecodable.len());
@@ -59,7 +65,7 @@ pub fn panel(ui: &Ui, database: &Database, listing: Listing) -> Html {
                 <select data-do="listing" aria-label={t.s("storage.by")} {onchange}>
                     { for LISTINGS.map(|(option, title)| html! { <option key={format!("{title}{}", option == listing)} selected={option == listing}>{ t.s(title) }</option> }) }
                 </select>
-                if !items.is_empty() { <span class="lab">{ t.s("storage.by.note") }</span> }
+                if !items.is_empty() && listing != Listing::LargestKeys { <span class="lab">{ t.s("storage.by.note") }</span> }
             </div>
             <ol class="scroll" tabindex="0" aria-label={t.s("storage.by")}>
                 { for items.iter().map(|item| usage(ui, item, largest, listing)) }

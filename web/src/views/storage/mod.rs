@@ -71,7 +71,7 @@ pub fn storage_view(props: &Props) -> Html {
             if let Some(database) = &props.database {
                 <div class="storage-body scroll" tabindex="0" role="group" aria-label={t.s("storage.title")}>
                     { sizes::file(ui, database) }
-                    { sizes::limits(ui, database, props.paused) }
+                    { sizes::limits(ui, database, &props.cluster.members, props.paused) }
                     if shows(StorageTab::Pages) {
                         <PageMapPanel ui={ui.clone()} database={database.clone()} page={props.page.clone()}
                             zoomed_map={props.zoomed_map.clone().filter(|_| selection.zoomed)} />

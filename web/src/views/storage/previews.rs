@@ -36,10 +36,10 @@ pub fn panels(ui: &Ui, database: &Database, paused: bool) -> Html {
             <section data-cell="after-compaction">
                 <div class="section-head">
                     <h4>{ t.f("storage.compact.title", &revision) }</h4>
-                    { button("compact", t.s("storage.compact"), &format!("compaction {}", database.revision), compactable) }
+                    { button("compact", t.s("storage.compact"), &format!("compaction {} --physical", database.revision), compactable) }
                 </div>
                 { outcome(t, file, &database.after_compaction) }
-                <p class="ink2">{ t.s("storage.compact.effect") }</p>
+                <p class="ink2">{ t.s(if database.after_compaction.size > file.size { "storage.compact.grows" } else { "storage.compact.effect" }) }</p>
             </section>
             <section data-cell="after-both">
                 <div class="section-head"><h4>{ defragment }</h4>{ button("defragment", t.s("storage.defragment"), "defrag", true) }</div>

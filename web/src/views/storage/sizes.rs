@@ -1,6 +1,7 @@
 //! The size of the file against what is in use, and against the quota.
 
-use protocol::query::storage::{AlarmKind, Database, Owner};
+use protocol::query::Member;
+use protocol::query::storage::{AlarmKind, Database};
 use yew::prelude::*;
 
 use super::{etcdctl, select};
@@ -40,7 +41,7 @@ pub fn file(ui: &Ui, database: &Database) -> Html {
 }
 
 /// Renders a member's quota and alarms, or what a snapshot file contains.
-pub fn limits(ui: &Ui, database: &Database, paused: bool) -> Html {
+pub fn limits(ui: &Ui, database: &Database, members: &[Member], paused: bool) -> Html {
     let (t, file_size) = (ui.t, database.file.size);
     let Some(owner) = &database.owner else {
         return html! {
@@ -49,11 +50,14 @@ pub fn limits(ui: &Ui, database: &Database, paused: bool) -> Html {
                     <span>{ t.s("storage.revision") }</span><b data-cell="revision">{ num(database.revision.unsigned_abs()) }</b>
                     <span>{ t.s("storage.keys") }</span><b data-cell="keys">{ num(database.keys) }</b>
                 </p>
-                { alarms(t, database, None, paused) }
+                { alarms(t, database, &[], paused) }
                 { findings(ui, database) }
             </section>
         };
     };
+    // Defragmentation is per member, and any full member raises the alarm.
+    let larger = members.iter().filter(|m| m.name != owner.name && m.db_size > 2 * file_size);
+    let larger: Vec<_> = larger.map(|m| format!("{} {}", m.name, size(m.db_size))).collect();
     html! {
         <section class="limits">
             if let Some(quota) = owner.quota {
@@ -61,26 +65,34 @@ pub fn limits(ui: &Ui, database: &Database, paused: bool) -> Html {
                     <span>{ t.s("storage.quota") }</span><b>{ size(quota) }</b>
                     <span class="dimtext share">{ t.f("storage.quota.share", &[("percent", percent(file_size, quota))]) }</span>
                 </p>
-                <div class="space-meter" aria-hidden="true">{ segment(if file_size >= quota { "over" } else { "taken" }, file_size, quota) }</div>
-                if database.alarms.is_empty() { <p class="lab">{ t.s("storage.quota.effect") }</p> }
+                <div class="space-meter" aria-hidden="true">{ segment(if file_size >= quota { "exceeded" } else { "taken" }, file_size, quota) }</div>
+                if database.alarms.is_empty() && larger.is_empty() { <p class="lab">{ t.s("storage.quota.effect") }</p> }
             } else {
                 <p class="figures"><span>{ t.s("storage.quota.none") }</span></p>
             }
-            { alarms(t, database, Some(owner), paused) }
+            { alarms(t, database, members, paused) }
+            if !larger.is_empty() { <p class="lab larger" data-cell="larger">{ t.f("storage.larger", &[("members", larger.join(", "))]) }</p> }
         </section>
     }
 }
 
-fn alarms(t: T, database: &Database, owner: Option<&Owner>, paused: bool) -> Html {
+fn alarms(t: T, database: &Database, members: &[Member], paused: bool) -> Html {
     let kinds =
         [(AlarmKind::NoSpace, "storage.alarm.nospace"), (AlarmKind::Corrupt, "storage.alarm.corrupt")];
     let active =
         kinds.into_iter().filter(|(kind, _)| database.alarms.iter().any(|alarm| alarm.kind == *kind));
-    let disarm = owner.map(|owner| etcdctl(owner, "alarm disarm"));
+    // A snapshot's members are known only by their IDs.
+    let name =
+        |id: u64| members.iter().find(|m| m.id == id).map_or_else(|| format!("{id:x}"), |m| m.name.clone());
+    let raised_by = |kind| {
+        let alarms = database.alarms.iter().filter(|alarm| alarm.kind == kind);
+        alarms.map(|alarm| name(alarm.member)).collect::<Vec<_>>().join(", ")
+    };
+    let disarm = database.owner.as_ref().map(|owner| etcdctl(owner, "alarm disarm"));
     html! {
         <div role="status">if !database.alarms.is_empty() {
             <p class="alarm" data-cell="alarm">
-                <span>{ for active.map(|(_, text)| html! { <b>{ t.s(text) }</b> }) }</span>
+                <span>{ for active.map(|(kind, text)| html! { <b>{ t.f(text, &[("members", raised_by(kind))]) }</b> }) }</span>
                 if let Some(command) = disarm {
                     <button class="l" data-do="disarm" title={command.clone()} onclick={move |_| ask::run(&command, paused)}>{ t.s("storage.disarm") }</button>
                 }
