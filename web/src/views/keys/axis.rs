@@ -60,7 +60,8 @@ pub fn axis_view(props: &Props) -> Html {
     let a = &props.axis;
     let last = a.last.max(props.latest);
     let span = (last - a.first).max(1);
-    let x = move |rev: i64| format!("{:.2}%", (rev - 1).max(0) as f64 / span as f64 * 100.0);
+    let first = a.first.max(1);
+    let x = move |rev: i64| format!("{:.2}%", (rev - first).max(0) as f64 / span as f64 * 100.0);
     let at = props.at.unwrap_or(a.last);
     let past = props.at.is_some() || props.now.is_some();
     // Dragging the slider reads at that revision. Releasing it rewinds the cluster.
@@ -94,15 +95,15 @@ pub fn axis_view(props: &Props) -> Html {
             <div class="row"><span class="sp" /><Twin ui={props.ui.clone()} table={false} /></div>
             <div class="ar"><span class="lab"><label for="revision">{ t.f(if past { "axis.at" } else { "axis.now" }, &[("n", num(at.unsigned_abs()))]) }</label>
                     if past { { " " }<button class="l" onclick={back}>{ t.s("do.return") }</button> }</span>
-                <span class="ax"><input id="revision" type="range" min="1" max={last.to_string()} value={at.to_string()} oninput={slide} onchange={go} /></span></div>
+                <span class="ax"><input id="revision" type="range" min={first.to_string()} max={last.to_string()} value={at.to_string()} oninput={slide} onchange={go} /></span></div>
             if let Some(key) = props.history.as_ref().filter(|l| !l.history.is_empty()) {
                 <div class="ar gen"><span class="lab strong">{ t.s("axis.key") }</span>
                     <span class="ax">{ for generations(&key.history).iter().map(|g| {
                         let end = g.ended.unwrap_or(a.last);
                         let title = t.f("axis.generation", &[("from", num(g.created.unsigned_abs())), ("n", num(g.revisions.len() as u64))]);
                         html! { <>
-                            <i class={classes!("life", g.ended.is_some().then_some("ended"))} style={format!("left:{};width:{:.2}%", x(g.created), (end - g.created) as f64 / span as f64 * 100.0)} title={title} />
-                            { marks("mine", &g.revisions, span) }
+                            <i class={classes!("life", g.ended.is_some().then_some("ended"))} style={format!("left:{};width:{:.2}%", x(g.created), (end - g.created.max(first)).max(0) as f64 / span as f64 * 100.0)} title={title} />
+                            { marks("mine", &g.revisions, first, span) }
                             { for g.ended.iter().map(|r| html! { <i class="tomb" style={format!("left:{}", x(*r))}>{ "✕" }</i> }) }
                         </> }
                     }) }</span></div>
@@ -143,9 +144,9 @@ fn table(props: &Props) -> Html {
 }
 
 /// Draws a mark at each revision, as a single SVG path.
-fn marks(class: &'static str, revisions: &[i64], span: i64) -> Html {
+fn marks(class: &'static str, revisions: &[i64], first: i64, span: i64) -> Html {
     let lines = |y: u8, high: u8| -> String {
-        revisions.iter().map(|r| format!("M{} {y}v{high}", (r - 1).max(0))).collect()
+        revisions.iter().map(|r| format!("M{} {y}v{high}", (r - first).max(0))).collect()
     };
     html! {
         <svg class={classes!("marks", class)} viewBox={format!("0 0 {span} 8")} preserveAspectRatio="none" aria-hidden="true">
@@ -165,7 +166,7 @@ fn row(props: &Props, r: &AxisRow, span: i64) -> Html {
     html! {
         <div class="ar"><button class="l mono cut" lang="en" title={name.clone()} onclick={open}>{ short }</button>
             <span class="ax"><span class="vh">{ t.f("axis.row", &[("keys", num(r.keys)), ("n", num((r.puts.len() + r.deletes.len()) as u64))]) }</span>
-                { marks("put", &r.puts, span) }{ marks("del", &r.deletes, span) }</span></div>
+                { marks("put", &r.puts, props.axis.first, span) }{ marks("del", &r.deletes, props.axis.first, span) }</span></div>
     }
 }
 

@@ -78,7 +78,7 @@ pub fn keys_view(props: &Props) -> Html {
         }
     });
     html! {
-        <div class="ks">
+        <div class="ks" style={format!("--digits:{}", props.keys.revision.to_string().len())}>
             <section class="kcol" aria-label={t.s("keys.label")}>
                 <div class="ph"><b>{ t.s("keys.title") }</b>
                     <input class="prefix mono" lang="en" aria-label={t.s("keys.search")} placeholder={t.s("keys.search")} value={props.search.clone()} oninput={search} spellcheck="false" />

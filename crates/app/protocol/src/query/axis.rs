@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 /// The store's revision range and the changes to the keys under a prefix.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Axis {
-    /// The store's first revision, where the axis begins.
+    /// Where the axis begins: 1, unless a long compacted range is left out.
     pub first: i64,
     /// The store's newest revision.
     pub last: i64,

@@ -29,6 +29,12 @@ pub(super) fn axis(s: &Store, prefix: &str) -> Axis {
     of_keys(keys, prefix, s.revision(), s.compact_revision().max(0))
 }
 
+/// Returns where the axis starts. A long compacted range, as in a production cluster or after `--bump-revision`, is cut to a fifth
+/// of the axis.
+fn first_revision(last: i64, compacted: i64) -> i64 {
+    if compacted < 10_000 { 1 } else { (compacted - (last - compacted).max(40) / 4).max(1) }
+}
+
 /// Builds the axis up to revision `last`. Each key comes with its revisions, and whether each is a tombstone.
 pub(crate) fn of_keys<'a>(
     keys: impl Iterator<Item = (&'a [u8], impl Iterator<Item = (i64, bool)>)>,
@@ -36,7 +42,8 @@ pub(crate) fn of_keys<'a>(
     last: i64,
     compacted: i64,
 ) -> Axis {
-    let column_width = (last / COLUMNS + 1).max(1);
+    let first = first_revision(last, compacted);
+    let column_width = (last - first + 1) / COLUMNS + 1;
     let mut groups: BTreeMap<&[u8], Group> = BTreeMap::new();
     for (key, revisions) in keys {
         let group = groups.entry(group_of(key, prefix.len())).or_default();
@@ -44,7 +51,7 @@ pub(crate) fn of_keys<'a>(
         for (revision, tombstone) in revisions {
             live = !tombstone;
             let marks = if tombstone { &mut group.deletes } else { &mut group.puts };
-            marks.entry(revision / column_width).or_insert(revision);
+            marks.entry(revision.max(first) / column_width).or_insert(revision);
             group.newest = group.newest.max(revision);
         }
         group.keys += u32::from(live);
@@ -60,12 +67,18 @@ pub(crate) fn of_keys<'a>(
         deletes: g.deletes.into_values().collect(),
     };
     let rows = groups.into_iter().filter(|(_, g)| shown.contains(&g.newest)).take(ROWS).map(row).collect();
-    Axis { first: 1, last, compacted, rows, more }
+    Axis { first, last, compacted, rows, more }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::group_of;
+    use super::{first_revision, group_of};
+
+    #[test]
+    fn a_long_compacted_range_is_cut() {
+        assert_eq!(first_revision(400, 390), 1);
+        assert_eq!(first_revision(1_000_000_400, 1_000_000_000), 999_999_900);
+    }
 
     #[test]
     fn keys_are_grouped_by_the_next_path_segment() {
