@@ -101,8 +101,8 @@ pub fn dock(props: &Props) -> Html {
     let waiting = |id| view.editor.effects().any(|(_, terminal)| terminal == id);
     let shown_in_editor = |id| visible(Tab::Editor) && view.editor.doc.terminal() == Some(id);
     let members = &session.cluster.members;
-    let endpoint_down =
-        members.len() > 1 && members.iter().any(|m| m.name == "m1" && m.role == RaftRole::Stopped);
+    let stopped = |name| members.iter().find(|m| m.name == name).map(|m| m.role == RaftRole::Stopped);
+    let endpoint_down = stopped("m1") == Some(true) && stopped("m2") == Some(false);
     let other_endpoint = endpoint_down.then_some(match session.cluster.profile {
         Profile::Basic => "127.0.0.1:22379",
         Profile::Kubeadm => "https://etcd2:2379",
