@@ -43,6 +43,10 @@ pub(crate) fn install_etcd(
 ) -> Result<Vec<Rc<StaticPod>>, String> {
     fs.set_clock(sim.unix_nanos());
     crate::pki::install(fs)?;
+    // Runbooks commonly save snapshots here.
+    for folder in ["/opt", "/srv", "/var/backups"].into_iter().filter(|_| !restored) {
+        fs.mkdir_all(folder).map_err(|e| format!("{folder}: {e}"))?;
+    }
     let mut pods = Vec::new();
     for instance in (0..MAX_MEMBERS).map(EtcdInstance) {
         for name in [instance.name(), instance.host_name()] {
