@@ -5,6 +5,7 @@ mod table;
 
 use apimachinery::json::Json;
 use inspect::snapshot::{Decrypter, Scan, Snapshot, decode_row};
+use protocol::snapshot::Checksum;
 use std::fs::File;
 use std::io::{ErrorKind, Read, Seek, SeekFrom, Write};
 use std::ops::Range;
@@ -45,8 +46,12 @@ enum Failure {
 /// Returns the exit status: 0, or 1 for a problem with the database's contents.
 pub fn run(options: &Options) -> Result<i32, String> {
     match output(options) {
-        Ok(text) => match std::io::stdout().write_all(text.as_bytes()) {
+        Ok((text, checksum)) => match std::io::stdout().write_all(text.as_bytes()) {
             Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error.to_string()),
+            _ if checksum == Checksum::Mismatch => {
+                eprintln!("etcdscope: {}: the SHA-256 checksum does not match", options.file);
+                Ok(1)
+            }
             _ => Ok(0),
         },
         Err(Failure::Input(error)) => Err(error),
@@ -57,7 +62,8 @@ pub fn run(options: &Options) -> Result<i32, String> {
     }
 }
 
-fn output(options: &Options) -> Result<String, Failure> {
+/// Returns the text to print, and the state of the file's checksum.
+fn output(options: &Options) -> Result<(String, Checksum), Failure> {
     let decrypter = match &options.encryption_config {
         Some(path) => std::fs::read_to_string(path)
             .map_err(|e| e.to_string())
@@ -74,17 +80,19 @@ fn output(options: &Options) -> Result<String, Failure> {
         scan.feed(&read(&file, range).map_err(unreadable)?.into()).map_err(damaged)?;
     }
     let snapshot = scan.finish().map_err(damaged)?;
-    let Some(key) = &options.key else { return Ok(format_summary(&snapshot, options.format)) };
+    let checksum = snapshot.info.checksum;
+    let Some(key) = &options.key else { return Ok((format_summary(&snapshot, options.format), checksum)) };
 
     let failed = |error: &dyn std::fmt::Display| Failure::Data(format!("{key}: {error}"));
     let (history, row) = snapshot.find(key.as_bytes(), options.revision).map_err(|e| failed(&e))?;
     let data = read(&file, snapshot.range_of(row)).map_err(unreadable)?;
     let object = decode_row(row, data.into()).and_then(|kv| decrypter.object(&kv)).map_err(|e| failed(&e))?;
-    Ok(match options.format {
+    let text = match options.format {
         Some(Format::Json) => object.pretty("    ") + "\n",
         Some(Format::Yaml) | None => apimachinery::yaml::from_json(&object),
         Some(Format::Table) => table::history(history) + "\n" + &apimachinery::yaml::from_json(&object),
-    })
+    };
+    Ok((text, checksum))
 }
 
 fn format_summary(snapshot: &Snapshot, format: Option<Format>) -> String {

@@ -142,5 +142,5 @@ fn reports_damaged_files() {
     assert_fails(&data[..50_000], &[], "page 12: the file is truncated");
     assert_fails(b"a picture of a cat", &[], "neither page 0 nor page 1");
     *data.last_mut().unwrap() ^= 1;
-    assert_eq!(json(&data, &[])["checksum"], "mismatch");
+    assert_fails(&data, &[], "the SHA-256 checksum does not match");
 }
