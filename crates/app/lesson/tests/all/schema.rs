@@ -33,7 +33,6 @@ fn the_schema_has_the_fields_and_values_of_the_format() {
     for (pointer, step) in [
         ("", "bogus: 1"),
         ("/stage/properties", "stage: {bogus: 1}"),
-        ("/stage/properties/tab/enum", "stage: {view: encryption, tab: bogus}"),
         ("/stop/properties", "stop: {bogus: 1}"),
         ("/stop/properties/verb/enum", "stop: {verb: bogus}"),
         ("/predict/properties", "predict: {bogus: 1}"),
@@ -41,6 +40,14 @@ fn the_schema_has_the_fields_and_values_of_the_format() {
     ] {
         assert_same(&format!("/$defs/step/properties{pointer}"), &format!("steps: [{{{step}}}]"), &[]);
     }
+    // The schema lists the tabs of both views.
+    let tabs = "/$defs/step/properties/stage/properties/tab/enum";
+    assert_same(tabs, "steps: [{stage: {view: encryption, tab: bogus}}]", &["pages", "space", "maintenance"]);
+    assert_same(
+        tabs,
+        "steps: [{stage: {view: storage, tab: bogus}}]",
+        &["values", "providers", "rotation", "kms"],
+    );
     let old_views = ["system", "pipeline", "keyspace", "consensus"];
     assert_same(
         "/$defs/step/properties/stage/properties/view/enum",
@@ -57,6 +64,7 @@ fn the_schema_has_every_move() {
         "line: a",
         "interrupt: 1",
         "fault: crash",
+        "fault: stop-host",
         "fault: cut",
         "encryption: a",
         "file: a",
