@@ -51,12 +51,22 @@ function open(): Promise<IDBDatabase> {
   });
 }
 
-function run<T>(mode: IDBTransactionMode, work: (store: IDBObjectStore) => IDBRequest<T>): Promise<T> {
+// Runs one transaction. `next` continues it with the first request's result.
+function run<T>(mode: IDBTransactionMode, work: (store: IDBObjectStore) => IDBRequest<T>, next?: (store: IDBObjectStore, result: T) => void): Promise<T> {
   return open().then(
     (db) =>
       new Promise<T>((resolve, reject) => {
         const tx = db.transaction(STORE, mode, { durability: "relaxed" });
         const request = work(tx.objectStore(STORE));
+        request.onsuccess = () => {
+          // An exception in an event handler would be reported as a crash of the worker.
+          try {
+            next?.(tx.objectStore(STORE), request.result);
+          } catch (error) {
+            reject(error);
+            tx.abort();
+          }
+        };
         tx.oncomplete = () => {
           db.close();
           resolve(request.result);
@@ -72,11 +82,7 @@ function run<T>(mode: IDBTransactionMode, work: (store: IDBObjectStore) => IDBRe
 // Reads and writes in one transaction, so that no tab undoes what another has just written.
 export async function update<T>(key: string, change: (old?: T) => T): Promise<T> {
   let next: T;
-  await run("readwrite", (store) => {
-    const old = store.get(key);
-    old.onsuccess = () => store.put((next = change(old.result)), key);
-    return old;
-  });
+  await run("readwrite", (s) => s.get(key), (s, old) => s.put((next = change(old)), key));
   return next!;
 }
 
@@ -84,11 +90,7 @@ export const load = (): Promise<Saved | undefined> => run("readonly", (s) => s.g
 export const save = (saved: Saved): Promise<unknown> => run("readwrite", (s) => s.put(saved, "saved"));
 // Moves the saved cluster to a backup slot.
 export const moveToBackup = (): Promise<unknown> =>
-  run("readwrite", (s) => {
-    const old = s.get("saved");
-    old.onsuccess = () => (old.result && s.put(old.result, "before"), s.delete("saved"));
-    return old;
-  });
+  run("readwrite", (s) => s.get("saved"), (s, old) => (old && s.put(old, "before"), s.delete("saved")));
 export const loadBackup = (): Promise<Saved | undefined> => run("readonly", (s) => s.get("before"));
 
 // A "replay" shows a learner's work to the teacher. It is never saved.
