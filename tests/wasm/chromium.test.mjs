@@ -41,7 +41,8 @@ etcdctl get --prefix "" | sha256sum
 `,
   shows: /configmap\/dns labeled/,
 };
-const world = (seed) => (seed % 4 === 1 ? whole : { ...bare, members: [1, 3, 5][seed % 3] });
+// Every seventh also has the kubeadm profile.
+const world = (seed) => ({ ...(seed % 4 === 1 ? whole : { ...bare, members: [1, 3, 5][seed % 3] }), kubeadm: Number(seed % 7 === 0) });
 
 const sha256 = (bytes) => createHash("sha256").update(bytes).digest("hex");
 
@@ -49,9 +50,10 @@ const sha256 = (bytes) => createHash("sha256").update(bytes).digest("hex");
 async function natively(seed, folder) {
   const file = join(folder, `${seed}.jsonl`);
   const printed = await new Promise((resolve, reject) => {
-    const { members, controllers, script } = world(seed);
+    const { members, controllers, kubeadm, script } = world(seed);
     const args = ["run", "--seed", seed, "--members", members, "--nodes", controllers, "--trace", file, "-"];
     if (!controllers) args.push("--controllers", "off");
+    if (kubeadm) args.push("--profile", "kubeadm");
     const child = execFile(process.env.ETCDSCOPE, args.map(String), (error, out) => (error ? reject(error) : resolve(out)));
     child.stdin.end(script);
   });
@@ -74,11 +76,11 @@ test(`a cluster is the same in Chromium and natively, for ${SEEDS} seeds`, async
 
   const inChromium = (seed) =>
     page.evaluate(
-      async ([seed, { members, controllers, script }]) => {
+      async ([seed, { members, controllers, kubeadm, script }]) => {
         const varint = (n) => (n < 128 ? [n] : [(n & 127) | 128, ...varint(Math.floor(n / 128))]);
         const text = new TextEncoder().encode(script);
-        // crates/app/protocol: Config { seed, members, nodes, hollow, controllers, kube, encryption, two flag strings, samples, apiservers }, then the script.
-        const body = [7, ...varint(seed), members, controllers, 0, controllers, 1, 0, 0, 0, 0, 1, ...varint(text.length), ...text];
+        // crates/app/protocol: Config { seed, members, nodes, hollow, controllers, kube, encryption, two flag strings, samples, apiservers, profile, topology }, then the script.
+        const body = [7, ...varint(seed), members, controllers, 0, controllers, 1, 0, 0, 0, 0, 1, kubeadm, 0, ...varint(text.length), ...text];
         const x = (await WebAssembly.instantiate(window.module, {})).exports;
         const ptr = x.alloc(body.length);
         new Uint8Array(x.memory.buffer, ptr, body.length).set(body);
