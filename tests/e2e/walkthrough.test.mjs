@@ -117,10 +117,14 @@ test("by keyboard", async () => {
   for (const stage of PATH.slice(1, 14)) await stepTo(page, stage, () => press("ArrowRight"));
   await press("ArrowLeft");
   await at(page, "codec");
+  // The page shows a step before the cluster has moved to it, so wait for both.
+  await page.waitForSelector(".app.past");
   await press("End");
+  await page.waitForSelector(".app:not(.past)");
   await at(page, "transformer");
   await press("ArrowLeft");
   await at(page, "codec");
+  await page.waitForSelector(".app.past");
 
   // F selects the image field: the footer names it and its bytes are highlighted.
   const field = () => page.evaluate(() => document.querySelector(".foot .mono")?.textContent);
