@@ -333,7 +333,9 @@ test("a typed command can be traced in Bytes", async () => {
   // Changing the search resets the scroll position.
   await showView(page, "keys");
   await page.fill("input.prefix", "/");
-  await page.locator(".ks [role=grid]:has(.kr)").press("End");
+  // The tree, which has groups, stays until the matches arrive.
+  await page.waitForSelector(".ks [role=grid]:has(.kr):not(:has(.kr.group))");
+  await page.locator(".ks [role=grid]").press("End");
   await page.waitForSelector('.kr:has-text("/services/specs/")');
   await page.fill("input.prefix", "clusterroles");
   await page.waitForSelector('.kr:has-text("/clusterroles/admin")');
