@@ -41,6 +41,7 @@ fn dispatch(state: &mut State, request: &[u8]) -> Result<(RunProgress, Vec<u8>),
             .encode(),
         (Op::SnapshotData, _) => snapshot.supply(body.to_vec().into())?.encode(),
         (Op::SnapshotRequest, _) => snapshot.request(protocol::decode(body)?)?.encode(),
+        (Op::SizingStart | Op::SizingAdvance, _) => return Err("not modelled here: sizing".into()),
         (_, None) => return Err("the cluster has not been started".into()),
         (Op::Command, Some(session)) => {
             session.handle(protocol::decode(body)?);

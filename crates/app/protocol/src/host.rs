@@ -62,6 +62,10 @@ pub enum Op {
     SnapshotData = 10,
     /// Body: postcard [`crate::snapshot::Request`].
     SnapshotRequest = 11,
+    /// Starts a run of the sizing lab, in an instance without a cluster. Body: postcard [`crate::sizing::Plan`].
+    SizingStart = 12,
+    /// Advances that run. Body: the most simulation events to run, u32. Returns a [`crate::sizing::Update`].
+    SizingAdvance = 13,
 }
 
 impl Op {
@@ -69,7 +73,13 @@ impl Op {
     pub fn from_byte(byte: u8) -> Option<Op> {
         [Op::Boot, Op::Command, Op::Run, Op::Save, Op::Result, Op::Link, Op::Open, Op::Script, Op::Job]
             .into_iter()
-            .chain([Op::SnapshotOpen, Op::SnapshotData, Op::SnapshotRequest])
+            .chain([
+                Op::SnapshotOpen,
+                Op::SnapshotData,
+                Op::SnapshotRequest,
+                Op::SizingStart,
+                Op::SizingAdvance,
+            ])
             .find(|op| *op as u8 == byte)
     }
 }

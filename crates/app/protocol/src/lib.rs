@@ -16,6 +16,7 @@ pub mod host;
 pub mod lesson;
 pub mod query;
 pub mod samples;
+pub mod sizing;
 pub mod snapshot;
 pub mod teach;
 pub mod view;
