@@ -22,6 +22,8 @@ pub(crate) struct DiskState {
     files: BTreeMap<String, File>,
     changes: u64,
     observer: Option<DiskObserver>,
+    /// Replaces [`latency::FSYNC`].
+    fsync_latency: Option<crate::Duration>,
 }
 
 /// A change to the set of files on a disk.
@@ -197,10 +199,20 @@ impl Disk {
         self.sim.sleep(crate::Duration::from_nanos(bytes.saturating_mul(latency::DISK_NANOS_PER_BYTE))).await;
     }
 
+    /// Returns how long an fsync takes.
+    pub fn fsync_latency(&self) -> crate::Duration {
+        self.with(|d| d.fsync_latency).unwrap_or(latency::FSYNC)
+    }
+
+    /// Sets how long each future fsync takes. `None` restores the default.
+    pub fn set_fsync_latency(&self, latency: Option<crate::Duration>) {
+        self.with(|d| d.fsync_latency = latency);
+    }
+
     /// Makes the data written so far durable, after the fsync latency.
     pub async fn fsync(&self, file: &str) {
         let (upto, image) = (self.len(file), self.image(file));
-        self.sim.sleep(latency::FSYNC).await;
+        self.sim.sleep(self.fsync_latency()).await;
         self.with(|d| {
             let Some(f) = d.files.get_mut(file) else { return };
             f.synced = f.synced.max(upto.min(f.len));
