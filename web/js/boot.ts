@@ -3,6 +3,7 @@
 // Load order: the page and the terminal first, so that the frame appears quickly; then the engine and the editor; and once the
 // engine runs, the glossary and the service worker.
 
+import type { PlotHooks } from "./chart";
 import * as classFiles from "./class-files";
 import type { Editor, EditorHooks } from "./editor";
 import * as files from "./files";
@@ -107,6 +108,7 @@ const api = {
   editor(host: HTMLElement, text: string, hooks: EditorHooks): Promise<Editor> {
     return lazy(import("./editor")).then((m) => m.open(host, text, hooks));
   },
+  plotter: () => lazy(import("./chart")).then((m) => ({ open: (host: HTMLElement, hooks: PlotHooks) => new m.Plot(host, hooks) })),
   lessons: () => lazy(loadLessons()),
   exerciseTools: () => lazy(import("./exercise")).then((m) => m.tools),
   // Compression of text for URLs.

@@ -1,5 +1,6 @@
 //! Bindings to the browser services that `web/js/boot.ts` exposes as `globalThis.etcdscope`.
 
+pub mod chart;
 pub mod exercise;
 pub mod files;
 pub mod jobs;

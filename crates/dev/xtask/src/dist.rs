@@ -118,11 +118,12 @@ fn lessons() -> Result<String> {
     Ok(serde_json::Value::from(texts).to_string())
 }
 
-/// Concatenates and minifies our style sheets and xterm's.
+/// Concatenates and minifies our style sheets, xterm's and uPlot's.
 fn styles() -> Result<String> {
     let mut sheets = sh::files(&root().join("static/styles"));
     sheets.retain(|path| path.extension().is_some_and(|e| e == "css"));
     sheets.push(root().join("node_modules/@xterm/xterm/css/xterm.css"));
+    sheets.push(root().join("node_modules/uplot/dist/uPlot.min.css"));
     let sheets = sheets.iter().map(|path| sh::read_text(path)).collect::<Result<Vec<_>>>()?;
     let path = target().join("xtask/etcdscope.css");
     sh::write(&path, sheets.join("\n"))?;

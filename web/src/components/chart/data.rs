@@ -1,0 +1,143 @@
+//! What a chart shows.
+
+use i18n::T;
+
+use super::Unit;
+
+/// Series of one unit over virtual time.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct ChartData {
+    pub unit: Unit,
+    /// The time of each sample in virtual seconds, ascending.
+    pub times: Vec<f64>,
+    pub series: Vec<Series>,
+    pub threshold: Option<Threshold>,
+    /// Those outside of `times` are left out.
+    pub marks: Vec<Mark>,
+    /// The y axis reaches at least this value, and the highest sample.
+    pub min_top: f64,
+}
+
+impl ChartData {
+    /// Returns the marks between the first and the last sample.
+    pub(super) fn visible_marks(&self) -> impl Iterator<Item = &Mark> {
+        let span = self.times.first().zip(self.times.last());
+        self.marks.iter().filter(move |m| span.is_some_and(|(from, to)| (*from..=*to).contains(&m.time)))
+    }
+
+    /// Returns the marks after the sample before `index`, up to that at `index`.
+    pub(super) fn marks_at(&self, index: usize) -> impl Iterator<Item = &Mark> {
+        self.visible_marks().filter(move |mark| self.times.partition_point(|t| *t < mark.time) == index)
+    }
+}
+
+/// One line.
+#[derive(Clone, Debug, Default)]
+pub struct Series {
+    pub label: String,
+    /// One value per sample time; NaN leaves a gap.
+    pub values: Vec<f64>,
+    /// An index into the palette, which repeats after eight colours.
+    pub color: usize,
+    pub stroke: Stroke,
+}
+
+impl Series {
+    /// Creates a solid line.
+    pub fn new(label: impl Into<String>, values: Vec<f64>, color: usize) -> Series {
+        Series { label: label.into(), values, color, stroke: Stroke::Solid }
+    }
+
+    /// Returns a sample, or NaN if there is none.
+    pub(super) fn at(&self, index: usize) -> f64 {
+        self.values.get(index).copied().unwrap_or(f64::NAN)
+    }
+
+    /// Returns the CSS variable of the colour. Neighbours in the palette are far apart in hue.
+    pub(super) fn color_variable(&self) -> String {
+        format!("--f{}", [3, 7, 5, 1, 6, 4, 2, 8][self.color % 8])
+    }
+}
+
+/// Gaps are equal to each other, so that unchanged data is not drawn again.
+impl PartialEq for Series {
+    fn eq(&self, other: &Series) -> bool {
+        (&self.label, self.color, self.stroke) == (&other.label, other.color, other.stroke)
+            && self.values.iter().map(|v| v.to_bits()).eq(other.values.iter().map(|v| v.to_bits()))
+    }
+}
+
+/// The pattern of a line.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Stroke {
+    #[default]
+    Solid,
+    Dashed,
+    Dotted,
+}
+
+impl Stroke {
+    /// Returns the CSS border style, and the lengths of dashes and gaps in px.
+    pub(super) fn pattern(self) -> (&'static str, &'static [u8]) {
+        match self {
+            Stroke::Solid => ("solid", &[]),
+            Stroke::Dashed => ("dashed", &[6, 3]),
+            Stroke::Dotted => ("dotted", &[2, 2]),
+        }
+    }
+}
+
+/// A limit, such as a quota. It is always in the legend, and is drawn if the y axis reaches it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Threshold {
+    pub label: String,
+    pub value: f64,
+}
+
+/// An event, drawn as a vertical line.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Mark {
+    /// Virtual seconds.
+    pub time: f64,
+    pub kind: MarkKind,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MarkKind {
+    Election,
+    Compaction,
+    Defragmentation,
+}
+
+impl MarkKind {
+    pub(super) const ALL: [MarkKind; 3] =
+        [MarkKind::Election, MarkKind::Compaction, MarkKind::Defragmentation];
+
+    pub(super) fn symbol(self) -> &'static str {
+        match self {
+            MarkKind::Election => "◆",
+            MarkKind::Compaction => "▼",
+            MarkKind::Defragmentation => "■",
+        }
+    }
+
+    pub(super) fn name(self, t: T) -> &'static str {
+        match self {
+            MarkKind::Election => t.s("chart.election"),
+            MarkKind::Compaction => t.s("chart.compaction"),
+            MarkKind::Defragmentation => t.s("chart.defragmentation"),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_mark_belongs_to_the_next_sample() {
+        let marks = [0.5, 1.5, 2.0, 3.5].map(|time| Mark { time, kind: MarkKind::Election }).into();
+        let data = ChartData { times: vec![1.0, 2.0, 3.0], marks, ..ChartData::default() };
+        assert_eq!([0, 1, 2].map(|index| data.marks_at(index).count()), [0, 2, 0]);
+    }
+}
