@@ -4,7 +4,10 @@
 
 #![warn(missing_docs)]
 
+mod read;
 mod text;
+
+pub use read::{Buckets, quantile};
 
 use std::cell::{RefCell, RefMut};
 use std::collections::BTreeMap;

@@ -280,6 +280,11 @@ impl Cluster {
         self.shared.slot(index).running.borrow().as_ref().map(|m| m.snapshot_file())
     }
 
+    /// Returns what a running member's `/metrics` would report now, without a request.
+    pub fn metrics(&self, index: usize) -> Option<metrics::Registry> {
+        self.shared.slot(index).running.borrow().as_ref().map(|m| m.collect_metrics().clone())
+    }
+
     /// Samples a running member's metrics for charts.
     pub fn sample_metrics(&self, index: usize) -> Option<MetricsSample> {
         self.shared.slot(index).running.borrow().as_ref().map(|m| m.sample_metrics())

@@ -304,6 +304,11 @@ impl Member {
 
     /// Renders the member's metrics in the Prometheus text format.
     pub(crate) fn metrics_text(&self) -> String {
+        self.collect_metrics().render()
+    }
+
+    /// Brings the registry up to date with the member's state, and returns it.
+    pub(crate) fn collect_metrics(&self) -> &metrics::Registry {
         let store = self.store.borrow();
         let c = store.counters();
         let backend = self.backend.borrow();
@@ -348,6 +353,6 @@ impl Member {
             registry.set(name, vec![], value as f64);
         }
         self.metrics.collect(registry);
-        registry.render()
+        registry
     }
 }
