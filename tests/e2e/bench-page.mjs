@@ -66,7 +66,7 @@ async function middle(locator) {
 }
 
 // For each view, a selector that matches once its data has arrived.
-const VIEWS = { bytes: ".blocks .b", keys: ".kr[role=row]", raft: ".raft .le", cache: ".wc svg", encryption: ".enc table", metrics: ".wc svg", overview: ".hexbox .b" };
+const VIEWS = { bytes: ".blocks .b", keys: ".kr[role=row]", raft: ".raft .le", cache: ".wc svg", encryption: ".enc table", metrics: ".metric canvas", overview: ".hexbox .b" };
 
 // Switches views and hovers over fields in the most expensive case, an encrypted Pod.
 async function interaction() {

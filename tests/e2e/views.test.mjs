@@ -285,17 +285,43 @@ test("keys: the slider reads the past", async () => {
 test("metrics: the view matches /metrics", async () => {
   const { page, context, errors } = await open({ view: "metrics" });
   await run(page);
-  await seen(page, ".multiple", /etcd_mvcc_db_total_size_in_bytes[\s\S]*m1\s+\d+\skB/);
-  await soon(async () => assert.equal(await page.locator(".multiple").count(), 16));
-  // The definition's command prints the metric.
-  await page.click('.multiple:has-text("etcd_mvcc_db_total_size_in_bytes") button');
-  await seen(page, ".detail", /grep \^etcd_mvcc_db_total_size_in_bytes/);
+  await seen(page, '[data-metric="etcd_request_duration_seconds"]', /p50\s+2.5\sms\s+p90\s+4.5\sms\s+p99\s+4.95\sms/);
+  await page.click('[data-metric="apiserver_resource_objects"] button');
+  await seen(page, ".detail", /apiserver_storage_objects, etcd_object_counts/);
+  // The definition's command prints the value in the legend.
+  await page.click('.metrics .seg button:text-is("Watch cache")');
+  const watchers = '[data-metric="etcd_debugging_mvcc_watcher_total"]';
+  await page.click(`${watchers} button`);
+  await seen(page, ".detail", /grep \^etcd_debugging_mvcc_watcher_total/);
   await enter(page, 1, await page.locator(".detail code").last().innerText());
-  await terminal(page, 1, /\netcd_mvcc_db_total_size_in_bytes \d/);
+  await terminal(page, 1, /\netcd_debugging_mvcc_watcher_total \d+\s/);
+  const [, count] = /\netcd_debugging_mvcc_watcher_total (\d+)/.exec(await page.locator('[data-term="1"]').evaluate((e) => e.terminalText()));
+  await seen(page, `${watchers} .chart-legend`, new RegExp(`m1\\s+${count}\\s`));
   await page.locator("#region-main").press("t");
-  await seen(page, "tr", /apiserver_longrunning_requests\s+kube-apiserver\s+[1-9]\d*/);
+  await seen(page, `${watchers} tr`, new RegExp(`^m1\\s+${count}\\s`));
+  assert.deepEqual(errors, []);
+  await context.close();
+});
+
+test("metrics: the charts share a cursor, mark a compaction and follow the theme", async () => {
+  const { page, context, errors } = await open({ view: "metrics" });
+  await run(page);
+  await enter(page, 1, "sleep 2; etcdctl compact 2");
+  await seen(page, ".chart-legend", /Compaction/);
+  await page.click('.transport [data-do="pause"]');
+  await page.waitForSelector('.transport [data-do="run"]');
+  const plots = page.locator(".chart-plot:has(canvas)");
+  const cursorsAt = (index) => soon(async () => assert.deepEqual(await plots.evaluateAll((all) => all.map((e) => e.ariaValueNow)), Array(6).fill(index)));
+  await plots.first().press("Home");
+  await cursorsAt("0");
+  await plots.first().press("ArrowRight");
+  await cursorsAt("1");
+  await plots.nth(1).locator(".u-over").hover({ position: { x: 1, y: 20 } });
+  await cursorsAt("0");
+  const picture = () => plots.first().locator("canvas").evaluate((canvas) => canvas.toDataURL());
+  const light = await picture();
   await menu(page, "theme");
-  assert.equal(await page.evaluate(() => document.documentElement.dataset.theme), "dark");
+  await soon(async () => assert.ok((await picture()) !== light));
   assert.deepEqual(errors, []);
   await context.close();
 });

@@ -110,7 +110,10 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
             }
         }
         ViewKind::Storage => list.extend(storage(s, &v.storage)),
-        ViewKind::Metrics => list.push((id::METRICS, Query::Metrics)),
+        ViewKind::Metrics => list.push((
+            id::METRICS,
+            Query::Metrics { tab: v.selection.metrics.tab(), range: v.selection.metrics.range },
+        )),
         _ => {}
     }
     if v.view_kind == ViewKind::Raft || v.active_scenario().is_some() {

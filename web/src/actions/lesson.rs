@@ -249,6 +249,7 @@ fn select(ui: &Ui, selection: &ViewSelection) {
     match selection.tab {
         Some(ViewTab::Encryption(tab)) => ui.view.dispatch(ViewAction::Select(Select::EncryptionTab(tab))),
         Some(ViewTab::Storage(tab)) => ui.view.dispatch(ViewAction::Storage(StorageAction::Tab(tab))),
+        Some(ViewTab::Metrics(tab)) => ui.view.dispatch(ViewAction::Select(Select::MetricsTab(tab))),
         None => {}
     }
     if selection.view == ViewKind::Storage.id() {

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use protocol::TraceId;
 use protocol::lesson::EncryptionTab;
+use protocol::query::metrics::{METRICS, MetricsTab, TimeRange};
 
 /// How the detail panel shows a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,8 +44,24 @@ pub struct Selection {
     /// Encryption: the keys that the user chose to compare, and the search for one.
     pub compared: [Option<Rc<[u8]>>; 2],
     pub compare_search: Option<String>,
-    /// Metrics: the index of the metric.
+    pub metrics: MetricsSelection,
+}
+
+/// What the Metrics view shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct MetricsSelection {
+    /// The index in [`METRICS`] of the metric in the detail panel. It decides the tab.
     pub metric: usize,
+    pub range: TimeRange,
+    /// The percentile at which members are compared.
+    pub percentile: u8,
+}
+
+impl MetricsSelection {
+    /// Returns the tab of the selected metric.
+    pub fn tab(self) -> MetricsTab {
+        METRICS[self.metric].tab
+    }
 }
 
 impl Default for Selection {
@@ -62,7 +79,7 @@ impl Default for Selection {
             encryption_tab: EncryptionTab::default(),
             compared: [None, None],
             compare_search: None,
-            metric: 0,
+            metrics: MetricsSelection { metric: 0, range: TimeRange::default(), percentile: 99 },
         }
     }
 }
@@ -81,6 +98,10 @@ pub enum Select {
     Compare(usize, Option<Rc<[u8]>>),
     CompareSearch(String),
     Metric(usize),
+    /// Selects the first metric of a tab.
+    MetricsTab(MetricsTab),
+    TimeRange(TimeRange),
+    Percentile(u8),
 }
 
 impl Selection {
@@ -97,7 +118,10 @@ impl Selection {
             Select::EncryptionTab(tab) => self.encryption_tab = tab,
             Select::Compare(side, key) => (self.compared[side], self.compare_search) = (key, None),
             Select::CompareSearch(text) => self.compare_search = Some(text),
-            Select::Metric(index) => self.metric = index,
+            Select::Metric(index) => self.metrics.metric = index,
+            Select::MetricsTab(tab) => self.metrics.metric = tab.metrics().next().map_or(0, |first| first.0),
+            Select::TimeRange(range) => self.metrics.range = range,
+            Select::Percentile(percentile) => self.metrics.percentile = percentile,
         }
     }
 

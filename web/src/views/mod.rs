@@ -73,7 +73,7 @@ pub fn main(ui: &Ui, session: &Session, view: &View, size: Size) -> Html {
                 page={session.page.clone().filter(|_| view.storage.page.is_some())} selection={view.storage.clone()} {paused} {size} />
         },
         ViewKind::Metrics => {
-            html! { <MetricsView {ui} metrics={session.metrics.clone()} selected={view.selection.metric} {table} /> }
+            html! { <MetricsView {ui} metrics={session.metrics.clone()} selection={view.selection.metrics} {table} /> }
         }
     }
 }
@@ -144,7 +144,8 @@ pub fn detail(ui: &Ui, session: &Session, view: &View) -> Html {
             html! { <PageDetail {ui} page={session.page.clone()} selected={view.storage.page.clone()} /> }
         }
         ViewKind::Metrics => {
-            html! { <Definition {ui} profile={session.cluster.profile} metrics={session.metrics.clone()} selected={view.selection.metric} /> }
+            let window = session.metrics.as_ref().map(|metrics| metrics.window);
+            html! { if let Some(window) = window { <Definition {ui} profile={session.cluster.profile} {window} selection={view.selection.metrics} /> } }
         }
     }
 }

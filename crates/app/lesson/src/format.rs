@@ -7,6 +7,7 @@ use apimachinery::json;
 use apimachinery::json::Json;
 use cel::Program;
 use protocol::lesson::{EncryptionTab, Stop, StorageTab, Track, ViewTab};
+use protocol::query::metrics::MetricsTab;
 use protocol::teach::Problem;
 use protocol::{Config, Profile, Topology};
 use sha2::{Digest, Sha256};
@@ -357,9 +358,15 @@ fn tab(node: &Node, view: &str) -> Option<ViewTab> {
             ("space", ViewTab::Storage(StorageTab::Space)),
             ("maintenance", ViewTab::Storage(StorageTab::Maintenance)),
         ],
+        "metrics" => &[
+            ("overview", ViewTab::Metrics(MetricsTab::Overview)),
+            ("disk", ViewTab::Metrics(MetricsTab::Disk)),
+            ("cache", ViewTab::Metrics(MetricsTab::Cache)),
+            ("database", ViewTab::Metrics(MetricsTab::Database)),
+        ],
         _ if node.is_missing() => return None,
         _ => {
-            node.report("requires view: encryption or view: storage");
+            node.report("requires view: encryption, storage or metrics");
             return None;
         }
     };

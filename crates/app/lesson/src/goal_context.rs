@@ -8,7 +8,7 @@ use std::rc::Rc;
 use trace::{Client, ReadSource};
 
 /// All valid names. Functions end in `()`.
-const NAMES: [&str; 32] = [
+const NAMES: [&str; 33] = [
     "revision",
     "compacted",
     "members",
@@ -25,6 +25,7 @@ const NAMES: [&str; 32] = [
     "keys()",
     "page()",
     "file()",
+    "metric()",
     "object()",
     "objects()",
     "size()",
@@ -279,6 +280,9 @@ impl Scope for GoalScope<'_> {
                 let text = core::str::from_utf8(&data).unwrap_or_default();
                 Value::map([("size", Value::Int(data.len() as i64)), ("text", text.into())])
             })),
+            ("metric", [Value::Text(process), Value::Text(name)]) => {
+                session.probe().metric(process, name).map(Value::Double)
+            }
             ("object", [Value::Text(resource), Value::Text(namespace), Value::Text(name), rest @ ..]) => {
                 let server = match rest {
                     [] => None,

@@ -46,6 +46,8 @@ const KINDS: [&str; 9] =
 
 /// Maximum duration of a sleep, in seconds.
 const MAX_SLEEP: u64 = 3600;
+/// Maximum duration of an fsync, in seconds.
+const MAX_FSYNC: u64 = 60;
 
 /// Parses a Go duration into nanoseconds.
 fn duration(text: &str) -> Option<u64> {
@@ -55,8 +57,25 @@ fn duration(text: &str) -> Option<u64> {
 
 fn fault(node: &Node) -> Option<Fault> {
     let field = node.get("fault");
-    let action =
-        field.one_of(&["crash", "restart", "pause", "resume", "cut", "heal", "stop-host", "start-host"]);
+    let action = field.one_of(&[
+        "crash",
+        "restart",
+        "pause",
+        "resume",
+        "cut",
+        "heal",
+        "stop-host",
+        "start-host",
+        "slow-disk",
+    ]);
+    if action == "slow-disk" {
+        node.allow_fields(&["fault", "member", "fsync"]);
+        let fsync = duration(&node.get("fsync").string()).filter(|nanos| *nanos <= MAX_FSYNC * 1_000_000_000);
+        if fsync.is_none() {
+            node.get("fsync").report(format!("must be a time such as 200ms, at most {MAX_FSYNC}s"));
+        }
+        return Some(Fault::SlowDisk { process: node.get("member").required_string(), fsync: fsync? });
+    }
     if ["stop-host", "start-host"].contains(&action.as_str()) {
         node.allow_fields(&["fault", "host"]);
         let host = node.get("host").required_string();
@@ -187,6 +206,9 @@ impl Move {
                 Fault::Heal { from, to, both: b } => format!("heal {from} → {to}{}", both(*b)),
                 Fault::StopHost { host } => format!("stop host {host}"),
                 Fault::StartHost { host } => format!("start host {host}"),
+                Fault::SlowDisk { process, fsync } => {
+                    format!("slow disk {process}: {}s", *fsync as f64 / 1e9)
+                }
                 other => format!("{other:?}"),
             },
             Move::Encryption(None, _) => "encryption: off".to_owned(),

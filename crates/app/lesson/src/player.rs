@@ -207,7 +207,8 @@ impl Player {
             Fault::Crash { process }
             | Fault::Restart { process }
             | Fault::Pause { process }
-            | Fault::Resume { process } => {
+            | Fault::Resume { process }
+            | Fault::SlowDisk { process, .. } => {
                 vec![process]
             }
             Fault::Cut { from, to, .. } | Fault::Heal { from, to, .. } => vec![from, to],

@@ -173,6 +173,7 @@ pub struct ViewSelection {
 pub enum ViewTab {
     Encryption(EncryptionTab),
     Storage(StorageTab),
+    Metrics(crate::query::metrics::MetricsTab),
 }
 
 /// A section of the Storage view. They are tabs if there is no space for all of them.

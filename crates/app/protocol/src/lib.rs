@@ -227,6 +227,8 @@ pub enum Fault {
     StopHost { host: String },
     /// Starts a stopped host and its processes.
     StartHost { host: String },
+    /// Makes each fsync of a member's disk take `fsync` ns, at most one minute. A healthy disk takes 1 ms.
+    SlowDisk { process: String, fsync: u64 },
 }
 
 /// Controls virtual time.

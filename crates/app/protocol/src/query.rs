@@ -74,7 +74,7 @@ pub enum Query {
     /// The revisions that changed the keys under a prefix.
     Axis { prefix: String },
     /// Metrics over virtual time.
-    Metrics,
+    Metrics { tab: metrics::MetricsTab, range: metrics::TimeRange },
     /// The files under a directory, sorted by path.
     Files { dir: String },
     /// The contents of a file.

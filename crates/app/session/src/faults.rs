@@ -1,4 +1,4 @@
-//! Fault injection: crashes and pauses processes, degrades links, and holds Raft messages.
+//! Fault injection: crashes and pauses processes, degrades links and disks, and holds Raft messages.
 
 use crate::outbox::Outbox;
 use crate::queries::{members, replication};
@@ -9,7 +9,7 @@ use protocol::{Event, Fault};
 use std::collections::BTreeMap;
 use trace::ClusterEventKind;
 
-/// The longest delay that can be added to a link, in nanoseconds.
+/// The longest delay that can be added to a link or a disk, in nanoseconds.
 const MAX_DELAY: u64 = 60_000_000_000;
 
 #[derive(Default)]
@@ -44,7 +44,7 @@ fn cluster_event(fault: &Fault) -> Option<(&str, ClusterEventKind)> {
         Fault::Resume { process } => Some((process, ClusterEventKind::Resumed)),
         Fault::Cut { from, to, .. } => Some((from, ClusterEventKind::LinkCut(to.clone()))),
         Fault::Heal { from, to, .. } => Some((from, ClusterEventKind::LinkHealed(to.clone()))),
-        Fault::Link { .. } | Fault::Lead { .. } => None,
+        Fault::Link { .. } | Fault::Lead { .. } | Fault::SlowDisk { .. } => None,
         // An event is recorded for each process of the host.
         Fault::StopHost { .. } | Fault::StartHost { .. } => None,
         // The sequence diagram shows faults of single messages.
@@ -106,6 +106,13 @@ impl FaultInjector {
             Fault::Deliver { message } => drop(net.deliver(message)),
             Fault::Drop { message } => drop(net.drop_held(message)),
             Fault::Duplicate { message } => drop(net.duplicate_held(message)),
+            Fault::SlowDisk { process, fsync } => match slot(world, &process) {
+                Some(_) => world
+                    .sim()
+                    .disk(&process)
+                    .set_fsync_latency(Some(sim::Duration::from_nanos(fsync.min(MAX_DELAY)))),
+                None => outbox.reject(&process, "no such member"),
+            },
             Fault::StopHost { host } => self.set_host_running(&host, false, world, outbox),
             Fault::StartHost { host } => self.set_host_running(&host, true, world, outbox),
         }

@@ -150,6 +150,11 @@ impl Probe<'_> {
         self.world.member_indexes().into_iter().map(member).collect()
     }
 
+    /// Returns a metric of a member or an API server, summed over its labels, or why there is none.
+    pub fn metric(&self, process: &str, name: &str) -> Result<f64, String> {
+        crate::queries::metrics::current(self.world, process, name)
+    }
+
     /// Calls `f` with the committed rows of the leader, or else of the first running member.
     fn with_backend<T>(&self, f: impl FnOnce(&Backend) -> T) -> Option<T> {
         let etcd = self.world.etcd();

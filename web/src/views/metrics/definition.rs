@@ -1,48 +1,91 @@
-//! The Metrics view's detail panel: what the selected metric measures, and how to read it from a terminal.
+//! The Metrics view's detail panel: what the selected metric measures, and how to read it without the chart.
 
 use protocol::Profile;
-use protocol::query::metrics::{Metrics, SeriesKind};
+use protocol::query::metrics::{Aggregation, METRICS, Metric, Program, STORAGE_SIZE};
 use yew::prelude::*;
 
-use crate::state::Ptr;
+use crate::state::selection::MetricsSelection;
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub metrics: Option<Ptr<Metrics>>,
-    pub selected: usize,
+    pub selection: MetricsSelection,
+    /// The seconds that rates and percentiles cover.
+    pub window: u32,
     pub profile: Profile,
 }
 
+/// Returns the names that a metric had in earlier Kubernetes versions, the latest first.
+fn former_names(name: &str) -> &'static [&'static str] {
+    match name {
+        "apiserver_resource_objects" => &["apiserver_storage_objects", "etcd_object_counts"],
+        STORAGE_SIZE => &["apiserver_storage_db_total_size_in_bytes", "etcd_db_total_size_in_bytes"],
+        _ => &[],
+    }
+}
+
+/// Returns the query that draws the same lines in Prometheus.
+fn promql(metric: &Metric, window: u32, percentile: u8) -> String {
+    let name = metric.name;
+    match metric.aggregation {
+        Aggregation::Rate | Aggregation::ByteRate => format!("sum by (instance) (rate({name}[{window}s]))"),
+        Aggregation::Value | Aggregation::Size => format!("sum by (instance) ({name})"),
+        Aggregation::ByResource => format!("max by (group, resource) ({name})"),
+        Aggregation::Percentiles => {
+            let (by, percentile) = match metric.program {
+                Program::Etcd => ("instance, le", percentile),
+                Program::ApiServer => ("le", 99),
+            };
+            let q = f64::from(percentile) / 100.0;
+            format!("histogram_quantile({q}, sum by ({by}) (rate({name}_bucket[{window}s])))")
+        }
+    }
+}
+
 #[component(Definition)]
-pub fn definition(Props { ui, metrics, selected, profile }: &Props) -> Html {
-    let t = ui.t;
-    let Some(series) = metrics.as_ref().and_then(|metrics| metrics.series.get(*selected)) else {
-        return Html::default();
+pub fn definition(Props { ui, selection, window, profile }: &Props) -> Html {
+    let (t, metric) = (ui.t, &METRICS[selection.metric]);
+    let name = metric.name;
+    let chart = match metric.aggregation {
+        Aggregation::Rate | Aggregation::ByteRate => "metrics.chart.rate",
+        Aggregation::Value | Aggregation::Size => "metrics.chart.value",
+        Aggregation::ByResource => "metrics.chart.resources",
+        Aggregation::Percentiles => "metrics.chart.percentiles",
     };
-    let name = &series.name;
-    let (kind, chart) = match series.kind {
-        SeriesKind::Rate => ("counter", t.s("metrics.chart.rate")),
-        SeriesKind::Level | SeriesKind::Bytes => ("gauge", t.s("metrics.chart.level")),
-        SeriesKind::Mean => ("histogram", t.s("metrics.chart.mean")),
+    let (process, scrape) = match (metric.program, profile) {
+        (Program::Etcd, Profile::Kubeadm) => ("etcd", "curl -s http://127.0.0.1:2381/metrics"),
+        (Program::Etcd, _) => ("etcd", "curl -s http://127.0.0.1:2379/metrics"),
+        (Program::ApiServer, _) => ("kube-apiserver", "kubectl get --raw /metrics"),
     };
-    // `etcd_requests_total` counts the requests of the API server's etcd client.
-    let (source, scrape) = match name.starts_with("etcd_") && name != "etcd_requests_total" {
-        true if *profile == Profile::Kubeadm => ("etcd", "curl -s http://127.0.0.1:2381/metrics"),
-        true => ("etcd", "curl -s http://127.0.0.1:2379/metrics"),
-        false => ("kube-apiserver", "kubectl get --raw /metrics"),
-    };
+    let code = |term: &'static str, text: String| html! { <div><dt>{ term }</dt><dd><code lang="en">{ text }</code></dd></div> };
+    let former = former_names(name);
     html! {
-        <div class="scroll pad" tabindex="0" role="group" aria-label={t.s("detail.metric")}>
+        <div class="scroll pad metric-definition" tabindex="0" role="group" aria-label={t.s("detail.metric")}>
             <h3>{ t.f(&format!("metric.{name}"), &[]) }</h3>
+            <p>{ t.f(&format!("metric.{name}.about"), &[]) }</p>
             <dl class="facts">
-                <div><dt>{ t.s("metrics.name") }</dt><dd><code lang="en">{ name }</code></dd></div>
-                <div><dt>{ t.s("metrics.type") }</dt><dd lang="en">{ kind }</dd></div>
-                <div><dt>{ t.s("start.process") }</dt><dd lang="en">{ source }</dd></div>
-                <div><dt>{ t.s("metrics.chart") }</dt><dd>{ chart }</dd></div>
-                <div><dt>{ t.s("metrics.command") }</dt><dd><code lang="en">{ format!("{scrape} | grep ^{name}") }</code></dd></div>
+                { code(t.s("metrics.name"), name.to_owned()) }
+                if !former.is_empty() { { code(t.s("metrics.former"), former.join(", ")) } }
+                <div><dt>{ t.s("start.process") }</dt><dd lang="en">{ process }</dd></div>
+                <div><dt>{ t.s("metrics.chart") }</dt><dd>{ t.f(chart, &[("n", window.to_string())]) }</dd></div>
+                { code("PromQL", promql(metric, *window, selection.percentile)) }
+                { code(t.s("metrics.command"), format!("{scrape} | grep ^{name}")) }
             </dl>
         </div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_metric_has_a_title_and_a_definition() {
+        for key in
+            METRICS.iter().flat_map(|m| [format!("metric.{}", m.name), format!("metric.{}.about", m.name)])
+        {
+            assert!(i18n::T::default().get(&key).is_some(), "{key}");
+        }
     }
 }

@@ -1,122 +1,102 @@
-//! Metrics as small charts that share a virtual time axis. Each has its own scale.
+//! Metrics as charts that share a virtual time axis and a cursor, in tabs by subject.
 
+mod charts;
 mod definition;
 
-use protocol::query::metrics::{Line, Metrics, Series, SeriesKind};
+use std::rc::Rc;
+
+use protocol::query::metrics::{Aggregation, METRICS, Metrics, MetricsTab, PERCENTILES, TimeRange};
 use yew::prelude::*;
 
 pub use self::definition::Definition;
+use crate::components::chart::{Chart, ChartData};
 use crate::state::Ptr;
+use crate::state::selection::MetricsSelection;
 use crate::state::view::{Select, ViewAction};
-use crate::ui::{Twin, Ui};
-use i18n::{T, duration, num};
+use crate::ui::{Seg, Twin, Ui};
 
-const WIDTH: f32 = 300.0;
-const HEIGHT: f32 = 64.0;
+const TABS: [(MetricsTab, &str); 4] = [
+    (MetricsTab::Overview, "metrics.tab.overview"),
+    (MetricsTab::Disk, "metrics.tab.disk"),
+    (MetricsTab::Cache, "view.cache"),
+    (MetricsTab::Database, "metrics.tab.database"),
+];
+const RANGES: [(TimeRange, &str); 2] =
+    [(TimeRange::Recent, "metrics.range.recent"), (TimeRange::All, "metrics.range.all")];
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
     pub metrics: Option<Ptr<Metrics>>,
-    /// The index of the metric shown in the detail panel.
-    pub selected: usize,
+    pub selection: MetricsSelection,
     pub table: bool,
-}
-
-/// Formats a value with its unit.
-fn text(t: T, kind: SeriesKind, value: f32) -> String {
-    if !value.is_finite() {
-        return "–".to_string();
-    }
-    let short =
-        |v: f32| if v >= 100.0 || v.fract() == 0.0 { num(v.round() as u64) } else { format!("{v:.1}") };
-    match kind {
-        SeriesKind::Rate => t.f("metrics.rate", &[("n", short(value))]),
-        SeriesKind::Level => short(value),
-        SeriesKind::Bytes => t.f("kilobytes", &[("n", num((value / 1000.0) as u64))]),
-        SeriesKind::Mean => duration((value * 1e9) as u64),
-    }
-}
-
-fn highest(series: &Series) -> f32 {
-    series.lines.iter().flat_map(|l| &l.values).copied().filter(|v| v.is_finite()).fold(0.0, f32::max)
-}
-
-fn last(line: &Line) -> f32 {
-    line.values.iter().rev().copied().find(|v| v.is_finite()).unwrap_or(f32::NAN)
-}
-
-/// Returns the SVG path of a line. A missing sample leaves a gap, unless `join` is set.
-fn line_path(times: &[u64], values: &[f32], max: f32, join: bool) -> String {
-    let (first, end) = (times.first().copied().unwrap_or(0), times.last().copied().unwrap_or(1));
-    let span = (end - first).max(1) as f32;
-    let (mut out, mut pen) = (String::new(), false);
-    for (time, value) in times.iter().zip(values) {
-        if !value.is_finite() {
-            pen &= join;
-            continue;
-        }
-        let x = (time - first) as f32 / span * WIDTH;
-        let y = HEIGHT - 1.0 - value / max.max(f32::MIN_POSITIVE) * (HEIGHT - 4.0);
-        out.push_str(&format!("{}{x:.1} {y:.1}", if pen { 'L' } else { 'M' }));
-        pen = true;
-    }
-    out
 }
 
 #[component(MetricsView)]
 pub fn metrics_view(props: &Props) -> Html {
-    let t = props.ui.t;
-    let Some(m) = props.metrics.as_ref() else { return Html::default() };
-    let (first, end) = (m.times.first().copied().unwrap_or(0), m.times.last().copied().unwrap_or(0));
+    let (t, selection) = (props.ui.t, props.selection);
+    let charts = use_memo((props.metrics.clone(), selection.percentile, t), |(metrics, percentile, t)| {
+        let charts = metrics.iter().flat_map(|metrics| {
+            metrics.series.iter().map(|s| (s.metric, Rc::new(charts::chart(*t, metrics, s, *percentile))))
+        });
+        charts.collect::<Vec<_>>()
+    });
+    let tabs = TABS.map(|(tab, key)| (tab, t.s(key).to_owned()));
+    let ranges = RANGES.map(|(range, key)| (range, t.s(key).to_owned()));
+    let percentiles = PERCENTILES.map(|percentile| (percentile, format!("p{percentile}")));
     html! {
-        <div class="wc">
-            <div class="ph"><span class="summary">{ t.f("metrics.span", &[("from", duration(first)), ("to", duration(end))]) }</span><Twin ui={props.ui.clone()} table={props.table} /></div>
-            <div class="scroll fill" tabindex="0" role="group" aria-label={t.s("view.metrics")}>
-                if props.table { { table(t, m) } } else { <div class="multiples">{ for (0..m.series.len()).map(|index| chart(props, m, index)) }</div> }
+        <div class="metrics">
+            <div class="ph">
+                { choice(&props.ui, t.s("view.section"), &tabs, selection.tab(), Select::MetricsTab) }
+                <span class="sp" />
+                if selection.tab().metrics().any(|(_, metric)| charts::shows_one_percentile(metric)) {
+                    { choice(&props.ui, t.s("metrics.percentile"), &percentiles, selection.percentile, Select::Percentile) }
+                }
+                { choice(&props.ui, t.s("metrics.range"), &ranges, selection.range, Select::TimeRange) }
+                <Twin ui={props.ui.clone()} table={props.table} />
+            </div>
+            <div key={selection.tab() as usize} class="scroll fill" tabindex="0" role="group" aria-label={t.s("view.metrics")}>
+                if props.metrics.is_some() && charts.is_empty() { <p class="pad ink2">{ t.s("metrics.no-server") }</p> }
+                <div class={classes!("metrics-grid", props.table.then_some("metrics-tables"))}>
+                    { for charts.iter().map(|(metric, data)| figure(props, *metric, data)) }
+                </div>
             </div>
         </div>
     }
 }
 
-fn chart(props: &Props, m: &Metrics, index: usize) -> Html {
-    let (t, view, s) = (props.ui.t, props.ui.view.clone(), &m.series[index]);
-    let max = highest(s);
+/// Renders buttons that select one of several values.
+fn choice<V: Copy + PartialEq + 'static>(
+    ui: &Ui,
+    label: &'static str,
+    options: &[(V, String)],
+    current: V,
+    select: fn(V) -> Select,
+) -> Html {
+    let (view, values): (_, Vec<V>) = (ui.view.clone(), options.iter().map(|option| option.0).collect());
+    let chosen = values.iter().position(|value| *value == current).unwrap_or(0);
+    let choose = move |index: usize| view.dispatch(ViewAction::Select(select(values[index])));
+    let options: Vec<AttrValue> = options.iter().map(|option| option.1.clone().into()).collect();
+    html! { <Seg {label} {options} {chosen} {choose} /> }
+}
+
+fn figure(props: &Props, index: usize, data: &Rc<ChartData>) -> Html {
+    let (t, view, name) = (props.ui.t, props.ui.view.clone(), METRICS[index].name);
+    let mut title = t.f(&format!("metric.{name}"), &[]);
+    if charts::shows_one_percentile(&METRICS[index]) {
+        title += &format!(" (p{})", props.selection.percentile);
+    }
+    // Without a resource that has objects, there is only the line of the others.
+    let is_uncounted = METRICS[index].aggregation == Aggregation::ByResource && data.series.len() == 1;
+    let onclick = move |_| view.dispatch(ViewAction::Select(Select::Metric(index)));
     html! {
-        <figure class="multiple">
-            <figcaption><button class="strong" aria-pressed={(index == props.selected).to_string()} onclick={move |_| view.dispatch(ViewAction::Select(Select::Metric(index)))}>{ t.f(&format!("metric.{}", s.name), &[]) }</button><code class="lab" lang="en">{ &s.name }</code></figcaption>
-            <span class="lab most">{ text(t, s.kind, max) }</span>
-            <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} preserveAspectRatio="none" aria-hidden="true">
-                <path class="base" d={format!("M0 {}H{WIDTH}", HEIGHT - 0.5)} />
-                { for s.lines.iter().enumerate().map(|(i, l)| html! { <path class={format!("ln l{i}")} d={line_path(&m.times, &l.values, max, s.kind == SeriesKind::Mean)} /> }) }
-            </svg>
-            <span class="lab">{ for s.lines.iter().enumerate().map(|(i, l)| html! {
-                <span class="now1">if !l.label.is_empty() { <i class={format!("key l{i}")} /><span lang="en">{ &l.label }</span>{ " " } }{ text(t, s.kind, last(l)) }</span>
-            }) }</span>
+        <figure key={name} class="metric" data-metric={name}>
+            <figcaption>
+                <button class="strong" aria-pressed={(index == props.selection.metric).to_string()} {onclick}>{ &title }</button>
+                <code class="lab" lang="en">{ name }</code>
+            </figcaption>
+            <Chart {t} label={title} data={data.clone()} group="metrics" table={props.table} />
+            if is_uncounted { <p class="lab">{ t.s("metrics.uncounted") }</p> }
         </figure>
-    }
-}
-
-fn table(t: T, m: &Metrics) -> Html {
-    html! {
-        <table class="tbl padtbl"><thead><tr><th>{ t.s("view.metrics") }</th><th>{ t.s("start.process") }</th><th class="r">{ t.s("now.label") }</th><th class="r">{ t.s("metrics.highest") }</th></tr></thead>
-            <tbody>{ for m.series.iter().flat_map(|s| s.lines.iter().map(move |l| (s, l))).map(|(s, l)| html! {
-                <tr><td class="mono" lang="en">{ &s.name }</td><td lang="en">{ if l.label.is_empty() { "kube-apiserver" } else { l.label.as_str() } }</td>
-                    <td class="r">{ text(t, s.kind, last(l)) }</td>
-                    <td class="r">{ text(t, s.kind, l.values.iter().copied().filter(|v| v.is_finite()).fold(f32::NAN, f32::max)) }</td></tr>
-            }) }</tbody></table>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_missing_sample_leaves_a_gap() {
-        assert_eq!(
-            line_path(&[0, 1, 2, 3], &[0.0, 2.0, f32::NAN, 2.0], 2.0, false),
-            "M0.0 63.0L100.0 3.0M300.0 3.0"
-        );
     }
 }

@@ -64,6 +64,7 @@ fn the_schema_has_every_move() {
         "line: a",
         "interrupt: 1",
         "fault: crash",
+        "fault: slow-disk",
         "fault: stop-host",
         "fault: cut",
         "encryption: a",

@@ -1,4 +1,4 @@
-//! A step can choose a tab of the Encryption or Storage view.
+//! A step can choose a tab of the Encryption, Storage or Metrics view.
 
 use protocol::lesson::{EncryptionTab, StorageTab, ViewTab};
 
@@ -24,5 +24,5 @@ fn the_tab_is_optional_and_validated() {
     assert_eq!(tab("{view: storage, tab: space}"), Ok(Some(ViewTab::Storage(StorageTab::Space))));
     let unknown = r#""keys" is not one of values, providers, rotation, kms"#;
     assert_eq!(tab("{view: encryption, tab: keys}"), Err(unknown.into()));
-    assert_eq!(tab("{view: raft, tab: values}"), Err("requires view: encryption or view: storage".into()));
+    assert_eq!(tab("{view: raft, tab: values}"), Err("requires view: encryption, storage or metrics".into()));
 }

@@ -2,44 +2,175 @@
 
 use serde::{Deserialize, Serialize};
 
-/// All series that are drawn, on one time axis.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Metrics {
-    /// Virtual ns of each sample, oldest first.
-    pub times: Vec<u64>,
-    /// The API server's metrics, then etcd's.
-    pub series: Vec<Series>,
+/// The percentiles of each histogram.
+pub const PERCENTILES: [u8; 3] = [50, 90, 99];
+
+/// A group of metrics that are shown together.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum MetricsTab {
+    /// Latency, objects and size, as the API server reports them.
+    #[default]
+    Overview,
+    /// What shows a slow disk.
+    Disk,
+    /// The load that the watch cache takes off etcd.
+    Cache,
+    /// Size, compaction and defragmentation.
+    Database,
 }
 
-/// One metric.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Series {
+impl MetricsTab {
+    /// Returns the tab's metrics, each with its index in [`METRICS`].
+    pub fn metrics(self) -> impl Iterator<Item = (usize, &'static Metric)> {
+        METRICS.iter().enumerate().filter(move |(_, metric)| metric.tab == self)
+    }
+}
+
+/// The time that the charts cover.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum TimeRange {
+    /// The last five minutes, with one sample per second.
+    #[default]
+    Recent,
+    /// Since the cluster started, with as long an interval as that needs.
+    All,
+}
+
+/// The program that reports a metric.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Program {
+    ApiServer,
+    Etcd,
+}
+
+/// How a metric becomes lines. Labels are summed, and each process has its own lines, unless stated otherwise.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Aggregation {
+    /// The increase per second within [`Metrics::window`].
+    Rate,
+    /// The same, of a number of bytes.
+    ByteRate,
+    /// The value itself.
+    Value,
+    /// The size of a database in bytes.
+    Size,
+    /// The [`PERCENTILES`] of the seconds observed within [`Metrics::window`]. API servers are summed.
+    Percentiles,
+    /// The value for each resource, from the first API server that is running.
+    ByResource,
+}
+
+/// A metric that has a chart.
+#[derive(Debug)]
+pub struct Metric {
     /// Its name in `/metrics`.
-    pub name: String,
-    pub kind: SeriesKind,
-    /// One for each process that has the metric.
+    pub name: &'static str,
+    pub tab: MetricsTab,
+    pub program: Program,
+    pub aggregation: Aggregation,
+}
+
+/// The size of etcd's database, which an API server requests from one member whenever it is scraped.
+pub const STORAGE_SIZE: &str = "apiserver_storage_size_bytes";
+
+/// All metrics that have a chart, in the order shown.
+#[rustfmt::skip]
+pub const METRICS: [Metric; 26] = {
+    use {Aggregation::*, MetricsTab::*, Program::*};
+    const fn metric(tab: MetricsTab, program: Program, aggregation: Aggregation, name: &'static str) -> Metric {
+        Metric { name, tab, program, aggregation }
+    }
+    [
+        metric(Overview, ApiServer, Percentiles, "etcd_request_duration_seconds"),
+        metric(Overview, ApiServer, ByResource, "apiserver_resource_objects"),
+        metric(Overview, ApiServer, Size, STORAGE_SIZE),
+        metric(Overview, ApiServer, Percentiles, "apiserver_request_duration_seconds"),
+        metric(Overview, ApiServer, Rate, "apiserver_request_total"),
+        metric(Overview, ApiServer, Rate, "etcd_requests_total"),
+        metric(Disk, Etcd, Percentiles, "etcd_disk_wal_fsync_duration_seconds"),
+        metric(Disk, Etcd, Percentiles, "etcd_disk_backend_commit_duration_seconds"),
+        metric(Disk, Etcd, Rate, "etcd_server_slow_apply_total"),
+        metric(Disk, Etcd, Value, "etcd_server_leader_changes_seen_total"),
+        metric(Disk, Etcd, Value, "etcd_server_is_leader"),
+        metric(Disk, Etcd, Rate, "etcd_server_proposals_committed_total"),
+        metric(Cache, Etcd, ByteRate, "etcd_network_client_grpc_sent_bytes_total"),
+        metric(Cache, Etcd, Value, "etcd_debugging_mvcc_watcher_total"),
+        metric(Cache, ApiServer, Rate, "apiserver_cache_list_total"),
+        metric(Cache, ApiServer, Rate, "apiserver_storage_list_total"),
+        metric(Cache, ApiServer, Rate, "apiserver_storage_list_fetched_objects_total"),
+        metric(Cache, ApiServer, Value, "apiserver_longrunning_requests"),
+        metric(Cache, Etcd, Rate, "etcd_debugging_mvcc_events_total"),
+        metric(Cache, ApiServer, Rate, "apiserver_watch_events_total"),
+        metric(Database, Etcd, Size, "etcd_mvcc_db_total_size_in_bytes"),
+        metric(Database, Etcd, Size, "etcd_mvcc_db_total_size_in_use_in_bytes"),
+        metric(Database, Etcd, Value, "etcd_debugging_mvcc_keys_total"),
+        metric(Database, Etcd, Rate, "etcd_debugging_mvcc_db_compaction_keys_total"),
+        metric(Database, Etcd, Percentiles, "etcd_disk_backend_defrag_duration_seconds"),
+        metric(Database, ApiServer, Rate, "apiserver_storage_transformation_operations_total"),
+    ]
+};
+
+/// The series of one tab, on one time axis.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Metrics {
+    /// Virtual ns of each sample, oldest first. The last is the present.
+    pub times: Vec<u64>,
+    /// The seconds before a sample that its rates and percentiles cover.
+    pub window: u32,
+    /// Without those of a program that the cluster does not have.
+    pub series: Vec<Series>,
+    /// Oldest first.
+    pub marks: Vec<Mark>,
+    /// The lowest quota of the running members, in bytes.
+    pub quota: Option<u64>,
+}
+
+/// The lines of one metric.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Series {
+    /// An index into [`METRICS`].
+    pub metric: usize,
     pub lines: Vec<Line>,
 }
 
-/// The unit and aggregation of a series.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum SeriesKind {
-    /// Increase per second since the previous sample.
-    #[default]
-    Rate,
-    /// A gauge.
-    Level,
-    /// A gauge in bytes.
-    Bytes,
-    /// Mean duration in seconds since the previous sample.
-    Mean,
+/// The samples of one process or resource.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Line {
+    pub subject: Subject,
+    /// One of [`PERCENTILES`], for a histogram.
+    pub percentile: Option<u8>,
+    /// One value per sample time; NaN if the process was down or nothing was observed.
+    pub values: Vec<f64>,
 }
 
-/// The samples of one process.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Line {
-    /// Empty when there is only one.
-    pub label: String,
-    /// One value per sample time; NaN if there is no data.
-    pub values: Vec<f32>,
+/// What a line describes.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Subject {
+    /// A process, with its index among those of its program.
+    Process { index: usize, name: String },
+    /// All API servers together.
+    ApiServers,
+    /// A qualified resource, such as `deployments.apps`.
+    Resource(String),
+    /// The sum of the resources that have no line.
+    OtherResources,
+}
+
+/// An event on the time axis.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Mark {
+    /// Virtual ns of the first sample that shows the event, which is up to a second after it.
+    pub time: u64,
+    pub kind: MarkKind,
+}
+
+/// The type of a [`Mark`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum MarkKind {
+    /// A member became the leader of a new term.
+    Election,
+    /// The compacted revision advanced.
+    Compaction,
+    /// A member finished a defragmentation.
+    Defragmentation,
 }

@@ -73,6 +73,8 @@ pub enum Fingerprint {
     },
     Metrics {
         next_sample: Time,
+        /// The present values are read again at each event that the user pauses at.
+        paused_at: Option<u64>,
     },
     Database(storage::FileVersion),
 }
@@ -113,7 +115,10 @@ impl QueryContext<'_> {
                 let placement = value::placement(world, &kv);
                 Some(Fingerprint::StoredValue { revision: kv.mod_revision, compacted, error, placement })
             }
-            Query::Metrics => Some(Fingerprint::Metrics { next_sample: self.metrics.next() }),
+            Query::Metrics { .. } => Some(Fingerprint::Metrics {
+                next_sample: self.metrics.next(),
+                paused_at: (self.requests.mode == Mode::Paused).then(|| world.sim().event()),
+            }),
             _ => None,
         }
     }
@@ -158,11 +163,7 @@ impl QueryContext<'_> {
             Query::Axis { prefix } => {
                 QueryResult::Axis(world.with_store(|s| revision_axis::axis(s, prefix)).unwrap_or_default())
             }
-            Query::Metrics => {
-                let names = (0..world.etcd().len()).map(|i| world.etcd().process(i).name().to_owned());
-                let servers: Vec<_> = world.apiservers().iter().map(|s| s.instance().name()).collect();
-                QueryResult::Metrics(self.metrics.series(&servers, &names.collect::<Vec<_>>()))
-            }
+            Query::Metrics { tab, range } => QueryResult::Metrics(self.metrics.query(world, *tab, *range)),
             Query::Files { dir } => QueryResult::Files(files::list(world.files(), &home_path(dir))),
             Query::File { path } => match world.files().read(&home_path(path)) {
                 Ok(data) => QueryResult::File(File { path: path.clone(), data: data.to_vec() }),

@@ -7,6 +7,7 @@ mod guests;
 mod hosts;
 mod kms;
 mod leader_crash;
+mod metrics;
 mod operations;
 mod queries;
 mod script;
