@@ -26,9 +26,8 @@ use crate::layout::{Layout, Mode};
 use crate::state::Ptr;
 use crate::state::address;
 use crate::state::api_server::SelectedServer;
-use crate::state::frame;
 use crate::state::link::{Link, Slots, deal};
-use crate::state::prefs::Prefs;
+use crate::state::prefs::{self, Prefs};
 use crate::state::session::Session;
 use crate::state::teach::TeachTab;
 use crate::state::view::{View, ViewKind};
@@ -62,10 +61,10 @@ fn frame(props: &Props) -> Html {
     let view = use_reducer_eq(move || {
         let kept = edit::kept().filter(|_| !address::embedded());
         let view = kept.unwrap_or_else(|| View::new(&format!("~/{name}"), text));
-        address::read(View { frame: frame::Frame::load(), ..view })
+        address::read(View { frame: prefs::saved_frame(), ..view })
     });
     let window = use_window_size();
-    frame::use_saved_sizes(&view.frame);
+    prefs::use_saved_sizes(&view.frame);
     let t = T(prefs.lang);
     let glossary = use_glossary(prefs.lang.tag());
     let embedded = use_memo((), |()| address::embedded());

@@ -3,9 +3,9 @@
 use protocol::Input;
 use protocol::query::File;
 
-use crate::file_rules::{self, MAX_BYTES, MAX_MIB, OpenError};
 use crate::host::{self, files::Upload};
 use crate::keys;
+use crate::state::file_rules::{self, MAX_BYTES, MAX_MIB, OpenError};
 use crate::state::files::{Download, FilesAction, Prompt};
 use crate::state::view::{DocumentAction, View, ViewAction};
 use crate::ui::Ui;

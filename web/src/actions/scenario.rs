@@ -31,7 +31,7 @@ pub fn begin_step(ui: &Ui, network: Network, replication: &Replication, event: u
     };
     ui.stepper(StepperAction::Play(false));
     world::pause();
-    step.faults(network, leader).into_iter().for_each(world::inject);
+    raft::scenario::step_faults(step, network, leader).into_iter().for_each(world::inject);
     if progress.index() == 0 {
         let command = progress.scenario.command(&replica.client_url);
         terminals::run_line(progress.terminal, &command, Some(Run::Go { speed: WRITE_SPEED }));

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::actions::{edit, files, open};
-use crate::file_rules;
+use crate::state::file_rules;
 use crate::state::files::Prompt;
 use crate::state::session::{Notice, Session, SessionAction};
 use crate::state::view::{DocumentAction, View, ViewAction};

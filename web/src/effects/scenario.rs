@@ -43,7 +43,8 @@ fn step_is_done(session: &Session, progress: &Progress) -> bool {
     let written = session.replication.write.as_ref().map(|write| write.trace) != progress.previous_write;
     let step = progress.step().filter(|_| live && written && progress.is_running());
     step.is_some_and(|step| {
-        step.is_done(
+        raft::scenario::is_done(
+            step,
             raft::network(session),
             &session.replication,
             &progress.leader,

@@ -2,9 +2,10 @@
 //!
 //! A *guest* cluster belongs to a lesson or a share link. The user's own cluster stays saved while it runs.
 
-use protocol::teach::FirstTry;
 use serde::{Deserialize, Serialize};
 use serde_bytes::{ByteBuf, Bytes};
+
+use crate::state::course::{LessonProgress, RunningLesson};
 
 /// A request from the page to the worker. A `boot` field is an encoded [`protocol::host::Boot`].
 #[derive(Debug, Serialize)]
@@ -121,25 +122,6 @@ pub enum Cause {
     Replaying,
     /// The cluster was moved to another point in its timeline.
     Rewound,
-}
-
-/// What is stored of the lesson that the learner is taking.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct RunningLesson {
-    /// Its index in the last [`Request::LoadProgress`].
-    pub index: Option<usize>,
-    pub first_tries: Vec<FirstTry>,
-    /// An earlier attempt got further, and remains the stored result.
-    pub behind: bool,
-}
-
-/// The stored progress of one lesson.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-pub struct LessonProgress {
-    /// The number of completed steps.
-    pub done: u16,
-    pub steps: u16,
 }
 
 /// What a [`Message::Notice`] reports.

@@ -1,55 +1,6 @@
-//! The page's state has four stores: `session` is what the engine has reported, `view` what is open and selected, `prefs` the
-//! language and theme, and `link` the highlighted field.
+//! The page's state: the stores of `page_state`, and the two parts that the browser keeps, the URL and the preferences.
 
 pub mod address;
-pub mod api_server;
-pub mod bytes;
-pub mod course;
-pub mod documents;
-pub mod files;
-pub mod frame;
-pub mod key_list;
-pub mod keys;
-pub mod link;
 pub mod prefs;
-pub mod scenario;
-pub mod selection;
-pub mod session;
-pub mod snapshot;
-pub mod stepper;
-pub mod storage;
-pub mod teach;
-pub mod view;
-pub mod view_kind;
 
-use std::ops::Deref;
-use std::rc::Rc;
-
-/// A shared value that is compared by identity, which makes comparing properties cheap.
-#[derive(Debug, Default)]
-pub struct Ptr<T>(Rc<T>);
-
-impl<T> Ptr<T> {
-    pub fn new(value: T) -> Self {
-        Ptr(Rc::new(value))
-    }
-}
-
-impl<T> Clone for Ptr<T> {
-    fn clone(&self) -> Self {
-        Ptr(self.0.clone())
-    }
-}
-
-impl<T> PartialEq for Ptr<T> {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
-
-impl<T> Deref for Ptr<T> {
-    type Target = T;
-    fn deref(&self) -> &T {
-        &self.0
-    }
-}
+pub use page_state::*;

@@ -1,11 +1,15 @@
-//! Language and theme: the choices that belong to the person, kept by the browser.
+//! Language, theme and the sizes of the dock: the choices that belong to the person, kept by the browser.
 
 use std::rc::Rc;
 
-use yew::Reducible;
+use yew::prelude::*;
 
+use super::frame::Frame;
 use crate::host;
 use i18n::Lang;
+
+/// Names of the preferences that store the splitters' positions.
+const SIZE_PREFS: [&str; 2] = ["side-width", "terminal-height"];
 
 /// Which surfaces are used.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -99,4 +103,22 @@ impl Reducible for Prefs {
         next.show();
         next.into()
     }
+}
+
+/// Returns the default frame with the sizes saved by [`use_saved_sizes`].
+pub fn saved_frame() -> Frame {
+    let [side_width, terminal_height] = SIZE_PREFS.map(|name| host::pref(name)?.parse().ok());
+    Frame { side_width, terminal_height, ..Frame::default() }
+}
+
+/// Saves the splitters' positions for the next visit.
+#[hook]
+pub fn use_saved_sizes(frame: &Frame) {
+    use_effect_with([frame.side_width, frame.terminal_height], |sizes| {
+        for (name, size) in SIZE_PREFS.into_iter().zip(sizes) {
+            if let Some(size) = size {
+                host::set_pref(name, &size.to_string());
+            }
+        }
+    });
 }

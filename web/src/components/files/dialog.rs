@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::name_form::NameForm;
 use crate::actions::files;
-use crate::file_rules::{HOME, OpenError, Taken, check_name, file_name, join, unused_name};
+use crate::state::file_rules::{HOME, OpenError, Taken, check_name, file_name, join, unused_name};
 use crate::state::files::Prompt;
 use crate::state::session::{Session, SessionAction};
 use crate::state::view::View;

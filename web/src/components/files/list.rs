@@ -4,8 +4,8 @@ use protocol::query::FileEntry;
 use yew::prelude::*;
 
 use crate::actions::{files, open};
-use crate::file_rules::{HOME, abbreviate, file_name, join, parent};
 use crate::state::Ptr;
+use crate::state::file_rules::{HOME, abbreviate, file_name, join, parent};
 use crate::state::files::Prompt;
 use crate::state::view::View;
 use crate::ui::{Ui, icon};

@@ -172,8 +172,7 @@ pub fn label(t: T, s: &Session, v: &View) -> String {
 mod tests {
     use super::*;
     use crate::state::Ptr;
-    use crate::state::scenario::tests::progress;
-    use crate::state::stepper::tests::{GET, path};
+    use crate::state::fixtures::{GET, path, progress};
     use crate::state::stepper::{Position, StepperAction};
     use i18n::Lang;
     use protocol::query::Path;

@@ -3,7 +3,7 @@
 use trace::Stage;
 
 use crate::actions::hold;
-use crate::news;
+use crate::state::news;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewKind};
 use crate::views::overview::{cluster_events, phases};

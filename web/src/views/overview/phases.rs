@@ -165,7 +165,7 @@ fn result(t: T, path: &Path, span: &StageSpan, phase: Phase) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::state::stepper::tests::{GET, path};
+    use crate::state::fixtures::{GET, path};
 
     #[test]
     fn an_update_is_drawn_as_a_read_while_it_reads() {

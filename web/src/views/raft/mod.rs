@@ -11,7 +11,7 @@ pub mod message_text;
 pub mod messages;
 mod node;
 mod quorum;
-mod scenario;
+pub mod scenario;
 mod scenario_controls;
 mod sequence;
 mod tables;

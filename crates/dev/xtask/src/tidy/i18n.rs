@@ -110,7 +110,9 @@ pub fn page_strings(files: &[File], report: &mut Report) {
     let used: Vec<(&str, usize, &str)> = files
         .iter()
         .filter(|f| {
-            ["web/src/", "crates/app/i18n/"].iter().any(|dir| f.name.starts_with(dir))
+            ["web/src/", "crates/app/i18n/", "crates/app/page-state/"]
+                .iter()
+                .any(|dir| f.name.starts_with(dir))
                 && f.name.ends_with(".rs")
         })
         .flat_map(|f| f.text.lines().enumerate().map(move |(n, line)| (f.name.as_str(), n + 1, line)))

@@ -20,10 +20,10 @@ const RESTRICTED: [(&str, &[&str]); 6] = [
     ("kubernetes/apiserver", &[]),
 ];
 
-/// The page, its text, and the crates of plain types that it shares with the engine. They depend only on each other.
-const PAGE: [&str; 4] = ["web", "app/i18n", "app/protocol", "base/trace"];
+/// The page, its state, its text, and the crates of plain types that it shares with the engine. They depend only on each other.
+const PAGE: [&str; 5] = ["web", "app/page-state", "app/i18n", "app/protocol", "base/trace"];
 
-/// Third-party crates that need a browser. Only `web` may use them.
+/// Third-party crates that need a browser. Only `web` may use them, except that its state implements Yew's `Reducible`.
 const BROWSER: [&str; 7] =
     ["yew", "web-sys", "js-sys", "wasm-bindgen", "wasm-bindgen-futures", "gloo", "serde-wasm-bindgen"];
 
@@ -69,7 +69,9 @@ fn group(name: &str) -> Option<usize> {
 
 fn is_allowed(name: &str, dependency: &str) -> bool {
     if group(dependency).is_none() {
-        return name == "web" || !BROWSER.contains(&dependency);
+        return name == "web"
+            || (name, dependency) == ("app/page-state", "yew")
+            || !BROWSER.contains(&dependency);
     }
     if PAGE.contains(&name) && !PAGE.contains(&dependency) {
         return false;
@@ -91,6 +93,7 @@ fn dependencies_point_down_and_clients_do_not_link_servers() {
         ("app/cluster", "etcd/server", true),
         ("app/protocol", "base/sim", false),
         ("app/engine", "js-sys", false),
+        ("app/page-state", "web-sys", false),
         ("web", "app/protocol", true),
         ("web", "app/session", false),
     ] {

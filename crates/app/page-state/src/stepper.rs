@@ -143,41 +143,9 @@ fn featured(path: &Path, last: usize) -> &RequestStep {
 }
 
 #[cfg(test)]
-pub mod tests {
+mod tests {
     use super::*;
-    use protocol::query::{Request, Steps};
-
-    /// Returns request 7, whose span IDs are ten times the step numbers, from 1.
-    pub fn path(steps: &[(Stage, Phase)], next: Option<(Stage, Phase)>) -> Path {
-        let step = |(&(stage, phase), n): (&(Stage, Phase), u64)| RequestStep {
-            span: n * 10,
-            stage,
-            phase,
-            event: n,
-            failed: false,
-        };
-        let passed: Vec<_> = steps.iter().zip(1..).map(step).collect();
-        let span = |step: &RequestStep| StageSpan {
-            span: step.span,
-            stage: step.stage,
-            passed: true,
-            ..StageSpan::default()
-        };
-        Path {
-            request: Request { trace: 7, ..Request::default() },
-            spans: passed.iter().map(span).collect(),
-            steps: Steps { passed, next, finished: next.is_none(), failure: None },
-            ..Path::default()
-        }
-    }
-
-    pub const GET: [(Stage, Phase); 5] = [
-        (Stage::Kubectl, Phase::Request),
-        (Stage::Http, Phase::Request),
-        (Stage::Authz, Phase::Request),
-        (Stage::Route, Phase::Route),
-        (Stage::Response, Phase::Respond),
-    ];
+    use crate::fixtures::{GET, path};
 
     fn cursor(actions: &[StepperAction]) -> Cursor {
         let mut stepper = Stepper::default();

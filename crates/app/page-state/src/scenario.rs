@@ -105,13 +105,9 @@ impl Progress {
 }
 
 #[cfg(test)]
-pub mod tests {
+mod tests {
     use super::*;
-
-    pub fn progress(boundaries: &[u64]) -> Progress {
-        let (scenario, boundaries) = (Scenario::MinorityLeader, boundaries.to_vec());
-        Progress { scenario, leader: "m1".into(), terminal: 1, previous_write: None, boundaries }
-    }
+    use crate::fixtures::progress;
 
     #[test]
     fn progress_follows_a_rewind() {

@@ -1,13 +1,8 @@
 //! State of the frame around the views: the dock's tabs and sizes, the timeline and presenter mode.
 
 use protocol::TermId;
-use yew::prelude::*;
 
 use super::view_kind::ViewKind;
-use crate::host;
-
-/// Names of the preferences that store the splitters' positions.
-const SIZE_PREFS: [&str; 2] = ["side-width", "terminal-height"];
 
 pub const MAX_TERMINALS: usize = 4;
 
@@ -103,12 +98,6 @@ pub enum FrameAction {
 }
 
 impl Frame {
-    /// Returns the default frame with the sizes saved by [`use_saved_sizes`].
-    pub fn load() -> Frame {
-        let [side_width, terminal_height] = SIZE_PREFS.map(|name| host::pref(name)?.parse().ok());
-        Frame { side_width, terminal_height, ..Frame::default() }
-    }
-
     pub fn apply(&mut self, action: FrameAction) {
         match action {
             FrameAction::Show(tab) => {
@@ -152,18 +141,6 @@ impl Frame {
         }
         self.drawer_tab = tab;
     }
-}
-
-/// Saves the splitters' positions for the next visit.
-#[hook]
-pub fn use_saved_sizes(frame: &Frame) {
-    use_effect_with([frame.side_width, frame.terminal_height], |sizes| {
-        for (name, size) in SIZE_PREFS.into_iter().zip(sizes) {
-            if let Some(size) = size {
-                host::set_pref(name, &size.to_string());
-            }
-        }
-    });
 }
 
 #[cfg(test)]

@@ -1,15 +1,34 @@
 //! The learner's name, assignment and progress. They outlast the running cluster.
 
-use protocol::teach::exercises;
+use protocol::teach::{FirstTry, exercises};
+use serde::Deserialize;
 
 use super::Ptr;
-use crate::host::messages::{LessonProgress, RunningLesson};
 
 /// The first ID of a request for a lesson's summary, for each list of files.
 pub mod request {
     pub const BUILT_IN: u32 = 0;
     pub const ASSIGNMENT: u32 = 1000;
     pub const OPENED: u32 = 2000;
+}
+
+/// What is stored of the lesson that the learner is taking.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct RunningLesson {
+    /// Its index in [`Course::files`].
+    pub index: Option<usize>,
+    pub first_tries: Vec<FirstTry>,
+    /// An earlier attempt got further, and remains the stored result.
+    pub behind: bool,
+}
+
+/// The stored progress of one lesson.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+pub struct LessonProgress {
+    /// The number of completed steps.
+    pub done: u16,
+    pub steps: u16,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]

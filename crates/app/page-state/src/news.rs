@@ -70,7 +70,6 @@ pub fn election(t: T, c: &Cluster) -> Option<(String, String)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::views::overview::cluster_events::sentence;
     use i18n::Lang;
     use protocol::query::Process;
 
@@ -94,12 +93,12 @@ mod tests {
         let killed = cluster([Stopped, Follower, Follower], 2);
         let asks = cluster([Stopped, Candidate, Follower], 3);
         let led = cluster([Stopped, Leader, Follower], 3);
-        let event = |a, b| since(a, b, 7).map(|h| sentence(t, &h));
+        let event = |a, b| since(a, b, 7).map(|event| (event.process, event.kind));
         assert_eq!(event(&unknown, &calm), None);
         assert_eq!(event(&calm, &calm), None);
-        assert_eq!(event(&calm, &killed).as_deref(), Some("m1 has crashed"));
+        assert_eq!(event(&calm, &killed), Some(("m1".into(), ClusterEventKind::Crashed)));
         assert_eq!(event(&killed, &asks), None);
-        assert_eq!(event(&asks, &led).as_deref(), Some("m2 is the leader of term 3"));
+        assert_eq!(event(&asks, &led), Some(("m2".into(), ClusterEventKind::BecameLeader(3))));
         assert_eq!(election(t, &calm), None);
         assert_eq!(election(t, &asks).unwrap().0, "m2 requests votes for term 3");
         assert_eq!(

@@ -1,0 +1,43 @@
+//! Values for the tests of this crate and of the page.
+
+use protocol::query::{Path, Request, RequestStep, StageSpan, Steps};
+use trace::{Phase, Stage};
+
+use crate::scenario::{Progress, Scenario};
+
+pub fn progress(boundaries: &[u64]) -> Progress {
+    let (scenario, boundaries) = (Scenario::MinorityLeader, boundaries.to_vec());
+    Progress { scenario, leader: "m1".into(), terminal: 1, previous_write: None, boundaries }
+}
+
+/// Returns request 7, whose span IDs are ten times the step numbers, from 1.
+pub fn path(steps: &[(Stage, Phase)], next: Option<(Stage, Phase)>) -> Path {
+    let step = |(&(stage, phase), n): (&(Stage, Phase), u64)| RequestStep {
+        span: n * 10,
+        stage,
+        phase,
+        event: n,
+        failed: false,
+    };
+    let passed: Vec<_> = steps.iter().zip(1..).map(step).collect();
+    let span = |step: &RequestStep| StageSpan {
+        span: step.span,
+        stage: step.stage,
+        passed: true,
+        ..StageSpan::default()
+    };
+    Path {
+        request: Request { trace: 7, ..Request::default() },
+        spans: passed.iter().map(span).collect(),
+        steps: Steps { passed, next, finished: next.is_none(), failure: None },
+        ..Path::default()
+    }
+}
+
+pub const GET: [(Stage, Phase); 5] = [
+    (Stage::Kubectl, Phase::Request),
+    (Stage::Http, Phase::Request),
+    (Stage::Authz, Phase::Request),
+    (Stage::Route, Phase::Route),
+    (Stage::Response, Phase::Respond),
+];
