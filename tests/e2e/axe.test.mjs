@@ -35,7 +35,7 @@ for (const dark of [false, true]) {
     found.push(...(await violations(page, dark)).map((v) => `keys: ${v}`));
     await page.locator("[data-view=raft]").click();
     found.push(...(await violations(page, dark)).map((v) => `raft: ${v}`));
-    for (const view of ["bytes", "cache", "encryption", "storage", "metrics"]) {
+    for (const view of ["bytes", "cache", "encryption", "storage", "sizing", "metrics"]) {
       await page.click(`[data-view=${view}]`);
       await page.waitForTimeout(300);
       found.push(...(await violations(page, dark, ".main, .dock, .timeline")).map((v) => `${view}: ${v}`));
@@ -64,7 +64,7 @@ test("phone", async () => {
   const { page, context, errors } = await open({ width: 390, height: 844 });
   const found = [];
   found.push(...(await violations(page)).map((v) => `${"first visit"}: ${v}`));
-  for (const view of ["bytes", "keys"]) {
+  for (const view of ["sizing", "bytes", "keys"]) {
     await showView(page, view);
     found.push(...(await violations(page)).map((v) => `${view}: ${v}`));
   }

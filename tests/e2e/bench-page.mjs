@@ -169,6 +169,27 @@ async function load() {
   await page.context().close();
 }
 
+// Types into the Sizing view's form while a medium cluster is measured and its charts fill.
+async function sizing() {
+  const page = await settled();
+  await page.click("[data-view=sizing]");
+  await page.click('.sizing .seg button:text("Medium")');
+  await page.fill('.sz-form [name="duration-minutes"]', "30");
+  await page.click('[data-do="sizing-run"]');
+  await page.waitForSelector('[data-cell="db-size"]', { timeout: 300_000 });
+  await page.focus('.sz-form [name="watchers"]');
+  const times = [];
+  for (let i = 0; i < 20; i++) {
+    await page.waitForTimeout(130);
+    times.push(await shown(page, "keydown", [], () => page.keyboard.press(i % 2 ? "Backspace" : "1")));
+  }
+  row("key latency during a sizing run, slowest of 20, ms", Math.max(...times), 50);
+  row("  during a sizing run, median, ms", median(times));
+  // This fails if the run had already finished.
+  await page.click('[data-do="sizing-cancel"]');
+  await page.context().close();
+}
+
 // Scrolls through 50,000 keys, one page per frame.
 async function scrolling() {
   const page = await settled();
@@ -238,7 +259,7 @@ async function teaching() {
   await page.context().close();
 }
 
-for (const part of [teaching, interaction, animation, load, scrolling, memory]) {
+for (const part of [teaching, interaction, animation, load, sizing, scrolling, memory]) {
   if (process.env.ONLY?.split(",").includes(part.name) ?? true) await part();
 }
 await close();

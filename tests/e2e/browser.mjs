@@ -53,7 +53,7 @@ export async function open({ width = 1440, height = 900, dark = false, locale = 
 }
 
 // Selects a view in the top bar.
-export const showView = (page, name) => (page.viewportSize().width < 720 ? page.selectOption(".view-select", name) : page.click(`[data-view=${name}]`));
+export const showView = (page, name) => (page.viewportSize().width < 860 ? page.selectOption(".view-select", name) : page.click(`[data-view=${name}]`));
 
 // Chooses an item of the top bar's menu.
 export async function menu(page, item) {

@@ -61,6 +61,14 @@ const STATES = Object.entries({
   cache: (page) => showView(page, "cache"),
   storage: (page) => showView(page, "storage"),
   metrics: (page) => showView(page, "metrics"),
+  sizing: async (page) => {
+    await showView(page, "sizing");
+    await page.fill('.sz-form [name="pods"]', "100");
+    await page.fill('.sz-form [name="nodes"]', "10");
+    await page.waitForURL(/nodes=10&pods=100/);
+    await page.click('[data-do="sizing-run"]');
+    await page.waitForSelector('[data-done="true"]');
+  },
   encryption: async (page) => {
     await showView(page, "encryption");
     await showTab(page, "detail");

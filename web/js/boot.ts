@@ -8,7 +8,8 @@ import * as classFiles from "./class-files";
 import type { Editor, EditorHooks } from "./editor";
 import * as files from "./files";
 import { JobPool } from "./jobs";
-import { type Message, type Request, type SnapshotMessage, errorMessage } from "./messages";
+import { type Message, type Request, type SizingMessage, type SnapshotMessage, errorMessage } from "./messages";
+import { startSizing } from "./sizing-run";
 import { SnapshotFile } from "./snapshot-file";
 import type { Term, TermHooks } from "./term";
 import { WorkerClient, afterFrame } from "./worker-client";
@@ -54,6 +55,7 @@ const api = {
   listen: (listener: (message: Message) => void) => worker.listen(listener),
   post: (request: Request) => worker.post(request),
   job: (bytes: Uint8Array, timeoutMs: number) => jobs.run(bytes.slice(), timeoutMs),
+  sizing: (plan: Uint8Array, memoryLimit: number, listener: (message: SizingMessage) => void) => startSizing(workerUrl, worker.engine, plan.slice(), memoryLimit, listener),
   snapshot: {
     listen: (listener: (message: SnapshotMessage) => void) => snapshot.listen(listener),
     choose: () => void files.choose().then((file) => file && snapshot.open(file)),

@@ -74,6 +74,11 @@ export type SnapshotMessage =
   | { type: "reply"; bytes: Bytes }
   | { type: "failed"; error: string };
 
+// Between sizing-run.ts and the worker of a run. `plan` is a postcard `Plan`, and `memoryLimit` is in bytes.
+export type SizingRequest = { type: "sizing"; module: WebAssembly.Module; plan: Uint8Array; memoryLimit: number };
+// Declared in Rust in web/src/host/sizing.rs.
+export type SizingMessage = { type: "updates"; updates: Bytes[] } | { type: "out-of-memory"; bytes: number } | { type: "failed"; error: string };
+
 // Sent once by the cluster's worker. The page's JavaScript keeps the compiled engine for jobs.
 export type Compiled = { type: "compiled"; module: WebAssembly.Module };
 

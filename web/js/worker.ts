@@ -1,10 +1,11 @@
 // Entry point of the worker, which owns the engine. It dispatches the page's requests to the modules in worker/.
 
-import { type JobOutcome, type JobRequest, type Request, type SnapshotRequest, errorMessage } from "./messages";
+import { type JobOutcome, type JobRequest, type Request, type SizingRequest, type SnapshotRequest, errorMessage } from "./messages";
 import { isInput, isTerminalInput, isTerminalSetup } from "./worker/commands";
 import { Engine, OP } from "./worker/engine";
 import { Outbox } from "./worker/outbox";
 import { share } from "./worker/share";
+import { runSizing } from "./worker/sizing";
 import { SnapshotReader } from "./worker/snapshot";
 import { Startup } from "./worker/startup";
 import type { Supervisor } from "./worker/supervisor";
@@ -13,10 +14,12 @@ const outbox = new Outbox();
 const startup = new Startup(outbox);
 const snapshot = new SnapshotReader((message) => postMessage(message));
 
-onmessage = ({ data: request }: MessageEvent<Request | JobRequest | SnapshotRequest>) => {
+onmessage = ({ data: request }: MessageEvent<Request | JobRequest | SizingRequest | SnapshotRequest>) => {
   switch (request.type) {
     case "job":
       return postMessage(runJob(request));
+    case "sizing":
+      return void runSizing(request, (message) => postMessage(message));
     case "snapshot-open":
     case "snapshot-request":
       return void snapshot.handle(request);

@@ -89,6 +89,7 @@ fn frame(props: &Props) -> Html {
     effects::cluster::use_lifecycle(&ui, &session, &view);
     effects::following::use_following(&ui, &session, &view);
     effects::scenario::use_scenario(&ui, &session, &view);
+    effects::sizing::use_run(&ui, &view);
     effects::editor::use_documents(&ui, &session, &view, own);
     effects::course::use_course(&ui, &session, &view);
     effects::lesson::use_lifecycle(&ui, &session, &view);
@@ -122,7 +123,7 @@ fn frame(props: &Props) -> Html {
                 if layout.presenting {
                     <Presenter ui={ui.clone()} command={terminals::last_command(view.frame.terminal)} />
                 } else if !embedded {
-                    <TopBar ui={ui.clone()} view_kind={view.teach.is_none().then_some(view.view_kind)} panel={view.panel} prefs={prefs.clone()} members={session.cluster.members.len()} saved={session.saved} narrow={layout.narrow} />
+                    <TopBar ui={ui.clone()} view_kind={view.teach.is_none().then_some(view.view_kind)} panel={view.panel} prefs={prefs.clone()} members={session.cluster.members.len()} saved={session.saved} narrow={layout.tools_in_menu} />
                 }
                 { notice::notices(&ui, &session, teach::bar(&ui, &session, &view)) }
                 if let Some(panel) = view.panel {

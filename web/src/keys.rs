@@ -138,7 +138,7 @@ impl Keys {
             " " => step::toggle_run(ui, s, &self.view),
             "Home" => step::first(ui, s),
             "End" => step::return_to_now(ui, s),
-            "1" | "2" | "3" | "4" | "5" | "6" | "7" | "8" => {
+            "1" | "2" | "3" | "4" | "5" | "6" | "7" | "8" | "9" => {
                 let at = usize::from(key.as_bytes()[0] - b'1');
                 let Some(view_kind) = ViewKind::ALL.get(at) else { return false };
                 ui.view.dispatch(ViewAction::Show(*view_kind));

@@ -15,6 +15,8 @@ const LARGE: i32 = 1680;
 const LAPTOP: i32 = 1366;
 /// Below this width there is no side column.
 const SIDE_COLUMN: i32 = 1280;
+/// Below this width the top bar's tools are in its menu.
+const FULL_TOP_BAR: i32 = 1160;
 /// Below this width a lesson is above the main area.
 const NARROW: i32 = 950;
 /// The top bar, a lesson's subject and the transport.
@@ -39,6 +41,8 @@ pub struct Layout {
     /// The dock is a side column, not a drawer.
     pub side_column: bool,
     pub narrow: bool,
+    /// The top bar's tools are in its menu.
+    pub tools_in_menu: bool,
     pub presenting: bool,
     pub mode: Mode,
     /// Sizes in px, with the ranges of their splitters.
@@ -82,6 +86,7 @@ impl Layout {
         Layout {
             side_column,
             narrow,
+            tools_in_menu: width < FULL_TOP_BAR,
             presenting: frame.presenting,
             mode,
             side_width: clamp(side_width, &side_range),

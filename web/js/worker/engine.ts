@@ -2,7 +2,7 @@
 
 import type { Bytes } from "../messages";
 
-export const OP = { boot: 0, command: 1, run: 2, save: 3, result: 4, link: 5, open: 6, job: 8, snapshotOpen: 9, snapshotData: 10, snapshotRequest: 11 } as const;
+export const OP = { boot: 0, command: 1, run: 2, save: 3, result: 4, link: 5, open: 6, job: 8, snapshotOpen: 9, snapshotData: 10, snapshotRequest: 11, sizingStart: 12, sizingAdvance: 13 } as const;
 // Length in bytes of a response header.
 export const HEAD = 40;
 

@@ -13,6 +13,7 @@ use crate::state::course::{CourseAction, split};
 use crate::state::frame::{FrameAction, Tab};
 use crate::state::link::LinkAction;
 use crate::state::session::{Notice, Session, SessionAction};
+use crate::state::sizing::{Form, SizingAction};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::storage::StorageAction;
 use crate::state::view::{KeysAction, Panel, Select, ViewAction, ViewKind};
@@ -250,7 +251,11 @@ fn select(ui: &Ui, selection: &ViewSelection) {
         Some(ViewTab::Encryption(tab)) => ui.view.dispatch(ViewAction::Select(Select::EncryptionTab(tab))),
         Some(ViewTab::Storage(tab)) => ui.view.dispatch(ViewAction::Storage(StorageAction::Tab(tab))),
         Some(ViewTab::Metrics(tab)) => ui.view.dispatch(ViewAction::Select(Select::MetricsTab(tab))),
+        Some(ViewTab::Sizing(tab)) => ui.view.dispatch(ViewAction::Sizing(SizingAction::Tab(tab))),
         None => {}
+    }
+    if let Some(parameters) = selection.sizing {
+        ui.view.dispatch(ViewAction::Sizing(SizingAction::Set(Form::new(parameters))));
     }
     if selection.view == ViewKind::Storage.id() {
         let row = PageRef::Row { key: selection.key.clone().into(), revision: selection.revision };

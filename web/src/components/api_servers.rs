@@ -13,8 +13,8 @@ use crate::ui::{Seg, Ui};
 /// Renders the bar, if the cluster has several API servers and the view depends on which is selected.
 pub fn bar(ui: &Ui, session: &Session, kind: ViewKind) -> Html {
     let (t, all) = (ui.t, &session.cluster.apiservers);
-    let applies =
-        ui.server.several && !matches!(kind, ViewKind::Raft | ViewKind::Storage | ViewKind::Metrics);
+    let applies = ui.server.several
+        && !matches!(kind, ViewKind::Raft | ViewKind::Storage | ViewKind::Sizing | ViewKind::Metrics);
     let Some(selected) = all.get(ui.server.index).filter(|_| applies) else { return Html::default() };
     let state = |server: &ApiServer| t.f(&format!("process.{}", server.process.state), &[]);
     let option = |(index, server): (usize, &ApiServer)| match server.process.state == "ready" {

@@ -11,7 +11,8 @@ use crate::keys::Keys;
 use crate::state::address;
 use crate::state::prefs::Prefs;
 use crate::state::session::Session;
-use crate::state::view::{View, ViewAction};
+use crate::state::sizing::{Form, SizingAction};
+use crate::state::view::{View, ViewAction, ViewKind};
 use crate::ui::Ui;
 use crate::{host, receive};
 
@@ -41,6 +42,10 @@ pub fn use_address(ui: &Ui, session: &Session, view: &View, embedded: bool) {
         let listener = EventListener::new(&window(), "popstate", move |_| {
             if let Some(kind) = address::named() {
                 dispatcher.dispatch(ViewAction::Show(kind));
+                if kind == ViewKind::Sizing {
+                    dispatcher
+                        .dispatch(ViewAction::Sizing(SizingAction::Set(Form::from_params(host::param))));
+                }
             }
         });
         move || drop(listener)

@@ -8,4 +8,5 @@ pub mod engine;
 pub mod following;
 pub mod lesson;
 pub mod scenario;
+pub mod sizing;
 mod snapshot;

@@ -6,6 +6,7 @@ pub mod files;
 pub mod jobs;
 pub mod messages;
 pub mod recorder;
+pub mod sizing;
 pub mod snapshot;
 
 use js_sys::{Array, Function, Object, Promise, Reflect, Uint8Array};

@@ -9,6 +9,7 @@ use yew::Reducible;
 use crate::actions::open;
 use crate::host;
 use crate::state::session::Session;
+use crate::state::sizing::Form;
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::teach::TeachTab;
 use crate::state::view::{DocumentAction, Panel, Subject, View, ViewAction, ViewKind};
@@ -60,6 +61,9 @@ pub fn read(view: View) -> View {
     if let Some(cache) = host::param("cache").filter(|c| !c.is_empty()) {
         v.selection.cache = cache;
     }
+    if v.view_kind == ViewKind::Sizing {
+        v.sizing.form = Form::from_params(host::param);
+    }
     v.table = host::param("table").is_some();
     let subject = host::param("source");
     v.bytes.subject =
@@ -96,6 +100,9 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     }
     if v.view_kind == ViewKind::Cache {
         out.push(("cache", v.selection.cache.clone()));
+    }
+    if v.view_kind == ViewKind::Sizing {
+        out.extend(v.sizing.form.params());
     }
     if v.table {
         out.push(("table", String::new()));

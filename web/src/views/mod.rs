@@ -6,6 +6,7 @@ pub mod keys;
 pub mod metrics;
 pub mod overview;
 pub mod raft;
+pub mod sizing;
 pub mod storage;
 pub mod watch_cache;
 
@@ -19,6 +20,7 @@ use self::keys::KeysView;
 use self::metrics::{Definition, MetricsView};
 use self::overview::{Overview, Scene};
 use self::raft::{MemberDetail, RaftView};
+use self::sizing::SizingView;
 use self::storage::{PageDetail, StorageView};
 use self::watch_cache::{CacheView, ReadDetail};
 use crate::components::inspector::{Inspector, absent};
@@ -68,6 +70,7 @@ pub fn main(ui: &Ui, session: &Session, view: &View, size: Size) -> Html {
         ViewKind::Encryption => {
             html! { <EncryptionView {ui} encryption={session.encryption.clone()} selection={view.selection.clone()} values={session.compared.clone()} suggestions={session.offered.clone()} {paused} {size} /> }
         }
+        ViewKind::Sizing => html! { <SizingView {ui} sizing={view.sizing.clone()} {table} /> },
         ViewKind::Storage => html! {
             <StorageView {ui} read_only={file} cluster={session.cluster.clone()} database={session.database.clone()} zoomed_map={session.page_map.clone()}
                 page={session.page.clone().filter(|_| view.storage.page.is_some())} selection={view.storage.clone()} {paused} {size} />
@@ -102,6 +105,7 @@ pub fn detail_title(kind: ViewKind) -> &'static str {
         ViewKind::Encryption => "detail.configuration",
         ViewKind::Storage => "detail.page",
         ViewKind::Metrics => "detail.metric",
+        ViewKind::Sizing => "detail.load",
     }
 }
 
@@ -140,6 +144,7 @@ pub fn detail(ui: &Ui, session: &Session, view: &View) -> Html {
         ViewKind::Encryption => {
             html! { <Configuration {ui} encryption={session.encryption.clone()} draft={view.selection.encryption_draft.clone()} paused={!session.going()} /> }
         }
+        ViewKind::Sizing => sizing::detail(t),
         ViewKind::Storage => {
             html! { <PageDetail {ui} page={session.page.clone()} selected={view.storage.page.clone()} /> }
         }

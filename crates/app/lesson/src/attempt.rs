@@ -307,6 +307,7 @@ fn render_step(
         open: s.open.clone(),
         tab: s.tab,
         server: s.server,
+        sizing: s.sizing,
     };
     let answered = step.predict.is_none() || state.answer.is_some();
     page::Step {

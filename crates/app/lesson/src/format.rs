@@ -6,8 +6,9 @@ use crate::reader::{Diagnostics, Node, Rules};
 use apimachinery::json;
 use apimachinery::json::Json;
 use cel::Program;
-use protocol::lesson::{EncryptionTab, Stop, StorageTab, Track, ViewTab};
+use protocol::lesson::{EncryptionTab, SizingTab, Stop, StorageTab, Track, ViewTab};
 use protocol::query::metrics::MetricsTab;
+use protocol::sizing::{Parameter, Parameters, Tier};
 use protocol::teach::Problem;
 use protocol::{Config, Profile, Topology};
 use sha2::{Digest, Sha256};
@@ -17,7 +18,8 @@ use trace::Stage;
 /// Maximum size of a lesson file, in bytes.
 pub const MAX_FILE_SIZE: usize = 1 << 20;
 /// The views that a step may open.
-const VIEWS: [&str; 8] = ["overview", "bytes", "keys", "raft", "cache", "encryption", "storage", "metrics"];
+const VIEWS: [&str; 9] =
+    ["overview", "bytes", "keys", "raft", "cache", "encryption", "storage", "metrics", "sizing"];
 
 /// A validated lesson, with all its expressions parsed.
 #[derive(Clone, Debug, PartialEq)]
@@ -94,6 +96,8 @@ pub struct ViewSelection {
     pub tab: Option<ViewTab>,
     /// The index of the API server to select.
     pub server: Option<usize>,
+    /// The values of the Sizing view's form.
+    pub sizing: Option<Parameters>,
 }
 
 /// A multiple-choice question, answered before trying the task.
@@ -364,9 +368,14 @@ fn tab(node: &Node, view: &str) -> Option<ViewTab> {
             ("cache", ViewTab::Metrics(MetricsTab::Cache)),
             ("database", ViewTab::Metrics(MetricsTab::Database)),
         ],
+        "sizing" => &[
+            ("measured", ViewTab::Sizing(SizingTab::Measured)),
+            ("projected", ViewTab::Sizing(SizingTab::Projected)),
+            ("quoted", ViewTab::Sizing(SizingTab::Quoted)),
+        ],
         _ if node.is_missing() => return None,
         _ => {
-            node.report("requires view: encryption, storage or metrics");
+            node.report("requires view: encryption, storage, metrics or sizing");
             return None;
         }
     };
@@ -374,17 +383,43 @@ fn tab(node: &Node, view: &str) -> Option<ViewTab> {
     tabs.iter().find(|(other, _)| *other == name).map(|(_, tab)| *tab)
 }
 
+/// Reads a tier and the parameters that differ from it, named as the flags of `etcdscope size`.
+fn sizing(node: &Node) -> Option<Parameters> {
+    if node.is_missing() {
+        return None;
+    }
+    node.allow_fields(&[&["tier", "watch-cache"][..], &Parameter::ALL.map(Parameter::name)].concat());
+    let name = node.get("tier").one_of(&Tier::ALL.map(Tier::name));
+    let mut parameters =
+        Tier::ALL.into_iter().find(|tier| tier.name() == name).unwrap_or(Tier::Small).parameters();
+    parameters.watch_cache = node.get("watch-cache").boolean(true);
+    for parameter in Parameter::ALL {
+        let field = node.get(parameter.name());
+        if field.is_missing() {
+            continue;
+        }
+        if let Err(error) = parameters.set(parameter, field.json.as_int().unwrap_or(-1)) {
+            field.report(error.to_string());
+        }
+    }
+    if node.get(Parameter::ConfigMapUpdates.name()).is_missing() {
+        parameters.configmap_updates = Parameters::usual_configmap_updates(parameters.nodes);
+    }
+    Some(parameters)
+}
+
 fn view(node: &Node) -> Option<ViewSelection> {
     if node.is_missing() {
         return None;
     }
     node.allow_fields(&[
-        "view", "key", "revision", "stage", "station", "field", "cache", "open", "tab", "server",
+        "view", "key", "revision", "stage", "station", "field", "cache", "open", "tab", "server", "sizing",
     ]);
 
     let (view, revision) = (view_name(&node.get("view")), node.get("revision"));
     Some(ViewSelection {
         tab: tab(&node.get("tab"), &view),
+        sizing: sizing(&node.get("sizing")),
         view,
         server: (node.get("server").number(1, protocol::MAX_APISERVERS.into(), Some(0)) as usize)
             .checked_sub(1),

@@ -18,6 +18,7 @@ pub mod news;
 pub mod scenario;
 pub mod selection;
 pub mod session;
+pub mod sizing;
 pub mod snapshot;
 pub mod stepper;
 pub mod storage;

@@ -19,6 +19,7 @@ pub use super::keys::KeysAction;
 use super::scenario::Progress;
 use super::selection::Selection;
 pub use super::selection::{Select, ValueFormat};
+use super::sizing::{Sizing, SizingAction};
 use super::snapshot::{Snapshot, SnapshotAction};
 use super::stepper::{Position, Stepper, StepperAction};
 use super::storage::{StorageAction, StorageSelection};
@@ -42,6 +43,7 @@ pub struct View {
     pub bytes: BytesSource,
     pub selection: Selection,
     pub storage: StorageSelection,
+    pub sizing: Sizing,
     pub stepper: Stepper,
     /// The events at which stepping by Raft message has stopped.
     pub message_stops: BTreeSet<u64>,
@@ -78,6 +80,7 @@ pub enum ViewAction {
     Own(Rc<Own>),
     Select(Select),
     Storage(StorageAction),
+    Sizing(SizingAction),
     Stepper(StepperAction),
     /// Records a stop, or with `None` starts a new series of them.
     MessageStop(Option<u64>),
@@ -112,6 +115,7 @@ impl View {
             bytes: BytesSource::default(),
             selection: Selection::default(),
             storage: StorageSelection::default(),
+            sizing: Sizing::default(),
             stepper: Stepper::default(),
             message_stops: BTreeSet::new(),
             scenario: None,
@@ -232,6 +236,7 @@ impl Reducible for View {
                 }
                 v.storage.apply(action);
             }
+            ViewAction::Sizing(action) => v.sizing.apply(action),
             ViewAction::Stepper(action) => {
                 if matches!(action, StepperAction::Go(..) | StepperAction::Begin(_)) {
                     v.bytes.carried.span = None;

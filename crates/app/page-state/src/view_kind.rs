@@ -12,10 +12,11 @@ pub enum ViewKind {
     Encryption,
     Storage,
     Metrics,
+    Sizing,
 }
 
 impl ViewKind {
-    pub const ALL: [ViewKind; 8] = [
+    pub const ALL: [ViewKind; 9] = [
         ViewKind::Overview,
         ViewKind::Bytes,
         ViewKind::Keys,
@@ -24,6 +25,7 @@ impl ViewKind {
         ViewKind::Encryption,
         ViewKind::Storage,
         ViewKind::Metrics,
+        ViewKind::Sizing,
     ];
 
     /// Returns the locale key of the view's title.
@@ -37,6 +39,7 @@ impl ViewKind {
             ViewKind::Encryption => "view.encryption",
             ViewKind::Storage => "view.storage",
             ViewKind::Metrics => "view.metrics",
+            ViewKind::Sizing => "view.sizing",
         }
     }
 

@@ -150,7 +150,7 @@ pub struct Step {
 /// A view and the item to select in it. An empty string selects nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ViewSelection {
-    /// `overview`, `bytes`, `keys`, `raft`, `cache`, `encryption`, `storage` or `metrics`.
+    /// `overview`, `bytes`, `keys`, `raft`, `cache`, `encryption`, `storage`, `metrics` or `sizing`.
     pub view: String,
     /// A key in etcd: `/registry/pods/default/web`.
     pub key: String,
@@ -166,6 +166,8 @@ pub struct ViewSelection {
     pub tab: Option<ViewTab>,
     /// The index of the API server.
     pub server: Option<usize>,
+    /// The values of the Sizing view's form.
+    pub sizing: Option<crate::sizing::Parameters>,
 }
 
 /// A tab within a view.
@@ -174,6 +176,19 @@ pub enum ViewTab {
     Encryption(EncryptionTab),
     Storage(StorageTab),
     Metrics(crate::query::metrics::MetricsTab),
+    Sizing(SizingTab),
+}
+
+/// A tab of the Sizing view: one kind of figure.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum SizingTab {
+    /// Observed in the simulation.
+    #[default]
+    Measured,
+    /// Calculated from the measured figures.
+    Projected,
+    /// Published recommendations.
+    Quoted,
 }
 
 /// A section of the Storage view. They are tabs if there is no space for all of them.

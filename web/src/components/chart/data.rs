@@ -19,6 +19,12 @@ pub struct ChartData {
 }
 
 impl ChartData {
+    /// Returns the index of the last time at which a series has a value, or else of the last time.
+    pub(super) fn latest(&self) -> usize {
+        let has_value = |index: &usize| self.series.iter().any(|series| series.at(*index).is_finite());
+        (0..self.times.len()).rfind(has_value).unwrap_or(self.times.len().saturating_sub(1))
+    }
+
     /// Returns the marks between the first and the last sample.
     pub(super) fn visible_marks(&self) -> impl Iterator<Item = &Mark> {
         let span = self.times.first().zip(self.times.last());

@@ -42,7 +42,7 @@ fn drawing(Props { t, label, data, group, .. }: &Props) -> Html {
     let (t, node) = (*t, use_node_ref());
     let cursor = plot::use_plot(&node, t, group, data);
     let last = data.times.len().saturating_sub(1);
-    let index = cursor.unwrap_or(last);
+    let index = cursor.unwrap_or_else(|| data.latest());
     let time = data.times.get(index).map(|time| format_time(*time)).unwrap_or_default();
     let value = |series: &Series| data.unit.format(t, series.at(index));
     let values = data.series.iter().map(|series| format!("{} {}", series.label, value(series)));
@@ -85,7 +85,7 @@ fn table(Props { t, label, data, .. }: &Props) -> Html {
         html! {
             <tr>
                 <td>{ &series.label }</td>
-                for value in [series.at(data.times.len().saturating_sub(1)), lowest, highest] {
+                for value in [series.at(data.latest()), lowest, highest] {
                     <td class="r">{ format(value) }</td>
                 }
                 <td class="r">{ peak }</td>

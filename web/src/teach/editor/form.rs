@@ -8,9 +8,7 @@ use yew::prelude::*;
 use super::fields::{Form, Kind, focus};
 use super::goals;
 use super::recording::{Part, Recorder};
-
-/// The views that a step can open.
-const VIEWS: [&str; 8] = ["overview", "bytes", "keys", "raft", "cache", "encryption", "storage", "metrics"];
+use crate::state::view::ViewKind;
 
 #[derive(Serialize)]
 struct NewStep {
@@ -114,7 +112,7 @@ fn step_tabs(form: &Form, step: usize, select: &Callback<usize>, recording: bool
 
 fn step_fields(form: &Form, step: usize, evaluated: &[Goal], recorder: &Recorder) -> Html {
     let (t, path) = (form.t, |field: &str| format!("steps.{step}.{field}"));
-    let views = VIEWS.map(|view| (view.to_owned(), t.f(&format!("view.{view}"), &[])));
+    let views = ViewKind::ALL.map(|view| (view.id().to_owned(), t.s(view.key()).to_owned()));
     let views = [(String::new(), t.s("exercise.default").to_owned())].into_iter().chain(views).collect();
     html! {
         <>

@@ -33,6 +33,8 @@ fn the_schema_has_the_fields_and_values_of_the_format() {
     for (pointer, step) in [
         ("", "bogus: 1"),
         ("/stage/properties", "stage: {bogus: 1}"),
+        ("/stage/properties/sizing/properties", "stage: {sizing: {bogus: 1}}"),
+        ("/stage/properties/sizing/properties/tier/enum", "stage: {sizing: {tier: bogus}}"),
         ("/stop/properties", "stop: {bogus: 1}"),
         ("/stop/properties/verb/enum", "stop: {verb: bogus}"),
         ("/predict/properties", "predict: {bogus: 1}"),
@@ -40,14 +42,21 @@ fn the_schema_has_the_fields_and_values_of_the_format() {
     ] {
         assert_same(&format!("/$defs/step/properties{pointer}"), &format!("steps: [{{{step}}}]"), &[]);
     }
-    // The schema lists the tabs of both views.
-    let tabs = "/$defs/step/properties/stage/properties/tab/enum";
-    assert_same(tabs, "steps: [{stage: {view: encryption, tab: bogus}}]", &["pages", "space", "maintenance"]);
-    assert_same(
-        tabs,
-        "steps: [{stage: {view: storage, tab: bogus}}]",
-        &["values", "providers", "rotation", "kms"],
-    );
+    // The schema lists the tabs of all views.
+    let tabs: [(&str, &[&str]); 4] = [
+        ("encryption", &["values", "providers", "rotation", "kms"]),
+        ("storage", &["pages", "space", "maintenance"]),
+        ("metrics", &["overview", "disk", "cache", "database"]),
+        ("sizing", &["measured", "projected", "quoted"]),
+    ];
+    for (view, _) in tabs {
+        let others = tabs.iter().filter(|(other, _)| *other != view).flat_map(|(_, names)| *names);
+        assert_same(
+            "/$defs/step/properties/stage/properties/tab/enum",
+            &format!("steps: [{{stage: {{view: {view}, tab: bogus}}}}]"),
+            &others.copied().collect::<Vec<_>>(),
+        );
+    }
     let old_views = ["system", "pipeline", "keyspace", "consensus"];
     assert_same(
         "/$defs/step/properties/stage/properties/view/enum",

@@ -1,17 +1,21 @@
-//! A step can choose a tab of the Encryption, Storage or Metrics view.
+//! A step can choose a tab of the Encryption, Storage, Metrics or Sizing view, and the parameters of Sizing.
 
-use protocol::lesson::{EncryptionTab, StorageTab, ViewTab};
+use protocol::lesson::{EncryptionTab, SizingTab, StorageTab, ViewTab};
+use protocol::sizing::{Parameters, Tier};
 
-/// Parses a one-step lesson with this `stage`, and returns its tab or its first problem.
-fn tab(stage: &str) -> Result<Option<ViewTab>, String> {
+/// Parses a one-step lesson with this `stage`, and returns it or its first problem.
+fn parse(stage: &str) -> Result<lesson::Lesson, String> {
     let text = "{en: a, ko: a, ja: a}";
     let refused = "{moves: [continue], step: 1, goal: 1}";
     let file = format!(
         "format: 1\nid: tabs\nminutes: 1\ntitle: {text}\nquestion: {text}\nsteps: [{{text: {text}, stage: {stage}}}]\n\
          solution: [[continue]]\nalso: [[continue]]\nrefused: [{refused}, {refused}, {refused}]\n"
     );
-    let lesson = lesson::Lesson::parse(&file).map_err(|problems| problems[0].message.clone())?;
-    Ok(lesson.steps[0].view.as_ref().and_then(|view| view.tab))
+    lesson::Lesson::parse(&file).map_err(|problems| problems[0].message.clone())
+}
+
+fn tab(stage: &str) -> Result<Option<ViewTab>, String> {
+    Ok(parse(stage)?.steps[0].view.as_ref().and_then(|view| view.tab))
 }
 
 #[test]
@@ -24,5 +28,21 @@ fn the_tab_is_optional_and_validated() {
     assert_eq!(tab("{view: storage, tab: space}"), Ok(Some(ViewTab::Storage(StorageTab::Space))));
     let unknown = r#""keys" is not one of values, providers, rotation, kms"#;
     assert_eq!(tab("{view: encryption, tab: keys}"), Err(unknown.into()));
-    assert_eq!(tab("{view: raft, tab: values}"), Err("requires view: encryption, storage or metrics".into()));
+    assert_eq!(
+        tab("{view: raft, tab: values}"),
+        Err("requires view: encryption, storage, metrics or sizing".into())
+    );
+}
+
+#[test]
+fn sizing_parameters_start_from_a_tier() {
+    assert_eq!(tab("{view: sizing, tab: quoted}"), Ok(Some(ViewTab::Sizing(SizingTab::Quoted))));
+    let sizing = |fields: &str| {
+        parse(&format!("{{view: sizing, sizing: {{{fields}}}}}"))
+            .map(|lesson| lesson.steps[0].view.as_ref().unwrap().sizing)
+    };
+    let expected =
+        Parameters { nodes: 300, configmap_updates: 30, watch_cache: false, ..Tier::Medium.parameters() };
+    assert_eq!(sizing("tier: medium, nodes: 300, watch-cache: false"), Ok(Some(expected)));
+    assert_eq!(sizing("members: 4"), Err("members must be an odd number from 1 to 5".into()));
 }

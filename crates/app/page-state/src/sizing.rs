@@ -1,0 +1,305 @@
+//! The Sizing view: the parameters being edited, and the runs. They outlast the user's cluster, but not the page.
+
+use protocol::lesson::SizingTab;
+use protocol::sizing::{MEMORY_LIMIT, Parameter, Parameters, Plan, Progress, Report, Sample, Tier, Update};
+
+use super::Ptr;
+
+/// The number of runs that are kept for comparison.
+const MAX_RUNS: usize = 8;
+
+/// The parameters as the user typed them.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Form {
+    /// `None` once a parameter has been edited.
+    pub tier: Option<Tier>,
+    /// The last accepted value of each parameter.
+    pub parameters: Parameters,
+    /// The text of the fields that have been edited.
+    typed: Vec<(Parameter, String)>,
+}
+
+impl Default for Form {
+    fn default() -> Self {
+        Form::new(Tier::Small.parameters())
+    }
+}
+
+impl Form {
+    pub fn new(parameters: Parameters) -> Form {
+        let tier = Tier::ALL.into_iter().find(|tier| tier.parameters() == parameters);
+        Form { tier, parameters, typed: Vec::new() }
+    }
+
+    /// Reads the parameters of a URL: `tier`, and the flags of `etcdscope size`. An invalid number is shown as refused.
+    pub fn from_params(param: impl Fn(&str) -> Option<String>) -> Form {
+        let tier = Tier::ALL.into_iter().find(|tier| param("tier").as_deref() == Some(tier.name()));
+        let watch_cache = param("watch-cache").as_deref() != Some("false");
+        let mut form = Form::new(Parameters { watch_cache, ..tier.unwrap_or(Tier::Small).parameters() });
+        for parameter in Parameter::ALL {
+            if let Some(text) = param(parameter.name()) {
+                form.edit(parameter, text);
+            }
+        }
+        form
+    }
+
+    /// Returns the parameters of a URL for the accepted values. Those that [`Form::from_params`] would choose are left out.
+    pub fn params(&self) -> Vec<(&'static str, String)> {
+        let p = self.parameters;
+        let tier =
+            Tier::ALL.into_iter().rfind(|tier| tier.parameters().nodes <= p.nodes).unwrap_or(Tier::Small);
+        let implied = Parameters {
+            configmap_updates: Parameters::usual_configmap_updates(p.nodes),
+            ..tier.parameters()
+        };
+        let changed = Parameter::ALL.into_iter().filter(|name| p.get(*name) != implied.get(*name));
+        let mut params = vec![("tier", tier.name().to_owned())];
+        params.extend(changed.map(|name| (name.name(), p.get(name).to_string())));
+        params.extend((!p.watch_cache).then(|| ("watch-cache", "false".to_owned())));
+        params
+    }
+
+    /// Returns the text of a field.
+    pub fn text(&self, parameter: Parameter) -> String {
+        self.typed(parameter).map_or_else(|| self.parameters.get(parameter).to_string(), str::to_owned)
+    }
+
+    /// Reports whether a field's text is outside the parameter's limit.
+    pub fn is_refused(&self, parameter: Parameter) -> bool {
+        self.typed(parameter).is_some_and(|text| parse(self.parameters, parameter, text).is_none())
+    }
+
+    /// Returns the run that the form describes, unless a field is refused.
+    pub fn plan(&self) -> Option<Plan> {
+        let valid = !Parameter::ALL.into_iter().any(|parameter| self.is_refused(parameter));
+        valid.then(|| Plan::new(self.parameters, MEMORY_LIMIT))
+    }
+
+    /// Changes a field. The ConfigMap updates follow the number of nodes until they are set.
+    pub fn edit(&mut self, parameter: Parameter, text: String) {
+        let before = self.parameters;
+        self.parameters = parse(before, parameter, &text).unwrap_or(before);
+        self.typed.retain(|(other, _)| *other != parameter);
+        self.typed.push((parameter, text));
+        self.tier = None;
+        if self.typed(Parameter::ConfigMapUpdates).is_none()
+            && before.configmap_updates == Parameters::usual_configmap_updates(before.nodes)
+        {
+            self.parameters.configmap_updates = Parameters::usual_configmap_updates(self.parameters.nodes);
+        }
+    }
+
+    fn typed(&self, parameter: Parameter) -> Option<&str> {
+        self.typed.iter().find(|(other, _)| *other == parameter).map(|(_, text)| text.as_str())
+    }
+}
+
+/// Sets a parameter from a whole number, which may have commas between thousands as the page prints them.
+fn parse(mut parameters: Parameters, parameter: Parameter, text: &str) -> Option<Parameters> {
+    parameters.parse(parameter, &text.replace(',', "")).ok()?;
+    (!text.contains(',') || text.trim() == i18n::num(parameters.get(parameter))).then_some(parameters)
+}
+
+/// Why a run has no report.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Interruption {
+    Cancelled,
+    /// The engine had `bytes` of memory, and could not have more.
+    OutOfMemory {
+        bytes: u64,
+    },
+    /// The engine reported an error or panicked, or the worker did not load.
+    Failed(String),
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Status {
+    /// The progress has the samples of all updates so far.
+    Running(Progress),
+    Done {
+        report: Box<Report>,
+        csv: String,
+    },
+    Interrupted(Interruption, Vec<Sample>),
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Run {
+    /// Counts from 1.
+    pub number: u32,
+    pub plan: Plan,
+    pub status: Status,
+}
+
+impl Run {
+    pub fn report(&self) -> Option<&Report> {
+        match &self.status {
+            Status::Done { report, .. } => Some(report),
+            _ => None,
+        }
+    }
+
+    /// Returns the samples taken so far.
+    pub fn samples(&self) -> &[Sample] {
+        match &self.status {
+            Status::Running(Progress { samples, .. }) | Status::Interrupted(_, samples) => samples,
+            Status::Done { report, .. } => &report.measured.samples,
+        }
+    }
+
+    /// Returns a plan for the same cluster that measures at most a quarter as many objects.
+    pub fn smaller_plan(&self) -> Plan {
+        Plan { divisor: self.plan.divisor.saturating_mul(4), ..self.plan }
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Sizing {
+    pub form: Form,
+    pub tab: SizingTab,
+    /// Oldest first. All but the last have a report.
+    pub runs: Vec<Ptr<Run>>,
+    /// The numbers of the selected run, and of the one beside it.
+    shown: u32,
+    compared: Option<u32>,
+}
+
+pub enum SizingAction {
+    /// Replaces the whole form.
+    Set(Form),
+    /// Keeps the values, but no longer as a tier's.
+    Customize,
+    Edit(Parameter, String),
+    WatchCache(bool),
+    Tab(SizingTab),
+    /// Starts a run in place of one that has no report.
+    Start(Plan),
+    /// Updates, or ends, the run with this number if it is in progress.
+    Update(u32, Update),
+    Interrupt(u32, Interruption),
+    Show(u32),
+    Compare(Option<u32>),
+}
+
+impl Sizing {
+    pub fn apply(&mut self, action: SizingAction) {
+        match action {
+            SizingAction::Set(form) => self.form = form,
+            SizingAction::Customize => self.form.tier = None,
+            SizingAction::Edit(parameter, text) => self.form.edit(parameter, text),
+            SizingAction::WatchCache(on) => (self.form.parameters.watch_cache, self.form.tier) = (on, None),
+            SizingAction::Tab(tab) => self.tab = tab,
+            SizingAction::Start(plan) => {
+                self.shown = self.runs.last().map_or(1, |last| last.number + 1);
+                self.runs.retain(|run| run.report().is_some());
+                if self.runs.len() == MAX_RUNS {
+                    self.runs.remove(usize::from(self.compared == Some(self.runs[0].number)));
+                }
+                let status = Status::Running(Progress::default());
+                self.runs.push(Ptr::new(Run { number: self.shown, plan, status }));
+            }
+            SizingAction::Update(number, update) => self.advance(number, |samples| match update {
+                Update::Running(progress) => {
+                    Status::Running(Progress { samples: [samples, progress.samples].concat(), ..progress })
+                }
+                Update::Done { report, csv } => Status::Done { report, csv },
+            }),
+            SizingAction::Interrupt(number, why) => {
+                self.advance(number, |samples| Status::Interrupted(why, samples));
+            }
+            SizingAction::Show(number) => {
+                if self.compared == Some(number) {
+                    self.compared = Some(self.shown);
+                }
+                self.shown = number;
+            }
+            SizingAction::Compare(number) => self.compared = number,
+        }
+    }
+
+    /// Returns the run that is in progress.
+    pub fn running(&self) -> Option<(&Run, &Progress)> {
+        let run = self.runs.last()?;
+        match &run.status {
+            Status::Running(progress) => Some((run, progress)),
+            _ => None,
+        }
+    }
+
+    pub fn shown(&self) -> Option<&Ptr<Run>> {
+        self.runs.iter().find(|run| run.number == self.shown)
+    }
+
+    pub fn compared(&self) -> Option<&Ptr<Run>> {
+        self.runs.iter().find(|run| Some(run.number) == self.compared)
+    }
+
+    fn advance(&mut self, number: u32, status: impl FnOnce(Vec<Sample>) -> Status) {
+        let Some((run, progress)) = self.running().filter(|(run, _)| run.number == number) else { return };
+        let run = Run { number, plan: run.plan, status: status(progress.samples.clone()) };
+        self.runs.pop();
+        self.runs.push(Ptr::new(run));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_refused_field_prevents_a_run() {
+        let mut form = Form::default();
+        for (text, pods) in [("-1", None), ("150001", None), ("1,5", None), ("", None), ("5,000", Some(5000))]
+        {
+            form.edit(Parameter::Pods, text.into());
+            assert_eq!(form.plan().map(|plan| plan.parameters.pods), pods, "{text}");
+            assert_eq!(form.text(Parameter::Pods), text);
+        }
+    }
+
+    #[test]
+    fn configmap_updates_follow_the_nodes_until_they_are_set() {
+        let mut form = Form::default();
+        form.edit(Parameter::Nodes, "300".into());
+        assert_eq!(form.text(Parameter::ConfigMapUpdates), "30");
+        form.edit(Parameter::ConfigMapUpdates, "30".into());
+        form.edit(Parameter::Nodes, "400".into());
+        assert_eq!(form.parameters.configmap_updates, 30);
+    }
+
+    #[test]
+    fn a_url_has_the_tier_and_what_differs_from_it() {
+        let parameters =
+            Parameters { nodes: 300, compaction_minutes: 0, watch_cache: false, ..Tier::Medium.parameters() };
+        let params = Form::new(parameters).params();
+        let pairs: Vec<_> = params.iter().map(|(name, value)| format!("{name}={value}")).collect();
+        assert_eq!(
+            pairs.join("&"),
+            "tier=medium&nodes=300&configmap-updates=20&compaction-minutes=0&watch-cache=false"
+        );
+        let read = Form::from_params(|name| {
+            params.iter().find(|(other, _)| *other == name).map(|(_, value)| value.clone())
+        });
+        assert_eq!(read.parameters, parameters);
+    }
+
+    #[test]
+    fn samples_accumulate_and_late_updates_are_ignored() {
+        let mut sizing = Sizing::default();
+        let plan = sizing.form.plan().unwrap();
+        let update = |run, seconds| {
+            let samples = vec![Sample { seconds, ..Sample::default() }];
+            SizingAction::Update(run, Update::Running(Progress { samples, ..Progress::default() }))
+        };
+        let mut times_after = |actions: Vec<SizingAction>| -> Vec<u32> {
+            actions.into_iter().for_each(|action| sizing.apply(action));
+            sizing.shown().unwrap().samples().iter().map(|sample| sample.seconds).collect()
+        };
+        assert_eq!(times_after(vec![SizingAction::Start(plan), update(1, 0), update(1, 10)]), [0, 10]);
+        let cancel = SizingAction::Interrupt(1, Interruption::Cancelled);
+        assert_eq!(times_after(vec![cancel, update(1, 20)]), [0, 10]);
+        assert_eq!(times_after(vec![SizingAction::Start(plan), update(1, 30), update(2, 0)]), [0]);
+        assert_eq!(sizing.runs.len(), 1, "the cancelled run is not kept");
+    }
+}

@@ -1,0 +1,96 @@
+//! The three kinds of figure, and the wording of quantities.
+//!
+//! A kind is marked by its name, a sign and a line style: `=` and solid, `≈` and dashed, `“` and double.
+
+use i18n::{T, num};
+use protocol::lesson::SizingTab;
+use protocol::sizing::Tier;
+use yew::prelude::*;
+
+use crate::components::chart::Unit;
+
+pub const KINDS: [SizingTab; 3] = [SizingTab::Measured, SizingTab::Projected, SizingTab::Quoted];
+
+/// Returns the CSS class that gives a box the line style of a kind.
+pub fn class(kind: SizingTab) -> &'static str {
+    ["sz-measured", "sz-projected", "sz-quoted"][kind as usize]
+}
+
+pub fn name(t: T, kind: SizingTab) -> &'static str {
+    t.s(["sizing.measured", "sizing.projected", "sizing.quoted"][kind as usize])
+}
+
+/// Renders what a kind of figure is.
+pub fn definition(t: T, kind: SizingTab) -> Html {
+    let text = ["sizing.measured.about", "sizing.projected.about", "sizing.quoted.about"][kind as usize];
+    html! { <p class="sz-definition">{ tag(t, kind) }<span>{ t.s(text) }</span></p> }
+}
+
+pub fn tag(t: T, kind: SizingTab) -> Html {
+    html! { <span class={classes!("sz-tag", class(kind))}><span aria-hidden="true">{ ["= ", "≈ ", "“ "][kind as usize] }</span>{ name(t, kind) }</span> }
+}
+
+pub fn legend(t: T) -> Html {
+    html! { <div class="sz-legend">{ for KINDS.map(|kind| definition(t, kind)) }</div> }
+}
+
+pub fn tier_name(t: T, tier: Tier) -> &'static str {
+    t.s(["sizing.tier.small", "sizing.tier.medium", "sizing.tier.large"][tier as usize])
+}
+
+pub fn run_name(t: T, number: u32) -> String {
+    t.f("sizing.run.name", &[("n", number.to_string())])
+}
+
+pub fn cluster(t: T, nodes: u32, pods: u32) -> String {
+    t.f("sizing.cluster", &[("nodes", num(nodes)), ("pods", num(pods))])
+}
+
+/// Formats a number with three significant digits, or all of its whole part.
+pub fn decimal(value: f64) -> String {
+    Unit::Count.format(T::default(), value)
+}
+
+/// Formats a number of bytes as the charts do.
+pub fn size(bytes: u64) -> String {
+    Unit::Bytes.format(T::default(), bytes as f64)
+}
+
+pub fn bytes_per_second(t: T, value: f64) -> String {
+    Unit::BytesPerSecond.format(t, value)
+}
+
+/// Formats a time in the largest unit of which it has at least two.
+pub fn period(t: T, seconds: u64) -> String {
+    let units = [(86_400, "sizing.days"), (3_600, "sizing.hours"), (60, "sizing.minutes")];
+    let (unit, key) =
+        units.into_iter().find(|(unit, _)| seconds >= 2 * unit).unwrap_or((1, "sizing.seconds"));
+    t.f(key, &[("n", decimal((seconds as f64 / unit as f64 * 10.0).round() / 10.0))])
+}
+
+/// Renders a table whose first column names the rows and whose others are numbers. `current` is the index of a row to mark.
+pub fn table(label: &str, head: &[&str], rows: Vec<Vec<String>>, current: Option<usize>) -> Html {
+    html! {
+        <div class="sz-table" tabindex="0" role="group" aria-label={label.to_owned()}>
+            <table class="tbl">
+                <thead><tr>{ for head.iter().map(|title| html! { <th scope="col">{ *title }</th> }) }</tr></thead>
+                <tbody>{ for rows.iter().enumerate().map(|(index, row)| html! {
+                    <tr aria-current={(current == Some(index)).then_some("true")}>
+                        <th scope="row">{ &row[0] }</th>{ for row[1..].iter().map(|cell| html! { <td>{ cell }</td> }) }
+                    </tr>
+                }) }</tbody>
+            </table>
+        </div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_period_has_the_largest_unit_that_fits_twice() {
+        let periods = [1, 600, 100_000, 259_200].map(|seconds| period(T(i18n::Lang::En), seconds));
+        assert_eq!(periods, ["1 second", "10 minutes", "27.8 hours", "3 days"]);
+    }
+}

@@ -1,0 +1,77 @@
+//! The fields of the parameters.
+
+use i18n::{T, num};
+use protocol::sizing::{Limit, Parameter, Parameters};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::dispatch;
+use crate::state::sizing::{Form, SizingAction};
+use crate::ui::{Ui, typed};
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub form: Form,
+}
+
+fn label(t: T, parameter: Parameter) -> String {
+    t.f(&format!("sizing.parameter.{}", parameter.name()), &[])
+}
+
+/// Returns the label and both values of each parameter that differs.
+pub fn differences(t: T, a: Parameters, b: Parameters) -> Vec<Vec<String>> {
+    let on = |on| if on { t.s("sizing.on") } else { t.s("sizing.off") }.to_owned();
+    let numbers = Parameter::ALL.map(|p| vec![label(t, p), num(a.get(p)), num(b.get(p))]);
+    let cache = vec![t.s("view.cache").to_owned(), on(a.watch_cache), on(b.watch_cache)];
+    numbers.into_iter().chain([cache]).filter(|row| row[1] != row[2]).collect()
+}
+
+#[component(Fields)]
+pub fn fields(Props { ui, form }: &Props) -> Html {
+    use Parameter::*;
+    let t = ui.t;
+    let fields =
+        |list: &[Parameter]| list.iter().map(|parameter| field(ui, form, *parameter)).collect::<Html>();
+    let onchange = {
+        let ui = ui.clone();
+        move |e: Event| {
+            dispatch(&ui, SizingAction::WatchCache(e.target_unchecked_into::<HtmlInputElement>().checked()))
+        }
+    };
+    html! {
+        <>
+            <fieldset>
+                <legend>{ t.s("sizing.group.load") }</legend>
+                { fields(&[Nodes, Pods, PodChurnPercent, ConfigMapUpdates, SecretUpdates, Watchers, CustomResources, CustomResourceBytes, DurationMinutes]) }
+            </fieldset>
+            <fieldset>
+                <legend>{ t.s("sizing.group.control-plane") }</legend>
+                { fields(&[Members, DiskLatencyMs, CompactionMinutes, QuotaMib]) }
+                <label class="sz-field"><span>{ t.s("view.cache") }</span><input type="checkbox" name="watch-cache" checked={form.parameters.watch_cache} {onchange} /></label>
+            </fieldset>
+        </>
+    }
+}
+
+fn field(ui: &Ui, form: &Form, parameter: Parameter) -> Html {
+    let (t, refused) = (ui.t, form.is_refused(parameter));
+    let Limit { min, max, step } = parameter.limit();
+    let range = [("min", num(min)), ("max", num(max))];
+    let limit = if step == 2 { t.f("sizing.limit.odd", &range) } else { t.f("sizing.limit", &range) };
+    let id = format!("sizing-limit-{}", parameter.name());
+    let oninput = {
+        let ui = ui.clone();
+        move |e: InputEvent| dispatch(&ui, SizingAction::Edit(parameter, typed(&e)))
+    };
+    html! {
+        <div>
+            <label class="sz-field">
+                <span>{ label(t, parameter) }</span>
+                <input name={parameter.name()} inputmode="numeric" autocomplete="off" value={form.text(parameter)} title={limit.clone()}
+                    aria-invalid={refused.to_string()} aria-describedby={refused.then(|| id.clone())} {oninput} />
+            </label>
+            if refused { <p class="sz-refusal" {id} role="alert">{ limit }</p> }
+        </div>
+    }
+}

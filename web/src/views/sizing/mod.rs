@@ -1,0 +1,192 @@
+//! Sizing: runs a separate cluster of a chosen size under load, and shows measured, projected and quoted figures.
+
+mod figures;
+mod form;
+mod measured;
+mod projected;
+mod quoted;
+mod results;
+mod summary;
+
+use i18n::{T, num};
+use protocol::sizing::{MEMORY_LIMIT, Parameters, Phase, Plan, Progress, Tier};
+use yew::prelude::*;
+
+use self::figures::size;
+use self::form::Fields;
+use self::results::Results;
+use crate::keys::focus;
+use crate::state::sizing::{Form, Interruption, Sizing, SizingAction, Status};
+use crate::state::view::ViewAction;
+use crate::ui::{Seg, Ui};
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub sizing: Sizing,
+    pub table: bool,
+}
+
+fn dispatch(ui: &Ui, action: SizingAction) {
+    ui.view.dispatch(ViewAction::Sizing(action));
+}
+
+/// Starts a run. Where the results are below the form, moving the focus also scrolls to them.
+fn start(ui: &Ui, plan: Plan) {
+    dispatch(ui, SizingAction::Start(plan));
+    focus(".sz-results");
+}
+
+#[component(SizingView)]
+pub fn sizing_view(Props { ui, sizing, table }: &Props) -> Html {
+    let (t, plan) = (ui.t, sizing.form.plan());
+    let onsubmit = {
+        let (ui, running) = (ui.clone(), sizing.running().is_some());
+        move |e: SubmitEvent| {
+            e.prevent_default();
+            match plan {
+                None => _ = focus(".sz-form [aria-invalid=true]"),
+                Some(plan) if !running => start(&ui, plan),
+                Some(_) => {}
+            }
+        }
+    };
+    // The summary of a run that was scaled down says the same as the offer.
+    let offered = plan.filter(|plan| plan.divisor > 1 && sizing.shown().is_none_or(|run| run.plan != *plan));
+    html! {
+        <div class="sizing">
+            { header(ui, sizing, plan) }
+            <div class="sz-body">
+                <form class="sz-form" id="sizing-form" aria-label={t.s("sizing.parameters")} novalidate=true {onsubmit}>
+                    <Fields ui={ui.clone()} form={sizing.form.clone()} />
+                </form>
+                <div class="sz-results" tabindex="0" role="group" aria-label={t.s("sizing.results")}>
+                    <div class="sz-offer" role="status">if let Some(plan) = offered { { offer(t, plan) } }</div>
+                    if let Some(shown) = sizing.shown() {
+                        <Results ui={ui.clone()} runs={sizing.runs.clone()} shown={shown.clone()} compared={sizing.compared().cloned()} tab={sizing.tab} table={*table} />
+                    } else {
+                        { introduction(ui) }
+                    }
+                </div>
+            </div>
+        </div>
+    }
+}
+
+fn header(ui: &Ui, sizing: &Sizing, plan: Option<Plan>) -> Html {
+    let t = ui.t;
+    let tiers = Tier::ALL.map(|tier| figures::tier_name(t, tier));
+    let options: Vec<AttrValue> =
+        tiers.into_iter().chain([t.s("sizing.tier.custom")]).map(Into::into).collect();
+    let choose = {
+        let ui = ui.clone();
+        move |index: usize| {
+            let preset = Tier::ALL.get(index).map(|tier| SizingAction::Set(Form::new(tier.parameters())));
+            dispatch(&ui, preset.unwrap_or(SizingAction::Customize));
+        }
+    };
+    let announcement = sizing.runs.last().map(|run| match run.status {
+        Status::Running(_) => t.s("sizing.status.running"),
+        Status::Done { .. } => t.s("sizing.status.done"),
+        Status::Interrupted(..) => t.s("sizing.status.stopped"),
+    });
+    let (progress, button) = match sizing.running() {
+        Some((run, progress)) => {
+            let (ui, number) = (ui.clone(), run.number);
+            // The click must not go on to submit the form, when this has become the Run button.
+            let cancel = move |e: MouseEvent| {
+                e.prevent_default();
+                dispatch(&ui, SizingAction::Interrupt(number, Interruption::Cancelled));
+            };
+            (
+                progress_bar(t, progress),
+                html! { <button class="btn sm" type="button" data-do="sizing-cancel" onclick={cancel}>{ t.s("sizing.cancel") }</button> },
+            )
+        }
+        None => {
+            let projects = plan.is_some_and(|plan| plan.divisor > 1);
+            let label = if projects { t.s("sizing.project") } else { t.s("sizing.run") };
+            (
+                Html::default(),
+                html! { <button class="btn sm primary" type="submit" form="sizing-form" data-do="sizing-run">{ label }</button> },
+            )
+        }
+    };
+    html! {
+        <div class="ph">
+            <h3>{ t.s("sizing.title") }</h3>
+            <Seg label={t.s("sizing.tier")} {options} chosen={sizing.form.tier.map_or(Tier::ALL.len(), |tier| tier as usize)} {choose} />
+            { button }
+            { progress }
+            <span class="vh" role="status">{ announcement.unwrap_or_default() }</span>
+        </div>
+    }
+}
+
+fn progress_bar(t: T, progress: &Progress) -> Html {
+    let counts = [("done", num(progress.done)), ("total", num(progress.total))];
+    let text = match progress.phase {
+        _ if progress.total == 0 => t.s("sizing.progress.start").to_owned(),
+        Phase::Load => t.f("sizing.progress.load", &counts),
+        Phase::Measure => t.f("sizing.progress.measure", &counts),
+    };
+    html! {
+        <span class="sz-progress">
+            <progress max="100" value={progress.percent.to_string()} aria-label={t.s("sizing.progress")} />
+            <span class="lab">{ text }</span>
+        </span>
+    }
+}
+
+/// Explains that a run does not fit in memory, and what would be measured instead.
+fn offer(t: T, plan: Plan) -> Html {
+    let values = [
+        ("memory", size(plan.parameters.memory_estimate())),
+        ("limit", size(MEMORY_LIMIT)),
+        ("cluster", figures::cluster(t, plan.measured().nodes, plan.measured().pods)),
+    ];
+    html! { <p class="sz-warning" data-cell="offer">{ t.f("sizing.offer", &values) }</p> }
+}
+
+/// Renders what is shown before the first run: questions that each set the parameters and start one.
+fn introduction(ui: &Ui) -> Html {
+    let t = ui.t;
+    let [small, medium, _] = Tier::ALL.map(Tier::parameters);
+    let examples = [
+        ("quota", t.s("sizing.example.quota"), Parameters { compaction_minutes: 0, ..medium }),
+        ("disk", t.s("sizing.example.disk"), Parameters { disk_latency_ms: 50, ..small }),
+        ("watchers", t.s("sizing.example.watchers"), Parameters { watchers: 100, ..small }),
+    ];
+    html! {
+        <div class="sz-introduction">
+            <p>{ t.s("sizing.introduction") }</p>
+            <h4>{ t.s("sizing.examples") }</h4>
+            <ul>{ for examples.map(|(name, question, parameters)| {
+                let ui = ui.clone();
+                let onclick = move |_| {
+                    dispatch(&ui, SizingAction::Set(Form::new(parameters)));
+                    start(&ui, Plan::new(parameters, MEMORY_LIMIT));
+                };
+                html! { <li><button class="btn" data-example={name} {onclick}>{ question }</button></li> }
+            }) }</ul>
+            { figures::legend(t) }
+        </div>
+    }
+}
+
+/// Renders the detail panel, which describes the load.
+pub fn detail(t: T) -> Html {
+    let items = [
+        "sizing.load.nodes",
+        "sizing.load.pods",
+        "sizing.load.updates",
+        "sizing.load.rest",
+        "sizing.load.separate",
+    ];
+    html! {
+        <div class="sz-detail scroll" tabindex="0" role="group" aria-label={t.s("sizing.load.title")}>
+            <h3>{ t.s("sizing.load.title") }</h3>
+            <ul>{ for items.map(|key| html! { <li>{ t.s(key) }</li> }) }</ul>
+        </div>
+    }
+}

@@ -1,0 +1,142 @@
+//! The projected figures: the growth of the database, its formulas with their numbers, and larger clusters.
+
+use std::rc::Rc;
+
+use i18n::{T, num};
+use protocol::sizing::{Projection, Report, Term};
+use yew::prelude::*;
+
+use super::figures::{self, bytes_per_second, decimal, period, size};
+use crate::components::chart::{Chart, ChartData, Series, Stroke, Threshold, Unit};
+
+/// The number of intervals on the chart's time axis.
+const STEPS: u32 = 50;
+
+pub fn render(t: T, report: &Report, table: bool) -> Html {
+    let projection = &report.projected.requested;
+    let label = t.s("sizing.chart.growth");
+    html! {
+        <>
+            <h4>{ t.s("sizing.terms") }</h4>
+            { terms(t, projection) }
+            <h4>{ t.s("sizing.formula") }</h4>
+            { formulas(t, projection) }
+            if projection.seconds_to_quota > 0 {
+                <h4>{ label }</h4>
+                <Chart {t} {label} data={Rc::new(growth(t, projection))} group="sizing-projection" {table} />
+            }
+            if !report.projected.larger.is_empty() {
+                <h4>{ t.s("sizing.larger") }</h4>
+                { larger(t, &report.projected.larger) }
+            }
+        </>
+    }
+}
+
+fn terms(t: T, projection: &Projection) -> Html {
+    let head = [
+        "sizing.resource",
+        "sizing.term.share",
+        "sizing.term.changes",
+        "sizing.term.change-bytes",
+        "sizing.term.objects",
+        "sizing.term.object-bytes",
+    ];
+    let row = |term: &Term| {
+        let numbers =
+            [term.changes_per_second, term.bytes_per_change, term.objects.into(), term.bytes_per_object];
+        let name = [term.resource.name().into(), format!("{:.0}%", 100.0 * term.growth_share)];
+        name.into_iter().chain(numbers.map(decimal)).collect()
+    };
+    figures::table(
+        t.s("sizing.terms"),
+        &head.map(|key| t.s(key)),
+        projection.terms.iter().map(row).collect(),
+        Some(0),
+    )
+}
+
+/// Renders each formula in words, and again with its numbers.
+fn formulas(t: T, p: &Projection) -> Html {
+    let sum = |factors: fn(&Term) -> (f64, f64)| {
+        let products = p.terms.iter().map(factors).filter(|(a, b)| a * b > 0.0);
+        let products: Vec<_> =
+            products.map(|(a, b)| format!("{}\u{a0}×\u{a0}{}", decimal(a), bytes(b))).collect();
+        if products.is_empty() { "0".into() } else { products.join(" + ") }
+    };
+    let (initial, growth) = (size(p.initial_bytes), bytes_per_second(t, p.growth_bytes_per_second));
+    let objects = sum(|term| (term.objects.into(), term.bytes_per_object));
+    let changes = sum(|term| (term.changes_per_second, term.bytes_per_change));
+    let mut lines = vec![
+        (
+            "sizing.formula.initial",
+            format!("{} + {} × ({objects})", size(p.empty_bytes), decimal(p.initial_overhead)),
+            initial.clone(),
+        ),
+        ("sizing.formula.growth", format!("{} × ({changes})", decimal(p.growth_overhead)), growth.clone()),
+        (
+            "sizing.formula.time",
+            format!("({} − {initial}) ÷ {growth}", bytes(p.quota_bytes as f64)),
+            period(t, p.seconds_to_quota),
+        ),
+    ];
+    if let Some((history, steady)) = p.history_seconds.zip(p.steady_bytes) {
+        lines.push((
+            "sizing.formula.steady",
+            format!("{initial} + {growth} × {}\u{a0}s", num(history)),
+            size(steady),
+        ));
+    }
+    html! {
+        <>
+            <dl class="sz-formulas" data-cell="formulas">{ for lines.into_iter().map(|(words, numbers, result)| html! {
+                <div><dt>{ t.s(words) }</dt><dd>{ numbers }{ " " }<b>{ format!("≈\u{a0}{result}") }</b></dd></div>
+            }) }</dl>
+            <p class="lab">{ t.s("sizing.formula.overhead") }</p>
+        </>
+    }
+}
+
+/// Formats a size without rounding it to a larger unit.
+fn bytes(value: f64) -> String {
+    format!("{}\u{a0}B", num(value.round() as u64))
+}
+
+/// Returns the projected size until the quota is reached, with and without compaction.
+fn growth(t: T, p: &Projection) -> ChartData {
+    let times: Vec<f64> =
+        (0..=STEPS).map(|step| p.seconds_to_quota as f64 * f64::from(step) / f64::from(STEPS)).collect();
+    let line = |label: &str, ceiling: u64, color| {
+        let size =
+            |time: &f64| (p.initial_bytes as f64 + p.growth_bytes_per_second * time).min(ceiling as f64);
+        Series {
+            stroke: Stroke::Dashed,
+            ..Series::new(label.to_owned(), times.iter().map(size).collect(), color)
+        }
+    };
+    let mut series = vec![line(t.s("sizing.series.uncompacted"), p.quota_bytes, 0)];
+    series.extend(p.steady_bytes.map(|steady| line(t.s("sizing.series.compacted"), steady, 2)));
+    let quota = p.quota_bytes as f64;
+    let threshold = Some(Threshold { label: t.s("storage.quota").into(), value: quota });
+    ChartData { unit: Unit::Bytes, times, series, threshold, marks: Vec::new(), min_top: quota }
+}
+
+fn larger(t: T, projections: &[Projection]) -> Html {
+    let head = [
+        "world.title",
+        "sizing.larger.initial",
+        "sizing.larger.growth",
+        "sizing.larger.time",
+        "sizing.larger.steady",
+    ];
+    let compacts = projections.iter().any(|p| p.steady_bytes.is_some());
+    let row = |p: &Projection| {
+        let time = period(t, p.seconds_to_quota);
+        let figures = [size(p.initial_bytes), bytes_per_second(t, p.growth_bytes_per_second), time];
+        let figures =
+            figures.into_iter().chain(p.steady_bytes.map(size)).map(|figure| format!("≈\u{a0}{figure}"));
+        std::iter::once(figures::cluster(t, p.nodes, p.pods)).chain(figures).collect()
+    };
+    let head = &head.map(|key| t.s(key))[..if compacts { 5 } else { 4 }];
+    figures::table(t.s("sizing.larger"), head, projections.iter().map(row).collect(), None)
+}
