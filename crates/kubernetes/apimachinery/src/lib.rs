@@ -5,8 +5,8 @@
 //! ```
 //!
 //! There is no Rust type per kind. One [`schema`] table, generated from the released Go types, drives the
-//! codecs, patches and field management. An object is an [`object::Struct`], accessed by paths such as
-//! `spec.containers[0].image`. The [`catalog`] maps resources to kinds and etcd key prefixes.
+//! codecs, patches and field management. An object is an [`object::Struct`], accessed through a typed [`view`]
+//! or by paths such as `spec.containers[0].image`. The [`catalog`] maps resources to kinds and etcd key prefixes.
 
 #![warn(missing_docs)]
 
@@ -27,4 +27,5 @@ pub mod quantity;
 pub mod schema;
 pub mod selector;
 pub mod time;
+pub mod view;
 pub mod yaml;

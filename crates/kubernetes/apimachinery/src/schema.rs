@@ -5,6 +5,7 @@
 //! registered kind. Fields of inlined structs (`VolumeSource` in `Volume`) are flattened into their parent,
 //! as in JSON; [`Field::wrappers`] lists the messages that enclose them in protobuf.
 
+use crate::view::ObjectMeta;
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
@@ -196,6 +197,8 @@ pub struct Type {
     pub atomic: bool,
     /// Fields in JSON order, including those of inlined structs.
     pub fields: Vec<Field>,
+    /// The `metadata` field, if it is an `ObjectMeta`.
+    pub object_meta: Option<FieldId>,
     go_name: &'static str,
     names: FieldIndex,
     /// In protobuf order.
@@ -345,7 +348,9 @@ fn parse_type(id: TypeId, text: &'static str, names: &BTreeMap<&'static str, Typ
     let numbered: Vec<&Field> = fields.iter().filter(|f| f.number != 0).collect();
     let steps = steps(&numbered, 0);
     let go_name = go_type.rsplit('.').next().unwrap_or(go_type);
-    Type { id, name, go_type, go_name, atomic, names: FieldIndex::of(&fields), steps, fields }
+    let is_object_meta = |f: &&Field| f.name == "metadata" && f.kind == Kind::Struct(ObjectMeta::TYPE);
+    let object_meta = fields.iter().find(is_object_meta).map(|f| f.id);
+    Type { id, name, go_type, go_name, atomic, object_meta, names: FieldIndex::of(&fields), steps, fields }
 }
 
 fn parse_field(id: FieldId, line: &'static str, names: &BTreeMap<&'static str, TypeId>) -> Field {

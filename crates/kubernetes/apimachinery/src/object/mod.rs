@@ -194,15 +194,15 @@ impl Struct {
     }
     /// Returns `metadata.name`.
     pub fn name(&self) -> &str {
-        self.str_at("metadata.name")
+        self.metadata().name()
     }
     /// Returns `metadata.namespace`.
     pub fn namespace(&self) -> &str {
-        self.str_at("metadata.namespace")
+        self.metadata().namespace()
     }
     /// Returns `metadata.uid`.
     pub fn uid(&self) -> &str {
-        self.str_at("metadata.uid")
+        self.metadata().uid()
     }
     /// Returns `metadata.resourceVersion`.
     pub fn resource_version(&self) -> &str {
