@@ -1,7 +1,6 @@
 //! Event recorders for `core/v1` (controllers and kubelets) and `events.k8s.io/v1` (the scheduler).
-//!
-//! Not modelled here: aggregation of similar events, and the per-object spam filter.
 
+use crate::correlator::{Correlator, cached};
 use crate::resource::resources;
 use crate::rest::Client;
 use crate::{now_micro, now_text, object};
@@ -15,8 +14,24 @@ use std::rc::Rc;
 
 /// Minimum interval between updates of an ongoing series.
 const SERIES_REFRESH: Duration = Duration::from_secs(6 * 60);
-/// Size of the deduplication cache. The smallest key is evicted first.
-const CACHE_SIZE: usize = 4096;
+/// Events that may wait to be written (`maxQueuedEvents`).
+const MAX_QUEUED: usize = 1000;
+
+/// The events that wait for a recorder's task.
+#[derive(Clone)]
+struct EventQueue(Rc<RefCell<mpsc::Sender<Json>>>);
+
+impl EventQueue {
+    fn new() -> (EventQueue, mpsc::Receiver<Json>) {
+        let (sender, receiver) = mpsc::channel(MAX_QUEUED);
+        (EventQueue(Rc::new(RefCell::new(sender))), receiver)
+    }
+
+    /// Queues an event, or drops it if the queue is full or the process has ended.
+    fn push(&self, event: Json) {
+        let _ = self.0.borrow_mut().try_send(event);
+    }
+}
 
 /// Strictly increasing timestamps for event names, since virtual time may not advance between events.
 #[derive(Clone, Default)]
@@ -52,17 +67,10 @@ fn namespace_of(reference: &Json) -> String {
     }
 }
 
-#[derive(Clone)]
-struct CachedEvent {
-    namespace: String,
-    name: String,
-    count: i64,
-}
-
 /// Records `core/v1` events, counting repeats (`client-go/tools/record`).
 #[derive(Clone)]
 pub struct CoreRecorder {
-    sender: mpsc::UnboundedSender<Json>,
+    queue: EventQueue,
     api: Client,
     component: String,
     host: String,
@@ -72,16 +80,18 @@ pub struct CoreRecorder {
 impl CoreRecorder {
     /// Starts a recorder for `component`. `host` is empty except for kubelets.
     pub fn new(api: &Client, component: &str, host: &str) -> CoreRecorder {
-        let (sender, mut events) = mpsc::unbounded::<Json>();
+        let (queue, mut events) = EventQueue::new();
         let sink = api.clone();
         api.process().spawn(async move {
-            let mut cache: BTreeMap<String, CachedEvent> = BTreeMap::new();
-            while let Some(event) = events.next().await {
-                record(&sink, &mut cache, event).await;
+            let mut correlator = Correlator::default();
+            while let Some(mut event) = events.next().await {
+                if correlator.correlate(&mut event, sink.sim().now()) {
+                    record(&sink, &event).await;
+                }
             }
         });
         CoreRecorder {
-            sender,
+            queue,
             api: api.clone(),
             component: component.to_owned(),
             host: host.to_owned(),
@@ -111,36 +121,21 @@ impl CoreRecorder {
             ("reportingComponent", self.component.as_str().into()),
             ("reportingInstance", self.host.as_str().into()),
         ]);
-        let _ = self.sender.unbounded_send(event); // the sink ends with the process
+        self.queue.push(event);
     }
 }
 
-async fn record(api: &Client, cache: &mut BTreeMap<String, CachedEvent>, event: Json) {
-    let key: String = ["source", "involvedObject", "type", "reason", "message"]
-        .iter()
-        .filter_map(|p| event.get(p).map(Json::to_text))
-        .collect::<Vec<_>>()
-        .join("\n");
-    let events = resources::events();
-    if let Some(cached) = cache.get_mut(&key) {
-        cached.count += 1;
-        let patch =
-            object([("count", cached.count.into()), ("lastTimestamp", event.str_at("lastTimestamp").into())]);
-        match api.patch(&events, &cached.namespace, &cached.name, "", &patch).await {
-            Err(e) if e.is_not_found() => {
-                cache.remove(&key); // it expired
-            }
-            _ => return,
+/// Updates a repeated event, or creates one that is new or has expired. A failed write is not retried.
+async fn record(api: &Client, event: &Json) {
+    let (events, metadata) = (resources::events(), event.metadata());
+    if event.int_at("count") > Some(1) {
+        let patch = object(["count", "lastTimestamp", "message"].map(|f| (f, event.get(f).cloned().into())));
+        let patched = api.patch(&events, metadata.namespace(), metadata.name(), "", &patch).await;
+        if !patched.is_err_and(|e| e.is_not_found()) {
+            return;
         }
     }
-    let namespace = event.str_at("metadata.namespace").to_owned();
-    if api.create(&events, &namespace, &event).await.is_ok() {
-        if cache.len() >= CACHE_SIZE {
-            cache.pop_first();
-        }
-        let name = event.str_at("metadata.name").to_owned();
-        cache.insert(key, CachedEvent { namespace, name, count: 1 });
-    }
+    let _ = api.create(&events, metadata.namespace(), event).await;
 }
 
 struct Series {
@@ -153,7 +148,7 @@ struct Series {
 /// Records `events.k8s.io/v1` events, grouping repeats into a series (`client-go/tools/events`).
 #[derive(Clone)]
 pub struct SeriesRecorder {
-    sender: mpsc::UnboundedSender<Json>,
+    queue: EventQueue,
     api: Client,
     controller: String,
     instance: String,
@@ -163,7 +158,7 @@ pub struct SeriesRecorder {
 impl SeriesRecorder {
     /// Starts a recorder for one instance of `controller`.
     pub fn new(api: &Client, controller: &str, instance: &str) -> SeriesRecorder {
-        let (sender, mut events) = mpsc::unbounded::<Json>();
+        let (queue, mut events) = EventQueue::new();
         let sink = api.clone();
         api.process().spawn(async move {
             let cache: Rc<RefCell<BTreeMap<String, Series>>> = Rc::default();
@@ -172,7 +167,7 @@ impl SeriesRecorder {
             }
         });
         SeriesRecorder {
-            sender,
+            queue,
             api: api.clone(),
             controller: controller.to_owned(),
             instance: instance.to_owned(),
@@ -198,7 +193,7 @@ impl SeriesRecorder {
             ("note", note.into()),
             ("type", if normal { "Normal" } else { "Warning" }.into()),
         ]);
-        let _ = self.sender.unbounded_send(event); // the sink ends with the process
+        self.queue.push(event);
     }
 }
 
@@ -238,11 +233,7 @@ async fn record_series(api: &Client, cache: &RefCell<BTreeMap<String, Series>>, 
     }
     let namespace = event.str_at("metadata.namespace").to_owned();
     if api.create(&events, &namespace, &event).await.is_ok() {
-        let mut cache = cache.borrow_mut();
-        if cache.len() >= CACHE_SIZE {
-            cache.pop_first();
-        }
         let name = event.str_at("metadata.name").to_owned();
-        cache.insert(key, Series { namespace, name, count: 1, last_write: now });
+        cached(&mut cache.borrow_mut(), key, || Series { namespace, name, count: 1, last_write: now });
     }
 }

@@ -7,10 +7,10 @@
 use crate::resource::{Resource, key_of};
 use crate::rest::{Client, RequestError};
 use crate::signal::Signal;
+use crate::store::{Index, Objects, Store};
 use apimachinery::json::Json;
 use sim::Duration;
 use std::cell::{Cell, RefCell};
-use std::collections::BTreeMap;
 use std::rc::Rc;
 use wire::http::escape;
 
@@ -50,7 +50,8 @@ pub struct Informer {
     resource: Resource,
     field_selector: String,
     accept: Option<&'static str>,
-    items: RefCell<BTreeMap<String, Rc<Json>>>,
+    store: RefCell<Store>,
+    listed: Cell<u64>,
     handlers: RefCell<Vec<Handler>>,
     synced: Cell<bool>,
     resource_version: Cell<u64>,
@@ -87,7 +88,8 @@ impl Informer {
             resource,
             field_selector: field_selector.to_owned(),
             accept,
-            items: RefCell::default(),
+            store: RefCell::default(),
+            listed: Cell::new(0),
             handlers: RefCell::default(),
             synced: Cell::new(false),
             resource_version: Cell::new(0),
@@ -108,23 +110,46 @@ impl Informer {
 
     /// Returns an object by its key (`namespace/name`).
     pub fn get(&self, key: &str) -> Option<Rc<Json>> {
-        self.items.borrow().get(key).cloned()
+        self.store.borrow().objects().get(key).cloned()
     }
 
     /// Returns all objects in the order of their keys.
     pub fn list(&self) -> Vec<Rc<Json>> {
-        self.items.borrow().values().cloned().collect()
+        self.collect(self.store.borrow().objects().values())
     }
 
     /// Returns the objects of a namespace.
     pub fn list_in(&self, namespace: &str) -> Vec<Rc<Json>> {
         let from = format!("{namespace}/");
-        let items = self.items.borrow();
-        items
-            .range(from.clone()..)
-            .take_while(|(k, _)| k.starts_with(&from))
-            .map(|(_, o)| o.clone())
-            .collect()
+        let store = self.store.borrow();
+        let objects = store.objects().range(from.clone()..).take_while(|(key, _)| key.starts_with(&from));
+        self.collect(objects.map(|(_, object)| object))
+    }
+
+    /// Returns the objects that have `value` in `index`, in the order of their keys.
+    pub fn by_index(&self, index: Index, value: &str) -> Vec<Rc<Json>> {
+        self.collect(self.store.borrow_mut().index(index).get(value).into_iter().flat_map(Objects::values))
+    }
+
+    /// Returns the number of objects that have `value` in `index`.
+    pub fn count_by_index(&self, index: Index, value: &str) -> usize {
+        self.store.borrow_mut().index(index).get(value).map_or(0, Objects::len)
+    }
+
+    /// Returns the values in `index` that some object has, in order.
+    pub fn index_values(&self, index: Index) -> Vec<String> {
+        self.store.borrow_mut().index(index).keys().cloned().collect()
+    }
+
+    fn collect<'a>(&self, objects: impl Iterator<Item = &'a Rc<Json>>) -> Vec<Rc<Json>> {
+        let objects: Vec<_> = objects.cloned().collect();
+        self.listed.set(self.listed.get() + objects.len() as u64);
+        objects
+    }
+
+    /// Returns how many objects all lists and index lookups have returned, a measure of the callers' work.
+    pub fn objects_listed(&self) -> u64 {
+        self.listed.get()
     }
 
     /// Returns whether the initial list is complete.
@@ -216,7 +241,7 @@ impl Informer {
         let (m, s) = (seconds / 60, seconds % 60);
         target.push_str(&format!("&timeout={m}m{s}s&timeoutSeconds={seconds}&watch=true"));
         let mut stream = self.api.watch(&target, self.accept).await?;
-        let mut initial = version.is_none().then(BTreeMap::new);
+        let mut initial = version.is_none().then(Objects::new);
         let mut version = version.unwrap_or_default();
         let mut rest: Vec<u8> = Vec::new();
         loop {
@@ -229,9 +254,11 @@ impl Informer {
                 Ok(None) | Err(_) => return Ok(WatchEnd::Resume(version)),
             };
             rest.extend_from_slice(&chunk);
-            while let Some(at) = rest.iter().position(|b| *b == b'\n') {
-                let line: Vec<u8> = rest.drain(..=at).collect();
-                let Ok(Json::Obj(mut event)) = Json::parse(&line) else { continue };
+            if !chunk.ends_with(b"\n") {
+                continue;
+            }
+            for line in core::mem::take(&mut rest).split_inclusive(|b| *b == b'\n') {
+                let Ok(Json::Obj(mut event)) = Json::parse(line) else { continue };
                 let object = event.remove("object").unwrap_or_default();
                 let kind = event.remove("type").unwrap_or_default();
                 let kind = kind.as_str().unwrap_or("");
@@ -247,7 +274,7 @@ impl Informer {
                         message: object.str_at("message").to_owned(),
                     });
                 }
-                version = object.str_at("metadata.resourceVersion").to_owned();
+                version = object.metadata().resource_version().to_owned();
                 if initial.is_none() {
                     self.observe_version(&version);
                 }
@@ -270,12 +297,12 @@ impl Informer {
                     }
                     (None, "DELETED") => {
                         let (key, object) = self.cache_entry(object);
-                        self.items.borrow_mut().remove(&key);
+                        self.store.borrow_mut().set(&key, None);
                         self.notify(&Change::Deleted(object));
                     }
                     (None, _) => {
                         let (key, object) = self.cache_entry(object);
-                        self.put(key, object);
+                        self.put(&key, object);
                     }
                 }
             }
@@ -291,8 +318,8 @@ impl Informer {
         (key_of(&object), Rc::new(object))
     }
 
-    fn put(&self, key: String, object: Rc<Json>) {
-        let old = self.items.borrow_mut().insert(key, object.clone());
+    fn put(&self, key: &str, object: Rc<Json>) {
+        let old = self.store.borrow_mut().set(key, Some(&object));
         match old {
             Some(old) => self.notify(&Change::Updated(old, object)),
             None => self.notify(&Change::Added(object)),
@@ -300,17 +327,17 @@ impl Informer {
     }
 
     /// Replaces the cache contents, reporting missing objects as deleted.
-    fn replace(&self, objects: BTreeMap<String, Rc<Json>>) {
+    fn replace(&self, objects: Objects) {
         let deleted: Vec<String> =
-            self.items.borrow().keys().filter(|k| !objects.contains_key(*k)).cloned().collect();
+            self.store.borrow().objects().keys().filter(|k| !objects.contains_key(*k)).cloned().collect();
         for key in deleted {
-            let old = self.items.borrow_mut().remove(&key);
+            let old = self.store.borrow_mut().set(&key, None);
             if let Some(old) = old {
                 self.notify(&Change::Deleted(old));
             }
         }
         for (key, object) in objects {
-            self.put(key, object);
+            self.put(&key, object);
         }
         if !self.synced.replace(true) {
             for signal in self.sync_waiters.take() {

@@ -6,13 +6,16 @@
 //!
 //! kubectl and curl use only the [`transport`]. The controllers, scheduler and kubelets use every layer.
 
+mod correlator;
 mod discovery;
 mod events;
 mod informer;
 pub mod jwt;
+mod rate_limit;
 mod resource;
 mod rest;
 mod signal;
+mod store;
 pub mod transport;
 pub mod url;
 mod workqueue;
@@ -21,9 +24,11 @@ pub use discovery::ApiResource;
 pub use events::reference;
 pub use events::{CoreRecorder, SeriesRecorder};
 pub use informer::{Change, Informer};
+pub use rate_limit::RateLimit;
 pub use resource::{Resource, key_of, owner_reference, resources, split_key};
 pub use rest::{Client, Identity, RequestError};
 pub use signal::Signal;
+pub use store::Index;
 pub use workqueue::WorkQueue;
 
 use apimachinery::json::Json;

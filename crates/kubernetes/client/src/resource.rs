@@ -104,9 +104,10 @@ pub mod resources {
 
 /// Returns the cache key: `namespace/name`, or `name` for a cluster-scoped object.
 pub fn key_of(obj: &Json) -> String {
-    match obj.str_at("metadata.namespace") {
-        "" => obj.str_at("metadata.name").to_owned(),
-        ns => format!("{ns}/{}", obj.str_at("metadata.name")),
+    let metadata = obj.metadata();
+    match metadata.namespace() {
+        "" => metadata.name().to_owned(),
+        namespace => [namespace, "/", metadata.name()].concat(),
     }
 }
 

@@ -3,6 +3,7 @@
 //! With a ServiceAccount identity (`--use-service-account-credentials`), a parent client creates the account
 //! and requests its token. As upstream, the token is requested on first use. It is renewed once after a 401.
 
+use crate::rate_limit::{RateLimit, TokenBucket};
 use crate::resource::{Resource, resources};
 use crate::transport::{ClientError, HttpClient, ResponseStream};
 use apimachinery::json::{Json, Map};
@@ -75,7 +76,7 @@ struct Inner {
 
 /// An API client. Requests fail on transport errors and on status 400 or above. Clones share credentials.
 #[derive(Clone)]
-pub struct Client(Rc<Inner>);
+pub struct Client(Rc<Inner>, Option<Rc<TokenBucket>>);
 
 impl Client {
     /// Creates a client in `process` for the server at `addr`, with `agent` as its User-Agent.
@@ -89,14 +90,17 @@ impl Client {
             http = http.with_certificate(subject);
         }
         let name = agent.split('/').next().unwrap_or(agent).to_owned();
-        Client(Rc::new(Inner {
-            sim,
-            process: process.clone(),
-            http,
-            identity,
-            token: Mutex::default(),
-            name,
-        }))
+        Client(
+            Rc::new(Inner { sim, process: process.clone(), http, identity, token: Mutex::default(), name }),
+            None,
+        )
+    }
+
+    /// Returns a client with the same credentials whose requests, except watches, wait for a new token bucket.
+    /// Its clones share that bucket.
+    #[must_use]
+    pub fn with_rate_limit(&self, limit: RateLimit) -> Client {
+        Client(self.0.clone(), Some(Rc::new(TokenBucket::new(limit))))
     }
 
     /// Returns the simulation handle.
@@ -189,6 +193,10 @@ impl Client {
         body: Option<(&str, &Json)>,
         accept: Option<&str>,
     ) -> Result<Json, RequestError> {
+        let delay = self.1.as_ref().map(|bucket| bucket.reserve(self.0.sim.now())).unwrap_or_default();
+        if !delay.is_zero() {
+            self.0.sim.sleep(delay).await;
+        }
         let mut renewed = false;
         loop {
             let mut req = self.request(method, target, body).await?;

@@ -1,6 +1,7 @@
 //! A deduplicating work queue with per-key exponential backoff (`client-go/util/workqueue`).
 
 use crate::signal::Signal;
+use futures::StreamExt;
 use sim::{Duration, Process, Time};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -150,11 +151,26 @@ impl WorkQueue {
     {
         loop {
             let key = self.next().await;
-            match sync(key.clone()).await {
-                Err(_) if self.failures(&key) < retries => self.add_rate_limited(&key),
-                _ => self.forget(&key),
-            }
-            self.done(&key);
+            self.finish(&key, sync(key.clone()).await, retries);
         }
+    }
+
+    /// Processes keys like [`WorkQueue::work`], but up to `workers` different keys at a time.
+    pub async fn work_concurrently<F, Fut>(&self, workers: usize, sync: F)
+    where
+        F: Fn(String) -> Fut,
+        Fut: Future<Output = Result<(), crate::RequestError>>,
+    {
+        let keys = futures::stream::repeat(()).then(|()| self.next());
+        let process = async |key: String| self.finish(&key, sync(key.clone()).await, u32::MAX);
+        keys.for_each_concurrent(workers, process).await;
+    }
+
+    fn finish(&self, key: &str, result: Result<(), crate::RequestError>, retries: u32) {
+        match result {
+            Err(_) if self.failures(key) < retries => self.add_rate_limited(key),
+            _ => self.forget(key),
+        }
+        self.done(key);
     }
 }
