@@ -1,77 +1,9 @@
 //! The filter plugins and upstream's messages for unschedulable Pods.
 
+use super::node_info::{NodeInfo, PodInfo};
 use super::preempt::Preemption;
-use super::resources::{Requests, node_allocatable, pod_requests, scored_requests};
 use apimachinery::json::Json;
-use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
-
-/// A node and the resources of its Pods.
-#[derive(Clone)]
-pub struct NodeState {
-    node: Rc<Json>,
-    /// The node's allocatable resources.
-    pub allocatable: Requests,
-    /// The total requests of its Pods.
-    pub requested: Requests,
-    /// The total requests with scoring defaults applied.
-    pub scored: Requests,
-    pods: Vec<Rc<Json>>,
-    ports: BTreeSet<(String, i64, String)>,
-}
-
-impl NodeState {
-    /// Returns a node without Pods.
-    pub fn new(node: Rc<Json>) -> NodeState {
-        let allocatable = node_allocatable(&node);
-        NodeState {
-            node,
-            allocatable,
-            requested: Requests::new(),
-            scored: Requests::new(),
-            pods: Vec::new(),
-            ports: BTreeSet::new(),
-        }
-    }
-
-    /// Returns `metadata.name` of the node.
-    pub fn name(&self) -> &str {
-        self.node.str_at("metadata.name")
-    }
-
-    /// Returns the Node object.
-    pub fn node(&self) -> &Json {
-        &self.node
-    }
-
-    /// Returns the Pods assigned to the node.
-    pub fn pods(&self) -> &[Rc<Json>] {
-        &self.pods
-    }
-
-    /// Returns the same node without some of its Pods.
-    pub fn without(&self, gone: &[Rc<Json>]) -> NodeState {
-        let mut state = NodeState::new(self.node.clone());
-        let stays = |p: &&Rc<Json>| !gone.iter().any(|g| Rc::ptr_eq(g, p));
-        self.pods.iter().filter(stays).for_each(|p| state.add(p));
-        state
-    }
-
-    /// Assigns a Pod to the node.
-    pub fn add(&mut self, pod: &Rc<Json>) {
-        if matches!(pod.str_at("status.phase"), "Succeeded" | "Failed") {
-            return;
-        }
-        self.pods.push(pod.clone());
-        for (k, v) in pod_requests(pod) {
-            *self.requested.entry(k).or_insert(0) += v;
-        }
-        for (k, v) in scored_requests(pod) {
-            *self.scored.entry(k).or_insert(0) += v;
-        }
-        self.ports.extend(host_ports(pod));
-    }
-}
+use std::collections::BTreeMap;
 
 /// Why a node cannot take a Pod.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -108,52 +40,44 @@ pub fn not_modelled(pod: &Json) -> Option<String> {
 }
 
 /// Runs the filters and returns the first rejection, if any.
-pub fn filter(pod: &Json, requests: &Requests, state: &NodeState) -> Option<Rejection> {
+pub fn filter(info: &PodInfo, node: &NodeInfo) -> Option<Rejection> {
     let refuse = |reasons: Vec<String>, resolvable: bool| {
-        Some(Rejection { reasons, resolvable, victims: has_victims(pod, state) })
+        Some(Rejection { reasons, resolvable, victims: node.has_victims(info) })
     };
-    let node = &*state.node;
-    let unschedulable =
-        apimachinery::json!({"key": "node.kubernetes.io/unschedulable", "effect": "NoSchedule"});
-    if node.bool_at("spec.unschedulable") == Some(true) && !tolerates(pod, &unschedulable) {
+    let pod = &*info.pod;
+    let cordon = || apimachinery::json!({"key": "node.kubernetes.io/unschedulable", "effect": "NoSchedule"});
+    if node.unschedulable && !tolerates(pod, &cordon()) {
         return refuse(vec!["node(s) were unschedulable".into()], false);
     }
-    let untolerated =
-        |t: &&Json| matches!(t.str_at("effect"), "NoSchedule" | "NoExecute") && !tolerates(pod, t);
-    if node.items_at("spec.taints").iter().find(untolerated).is_some() {
+    if node
+        .taints
+        .iter()
+        .any(|t| matches!(t.str_at("effect"), "NoSchedule" | "NoExecute") && !tolerates(pod, t))
+    {
         return refuse(vec!["node(s) had untolerated taint(s)".into()], false);
     }
-    if !matches_node(pod, node) {
+    if info.selects_nodes && !matches_node(pod, &node.node) {
         return refuse(vec!["node(s) didn't match Pod's node affinity/selector".into()], false);
     }
-    if host_ports(pod).iter().any(|(ip, port, protocol)| {
-        state
-            .ports
-            .iter()
-            .any(|(i, p, o)| p == port && o == protocol && (i == ip || i == "0.0.0.0" || ip == "0.0.0.0"))
+    if info.ports.iter().any(|(ip, port, protocol)| {
+        let mut used = node.ports.keys();
+        used.any(|(i, p, o)| p == port && o == protocol && (i == ip || i == "0.0.0.0" || ip == "0.0.0.0"))
     }) {
         return refuse(vec!["node(s) didn't have free ports for the requested pod ports".into()], true);
     }
     let mut reasons = Vec::new();
     let mut resolvable = true;
-    if state.pods.len() as i64 + 1 > state.allocatable.get("pods").copied().unwrap_or(0) {
+    if node.pods.len() as i64 >= node.allocatable.get("pods").copied().unwrap_or(0) {
         reasons.push("Too many pods".to_owned());
     }
-    for (name, wanted) in requests {
-        let has = state.allocatable.get(name).copied().unwrap_or(0);
-        let used = state.requested.get(name).copied().unwrap_or(0);
-        if *wanted > 0 && *wanted > has - used {
+    for (name, wanted) in &info.requests {
+        let has = node.allocatable.get(name).copied().unwrap_or(0);
+        if *wanted > 0 && *wanted > has.saturating_sub(node.requested.get(name)) {
             reasons.push(format!("Insufficient {name}"));
             resolvable &= *wanted <= has;
         }
     }
     if reasons.is_empty() { None } else { refuse(reasons, resolvable) }
-}
-
-/// Returns whether a node has Pods of a lower priority.
-pub fn has_victims(pod: &Json, state: &NodeState) -> bool {
-    let priority = |p: &Json| p.int_at("spec.priority").unwrap_or(0);
-    state.pods.iter().any(|p| priority(p) < priority(pod))
 }
 
 /// Builds upstream's message for an unschedulable Pod.
@@ -164,9 +88,9 @@ pub fn fit_error(
     preemption: Option<Preemption>,
 ) -> FitError {
     let histogram = |texts: &mut dyn Iterator<Item = &str>| {
-        let mut counts: BTreeMap<String, usize> = BTreeMap::new();
+        let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
         for t in texts {
-            *counts.entry(t.to_owned()).or_insert(0) += 1;
+            *counts.entry(t).or_insert(0) += 1;
         }
         let mut lines: Vec<String> = counts.into_iter().map(|(t, n)| format!("{n} {t}")).collect();
         lines.sort();
@@ -210,18 +134,6 @@ pub fn tolerates(pod: &Json, taint: &Json) -> bool {
                 }
             }
     })
-}
-
-fn host_ports(pod: &Json) -> Vec<(String, i64, String)> {
-    let or = |s: &str, default: &str| if s.is_empty() { default.to_owned() } else { s.to_owned() };
-    pod.items_at("spec.containers")
-        .iter()
-        .flat_map(|c| c.items_at("ports"))
-        .filter_map(|p| {
-            let port = p.int_at("hostPort").filter(|n| *n > 0)?;
-            Some((or(p.str_at("hostIP"), "0.0.0.0"), port, or(p.str_at("protocol"), "TCP")))
-        })
-        .collect()
 }
 
 /// `nodeSelector` and the required node affinity.

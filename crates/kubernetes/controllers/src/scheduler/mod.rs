@@ -5,7 +5,9 @@
 //!
 //! Not modelled here: resource claims, other profiles and preferred inter-Pod affinity.
 
+mod cache;
 mod filter;
+mod node_info;
 mod placement;
 mod preempt;
 mod queue;
@@ -15,23 +17,27 @@ mod score;
 mod tests;
 mod volumes;
 
-pub use filter::{FitError, NodeState, Rejection, filter, fit_error, matches_node, tolerates};
-pub use resources::{Requests, node_allocatable, pod_requests};
-pub use score::score;
+pub use filter::{matches_node, tolerates};
+pub use resources::pod_requests;
 
 use apimachinery::json::Json;
+use apimachinery::view::Pod;
+use cache::Cache;
+use filter::{FitError, Rejection, filter, fit_error};
 use kube_client::{
-    Change, Client, Informer, RequestError, SeriesRecorder, key_of, now_text, object, resources as known,
+    Change, Client, Informer, RateLimit, RequestError, SeriesRecorder, key_of, now_text, object,
+    resources as known,
 };
+use node_info::{NodeInfo, PodInfo};
+use placement::Placement;
 use queue::SchedulingQueue;
-use sim::Duration;
+use score::{default_spread, score};
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 use volumes::{Unbound, Volumes};
 
-/// Weight of PodTopologySpread in the default profile.
-const SPREAD_WEIGHT: i64 = 2;
+/// The default `clientConnection`. Events have a limit of their own.
+const RATE_LIMIT: RateLimit = RateLimit::per_second(50, 100);
 /// The `schedulerName` that this scheduler serves.
 const NAME: &str = "default-scheduler";
 
@@ -42,24 +48,23 @@ pub struct Scheduler {
     nodes: Rc<Informer>,
     volumes: Volumes,
     queue: Rc<SchedulingQueue>,
-    /// Pods whose binding the informer has not yet observed.
-    assumed: RefCell<BTreeMap<String, (Rc<Json>, String)>>,
+    cache: RefCell<Cache>,
     recorder: SeriesRecorder,
 }
 
 impl Scheduler {
     /// Starts the scheduler in the client's process.
     pub fn start(api: &Client, host: &str) -> Rc<Scheduler> {
-        let queue = SchedulingQueue::new(api.process());
+        let queue = Rc::new(SchedulingQueue::new(api.sim()));
         let q = queue.clone();
         let s = Rc::new(Scheduler {
-            api: api.clone(),
+            api: api.with_rate_limit(RATE_LIMIT),
             volumes: Volumes::start(api, move || q.retry_all()),
             pods: Informer::new(api, known::pods(), "status.phase!=Succeeded,status.phase!=Failed"),
             nodes: Informer::new(api, known::nodes(), ""),
             queue,
-            assumed: RefCell::default(),
-            recorder: SeriesRecorder::new(api, NAME, &format!("{NAME}-{host}")),
+            cache: RefCell::default(),
+            recorder: SeriesRecorder::new(&api.with_rate_limit(RATE_LIMIT), NAME, &format!("{NAME}-{host}")),
         });
         let me = Rc::downgrade(&s);
         s.pods.add_handler(move |c| {
@@ -67,17 +72,10 @@ impl Scheduler {
                 s.pod_changed(c);
             }
         });
-        let queue = s.queue.clone();
+        let me = Rc::downgrade(&s);
         s.nodes.add_handler(move |c| {
-            let helps = match c {
-                Change::Added(_) => true,
-                Change::Updated(old, new) => {
-                    ["spec", "status.allocatable", "metadata.labels"].iter().any(|p| old.at(p) != new.at(p))
-                }
-                Change::Deleted(_) => false,
-            };
-            if helps {
-                queue.retry_all();
+            if let Some(s) = me.upgrade() {
+                s.node_changed(c);
             }
         });
         s.nodes.start();
@@ -91,35 +89,58 @@ impl Scheduler {
     pub fn sees_ready_nodes(&self, wanted: usize) -> bool {
         self.pods.has_synced()
             && self.nodes.has_synced()
-            && self.nodes.list().iter().filter(|n| n.items_at("spec.taints").is_empty()).count() >= wanted
+            && self.cache.borrow().nodes().filter(|n| n.taints.is_empty()).count() >= wanted
+    }
+
+    /// Returns [`Informer::objects_listed`] for Pods and nodes.
+    pub(crate) fn objects_listed(&self) -> u64 {
+        self.pods.objects_listed() + self.nodes.objects_listed()
+    }
+
+    fn node_changed(&self, change: &Change) {
+        let helps = match change {
+            Change::Deleted(node) => return self.cache.borrow_mut().remove_node(node.metadata().name()),
+            Change::Added(_) => true,
+            Change::Updated(old, new) => {
+                ["spec", "status.allocatable", "metadata.labels"].iter().any(|p| old.at(p) != new.at(p))
+            }
+        };
+        self.cache.borrow_mut().set_node(change.object());
+        if helps {
+            self.queue.retry_all();
+        }
     }
 
     fn pod_changed(&self, change: &Change) {
         let pod = change.object();
-        let key = key_of(pod);
-        let assigned = !pod.str_at("spec.nodeName").is_empty();
+        let (key, spec) = (key_of(pod), Pod::of(pod).spec());
+        let mut cache = self.cache.borrow_mut();
+        // After a relist, an update may stand for a deletion and a creation.
+        let replaced =
+            matches!(change, Change::Updated(old, _) if old.metadata().uid() != pod.metadata().uid());
+        if replaced || matches!(change, Change::Deleted(_)) {
+            self.queue.remove(&key);
+            if cache.is_assigned(&key) {
+                self.queue.retry_all();
+            }
+            cache.remove_pod(&key);
+        }
         match change {
-            Change::Deleted(_) => {
-                self.queue.remove(&key);
-                self.assumed.borrow_mut().remove(&key);
-                if assigned {
-                    self.queue.retry_all(); // it made room
-                }
+            Change::Deleted(_) => return,
+            _ if spec.node_name().is_empty() => {
+                cache.nominate(&key, pod, Pod::of(pod).status().nominated_node_name());
             }
-            _ if assigned => {
+            _ => {
                 self.queue.remove(&key);
-                self.assumed.borrow_mut().remove(&key);
+                return cache.assign(&PodInfo::new(pod), spec.node_name());
             }
-            _ if !responsible(pod) || !pod.items_at("spec.schedulingGates").is_empty() => {}
-            Change::Added(_) => self.queue.add(&key, pod.int_at("spec.priority").unwrap_or(0)),
-            Change::Updated(old, new) => {
-                // A status-only update does not trigger a retry.
-                if old.get("spec") != new.get("spec")
-                    || old.at("metadata.labels") != new.at("metadata.labels")
-                    || !self.queue.is_queued(&key)
-                {
-                    self.queue.add(&key, pod.int_at("spec.priority").unwrap_or(0));
-                }
+        }
+        if responsible(pod) && spec.scheduling_gates().is_empty() {
+            // A status-only update does not trigger a retry.
+            let unchanged = matches!(change, Change::Updated(old, _)
+                if old.get("spec") == pod.get("spec") && old.at("metadata.labels") == pod.at("metadata.labels"));
+            if !unchanged || !self.queue.is_queued(&key) {
+                self.queue.add(&key, spec.priority().unwrap_or(0));
             }
         }
     }
@@ -134,54 +155,28 @@ impl Scheduler {
                 self.queue.remove(&key);
                 continue;
             };
-            let gone = pod.at("metadata.deletionTimestamp").is_some();
-            if gone || !pod.str_at("spec.nodeName").is_empty() || self.assumed.borrow().contains_key(&key) {
+            if pod.metadata().deletion_timestamp().is_some() || self.cache.borrow().is_assigned(&key) {
                 self.queue.remove(&key);
                 continue;
             }
-            match self.choose(&pod) {
+            let info = PodInfo::new(&pod);
+            let chosen = self.cache.borrow_mut().with_nominated(&info, |nodes| self.choose(&info, nodes));
+            match chosen {
                 Ok(node) => {
-                    self.assumed.borrow_mut().insert(key.clone(), (pod.clone(), node.clone()));
+                    self.cache.borrow_mut().assign(&info, &node);
                     let me = self.clone();
                     self.api.process().spawn(async move { me.bind(key, pod, node).await });
                 }
                 Err(e) => self.failed(&key, &pod, &e).await,
             }
+            // One attempt per event keeps each step of the simulation short.
+            self.api.sim().yield_now().await;
         }
     }
 
-    /// The nodes with what runs on them.
-    fn snapshot(&self) -> Vec<NodeState> {
-        let mut states: BTreeMap<String, NodeState> = self
-            .nodes
-            .list()
-            .into_iter()
-            .map(|n| (n.str_at("metadata.name").to_owned(), NodeState::new(n)))
-            .collect();
-        for pod in self.pods.list() {
-            if let Some(s) = states.get_mut(pod.str_at("spec.nodeName")) {
-                s.add(&pod);
-            }
-        }
-        for (pod, node) in self.assumed.borrow().values() {
-            if let Some(s) = states.get_mut(node) {
-                s.add(pod);
-            }
-        }
-        states.into_values().collect()
-    }
-
-    fn choose(&self, pod: &Json) -> Result<String, FitError> {
-        let mut nodes = self.snapshot();
-        // Reserve capacity for nominated Pods of equal or higher priority.
-        let priority = |p: &Json| p.int_at("spec.priority").unwrap_or(0);
-        for other in self.pods.list().iter().filter(|p| p.str_at("spec.nodeName").is_empty()) {
-            let place = other.str_at("status.nominatedNodeName");
-            let rival = key_of(other) != key_of(pod) && priority(other) >= priority(pod);
-            if let Some(node) = nodes.iter_mut().find(|n| rival && n.name() == place) {
-                node.add(other);
-            }
-        }
+    /// Filters and scores the nodes, and returns the name of the best.
+    fn choose(&self, info: &PodInfo, nodes: &[&NodeInfo]) -> Result<String, FitError> {
+        let pod = &*info.pod;
         if nodes.is_empty() {
             return Err(FitError::NoNodes);
         }
@@ -196,36 +191,29 @@ impl Scheduler {
                 return Err(FitError::NoFit(text));
             }
         };
-        let requests = pod_requests(pod);
-        let rejection = |all: &[NodeState], node: &NodeState| {
+        let rejection = |placement: &Placement, node: &NodeInfo| {
             let away = || {
                 let why = "node(s) didn't match PersistentVolume's node affinity";
-                (!volumes.iter().all(|v| volumes::reaches(v, node.node()))).then_some((why, false))
+                (!volumes.iter().all(|v| volumes::reaches(v, &node.node))).then_some((why, false))
             };
-            filter(pod, &requests, node).or_else(|| {
-                let (why, resolvable) = away().or_else(|| placement::rejection(pod, all, node))?;
-                let victims = filter::has_victims(pod, node);
-                Some(Rejection { reasons: vec![why.to_owned()], resolvable, victims })
+            filter(info, node).or_else(|| {
+                let (why, resolvable) = away().or_else(|| placement.rejection(node))?;
+                Some(Rejection { reasons: vec![why.to_owned()], resolvable, victims: node.has_victims(info) })
             })
         };
+        let mut placement = Placement::new(info, nodes);
+        let spread = default_spread(info, nodes);
         let mut refusals = Vec::new();
-        let mut best: Option<(i64, String)> = None;
-        for node in &nodes {
-            match rejection(&nodes, node) {
-                Some(rejection) => refusals.push(rejection),
-                None => {
-                    let s = score(pod, &requests, node)
-                        + SPREAD_WEIGHT * placement::spread_score(pod, &nodes, node);
-                    if best.as_ref().is_none_or(|(b, _)| s > *b) {
-                        best = Some((s, node.name().to_owned()));
-                    }
-                }
+        let feasible =
+            nodes.iter().filter(|node| rejection(&placement, node).map(|r| refusals.push(r)).is_none());
+        match feasible.min_by_key(|node| -(score(info, node) + spread(node))) {
+            Some(best) => Ok(best.name().to_owned()),
+            None => {
+                let fits = |placement: &Placement, node: &NodeInfo| rejection(placement, node).is_none();
+                let preemption = preempt::choose(info, nodes, &mut placement, fits);
+                Err(fit_error(pod, nodes.len(), &refusals, preemption))
             }
         }
-        best.map(|(_, n)| n).ok_or_else(|| {
-            let preemption = preempt::choose(pod, &nodes, |all, i| rejection(all, &all[i]).is_none());
-            fit_error(pod, nodes.len(), &refusals, preemption)
-        })
     }
 
     async fn bind(self: Rc<Scheduler>, key: String, pod: Rc<Json>, node: String) {
@@ -251,7 +239,13 @@ impl Scheduler {
                 self.recorder.event(about(&pod), true, "Scheduled", "Binding", &note);
             }
             Err(f) => {
-                self.assumed.borrow_mut().remove(&key);
+                // The informer may already show a binding whose response was lost, or another Pod of this name.
+                let assumed = |p: Rc<Json>| {
+                    p.metadata().uid() == pod.metadata().uid() && Pod::of(&p).spec().node_name().is_empty()
+                };
+                if self.pods.get(&key).is_some_and(assumed) {
+                    self.cache.borrow_mut().remove_pod(&key);
+                }
                 if !f.is_not_found() {
                     let text = format!("binding rejected: {f}");
                     self.recorder.event(about(&pod), false, "FailedScheduling", "Scheduling", &text);
@@ -319,9 +313,4 @@ fn about(pod: &Json) -> Json {
 
 fn responsible(pod: &Json) -> bool {
     matches!(pod.str_at("spec.schedulerName"), "" | NAME) && pod.at("metadata.deletionTimestamp").is_none()
-}
-
-/// Returns the backoff, which doubles per attempt from one to ten seconds.
-fn backoff(attempts: u32) -> Duration {
-    Duration::from_secs(1 << attempts.saturating_sub(1).min(4)).min(Duration::from_secs(10))
 }

@@ -1,40 +1,70 @@
-//! The InterPodAffinity and PodTopologySpread plugins.
+//! The InterPodAffinity and PodTopologySpread filters.
+//!
+//! As in upstream's PreFilter phase, the relevant Pods are counted by topology domain once per attempt. A Pod
+//! without such constraints needs only the Pods that have anti-affinity terms.
 
-use super::filter::{NodeState, matches_node};
+use super::filter::matches_node;
+use super::node_info::{NodeInfo, PodInfo, Totals};
 use apimachinery::json::{Json, Map};
 use apimachinery::selector::labels::Selector;
 use std::collections::BTreeMap;
-use std::rc::Rc;
 
 /// The only namespace label that this scheduler models.
 const NAME: &str = "kubernetes.io/metadata.name";
 
-fn label<'a>(node: &'a NodeState, key: &str) -> Option<&'a str> {
-    node.node().at("metadata.labels")?.get(key)?.as_str()
+/// Parses a label selector; one that is missing or invalid matches nothing.
+fn parse(selector: Option<&Json>) -> Selector {
+    Selector::from_json(selector).unwrap_or_else(|_| Selector::nothing())
 }
 
-/// Returns whether the selector matches the Pod; a missing selector matches nothing.
-fn fits(selector: Option<&Json>, pod: &Json) -> bool {
-    let labels = pod.at("metadata.labels");
-    Selector::from_json(selector).is_ok_and(|s| s.matches_with(|k| labels?.get(k)?.as_str()))
+fn selects(selector: &Selector, pod: &Json) -> bool {
+    selector.matches_with(|key| pod.metadata().labels().get(key))
 }
 
 fn terms<'a>(pod: &'a Json, kind: &str) -> &'a [Json] {
     pod.items_at(&format!("spec.affinity.{kind}.requiredDuringSchedulingIgnoredDuringExecution"))
 }
 
-/// Returns whether an affinity term matches another Pod.
-fn term_matches(term: &Json, owner: &Json, other: &Json) -> bool {
-    let (own, namespace) = (owner.str_at("metadata.namespace"), other.str_at("metadata.namespace"));
-    let named = term.items_at("namespaces");
-    let selector = term.get("namespaceSelector").filter(|s| !s.is_null());
-    let near = named.iter().any(|n| n.as_str() == Some(namespace))
-        || match selector {
-            None => named.is_empty() && own == namespace,
-            Some(_) => Selector::from_json(selector)
-                .is_ok_and(|s| s.matches_with(|k| (k == NAME).then_some(namespace))),
+/// A parsed `PodAffinityTerm`.
+#[derive(Clone)]
+pub struct AffinityTerm {
+    topology_key: String,
+    namespaces: Vec<String>,
+    namespace_selector: Selector,
+    selector: Selector,
+}
+
+impl AffinityTerm {
+    /// Returns a Pod's required terms of one `kind`: `podAffinity` or `podAntiAffinity`.
+    pub fn required(pod: &Json, kind: &str) -> Vec<AffinityTerm> {
+        let term = |term: &Json| {
+            let named = term.items_at("namespaces").iter().filter_map(Json::as_str);
+            let mut namespaces: Vec<String> = named.map(str::to_owned).collect();
+            let namespace_selector = term.get("namespaceSelector").filter(|s| !s.is_null());
+            if namespaces.is_empty() && namespace_selector.is_none() {
+                namespaces.push(pod.metadata().namespace().to_owned());
+            }
+            AffinityTerm {
+                topology_key: term.str_at("topologyKey").to_owned(),
+                namespaces,
+                namespace_selector: parse(namespace_selector),
+                selector: parse(term.get("labelSelector")),
+            }
         };
-    near && fits(term.get("labelSelector"), other)
+        terms(pod, kind).iter().map(term).collect()
+    }
+
+    fn matches(&self, pod: &Json) -> bool {
+        let namespace = pod.metadata().namespace();
+        (self.namespaces.iter().any(|n| n == namespace)
+            || self.namespace_selector.matches_with(|key| (key == NAME).then_some(namespace)))
+            && selects(&self.selector, pod)
+    }
+
+    /// Returns the topology key and the node's value for it, if it has one.
+    fn domain<'a>(&self, node: &'a NodeInfo) -> Option<Domain<'a>> {
+        node.node.metadata().labels().iter().find(|(key, _)| *key == self.topology_key)
+    }
 }
 
 /// Detects a namespace selector on labels that are not modelled.
@@ -51,113 +81,173 @@ pub fn not_modelled(pod: &Json) -> Option<String> {
     })
 }
 
-/// Scores a node from 0 to 100 by the default topology spread of the Pod's siblings.
-pub fn spread_score(pod: &Json, all: &[NodeState], node: &NodeState) -> i64 {
-    let owner = |p: &Json| {
-        let mut owners = p.items_at("metadata.ownerReferences").iter();
+/// A node label and its value.
+type Domain<'a> = (&'a str, &'a str);
+
+/// A `DoNotSchedule` topology spread constraint.
+#[derive(Clone)]
+struct Spread<'a> {
+    topology_key: &'a str,
+    selector: Selector,
+    max_skew: i64,
+    min_domains: i64,
+    /// The number of matching Pods in each eligible domain.
+    domains: BTreeMap<&'a str, i64>,
+    /// The number of domains by their number of matching Pods.
+    sizes: Totals<i64>,
+}
+
+impl<'a> Spread<'a> {
+    fn add(&mut self, domain: &'a str, pods: i64) {
+        let before = self.domains.get(domain).copied();
+        before.iter().for_each(|size| self.sizes.add(size, -1));
+        let size = before.unwrap_or(0) + pods;
+        self.domains.insert(domain, size);
+        self.sizes.add(&size, 1);
+    }
+
+    fn allows(&self, pod: &Json, domain: &str) -> bool {
+        let enough = self.domains.len() as i64 >= self.min_domains;
+        let fewest = self.sizes.keys().next().copied().filter(|_| enough).unwrap_or(0);
+        let size = self.domains.get(domain).copied().unwrap_or(0) + i64::from(selects(&self.selector, pod));
+        size - fewest <= self.max_skew
+    }
+}
+
+/// The Pods that constrain where one pending Pod may run, counted by domain.
+#[derive(Clone)]
+pub struct Placement<'a> {
+    pod: &'a PodInfo,
+    spread: Vec<Spread<'a>>,
+    affinity_terms: Vec<AffinityTerm>,
+    /// Pods that match all of the pending Pod's affinity terms.
+    affinity: Totals<Domain<'a>>,
+    /// Pods that match one of its anti-affinity terms.
+    anti_affinity: Totals<Domain<'a>>,
+    /// Pods with an anti-affinity term that matches it.
+    existing_anti_affinity: Totals<Domain<'a>>,
+}
+
+impl<'a> Placement<'a> {
+    /// Counts the Pods on `nodes` that constrain `pod`.
+    pub fn new(pod: &'a PodInfo, nodes: &[&'a NodeInfo]) -> Placement<'a> {
+        let constraints = pod.pod.items_at("spec.topologySpreadConstraints").iter();
         let spread =
-            |r: &&Json| matches!(r.str_at("kind"), "ReplicaSet" | "ReplicationController" | "StatefulSet");
-        owners.find(spread).map(|r| r.str_at("uid").to_owned())
-    };
-    let Some(own) = owner(pod) else { return 0 };
-    let count =
-        |s: &NodeState| s.pods().iter().filter(|p| owner(p).as_deref() == Some(own.as_str())).count() as i64;
-    let most = all.iter().map(count).max().unwrap_or(0);
-    let fewest = all.iter().map(count).min().unwrap_or(0);
-    if most == 0 { 100 } else { 100 * (most + fewest - count(node)) / most }
-}
-
-/// Returns why these plugins reject a node, and whether preemption could help.
-pub fn rejection(pod: &Json, all: &[NodeState], node: &NodeState) -> Option<(&'static str, bool)> {
-    spread_violation(pod, all, node).or_else(|| affinity_violation(pod, all, node))
-}
-
-fn spread_violation(pod: &Json, all: &[NodeState], node: &NodeState) -> Option<(&'static str, bool)> {
-    let constraints = pod.items_at("spec.topologySpreadConstraints").iter();
-    let hard: Vec<&Json> =
-        constraints.filter(|c| c.str_at("whenUnsatisfiable") != "ScheduleAnyway").collect();
-    let counts = |s: &&NodeState| {
-        hard.iter().all(|c| label(s, c.str_at("topologyKey")).is_some()) && matches_node(pod, s.node())
-    };
-    for c in &hard {
-        let (key, selector) = (c.str_at("topologyKey"), c.get("labelSelector"));
-        let Some(here) = label(node, key) else {
-            return Some((
-                "node(s) didn't match pod topology spread constraints (missing required label)",
-                false,
-            ));
+            constraints.filter(|c| c.str_at("whenUnsatisfiable") != "ScheduleAnyway").map(|c| Spread {
+                topology_key: c.str_at("topologyKey"),
+                selector: parse(c.get("labelSelector")),
+                max_skew: c.int_at("maxSkew").unwrap_or(1),
+                min_domains: c.int_at("minDomains").unwrap_or(1),
+                domains: BTreeMap::new(),
+                sizes: Totals::default(),
+            });
+        let mut me = Placement {
+            pod,
+            spread: spread.collect(),
+            affinity_terms: AffinityTerm::required(&pod.pod, "podAffinity"),
+            affinity: Totals::default(),
+            anti_affinity: Totals::default(),
+            existing_anti_affinity: Totals::default(),
         };
-        let alike = |p: &&Rc<Json>| {
-            p.str_at("metadata.namespace") == pod.str_at("metadata.namespace")
-                && p.at("metadata.deletionTimestamp").is_none()
-                && fits(selector, p)
-        };
-        let mut domains: BTreeMap<&str, i64> = BTreeMap::new();
-        for s in all.iter().filter(counts) {
-            let n = s.pods().iter().filter(alike).count() as i64;
-            *domains.entry(label(s, key).unwrap_or_default()).or_default() += n;
+        let constrained =
+            !(me.spread.is_empty() && me.affinity_terms.is_empty() && pod.anti_affinity.is_empty());
+        for node in nodes.iter().filter(|node| constrained || !node.pods_with_anti_affinity.is_empty()) {
+            let pods = if constrained { &node.pods } else { &node.pods_with_anti_affinity };
+            me.count(node, &pods.values().map(|p| &**p).collect::<Vec<_>>(), 1);
         }
-        let enough = domains.len() as i64 >= c.int_at("minDomains").unwrap_or(1);
-        let fewest = domains.values().min().copied().filter(|_| enough).unwrap_or(0);
-        let then = domains.get(here).copied().unwrap_or(0) + i64::from(fits(selector, pod));
-        if then - fewest > c.int_at("maxSkew").unwrap_or(1) {
-            return Some(("node(s) didn't match pod topology spread constraints", true));
-        }
+        me
     }
-    None
-}
 
-fn affinity_violation(pod: &Json, all: &[NodeState], node: &NodeState) -> Option<(&'static str, bool)> {
-    let same = |s: &NodeState, term: &Json| {
-        let here = label(node, term.str_at("topologyKey"));
-        here.is_some() && label(s, term.str_at("topologyKey")) == here
-    };
-    let near = |term: &Json, is: &dyn Fn(&Json) -> bool| {
-        all.iter().filter(|s| same(s, term)).flat_map(NodeState::pods).any(|p| is(p))
-    };
-    let wanted = terms(pod, "podAffinity");
-    let friend = |other: &Json| wanted.iter().all(|t| term_matches(t, pod, other));
-    // The first Pod of a self-affine group has no match yet.
-    let first = || {
-        friend(pod)
-            && wanted.iter().all(|t| label(node, t.str_at("topologyKey")).is_some())
-            && !all.iter().flat_map(NodeState::pods).any(|p| friend(p))
-    };
-    if !wanted.iter().all(|t| near(t, &friend)) && !first() {
-        return Some(("node(s) didn't match pod affinity rules", false));
+    /// Counts `pods` on `node` if `sign` is 1, or stops counting them if it is -1.
+    pub fn count(&mut self, node: &'a NodeInfo, pods: &[&PodInfo], sign: i64) {
+        let pending = &*self.pod.pod;
+        if self.spread.iter().all(|c| node.label(c.topology_key).is_some())
+            && matches_node(pending, &node.node)
+        {
+            for c in &mut self.spread {
+                let matching = pods.iter().filter(|other| {
+                    let metadata = other.pod.metadata();
+                    metadata.namespace() == pending.metadata().namespace()
+                        && metadata.deletion_timestamp().is_none()
+                        && selects(&c.selector, &other.pod)
+                });
+                let matching = matching.count() as i64;
+                c.add(node.label(c.topology_key).unwrap_or_default(), sign * matching);
+            }
+        }
+        let add = |totals: &mut Totals<Domain<'a>>, term: &AffinityTerm| {
+            term.domain(node).iter().for_each(|domain| totals.add(domain, sign));
+        };
+        for other in pods {
+            if self.affinity_terms.iter().all(|t| t.matches(&other.pod)) {
+                self.affinity_terms.iter().for_each(|t| add(&mut self.affinity, t));
+            }
+            for term in self.pod.anti_affinity.iter().filter(|t| t.matches(&other.pod)) {
+                add(&mut self.anti_affinity, term);
+            }
+            for term in other.anti_affinity.iter().filter(|t| t.matches(pending)) {
+                add(&mut self.existing_anti_affinity, term);
+            }
+        }
     }
-    if terms(pod, "podAntiAffinity").iter().any(|t| near(t, &|other| term_matches(t, pod, other))) {
-        return Some(("node(s) didn't match pod anti-affinity rules", true));
+
+    /// Returns why these plugins reject a node, and whether preemption could help.
+    pub fn rejection(&self, node: &NodeInfo) -> Option<(&'static str, bool)> {
+        let pod = &*self.pod.pod;
+        for c in &self.spread {
+            let Some(domain) = node.label(c.topology_key) else {
+                let text = "node(s) didn't match pod topology spread constraints (missing required label)";
+                return Some((text, false));
+            };
+            if !c.allows(pod, domain) {
+                return Some(("node(s) didn't match pod topology spread constraints", true));
+            }
+        }
+        let has =
+            |totals: &Totals<Domain>, t: &AffinityTerm| t.domain(node).is_some_and(|d| totals.get(&d) > 0);
+        // The first Pod of a self-affine group has no match yet.
+        let first = || {
+            self.affinity.keys().next().is_none()
+                && self.affinity_terms.iter().all(|t| t.matches(pod) && t.domain(node).is_some())
+        };
+        if !self.affinity_terms.iter().all(|t| has(&self.affinity, t)) && !first() {
+            return Some(("node(s) didn't match pod affinity rules", false));
+        }
+        if self.pod.anti_affinity.iter().any(|t| has(&self.anti_affinity, t)) {
+            return Some(("node(s) didn't match pod anti-affinity rules", true));
+        }
+        let existing = &self.existing_anti_affinity;
+        let avoided = existing.keys().next().is_some()
+            && node.node.metadata().labels().iter().any(|domain| existing.get(&domain) > 0);
+        avoided.then_some(("node(s) didn't satisfy existing pods anti-affinity rules", true))
     }
-    let minds = |s: &NodeState| {
-        s.pods()
-            .iter()
-            .any(|p| terms(p, "podAntiAffinity").iter().any(|t| same(s, t) && term_matches(t, p, pod)))
-    };
-    let text = "node(s) didn't satisfy existing pods anti-affinity rules";
-    all.iter().any(minds).then_some((text, true))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::rc::Rc;
 
     fn json(text: &str) -> Json {
         Json::parse(text.as_bytes()).expect("JSON")
     }
 
-    fn pod(labels: &str, spec: &str) -> Rc<Json> {
-        Rc::new(json(&format!(r#"{{"metadata":{{"namespace":"d","labels":{labels}}},"spec":{spec}}}"#)))
+    fn pod(labels: &str, spec: &str) -> Rc<PodInfo> {
+        PodInfo::new(&Rc::new(json(&format!(
+            r#"{{"metadata":{{"namespace":"d","labels":{labels}}},"spec":{spec}}}"#
+        ))))
     }
 
     #[test]
     fn affinity_anti_affinity_and_spread() {
         let node = |zone: &str| {
-            NodeState::new(Rc::new(json(&format!(
+            let mut node = NodeInfo::default();
+            node.set_node(&Rc::new(json(&format!(
                 r#"{{"metadata":{{"name":"{zone}","labels":{{"zone":"{zone}"}}}}}}"#
-            ))))
+            ))));
+            node
         };
-        let mut all = vec![node("a"), node("b")];
+        let mut all = [node("a"), node("b")];
         all[0].add(&pod(r#"{"app":"db"}"#, "{}"));
         let with = |kind: &str| {
             let term = r#"[{"labelSelector":{"matchLabels":{"app":"db"}},"topologyKey":"zone"}]"#;
@@ -166,11 +256,15 @@ mod tests {
             );
             pod(r#"{"app":"web"}"#, &spec)
         };
-        let fits = |p: &Json| [0, 1].map(|i| rejection(p, &all, &all[i]).is_none());
-        assert_eq!(fits(&with("podAffinity")), [true, false]);
-        assert_eq!(fits(&with("podAntiAffinity")), [false, true]);
+        let fits = |p: &PodInfo, all: &[NodeInfo; 2]| {
+            all.each_ref().map(|n| Placement::new(p, &all.each_ref()).rejection(n).is_none())
+        };
+        assert_eq!(fits(&with("podAffinity"), &all), [true, false]);
+        assert_eq!(fits(&with("podAntiAffinity"), &all), [false, true]);
         let even = r#"{"topologySpreadConstraints":[{"maxSkew":1,"topologyKey":"zone","whenUnsatisfiable":"DoNotSchedule",
             "labelSelector":{"matchLabels":{"app":"db"}}}]}"#;
-        assert_eq!(fits(&pod(r#"{"app":"db"}"#, even)), [false, true]);
+        assert_eq!(fits(&pod(r#"{"app":"db"}"#, even), &all), [false, true]);
+        all[1].add(&with("podAntiAffinity"));
+        assert_eq!(fits(&pod(r#"{"app":"db"}"#, "{}"), &all), [true, false]);
     }
 }

@@ -2,9 +2,11 @@
 //!
 //! Not modelled here: PodDisruptionBudgets in victim selection.
 
-use super::filter::NodeState;
+use super::node_info::{NodeInfo, PodInfo};
+use super::placement::Placement;
 use super::{Scheduler, about, known};
 use apimachinery::json::Json;
+use apimachinery::view::Pod;
 use kube_client::{RequestError, now_text, object};
 use std::rc::Rc;
 
@@ -17,51 +19,54 @@ pub struct Preemption {
     pub victims: Vec<Rc<Json>>,
 }
 
-fn priority(pod: &Json) -> i64 {
-    pod.int_at("spec.priority").unwrap_or(0)
-}
-
-/// Picks the node with the least important victims. `fits` filters a node, given all nodes and its index.
-pub fn choose(
-    pod: &Json,
-    nodes: &[NodeState],
-    fits: impl Fn(&[NodeState], usize) -> bool,
+/// Picks the node with the least important victims. `fits` filters a node from which Pods have been removed.
+pub fn choose<'a>(
+    pod: &PodInfo,
+    nodes: &[&'a NodeInfo],
+    placement: &mut Placement<'a>,
+    fits: impl Fn(&Placement, &NodeInfo) -> bool,
 ) -> Option<Preemption> {
-    let leaving = |p: &Rc<Json>| p.at("metadata.deletionTimestamp").is_some() && priority(p) < priority(pod);
-    let nominated = pod.str_at("status.nominatedNodeName");
-    let waits = nodes.iter().any(|n| n.name() == nominated && n.pods().iter().any(leaving));
-    if pod.str_at("spec.preemptionPolicy") == "Never" || waits {
+    let lower = |node: &'a NodeInfo| node.pods.values().filter(|p| p.priority < pod.priority);
+    let candidates = || nodes.iter().copied().filter(|node| node.has_victims(pod));
+    let nominated = Pod::of(&pod.pod).status().nominated_node_name();
+    let terminating = |p: &Rc<PodInfo>| p.pod.metadata().deletion_timestamp().is_some();
+    let waits = candidates().any(|node| node.name() == nominated && lower(node).any(terminating));
+    if Pod::of(&pod.pod).spec().preemption_policy() == Some("Never") || waits {
         return None;
     }
-    let candidate = |(i, node): (usize, &NodeState)| {
-        let mut lower: Vec<Rc<Json>> =
-            node.pods().iter().filter(|p| priority(p) < priority(pod)).cloned().collect();
-        let without = |gone: &[Rc<Json>]| {
-            let mut all = nodes.to_vec();
-            all[i] = node.without(gone);
-            fits(&all, i)
-        };
-        if lower.is_empty() || !without(&lower) {
-            return None;
-        }
-        // Reprieve victims, most important first, while the Pod still fits.
-        lower.sort_by(|a, b| {
-            priority(b)
-                .cmp(&priority(a))
-                .then_with(|| a.str_at("status.startTime").cmp(b.str_at("status.startTime")))
-        });
-        let mut victims = lower.clone();
+    let select_victims = |node: &'a NodeInfo| {
+        let mut lower: Vec<&Rc<PodInfo>> = lower(node).collect();
+        let mut rest = node.clone();
         for p in &lower {
-            let fewer: Vec<Rc<Json>> = victims.iter().filter(|v| !Rc::ptr_eq(v, p)).cloned().collect();
-            if without(&fewer) {
-                victims = fewer;
-            }
+            rest.remove(&p.key);
+            placement.count(node, &[p], -1);
         }
-        Some(Preemption { node: node.name().to_owned(), victims })
+        let mut victims = Vec::new();
+        if fits(placement, &rest) {
+            // Reprieve victims, most important first, while the Pod still fits.
+            lower.sort_by_key(|p| (-p.priority, p.pod.str_at("status.startTime")));
+            lower.retain(|p| {
+                rest.add(p);
+                placement.count(node, &[p], 1);
+                let victim = !fits(placement, &rest);
+                if victim {
+                    rest.remove(&p.key);
+                    placement.count(node, &[p], -1);
+                }
+                victim
+            });
+            victims.clone_from(&lower);
+        }
+        lower.iter().for_each(|p| placement.count(node, &[p], 1));
+        (!victims.is_empty()).then_some((node, victims))
     };
-    nodes.iter().enumerate().filter_map(candidate).min_by_key(|p| {
-        let all = p.victims.iter().map(|v| priority(v));
-        (all.clone().max(), all.sum::<i64>(), p.victims.len())
+    let (node, victims) = candidates().filter_map(select_victims).min_by_key(|(_, victims)| {
+        let priorities = victims.iter().map(|v| v.priority);
+        (priorities.clone().max(), priorities.sum::<i64>(), victims.len())
+    })?;
+    Some(Preemption {
+        node: node.name().to_owned(),
+        victims: victims.iter().map(|v| v.pod.clone()).collect(),
     })
 }
 

@@ -1,179 +1,182 @@
 //! The scheduling queue, with active, backoff and unschedulable Pods.
 
-use super::backoff;
 use kube_client::Signal;
-use sim::{Duration, Process, Time};
-use std::cell::{Cell, RefCell};
-use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
+use sim::{Duration, Sim, Time};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
 
 /// Maximum time before an unschedulable Pod is retried.
 const FLUSH: Duration = Duration::from_secs(300);
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum QueueState {
+/// Returns the backoff, which doubles per attempt from one to ten seconds.
+fn backoff(attempts: u32) -> Duration {
+    Duration::from_secs(1 << attempts.saturating_sub(1).min(4)).min(Duration::from_secs(10))
+}
+
+/// Where a Pod is. The times are when it becomes active.
+#[derive(Clone, Copy)]
+enum Place {
     Active,
-    InFlight,
-    Backoff,
-    Unschedulable,
+    /// Being scheduled. Holds [`State::changes`] at the start of the attempt.
+    InFlight(u64),
+    Backoff(Time),
+    Unschedulable(Time),
 }
 
 struct Entry {
-    place: QueueState,
+    place: Place,
     priority: i64,
     queued: Time,
     attempts: u32,
     /// When the backoff expires.
     ready: Time,
-    /// Distinguishes the timers of one Pod.
+    /// Orders the Pods that are otherwise equal, by when they reached their place.
     turn: u64,
-    /// Whether the cluster changed during the scheduling attempt.
-    moved: bool,
+}
+
+#[derive(Default)]
+struct State {
+    entries: BTreeMap<String, Entry>,
+    /// Keys by negated priority, time of arrival and turn.
+    active: BTreeMap<(i64, Time, u64), String>,
+    backoff: BTreeMap<(Time, u64), String>,
+    unschedulable: BTreeMap<(Time, u64), String>,
+    turns: u64,
+    /// The number of cluster changes that could make a Pod schedulable.
+    changes: u64,
+}
+
+impl State {
+    fn take(&mut self, key: &str) -> Option<Entry> {
+        let e = self.entries.remove(key)?;
+        match e.place {
+            Place::Active => self.active.remove(&(-e.priority, e.queued, e.turn)),
+            Place::InFlight(_) => None,
+            Place::Backoff(at) => self.backoff.remove(&(at, e.turn)),
+            Place::Unschedulable(at) => self.unschedulable.remove(&(at, e.turn)),
+        };
+        Some(e)
+    }
+
+    fn put(&mut self, key: &str, mut e: Entry) {
+        self.turns += 1;
+        e.turn = self.turns;
+        match e.place {
+            Place::Active => self.active.insert((-e.priority, e.queued, e.turn), key.to_owned()),
+            Place::InFlight(_) => None,
+            Place::Backoff(at) => self.backoff.insert((at, e.turn), key.to_owned()),
+            Place::Unschedulable(at) => self.unschedulable.insert((at, e.turn), key.to_owned()),
+        };
+        self.entries.insert(key.to_owned(), e);
+    }
+
+    /// Moves a queued Pod to the place that `to` returns.
+    fn move_pod(&mut self, key: &str, to: impl FnOnce(&mut Entry) -> Place) {
+        if let Some(mut e) = self.take(key) {
+            e.place = to(&mut e);
+            self.put(key, e);
+        }
+    }
+
+    /// Returns the waiting Pod that becomes active first, and when.
+    fn first_waiting(&self) -> Option<(Time, String)> {
+        let first =
+            self.backoff.first_key_value().into_iter().chain(self.unschedulable.first_key_value()).min();
+        first.map(|((at, _), key)| (*at, key.clone()))
+    }
 }
 
 /// The queue of one scheduler.
 pub struct SchedulingQueue {
-    process: Process,
-    entries: RefCell<BTreeMap<String, Entry>>,
-    active: RefCell<BTreeSet<(i64, Time, u64, String)>>,
-    turns: Cell<u64>,
+    sim: Sim,
+    state: RefCell<State>,
     signal: Signal,
 }
 
 impl SchedulingQueue {
-    /// An empty queue whose timers run in the process.
-    pub fn new(process: &Process) -> Rc<SchedulingQueue> {
-        Rc::new(SchedulingQueue {
-            process: process.clone(),
-            entries: RefCell::default(),
-            active: RefCell::default(),
-            turns: Cell::new(0),
-            signal: Signal::default(),
-        })
+    /// Creates an empty queue.
+    pub fn new(sim: &Sim) -> SchedulingQueue {
+        SchedulingQueue { sim: sim.clone(), state: RefCell::default(), signal: Signal::default() }
     }
 
-    fn now(&self) -> Time {
-        self.process.sim().now()
-    }
-
-    fn turn(&self) -> u64 {
-        self.turns.set(self.turns.get() + 1);
-        self.turns.get()
-    }
-
-    /// Whether a Pod is in the queue.
+    /// Returns whether a Pod is in the queue.
     pub fn is_queued(&self, key: &str) -> bool {
-        self.entries.borrow().contains_key(key)
+        self.state.borrow().entries.contains_key(key)
     }
 
-    /// Makes a Pod active, unless it is being tried.
+    /// Makes a Pod active. One that is being scheduled is retried if that attempt fails.
     pub fn add(&self, key: &str, priority: i64) {
-        let now = self.now();
-        let turn = self.turn();
-        {
-            let mut entries = self.entries.borrow_mut();
-            let e = entries.entry(key.to_owned()).or_insert(Entry {
-                place: QueueState::Unschedulable,
-                priority,
-                queued: now,
-                attempts: 0,
-                ready: now,
-                turn,
-                moved: false,
-            });
-            e.priority = priority;
-            match e.place {
-                QueueState::Active => return,
-                QueueState::InFlight => {
-                    e.moved = true;
-                    return;
-                }
-                QueueState::Backoff | QueueState::Unschedulable => {}
+        let (mut state, now) = (self.state.borrow_mut(), self.sim.now());
+        match state.entries.get(key).map(|e| e.place) {
+            None => {
+                let entry =
+                    Entry { place: Place::Active, priority, queued: now, attempts: 0, ready: now, turn: 0 };
+                state.put(key, entry);
             }
-            e.place = QueueState::Active;
-            e.turn = turn;
-            self.active.borrow_mut().insert((-priority, e.queued, turn, key.to_owned()));
+            Some(Place::Active) => {}
+            Some(Place::InFlight(_)) => state.changes += 1,
+            Some(Place::Backoff(_) | Place::Unschedulable(_)) => state.move_pod(key, |_| Place::Active),
         }
         self.signal.raise();
     }
 
-    /// The next Pod to try.
+    /// Waits for the next Pod to schedule.
     pub async fn next(&self) -> String {
         loop {
-            let first = self.active.borrow_mut().pop_first();
-            if let Some((_, _, _, key)) = first {
-                if let Some(e) = self.entries.borrow_mut().get_mut(&key) {
-                    e.place = QueueState::InFlight;
-                    e.attempts += 1;
-                    e.moved = false;
-                    e.ready = Time(self.now().0 + nanos(backoff(e.attempts)));
-                    return key;
-                }
-                continue;
+            if let Some(key) = self.pop() {
+                return key;
             }
-            self.signal.wait().await;
+            let first = self.state.borrow().first_waiting();
+            match first {
+                Some((at, _)) => drop(self.sim.timeout(at.since(self.sim.now()), self.signal.wait()).await),
+                None => self.signal.wait().await,
+            }
         }
+    }
+
+    fn pop(&self) -> Option<String> {
+        let (mut state, now) = (self.state.borrow_mut(), self.sim.now());
+        while let Some((_, key)) = state.first_waiting().filter(|(at, _)| *at <= now) {
+            state.move_pod(&key, |_| Place::Active);
+        }
+        let (key, changes) = (state.active.first_key_value()?.1.clone(), state.changes);
+        state.move_pod(&key, |e| {
+            e.attempts += 1;
+            e.ready = now + backoff(e.attempts);
+            Place::InFlight(changes)
+        });
+        Some(key)
     }
 
     /// Removes a bound or deleted Pod.
     pub fn remove(&self, key: &str) {
-        if let Some(e) = self.entries.borrow_mut().remove(key) {
-            self.active.borrow_mut().remove(&(-e.priority, e.queued, e.turn, key.to_owned()));
-        }
+        self.state.borrow_mut().take(key);
     }
 
     /// Requeues the Pod after its backoff.
-    pub fn retry_later(self: &Rc<Self>, key: &str) {
-        self.wait(key, QueueState::Backoff);
+    pub fn retry_later(&self, key: &str) {
+        self.state.borrow_mut().move_pod(key, |e| Place::Backoff(e.ready));
+        self.signal.raise();
     }
 
-    /// Parks a Pod until the cluster changes.
-    pub fn unschedulable(self: &Rc<Self>, key: &str) {
-        let moved = self.entries.borrow().get(key).is_some_and(|e| e.moved);
-        self.wait(key, if moved { QueueState::Backoff } else { QueueState::Unschedulable });
-    }
-
-    /// Retries all unschedulable Pods.
-    pub fn retry_all(self: &Rc<Self>) {
-        let now = self.now();
-        let mut due = Vec::new();
-        let mut later = Vec::new();
-        for (key, e) in self.entries.borrow_mut().iter_mut() {
-            match e.place {
-                QueueState::InFlight => e.moved = true,
-                QueueState::Unschedulable if e.ready <= now => due.push((key.clone(), e.priority)),
-                QueueState::Unschedulable => later.push(key.clone()),
-                QueueState::Active | QueueState::Backoff => {}
-            }
-        }
-        for (key, priority) in due {
-            self.add(&key, priority);
-        }
-        for key in later {
-            self.wait(&key, QueueState::Backoff);
-        }
-    }
-
-    fn wait(self: &Rc<Self>, key: &str, place: QueueState) {
-        let turn = self.turn();
-        let at = {
-            let mut entries = self.entries.borrow_mut();
-            let Some(e) = entries.get_mut(key) else { return };
-            e.place = place;
-            e.turn = turn;
-            if place == QueueState::Backoff { e.ready } else { Time(self.now().0 + nanos(FLUSH)) }
-        };
-        let (me, key) = (self.clone(), key.to_owned());
-        self.process.spawn(async move {
-            me.process.sim().sleep_until(at).await;
-            let priority = me.entries.borrow().get(&key).filter(|e| e.turn == turn).map(|e| e.priority);
-            if let Some(priority) = priority {
-                me.add(&key, priority);
-            }
+    /// Parks a Pod until the cluster changes, unless it already has during the attempt.
+    pub fn unschedulable(&self, key: &str) {
+        let mut state = self.state.borrow_mut();
+        let changes = state.changes;
+        state.move_pod(key, |e| match e.place {
+            Place::InFlight(before) if before != changes => Place::Backoff(e.ready),
+            _ => Place::Unschedulable(self.sim.now() + FLUSH),
         });
+        self.signal.raise();
     }
-}
 
-fn nanos(d: Duration) -> u64 {
-    u64::try_from(d.as_nanos()).unwrap_or(u64::MAX / 2)
+    /// Retries each unschedulable Pod once its backoff has expired.
+    pub fn retry_all(&self) {
+        let mut state = self.state.borrow_mut();
+        state.changes += 1;
+        while let Some((_, key)) = state.unschedulable.pop_first() {
+            state.move_pod(&key, |e| Place::Backoff(e.ready));
+            self.signal.raise();
+        }
+    }
 }

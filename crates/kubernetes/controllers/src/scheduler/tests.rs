@@ -4,19 +4,25 @@ fn json(text: &str) -> Json {
     Json::parse(text.as_bytes()).expect("JSON")
 }
 
-fn node(extra: &str) -> NodeState {
+fn info(pod: &str) -> Rc<PodInfo> {
+    PodInfo::new(&Rc::new(json(pod)))
+}
+
+fn node(extra: &str) -> NodeInfo {
     let text = format!(
         r#"{{"metadata":{{"name":"node-1","labels":{{"disk":"ssd"}}}},
             "status":{{"allocatable":{{"cpu":"1","memory":"3840Mi","pods":"110"}}}}{extra}}}"#
     );
-    NodeState::new(Rc::new(json(&text)))
+    let mut node = NodeInfo::default();
+    node.set_node(&Rc::new(json(&text)));
+    node
 }
 
-fn verdict(pod: &str, node: &NodeState) -> String {
-    let pod = json(pod);
-    match filter(&pod, &pod_requests(&pod), node) {
+fn verdict(pod: &str, node: &NodeInfo) -> String {
+    let pod = info(pod);
+    match filter(&pod, node) {
         None => "fits".to_owned(),
-        Some(r) => fit_error(&pod, 1, &[r], None).to_string(),
+        Some(r) => fit_error(&pod.pod, 1, &[r], None).to_string(),
     }
 }
 
@@ -60,7 +66,7 @@ fn resource_shortage_is_resolvable() {
     let mut n = node("");
     let port = r#"{"spec":{"containers":[{"name":"c","ports":[{"containerPort":80,"hostPort":80}]}]}}"#;
     assert_eq!(verdict(port, &n), "fits");
-    n.add(&Rc::new(json(port)));
+    n.add(&info(port));
     assert_eq!(
         verdict(port, &n),
         "0/1 nodes are available: 1 node(s) didn't have free ports for the requested pod ports. no new claims to \
@@ -80,10 +86,28 @@ fn init_containers_count_as_the_largest() {
 
 #[test]
 fn the_emptier_node_is_better() {
-    let pod = json(r#"{"spec":{"containers":[{"resources":{"requests":{"cpu":"100m","memory":"384Mi"}}}]}}"#);
+    let pod = info(r#"{"spec":{"containers":[{"resources":{"requests":{"cpu":"100m","memory":"384Mi"}}}]}}"#);
     let (empty, mut used) = (node(""), node(""));
     // 900m of 1000m and 3456Mi of 3840Mi are left: 90 each; no soft taints 3 * 100.
-    assert_eq!(score(&pod, &pod_requests(&pod), &empty), 390);
-    used.add(&Rc::new(pod.clone()));
-    assert_eq!(score(&pod, &pod_requests(&pod), &used), 380);
+    assert_eq!(score(&pod, &empty), 390);
+    used.add(&pod);
+    assert_eq!(score(&pod, &used), 380);
+}
+
+#[test]
+fn the_cache_releases_a_pod_and_outlives_its_node() {
+    let pod = info(
+        r#"{"metadata":{"name":"a"},"spec":{"containers":[{"resources":{"requests":{"cpu":"600m"}}}]}}"#,
+    );
+    let fits = |cache: &Cache| cache.nodes().map(|node| filter(&pod, node).is_none()).collect::<Vec<_>>();
+    let mut cache = Cache::default();
+    cache.assign(&pod, "node-1");
+    cache.set_node(&node("").node);
+    assert_eq!(fits(&cache), [false]);
+    cache.remove_node("node-1");
+    assert!(fits(&cache).is_empty());
+    cache.set_node(&node("").node);
+    assert_eq!(fits(&cache), [false]);
+    cache.remove_pod("a");
+    assert_eq!(fits(&cache), [true]);
 }
