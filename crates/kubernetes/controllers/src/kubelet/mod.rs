@@ -3,6 +3,7 @@
 //!
 //! Not modelled here: image pull failures, probes, crash restarts, exec, logs, eviction and static Pods.
 
+mod addresses;
 mod lease;
 mod node;
 mod pod;
@@ -15,11 +16,15 @@ mod volumes;
 pub use status::{ContainerState, Containers, PodRuntime, pod_status};
 
 use apimachinery::json::Json;
-use kube_client::{Change, Client, CoreRecorder, Informer, Signal, resources};
+use apimachinery::view::Pod;
+use kube_client::{Change, Client, CoreRecorder, Informer, RateLimit, Signal, resources};
 use sim::Duration;
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+
+/// The default `kubeAPIQPS` and `kubeAPIBurst`, and likewise `eventRecordQPS` and `eventBurst`.
+const RATE_LIMIT: RateLimit = RateLimit::per_second(50, 100);
 
 /// How a kubelet behaves.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -62,7 +67,7 @@ pub struct Kubelet {
     images: Images,
     images_changed: Signal,
     workers: RefCell<BTreeMap<String, Rc<Worker>>>,
-    last_address: Cell<u32>,
+    pod_addresses: RefCell<addresses::PodAddresses>,
     pods: Rc<Informer>,
     node_uid: RefCell<String>,
     registered: Cell<bool>,
@@ -73,15 +78,15 @@ impl Kubelet {
     pub fn start(api: &Client, name: &str, index: u32, settings: Settings, images: Images) -> Rc<Kubelet> {
         let full = settings.profile == Profile::Full;
         let k = Rc::new(Kubelet {
-            api: api.clone(),
+            api: api.with_rate_limit(RATE_LIMIT),
             name: name.to_owned(),
             index,
             settings,
-            recorder: full.then(|| CoreRecorder::new(api, "kubelet", name)),
+            recorder: full.then(|| CoreRecorder::new(&api.with_rate_limit(RATE_LIMIT), "kubelet", name)),
             images,
             images_changed: Signal::default(),
             workers: RefCell::default(),
-            last_address: Cell::new(1),
+            pod_addresses: RefCell::new(addresses::PodAddresses::new(index)),
             pods: Informer::new(api, resources::pods(), &format!("spec.nodeName={name}")),
             node_uid: RefCell::default(),
             registered: Cell::new(false),
@@ -111,6 +116,12 @@ impl Kubelet {
     fn pod_changed(self: &Rc<Kubelet>, change: &Change) {
         let pod = change.object();
         let uid = pod.str_at("metadata.uid").to_owned();
+        let status = Pod::of(pod).status();
+        if matches!(change, Change::Deleted(_)) || matches!(status.phase(), "Succeeded" | "Failed") {
+            self.pod_addresses.borrow_mut().release(&uid);
+        } else if let Change::Added(_) = change {
+            self.pod_addresses.borrow_mut().restore(&uid, status.pod_ip());
+        }
         if let Change::Deleted(_) = change {
             if let Some(w) = self.workers.borrow_mut().remove(&uid) {
                 w.gone.set(true);
@@ -136,18 +147,17 @@ impl Kubelet {
 
     /// The node's own address (profile Full).
     fn node_address(&self) -> String {
-        format!("172.18.0.{}", self.index + 1)
+        addresses::node_address(self.index).to_string()
     }
 
-    fn pod_address(&self, pod: &Json) -> String {
+    /// Returns an address for a Pod that starts, or `None` if the node's range is exhausted.
+    fn pod_address(&self, pod: &Json) -> Option<String> {
         if !self.full() {
-            return "192.168.192.168".to_owned();
+            return Some("192.168.192.168".to_owned());
         }
-        if pod.bool_at("spec.hostNetwork") == Some(true) {
-            return self.node_address();
+        if Pod::of(pod).spec().host_network() {
+            return Some(self.node_address());
         }
-        self.last_address.set(self.last_address.get() + 1);
-        let n = self.last_address.get();
-        format!("10.244.{}.{}", (self.index - 1 + n / 256) % 256, n % 256)
+        self.pod_addresses.borrow_mut().allocate(pod.metadata().uid()).map(|address| address.to_string())
     }
 }

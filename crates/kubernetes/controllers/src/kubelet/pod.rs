@@ -23,7 +23,7 @@ const INIT: Duration = Duration::from_millis(900);
 const STOP: Duration = Duration::from_millis(20);
 /// Time to clean up a Pod after its last container exits.
 const CLEAN_UP: Duration = Duration::from_millis(150);
-/// Delay before retrying a failed status update.
+/// Delay before retrying a failed status update or sandbox creation.
 const RETRY: Duration = Duration::from_secs(10);
 
 /// The Pod is terminating or deleted.
@@ -169,10 +169,11 @@ impl Kubelet {
         self.mount(w).await?;
         let hollow = self.settings.profile == Profile::Hollow;
         self.step(w, if hollow { HOLLOW_SANDBOX } else { SANDBOX }).await?;
+        let address = self.wait_for_address(w).await?;
         rt.sandbox = true;
         self.push(w, rt).await;
         let pod = w.pod();
-        rt.address = self.pod_address(&pod);
+        rt.address = address;
         for (i, c) in pod.items_at("spec.initContainers").iter().enumerate() {
             self.pull(w, &pod, c, "initContainers").await?;
             self.created_and_started(&pod, c, "initContainers");
@@ -204,6 +205,19 @@ impl Kubelet {
         self.step(w, START).await?;
         self.push(w, rt).await;
         Ok(())
+    }
+
+    async fn wait_for_address(&self, w: &Worker) -> Result<String, Interrupted> {
+        loop {
+            if let Some(address) = self.pod_address(&w.pod()) {
+                return Ok(address);
+            }
+            if let Some(recorder) = &self.recorder {
+                let text = "Failed to create pod sandbox: no IP addresses available in the node's range";
+                recorder.event(reference(&w.pod(), "v1", "Pod"), false, "FailedCreatePodSandBox", text);
+            }
+            self.step(w, RETRY).await?;
+        }
     }
 
     fn event(&self, pod: &Json, c: &Json, list: &str, normal: bool, reason: &str, message: &str) {
