@@ -245,6 +245,17 @@ impl Controllers {
         })
     }
 
+    /// Returns how many cached objects the running controllers and scheduler have listed. It measures their work
+    /// without a clock.
+    pub fn objects_listed(&self) -> u64 {
+        let listed = |c: &Running| match &c.component {
+            Component::Scheduler(s) => s.as_deref().map(Scheduler::objects_listed),
+            Component::Manager(m) => m.as_ref().map(Manager::objects_listed),
+            Component::Kubelet { .. } => None,
+        };
+        self.components.borrow().iter().filter_map(listed).sum()
+    }
+
     fn boot(&self, i: usize) {
         let mut components = self.components.borrow_mut();
         let Running { process, component } = &mut components[i];

@@ -1,7 +1,7 @@
 //! Adopts orphans that match an owner's selector and releases objects that no longer do
 //! (`controller_ref_manager.go`).
 
-use super::pods::{controller_of, deleting, strings};
+use super::pods::{controller_uid, deleting, selected};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
 use kube_client::{Client, RequestError, Resource, object, owner_reference};
@@ -53,9 +53,9 @@ impl Owner<'_> {
         let mut checked = false;
         let uid = self.object.str_at("metadata.uid");
         for o in objects {
-            let matches = self.selector.matches(&strings(&o, "metadata.labels"));
-            let reference = match controller_of(&o) {
-                Some(r) if r.str_at("uid") != uid => continue,
+            let matches = selected(self.selector, &o);
+            let reference = match controller_uid(&o) {
+                Some(other) if other != uid => continue,
                 Some(_) if matches => {
                     claimed.push(o);
                     continue;

@@ -22,6 +22,14 @@ const DELTA: Duration = Duration::from_millis(100);
 /// Number of missed schedules that triggers a warning.
 const MANY_MISSED: i64 = 100;
 
+/// Jobs by the namespace and name of their controller.
+const BY_CONTROLLER_NAME: kube_client::Index = kube_client::Index {
+    name: "controller name",
+    values: |job| {
+        Vec::from_iter(controller_of(job).map(|r| [job.metadata().namespace(), r.str_at("name")].join("/")))
+    },
+};
+
 struct Controller {
     cron_jobs: Owners,
     jobs: Rc<Informer>,
@@ -219,10 +227,7 @@ impl Reconciler<'_> {
 
     /// Syncs the CronJob and returns the requeue delay, if any.
     async fn run(mut self) -> Result<Option<Duration>, RequestError> {
-        let (namespace, name) =
-            (self.cron_job.str_at("metadata.namespace"), self.cron_job.str_at("metadata.name"));
-        let of = |j: &Rc<Json>| controller_of(j).is_some_and(|r| r.str_at("name") == name);
-        let jobs: Vec<Rc<Json>> = self.me.jobs.list_in(namespace).into_iter().filter(of).collect();
+        let jobs = self.me.jobs.by_index(BY_CONTROLLER_NAME, &key_of(&self.cron_job));
         self.clean_up(&jobs).await;
         let next = self.step(&jobs).await;
         if self.changed {

@@ -1,7 +1,7 @@
 //! Computes the disruptions that each PodDisruptionBudget allows (`pkg/controller/disruption`).
 
-use super::pods::{condition, controller_of, deleting, ready_since, scaled, seconds, strings};
-use super::{Context, spawn};
+use super::pods::{condition, controller_of, deleting, ready_since, scaled, seconds, selected, strings};
+use super::{Context, indexes, spawn};
 use apimachinery::json::{Json, Map};
 use apimachinery::selector::labels::Selector;
 use kube_client::{
@@ -83,7 +83,7 @@ fn go_text(selector: Option<&Json>) -> String {
 
 fn selects(budget: &Json, pod: &Json) -> bool {
     let selector = Selector::from_json(budget.at("spec.selector"));
-    selector.is_ok_and(|s| s.matches(&strings(pod, "metadata.labels")))
+    selector.is_ok_and(|s| selected(&s, pod))
 }
 
 impl Controller {
@@ -136,8 +136,13 @@ impl Controller {
         let record_event = |normal: bool, reason: &str, message: &str| {
             events.event(reference(&budget, "policy/v1", "PodDisruptionBudget"), normal, reason, message);
         };
-        let mut pods = self.pods.list_in(split_key(key).0);
-        pods.retain(|p| selects(&budget, p));
+        let selector =
+            Selector::from_json(budget.at("spec.selector")).unwrap_or_else(|_| Selector::nothing());
+        let mut pods = match strings(&budget, "spec.selector.matchLabels").first_key_value() {
+            Some((key, value)) => indexes::labelled(&self.pods, &budget, (key, value)),
+            None => self.pods.list_in(split_key(key).0),
+        };
+        pods.retain(|p| selected(&selector, p));
         if pods.is_empty() {
             record_event(true, "NoPods", "No matching pods found");
         }

@@ -3,7 +3,7 @@
 //! Not modelled here: topology hints and EndpointSlice mirroring.
 
 use super::pods::{deleting, pod_prefix, ready_since, strings, terminal};
-use super::{Context, spawn};
+use super::{Context, indexes, spawn};
 use api::hash::deep_hash;
 use apimachinery::json::{Json, Map};
 use kube_client::{
@@ -38,9 +38,8 @@ impl Triggers {
             let condition = pod.items_at("status.conditions").iter().find(|c| c.str_at("type") == "Ready")?;
             Some(condition.str_at("lastTransitionTime").to_owned()).filter(|t| !t.is_empty())
         };
-        let mine = pods.list_in(service.str_at("metadata.namespace")).into_iter();
-        let now: BTreeMap<String, String> = mine
-            .filter(|pod| selects(service, &strings(pod, "metadata.labels")))
+        let now: BTreeMap<String, String> = indexes::pods_of_service(pods, service)
+            .into_iter()
             .filter_map(|pod| Some((pod.str_at("metadata.name").to_owned(), ready(&pod)?)))
             .collect();
         let mut known = self.0.borrow_mut();
@@ -87,14 +86,13 @@ pub(super) fn start(context: &Rc<Context>) {
         services.add_handler(move |change| q.add(&key_of(change.object())));
         let (q, s) = (queue.clone(), services.clone());
         pods.add_handler(move |change| {
-            let mut labels = vec![strings(change.object(), "metadata.labels")];
-            if let Change::Updated(old, _) = change {
-                labels.push(strings(old, "metadata.labels"));
-            }
-            for service in s.list_in(change.object().str_at("metadata.namespace")) {
-                if labels.iter().any(|l| selects(&service, l)) {
-                    q.add(&key_of(&service));
-                }
+            let old = match change {
+                Change::Updated(old, new) if endpoint_state(old) == endpoint_state(new) => return,
+                Change::Updated(old, _) => Some(old),
+                _ => None,
+            };
+            for pod in old.into_iter().chain([change.object()]).filter(|pod| address(pod).is_some()) {
+                indexes::services_of_pod(&s, pod).iter().for_each(|service| q.add(&key_of(service)));
             }
         });
         // Deleted objects are recreated.
@@ -140,9 +138,9 @@ pub(super) fn start(context: &Rc<Context>) {
     }
 }
 
-fn selects(service: &Json, labels: &BTreeMap<String, String>) -> bool {
-    let selector = strings(service, "spec.selector");
-    !selector.is_empty() && selector.iter().all(|(k, v)| labels.get(k) == Some(v))
+/// Returns the parts of a Pod that can change its endpoints (`podEndpointsChanged`).
+fn endpoint_state(pod: &Json) -> impl PartialEq {
+    (pod.metadata().uid(), address(pod), ready_since(pod).is_some(), deleting(pod), pod.at("metadata.labels"))
 }
 
 fn headless(service: &Json) -> bool {
@@ -174,11 +172,8 @@ fn target(pod: &Json, port: &Json) -> Option<i64> {
 /// Groups a Service's Pods by port set. Slices (`named`) include Pods without ports.
 fn groups(service: &Json, pods: &Informer, terminating: bool, named: bool) -> Groups {
     let mut out = Groups::new();
-    for pod in pods.list_in(service.str_at("metadata.namespace")) {
-        if !selects(service, &strings(&pod, "metadata.labels"))
-            || address(&pod).is_none()
-            || (deleting(&pod) && !terminating)
-        {
+    for pod in indexes::pods_of_service(pods, service) {
+        if address(&pod).is_none() || (deleting(&pod) && !terminating) {
             continue;
         }
         let ports: Vec<Json> = service
@@ -265,7 +260,7 @@ async fn endpoints(
                     ])
                 })
                 .collect();
-            list.sort_by_key(|a| a.str_at("ip").parse::<std::net::IpAddr>().ok());
+            list.sort_by_cached_key(|a| a.str_at("ip").parse::<std::net::IpAddr>().ok());
             if list.is_empty() { Json::Null } else { list.into() }
         };
         object([
@@ -275,7 +270,7 @@ async fn endpoints(
         ])
     };
     let mut subsets: Vec<Json> = groups(&service, pods, unready, false).into_values().map(subset).collect();
-    subsets.sort_by_key(|s| deep_hash("core/v1.EndpointSubset", s));
+    subsets.sort_by_cached_key(|s| deep_hash("core/v1.EndpointSubset", s));
     let labels = labels(&service, &[("endpoints.kubernetes.io/managed-by", "endpoint-controller")]);
     let there = own.get(key);
     if let Some(old) = &there
@@ -332,27 +327,24 @@ async fn slices(
             ("nodeName", p.at("spec.nodeName").cloned().unwrap_or_default()),
         ])
     };
-    let mut wanted: Vec<(Json, Json)> = Vec::new();
+    let mut there = indexes::labelled(own, &service, (SERVICE_NAME, name));
+    there.retain(|s| s.metadata().labels().get(MANAGED_BY) == Some(SLICE_CONTROLLER) && !deleting(s));
+    let mut wanted = Vec::new();
     for (ports, pods) in groups(&service, pods, true, true).into_values() {
         let ports = if ports.as_arr().is_none_or(Vec::is_empty) { Json::Null } else { ports };
-        for part in pods.chunks(MAX_PER_SLICE) {
-            wanted.push((ports.clone(), part.iter().map(endpoint).collect()));
+        let same_ports = there.iter().filter(|s| s.get("ports").unwrap_or(&Json::Null) == &ports);
+        for (old, pods) in distribute(&pods, same_ports) {
+            wanted.push((old, ports.clone(), pods.into_iter().map(endpoint).collect()));
         }
     }
     if wanted.is_empty() {
-        wanted.push((Json::Null, Json::Arr(Vec::new()))); // a Service has at least one slice
+        wanted.push((None, Json::Null, Json::Arr(Vec::new()))); // a Service has at least one slice
     }
+    there.retain(|s| !wanted.iter().any(|(old, ..)| old.as_ref().is_some_and(|old| Rc::ptr_eq(old, s))));
     let labels = labels(&service, &[(SERVICE_NAME, name), (MANAGED_BY, SLICE_CONTROLLER)]);
-    let mine = |s: &Rc<Json>| {
-        let label = |l: &str| s.str_at(&format!("metadata.labels[\"{l}\"]")).to_owned();
-        label(SERVICE_NAME) == name && label(MANAGED_BY) == SLICE_CONTROLLER && !deleting(s)
-    };
-    let mut there: Vec<Rc<Json>> = own.list_in(namespace).into_iter().filter(mine).collect();
-    // Prefer a slice with the same ports, then reuse leftover slices.
-    wanted.sort_by_key(|(ports, _)| !there.iter().any(|s| s.get("ports").unwrap_or(&Json::Null) == ports));
-    for (ports, endpoints) in wanted {
-        let same = there.iter().position(|s| s.get("ports").unwrap_or(&Json::Null) == &ports);
-        let old = same.or((!there.is_empty()).then_some(0)).map(|i| there.remove(i));
+    for (old, ports, endpoints) in wanted {
+        // A leftover slice is reused before a new one is created.
+        let old = old.or_else(|| there.pop());
         if let Some(old) = &old
             && old.get("ports").unwrap_or(&Json::Null) == &ports
             && old.items_at("endpoints") == endpoints.as_arr().map(Vec::as_slice).unwrap_or_default()
@@ -393,6 +385,31 @@ async fn slices(
         }
     }
     Ok(())
+}
+
+/// An existing EndpointSlice, or `None` for a new one, and its Pods.
+type Assignment<'a> = (Option<Rc<Json>>, Vec<&'a Rc<Json>>);
+
+/// Assigns Pods to slices. A Pod stays in its slice, so that a change of one Pod rewrites one slice.
+fn distribute<'a, 's>(
+    pods: &'a [Rc<Json>],
+    slices: impl Iterator<Item = &'s Rc<Json>>,
+) -> Vec<Assignment<'a>> {
+    let mut unassigned: BTreeMap<&str, &Rc<Json>> = pods.iter().map(|p| (p.metadata().name(), p)).collect();
+    let keep = |slice: &Rc<Json>| {
+        let names = slice.items_at("endpoints").iter().map(|e| e.str_at("targetRef.name"));
+        (Some(slice.clone()), names.filter_map(|name| unassigned.remove(name)).collect())
+    };
+    let mut assigned: Vec<Assignment> = slices.map(keep).collect();
+    for pod in unassigned.into_values() {
+        match assigned.iter_mut().find(|(_, pods)| pods.len() < MAX_PER_SLICE) {
+            Some((_, pods)) => pods.push(pod),
+            None => assigned.push((None, vec![pod])),
+        }
+    }
+    assigned.retain(|(_, pods)| !pods.is_empty());
+    assigned.iter_mut().for_each(|(_, pods)| pods.sort_by_key(|pod| pod.metadata().name()));
+    assigned
 }
 
 /// Waits, with a timeout, for the informer to observe a new slice, to avoid duplicates.

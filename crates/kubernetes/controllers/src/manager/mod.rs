@@ -11,6 +11,7 @@ mod endpoints;
 mod expectations;
 mod gc;
 mod history;
+mod indexes;
 mod job;
 mod namespace;
 mod node_lifecycle;
@@ -29,7 +30,7 @@ mod ttl_after_finished;
 mod volumes;
 
 use crate::EnabledControllers;
-use kube_client::{Client, Identity, Informer, Resource, resources};
+use kube_client::{Client, Identity, Informer, RateLimit, Resource, resources};
 use sim::{Duration, Process};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -48,6 +49,21 @@ pub(crate) struct Context {
 pub struct Manager {
     context: Rc<Context>,
     switches: EnabledControllers,
+}
+
+/// Returns the rate limit of a controller's client: `--kube-api-qps` and `--kube-api-burst`, which upstream
+/// multiplies for the controllers that delete in bulk.
+fn rate_limit(account: &str) -> Option<RateLimit> {
+    match account {
+        "generic-garbage-collector" => Some(RateLimit::per_second(40, 30)),
+        "namespace-controller" => Some(RateLimit::per_second(400, 3000)),
+        // Upstream limits these too. Here nodes register and kubectl creates namespaces almost at once, so they
+        // would be unusable for a long time. Their work is a few requests per object.
+        "node-controller" | "ttl-controller" | "service-account-controller" | "root-ca-cert-publisher" => {
+            None
+        }
+        _ => Some(RateLimit::per_second(20, 30)),
+    }
 }
 
 fn agent(client: &str) -> String {
@@ -82,7 +98,7 @@ impl Context {
         while api.ensure_account().await.is_err() {
             self.process.sim().sleep(Duration::from_secs(1)).await;
         }
-        api
+        rate_limit(account).map_or_else(|| api.clone(), |limit| api.with_rate_limit(limit))
     }
 }
 
@@ -168,6 +184,11 @@ impl Manager {
             });
         }
         Manager { context, switches }
+    }
+
+    /// Returns the sum of [`Informer::objects_listed`] for the shared informers.
+    pub fn objects_listed(&self) -> u64 {
+        self.context.informers.borrow().values().map(|informer| informer.objects_listed()).sum()
     }
 
     /// Returns whether every namespace has its default objects.

@@ -1,7 +1,7 @@
 //! Maps changes of dependent objects to the work queue of their owners.
 
 use super::Context;
-use super::pods::{controller_of, strings};
+use super::pods::{controller_of, selected};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
 use kube_client::{Change, Informer, Resource, WorkQueue, key_of};
@@ -25,9 +25,10 @@ impl Owners {
 
     /// The owner that an object's controller reference names.
     pub fn of(&self, owned: &Json) -> Option<Rc<Json>> {
-        let r = controller_of(owned).filter(|r| r.str_at("kind") == self.resource.kind)?;
-        let owner = self.all.get(&format!("{}/{}", owned.str_at("metadata.namespace"), r.str_at("name")))?;
-        (owner.str_at("metadata.uid") == r.str_at("uid")).then_some(owner)
+        let r = owned.metadata().owner_references().iter().find(|r| r.controller() == Some(true));
+        let r = r.filter(|r| r.kind() == self.resource.kind)?;
+        let owner = self.all.get(&[owned.metadata().namespace(), r.name()].join("/"))?;
+        (owner.metadata().uid() == r.uid()).then_some(owner)
     }
 
     /// Queues an owner after the delay.
@@ -53,10 +54,9 @@ impl Owners {
             return Some(owner);
         }
         if news && !matches!(change, Change::Deleted(_)) {
-            let labels = strings(now, "metadata.labels");
             for owner in self.all.list_in(now.str_at("metadata.namespace")) {
                 let selector = Selector::from_json(owner.at("spec.selector"));
-                if selector.is_ok_and(|s| !s.is_empty() && s.matches(&labels)) {
+                if selector.is_ok_and(|s| !s.is_empty() && selected(&s, now)) {
                     self.add(&owner);
                 }
             }

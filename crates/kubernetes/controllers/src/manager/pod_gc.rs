@@ -3,10 +3,11 @@
 //!
 //! Not modelled here: the taint `node.kubernetes.io/out-of-service`.
 
+use super::indexes::BY_NODE;
 use super::pods::{deleting, seconds, terminal};
 use super::{Context, spawn};
 use apimachinery::json::Json;
-use kube_client::{Change, Client, Informer, RequestError, WorkQueue, now_text, object, resources};
+use kube_client::{Change, Client, Index, Informer, RequestError, WorkQueue, now_text, object, resources};
 use sim::{Duration, Time};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -17,6 +18,17 @@ const PERIOD: Duration = Duration::from_secs(20);
 const QUARANTINE: Duration = Duration::from_secs(40);
 /// `--terminated-pod-gc-threshold`
 const MAX_TERMINATED: usize = 12_500;
+
+/// The Pods that may be collected, apart from those of missing nodes.
+const COLLECTABLE: Index = Index {
+    name: "collectable",
+    values: |pod| {
+        let states = [(TERMINATED, terminal(pod)), (NEVER_RAN, never_ran(pod))];
+        states.into_iter().filter(|(_, holds)| *holds).map(|(state, _)| state.to_owned()).collect()
+    },
+};
+const TERMINATED: &str = "terminated";
+const NEVER_RAN: &str = "never ran";
 
 struct Collector {
     pods: Rc<Informer>,
@@ -73,7 +85,11 @@ impl Collector {
         let o = change.object();
         let work = match change {
             Change::Deleted(_) => o.at("spec.containers").is_none(), // a node
-            _ => never_ran(o) || self.lost(o) || terminal(o) && self.pods.list().len() > MAX_TERMINATED,
+            _ => {
+                never_ran(o)
+                    || self.lost(o)
+                    || terminal(o) && self.pods.count_by_index(COLLECTABLE, TERMINATED) > MAX_TERMINATED
+            }
         };
         if work {
             self.schedule_collection();
@@ -81,8 +97,7 @@ impl Collector {
     }
 
     async fn collect(&self, api: &Client) -> Result<(), RequestError> {
-        let pods = self.pods.list();
-        let mut ended: Vec<&Rc<Json>> = pods.iter().filter(|p| terminal(p)).collect();
+        let mut ended = self.pods.by_index(COLLECTABLE, TERMINATED);
         let too_many = ended.len().saturating_sub(MAX_TERMINATED);
         if too_many > 0 {
             ended.sort_by_cached_key(|p| {
@@ -90,22 +105,22 @@ impl Collector {
                 (p.str_at("status.reason") != "Evicted", created, p.str_at("metadata.name").to_owned())
             });
         }
-        let mut gone: Vec<(&Rc<Json>, bool)> = ended.into_iter().take(too_many).map(|p| (p, false)).collect();
-        let lost: Vec<&Rc<Json>> = pods.iter().filter(|p| self.lost(p)).collect();
+        let mut gone: Vec<(Rc<Json>, bool)> = ended.into_iter().take(too_many).map(|p| (p, false)).collect();
+        let mut lost = self.pods.index_values(BY_NODE);
+        lost.retain(|node| !node.is_empty() && self.nodes.get(node).is_none());
         let now = api.sim().now();
-        self.missing.borrow_mut().retain(|n, _| lost.iter().any(|p| p.str_at("spec.nodeName") == n));
-        for pod in lost {
-            let node = pod.str_at("spec.nodeName");
-            let since = *self.missing.borrow_mut().entry(node.to_owned()).or_insert(now);
+        self.missing.borrow_mut().retain(|node, _| lost.contains(node));
+        for node in lost {
+            let since = *self.missing.borrow_mut().entry(node.clone()).or_insert(now);
             if now.since(since) < QUARANTINE {
                 self.schedule_collection();
-            } else if api.get(&resources::nodes(), "", node).await.is_err_and(|f| f.is_not_found()) {
-                gone.push((pod, true));
+            } else if api.get(&resources::nodes(), "", &node).await.is_err_and(|f| f.is_not_found()) {
+                gone.extend(self.pods.by_index(BY_NODE, &node).into_iter().map(|p| (p, true)));
             }
         }
-        gone.extend(pods.iter().filter(|p| never_ran(p)).map(|p| (p, false)));
+        gone.extend(self.pods.by_index(COLLECTABLE, NEVER_RAN).into_iter().map(|p| (p, false)));
         for (pod, orphaned) in gone {
-            match delete(api, pod, orphaned).await {
+            match delete(api, &pod, orphaned).await {
                 Err(f) if !f.is_not_found() => self.schedule_collection(),
                 _ => {}
             }

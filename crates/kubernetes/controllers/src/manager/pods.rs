@@ -1,11 +1,13 @@
 //! Pod helpers shared by the workload controllers (`pkg/controller/controller_utils.go`).
 
 use apimachinery::json::Json;
+use apimachinery::selector::labels::Selector;
 use apimachinery::time::Time;
+use apimachinery::view::Pod;
 use kube_client::{
     Client, CoreRecorder, RequestError, Resource, object, owner_reference, reference, resources,
 };
-use std::cmp::Ordering;
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -14,17 +16,28 @@ pub(super) fn controller_of(obj: &Json) -> Option<&Json> {
     obj.items_at("metadata.ownerReferences").iter().find(|r| r.bool_at("controller") == Some(true))
 }
 
+/// Returns the UID of the owner that controls an object.
+pub(super) fn controller_uid(obj: &Json) -> Option<&str> {
+    obj.metadata().owner_references().iter().find(|r| r.controller() == Some(true)).map(|r| r.uid())
+}
+
 pub(super) fn controlled_by(obj: &Json, owner: &Json) -> bool {
-    controller_of(obj).is_some_and(|r| r.str_at("uid") == owner.str_at("metadata.uid"))
+    controller_uid(obj) == Some(owner.metadata().uid())
 }
 
 pub(super) fn deleting(obj: &Json) -> bool {
-    !obj.str_at("metadata.deletionTimestamp").is_empty()
+    obj.metadata().deletion_timestamp().is_some()
+}
+
+/// Returns whether a selector matches an object's labels.
+pub(super) fn selected(selector: &Selector, obj: &Json) -> bool {
+    let labels = obj.metadata().labels();
+    selector.matches_with(|key| labels.get(key))
 }
 
 /// Returns whether the Pod has succeeded or failed (`IsPodTerminal`).
 pub(super) fn terminal(pod: &Json) -> bool {
-    matches!(pod.str_at("status.phase"), "Succeeded" | "Failed")
+    matches!(Pod::of(pod).status().phase(), "Succeeded" | "Failed")
 }
 
 /// Returns whether the Pod is neither terminal nor terminating.
@@ -38,13 +51,17 @@ pub(super) fn condition<'a>(obj: &'a Json, kind: &str) -> Option<&'a Json> {
 
 /// When the Pod became ready, in seconds; `None` when it is not.
 pub(super) fn ready_since(pod: &Json) -> Option<i64> {
-    let ready = condition(pod, "Ready").filter(|c| c.str_at("status") == "True")?;
-    Some(seconds(ready.str_at("lastTransitionTime")))
+    let ready = Pod::of(pod).status().conditions().iter().find(|c| c.r#type() == "Ready")?;
+    (ready.status() == "True").then(|| ready.last_transition_time().map_or(0, unix_seconds))
+}
+
+fn unix_seconds(time: Time) -> i64 {
+    time.unix_nanos() / 1_000_000_000
 }
 
 /// A time's seconds since 1970; 0 for none.
 pub(super) fn seconds(text: &str) -> i64 {
-    Time::parse(text).map_or(0, |t| t.unix_nanos() / 1_000_000_000)
+    Time::parse(text).map_or(0, unix_seconds)
 }
 
 /// Returns whether the Pod has been ready for `minReadySeconds`.
@@ -160,23 +177,6 @@ pub(super) fn pod_prefix(owner: &str) -> String {
     }
 }
 
-fn phase(pod: &Json) -> u8 {
-    match pod.str_at("status.phase") {
-        "Pending" => 0,
-        "Unknown" => 1,
-        _ => 2,
-    }
-}
-
-fn restarts(pod: &Json) -> i64 {
-    let counts = pod.items_at("status.containerStatuses").iter().filter_map(|s| s.int_at("restartCount"));
-    counts.max().unwrap_or(0)
-}
-
-fn deletion_cost(pod: &Json) -> i64 {
-    pod.str_at("metadata.annotations[\"controller.kubernetes.io/pod-deletion-cost\"]").parse().unwrap_or(0)
-}
-
 /// Returns log2 of the age, so that Pods of similar age rank equally.
 fn magnitude(now: i64, then: i64) -> i64 {
     let age = now - then * 1_000_000_000;
@@ -184,40 +184,28 @@ fn magnitude(now: i64, then: i64) -> i64 {
 }
 
 /// Sorts Pods in deletion order (`ActivePodsWithRanks`): unscheduled, pending, not ready, lower deletion
-/// cost, more colocated replicas, newer, more restarts.
+/// cost, more colocated replicas, ready more recently, more restarts, newer.
+///
+/// Ties keep their order, which is that of the random names. Upstream breaks some by UID, which is not a total order.
 pub(super) fn sort_for_deletion(pods: &mut [Rc<Json>], related: &[Rc<Json>], now: i64) {
-    let node = |p: &Json| p.str_at("spec.nodeName").to_owned();
-    let mut crowd: BTreeMap<String, usize> = BTreeMap::new();
-    for p in related.iter().filter(|p| active(p)) {
-        *crowd.entry(node(p)).or_default() += 1;
+    let mut colocated: BTreeMap<&str, usize> = BTreeMap::new();
+    for pod in related.iter().filter(|p| active(p)) {
+        *colocated.entry(Pod::of(pod).spec().node_name()).or_default() += 1;
     }
-    let rank = |p: &Json| crowd.get(&node(p)).copied().unwrap_or(0);
-    let younger = |a: i64, b: i64, x: &Json, y: &Json| match magnitude(now, a).cmp(&magnitude(now, b)) {
-        Ordering::Equal => x.str_at("metadata.uid").cmp(y.str_at("metadata.uid")),
-        other => other,
-    };
-    pods.sort_by(|a, b| {
-        let ready = (ready_since(a), ready_since(b));
-        let first = node(a)
-            .is_empty()
-            .cmp(&node(b).is_empty())
-            .reverse()
-            .then_with(|| phase(a).cmp(&phase(b)))
-            .then_with(|| ready.0.is_some().cmp(&ready.1.is_some()))
-            .then_with(|| deletion_cost(a).cmp(&deletion_cost(b)))
-            .then_with(|| rank(b).cmp(&rank(a)));
-        if first != Ordering::Equal {
-            return first;
-        }
-        if let (Some(x), Some(y)) = ready
-            && x != y
-        {
-            return younger(x, y, a, b);
-        }
-        let created = |p: &Json| seconds(p.str_at("metadata.creationTimestamp"));
-        restarts(b).cmp(&restarts(a)).then_with(|| match (created(a), created(b)) {
-            (x, y) if x == y => Ordering::Equal,
-            (x, y) => younger(x, y, a, b),
-        })
+    pods.sort_by_cached_key(|object| {
+        let pod = Pod::of(object);
+        let (node, ready) = (pod.spec().node_name(), ready_since(object));
+        let phase = ["Pending", "Unknown"].iter().position(|p| *p == pod.status().phase()).unwrap_or(2);
+        let cost = pod.metadata().annotations().get("controller.kubernetes.io/pod-deletion-cost");
+        (
+            !node.is_empty(),
+            phase,
+            ready.is_some(),
+            cost.and_then(|cost| cost.parse::<i64>().ok()).unwrap_or(0),
+            Reverse(colocated.get(node).copied()),
+            ready.map(|since| magnitude(now, since)),
+            Reverse(pod.status().container_statuses().iter().map(|s| s.restart_count()).max().unwrap_or(0)),
+            magnitude(now, pod.metadata().creation_timestamp().map_or(0, unix_seconds)),
+        )
     });
 }

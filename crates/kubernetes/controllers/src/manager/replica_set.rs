@@ -4,22 +4,23 @@ use super::controller_ref::Owner;
 use super::expectations::Expectations;
 use super::owners::Owners;
 use super::pods::{
-    PodControl, active, available, condition, controlled_by, controller_of, deleting, pod_prefix,
-    ready_since, sort_for_deletion, strings, terminal,
+    PodControl, active, available, condition, controlled_by, deleting, pod_prefix, ready_since, selected,
+    sort_for_deletion, strings, terminal,
 };
-use super::{Context, spawn};
+use super::{Context, indexes, spawn};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
 use futures::future::join_all;
 use kube_client::{
     Change, Client, CoreRecorder, Informer, RequestError, Resource, key_of, now_text, object, resources,
-    split_key,
 };
 use sim::Duration;
 use std::rc::Rc;
 
 /// Maximum Pod creations or deletions per sync.
 const BURST: usize = 500;
+/// `--concurrent-replicaset-syncs`
+const WORKERS: usize = 5;
 
 struct Controller {
     sets: Owners,
@@ -48,7 +49,7 @@ pub(super) fn start(context: &Rc<Context>) {
         let control = PodControl { events: CoreRecorder::new(&api, "replicaset-controller", ""), api };
         let queue = me.sets.queue.clone();
         queue
-            .work(|key| {
+            .work_concurrently(WORKERS, |key| {
                 let (me, control) = (me.clone(), control.clone());
                 async move { me.sync(&control, &key).await }
             })
@@ -82,20 +83,14 @@ impl Controller {
         let sim = control.api.sim().clone();
         let in_time = self.expectations.satisfied(&sim, key);
         let Ok(selector) = Selector::from_json(set.at("spec.selector")) else { return Ok(()) };
-        let near = self.pods.list_in(split_key(key).0);
-        let (running, ending): (Vec<_>, Vec<_>) = near
-            .into_iter()
-            .filter(|p| controller_of(p).is_none_or(|r| r.str_at("uid") == set.str_at("metadata.uid")))
-            .partition(|p| active(p));
+        let (running, ending): (Vec<_>, Vec<_>) =
+            indexes::claimable(&self.pods, &set).into_iter().partition(|p| active(p));
         let owner =
             Owner { api: &control.api, object: &set, resource: &self.sets.resource, selector: &selector };
         let pods = owner.claim(&resources::pods(), running).await?;
-        let terminating = ending.iter().filter(|p| {
-            deleting(p)
-                && !terminal(p)
-                && controlled_by(p, &set)
-                && selector.matches(&strings(p, "metadata.labels"))
-        });
+        let terminating = ending
+            .iter()
+            .filter(|p| deleting(p) && !terminal(p) && controlled_by(p, &set) && selected(&selector, p));
         let terminating = i64::try_from(terminating.count()).unwrap_or(i64::MAX);
         let managed =
             if in_time && !deleting(&set) { self.manage(control, key, &set, &pods).await } else { Ok(()) };
@@ -170,20 +165,9 @@ impl Controller {
 
     /// The Pods of all sets with the same owner.
     fn related(&self, set: &Json) -> Vec<Rc<Json>> {
-        let Some(owner) = controller_of(set) else { return Vec::new() };
-        let namespace = set.str_at("metadata.namespace");
-        let sets = self.sets.all.list_in(namespace);
-        let selectors: Vec<Selector> = sets
+        indexes::siblings(&self.sets.all, set)
             .iter()
-            .filter(|s| controller_of(s).is_some_and(|r| r.str_at("uid") == owner.str_at("uid")))
-            .filter_map(|s| Selector::from_json(s.at("spec.selector")).ok())
-            .collect();
-        let pods = self.pods.list_in(namespace);
-        pods.into_iter()
-            .filter(|p| {
-                let labels = strings(p, "metadata.labels");
-                selectors.iter().any(|s| s.matches(&labels))
-            })
+            .flat_map(|s| indexes::controlled(&self.pods, s))
             .collect()
     }
 }
@@ -222,7 +206,7 @@ fn status(
     }
     object([
         ("replicas", i64::try_from(pods.len()).unwrap_or(i64::MAX).into()),
-        ("fullyLabeledReplicas", count(&|p| labels.matches(&strings(p, "metadata.labels")))),
+        ("fullyLabeledReplicas", count(&|p| selected(&labels, p))),
         ("readyReplicas", count(&|p| ready_since(p).is_some())),
         ("availableReplicas", count(&|p| available(p, wait, now))),
         ("terminatingReplicas", terminating.into()),

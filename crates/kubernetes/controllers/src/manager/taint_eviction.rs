@@ -1,6 +1,7 @@
 //! Evicts Pods that do not tolerate a `NoExecute` taint, or whose toleration expires
 //! (`pkg/controller/tainteviction`).
 
+use super::indexes::BY_NODE;
 use super::pods::deleting;
 use super::{Context, spawn};
 use crate::scheduler::tolerates;
@@ -41,8 +42,7 @@ pub(super) fn start(context: &Rc<Context>) {
     me.nodes.add_handler(move |change| {
         let node = change.object();
         if !matches!(change, Change::Updated(old, _) if evicting(old).eq(evicting(node))) {
-            let here = |p: &Rc<Json>| p.str_at("spec.nodeName") == node.str_at("metadata.name");
-            c.pods.list().iter().filter(|p| here(p)).for_each(|p| c.queue.add(&key_of(p)));
+            c.pods.by_index(BY_NODE, node.metadata().name()).iter().for_each(|p| c.queue.add(&key_of(p)));
         }
     });
     spawn(context, "node-controller", vec![me.pods.clone(), me.nodes.clone()], |_, api| async move {

@@ -2,4 +2,5 @@
 
 mod common;
 mod pods;
+mod scale;
 mod workloads;

@@ -5,11 +5,11 @@ use apimachinery::json::Json;
 use controllers::Config;
 use controllers::kubelet::Profile;
 
-const DEPLOYMENTS: &str = "/apis/apps/v1/namespaces/default/deployments";
+pub const DEPLOYMENTS: &str = "/apis/apps/v1/namespaces/default/deployments";
 const SETS: &str = "/apis/apps/v1/namespaces/default/replicasets";
-const PODS: &str = "/api/v1/namespaces/default/pods";
+pub const PODS: &str = "/api/v1/namespaces/default/pods";
 
-fn deployment(image: &str, replicas: u32, more: &str) -> String {
+pub fn deployment(image: &str, replicas: u32, more: &str) -> String {
     format!(
         r#"{{"apiVersion":"apps/v1","kind":"Deployment","metadata":{{"name":"web","labels":{{"app":"web"}}}},
         "spec":{{"replicas":{replicas},"selector":{{"matchLabels":{{"app":"web"}}}},{more}
@@ -22,14 +22,14 @@ fn reason<'a>(d: &'a Json, kind: &str) -> &'a str {
     d.items_at("status.conditions").iter().find(of).map_or("", |c| c.str_at("reason"))
 }
 
-fn rolled_out(d: &Json, replicas: i64) -> bool {
+pub fn rolled_out(d: &Json, replicas: i64) -> bool {
     d.at("status.observedGeneration") == d.at("metadata.generation")
         && ["updatedReplicas", "replicas", "availableReplicas"]
             .iter()
             .all(|f| d.int_at(&format!("status.{f}")).unwrap_or(0) == replicas)
 }
 
-fn names(list: &Json) -> Vec<&str> {
+pub fn names(list: &Json) -> Vec<&str> {
     list.items_at("items").iter().map(|o| o.str_at("metadata.name")).collect()
 }
 
@@ -129,7 +129,7 @@ fn deletion_propagation_policies() {
 }
 
 #[test]
-fn namespace_contents_are_deleted_first() {
+pub fn namespace_contents_are_deleted_first() {
     let w = World::new(Config { nodes: 0, ..Config::default() });
     w.post("/api/v1/namespaces", r#"{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"team"}}"#);
     let maps = "/api/v1/namespaces/team/configmaps";

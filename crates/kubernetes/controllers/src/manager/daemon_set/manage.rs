@@ -28,7 +28,7 @@ impl Reconciler<'_> {
             self.node(node, &pods, hash, &mut create, &mut delete);
         }
         // Unscheduled Pods whose target node no longer exists.
-        let gone = pods.iter().filter(|(n, _)| !self.nodes.iter().any(|o| o.str_at("metadata.name") == *n));
+        let gone = pods.iter().filter(|(n, _)| self.me.nodes.get(n).is_none());
         delete.extend(gone.flat_map(|(_, p)| p).filter(|p| p.str_at("spec.nodeName").is_empty()).cloned());
         self.sync_nodes(create, delete, hash).await
     }
@@ -42,7 +42,7 @@ impl Reconciler<'_> {
         delete: &mut Vec<Rc<Json>>,
     ) {
         let name = node.str_at("metadata.name");
-        let (start, stay) = nodes::should_run(self.set, node);
+        let (start, stay) = nodes::should_run(&self.daemon, node);
         let Some(pods) = pods.get(name) else {
             if start {
                 create.push(name.to_owned());

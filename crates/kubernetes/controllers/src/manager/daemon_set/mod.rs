@@ -10,10 +10,10 @@ use super::controller_ref::Owner;
 use super::expectations::Expectations;
 use super::owners::Owners;
 use super::pods::{PodControl, controlled_by, controller_of, deleting, ready_since};
-use super::{Context, spawn};
+use super::{Context, indexes, spawn};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
-use kube_client::{Change, CoreRecorder, Informer, RequestError, key_of, reference, resources, split_key};
+use kube_client::{Change, CoreRecorder, Informer, RequestError, key_of, reference, resources};
 use sim::Duration;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -92,16 +92,17 @@ struct Reconciler<'a> {
     key: &'a str,
     selector: &'a Selector,
     nodes: Vec<Rc<Json>>,
+    /// The Pod template with the tolerations of a daemon.
+    daemon: Json,
 }
 
 impl Controller {
     /// Enqueues the DaemonSets affected by a node's new labels or taints (`syncNodeUpdate`).
     fn node_changed(&self, node: &Json) {
         for set in self.sets.all.list() {
-            let (start, stay) = nodes::should_run(&set, node);
-            let name = node.str_at("metadata.name");
-            let here = |p: &Rc<Json>| p.str_at("spec.nodeName") == name && controlled_by(p, &set);
-            let scheduled = self.pods.list_in(set.str_at("metadata.namespace")).iter().any(here);
+            let (start, stay) = nodes::should_run(&nodes::with_tolerations(&set), node);
+            let here = self.pods.by_index(indexes::BY_NODE, node.metadata().name());
+            let scheduled = here.iter().any(|pod| controlled_by(pod, &set));
             let strays = set.int_at("status.numberMisscheduled").unwrap_or(0) > 0;
             if if scheduled { !stay || strays } else { start } {
                 self.sets.add(&set);
@@ -131,7 +132,15 @@ impl Controller {
         let Some(set) = self.sets.all.get(key) else { return Ok(()) };
         let Ok(selector) = Selector::from_json(set.at("spec.selector")) else { return Ok(()) };
         let nodes = self.nodes.list();
-        let reconciler = Reconciler { me: self, control, set: &set, key, selector: &selector, nodes };
+        let reconciler = Reconciler {
+            me: self,
+            control,
+            set: &set,
+            key,
+            selector: &selector,
+            nodes,
+            daemon: nodes::with_tolerations(&set),
+        };
         if selector.is_empty() {
             let text = "This daemon set is selecting all pods. A non-empty selector is required.";
             reconciler.event(false, "SelectingAll", text);
@@ -178,7 +187,7 @@ impl Reconciler<'_> {
 
     /// Groups the Pods by node, optionally including deleted terminal ones (`getNodesToDaemonPods`).
     async fn pods(&self, all: bool) -> Result<ByNode, RequestError> {
-        let near = self.me.pods.list_in(split_key(self.key).0);
+        let near = indexes::claimable(&self.me.pods, self.set);
         let mut nodes = ByNode::new();
         for pod in self.owner().claim(&resources::pods(), near).await? {
             if (all || !(super::pods::terminal(&pod) && deleting(&pod)))

@@ -22,7 +22,7 @@ const TOLERATED: [(&str, &str); 7] = [
 ];
 
 /// The set's template with tolerations (`AddOrUpdateDaemonPodTolerations`).
-fn with_tolerations(set: &Json) -> Json {
+pub(super) fn with_tolerations(set: &Json) -> Json {
     let mut template = set.at("spec.template").cloned().unwrap_or_default();
     let mut all = template.items_at("spec.tolerations").to_vec();
     let host = template.bool_at("spec.hostNetwork") == Some(true);
@@ -86,16 +86,16 @@ pub(super) fn target(pod: &Json) -> Option<&str> {
 }
 
 /// Whether a daemon should start on a node, and whether one that runs there may stay (`NodeShouldRunDaemonPod`).
-pub(super) fn should_run(set: &Json, node: &Json) -> (bool, bool) {
-    let pod = with_tolerations(set);
+/// `pod` is the result of [`with_tolerations`].
+pub(super) fn should_run(pod: &Json, node: &Json) -> (bool, bool) {
     let wanted = pod.str_at("spec.nodeName");
-    if !(wanted.is_empty() || wanted == node.str_at("metadata.name")) || !matches_node(&pod, node) {
+    if !(wanted.is_empty() || wanted == node.str_at("metadata.name")) || !matches_node(pod, node) {
         return (false, false);
     }
     let bad = |effects: &[&str]| {
         node.items_at("spec.taints")
             .iter()
-            .any(|t| effects.contains(&t.str_at("effect")) && !tolerates(&pod, t))
+            .any(|t| effects.contains(&t.str_at("effect")) && !tolerates(pod, t))
     };
     (!bad(&["NoExecute", "NoSchedule"]), !bad(&["NoExecute"]))
 }

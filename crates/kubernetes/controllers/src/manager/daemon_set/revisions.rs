@@ -26,7 +26,7 @@ impl Reconciler<'_> {
     /// Ensures the current revision exists; returns its hash and the old revisions (`constructHistory`).
     pub(super) async fn revisions(&self) -> Result<(String, Vec<Rc<Json>>), RequestError> {
         let resource = resources::controller_revisions();
-        let near = self.me.revisions.list_in(split_key(self.key).0);
+        let near = crate::manager::indexes::claimable(&self.me.revisions, self.set);
         let all = self.owner().claim(&resource, near).await?;
         let data = history::data(self.set);
         let (mut present, old): (Vec<_>, Vec<_>) =
@@ -118,7 +118,7 @@ impl Reconciler<'_> {
         let [mut desired, mut current, mut stray, mut ready, mut new, mut there] = [0_i64; 6];
         for node in &self.nodes {
             let first = pods.get(node.str_at("metadata.name")).and_then(|p| p.first());
-            let wanted = nodes::should_run(self.set, node).0;
+            let wanted = nodes::should_run(&self.daemon, node).0;
             desired += i64::from(wanted);
             let Some(pod) = first else { continue };
             if !wanted {

@@ -25,7 +25,7 @@ impl Reconciler<'_> {
     pub(super) async fn roll(&self, hash: &str) -> Result<(), RequestError> {
         let mut pods = self.pods(false).await?;
         let mut desired = 0;
-        for node in self.nodes.iter().filter(|n| nodes::should_run(self.set, n).0) {
+        for node in self.nodes.iter().filter(|n| nodes::should_run(&self.daemon, n).0) {
             pods.entry(node.str_at("metadata.name").to_owned()).or_default();
             desired += 1;
         }
@@ -75,8 +75,7 @@ impl Reconciler<'_> {
                 }
                 continue;
             }
-            let node = self.nodes.iter().find(|n| n.str_at("metadata.name") == name);
-            let fits = node.is_some_and(|n| nodes::should_run(self.set, n).0);
+            let fits = self.me.nodes.get(name).is_some_and(|n| nodes::should_run(&self.daemon, &n).0);
             match (fits, is_there(old)) {
                 (false, false) => delete.push(old.clone()),
                 (false, true) => strays.push(old.clone()),

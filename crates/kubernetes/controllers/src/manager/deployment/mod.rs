@@ -10,11 +10,11 @@ mod sets;
 use super::controller_ref::Owner;
 use super::owners::Owners;
 use super::pods::{controller_of, deleting, terminal};
-use super::{Context, spawn};
+use super::{Context, indexes, spawn};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
 use kube_client::{
-    Change, Client, CoreRecorder, Informer, RequestError, Resource, key_of, reference, resources, split_key,
+    Change, Client, CoreRecorder, Informer, RequestError, Resource, key_of, reference, resources,
 };
 use sim::Duration;
 use std::rc::Rc;
@@ -125,7 +125,7 @@ impl Sync<'_> {
             resource: &self.me.deployments.resource,
             selector: &selector,
         };
-        let near = self.me.sets.list_in(deployment.str_at("metadata.namespace"));
+        let near = indexes::claimable(&self.me.sets, &deployment);
         let list = owner.claim(&self.me.set_resource, near).await?;
         if deleting(&self.d) {
             let (new, old) = self.revisions(&list, false).await?;
@@ -151,13 +151,8 @@ impl Sync<'_> {
     }
 
     /// Returns whether old ReplicaSets still have non-terminal Pods.
-    fn old_pods_run(&self, new: Option<&Rc<Json>>, old: &Sets) -> bool {
-        let namespace = split_key(&key_of(&self.d)).0.to_owned();
+    fn old_pods_run(&self, old: &Sets) -> bool {
         sets::sum(old, "status.replicas") > 0
-            || self.me.pods.list_in(&namespace).iter().any(|p| {
-                let uid = controller_of(p).map_or("", |r| r.str_at("uid"));
-                let of = |s: &Rc<Json>| s.str_at("metadata.uid") == uid;
-                !terminal(p) && old.iter().any(of) && !new.is_some_and(of)
-            })
+            || old.iter().flat_map(|set| indexes::controlled(&self.me.pods, set)).any(|pod| !terminal(&pod))
     }
 }

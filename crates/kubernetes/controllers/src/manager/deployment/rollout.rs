@@ -95,7 +95,7 @@ impl Sync<'_> {
         for set in active(&old) {
             moved |= self.resize(&set, 0, false).await?.0;
         }
-        if moved || self.old_pods_run(new.as_ref(), &old) {
+        if moved || self.old_pods_run(&old) {
             return self.sync_rollout(&sets, new.as_ref()).await;
         }
         if new.is_none() {

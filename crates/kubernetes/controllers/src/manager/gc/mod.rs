@@ -12,8 +12,11 @@ use kube_client::{
     Change, Client, CoreRecorder, Informer, RequestError, Resource, WorkQueue, object, resources,
 };
 use std::cell::RefCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
+
+/// The number of owners that are remembered as absent.
+const ABSENT_OWNERS: usize = 500;
 
 struct Collector {
     graph: RefCell<Graph>,
@@ -22,6 +25,8 @@ struct Collector {
     /// Every resource of the server by API version and kind.
     kinds: RefCell<BTreeMap<(String, String), Resource>>,
     followed: RefCell<BTreeMap<Resource, Rc<Informer>>>,
+    /// Namespaces and references of owners that do not exist, newest first (`absentOwnerCache`).
+    absent: RefCell<VecDeque<(String, Json)>>,
 }
 
 pub(super) fn start(context: &Rc<Context>) {
@@ -31,6 +36,7 @@ pub(super) fn start(context: &Rc<Context>) {
         orphan: WorkQueue::new(&context.process),
         kinds: RefCell::default(),
         followed: RefCell::default(),
+        absent: RefCell::default(),
     });
     let discover = WorkQueue::new(&context.process);
     let definitions = context.informer(resources::definitions());
@@ -242,13 +248,20 @@ impl Collector {
             events.event(about, false, "OwnerRefInvalidNamespace", &text);
         }
         let ns = if resource.namespaced { item.namespace.as_str() } else { "" };
+        if self.absent.borrow().iter().any(|(namespace, r)| namespace == ns && r == reference) {
+            return Ok(None);
+        }
         match api.get(&resource, ns, name).await {
-            Err(f) if f.is_not_found() => Ok(None),
-            Err(f) => Err(f),
-            Ok(o) if o.str_at("metadata.uid") != owner_uid => Ok(None),
-            Ok(o) => {
+            Ok(o) if o.str_at("metadata.uid") == owner_uid => {
                 let waits = o.items_at("metadata.finalizers").iter().any(|f| f.as_str() == Some(FOREGROUND));
                 Ok(Some(waits && super::pods::deleting(&o)))
+            }
+            Err(f) if !f.is_not_found() => Err(f),
+            _ => {
+                let mut absent = self.absent.borrow_mut();
+                absent.push_front((ns.to_owned(), reference.clone()));
+                absent.truncate(ABSENT_OWNERS);
+                Ok(None)
             }
         }
     }

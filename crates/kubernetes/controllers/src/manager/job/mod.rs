@@ -11,14 +11,15 @@ mod track;
 
 use super::consistency::ConsistencyStore;
 use super::expectations::Expectations;
+use super::indexes::claimable;
 use super::owners::Owners;
-use super::pods::{PodControl, condition, controller_of, deleting, strings};
+use super::pods::{PodControl, condition, controller_of, deleting, selected};
 use super::{Context, spawn};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
 use backoff::Backoff;
 use kube_client::{
-    Change, Client, CoreRecorder, Informer, RequestError, WorkQueue, key_of, object, resources, split_key,
+    Change, Client, CoreRecorder, Informer, RequestError, WorkQueue, key_of, object, resources,
 };
 use sim::Duration;
 use std::cell::RefCell;
@@ -111,8 +112,8 @@ impl Controller {
             // A backup: normally no Pod has the finalizer any more.
             let selector =
                 Selector::from_json(job.at("spec.selector")).unwrap_or_else(|_| Selector::nothing());
-            let left = |p: &Rc<Json>| tracked(p) && selector.matches(&strings(p, "metadata.labels"));
-            let pods = self.pods.list_in(split_key(&key).0).into_iter();
+            let left = |p: &Rc<Json>| tracked(p) && selected(&selector, p);
+            let pods = claimable(&self.pods, job).into_iter();
             pods.filter(left).for_each(|p| self.orphans.add(&key_of(&p)));
         }
         match change {

@@ -5,12 +5,11 @@ use super::indexes::{Indexes, annotation, index};
 use super::policy::{self, evaluate};
 use super::{Controller, TRACKING, tracked};
 use crate::manager::controller_ref::Owner;
-use crate::manager::pods::{
-    PodControl, active, condition, controller_of, deleting, ready_since, seconds, terminal,
-};
+use crate::manager::indexes::claimable;
+use crate::manager::pods::{PodControl, active, condition, deleting, ready_since, seconds, terminal};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
-use kube_client::{RequestError, now_text, object, reference, resources, split_key};
+use kube_client::{RequestError, now_text, object, reference, resources};
 use sim::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -77,9 +76,7 @@ impl<'a> Reconciler<'a> {
         })?;
         let owner =
             Owner { api: &control.api, object: job, resource: &me.jobs.resource, selector: &selector };
-        let near = me.pods.list_in(split_key(key).0).into_iter();
-        let near = near.filter(|p| controller_of(p).is_none_or(|r| r.str_at("uid") == uid(job)));
-        let pods = owner.claim_with(&resources::pods(), near.collect(), Some(TRACKING)).await?;
+        let pods = owner.claim_with(&resources::pods(), claimable(&me.pods, job), Some(TRACKING)).await?;
         let running: Vec<Rc<Json>> = pods.iter().filter(|p| active(p)).cloned().collect();
         let uids = |of: &str| {
             let list = job.items_at(&format!("status.uncountedTerminatedPods.{of}")).iter();

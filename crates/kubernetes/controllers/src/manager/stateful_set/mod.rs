@@ -9,12 +9,15 @@ use super::consistency::ConsistencyStore;
 use super::controller_ref::Owner;
 use super::owners::Owners;
 use super::pods::{controller_of, ready_since};
-use super::{Context, spawn};
+use super::{Context, indexes, spawn};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
-use kube_client::{Change, Client, CoreRecorder, Informer, RequestError, key_of, resources, split_key};
+use kube_client::{Change, Client, CoreRecorder, Informer, RequestError, key_of, resources};
 use sim::Duration;
 use std::rc::Rc;
+
+/// `--concurrent-statefulset-syncs`
+const WORKERS: usize = 5;
 
 struct Controller {
     sets: Owners,
@@ -51,7 +54,7 @@ pub(super) fn start(context: &Rc<Context>) {
         let events = CoreRecorder::new(&api, "statefulset-controller", "");
         let queue = me.sets.queue.clone();
         queue
-            .work(|key| {
+            .work_concurrently(WORKERS, |key| {
                 let (me, api, events) = (me.clone(), api.clone(), events.clone());
                 async move { me.sync(&api, &events, &key).await }
             })
@@ -68,13 +71,13 @@ impl Controller {
         };
         let Ok(selector) = Selector::from_json(set.at("spec.selector")) else { return Ok(()) };
         let owner = Owner { api, object: &set, resource: &self.sets.resource, selector: &selector };
-        let namespace = split_key(key).0;
-        let mut revisions =
-            owner.claim(&resources::controller_revisions(), self.revisions.list_in(namespace)).await?;
+        let mut revisions = owner
+            .claim(&resources::controller_revisions(), indexes::claimable(&self.revisions, &set))
+            .await?;
         super::history::sort(&mut revisions);
         // Only Pods that have the set's name can be adopted.
         let name = set.str_at("metadata.name");
-        let near = self.pods.list_in(namespace).into_iter().filter(|p: &Rc<Json>| {
+        let near = indexes::claimable(&self.pods, &set).into_iter().filter(|p: &Rc<Json>| {
             controller_of(p).is_some()
                 || identity::parent_and_ordinal(p).is_some_and(|(parent, _)| parent == name)
         });

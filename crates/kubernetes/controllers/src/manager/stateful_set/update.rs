@@ -10,9 +10,12 @@ use apimachinery::json::Json;
 use kube_client::{
     Client, CoreRecorder, Informer, RequestError, Resource, key_of, object, reference, resources,
 };
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 const STATUS_RETRIES: u32 = 5;
+/// Maximum Pod creations per sync, so that a change of `replicas` is noticed in between.
+const BURST: usize = 500;
 
 pub(super) struct Update<'a> {
     pub me: &'a Controller,
@@ -121,12 +124,7 @@ impl Update<'_> {
     ) -> Result<(), RequestError> {
         let set = self.set;
         *status = self.count(pods, revisions);
-        let replicas: Vec<Rc<Json>> = (start(set)..start(set) + wanted(set))
-            .map(|n| {
-                let there = pods.iter().find(|p| ordinal(p) == n);
-                there.cloned().unwrap_or_else(|| Rc::new(self.make(revisions, n)))
-            })
-            .collect();
+        let by_ordinal: BTreeMap<i64, &Rc<Json>> = pods.iter().map(|p| (ordinal(p), p)).collect();
         let mut condemned: Vec<Rc<Json>> =
             pods.iter().filter(|p| ordinal(p) >= 0 && !in_range(set, p)).cloned().collect();
         condemned.sort_by_key(|p| std::cmp::Reverse(ordinal(p)));
@@ -134,22 +132,26 @@ impl Update<'_> {
             return Ok(());
         }
         let unavailable = |p: &&Rc<Json>| !self.available(p) || deleting(p);
-        let first = replicas.iter().chain(condemned.iter().rev()).find(unavailable);
         let ordered = set.str_at("spec.podManagementPolicy") != "Parallel";
-        let everyone: Vec<Rc<Json>> = replicas.iter().chain(&condemned).cloned().collect();
-        for pod in &replicas {
-            let waits = self.replica(pod, ordered).await;
-            if waits.is_err() || ordered && waits == Ok(true) {
-                *status = self.count(&everyone, revisions);
-                return waits.map(|_| ());
+        let members: Vec<Rc<Json>> = pods.iter().filter(|p| ordinal(p) >= 0).cloned().collect();
+        *status = self.count(&members, revisions);
+        // Missing Pods are built one at a time, because `replicas` may be huge.
+        let (mut replicas, mut missing) = (Vec::new(), 0);
+        for n in start(set)..start(set) + wanted(set) {
+            let pod =
+                by_ordinal.get(&n).map_or_else(|| Rc::new(self.make(revisions, n)), |pod| (*pod).clone());
+            missing += usize::from(!created(&pod));
+            if missing > BURST || self.replica(&pod, ordered).await? && ordered {
+                return Ok(());
             }
+            replicas.push(pod);
         }
+        let first = replicas.iter().chain(condemned.iter().rev()).find(unavailable);
         for pod in &condemned {
             if !self.claims_match(pod) {
                 self.own_claims(pod).await?;
             }
         }
-        *status = self.count(&everyone, revisions);
         for pod in &condemned {
             let is_first = first.is_some_and(|f| Rc::ptr_eq(f, pod));
             if deleting(pod) {

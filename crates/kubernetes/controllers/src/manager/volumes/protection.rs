@@ -3,7 +3,7 @@
 use crate::manager::pods::deleting;
 use crate::manager::{Context, spawn};
 use apimachinery::json::Json;
-use kube_client::{Client, Informer, RequestError, Resource, WorkQueue, key_of, resources, split_key};
+use kube_client::{Client, Index, Informer, RequestError, Resource, WorkQueue, key_of, resources, split_key};
 use std::rc::Rc;
 
 const CLAIM: &str = "kubernetes.io/pvc-protection";
@@ -50,6 +50,15 @@ pub(super) fn start(context: &Rc<Context>) {
     }
 }
 
+/// Scheduled Pods by the keys of their claims. Without a node, a Pod cannot start with a claim that is being deleted.
+const BY_CLAIM: Index = Index {
+    name: "claim",
+    values: |pod| {
+        let used = claims(pod).filter(|_| !pod.str_at("spec.nodeName").is_empty());
+        used.map(|claim| [pod.metadata().namespace(), claim].join("/")).collect()
+    },
+};
+
 /// Names of the claims that a Pod uses.
 fn claims(pod: &Json) -> impl Iterator<Item = &str> {
     let volumes = pod.items_at("spec.volumes").iter();
@@ -57,13 +66,10 @@ fn claims(pod: &Json) -> impl Iterator<Item = &str> {
 }
 
 fn used(pods: &Informer, key: &str, o: &Json) -> bool {
-    let (namespace, name) = split_key(key);
-    if namespace.is_empty() {
-        return o.str_at("status.phase") == "Bound";
+    match split_key(key) {
+        ("", _) => o.str_at("status.phase") == "Bound",
+        _ => pods.count_by_index(BY_CLAIM, key) > 0,
     }
-    // Without a node a Pod cannot start with a claim that is being deleted.
-    let uses = |p: &Rc<Json>| !p.str_at("spec.nodeName").is_empty() && claims(p).any(|c| c == name);
-    pods.list_in(namespace).iter().any(uses)
 }
 
 async fn release(api: &Client, resource: &Resource, o: &Json, finalizer: &str) -> Result<(), RequestError> {
