@@ -21,13 +21,16 @@ const load = await blank.evaluate(async (text) => {
   const one = time(() => engine.create(0, 1, 500)) / 500;
   engine.world(false, true);
   const all = time(() => engine.create(0, clients, each));
+  const cluster = await fresh();
+  const rollout = time(() => cluster.rollout(1000)) / 1000;
   const large = await fresh();
   large.world(false, true);
   large.create(0, clients, Math.ceil(50_000 / clients));
-  return { ready, one, rate: (clients * each * 1000) / all, memory: large.memory.buffer.byteLength / 1e6 };
+  return { ready, one, rollout, rate: (clients * each * 1000) / all, memory: large.memory.buffer.byteLength / 1e6 };
 }, readFileSync(process.env.WORKLOAD_WASM).toString("base64"));
 row("engine in Chromium: a cluster ready for commands, ms", load.ready, 300);
 row("engine in Chromium: one Pod created, whole path, 3 members, trace on, ms", load.one, 1);
 row("engine in Chromium: Pods created by 64 clients, summary traces, 1/s", load.rate, 5000);
+row("engine in Chromium: rollout of 1,000 replicas on 50 nodes, s", load.rollout, 12);
 row("engine in Chromium: all its memory with 50,000 Pods, MB", load.memory, 400);
 await close();

@@ -4,7 +4,7 @@
 
 use sim::Detail;
 use std::time::Instant;
-use workload::{CLIENTS, create, create_secrets, encrypting_world, world};
+use workload::{CLIENTS, create, create_secrets, encrypting_world, rollout, rollout_world, world};
 
 /// Returns the result of `work` and its wall time in milliseconds.
 #[allow(clippy::disallowed_methods)]
@@ -34,6 +34,10 @@ fn main() {
         "Pods created by {CLIENTS} clients, natively, 1/s\t{:.0}\t5000",
         f64::from(CLIENTS * 200) / ms * 1e3
     );
+
+    let [small, large] = [1000, 4000].map(|replicas| time(|| rollout(&rollout_world(), replicas)).1);
+    println!("rollout of 1,000 replicas on 50 nodes, natively, s\t{:.1}\t5", small / 1e3);
+    println!("rollout of 4,000 replicas, natively, multiple of that time\t{:.1}\t5", large / small);
 
     let secrets = |provider| {
         let w = encrypting_world(provider);

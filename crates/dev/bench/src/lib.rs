@@ -1,10 +1,10 @@
-//! The benchmark workload: closed-loop clients that create Pods through the whole write path.
+//! The benchmark workload: closed-loop clients that create Pods through the whole write path, and a rollout.
 //!
 //! The caller measures time: `benches/write_path.rs` natively, and `tests/e2e/bench-engine.mjs` in Chromium.
 
 #![warn(missing_docs)]
 
-use cluster::World;
+use cluster::{ScriptStatus, World};
 use kube_client::transport::HttpClient;
 use protocol::Config;
 use sim::Detail;
@@ -19,7 +19,7 @@ pub fn world(controllers: bool, detail: Detail) -> World {
     let flags = if controllers { "" } else { "--disable-admission-plugins=ServiceAccount" };
     let config = Config {
         controllers,
-        nodes: u8::from(controllers),
+        nodes: u16::from(controllers),
         apiserver_flags: flags.to_owned(),
         ..Config::default()
     };
@@ -90,6 +90,19 @@ fn send(w: &World, round: u32, clients: u32, each: u32, request: fn(&str) -> Req
     });
 }
 
+/// Starts a three-member cluster with controllers and 50 hollow nodes.
+pub fn rollout_world() -> World {
+    World::start(Config { nodes: 50, hollow: true, ..Config::default() }, None).expect("valid configuration")
+}
+
+/// Creates a Deployment with kubectl and waits until its `replicas` are available.
+pub fn rollout(w: &World, replicas: u32) {
+    let script =
+        format!("kubectl create deploy w --image=x --replicas={replicas} && kubectl rollout status deploy w");
+    let (output, status) = w.script_output(&script);
+    assert_eq!(status, ScriptStatus::Exited(0), "{output}");
+}
+
 /// The wasm exports. The cluster persists between calls, so that JavaScript can time each call.
 #[cfg(target_arch = "wasm32")]
 mod module {
@@ -105,6 +118,12 @@ mod module {
         let detail = if summary { Detail::Summary } else { Detail::Full };
         WORLD.set(None);
         WORLD.set(Some(super::world(controllers, detail)));
+    }
+
+    /// Starts a cluster and calls [`super::rollout`] on it.
+    #[unsafe(no_mangle)]
+    extern "C" fn rollout(replicas: u32) {
+        super::rollout(&rollout_world(), replicas);
     }
 
     /// Calls [`super::create`] on the current cluster.
