@@ -14,6 +14,9 @@ use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Ui, icon};
 use i18n::num;
 
+/// The most nodes that the form offers. Every kubelet starts again when the page is reloaded.
+const MAX_NODES: u64 = 200;
+
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
@@ -133,7 +136,7 @@ fn world_panel(props: &WorldProps) -> Html {
                     <select data-do="apiservers" onchange={number(|c, n| c.apiservers = n as u8)}>
                         { for (1..=protocol::MAX_APISERVERS).map(|n| html! { <option value={n.to_string()} selected={config.apiservers == n}>{ n }</option> }) }
                     </select></label>
-                <label>{ t.s("world.nodes") }<input type="number" min="0" max="9" value={config.nodes.to_string()} onchange={number(|c, n| c.nodes = n.min(9) as u8)} /></label>
+                <label>{ t.s("world.nodes") }<input type="number" min="0" max={MAX_NODES.to_string()} value={config.nodes.to_string()} onchange={number(|c, n| c.nodes = n.min(MAX_NODES) as u16)} /></label>
                 <label class="check"><input type="checkbox" checked={config.controllers} onchange={check} />{ t.s("world.controllers") }</label>
             </div>
             <div class="row gap wrap">

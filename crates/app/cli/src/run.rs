@@ -24,9 +24,9 @@ pub struct Options {
     /// Whether etcd shares the API servers' hosts or has its own [default with --profile kubeadm: stacked]
     #[arg(long, value_parser = Topology::NAMES)]
     topology: Option<String>,
-    /// Number of nodes with a kubelet; with 0, Pods stay Pending
+    /// Number of nodes with a kubelet, at most 1000; with 0, Pods stay Pending
     #[arg(long, value_name = "N", default_value_t = 1)]
-    nodes: u8,
+    nodes: u16,
     /// A hollow kubelet, like kubemark's, starts Pods immediately and emits no events
     #[arg(long, value_parser = ["full", "hollow"], default_value = "full")]
     kubelet: String,

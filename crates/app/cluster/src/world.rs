@@ -8,7 +8,7 @@ use apiserver::ApiServer;
 use controllers::{Controllers, kubelet};
 use etcd_server::{Cluster, ClusterConfig};
 use protocol::samples::SAMPLES;
-use protocol::{Config, MAX_APISERVERS, Profile};
+use protocol::{Config, MAX_APISERVERS, MAX_NODES, Profile};
 use shell::{Commands, Fs, Host, NoHost, Session, SessionEvent};
 use sim::{Duration, Process, Sim};
 use std::cell::{Cell, RefCell};
@@ -101,6 +101,9 @@ impl World {
         }
         if config.apiservers > 1 && !config.kube {
             return Err(format!("{} API servers: this cluster runs only etcd", config.apiservers));
+        }
+        if config.nodes > MAX_NODES {
+            return Err(format!("{} nodes: a cluster here has at most {MAX_NODES}", config.nodes));
         }
         let members = u32::from(config.members);
         let etcd_config = ClusterConfig { members, ..ClusterConfig::default() }

@@ -294,7 +294,7 @@ fn config(node: &Node) -> Config {
         apiservers: node.get("apiservers").number(1, protocol::MAX_APISERVERS.into(), Some(1)) as u8,
         profile: Profile::from_name(&node.get("profile").one_of(&Profile::NAMES)).unwrap_or_default(),
         topology: Topology::from_name(&node.get("topology").one_of(&Topology::NAMES)),
-        nodes: node.get("nodes").number(0, 10, Some(u64::from(default.nodes))) as u8,
+        nodes: node.get("nodes").number(0, 10, Some(u64::from(default.nodes))) as u16,
         controllers: node.get("controllers").boolean(default.controllers),
         kube: node.get("kube").boolean(default.kube),
         encryption: (!node.get("encryption").is_missing()).then(|| node.get("encryption").string()),

@@ -49,8 +49,8 @@ pub struct Config {
     pub seed: u64,
     /// etcd members: 1, 3 or 5.
     pub members: u8,
-    /// Number of nodes, each with a kubelet.
-    pub nodes: u8,
+    /// Number of nodes, each with a kubelet: 0 to [`MAX_NODES`].
+    pub nodes: u16,
     /// Whether kubelets are hollow, like kubemark's: Pods start immediately and no events are emitted.
     #[serde(default)]
     pub hollow: bool,
@@ -80,6 +80,9 @@ pub struct Config {
 
 /// The largest number of API servers.
 pub const MAX_APISERVERS: u8 = 3;
+
+/// The largest number of nodes.
+pub const MAX_NODES: u16 = 1000;
 
 fn one() -> u8 {
     1

@@ -108,7 +108,7 @@ pub(crate) fn config(script: &Script) -> Result<Config, String> {
         |key: &str| script.get(key).parse::<u8>().map_err(|_| format!("{key}: {:?}", script.get(key)));
     Ok(Config {
         members: number("members")?,
-        nodes: number("nodes")?,
+        nodes: number("nodes")?.into(),
         controllers: script.get("controllers") == "on",
         // The recordings' nodes are kubemark's.
         hollow: true,
