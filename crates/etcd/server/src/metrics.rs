@@ -49,6 +49,10 @@ pub struct MetricsSample {
     pub defragmentation: (f64, f64),
     /// `etcd_server_slow_apply_total`
     pub slow_applies: f64,
+    /// `grpc_server_handled_total` for the method `Range`
+    pub range_requests: u64,
+    /// `etcd_network_client_grpc_sent_bytes_total`
+    pub client_sent_bytes: u64,
 }
 
 /// A member's counters since it last started. They are updated for every message, so they are kept in plain
@@ -252,6 +256,11 @@ fn call_type(method: &str) -> &'static str {
 }
 
 impl Metrics {
+    /// Returns the number of completed calls of a gRPC method.
+    pub(crate) fn handled_total(&self, method: &str) -> u64 {
+        self.handled.borrow().iter().filter(|((_, name, _), _)| *name == method).map(|(_, n)| n).sum()
+    }
+
     /// Copies the counters into `registry`.
     pub fn collect(&self, registry: &Registry) {
         for (name, counter) in [

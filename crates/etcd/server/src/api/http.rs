@@ -299,6 +299,8 @@ impl Member {
             compacted_rows: self.store.borrow().counters().compacted,
             defragmentation: self.registry.total(DEFRAG, None),
             slow_applies: self.registry.total(SLOW_APPLIES, None).0,
+            range_requests: self.metrics.handled_total("Range"),
+            client_sent_bytes: self.metrics.client_sent.get(),
         }
     }
 
