@@ -42,13 +42,43 @@ impl Plan {
 }
 
 impl Parameters {
-    /// Estimates the engine's peak memory in bytes.
+    /// Estimates the engine's peak memory in bytes. The factors are fitted to measured runs.
     pub fn memory_estimate(&self) -> u64 {
         let n = u64::from;
-        let updated = n(self.configmap_updates) * 4_500 + n(self.secret_updates) * 2_500;
-        let custom = n(self.custom_resources) * (n(self.custom_resource_bytes) + 600);
-        let live = n(self.nodes) * 2_000 + n(self.pods) * 2_000 + updated + custom;
-        let per_minute = n(self.nodes) * 3_300 + n(self.pods) * n(self.pod_churn_percent) * 40 + updated;
-        (64 << 20) + (live + per_minute * n(self.duration_minutes)) * (5 + n(self.members))
+        // Bytes of keys and values, with the bookkeeping for each revision.
+        let updated = n(self.configmap_updates) * 4_700 + n(self.secret_updates) * 2_700;
+        let widget = n(self.custom_resource_bytes) + 800;
+        let live = n(self.nodes) * 1_800 + n(self.pods) * 2_400 + updated + n(self.custom_resources) * widget;
+        let per_minute = n(self.nodes) * 4_800 + n(self.pods) * n(self.pod_churn_percent) * 50 + updated;
+
+        // Compaction bounds the history, but the Raft log keeps its last 5,000 entries.
+        let written = per_minute * n(self.duration_minutes);
+        let history = match self.compaction_minutes {
+            0 => written,
+            minutes => written.min(per_minute * 2 * n(minutes) + 5_000 * 4_700),
+        };
+        let members = (live + history) * n(self.members);
+        let decoded = 3 * (live + 2 * per_minute);
+        let in_flight = 8 * widget * n(self.custom_resources.min(64));
+        let watches = 16_000 * n(self.nodes + self.watchers);
+        (32 << 20) + members + decoded + in_flight + watches
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::sizing::Tier;
+
+    #[test]
+    fn scales_down_only_what_does_not_fit() {
+        assert_eq!(Tier::ALL.map(|tier| Plan::new(tier.parameters(), MEMORY_LIMIT).divisor), [1; 3]);
+        let mut largest = Tier::Large.parameters();
+        for parameter in crate::sizing::Parameter::ALL {
+            largest.set(parameter, parameter.limit().max.into()).unwrap();
+        }
+        let plan = Plan::new(largest, MEMORY_LIMIT);
+        assert!(plan.divisor > 1 && plan.measured().memory_estimate() <= MEMORY_LIMIT);
+        assert_eq!(plan.measured().validate(), Ok(()));
     }
 }
