@@ -10,11 +10,12 @@ use std::rc::Rc;
 /// First byte of an error response; the message follows.
 const ERROR: u8 = 255;
 
-/// Everything that an instance keeps between requests. It has either a cluster or a database file.
+/// Everything that an instance keeps between requests. It has a cluster, a database file or a sizing run.
 #[derive(Default)]
 pub struct State {
     cluster: Option<EngineSession>,
     snapshot: SnapshotSession,
+    sizing: Option<sizing::Run>,
 }
 
 /// Handles one request in the format of [`protocol::host`]. [`Op::Boot`] creates the session in `state`.
@@ -26,7 +27,7 @@ pub fn respond(state: &mut State, request: &[u8]) -> Vec<u8> {
 }
 
 fn dispatch(state: &mut State, request: &[u8]) -> Result<(RunProgress, Vec<u8>), String> {
-    let State { cluster, snapshot } = state;
+    let State { cluster, snapshot, sizing } = state;
     let (op, body) = request.split_first().ok_or("empty request")?;
     let op = Op::from_byte(*op).ok_or_else(|| format!("unknown operation {op}"))?;
     let response = match (op, cluster.as_mut()) {
@@ -41,7 +42,14 @@ fn dispatch(state: &mut State, request: &[u8]) -> Result<(RunProgress, Vec<u8>),
             .encode(),
         (Op::SnapshotData, _) => snapshot.supply(body.to_vec().into())?.encode(),
         (Op::SnapshotRequest, _) => snapshot.request(protocol::decode(body)?)?.encode(),
-        (Op::SizingStart | Op::SizingAdvance, _) => return Err("not modelled here: sizing".into()),
+        (Op::SizingStart, _) => {
+            *sizing = Some(sizing::Run::start(protocol::decode(body)?)?);
+            Vec::new()
+        }
+        (Op::SizingAdvance, _) => {
+            let events = u32::from_le_bytes(body.try_into().map_err(|_| "sizing: expected 4 bytes")?);
+            protocol::encode(&sizing.as_mut().ok_or("the sizing run has not been started")?.advance(events))
+        }
         (_, None) => return Err("the cluster has not been started".into()),
         (Op::Command, Some(session)) => {
             session.handle(protocol::decode(body)?);
