@@ -4,6 +4,7 @@ mod grade;
 mod inspect;
 mod lessons;
 mod run;
+mod size;
 
 use clap::{CommandFactory, Parser, Subcommand};
 
@@ -26,6 +27,8 @@ enum Command {
     Grade(grade::Options),
     /// Summarize an etcd snapshot or database file, or decode one of its values
     Inspect(inspect::Options),
+    /// Measure a cluster under load and project the growth of its database
+    Size(Box<size::Options>),
 }
 
 fn main() {
@@ -34,6 +37,7 @@ fn main() {
         Some(Command::Lesson(command)) => Ok(lessons::run(command)),
         Some(Command::Grade(options)) => grade::run(&options).map(|()| 0),
         Some(Command::Inspect(options)) => inspect::run(&options),
+        Some(Command::Size(options)) => size::run(&options).map(|()| 0),
         None => Cli::command().print_help().map(|()| 0).map_err(|e| e.to_string()),
     };
     std::process::exit(status.unwrap_or_else(|error| {
