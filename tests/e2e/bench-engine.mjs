@@ -33,4 +33,15 @@ row("engine in Chromium: one Pod created, whole path, 3 members, trace on, ms", 
 row("engine in Chromium: Pods created by 64 clients, summary traces, 1/s", load.rate, 5000);
 row("engine in Chromium: rollout of 1,000 replicas on 50 nodes, s", load.rollout, 12);
 row("engine in Chromium: all its memory with 50,000 Pods, MB", load.memory, 400);
+
+for (const [tier, [name, seconds, megabytes]] of [["small", 10, ""], ["medium", 30, ""], ["large", 180, 1500]].entries()) {
+  const run = await blank.evaluate(async ([text, tier]) => {
+    const { exports } = (await WebAssembly.instantiate(Uint8Array.from(atob(text), (c) => c.charCodeAt(0)))).instance;
+    const start = performance.now();
+    exports.size(tier);
+    return { seconds: (performance.now() - start) / 1000, memory: exports.memory.buffer.byteLength / 1e6 };
+  }, [readFileSync(process.env.WORKLOAD_WASM).toString("base64"), tier]);
+  row(`sizing lab, ${name} tier, in Chromium, s`, run.seconds, seconds);
+  row(`sizing lab, ${name} tier, in Chromium, peak memory, MB`, run.memory, megabytes);
+}
 await close();

@@ -7,6 +7,7 @@
 use cluster::{ScriptStatus, World};
 use kube_client::transport::HttpClient;
 use protocol::Config;
+use protocol::sizing::{Plan, Tier};
 use sim::Detail;
 use wire::http::Request;
 
@@ -103,6 +104,13 @@ pub fn rollout(w: &World, replicas: u32) {
     assert_eq!(status, ScriptStatus::Exited(0), "{output}");
 }
 
+/// Runs a tier of the sizing lab: the load, then ten virtual minutes.
+pub fn size(tier: Tier) {
+    let plan = Plan { parameters: tier.parameters(), divisor: 1 };
+    let report = sizing::Run::start(plan).expect("valid parameters").finish();
+    assert_eq!(report.measured.first_error, None);
+}
+
 /// The wasm exports. The cluster persists between calls, so that JavaScript can time each call.
 #[cfg(target_arch = "wasm32")]
 mod module {
@@ -124,6 +132,12 @@ mod module {
     #[unsafe(no_mangle)]
     extern "C" fn rollout(replicas: u32) {
         super::rollout(&rollout_world(), replicas);
+    }
+
+    /// Calls [`super::size`] with an index into [`Tier::ALL`].
+    #[unsafe(no_mangle)]
+    extern "C" fn size(tier: usize) {
+        super::size(Tier::ALL[tier]);
     }
 
     /// Calls [`super::create`] on the current cluster.
