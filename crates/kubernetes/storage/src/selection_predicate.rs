@@ -67,7 +67,8 @@ impl Attributes {
         self.labels.iter().find(|(l, _)| **l == *name).map(|(_, v)| &**v)
     }
 
-    fn field(&self, name: &str) -> &str {
+    /// Returns the value of a selectable field; empty if it is unset.
+    pub(crate) fn field(&self, name: &str) -> &str {
         match name {
             "metadata.name" => &self.name,
             "metadata.namespace" => &self.namespace,

@@ -2,7 +2,7 @@
 
 use super::Cacher;
 use super::reflector::Incoming;
-use super::watcher::{CloseReason, WatcherState};
+use super::watcher::CloseReason;
 use futures::StreamExt;
 use futures::channel::mpsc;
 use sim::Time;
@@ -37,8 +37,7 @@ impl TimeBudget {
 pub(super) async fn run(cacher: Rc<Cacher>, mut events: mpsc::Receiver<Incoming>) {
     let mut budget = TimeBudget { remaining: MAX_BUDGET, since: cacher.env.sim.now() };
     while let Some(event) = events.next().await {
-        let candidates: Vec<Rc<WatcherState>> =
-            cacher.watchers.borrow().values().filter(|w| w.is_in_scope(&event)).cloned().collect();
+        let candidates = cacher.watchers.borrow().in_scope(&event, cacher.trigger_field);
         cacher.env.metrics.inc("apiserver_watch_cache_events_dispatched_total", cacher.labels());
         let blocked: Vec<_> = candidates.into_iter().filter(|w| !w.try_add(&event)).collect();
         if !blocked.is_empty() {

@@ -3,13 +3,15 @@
 //! Upstream keeps a snapshot for the initial list and for each event in the ring buffer. A list at revision N
 //! uses the newest snapshot that is not newer than N, and goes to etcd if there is none.
 
-use super::{CachedObject, Cacher};
+use super::objects::{Entry, KeyRange};
+use super::{CachedObject, Cacher, State};
 use crate::continue_token;
 use crate::error::Operation;
 use crate::interface::ListResult;
 use crate::selection_predicate::SelectionPredicate;
 use apimachinery::errors::ApiError;
 use std::collections::BTreeMap;
+use std::ops::RangeBounds;
 use std::rc::Rc;
 use trace::{Attribute, CachePart, Stage};
 
@@ -29,13 +31,39 @@ pub struct CacheListOptions {
     pub predicate: SelectionPredicate,
 }
 
+impl State {
+    /// Iterates in key order over the objects that were in `range` at `revision`, by undoing the newer events.
+    fn range_at<'a>(&'a self, range: KeyRange<'a>, revision: u64) -> impl Iterator<Item = Entry<'a>> {
+        let mut earlier: BTreeMap<&Rc<str>, Option<&Rc<CachedObject>>> = BTreeMap::new();
+        let is_listed = |key: &str| range.contains(key) && range.bounds().contains(&key);
+        for event in self.ring.after(revision).filter(|event| is_listed(&event.key)) {
+            earlier.entry(&event.key).or_insert(event.previous.as_ref());
+        }
+        let mut earlier = earlier.into_iter().peekable();
+        let mut current = self.objects.range(range, None).peekable();
+        std::iter::from_fn(move || {
+            loop {
+                let next = current.peek().map(|(key, _)| *key);
+                let Some((key, object)) = earlier.next_if(|(key, _)| next.is_none_or(|next| *key <= next))
+                else {
+                    return current.next();
+                };
+                current.next_if(|(next, _)| *next == key);
+                if let Some(object) = object {
+                    return Some((key, object));
+                }
+            }
+        })
+    }
+}
+
 impl Cacher {
     /// Returns whether there is a snapshot for `revision`, or may be one when the cache has reached it.
     pub(crate) fn can_list_at(&self, revision: u64) -> bool {
         let state = self.state.borrow();
         let listed = Some(state.list_resource_version).filter(|_| !state.ring.has_evicted());
-        let mut snapshots = listed.into_iter().chain(state.ring.iter().map(|e| e.revision));
-        let oldest = snapshots.find(|snapshot| *snapshot >= state.compact_revision);
+        let events = state.ring.after(state.compact_revision.saturating_sub(1)).map(|e| e.revision);
+        let oldest = listed.into_iter().chain(events).find(|snapshot| *snapshot >= state.compact_revision);
         self.snapshots && (revision > state.resource_version || oldest.is_some_and(|o| o <= revision))
     }
 
@@ -50,61 +78,39 @@ impl Cacher {
     pub(crate) async fn list(&self, ctx: Option<sim::Ctx>, options: &CacheListOptions) -> Option<ListResult> {
         let span = self.env.stage(ctx, Stage::CacheRead).await;
         let state = self.state.borrow();
-        let past: BTreeMap<Rc<str>, Rc<CachedObject>>;
-        let (objects, revision) = match options.exact {
-            Some(rv) if !self.can_list_at(rv) => return None,
-            Some(rv) if rv < state.resource_version => {
-                let mut objects = state.objects.clone();
-                let newer: Vec<_> =
-                    state.ring.iter().rev().take_while(|e| e.revision > rv).cloned().collect();
-                for e in newer {
-                    match &e.previous {
-                        Some(p) => objects.insert(e.key.clone(), p.clone()),
-                        None => objects.remove(&e.key),
-                    };
-                }
-                past = objects;
-                (&past, rv)
-            }
-            Some(rv) => (&state.objects, rv),
-            None => (&state.objects, state.resource_version),
+        if options.exact.is_some_and(|rv| !self.can_list_at(rv)) {
+            return None;
+        }
+        let revision = options.exact.unwrap_or(state.resource_version);
+        let range =
+            KeyRange { key: &options.key, recursive: options.recursive, from: options.from.as_deref() };
+        // As upstream, snapshots have no index.
+        let index = self.trigger(&options.predicate).filter(|_| options.exact.is_none());
+        let mut in_scope: Box<dyn Iterator<Item = Entry<'_>>> = match index {
+            Some((_, value)) => Box::new(state.objects.range(range, Some(value))),
+            None => Box::new(state.range_at(range, revision)),
         };
         let mut out = ListResult { revision: i64::try_from(revision).ok()?, ..ListResult::default() };
-        let begin = options.from.clone().unwrap_or_else(|| options.key.clone());
-        let in_scope: Vec<(&Rc<str>, &Rc<CachedObject>)> = if options.recursive {
-            objects
-                .range::<str, _>(super::keys_from(&begin))
-                .take_while(|(k, _)| k.starts_with(&options.key))
-                .collect()
-        } else {
-            objects.get_key_value(options.key.as_str()).into_iter().collect()
-        };
-        let mut selected: Vec<Rc<CachedObject>> = Vec::new();
-        let mut last: Option<Rc<str>> = None;
-        let mut fetched = 0usize;
-        for (key, c) in &in_scope {
-            if options.limit > 0 && selected.len() as i64 >= options.limit {
+        let (mut fetched, mut last) = (0usize, "");
+        while let Some((key, c)) = in_scope.next() {
+            if options.limit > 0 && out.items.len() as i64 >= options.limit {
                 let prefix = options.key.trim_end_matches('/');
-                let next = format!("{}\0", last.as_deref().unwrap_or_default());
+                let next = format!("{last}\0");
                 out.continue_token = continue_token::encode(&next, prefix, out.revision).unwrap_or_default();
-                if options.predicate.is_empty() {
-                    out.remaining = Some(in_scope.len() as i64 - options.limit);
-                }
+                out.remaining = options.predicate.is_empty().then(|| 1 + in_scope.count() as i64);
                 break;
             }
             fetched += 1;
-            last = Some((*key).clone());
+            last = key;
             if options.predicate.matches(&c.attributes) {
-                selected.push((*c).clone());
+                out.items.push(self.object(c));
             }
         }
-        drop(state);
-        out.items = selected.iter().map(|c| self.object(c)).collect();
         let part = if options.exact.is_some() { CachePart::Snapshot } else { CachePart::Store };
         super::record_read(&span, part, revision, (fetched, out.items.len()), out.items.first());
         let m = &self.env.metrics;
         let mut indexed = self.labels();
-        indexed.insert(1, ("index", String::new()));
+        indexed.insert(1, ("index", index.map(|(field, _)| format!("f:{field}")).unwrap_or_default()));
         m.inc("apiserver_cache_list_total", indexed.clone());
         m.add("apiserver_cache_list_fetched_objects_total", indexed, fetched as f64);
         m.add("apiserver_cache_list_returned_objects_total", self.labels(), out.items.len() as f64);

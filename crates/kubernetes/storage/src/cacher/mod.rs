@@ -12,10 +12,12 @@
 
 mod dispatch;
 mod list;
+mod objects;
 mod reflector;
 mod ring_buffer;
 mod view;
 mod watcher;
+mod watcher_index;
 
 pub(crate) use list::CacheListOptions;
 
@@ -31,15 +33,16 @@ use apimachinery::errors::ApiError;
 use bytes::Bytes;
 use futures::channel::{mpsc, oneshot};
 use metrics::Labels;
+use objects::{KeyRange, Objects};
 use ring_buffer::{Resize, RingBuffer, RingEvent};
 use sim::Time;
 use std::cell::{Cell, RefCell};
-use std::collections::{BTreeMap, VecDeque};
-use std::ops::Bound;
+use std::collections::VecDeque;
 use std::rc::Rc;
 use std::time::Duration;
 use trace::{Attribute, CachePart, Stage};
 use watcher::WatcherState;
+use watcher_index::WatcherIndex;
 
 /// How long a read waits for the cache to reach a resourceVersion.
 const FRESH_TIMEOUT: Duration = Duration::from_secs(3);
@@ -66,7 +69,7 @@ struct State {
     ready: bool,
     since: Time,
     last_error: String,
-    objects: BTreeMap<Rc<str>, Rc<CachedObject>>,
+    objects: Objects,
     resource_version: u64,
     list_resource_version: u64,
     /// Snapshots before this revision have been dropped.
@@ -91,13 +94,15 @@ pub struct Cacher {
     store: Rc<Store>,
     env: Env,
     snapshots: bool,
+    /// The field by which objects and watchers are indexed.
+    trigger_field: Option<&'static str>,
     state: RefCell<State>,
     decoded: RefCell<VecDeque<Rc<CachedObject>>>,
     /// Readers that wait for a resourceVersion.
     waiters: RefCell<Vec<(u64, oneshot::Sender<()>)>>,
     waiting: Cell<u32>,
     progress: RefCell<Option<mpsc::UnboundedSender<()>>>,
-    watchers: RefCell<BTreeMap<u64, Rc<WatcherState>>>,
+    watchers: RefCell<WatcherIndex>,
     /// Recently closed watchers, newest first.
     closed_watchers: RefCell<VecDeque<Rc<WatcherState>>>,
     next_watcher: Cell<u64>,
@@ -119,21 +124,22 @@ fn record_read(
     }
 }
 
-fn keys_from(key: &str) -> (Bound<&str>, Bound<&str>) {
-    (Bound::Included(key), Bound::Unbounded)
-}
-
 impl Cacher {
     /// Creates a cache and spawns its reflector and dispatcher.
     pub fn start(store: Rc<Store>, config: CacherConfig) -> Rc<Cacher> {
         let env = store.env.clone();
         let window = (config.request_timeout + Duration::from_secs(15)).max(Duration::from_secs(75));
+        let trigger_field = match (store.group.as_str(), store.resource.as_str()) {
+            ("", "pods") | ("resource.k8s.io", "resourceslices") => Some("spec.nodeName"),
+            _ => None,
+        };
         let cacher = Rc::new(Cacher {
+            trigger_field,
             state: RefCell::new(State {
                 ready: false,
                 since: env.sim.now(),
                 last_error: String::new(),
-                objects: BTreeMap::new(),
+                objects: Objects::new(trigger_field),
                 resource_version: 0,
                 list_resource_version: 0,
                 compact_revision: 0,
@@ -189,8 +195,7 @@ impl Cacher {
             self.wait_until_fresh(None, 1).await.ok()?;
         }
         let state = self.state.borrow();
-        let size: u64 = state.objects.values().map(|o| o.stored_size as u64).sum();
-        let objects = state.objects.len() as u64;
+        let (size, objects) = (state.objects.stored_size(), state.objects.len() as u64);
         state.ready.then(|| Stats { objects, average_size: size.checked_div(objects) })
     }
 
@@ -248,13 +253,11 @@ impl Cacher {
         if let Some(decoded) = &*c.object.borrow() {
             return decoded.clone();
         }
-        let mut obj = match self.store.codec.decode(&c.data) {
+        let obj = match self.store.decode(&c.data, c.revision) {
             Ok(o) => o,
             // These bytes were decoded before they were cached.
             Err(e) => unreachable!("a cached object must decode: {e}"),
         };
-        obj.set_resource_version(c.revision);
-        let obj = Rc::new(obj);
         self.keep_decoded(c, &obj);
         obj
     }
@@ -276,16 +279,8 @@ impl Cacher {
 
     /// Returns the possibly stale objects under `prefix`, without waiting.
     pub fn peek_all(&self, prefix: &str) -> Vec<Rc<Object>> {
-        let found: Vec<Rc<CachedObject>> = {
-            let state = self.state.borrow();
-            state
-                .objects
-                .range::<str, _>(keys_from(prefix))
-                .take_while(|(k, _)| k.starts_with(prefix))
-                .map(|(_, c)| c.clone())
-                .collect()
-        };
-        found.iter().map(|c| self.object(c)).collect()
+        let range = KeyRange { key: prefix, recursive: true, from: None };
+        self.state.borrow().objects.range(range, None).map(|(_, c)| self.object(c)).collect()
     }
 
     /// Serializes a listed object without converting it, which could drop fields.
@@ -305,11 +300,12 @@ impl Cacher {
         let now = self.env.sim.now();
         let event = {
             let mut state = self.state.borrow_mut();
-            let previous = state.objects.get(&key).cloned();
+            let previous =
+                state.objects.replace(&key, current.as_ref().filter(|_| e.kind != EventType::Deleted));
             let event = Rc::new(RingEvent {
                 kind: e.kind,
-                key: key.clone(),
-                object: current.clone(),
+                key,
+                object: current,
                 previous,
                 revision: e.revision.unsigned_abs(),
                 time: now,
@@ -317,14 +313,6 @@ impl Cacher {
             });
             let resized = state.ring.push(event.clone(), now);
             state.resource_version = event.revision;
-            match (e.kind, current) {
-                (EventType::Deleted, _) | (_, None) => {
-                    state.objects.remove(&key);
-                }
-                (_, Some(c)) => {
-                    state.objects.insert(key, c);
-                }
-            }
             let m = &self.env.metrics;
             match resized {
                 Some(Resize::Increased) => m.inc("watch_cache_capacity_increase_total", self.labels()),
@@ -392,14 +380,14 @@ impl Cacher {
     }
 
     fn terminate_all(&self) {
-        let all: Vec<Rc<WatcherState>> = self.watchers.borrow().values().cloned().collect();
+        let all: Vec<Rc<WatcherState>> = self.watchers.borrow().iter().cloned().collect();
         all.iter().for_each(|w| self.close(w, CloseReason::Reinitialized));
     }
 
     /// Terminates a watcher and moves it to the recently closed ones.
     fn close(&self, w: &Rc<WatcherState>, reason: CloseReason) {
         w.terminate(reason, self.env.sim.now());
-        if self.watchers.borrow_mut().remove(&w.id).is_some() {
+        if self.watchers.borrow_mut().remove(w) {
             let mut closed_watchers = self.closed_watchers.borrow_mut();
             closed_watchers.truncate(MAX_CLOSED_WATCHERS - 1);
             closed_watchers.push_front(w.clone());

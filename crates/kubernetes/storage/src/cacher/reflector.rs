@@ -2,7 +2,7 @@
 //! all watchers and lists again a second later. An event that cannot be read is retried first, while the cache
 //! continues to serve its outdated objects.
 
-use super::{CachedObject, Cacher, PROGRESS_PERIOD, RingEvent};
+use super::{Cacher, Objects, PROGRESS_PERIOD, RingEvent};
 use crate::continue_token;
 use crate::env::OptionalSpan;
 use crate::error::{Operation, StorageError};
@@ -10,7 +10,6 @@ use crate::etcd3::{RangeOptions, RawEvent, RawWatch, ReadAt, Received};
 use apimachinery::errors::ApiError;
 use futures::channel::mpsc;
 use futures::{FutureExt, SinkExt, StreamExt, select_biased};
-use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::time::Duration;
 use trace::{Attribute, Stage};
@@ -57,7 +56,7 @@ async fn list_and_replace(cacher: &Rc<Cacher>) -> Result<RawWatch, String> {
     let store = &cacher.store;
     let root = format!("{}/", store.resource_prefix);
     let full = store.etcd_key(&root);
-    let mut objects: BTreeMap<Rc<str>, Rc<CachedObject>> = BTreeMap::new();
+    let mut objects = Objects::new(cacher.trigger_field);
     let mut options = RangeOptions { limit: PAGE_SIZE, ..RangeOptions::all(&root, true) };
     let kind = store.codec.stored().kind.clone();
     let revision = loop {
@@ -70,7 +69,7 @@ async fn list_and_replace(cacher: &Rc<Cacher>) -> Result<RawWatch, String> {
         })?;
         for (obj, stored_size) in page.items.iter().zip(&page.stored_sizes) {
             let key = store.object_key(obj);
-            objects.insert(key.as_str().into(), cacher.cached(obj, cacher.encode(obj), *stored_size));
+            objects.replace(&key.into(), Some(&cacher.cached(obj, cacher.encode(obj), *stored_size)));
         }
         if page.continue_token.is_empty() {
             break page.revision;
@@ -184,7 +183,8 @@ async fn add_event(cacher: &Cacher, e: &RawEvent) -> Incoming {
     let event = cacher.apply(e);
     span.record(|| {
         let watchers = cacher.watchers.borrow();
-        let receivers = watchers.values().filter(|watcher| watcher.selects(&event)).count();
+        let receivers =
+            watchers.in_scope(&event, cacher.trigger_field).iter().filter(|w| w.selects(&event)).count();
         Attribute::WatchCache { resource_version: event.revision, watchers: watchers.len(), receivers }
     });
     event

@@ -143,9 +143,8 @@ impl RingBuffer {
     }
 
     /// Returns the events after `revision`, oldest first.
-    pub fn after(&self, revision: u64) -> Vec<Rc<RingEvent>> {
-        let at = self.events.partition_point(|e| e.revision <= revision);
-        self.events.range(at..).cloned().collect()
+    pub fn after(&self, revision: u64) -> impl Iterator<Item = &Rc<RingEvent>> {
+        self.events.range(self.events.partition_point(|e| e.revision <= revision)..)
     }
 }
 
@@ -187,6 +186,6 @@ mod tests {
         assert_eq!(ring.push(event(201, 200), late), Some(Resize::Decreased));
         assert_eq!((ring.capacity(), ring.len()), (100, 100));
         assert_eq!(ring.oldest(0), 102);
-        assert_eq!(ring.after(200).len(), 1);
+        assert_eq!(ring.after(200).count(), 1);
     }
 }

@@ -114,7 +114,7 @@ impl Cacher {
                     time: e.time,
                 })
                 .collect(),
-            watchers: self.watchers.borrow().values().map(|w| WatcherView::of(w)).collect(),
+            watchers: self.watchers.borrow().iter().map(|w| WatcherView::of(w)).collect(),
             closed_watchers: self.closed_watchers.borrow().iter().map(|w| WatcherView::of(w)).collect(),
         }
     }

@@ -1,7 +1,7 @@
 //! A client's watch on the cache: initial events, a bounded queue, filtering and bookmarks
 //! (`cache_watcher.go`).
 
-use super::{CachedObject, Cacher, RingEvent, record_read};
+use super::{CachedObject, Cacher, KeyRange, RingEvent, record_read};
 use crate::env::OptionalSpan;
 use crate::error::Operation;
 use crate::interface::{EventType, WatchEvent, WatchOptions};
@@ -36,6 +36,8 @@ pub(super) struct WatcherState {
     pub(super) key: String,
     pub(super) recursive: bool,
     pub(super) trigger: Option<(&'static str, String)>,
+    /// The name that a watch of several namespaces selects.
+    pub(super) name: Option<String>,
     pub(super) queue: RefCell<VecDeque<Rc<RingEvent>>>,
     pub(super) capacity: usize,
     pub(super) closed: Cell<Option<(CloseReason, Time)>>,
@@ -49,25 +51,23 @@ pub(super) struct WatcherState {
 }
 
 impl WatcherState {
-    /// Returns whether the event matches the watcher's key range and trigger value.
-    pub(super) fn is_in_scope(&self, e: &RingEvent) -> bool {
-        let in_scope =
-            if self.recursive { e.key.starts_with(&self.key) } else { &*e.key == self.key.as_str() };
-        in_scope
-            && self.trigger.as_ref().is_none_or(|(field, value)| {
-                let has = |c: &Option<Rc<CachedObject>>| {
-                    c.as_ref().is_some_and(|c| {
-                        c.attributes.fields.iter().any(|(n, v)| n == field && **v == **value)
-                    })
-                };
-                has(&e.object) || has(&e.previous)
-            })
+    fn range(&self) -> KeyRange<'_> {
+        KeyRange { key: &self.key, recursive: self.recursive, from: None }
     }
 
-    /// Returns whether the client will receive the event.
+    /// Returns whether the event matches the watcher's key range, name and trigger value.
+    pub(super) fn is_in_scope(&self, e: &RingEvent) -> bool {
+        let has = |field, value: &str| {
+            e.object.iter().chain(&e.previous).any(|c| c.attributes.field(field) == value)
+        };
+        self.range().contains(&e.key)
+            && self.name.as_ref().is_none_or(|name| has("metadata.name", name))
+            && self.trigger.as_ref().is_none_or(|(field, value)| has(field, value))
+    }
+
+    /// Returns whether the client will receive an event that is in scope.
     pub(super) fn selects(&self, e: &RingEvent) -> bool {
-        self.is_in_scope(e)
-            && e.object.iter().chain(&e.previous).any(|c| self.predicate.matches(&c.attributes))
+        e.object.iter().chain(&e.previous).any(|c| self.predicate.matches(&c.attributes))
     }
 
     /// Enqueues an event. Returns false if the queue is full.
@@ -170,7 +170,7 @@ impl Cacher {
         if let Some(e) = self.not_ready().inspect(failed) {
             return Err(e);
         }
-        let trigger = self.trigger(&start.predicate);
+        let trigger = self.trigger(&start.predicate).map(|(field, value)| (field, value.to_owned()));
         let capacity = self.channel_size(trigger.is_some());
         let id = self.next_watcher.get();
         self.next_watcher.set(id + 1);
@@ -179,6 +179,7 @@ impl Cacher {
             key: start.key.clone(),
             recursive: start.recursive,
             trigger,
+            name: start.predicate.exact_match("metadata.name").filter(|_| start.recursive).map(str::to_owned),
             queue: RefCell::default(),
             capacity,
             closed: Cell::default(),
@@ -196,7 +197,7 @@ impl Cacher {
         let sample = initial.front().and_then(|e| e.object.as_ref());
         record_read(&span, part, revision, (returned, returned), sample);
         state.read.set(revision);
-        self.watchers.borrow_mut().insert(id, state.clone());
+        self.watchers.borrow_mut().insert(&state);
         self.env.metrics.add("apiserver_init_events_total", self.labels(), initial.len() as f64);
         let now = self.env.sim.now();
         Ok(CacheWatch {
@@ -221,19 +222,10 @@ impl Cacher {
         let cache = self.state.borrow();
         let mut out = VecDeque::new();
         if initial_events {
-            let in_scope: Vec<Rc<CachedObject>> = if start.recursive {
-                cache
-                    .objects
-                    .range::<str, _>(super::keys_from(&start.key))
-                    .take_while(|(k, _)| k.starts_with(&start.key))
-                    .map(|(_, c)| c.clone())
-                    .collect()
-            } else {
-                cache.objects.get(start.key.as_str()).cloned().into_iter().collect()
-            };
-            for c in in_scope {
+            let indexed = state.trigger.as_ref().map(|(_, value)| value.as_str());
+            for (_, c) in cache.objects.range(state.range(), indexed) {
                 if start.predicate.matches(&c.attributes) {
-                    out.push_back(WatchEvent::initial(self.object(&c)));
+                    out.push_back(WatchEvent::initial(self.object(c)));
                 }
             }
             let revision = cache.resource_version;
@@ -247,8 +239,8 @@ impl Cacher {
             return Err(ApiError::expired(format!("too old resource version: {wanted} ({})", oldest - 1)));
         }
         for e in cache.ring.after(wanted) {
-            if state.is_in_scope(&e)
-                && let Some(c) = self.select(&e, &start.predicate)
+            if state.is_in_scope(e)
+                && let Some(c) = self.select(e, &start.predicate)
             {
                 out.push_back(c);
             }
@@ -257,23 +249,16 @@ impl Cacher {
     }
 
     /// Returns the resource's indexed field and its value, if the selector requires an exact match on it.
-    fn trigger(&self, predicate: &SelectionPredicate) -> Option<(&'static str, String)> {
-        let field = self.trigger_field()?;
-        predicate.exact_match(field).map(|v| (field, v.to_owned()))
-    }
-
-    fn trigger_field(&self) -> Option<&'static str> {
-        match (self.store.group.as_str(), self.store.resource.as_str()) {
-            ("", "pods") | ("resource.k8s.io", "resourceslices") => Some("spec.nodeName"),
-            _ => None,
-        }
+    pub(super) fn trigger<'a>(&self, predicate: &'a SelectionPredicate) -> Option<(&'static str, &'a str)> {
+        let field = self.trigger_field?;
+        Some((field, predicate.exact_match(field)?))
     }
 
     fn channel_size(&self, triggered: bool) -> usize {
         let state = self.state.borrow();
         let window = state.ring.window().as_secs().max(1);
         let size = state.ring.capacity().div_ceil(window);
-        let max = match (triggered, self.trigger_field().is_some()) {
+        let max = match (triggered, self.trigger_field.is_some()) {
             (true, _) => 10,
             (false, true) => 1000,
             (false, false) => 100,
