@@ -33,6 +33,7 @@ impl StorageFactory {
             transformers: self.transformers.clone(),
             leases: LeaseManager::new(self.flags.lease_reuse_duration_seconds),
             report_corrupt_objects: self.flags.feature_gates.unsafe_malformed_object_deletion,
+            recent: Default::default(),
         }
     }
 

@@ -5,6 +5,7 @@ use crate::env::OptionalSpan;
 use crate::error::StorageError;
 use crate::object::Object;
 use sim::Ctx;
+use std::rc::Rc;
 use trace::{Attribute, Stage, StorageOp, StorageResult, TxnKind};
 
 impl Store {
@@ -37,6 +38,6 @@ impl Store {
         }
         let revision = txn::revision(&resp);
         span.record(|| Attribute::StorageResult(StorageResult::Written { revision }));
-        self.decode(&data, revision)
+        self.decode(&data, revision).map(Rc::unwrap_or_clone)
     }
 }

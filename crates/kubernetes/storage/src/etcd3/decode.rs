@@ -66,7 +66,7 @@ impl Store {
                 .result
                 .map_err(|error| (kv, self.unreadable(StorageError::Transform(error), kv.mod_revision)))?;
             let object = match self.decode(&data, kv.mod_revision) {
-                Ok(object) => Rc::new(object),
+                Ok(object) => object,
                 Err(error) => {
                     (sample, result) = (Some((kv.mod_revision, data, None)), Err((kv, error)));
                     break;
@@ -133,10 +133,15 @@ impl Store {
     }
 
     /// Decodes an object and sets its resourceVersion to `revision`.
-    pub(super) fn decode(&self, data: &[u8], revision: i64) -> Result<Object, StorageError> {
+    pub(crate) fn decode(&self, data: &[u8], revision: i64) -> Result<Rc<Object>, StorageError> {
+        if let Some(object) = self.recent.get(data, revision) {
+            return Ok(object);
+        }
         match self.codec.decode(data) {
             Ok(mut object) => {
                 object.set_resource_version(revision);
+                let object = Rc::new(object);
+                self.recent.insert(data, revision, object.clone());
                 Ok(object)
             }
             Err(text) => {

@@ -104,7 +104,7 @@ impl Store {
                 }
                 if !state.stale {
                     span.record(|| Attribute::StorageResult(StorageResult::Unchanged));
-                    return self.decode(&state.data, state.revision);
+                    return self.decode(&state.data, state.revision).map(Rc::unwrap_or_clone);
                 }
             }
             let lease = self.leases.get(&self.env, &self.client, inner, updated.ttl).await?;
@@ -114,7 +114,7 @@ impl Store {
             if resp.succeeded {
                 let revision = txn::revision(&resp);
                 span.record(|| Attribute::StorageResult(StorageResult::Written { revision }));
-                return self.decode(&data, revision);
+                return self.decode(&data, revision).map(Rc::unwrap_or_clone);
             }
             span.record(|| Attribute::StorageResult(StorageResult::Conflict));
             state = match txn::current_kv(&resp) {

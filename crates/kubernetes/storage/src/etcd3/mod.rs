@@ -14,6 +14,7 @@ mod guaranteed_update;
 mod health_check;
 mod lease_manager;
 mod list;
+mod recent;
 pub mod txn;
 mod watch;
 
@@ -23,6 +24,7 @@ pub use health_check::HealthCheck;
 pub use lease_manager::LeaseManager;
 pub(crate) use list::parse_resource_version;
 pub use list::{RangeOptions, ReadAt};
+pub use recent::RecentObjects;
 pub use watch::{RawEvent, RawWatch, Received};
 
 use crate::codec::Codec;
@@ -67,6 +69,8 @@ pub struct Store {
     pub leases: LeaseManager,
     /// Whether unreadable values are reported as corrupt objects (`AllowUnsafeMalformedObjectDeletion`).
     pub report_corrupt_objects: bool,
+    /// The values decoded last.
+    pub recent: RecentObjects,
 }
 
 /// The current state of a key (upstream's `objState`).
