@@ -16,10 +16,9 @@ pub fn encode(s: &Struct) -> Json {
 }
 
 /// Builds the tree equivalent of [`Encoder::object`].
-fn tree(t: &'static Type, s: Option<&Struct>) -> Result<Json, JsonError> {
+pub(crate) fn tree(t: &'static Type, s: Option<&Struct>) -> Result<Json, JsonError> {
     let mut members = Map::new();
-    for f in &t.fields {
-        let v = s.and_then(|s| s.get_id(f.id));
+    for (f, v) in Struct::all_fields(t, s) {
         if omitted(f, v) {
             continue;
         }
@@ -34,7 +33,7 @@ fn tree(t: &'static Type, s: Option<&Struct>) -> Result<Json, JsonError> {
     Ok(Json::Obj(members))
 }
 
-fn tree_value(kind: &Kind, v: &Value) -> Result<Json, JsonError> {
+pub(crate) fn tree_value(kind: &Kind, v: &Value) -> Result<Json, JsonError> {
     let elem = || kind.elem().unwrap_or(&Kind::Str);
     Ok(match v {
         Value::Null => Json::Null,
@@ -50,6 +49,7 @@ fn tree_value(kind: &Kind, v: &Value) -> Result<Json, JsonError> {
             Json::Obj(m.iter().map(member).collect::<Result<_, _>>()?)
         }
         Value::Struct(s) => tree(s.ty(), Some(s))?,
+        Value::Quantity(q) => Json::Str(q.as_str().to_owned()),
         // Scalars with a custom JSON encoding.
         v => {
             let mut text = Vec::new();
@@ -88,13 +88,13 @@ impl Encoder<'_> {
     fn object(&mut self, t: &'static Type, s: Option<&Struct>, gvk: Option<&Gvk>) {
         self.out.push(b'{');
         let mut first = true;
-        for f in &t.fields {
-            let set = match (gvk, f.name) {
-                (Some(g), "kind") => Some(Value::Str(g.kind.clone())),
-                (Some(g), "apiVersion") => Some(Value::Str(g.api_version())),
+        for (f, v) in Struct::all_fields(t, s) {
+            let set = gvk.and_then(|g| match f.name {
+                "kind" => Some(Value::Str(g.kind.clone())),
+                "apiVersion" => Some(Value::Str(g.api_version())),
                 _ => None,
-            };
-            let v = set.as_ref().or_else(|| s.and_then(|s| s.get_id(f.id)));
+            });
+            let v = set.as_ref().or(v);
             if omitted(f, v) {
                 continue;
             }
@@ -173,7 +173,7 @@ impl Encoder<'_> {
 }
 
 /// Returns whether the zero value encodes as `null` even in a non-pointer field.
-fn zero_is_null(kind: &Kind) -> bool {
+pub(crate) fn zero_is_null(kind: &Kind) -> bool {
     matches!(
         kind,
         Kind::Time
@@ -187,7 +187,7 @@ fn zero_is_null(kind: &Kind) -> bool {
 }
 
 /// Returns whether `omitempty` or `omitzero` drops the field.
-fn omitted(f: &Field, v: Option<&Value>) -> bool {
+pub(crate) fn omitted(f: &Field, v: Option<&Value>) -> bool {
     if !f.omitempty && !f.omitzero {
         return false;
     }

@@ -2,7 +2,7 @@
 
 pub mod cbor;
 pub mod json;
-mod json_encode;
+pub(crate) mod json_encode;
 pub mod proto;
 mod proto_check;
 mod proto_encode;

@@ -81,8 +81,8 @@ pub fn path_text(path: &[PathElement]) -> String {
 pub fn apply(a: &Apply<'_>) -> Result<(Json, Vec<Entry>), Conflicts> {
     let r = &a.request;
     let mut live = r.live.clone();
-    let list = live.remove_at("metadata.managedFields");
-    let mut managers = list.and_then(|l| decode(l.as_arr()?)).unwrap_or_default();
+    live.remove_at("metadata.managedFields");
+    let mut managers = decode(r.live.metadata().managed_fields()).unwrap_or_default();
     if managers.is_empty() {
         // Fields present in an empty object, such as `selector: null`, have no owner.
         let empty = match r.shape {
@@ -90,7 +90,7 @@ pub fn apply(a: &Apply<'_>) -> Result<(Json, Vec<Entry>), Conflicts> {
             _ => Json::obj(),
         };
         let before = Update { manager: BEFORE_FIRST_APPLY, new: &live, live: &empty, ..*r };
-        managers = apply_update(managers, before.live, &live, &before);
+        managers = apply_update(managers, &before);
     }
     let id = ManagerId {
         manager: r.manager.to_owned(),
@@ -133,7 +133,7 @@ fn merge_into(
     let r = &a.request;
     let last = managers.get(id).cloned();
     let set = field_set(r.new, r.shape).recursive_difference(r.reset_fields);
-    let time = last.as_ref().map(|l| l.time.clone()).unwrap_or_default();
+    let time = last.as_ref().and_then(|l| l.time);
     managers.insert(id.clone(), VersionedSet { api_version: r.api_version.to_owned(), time, set });
     let merged = merge(Some(live), Some(r.new), r.shape).unwrap_or_default();
     let new = match last {
@@ -159,7 +159,7 @@ fn merge_into(
     if new != *live
         && let Some(own) = managers.get_mut(id)
     {
-        own.time = r.now.to_owned();
+        own.time = r.now;
     }
     Ok((new, managers))
 }

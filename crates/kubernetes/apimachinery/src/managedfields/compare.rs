@@ -1,9 +1,9 @@
 //! Computes the paths added, removed and modified between two versions of an object.
 
-use super::set::{PathElement, Scalar, Set};
+use super::node::Node;
+use super::set::{Branch, PathElement, Scalar, Set};
 use super::shape::{ListRule, Shape};
-use crate::json::Json;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// The result of a comparison. The three sets are disjoint.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -28,142 +28,122 @@ impl Comparison {
 }
 
 /// Compares two objects of one shape.
-pub fn compare(old: &Json, new: &Json, shape: &Shape<'_>) -> Comparison {
-    let mut walker = Walker { path: Vec::new(), out: Comparison::default() };
-    walker.visit(Some(old), Some(new), shape);
-    walker.out
+pub fn compare<'a>(old: impl Into<Node<'a>>, new: impl Into<Node<'a>>, shape: &Shape<'_>) -> Comparison {
+    let Change { removed, modified, added } = visit(Some(old.into()), Some(new.into()), shape);
+    Comparison { removed: removed.below, modified: modified.below, added: added.below }
 }
 
-struct Walker {
-    path: Vec<PathElement>,
-    out: Comparison,
+/// What happened to one value and its descendants.
+#[derive(Default)]
+struct Change {
+    removed: Branch,
+    modified: Branch,
+    added: Branch,
 }
 
-fn empty_object(v: Option<&Json>) -> bool {
-    v.and_then(Json::as_obj).is_none_or(BTreeMap::is_empty)
+impl Change {
+    /// Records the change of a child. Children must be added in the order of their elements.
+    fn push(&mut self, element: impl Fn() -> PathElement, child: Change) {
+        self.removed.below.push(&element, child.removed);
+        self.modified.below.push(&element, child.modified);
+        self.added.below.push(&element, child.added);
+    }
 }
 
-fn empty_list(v: Option<&Json>) -> bool {
-    v.and_then(Json::as_arr).is_none_or(Vec::is_empty)
+fn same(old: Node<'_>, new: Node<'_>) -> bool {
+    old.is_identical(new) || old.to_json() == new.to_json()
 }
 
-impl Walker {
-    fn leaf(&mut self, old: Option<&Json>, new: Option<&Json>) {
-        match (old, new) {
-            (None, Some(_)) => self.out.added.insert(&self.path),
-            (Some(_), None) => self.out.removed.insert(&self.path),
-            (Some(a), Some(b)) if a != b => self.out.modified.insert(&self.path),
+fn visit(old: Option<Node<'_>>, new: Option<Node<'_>>, shape: &Shape<'_>) -> Change {
+    // If one side is null, the other side determines the type.
+    let descended = match new.filter(|v| !v.is_null()).or(old) {
+        Some(v) if v.is_object() && !shape.atomic_object() => objects(old, new, shape),
+        Some(v) if v.is_list() => lists(old, new, shape),
+        _ => None,
+    };
+    let is_leaf = descended.is_none();
+    let mut change = descended.unwrap_or_default();
+    match (old, new) {
+        (Some(old), Some(new)) => change.modified.member = is_leaf && !same(old, new),
+        _ => (change.removed.member, change.added.member) = (old.is_some(), new.is_some()),
+    }
+    change
+}
+
+/// Compares two maps by key. Returns `None` if they must be treated as a leaf.
+fn objects(old: Option<Node<'_>>, new: Option<Node<'_>>, shape: &Shape<'_>) -> Option<Change> {
+    let (old, new) = (old.map(Node::members).unwrap_or_default(), new.map(Node::members).unwrap_or_default());
+    if old.is_empty() && new.is_empty() {
+        return None;
+    }
+    let (mut old, mut new) = (old.into_iter().peekable(), new.into_iter().peekable());
+    let mut change = Change::default();
+    loop {
+        let name = match (old.peek(), new.peek()) {
+            (Some(a), Some(b)) => a.0.min(b.0),
+            (Some(only), None) | (None, Some(only)) => only.0,
+            (None, None) => return Some(change),
+        };
+        let a = old.next_if(|member| member.0 == name).map(|member| member.1);
+        let b = new.next_if(|member| member.0 == name).map(|member| member.1);
+        if !a.zip(b).is_some_and(|(a, b)| a.is_identical(b)) {
+            change.push(|| shape.element(name), visit(a, b, &shape.member(name)));
+        }
+    }
+}
+
+/// Compares two lists by the keys of their items. Returns `None` if they must be treated as a leaf.
+fn lists(old: Option<Node<'_>>, new: Option<Node<'_>>, shape: &Shape<'_>) -> Option<Change> {
+    let rule = shape.list_rule();
+    if rule == ListRule::Atomic {
+        return None;
+    }
+    let sides = [old.map(Node::items).unwrap_or_default(), new.map(Node::items).unwrap_or_default()];
+    if sides.iter().all(Vec::is_empty) {
+        return None;
+    }
+    let mut groups: BTreeMap<PathElement, [Vec<Node<'_>>; 2]> = BTreeMap::new();
+    for (side, items) in sides.into_iter().enumerate() {
+        for item in items {
+            if let Some(pe) = item_key(item, &rule) {
+                groups.entry(pe).or_default()[side].push(item);
+            }
+        }
+    }
+    let mut change = Change::default();
+    for (pe, [old, new]) in groups {
+        // Items with the same key are owned together, as a leaf.
+        let [a, b] = [&old, &new].map(|items| items.first().copied().filter(|_| items.len() == 1));
+        let mut child = visit(a, b, &shape.item());
+        match (old.len(), new.len()) {
+            (2.., 2..) => {
+                child.modified.member =
+                    old.len() != new.len() || !old.iter().zip(&new).all(|(a, b)| same(*a, *b));
+            }
+            (2.., _) => child.removed.member = true,
+            (_, 2..) => child.added.member = true,
             _ => {}
         }
+        change.push(|| pe.clone(), child);
     }
-
-    fn visit(&mut self, old: Option<&Json>, new: Option<&Json>, shape: &Shape<'_>) {
-        // If one side is null, the other side determines the type.
-        let non_null = [new, old].into_iter().flatten().find(|v| !v.is_null());
-        let descended = match non_null {
-            Some(Json::Obj(_)) if !shape.atomic_object() => self.objects(old, new, shape),
-            Some(Json::Arr(_)) => self.lists(old, new, shape),
-            _ => false,
-        };
-        if !descended {
-            return self.leaf(old, new);
-        }
-        match (old, new) {
-            (None, Some(_)) => self.out.added.insert(&self.path),
-            (Some(_), None) => self.out.removed.insert(&self.path),
-            _ => {}
-        }
-    }
-
-    /// Compares two maps by key. Returns false if they must be treated as a leaf.
-    fn objects(&mut self, old: Option<&Json>, new: Option<&Json>, shape: &Shape<'_>) -> bool {
-        if empty_object(old) && empty_object(new) {
-            return false;
-        }
-        let empty = BTreeMap::new();
-        let (a, b) =
-            (old.and_then(Json::as_obj).unwrap_or(&empty), new.and_then(Json::as_obj).unwrap_or(&empty));
-        let only_old = a.keys().filter(|name| !b.contains_key(*name));
-        for name in b.keys().chain(only_old) {
-            let (old, new) = (a.get(name), b.get(name));
-            if old == new {
-                continue;
-            }
-            self.path.push(PathElement::Field(name.clone()));
-            self.visit(old, new, &shape.member(name));
-            self.path.pop();
-        }
-        true
-    }
-
-    fn lists(&mut self, old: Option<&Json>, new: Option<&Json>, shape: &Shape<'_>) -> bool {
-        let rule = shape.list_rule();
-        if rule == ListRule::Atomic || empty_list(old) && empty_list(new) {
-            return false;
-        }
-        let group = |v: Option<&Json>| {
-            let mut out: BTreeMap<PathElement, Vec<Json>> = BTreeMap::new();
-            for item in v.and_then(Json::as_arr).into_iter().flatten() {
-                if let Some(pe) = item_key(item, &rule) {
-                    out.entry(pe).or_default().push(item.clone());
-                }
-            }
-            out
-        };
-        let (a, b) = (group(old), group(new));
-        let names: BTreeSet<&PathElement> = a.keys().chain(b.keys()).collect();
-        let none = Vec::new();
-        for pe in names {
-            let (l, r) = (a.get(pe).unwrap_or(&none), b.get(pe).unwrap_or(&none));
-            self.path.push(pe.clone());
-            match (l.len(), r.len()) {
-                (0 | 1, 0 | 1) => self.visit(l.first(), r.first(), &shape.item()),
-                (2.., 2..) => {
-                    if l != r {
-                        self.out.modified.insert(&self.path);
-                    }
-                }
-                (2.., _) => {
-                    if let Some(item) = r.first() {
-                        self.visit(None, Some(item), &shape.item());
-                    }
-                    self.out.removed.insert(&self.path);
-                }
-                (_, _) => {
-                    if let Some(item) = l.first() {
-                        self.visit(Some(item), None, &shape.item());
-                    }
-                    self.out.added.insert(&self.path);
-                }
-            }
-            self.path.pop();
-        }
-        true
-    }
+    Some(change)
 }
 
 /// Returns the path element that identifies a list item, if it has one.
-pub(super) fn item_key(item: &Json, rule: &ListRule<'_>) -> Option<PathElement> {
+pub(super) fn item_key(item: Node<'_>, rule: &ListRule<'_>) -> Option<PathElement> {
     match rule {
-        ListRule::Atomic => None,
-        ListRule::Set => match item {
-            Json::Obj(_) | Json::Null => None,
-            v => Some(PathElement::Value(Scalar(v.clone()))),
-        },
-        ListRule::Map(keys) => {
-            let Json::Obj(map) = item else { return None };
+        ListRule::Set if !item.is_object() && !item.is_null() => {
+            Some(PathElement::Value(Scalar(item.to_json())))
+        }
+        ListRule::Map(keys) if item.is_object() => {
             let mut named: Vec<(String, Scalar)> = Vec::new();
             for (key, default) in keys {
-                match map.get(*key).or(default.as_ref()) {
-                    Some(v) => named.push(((*key).to_owned(), Scalar(v.clone()))),
-                    None => continue,
-                }
-            }
-            if named.is_empty() {
-                return None;
+                let value = item.get(key).map(Node::to_json).or_else(|| default.clone());
+                named.extend(value.map(|value| ((*key).to_owned(), Scalar(value))));
             }
             named.sort();
-            Some(PathElement::Key(named))
+            (!named.is_empty()).then_some(PathElement::Key(named))
         }
+        _ => None,
     }
 }

@@ -5,6 +5,7 @@
 
 mod apply;
 mod compare;
+mod node;
 mod set;
 mod shape;
 mod typed;
@@ -12,12 +13,15 @@ mod validate;
 
 pub use apply::{Apply, Conflicts, apply};
 pub use compare::{Comparison, compare};
+pub use node::Node;
 pub use set::{PathElement, Scalar, Set};
 pub use shape::{ListRule, Shape};
 pub use validate::validate;
 
-use crate::json::Json;
-use std::borrow::Cow;
+use crate::json::{Json, parse_node};
+use crate::object::{Struct, Value};
+use crate::time::Time;
+use crate::view::{List, ManagedFieldsEntry, ObjectMeta, Source};
 use std::collections::BTreeMap;
 use std::mem::take;
 use std::sync::LazyLock;
@@ -40,8 +44,8 @@ pub struct ManagerId {
 pub struct VersionedSet {
     /// API version that the paths refer to.
     pub api_version: String,
-    /// Time of the last change in RFC 3339; empty if unknown.
-    pub time: String,
+    /// Time of the last change in whole seconds, if known.
+    pub time: Option<Time>,
     /// The owned paths.
     pub set: Set,
 }
@@ -56,8 +60,8 @@ pub struct Entry {
     pub id: ManagerId,
     /// API version that the paths refer to.
     pub api_version: String,
-    /// Time of the last change in RFC 3339; empty if unknown.
-    pub time: String,
+    /// Time of the last change in whole seconds, if known.
+    pub time: Option<Time>,
     /// The owned paths as `FieldsV1` JSON.
     pub fields_v1: Vec<u8>,
 }
@@ -83,54 +87,54 @@ static NEVER_TRACKED: LazyLock<Set> = LazyLock::new(|| {
 });
 
 /// Decodes `metadata.managedFields`, or returns `None` if an entry is invalid.
-pub fn decode(list: &[Json]) -> Option<Managers> {
+fn decode(list: List<'_, ManagedFieldsEntry<'_>>) -> Option<Managers> {
     let mut out = Managers::new();
-    for e in list {
-        let operation = e.str_at("operation");
-        if !["Apply", "Update"].contains(&operation) || e.str_at("fieldsType") != "FieldsV1" {
-            return None;
-        }
-        let api_version = e.str_at("apiVersion").to_owned();
-        if api_version.is_empty() {
+    for e in list.iter() {
+        let (operation, api_version) = (e.operation(), e.api_version().to_owned());
+        if !["Apply", "Update"].contains(&operation)
+            || e.fields_type() != "FieldsV1"
+            || api_version.is_empty()
+        {
             return None;
         }
         let id = ManagerId {
-            manager: e.str_at("manager").to_owned(),
+            manager: e.manager().to_owned(),
             operation: operation.to_owned(),
             api_version: if operation == "Apply" { String::new() } else { api_version.clone() },
-            subresource: e.str_at("subresource").to_owned(),
+            subresource: e.subresource().to_owned(),
         };
-        let set = match e.get("fieldsV1") {
-            None | Some(Json::Null) => Set::default(),
-            Some(f) => Set::from_json(f)?,
+        let set = match e.fields_v1() {
+            Source::Json(json) => Set::from_json(json)?,
+            Source::Value(Value::Raw(text)) if !text.is_empty() => Set::from_json(&parse_node(text).ok()?)?,
+            _ => Set::default(),
         };
-        out.insert(id, VersionedSet { api_version, time: e.str_at("time").to_owned(), set });
+        let time = e.time().map(|time| Time::from_unix(time.secs));
+        out.insert(id, VersionedSet { api_version, time, set });
     }
     Some(out)
 }
 
-/// Returns whether the client requests a reset by sending `[]` or `[{}]`.
-pub fn is_reset(list: &Json) -> bool {
+/// Returns whether the client requests a reset by sending `[{}]` or, in a custom resource, `[]`.
+fn is_reset(list: Source<'_>) -> bool {
     match list {
-        Json::Arr(l) if l.is_empty() => true,
-        Json::Arr(l) if l.len() == 1 => match &l[0] {
-            Json::Obj(m) => m.values().all(|v| match v {
-                Json::Str(s) => s.is_empty(),
-                v => v.is_null(),
-            }),
+        Source::Json(Json::Arr(entries)) => match &entries[..] {
+            [] => true,
+            [Json::Obj(entry)] => entry.values().all(|v| v.is_null() || v.as_str() == Some("")),
             _ => false,
         },
+        Source::Value(Value::List(entries)) => {
+            matches!(&entries[..], [Value::Struct(entry)] if entry.iter().all(|(f, v)| v.is_zero(&f.kind)))
+        }
         _ => false,
     }
 }
 
-/// A request that updates an object.
-#[derive(Clone, Copy)]
-pub struct Update<'a> {
+/// A request that updates an object, which is a [`Json`] or a [`Struct`].
+pub struct Update<'a, T = Json> {
     /// The live object; on create, an empty object of the kind.
-    pub live: &'a Json,
+    pub live: &'a T,
     /// The object in the request.
-    pub new: &'a Json,
+    pub new: &'a T,
     /// Shape of the kind.
     pub shape: &'a Shape<'a>,
     /// Version of the request.
@@ -139,46 +143,48 @@ pub struct Update<'a> {
     pub subresource: &'a str,
     /// Name of the manager.
     pub manager: &'a str,
-    /// The current time in RFC 3339.
-    pub now: &'a str,
+    /// The current time in whole seconds; `None` leaves the entry without one.
+    pub now: Option<Time>,
     /// Paths that the strategy resets, which this request therefore cannot own.
     pub reset_fields: &'a Set,
 }
 
+/// An in-memory form of an object whose fields can be tracked.
+pub trait Tracked {
+    /// Returns the whole object and its metadata.
+    fn parts(&self) -> (Node<'_>, ObjectMeta<'_>);
+}
+
+impl Tracked for Json {
+    fn parts(&self) -> (Node<'_>, ObjectMeta<'_>) {
+        (self.into(), self.metadata())
+    }
+}
+
+impl Tracked for Struct {
+    fn parts(&self) -> (Node<'_>, ObjectMeta<'_>) {
+        (self.into(), self.metadata())
+    }
+}
+
 /// Returns the managedFields after a create or update, or `None` if the object is not tracked.
-pub fn update(update: &Update<'_>) -> Option<Vec<Entry>> {
-    let [live_list, new_list] =
-        [update.live, update.new].map(|o| o.at("metadata.managedFields").unwrap_or(&Json::Null));
-    let decoded = |list: &Json| list.as_arr().and_then(|l| decode(l));
-    let managers = if update.subresource.is_empty() && is_reset(new_list) {
+pub fn update<T: Tracked>(update: &Update<'_, T>) -> Option<Vec<Entry>> {
+    let (live, new) = (update.live.parts().1, update.new.parts().1);
+    let managers = if update.subresource.is_empty() && is_reset(new.managed_fields().source()) {
         Managers::new()
     } else {
-        let own = if update.subresource.is_empty() { decoded(new_list) } else { None };
-        own.filter(|m| !m.is_empty()).or_else(|| decoded(live_list)).unwrap_or_default()
+        let own = if update.subresource.is_empty() { decode(new.managed_fields()) } else { None };
+        own.filter(|m| !m.is_empty()).or_else(|| decode(live.managed_fields())).unwrap_or_default()
     };
-    let creating = update.live.str_at("metadata.uid").is_empty();
+    let creating = live.uid().is_empty();
     if managers.is_empty() && !creating {
         return None;
     }
-    let managers = apply_update(
-        managers,
-        &without_managed_fields(update.live),
-        &without_managed_fields(update.new),
-        update,
-    );
-    Some(encode(cap_update_managers(managers)))
+    Some(encode(cap_update_managers(apply_update(managers, update))))
 }
 
-fn without_managed_fields(o: &Json) -> Cow<'_, Json> {
-    let mut o = Cow::Borrowed(o);
-    if o.at("metadata.managedFields").is_some() {
-        o.to_mut().remove_at("metadata.managedFields");
-    }
-    o
-}
-
-fn apply_update(mut managers: Managers, live: &Json, new: &Json, u: &Update<'_>) -> Managers {
-    let diff = compare(live, new, u.shape).without(u.reset_fields);
+fn apply_update<T: Tracked>(mut managers: Managers, u: &Update<'_, T>) -> Managers {
+    let diff = compare(u.live.parts().0, u.new.parts().0, u.shape).without(u.reset_fields);
     let changed = diff.modified.union(diff.added);
     for owned in managers.values_mut() {
         owned.set = take(&mut owned.set).difference(&changed).difference(&diff.removed);
@@ -194,18 +200,17 @@ fn apply_update(mut managers: Managers, live: &Json, new: &Json, u: &Update<'_>)
         };
         let own = managers.remove(&id).map(|o| o.set).unwrap_or_default();
         let set = set.union(own);
-        managers
-            .insert(id, VersionedSet { api_version: u.api_version.to_owned(), time: u.now.to_owned(), set });
+        managers.insert(id, VersionedSet { api_version: u.api_version.to_owned(), time: u.now, set });
     }
     managers
 }
 
 /// Merges the oldest Update entries beyond the limit into one `ancient-changes` entry per version.
 fn cap_update_managers(mut managers: Managers) -> Managers {
-    let mut updaters: Vec<(String, ManagerId)> = managers
+    let mut updaters: Vec<(Option<Time>, ManagerId)> = managers
         .iter()
         .filter(|(id, _)| id.operation == "Update")
-        .map(|(id, o)| (o.time.clone(), id.clone()))
+        .map(|(id, o)| (o.time, id.clone()))
         .collect();
     if updaters.len() <= MAX_UPDATE_MANAGERS {
         return managers;
@@ -248,18 +253,10 @@ fn encode(managers: Managers) -> Vec<Entry> {
         .into_iter()
         .map(|(id, o)| Entry { id, api_version: o.api_version, time: o.time, fields_v1: o.set.to_text() })
         .collect();
-    out.sort_by(|a, b| {
-        let key = |e: &Entry| {
-            (
-                e.id.operation.clone(),
-                e.time.clone(),
-                e.id.manager.clone(),
-                e.api_version.clone(),
-                e.id.subresource.clone(),
-            )
-        };
-        key(a).cmp(&key(b))
-    });
+    fn key(e: &Entry) -> (&str, Option<Time>, &str, &str, &str) {
+        (&e.id.operation, e.time, &e.id.manager, &e.api_version, &e.id.subresource)
+    }
+    out.sort_by(|a, b| key(a).cmp(&key(b)));
     out
 }
 

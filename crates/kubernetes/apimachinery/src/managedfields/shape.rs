@@ -1,5 +1,6 @@
 //! The merge topology of a value (atomic, struct, map or list), from a built-in or custom resource schema.
 
+use super::set::PathElement;
 use crate::json::Json;
 use crate::schema::{Field, Kind, Type, schema};
 
@@ -81,6 +82,12 @@ impl<'a> Shape<'a> {
             }
             _ => Shape::Deduced,
         }
+    }
+
+    /// Returns the path element of the member `name`, which for a built-in field needs no copy of the name.
+    pub(super) fn element(&self, name: &str) -> PathElement {
+        let field = if let Shape::Struct(ty) = self { ty.field(name) } else { None };
+        field.map_or_else(|| PathElement::field(name), |field| PathElement::Field(field.name.into()))
     }
 
     /// Returns whether `name` is a declared field rather than a map key.

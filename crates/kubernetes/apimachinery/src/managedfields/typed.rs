@@ -17,7 +17,7 @@ fn collect(v: &Json, shape: &Shape<'_>, path: &mut Vec<PathElement>, set: &mut S
     match v {
         Json::Obj(map) if !shape.atomic_object() => {
             for (name, child) in map {
-                path.push(PathElement::Field(name.clone()));
+                path.push(PathElement::field(name));
                 collect(child, &shape.member(name), path, set);
                 let empty = child.is_null() || child.as_obj().is_some_and(Map::is_empty);
                 if empty || !shape.declares(name) {
@@ -29,11 +29,11 @@ fn collect(v: &Json, shape: &Shape<'_>, path: &mut Vec<PathElement>, set: &mut S
         Json::Arr(items) if shape.list_rule() != ListRule::Atomic => {
             let rule = shape.list_rule();
             let mut seen: BTreeMap<PathElement, u32> = BTreeMap::new();
-            for pe in items.iter().filter_map(|i| item_key(i, &rule)) {
+            for pe in items.iter().filter_map(|i| item_key(i.into(), &rule)) {
                 *seen.entry(pe).or_default() += 1;
             }
             for item in items {
-                let Some(pe) = item_key(item, &rule) else { continue };
+                let Some(pe) = item_key(item.into(), &rule) else { continue };
                 let unique = seen.get(&pe) == Some(&1);
                 path.push(pe);
                 if unique {
@@ -79,7 +79,7 @@ pub fn merge(old: Option<&Json>, new: Option<&Json>, shape: &Shape<'_>) -> Optio
 fn merge_items(old: &[Json], new: &[Json], shape: &Shape<'_>) -> Vec<Json> {
     let (rule, item) = (shape.list_rule(), shape.item());
     let named = |l: &[Json]| -> Vec<(PathElement, Json)> {
-        l.iter().filter_map(|i| Some((item_key(i, &rule)?, i.clone()))).collect()
+        l.iter().filter_map(|i| Some((item_key(i.into(), &rule)?, i.clone()))).collect()
     };
     let (old, new) = (named(old), named(new));
     // Duplicate keys map to `None`.
@@ -152,19 +152,19 @@ pub fn without(v: &Json, set: &Set, shape: &Shape<'_>) -> Option<Json> {
         Json::Obj(map) if !shape.atomic_object() => {
             let mut out = Map::new();
             for (name, child) in map {
-                let pe = PathElement::Field(name.clone());
+                let pe = PathElement::field(name);
                 if !set.has(&pe) {
                     out.insert(name.clone(), remove_within(child, &pe, &shape.member(name)));
                 }
             }
-            let touched = map.keys().any(|n| set.below(&PathElement::Field(n.clone())).is_some());
+            let touched = map.keys().any(|n| set.below(&PathElement::field(n)).is_some());
             (!out.is_empty() || touched).then_some(Json::Obj(out))
         }
         Json::Arr(items) if shape.list_rule() != ListRule::Atomic => {
             let rule = shape.list_rule();
             let (mut out, mut touched) = (Vec::new(), false);
             for item in items {
-                match item_key(item, &rule) {
+                match item_key(item.into(), &rule) {
                     Some(pe) if set.has(&pe) => {}
                     Some(pe) => {
                         touched |= set.below(&pe).is_some();

@@ -117,7 +117,7 @@ fn members<'a>(v: &Json, value_schema: impl Fn(&str) -> Option<ValueSchema<'a>>)
     };
     let mut errors = Errors::new();
     for (name, child) in map {
-        let pe = PathElement::Field(name.clone());
+        let pe = PathElement::field(name);
         match value_schema(name) {
             Some(p) => errors.extend(prefixed(&pe, check(child, &p))),
             None => {
@@ -139,7 +139,7 @@ fn items(v: &Json, rule: &ListRule<'_>, value_schema: &ValueSchema<'_>) -> Error
     let mut errors = Errors::new();
     let mut seen = BTreeSet::new();
     for (i, item) in list.iter().enumerate() {
-        let pe = match (rule, item_key(item, rule)) {
+        let pe = match (rule, item_key(item.into(), rule)) {
             (ListRule::Atomic, _) => PathElement::Index(i as i64),
             (_, Some(pe)) => {
                 if !seen.insert(pe.clone()) {

@@ -99,6 +99,26 @@ impl Struct {
         let t = self.ty();
         self.fields().iter().map(move |(id, v)| (t.field_by_id(*id), v))
     }
+    /// Iterates over all fields of `ty` in JSON order, with their values in `object`.
+    pub(crate) fn all_fields<'a>(
+        ty: &'static Type,
+        object: Option<&'a Struct>,
+    ) -> impl Iterator<Item = (&'static Field, Option<&'a Value>)> {
+        let mut rest = object.map_or(&[][..], Struct::fields);
+        ty.fields.iter().map(move |field| match rest {
+            [(id, value), tail @ ..] if *id == field.id => {
+                rest = tail;
+                (field, Some(value))
+            }
+            _ => (field, None),
+        })
+    }
+    /// Returns whether both have the same entries. Unlike `==`, this tells nil from empty, and `1k` from `1000`.
+    pub(crate) fn is_identical(&self, other: &Struct) -> bool {
+        let (a, b) = (self.fields(), other.fields());
+        std::ptr::eq(a, b)
+            || a.len() == b.len() && a.iter().zip(b).all(|(a, b)| a.0 == b.0 && a.1.is_identical(&b.1))
+    }
     /// Iterates mutably over the set fields in JSON order.
     pub fn iter_mut(&mut self) -> impl Iterator<Item = (&'static Field, &mut Value)> {
         let t = self.ty();
@@ -263,6 +283,21 @@ impl Value {
             Value::List(l) => l.is_empty(),
             Value::Map(m) => m.is_empty(),
             v => v.is_zero_scalar(kind),
+        }
+    }
+
+    /// See [`Struct::is_identical`].
+    pub(crate) fn is_identical(&self, other: &Value) -> bool {
+        match (self, other) {
+            (Value::Struct(a), Value::Struct(b)) => a.is_identical(b),
+            (Value::List(a), Value::List(b)) => {
+                a.len() == b.len() && a.iter().zip(b).all(|(a, b)| a.is_identical(b))
+            }
+            (Value::Map(a), Value::Map(b)) => {
+                a.len() == b.len() && a.iter().zip(b).all(|(a, b)| a.0 == b.0 && a.1.is_identical(b.1))
+            }
+            (Value::Quantity(a), Value::Quantity(b)) => a.as_str() == b.as_str(),
+            (a, b) => std::mem::discriminant(a) == std::mem::discriminant(b) && a == b,
         }
     }
 

@@ -5,8 +5,10 @@ use crate::request::WriteOptions;
 use apimachinery::catalog::Gvk;
 use apimachinery::errors::{ApiError, StatusCause, StatusDetails};
 use apimachinery::json::Json;
-use apimachinery::managedfields::{self, Entry, Set, Shape, Update};
+use apimachinery::managedfields::{self, Entry, Set, Shape, Tracked, Update};
 use apimachinery::object::{Struct, Value};
+use apimachinery::time::Time;
+use apimachinery::view::ManagedFieldsEntry;
 use storage::conversion::{self, ConversionError};
 use storage::{Env, Object};
 
@@ -24,30 +26,28 @@ impl<'a> FieldManager<'a> {
 
     /// Records `manager` as the owner of the fields that differ from `old`, which is `None` for a create.
     pub fn update(&self, old: Option<&Object>, new: &mut Object, manager: &str) {
-        let FieldManager { api_version, subresource, .. } = *self;
-        let typed = new.typed().map(|s| self.in_request_version(s)).transpose();
-        // If a conversion fails, so does that of the response, which reports it.
-        let (Ok(typed), Ok(live)) = (typed, old.map(|old| self.json(old)).transpose()) else { return };
-        let live = match (live, &typed) {
-            (Some(live), _) => live,
-            (None, Some(s)) => apimachinery::codec::json::encode(&Struct::new(s.type_id())),
-            (None, None) => Json::obj(),
+        let entries = match &*new {
+            Object::Typed(wanted) => {
+                let live = old.and_then(Object::typed).map(|live| self.in_request_version(live)).transpose();
+                // If a conversion fails, so does that of the response, which reports it.
+                let (Ok(live), Ok(wanted)) = (live, self.in_request_version(wanted)) else { return };
+                let live = live.unwrap_or_else(|| Struct::new(wanted.type_id()));
+                self.entries(&live, &wanted, &self.shape(Some(&wanted)), manager)
+            }
+            Object::Custom(wanted) => {
+                let empty = Json::obj();
+                let live = if let Some(Object::Custom(live)) = old { live } else { &empty };
+                self.entries(live, wanted, &self.shape(None), manager)
+            }
         };
-        let wanted = typed.as_ref().map_or_else(|| new.to_json(), apimachinery::codec::json::encode);
-        let entries = managedfields::update(&Update {
-            live: &live,
-            new: &wanted,
-            shape: &self.shape(typed.as_ref()),
-            api_version,
-            subresource,
-            manager,
-            now: &self.now(),
-            reset_fields: &self.reset(),
-        });
-        match entries {
-            Some(list) => store_entries(new, &list),
-            None => new.remove_at("metadata.managedFields"),
-        }
+        store_entries(new, &entries);
+    }
+
+    fn entries<T: Tracked>(&self, live: &T, new: &T, shape: &Shape<'_>, manager: &str) -> Vec<Entry> {
+        let FieldManager { api_version, subresource, .. } = *self;
+        let (now, reset_fields) = (self.now(), &self.reset());
+        let update = Update { live, new, shape, api_version, subresource, manager, now, reset_fields };
+        managedfields::update(&update).unwrap_or_default()
     }
 
     /// Merges `manifest` into `old`. Returns the object in the request's version, and the entries for
@@ -84,7 +84,7 @@ impl<'a> FieldManager<'a> {
                 api_version: self.api_version,
                 subresource: self.subresource,
                 manager: &options.field_manager,
-                now: &self.now(),
+                now: self.now(),
                 reset_fields: &self.reset(),
             },
             force: options.force,
@@ -139,24 +139,21 @@ impl<'a> FieldManager<'a> {
     }
 
     /// Returns the timestamp for a new entry. Entries of `/scale` have none.
-    fn now(&self) -> String {
-        match self.subresource {
-            "scale" => String::new(),
-            _ => apimachinery::time::Time::from_unix(self.registry.env.unix_seconds()).to_rfc3339(),
-        }
+    fn now(&self) -> Option<Time> {
+        (self.subresource != "scale").then(|| Time::from_unix(self.registry.env.unix_seconds()))
     }
 }
 
 /// Sets the managedFields of an object that is returned but never stored.
 pub fn track_unstored(env: &Env, s: &mut Struct, manager: &str, api_version: &str) {
     let entries = managedfields::update(&Update {
-        live: &apimachinery::codec::json::encode(&Struct::new(s.type_id())),
-        new: &apimachinery::codec::json::encode(s),
+        live: &Struct::new(s.type_id()),
+        new: s,
         shape: &Shape::Struct(s.ty()),
         api_version,
         subresource: "",
         manager,
-        now: &apimachinery::time::Time::from_unix(env.unix_seconds()).to_rfc3339(),
+        now: Some(Time::from_unix(env.unix_seconds())),
         reset_fields: &Set::default(),
     });
     let mut obj = Object::Typed(s.clone());
@@ -175,18 +172,18 @@ pub fn store_entries(obj: &mut Object, list: &[Entry]) {
         Object::Typed(s) => {
             let entries: Vec<Struct> = list
                 .iter()
-                .filter_map(|e| {
-                    let mut m = Struct::named("meta/v1.ManagedFieldsEntry")?;
+                .map(|e| {
+                    let mut m = Struct::new(ManagedFieldsEntry::TYPE);
                     m.set("manager", e.id.manager.as_str());
                     m.set("operation", e.id.operation.as_str());
                     m.set("apiVersion", e.api_version.as_str());
-                    if !e.time.is_empty() {
-                        m.set("time", e.time.as_str());
+                    if let Some(time) = e.time {
+                        m.set("time", time);
                     }
                     m.set("fieldsType", "FieldsV1");
                     m.set("fieldsV1", Value::Raw(e.fields_v1.clone()));
                     m.set("subresource", e.id.subresource.as_str());
-                    Some(m)
+                    m
                 })
                 .collect();
             s.set_at("metadata.managedFields", entries);
@@ -202,7 +199,7 @@ pub fn store_entries(obj: &mut Object, list: &[Entry]) {
                 text("manager", &e.id.manager);
                 text("operation", &e.id.operation);
                 text("apiVersion", &e.api_version);
-                text("time", &e.time);
+                text("time", &e.time.map(|time| time.to_rfc3339()).unwrap_or_default());
                 text("fieldsType", "FieldsV1");
                 text("subresource", &e.id.subresource);
                 m.set_at("fieldsV1", Json::parse(&e.fields_v1).unwrap_or_default());

@@ -153,7 +153,7 @@ impl Apply<'_> {
 
 /// Returns the managers that own the last-applied annotation through `operation`.
 fn owners(object: &Json, operation: &str) -> Vec<String> {
-    let path = ["metadata", "annotations", LAST_APPLIED].map(|n| PathElement::Field(n.to_owned()));
+    let path = ["metadata", "annotations", LAST_APPLIED].map(PathElement::field);
     let mut wanted = Set::default();
     wanted.insert(&path);
     let mut names: Vec<String> = object
