@@ -5,6 +5,7 @@ use crate::executor::TaskId;
 use core::future::Future;
 use core::pin::Pin;
 use core::task::{Context, Poll};
+use futures::FutureExt;
 use futures::channel::oneshot;
 use std::rc::Rc;
 
@@ -55,12 +56,8 @@ impl Process {
     /// Spawns a task. Dropping the returned [`Task`] detaches it.
     pub fn spawn<T: 'static>(&self, future: impl Future<Output = T> + 'static) -> Task<T> {
         let (tx, rx) = oneshot::channel();
-        let id = self.sim.spawn_in(
-            self.id,
-            Box::pin(async move {
-                let _ = tx.send(future.await); // the task may be detached
-            }),
-        );
+        // An async block would hold the future twice. The result is dropped if the task is detached.
+        let id = self.sim.spawn_in(self.id, Box::pin(future.map(|value| drop(tx.send(value)))));
         Task { sim: self.sim.clone(), id, rx }
     }
 

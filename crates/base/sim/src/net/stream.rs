@@ -258,13 +258,12 @@ impl Net {
 
     /// Sends a frame (or, with `None`, the end of the stream) from `side`.
     fn transmit(&self, id: u64, side: usize, frame: Option<Frame>) {
-        let names = {
+        let (cut, latency) = {
             let net = self.0.0.net.borrow();
             let Some(c) = net.streams.conns.get(&id) else { return };
-            (c.ends[side].process.name().to_owned(), c.ends[1 - side].process.name().to_owned())
+            let (from, to) = (c.ends[side].process.name(), c.ends[1 - side].process.name());
+            (self.link(from, to).cut, self.latency(from, to))
         };
-        let cut = self.link(&names.0, &names.1).cut;
-        let latency = self.latency(&names.0, &names.1);
         let at = {
             let mut net = self.0.0.net.borrow_mut();
             let Some(c) = net.streams.conns.get_mut(&id) else { return };

@@ -80,7 +80,8 @@ impl Frame {
     pub fn encode(&self) -> Bytes {
         match self {
             Frame::Headers { stream, headers, end_stream } => {
-                let mut block = BytesMut::new();
+                let mut block =
+                    BytesMut::with_capacity(headers.iter().map(|(n, v)| n.len() + v.len() + 3).sum());
                 for (name, value) in headers {
                     block.put_u8(0);
                     put_string(&mut block, name);

@@ -111,7 +111,7 @@ impl Request {
 
     /// Encodes the request. Adds `Content-Length` if there is a body or the method expects one.
     pub fn encode(&self) -> Bytes {
-        let mut out = BytesMut::new();
+        let mut out = BytesMut::with_capacity(USUAL_HEAD_BYTES + self.body.len());
         put(&mut out, &[&self.method, " ", &self.target, " ", self.version.name(), "\r\n"]);
         put_headers(&mut out, &self.headers, self.version);
         let expects_body = matches!(self.method.as_str(), "POST" | "PUT" | "PATCH");
@@ -164,7 +164,7 @@ impl Response {
 
     /// Encodes the response. Adds `Content-Length` unless the status forbids a body.
     pub fn encode(&self) -> Bytes {
-        let mut out = BytesMut::new();
+        let mut out = BytesMut::with_capacity(USUAL_HEAD_BYTES + self.body.len());
         let length = !forbids_body(self.status) && self.header("content-length").is_none();
         // Go's server writes the date last in HTTP/2, and before the length in HTTP/1.1.
         let date = self.headers.last().filter(|h| h.0 == "Date" && length && self.version != Version::Http1);
@@ -213,6 +213,9 @@ pub fn chunk(part: &[u8]) -> Bytes {
 
 /// The end of a streamed body.
 pub const LAST_CHUNK: &[u8] = b"0\r\n\r\n";
+
+/// The space reserved for the start line and header fields of a message.
+const USUAL_HEAD_BYTES: usize = 384;
 
 /// Returns the reason phrase used by Go's `net/http`, or an empty string for an unknown status.
 pub fn reason(status: u16) -> &'static str {
@@ -271,7 +274,7 @@ fn put_length(out: &mut BytesMut, length: usize, version: Version) {
 fn put_headers(out: &mut BytesMut, headers: &[(String, String)], version: Version) {
     for (n, v) in headers {
         put(out, &[&version.field(n), ": "]);
-        if v.contains(['\r', '\n']) {
+        if v.bytes().any(|b| matches!(b, b'\r' | b'\n')) {
             put(out, &[v.replace(['\r', '\n'], " ").trim()]);
         } else {
             put(out, &[v]);

@@ -309,7 +309,8 @@ impl Parser {
         }
         let head = &self.buf[..(self.buf.len() as u64).min(self.limits.head) as usize];
         let line_len = head.iter().position(|b| *b == b'\n').map_or(head.len(), |i| i + 1);
-        let mut slots = vec![httparse::EMPTY_HEADER; self.limits.fields as usize];
+        let lines = head.split(|b| *b == b'\n').take_while(|line| !matches!(line, [] | [b'\r'])).count();
+        let mut slots = vec![httparse::EMPTY_HEADER; lines.min(self.limits.fields as usize)];
         let (fields_len, fields) = match httparse::parse_headers(&head[line_len..], &mut slots) {
             Ok(Status::Complete(parsed)) => parsed,
             Ok(Status::Partial) if head.len() == self.buf.len() => return Ok(None),
