@@ -141,7 +141,7 @@ struct ActiveCall {
 
 async fn connection(m: Rc<Member>, conn: Conn) {
     let mut calls: BTreeMap<u32, ActiveCall> = BTreeMap::new();
-    let mut first = true;
+    let (mut first, mut open_calls) = (true, 0);
     while let Some(frame) = conn.recv().await {
         if core::mem::take(&mut first) && http::looks_like_http(&frame.body) {
             return http::serve(m, conn, frame.body, Port::Client).await;
@@ -168,7 +168,11 @@ async fn connection(m: Rc<Member>, conn: Conn) {
                 }
             }
         }
-        calls.retain(|_, c| !c.tx.is_closed());
+        // Forgetting finished calls only once their number may have doubled keeps the cost per frame constant.
+        if calls.len() > 2 * open_calls {
+            calls.retain(|_, c| !c.tx.is_closed());
+            open_calls = calls.len();
+        }
     }
     conn.close();
     for call in calls.into_values() {
