@@ -9,7 +9,7 @@ mod text;
 
 pub use read::{Buckets, quantile};
 
-use std::cell::{RefCell, RefMut};
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::time::Duration;
@@ -56,11 +56,15 @@ impl Registry {
         Registry(Rc::new(RefCell::new(Inner { families, series: BTreeMap::new(), changes: 0 })))
     }
 
-    fn series(&self, name: &'static str, labels: Labels) -> RefMut<'_, Series> {
-        RefMut::map(self.0.borrow_mut(), |inner| {
-            inner.changes += 1;
-            inner.series.entry(name).or_default().entry(labels).or_default()
-        })
+    /// Changes a series. The labels are copied only if it is new.
+    fn update(&self, name: &'static str, labels: &Labels, change: impl FnOnce(&mut Series)) {
+        let mut inner = self.0.borrow_mut();
+        inner.changes += 1;
+        let family = inner.series.entry(name).or_default();
+        change(match family.get_mut(labels) {
+            Some(series) => series,
+            None => family.entry(labels.clone()).or_default(),
+        });
     }
 
     /// Returns the number of updates so far, for invalidating cached totals.
@@ -70,22 +74,22 @@ impl Registry {
 
     /// Creates an unlabelled series, so that it is rendered as zero before its first update.
     pub fn init(&self, name: &'static str) {
-        self.series(name, Labels::new());
+        self.update(name, &Labels::new(), |_| ());
     }
 
     /// Adds `delta` to a counter or gauge.
-    pub fn add(&self, name: &'static str, labels: Labels, delta: f64) {
-        self.series(name, labels).value += delta;
+    pub fn add(&self, name: &'static str, labels: impl std::borrow::Borrow<Labels>, delta: f64) {
+        self.update(name, labels.borrow(), |series| series.value += delta);
     }
 
     /// Increments a counter.
-    pub fn inc(&self, name: &'static str, labels: Labels) {
+    pub fn inc(&self, name: &'static str, labels: impl std::borrow::Borrow<Labels>) {
         self.add(name, labels, 1.0);
     }
 
     /// Sets a gauge, or a counter that is maintained elsewhere.
-    pub fn set(&self, name: &'static str, labels: Labels, value: f64) {
-        self.series(name, labels).value = value;
+    pub fn set(&self, name: &'static str, labels: impl std::borrow::Borrow<Labels>, value: f64) {
+        self.update(name, labels.borrow(), |series| series.value = value);
     }
 
     /// Removes one series.
@@ -105,20 +109,26 @@ impl Registry {
     }
 
     /// Records `value` in a histogram. Does nothing if `name` is not declared as one.
-    pub fn observe(&self, name: &'static str, labels: Labels, value: f64) {
+    pub fn observe(&self, name: &'static str, labels: impl std::borrow::Borrow<Labels>, value: f64) {
         let families = self.0.borrow().families;
         let Some((Kind::Histogram(bounds), ..)) = families.iter().find(|f| f.1 == name) else { return };
-        let mut series = self.series(name, labels);
-        series.buckets.resize(bounds.len(), 0);
-        if let Some(bucket) = bounds.iter().position(|bound| value <= *bound) {
-            series.buckets[bucket] += 1;
-        }
-        series.value += value;
-        series.count += 1;
+        self.update(name, labels.borrow(), |series| {
+            series.buckets.resize(bounds.len(), 0);
+            if let Some(bucket) = bounds.iter().position(|bound| value <= *bound) {
+                series.buckets[bucket] += 1;
+            }
+            series.value += value;
+            series.count += 1;
+        });
     }
 
     /// Records a duration in a histogram, in seconds.
-    pub fn observe_duration(&self, name: &'static str, labels: Labels, duration: Duration) {
+    pub fn observe_duration(
+        &self,
+        name: &'static str,
+        labels: impl std::borrow::Borrow<Labels>,
+        duration: Duration,
+    ) {
         self.observe(name, labels, duration.as_nanos() as f64 / 1e9);
     }
 
