@@ -16,7 +16,7 @@ impl Path {
     }
     /// Appends `.name`.
     pub fn child(&self, name: &str) -> Path {
-        if self.0.is_empty() { Path::new(name) } else { Path(format!("{}.{name}", self.0)) }
+        if self.0.is_empty() { Path::new(name) } else { Path([&self.0, ".", name].concat()) }
     }
     /// Appends a list index, `[3]`.
     pub fn index(&self, i: usize) -> Path {

@@ -23,6 +23,7 @@ pub mod managedfields;
 pub mod meta;
 pub mod object;
 pub mod patch;
+pub mod path_check;
 pub mod quantity;
 pub mod schema;
 pub mod selector;

@@ -175,13 +175,23 @@ pub(crate) fn elem_of_go_type(t: &'static str) -> &'static str {
 /// One field of a protobuf message. Steps are encoded in ascending field number.
 #[derive(Debug)]
 pub(crate) enum ProtoStep {
-    Field(FieldId),
+    Field {
+        number: u32,
+        id: FieldId,
+    },
     /// An inlined struct: a message holding some of the parent's fields.
     Wrapper {
         number: u32,
         go_name: &'static str,
         steps: Vec<ProtoStep>,
     },
+}
+
+impl ProtoStep {
+    pub(crate) fn number(&self) -> u32 {
+        let (ProtoStep::Field { number, .. } | ProtoStep::Wrapper { number, .. }) = self;
+        *number
+    }
 }
 
 /// A Go struct of the API.
@@ -208,7 +218,15 @@ pub struct Type {
 impl Type {
     /// Looks up a field by its case-sensitive JSON name.
     pub fn field(&self, name: &str) -> Option<&Field> {
-        self.names.candidates(name).map(|i| &self.fields[i]).find(|f| f.name == name)
+        let mut slot = FieldIndex::hash(name);
+        loop {
+            // A free slot is beyond the last field.
+            let field = self.fields.get(usize::from(self.names.0[slot & (self.names.0.len() - 1)]))?;
+            if field.name == name {
+                return Some(field);
+            }
+            slot += 1;
+        }
     }
     /// Returns the field of that id.
     pub fn field_by_id(&self, id: FieldId) -> &Field {
@@ -244,15 +262,6 @@ impl FieldIndex {
         let b = name.as_bytes();
         let at = |i: usize| usize::from(b.get(i).copied().unwrap_or(0));
         b.len() + 5 * at(0) + 7 * at(b.len() / 2) + 3 * at(b.len().saturating_sub(1))
-    }
-
-    /// Returns the probe sequence for `name`.
-    fn candidates(&self, name: &str) -> impl Iterator<Item = usize> {
-        let at = FieldIndex::hash(name);
-        (at..)
-            .map(|at| self.0[at & (self.0.len() - 1)])
-            .take_while(|i| *i != FieldIndex::FREE)
-            .map(usize::from)
     }
 }
 
@@ -398,27 +407,27 @@ fn parse_field(id: FieldId, line: &'static str, names: &BTreeMap<&'static str, T
 
 /// Computes the encoding order of fields that share their first `depth` wrappers.
 fn steps(fields: &[&Field], depth: usize) -> Vec<ProtoStep> {
-    let mut out: Vec<(u32, ProtoStep)> = Vec::new();
+    let mut out: Vec<ProtoStep> = Vec::new();
     let mut i = 0;
     while i < fields.len() {
         let f = fields[i];
         match f.wrappers.get(depth) {
             None => {
-                out.push((f.number, ProtoStep::Field(f.id)));
+                out.push(ProtoStep::Field { number: f.number, id: f.id });
                 i += 1;
             }
             Some(w) => {
                 let n = fields[i..].iter().take_while(|g| g.wrappers.get(depth) == Some(w)).count();
                 let inner = steps(&fields[i..i + n], depth + 1);
                 if w.0 != 0 {
-                    out.push((w.0, ProtoStep::Wrapper { number: w.0, go_name: w.1, steps: inner }));
+                    out.push(ProtoStep::Wrapper { number: w.0, go_name: w.1, steps: inner });
                 }
                 i += n;
             }
         }
     }
-    out.sort_by_key(|(n, _)| *n);
-    out.into_iter().map(|(_, s)| s).collect()
+    out.sort_by_key(ProtoStep::number);
+    out
 }
 
 fn list(s: &'static str) -> Vec<&'static str> {

@@ -266,10 +266,10 @@ impl<'s> Decoder<'s> {
         match kind {
             Kind::Struct(ty) => {
                 let into = match old {
-                    Some(Value::Struct(s)) => *s,
+                    Some(Value::Struct(s)) => s,
                     _ => Struct::new(*ty),
                 };
-                return Ok(Some(Value::Struct(Box::new(self.struct_into(*ty, v, into, go_type)?))));
+                return Ok(Some(Value::Struct(self.struct_into(*ty, v, into, go_type)?)));
             }
             Kind::List(e) | Kind::WrappedList(e) => return self.list(e, v, go_type, elem_go),
             Kind::Map(e) => return self.map(e, v, old, go_type, elem_go),
@@ -470,7 +470,7 @@ impl<'s> Decoder<'s> {
             let mut inner = fresh_decoder(d);
             let s = inner.struct_into(ty, v, Struct::new(ty), go);
             match inner.finish(s) {
-                Ok(s) => Ok(Value::Struct(Box::new(s))),
+                Ok(s) => Ok(Value::Struct(s)),
                 Err(e) => Err(Abort(e.to_string())),
             }
         };

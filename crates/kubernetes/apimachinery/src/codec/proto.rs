@@ -16,7 +16,6 @@ use crate::object::{Struct, Value};
 use crate::quantity::Quantity;
 use crate::schema::{Field, Kind, ProtoStep, TypeId, schema};
 use crate::time::Time;
-use std::collections::BTreeMap;
 
 /// `k8s\0`: the first bytes of every value that Kubernetes stores as protobuf.
 pub const MAGIC: [u8; 4] = [0x6b, 0x38, 0x73, 0x00];
@@ -214,7 +213,8 @@ pub fn decode_message(ty: TypeId, b: &[u8]) -> Result<Struct, ProtoError> {
 pub(super) const MAX_DEPTH: u32 = 500;
 
 fn text(b: &[u8]) -> String {
-    String::from_utf8_lossy(b).into_owned()
+    // The strict check is several times faster than the lossy conversion.
+    str::from_utf8(b).map_or_else(|_| String::from_utf8_lossy(b).into_owned(), str::to_owned)
 }
 
 fn merge(s: &mut Struct, list: &'static [ProtoStep], b: &[u8], depth: u32) -> Result<(), ProtoError> {
@@ -226,11 +226,7 @@ fn merge(s: &mut Struct, list: &'static [ProtoStep], b: &[u8], depth: u32) -> Re
     // Fields normally arrive in ascending order, so resume the search at the previous match.
     let mut at = 0;
     while let Some((n, wire)) = r.tag(t.go_name())? {
-        let number = |i: usize| match &list[i] {
-            ProtoStep::Field(id) => t.field_by_id(*id).number,
-            ProtoStep::Wrapper { number, .. } => *number,
-        };
-        let found = (at..list.len()).chain(0..at).find(|i| number(*i) == n);
+        let found = (at..list.len()).chain(0..at).find(|i| list[*i].number() == n);
         let Some(i) = found else {
             r.skip(wire)?;
             continue;
@@ -243,7 +239,7 @@ fn merge(s: &mut Struct, list: &'static [ProtoStep], b: &[u8], depth: u32) -> Re
                 }
                 merge(s, steps, r.bytes()?, depth + 1)?;
             }
-            ProtoStep::Field(id) => read_field(s, t.field_by_id(*id), wire, &mut r, depth)?,
+            ProtoStep::Field { id, .. } => read_field(s, t.field_by_id(*id), wire, &mut r, depth)?,
         }
     }
     Ok(())
@@ -334,7 +330,7 @@ fn read(
         Kind::Struct(t) => {
             let mut s = match old {
                 Some(Value::Struct(s)) => s,
-                _ => Box::new(Struct::new(*t)),
+                _ => Struct::new(*t),
             };
             merge(&mut s, &schema().ty(*t).steps, r.bytes()?, depth + 1)?;
             Value::Struct(s)
@@ -347,15 +343,16 @@ fn read(
 pub(super) fn read_custom(kind: &Kind, b: &[u8], depth: u32) -> Result<Value, ProtoError> {
     let empty = b.is_empty();
     let mut r = Reader { b, at: 0 };
-    let (mut ints, mut payloads): ([i64; 3], BTreeMap<u32, Vec<Vec<u8>>>) = ([0; 3], BTreeMap::new());
+    let (mut ints, mut payloads) = ([0i64; 3], Vec::new());
     while let Some((n, w)) = r.tag("Message")? {
         match (n, w) {
             (1..=2, VARINT) => ints[n as usize] = r.varint()? as i64,
-            (_, LEN) => payloads.entry(n).or_default().push(r.bytes()?.to_vec()),
+            (_, LEN) => payloads.push((n, r.bytes()?)),
             (_, w) => r.skip(w)?,
         }
     }
-    let mut last = |n: u32| payloads.remove(&n).and_then(|mut v| v.pop());
+    let all = |n: u32| payloads.iter().filter(move |(number, _)| *number == n).map(|(_, bytes)| *bytes);
+    let last = |n: u32| all(n).next_back();
     Ok(match kind {
         Kind::Time | Kind::MicroTime if empty => Value::Time(Time::ZERO),
         Kind::Time => Value::Time(Time { secs: ints[1], nanos: 0 }),
@@ -368,17 +365,16 @@ pub(super) fn read_custom(kind: &Kind, b: &[u8], depth: u32) -> Result<Value, Pr
         }
         Kind::Duration => Value::Int(ints[1]),
         Kind::Quantity => {
-            let t = last(1).map(|b| text(&b)).unwrap_or_default();
+            let t = last(1).map(text).unwrap_or_default();
             let q = if t.is_empty() { Ok(Quantity::from_canonical("0".into())) } else { Quantity::parse(&t) };
             Value::Quantity(q.map_err(|e| ProtoError::Value(e.to_string()))?)
         }
-        Kind::IntOrString if ints[1] == 1 => Value::Str(last(3).map(|b| text(&b)).unwrap_or_default()),
+        Kind::IntOrString if ints[1] == 1 => Value::Str(last(3).map(text).unwrap_or_default()),
         Kind::IntOrString => Value::Int(i64::from(ints[2] as i32)),
-        Kind::RawExtension | Kind::FieldsV1 | Kind::Json => Value::Raw(last(1).unwrap_or_default()),
+        Kind::RawExtension | Kind::FieldsV1 | Kind::Json => Value::Raw(last(1).unwrap_or_default().to_vec()),
         Kind::WrappedList(e) => {
-            let items = payloads.remove(&1).unwrap_or_default();
-            let items = items.into_iter().map(|b| match **e {
-                Kind::Str => Ok(Value::Str(text(&b))),
+            let items = all(1).map(|b| match **e {
+                Kind::Str => Ok(Value::Str(text(b))),
                 _ => Err(ProtoError::Value("not modelled here: a wrapped list of other than strings".into())),
             });
             Value::List(items.collect::<Result<Vec<_>, _>>()?)
@@ -387,25 +383,16 @@ pub(super) fn read_custom(kind: &Kind, b: &[u8], depth: u32) -> Result<Value, Pr
             let decode_props = |b: &[u8]| -> Result<Value, ProtoError> {
                 let mut s = Struct::new(*t);
                 merge(&mut s, &schema().ty(*t).steps, b, depth + 1)?;
-                Ok(Value::Struct(Box::new(s)))
+                Ok(Value::Struct(s))
             };
             let schema_number = if matches!(kind, Kind::PropsOrBool(_)) { 2 } else { 1 };
             if let Some(b) = last(schema_number) {
-                return decode_props(&b);
+                return decode_props(b);
             }
             match kind {
                 Kind::PropsOrBool(_) => Value::Bool(ints[1] != 0),
-                Kind::PropsOrStrings(_) => Value::List(
-                    payloads.remove(&2).unwrap_or_default().iter().map(|b| Value::Str(text(b))).collect(),
-                ),
-                _ => Value::List(
-                    payloads
-                        .remove(&2)
-                        .unwrap_or_default()
-                        .iter()
-                        .map(|b| decode_props(b))
-                        .collect::<Result<Vec<_>, _>>()?,
-                ),
+                Kind::PropsOrStrings(_) => Value::List(all(2).map(|b| Value::Str(text(b))).collect()),
+                _ => Value::List(all(2).map(decode_props).collect::<Result<Vec<_>, _>>()?),
             }
         }
         _ => return Err(ProtoError::Value("not a message kind".into())),

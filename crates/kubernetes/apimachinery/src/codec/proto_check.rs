@@ -22,7 +22,7 @@ fn message(ty: TypeId, steps: &[ProtoStep], bytes: &[u8], depth: u32) -> Option<
     }
     let fields = schema().ty(ty);
     let number = |i: usize| match &steps[i] {
-        ProtoStep::Field(id) => fields.field_by_id(*id).number,
+        ProtoStep::Field { id, .. } => fields.field_by_id(*id).number,
         ProtoStep::Wrapper { number, .. } => *number,
     };
     let (mut reader, mut at) = (Reader { b: bytes, at: 0 }, 0);
@@ -37,7 +37,7 @@ fn message(ty: TypeId, steps: &[ProtoStep], bytes: &[u8], depth: u32) -> Option<
                 message(ty, steps, reader.bytes().ok()?, depth + 1)?
             }
             ProtoStep::Wrapper { .. } => return None,
-            ProtoStep::Field(id) => value(&fields.field_by_id(*id).kind, wire, &mut reader, depth)?,
+            ProtoStep::Field { id, .. } => value(&fields.field_by_id(*id).kind, wire, &mut reader, depth)?,
         }
     }
     Some(())

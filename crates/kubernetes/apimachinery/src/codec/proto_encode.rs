@@ -53,9 +53,14 @@ fn len_field(out: &mut Vec<u8>, number: u32, body: impl FnOnce(&mut Vec<u8>)) {
         out[at] = n as u8;
         return;
     }
-    let mut len = Vec::with_capacity(5);
-    put_varint(&mut len, n as u64);
-    out.splice(at..=at, len);
+    // Append the length, then move it in front of the body, over the placeholder.
+    let end = out.len();
+    put_varint(out, n as u64);
+    let (mut length, width) = ([0; 10], out.len() - end);
+    length[..width].copy_from_slice(&out[end..]);
+    out.copy_within(at + 1..end, at + width);
+    out[at..at + width].copy_from_slice(&length[..width]);
+    out.pop();
 }
 
 fn steps(out: &mut Vec<u8>, list: &[ProtoStep], s: &Struct) {
@@ -65,7 +70,7 @@ fn steps(out: &mut Vec<u8>, list: &[ProtoStep], s: &Struct) {
             ProtoStep::Wrapper { number, steps: inner, .. } => {
                 len_field(out, *number, |out| steps(out, inner, s))
             }
-            ProtoStep::Field(id) => field(out, t.field_by_id(*id), s.get_id(*id)),
+            ProtoStep::Field { id, .. } => field(out, t.field_by_id(*id), s.get_id(*id)),
         }
     }
 }
@@ -77,7 +82,7 @@ fn zero_steps(out: &mut Vec<u8>, list: &[ProtoStep], t: &Type) {
             ProtoStep::Wrapper { number, steps, .. } => {
                 len_field(out, *number, |out| zero_steps(out, steps, t))
             }
-            ProtoStep::Field(id) => field(out, t.field_by_id(*id), None),
+            ProtoStep::Field { id, .. } => field(out, t.field_by_id(*id), None),
         }
     }
 }

@@ -177,7 +177,7 @@ impl SpanCollector<'_> {
             let (a, b) = self.content(&mut r, wire)?;
             let at = [start, tag_end, a, b];
             let step = steps.iter().find(|s| match s {
-                ProtoStep::Field(id) => t.field_by_id(*id).number == n,
+                ProtoStep::Field { id, .. } => t.field_by_id(*id).number == n,
                 ProtoStep::Wrapper { number, .. } => *number == n,
             });
             match step {
@@ -186,7 +186,7 @@ impl SpanCollector<'_> {
                     self.push(path, go_name, n, wire, at, depth);
                     self.message(ty, steps, a, b, path, depth + 1)?;
                 }
-                Some(ProtoStep::Field(id)) => {
+                Some(ProtoStep::Field { id, .. }) => {
                     let f = t.field_by_id(*id);
                     let mut p = path.to_string();
                     append_path(&mut p, &PathElem::Key(f.name.to_string()));

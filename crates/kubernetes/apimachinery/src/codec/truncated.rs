@@ -34,7 +34,7 @@ impl Content {
             (Content::Message(ty, steps), _) => {
                 let t = schema().ty(ty);
                 let found = steps.iter().find_map(|s| match s {
-                    ProtoStep::Field(id) if t.field_by_id(*id).number == n => {
+                    ProtoStep::Field { id, .. } if t.field_by_id(*id).number == n => {
                         Some(Content::of(&t.field_by_id(*id).kind))
                     }
                     ProtoStep::Wrapper { number, steps, .. } if *number == n => {

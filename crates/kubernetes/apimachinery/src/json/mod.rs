@@ -14,10 +14,11 @@ mod tests;
 pub use ast::{JsonLike, Node, NodeKind, View};
 pub use parse::{JsonError, parse_node};
 pub(crate) use parse::{MAX_TREE_DEPTH, parse_prefix};
-pub(crate) use path::{Elem, PathElem, append_path, parse_path};
+pub(crate) use path::{Elem, PathElem, append_path};
 pub(crate) use print::append_go_float;
 pub use print::{append_logged, append_string, indent_text};
 
+use crate::path_check::check_json;
 use std::collections::BTreeMap;
 
 /// An object's members, sorted by key bytes.
@@ -144,20 +145,20 @@ impl Json {
         }
     }
 
-    /// Returns the value at a path such as `spec.containers[0].image` or `metadata.labels["a.b/c"]` (see
-    /// [`parse_path`]).
+    /// Returns the value at a path such as `spec.containers[0].image` or `metadata.labels["a.b/c"]`.
     pub fn at(&self, path: &str) -> Option<&Json> {
-        let mut cur = self;
-        for e in Elem::iter(path) {
-            cur = match e {
-                Elem::Key(k) => cur.get(&k)?,
-                Elem::Index(i) => cur.idx(i)?,
-            };
+        let found = Elem::iter(path).try_fold(self, |value, step| match step {
+            Elem::Key(k) => value.get(&k),
+            Elem::Index(i) => value.idx(i),
+        });
+        if found.is_none() {
+            check_json(self, path);
         }
-        Some(cur)
+        found
     }
     /// Returns the value at `path` mutably, if it exists.
     pub fn at_mut(&mut self, path: &str) -> Option<&mut Json> {
+        check_json(self, path);
         let mut cur = self;
         for e in Elem::iter(path) {
             cur = match e {
@@ -183,32 +184,31 @@ impl Json {
     /// Sets the value at `path`, creating missing parent objects. An index equal to an array's length
     /// appends. Returns false if the path crosses a scalar or an index is out of range.
     pub fn set_at(&mut self, path: &str, value: impl Into<Json>) -> bool {
-        let elems = parse_path(path);
-        self.set_elems(&elems, value.into())
+        self.set_value_at(path, value.into())
     }
-    /// As [`Json::set_at`] with the path given as elements.
-    pub(crate) fn set_elems(&mut self, path: &[PathElem], value: Json) -> bool {
+    fn set_value_at(&mut self, path: &str, value: Json) -> bool {
+        check_json(self, path);
         let mut cur = self;
-        for e in path {
+        for e in Elem::iter(path) {
             cur = match e {
-                PathElem::Key(k) => {
+                Elem::Key(k) => {
                     if cur.is_null() {
                         *cur = Json::obj();
                     }
                     match cur {
-                        Json::Obj(o) => o.entry(k.clone()).or_insert(Json::Null),
+                        Json::Obj(o) => o.entry(k.into_owned()).or_insert(Json::Null),
                         _ => return false,
                     }
                 }
-                PathElem::Index(i) => {
+                Elem::Index(i) => {
                     if cur.is_null() {
                         *cur = Json::Arr(Vec::new());
                     }
                     let Json::Arr(a) = cur else { return false };
-                    if *i == a.len() {
+                    if i == a.len() {
                         a.push(Json::Null);
                     }
-                    match a.get_mut(*i) {
+                    match a.get_mut(i) {
                         Some(v) => v,
                         None => return false,
                     }
@@ -220,20 +220,20 @@ impl Json {
     }
     /// Removes and returns the value at `path`.
     pub fn remove_at(&mut self, path: &str) -> Option<Json> {
-        let elems = parse_path(path);
-        let (last, head) = elems.split_last()?;
+        check_json(self, path);
+        let (parents, last) = Elem::split_last(path)?;
         let mut cur = self;
-        for e in head {
+        for e in parents {
             cur = match e {
-                PathElem::Key(k) => cur.get_mut(k)?,
-                PathElem::Index(i) => cur.as_arr_mut()?.get_mut(*i)?,
+                Elem::Key(k) => cur.get_mut(&k)?,
+                Elem::Index(i) => cur.as_arr_mut()?.get_mut(i)?,
             };
         }
         match last {
-            PathElem::Key(k) => cur.as_obj_mut()?.remove(k),
-            PathElem::Index(i) => {
+            Elem::Key(k) => cur.as_obj_mut()?.remove(&*k),
+            Elem::Index(i) => {
                 let a = cur.as_arr_mut()?;
-                (*i < a.len()).then(|| a.remove(*i))
+                (i < a.len()).then(|| a.remove(i))
             }
         }
     }

@@ -395,7 +395,11 @@ impl Parser<'_> {
                     start = self.i;
                 }
                 Some(c) if *c < 0x20 => return self.bad("in string literal"),
-                Some(_) => self.i += 1,
+                Some(_) => {
+                    let rest = &self.t[self.i..];
+                    self.i +=
+                        rest.iter().position(|c| matches!(c, b'"' | b'\\' | ..0x20)).unwrap_or(rest.len());
+                }
             }
         }
     }

@@ -19,9 +19,29 @@ pub enum Elem<'a> {
 }
 
 impl<'a> Elem<'a> {
-    /// Walks over the steps of `path` without allocating (unless a quoted key holds an escape).
+    /// Walks over the steps of `path`: names between dots, `[3]` an index, `["any key"]` or `[any key]` a map key.
     pub fn iter(path: &'a str) -> Elems<'a> {
         Elems { rest: path, first: true }
+    }
+
+    /// Returns the steps before the last one, and the last one; `None` for the empty path.
+    pub fn split_last(path: &'a str) -> Option<(Elems<'a>, Elem<'a>)> {
+        let mut steps = Elem::iter(path);
+        loop {
+            let parents = &path[..path.len() - steps.rest.len()];
+            let step = steps.next()?;
+            if steps.rest.is_empty() {
+                return Some((Elem::iter(parents), step));
+            }
+        }
+    }
+
+    /// Returns the step as the key of a map, which may look like an index.
+    pub fn into_key(self) -> String {
+        match self {
+            Elem::Key(key) => key.into_owned(),
+            Elem::Index(i) => i.to_string(),
+        }
     }
 }
 
@@ -91,16 +111,6 @@ impl<'a> Elems<'a> {
         }
         Elem::Key(Cow::Owned(s))
     }
-}
-
-/// The steps of a path: names between dots, `[3]` an index, `["any key"]` or `[any key]` a map key.
-pub(crate) fn parse_path(path: &str) -> Vec<PathElem> {
-    Elem::iter(path)
-        .map(|e| match e {
-            Elem::Key(k) => PathElem::Key(k.into_owned()),
-            Elem::Index(i) => PathElem::Index(i),
-        })
-        .collect()
 }
 
 /// Appends `.name`, `[3]`, or `["a.b/c"]` for a key that needs quoting.

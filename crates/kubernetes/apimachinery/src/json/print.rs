@@ -12,17 +12,27 @@ pub fn append_logged(s: &str, out: &mut Vec<u8>) {
     append(s, false, out);
 }
 
+/// Returns a table that is true for the control characters and for `bytes`.
+const fn special_bytes(bytes: &[u8]) -> [bool; 256] {
+    let (mut table, mut i) = ([false; 256], 0);
+    while i < 0x20 + bytes.len() {
+        table[if i < 0x20 { i } else { bytes[i - 0x20] as usize }] = true;
+        i += 1;
+    }
+    table
+}
+
 fn append(s: &str, html: bool, out: &mut Vec<u8>) {
     const HEX: &[u8; 16] = b"0123456789abcdef";
     out.push(b'"');
     let b = s.as_bytes();
+    let special =
+        if html { const { &special_bytes(b"\"\\<>&\xe2") } } else { const { &special_bytes(b"\"\\") } };
     let mut start = 0;
     let mut i = 0;
     while i < b.len() {
         let c = b[i];
-        let plain =
-            c >= 0x20 && !matches!(c, b'"' | b'\\') && !(html && matches!(c, b'<' | b'>' | b'&' | 0xe2));
-        if plain {
+        if !special[usize::from(c)] {
             i += 1;
             continue;
         }

@@ -74,7 +74,7 @@ fn paths() {
         j.to_text(),
         r#"{"metadata":{"annotations":{"q\"x":"y"},"labels":{"a.b/c":"x"}},"spec":{"l":[{"n":2},{"n":3}]}}"#
     );
-    assert_eq!(parse_path("a.b[3][\"x.y\"].c").len(), 5);
+    assert_eq!(Elem::iter("a.b[3][\"x.y\"].c").count(), 5);
 }
 
 #[test]

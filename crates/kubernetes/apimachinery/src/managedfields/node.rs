@@ -34,7 +34,7 @@ impl<'a> Node<'a> {
     fn of_value(kind: &'static Kind, value: &'a Value) -> Node<'a> {
         match value {
             Value::Null => NULL,
-            Value::Struct(object) => Node::from(&**object),
+            Value::Struct(object) => Node::from(object),
             value => Node::Value(kind, Some(value)),
         }
     }

@@ -9,6 +9,7 @@ pub use names::*;
 use crate::field::{BadValue, FieldError, Path};
 use crate::json::Json;
 use crate::object::{Struct, Value};
+use crate::view::ObjectMeta;
 use gocompat::strconv::quote;
 use std::collections::BTreeMap;
 
@@ -22,6 +23,10 @@ fn named(s: &str) -> BadValue {
 
 /// Validates label keys and values.
 pub fn validate_labels(labels: &BTreeMap<String, String>, path: &Path) -> Vec<FieldError> {
+    label_errors(labels.iter().map(|(k, v)| (k.as_str(), v.as_str())), path)
+}
+
+fn label_errors<'a>(labels: impl Iterator<Item = (&'a str, &'a str)>, path: &Path) -> Vec<FieldError> {
     let mut out = Vec::new();
     for (k, v) in labels {
         out.extend(is_qualified_name(k).into_iter().map(|m| FieldError::invalid(path, k, m)));
@@ -32,11 +37,18 @@ pub fn validate_labels(labels: &BTreeMap<String, String>, path: &Path) -> Vec<Fi
 
 /// Validates annotation keys and the total size.
 pub fn validate_annotations(annotations: &BTreeMap<String, String>, path: &Path) -> Vec<FieldError> {
-    let mut out = Vec::new();
-    for k in annotations.keys() {
+    annotation_errors(annotations.iter().map(|(k, v)| (k.as_str(), v.as_str())), path)
+}
+
+fn annotation_errors<'a>(
+    annotations: impl Iterator<Item = (&'a str, &'a str)>,
+    path: &Path,
+) -> Vec<FieldError> {
+    let (mut out, mut total) = (Vec::new(), 0);
+    for (k, v) in annotations {
+        total += k.len() + v.len();
         out.extend(is_qualified_name(&k.to_lowercase()).into_iter().map(|m| FieldError::invalid(path, k, m)));
     }
-    let total: usize = annotations.iter().map(|(k, v)| k.len() + v.len()).sum();
     if total > TOTAL_ANNOTATION_SIZE_LIMIT {
         out.push(FieldError::too_long(path, TOTAL_ANNOTATION_SIZE_LIMIT as i64));
     }
@@ -160,8 +172,8 @@ pub(crate) fn validate_field_manager(manager: &str, path: &Path) -> Vec<FieldErr
         out.push(FieldError::too_long(path, 128));
     }
     for (i, c) in manager.char_indices() {
-        // Apart from quotes and backslashes, Go escapes exactly the non-printable characters.
-        if !matches!(c, '"' | '\\') && quote(c.encode_utf8(&mut [0; 4])).starts_with("\"\\") {
+        // Outside printable ASCII, Go escapes exactly the non-printable characters.
+        if !matches!(c, ' '..='~') && quote(c.encode_utf8(&mut [0; 4])).starts_with("\"\\") {
             let detail = format!("invalid character U+{:04X} (at position {i})", c as u32);
             out.push(FieldError::invalid(path, manager, detail));
         }
@@ -208,8 +220,8 @@ pub fn validate_object_meta(obj: &Struct, namespaced: bool, name_fn: NameFn, pat
             "must be greater than or equal to 0",
         ));
     }
-    out.extend(validate_labels(&meta.str_map_at("labels"), &path.child("labels")));
-    out.extend(validate_annotations(&meta.str_map_at("annotations"), &path.child("annotations")));
+    out.extend(label_errors(ObjectMeta::of(meta).labels().iter(), &path.child("labels")));
+    out.extend(annotation_errors(ObjectMeta::of(meta).annotations().iter(), &path.child("annotations")));
     out.extend(validate_owner_references(meta.list_at("ownerReferences"), &path.child("ownerReferences")));
     out.extend(validate_finalizers(meta.list_at("finalizers"), &path.child("finalizers")));
     out.extend(validate_managed_fields(meta, &path.child("managedFields")));
@@ -220,7 +232,7 @@ fn metadata(obj: &Struct) -> Option<Struct> {
     if let Some(m) = obj.struct_at("metadata") {
         return Some(m.clone());
     }
-    obj.field("metadata").and_then(|_| Struct::named("meta/v1.ObjectMeta"))
+    obj.field("metadata").map(|_| Struct::new(ObjectMeta::TYPE))
 }
 
 /// Validates a metadata change against the old object.
@@ -259,8 +271,8 @@ pub fn validate_object_meta_update(new: &Struct, old: &Struct, path: &Path) -> V
         }
         out.extend(error);
     }
-    out.extend(validate_labels(&new.str_map_at("labels"), &path.child("labels")));
-    out.extend(validate_annotations(&new.str_map_at("annotations"), &path.child("annotations")));
+    out.extend(label_errors(ObjectMeta::of(&new).labels().iter(), &path.child("labels")));
+    out.extend(annotation_errors(ObjectMeta::of(&new).annotations().iter(), &path.child("annotations")));
     out.extend(validate_owner_references(new.list_at("ownerReferences"), &path.child("ownerReferences")));
     out.extend(validate_managed_fields(&new, &path.child("managedFields")));
     out

@@ -78,13 +78,13 @@ pub fn is_dns1123_label(s: &str) -> Vec<String> {
 
 /// Validates an RFC 1123 subdomain, as used for most object names.
 pub fn is_dns1123_subdomain(s: &str) -> Vec<String> {
-    subdomain(s, max_len_error(253))
+    subdomain(s, max_len_error)
 }
 
-fn subdomain(s: &str, too_long: String) -> Vec<String> {
+fn subdomain(s: &str, too_long: fn(usize) -> String) -> Vec<String> {
     let mut out = Vec::new();
     if s.len() > 253 {
-        out.push(too_long);
+        out.push(too_long(253));
     }
     if !is_subdomain(s) {
         out.push(regex_error(SUBDOMAIN_MESSAGE, DNS1123_SUBDOMAIN, &["example.com"]));
@@ -163,9 +163,7 @@ pub fn is_qualified_name(s: &str) -> Vec<String> {
             if first.is_empty() {
                 out.push("prefix part must be non-empty".into());
             } else {
-                out.extend(
-                    subdomain(first, max_bytes_error(253)).into_iter().map(|m| format!("prefix part {m}")),
-                );
+                out.extend(subdomain(first, max_bytes_error).into_iter().map(|m| format!("prefix part {m}")));
             }
             name
         }

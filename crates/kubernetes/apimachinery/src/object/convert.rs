@@ -25,7 +25,7 @@ from! {
     Quantity => |v| Value::Quantity(v),
     Vec<Value> => |v| Value::List(v),
     BTreeMap<String, Value> => |v| Value::Map(v),
-    Struct => |v| Value::Struct(Box::new(v)),
+    Struct => |v| Value::Struct(v),
     Vec<Struct> => |v| Value::List(v.into_iter().map(Value::from).collect()),
     Vec<String> => |v| Value::List(v.into_iter().map(Value::Str).collect()),
     BTreeMap<String, String> => |v| Value::Map(v.into_iter().map(|(k, v)| (k, Value::Str(v))).collect()),

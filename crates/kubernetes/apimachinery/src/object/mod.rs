@@ -11,6 +11,7 @@ mod tests;
 pub(crate) use convert::coerce;
 
 use crate::catalog::Gvk;
+use crate::path_check::check_struct;
 use crate::quantity::Quantity;
 use crate::schema::{Field, FieldId, Kind, Type, TypeId, schema};
 use crate::time::Time;
@@ -43,22 +44,29 @@ pub enum Value {
     /// A map with string keys, which Go's encoders sort.
     Map(BTreeMap<String, Value>),
     /// A nested struct or a pointer to one.
-    Struct(Box<Struct>),
+    Struct(Struct),
 }
 
 /// An API object or nested struct. Clones are copy-on-write, because every stage of a request clones the
 /// object.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub struct Struct {
-    ty: TypeId,
+    ty: &'static Type,
     /// Sorted by ID; `None` if no field is set.
     fields: Option<Arc<Vec<(FieldId, Value)>>>,
+}
+
+impl std::fmt::Debug for Struct {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{} ", self.ty.name)?;
+        f.debug_map().entries(self.iter().map(|(field, value)| (field.name, value))).finish()
+    }
 }
 
 impl Struct {
     /// Returns the zero value of a type.
     pub fn new(ty: TypeId) -> Struct {
-        Struct { ty, fields: None }
+        Struct { ty: schema().ty(ty), fields: None }
     }
     /// Returns the zero value of a type by its schema name (`core/v1.Container`).
     pub fn named(name: &str) -> Option<Struct> {
@@ -74,15 +82,22 @@ impl Struct {
 
     /// Returns the index of its type in the schema.
     pub fn type_id(&self) -> TypeId {
-        self.ty
+        self.ty.id
     }
     /// Returns the schema of its type.
     pub fn ty(&self) -> &'static Type {
-        schema().ty(self.ty)
+        self.ty
     }
     /// Looks up a field's schema by JSON name.
     pub fn field(&self, name: &str) -> Option<&'static Field> {
         self.ty().field(name)
+    }
+    fn checked_field(&self, name: &str) -> Option<&'static Field> {
+        let field = self.field(name);
+        if field.is_none() {
+            check_struct(self.ty.id, name);
+        }
+        field
     }
     fn fields(&self) -> &[(FieldId, Value)] {
         self.fields.as_ref().map_or(&[], |f| f.as_slice())
@@ -127,7 +142,14 @@ impl Struct {
     }
 
     fn pos(&self, id: FieldId) -> Result<usize, usize> {
-        self.fields().binary_search_by_key(&id, |(f, _)| *f)
+        // Tables are short, so a scan is faster than a binary search.
+        let fields = self.fields();
+        for (i, (found, _)) in fields.iter().enumerate() {
+            if found.0 >= id.0 {
+                return if *found == id { Ok(i) } else { Err(i) };
+            }
+        }
+        Err(fields.len())
     }
     /// Returns the value of a field, if set.
     pub(crate) fn get_id(&self, id: FieldId) -> Option<&Value> {
@@ -139,11 +161,11 @@ impl Struct {
     }
     /// Returns the direct field `name`, if it is set.
     pub fn get(&self, name: &str) -> Option<&Value> {
-        self.get_id(self.field(name)?.id)
+        self.get_id(self.checked_field(name)?.id)
     }
     /// Returns the direct field `name` mutably. The caller must preserve its kind.
     pub fn get_mut(&mut self, name: &str) -> Option<&mut Value> {
-        self.get_id_mut(self.field(name)?.id)
+        self.get_id_mut(self.checked_field(name)?.id)
     }
     /// Sets a field without checking its kind. `Null` or a zero non-pointer scalar removes the entry.
     pub fn set_id(&mut self, id: FieldId, v: Value) {
@@ -164,7 +186,7 @@ impl Struct {
     /// Sets the direct field `name`, converting the value. Returns false for an unknown field or an
     /// incompatible value.
     pub fn set(&mut self, name: &str, v: impl Into<Value>) -> bool {
-        let Some(f) = self.field(name) else { return false };
+        let Some(f) = self.checked_field(name) else { return false };
         match coerce(&f.kind, v.into()) {
             Some(v) => {
                 self.set_id(f.id, v);
@@ -184,7 +206,7 @@ impl Struct {
     }
     /// Resets the field `name` to its zero value and returns the previous value.
     pub fn remove(&mut self, name: &str) -> Option<Value> {
-        self.remove_id(self.field(name)?.id)
+        self.remove_id(self.checked_field(name)?.id)
     }
 
     /// Returns a field mutably, inserting its zero value if it is unset.
@@ -206,6 +228,12 @@ impl Struct {
             _ => "",
         };
         Gvk::from_api_version(text("apiVersion"), text("kind"))
+    }
+    /// Returns whether `apiVersion` and `kind` are those of `gvk`.
+    pub fn has_gvk(&self, gvk: &Gvk) -> bool {
+        let api_version = self.str_at("apiVersion");
+        let (group, version) = api_version.split_once('/').unwrap_or(("", api_version));
+        self.str_at("kind") == gvk.kind && group == gvk.group && version == gvk.version
     }
     /// Sets apiVersion and kind.
     pub fn set_gvk(&mut self, gvk: &Gvk) {
@@ -253,7 +281,7 @@ impl Value {
             Kind::Quantity => Value::Quantity(Quantity::from_canonical("0".into())),
             Kind::RawExtension | Kind::FieldsV1 | Kind::Json => Value::Raw(Vec::new()),
             Kind::PropsOrArray(t) | Kind::PropsOrStrings(t) | Kind::Struct(t) => {
-                Value::Struct(Box::new(Struct::new(*t)))
+                Value::Struct(Struct::new(*t))
             }
             Kind::PropsOrBool(_) => Value::Bool(false),
             Kind::List(_) | Kind::WrappedList(_) => Value::List(Vec::new()),
@@ -382,7 +410,7 @@ impl PartialEq for Value {
 impl PartialEq for Struct {
     /// Semantic equality: empty and absent lists, maps and non-pointer structs are equal; quantities by number.
     fn eq(&self, other: &Struct) -> bool {
-        if self.ty != other.ty {
+        if self.ty.id != other.ty.id {
             return false;
         }
         if let (Some(a), Some(b)) = (&self.fields, &other.fields)

@@ -1,9 +1,10 @@
 //! Reading and writing by paths such as `spec.containers[0].image` or `metadata.labels["a.b/c"]`.
 
 use super::{Struct, Value, coerce};
-use crate::json::{Elem, PathElem, parse_path};
+use crate::json::Elem;
+use crate::path_check::check_struct;
 use crate::quantity::Quantity;
-use crate::schema::{Kind, schema};
+use crate::schema::{Field, Kind, schema};
 use crate::time::Time;
 use std::collections::BTreeMap;
 
@@ -23,11 +24,23 @@ enum Cursor<'a> {
 
 impl Struct {
     fn walk(&self, path: &str) -> Option<Cursor<'_>> {
+        // Most paths are the name of one field.
+        if let Some(field) = self.ty.field(path) {
+            return self.step(field);
+        }
+        let found = self.walk_steps(Elem::iter(path));
+        if found.is_none() {
+            check_struct(self.ty.id, path);
+        }
+        found
+    }
+
+    fn walk_steps<'p>(&self, steps: impl Iterator<Item = Elem<'p>>) -> Option<Cursor<'_>> {
         let mut at = Cursor::Struct(self);
-        for e in Elem::iter(path) {
+        for e in steps {
             at = match (at, &e) {
-                (Cursor::Value(Value::Struct(s)), Elem::Key(k)) => s.step(k)?,
-                (Cursor::Struct(s), Elem::Key(k)) => s.step(k)?,
+                (Cursor::Value(Value::Struct(s)), Elem::Key(k)) => s.step(s.ty.field(k)?)?,
+                (Cursor::Struct(s), Elem::Key(k)) => s.step(s.ty.field(k)?)?,
                 (Cursor::Value(Value::Map(m)), Elem::Key(k)) => Cursor::Value(m.get(k.as_ref())?),
                 (Cursor::Value(Value::List(l)), Elem::Index(i)) => Cursor::Value(l.get(*i)?),
                 // Map keys that look like numbers.
@@ -45,8 +58,7 @@ impl Struct {
         Some(at)
     }
 
-    fn step<'a>(&'a self, name: &str) -> Option<Cursor<'a>> {
-        let f = self.ty().field(name)?;
+    fn step(&self, f: &'static Field) -> Option<Cursor<'_>> {
         match self.get_id(f.id) {
             Some(v) => Some(Cursor::Value(v)),
             None if f.pointer => None,
@@ -85,46 +97,26 @@ impl Struct {
         }
     }
     fn is_pointer(&self, path: &str) -> bool {
-        let elems = parse_path(path);
-        let Some((PathElem::Key(last), head)) = elems.split_last() else { return true };
-        match self.struct_of(head) {
-            Some(s) => s.field(last).is_none_or(|f| f.pointer),
-            None => true,
-        }
-    }
-    fn struct_of(&self, path: &[PathElem]) -> Option<&Struct> {
-        let mut s = self;
-        let mut v: Option<&Value> = None;
-        for e in path {
-            v = Some(match (v, e) {
-                (None, PathElem::Key(k)) => s.get(k)?,
-                (Some(Value::Map(m)), PathElem::Key(k)) => m.get(k)?,
-                (Some(Value::List(l)), PathElem::Index(i)) => l.get(*i)?,
-                _ => return None,
-            });
-            if let Some(Value::Struct(inner)) = v {
-                s = inner;
-                v = None;
+        let Some((parents, Elem::Key(last))) = Elem::split_last(path) else { return true };
+        match self.walk_steps(parents) {
+            Some(Cursor::Struct(s) | Cursor::Value(Value::Struct(s))) => {
+                s.field(&last).is_none_or(|f| f.pointer)
             }
+            _ => true,
         }
-        v.is_none().then_some(s)
     }
 
     /// Returns the value at `path` mutably, or `None` if it is unset.
     pub fn at_mut(&mut self, path: &str) -> Option<&mut Value> {
-        let elems = parse_path(path);
-        let (first, rest) = elems.split_first()?;
-        let PathElem::Key(k) = first else { return None };
-        let mut v = self.get_mut(k)?;
-        for e in rest {
-            v = match (v, e) {
-                (Value::Struct(s), PathElem::Key(k)) => s.get_mut(k)?,
-                (Value::Map(m), PathElem::Key(k)) => m.get_mut(k)?,
-                (Value::List(l), PathElem::Index(i)) => l.get_mut(*i)?,
-                _ => return None,
-            };
+        // Check first, so that a missing value does not trigger copy-on-write.
+        let Some(Cursor::Value(_)) = self.walk(path) else { return None };
+        let (parents, last) = Elem::split_last(path)?;
+        match (self.ensure_container(parents)?.0, last) {
+            (Slot::Struct(s), Elem::Key(k)) => s.get_mut(&k),
+            (Slot::Value(Value::Map(m)), key) => m.get_mut(&key.into_key()),
+            (Slot::Value(Value::List(l)), Elem::Index(i)) => l.get_mut(i),
+            _ => None,
         }
-        Some(v)
     }
 
     /// Returns the string at a path, `""` when absent.
@@ -198,31 +190,29 @@ impl Struct {
     /// Sets the value at `path`, creating missing parents and converting the value to the field's kind. An
     /// index equal to a list's length appends. Returns false if the path or value does not match the schema.
     pub fn set_at(&mut self, path: &str, v: impl Into<Value>) -> bool {
-        let elems = parse_path(path);
-        let Some((last, head)) = elems.split_last() else { return false };
-        let Some((slot, kind)) = self.ensure_container(head) else { return false };
+        self.set_value_at(path, v.into())
+    }
+
+    fn set_value_at(&mut self, path: &str, v: Value) -> bool {
+        check_struct(self.ty.id, path);
+        let Some((parents, last)) = Elem::split_last(path) else { return false };
+        let Some((slot, kind)) = self.ensure_container(parents) else { return false };
         match (slot, last) {
-            (Slot::Struct(s), PathElem::Key(k)) => s.set(k, v),
-            (Slot::Value(Value::Map(m)), e) => {
-                let key = match e {
-                    PathElem::Key(k) => k.clone(),
-                    PathElem::Index(i) => i.to_string(),
-                };
-                match kind.and_then(Kind::elem).and_then(|k| coerce(k, v.into())) {
-                    Some(v) => {
-                        m.insert(key, v);
-                        true
-                    }
-                    None => false,
+            (Slot::Struct(s), Elem::Key(k)) => s.set(&k, v),
+            (Slot::Value(Value::Map(m)), key) => match kind.and_then(Kind::elem).and_then(|k| coerce(k, v)) {
+                Some(v) => {
+                    m.insert(key.into_key(), v);
+                    true
                 }
-            }
-            (Slot::Value(Value::List(l)), PathElem::Index(i)) => {
-                match kind.and_then(Kind::elem).and_then(|k| coerce(k, v.into())) {
-                    Some(v) if *i < l.len() => {
-                        l[*i] = v;
+                None => false,
+            },
+            (Slot::Value(Value::List(l)), Elem::Index(i)) => {
+                match kind.and_then(Kind::elem).and_then(|k| coerce(k, v)) {
+                    Some(v) if i < l.len() => {
+                        l[i] = v;
                         true
                     }
-                    Some(v) if *i == l.len() => {
+                    Some(v) if i == l.len() => {
                         l.push(v);
                         true
                     }
@@ -236,14 +226,16 @@ impl Struct {
     /// Returns the struct at `path`, creating it and its parents if needed; `None` if the field is not a
     /// struct.
     pub fn ensure_struct(&mut self, path: &str) -> Option<&mut Struct> {
-        match self.ensure_container(&parse_path(path))? {
+        check_struct(self.ty.id, path);
+        match self.ensure_container(Elem::iter(path))? {
             (Slot::Struct(s), _) => Some(s),
             _ => None,
         }
     }
     /// Returns the map at `path`, creating it if it is nil.
     pub fn ensure_map(&mut self, path: &str) -> Option<&mut BTreeMap<String, Value>> {
-        match self.ensure_container(&parse_path(path))? {
+        check_struct(self.ty.id, path);
+        match self.ensure_container(Elem::iter(path))? {
             (Slot::Value(Value::Map(m)), _) => Some(m),
             _ => None,
         }
@@ -257,51 +249,26 @@ impl Struct {
     pub fn remove_at(&mut self, path: &str) -> Option<Value> {
         // Check first, so that removing a missing value does not trigger copy-on-write.
         let Some(Cursor::Value(_)) = self.walk(path) else { return None };
-        let elems = parse_path(path);
-        let (last, head) = elems.split_last()?;
-        if head.is_empty() {
-            let PathElem::Key(k) = last else { return None };
-            return self.remove(k);
-        }
-        let mut s = self;
-        let mut rest = head;
-        loop {
-            let (first, tail) = rest.split_first()?;
-            let PathElem::Key(k) = first else { return None };
-            let mut v = s.get_mut(k)?;
-            rest = tail;
-            while !matches!(v, Value::Struct(_)) {
-                let Some((e, tail)) = rest.split_first() else {
-                    return match (v, last) {
-                        (Value::Map(m), PathElem::Key(k)) => m.remove(k),
-                        (Value::Map(m), PathElem::Index(i)) => m.remove(&i.to_string()),
-                        (Value::List(l), PathElem::Index(i)) if *i < l.len() => Some(l.remove(*i)),
-                        _ => None,
-                    };
-                };
-                rest = tail;
-                v = match (v, e) {
-                    (Value::Map(m), PathElem::Key(k)) => m.get_mut(k)?,
-                    (Value::List(l), PathElem::Index(i)) => l.get_mut(*i)?,
-                    _ => return None,
-                };
-            }
-            s = v.as_struct_mut()?;
-            if rest.is_empty() {
-                let PathElem::Key(k) = last else { return None };
-                return s.remove(k);
-            }
+        let (parents, last) = Elem::split_last(path)?;
+        match (self.ensure_container(parents)?.0, last) {
+            (Slot::Struct(s), Elem::Key(k)) => s.remove(&k),
+            (Slot::Value(Value::Map(m)), key) => m.remove(&key.into_key()),
+            (Slot::Value(Value::List(l)), Elem::Index(i)) => Some(l.remove(i)),
+            _ => None,
         }
     }
 
     /// Returns the container at `path` and its kind, creating missing parents.
-    fn ensure_container(&mut self, path: &[PathElem]) -> Option<(Slot<'_>, Option<&'static Kind>)> {
+    fn ensure_container<'p>(
+        &mut self,
+        path: impl Iterator<Item = Elem<'p>>,
+    ) -> Option<(Slot<'_>, Option<&'static Kind>)> {
         let mut slot = Slot::Struct(self);
         let mut kind: Option<&'static Kind> = None;
         for e in path {
             let (v, k): (&mut Value, &'static Kind) = match (slot, e) {
-                (Slot::Struct(s), PathElem::Key(name)) => {
-                    let f = s.ty().field(name)?;
+                (Slot::Struct(s), Elem::Key(name)) => {
+                    let f = s.ty().field(&name)?;
                     if !is_container(&f.kind) {
                         return None;
                     }
@@ -309,18 +276,14 @@ impl Struct {
                 }
                 (Slot::Value(Value::Map(m)), e) => {
                     let elem = kind?.elem()?;
-                    let key = match e {
-                        PathElem::Key(k) => k.clone(),
-                        PathElem::Index(i) => i.to_string(),
-                    };
-                    (m.entry(key).or_insert_with(|| Value::zero(elem)), elem)
+                    (m.entry(e.into_key()).or_insert_with(|| Value::zero(elem)), elem)
                 }
-                (Slot::Value(Value::List(l)), PathElem::Index(i)) => {
+                (Slot::Value(Value::List(l)), Elem::Index(i)) => {
                     let elem = kind?.elem()?;
-                    if *i == l.len() {
+                    if i == l.len() {
                         l.push(Value::zero(elem));
                     }
-                    (l.get_mut(*i)?, elem)
+                    (l.get_mut(i)?, elem)
                 }
                 _ => return None,
             };

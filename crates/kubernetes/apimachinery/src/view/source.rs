@@ -233,6 +233,11 @@ impl<'a, T: Read<'a>> Map<'a, T> {
         }
     }
 
+    /// Returns whether the map has a key.
+    pub fn contains_key(self, key: &str) -> bool {
+        self.get(key).is_some()
+    }
+
     /// Returns whether the map is empty or unset.
     pub fn is_empty(self) -> bool {
         self.iter().next().is_none()
