@@ -4,6 +4,7 @@ use apimachinery::catalog::Gvk;
 use apimachinery::json::Json;
 use apimachinery::object::{Struct, Value};
 use apimachinery::time::Time;
+use apimachinery::view::ObjectMeta;
 use std::collections::BTreeMap;
 
 /// An object of any kind. Fields are addressed by paths such as `spec.containers[0].name`.
@@ -59,6 +60,8 @@ impl Object {
     /// Sets a string. An empty string clears the field.
     pub fn set_str(&mut self, path: &str, v: &str) {
         match self {
+            // Clearing an unset field must not copy a shared object.
+            Object::Typed(s) if v.is_empty() && s.at(path).and_then(Value::as_str) == Some("") => {}
             Object::Typed(s) => {
                 s.set_at(path, v);
             }
@@ -150,24 +153,32 @@ impl Object {
         }
     }
 
+    /// Returns a typed view of `metadata`.
+    pub fn metadata(&self) -> ObjectMeta<'_> {
+        match self {
+            Object::Typed(s) => s.metadata(),
+            Object::Custom(j) => j.metadata(),
+        }
+    }
+
     /// Returns `metadata.name`.
     pub fn name(&self) -> &str {
-        self.str_at("metadata.name")
+        self.metadata().name()
     }
 
     /// Returns `metadata.namespace`.
     pub fn namespace(&self) -> &str {
-        self.str_at("metadata.namespace")
+        self.metadata().namespace()
     }
 
     /// Returns `metadata.uid`.
     pub fn uid(&self) -> &str {
-        self.str_at("metadata.uid")
+        self.metadata().uid()
     }
 
     /// Returns `metadata.resourceVersion` as a number, or 0.
     pub fn resource_version(&self) -> u64 {
-        self.str_at("metadata.resourceVersion").parse().unwrap_or(0)
+        self.metadata().resource_version().parse().unwrap_or(0)
     }
 
     /// Sets `metadata.resourceVersion`; 0 clears it.
@@ -181,17 +192,17 @@ impl Object {
 
     /// Returns `metadata.generation`, or 0.
     pub fn generation(&self) -> i64 {
-        self.int_at("metadata.generation").unwrap_or(0)
+        self.metadata().generation()
     }
 
     /// Returns `metadata.deletionTimestamp`.
     pub fn deletion_timestamp(&self) -> Option<Time> {
-        self.time_at("metadata.deletionTimestamp")
+        self.metadata().deletion_timestamp()
     }
 
     /// Returns `metadata.deletionGracePeriodSeconds`.
     pub fn deletion_grace(&self) -> Option<i64> {
-        self.int_at("metadata.deletionGracePeriodSeconds")
+        self.metadata().deletion_grace_period_seconds()
     }
 
     /// Returns the string list at `path`.

@@ -56,7 +56,7 @@ impl Attributes {
         }
         fields.shrink_to_fit();
         Attributes {
-            labels: obj.labels().into_iter().map(|(k, v)| (k.into(), v.into())).collect(),
+            labels: obj.metadata().labels().iter().map(|(k, v)| (k.into(), v.into())).collect(),
             fields,
             name: obj.name().into(),
             namespace: obj.namespace().into(),

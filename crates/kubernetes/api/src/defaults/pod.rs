@@ -34,11 +34,16 @@ pub(super) fn pod_spec(spec: &mut Struct) {
 
 /// Annotations that once held init containers are dropped.
 pub(super) fn drop_init_container_annotations(s: &mut Struct) {
-    if let Some(m) = s.at_mut("metadata.annotations").and_then(Value::as_map_mut) {
-        for version in ["alpha", "beta"] {
-            m.remove(&format!("pod.{version}.kubernetes.io/init-containers"));
-            m.remove(&format!("pod.{version}.kubernetes.io/init-container-statuses"));
-        }
+    const DROPPED: [&str; 4] = [
+        "pod.alpha.kubernetes.io/init-containers",
+        "pod.alpha.kubernetes.io/init-container-statuses",
+        "pod.beta.kubernetes.io/init-containers",
+        "pod.beta.kubernetes.io/init-container-statuses",
+    ];
+    if s.metadata().annotations().iter().any(|(key, _)| DROPPED.contains(&key))
+        && let Some(annotations) = s.ensure_map("metadata.annotations")
+    {
+        annotations.retain(|key, _| !DROPPED.contains(&key.as_str()));
     }
 }
 

@@ -200,7 +200,7 @@ fn ephemeral_containers(out: &mut Errors, new: &Struct, old: &Struct, opts: &Opt
     object_meta_update(out, new, old);
     metadata_and_spec(out, new, opts);
     podmeta::annotation_updates(out, new, old, &Path::new("metadata").child("annotations"), opts);
-    if old.annotations().contains_key(podmeta::MIRROR) {
+    if old.metadata().annotations().contains_key(podmeta::MIRROR) {
         let m = "static pods do not support ephemeral containers";
         *out = vec![FieldError::forbidden(&Path::default(), m)];
         return;

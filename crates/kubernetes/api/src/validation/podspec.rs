@@ -78,7 +78,7 @@ pub(super) fn spec(out: &mut Errors, s: &Struct, pod: Option<&Struct>, path: &Pa
 }
 
 fn resource_claims(out: &mut Errors, s: &Struct, pod: Option<&Struct>, path: &Path) {
-    let mirror = pod.is_some_and(|p| p.annotations().contains_key(podmeta::MIRROR));
+    let mirror = pod.is_some_and(|p| p.metadata().annotations().contains_key(podmeta::MIRROR));
     let mut names = BTreeSet::new();
     for (i, c) in s.structs_at("resourceClaims").enumerate() {
         if mirror {

@@ -12,7 +12,7 @@ pub(super) fn validate(out: &mut Errors, new: &Struct, old: &Struct, opts: &Opti
     object_meta_update(out, new, old);
     pod::metadata_and_spec(out, new, opts);
     let only = |m: &str| vec![FieldError::forbidden(&Path::default(), m)];
-    if old.annotations().contains_key(podmeta::MIRROR) {
+    if old.metadata().annotations().contains_key(podmeta::MIRROR) {
         *out = only("static pods cannot be resized");
         return;
     }

@@ -25,7 +25,7 @@ pub(super) async fn mutate(
     obj: &mut Object,
 ) -> Result<(), ApiError> {
     let Object::Typed(pod) = obj else { return Ok(()) };
-    if !applies(a) || pod.annotations().contains_key(MIRROR) {
+    if !applies(a) || pod.metadata().annotations().contains_key(MIRROR) {
         return Ok(());
     }
     if pod.str_at("spec.serviceAccountName").is_empty() {
@@ -127,7 +127,7 @@ pub(super) async fn validate(
     if !applies(a) {
         return Ok(());
     }
-    if pod.annotations().contains_key(MIRROR) {
+    if pod.metadata().annotations().contains_key(MIRROR) {
         if !pod.str_at("spec.serviceAccountName").is_empty() {
             return Err(ApiError::forbidden(
                 "",

@@ -2,6 +2,7 @@
 
 mod call;
 pub mod discovery;
+mod event_cache;
 pub mod handlers;
 pub mod negotiation;
 pub mod openapi;
@@ -29,4 +30,5 @@ pub(crate) struct HandlerDeps {
     pub authorizer: Rc<Authorizer>,
     pub admission: Rc<admission::Chain>,
     pub hooks: Rc<WriteHooks>,
+    pub events: event_cache::EventCache,
 }

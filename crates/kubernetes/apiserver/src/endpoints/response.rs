@@ -19,7 +19,7 @@ use wire::http::Response;
 fn versioned(scope: &Scope, obj: &Object) -> Result<Object, ApiError> {
     match obj {
         // A subresource may respond with another kind.
-        Object::Typed(s) if s.gvk().kind != scope.gvk.kind => Ok(obj.clone()),
+        Object::Typed(s) if s.str_at("kind") != scope.gvk.kind => Ok(obj.clone()),
         _ => Ok(scope.registry.convert(obj, &scope.gvk)?),
     }
 }

@@ -25,7 +25,7 @@ fn series(registry: &Registry, stats: Option<Stats>) -> [(&'static str, Labels, 
         Some(Stats { objects, average_size: Some(average) }) => (objects * average) as f64,
         _ => UNKNOWN,
     };
-    let labels = registry.storage.store.metric_labels();
+    let labels = registry.storage.store.metric_labels.clone();
     [
         ("apiserver_storage_objects", vec![("resource", registry.qualified())], objects),
         ("apiserver_resource_objects", labels.clone(), objects),

@@ -101,9 +101,11 @@ impl<'a> FieldManager<'a> {
 
     /// Converts to the request's version, whose field names managedFields use.
     fn in_request_version(&self, s: &Struct) -> Result<Struct, ConversionError> {
-        let wanted = Gvk::from_api_version(self.api_version, &s.gvk().kind);
-        let other = s.gvk() != wanted && self.registry.info.hub.kind == wanted.kind;
-        if other { conversion::to_version(s.clone(), &wanted) } else { Ok(s.clone()) }
+        let kind = s.str_at("kind");
+        if s.str_at("apiVersion") == self.api_version || kind != self.registry.info.hub.kind {
+            return Ok(s.clone());
+        }
+        conversion::to_version(s.clone(), &Gvk::from_api_version(self.api_version, kind))
     }
 
     fn json(&self, obj: &Object) -> Result<Json, ConversionError> {

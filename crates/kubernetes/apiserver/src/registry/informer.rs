@@ -64,7 +64,11 @@ impl Informer {
 
     pub fn list(&self, prefix: &str) -> Vec<Rc<Object>> {
         let objects = self.objects.borrow();
-        objects.iter().filter(|(key, _)| key.starts_with(prefix)).map(|(_, obj)| obj.clone()).collect()
+        objects
+            .range(prefix.to_owned()..)
+            .take_while(|(key, _)| key.starts_with(prefix))
+            .map(|(_, obj)| obj.clone())
+            .collect()
     }
 
     async fn run(self: Rc<Self>, store: Rc<Store>) {

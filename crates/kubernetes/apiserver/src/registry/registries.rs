@@ -19,11 +19,11 @@ use storage::{Object, Operation, StorageError, UpdateOptions, UpdatedObject};
 /// The served resources. Custom resources are added and removed at run time.
 pub struct Registries {
     factory: StorageFactory,
+    /// Keyed by group, then by resource.
+    by_resource: RefCell<BTreeMap<String, BTreeMap<String, Rc<Registry>>>>,
     /// Keyed by group and resource.
-    by_resource: RefCell<BTreeMap<(String, String), Rc<Registry>>>,
-    /// Keyed like `by_resource`.
     count_observers: RefCell<BTreeMap<(String, String), CountObserver>>,
-    /// Keyed like `by_resource`. Only for resources without a watch cache.
+    /// Keyed by group and resource. Only for resources without a watch cache.
     informers: RefCell<BTreeMap<(String, String), Rc<Informer>>>,
     /// The established CustomResourceDefinitions, by name.
     crds: RefCell<BTreeMap<String, Rc<Crd>>>,
@@ -57,7 +57,7 @@ impl Registries {
         if registry.storage.cacher.is_none() && informer::is_listed(&key.0, &key.1) {
             self.informers.borrow_mut().insert(key.clone(), Informer::start(&registry.storage.store));
         }
-        self.by_resource.borrow_mut().insert(key, registry);
+        self.by_resource.borrow_mut().entry(key.0).or_default().insert(key.1, registry);
     }
 
     fn informer(&self, group: &str, resource: &str) -> Option<Rc<Informer>> {
@@ -67,11 +67,11 @@ impl Registries {
     /// Returns the registry of a resource. The Events of both API groups share one.
     pub fn get(&self, group: &str, resource: &str) -> Option<Rc<Registry>> {
         let group = if group == "events.k8s.io" && resource == "events" { "" } else { group };
-        self.by_resource.borrow().get(&(group.to_owned(), resource.to_owned())).cloned()
+        self.by_resource.borrow().get(group)?.get(resource).cloned()
     }
 
     pub fn all(&self) -> Vec<Rc<Registry>> {
-        self.by_resource.borrow().values().cloned().collect()
+        self.by_resource.borrow().values().flat_map(BTreeMap::values).cloned().collect()
     }
 
     pub fn crds(&self) -> Vec<Rc<Crd>> {
@@ -80,7 +80,11 @@ impl Registries {
 
     /// Returns whether the watch cache of every built-in resource has been initialized.
     pub fn caches_synced(&self) -> bool {
-        self.by_resource.borrow().values().all(|r| r.crd.is_some() || r.storage.has_synced())
+        self.by_resource
+            .borrow()
+            .values()
+            .flat_map(BTreeMap::values)
+            .all(|r| r.crd.is_some() || r.storage.has_synced())
     }
 
     /// Returns whether every informer has listed its resource.
@@ -120,7 +124,8 @@ impl Registries {
         if let Some(old) = crds.remove(name) {
             let key = (old.group.clone(), old.plural.clone());
             self.count_observers.borrow_mut().remove(&key);
-            let removed = self.by_resource.borrow_mut().remove(&key);
+            let removed =
+                self.by_resource.borrow_mut().get_mut(&key.0).and_then(|group| group.remove(&key.1));
             if let Some(cacher) = removed.and_then(|r| r.storage.cacher.clone()) {
                 cacher.stop();
             }

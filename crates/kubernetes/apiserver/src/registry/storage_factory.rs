@@ -27,6 +27,7 @@ impl StorageFactory {
             client: self.client.clone(),
             group: group.to_owned(),
             resource: resource.to_owned(),
+            metric_labels: vec![("group", group.to_owned()), ("resource", resource.to_owned())],
             path_prefix: self.flags.etcd_prefix.clone(),
             resource_prefix: prefix.to_owned(),
             codec,

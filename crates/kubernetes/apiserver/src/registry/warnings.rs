@@ -78,7 +78,10 @@ fn warnings(info: &ResourceInfo, s: &Struct, old: Option<&Struct>) -> Vec<String
         ("", "secrets") => secret(&mut out, s),
         ("networking.k8s.io", "ingresses") => {
             let key = "kubernetes.io/ingress.class";
-            if old.is_none() && s.annotations().contains_key(key) && !s.has("spec.ingressClassName") {
+            if old.is_none()
+                && s.metadata().annotations().contains_key(key)
+                && !s.has("spec.ingressClassName")
+            {
                 out.push(format!(
                     "annotation {key:?} is deprecated, please use 'spec.ingressClassName' instead"
                 ));
@@ -450,7 +453,7 @@ fn service(out: &mut Vec<String>, s: &Struct) {
     let headless = kind == "ClusterIP" && s.str_at("spec.clusterIP") == "None";
     let external = !s.list_at("spec.externalIPs").is_empty();
     let old = "service.kubernetes.io/topology-aware-hints";
-    if s.annotations().contains_key(old) {
+    if s.metadata().annotations().contains_key(old) {
         out.push(format!(
             "annotation {old} is deprecated, please use service.kubernetes.io/topology-mode instead"
         ));

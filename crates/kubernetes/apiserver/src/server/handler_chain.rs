@@ -86,9 +86,10 @@ pub(super) async fn handle(server: &Rc<ApiServer>, ctx: Ctx, req: Request, conn:
     server.count_inflight(mutating, long_running, 1);
     let reply = match deadline(&call) {
         Err(e) => Err(e),
-        Ok(_) if long_running => authorize_and_route(server, &mut call, conn).await,
+        // The handlers' state is large. Boxing it keeps it from being copied with each enclosing future.
+        Ok(_) if long_running => Box::pin(authorize_and_route(server, &mut call, conn)).await,
         Ok(limit) => {
-            let result = env.sim.timeout(limit, authorize_and_route(server, &mut call, conn)).await;
+            let result = env.sim.timeout(limit, Box::pin(authorize_and_route(server, &mut call, conn))).await;
             result.unwrap_or_else(|_| {
                 Err(ApiError::timeout(if limit >= server.deps.flags.request_timeout {
                     "request did not complete within the allotted timeout"

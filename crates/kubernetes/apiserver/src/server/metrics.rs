@@ -7,6 +7,8 @@ use metrics::{Family, Labels, Registry};
 use std::time::Duration;
 use wire::etcdserverpb::StatusRequest;
 
+const INFLIGHT: &str = "apiserver_current_inflight_requests";
+
 const REQUEST_BUCKETS: &[f64] = &[
     0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1.0, 1.25, 1.5, 2.0, 3.0, 4.0, 5.0, 6.0, 8.0, 10.0, 15.0,
     20.0, 30.0, 45.0, 60.0,
@@ -30,7 +32,7 @@ const FAMILIES: &[Family] = &[
     (Counter, "apiserver_cache_list_fetched_objects_total", "[ALPHA] Objects examined by lists from the watch cache"),
     (Counter, "apiserver_cache_list_returned_objects_total", "[ALPHA] Objects returned by lists from the watch cache"),
     (Counter, "apiserver_cache_list_total", "[ALPHA] Lists served from the watch cache"),
-    (Gauge, "apiserver_current_inflight_requests", "[STABLE] Requests in flight, by kind"),
+    (Gauge, INFLIGHT, "[STABLE] Requests in flight, by kind"),
     (Gauge, "apiserver_encryption_config_controller_automatic_reload_last_timestamp_seconds", "[ALPHA] Time of the last reload of the encryption configuration"),
     (Counter, "apiserver_encryption_config_controller_automatic_reloads_total", "[ALPHA] Reloads of the encryption configuration, by result"),
     (Gauge, "apiserver_encryption_config_controller_last_config_info", "[ALPHA] Hash of the active encryption configuration"),
@@ -109,6 +111,9 @@ pub(super) fn new_registry() -> Registry {
     for name in UNLABELLED {
         registry.init(name);
     }
+    for kind in ["mutating", "readOnly"] {
+        registry.set(INFLIGHT, vec![("request_kind", kind.to_owned())], 0.0);
+    }
     registry.set("kubernetes_build_info", build_info(), 1.0);
     registry
 }
@@ -129,17 +134,8 @@ impl ApiServer {
         if long_running {
             return;
         }
-        let (mut writes, mut reads) = self.inflight.get();
-        if mutating {
-            writes += by;
-        } else {
-            reads += by;
-        }
-        self.inflight.set((writes, reads));
-        for (kind, n) in [("mutating", writes), ("readOnly", reads)] {
-            let labels = vec![("request_kind", kind.to_owned())];
-            self.deps.env.metrics.set("apiserver_current_inflight_requests", labels, n as f64);
-        }
+        let kind = if mutating { "mutating" } else { "readOnly" };
+        self.deps.env.metrics.add(INFLIGHT, vec![("request_kind", kind.to_owned())], by as f64);
     }
 
     pub(super) fn count_request(&self, call: &Call, code: u16, took: Duration) {
@@ -158,7 +154,8 @@ impl ApiServer {
             _ => "",
         };
         let dry = call.query.text("dryRun").to_owned();
-        let labels = vec![
+        let mut labels = vec![
+            ("code", code.to_string()),
             ("component", "apiserver".to_owned()),
             ("dry_run", dry),
             ("group", info.group.clone()),
@@ -168,9 +165,8 @@ impl ApiServer {
             ("verb", verb),
             ("version", info.version.clone()),
         ];
-        let mut with_code = labels.clone();
-        with_code.insert(0, ("code", code.to_string()));
-        self.deps.env.metrics.inc("apiserver_request_total", with_code);
+        self.deps.env.metrics.inc("apiserver_request_total", &labels);
+        labels.remove(0);
         if !info.long_running() {
             self.deps.env.metrics.observe_duration("apiserver_request_duration_seconds", labels, took);
         }

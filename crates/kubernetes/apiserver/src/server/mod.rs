@@ -24,7 +24,6 @@ use encryption::TransformerMap;
 use etcd_client::Client;
 use kube_client::jwt::{self, SigningKey, VerifyingKey};
 use sim::{Process, Sim};
-use std::cell::Cell;
 use std::rc::Rc;
 use storage::Env;
 use storage::cacher::CacheView;
@@ -35,8 +34,6 @@ pub struct ApiServer {
     health: Rc<Health>,
     encryption: Rc<EncryptionConfig>,
     flow_schemas: flow_control::FlowSchemas,
-    /// The numbers of mutating and of read-only requests in progress.
-    inflight: Cell<(i64, i64)>,
 }
 
 impl ApiServer {
@@ -92,13 +89,22 @@ impl ApiServer {
 
         let listener = sim.net().listen(&process, &address);
         tls::secure(&listener, tls::ServerConfig::kubernetes());
-        let deps = HandlerDeps { env, flags, etcd, registries, authenticator, authorizer, admission, hooks };
+        let deps = HandlerDeps {
+            env,
+            flags,
+            etcd,
+            registries,
+            authenticator,
+            authorizer,
+            admission,
+            hooks,
+            events: Default::default(),
+        };
         let server = Rc::new(ApiServer {
             deps: Rc::new(deps),
             health,
             encryption,
             flow_schemas: flow_control::FlowSchemas::default(),
-            inflight: Cell::default(),
         });
         process.spawn(connection::accept(server.clone(), listener));
         control_plane.start();

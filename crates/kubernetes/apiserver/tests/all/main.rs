@@ -4,6 +4,7 @@ mod common;
 mod conflicts;
 mod generated;
 mod in_memory;
+mod indexes;
 mod requests;
 mod settings;
 mod stored_bytes;

@@ -11,7 +11,6 @@ use crate::interface::ListResult;
 use crate::selection_predicate::SelectionPredicate;
 use apimachinery::errors::ApiError;
 use std::collections::BTreeMap;
-use std::ops::RangeBounds;
 use std::rc::Rc;
 use trace::{Attribute, CachePart, Stage};
 
@@ -35,7 +34,7 @@ impl State {
     /// Iterates in key order over the objects that were in `range` at `revision`, by undoing the newer events.
     fn range_at<'a>(&'a self, range: KeyRange<'a>, revision: u64) -> impl Iterator<Item = Entry<'a>> {
         let mut earlier: BTreeMap<&Rc<str>, Option<&Rc<CachedObject>>> = BTreeMap::new();
-        let is_listed = |key: &str| range.contains(key) && range.bounds().contains(&key);
+        let is_listed = |key: &str| range.contains(key) && key >= range.first();
         for event in self.ring.after(revision).filter(|event| is_listed(&event.key)) {
             earlier.entry(&event.key).or_insert(event.previous.as_ref());
         }
@@ -109,9 +108,9 @@ impl Cacher {
         let part = if options.exact.is_some() { CachePart::Snapshot } else { CachePart::Store };
         super::record_read(&span, part, revision, (fetched, out.items.len()), out.items.first());
         let m = &self.env.metrics;
-        let mut indexed = self.labels();
+        let mut indexed = self.labels().clone();
         indexed.insert(1, ("index", index.map(|(field, _)| format!("f:{field}")).unwrap_or_default()));
-        m.inc("apiserver_cache_list_total", indexed.clone());
+        m.inc("apiserver_cache_list_total", &indexed);
         m.add("apiserver_cache_list_fetched_objects_total", indexed, fetched as f64);
         m.add("apiserver_cache_list_returned_objects_total", self.labels(), out.items.len() as f64);
         Some(out)
@@ -131,7 +130,7 @@ impl Cacher {
             self.env.sim.trace().record(ctx, Attribute::EtcdRevision(current.unsigned_abs()));
         }
         let fresh = self.wait_until_fresh(ctx, current.unsigned_abs()).await;
-        let mut labels = self.labels();
+        let mut labels = self.labels().clone();
         labels.push(("success", fresh.is_ok().to_string()));
         labels.push(("fallback", fresh.is_err().to_string()));
         self.env.metrics.inc("apiserver_watch_cache_consistent_read_total", labels);

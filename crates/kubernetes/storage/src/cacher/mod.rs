@@ -174,8 +174,8 @@ impl Cacher {
         self.state.borrow_mut().ready = false;
     }
 
-    fn labels(&self) -> Labels {
-        self.store.metric_labels()
+    fn labels(&self) -> &Labels {
+        &self.store.metric_labels
     }
 
     /// Returns whether the cache is initialized.

@@ -33,9 +33,13 @@ impl<'a> KeyRange<'a> {
         if self.recursive { key.starts_with(self.key) } else { key == self.key }
     }
 
-    /// Returns bounds that start at the first key in the range, and may extend beyond its last.
-    pub fn bounds(&self) -> (Bound<&'a str>, Bound<&'a str>) {
-        (Bound::Included(self.from.filter(|_| self.recursive).unwrap_or(self.key)), Bound::Unbounded)
+    /// Returns the lowest key that is listed.
+    pub fn first(&self) -> &'a str {
+        self.from.filter(|_| self.recursive).unwrap_or(self.key)
+    }
+
+    fn bounds(&self) -> (Bound<&'a str>, Bound<&'a str>) {
+        (Bound::Included(self.first()), Bound::Unbounded)
     }
 }
 

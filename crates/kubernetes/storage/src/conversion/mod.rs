@@ -68,13 +68,13 @@ pub fn internal_type(gvk: &Gvk) -> String {
 /// # Errors
 /// Fails if `s` has another kind, or if the conversion between the two versions is not modelled.
 pub fn to_version(mut s: Struct, to: &Gvk) -> Result<Struct, ConversionError> {
-    let from = s.gvk();
-    if from == *to {
+    if s.has_gvk(to) {
         if to.kind == "HorizontalPodAutoscaler" && to.version == "v2" {
             hpa::drop_annotations(&mut s);
         }
         return Ok(s);
     }
+    let from = s.gvk();
     if from.kind != to.kind {
         return Err(ConversionError::OtherKind(Versions::boxed(&from, to)));
     }

@@ -145,7 +145,7 @@ impl Store {
                 Ok(object)
             }
             Err(text) => {
-                self.env.metrics.inc("apiserver_storage_decode_errors_total", self.metric_labels());
+                self.env.metrics.inc("apiserver_storage_decode_errors_total", &self.metric_labels);
                 Err(self.unreadable(StorageError::Decode(text), revision))
             }
         }

@@ -184,12 +184,12 @@ impl Store {
             next.push(0);
             key = next.into();
         }
-        let labels = || self.metric_labels();
+        let labels = &self.metric_labels;
         let m = &self.env.metrics;
-        m.inc("apiserver_storage_list_total", labels());
-        m.add("apiserver_storage_list_fetched_objects_total", labels(), fetched as f64);
-        m.add("apiserver_storage_list_evaluated_objects_total", labels(), f64::from(evaluated));
-        m.add("apiserver_storage_list_returned_objects_total", labels(), out.items.len() as f64);
+        m.inc("apiserver_storage_list_total", labels);
+        m.add("apiserver_storage_list_fetched_objects_total", labels, fetched as f64);
+        m.add("apiserver_storage_list_evaluated_objects_total", labels, f64::from(evaluated));
+        m.add("apiserver_storage_list_returned_objects_total", labels, out.items.len() as f64);
         out.revision = list_revision;
         if more && options.limit > 0 {
             let next = format!("{}\0", String::from_utf8_lossy(&last_key));

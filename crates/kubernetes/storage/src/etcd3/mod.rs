@@ -57,6 +57,8 @@ pub struct Store {
     pub group: String,
     /// The plural resource name, such as `pods`.
     pub resource: String,
+    /// The metric labels `group` and `resource`. The API server declares the metric families.
+    pub metric_labels: Labels,
     /// The value of `--etcd-prefix`, normally `/registry`.
     pub path_prefix: String,
     /// The prefix of this resource's keys, such as `/pods`.
@@ -163,11 +165,6 @@ impl Store {
         predicate.is_empty() || predicate.matches(&Attributes::of(obj, &self.group, &self.resource))
     }
 
-    /// Returns the labels `group` and `resource`. The API server declares the metric families.
-    pub fn metric_labels(&self) -> Labels {
-        vec![("group", self.group.clone()), ("resource", self.resource.clone())]
-    }
-
     fn labels(&self, operation: &str) -> Labels {
         vec![
             ("operation", operation.to_owned()),
@@ -178,13 +175,13 @@ impl Store {
 
     /// Counts and times one etcd request.
     fn record_request<T>(&self, operation: &str, start: Time, result: &Result<T, Status>) {
-        let m = &self.env.metrics;
-        m.inc("etcd_requests_total", self.labels(operation));
+        let (m, labels) = (&self.env.metrics, self.labels(operation));
+        m.inc("etcd_requests_total", &labels);
         if result.is_err() {
-            m.inc("etcd_request_errors_total", self.labels(operation));
+            m.inc("etcd_request_errors_total", &labels);
         }
         let took = self.env.sim.now().since(start);
-        m.observe_duration("etcd_request_duration_seconds", self.labels(operation), took);
+        m.observe_duration("etcd_request_duration_seconds", &labels, took);
     }
 
     /// Sends a transaction and records its request and response.

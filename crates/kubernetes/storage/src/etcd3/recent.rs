@@ -10,6 +10,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 const SLOTS: i64 = 128;
+/// Larger values are not kept, which bounds the memory.
+const MAX_VALUE_BYTES: usize = 32 << 10;
 
 struct Decoded {
     revision: i64,
@@ -30,6 +32,8 @@ impl RecentObjects {
     }
 
     pub(super) fn insert(&self, data: &[u8], revision: i64, object: Rc<Object>) {
-        self.0.borrow_mut().insert(revision % SLOTS, Decoded { revision, data: data.into(), object });
+        if data.len() <= MAX_VALUE_BYTES {
+            self.0.borrow_mut().insert(revision % SLOTS, Decoded { revision, data: data.into(), object });
+        }
     }
 }

@@ -98,7 +98,7 @@ impl RawWatch {
                 self.store
                     .env
                     .metrics
-                    .inc("apiserver_storage_events_received_total", self.store.metric_labels());
+                    .inc("apiserver_storage_events_received_total", &self.store.metric_labels);
                 return Ok(Received::Event(Box::new(e), self.ctx));
             }
             let resp = match self.watcher.recv().await {

@@ -120,7 +120,7 @@ pub async fn defaults(call: &Call, scope: &Scope, gvk: &Gvk, mut obj: Object) ->
     drop(span);
     if let Object::Typed(s) = obj {
         let hub = &scope.registry.info.hub;
-        let same_kind = s.gvk().kind == hub.kind;
+        let same_kind = s.str_at("kind") == hub.kind;
         return Ok(Object::Typed(if same_kind { conversion::to_version(s, hub)? } else { s }));
     }
     Ok(obj)

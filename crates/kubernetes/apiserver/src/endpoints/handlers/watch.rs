@@ -94,6 +94,11 @@ async fn stream_events(
     output: Output,
     mut source: Watch,
 ) -> Result<(), ()> {
+    let labels = vec![
+        ("group", call.info.group.clone()),
+        ("version", call.info.version.clone()),
+        ("resource", call.info.resource.clone()),
+    ];
     let mut first = true;
     loop {
         let next = {
@@ -112,7 +117,8 @@ async fn stream_events(
             Some(Ok(e)) => e,
         };
         let span = call.deps.env.stage(event.ctx, Stage::Watcher).await;
-        let body = match response::watch_event(call, scope, output, &event, first) {
+        let encode = || response::watch_event(call, scope, output, &event, first);
+        let body = match call.deps.events.get_or_encode(&event, &scope.gvk, output, encode) {
             Ok(body) => body,
             Err(e) => return send_error(call, conn, output, &e).await,
         };
@@ -125,14 +131,9 @@ async fn stream_events(
         span.record_output(|| body.clone());
         let ctx = span.inside(event.ctx);
         drop(span);
-        let mut labels = vec![
-            ("group", call.info.group.clone()),
-            ("version", call.info.version.clone()),
-            ("resource", call.info.resource.clone()),
-        ];
         let m = &call.deps.env.metrics;
-        m.observe("apiserver_watch_events_sizes", labels.clone(), body.len() as f64);
-        m.inc("apiserver_watch_events_total", std::mem::take(&mut labels));
+        m.observe("apiserver_watch_events_sizes", &labels, body.len() as f64);
+        m.inc("apiserver_watch_events_total", &labels);
         if conn.send(chunk(&body), ctx).await.is_err() {
             return Err(());
         }
