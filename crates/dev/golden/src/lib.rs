@@ -15,6 +15,7 @@ mod fork;
 mod hexdump;
 mod kinds;
 pub mod mask;
+mod paths;
 pub mod replay;
 pub mod scorecard;
 mod script;

@@ -2,6 +2,7 @@
 
 use crate::commands::{self, Invocation};
 use crate::mask::Rules;
+use crate::paths;
 use crate::script::Script;
 use cluster::World;
 use protocol::Config;
@@ -62,7 +63,7 @@ impl StepResult {
 pub struct Replay {
     /// The commands that ran.
     pub steps: Vec<StepResult>,
-    /// Why the replay ended early: a startup failure, a timeout or a panic.
+    /// Why the replay ended early: a startup failure, a timeout or a panic. Also the misspelled paths that it met.
     pub stopped: Option<String>,
     /// How many commands the script has.
     pub commands: usize,
@@ -232,6 +233,7 @@ pub(crate) fn replay(runner: &Runner, script: &Script, rules: &Rules) -> Replay 
                 .expect("the home directory is empty");
         }
     }
+    apimachinery::path_check::start();
     let world = script.get("world");
     let (mut was, mut is) = (rules.begin(world), rules.begin(world));
     for step in &script.steps {
@@ -258,5 +260,6 @@ pub(crate) fn replay(runner: &Runner, script: &Script, rules: &Rules) -> Replay 
             return replay;
         }
     }
+    replay.stopped = paths::check(&apimachinery::path_check::finish()).err();
     replay
 }
