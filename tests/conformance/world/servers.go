@@ -8,6 +8,7 @@ import (
 	"encoding/pem"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"os"
 	"os/exec"
@@ -28,6 +29,7 @@ type Options struct {
 	APIServerFlags []string
 	EtcdFlags      []string
 	Encryption     string // text of an EncryptionConfiguration
+	Measured       bool   // for measuring the servers: fsync, Go's default garbage collection, and no KMS plugin
 }
 
 const (
@@ -38,12 +40,18 @@ const (
 	token      = "etcdscope-admin"
 )
 
+// Authorization is the header value that authenticates as the administrator.
+const Authorization = "Bearer " + token
+
 // Servers are the running programs of one sandbox.
 type Servers struct {
 	dir  string
 	mu   sync.Mutex
 	api  *exec.Cmd
 	done bool
+
+	measured bool
+	pids     map[string]int // by name, guarded by mu once the servers have started
 }
 
 var client = &http.Client{
@@ -56,7 +64,7 @@ func answer(url string) string {
 	if err != nil {
 		return ""
 	}
-	req.Header.Set("Authorization", "Bearer "+token)
+	req.Header.Set("Authorization", Authorization)
 	resp, err := client.Do(req)
 	if err != nil {
 		return ""
@@ -92,13 +100,27 @@ func (s *Servers) start(name, program string, args ...string) (*exec.Cmd, error)
 	defer log.Close()
 	c := exec.Command("/usr/local/bin/"+program, args...)
 	c.Stdout, c.Stderr, c.Dir = log, log, s.dir
-	c.Env = []string{"HOME=/root", "PATH=/usr/local/bin:/usr/bin:/bin", "GOGC=400"} // servers are short-lived
-	return c, c.Start()
+	c.Env = []string{"HOME=/root", "PATH=/usr/local/bin:/usr/bin:/bin"}
+	if !s.measured {
+		c.Env = append(c.Env, "GOGC=400") // servers are short-lived
+	}
+	if err := c.Start(); err != nil {
+		return nil, err
+	}
+	s.pids[name] = c.Process.Pid
+	return c, nil
+}
+
+// PIDs returns the process ID of each server by name.
+func (s *Servers) PIDs() map[string]int {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return maps.Clone(s.pids)
 }
 
 // Start starts a cluster and waits until it is ready.
 func Start(work string, o Options) (*Servers, error) {
-	s := &Servers{dir: filepath.Join(work, "servers")}
+	s := &Servers{dir: filepath.Join(work, "servers"), measured: o.Measured, pids: map[string]int{}}
 	port := func(i int, base string) string { // 2379, 22379, 32379
 		if i == 1 {
 			return base
@@ -116,7 +138,7 @@ func Start(work string, o Options) (*Servers, error) {
 			"--name", name, "--data-dir", filepath.Join(s.dir, name),
 			"--listen-client-urls", cl, "--advertise-client-urls", cl,
 			"--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer,
-			"--initial-cluster", strings.Join(initial, ","), "--unsafe-no-fsync",
+			"--initial-cluster", strings.Join(initial, ","), fmt.Sprintf("--unsafe-no-fsync=%t", !o.Measured),
 		}
 		if _, err := s.start(name, "etcd", append(args, o.EtcdFlags...)...); err != nil {
 			return nil, err
@@ -195,8 +217,10 @@ users:
 			return err
 		}
 	}
-	if err := exec.Command("/usr/local/bin/kms-plugin", "start").Run(); err != nil {
-		return fmt.Errorf("starting kms-plugin: %w", err)
+	if !o.Measured {
+		if err := exec.Command("/usr/local/bin/kms-plugin", "start").Run(); err != nil {
+			return fmt.Errorf("starting kms-plugin: %w", err)
+		}
 	}
 	if err := s.restartAPIServer(); err != nil {
 		return err
