@@ -27,7 +27,8 @@ test("a key is rotated, and writes outlast the plugin by at most three minutes",
   const skipMinute = async () => {
     await page.click('[data-do="kms-wait"]');
     await terminal(page, 1, new RegExp(`(sleep 60\\n[^]*){${++skips}}~ \\$ *\\s*$`), 60_000);
-    await page.waitForSelector('[data-do="pause"]');
+    // The prompt can appear before the step has ended. The cluster then pauses briefly and resumes.
+    await page.waitForSelector('.app:has([data-do="pause"]) #primary[aria-disabled="false"]');
   };
   await page.click('[data-do="kms-rotate"]');
   await page.waitForSelector('[data-kek="key-1"]:has-text("1 value is lost")');
