@@ -8,6 +8,9 @@ export const afterFrame = (work: () => void) => requestAnimationFrame(() => setT
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 const updateInterval = () => (document.hidden ? 1000 : reducedMotion.matches ? 250 : 0);
 
+// The longest wait for the next response of a batch, in ms. The worker may drop a command without responding.
+const BATCH_TIMEOUT = 1000;
+
 export class WorkerClient {
   // Resolves when the first cluster has started.
   readonly started: Promise<void>;
@@ -17,6 +20,8 @@ export class WorkerClient {
   private readonly messages: Message[] = [];
   private listener: ((message: Message) => void) | undefined;
   private painting = false;
+  // Set while the rest of a batch's responses is awaited.
+  private batchTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(url: string) {
     this.worker = new Worker(url, { type: "module" });
@@ -43,14 +48,22 @@ export class WorkerClient {
     if (this.requests.push(request) === 1) queueMicrotask(() => this.flush());
   }
 
-  // Queues a message for the page.
+  // Queues a message for the page. Half a batch is not delivered, because the page would act on a state that the batch only passes through.
   receive(message: Message) {
     this.messages.push(message);
-    if (!(message.type === "response" && message.more)) this.deliver();
+    if (message.type !== "response") return this.deliver();
+    clearTimeout(this.batchTimer);
+    if (message.more) this.batchTimer = setTimeout(() => this.endBatch(), BATCH_TIMEOUT);
+    else this.endBatch();
   }
 
   terminate() {
     this.worker.terminate();
+  }
+
+  private endBatch() {
+    this.batchTimer = undefined;
+    this.deliver();
   }
 
   private flush() {
@@ -64,7 +77,7 @@ export class WorkerClient {
   // Delivers queued messages at most once per frame, and acknowledges them after painting, so that updates never pile up ahead of
   // user input. A hidden page gets no animation frames and uses a timer.
   private deliver() {
-    if (this.painting || !this.listener || this.messages.length === 0) return;
+    if (this.painting || this.batchTimer !== undefined || !this.listener || this.messages.length === 0) return;
     const messages = this.messages.splice(0);
     this.painting = true;
     for (const message of messages) this.listener(message);
