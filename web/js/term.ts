@@ -461,9 +461,12 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     },
     type: feed,
     focus() {
-      term.focus();
-      // The terminal may not be visible yet.
-      if (document.activeElement !== term.textarea) requestAnimationFrame(() => term.focus());
+      // A hidden terminal cannot take the focus, and a busy page can need several frames to show it.
+      const attempt = (frames: number) => {
+        term.focus();
+        if (document.activeElement !== term.textarea && frames > 0) requestAnimationFrame(() => attempt(frames - 1));
+      };
+      attempt(10);
     },
     fit() {
       if (host.clientWidth < 40 || host.clientHeight < 20) return;
