@@ -46,6 +46,7 @@ test("the side panel shows the object of the followed request", async () => {
   const { page, context, errors } = await open(LAPTOP);
   await terminal(page, 1, /\$/);
   await page.locator("#region-main").press("Space");
+  await page.waitForSelector('.clock[data-do="run"]');
   await enter(page, 1, "kubectl create configmap other --from-literal=color=teal");
   await page.waitForSelector('#primary:has-text("Follow")');
   await page.click("#primary");
