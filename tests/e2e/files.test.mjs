@@ -20,6 +20,8 @@ function localFile(name, contents) {
 
 // Drops files from the disk on the middle of an element, as the operating system would.
 async function drop(page, files, selector = ".cm-scroller") {
+  // Hovering waits until the element has stopped moving and receives pointer events.
+  await page.hover(selector);
   const box = await page.locator(selector).boundingBox();
   const cdp = await page.context().newCDPSession(page);
   const event = { x: box.x + box.width / 2, y: box.y + box.height / 2, data: { items: [], files, dragOperationsMask: 1 } };
