@@ -49,12 +49,14 @@
 //!     env: Env { sim: sim.clone(), process, metrics: metrics::Registry::new(&[]) },
 //!     group: "".into(),
 //!     resource: "configmaps".into(),
+//!     metric_labels: vec![("group", "".into()), ("resource", "configmaps".into())],
 //!     path_prefix: "/registry".into(),
 //!     resource_prefix: "/configmaps".into(),
 //!     codec: Codec::Typed { hub: gvk.clone(), stored: gvk.clone(), media: MediaType::Protobuf },
 //!     transformers: Rc::new(RefCell::new(encryption::TransformerMap::none())),
 //!     leases: LeaseManager::new(60),
 //!     report_corrupt_objects: false,
+//!     recent: Default::default(),
 //! };
 //!
 //! sim.block_on(async move {
