@@ -1,16 +1,13 @@
-//! Replays interaction tests recorded from go.etcd.io/raft (`tests/golden/raft`). Every directive must
-//! produce the recorded output, including log lines.
+//! Interprets the directives of a transcript (upstream: `rafttest.InteractionEnv`).
 
-use bytes::Bytes;
+use crate::datadriven::{Arg, Directive};
+use crate::describe::{entry, message, ready};
 use prost::Message as _;
-use raft::{Config, MemoryStorage, RawNode, ReadOnlyOption, Ready, StateRole};
+use raft::{Config, MemoryStorage, RawNode, ReadOnlyOption, StateRole};
 use std::cell::RefCell;
-use std::fmt::Write;
 use std::rc::Rc;
 use wire::raftpb::*;
 
-/// Transcripts of features that are not modelled here.
-const NOT_MODELLED: &[&str] = &["async_storage_writes_three_nodes.txt"];
 const LEVELS: [&str; 6] = ["DEBUG", "INFO", "WARN", "ERROR", "FATAL", "NONE"];
 
 /// Captured output. Level `NONE` suppresses everything except errors.
@@ -47,147 +44,12 @@ struct Settings {
     committed_size: u64,
 }
 
+/// The nodes of a transcript, and the messages in flight between them.
 #[derive(Default)]
-struct InteractionEnv {
+pub struct InteractionEnv {
     nodes: Vec<Node>,
     messages: Vec<Message>,
     out: Rc<RefCell<Output>>,
-}
-
-/// A directive argument: `key` or `key=(a,b)`.
-struct Arg {
-    key: String,
-    values: Vec<String>,
-}
-
-impl Arg {
-    fn number(&self) -> u64 {
-        self.key.parse().expect("a number")
-    }
-    fn value(&self) -> u64 {
-        self.values[0].parse().expect("a number")
-    }
-    fn on(&self) -> bool {
-        self.values[0] == "true"
-    }
-}
-
-fn args(line: &str) -> Vec<Arg> {
-    let mut out = Vec::new();
-    let mut rest = line.trim();
-    while !rest.is_empty() {
-        let mut depth = 0;
-        let end = rest.find(|c| {
-            depth += i32::from(c == '(') - i32::from(c == ')');
-            c == ' ' && depth == 0
-        });
-        let (word, tail) = rest.split_at(end.unwrap_or(rest.len()));
-        rest = tail.trim_start();
-        let (key, values) = word.split_once('=').unwrap_or((word, ""));
-        let values =
-            values.trim_matches(|c| c == '(' || c == ')').split([',', ' ']).filter(|v| !v.is_empty());
-        out.push(Arg { key: key.into(), values: values.map(str::to_owned).collect() });
-    }
-    out
-}
-
-fn conf_change(c: &ConfChange) -> String {
-    let letter = match c.r#type {
-        CONF_CHANGE_ADD_NODE => 'v',
-        CONF_CHANGE_ADD_LEARNER_NODE => 'l',
-        CONF_CHANGE_REMOVE_NODE => 'r',
-        _ => 'u',
-    };
-    format!("{letter}{}", c.node_id)
-}
-
-fn entry(e: &Entry) -> String {
-    let (kind, text) = match e.r#type {
-        ENTRY_CONF_CHANGE => {
-            ("EntryConfChange", conf_change(&ConfChange::decode(e.payload()).expect("a change")))
-        }
-        _ => ("EntryNormal", format!("{:?}", String::from_utf8_lossy(e.payload()))),
-    };
-    format!("{}/{} {kind} {text}", e.term, e.index)
-}
-
-fn snapshot(s: &Snapshot) -> String {
-    let list = |ids: &[u64]| ids.iter().map(u64::to_string).collect::<Vec<_>>().join(" ");
-    let (m, c) = (&s.metadata, &s.metadata.conf_state);
-    format!(
-        "Index:{} Term:{} ConfState:Voters:[{}] VotersOutgoing:[{}] Learners:[{}] LearnersNext:[{}] AutoLeave:{}",
-        m.index,
-        m.term,
-        list(&c.voters),
-        list(&c.voters_outgoing),
-        list(&c.learners),
-        list(&c.learners_next),
-        c.auto_leave
-    )
-}
-
-fn message(m: &Message) -> String {
-    let mut s = format!(
-        "{:x}->{:x} {} Term:{} Log:{}/{}",
-        m.from,
-        m.to,
-        m.kind().name(),
-        m.term,
-        m.log_term,
-        m.index
-    );
-    if m.reject {
-        write!(s, " Rejected (Hint: {})", m.reject_hint).unwrap();
-    }
-    if m.commit != 0 {
-        write!(s, " Commit:{}", m.commit).unwrap();
-    }
-    match m.entries.as_slice() {
-        [] => {}
-        [one] => write!(s, " Entries:[{}]", entry(one)).unwrap(),
-        all => {
-            s += " Entries:[";
-            all.iter().for_each(|e| write!(s, "\n  {}", entry(e)).unwrap());
-            s += "\n]";
-        }
-    }
-    if let Some(snap) = m.snapshot.as_ref().filter(|s| s.metadata.index != 0) {
-        write!(s, "\n  Snapshot: {}", snapshot(snap)).unwrap();
-    }
-    s
-}
-
-fn ready(rd: &Ready) -> String {
-    let mut s = String::new();
-    if let Some(soft) = &rd.soft_state {
-        writeln!(s, "Lead:{} State:{}", soft.lead, soft.role).unwrap();
-    }
-    if let Some(h) = &rd.hard_state {
-        let vote = if h.vote == 0 { String::new() } else { format!(" Vote:{}", h.vote) };
-        writeln!(s, "HardState Term:{}{vote} Commit:{}", h.term, h.commit).unwrap();
-    }
-    if !rd.read_states.is_empty() {
-        let bytes = |b: &Bytes| b.iter().map(u8::to_string).collect::<Vec<_>>().join(" ");
-        let all: Vec<_> =
-            rd.read_states.iter().map(|r| format!("{{{} [{}]}}", r.index, bytes(&r.context))).collect();
-        writeln!(s, "ReadStates [{}]", all.join(" ")).unwrap();
-    }
-    let list = |s: &mut String, title: &str, entries: &[Entry]| {
-        if !entries.is_empty() {
-            writeln!(s, "{title}:").unwrap();
-            entries.iter().for_each(|e| writeln!(s, "{}", entry(e)).unwrap());
-        }
-    };
-    list(&mut s, "Entries", &rd.entries);
-    if let Some(snap) = &rd.snapshot {
-        writeln!(s, "Snapshot {}", snapshot(snap)).unwrap();
-    }
-    list(&mut s, "CommittedEntries", &rd.committed_entries);
-    if !rd.messages.is_empty() {
-        s += "Messages:\n";
-        rd.messages.iter().for_each(|m| writeln!(s, "{}", message(m)).unwrap());
-    }
-    if s.is_empty() { "<empty Ready>".into() } else { format!("Ready MustSync={}:\n{s}", rd.must_sync) }
 }
 
 impl InteractionEnv {
@@ -451,75 +313,16 @@ impl InteractionEnv {
         Ok(())
     }
 
-    fn directive(&mut self, line: &str, input: &str) -> String {
-        self.out.borrow_mut().text.clear();
-        let (command, rest) = line.split_once(' ').unwrap_or((line, ""));
-        let result = self.run(command, &args(rest), input);
+    /// Runs a directive and returns its output, or the name of a feature that it needs and is not modelled.
+    pub fn directive(&mut self, d: &Directive) -> Result<String, &'static str> {
+        if d.args.iter().any(|a| a.key == "async-storage-writes" && a.on()) {
+            return Err("asynchronous storage writes");
+        }
+        let result = self.run(&d.command, &d.args, &d.input);
         let mut text = core::mem::take(&mut self.out.borrow_mut().text);
         if let Err(e) = result {
             text += &e;
         }
-        if text.is_empty() { "ok".into() } else { text }
+        Ok(if text.is_empty() { "ok".into() } else { text })
     }
-}
-
-/// Parses a `datadriven` file into (line number, directive, input, expected output).
-fn parse(text: &str) -> Vec<(usize, String, String, String)> {
-    let mut lines = text.lines().enumerate().peekable();
-    let mut out = Vec::new();
-    while let Some((number, line)) = lines.next() {
-        if line.is_empty() || line.starts_with('#') {
-            continue;
-        }
-        let (mut input, mut output) = (String::new(), String::new());
-        for (_, l) in lines.by_ref() {
-            if l == "----" {
-                break;
-            }
-            input += &format!("{l}\n");
-        }
-        // A double separator encloses output that contains blank lines.
-        let long = lines.next_if(|(_, l)| *l == "----").is_some();
-        while let Some((_, l)) = lines.next() {
-            if (!long && l.is_empty())
-                || (long && l == "----" && lines.next_if(|(_, l)| *l == "----").is_some())
-            {
-                break;
-            }
-            output += &format!("{l}\n");
-        }
-        out.push((number + 1, line.to_owned(), input, output));
-    }
-    out
-}
-
-#[test]
-fn matches_upstream_transcripts() {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/golden/raft");
-    let mut files: Vec<_> =
-        std::fs::read_dir(folder).expect("the recordings").map(|f| f.expect("a file").path()).collect();
-    files.sort();
-    assert!(files.len() > 40, "{files:?}");
-    let mut mismatches = String::new();
-    let mut agreed = 0;
-    for path in files {
-        let name = path.file_name().expect("a name").to_string_lossy().into_owned();
-        if NOT_MODELLED.contains(&name.as_str()) {
-            continue;
-        }
-        let mut cluster = InteractionEnv::default();
-        for (line, command, input, want) in parse(&std::fs::read_to_string(&path).expect("a text")) {
-            let got = cluster.directive(&command, &input);
-            let (a, b) = (got.trim_end(), want.trim_end());
-            if a != b {
-                let at = a.lines().zip(b.lines()).take_while(|(a, b)| a == b).count();
-                let show = |t: &str| t.lines().skip(at).take(3).collect::<Vec<_>>().join("\n  ");
-                write!(mismatches, "\n{name}:{line} {command}: line {at}\n+ {}\n- {}", show(a), show(b))
-                    .unwrap();
-                break;
-            }
-            agreed += 1;
-        }
-    }
-    assert!(mismatches.is_empty(), "{agreed} directives agree, but {mismatches}");
 }
