@@ -188,6 +188,12 @@ impl RawNode {
         let _ = self.raft.step(Message { from: to, ..Message::new(MessageType::MsgTransferLeader, NONE) });
     }
 
+    /// Makes a follower forget its leader without changing its term, so that it grants votes and pre-votes
+    /// before the leader's lease expires. Has no effect on other roles, or with lease-based reads.
+    pub fn forget_leader(&mut self) {
+        let _ = self.raft.step(Message::new(MessageType::MsgForgetLeader, NONE));
+    }
+
     /// Reports that the last message to `id` could not be delivered.
     pub fn report_unreachable(&mut self, id: u64) {
         let _ = self.raft.step(Message { from: id, ..Message::new(MessageType::MsgUnreachable, NONE) });

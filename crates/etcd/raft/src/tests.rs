@@ -233,3 +233,17 @@ fn rejection_hint_repairs_a_divergent_log() {
     };
     assert_eq!(terms(&net.storage[&2]), [1, 1, 1, 5, 5, 6]);
 }
+
+#[test]
+fn a_follower_that_forgets_its_leader_votes_within_the_lease() {
+    let mut net = Net::new(3);
+    net.nodes.get_mut(&1).unwrap().campaign();
+    net.stabilize();
+    net.nodes.get_mut(&2).unwrap().campaign();
+    net.stabilize();
+    assert_eq!(net.leader(), [1], "node 3 ignores the pre-vote");
+    net.nodes.get_mut(&3).unwrap().forget_leader();
+    net.nodes.get_mut(&2).unwrap().campaign();
+    net.stabilize();
+    assert_eq!(net.leader(), [2]);
+}

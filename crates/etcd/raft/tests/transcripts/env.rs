@@ -294,6 +294,7 @@ impl InteractionEnv {
                 let id = |name| named(name).expect("a node").value();
                 self.nodes[id("from") as usize - 1].raw.transfer_leader(id("to"));
             }
+            "forget-leader" => self.nodes[at].raw.forget_leader(),
             "report-unreachable" => self.nodes[at].raw.report_unreachable(plain[1]),
             "read-index" => self.nodes[at].raw.read_index(args[1].key.clone().into()),
             "restart" => {
