@@ -1,7 +1,7 @@
 use crate::*;
 use bytes::Bytes;
 use std::collections::BTreeMap;
-use wire::raftpb::{ConfState, Message};
+use wire::raftpb::{CONF_CHANGE_ADD_LEARNER_NODE, ConfChange, ConfState, Message};
 
 /// A test cluster with in-order delivery and instantly durable writes.
 struct Net {
@@ -246,4 +246,24 @@ fn a_follower_that_forgets_its_leader_votes_within_the_lease() {
     net.nodes.get_mut(&2).unwrap().campaign();
     net.stabilize();
     assert_eq!(net.leader(), [2]);
+}
+
+#[test]
+fn demoting_the_leader_does_not_advance_the_commit_index() {
+    let mut net = Net::new(2);
+    net.nodes.get_mut(&1).unwrap().campaign();
+    net.stabilize();
+    let mut leader = net.nodes.remove(&1).unwrap();
+    // Node 2 acknowledges entry 2 before the leader has persisted it.
+    leader.propose(data("a")).unwrap();
+    for message in leader.ready().messages {
+        net.nodes.get_mut(&2).unwrap().step(message).unwrap();
+    }
+    for response in net.nodes.get_mut(&2).unwrap().ready().messages {
+        leader.step(response).unwrap();
+    }
+    assert_eq!(leader.status().progress[&2].matched, 2);
+    let demote = ConfChange { r#type: CONF_CHANGE_ADD_LEARNER_NODE, node_id: 1, ..ConfChange::default() };
+    assert_eq!(leader.apply_conf_change(&demote).voters, [2]);
+    assert_eq!(leader.status().hard_state.commit, 1);
 }

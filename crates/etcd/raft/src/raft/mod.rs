@@ -401,10 +401,7 @@ impl Raft {
         }
         self.info(format!("{:x} switched to configuration {}", self.id, self.tracker.config_text()));
         let cs = self.tracker.conf_state();
-        if self.role == StateRole::Leader
-            && self.tracker.progress.contains_key(&self.id)
-            && !cs.voters.is_empty()
-        {
+        if self.role == StateRole::Leader && self.tracker.voters.contains(&self.id) {
             if self.maybe_commit() {
                 self.broadcast_append();
             } else {
