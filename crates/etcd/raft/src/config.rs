@@ -48,6 +48,9 @@ pub struct Config {
     pub read_only_option: ReadOnlyOption,
     /// Makes a follower drop proposals instead of forwarding them to the leader.
     pub disable_proposal_forwarding: bool,
+    /// Makes a leader become a follower when it applies its own removal or demotion. etcd leaves this off and
+    /// stops a removed member.
+    pub step_down_on_removal: bool,
     /// Returns a random number in `0..n`, for election timeouts.
     pub random: Box<dyn FnMut(u64) -> u64>,
     /// Destination of log messages.
@@ -74,6 +77,7 @@ impl Config {
             pre_vote: true,
             read_only_option: ReadOnlyOption::Safe,
             disable_proposal_forwarding: false,
+            step_down_on_removal: false,
             random: Box::new(|_| 0),
             on_role_change: Box::new(|_, _, _| {}),
             logger: Rc::new(|_, _| {}),

@@ -1,7 +1,7 @@
 use crate::*;
 use bytes::Bytes;
 use std::collections::BTreeMap;
-use wire::raftpb::{CONF_CHANGE_ADD_LEARNER_NODE, ConfChange, ConfState, Message};
+use wire::raftpb::{CONF_CHANGE_ADD_LEARNER_NODE, CONF_CHANGE_REMOVE_NODE, ConfChange, ConfState, Message};
 
 /// A test cluster with in-order delivery and instantly durable writes.
 struct Net {
@@ -266,4 +266,22 @@ fn demoting_the_leader_does_not_advance_the_commit_index() {
     let demote = ConfChange { r#type: CONF_CHANGE_ADD_LEARNER_NODE, node_id: 1, ..ConfChange::default() };
     assert_eq!(leader.apply_conf_change(&demote).voters, [2]);
     assert_eq!(leader.status().hard_state.commit, 1);
+}
+
+#[test]
+fn a_removed_or_demoted_leader_steps_down_only_if_configured() {
+    for r#type in [CONF_CHANGE_REMOVE_NODE, CONF_CHANGE_ADD_LEARNER_NODE] {
+        for (step_down_on_removal, leaders) in [(false, vec![1]), (true, vec![])] {
+            let mut net = Net::new(3);
+            let config = Config { step_down_on_removal, ..config(1, net.storage[&1].clone(), 0) };
+            net.nodes.insert(1, RawNode::new(config));
+            net.nodes.get_mut(&1).unwrap().campaign();
+            net.stabilize();
+            let change = |node_id| ConfChange { r#type, node_id, ..ConfChange::default() };
+            net.nodes.get_mut(&1).unwrap().apply_conf_change(&change(3));
+            assert_eq!(net.leader(), [1]);
+            net.nodes.get_mut(&1).unwrap().apply_conf_change(&change(1));
+            assert_eq!(net.leader(), leaders);
+        }
+    }
 }

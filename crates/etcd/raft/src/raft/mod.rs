@@ -99,6 +99,7 @@ pub(crate) struct Raft {
     pre_vote: bool,
     read_only_option: ReadOnlyOption,
     disable_proposal_forwarding: bool,
+    step_down_on_removal: bool,
     random: Box<dyn FnMut(u64) -> u64>,
     pub(crate) logger: Logger,
     on_role_change: crate::RoleObserver,
@@ -150,6 +151,7 @@ impl Raft {
             pre_vote: c.pre_vote,
             read_only_option: c.read_only_option,
             disable_proposal_forwarding: c.disable_proposal_forwarding,
+            step_down_on_removal: c.step_down_on_removal,
             random: c.random,
             logger: c.logger,
             on_role_change: c.on_role_change,
@@ -412,6 +414,8 @@ impl Raft {
             if !self.tracker.voters.contains(&self.lead_transferee) {
                 self.lead_transferee = NONE;
             }
+        } else if self.role == StateRole::Leader && self.step_down_on_removal {
+            self.become_follower(self.term, NONE);
         }
         cs
     }

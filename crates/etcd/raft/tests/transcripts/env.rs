@@ -40,6 +40,7 @@ struct Settings {
     pre_vote: bool,
     check_quorum: bool,
     lease_based: bool,
+    step_down_on_removal: bool,
     inflight: usize,
     committed_size: u64,
 }
@@ -56,10 +57,8 @@ impl InteractionEnv {
     fn raw_node(&self, id: u64, storage: &MemoryStorage, s: &Settings) -> RawNode {
         let out = self.out.clone();
         RawNode::new(Config {
-            id,
             election_tick: 3,
             heartbeat_tick: 1,
-            storage: storage.clone(),
             applied: s.applied,
             max_size_per_msg: u64::MAX,
             max_committed_size_per_ready: s.committed_size,
@@ -68,15 +67,14 @@ impl InteractionEnv {
             check_quorum: s.check_quorum,
             pre_vote: s.pre_vote,
             read_only_option: if s.lease_based { ReadOnlyOption::LeaseBased } else { ReadOnlyOption::Safe },
-            disable_proposal_forwarding: false,
-            random: Box::new(|_| 0),
-            on_role_change: Box::new(|_, _, _| {}),
+            step_down_on_removal: s.step_down_on_removal,
             logger: Rc::new(move |level, text| {
                 let mut out = out.borrow_mut();
                 if LEVELS.iter().position(|l| *l == level).expect("a level") >= out.level {
                     out.print(&format!("{level} {text}\n"));
                 }
             }),
+            ..Config::new(id, storage.clone())
         })
     }
 
@@ -94,6 +92,7 @@ impl InteractionEnv {
                 "prevote" => settings.pre_vote = a.on(),
                 "checkquorum" => settings.check_quorum = a.on(),
                 "max-committed-size-per-ready" => settings.committed_size = a.value(),
+                "step-down-on-removal" => settings.step_down_on_removal = a.on(),
                 "read-only" => settings.lease_based = a.values[0] == "lease-based",
                 other => panic!("add-nodes {other}"),
             }
