@@ -67,6 +67,7 @@
 
 #![warn(missing_docs)]
 
+mod conf_change;
 mod config;
 mod log;
 mod node;
@@ -77,6 +78,7 @@ mod storage;
 mod tracker;
 mod unstable;
 
+pub use conf_change::{ConfChangeSingle, ConfChangeTransition, ConfChangeV2, ENTRY_CONF_CHANGE_V2};
 pub use config::{Config, Logger, ReadOnlyOption, RoleObserver};
 pub use node::{RawNode, Ready, Status};
 pub use progress::{Inflights, Progress, ProgressState};
@@ -99,6 +101,9 @@ pub enum Error {
     /// A response was received from a node outside the configuration.
     #[error("raft: cannot step as peer not found")]
     StepPeerNotFound,
+    /// A configuration change would enter or leave a joint configuration.
+    #[error("not modelled here: joint consensus")]
+    JointConsensus,
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 
 use crate::raft::Raft;
 use crate::storage::payload_size;
-use crate::{Config, Error, NONE, Progress, ReadState, SoftState};
+use crate::{ConfChangeV2, Config, ENTRY_CONF_CHANGE_V2, Error, NONE, Progress, ReadState, SoftState};
 use bytes::Bytes;
 use prost::Message as _;
 use std::collections::BTreeMap;
@@ -129,6 +129,16 @@ impl RawNode {
     pub fn propose_conf_change(&mut self, change: &ConfChange) -> Result<(), Error> {
         let data = Some(change.encode_to_vec().into());
         self.propose_entry(Entry { r#type: ENTRY_CONF_CHANGE, data, ..Entry::default() })
+    }
+
+    /// Proposes a change to one node as an entry of type [`ENTRY_CONF_CHANGE_V2`].
+    ///
+    /// # Errors
+    /// Those of [`ConfChangeV2::to_simple`] and [`RawNode::propose`].
+    pub fn propose_conf_change_v2(&mut self, change: &ConfChangeV2) -> Result<(), Error> {
+        change.to_simple()?;
+        let data = Some(change.encode_to_vec().into());
+        self.propose_entry(Entry { r#type: ENTRY_CONF_CHANGE_V2, data, ..Entry::default() })
     }
 
     fn propose_entry(&mut self, entry: Entry) -> Result<(), Error> {

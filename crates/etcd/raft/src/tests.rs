@@ -285,3 +285,29 @@ fn a_removed_or_demoted_leader_steps_down_only_if_configured() {
         }
     }
 }
+
+#[test]
+fn conf_change_v2_is_accepted_unless_it_needs_joint_consensus() {
+    let mut net = Net::new(1);
+    net.nodes.get_mut(&1).unwrap().campaign();
+    net.stabilize();
+    let leader = net.nodes.get_mut(&1).unwrap();
+    let learner = |&node_id: &u64| ConfChangeSingle { r#type: CONF_CHANGE_ADD_LEARNER_NODE, node_id };
+    let change = |transition: ConfChangeTransition, ids: &[u64]| ConfChangeV2 {
+        transition: transition as i32,
+        changes: ids.iter().map(learner).collect(),
+        context: None,
+    };
+    use ConfChangeTransition::*;
+    for joint in
+        [change(Auto, &[]), change(Auto, &[8, 9]), change(JointImplicit, &[9]), change(JointExplicit, &[9])]
+    {
+        assert_eq!(leader.propose_conf_change_v2(&joint), Err(Error::JointConsensus));
+    }
+    let simple = change(Auto, &[9]);
+    leader.propose_conf_change_v2(&simple).unwrap();
+    let [entry] = &leader.ready().entries[..] else { panic!("one entry") };
+    assert_eq!((entry.r#type, entry.payload()), (2, &[0x08, 0, 0x12, 4, 0x08, 3, 0x10, 9][..]));
+    assert_eq!(conf_change::describe(entry), "{ConfChangeTransitionAuto [{ConfChangeAddLearnerNode 9}] []}");
+    assert_eq!(leader.apply_conf_change(&simple.to_simple().unwrap()).learners, [9]);
+}

@@ -3,25 +3,9 @@
 use super::Raft;
 use crate::progress::ProgressState;
 use crate::storage::payload_size;
-use crate::{Error, NONE};
+use crate::{Error, NONE, conf_change};
 use bytes::Bytes;
-use prost::Message as _;
-use wire::raftpb::{
-    CONF_CHANGE_ADD_LEARNER_NODE, CONF_CHANGE_ADD_NODE, CONF_CHANGE_REMOVE_NODE, ConfChange, ENTRY_NORMAL,
-    Entry, Message, MessageType,
-};
-
-/// Formats a configuration change like Go's `%v`.
-fn conf_change_text(c: &ConfChange) -> String {
-    let kind = match c.r#type {
-        CONF_CHANGE_ADD_NODE => "ConfChangeAddNode",
-        CONF_CHANGE_REMOVE_NODE => "ConfChangeRemoveNode",
-        CONF_CHANGE_ADD_LEARNER_NODE => "ConfChangeAddLearnerNode",
-        _ => "ConfChangeUpdateNode",
-    };
-    let context: Vec<String> = c.context.iter().flatten().map(u8::to_string).collect();
-    format!("{{{kind} {} [{}] {}}}", c.node_id, context.join(" "), c.id)
-}
+use wire::raftpb::{ENTRY_NORMAL, Entry, Message, MessageType};
 
 impl Raft {
     pub(super) fn step_leader(&mut self, m: Message) -> Result<(), Error> {
@@ -93,13 +77,12 @@ impl Raft {
                 continue;
             }
             if self.pending_conf_index > self.log.applied {
-                let change = ConfChange::decode(e.payload()).unwrap_or_default();
                 (self.logger)(
                     "INFO",
                     format!(
                         "{:x} ignoring conf change {} at config {}: possible unapplied conf change at index {} (applied to {})",
                         self.id,
-                        conf_change_text(&change),
+                        conf_change::describe(e),
                         self.tracker.config_text(),
                         self.pending_conf_index,
                         self.log.applied
