@@ -1,4 +1,5 @@
 //! Fault-injection tests for etcd clusters.
 
 mod chaos;
+mod porcupine;
 mod stages;
