@@ -311,3 +311,14 @@ fn conf_change_v2_is_accepted_unless_it_needs_joint_consensus() {
     assert_eq!(conf_change::describe(entry), "{ConfChangeTransitionAuto [{ConfChangeAddLearnerNode 9}] []}");
     assert_eq!(leader.apply_conf_change(&simple.to_simple().unwrap()).learners, [9]);
 }
+
+#[test]
+fn a_leader_silently_ignores_the_request_to_forget_its_leader() {
+    let mut net = Net::new(1);
+    let logger = std::rc::Rc::new(|level, line| assert_eq!(level, "INFO", "{line}"));
+    net.nodes.insert(1, RawNode::new(Config { logger, ..config(1, net.storage[&1].clone(), 0) }));
+    net.nodes.get_mut(&1).unwrap().campaign();
+    net.stabilize();
+    net.nodes.get_mut(&1).unwrap().forget_leader();
+    assert_eq!(net.nodes[&1].status().soft_state, SoftState { lead: 1, role: StateRole::Leader });
+}

@@ -29,6 +29,7 @@ impl Raft {
                 return Ok(());
             }
             MessageType::MsgProp => return self.propose(m),
+            MessageType::MsgForgetLeader => return Ok(()),
             MessageType::MsgReadIndex => {
                 self.read_index(m);
                 return Ok(());
