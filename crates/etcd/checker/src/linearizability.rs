@@ -1,12 +1,16 @@
-//! A linearizability checker: Wing and Gong's algorithm with Lowe's memoization, as used by Porcupine.
+//! A linearizability checker: Wing and Gong's depth-first search with Lowe's memoization.
 //!
-//! Calls and returns form one list, ordered by time. The search picks a call that the model accepts, removes
-//! it together with its return, and restarts from the head. When it reaches a return, it backtracks. A cache
-//! of (linearized operations, state) pairs prunes repeated work. The stack is explicit, so long histories
-//! cannot overflow the call stack.
+//! The search extends a sequential order by one operation at a time. An operation can be next if the model
+//! accepts it and it was called before any remaining operation returned. The history is linearizable once the
+//! order has every operation that got a response. Orders with the same operations and the same resulting state
+//! have the same extensions, so only one is explored.
+//!
+//! An operation with an unknown outcome can take effect at any time after its call, or never. Trying every
+//! subset of them would take exponential time, so they are tried last, and an order is skipped if another
+//! reached the same point with a subset of its unknown operations: that one can still do all that it can.
 
 use core::fmt::Debug;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The sequential specification of a system.
 pub trait Model {
@@ -49,7 +53,8 @@ pub struct Operation<I, O> {
 /// The result of a linearizability check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// A valid sequential order, as indexes into the history.
+    /// A valid sequential order, as indexes into the history. It omits the operations with an unknown outcome
+    /// that it does not need.
     Linearizable(Vec<usize>),
     /// No valid order exists.
     Violation {
@@ -69,117 +74,110 @@ impl Verdict {
     }
 }
 
-const NIL: usize = usize::MAX;
-
-/// A doubly linked list of calls (`op`) and returns (`op + n`). The last slot is the sentinel head.
-struct List {
-    next: Vec<usize>,
-    prev: Vec<usize>,
-    head: usize,
+/// The completed operations that an order does not have yet.
+#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
+struct Frontier {
+    /// How many completed operations, in call order, are in the order or in `ready`.
+    called: usize,
+    /// The operations that can be next, as indexes into the history. Empty if none remains.
+    ready: Vec<usize>,
 }
 
-impl List {
-    fn new(order: &[usize]) -> List {
-        let head = order.len();
-        let mut l = List { next: vec![NIL; head + 1], prev: vec![NIL; head + 1], head };
-        let mut last = head;
-        for &e in order {
-            l.next[last] = e;
-            l.prev[e] = last;
-            last = e;
-        }
-        l
+impl Frontier {
+    /// Returns the remaining operation that returns first.
+    fn first_return<I, O>(&self, history: &[Operation<I, O>]) -> Option<usize> {
+        self.ready.iter().copied().min_by_key(|&op| history[op].ret)
     }
 
-    fn first(&self) -> usize {
-        self.next[self.head]
-    }
-
-    fn unlink(&mut self, e: usize) {
-        let (p, n) = (self.prev[e], self.next[e]);
-        self.next[p] = n;
-        if n != NIL {
-            self.prev[n] = p;
-        }
-    }
-
-    /// Undoes the most recent [`List::unlink`].
-    fn relink(&mut self, e: usize) {
-        let (p, n) = (self.prev[e], self.next[e]);
-        self.next[p] = e;
-        if n != NIL {
-            self.prev[n] = e;
+    /// Adds the operations that can now be next. A call at the time of a return is concurrent with it.
+    fn advance<I, O>(&mut self, history: &[Operation<I, O>], completed: &[usize]) {
+        let mut deadline = self.first_return(history).map_or(u64::MAX, |op| history[op].ret);
+        while let Some(&op) = completed.get(self.called).filter(|&&op| history[op].call <= deadline) {
+            deadline = deadline.min(history[op].ret);
+            self.ready.push(op);
+            self.called += 1;
         }
     }
 }
 
-/// Searches for a linearization of `history`, for at most `max_steps` steps.
+/// A valid order of some operations, whose extensions have not been explored.
+struct Prefix<S> {
+    frontier: Frontier,
+    state: S,
+    /// The operations with an unknown outcome that took effect.
+    unknown: BTreeSet<usize>,
+    last: Option<LinkId>,
+}
+
+/// An index into a list of (operation, previous link). Orders share their common prefixes there.
+type LinkId = usize;
+
+/// Returns the order that ends at `last`.
+fn order(links: &[(usize, Option<LinkId>)], last: Option<LinkId>) -> Vec<usize> {
+    let mut order: Vec<_> = core::iter::successors(last, |&id| links[id].1).map(|id| links[id].0).collect();
+    order.reverse();
+    order
+}
+
+/// Searches for a linearization of `history`, and returns [`Verdict::Unknown`] after `max_steps` steps. A step
+/// is one call of the model or one comparison with an earlier order, so the limit bounds time and memory.
 pub fn check<M: Model>(model: &M, history: &[Operation<M::Input, M::Output>], max_steps: u64) -> Verdict {
-    let n = history.len();
-    let mut order: Vec<usize> = (0..2 * n).collect();
-    let time = |e: usize| {
-        let op = &history[e % n.max(1)];
-        // At equal times calls sort before returns, so the operations count as concurrent.
-        if e < n {
-            (op.call, 0)
-        } else if op.output.is_none() {
-            (u64::MAX, 1)
-        } else {
-            (op.ret, 1)
-        }
-    };
-    order.sort_by_key(|e| time(*e));
-    let mut list = List::new(&order);
-    let mut state = model.init();
-    let mut taken = vec![0u64; n.div_ceil(64)];
-    let mut seen = BTreeSet::new();
-    let mut stack: Vec<(usize, M::State)> = Vec::new();
-    let (mut longest, mut stuck) = (Vec::new(), 0);
-    let mut at = list.first();
+    let mut by_call: Vec<usize> = (0..history.len()).collect();
+    by_call.sort_by_key(|&op| history[op].call);
+    let (completed, unknown): (Vec<usize>, Vec<usize>) =
+        by_call.into_iter().partition(|&op| history[op].output.is_some());
+    let mut frontier = Frontier::default();
+    frontier.advance(history, &completed);
+    let mut seen = BTreeMap::from([((frontier.clone(), model.init()), vec![BTreeSet::new()])]);
+    let mut stack = vec![Prefix { frontier, state: model.init(), unknown: BTreeSet::new(), last: None }];
+    let mut links = Vec::new();
+    // The order with the most completed operations: their number, its end, and the operation that blocks it.
+    let mut deepest = (None, None, 0);
     let mut steps = 0;
-    while at != NIL {
-        steps += 1;
-        if steps > max_steps {
-            return Verdict::Unknown(max_steps);
+    while let Some(prefix) = stack.pop() {
+        let Some(first_return) = prefix.frontier.first_return(history) else {
+            return Verdict::Linearizable(order(&links, prefix.last));
+        };
+        let depth = Some(prefix.frontier.called - prefix.frontier.ready.len());
+        if depth > deepest.0 {
+            deepest = (depth, prefix.last, first_return);
         }
-        if at < n {
-            let op = &history[at];
-            if let Some(next) = model.step(&state, &op.input, op.output.as_ref()) {
-                taken[at / 64] |= 1 << (at % 64);
-                if seen.insert((taken.clone(), next.clone())) {
-                    stack.push((at, core::mem::replace(&mut state, next)));
-                    list.unlink(at);
-                    list.unlink(at + n);
-                    at = list.first();
-                    continue;
-                }
-                taken[at / 64] &= !(1 << (at % 64));
+        let called = unknown.iter().take_while(|&&op| history[op].call <= history[first_return].ret);
+        let candidates = prefix.frontier.ready.iter().chain(called.filter(|op| !prefix.unknown.contains(op)));
+        // The stack yields the last extension first.
+        for &op in candidates.collect::<Vec<_>>().into_iter().rev() {
+            steps += 1;
+            if steps > max_steps {
+                return Verdict::Unknown(max_steps);
             }
-            at = list.next[at];
-            continue;
+            let Operation { input, output, .. } = &history[op];
+            let Some(state) = model.step(&prefix.state, input, output.as_ref()) else { continue };
+            let (mut frontier, mut unknown) = (prefix.frontier.clone(), prefix.unknown.clone());
+            if output.is_some() {
+                frontier.ready.retain(|&other| other != op);
+                frontier.advance(history, &completed);
+            } else {
+                unknown.insert(op);
+            }
+            let earlier = seen.entry((frontier.clone(), state.clone())).or_default();
+            if earlier.iter().inspect(|_| steps += 1).any(|set| set.is_subset(&unknown)) {
+                continue;
+            }
+            earlier.retain(|set| !set.is_superset(&unknown));
+            earlier.push(unknown.clone());
+            links.push((op, prefix.last));
+            stack.push(Prefix { frontier, state, unknown, last: Some(links.len() - 1) });
         }
-        // All remaining operations have unknown outcomes and may never have taken effect.
-        if history[at - n].output.is_none() {
-            break;
-        }
-        if stack.len() >= longest.len() {
-            longest = stack.iter().map(|(op, _)| *op).collect();
-            stuck = at - n;
-        }
-        let Some((op, before)) = stack.pop() else { return Verdict::Violation { longest, stuck } };
-        state = before;
-        taken[op / 64] &= !(1 << (op % 64));
-        list.relink(op + n);
-        list.relink(op);
-        at = list.next[op];
     }
-    Verdict::Linearizable(stack.into_iter().map(|(op, _)| op).collect())
+    let (_, last, stuck) = deepest;
+    Verdict::Violation { longest: order(&links, last), stuck }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::{Register, RegisterInput as In, RegisterOutput as Out};
+    use bytes::Bytes;
 
     type Op = Operation<In, Out>;
 
@@ -248,5 +246,92 @@ mod tests {
         }
         assert!(verdict(&h).is_ok());
         assert_eq!(check(&Register, &h, 100), Verdict::Unknown(100));
+    }
+
+    /// 40 writes time out. Every third takes effect much later, in reverse order, and is read.
+    fn many_timeouts() -> Vec<Op> {
+        let value = |i: u64| Bytes::from(i.to_string());
+        let mut h: Vec<Op> = (0..40).map(|i| op(i as u32, In::Write(value(i)), i, None, 0)).collect();
+        for i in (0..40).step_by(3) {
+            let at = 1000 - 10 * i;
+            h.extend([
+                w(40, "a", at, at + 1),
+                op(41, In::Read, at + 2, Some(Out::Value(Some(value(i)))), at + 3),
+            ]);
+        }
+        h
+    }
+
+    #[test]
+    fn many_unknown_outcomes_need_few_steps() {
+        let mut h = many_timeouts();
+        assert!(check(&Register, &h, 200_000).is_ok());
+        h.push(r(42, Some("a"), 2000, 2001));
+        let verdict = check(&Register, &h, 200_000);
+        assert!(matches!(verdict, Verdict::Violation { stuck, .. } if stuck == h.len() - 1), "{verdict:?}");
+    }
+
+    #[test]
+    fn a_search_that_runs_out_of_steps_is_unknown() {
+        let h = [w(1, "a", 0, 10), w(2, "b", 0, 10), r(3, Some("c"), 11, u64::MAX)];
+        let verdicts: Vec<_> = (0..20).map(|steps| check(&Register, &h, steps)).collect();
+        // Four writes in two orders, and the read after each.
+        assert_eq!(verdicts[..6], (0..6).map(Verdict::Unknown).collect::<Vec<_>>());
+        assert!(verdicts[6..].iter().all(|v| matches!(v, Verdict::Violation { stuck: 2, .. })));
+    }
+
+    /// Applies `op` after `done`, unless a completed operation that is not in `done` must precede it.
+    fn apply(h: &[Op], done: &[usize], state: &Option<Bytes>, op: usize) -> Option<Option<Bytes>> {
+        let precedes = |i: usize| h[i].output.is_some() && h[i].ret < h[op].call && !done.contains(&i);
+        let allowed = !done.contains(&op) && !(0..h.len()).any(precedes);
+        Register.step(state, &h[op].input, h[op].output.as_ref()).filter(|_| allowed)
+    }
+
+    fn is_complete(h: &[Op], done: &[usize]) -> bool {
+        (0..h.len()).all(|i| h[i].output.is_none() || done.contains(&i))
+    }
+
+    fn try_every_order(h: &[Op], done: &[usize], state: &Option<Bytes>) -> bool {
+        let extends = |op| {
+            apply(h, done, state, op).is_some_and(|next| try_every_order(h, &[done, &[op]].concat(), &next))
+        };
+        is_complete(h, done) || (0..h.len()).any(extends)
+    }
+
+    #[test]
+    fn agrees_with_trying_every_order() {
+        let mut linearizable = 0;
+        for seed in 0..5000u64 {
+            let mut x = seed;
+            let mut below = |n: u64| {
+                x = x.wrapping_mul(6364136223846793005).wrapping_add(1442695040888963407);
+                (x >> 33) % n
+            };
+            let h: Vec<Op> = (0..7)
+                .map(|client| {
+                    let [old, new] = [(); 2].map(|()| ["a", "b", "c"][below(3) as usize].into());
+                    let (input, output) = match below(7) {
+                        0 | 1 => (In::Read, Out::Value(Some(old))),
+                        2 | 3 => (In::Write(new), Out::Done),
+                        4 => (In::Delete, Out::Done),
+                        n => (In::Cas { expected: Some(old), new }, Out::Swapped(n == 5)),
+                    };
+                    let call = below(10);
+                    op(client, input, call, (below(3) > 0).then_some(output), call + below(5))
+                })
+                .collect();
+            let expected = try_every_order(&h, &[], &None);
+            match verdict(&h) {
+                Verdict::Linearizable(order) => {
+                    let end =
+                        (0..order.len()).try_fold(None, |state, i| apply(&h, &order[..i], &state, order[i]));
+                    assert!(expected && end.is_some() && is_complete(&h, &order), "seed {seed}");
+                    linearizable += 1;
+                }
+                Verdict::Violation { .. } => assert!(!expected, "seed {seed}"),
+                Verdict::Unknown(_) => panic!("seed {seed}"),
+            }
+        }
+        assert!((1000..4000).contains(&linearizable), "both verdicts are common: {linearizable}");
     }
 }
