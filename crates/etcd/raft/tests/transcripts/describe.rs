@@ -2,9 +2,20 @@
 
 use bytes::Bytes;
 use prost::Message as _;
-use raft::Ready;
+use raft::{ConfChangeV2, ENTRY_CONF_CHANGE_V2, Ready};
 use std::fmt::Write;
 use wire::raftpb::*;
+
+/// Returns the configuration change in an entry of either encoding.
+pub fn decode_conf_change(e: &Entry) -> Option<ConfChange> {
+    match e.r#type {
+        ENTRY_CONF_CHANGE => Some(ConfChange::decode(e.payload()).expect("a change")),
+        ENTRY_CONF_CHANGE_V2 => {
+            Some(ConfChangeV2::decode(e.payload()).expect("a change").to_simple().expect("one node"))
+        }
+        _ => None,
+    }
+}
 
 fn conf_change(c: &ConfChange) -> String {
     let letter = match c.r#type {
@@ -17,11 +28,10 @@ fn conf_change(c: &ConfChange) -> String {
 }
 
 pub fn entry(e: &Entry) -> String {
-    let (kind, text) = match e.r#type {
-        ENTRY_CONF_CHANGE => {
-            ("EntryConfChange", conf_change(&ConfChange::decode(e.payload()).expect("a change")))
-        }
-        _ => ("EntryNormal", format!("{:?}", String::from_utf8_lossy(e.payload()))),
+    let kind = ["EntryNormal", "EntryConfChange", "EntryConfChangeV2"][e.r#type as usize];
+    let text = match decode_conf_change(e) {
+        Some(change) => conf_change(&change),
+        None => format!("{:?}", String::from_utf8_lossy(e.payload())),
     };
     format!("{}/{} {kind} {text}", e.term, e.index)
 }

@@ -1,10 +1,13 @@
 //! Interprets the directives of a transcript (upstream: `rafttest.InteractionEnv`).
 
 use crate::datadriven::{Arg, Directive};
-use crate::describe::{entry, message, ready};
-use prost::Message as _;
-use raft::{Config, MemoryStorage, RawNode, ReadOnlyOption, StateRole};
+use crate::describe::{decode_conf_change, entry, message, ready};
+use raft::{
+    ConfChangeSingle, ConfChangeTransition, ConfChangeV2, Config, MemoryStorage, RawNode, ReadOnlyOption,
+    StateRole,
+};
 use std::cell::RefCell;
+use std::error::Error;
 use std::rc::Rc;
 use wire::raftpb::*;
 
@@ -53,6 +56,28 @@ pub struct InteractionEnv {
     out: Rc<RefCell<Output>>,
 }
 
+/// Parses the change of `propose-conf-change`. Each word of the input is a letter and a node ID.
+fn conf_change(args: &[Arg], input: &str) -> ConfChangeV2 {
+    let transition = match args.iter().find(|a| a.key == "transition").map(|a| a.values[0].as_str()) {
+        None | Some("auto") => ConfChangeTransition::Auto,
+        Some("implicit") => ConfChangeTransition::JointImplicit,
+        Some("explicit") => ConfChangeTransition::JointExplicit,
+        Some(other) => panic!("unknown transition {other}"),
+    };
+    let changes = input.split_whitespace().map(|word| {
+        let (letter, id) = word.split_at(1);
+        let r#type = match letter {
+            "v" => CONF_CHANGE_ADD_NODE,
+            "l" => CONF_CHANGE_ADD_LEARNER_NODE,
+            "r" => CONF_CHANGE_REMOVE_NODE,
+            "u" => CONF_CHANGE_UPDATE_NODE,
+            _ => panic!("unknown change {word}"),
+        };
+        ConfChangeSingle { r#type, node_id: id.parse().expect("an id") }
+    });
+    ConfChangeV2 { transition: transition as i32, changes: changes.collect(), context: None }
+}
+
 impl InteractionEnv {
     fn raw_node(&self, id: u64, storage: &MemoryStorage, s: &Settings) -> RawNode {
         let out = self.out.clone();
@@ -94,6 +119,8 @@ impl InteractionEnv {
                 "max-committed-size-per-ready" => settings.committed_size = a.value(),
                 "step-down-on-removal" => settings.step_down_on_removal = a.on(),
                 "read-only" => settings.lease_based = a.values[0] == "lease-based",
+                // Not modelled: validation stays on. A transcript that depends on this option differs.
+                "disable-conf-change-validation" => {}
                 other => panic!("add-nodes {other}"),
             }
         }
@@ -136,8 +163,7 @@ impl InteractionEnv {
         for e in &rd.committed_entries {
             let (mut data, mut conf) =
                 (n.history.data.clone().unwrap_or_default().to_vec(), n.history.metadata.conf_state.clone());
-            if e.r#type == ENTRY_CONF_CHANGE {
-                let change = ConfChange::decode(e.payload()).expect("a change");
+            if let Some(change) = decode_conf_change(e) {
                 conf = n.raw.apply_conf_change(&change);
                 data.extend(change.context.unwrap_or_default());
             } else {
@@ -202,7 +228,7 @@ impl InteractionEnv {
         }
     }
 
-    fn run(&mut self, command: &str, args: &[Arg], input: &str) -> Result<(), String> {
+    fn run(&mut self, command: &str, args: &[Arg], input: &str) -> Result<(), Box<dyn Error>> {
         let plain: Vec<u64> =
             args.iter().filter(|a| a.values.is_empty()).filter_map(|a| a.key.parse().ok()).collect();
         let at = plain.first().map_or(0, |n| *n as usize - usize::from(command != "add-nodes"));
@@ -214,21 +240,14 @@ impl InteractionEnv {
                 self.out.borrow_mut().level = level.expect("a level");
             }
             "campaign" => self.nodes[at].raw.campaign(),
-            "propose" => {
-                let data = args[1].key.clone().into();
-                return self.nodes[at].raw.propose(data).map_err(|e| e.to_string());
-            }
+            "propose" => self.nodes[at].raw.propose(args[1].key.clone().into())?,
             "propose-conf-change" => {
-                assert!(named("v1").is_some_and(Arg::on), "only simple changes");
-                let (kind, id) = input.trim().split_at(1);
-                let r#type = match kind {
-                    "v" => CONF_CHANGE_ADD_NODE,
-                    "l" => CONF_CHANGE_ADD_LEARNER_NODE,
-                    _ => CONF_CHANGE_REMOVE_NODE,
-                };
-                let change =
-                    ConfChange { r#type, node_id: id.parse().expect("an id"), ..ConfChange::default() };
-                return self.nodes[at].raw.propose_conf_change(&change).map_err(|e| e.to_string());
+                let (node, change) = (&mut self.nodes[at].raw, conf_change(args, input));
+                if named("v1").is_some_and(Arg::on) {
+                    node.propose_conf_change(&change.to_simple().expect("one node"))?;
+                } else {
+                    node.propose_conf_change_v2(&change)?;
+                }
             }
             "process-ready" if plain.len() == 1 => self.process_ready(at),
             "process-ready" => {
@@ -262,8 +281,7 @@ impl InteractionEnv {
             }
             "raft-log" => self.raft_log(at),
             "compact" => {
-                let done = self.nodes[at].storage.compact(args[1].number());
-                done.map_err(|e| e.to_string())?;
+                self.nodes[at].storage.compact(args[1].number())?;
                 self.raft_log(at);
             }
             "raft-state" => {
@@ -294,6 +312,14 @@ impl InteractionEnv {
                 self.nodes[id("from") as usize - 1].raw.transfer_leader(id("to"));
             }
             "forget-leader" => self.nodes[at].raw.forget_leader(),
+            "send-snapshot" => {
+                let n = &self.nodes[at];
+                let (term, snapshot) = (n.raw.status().hard_state.term, Some(n.history.clone()));
+                let m =
+                    Message { from: n.id, term, snapshot, ..Message::new(MessageType::MsgSnap, plain[1]) };
+                self.print(&message(&m));
+                self.messages.push(m);
+            }
             "report-unreachable" => self.nodes[at].raw.report_unreachable(plain[1]),
             "read-index" => self.nodes[at].raw.read_index(args[1].key.clone().into()),
             "restart" => {
@@ -321,7 +347,10 @@ impl InteractionEnv {
         let result = self.run(&d.command, &d.args, &d.input);
         let mut text = core::mem::take(&mut self.out.borrow_mut().text);
         if let Err(e) = result {
-            text += &e;
+            if e.downcast_ref() == Some(&raft::Error::JointConsensus) {
+                return Err("joint consensus");
+            }
+            text += &e.to_string();
         }
         Ok(if text.is_empty() { "ok".into() } else { text })
     }

@@ -58,6 +58,42 @@ fn matches_recorded_transcripts() {
     assert!(verdicts.is_empty(), "{verdicts:#?}");
 }
 
+/// Upstream's own transcripts are not in this repository. This writes the rows of `raft.tsv`.
+#[test]
+#[ignore = "needs the Go module cache; run by tests/conformance/suites.sh"]
+fn matches_upstream_testdata() {
+    let var = |name| std::env::var(name).expect(name);
+    let mut rows = String::new();
+    for (name, verdict) in replay_all(Path::new(&var("SUITE_DIR"))) {
+        let (result, detail) = match verdict {
+            Verdict::Agrees(0) => panic!("{name} has no directives"),
+            Verdict::Agrees(directives) => ("agrees", format!("{directives} directives")),
+            Verdict::NotModelled { line, feature } => {
+                ("not modelled", format!("{feature}, from line {line}"))
+            }
+            Verdict::Differs { line, upstream, ours } => {
+                let show =
+                    |text: Option<String>| text.map_or("nothing".into(), |t| format!("`{}`", t.trim()));
+                (
+                    "differs",
+                    format!("line {line}: upstream has {}; etcdscope has {}", show(upstream), show(ours)),
+                )
+            }
+        };
+        rows += &format!("{name}\t{result}\t{detail}\n");
+    }
+    std::fs::write(var("SUITE_VERDICTS"), rows).expect("a writable file");
+}
+
+#[test]
+fn stops_at_a_feature_that_is_not_modelled() {
+    let start = "log-level none\n----\nok\n\nadd-nodes 1 voters=(1) index=4";
+    let verdict = replay(&format!("{start} async-storage-writes=true\n----\nok\n"));
+    assert_eq!(verdict, Verdict::NotModelled { line: 5, feature: "asynchronous storage writes" });
+    let verdict = replay(&format!("{start}\n----\nok\n\npropose-conf-change 1\nv8 v9\n----\nok\n"));
+    assert_eq!(verdict, Verdict::NotModelled { line: 9, feature: "joint consensus" });
+}
+
 #[test]
 fn reports_the_first_line_that_differs() {
     let start = "log-level warn\n----\nok\n\nadd-nodes 2 voters=(1) index=4\n----\nok\n\nraft-state\n----\n";
