@@ -20,6 +20,7 @@ pub mod replay;
 pub mod scorecard;
 mod script;
 mod semantics;
+mod suites;
 
 use std::path::PathBuf;
 

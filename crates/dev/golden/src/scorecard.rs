@@ -2,7 +2,7 @@
 
 use crate::commands::{self, Status};
 use crate::replay::Replay;
-use crate::{kinds, semantics};
+use crate::{kinds, semantics, suites};
 use std::path::PathBuf;
 
 /// Maximum number of lines shown for one diff.
@@ -49,7 +49,8 @@ impl Scorecard {
     /// An input file cannot be read, or a command is listed as implemented without a recorded success.
     pub fn documents(&self) -> Result<[(PathBuf, String); 2], String> {
         let docs = crate::folder().join("../../docs");
-        let scorecard = [self.summary(), self.commands()?, self.topics()?, kinds::table()?].concat();
+        let scorecard =
+            [self.summary(), self.commands()?, self.topics()?, kinds::table()?, suites::section()?].concat();
         Ok([(docs.join("SCORECARD.md"), scorecard), (docs.join("DIFFERENCES.md"), self.differences())])
     }
 
@@ -68,8 +69,9 @@ impl Scorecard {
             let (implemented, partial, count) = (implemented.len(), partial.len(), missing.len());
             out += &format!("| {program} | {implemented} | {partial} | {count}:{} |\n", missing.join(","));
         }
-        out + "\nDetails by [command](#commands), [topic](#topics) and [kind](#kinds) follow. Server features that are\n\
-               missing are listed in [ARCHITECTURE.md](../ARCHITECTURE.md#not-modelled).\n"
+        out + "\nDetails by [command](#commands), [topic](#topics) and [kind](#kinds) follow, then the verdicts of\n\
+               [upstream test suites](#upstream-test-suites). Server features that are missing are listed in\n\
+               [ARCHITECTURE.md](../ARCHITECTURE.md#not-modelled).\n"
     }
 
     fn agreement_row(&self, title: &str, includes: impl Fn(&str) -> bool) -> String {
