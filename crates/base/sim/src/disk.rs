@@ -212,6 +212,9 @@ impl Disk {
     /// Makes the data written so far durable, after the fsync latency.
     pub async fn fsync(&self, file: &str) {
         let (upto, image) = (self.len(file), self.image(file));
+        if self.fsync_latency() > latency::FSYNC {
+            self.sim.count_effect(|e| &mut e.slow_fsyncs);
+        }
         self.sim.sleep(self.fsync_latency()).await;
         self.with(|d| {
             let Some(f) = d.files.get_mut(file) else { return };
@@ -284,7 +287,9 @@ impl Disk {
             for f in d.files.values_mut() {
                 if !f.unsynced_images.is_empty() {
                     f.sync_images(rng.below(f.unsynced_images.len() as u64 + 1) as usize);
-                    f.unsynced_images.clear();
+                    if !core::mem::take(&mut f.unsynced_images).is_empty() {
+                        self.sim.count_effect(|e| &mut e.lost_writes);
+                    }
                 }
                 let unsynced = f.len - f.synced;
                 if unsynced > 0 {
@@ -293,6 +298,11 @@ impl Disk {
                         1 => rng.below(unsynced),
                         _ => unsynced,
                     };
+                    if kept < unsynced {
+                        self.sim.count_effect(|e| {
+                            if kept == 0 { &mut e.lost_writes } else { &mut e.torn_writes }
+                        });
+                    }
                     f.truncate(f.synced + kept);
                     f.synced = f.len;
                 }

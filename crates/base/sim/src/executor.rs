@@ -73,6 +73,8 @@ pub(crate) struct Inner {
     pub(crate) net: RefCell<NetState>,
     pub(crate) disks: RefCell<BTreeMap<String, Rc<RefCell<DiskState>>>>,
     pub(crate) trace: RefCell<TraceState>,
+    pub(crate) effects: RefCell<crate::FaultEffects>,
+    pub(crate) safeguards: RefCell<trace::Safeguards>,
     extensions: RefCell<Vec<Rc<dyn core::any::Any>>>,
     stop: Cell<bool>,
 }
@@ -99,6 +101,8 @@ impl Sim {
             net: RefCell::default(),
             disks: RefCell::default(),
             trace: RefCell::default(),
+            effects: RefCell::default(),
+            safeguards: RefCell::default(),
             extensions: RefCell::default(),
             stop: Cell::new(false),
         }))
@@ -284,6 +288,7 @@ impl Sim {
             }
             let Some(task) = slot.task.as_mut() else { return false };
             if self.0.procs.borrow()[task.proc.0 as usize].paused {
+                self.count_effect(|e| &mut e.paused_tasks);
                 self.0.parked.borrow_mut().entry(task.proc).or_default().push(task.waker.clone());
                 return false;
             }
@@ -355,6 +360,14 @@ impl Sim {
         });
         while out.borrow().is_none() && self.step() {}
         out.borrow_mut().take()
+    }
+
+    /// Kills every process and drops all timers. Tasks refer to the simulation, so it is not freed otherwise.
+    pub fn shut_down(&self) {
+        let names: Vec<_> = self.0.procs.borrow().iter().map(|p| p.name.clone()).collect();
+        names.iter().for_each(|name| self.process(name).crash());
+        drop((self.0.timers.take(), self.0.extensions.take()));
+        lock(&self.0.ready).clear();
     }
 
     /// Returns the time of the next event, or `None` if the simulation is idle.

@@ -18,6 +18,7 @@
 
 mod disk;
 mod executor;
+mod faults;
 pub mod latency;
 mod net;
 mod process;
@@ -28,6 +29,7 @@ mod time;
 pub use core::time::Duration;
 pub use disk::{Disk, DiskEvent, DiskObserver, FileImage};
 pub use executor::{Elapsed, Sim, Sleep, Yield};
+pub use faults::FaultEffects;
 pub use net::{
     Closed, Conn, ConnectError, Credentials, DeliveryStatus, Frame, HeldPacket, HoldRule, Inbox, LinkState,
     Listener, MessageRecord, Net, Packet,

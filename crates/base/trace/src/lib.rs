@@ -19,6 +19,7 @@ mod key;
 mod phase;
 mod read;
 mod request;
+mod safeguards;
 mod stage;
 mod text;
 
@@ -35,5 +36,6 @@ pub use read::{
     CachePart, KeyHistory, KeyRevision, ProviderAttempt, ProviderResult, RangeRead, ReadSource, RouteReason,
 };
 pub use request::{Client, Request};
+pub use safeguards::{Safeguard, Safeguards};
 pub use stage::Stage;
 pub use text::Row;

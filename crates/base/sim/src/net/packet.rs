@@ -10,7 +10,7 @@ use super::Net;
 use crate::{Ctx, Process, Time};
 use bytes::Bytes;
 use core::task::{Poll, Waker};
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
 /// Capacity of the message log, which feeds the space-time diagram.
@@ -98,6 +98,7 @@ pub(super) struct Packets {
     held: BTreeMap<u64, HeldPacket>,
     log: VecDeque<MessageRecord>,
     count: u64,
+    never_duplicated: BTreeSet<&'static str>,
     /// The latest scheduled arrival per link, which keeps packets in order.
     not_before: BTreeMap<(Rc<str>, Rc<str>), Time>,
 }
@@ -154,15 +155,22 @@ impl Net {
             }
             (held, id)
         };
-        if held || link.cut {
+        if link.cut {
+            let two_way = self.link(to, from).cut;
+            return self
+                .0
+                .count_effect(|e| if two_way { &mut e.two_way_drops } else { &mut e.one_way_drops });
+        }
+        if held {
             return;
         }
         let chance = |millionths| millionths > 0 && self.0.rng("net").chance(millionths);
         if chance(link.loss) {
-            return;
+            return self.0.count_effect(|e| &mut e.lost_packets);
         }
         self.schedule_delivery(id, packet.clone(), chance(link.reorder));
-        if chance(link.duplicate) {
+        if chance(link.duplicate) && !self.0.0.net.borrow().packets.never_duplicated.contains(kind) {
+            self.0.count_effect(|e| &mut e.duplicated_packets);
             self.schedule_delivery(id, packet, false);
         }
     }
@@ -170,6 +178,7 @@ impl Net {
     fn schedule_delivery(&self, id: u64, packet: Packet, reorder: bool) {
         let mut at = self.0.now() + self.latency(&packet.from, &packet.to);
         if reorder {
+            self.0.count_effect(|e| &mut e.reordered_packets);
             at = at + self.latency(&packet.from, &packet.to) * 4;
         }
         {
@@ -201,6 +210,11 @@ impl Net {
                 w.wake();
             }
         });
+    }
+
+    /// Exempts the packets of type `kind` from random duplication.
+    pub fn never_duplicate(&self, kind: &'static str) {
+        self.0.0.net.borrow_mut().packets.never_duplicated.insert(kind);
     }
 
     /// Holds every message that matches `rule` from now on.
