@@ -309,6 +309,12 @@ impl RawNode {
         self.raft.randomized_election_timeout = ticks;
     }
 
+    /// Sets whether this node compares logs before it votes. Upstream always does: otherwise a new leader can lack
+    /// committed entries.
+    pub fn set_compare_logs(&mut self, compare: bool) {
+        self.raft.compare_logs = compare;
+    }
+
     /// Returns the elapsed ticks of the election timer, and its timeout.
     pub fn election_timer(&self) -> (u32, u32) {
         (self.raft.election_elapsed, self.raft.randomized_election_timeout)

@@ -87,6 +87,8 @@ pub(crate) struct Raft {
     pub(crate) election_elapsed: u32,
     pub(crate) heartbeat_elapsed: u32,
     pub(crate) randomized_election_timeout: u32,
+    /// Whether a vote requires an up-to-date log. Raft is unsafe without it.
+    pub(crate) compare_logs: bool,
     pending_conf_index: u64,
     uncommitted_size: u64,
     read_only: ReadOnly,
@@ -135,6 +137,7 @@ impl Raft {
             election_elapsed: 0,
             heartbeat_elapsed: 0,
             randomized_election_timeout: 0,
+            compare_logs: true,
             pending_conf_index: 0,
             uncommitted_size: 0,
             read_only: ReadOnly::default(),

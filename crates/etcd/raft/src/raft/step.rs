@@ -118,7 +118,7 @@ impl Raft {
         let can_vote = self.vote == m.from
             || (self.vote == NONE && self.lead == NONE)
             || (kind == MessageType::MsgPreVote && m.term > self.term);
-        if can_vote && self.log.is_up_to_date(m.index, m.log_term) {
+        if can_vote && (!self.compare_logs || self.log.is_up_to_date(m.index, m.log_term)) {
             self.log_vote("cast", m, "");
             self.send(Message { term: m.term, ..Message::new(vote_response(kind), m.from) });
             if kind == MessageType::MsgVote {
