@@ -4,7 +4,7 @@
 //! brings its own [`MemberConfig`], so which cluster a member belongs to is decided by its flags and its disk.
 
 use crate::initial_cluster::InitialCluster;
-use crate::member::{EntryView, LogLine, Member, MemberStatus, Shared, Slot};
+use crate::member::{EntryView, LogLine, Member, MemberEvent, MemberStatus, Shared, Slot};
 use crate::metrics::MetricsSample;
 use crate::wal::Wal;
 use crate::{ClusterConfig, ExitReason, MemberConfig, api, id};
@@ -113,6 +113,12 @@ impl Cluster {
     /// Passes each later line of a slot's log to `sink`, unless `--log-level` suppresses it.
     pub fn on_log(&self, index: usize, sink: impl Fn(&LogLine) + 'static) {
         self.shared.slot(index).sink.replace(Some(Box::new(sink)));
+    }
+
+    /// Passes each later event of any member to `observer`, with the member's ID. The observer runs in the middle of
+    /// the member's work, so it must not call into the cluster.
+    pub fn observe(&self, observer: impl Fn(u64, MemberEvent) + 'static) {
+        self.shared.observer.replace(Some(Box::new(observer)));
     }
 
     /// Returns the number of slots, including those of stopped and removed members.

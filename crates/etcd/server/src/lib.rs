@@ -41,6 +41,6 @@ pub use config::{ConfigError, MemberConfig, QUOTA_BACKEND_BYTES, Retention};
 pub use exit::ExitReason;
 pub use flags::{Flags, usage};
 pub use initial_cluster::InitialClusterError;
-pub use member::{CLUSTER_VERSION, EntryView, FollowerView, LogLine, MemberStatus, VERSION};
+pub use member::{CLUSTER_VERSION, EntryView, FollowerView, LogLine, MemberEvent, MemberStatus, VERSION};
 pub use membership::MemberInfo;
 pub use snapshot::{SnapshotError, SnapshotStatus, hash_kv};

@@ -78,6 +78,7 @@ pub struct Wal {
     state: HardState,
     /// Segment names and their first indexes, oldest first.
     segments: Vec<(String, u64)>,
+    torn: bool,
 }
 
 /// Chunks to append. Small writes are coalesced; large payloads are shared.
@@ -167,6 +168,7 @@ impl Wal {
             last_index: 0,
             state: HardState::default(),
             segments: vec![(file, 0)],
+            torn: false,
         };
         wal.head(&Snapshot::default(), false);
         wal.sync().await;
@@ -180,12 +182,14 @@ impl Wal {
         let mut contents = Contents::default();
         let mut crc = 0;
         let mut segments = Vec::new();
+        let mut torn = false;
         for (i, f) in files.iter().enumerate() {
             let last = i + 1 == files.len();
             let bytes = disk.read(f);
             let valid_len = read_file(f, &bytes, i == 0, last, &mut crc, &mut contents)?;
             if valid_len < bytes.len() as u64 {
                 disk.truncate(f, valid_len);
+                torn = true;
             }
             let first = f
                 .strip_suffix(".wal")
@@ -206,7 +210,7 @@ impl Wal {
         let last_index = contents.entries.last().map_or(contents.snapshot.index, |e| e.index);
         contents.hard_state.commit = contents.hard_state.commit.clamp(contents.snapshot.index, last_index);
         let state = contents.hard_state;
-        let wal = Wal { disk: disk.clone(), metadata, seq, file, crc, last_index, state, segments };
+        let wal = Wal { disk: disk.clone(), metadata, seq, file, crc, last_index, state, segments, torn };
         Ok(Some((wal, contents)))
     }
 
@@ -299,6 +303,11 @@ impl Wal {
             let (file, _) = self.segments.remove(0);
             self.disk.remove(&file);
         }
+    }
+
+    /// Returns whether [`Wal::open`] truncated a torn final frame.
+    pub fn was_torn(&self) -> bool {
+        self.torn
     }
 
     /// Returns the member and cluster IDs.

@@ -7,7 +7,7 @@ use core::time::Duration;
 use futures::FutureExt;
 use sim::Ctx;
 use std::rc::Rc;
-use trace::{Attribute, Stage};
+use trace::{Attribute, Safeguard, Stage};
 use wire::etcdserverpb::watch_request::RequestUnion;
 use wire::etcdserverpb::{WatchRequest, WatchResponse};
 use wire::rpc::{Status, errors};
@@ -64,7 +64,13 @@ pub(super) async fn serve(call: &mut Call) -> Result<(), Status> {
         };
         match next {
             Next::Request(None) => open = false, // the server keeps sending after the client has half-closed
-            Next::Request(Some((req, ctx))) => {
+            Next::Request(Some((mut req, ctx))) => {
+                if !m.sim.has_safeguard(Safeguard::WatchCompactionError)
+                    && let Some(RequestUnion::CreateRequest(create)) = &mut req.request_union
+                    && create.start_revision > 0
+                {
+                    create.start_revision = create.start_revision.max(m.store.borrow().compact_revision());
+                }
                 watch_trace = ctx.map(|ctx| ctx.trace.0);
                 let span = create_stage(call, &req, ctx).await;
                 if let Some(rejection) = authorize(call, &req).await {

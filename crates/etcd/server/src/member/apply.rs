@@ -5,7 +5,7 @@
 //! rejects those that need space. Every member also checks its own quota, so one full member raises the alarm.
 
 use super::propose::{ApplyResponse, LEASE_COST, put_cost, txn_cost};
-use super::{Apply, CLUSTER_VERSION, Member, conf_change, stored_alarms};
+use super::{Apply, CLUSTER_VERSION, Member, MemberEvent, conf_change, stored_alarms};
 use crate::auth::AuthStore;
 use crate::membership::Membership;
 use bytes::Bytes;
@@ -59,11 +59,13 @@ fn install(m: &Member, snapshot: &Snapshot) {
     m.consistent_index.set(meta.index);
     m.slot.durable.set(meta.index);
     m.sync_wake.notify();
+    m.emit(MemberEvent::SnapshotInstalled);
 }
 
 async fn apply_entry(m: &Rc<Member>, e: Entry) {
     let start = m.sim.now();
     m.backend_available().await;
+    m.emit(MemberEvent::Applying(&e));
     let should_apply = e.index > m.consistent_index.get();
     let commit = m.commit_spans.borrow_mut().remove(&e.index);
     if commit.is_some() {
@@ -73,6 +75,9 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
     if e.r#type == ENTRY_CONF_CHANGE {
         if let Ok(change) = ConfChange::decode(e.data.clone().unwrap_or_default()) {
             let outcome = conf_change::apply(m, &change, should_apply);
+            if let Ok(ApplyResponse::Members(members)) = &outcome {
+                m.emit(MemberEvent::MembershipChanged { index: e.index, members });
+            }
             m.update_peers();
             mark_applied(m, &e);
             notify_waiter(m, change.id, outcome);

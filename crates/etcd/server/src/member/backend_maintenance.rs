@@ -1,7 +1,7 @@
 //! Operations on the whole database file: compaction batches, defragmentation and snapshots (etcd
 //! `server/storage/mvcc/kvstore_compaction.go`, `server/storage/backend/backend.go`).
 
-use super::Member;
+use super::{Member, MemberEvent};
 use crate::backend::FILE;
 use crate::metrics;
 use bytes::Bytes;
@@ -31,6 +31,7 @@ pub(super) async fn compaction(m: Rc<Member>) {
             m.registry.set(metrics::COMPACTION_LAST, vec![], (m.sim.unix_nanos() / 1_000_000_000) as f64);
             let fields = [("compact-revision", revision.to_string()), ("took", format_std_duration(took))];
             m.log_sizes("finished scheduled compaction", fields.into());
+            m.emit(MemberEvent::Compacted);
             scheduled = m.sim.now() + m.config.compaction_pause;
         }
         m.sim.sleep(m.config.compaction_pause).await;
@@ -71,6 +72,7 @@ impl Member {
         disk.transfer(2 * in_use).await;
         disk.fsync(FILE).await;
         self.backend.borrow_mut().defragment();
+        self.emit(MemberEvent::Defragmented);
         let took = self.sim.now() - start;
         self.registry.observe_duration(metrics::DEFRAG, vec![], took);
         self.registry.set(metrics::DEFRAG_INFLIGHT, vec![], 0.0);

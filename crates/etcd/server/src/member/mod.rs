@@ -18,6 +18,7 @@ mod bootstrap;
 mod compactor;
 mod conf_change;
 pub(crate) mod corrupt_check;
+mod event;
 mod lease_expiry;
 mod propose;
 mod raft_loop;
@@ -27,6 +28,7 @@ mod slot;
 mod slow_requests;
 mod status;
 
+pub use event::MemberEvent;
 pub(crate) use propose::{ApplyResponse, ApplyResult, LEASE_COST, put_cost, txn_cost};
 pub(crate) use shared::Shared;
 pub use slot::LogLine;
@@ -199,6 +201,15 @@ impl Member {
             snapshot_index: Cell::new(crate::snap::last_index(&shared.sim.disk(slot.process.name()))),
             compacted_index: Cell::new(0),
         });
+        if origin == Origin::Restarted {
+            let backend_ahead = consistent > member.node.borrow().status().hard_state.commit;
+            let compaction_pending = member.store.borrow().compaction_pending();
+            member.emit(MemberEvent::Recovered {
+                torn_wal: wal.was_torn(),
+                backend_ahead,
+                compaction_pending,
+            });
+        }
         if origin == Origin::Restarted && member.config.initial_corrupt_check {
             member.initial_corrupt_check().await?;
         }

@@ -9,7 +9,7 @@
 //! 6. On a follower, send messages, which acknowledge durable entries only.
 //! 7. Advance the node.
 
-use super::{Apply, Member, Shared};
+use super::{Apply, Member, MemberEvent, Shared};
 use crate::metrics::WAL_FSYNC;
 use crate::transport::READ_TIMEOUT;
 use crate::wal::Wal;
@@ -22,7 +22,7 @@ use raft::{Ready, StateRole};
 use sim::{Ctx, Inbox, Span};
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use trace::{Attribute, ClusterEventKind, Stage};
+use trace::{Attribute, ClusterEventKind, Safeguard, Stage};
 use wire::raftpb::{Entry, Message, MessageType, Snapshot, SnapshotMetadata};
 
 /// Interval at which a starting member checks for active peers.
@@ -82,6 +82,7 @@ pub(super) async fn inbox_loop(m: Rc<Member>, inbox: Inbox) {
             MessageType::MsgAppResp if !msg.reject && msg.index > last_index => continue,
             _ => {}
         }
+        m.node.borrow_mut().set_compare_logs(m.sim.has_safeguard(Safeguard::VoteLogComparison));
         // A rejected message, such as a proposal without a leader, is dropped. The proposer times out.
         let _ = m.node.borrow_mut().step(msg);
         m.raft.wake.notify();
@@ -166,9 +167,12 @@ async fn handle_ready(
     if rd.hard_state.is_some() || !rd.entries.is_empty() {
         m.metrics.wal_bytes.add(wal.save(rd.hard_state, &rd.entries));
         if rd.must_sync {
-            let start = m.sim.now();
-            wal.sync().await;
-            m.registry.observe_duration(WAL_FSYNC, vec![], m.sim.now() - start);
+            let sync = sync_wal(m.clone(), wal.file().to_owned());
+            if m.sim.has_safeguard(Safeguard::WalFsync) {
+                sync.await;
+            } else {
+                m.process.spawn(sync);
+            }
         }
     }
     for (i, span) in append {
@@ -191,6 +195,9 @@ async fn handle_ready(
         snapshot.data = None; // the backend has it
         m.storage.apply_snapshot(snapshot);
     }
+    if rd.entries.first().is_some_and(|e| e.index <= m.storage.last_index()) {
+        m.emit(MemberEvent::LogOverwritten);
+    }
     m.storage.append(&rd.entries);
     if !is_leader {
         send(m, rd.messages);
@@ -201,6 +208,7 @@ async fn handle_ready(
         let term = m.storage.term(last).unwrap_or_default();
         let conf = m.conf_state.borrow().clone();
         wal.cut(term, &conf).await;
+        m.emit(MemberEvent::WalSegmentCut);
     }
     let index = m.slot.durable.get();
     if index.saturating_sub(m.snapshot_index.get()) > m.config.snapshot_count
@@ -212,6 +220,12 @@ async fn handle_ready(
         m.slot.log("info", "saved snapshot to disk", vec![("snapshot-index", index.to_string())]);
     }
     compact_log(m, wal);
+}
+
+async fn sync_wal(m: Rc<Member>, file: String) {
+    let start = m.sim.now();
+    m.sim.disk(m.name()).fsync(&file).await;
+    m.registry.observe_duration(WAL_FSYNC, vec![], m.sim.now() - start);
 }
 
 fn save_snap_file(m: &Member, snapshot: &SnapshotMetadata) {

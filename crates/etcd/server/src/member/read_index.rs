@@ -14,6 +14,7 @@ use futures::channel::oneshot;
 use futures::{FutureExt, pin_mut};
 use std::collections::VecDeque;
 use std::rc::Rc;
+use trace::Safeguard;
 use wire::rpc::{Status, errors};
 
 /// Delay before a ReadIndex request without a response is resent.
@@ -43,6 +44,9 @@ impl Member {
     /// # Errors
     /// The leader changed or the request timed out.
     pub(crate) async fn linearizable_read(&self) -> Result<u64, Status> {
+        if !self.sim.has_safeguard(Safeguard::ReadIndex) {
+            return Ok(self.raft.applied.get());
+        }
         let (tx, rx) = oneshot::channel();
         self.read.waiting.borrow_mut().push(tx);
         self.read.requested.notify();

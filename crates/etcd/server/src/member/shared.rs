@@ -3,6 +3,7 @@
 //! Real members share nothing, so this has no upstream counterpart.
 
 use super::Slot;
+use super::event::MemberObserver;
 use bytes::Bytes;
 use core::cell::RefCell;
 use sim::{Ctx, Sim, Span};
@@ -22,12 +23,13 @@ pub(crate) struct Shared {
     revisions: RefCell<BTreeMap<i64, Ctx>>,
     /// Append spans of pending proposals, by request ID.
     pub append_spans: RefCell<BTreeMap<u64, Span>>,
+    pub observer: RefCell<Option<MemberObserver>>,
 }
 
 impl Shared {
     pub(crate) fn new(sim: &Sim) -> Shared {
-        let (slots, payloads, revisions, append_spans) = Default::default();
-        Shared { sim: sim.clone(), slots, payloads, revisions, append_spans }
+        let (slots, payloads, revisions, append_spans, observer) = Default::default();
+        Shared { sim: sim.clone(), slots, payloads, revisions, append_spans, observer }
     }
 
     pub(crate) fn slot(&self, index: usize) -> Rc<Slot> {
