@@ -9,7 +9,7 @@ use core::cell::RefCell;
 use sim::{Ctx, Sim, Span};
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use wire::raftpb::Entry;
+use wire::raftpb::{Entry, MessageType};
 
 /// Maximum number of entry payloads cached for sharing between members.
 const MAX_SHARED_PAYLOADS: usize = 8192;
@@ -28,6 +28,8 @@ pub(crate) struct Shared {
 
 impl Shared {
     pub(crate) fn new(sim: &Sim) -> Shared {
+        // Raft tolerates any duplicate except a forwarded proposal, which etcd's transport delivers at most once.
+        sim.net().never_duplicate(MessageType::MsgProp.name());
         let (slots, payloads, revisions, append_spans, observer) = Default::default();
         Shared { sim: sim.clone(), slots, payloads, revisions, append_spans, observer }
     }

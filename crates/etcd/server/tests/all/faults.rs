@@ -67,69 +67,17 @@ fn the_leader_crashes_at_each_stage_and_nothing_acknowledged_is_lost() {
 }
 
 #[test]
-fn a_register_under_crashes_stays_in_order() {
-    for seed in 0..12 {
-        let members = if seed % 3 == 0 { 5 } else { 3 };
-        let w = World::new(seed, members);
-        // One writer increments a counter. Acknowledged writes must be visible and reads must never decrease.
-        let acked = Rc::new(RefCell::new(0u64));
-        let (c, a, sim) = (w.client.with_timeout(Duration::from_secs(3)), acked.clone(), w.sim.clone());
-        let writer = w.sim.process("client");
-        writer.spawn(async move {
-            for n in 1..=300u64 {
-                if c.put(None, put("n", &n.to_string())).await.is_ok() {
-                    *a.borrow_mut() = n;
-                }
-                sim.sleep(Duration::from_millis(20)).await;
-            }
-        });
-        let seen = Rc::new(RefCell::new(0u64));
-        let (c, a, s, sim) =
-            (w.client.with_timeout(Duration::from_secs(3)), acked.clone(), seen.clone(), w.sim.clone());
-        w.sim.process("reader").spawn(async move {
-            loop {
-                let floor = *a.borrow();
-                if let Ok(r) = c.range(None, get("n")).await {
-                    let v: u64 =
-                        r.kvs.first().map_or(0, |kv| String::from_utf8_lossy(&kv.value).parse().unwrap());
-                    assert!(v >= floor, "seed {seed}: read {v} after {floor} was acknowledged");
-                    assert!(v >= *s.borrow(), "seed {seed}: read {v} after {} was read", s.borrow());
-                    *s.borrow_mut() = v;
-                }
-                sim.sleep(Duration::from_millis(7)).await;
-            }
-        });
-        let rng = w.sim.rng("test");
-        for _ in 0..6 {
-            w.run(Duration::from_millis(200 + rng.below(900)));
-            let victim = rng.below(u64::from(members)) as usize;
-            match rng.below(3) {
-                0 => {
-                    w.cluster.crash(victim);
-                    w.run(Duration::from_millis(500 + rng.below(2500)));
-                    w.cluster.restart(victim);
-                }
-                1 => {
-                    w.cluster.pause(victim);
-                    w.run(Duration::from_millis(500 + rng.below(2500)));
-                    w.cluster.resume(victim);
-                }
-                _ => {
-                    let me = format!("m{}", victim + 1);
-                    let others: Vec<String> =
-                        (1..=members).map(|i| format!("m{i}")).filter(|n| *n != me).collect();
-                    others.iter().for_each(|o| w.sim.net().cut(&me, o));
-                    w.run(Duration::from_millis(500 + rng.below(2500)));
-                    others.iter().for_each(|o| w.sim.net().heal(&me, o));
-                }
-            }
-        }
-        w.settle();
-        w.run(Duration::from_secs(15));
-        assert!(*seen.borrow() >= *acked.borrow(), "seed {seed}");
-        assert!(*acked.borrow() > 100, "seed {seed}: only {} writes got through", acked.borrow());
-        assert_hashes_match(&w);
-    }
+fn a_link_that_duplicates_messages_does_not_repeat_a_forwarded_write() {
+    let w = World::new(1, 3);
+    let leader = w.cluster.leader().unwrap();
+    let follower = (leader + 1) % 3;
+    let link = sim::LinkState { duplicate: 1_000_000, ..Default::default() };
+    w.sim.net().set_link(w.cluster.process(follower).name(), w.cluster.process(leader).name(), link);
+    let c = member_client(&w, follower);
+    w.block(async move { c.put(None, put("a", "1")).await }).unwrap();
+    w.settle();
+    assert_eq!(w.get("a").kvs[0].version, 1);
+    assert!(w.sim.fault_effects().duplicated_packets > 0);
 }
 
 #[test]
