@@ -210,7 +210,7 @@ async fn handle_ready(
         wal.cut(term, &conf).await;
         m.emit(MemberEvent::WalSegmentCut);
     }
-    let index = m.slot.durable.get();
+    let index = snapshot_limit(m);
     if index.saturating_sub(m.snapshot_index.get()) > m.config.snapshot_count
         && let Ok(term) = m.storage.term(index)
     {
@@ -220,6 +220,12 @@ async fn handle_ready(
         m.slot.log("info", "saved snapshot to disk", vec![("snapshot-index", index.to_string())]);
     }
     compact_log(m, wal);
+}
+
+/// Returns the last index that the log may be cut at: durable in the backend, and applied. After a restart the backend
+/// is ahead, but Raft's configuration still depends on replaying the log.
+fn snapshot_limit(m: &Member) -> u64 {
+    m.slot.durable.get().min(m.raft.applied.get())
 }
 
 async fn sync_wal(m: Rc<Member>, file: String) {
@@ -303,7 +309,7 @@ fn attach_snapshot(m: &Member, mut msg: Message) -> Message {
 
 /// Compacts the Raft log and releases old WAL segments. Members that are too far behind will need a snapshot.
 fn compact_log(m: &Member, wal: &mut Wal) {
-    let (durable, config) = (m.slot.durable.get(), &m.config);
+    let (durable, config) = (snapshot_limit(m), &m.config);
     if durable.saturating_sub(config.catch_up_entries) <= m.compacted_index.get() + LOG_COMPACTION_THRESHOLD {
         return;
     }

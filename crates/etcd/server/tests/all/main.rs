@@ -5,5 +5,6 @@ mod basics;
 mod common;
 mod faults;
 mod members;
+mod recovery;
 mod startup;
 mod storage;

@@ -1,0 +1,29 @@
+//! Restarts in which the WAL, the backend and the snapshots disagree about how far the member got.
+
+use crate::common::*;
+use etcd_server::wal::Wal;
+use sim::Duration;
+use wire::raftpb::HardState;
+
+fn put_many(w: &World, count: usize) {
+    (0..count).for_each(|i| drop(w.put("k", &i.to_string())));
+    w.run(Duration::from_millis(300));
+}
+
+/// Stops a member and lowers the commit index in its WAL, as a crash can: a new commit index alone is not synced.
+fn stop_and_forget_commits(w: &World, member: usize, count: u64) {
+    w.cluster.stop(member);
+    let (mut wal, contents) = Wal::open(&w.sim.disk(w.cluster.process(member).name())).unwrap().unwrap();
+    wal.save(Some(HardState { commit: contents.hard_state.commit - count, ..contents.hard_state }), &[]);
+}
+
+#[test]
+fn the_log_is_not_compacted_beyond_what_has_been_replayed() {
+    let w = World::with_flags(1, 3, "--snapshot-catchup-entries=1");
+    put_many(&w, 120);
+    (0..3).for_each(|member| stop_and_forget_commits(&w, member, 10));
+    (0..3).for_each(|member| w.cluster.restart(member));
+    w.settle();
+    assert_eq!(w.get("k").kvs[0].version, 120);
+    assert_hashes_match(&w);
+}
