@@ -4,6 +4,7 @@
 //! configuration. As in etcd's applier chain, the CORRUPT alarm rejects all writes and the NOSPACE alarm
 //! rejects those that need space. Every member also checks its own quota, so one full member raises the alarm.
 
+use super::bootstrap::meta_number;
 use super::propose::{ApplyResponse, LEASE_COST, put_cost, txn_cost};
 use super::{Apply, CLUSTER_VERSION, Member, MemberEvent, conf_change, stored_alarms};
 use crate::auth::AuthStore;
@@ -56,8 +57,10 @@ fn install(m: &Member, snapshot: &Snapshot) {
     *m.conf_state.borrow_mut() = meta.conf_state.clone();
     m.raft.applied.set(meta.index);
     m.raft.applied_term.set(meta.term);
-    m.consistent_index.set(meta.index);
-    m.slot.durable.set(meta.index);
+    // A leader that has just restarted can have entries in its backend that it does not know to be committed yet.
+    let consistent_index = meta_number(backend.rows(), mvcc::backend::meta::CONSISTENT_INDEX).max(meta.index);
+    m.consistent_index.set(consistent_index);
+    m.slot.durable.set(consistent_index);
     m.sync_wake.notify();
     m.emit(MemberEvent::SnapshotInstalled);
 }

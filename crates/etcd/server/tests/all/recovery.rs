@@ -27,3 +27,22 @@ fn the_log_is_not_compacted_beyond_what_has_been_replayed() {
     assert_eq!(w.get("k").kvs[0].version, 120);
     assert_hashes_match(&w);
 }
+
+#[test]
+fn entries_in_a_snapshot_beyond_its_index_are_not_applied_again() {
+    let w = World::with_flags(1, 3, "--snapshot-count=15");
+    let leader = w.cluster.leader().unwrap();
+    let (behind, other) = ((leader + 1) % 3, (leader + 2) % 3);
+    w.cluster.stop(behind);
+    w.settle();
+    put_many(&w, 20);
+    put_many(&w, 2);
+    w.cluster.stop(other);
+    stop_and_forget_commits(&w, leader, 2);
+    // The leader cannot commit the last two puts again until the member that is behind has its snapshot.
+    [leader, behind].into_iter().for_each(|member| w.cluster.restart(member));
+    w.settle();
+    assert!(w.cluster.status(behind, 0).unwrap().first_index > 20);
+    assert_eq!(w.cluster.status(behind, 0).unwrap().revision, 23);
+    assert_hashes_match(&w);
+}
