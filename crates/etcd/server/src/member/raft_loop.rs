@@ -23,7 +23,7 @@ use sim::{Ctx, Inbox, Span};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use trace::{Attribute, ClusterEventKind, Safeguard, Stage};
-use wire::raftpb::{Entry, Message, MessageType, Snapshot, SnapshotMetadata};
+use wire::raftpb::{ENTRY_CONF_CHANGE, Entry, Message, MessageType, Snapshot, SnapshotMetadata};
 
 /// Interval at which a starting member checks for active peers.
 const PEER_CHECK: Duration = Duration::from_millis(50);
@@ -203,7 +203,7 @@ async fn handle_ready(
         send(m, rd.messages);
     }
     m.node.borrow_mut().advance();
-    if wal.is_full() {
+    if wal.is_full() && !has_pending_conf_change(m) {
         let last = m.storage.last_index();
         let term = m.storage.term(last).unwrap_or_default();
         let conf = m.conf_state.borrow().clone();
@@ -226,6 +226,13 @@ async fn handle_ready(
 /// is ahead, but Raft's configuration still depends on replaying the log.
 fn snapshot_limit(m: &Member) -> u64 {
     m.slot.durable.get().min(m.raft.applied.get())
+}
+
+/// Returns whether the log has a configuration change that is not applied yet. A new WAL segment must wait for it,
+/// because it records the configuration as of the last entry.
+fn has_pending_conf_change(m: &Member) -> bool {
+    let pending = m.node.borrow().entries(m.raft.applied.get() + 1, u64::MAX);
+    pending.iter().any(|e| e.r#type == ENTRY_CONF_CHANGE)
 }
 
 async fn sync_wal(m: Rc<Member>, file: String) {

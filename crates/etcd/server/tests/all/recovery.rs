@@ -1,8 +1,9 @@
 //! Restarts in which the WAL, the backend and the snapshots disagree about how far the member got.
 
 use crate::common::*;
-use etcd_server::wal::Wal;
+use etcd_server::wal::{SEGMENT_BYTES, Wal};
 use sim::Duration;
+use wire::etcdserverpb::MemberAddRequest;
 use wire::raftpb::HardState;
 
 fn put_many(w: &World, count: usize) {
@@ -45,4 +46,31 @@ fn entries_in_a_snapshot_beyond_its_index_are_not_applied_again() {
     assert!(w.cluster.status(behind, 0).unwrap().first_index > 20);
     assert_eq!(w.cluster.status(behind, 0).unwrap().revision, 23);
     assert_hashes_match(&w);
+}
+
+#[test]
+fn a_membership_change_at_the_end_of_a_wal_segment_outlives_the_segment() {
+    let w = World::with_flags(1, 1, "--snapshot-catchup-entries=1");
+    let disk = w.sim.disk("m1");
+    let segments = || disk.list().into_iter().filter(|name| name.ends_with(".wal")).collect::<Vec<_>>();
+    let first = segments().remove(0);
+    let space = || SEGMENT_BYTES - disk.len(&first);
+    w.put("large", &"x".repeat(space() as usize - 1000));
+    // Leave less space than the membership change needs.
+    while space() > 110 {
+        w.put("k", "");
+    }
+    let (c, peer_urls) = (w.client.clone(), vec!["http://127.0.0.1:22380".into()]);
+    w.block(async move { c.member_add(None, MemberAddRequest { peer_urls, is_learner: true }).await })
+        .unwrap();
+    let learner = w.cluster.add_slot("m2");
+    let config = etcd_server::ClusterConfig { members: 1, args: Vec::new() };
+    w.cluster.start_member(learner, config.member(1).unwrap());
+    put_many(&w, 120);
+    put_many(&w, 1);
+    assert!(!segments().contains(&first));
+    w.cluster.stop(0);
+    w.cluster.restart(0);
+    w.settle();
+    assert_eq!(w.cluster.status(0, 0).unwrap().progress.len(), 2);
 }
