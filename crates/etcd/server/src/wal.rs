@@ -209,6 +209,10 @@ impl Wal {
             .unwrap_or(0);
         let last_index = contents.entries.last().map_or(contents.snapshot.index, |e| e.index);
         contents.hard_state.commit = contents.hard_state.commit.clamp(contents.snapshot.index, last_index);
+        // A crash can separate a snapshot record from the hard state that follows it.
+        if contents.hard_state.term < contents.snapshot.term {
+            contents.hard_state = HardState { term: contents.snapshot.term, vote: 0, ..contents.hard_state };
+        }
         let state = contents.hard_state;
         let wal = Wal { disk: disk.clone(), metadata, seq, file, crc, last_index, state, segments, torn };
         Ok(Some((wal, contents)))
@@ -288,11 +292,12 @@ impl Wal {
         self.sync().await;
     }
 
-    /// Starts a new segment after a snapshot at `index` and deletes the older segments.
-    pub async fn install(&mut self, index: u64, term: u64, conf_state: &ConfState) {
-        self.last_index = index;
-        self.cut(term, conf_state).await;
-        self.release(index);
+    /// Starts a new segment with a snapshot from the leader and the new hard state, and deletes the older segments.
+    pub async fn install(&mut self, snapshot: &SnapshotMetadata, hard_state: Option<HardState>) {
+        self.last_index = snapshot.index;
+        self.state = hard_state.unwrap_or(self.state);
+        self.cut(snapshot.term, &snapshot.conf_state).await;
+        self.release(snapshot.index);
     }
 
     /// Removes the files that hold only entries up to `index`.
@@ -388,9 +393,13 @@ fn read_file(
             STATE => contents.hard_state = HardState::decode(data).map_err(|_| malformed())?,
             SNAPSHOT => {
                 let s = Snapshot::decode(data).map_err(|_| malformed())?;
-                // Only the oldest segment's snapshot records determine the first index.
-                if first && s.index >= contents.snapshot.index {
-                    contents.entries.retain(|e| e.index > s.index);
+                let position =
+                    s.index.checked_sub(contents.snapshot.index).and_then(|distance| distance.checked_sub(1));
+                let entry = position.and_then(|i| contents.entries.get(usize::try_from(i).ok()?));
+                // The first index comes from the oldest segment, or from a leader's snapshot that replaced the log.
+                let replaces_log = position.is_some() && entry.is_none_or(|e| e.term != s.term);
+                if replaces_log || first && s.index >= contents.snapshot.index {
+                    contents.entries.retain(|e| !replaces_log && e.index > s.index);
                     contents.snapshot = s;
                 }
             }

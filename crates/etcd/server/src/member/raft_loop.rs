@@ -4,7 +4,7 @@
 //! 1. Update the leader and role.
 //! 2. Pass committed entries to the apply loop.
 //! 3. On the leader, send messages, so that followers write to disk in parallel.
-//! 4. Write the entries and hard state to the WAL, and sync it.
+//! 4. Write any snapshot, then the entries and hard state to the WAL, and sync it.
 //! 5. Append the entries to the in-memory log.
 //! 6. On a follower, send messages, which acknowledge durable entries only.
 //! 7. Advance the node.
@@ -163,6 +163,8 @@ async fn handle_ready(
         let (tx, done) = oneshot::channel();
         let _ = apply.unbounded_send(Apply::Snapshot(snapshot.clone(), tx)); // see above
         let _ = done.await;
+        // As in etcd, the snapshot is recorded first. The new commit index must never refer to the replaced entries.
+        wal.install(&snapshot.metadata, rd.hard_state).await;
     }
     if rd.hard_state.is_some() || !rd.entries.is_empty() {
         m.metrics.wal_bytes.add(wal.save(rd.hard_state, &rd.entries));
@@ -185,7 +187,6 @@ async fn handle_ready(
     }
     if let Some(mut snapshot) = rd.snapshot {
         let meta = snapshot.metadata.clone();
-        wal.install(meta.index, meta.term, &meta.conf_state).await;
         save_snap_file(m, &meta);
         m.slot.log(
             "info",
