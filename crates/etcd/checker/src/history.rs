@@ -4,6 +4,8 @@ use crate::linearizability::{self, Operation, Verdict};
 use crate::register::{Register, RegisterInput, RegisterOutput};
 use bytes::Bytes;
 use etcd_client::Client;
+use serde::{Deserialize, Serialize};
+use sim::{Ctx, Detail, Sim, Time, TraceId};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -12,7 +14,7 @@ use wire::etcdserverpb::*;
 use wire::rpc::{Code, Status};
 
 /// A recorded operation on a single key.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct RecordedOp {
     /// The key. Each key is checked independently.
     pub key: Bytes,
@@ -22,14 +24,30 @@ pub struct RecordedOp {
     pub revision: i64,
     /// Whether the operation changed the store.
     pub wrote: bool,
+    /// The virtual time of the call.
+    pub called: Time,
+    /// The virtual time of the response or the error.
+    pub returned: Option<Time>,
+    /// The error, if the operation failed.
+    pub error: Option<Status>,
+    /// The trace of the request, if traces are recorded.
+    pub trace: Option<TraceId>,
+}
+
+impl RecordedOp {
+    /// Returns whether the operation failed with an error that proves that it had no effect.
+    pub fn rejected(&self) -> bool {
+        let ambiguous = [Code::Unavailable, Code::DeadlineExceeded, Code::Canceled, Code::Unknown];
+        self.error.as_ref().is_some_and(|status| !ambiguous.contains(&status.code))
+    }
 }
 
 /// The operations of all clients, in call order. Clones share the same history.
-#[derive(Clone, Default)]
+#[derive(Clone)]
 pub struct History(Rc<RefCell<Recorder>>);
 
-#[derive(Default)]
 struct Recorder {
+    sim: Sim,
     all: Vec<RecordedOp>,
     clock: u64,
 }
@@ -42,7 +60,7 @@ impl Recorder {
 }
 
 /// A violation of etcd's revision guarantees.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum RevisionError {
     /// Two acknowledged writes have the same revision.
     #[error("operations {0} and {1} both wrote revision {2}")]
@@ -64,19 +82,20 @@ pub enum RevisionError {
 }
 
 /// No linearization was found for the operations on a key.
-#[derive(Debug, thiserror::Error)]
-#[error("key {key:?}: {verdict:?}")]
-pub struct LinearizabilityError {
-    /// The first key that failed the check.
-    pub key: Bytes,
-    /// A violation, or [`Verdict::Unknown`] if the search reached its step limit.
-    pub verdict: Verdict,
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum LinearizabilityError {
+    /// No order explains the response of the operation with this index.
+    #[error("no order of the operations explains the response of operation {0}")]
+    Impossible(usize),
+    /// The search reached its step limit for a key, and found no violation for the others.
+    #[error("the search reached its step limit")]
+    Unknown,
 }
 
 impl History {
-    /// Creates an empty history.
-    pub fn new() -> History {
-        History::default()
+    /// Creates an empty history. Operations are traced if `sim` records traces.
+    pub fn new(sim: &Sim) -> History {
+        History(Rc::new(RefCell::new(Recorder { sim: sim.clone(), all: Vec::new(), clock: 0 })))
     }
 
     /// Wraps `client` so that its operations are recorded under the client ID `number`.
@@ -90,21 +109,36 @@ impl History {
     }
 
     /// Checks that the operations on each key are linearizable, searching at most `max_steps` steps per key.
-    pub fn check_linearizable(&self, max_steps: u64) -> Result<(), LinearizabilityError> {
-        let mut keys: BTreeMap<Bytes, Vec<Operation<RegisterInput, RegisterOutput>>> = BTreeMap::new();
-        for n in &self.0.borrow().all {
+    ///
+    /// Each write without a response can double the search, so those that `may_have_applied` rules out are omitted.
+    /// That cannot hide a violation.
+    pub fn check_linearizable(
+        &self,
+        max_steps: u64,
+        may_have_applied: impl Fn(&RecordedOp) -> bool,
+    ) -> Result<(), LinearizabilityError> {
+        let all = &self.0.borrow().all;
+        let mut keys: BTreeMap<&Bytes, Vec<usize>> = BTreeMap::new();
+        for (i, n) in all.iter().enumerate() {
             // A read without a response does not constrain the order.
-            if n.op.output.is_some() || n.op.input != RegisterInput::Read {
-                keys.entry(n.key.clone()).or_default().push(n.op.clone());
+            if n.op.output.is_some()
+                || n.op.input != RegisterInput::Read && !n.rejected() && may_have_applied(n)
+            {
+                keys.entry(&n.key).or_default().push(i);
             }
         }
-        for (key, ops) in keys {
-            let verdict = linearizability::check(&Register, &ops, max_steps);
-            if !verdict.is_ok() {
-                return Err(LinearizabilityError { key, verdict });
+        let mut result = Ok(());
+        for indexes in keys.into_values() {
+            let ops: Vec<_> = indexes.iter().map(|i| all[*i].op.clone()).collect();
+            match linearizability::check(&Register, &ops, max_steps) {
+                Verdict::Linearizable(_) => {}
+                Verdict::Violation { stuck, .. } => {
+                    return Err(LinearizabilityError::Impossible(indexes[stuck]));
+                }
+                Verdict::Unknown(_) => result = Err(LinearizabilityError::Unknown),
             }
         }
-        Ok(())
+        result
     }
 
     /// Checks that every write has a unique revision and that revisions respect real-time order.
@@ -153,33 +187,39 @@ pub struct RecordingClient {
 }
 
 impl RecordingClient {
-    fn begin(&self, key: &Bytes, input: RegisterInput) -> usize {
+    fn begin(&self, verb: &'static str, key: &Bytes, input: RegisterInput) -> (usize, Option<Ctx>) {
         let mut recorder = self.history.0.borrow_mut();
-        let call = recorder.tick();
-        let op = Operation { client: self.number, input, call, output: None, ret: call };
-        recorder.all.push(RecordedOp { key: key.clone(), op, revision: 0, wrote: false });
-        recorder.all.len() - 1
+        let (call, called, traces) = (recorder.tick(), recorder.sim.now(), recorder.sim.trace());
+        let request = || trace::Request::etcdctl(verb, &String::from_utf8_lossy(key));
+        let ctx = (traces.detail() != Detail::Off).then(|| traces.begin(request(), trace::Client::Etcdctl));
+        recorder.all.push(RecordedOp {
+            key: key.clone(),
+            op: Operation { client: self.number, input, call, output: None, ret: call },
+            revision: 0,
+            wrote: false,
+            called,
+            returned: None,
+            error: None,
+            trace: ctx.map(|ctx| ctx.trace),
+        });
+        (recorder.all.len() - 1, ctx)
     }
 
     fn end(&self, i: usize, output: RegisterOutput, header: Option<ResponseHeader>, wrote: bool) {
         let mut recorder = self.history.0.borrow_mut();
-        let ret = recorder.tick();
+        let (ret, now) = (recorder.tick(), recorder.sim.now());
         let n = &mut recorder.all[i];
         n.op.ret = ret;
+        n.returned = Some(now);
         n.op.output = Some(output);
         n.revision = header.map_or(0, |h| h.revision);
         n.wrote = wrote;
     }
 
-    /// Excludes a failed operation from the check if the status proves that it had no effect.
     fn record_failure(&self, i: usize, status: &Status) {
-        let had_no_effect = !matches!(
-            status.code,
-            Code::Unavailable | Code::DeadlineExceeded | Code::Canceled | Code::Unknown
-        );
-        if had_no_effect {
-            self.history.0.borrow_mut().all[i].op.input = RegisterInput::Read;
-        }
+        let mut recorder = self.history.0.borrow_mut();
+        recorder.all[i].returned = Some(recorder.sim.now());
+        recorder.all[i].error = Some(status.clone());
     }
 
     /// Reads a key with a linearizable read.
@@ -193,9 +233,9 @@ impl RecordingClient {
     }
 
     async fn range(&self, key: &Bytes, serializable: bool) -> Result<Option<Bytes>, Status> {
-        let i = self.begin(key, RegisterInput::Read);
+        let (i, ctx) = self.begin("get", key, RegisterInput::Read);
         let req = RangeRequest { key: key.clone(), serializable, ..Default::default() };
-        let r = self.client.range(None, req).await?;
+        let r = self.client.range(ctx, req).await.inspect_err(|s| self.record_failure(i, s))?;
         let value = r.kvs.first().map(|kv| kv.value.clone());
         self.end(i, RegisterOutput::Value(value.clone()), r.header, false);
         Ok(value)
@@ -203,18 +243,18 @@ impl RecordingClient {
 
     /// Writes a key.
     pub async fn write(&self, key: &Bytes, value: Bytes) -> Result<(), Status> {
-        let i = self.begin(key, RegisterInput::Write(value.clone()));
+        let (i, ctx) = self.begin("put", key, RegisterInput::Write(value.clone()));
         let req = PutRequest { key: key.clone(), value, ..Default::default() };
-        let r = self.client.put(None, req).await.inspect_err(|s| self.record_failure(i, s))?;
+        let r = self.client.put(ctx, req).await.inspect_err(|s| self.record_failure(i, s))?;
         self.end(i, RegisterOutput::Done, r.header, true);
         Ok(())
     }
 
     /// Deletes a key.
     pub async fn delete(&self, key: &Bytes) -> Result<(), Status> {
-        let i = self.begin(key, RegisterInput::Delete);
+        let (i, ctx) = self.begin("del", key, RegisterInput::Delete);
         let req = DeleteRangeRequest { key: key.clone(), ..Default::default() };
-        let r = self.client.delete_range(None, req).await.inspect_err(|s| self.record_failure(i, s))?;
+        let r = self.client.delete_range(ctx, req).await.inspect_err(|s| self.record_failure(i, s))?;
         self.end(i, RegisterOutput::Done, r.header, r.deleted > 0);
         Ok(())
     }
@@ -226,7 +266,8 @@ impl RecordingClient {
         expected: Option<Bytes>,
         new: Bytes,
     ) -> Result<bool, Status> {
-        let i = self.begin(key, RegisterInput::Cas { expected: expected.clone(), new: new.clone() });
+        let (i, ctx) =
+            self.begin("txn", key, RegisterInput::Cas { expected: expected.clone(), new: new.clone() });
         let (target, operand) = match expected {
             Some(v) => (CompareTarget::Value, TargetUnion::Value(v)),
             None => (CompareTarget::Version, TargetUnion::Version(0)),
@@ -241,7 +282,7 @@ impl RecordingClient {
         let put = PutRequest { key: key.clone(), value: new, ..Default::default() };
         let put = RequestOp { request: Some(request_op::Request::RequestPut(put)) };
         let txn = TxnRequest { compare: vec![compare], success: vec![put], failure: vec![] };
-        let r = self.client.txn(None, txn).await.inspect_err(|s| self.record_failure(i, s))?;
+        let r = self.client.txn(ctx, txn).await.inspect_err(|s| self.record_failure(i, s))?;
         self.end(i, RegisterOutput::Swapped(r.succeeded), r.header, r.succeeded);
         Ok(r.succeeded)
     }
@@ -255,12 +296,22 @@ mod tests {
         let input = if wrote { RegisterInput::Write("x".into()) } else { RegisterInput::Read };
         let output = Some(if wrote { RegisterOutput::Done } else { RegisterOutput::Value(None) });
         let op = Operation { client: 0, input, call, output, ret };
-        h.0.borrow_mut().all.push(RecordedOp { key: "k".into(), op, revision, wrote });
+        let (called, returned, error, trace) = Default::default();
+        h.0.borrow_mut().all.push(RecordedOp {
+            key: "k".into(),
+            op,
+            revision,
+            wrote,
+            called,
+            returned,
+            error,
+            trace,
+        });
     }
 
     #[test]
     fn detects_duplicate_and_out_of_order_revisions() {
-        let h = History::new();
+        let h = History::new(&Sim::new(0));
         record(&h, 0, 10, 2, true);
         record(&h, 5, 20, 3, true);
         record(&h, 11, 12, 2, false);
@@ -268,7 +319,7 @@ mod tests {
         assert_eq!(h.check_revisions(), Ok(()));
         record(&h, 23, 24, 2, false);
         assert!(matches!(h.check_revisions(), Err(RevisionError::OutOfOrder { later: 4, .. })));
-        let h = History::new();
+        let h = History::new(&Sim::new(0));
         record(&h, 0, 10, 2, true);
         record(&h, 5, 20, 2, true);
         assert_eq!(h.check_revisions(), Err(RevisionError::Duplicate(0, 1, 2)));

@@ -2,10 +2,11 @@
 
 use ::raft::StateRole;
 use etcd_server::{EntryView, MemberStatus};
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// A violation of a Raft invariant.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum InvariantViolation {
     /// Election safety: at most one leader per term.
     #[error("term {term} has two leaders: {first:x} and {second:x}")]
@@ -50,7 +51,8 @@ pub enum InvariantViolation {
 pub struct Observer {
     leaders: BTreeMap<u64, u64>,
     terms: BTreeMap<u64, u64>,
-    committed: BTreeMap<u64, EntryView>,
+    /// By index, each entry and the term of the member that first reported it as committed.
+    committed: BTreeMap<u64, (EntryView, u64)>,
 }
 
 impl Observer {
@@ -62,6 +64,11 @@ impl Observer {
     /// Returns the number of committed entries observed.
     pub fn committed(&self) -> usize {
         self.committed.len()
+    }
+
+    /// Forgets the term of a member that has restarted, because the crash may have preceded its fsync.
+    pub fn restarted(&mut self, id: u64) {
+        self.terms.remove(&id);
     }
 
     /// Checks a sample against all earlier ones. Only the log entries included in each status are compared.
@@ -87,7 +94,7 @@ impl Observer {
             }
             for e in m.log.iter().filter(|e| e.index <= m.commit) {
                 match self.committed.get(&e.index) {
-                    Some(known) if known != e => {
+                    Some((known, _)) if known != e => {
                         return Err(InvariantViolation::CommittedEntryChanged {
                             index: e.index,
                             first: known.term,
@@ -96,14 +103,16 @@ impl Observer {
                     }
                     Some(_) => {}
                     None => {
-                        self.committed.insert(e.index, e.clone());
+                        self.committed.insert(e.index, (e.clone(), m.term));
                     }
                 }
             }
         }
         for m in members.iter().filter(|m| m.role == StateRole::Leader) {
-            let earlier = self.committed.values().rev().find(|e| e.term < m.term);
-            if let Some(e) = earlier.filter(|e| e.index > m.last_index) {
+            // An entry can commit in a later term than its own. The leaders in between need not have it.
+            let earlier = self.committed.values().rev().find(|(_, term)| *term < m.term);
+            let differs = |e: &EntryView| m.log.iter().any(|own| own.index == e.index && own != e);
+            if let Some((e, _)) = earlier.filter(|(e, _)| e.index > m.last_index || differs(e)) {
                 return Err(InvariantViolation::LeaderMissingEntry {
                     leader: m.id,
                     term: m.term,
@@ -173,5 +182,12 @@ mod tests {
         assert_eq!(e, Err(InvariantViolation::LeaderMissingEntry { leader: 2, term: 3, index: 2 }));
         let ahead = MemberStatus { applied: 3, ..member(2, Follower, 3, &log, 2) };
         assert_eq!(o.observe([&ahead]), Err(InvariantViolation::AppliedAhead(2, 3, 2)));
+    }
+
+    #[test]
+    fn a_deposed_leader_may_lack_an_older_entry_that_commits_later() {
+        let current = member(1, StateRole::Leader, 4, &[(1, 1), (2, 2), (3, 2), (4, 4)], 4);
+        let deposed = member(2, StateRole::Leader, 3, &[(1, 1), (2, 3)], 1);
+        assert_eq!(Observer::new().observe([&current, &deposed]), Ok(()));
     }
 }

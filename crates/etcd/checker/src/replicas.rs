@@ -2,9 +2,10 @@
 
 use etcd_server::Cluster;
 use mvcc::KeyValueHash;
+use serde::{Deserialize, Serialize};
 
 /// Two members that differ at the same revision.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[error("{first} and {second} differ at revision {revision}: hashes {first_hash} and {second_hash}")]
 pub struct HashMismatch {
     /// Name of the first member.

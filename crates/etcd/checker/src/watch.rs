@@ -2,11 +2,12 @@
 //! revision is never split across responses.
 
 use mvcc::{KeyRange, Revision, Store};
+use serde::{Deserialize, Serialize};
 use wire::etcdserverpb::WatchResponse;
 use wire::mvccpb::event::EventType;
 
 /// A violation of a watch guarantee.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum InvariantViolation {
     /// Ordered: an event has a lower revision than its predecessor.
     #[error("event {index} of revision {revision} comes after revision {after}")]

@@ -1,5 +1,5 @@
 //! Fault-injection tests for etcd clusters.
 
-mod chaos;
+mod history;
 mod porcupine;
 mod stages;
