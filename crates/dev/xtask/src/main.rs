@@ -33,6 +33,12 @@ enum Task {
     Tidy,
     /// Report sizes and speeds (by default, all parts except `build`)
     Bench { parts: Vec<bench::Part> },
+    /// Run seeded fault scenarios and check the guarantees (see `soak --help`)
+    #[command(disable_help_flag = true)]
+    Soak {
+        #[arg(allow_hyphen_values = true)]
+        flags: Vec<String>,
+    },
     /// Create lessons
     #[command(subcommand)]
     Lesson(lesson::Command),
@@ -76,6 +82,9 @@ fn run(task: Task) -> sh::Result {
         Task::Test { parts } => test::test(&parts),
         Task::Tidy => tidy::tidy(),
         Task::Bench { parts } => bench::bench(&parts),
+        Task::Soak { flags } => {
+            sh::run(sh::cargo(&["run", "--profile", "test", "-p", "etcdscope-soak", "--"]).args(flags))
+        }
         Task::Lesson(lesson::Command::New { name }) => lesson::create(&name),
         Task::Record { flags } => record::record(&flags),
         Task::Shots { no_build } => {
@@ -103,5 +112,7 @@ mod tests {
         assert!(parse("xtask test typo").is_none());
         let record = parse("xtask record -only etcd/* -check");
         assert!(matches!(record, Some(Task::Record { flags }) if flags == ["-only", "etcd/*", "-check"]));
+        let soak = parse("xtask soak --help --seeds 5");
+        assert!(matches!(soak, Some(Task::Soak { flags }) if flags == ["--help", "--seeds", "5"]));
     }
 }

@@ -14,8 +14,8 @@ const GROUPS: [&str; 6] = ["base", "etcd", "kubernetes", "terminal", "app", "dev
 const RESTRICTED: [(&str, &[&str]); 6] = [
     ("etcd/raft", &["etcd/server", "etcd/checker"]),
     ("etcd/bolt", &["etcd/mvcc"]),
-    ("etcd/mvcc", &["etcd/server", "etcd/checker"]),
-    ("etcd/server", &["etcd/checker"]),
+    ("etcd/mvcc", &["etcd/server", "etcd/checker", "etcd/soak"]),
+    ("etcd/server", &["etcd/checker", "etcd/soak"]),
     ("kubernetes/storage", &["kubernetes/apiserver"]),
     ("kubernetes/apiserver", &[]),
 ];

@@ -22,7 +22,9 @@ pub fn determinism(files: &[File], report: &mut Report) {
             continue;
         }
         // Hosts of the simulation may use the wall clock and threads, but not hash order.
-        let host = ["crates/app/cli/", "crates/dev/golden/"].iter().any(|c| file.name.starts_with(c))
+        let host = ["crates/app/cli/", "crates/dev/golden/", "crates/dev/soak/"]
+            .iter()
+            .any(|c| file.name.starts_with(c))
             || file.name.contains("/benches/");
         for (number, line) in file.text.lines().enumerate() {
             let code = line.split("//").next().unwrap_or("");

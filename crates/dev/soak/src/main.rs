@@ -1,0 +1,138 @@
+//! `cargo xtask soak`: runs seeded fault scenarios on all cores, and reduces those that fail.
+
+mod failure;
+mod summary;
+
+use clap::Parser;
+use clap::builder::{PossibleValuesParser, TypedValueParser};
+use etcd_soak::Scenario;
+use failure::Failure;
+use std::num::NonZeroUsize;
+use std::path::PathBuf;
+use std::process::ExitCode;
+use std::sync::Mutex;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::thread;
+use summary::Summary;
+use trace::Safeguard;
+
+/// Runs seeded fault scenarios against a simulated etcd cluster, and checks its guarantees
+#[derive(Parser)]
+#[command(bin_name = "cargo xtask soak")]
+struct Cli {
+    /// The number of seeds to run
+    #[arg(long, value_name = "N", default_value_t = 100, value_parser = clap::value_parser!(u64).range(1..))]
+    #[arg(conflicts_with = "single")]
+    seeds: u64,
+    /// The first of those seeds
+    #[arg(long, value_name = "SEED", default_value_t = 0, conflicts_with = "single")]
+    first: u32,
+    /// Run one seed, and show its faults
+    #[arg(long, group = "single")]
+    seed: Option<u64>,
+    /// Run the scenario in a JSON file
+    #[arg(long, value_name = "FILE", group = "single")]
+    scenario: Option<PathBuf>,
+    /// Keep only the faults with these indexes
+    #[arg(long, value_name = "INDEXES", value_delimiter = ',', num_args = 0..=1, requires = "single")]
+    faults: Option<Vec<usize>>,
+    /// Print the scenario as JSON instead of running it
+    #[arg(long, requires = "single")]
+    print: bool,
+    /// Switch off a safeguard
+    #[arg(long, value_name = "SAFEGUARD", value_parser = safeguard_parser())]
+    disable: Vec<Safeguard>,
+    /// Run the remaining seeds after a failure, and do not reduce failures
+    #[arg(long, conflicts_with = "single")]
+    keep_going: bool,
+    /// The number of threads [default: the number of cores]
+    #[arg(long, value_name = "N")]
+    jobs: Option<NonZeroUsize>,
+}
+
+fn safeguard_parser() -> impl TypedValueParser<Value = Safeguard> {
+    PossibleValuesParser::new(Safeguard::ALL.iter().map(|s| s.name()))
+        .try_map(|name| Safeguard::ALL.iter().copied().find(|s| s.name() == name).ok_or("unknown safeguard"))
+}
+
+fn main() -> ExitCode {
+    let cli = Cli::parse();
+    failure::record_panics();
+    let passed = match single_scenario(&cli) {
+        Ok(Some(scenario)) => run_single(&cli, &scenario),
+        Ok(None) => run_seeds(&cli),
+        Err(error) => {
+            eprintln!("error: {error}");
+            return ExitCode::from(2);
+        }
+    };
+    if passed { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+}
+
+/// Returns the scenario that `--seed` or `--scenario` selects, with the other flags applied.
+fn single_scenario(cli: &Cli) -> Result<Option<Scenario>, String> {
+    let mut scenario = match (cli.seed, &cli.scenario) {
+        (Some(seed), _) => Scenario::from_seed(seed),
+        (None, Some(path)) => {
+            let text = std::fs::read_to_string(path).map_err(|e| format!("{}: {e}", path.display()))?;
+            serde_json::from_str(&text).map_err(|e| format!("{}: {e}", path.display()))?
+        }
+        (None, None) => return Ok(None),
+    };
+    scenario.safeguards.disabled.extend(&cli.disable);
+    if let Some(indexes) = &cli.faults {
+        let missing =
+            |index| format!("--faults: {index} is not an index of the {} faults", scenario.faults.len());
+        let fault = |index: &usize| scenario.faults.get(*index).cloned().ok_or_else(|| missing(*index));
+        scenario.faults = indexes.iter().map(fault).collect::<Result<_, _>>()?;
+    }
+    scenario.validate().map_err(|e| e.to_string())?;
+    Ok(Some(scenario))
+}
+
+fn run_single(cli: &Cli, scenario: &Scenario) -> bool {
+    if cli.print {
+        println!("{}", serde_json::to_string_pretty(scenario).expect("a scenario has no maps"));
+        return true;
+    }
+    let outcome = failure::run(scenario);
+    failure::print_details(scenario, &outcome);
+    let mut summary = Summary::default();
+    summary.add(&outcome);
+    print!("\n{summary}");
+    Failure::of(&outcome).is_none()
+}
+
+fn run_seeds(cli: &Cli) -> bool {
+    let (next, summary, failed) = (AtomicU64::new(0), Mutex::new(Summary::default()), Mutex::new(Vec::new()));
+    let work = || {
+        while cli.keep_going || lock(&failed).is_empty() {
+            let offset = next.fetch_add(1, Ordering::Relaxed);
+            if offset >= cli.seeds {
+                return;
+            }
+            let mut scenario = Scenario::from_seed(u64::from(cli.first) + offset);
+            scenario.safeguards.disabled.extend(&cli.disable);
+            let outcome = failure::run(&scenario);
+            lock(&summary).add(&outcome);
+            if let Some(failure) = Failure::of(&outcome) {
+                println!("seed {}: {failure}", scenario.seed);
+                lock(&failed).push((scenario, failure));
+            }
+        }
+    };
+    let jobs = cli.jobs.or(thread::available_parallelism().ok()).map_or(1, usize::from);
+    thread::scope(|scope| (0..jobs.min(cli.seeds as usize)).for_each(|_| drop(scope.spawn(work))));
+    print!("{}", lock(&summary));
+    let failed = lock(&failed);
+    let first = failed.iter().min_by_key(|(scenario, _)| scenario.seed);
+    if let Some((scenario, failure)) = first.filter(|_| !cli.keep_going) {
+        println!("\nReducing the faults of seed {}.", scenario.seed);
+        failure::print_reduced(scenario, failure);
+    }
+    first.is_none()
+}
+
+fn lock<T>(mutex: &Mutex<T>) -> std::sync::MutexGuard<'_, T> {
+    mutex.lock().expect("no thread panics while it holds a lock")
+}

@@ -1,0 +1,42 @@
+//! Runs a workload and a list of faults against a simulated etcd cluster, and checks etcd's guarantees.
+//!
+//! ```text
+//!   seed ─▶ Scenario ─▶ Run ─┬─ clients and watchers ──▶ history, watch responses ─┐
+//!                            ├─ Injector: faults ──▶ cluster                       ├─▶ Report
+//!                            └─ Monitor ◀── member events, Raft status ────────────┘
+//! ```
+//!
+//! A run is a function of its [`Scenario`]. The [`Monitor`] and the [`Injector`] are tasks of the simulation and
+//! know nothing of the workload, so they also work on a cluster with other clients.
+//!
+//! ```
+//! use etcd_soak::{Fault, FaultKind, Scenario, Target};
+//! let crash = FaultKind::Crash { target: Target::Leader, after_append_us: None };
+//! let faults = vec![Fault { at_ms: 500, duration_ms: 2000, kind: crash }];
+//! let report = etcd_soak::run(&Scenario { faults, ..Scenario::default() })?;
+//! assert_eq!(report.violations().count(), 0);
+//! # Ok::<(), etcd_soak::ScenarioError>(())
+//! ```
+
+#![warn(missing_docs)]
+
+mod coverage;
+mod generate;
+mod injector;
+mod monitor;
+mod operations;
+mod reduce;
+mod report;
+mod run;
+mod scenario;
+mod verify;
+mod watchers;
+mod workload;
+
+pub use coverage::{Coverage, Reached};
+pub use injector::Injector;
+pub use monitor::Monitor;
+pub use reduce::reduce;
+pub use report::{Guarantee, InjectedFault, Operation, Outcome, Report, Request, Verdict, Violation};
+pub use run::{Run, run};
+pub use scenario::{Fault, FaultKind, Scenario, ScenarioError, Target, Workload};

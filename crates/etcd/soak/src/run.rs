@@ -1,0 +1,225 @@
+//! Runs a scenario: starts the cluster, injects the faults during the workload, waits for recovery, and checks.
+
+use crate::watchers::Watcher;
+use crate::workload::{self, Clients, PREFIX, TIMEOUT};
+use crate::{Guarantee, Injector, Monitor, Report, Scenario, ScenarioError, Violation, verify};
+use checker::history::History;
+use etcd_server::Cluster;
+use futures::FutureExt;
+use sim::{Detail, Duration, Process, Sim, Task};
+use std::cell::Cell;
+use std::rc::Rc;
+use wire::etcdserverpb::PutRequest;
+
+/// How long a cluster without faults may take to make progress, in election timeouts.
+const PATIENCE: u32 = 60;
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
+
+/// Runs a scenario to its end.
+///
+/// # Errors
+/// The scenario is invalid.
+pub fn run(scenario: &Scenario) -> Result<Report, ScenarioError> {
+    let mut run = Run::start(scenario)?;
+    loop {
+        if let Some(report) = run.advance(10_000) {
+            return Ok(report);
+        }
+    }
+}
+
+/// A run in progress, in a simulation of its own. Dropping it frees the simulation.
+pub struct Run {
+    monitor: Monitor,
+    task: Task<Report>,
+}
+
+impl Run {
+    /// Starts the cluster of a scenario. Nothing happens until [`Run::advance`].
+    ///
+    /// # Errors
+    /// The scenario is invalid.
+    pub fn start(scenario: &Scenario) -> Result<Run, ScenarioError> {
+        let config = scenario.validate()?;
+        let patience = config.member(0)?.election * PATIENCE;
+        let sim = Sim::new(scenario.seed);
+        sim.set_safeguards(scenario.safeguards.clone());
+        sim.trace().set_detail(if scenario.workload.traced { Detail::Full } else { Detail::Off });
+        let (cluster, process) = (Cluster::start(&sim, config.clone()), sim.process("soak"));
+        let monitor = Monitor::start(&process, &cluster);
+        let injector = Injector::start(&process, &monitor, config);
+        let driver =
+            Driver { scenario: scenario.clone(), history: History::new(&sim), injector, process, patience };
+        Ok(Run { monitor, task: driver.process.clone().spawn(driver.run()) })
+    }
+
+    /// Runs up to `events` events. Returns the report once, when the run has ended.
+    pub fn advance(&mut self, events: u64) -> Option<Report> {
+        self.monitor.sim.run(events);
+        (&mut self.task).now_or_never().flatten()
+    }
+
+    /// Returns the simulation, which has the traces of the operations.
+    pub fn sim(&self) -> &Sim {
+        &self.monitor.sim
+    }
+}
+
+impl Drop for Run {
+    fn drop(&mut self) {
+        let cluster = &self.monitor.cluster;
+        (0..cluster.len()).for_each(|slot| cluster.crash(slot));
+        self.monitor.sim.shut_down();
+    }
+}
+
+struct Driver {
+    scenario: Scenario,
+    history: History,
+    injector: Rc<Injector>,
+    process: Process,
+    patience: Duration,
+}
+
+impl Driver {
+    async fn run(self) -> Report {
+        let (sim, monitor) = (self.process.sim(), &self.injector.monitor);
+        let mut watchers = Vec::new();
+        let recovery = futures::select_biased! {
+            result = self.exercise(&mut watchers).fuse() => Some(result),
+            () = self.budget_exhausted().fuse() => None,
+        };
+        let reference = monitor.reference_store();
+        if recovery == Some(Ok(())) {
+            verify::replicas(monitor, &reference, self.injector.members().into_keys());
+        } else {
+            // The checks below can still find violations in what there is, but they cannot pass.
+            Guarantee::ALL.iter().for_each(|guarantee| monitor.report_unknown(*guarantee));
+        }
+        if let Some(Err(violation)) = recovery {
+            monitor.report(violation);
+        }
+        verify::history(monitor, &reference, &self.history, self.scenario.max_search_steps.into());
+        watchers.iter().for_each(|watcher| verify::watcher(monitor, &reference, watcher));
+        if watchers.is_empty() {
+            monitor.report_unknown(Guarantee::Watch);
+        }
+        Report {
+            verdicts: Guarantee::ALL.iter().map(|g| (*g, monitor.verdict(*g))).collect(),
+            history: self.history.operations().iter().map(Into::into).collect(),
+            faults: self.injector.injected(),
+            coverage: monitor.coverage(),
+            end: sim.now().0,
+            events: sim.event(),
+        }
+    }
+
+    async fn budget_exhausted(&self) {
+        let sim = self.process.sim();
+        while sim.event() < self.scenario.max_events.into() {
+            sim.sleep(POLL_INTERVAL).await;
+        }
+    }
+
+    /// Runs the workload and the faults, and waits until every member and watcher has caught up.
+    async fn exercise(&self, watchers: &mut Vec<Rc<Watcher>>) -> Result<(), Violation> {
+        let (sim, injector, workload) = (self.process.sim(), &self.injector, &self.scenario.workload);
+        self.wait_for(|| injector.cluster.leader().map(drop).ok_or(Violation::Unavailable)).await?;
+        self.wait_for(|| self.caught_up()).await?;
+        let clients = Rc::new(Clients {
+            injector: injector.clone(),
+            workload: workload.clone(),
+            history: self.history.clone(),
+            succeeded: Cell::new(0),
+            stopped: Cell::new(false),
+        });
+        let start_client = |number| {
+            let process = sim.process(&format!("client{number}"));
+            process.spawn(clients.clone().run(number, process.clone()))
+        };
+        let tasks: Vec<_> = (0..workload.clients).map(start_client).collect();
+        let start_watcher =
+            |number| Watcher::start(sim.process(&format!("watcher{number}")), injector.clone());
+        watchers.extend((0..workload.watchers).map(start_watcher));
+
+        injector.inject(&self.scenario.faults).await;
+        while clients.succeeded.get() < workload.operations {
+            let before = clients.succeeded.get();
+            self.wait_for(|| (clients.succeeded.get() > before).then_some(()).ok_or(Violation::Unavailable))
+                .await?;
+        }
+        clients.stopped.set(true);
+        futures::future::join_all(tasks).await;
+
+        let revision =
+            sim.timeout(self.patience, self.final_requests()).await.map_err(|_| Violation::Unavailable)?;
+        let slowest = || watchers.iter().map(|watcher| watcher.next_revision.get()).min();
+        let behind = || slowest().filter(|next| *next <= revision);
+        self.wait_for(|| behind().map_or(Ok(()), |revision| Err(Violation::WatcherBehind { revision })))
+            .await?;
+        self.wait_for(|| self.caught_up()).await?;
+        // A member that was removed while it could not be reached may still be running.
+        let members = injector.members();
+        (0..injector.cluster.len())
+            .filter(|slot| !members.contains_key(slot))
+            .for_each(|s| injector.cluster.stop(s));
+        Ok(())
+    }
+
+    /// Reads every key and writes through every voter. Returns the revision of the last write.
+    async fn final_requests(&self) -> i64 {
+        let (injector, workload) = (&self.injector, &self.scenario.workload);
+        let (mut served, mut revision) = (Vec::new(), 0);
+        let is_voter =
+            |(slot, member): (usize, wire::etcdserverpb::Member)| (!member.is_learner).then_some(slot);
+        while let Some(slot) =
+            injector.members().into_iter().filter_map(is_voter).find(|s| !served.contains(s))
+        {
+            let client = injector.client_of(&self.process, slot).with_timeout(TIMEOUT);
+            let attempt = async {
+                for number in 0..workload.keys {
+                    self.history
+                        .client(workload.clients, client.clone())
+                        .read(&workload::key(number.into()))
+                        .await?;
+                }
+                client
+                    .put(None, PutRequest { key: format!("{PREFIX}end").into(), ..Default::default() })
+                    .await
+            };
+            match attempt.await {
+                Ok(response) => {
+                    served.push(slot);
+                    revision = response.header.map_or(0, |header| header.revision);
+                }
+                Err(_) => self.process.sim().sleep(POLL_INTERVAL).await,
+            }
+        }
+        revision
+    }
+
+    /// Checks that every member has applied the whole log and finished its compactions.
+    fn caught_up(&self) -> Result<(), Violation> {
+        let (cluster, last_index) = (&self.injector.cluster, self.injector.monitor.last_index());
+        let is_behind = |slot: &usize| {
+            cluster.applied(*slot) != Some(last_index)
+                || cluster.with_store(*slot, mvcc::Store::compaction_pending) == Some(true)
+        };
+        match self.injector.members().into_keys().find(is_behind) {
+            Some(slot) => Err(Violation::MemberBehind { member: cluster.process(slot).name().to_owned() }),
+            None => Ok(()),
+        }
+    }
+
+    /// Polls `check` until it succeeds. Returns its last error if that takes too long.
+    async fn wait_for(&self, check: impl Fn() -> Result<(), Violation>) -> Result<(), Violation> {
+        let sim = self.process.sim();
+        let deadline = sim.now() + self.patience;
+        loop {
+            match check() {
+                Err(_) if sim.now() < deadline => sim.sleep(POLL_INTERVAL).await,
+                result => return result,
+            }
+        }
+    }
+}

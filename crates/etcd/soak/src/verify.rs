@@ -1,0 +1,106 @@
+//! The checks at the end of a run. The reference is a store with every revision of the committed log.
+
+use crate::watchers::Watcher;
+use crate::workload::PREFIX;
+use crate::{Guarantee, Monitor, Reached, Verdict, Violation};
+use bytes::Bytes;
+use checker::RegisterInput;
+use checker::history::{History, LinearizabilityError, RecordedOp};
+use mvcc::{KeyRange, Revision, Store};
+use std::collections::BTreeMap;
+
+/// The revisions at which a key was given a value, or was deleted for `None`.
+type Changes = BTreeMap<(Bytes, Option<Bytes>), Vec<i64>>;
+
+/// Returns the change that an operation makes if it succeeds.
+fn change_of(operation: &RecordedOp) -> Option<(Bytes, Option<Bytes>)> {
+    let value = match &operation.op.input {
+        RegisterInput::Read => return None,
+        RegisterInput::Delete => None,
+        RegisterInput::Write(value) | RegisterInput::Cas { new: value, .. } => Some(value.clone()),
+    };
+    Some((operation.key.clone(), value))
+}
+
+/// Checks linearizability and durability.
+pub(crate) fn history(monitor: &Monitor, reference: &Store, history: &History, max_steps: u64) {
+    let mut changes = Changes::new();
+    for (revision, row) in reference.rows_from(Revision::new(0, 0)) {
+        let value = (!row.tombstone).then(|| row.kv.value.clone());
+        changes.entry((row.kv.key.clone(), value)).or_default().push(revision.main);
+    }
+    // The changes that no acknowledged operation accounts for.
+    let mut unclaimed = changes.clone();
+    for (operation, recorded) in history.operations().iter().enumerate() {
+        let Some(change) = change_of(recorded) else { continue };
+        let (revision, revisions) = (recorded.revision, changes.get(&change).map_or(&[][..], Vec::as_slice));
+        if recorded.wrote && !revisions.contains(&revision) {
+            monitor.report(Violation::WriteLost { operation, revision });
+        }
+        match (&change.1, revisions) {
+            (Some(_), &[first, second, ..]) => {
+                monitor.report(Violation::AppliedTwice { operation, first, second })
+            }
+            (Some(_), [_]) if recorded.error.is_some() => monitor.count(Reached::FailedWriteApplied),
+            _ => {}
+        }
+        if recorded.wrote {
+            unclaimed.entry(change).or_default().retain(|other| *other != revision);
+        }
+    }
+    // After a committed entry has changed, the log no longer shows every write that a client may have seen.
+    let log_is_complete = !matches!(monitor.verdict(Guarantee::RaftSafety), Verdict::Violated(_));
+    let may_have_applied = |operation: &RecordedOp| {
+        let revisions = change_of(operation).and_then(|change| unclaimed.get(&change));
+        !log_is_complete || revisions.is_some_and(|revisions| !revisions.is_empty())
+    };
+    match history.check_linearizable(max_steps, may_have_applied) {
+        Ok(()) => {}
+        Err(LinearizabilityError::Impossible(operation)) => {
+            monitor.report(Violation::NotLinearizable { operation })
+        }
+        Err(LinearizabilityError::Unknown) => monitor.report_unknown(Guarantee::Linearizability),
+    }
+    if let Err(error) = history.check_revisions() {
+        monitor.report(Violation::Revision(error));
+    }
+}
+
+/// Checks that a watcher received exactly the changes of the reference.
+pub(crate) fn watcher(monitor: &Monitor, reference: &Store, watcher: &Watcher) {
+    let range = KeyRange::new(&PREFIX.into(), &mvcc::prefix_end(PREFIX.as_bytes()));
+    for history in watcher.histories.borrow().iter() {
+        if let Err(problem) = checker::watch::check(reference, &range, history.start, &history.responses) {
+            monitor.report(Violation::Watch { start: history.start, problem });
+        }
+    }
+}
+
+/// Checks that the members in `slots`, which have applied the whole log, agree with each other and the reference.
+pub(crate) fn replicas(monitor: &Monitor, reference: &Store, slots: impl Iterator<Item = usize>) {
+    if let Err(mismatch) = checker::replicas::compare(&monitor.cluster) {
+        monitor.report(Violation::Hash(mismatch));
+    }
+    let expected = latest(reference);
+    for slot in slots {
+        if monitor.cluster.with_store(slot, latest).is_some_and(|actual| actual != expected) {
+            monitor
+                .report(Violation::StoreDiffers { member: monitor.cluster.process(slot).name().to_owned() });
+        }
+    }
+}
+
+/// Returns a store's revision, the current version of each key, and the IDs of its leases.
+fn latest(store: &Store) -> (i64, BTreeMap<Bytes, wire::mvccpb::KeyValue>, Vec<i64>) {
+    let mut keys = BTreeMap::new();
+    for (_, row) in store.rows_from(Revision::new(0, 0)) {
+        if row.tombstone {
+            keys.remove(&row.kv.key);
+        } else {
+            keys.insert(row.kv.key.clone(), (*row.kv).clone());
+        }
+    }
+    let mut leases: Vec<i64> = store.lessor().leases().iter().map(|lease| lease.id()).collect();
+    leases.sort_unstable();
+    (store.revision(), keys, leases)
+}

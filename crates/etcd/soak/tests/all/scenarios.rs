@@ -1,0 +1,96 @@
+//! Hand-written scenarios, and what their reports say.
+
+use etcd_soak::*;
+use trace::{Safeguard, Safeguards};
+
+fn scenario(kinds: impl IntoIterator<Item = FaultKind>) -> Scenario {
+    let faults = kinds.into_iter().map(|kind| Fault { at_ms: 500, duration_ms: 3000, kind }).collect();
+    Scenario { faults, workload: Workload { operations: 50, ..Workload::default() }, ..Scenario::default() }
+}
+
+fn isolate(from: Target) -> FaultKind {
+    FaultKind::Partition { from, to: Target::All, one_way: false }
+}
+
+#[test]
+fn a_stale_read_is_identified_and_has_a_trace() {
+    let mut scenario = scenario([isolate(Target::Follower(0))]);
+    scenario.safeguards = Safeguards::without([Safeguard::ReadIndex]);
+    scenario.workload.traced = true;
+    let report = run(&scenario).unwrap();
+    let violations: Vec<_> = report.violations().collect();
+    let [Violation::NotLinearizable { operation }] = violations[..] else { panic!("{violations:?}") };
+    let (read, partition) = (&report.history[*operation], &report.faults[0]);
+    assert_eq!(read.request, Request::Get);
+    assert!((partition.start..partition.end).contains(&read.start) && read.trace.is_some());
+}
+
+#[test]
+fn a_power_failure_loses_writes_that_were_acknowledged_before_fsync() {
+    let mut scenario = scenario([FaultKind::SlowDisk { target: Target::All, fsync_ms: 3000 }]);
+    scenario.members = 1;
+    let kind = FaultKind::Crash { target: Target::All, after_append_us: None };
+    scenario.faults.push(Fault { at_ms: 2500, duration_ms: 1500, kind });
+    let loses_a_write = |scenario: &Scenario, seed| {
+        let report = run(&Scenario { seed, ..scenario.clone() }).unwrap();
+        matches!(report.verdicts[&Guarantee::Durability], Verdict::Violated(Violation::WriteLost { .. }))
+    };
+    // A crash can also keep the unsynced writes.
+    assert!(!(0..5).any(|seed| loses_a_write(&scenario, seed)));
+    scenario.safeguards = Safeguards::without([Safeguard::WalFsync]);
+    assert!((0..5).any(|seed| loses_a_write(&scenario, seed)));
+}
+
+#[test]
+fn a_deposed_leader_can_crash_at_any_step_of_installing_a_snapshot() {
+    let mut base = scenario([FaultKind::SnapshotCatchUp { target: Target::Leader, value_bytes: 10 }]);
+    base.faults[0].duration_ms = 5000;
+    let target = Target::Member(run(&base).unwrap().faults[0].members[0] as u32);
+    // Each step is an fsync of 1 ms.
+    for delay in (500..5000).step_by(500) {
+        let mut scenario = base.clone();
+        let kind = FaultKind::Crash { target, after_append_us: Some(delay) };
+        scenario.faults.push(Fault { at_ms: 5500, duration_ms: 100, kind });
+        let report = run(&scenario).unwrap();
+        assert_eq!(report.violations().next(), None, "after {delay} µs");
+        assert!(report.coverage.count(Reached::SnapshotCatchUp) > 0);
+    }
+}
+
+#[test]
+fn coverage_counts_what_happened_and_not_what_was_scheduled() {
+    let crash = |member| FaultKind::Crash { target: Target::Member(member), after_append_us: None };
+    // There is no m6, and a member that is down cannot be defragmented.
+    let report = run(&scenario([crash(1), crash(5), FaultKind::Defragment { target: Target::All }])).unwrap();
+    let counts =
+        [Reached::Crash, Reached::Restart, Reached::Defragmentation].map(|r| report.coverage.count(r));
+    assert_eq!(counts, [1, 1, 2]);
+}
+
+#[test]
+fn an_exhausted_budget_is_unknown() {
+    let report = run(&Scenario { max_search_steps: 5, ..scenario([]) }).unwrap();
+    assert_eq!(report.verdicts[&Guarantee::Linearizability], Verdict::Unknown);
+    assert_eq!(report.verdicts[&Guarantee::Progress], Verdict::Passed);
+    let report = run(&Scenario { max_events: 2000, ..scenario([]) }).unwrap();
+    assert!(report.verdicts.values().all(|verdict| *verdict == Verdict::Unknown), "{:?}", report.verdicts);
+}
+
+#[test]
+fn a_cluster_that_stops_serving_violates_progress() {
+    let report = run(&Scenario { flags: "--quota-backend-bytes=1".into(), ..scenario([]) }).unwrap();
+    assert_eq!(report.verdicts[&Guarantee::Progress], Verdict::Violated(Violation::Unavailable));
+    assert_eq!(report.verdicts[&Guarantee::ReplicaEquality], Verdict::Unknown);
+}
+
+#[test]
+fn invalid_scenarios_are_rejected() {
+    let error = |scenario| run(&scenario).unwrap_err().to_string();
+    assert_eq!(error(Scenario { members: 0, ..scenario([]) }), "members is 0, but must be between 1 and 9");
+    assert_eq!(
+        error(Scenario { flags: "--x".into(), ..scenario([]) }),
+        "flags: flag provided but not defined: -x"
+    );
+    let loss = FaultKind::Loss { target: Target::All, percent: 101 };
+    assert_eq!(error(scenario([loss])), "percent is 101, but must be between 0 and 100");
+}
