@@ -8,7 +8,7 @@ use storage::Object;
 
 /// Looks up objects of any resource. It takes the place of upstream's informers and REST mapper.
 pub trait Lister {
-    /// Returns an object from the watch cache, or from etcd on a cache miss. Errors count as not found.
+    /// Returns an object from a watch cache or an informer, or from etcd on a miss. Errors count as not found.
     fn find<'a>(
         &'a self,
         ctx: Option<Ctx>,

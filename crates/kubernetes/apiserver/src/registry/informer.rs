@@ -11,9 +11,9 @@ use storage::{EventType, Object};
 
 const RELIST_DELAY: Duration = Duration::from_secs(1);
 
-/// The resources that the server itself lists, by group.
+/// The resources that the server itself lists, or looks up on most writes, by group.
 const LISTED: [(&str, &[&str]); 9] = [
-    ("", &["limitranges", "pods", "resourcequotas"]),
+    ("", &["limitranges", "namespaces", "pods", "resourcequotas", "serviceaccounts"]),
     (
         "admissionregistration.k8s.io",
         &[
@@ -32,7 +32,7 @@ const LISTED: [(&str, &[&str]); 9] = [
     ("storage.k8s.io", &["storageclasses"]),
 ];
 
-/// Returns whether the server itself lists a resource, which therefore needs a watch cache or an informer.
+/// Returns whether the server keeps its own copy of a resource, in a watch cache or an informer.
 pub(super) fn is_listed(group: &str, resource: &str) -> bool {
     LISTED.iter().any(|(listed, resources)| *listed == group && resources.contains(&resource))
 }

@@ -149,7 +149,8 @@ impl Lister for Registries {
         Box::pin(async move {
             let registry = self.get(group, resource)?;
             let key = registry.key(namespace, name).ok()?;
-            match registry.storage.cached(&key) {
+            let informed = || self.informer(group, resource)?.get(&key);
+            match registry.storage.cached(&key).or_else(informed) {
                 None => registry.storage.store.get(ctx, &key).await.ok().flatten(),
                 cached => cached,
             }

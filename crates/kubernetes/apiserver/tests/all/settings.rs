@@ -321,3 +321,13 @@ fn watch_cache_sizes() {
     assert_eq!(cached(&world(&[])), [true, false]);
     assert_eq!(cached(&world(&["--watch-cache-sizes=pods#0,events#100"])), [false, true]);
 }
+
+#[test]
+fn admission_does_not_read_namespaces_from_etcd_without_a_watch_cache() {
+    let w = world(&["--watch-cache=false"]);
+    w.sim.run_until_time(w.sim.now() + Duration::from_secs(1));
+    let gets = || metric(&w, r#"etcd_requests_total{group="",operation="get",resource="namespaces"}"#);
+    let before = gets();
+    assert_eq!(w.call("POST", CONFIGMAPS, CONFIGMAP).0, 201);
+    assert_eq!(gets(), before);
+}
