@@ -232,6 +232,11 @@ pub fn show(ui: &Ui, step: &Step) {
     let edits =
         step.command.is_empty() && step.view.as_ref().is_some_and(|selection| !selection.open.is_empty());
     ui.frame(FrameAction::Show(if edits { Tab::Editor } else { Tab::Terminal(1) }));
+    // The sizing lab does not use the terminal, and its charts need the height.
+    let sizing = step.view.as_ref().is_some_and(|selection| selection.view == ViewKind::Sizing.id());
+    if sizing && !edits && step.command.is_empty() && step.goals.is_empty() {
+        ui.frame(FrameAction::Drawer(false));
+    }
 }
 
 fn select(ui: &Ui, selection: &ViewSelection) {
