@@ -48,7 +48,10 @@ pub fn no_report(t: T, run: &Run) -> Html {
 
 fn database(t: T, run: &Run) -> Html {
     let Some(last) = run.samples().last() else {
-        return html! { <p class="ink2">{ t.s("sizing.no-samples") }</p> };
+        return match run.status {
+            Status::Running(_) => html! { <p class="ink2">{ t.s("sizing.no-samples") }</p> },
+            _ => no_report(t, run),
+        };
     };
     let (measured, bytes) = (run.plan.measured(), last.db_size_bytes);
     let quota = measured.quota_bytes();
