@@ -104,7 +104,10 @@ fn failures(t: T, measured: &Measured) -> Html {
     let alarm = measured.marks.iter().find(|mark| mark.kind == MarkKind::QuotaExceeded);
     let count = |key, n: u32| (n > 0).then(|| t.f(key, &[("n", num(n))]));
     let sentences = [
-        alarm.map(|mark| t.f("sizing.nospace", &[("time", period(t, mark.seconds.into()))])),
+        alarm.map(|mark| match mark.seconds {
+            0 => t.s("sizing.nospace.load").to_owned(),
+            seconds => t.f("sizing.nospace", &[("time", period(t, seconds.into()))]),
+        }),
         count("sizing.not-created", measured.objects_not_created),
         count("sizing.failed-requests", measured.failed_requests),
     ];
