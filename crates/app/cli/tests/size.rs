@@ -32,6 +32,10 @@ fn the_table_keeps_three_kinds_of_figure_apart() {
     let table = size(&format!("{TINY} --compaction-minutes 0")).unwrap();
     let titles = table.lines().filter_map(|line| line.split(' ').next().filter(|word| !word.is_empty()));
     assert_eq!(titles.collect::<Vec<_>>(), ["MEASURED", "PROJECTED", "QUOTED"]);
+    assert!(
+        table.contains("20 nodes, 30 Pods, 1 etcd member, watch cache on, 1 virtual minute\n"),
+        "{table}"
+    );
     assert!(table.contains("days. The largest resource is leases."), "{table}");
 }
 

@@ -21,6 +21,11 @@ fn duration(seconds: u64) -> String {
     }
 }
 
+/// Formats a number with a noun whose plural ends in s.
+fn count(n: u32, noun: &str) -> String {
+    format!("{n} {noun}{}", if n == 1 { "" } else { "s" })
+}
+
 /// Aligns and indents rows whose cells are separated by tabs.
 fn align(rows: impl IntoIterator<Item = String>) -> String {
     let cells: Vec<Vec<_>> =
@@ -64,12 +69,12 @@ fn measured(measured: &Measured) -> String {
         format!("{}\t{}\t{stored}\t{:.2}\t{written}", r.resource.name(), r.keys, r.writes_per_second)
     });
     format!(
-        "MEASURED in the simulation: {} nodes, {} Pods, {} etcd members, watch cache {}, {} virtual minutes\n{}{}",
-        p.nodes,
-        p.pods,
-        p.members,
+        "MEASURED in the simulation: {}, {}, {}, watch cache {}, {}\n{}{}",
+        count(p.nodes, "node"),
+        count(p.pods, "Pod"),
+        count(p.members, "etcd member"),
         if p.watch_cache { "on" } else { "off" },
-        p.duration_minutes,
+        count(p.duration_minutes, "virtual minute"),
         align(rows),
         table("RESOURCE\tKEYS\tSTORED\tWRITES/S\tWRITTEN/S", resources),
     )
@@ -124,9 +129,9 @@ fn projected(Projected { requested, larger }: &Projected) -> String {
         format!("{}\t{}\t{initial}\t{growth}/s\t{steady}\t{time}\t{}", p.nodes, p.pods, p.largest.name())
     });
     format!(
-        "PROJECTED from the measurements: {} nodes, {} Pods\n{}{}{}",
-        requested.nodes,
-        requested.pods,
+        "PROJECTED from the measurements: {}, {}\n{}{}{}",
+        count(requested.nodes, "node"),
+        count(requested.pods, "Pod"),
         formulas(requested),
         table("RESOURCE\tOBJECTS\tBYTES/OBJECT\tCHANGES/S\tBYTES/CHANGE\tSHARE OF GROWTH", terms),
         table("NODES\tPODS\tINITIAL SIZE\tGROWTH\tSTEADY SIZE\tTIME TO QUOTA\tLARGEST", clusters),
