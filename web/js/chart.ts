@@ -147,11 +147,16 @@ export class Plot {
     };
     ctx.save();
     Object.assign(ctx, { lineWidth: px, fillStyle: this.token("--ink2"), font: `${(em - 2) * px}px ${this.token("--ui")}`, textAlign: "center", textBaseline: "bottom" });
+    // Marks that would overlap share a label, which has each symbol once.
+    const labels: { x: number; symbols: Set<string> }[] = [];
     for (const { time, symbol } of this.style.marks) {
       const x = Math.round(u.valToPos(time, "x", true)) + 0.5;
       rule("--line3", [2, 3], x, bbox.top, x, bbox.top + bbox.height);
-      ctx.fillText(symbol, x, bbox.top);
+      const near = labels.find((label) => Math.abs(label.x - x) < em * px);
+      if (near) near.symbols.add(symbol);
+      else labels.push({ x, symbols: new Set([symbol]) });
     }
+    for (const { x, symbols } of labels) ctx.fillText([...symbols].join(""), x, bbox.top);
     const y = Math.round(u.valToPos(this.style.threshold ?? NaN, "y", true)) + 0.5;
     if (y >= bbox.top) rule("--bad", [8, 4], bbox.left, y, bbox.left + bbox.width, y);
     ctx.restore();
