@@ -17,6 +17,8 @@ pub struct Form {
     pub parameters: Parameters,
     /// The text of the fields that have been edited.
     typed: Vec<(Parameter, String)>,
+    /// The parameters of the URL whose value is not one of the choices, as `name=value`.
+    pub ignored: Vec<String>,
 }
 
 impl Default for Form {
@@ -28,7 +30,7 @@ impl Default for Form {
 impl Form {
     pub fn new(parameters: Parameters) -> Form {
         let tier = Tier::ALL.into_iter().find(|tier| tier.parameters() == parameters);
-        Form { tier, parameters, typed: Vec::new() }
+        Form { tier, parameters, typed: Vec::new(), ignored: Vec::new() }
     }
 
     /// Reads the parameters of a URL: `tier`, and the flags of `etcdscope size`. An invalid number is shown as refused.
@@ -36,6 +38,11 @@ impl Form {
         let tier = Tier::ALL.into_iter().find(|tier| param("tier").as_deref() == Some(tier.name()));
         let watch_cache = param("watch-cache").as_deref() != Some("false");
         let mut form = Form::new(Parameters { watch_cache, ..tier.unwrap_or(Tier::Small).parameters() });
+        for (name, choices) in [("tier", &Tier::ALL.map(Tier::name)[..]), ("watch-cache", &["true", "false"])]
+        {
+            let unknown = param(name).filter(|value| !choices.contains(&value.as_str()));
+            form.ignored.extend(unknown.map(|value| format!("{name}={value}")));
+        }
         for parameter in Parameter::ALL {
             if let Some(text) = param(parameter.name()) {
                 form.edit(parameter, text);
@@ -281,7 +288,13 @@ mod tests {
         let read = Form::from_params(|name| {
             params.iter().find(|(other, _)| *other == name).map(|(_, value)| value.clone())
         });
-        assert_eq!(read.parameters, parameters);
+        assert_eq!((read.parameters, read.ignored), (parameters, vec![]));
+    }
+
+    #[test]
+    fn unknown_choices_in_a_url_are_reported() {
+        let form = Form::from_params(|name| ["tier", "watch-cache"].contains(&name).then(|| "off".into()));
+        assert_eq!(form.ignored, ["tier=off", "watch-cache=off"]);
     }
 
     #[test]

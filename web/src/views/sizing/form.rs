@@ -41,6 +41,9 @@ pub fn fields(Props { ui, form }: &Props) -> Html {
     };
     html! {
         <>
+            if !form.ignored.is_empty() {
+                <p class="sz-refusal" role="alert">{ t.f("sizing.ignored", &[("parameters", form.ignored.join(", "))]) }</p>
+            }
             <fieldset>
                 <legend>{ t.s("sizing.group.load") }</legend>
                 { fields(&[Nodes, Pods, PodChurnPercent, ConfigMapUpdates, SecretUpdates, Watchers, CustomResources, CustomResourceBytes, DurationMinutes]) }
