@@ -43,14 +43,21 @@ impl Monitor {
         let state =
             Rc::new(RefCell::new(State { initial_members: cluster.len() as u64, ..State::default() }));
         let monitor = Monitor { sim: process.sim().clone(), cluster: cluster.clone(), state: state.clone() };
-        cluster.observe(move |id, event| state.borrow_mut().observe(id, event));
+        cluster.observe(move |_, event| state.borrow_mut().observe(event));
         process.spawn(monitor.clone().sample_loop());
         monitor
     }
 
     async fn sample_loop(self) {
+        let mut starts = BTreeMap::new();
         loop {
             self.sim.sleep(SAMPLE_INTERVAL).await;
+            for slot in 0..self.cluster.len() {
+                let count = self.cluster.process(slot).starts();
+                if starts.insert(slot, count) != Some(count) {
+                    self.state.borrow_mut().raft.restarted(self.cluster.member_id(slot));
+                }
+            }
             let statuses = self.cluster.statuses(SAMPLED_ENTRIES);
             let result = self.state.borrow_mut().raft.observe(statuses.iter().flatten());
             if let Err(violation) = result {
@@ -136,12 +143,11 @@ impl State {
         }
     }
 
-    fn observe(&mut self, id: u64, event: MemberEvent) {
+    fn observe(&mut self, event: MemberEvent) {
         match event {
             MemberEvent::Applying(entry) => self.record_entry(entry),
             MemberEvent::MembershipChanged { index, members } => self.record_members(index, members),
             MemberEvent::Recovered { torn_wal, backend_ahead, compaction_pending } => {
-                self.raft.restarted(id);
                 self.coverage.add(Reached::Restart, 1);
                 self.coverage.add(Reached::TornWalRepaired, torn_wal.into());
                 self.coverage.add(Reached::BackendAhead, backend_ahead.into());
