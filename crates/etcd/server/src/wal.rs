@@ -176,7 +176,7 @@ impl Wal {
     }
 
     /// Reads an existing WAL, truncates a torn final frame and opens it for appending. Returns `None` if
-    /// there is no WAL or no entry ever became durable.
+    /// there is no WAL, or neither an entry nor a term ever became durable.
     pub fn open(disk: &Disk) -> Result<Option<(Wal, Contents)>, WalError> {
         let files: Vec<String> = disk.list().into_iter().filter(|f| f.starts_with(DIR)).collect();
         let mut contents = Contents::default();
@@ -198,7 +198,7 @@ impl Wal {
             segments.push((f.clone(), first.unwrap_or(0)));
         }
         let Some(metadata) = contents.metadata else { return Ok(None) };
-        if contents.entries.is_empty() && contents.snapshot.index == 0 {
+        if contents.entries.is_empty() && contents.snapshot.index == 0 && contents.hard_state.term == 0 {
             return Ok(None);
         }
         let Some((file, _)) = segments.last().cloned() else { return Ok(None) };

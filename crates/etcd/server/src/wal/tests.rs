@@ -147,3 +147,12 @@ fn recovers_after_old_segments_are_released() {
     assert_eq!(c.entries.iter().map(|e| e.index).collect::<Vec<_>>(), [3, 4, 5, 6, 7]);
     assert_eq!(c.hard_state.commit, 6);
 }
+
+#[test]
+fn a_joining_member_keeps_a_vote_that_it_cast_before_its_first_entry() {
+    let vote = HardState { term: 2, vote: 5, commit: 0 };
+    let disk = written(&Sim::new(1), async move |w| {
+        w.save(Some(vote), &[]);
+    });
+    assert_eq!(Wal::open(&disk).unwrap().map(|(_, contents)| contents.hard_state), Some(vote));
+}
