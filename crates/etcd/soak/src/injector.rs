@@ -208,7 +208,10 @@ impl Injector {
     /// Starts a member that is down, unless it exited for a reason that no fault explains.
     fn start_member(&self, slot: usize) {
         let name = |slot| self.cluster.process(slot).name().to_owned();
+        let is_replaced = ![0, self.members()[&slot].id].contains(&self.cluster.member_id(slot));
         match self.cluster.exit_reason(slot) {
+            // A delayed request has added the URL of a removed member again. The new member needs an empty disk.
+            _ if is_replaced => self.sim.disk(&name(slot)).import(Vec::new()),
             // Joining fails while the peers are down or have not applied the same changes.
             None | Some(ExitReason::CannotFetchCluster | ExitReason::PeerUrlMismatch { .. }) => {}
             Some(reason) => {
