@@ -110,6 +110,10 @@ export async function write(page, n, name, text) {
   await enter(page, n, "EOF");
 }
 
+// Waits until the current revision is saved.
+export const saved = (page) =>
+  page.waitForFunction(() => Number(document.querySelector(".app").dataset.saved) >= Number(document.querySelector(".app").dataset.revision));
+
 // The stages of a write, up to the Raft proposal.
 export const PATH = ["kubectl", "http", "authn", "authz", "decode", "default", "mutate", "strategy", "validate", "admit", "storage", "convert", "codec", "transformer", "client-txn", "propose"];
 

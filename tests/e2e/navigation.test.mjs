@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { violations } from "./axe.mjs";
-import { close, current, enter, launch, menu, open, soon, speed, terminal, withOptions } from "./browser.mjs";
+import { close, current, enter, launch, menu, open, saved, soon, speed, terminal, withOptions } from "./browser.mjs";
 
 before(launch);
 after(close);
@@ -76,10 +76,6 @@ test("a malicious URL has no effect", async () => {
   assert.deepEqual(errors, []);
   await context.close();
 });
-
-// Waits until the current revision is saved.
-const saved = (page) =>
-  page.waitForFunction(() => Number(document.querySelector(".app").dataset.saved) >= Number(document.querySelector(".app").dataset.revision));
 
 test("a share link replays a cluster across reloads and preserves the recipient's own", async () => {
   const first = await open();

@@ -2,12 +2,10 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { close, enter, launch, menu, open, soon, terminal } from "./browser.mjs";
+import { close, enter, launch, menu, open, saved, soon, terminal } from "./browser.mjs";
 
 after(close);
 
-const saved = (page) =>
-  page.waitForFunction(() => Number(document.querySelector(".app").dataset.saved) >= Number(document.querySelector(".app").dataset.revision));
 const notice = (page, pattern) => soon(async () => assert.match(await page.textContent(".notice", { timeout: 1000 }), pattern));
 
 test("the saved cluster survives a failed engine download", async () => {
