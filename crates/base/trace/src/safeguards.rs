@@ -13,6 +13,8 @@ pub enum Safeguard {
     ReadIndex,
     /// A member votes only for a candidate whose log is at least as up to date as its own.
     VoteLogComparison,
+    /// The API server updates a key only if its `mod_revision` is unchanged. Otherwise it puts the value regardless.
+    ModRevisionComparison,
     /// A watch from a compacted revision is canceled. Otherwise it starts at the compact revision.
     WatchCompactionError,
 }
@@ -23,6 +25,7 @@ impl Safeguard {
         Safeguard::WalFsync,
         Safeguard::ReadIndex,
         Safeguard::VoteLogComparison,
+        Safeguard::ModRevisionComparison,
         Safeguard::WatchCompactionError,
     ];
 
@@ -32,6 +35,7 @@ impl Safeguard {
             Safeguard::WalFsync => "wal-fsync",
             Safeguard::ReadIndex => "read-index",
             Safeguard::VoteLogComparison => "vote-log-comparison",
+            Safeguard::ModRevisionComparison => "mod-revision-comparison",
             Safeguard::WatchCompactionError => "watch-compaction-error",
         }
     }

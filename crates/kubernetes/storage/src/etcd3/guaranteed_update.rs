@@ -19,7 +19,7 @@ use crate::interface::{UpdateOptions, UpdatedObject};
 use crate::object::Object;
 use sim::Ctx;
 use std::rc::Rc;
-use trace::{Attribute, RouteReason, Stage, StorageOp, StorageResult, TxnKind};
+use trace::{Attribute, RouteReason, Safeguard, Stage, StorageOp, StorageResult, TxnKind};
 
 impl Store {
     async fn initial_state(
@@ -109,7 +109,10 @@ impl Store {
             }
             let lease = self.leases.get(&self.env, &self.client, inner, updated.ttl).await?;
             let value = self.encrypt(inner, &etcd_key, &data).await?;
-            let req = txn::update(&etcd_key.clone().into_bytes().into(), state.revision, value, lease);
+            let mut req = txn::update(&etcd_key.clone().into_bytes().into(), state.revision, value, lease);
+            if !self.env.sim.has_safeguard(Safeguard::ModRevisionComparison) {
+                req.compare.clear();
+            }
             let resp = self.transact(inner, TxnKind::Update, req).await?;
             if resp.succeeded {
                 let revision = txn::revision(&resp);
