@@ -220,6 +220,7 @@ impl Sentences<'_> {
             A::Attempt(_)
             | A::Rejected(_)
             | A::Failed(_)
+            | A::SafeguardDisabled(_)
             | A::Warning(_)
             | A::WatchFailed { .. }
             | A::Auxiliary => None,
@@ -302,6 +303,9 @@ pub fn sentence(t: T, path: &Path, span: &StageSpan) -> String {
         || find!(span.attributes, A::Strategy(StrategyStep::Conflict { .. }) => ()).is_some();
     if let Some(error) = span.attributes.error().filter(|_| !explains_error) {
         return format!("{}: {error}", span.stage.name());
+    }
+    if let Some(safeguard) = find!(span.attributes, A::SafeguardDisabled(safeguard) => safeguard) {
+        return say(&format!("say.without.{}", safeguard.name()), &[]).unwrap_or_default();
     }
     let plugins = |wanted: AdmissionResult| -> Vec<&str> {
         let names = attributes.iter().filter_map(|attribute| match attribute {

@@ -104,7 +104,10 @@ fn is_main(t: &TraceRecord, span: &SpanRecord) -> bool {
 fn has_failed(span: &SpanRecord) -> bool {
     let attributes = &span.attributes;
     let complete = match span.stage {
-        Some(Stage::ReadIndex) => find!(attributes, Attribute::ReadIndexConfirmed { .. } => ()).is_some(),
+        Some(Stage::ReadIndex) => {
+            find!(attributes, Attribute::ReadIndexConfirmed { .. } | Attribute::SafeguardDisabled(_) => ())
+                .is_some()
+        }
         Some(Stage::Quorum) => find!(attributes, Attribute::QuorumReached { .. } => ()).is_some(),
         Some(Stage::Validate) => find!(attributes, Attribute::Validate { errors: 1.. } => ()).is_none(),
         Some(Stage::Authz) => find!(attributes, Attribute::Authz { allowed: false, .. } => ()).is_none(),

@@ -22,6 +22,8 @@ pub enum Attribute {
     Rejected(String),
     /// Any stage: the operation failed with this message.
     Failed(String),
+    /// Any stage: it did its work without this safeguard.
+    SafeguardDisabled(crate::Safeguard),
 
     /// The kubectl stage: the request only supports the command, like discovery or the get before an apply.
     Auxiliary,

@@ -81,6 +81,7 @@ impl Rows {
             A::Attempt(attempt) => self.export("attempt", attempt),
             A::Rejected(message) => self.export("refused", message),
             A::Failed(message) => self.export("error", message),
+            A::SafeguardDisabled(safeguard) => self.add("disabled", &safeguard.name()),
             A::Auxiliary => self.export("auxiliary", &true),
             A::Etcdctl { method } => self.add("method", method),
             A::Http(info) => self

@@ -6,7 +6,7 @@ use crate::member::Member;
 use mvcc::{KeyIndex, Store};
 use prost::Message;
 use sim::{Ctx, Span};
-use trace::{Attribute, KeyHistory, KeyRevision, RangeRead, Stage};
+use trace::{Attribute, KeyHistory, KeyRevision, RangeRead, Safeguard, Stage};
 use wire::etcdserverpb::{RangeRequest, RangeResponse, TxnRequest, TxnResponse};
 use wire::rpc::Status;
 
@@ -81,7 +81,8 @@ async fn begin_read(m: &Member, ctx: Option<Ctx>, serializable: bool) -> Result<
         span.record(|| Attribute::ReadIndex { leader: m.is_leader(), quorum: m.quorum_size() });
         let result = m.linearizable_read().await;
         span.record(|| match &result {
-            Ok(index) => Attribute::ReadIndexConfirmed { index: *index },
+            Ok(Some(index)) => Attribute::ReadIndexConfirmed { index: *index },
+            Ok(None) => Attribute::SafeguardDisabled(Safeguard::ReadIndex),
             Err(status) => Attribute::Failed(status.message.clone()),
         });
         result?;

@@ -174,6 +174,9 @@ async fn handle_ready(
                 sync.await;
             } else {
                 m.process.spawn(sync);
+                for (_, span) in &append {
+                    span.record(|| Attribute::SafeguardDisabled(Safeguard::WalFsync));
+                }
             }
         }
     }

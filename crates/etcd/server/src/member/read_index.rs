@@ -40,17 +40,18 @@ impl ReadState {
 
 impl Member {
     /// Waits until this member has applied every entry committed before the call, and returns the read index.
+    /// Without that safeguard, it returns `None` at once.
     ///
     /// # Errors
     /// The leader changed or the request timed out.
-    pub(crate) async fn linearizable_read(&self) -> Result<u64, Status> {
+    pub(crate) async fn linearizable_read(&self) -> Result<Option<u64>, Status> {
         if !self.sim.has_safeguard(Safeguard::ReadIndex) {
-            return Ok(self.raft.applied.get());
+            return Ok(None);
         }
         let (tx, rx) = oneshot::channel();
         self.read.waiting.borrow_mut().push(tx);
         self.read.requested.notify();
-        rx.await.unwrap_or_else(|_| Err(errors::STOPPED.into()))
+        rx.await.unwrap_or_else(|_| Err(errors::STOPPED.into())).map(Some)
     }
 }
 

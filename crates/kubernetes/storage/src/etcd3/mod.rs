@@ -194,6 +194,9 @@ impl Store {
         use prost::Message;
         let span = self.env.stage(ctx, Stage::ClientTxn).await;
         span.record(|| Attribute::ClientTxn(operation));
+        if req.compare.is_empty() {
+            span.record(|| Attribute::SafeguardDisabled(trace::Safeguard::ModRevisionComparison));
+        }
         span.record_input(|| req.encode_to_vec().into());
         span.pass();
         let start = self.env.sim.now();
