@@ -111,17 +111,20 @@ impl Registry {
         if plan.unchanged {
             return Ok(DeleteResult { object: (*object).clone(), removed: false });
         }
+        let mut rest = options.clone();
         if plan.mark {
-            let marked = self.mark(hooks, ctx, attributes, &key, name, options).await?;
-            if !marked.1 {
-                return Ok(DeleteResult { object: marked.0, removed: false });
+            let (marked, immediate) = self.mark(hooks, ctx, attributes, &key, name, options).await?;
+            if !immediate {
+                return Ok(DeleteResult { object: marked, removed: false });
+            }
+            // Marking was a write, so the precondition moves on to its resourceVersion.
+            if let Some(version) = &mut rest.preconditions.resource_version {
+                *version = marked.resource_version().to_string();
             }
         }
         if options.dry_run {
             return Ok(DeleteResult { object: (*object).clone(), removed: true });
         }
-        let mut rest = options.clone();
-        rest.preconditions.resource_version = None;
         self.finalize(hooks, ctx, attributes, namespace, name, &rest)
             .await
             .map(|object| DeleteResult { object, removed: true })

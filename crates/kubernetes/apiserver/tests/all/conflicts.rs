@@ -3,7 +3,7 @@
 use crate::common::World;
 use apimachinery::json::Json;
 use futures::future::join;
-use sim::Ctx;
+use sim::{Ctx, Duration};
 use wire::http::Request;
 
 const PATH: &str = "/api/v1/namespaces/default/configmaps/c";
@@ -63,4 +63,48 @@ fn concurrent_put_conflicts_and_patch_retries() {
     assert_eq!(tries, [1, 2]);
     let data = w.get(PATH).at("data").cloned().expect("data");
     assert_eq!((data.str_at("a"), data.str_at("b")), ("x", "x"));
+}
+
+#[test]
+fn the_precondition_of_a_deletion_holds_until_the_key_is_removed() {
+    let w = World::new();
+    let mut rejected_by_storage = 0;
+    for delay in (0..3000).step_by(250) {
+        let name = format!("c{delay}");
+        let body = format!(r#"{{"apiVersion":"v1","kind":"ConfigMap","metadata":{{"name":"{name}"}}}}"#);
+        let created = w.post("/api/v1/namespaces/default/configmaps", &body);
+        let path = format!("/api/v1/namespaces/default/configmaps/{name}");
+        let version = created.str_at("metadata.resourceVersion");
+        let delete = Request::new("DELETE", format!("{path}?resourceVersion={version}"));
+        let patch = Request::new("PATCH", path)
+            .with_header("Content-Type", "application/merge-patch+json")
+            .with_body(r#"{"data":{"a":"b"}}"#);
+        let (sim, client) = (w.sim.clone(), w.client.clone());
+        let both = w.sim.block_on(async move {
+            let patch = async {
+                sim.sleep(Duration::from_micros(delay)).await;
+                client.request(None, patch).await.expect("a response")
+            };
+            join(client.request(None, delete), patch).await
+        });
+        let (deleted, patched) = both.expect("the simulation stalled");
+        let deleted = deleted.expect("a response");
+        let statuses = (deleted.status, patched.status);
+        assert!(matches!(statuses, (200, 404) | (409, 200)), "{statuses:?} after {delay} µs");
+        rejected_by_storage +=
+            u32::from(String::from_utf8_lossy(&deleted.body).contains("Precondition failed"));
+    }
+    assert!(rejected_by_storage > 0, "no patch came between the deletion's read and its transaction");
+}
+
+#[test]
+fn marking_a_pod_for_deletion_does_not_fail_its_own_precondition() {
+    let w = World::new();
+    w.post("/api/v1/namespaces/default/serviceaccounts", r#"{"metadata":{"name":"default"}}"#);
+    let pod = r#"{"metadata":{"name":"p"},"spec":{"containers":[{"name":"c","image":"i"}]}}"#;
+    let created = w.post("/api/v1/namespaces/default/pods", pod);
+    let version = created.str_at("metadata.resourceVersion");
+    let (status, _) =
+        w.call("DELETE", &format!("/api/v1/namespaces/default/pods/p?resourceVersion={version}"), "");
+    assert_eq!((status, w.stored("/registry/pods/default/p")), (200, None));
 }
