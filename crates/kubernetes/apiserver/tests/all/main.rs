@@ -8,3 +8,4 @@ mod indexes;
 mod requests;
 mod settings;
 mod stored_bytes;
+mod watches;

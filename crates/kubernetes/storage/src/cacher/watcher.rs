@@ -131,6 +131,7 @@ pub struct CacheWatch {
     cacher: Rc<Cacher>,
     state: Rc<WatcherState>,
     initial: VecDeque<WatchEvent>,
+    /// Live events follow this revision. Several of them can share one, if a transaction changed several keys.
     revision: u64,
     bookmarks: bool,
     deadline: Time,
@@ -317,7 +318,6 @@ impl CacheWatch {
                     if e.revision <= self.revision {
                         continue;
                     }
-                    self.revision = e.revision;
                     self.state.read.set(e.revision);
                     if let Some(c) = self.cacher.select(&e, &self.state.predicate) {
                         self.state.sent.set(self.state.sent.get() + 1);
@@ -329,7 +329,7 @@ impl CacheWatch {
                     self.next_bookmark = next_bookmark(sim.now(), self.deadline);
                     let rv = self.cacher.dispatched.get().max(self.cacher.resource_version());
                     if self.state.queue.borrow().is_empty() {
-                        return Some(WatchEvent::bookmark(rv.max(self.revision), false));
+                        return Some(WatchEvent::bookmark(rv.max(self.state.read.get()), false));
                     }
                 }
                 Err(_) => return None,
