@@ -1,6 +1,8 @@
 //! The events and bookmarks that the watch cache delivers.
 
 use crate::common::World;
+use sim::Duration;
+use storage::{EventType, Watch, WatchOptions};
 use wire::etcdserverpb::DeleteRangeRequest;
 
 const CONFIG_MAPS: &str = "/api/v1/namespaces/default/configmaps";
@@ -9,6 +11,23 @@ const CONFIG_MAPS: &str = "/api/v1/namespaces/default/configmaps";
 fn create(w: &World, name: &str) -> u64 {
     let created = w.post(CONFIG_MAPS, &format!(r#"{{"metadata":{{"name":"{name}"}}}}"#));
     created.str_at("metadata.resourceVersion").parse().expect("a number")
+}
+
+/// Opens a watch on the cache, which takes events only while it is polled.
+fn open(w: &World, resource_version: u64, timeout: Duration) -> Watch {
+    let registry = w.server.registry("", "configmaps").expect("a registry");
+    let options = WatchOptions {
+        key: "/configmaps/default/".to_owned(),
+        recursive: true,
+        predicate: Default::default(),
+        resource_version,
+        send_initial_events: None,
+        bookmarks: true,
+        deadline: w.sim.now() + timeout,
+        client: Default::default(),
+        ctx: None,
+    };
+    w.sim.block_on(async move { registry.storage.watch(options).await }).expect("no stall").expect("a watch")
 }
 
 #[test]
@@ -28,4 +47,25 @@ fn every_key_of_one_etcd_transaction_is_an_event() {
     let events: Vec<_> =
         events.iter().map(|e| (e.str_at("type"), e.str_at("object.metadata.name"))).collect();
     assert_eq!(events, [("DELETED", "a"), ("DELETED", "b"), ("DELETED", "c")]);
+}
+
+#[test]
+fn a_bookmark_does_not_overtake_events_that_a_slow_watcher_holds_up() {
+    let w = World::new();
+    let _slow = open(&w, create(&w, "first"), Duration::from_secs(60));
+    // These fill the slow watcher's queue, so the next event blocks the dispatcher for 100 ms.
+    let [.., last]: [u64; 10] = std::array::from_fn(|i| create(&w, &format!("c{i}")));
+    // Its bookmark is due two seconds before the timeout.
+    let mut watch = open(&w, last, Duration::from_millis(2060));
+    let [blocking, waiting] = ["blocking", "waiting"].map(|name| create(&w, name));
+    let events = w.sim.block_on(async move {
+        let mut events = Vec::new();
+        while let Some(Ok(event)) = watch.next().await {
+            events.push((event.kind, event.revision));
+        }
+        events
+    });
+    let expected =
+        [(EventType::Added, blocking), (EventType::Bookmark, blocking), (EventType::Added, waiting)];
+    assert_eq!(events.expect("no stall"), expected);
 }

@@ -327,7 +327,10 @@ impl CacheWatch {
                 Ok(None) => return None,
                 Err(_) if self.bookmarks && sim.now() < self.deadline => {
                     self.next_bookmark = next_bookmark(sim.now(), self.deadline);
-                    let rv = self.cacher.dispatched.get().max(self.cacher.resource_version());
+                    // While a slow watcher blocks the dispatcher, the cache is ahead of the queues.
+                    let dispatched = self.cacher.dispatched.get();
+                    let is_behind = dispatched < self.cacher.latest_event();
+                    let rv = if is_behind { dispatched } else { self.cacher.resource_version() };
                     if self.state.queue.borrow().is_empty() {
                         return Some(WatchEvent::bookmark(rv.max(self.state.read.get()), false));
                     }
