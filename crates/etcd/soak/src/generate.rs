@@ -92,10 +92,11 @@ fn kind(rng: &Rng) -> FaultKind {
 }
 
 /// Returns one of `choices`, which must not be empty.
-pub(crate) fn pick<T: Clone>(rng: &Rng, choices: &[T]) -> T {
+pub fn pick<T: Clone>(rng: &Rng, choices: &[T]) -> T {
     choices[rng.below(choices.len() as u64) as usize].clone()
 }
 
-fn between(rng: &Rng, min: u32, max: u32) -> u32 {
+/// Returns a number from `min` to `max`, inclusive.
+pub fn between(rng: &Rng, min: u32, max: u32) -> u32 {
     min + rng.below(u64::from(max - min) + 1) as u32
 }

@@ -34,9 +34,11 @@ mod watchers;
 mod workload;
 
 pub use coverage::{Coverage, Reached};
+pub use generate::{between, pick};
 pub use injector::Injector;
 pub use monitor::Monitor;
 pub use reduce::reduce;
 pub use report::{Guarantee, InjectedFault, Operation, Outcome, Report, Request, Verdict, Violation};
 pub use run::{Run, run};
-pub use scenario::{Fault, FaultKind, Scenario, ScenarioError, Target, Workload};
+pub use scenario::{Fault, FaultKind, Scenario, ScenarioError, Target, Workload, in_range};
+pub use verify::current_keys;

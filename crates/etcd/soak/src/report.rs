@@ -65,11 +65,11 @@ impl Guarantee {
 
 /// The result of checking a guarantee.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Verdict {
+pub enum Verdict<V = Violation> {
     /// The check was completed and found nothing.
     Passed,
     /// The first violation found.
-    Violated(Violation),
+    Violated(V),
     /// The check ran out of budget, or the cluster never reached the state that it needs.
     Unknown,
 }

@@ -91,7 +91,7 @@ impl Driver {
         };
         let reference = monitor.reference_store();
         if recovery == Some(Ok(())) {
-            verify::replicas(monitor, &reference, self.injector.members().into_keys());
+            self.injector.check_replicas(&reference);
         } else {
             // The checks below can still find violations in what there is, but they cannot pass.
             Guarantee::ALL.iter().for_each(|guarantee| monitor.report_unknown(*guarantee));
@@ -125,7 +125,7 @@ impl Driver {
     async fn exercise(&self, watchers: &mut Vec<Rc<Watcher>>) -> Result<(), Violation> {
         let (sim, injector, workload) = (self.process.sim(), &self.injector, &self.scenario.workload);
         self.wait_for(|| injector.cluster.leader().map(drop).ok_or(Violation::Unavailable)).await?;
-        self.wait_for(|| self.caught_up()).await?;
+        self.wait_for(|| injector.caught_up()).await?;
         let clients = Rc::new(Clients {
             injector: injector.clone(),
             workload: workload.clone(),
@@ -157,12 +157,8 @@ impl Driver {
         let behind = || slowest().filter(|next| *next <= revision);
         self.wait_for(|| behind().map_or(Ok(()), |revision| Err(Violation::WatcherBehind { revision })))
             .await?;
-        self.wait_for(|| self.caught_up()).await?;
-        // A member that was removed while it could not be reached may still be running.
-        let members = injector.members();
-        (0..injector.cluster.len())
-            .filter(|slot| !members.contains_key(slot))
-            .for_each(|s| injector.cluster.stop(s));
+        self.wait_for(|| injector.caught_up()).await?;
+        injector.stop_removed_members();
         Ok(())
     }
 
@@ -196,19 +192,6 @@ impl Driver {
             }
         }
         revision
-    }
-
-    /// Checks that every member has applied the whole log and finished its compactions.
-    fn caught_up(&self) -> Result<(), Violation> {
-        let (cluster, last_index) = (&self.injector.cluster, self.injector.monitor.last_index());
-        let is_behind = |slot: &usize| {
-            cluster.applied(*slot) != Some(last_index)
-                || cluster.with_store(*slot, mvcc::Store::compaction_pending) == Some(true)
-        };
-        match self.injector.members().into_keys().find(is_behind) {
-            Some(slot) => Err(Violation::MemberBehind { member: cluster.process(slot).name().to_owned() }),
-            None => Ok(()),
-        }
     }
 
     /// Polls `check` until it succeeds. Returns its last error if that takes too long.

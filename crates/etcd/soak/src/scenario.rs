@@ -49,16 +49,16 @@ pub struct Workload {
     pub traced: bool,
 }
 
-/// A fault and its place in the schedule.
+/// A fault and its place in the schedule. Another workload can have more kinds `K` of faults.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Fault {
+pub struct Fault<K = FaultKind> {
     /// The start, in milliseconds since the start of the workload.
     pub at_ms: u32,
     /// How long a condition lasts, or how long a request is retried, in milliseconds.
     pub duration_ms: u32,
     /// What happens.
-    pub kind: FaultKind,
+    pub kind: K,
 }
 
 /// What a fault does.
@@ -145,7 +145,11 @@ impl Default for Workload {
     }
 }
 
-fn in_range(field: &'static str, value: u32, min: u32, max: u32) -> Result<(), ScenarioError> {
+/// Checks a number of a scenario.
+///
+/// # Errors
+/// `value` is below `min` or above `max`.
+pub fn in_range(field: &'static str, value: u32, min: u32, max: u32) -> Result<(), ScenarioError> {
     if (min..=max).contains(&value) {
         Ok(())
     } else {
@@ -166,17 +170,29 @@ impl Scenario {
         in_range("operations", self.workload.operations, 0, 20_000)?;
         in_range("pause_ms", self.workload.pause_ms, 1, 10_000)?;
         in_range("max_search_steps", self.max_search_steps, 0, 10_000_000)?;
-        in_range("the number of faults", self.faults.len().try_into().unwrap_or(u32::MAX), 0, 200)?;
+        Fault::validate_schedule(&self.faults)?;
         self.faults.iter().try_for_each(Fault::validate)?;
         Ok(ClusterConfig { members: self.members, args: Vec::new() }.with_flags(&self.flags)?)
+    }
+}
+
+impl<K> Fault<K> {
+    /// Checks the number of faults and their times.
+    ///
+    /// # Errors
+    /// One of them is outside its range.
+    pub fn validate_schedule(faults: &[Fault<K>]) -> Result<(), ScenarioError> {
+        in_range("the number of faults", faults.len().try_into().unwrap_or(u32::MAX), 0, 200)?;
+        faults.iter().try_for_each(|fault| {
+            in_range("at_ms", fault.at_ms, 0, MAX_FAULT_MS)?;
+            in_range("duration_ms", fault.duration_ms, 0, MAX_FAULT_MS)
+        })
     }
 }
 
 impl Fault {
     fn validate(&self) -> Result<(), ScenarioError> {
         use FaultKind::*;
-        in_range("at_ms", self.at_ms, 0, MAX_FAULT_MS)?;
-        in_range("duration_ms", self.duration_ms, 0, MAX_FAULT_MS)?;
         let targets = match self.kind {
             Partition { from, to, .. } => vec![from, to],
             Crash { target, .. }

@@ -2,12 +2,13 @@
 
 use crate::watchers::Watcher;
 use crate::workload::PREFIX;
-use crate::{Guarantee, Monitor, Reached, Verdict, Violation};
+use crate::{Guarantee, Injector, Monitor, Reached, Verdict, Violation};
 use bytes::Bytes;
 use checker::RegisterInput;
 use checker::history::{History, LinearizabilityError, RecordedOp};
 use mvcc::{KeyRange, Revision, Store};
 use std::collections::BTreeMap;
+use wire::mvccpb::KeyValue;
 
 /// The revisions at which a key was given a value, or was deleted for `None`.
 type Changes = BTreeMap<(Bytes, Option<Bytes>), Vec<i64>>;
@@ -76,22 +77,46 @@ pub(crate) fn watcher(monitor: &Monitor, reference: &Store, watcher: &Watcher) {
     }
 }
 
-/// Checks that the members in `slots`, which have applied the whole log, agree with each other and the reference.
-pub(crate) fn replicas(monitor: &Monitor, reference: &Store, slots: impl Iterator<Item = usize>) {
-    if let Err(mismatch) = checker::replicas::compare(&monitor.cluster) {
-        monitor.report(Violation::Hash(mismatch));
+impl Injector {
+    /// Checks that every member has applied the whole log and finished its compactions.
+    ///
+    /// # Errors
+    /// [`Violation::MemberBehind`] for the first that has not.
+    pub fn caught_up(&self) -> Result<(), Violation> {
+        let (cluster, last_index) = (&self.cluster, self.monitor.last_index());
+        let is_behind = |slot: &usize| {
+            cluster.applied(*slot) != Some(last_index)
+                || cluster.with_store(*slot, Store::compaction_pending) == Some(true)
+        };
+        match self.members().into_keys().find(is_behind) {
+            Some(slot) => Err(Violation::MemberBehind { member: cluster.process(slot).name().to_owned() }),
+            None => Ok(()),
+        }
     }
-    let expected = latest(reference);
-    for slot in slots {
-        if monitor.cluster.with_store(slot, latest).is_some_and(|actual| actual != expected) {
-            monitor
-                .report(Violation::StoreDiffers { member: monitor.cluster.process(slot).name().to_owned() });
+
+    /// Stops the members that still run because they were removed while they could not be reached.
+    pub fn stop_removed_members(&self) {
+        let members = self.members();
+        (0..self.cluster.len()).filter(|slot| !members.contains_key(slot)).for_each(|s| self.cluster.stop(s));
+    }
+
+    /// Reports to the monitor if the members, which have caught up, differ from each other or from the reference.
+    pub fn check_replicas(&self, reference: &Store) {
+        if let Err(mismatch) = checker::replicas::compare(&self.cluster) {
+            self.monitor.report(Violation::Hash(mismatch));
+        }
+        let expected = latest(reference);
+        for slot in self.members().into_keys() {
+            if self.cluster.with_store(slot, latest).is_some_and(|actual| actual != expected) {
+                let member = self.cluster.process(slot).name().to_owned();
+                self.monitor.report(Violation::StoreDiffers { member });
+            }
         }
     }
 }
 
-/// Returns a store's revision, the current version of each key, and the IDs of its leases.
-fn latest(store: &Store) -> (i64, BTreeMap<Bytes, wire::mvccpb::KeyValue>, Vec<i64>) {
+/// Returns the current version of each key.
+pub fn current_keys(store: &Store) -> BTreeMap<Bytes, KeyValue> {
     let mut keys = BTreeMap::new();
     for (_, row) in store.rows_from(Revision::new(0, 0)) {
         if row.tombstone {
@@ -100,7 +125,12 @@ fn latest(store: &Store) -> (i64, BTreeMap<Bytes, wire::mvccpb::KeyValue>, Vec<i
             keys.insert(row.kv.key.clone(), (*row.kv).clone());
         }
     }
+    keys
+}
+
+/// Returns a store's revision, its current keys, and the IDs of its leases.
+fn latest(store: &Store) -> (i64, BTreeMap<Bytes, KeyValue>, Vec<i64>) {
     let mut leases: Vec<i64> = store.lessor().leases().iter().map(|lease| lease.id()).collect();
     leases.sort_unstable();
-    (store.revision(), keys, leases)
+    (store.revision(), current_keys(store), leases)
 }
