@@ -2,10 +2,10 @@
 
 mod failure;
 mod summary;
+mod workload;
 
-use clap::Parser;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use etcd_soak::Scenario;
+use clap::{Parser, ValueEnum};
 use failure::Failure;
 use std::num::NonZeroUsize;
 use std::path::PathBuf;
@@ -15,11 +15,15 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread;
 use summary::Summary;
 use trace::Safeguard;
+use workload::Scenario;
 
-/// Runs seeded fault scenarios against a simulated etcd cluster, and checks its guarantees
+/// Runs seeded fault scenarios against a simulated cluster, and checks its guarantees
 #[derive(Parser)]
 #[command(bin_name = "cargo xtask soak")]
 struct Cli {
+    /// What the clients do
+    #[arg(long, value_enum, default_value_t = Workload::Etcd)]
+    workload: Workload,
     /// The number of seeds to run
     #[arg(long, value_name = "N", default_value_t = 100, value_parser = clap::value_parser!(u64).range(1..))]
     #[arg(conflicts_with = "single")]
@@ -50,6 +54,14 @@ struct Cli {
     jobs: Option<NonZeroUsize>,
 }
 
+#[derive(Clone, Copy, PartialEq, ValueEnum)]
+enum Workload {
+    /// Operations and watches on etcd
+    Etcd,
+    /// Operations and watches on encrypted Secrets, through several API servers
+    Kubernetes,
+}
+
 fn safeguard_parser() -> impl TypedValueParser<Value = Safeguard> {
     PossibleValuesParser::new(Safeguard::ALL.iter().map(|s| s.name()))
         .try_map(|name| Safeguard::ALL.iter().copied().find(|s| s.name() == name).ok_or("unknown safeguard"))
@@ -58,39 +70,53 @@ fn safeguard_parser() -> impl TypedValueParser<Value = Safeguard> {
 fn main() -> ExitCode {
     let cli = Cli::parse();
     failure::record_panics();
-    let passed = match single_scenario(&cli) {
-        Ok(Some(scenario)) => run_single(&cli, &scenario),
-        Ok(None) => run_seeds(&cli),
+    let passed = match cli.workload {
+        Workload::Etcd => run::<etcd_soak::Scenario>(&cli),
+        Workload::Kubernetes => run::<kube_soak::Scenario>(&cli),
+    };
+    match passed {
+        Ok(true) => ExitCode::SUCCESS,
+        Ok(false) => ExitCode::FAILURE,
         Err(error) => {
             eprintln!("error: {error}");
-            return ExitCode::from(2);
+            ExitCode::from(2)
         }
-    };
-    if passed { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+    }
+}
+
+/// Runs what the flags select, and returns whether nothing failed.
+fn run<S: Scenario>(cli: &Cli) -> Result<bool, String> {
+    let mut single = single_scenario::<S>(cli)?;
+    let switch = Safeguard::ModRevisionComparison;
+    let is_disabled = |scenario: &mut S| scenario.safeguards().disabled.contains(&switch);
+    if cli.workload == Workload::Etcd && single.as_mut().map_or(cli.disable.contains(&switch), is_disabled) {
+        return Err(format!("{} is a safeguard of the API server: use --workload kubernetes", switch.name()));
+    }
+    Ok(single.map_or_else(|| run_seeds::<S>(cli), |scenario| run_single(cli, &scenario)))
 }
 
 /// Returns the scenario that `--seed` or `--scenario` selects, with the other flags applied.
-fn single_scenario(cli: &Cli) -> Result<Option<Scenario>, String> {
+fn single_scenario<S: Scenario>(cli: &Cli) -> Result<Option<S>, String> {
     let mut scenario = match (cli.seed, &cli.scenario) {
-        (Some(seed), _) => Scenario::from_seed(seed),
+        (Some(seed), _) => S::from_seed(seed),
         (None, Some(path)) => {
             let text = std::fs::read_to_string(path).map_err(|e| format!("{}: {e}", path.display()))?;
             serde_json::from_str(&text).map_err(|e| format!("{}: {e}", path.display()))?
         }
         (None, None) => return Ok(None),
     };
-    scenario.safeguards.disabled.extend(&cli.disable);
+    scenario.safeguards().disabled.extend(&cli.disable);
     if let Some(indexes) = &cli.faults {
         let missing =
-            |index| format!("--faults: {index} is not an index of the {} faults", scenario.faults.len());
-        let fault = |index: &usize| scenario.faults.get(*index).cloned().ok_or_else(|| missing(*index));
-        scenario.faults = indexes.iter().map(fault).collect::<Result<_, _>>()?;
+            |index| format!("--faults: {index} is not an index of the {} faults", scenario.faults().len());
+        let fault = |index: &usize| scenario.faults().get(*index).cloned().ok_or_else(|| missing(*index));
+        scenario = scenario.with_faults(indexes.iter().map(fault).collect::<Result<_, _>>()?);
     }
-    scenario.validate().map_err(|e| e.to_string())?;
+    scenario.check().map_err(|e| e.to_string())?;
     Ok(Some(scenario))
 }
 
-fn run_single(cli: &Cli, scenario: &Scenario) -> bool {
+fn run_single(cli: &Cli, scenario: &impl Scenario) -> bool {
     if cli.print {
         println!("{}", serde_json::to_string_pretty(scenario).expect("a scenario has no maps"));
         return true;
@@ -103,7 +129,7 @@ fn run_single(cli: &Cli, scenario: &Scenario) -> bool {
     Failure::of(&outcome).is_none()
 }
 
-fn run_seeds(cli: &Cli) -> bool {
+fn run_seeds<S: Scenario>(cli: &Cli) -> bool {
     let (next, summary, failed) = (AtomicU64::new(0), Mutex::new(Summary::default()), Mutex::new(Vec::new()));
     let work = || {
         while cli.keep_going || lock(&failed).is_empty() {
@@ -111,13 +137,14 @@ fn run_seeds(cli: &Cli) -> bool {
             if offset >= cli.seeds {
                 return;
             }
-            let mut scenario = Scenario::from_seed(u64::from(cli.first) + offset);
-            scenario.safeguards.disabled.extend(&cli.disable);
+            let seed = u64::from(cli.first) + offset;
+            let mut scenario = S::from_seed(seed);
+            scenario.safeguards().disabled.extend(&cli.disable);
             let outcome = failure::run(&scenario);
             lock(&summary).add(&outcome);
             if let Some(failure) = Failure::of(&outcome) {
-                println!("seed {}: {failure}", scenario.seed);
-                lock(&failed).push((scenario, failure));
+                println!("seed {seed}: {failure}");
+                lock(&failed).push((seed, scenario, failure));
             }
         }
     };
@@ -125,10 +152,10 @@ fn run_seeds(cli: &Cli) -> bool {
     thread::scope(|scope| (0..jobs.min(cli.seeds as usize)).for_each(|_| drop(scope.spawn(work))));
     print!("{}", lock(&summary));
     let failed = lock(&failed);
-    let first = failed.iter().min_by_key(|(scenario, _)| scenario.seed);
-    if let Some((scenario, failure)) = first.filter(|_| !cli.keep_going) {
-        println!("\nReducing the faults of seed {}.", scenario.seed);
-        failure::print_reduced(scenario, failure);
+    let first = failed.iter().min_by_key(|(seed, ..)| *seed);
+    if let Some((seed, scenario, failure)) = first.filter(|_| !cli.keep_going) {
+        println!("\nReducing the faults of seed {seed}.");
+        failure::print_reduced(*seed, scenario, failure);
     }
     first.is_none()
 }

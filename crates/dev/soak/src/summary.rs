@@ -1,8 +1,7 @@
 //! Totals over many runs.
 
 use crate::failure::{Failure, Outcome};
-use etcd_soak::{Reached, Verdict};
-use std::collections::BTreeMap;
+use etcd_soak::Verdict;
 use std::fmt;
 
 #[derive(Default)]
@@ -12,8 +11,8 @@ pub struct Summary {
     /// Runs without a failure in which a verdict is unknown.
     unknown: u64,
     operations: usize,
-    /// The number of runs that reached each path, and the total count.
-    reached: BTreeMap<Reached, (u64, u64)>,
+    /// The description of each path, the number of runs that reached it, and the total count.
+    reached: Vec<(&'static str, u64, u64)>,
 }
 
 impl Summary {
@@ -22,12 +21,13 @@ impl Summary {
         self.runs += 1;
         self.failed += u64::from(failed);
         let Ok(report) = outcome else { return };
-        self.unknown += u64::from(!failed && report.verdicts.values().any(|v| *v == Verdict::Unknown));
-        self.operations += report.history.len();
-        for reached in Reached::ALL {
-            let (count, (runs, total)) =
-                (report.coverage.count(*reached), self.reached.entry(*reached).or_default());
-            *runs += u64::from(count > 0);
+        self.unknown += u64::from(!failed && report.verdicts.iter().any(|(_, v)| *v == Verdict::Unknown));
+        self.operations += report.operations;
+        if self.reached.is_empty() {
+            self.reached.extend(report.coverage.iter().map(|(description, _)| (*description, 0, 0)));
+        }
+        for ((_, runs, total), (_, count)) in self.reached.iter_mut().zip(&report.coverage) {
+            *runs += u64::from(*count > 0);
             *total += count;
         }
     }
@@ -36,8 +36,8 @@ impl Summary {
 impl fmt::Display for Summary {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "{:>7} {:>9}  reached", "runs", "total")?;
-        for (reached, (runs, total)) in &self.reached {
-            writeln!(f, "{runs:7} {total:9}  {}", reached.description())?;
+        for (description, runs, total) in &self.reached {
+            writeln!(f, "{runs:7} {total:9}  {description}")?;
         }
         let Summary { runs, failed, unknown, operations, .. } = self;
         let passed = runs - failed - unknown;

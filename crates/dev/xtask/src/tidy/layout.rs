@@ -14,10 +14,10 @@ const GROUPS: [&str; 6] = ["base", "etcd", "kubernetes", "terminal", "app", "dev
 const RESTRICTED: [(&str, &[&str]); 6] = [
     ("etcd/raft", &["etcd/server", "etcd/checker"]),
     ("etcd/bolt", &["etcd/mvcc"]),
-    ("etcd/mvcc", &["etcd/server", "etcd/checker", "etcd/soak"]),
-    ("etcd/server", &["etcd/checker", "etcd/soak"]),
+    ("etcd/mvcc", &["etcd/server", "etcd/checker", "etcd/soak", "kubernetes/soak"]),
+    ("etcd/server", &["etcd/checker", "etcd/soak", "kubernetes/soak"]),
     ("kubernetes/storage", &["kubernetes/apiserver"]),
-    ("kubernetes/apiserver", &[]),
+    ("kubernetes/apiserver", &["kubernetes/soak"]),
 ];
 
 /// The page, its state, its text, and the crates of plain types that it shares with the engine. They depend only on each other.

@@ -1,0 +1,184 @@
+//! What the command needs from the scenarios and reports of each workload.
+
+use etcd_soak::{Fault, InjectedFault, ScenarioError, Verdict};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use std::collections::BTreeMap;
+use std::fmt::Debug;
+use trace::Safeguards;
+
+/// The number of earlier operations on the same key that are shown with an impossible one.
+const CONTEXT: usize = 6;
+
+/// The scenario of a workload.
+pub trait Scenario: Clone + Send + Serialize + DeserializeOwned {
+    type FaultKind: Clone + Debug;
+    /// The flag that selects the workload, with a leading space, unless it is the default.
+    const FLAG: &str;
+
+    fn from_seed(seed: u64) -> Self;
+    fn safeguards(&mut self) -> &mut Safeguards;
+    fn faults(&self) -> &[Fault<Self::FaultKind>];
+    fn with_faults(&self, faults: Vec<Fault<Self::FaultKind>>) -> Self;
+    /// Describes the cluster in one line.
+    fn cluster(&self) -> String;
+    fn check(&self) -> Result<(), ScenarioError>;
+    fn run(&self) -> Result<Report, ScenarioError>;
+}
+
+/// The report of a run, with its findings as text.
+pub struct Report {
+    /// The name of each guarantee, and its verdict.
+    pub verdicts: Vec<(String, Verdict<Violation>)>,
+    pub faults: Vec<InjectedFault>,
+    /// The description of each fault and recovery path, and how often it was reached.
+    pub coverage: Vec<(&'static str, u64)>,
+    pub operations: usize,
+}
+
+#[derive(PartialEq)]
+pub struct Violation {
+    pub message: String,
+    /// The impossible operation, if there is one, after those that lead up to it.
+    pub operations: Vec<String>,
+}
+
+impl Scenario for etcd_soak::Scenario {
+    type FaultKind = etcd_soak::FaultKind;
+    const FLAG: &str = "";
+
+    fn from_seed(seed: u64) -> Self {
+        etcd_soak::Scenario::from_seed(seed)
+    }
+
+    fn safeguards(&mut self) -> &mut Safeguards {
+        &mut self.safeguards
+    }
+
+    fn faults(&self) -> &[Fault] {
+        &self.faults
+    }
+
+    fn with_faults(&self, faults: Vec<Fault>) -> Self {
+        Self { faults, ..self.clone() }
+    }
+
+    fn cluster(&self) -> String {
+        format!("{} members, {}", self.members, self.flags)
+    }
+
+    fn check(&self) -> Result<(), ScenarioError> {
+        self.validate().map(drop)
+    }
+
+    fn run(&self) -> Result<Report, ScenarioError> {
+        let etcd_soak::Report { verdicts, history, faults, coverage, end, .. } = etcd_soak::run(self)?;
+        let line = |op: &etcd_soak::Operation| {
+            let (period, client) = (period(op.start, op.end.unwrap_or(end)), op.client);
+            let exchange = format!("{} {:?}: {:?}", op.key, op.request, op.outcome);
+            format!("{period}  client {client}  {exchange} at revision {}", op.revision)
+        };
+        let explain = |violation: etcd_soak::Violation| Violation {
+            message: violation.to_string(),
+            operations: context(&history, violation.operation(), |op, last| op.key == last.key, line),
+        };
+        Ok(Report {
+            verdicts: describe(verdicts, |guarantee| format!("{guarantee:?}"), explain),
+            faults,
+            coverage: etcd_soak::Reached::ALL.iter().map(|r| (r.description(), coverage.count(*r))).collect(),
+            operations: history.len(),
+        })
+    }
+}
+
+impl Scenario for kube_soak::Scenario {
+    type FaultKind = kube_soak::FaultKind;
+    const FLAG: &str = " --workload kubernetes";
+
+    fn from_seed(seed: u64) -> Self {
+        kube_soak::Scenario::from_seed(seed)
+    }
+
+    fn safeguards(&mut self) -> &mut Safeguards {
+        &mut self.safeguards
+    }
+
+    fn faults(&self) -> &[kube_soak::Fault] {
+        &self.faults
+    }
+
+    fn with_faults(&self, faults: Vec<kube_soak::Fault>) -> Self {
+        Self { faults, ..self.clone() }
+    }
+
+    fn cluster(&self) -> String {
+        let Self { api_servers, provider, members, flags, .. } = self;
+        let reload = if self.automatic_reload { " and automatic reload" } else { "" };
+        format!("{api_servers} API servers with {provider:?}{reload}, {members} members, {flags}")
+    }
+
+    fn check(&self) -> Result<(), ScenarioError> {
+        self.validate().map(drop)
+    }
+
+    fn run(&self) -> Result<Report, ScenarioError> {
+        use kube_soak::{Guarantee, Operation};
+        let kube_soak::Report { verdicts, history, faults, coverage, end } = kube_soak::run(self)?;
+        let line = |op: &Operation| {
+            let (period, Operation { client, server, name, .. }) =
+                (period(op.start, op.end.unwrap_or(end)), op);
+            format!("{period}  {client} to server {server}  {name} {:?}: {:?}", op.request, op.outcome)
+        };
+        let explain = |violation: kube_soak::Violation| {
+            // A list has no name, and concerns every Secret.
+            let is_related = |op: &Operation, last: &Operation| match &violation {
+                kube_soak::Violation::NotLinearizable { name, .. } => op.name == *name || op == last,
+                _ => op.name == last.name || last.name.is_empty(),
+            };
+            let operations = context(&history, violation.operation(), is_related, line);
+            Violation { message: violation.to_string(), operations }
+        };
+        let name = |guarantee| match guarantee {
+            Guarantee::Storage(guarantee) => format!("{guarantee:?}"),
+            _ => format!("{guarantee:?}"),
+        };
+        Ok(Report {
+            verdicts: describe(verdicts, name, explain),
+            faults,
+            coverage: coverage.into_iter().map(|(reached, count)| (reached.description(), count)).collect(),
+            operations: history.len(),
+        })
+    }
+}
+
+fn describe<G, V>(
+    verdicts: BTreeMap<G, Verdict<V>>,
+    name: impl Fn(G) -> String,
+    explain: impl Fn(V) -> Violation,
+) -> Vec<(String, Verdict<Violation>)> {
+    let explained = |verdict| match verdict {
+        Verdict::Passed => Verdict::Passed,
+        Verdict::Violated(violation) => Verdict::Violated(explain(violation)),
+        Verdict::Unknown => Verdict::Unknown,
+    };
+    verdicts.into_iter().map(|(guarantee, verdict)| (name(guarantee), explained(verdict))).collect()
+}
+
+/// Returns a line for operation `last`, and for each of the related ones before it.
+fn context<T>(
+    history: &[T],
+    last: Option<usize>,
+    is_related: impl Fn(&T, &T) -> bool,
+    line: impl Fn(&T) -> String,
+) -> Vec<String> {
+    let Some(last) = last else { return Vec::new() };
+    let related: Vec<usize> =
+        (0..=last).filter(|index| is_related(&history[*index], &history[last])).collect();
+    let shown = &related[related.len().saturating_sub(CONTEXT + 1)..];
+    shown.iter().map(|index| format!("{index:5}  {}", line(&history[*index]))).collect()
+}
+
+/// Formats two times, given in nanoseconds.
+pub fn period(start: u64, end: u64) -> String {
+    format!("{:8.4} s to {:8.4} s", start as f64 / 1e9, end as f64 / 1e9)
+}

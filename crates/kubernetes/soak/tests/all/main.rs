@@ -1,0 +1,4 @@
+//! Runs of drawn and of hand-written scenarios.
+
+mod scenarios;
+mod seeds;

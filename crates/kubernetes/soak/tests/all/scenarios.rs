@@ -1,0 +1,75 @@
+//! Hand-written scenarios, and what their reports say.
+
+use etcd_soak::Guarantee::{Linearizability, Progress};
+use etcd_soak::Workload;
+use kube_soak::*;
+
+/// Returns a small scenario. Each fault has its start and its duration, in milliseconds.
+fn scenario(faults: impl IntoIterator<Item = (u32, u32, FaultKind)>) -> Scenario {
+    let faults =
+        faults.into_iter().map(|(at_ms, duration_ms, kind)| Fault { at_ms, duration_ms, kind }).collect();
+    Scenario {
+        members: 1,
+        faults,
+        workload: Workload { operations: 50, ..Workload::default() },
+        ..Scenario::default()
+    }
+}
+
+fn run_passing(scenario: &Scenario) -> Report {
+    let report = run(scenario).unwrap();
+    assert!(report.verdicts.values().all(|verdict| *verdict == Verdict::Passed), "{:?}", report.verdicts);
+    report
+}
+
+#[test]
+fn a_local_key_is_rotated_by_reloading_each_server_twice() {
+    let report =
+        run_passing(&Scenario { automatic_reload: true, ..scenario([(500, 0, FaultKind::RotateKey)]) });
+    assert_eq!([Reached::ConfigReloaded, Reached::LocalKeyRotated].map(|r| report.coverage[&r]), [4, 1]);
+}
+
+#[test]
+fn a_kek_is_rotated_although_a_server_restarts_during_an_outage() {
+    let faults = [
+        (500, 500, FaultKind::CrashApiServer(1)),
+        (500, 3000, FaultKind::KmsOutage),
+        (1000, 0, FaultKind::RotateKey),
+    ];
+    let scenario = Scenario { provider: Provider::Kms, ..scenario(faults) };
+    let report = run_passing(&scenario);
+    let counts =
+        [Reached::ApiServerCrash, Reached::KmsOutage, Reached::KekRotated].map(|r| report.coverage[&r]);
+    assert_eq!(counts, [1, 1, 1]);
+    assert_eq!(run(&scenario), Ok(report), "a run is a function of its scenario");
+}
+
+#[test]
+fn an_exhausted_budget_is_unknown() {
+    let report = run(&Scenario { max_search_steps: 5, ..scenario([]) }).unwrap();
+    assert_eq!(report.verdicts[&Guarantee::Storage(Linearizability)], Verdict::Unknown);
+    assert_eq!(report.verdicts[&Guarantee::Storage(Progress)], Verdict::Passed);
+    let report = run(&Scenario { max_events: 2000, ..scenario([]) }).unwrap();
+    assert!(report.verdicts.values().all(|verdict| *verdict == Verdict::Unknown), "{:?}", report.verdicts);
+}
+
+#[test]
+fn a_server_that_never_becomes_ready_violates_progress() {
+    let report = run(&Scenario { flags: "--quota-backend-bytes=1".into(), ..scenario([]) }).unwrap();
+    let violations: Vec<_> = report.violations().collect();
+    assert!(matches!(violations[..], [Violation::NotReady { server: 0, .. }]), "{violations:?}");
+    assert_eq!(report.verdicts[&Guarantee::WatchCache], Verdict::Unknown);
+}
+
+#[test]
+fn invalid_scenarios_are_rejected() {
+    let error = |scenario| run(&scenario).unwrap_err().to_string();
+    assert_eq!(
+        error(Scenario { api_servers: 0, ..scenario([]) }),
+        "api_servers is 0, but must be between 1 and 5"
+    );
+    assert_eq!(
+        error(scenario([(0, 0, FaultKind::CrashApiServer(2))])),
+        "the API server of a fault is 2, but must be between 0 and 1"
+    );
+}
