@@ -35,7 +35,8 @@ test("a first visit reaches the stored bytes and reads them back", async () => {
   await soon(async () => assert.ok((await event(page)) < atKey));
   await soon(async () => assert.equal(await label(page), "Next: Key"));
   await step(page);
-  assert.equal(await event(page), atKey);
+  // The step is shown at once if the page still has it from before the rewind.
+  await soon(async () => assert.equal(await event(page), atKey));
 
   assert.deepEqual(await walk(page), ["Encode", "Encrypt", "Replicate", "Store", "Notify", "Disk"]);
   await page.waitForSelector('.payload[data-stage="db-page"] .hexbox');
@@ -43,8 +44,11 @@ test("a first visit reaches the stored bytes and reads them back", async () => {
   assert.equal(await label(page), "Read it back");
   await step(page);
   await stepTo(page, "range");
+  const rangeResult = page.locator('.overview button:has-text("1 key found")');
+  await rangeResult.waitFor();
   await back(page);
   await at(page, "read-index");
+  await rangeResult.waitFor({ state: "detached" });
   await soon(async () => assert.equal(await label(page), "Next: Range"));
   assert.deepEqual(await walk(page), ["Range", "Decrypt", "Decode", "Respond"]);
   await page.click('#primary:has-text("Resume")');
