@@ -68,6 +68,12 @@ pub enum ExitReason {
         /// The index of the member's last entry.
         last_index: u64,
     },
+    /// The leader has another entry at the member's commit index, which takes a disabled safeguard or a changed disk.
+    ///
+    /// This is the Raft library's message for a conflict among appended entries. For the entry that precedes them,
+    /// upstream instead rejects the leader's appends without end.
+    #[error("entry {0} conflict with committed entry [committed({0})]")]
+    CommittedEntryConflict(u64),
     /// The member was removed from the cluster.
     #[error("the member has been permanently removed from the cluster")]
     Removed,
@@ -93,6 +99,7 @@ impl ExitReason {
             ExitReason::Backend(_) => ("panic", "failed to open database"),
             ExitReason::DatabaseMissing => ("panic", "failed to recover v3 backend from snapshot"),
             ExitReason::LogLost { .. } => ("panic", "failed to commit"),
+            ExitReason::CommittedEntryConflict(_) => ("panic", "failed to append"),
             ExitReason::Removed => ("warn", "server error"),
             _ => ("fatal", "discovery failed"),
         }

@@ -72,6 +72,10 @@ pub(super) async fn inbox_loop(m: Rc<Member>, inbox: Inbox) {
         match msg.kind() {
             // A held packet can outlive the member that it was sent to.
             _ if msg.to != m.id => continue,
+            // Each heartbeat would start another endless exchange of rejections, and virtual time would all but stop.
+            MessageType::MsgApp if conflicts_with_commit(&m, &msg) => {
+                return m.slot.exit(ExitReason::CommittedEntryConflict(msg.index));
+            }
             MessageType::MsgApp => m.shared.share_payloads(&mut msg.entries),
             // The Raft library panics on the first, and the second comes from a member with another history.
             MessageType::MsgHeartbeat
@@ -86,6 +90,14 @@ pub(super) async fn inbox_loop(m: Rc<Member>, inbox: Inbox) {
         // A rejected message, such as a proposal without a leader, is dropped. The proposer times out.
         let _ = m.node.borrow_mut().step(msg);
         m.raft.wake.notify();
+    }
+}
+
+/// Reports whether a current leader's append follows an entry that differs from the member's last committed one.
+fn conflicts_with_commit(m: &Member, append: &Message) -> bool {
+    m.log_entry(append.index).is_some_and(|entry| entry.term != append.log_term) && {
+        let state = m.node.borrow().status().hard_state;
+        append.index == state.commit && append.term >= state.term
     }
 }
 
