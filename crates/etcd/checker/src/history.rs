@@ -100,12 +100,21 @@ impl History {
 
     /// Wraps `client` so that its operations are recorded under the client ID `number`.
     pub fn client(&self, number: u32, client: Client) -> RecordingClient {
-        RecordingClient { history: self.clone(), number, client }
+        RecordingClient { history: self.clone(), number, client: client.with_client_stages() }
     }
 
     /// Returns the recorded operations in call order.
     pub fn operations(&self) -> Vec<RecordedOp> {
         self.0.borrow().all.clone()
+    }
+
+    /// Returns the numbers of operations that have succeeded and that have failed.
+    pub fn counts(&self) -> (usize, usize) {
+        let all = &self.0.borrow().all;
+        (
+            all.iter().filter(|n| n.op.output.is_some()).count(),
+            all.iter().filter(|n| n.error.is_some()).count(),
+        )
     }
 
     /// Checks that the operations on each key are linearizable, searching at most `max_steps` steps per key.
@@ -186,15 +195,38 @@ pub struct RecordingClient {
     client: Client,
 }
 
-impl RecordingClient {
-    fn begin(&self, verb: &'static str, key: &Bytes, input: RegisterInput) -> (usize, Option<Ctx>) {
-        let mut recorder = self.history.0.borrow_mut();
+impl History {
+    /// Records an operation on something other than an etcd key, such as a field of a Kubernetes object.
+    ///
+    /// `send` performs it, with the trace context of `request`. It has no revision.
+    pub async fn record(
+        &self,
+        client: u32,
+        key: &Bytes,
+        input: RegisterInput,
+        request: trace::Request,
+        send: impl AsyncFnOnce(Option<Ctx>) -> Result<RegisterOutput, Status>,
+    ) -> Result<RegisterOutput, Status> {
+        let (i, ctx) = self.begin(client, key, input, || request);
+        let output = send(ctx).await.inspect_err(|s| self.record_failure(i, s))?;
+        self.end(i, output.clone(), None, false);
+        Ok(output)
+    }
+
+    fn begin(
+        &self,
+        client: u32,
+        key: &Bytes,
+        input: RegisterInput,
+        request: impl FnOnce() -> trace::Request,
+    ) -> (usize, Option<Ctx>) {
+        let mut recorder = self.0.borrow_mut();
         let (call, called, traces) = (recorder.tick(), recorder.sim.now(), recorder.sim.trace());
-        let request = || trace::Request::etcdctl(verb, &String::from_utf8_lossy(key));
-        let ctx = (traces.detail() != Detail::Off).then(|| traces.begin(request(), trace::Client::Etcdctl));
+        let sender = || trace::Client::Component(format!("client{client}"));
+        let ctx = (traces.detail() != Detail::Off).then(|| traces.begin(request(), sender()));
         recorder.all.push(RecordedOp {
             key: key.clone(),
-            op: Operation { client: self.number, input, call, output: None, ret: call },
+            op: Operation { client, input, call, output: None, ret: call },
             revision: 0,
             wrote: false,
             called,
@@ -206,7 +238,7 @@ impl RecordingClient {
     }
 
     fn end(&self, i: usize, output: RegisterOutput, header: Option<ResponseHeader>, wrote: bool) {
-        let mut recorder = self.history.0.borrow_mut();
+        let mut recorder = self.0.borrow_mut();
         let (ret, now) = (recorder.tick(), recorder.sim.now());
         let n = &mut recorder.all[i];
         n.op.ret = ret;
@@ -217,9 +249,16 @@ impl RecordingClient {
     }
 
     fn record_failure(&self, i: usize, status: &Status) {
-        let mut recorder = self.history.0.borrow_mut();
+        let mut recorder = self.0.borrow_mut();
         recorder.all[i].returned = Some(recorder.sim.now());
         recorder.all[i].error = Some(status.clone());
+    }
+}
+
+impl RecordingClient {
+    fn begin(&self, verb: &'static str, key: &Bytes, input: RegisterInput) -> (usize, Option<Ctx>) {
+        let request = || trace::Request::etcdctl(verb, &String::from_utf8_lossy(key));
+        self.history.begin(self.number, key, input, request)
     }
 
     /// Reads a key with a linearizable read.
@@ -235,9 +274,9 @@ impl RecordingClient {
     async fn range(&self, key: &Bytes, serializable: bool) -> Result<Option<Bytes>, Status> {
         let (i, ctx) = self.begin("get", key, RegisterInput::Read);
         let req = RangeRequest { key: key.clone(), serializable, ..Default::default() };
-        let r = self.client.range(ctx, req).await.inspect_err(|s| self.record_failure(i, s))?;
+        let r = self.client.range(ctx, req).await.inspect_err(|s| self.history.record_failure(i, s))?;
         let value = r.kvs.first().map(|kv| kv.value.clone());
-        self.end(i, RegisterOutput::Value(value.clone()), r.header, false);
+        self.history.end(i, RegisterOutput::Value(value.clone()), r.header, false);
         Ok(value)
     }
 
@@ -245,8 +284,8 @@ impl RecordingClient {
     pub async fn write(&self, key: &Bytes, value: Bytes) -> Result<(), Status> {
         let (i, ctx) = self.begin("put", key, RegisterInput::Write(value.clone()));
         let req = PutRequest { key: key.clone(), value, ..Default::default() };
-        let r = self.client.put(ctx, req).await.inspect_err(|s| self.record_failure(i, s))?;
-        self.end(i, RegisterOutput::Done, r.header, true);
+        let r = self.client.put(ctx, req).await.inspect_err(|s| self.history.record_failure(i, s))?;
+        self.history.end(i, RegisterOutput::Done, r.header, true);
         Ok(())
     }
 
@@ -254,8 +293,9 @@ impl RecordingClient {
     pub async fn delete(&self, key: &Bytes) -> Result<(), Status> {
         let (i, ctx) = self.begin("del", key, RegisterInput::Delete);
         let req = DeleteRangeRequest { key: key.clone(), ..Default::default() };
-        let r = self.client.delete_range(ctx, req).await.inspect_err(|s| self.record_failure(i, s))?;
-        self.end(i, RegisterOutput::Done, r.header, r.deleted > 0);
+        let r =
+            self.client.delete_range(ctx, req).await.inspect_err(|s| self.history.record_failure(i, s))?;
+        self.history.end(i, RegisterOutput::Done, r.header, r.deleted > 0);
         Ok(())
     }
 
@@ -282,8 +322,8 @@ impl RecordingClient {
         let put = PutRequest { key: key.clone(), value: new, ..Default::default() };
         let put = RequestOp { request: Some(request_op::Request::RequestPut(put)) };
         let txn = TxnRequest { compare: vec![compare], success: vec![put], failure: vec![] };
-        let r = self.client.txn(ctx, txn).await.inspect_err(|s| self.record_failure(i, s))?;
-        self.end(i, RegisterOutput::Swapped(r.succeeded), r.header, r.succeeded);
+        let r = self.client.txn(ctx, txn).await.inspect_err(|s| self.history.record_failure(i, s))?;
+        self.history.end(i, RegisterOutput::Swapped(r.succeeded), r.header, r.succeeded);
         Ok(r.succeeded)
     }
 }

@@ -31,6 +31,8 @@ pub enum InvariantViolation {
         got: String,
         /// A summary of the expected event, or `nothing`.
         want: String,
+        /// The revision of the expected event, or 0.
+        revision: i64,
     },
 }
 
@@ -89,6 +91,7 @@ pub fn check(
                 index,
                 got: text(got.get(index)),
                 want: text(want.get(index)),
+                revision: want.get(index).map_or(0, |event| event.0),
             });
         }
     }
@@ -135,7 +138,8 @@ mod tests {
             Err(InvariantViolation::Mismatch {
                 index: 0,
                 got: "PUT k at 3".into(),
-                want: "PUT k at 2".into()
+                want: "PUT k at 2".into(),
+                revision: 2
             })
         );
         assert_eq!(

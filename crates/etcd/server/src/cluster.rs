@@ -171,7 +171,16 @@ impl Cluster {
 
     /// Creates a client in `process` that connects to all members, with the [`tls::fixtures`] if they use TLS.
     pub fn client(&self, process: &Process) -> Client {
-        let urls: Vec<_> = self.client_urls().into_iter().filter(|url| !url.is_empty()).collect();
+        self.connect(process, self.client_urls().into_iter().filter(|url| !url.is_empty()).collect())
+    }
+
+    /// Like [`Cluster::client`], but connects only to the member in slot `index`.
+    pub fn client_of(&self, process: &Process, index: usize) -> Client {
+        let urls = self.config(index).map(|config| config.advertise_client_urls.clone());
+        self.connect(process, urls.unwrap_or_default())
+    }
+
+    fn connect(&self, process: &Process, urls: Vec<String>) -> Client {
         let tls = urls.iter().any(|url| url.starts_with("https://")).then(tls::fixtures::client_config);
         Client::with_options(&self.shared.sim, process, urls, Options { tls, ..Options::default() })
     }

@@ -42,6 +42,8 @@ pub struct Injector {
     /// The slots whose removal has been requested. It can commit after the request has failed.
     pub(crate) leaving: RefCell<BTreeSet<usize>>,
     pub(crate) config: ClusterConfig,
+    /// Whether it starts and stops the members. Otherwise it only finds them for the clients.
+    pub(crate) supervises: bool,
     /// The members and the condition of each fault in effect.
     conditions: RefCell<BTreeMap<usize, (Vec<usize>, Condition)>>,
     injected: RefCell<Vec<InjectedFault>>,
@@ -50,19 +52,7 @@ pub struct Injector {
 impl Injector {
     /// Starts supervising the monitored cluster from `process`. `config` is what the cluster was started with.
     pub fn start(process: &Process, monitor: &Monitor, config: ClusterConfig) -> Rc<Injector> {
-        let cluster = monitor.cluster.clone();
-        let configs = (0..cluster.len()).filter_map(|slot| cluster.config(slot));
-        let injector = Rc::new(Injector {
-            peer_urls: RefCell::new(configs.map(|config| config.advertise_peer_urls[0].clone()).collect()),
-            sim: process.sim().clone(),
-            cluster,
-            monitor: monitor.clone(),
-            process: process.clone(),
-            leaving: RefCell::default(),
-            config,
-            conditions: RefCell::default(),
-            injected: RefCell::default(),
-        });
+        let injector = Rc::new(Injector { config, supervises: true, ..Injector::passive(process, monitor) });
         let this = injector.clone();
         process.spawn(async move {
             loop {
@@ -71,6 +61,26 @@ impl Injector {
             }
         });
         injector
+    }
+
+    /// Creates an injector for a cluster that something else supervises. It must not be given faults.
+    pub(crate) fn passive(process: &Process, monitor: &Monitor) -> Injector {
+        let cluster = monitor.cluster.clone();
+        let peer_url = |slot| cluster.config(slot)?.advertise_peer_urls.first().cloned();
+        Injector {
+            peer_urls: RefCell::new(
+                (0..cluster.len()).map(|slot| peer_url(slot).unwrap_or_default()).collect(),
+            ),
+            sim: process.sim().clone(),
+            cluster,
+            monitor: monitor.clone(),
+            process: process.clone(),
+            leaving: RefCell::default(),
+            config: ClusterConfig::default(),
+            supervises: false,
+            conditions: RefCell::default(),
+            injected: RefCell::default(),
+        }
     }
 
     /// Injects `faults`, whose times count from now, and returns when the last has ended.

@@ -7,7 +7,8 @@
 //! ```
 //!
 //! A run is a function of its [`Scenario`]. The [`Monitor`] and the [`Injector`] are tasks of the simulation and
-//! know nothing of the workload, so they also work on a cluster with other clients.
+//! know nothing of the workload, so they also work on a cluster with other clients. A [`LiveRun`] runs the workload and
+//! the checks on a cluster that is already in use.
 //!
 //! ```
 //! use etcd_soak::{Fault, FaultKind, Scenario, Target};
@@ -23,6 +24,7 @@
 mod coverage;
 mod generate;
 mod injector;
+mod live;
 mod monitor;
 mod operations;
 mod reduce;
@@ -36,6 +38,7 @@ mod workload;
 pub use coverage::{Coverage, Reached};
 pub use generate::{between, pick};
 pub use injector::Injector;
+pub use live::{LiveError, LiveRun};
 pub use monitor::Monitor;
 pub use reduce::reduce;
 pub use report::{Guarantee, InjectedFault, Operation, Outcome, Report, Request, Verdict, Violation};

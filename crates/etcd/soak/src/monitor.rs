@@ -3,11 +3,14 @@
 use crate::{Coverage, Guarantee, Reached, Verdict, Violation};
 use checker::raft::{InvariantViolation, Observer};
 use etcd_server::{Cluster, MemberEvent};
+use mvcc::backend::meta::CONSISTENT_INDEX;
+use mvcc::{Backend, Bucket};
 use prost::Message as _;
 use sim::{Duration, Process, Sim};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use wire::etcdserverpb::alarm_request::AlarmAction;
 use wire::etcdserverpb::{InternalRaftRequest, Member};
 use wire::raftpb::{ENTRY_CONF_CHANGE, Entry};
 
@@ -26,7 +29,9 @@ pub struct Monitor {
 
 #[derive(Default)]
 struct State {
-    /// The committed log from index 1. Where members disagree, the later term wins, as it does in the cluster.
+    /// The state on which `log` builds. A new cluster has none.
+    baseline: Option<Baseline>,
+    /// The committed log after the baseline. Where members disagree, the later term wins, as it does in the cluster.
     log: Vec<Entry>,
     /// The members after the newest configuration change, and its index.
     members: Vec<Member>,
@@ -37,11 +42,44 @@ struct State {
     verdicts: BTreeMap<Guarantee, Verdict>,
 }
 
+/// A member's backend at the time the monitor was attached.
+struct Baseline {
+    backend: Backend,
+    /// The index of the last entry that the backend contains.
+    index: u64,
+    /// The store's revision. Changes up to it are not the workload's.
+    revision: i64,
+}
+
 impl Monitor {
     /// Starts observing a new `cluster` from `process`, before any member has applied an entry.
     pub fn start(process: &Process, cluster: &Cluster) -> Monitor {
-        let state =
-            Rc::new(RefCell::new(State { initial_members: cluster.len() as u64, ..State::default() }));
+        Monitor::observe(
+            process,
+            cluster,
+            State { initial_members: cluster.len() as u64, ..State::default() },
+        )
+    }
+
+    /// Starts observing a running `cluster` from the state of its leader. Returns `None` if it has none.
+    pub(crate) fn attach(process: &Process, cluster: &Cluster) -> Option<Monitor> {
+        let leader = cluster.leader()?;
+        let (status, backend) =
+            (cluster.status(leader, 0)?, cluster.with_backend(leader, Backend::reopened)?);
+        let index = backend.get(Bucket::Meta, CONSISTENT_INDEX).and_then(|value| value[..].try_into().ok());
+        let index = index.map_or(0, u64::from_be_bytes);
+        let state = State {
+            log: (index + 1..=status.commit).map(|i| cluster.log_entry(leader, i)).collect::<Option<_>>()?,
+            baseline: Some(Baseline { backend, index, revision: status.revision }),
+            members: cluster.membership()?.1,
+            members_index: status.applied,
+            ..State::default()
+        };
+        Some(Monitor::observe(process, cluster, state))
+    }
+
+    fn observe(process: &Process, cluster: &Cluster, state: State) -> Monitor {
+        let state = Rc::new(RefCell::new(state));
         let monitor = Monitor { sim: process.sim().clone(), cluster: cluster.clone(), state: state.clone() };
         cluster.observe(move |_, event| state.borrow_mut().observe(event));
         process.spawn(monitor.clone().sample_loop());
@@ -112,18 +150,33 @@ impl Monitor {
 
     /// Returns the highest index that any member has applied.
     pub(crate) fn last_index(&self) -> u64 {
-        self.state.borrow().log.len() as u64
+        let state = self.state.borrow();
+        state.first_index() - 1 + state.log.len() as u64
+    }
+
+    /// Returns the first revision that the workload can have written.
+    pub(crate) fn first_revision(&self) -> i64 {
+        self.state.borrow().baseline.as_ref().map_or(1, |baseline| baseline.revision + 1)
+    }
+
+    /// Reports whether an alarm was raised or authentication was enabled, which [`Monitor::reference_store`] ignores.
+    pub(crate) fn writes_were_restricted(&self) -> bool {
+        self.state.borrow().requests().any(|request| {
+            request.auth_enable.is_some()
+                || request.alarm.is_some_and(|alarm| alarm.action == AlarmAction::Activate as i32)
+        })
     }
 
     /// Applies the committed log to a new store that never crashes or compacts, and so has every revision.
     ///
     /// Alarms and authentication are ignored.
     pub fn reference_store(&self) -> mvcc::Store {
-        let mut store = mvcc::Store::new(mvcc::Config::default());
-        for entry in self.state.borrow().log.iter().filter(|entry| entry.r#type != ENTRY_CONF_CHANGE) {
-            let Ok(request) = InternalRaftRequest::decode(entry.data.clone().unwrap_or_default()) else {
-                continue;
-            };
+        let (state, config) = (self.state.borrow(), mvcc::Config::default());
+        let mut store = match &state.baseline {
+            Some(baseline) => mvcc::Store::restore(config, &baseline.backend),
+            None => mvcc::Store::new(config),
+        };
+        for request in state.requests() {
             // A request that fails here has failed on the members too.
             request.put.inspect(|r| drop(store.put(r)));
             request.delete_range.inspect(|r| drop(store.delete_range(r)));
@@ -136,6 +189,16 @@ impl Monitor {
 }
 
 impl State {
+    /// Returns the index of the first entry in `log`.
+    fn first_index(&self) -> u64 {
+        self.baseline.as_ref().map_or(1, |baseline| baseline.index + 1)
+    }
+
+    fn requests(&self) -> impl Iterator<Item = InternalRaftRequest> {
+        let normal = self.log.iter().filter(|entry| entry.r#type != ENTRY_CONF_CHANGE);
+        normal.filter_map(|entry| InternalRaftRequest::decode(entry.data.clone()?).ok())
+    }
+
     fn report(&mut self, violation: Violation) {
         let verdict = self.verdicts.entry(violation.guarantee()).or_insert(Verdict::Unknown);
         if *verdict == Verdict::Unknown {
@@ -163,7 +226,7 @@ impl State {
 
     /// Checks state machine safety: no two members apply different entries at the same index.
     fn record_entry(&mut self, entry: &Entry) {
-        let position = entry.index as usize - 1;
+        let Some(position) = entry.index.checked_sub(self.first_index()).map(|n| n as usize) else { return };
         if let Some(known) = self.log.get(position) {
             if known.term == entry.term && known.payload() == entry.payload() {
                 return;

@@ -17,13 +17,15 @@ const BURST: (u32, u32) = (5, 35);
 impl Injector {
     /// Creates a client in `process` that connects to one member.
     pub fn client_of(&self, process: &Process, slot: usize) -> Client {
-        let urls = self.cluster.config(slot).map(|config| config.advertise_client_urls.clone());
-        Client::new(&self.sim, process, urls.unwrap_or_default())
+        self.cluster.client_of(process, slot)
     }
 
     /// Creates a client in `process` that connects to a random member.
     pub fn random_client(&self, process: &Process) -> Client {
         let slots: Vec<usize> = self.members().into_keys().collect();
+        if slots.is_empty() {
+            return self.cluster.client(process);
+        }
         self.client_of(process, pick(&self.sim.rng(&format!("soak/{}", process.name())), &slots))
     }
 

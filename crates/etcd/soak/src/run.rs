@@ -50,7 +50,9 @@ impl Run {
         let injector = Injector::start(&process, &monitor, config);
         let driver =
             Driver { scenario: scenario.clone(), history: History::new(&sim), injector, process, patience };
-        Ok(Run { monitor, task: driver.process.clone().spawn(driver.run()) })
+        let (injector, faults) = (driver.injector.clone(), scenario.faults.clone());
+        let faults = async move { injector.inject(&faults).await };
+        Ok(Run { monitor, task: driver.process.clone().spawn(driver.run(faults)) })
     }
 
     /// Runs up to `events` events. Returns the report once, when the run has ended.
@@ -73,20 +75,21 @@ impl Drop for Run {
     }
 }
 
-struct Driver {
-    scenario: Scenario,
-    history: History,
-    injector: Rc<Injector>,
-    process: Process,
-    patience: Duration,
+pub(crate) struct Driver {
+    pub scenario: Scenario,
+    pub history: History,
+    pub injector: Rc<Injector>,
+    pub process: Process,
+    pub patience: Duration,
 }
 
 impl Driver {
-    async fn run(self) -> Report {
+    /// Runs the workload at least until `faults` completes, and then the checks.
+    pub async fn run(self, faults: impl Future<Output = ()>) -> Report {
         let (sim, monitor) = (self.process.sim(), &self.injector.monitor);
         let mut watchers = Vec::new();
         let recovery = futures::select_biased! {
-            result = self.exercise(&mut watchers).fuse() => Some(result),
+            result = self.exercise(faults, &mut watchers).fuse() => Some(result),
             () = self.budget_exhausted().fuse() => None,
         };
         let reference = monitor.reference_store();
@@ -116,16 +119,23 @@ impl Driver {
 
     async fn budget_exhausted(&self) {
         let sim = self.process.sim();
-        while sim.event() < self.scenario.max_events.into() {
+        let limit = sim.event() + u64::from(self.scenario.max_events);
+        while sim.event() < limit {
             sim.sleep(POLL_INTERVAL).await;
         }
     }
 
     /// Runs the workload and the faults, and waits until every member and watcher has caught up.
-    async fn exercise(&self, watchers: &mut Vec<Rc<Watcher>>) -> Result<(), Violation> {
+    async fn exercise(
+        &self,
+        faults: impl Future<Output = ()>,
+        watchers: &mut Vec<Rc<Watcher>>,
+    ) -> Result<(), Violation> {
         let (sim, injector, workload) = (self.process.sim(), &self.injector, &self.scenario.workload);
-        self.wait_for(|| injector.cluster.leader().map(drop).ok_or(Violation::Unavailable)).await?;
-        self.wait_for(|| injector.caught_up()).await?;
+        if injector.supervises {
+            self.wait_for(|| injector.cluster.leader().map(drop).ok_or(Violation::Unavailable)).await?;
+            self.wait_for(|| injector.caught_up()).await?;
+        }
         let clients = Rc::new(Clients {
             injector: injector.clone(),
             workload: workload.clone(),
@@ -142,7 +152,7 @@ impl Driver {
             |number| Watcher::start(sim.process(&format!("watcher{number}")), injector.clone());
         watchers.extend((0..workload.watchers).map(start_watcher));
 
-        injector.inject(&self.scenario.faults).await;
+        faults.await;
         while clients.succeeded.get() < workload.operations {
             let before = clients.succeeded.get();
             self.wait_for(|| (clients.succeeded.get() > before).then_some(()).ok_or(Violation::Unavailable))
@@ -158,7 +168,9 @@ impl Driver {
         self.wait_for(|| behind().map_or(Ok(()), |revision| Err(Violation::WatcherBehind { revision })))
             .await?;
         self.wait_for(|| injector.caught_up()).await?;
-        injector.stop_removed_members();
+        if injector.supervises {
+            injector.stop_removed_members();
+        }
         Ok(())
     }
 

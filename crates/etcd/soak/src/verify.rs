@@ -26,7 +26,7 @@ fn change_of(operation: &RecordedOp) -> Option<(Bytes, Option<Bytes>)> {
 /// Checks linearizability and durability.
 pub(crate) fn history(monitor: &Monitor, reference: &Store, history: &History, max_steps: u64) {
     let mut changes = Changes::new();
-    for (revision, row) in reference.rows_from(Revision::new(0, 0)) {
+    for (revision, row) in reference.rows_from(Revision::new(monitor.first_revision(), 0)) {
         let value = (!row.tombstone).then(|| row.kv.value.clone());
         changes.entry((row.kv.key.clone(), value)).or_default().push(revision.main);
     }
@@ -53,7 +53,9 @@ pub(crate) fn history(monitor: &Monitor, reference: &Store, history: &History, m
     let log_is_complete = !matches!(monitor.verdict(Guarantee::RaftSafety), Verdict::Violated(_));
     let may_have_applied = |operation: &RecordedOp| {
         let revisions = change_of(operation).and_then(|change| unclaimed.get(&change));
-        !log_is_complete || revisions.is_some_and(|revisions| !revisions.is_empty())
+        // Nor does it show the values of operations that went through an API server.
+        let is_direct = operation.key.starts_with(PREFIX.as_bytes());
+        !log_is_complete || !is_direct || revisions.is_some_and(|revisions| !revisions.is_empty())
     };
     match history.check_linearizable(max_steps, may_have_applied) {
         Ok(()) => {}

@@ -27,7 +27,7 @@ pub(crate) struct Watcher {
 impl Watcher {
     pub fn start(process: Process, injector: Rc<Injector>) -> Rc<Watcher> {
         let watcher = Rc::new(Watcher { histories: RefCell::default(), next_revision: Cell::default() });
-        watcher.start_at(1);
+        watcher.start_at(injector.monitor.first_revision());
         process.spawn(watcher.clone().run(process.clone(), injector));
         watcher
     }
@@ -48,7 +48,7 @@ impl Watcher {
                 start_revision: self.next_revision.get(),
                 ..WatchOptions::default()
             };
-            let mut is_resuming = options.start_revision > 1;
+            let mut is_resuming = options.start_revision > monitor.first_revision();
             let mut watch = injector.random_client(&process).watcher(None, options);
             let receive = async {
                 while let Some(Ok(response)) = watch.recv().await {

@@ -1,0 +1,137 @@
+//! Runs the workload and the checks on a cluster that is already in use, whose owner injects the faults.
+
+use crate::run::Driver;
+use crate::workload::{PREFIX, TIMEOUT, key};
+use crate::{Guarantee, Injector, Monitor, Report, Scenario, Verdict, Workload};
+use checker::history::History;
+use etcd_server::Cluster;
+use futures::FutureExt;
+use futures::channel::oneshot;
+use sim::{Duration, Process, Sim, Task};
+use std::cell::Cell;
+use std::rc::Rc;
+use wire::etcdserverpb::DeleteRangeRequest;
+use wire::rpc::Status;
+
+/// Few clients and keys at a slow pace, so that a person can read the history.
+const WORKLOAD: Workload =
+    Workload { clients: 3, keys: 2, watchers: 2, operations: 0, pause_ms: 150, traced: true };
+/// How long the cluster may take to recover, in election timeouts. A person is waiting.
+const PATIENCE: u32 = 20;
+/// The deadline for deleting the keys of an earlier run.
+const SETUP_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// The reason why a [`LiveRun`] could not begin.
+#[derive(Clone, Debug, PartialEq, thiserror::Error)]
+pub enum LiveError {
+    /// The cluster did not accept a write.
+    #[error("{}", .0.message)]
+    Write(Status),
+    /// None of the cluster's own members is the leader.
+    #[error("etcdserver: no leader")]
+    NoLeader,
+}
+
+/// A run in an existing simulation. It first deletes every key under [`LiveRun::PREFIX`]. Dropping it ends its clients.
+pub struct LiveRun {
+    cluster: Cluster,
+    processes: Vec<Process>,
+    history: History,
+    has_begun: Rc<Cell<bool>>,
+    stop: Option<oneshot::Sender<()>>,
+    task: Task<Result<Report, LiveError>>,
+}
+
+impl LiveRun {
+    /// The prefix of the keys that a run writes.
+    pub const PREFIX: &str = PREFIX;
+    /// The lowest client number that is free for the owner's own clients.
+    pub const FREE_CLIENT: u32 = WORKLOAD.clients + 1;
+
+    /// Starts the clients and watchers. A cluster can have only one run at a time.
+    pub fn start(sim: &Sim, cluster: &Cluster) -> LiveRun {
+        let clients = (0..WORKLOAD.clients).map(|number| format!("client{number}"));
+        let watchers = (0..WORKLOAD.watchers).map(|number| format!("watcher{number}"));
+        let process = sim.process("soak");
+        let mut processes: Vec<_> = clients.chain(watchers).map(|name| sim.process(&name)).collect();
+        processes.push(process.clone());
+        processes.iter().for_each(Process::restart);
+        let (history, has_begun, (stop, stopped)) = (History::new(sim), Rc::default(), oneshot::channel());
+        let task = run(process.clone(), cluster.clone(), history.clone(), Rc::clone(&has_begun), stopped);
+        let task = process.spawn(task);
+        LiveRun { cluster: cluster.clone(), processes, history, has_begun, stop: Some(stop), task }
+    }
+
+    /// Returns the history. Operations that the owner adds to it are checked for linearizability too.
+    pub fn history(&self) -> &History {
+        &self.history
+    }
+
+    /// Reports whether the clients have started, and [`LiveRun::stop`] has not been called.
+    pub fn is_running(&self) -> bool {
+        self.has_begun.get() && self.stop.is_some()
+    }
+
+    /// Declares that the faults have ended. The clients stop, and the checks follow once the cluster has recovered.
+    pub fn stop(&mut self) {
+        self.stop = None;
+    }
+
+    /// Returns the result once, when the run has ended.
+    pub fn poll(&mut self) -> Option<Result<Report, LiveError>> {
+        (&mut self.task).now_or_never().flatten()
+    }
+}
+
+impl Drop for LiveRun {
+    fn drop(&mut self) {
+        self.cluster.observe(|_, _| {});
+        self.processes.iter().for_each(Process::crash);
+    }
+}
+
+async fn run(
+    process: Process,
+    cluster: Cluster,
+    history: History,
+    has_begun: Rc<Cell<bool>>,
+    stopped: oneshot::Receiver<()>,
+) -> Result<Report, LiveError> {
+    let range_end = mvcc::prefix_end(PREFIX.as_bytes());
+    let request = DeleteRangeRequest { key: PREFIX.into(), range_end, prev_kv: false };
+    let client = cluster.client_of(&process, cluster.leader().ok_or(LiveError::NoLeader)?);
+    client.with_timeout(SETUP_TIMEOUT).delete_range(None, request).await.map_err(LiveError::Write)?;
+    let monitor = Monitor::attach(&process, &cluster).ok_or(LiveError::NoLeader)?;
+    let election = (0..cluster.len()).filter_map(|slot| Some(cluster.config(slot)?.election)).max();
+    let driver = Driver {
+        scenario: Scenario { workload: WORKLOAD, ..Scenario::default() },
+        history,
+        injector: Rc::new(Injector::passive(&process, &monitor)),
+        process,
+        patience: election.unwrap_or_default() * PATIENCE,
+    };
+    has_begun.set(true);
+    let reader = Box::pin(read_in_turn(driver.injector.clone(), driver.history.clone()));
+    let mut report = driver.run(futures::future::select(stopped, reader).map(drop)).await;
+    if monitor.writes_were_restricted() {
+        let uses_reference = |guarantee| !matches!(guarantee, Guarantee::RaftSafety | Guarantee::Progress);
+        for (_, verdict) in report.verdicts.iter_mut().filter(|(guarantee, _)| uses_reference(**guarantee)) {
+            *verdict = Verdict::Unknown;
+        }
+    }
+    Ok(report)
+}
+
+/// Keeps reading from each member in turn. The other clients rarely read from an isolated member, because their writes
+/// to it wait until they time out.
+async fn read_in_turn(injector: Rc<Injector>, history: History) {
+    let rng = injector.sim.rng("soak/reader");
+    let connect = |slot| {
+        history.client(WORKLOAD.clients, injector.client_of(&injector.process, slot).with_timeout(TIMEOUT))
+    };
+    let clients: Vec<_> = injector.members().into_keys().map(connect).collect();
+    for client in clients.iter().cycle() {
+        let _ = client.read(&key(rng.below(WORKLOAD.keys.into()))).await; // the history has the result
+        injector.sim.sleep(Duration::from_millis(WORKLOAD.pause_ms.into())).await;
+    }
+}
