@@ -120,6 +120,9 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
         list.push((id::REPLICATION, Query::Replication));
         list.push((id::MESSAGES, Query::Messages { count: MESSAGES, heartbeats: v.selection.heartbeats }));
     }
+    if v.view_kind == ViewKind::Raft {
+        list.push((id::GUARANTEES, Query::Guarantees));
+    }
     if v.view_kind == ViewKind::Raft && !s.going() {
         list.push((id::RECENT_MESSAGES, Query::Messages { count: SEARCHED, heartbeats: true }));
     }

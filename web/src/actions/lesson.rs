@@ -256,6 +256,10 @@ fn select(ui: &Ui, selection: &ViewSelection) {
         Some(ViewTab::Encryption(tab)) => ui.view.dispatch(ViewAction::Select(Select::EncryptionTab(tab))),
         Some(ViewTab::Storage(tab)) => ui.view.dispatch(ViewAction::Storage(StorageAction::Tab(tab))),
         Some(ViewTab::Metrics(tab)) => ui.view.dispatch(ViewAction::Select(Select::MetricsTab(tab))),
+        Some(ViewTab::Raft(tab)) => {
+            ui.view.dispatch(ViewAction::Table(false));
+            ui.view.dispatch(ViewAction::Select(Select::RaftTab(tab)));
+        }
         Some(ViewTab::Sizing(tab)) => ui.view.dispatch(ViewAction::Sizing(SizingAction::Tab(tab))),
         None => {}
     }

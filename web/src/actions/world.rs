@@ -1,8 +1,9 @@
 //! Actions on the whole cluster: replacing, sharing and resuming it, and injecting faults.
 
 use protocol::host::Boot;
-use protocol::{Config, Fault, Input, Run};
+use protocol::{Config, Fault, Input, Run, WorkloadAction};
 use serde_bytes::Bytes;
+use trace::Safeguard;
 
 use crate::host::{self, messages::Request};
 
@@ -54,4 +55,14 @@ pub fn pause() {
 /// Injects or clears a fault.
 pub fn inject(fault: Fault) {
     host::input(Input::Fault(fault));
+}
+
+/// Switches a safeguard on or off.
+pub fn set_safeguard(safeguard: Safeguard, enabled: bool) {
+    host::input(Input::Safeguard { safeguard, enabled });
+}
+
+/// Starts or stops the workload of the Guarantees panel.
+pub fn control_workload(action: WorkloadAction) {
+    host::input(Input::Workload(action));
 }

@@ -11,7 +11,7 @@ use i18n::num;
 /// Renders all notices, followed by `extra`.
 pub fn notices(ui: &Ui, session: &Session, extra: Html) -> Html {
     let guest = session.guest && !crate::state::address::embedded();
-    html! { <div class="notices">{ download_error(ui, session) }{ outages(ui, session) }{ not_modelled(ui, session) }{ for session.notices.iter().map(|n| notice(ui, n)) }if guest { { self::guest(ui) } }{ left(ui, session) }{ extra }</div> }
+    html! { <div class="notices">{ download_error(ui, session) }{ safeguards(ui, session) }{ outages(ui, session) }{ not_modelled(ui, session) }{ for session.notices.iter().map(|n| notice(ui, n)) }if guest { { self::guest(ui) } }{ left(ui, session) }{ extra }</div> }
 }
 
 /// Shows a failed engine download. It cannot be dismissed, because nothing works without the engine.
@@ -21,6 +21,22 @@ fn download_error(ui: &Ui, session: &Session) -> Html {
         <div class="notice err download" role="alert">
             <span>{ ui.t.s("notice.download") }{ " " }<code lang="en">{ error }</code></span>
             <button class="btn strong" data-do="retry" onclick={|_| page::retry_download()}>{ ui.t.s("do.retry") }</button>
+        </div>
+    }
+}
+
+/// Lists the safeguards that are off. It cannot be dismissed, because the cluster then differs from upstream.
+fn safeguards(ui: &Ui, session: &Session) -> Html {
+    let (t, disabled) = (ui.t, session.cluster.safeguards.disabled.clone());
+    if disabled.is_empty() {
+        return Html::default();
+    }
+    let names: Vec<_> = disabled.iter().map(|s| t.f(&format!("safeguard.{}", s.name()), &[])).collect();
+    let restore = move |_| disabled.iter().for_each(|safeguard| world::set_safeguard(*safeguard, true));
+    html! {
+        <div class="notice warning safeguards" role="status" data-cell="safeguards">
+            <p><b>{ t.f("notice.safeguards", &[("names", names.join(", "))]) }</b>{ " " }<span>{ t.s("notice.safeguards.effect") }</span></p>
+            <button class="btn sm" data-do="restore-safeguards" onclick={restore}>{ t.s("notice.safeguards.restore") }</button>
         </div>
     }
 }

@@ -51,6 +51,13 @@ pub enum Move {
         #[serde(skip_serializing_if = "Option::is_none")]
         process: Option<String>,
     },
+    Safeguard {
+        safeguard: &'static str,
+        enabled: bool,
+    },
+    Workload {
+        workload: &'static str,
+    },
     Sleep {
         sleep: &'static str,
     },
@@ -99,13 +106,21 @@ impl Recording {
             Input::Fault(Fault::StartHost { host }) => Move::Host { fault: "start-host", host },
             Input::Hold { trace: None, stage, process } => Move::Hold { hold: stage.id(), process },
             Input::Release { trace: None, stage, process } => Move::Release { release: stage.id(), process },
+            Input::Safeguard { safeguard, enabled } => {
+                Move::Safeguard { safeguard: safeguard.name(), enabled }
+            }
+            Input::Workload(action) => Move::Workload { workload: action.name() },
             _ => return self.skipped += 1,
         };
         self.end_command(false);
         // A person waits for an election or a restart before going on.
         let disrupts = matches!(
             next,
-            Move::Process { .. } | Move::Link { .. } | Move::Host { .. } | Move::Encryption { .. }
+            Move::Process { .. }
+                | Move::Link { .. }
+                | Move::Host { .. }
+                | Move::Encryption { .. }
+                | Move::Workload { .. }
         );
         self.moves.push(next);
         self.moves.extend(disrupts.then_some(Move::Sleep { sleep: "5s" }));

@@ -59,7 +59,7 @@ pub fn main(ui: &Ui, session: &Session, view: &View, size: Size) -> Html {
                 read_only={file} latest={if file { 0 } else { session.latest as i64 }} now={(session.looking_back() && !file).then_some(session.newest)} {table} rows={(size.height / 24).max(8) as u32} />
         },
         ViewKind::Raft => html! {
-            <RaftView key={session.began} {ui} replication={session.replication.clone()} {paused} cluster={session.cluster.clone()} messages={session.messages.clone()} election={session.election()} heartbeats={view.selection.heartbeats}
+            <RaftView key={session.began} {ui} replication={session.replication.clone()} tab={view.selection.raft_tab} workload={session.workload.clone()} speed={view.speed} {paused} cluster={session.cluster.clone()} messages={session.messages.clone()} election={session.election()} heartbeats={view.selection.heartbeats}
                 message={raft::messages::pending(session).into_iter().find(|m| Some(m.id) == view.selection.message).cloned()}
                 scenario={view.scenario.as_ref().and_then(|progress| progress.at(session.ran.event))} event={session.ran.event} looking_back={session.looking_back()}
                 selected={view.selection.member.clone()} busy_terminals={session.terms.iter().map(|term| term.id).filter(|id| session.busy(*id)).collect::<Vec<_>>()} {table} {size} />

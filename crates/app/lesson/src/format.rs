@@ -6,7 +6,7 @@ use crate::reader::{Diagnostics, Node, Rules};
 use apimachinery::json;
 use apimachinery::json::Json;
 use cel::Program;
-use protocol::lesson::{EncryptionTab, SizingTab, Stop, StorageTab, Track, ViewTab};
+use protocol::lesson::{EncryptionTab, RaftTab, SizingTab, Stop, StorageTab, Track, ViewTab};
 use protocol::query::metrics::MetricsTab;
 use protocol::sizing::{Parameter, Parameters, Tier};
 use protocol::teach::Problem;
@@ -351,6 +351,11 @@ fn view_name(node: &Node) -> String {
 
 fn tab(node: &Node, view: &str) -> Option<ViewTab> {
     let tabs: &[(&str, ViewTab)] = match view {
+        "raft" => &[
+            ("topology", ViewTab::Raft(RaftTab::Topology)),
+            ("sequence", ViewTab::Raft(RaftTab::Sequence)),
+            ("guarantees", ViewTab::Raft(RaftTab::Guarantees)),
+        ],
         "encryption" => &[
             ("values", ViewTab::Encryption(EncryptionTab::Values)),
             ("providers", ViewTab::Encryption(EncryptionTab::Providers)),
@@ -375,7 +380,7 @@ fn tab(node: &Node, view: &str) -> Option<ViewTab> {
         ],
         _ if node.is_missing() => return None,
         _ => {
-            node.report("requires view: encryption, storage, metrics or sizing");
+            node.report("requires view: raft, encryption, storage, metrics or sizing");
             return None;
         }
     };

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use trace::{Client, ReadSource};
 
 /// All valid names. Functions end in `()`.
-const NAMES: [&str; 33] = [
+const NAMES: [&str; 35] = [
     "revision",
     "compacted",
     "members",
@@ -16,6 +16,8 @@ const NAMES: [&str; 33] = [
     "membership",
     "alarms",
     "apiservers",
+    "disabled_safeguards",
+    "verdicts",
     "requests",
     "all_requests",
     "commands",
@@ -250,6 +252,16 @@ impl Scope for GoalScope<'_> {
                     Value::map([("name", name.as_str().into()), ("ready", Value::Bool(ready))])
                 }))
             }
+            "disabled_safeguards" => {
+                let disabled = self.session.world().sim().safeguards().disabled;
+                Value::list(disabled.into_iter().map(|safeguard| safeguard.name().into()))
+            }
+            "verdicts" => Value::list(self.session.checks().iter().map(|check| {
+                Value::map([
+                    ("guarantee", check.guarantee.name().into()),
+                    ("result", check.verdict.name().into()),
+                ])
+            })),
             "requests" => self.context.requests.list.clone(),
             "all_requests" => self.context.all_requests.list.clone(),
             "commands" => self.context.list.clone(),

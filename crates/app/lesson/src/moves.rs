@@ -1,8 +1,8 @@
 //! Moves: the scripted actions in a lesson's solutions and wrong answers.
 
 use crate::reader::Node;
-use protocol::{Fault, Input};
-use trace::Stage;
+use protocol::{Fault, Input, WorkloadAction};
+use trace::{Safeguard, Stage};
 
 /// One action of a scripted learner.
 #[derive(Clone, Debug, PartialEq)]
@@ -37,12 +37,27 @@ pub enum Move {
     Hold(Stage, Option<String>),
     /// Releases the requests held at a stage.
     Release(Stage, Option<String>),
+    /// Switches a safeguard on or off.
+    Safeguard(Safeguard, bool),
+    /// Starts or stops the workload of the Guarantees panel.
+    Workload(WorkloadAction),
     /// Advances virtual time by this many nanoseconds.
     Sleep(u64),
 }
 
-const KINDS: [&str; 9] =
-    ["answer", "line", "interrupt", "fault", "encryption", "file", "hold", "release", "sleep"];
+const KINDS: [&str; 11] = [
+    "answer",
+    "line",
+    "interrupt",
+    "fault",
+    "encryption",
+    "file",
+    "hold",
+    "release",
+    "safeguard",
+    "workload",
+    "sleep",
+];
 
 /// Maximum duration of a sleep, in seconds.
 const MAX_SLEEP: u64 = 3600;
@@ -53,6 +68,13 @@ const MAX_FSYNC: u64 = 60;
 fn duration(text: &str) -> Option<u64> {
     let nanos = u64::try_from(gocompat::time::parse_duration(text).ok()?).ok()?;
     (nanos <= MAX_SLEEP * 1_000_000_000).then_some(nanos)
+}
+
+/// Reads the name of one of `choices`, which is required.
+fn named<T: Copy>(node: &Node, choices: &[T], name: fn(T) -> &'static str) -> Option<T> {
+    node.required_string();
+    let word = node.one_of(&choices.iter().copied().map(name).collect::<Vec<_>>());
+    choices.iter().copied().find(|choice| name(*choice) == word)
 }
 
 fn fault(node: &Node) -> Option<Fault> {
@@ -162,6 +184,17 @@ impl Move {
                 let stage = value.stage()?;
                 if kind == "hold" { Move::Hold(stage, process) } else { Move::Release(stage, process) }
             }
+            "safeguard" => {
+                node.allow_fields(&["safeguard", "enabled"]);
+                Move::Safeguard(
+                    named(&value, Safeguard::ALL, Safeguard::name)?,
+                    node.get("enabled").boolean(false),
+                )
+            }
+            "workload" => {
+                node.allow_fields(&["workload"]);
+                Move::Workload(named(&value, &WorkloadAction::ALL, WorkloadAction::name)?)
+            }
             _ => {
                 node.allow_fields(&["sleep"]);
                 let nanos = duration(&value.string());
@@ -184,6 +217,8 @@ impl Move {
             Move::File { path, text } => Input::WriteFile { path, data: text.into_bytes() },
             Move::Hold(stage, process) => Input::Hold { trace: None, stage, process },
             Move::Release(stage, process) => Input::Release { trace: None, stage, process },
+            Move::Safeguard(safeguard, enabled) => Input::Safeguard { safeguard, enabled },
+            Move::Workload(action) => Input::Workload(action),
         })
     }
 
@@ -216,6 +251,9 @@ impl Move {
             Move::File { path, text } => format!("{path}:\n{text}"),
             Move::Hold(stage, _) => format!("hold: {}", stage.id()),
             Move::Release(stage, _) => format!("release: {}", stage.id()),
+            Move::Safeguard(safeguard, true) => format!("enable {}", safeguard.name()),
+            Move::Safeguard(safeguard, false) => format!("disable {}", safeguard.name()),
+            Move::Workload(action) => format!("workload: {}", action.name()),
             Move::Sleep(nanos) => format!("sleep {}", *nanos as f64 / 1e9),
         }
     }

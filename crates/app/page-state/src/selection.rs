@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use protocol::TraceId;
-use protocol::lesson::EncryptionTab;
+use protocol::lesson::{EncryptionTab, RaftTab};
 use protocol::query::metrics::{METRICS, MetricsTab, TimeRange};
 
 /// How the detail panel shows a value.
@@ -35,6 +35,7 @@ pub struct Selection {
     pub member: Option<String>,
     pub message: Option<u64>,
     pub heartbeats: bool,
+    pub raft_tab: RaftTab,
     /// Watch cache: the resource and the read.
     pub cache: String,
     pub read: Option<TraceId>,
@@ -73,6 +74,7 @@ impl Default for Selection {
             member: None,
             message: None,
             heartbeats: false,
+            raft_tab: RaftTab::default(),
             cache,
             read: None,
             encryption_draft: None,
@@ -90,6 +92,7 @@ pub enum Select {
     Member(String),
     Message(u64),
     ToggleHeartbeats,
+    RaftTab(RaftTab),
     Cache(String),
     Read(Option<TraceId>),
     EncryptionDraft(Option<Rc<str>>),
@@ -112,6 +115,7 @@ impl Selection {
             Select::Member(name) => self.member = Some(name),
             Select::Message(id) => self.message = Some(id),
             Select::ToggleHeartbeats => self.heartbeats = !self.heartbeats,
+            Select::RaftTab(tab) => self.raft_tab = tab,
             Select::Cache(name) => self.cache = name,
             Select::Read(trace) => self.read = trace,
             Select::EncryptionDraft(text) => self.encryption_draft = text,
@@ -139,7 +143,7 @@ impl Selection {
     }
 
     pub fn forget_cluster(&mut self) {
-        (self.api_server, self.compared) = (0, [None, None]);
+        (self.api_server, self.compared, self.raft_tab) = (0, [None, None], RaftTab::default());
         (self.member, self.message, self.read, self.encryption_draft) = (None, None, None, None);
     }
 }

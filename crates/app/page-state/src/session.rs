@@ -41,6 +41,7 @@ pub mod id {
     pub const DATABASE: SubscriptionId = SubscriptionId(22);
     pub const PAGE_MAP: SubscriptionId = SubscriptionId(23);
     pub const PAGE: SubscriptionId = SubscriptionId(24);
+    pub const GUARANTEES: SubscriptionId = SubscriptionId(25);
     pub const OFFERED: SubscriptionId = SubscriptionId(19);
 }
 
@@ -142,6 +143,8 @@ pub struct Session {
     /// The latest Raft messages including heartbeats, oldest first. Updated only while the cluster is paused.
     pub recent_messages: Ptr<Vec<query::net::Message>>,
     pub replication: Ptr<query::replication::Replication>,
+    /// The latest run of the Guarantees panel.
+    pub workload: Option<Ptr<query::guarantees::WorkloadRun>>,
     pub axis: Ptr<query::axis::Axis>,
     pub metrics: Option<Ptr<query::metrics::Metrics>>,
     pub database: Option<Ptr<query::storage::Database>>,
@@ -327,6 +330,7 @@ impl Session {
             }
             QueryResult::Messages(messages) => self.messages = Ptr::new(messages),
             QueryResult::Replication(replication) => self.replication = Ptr::new(*replication),
+            QueryResult::Guarantees(run) => self.workload = run.map(|run| Ptr::new(*run)),
             QueryResult::Axis(axis) => self.axis = Ptr::new(axis),
             QueryResult::Metrics(metrics) => self.metrics = Some(Ptr::new(metrics)),
             QueryResult::Database(database) => self.database = Some(Ptr::new(*database)),

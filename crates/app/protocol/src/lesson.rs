@@ -177,6 +177,19 @@ pub enum ViewTab {
     Storage(StorageTab),
     Metrics(crate::query::metrics::MetricsTab),
     Sizing(SizingTab),
+    Raft(RaftTab),
+}
+
+/// A tab of the Raft view.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum RaftTab {
+    /// The members, their links and their logs.
+    #[default]
+    Topology,
+    /// The sequence diagram of messages.
+    Sequence,
+    /// The safeguards, the workload and the verdicts of the checkers.
+    Guarantees,
 }
 
 /// A tab of the Sizing view: one kind of figure.

@@ -26,7 +26,7 @@ pub use query::{Query, QueryResult, SubscriptionId};
 pub use view::{Diagnostic, Suggestion, View};
 
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
-use trace::Stage;
+use trace::{Safeguard, Stage};
 
 /// Protocol version, reported in decoding errors.
 pub const VERSION: u32 = 1;
@@ -183,6 +183,36 @@ pub enum Input {
     RenameFile { from: String, to: String },
     /// Changes stored values behind the API server's back.
     Tamper(Tamper),
+    /// Switches a safeguard on or off in every process. A saved cluster opens with all of them on.
+    Safeguard { safeguard: Safeguard, enabled: bool },
+    /// Starts or stops the workload whose history the guarantees are checked on.
+    Workload(WorkloadAction),
+}
+
+/// Controls the run that [`Query::Guarantees`] describes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum WorkloadAction {
+    /// Starts the clients, and leaves the faults to the user.
+    Start,
+    /// Starts the clients and a random series of faults, after which the run stops.
+    StartWithFaults,
+    /// Clears every fault of the members, stops the clients, and runs the checks once the cluster has recovered.
+    Stop,
+}
+
+impl WorkloadAction {
+    /// Every action.
+    pub const ALL: [WorkloadAction; 3] =
+        [WorkloadAction::Start, WorkloadAction::StartWithFaults, WorkloadAction::Stop];
+
+    /// Returns the name in lesson files and locale keys.
+    pub fn name(self) -> &'static str {
+        match self {
+            WorkloadAction::Start => "start",
+            WorkloadAction::StartWithFaults => "start-with-faults",
+            WorkloadAction::Stop => "stop",
+        }
+    }
 }
 
 /// A change that someone with write access to etcd, but without the encryption keys, can make. It is one etcd transaction.

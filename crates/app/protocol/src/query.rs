@@ -5,6 +5,7 @@ pub mod axis;
 pub mod cache;
 mod cluster;
 pub mod encryption;
+pub mod guarantees;
 mod keys;
 pub mod metrics;
 pub mod net;
@@ -91,6 +92,8 @@ pub enum Query {
     Page { member: usize, page: storage::PageRef },
     /// What `etcdctl snapshot save` would receive from that member now, as a [`QueryResult::File`]. Evaluated once.
     SnapshotFile { member: usize },
+    /// The latest run of the workload, if there is one.
+    Guarantees,
 }
 
 /// Filters requests by client.
@@ -155,6 +158,7 @@ pub enum QueryResult {
     Database(Box<storage::Database>),
     PageMap(storage::PageMap),
     Page(Box<storage::Page>),
+    Guarantees(Option<Box<guarantees::WorkloadRun>>),
 }
 
 /// A file or folder in the shell's file system.

@@ -13,6 +13,7 @@
 
 mod command_log;
 mod faults;
+mod guarantees;
 pub mod input_log;
 mod otlp;
 mod outbox;

@@ -1,6 +1,7 @@
 //! Dispatches the page's commands and runs the simulation in slices.
 
 use crate::faults::FaultInjector;
+use crate::guarantees::WorkloadRunner;
 use crate::outbox::Outbox;
 use crate::queries::requests::{RequestQueries, SpanCache};
 use crate::queries::{QueryContext, diagnostics, manifest_completion, metrics, shell_completion, storage};
@@ -14,8 +15,9 @@ use crate::{CommandLog, Probe};
 use cluster::{SavedCluster, World};
 use encryption::EncryptionConfiguration;
 use protocol::host::Boot;
+use protocol::query::guarantees::Check;
 use protocol::view::Breakpoint;
-use protocol::{Command, Event, Input, Mode, RunProgress, View};
+use protocol::{Command, Event, Fault, Input, Mode, RunProgress, View};
 use sim::{Hold, Time, TraceId};
 use std::rc::Rc;
 
@@ -27,6 +29,7 @@ pub struct Session {
     terminals: Terminals,
     faults: FaultInjector,
     tamperer: Tamperer,
+    workload: WorkloadRunner,
     subscriptions: Subscriptions,
     saver: Saver,
     evictor: TraceEvictor,
@@ -57,6 +60,7 @@ impl Session {
             terminals: Terminals::default(),
             faults: FaultInjector::default(),
             tamperer: Tamperer::default(),
+            workload: WorkloadRunner::default(),
             subscriptions: Subscriptions::default(),
             saver: Saver::default(),
             evictor: TraceEvictor::default(),
@@ -77,6 +81,11 @@ impl Session {
     /// Returns read-only access to keys, objects, members and requests.
     pub fn probe(&self) -> Probe<'_> {
         Probe { world: &self.world }
+    }
+
+    /// Returns the verdicts on the latest run of the workload, or none until it has finished.
+    pub fn checks(&self) -> &[Check] {
+        self.workload.checks()
     }
 
     /// Returns the log of the commands entered in the terminals.
@@ -144,6 +153,16 @@ impl Session {
                 }
             }
             Input::Tamper(tamper) => self.tamperer.apply(&tamper, &self.world, &self.outbox),
+            Input::Safeguard { safeguard, enabled } => {
+                let mut safeguards = self.world.sim().safeguards();
+                safeguards.disabled.remove(&safeguard);
+                safeguards.disabled.extend((!enabled).then_some(safeguard));
+                self.world.sim().set_safeguards(safeguards);
+            }
+            Input::Workload(action) => {
+                let faults = self.workload.apply(action, &self.world, &self.outbox);
+                self.inject(faults);
+            }
             Input::Fault(fault) => self.faults.inject(fault, &self.world, &self.outbox),
             Input::Hold { trace, stage, process } => {
                 self.world.sim().trace().hold(Hold {
@@ -158,6 +177,10 @@ impl Session {
             }
             Input::Lesson(_) => self.outbox.reject("lesson", "no lesson is running"),
         }
+    }
+
+    fn inject(&mut self, faults: Vec<Fault>) {
+        faults.into_iter().for_each(|fault| self.faults.inject(fault, &self.world, &self.outbox));
     }
 
     /// Validates the configuration first: unlike editing the file by hand, this cannot take the server down.
@@ -236,6 +259,8 @@ impl Session {
                 break;
             }
             sim.step();
+            let faults = self.workload.advance(&self.world);
+            self.inject(faults);
             self.subscriptions.invalidate();
             self.metrics.sample_if_due(&self.world);
             self.evictor.evict_if_due(&sim, self.stepper.followed());
@@ -284,6 +309,7 @@ impl Session {
             crashed_members: &self.faults.crashed_members,
             crashed_terms: &self.faults.crashed_terms,
             tamperer: &self.tamperer,
+            workload: &self.workload,
             metrics: &self.metrics,
             decoder_input: &self.decoder_input,
             analyses: &self.analyses,

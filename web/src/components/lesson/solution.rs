@@ -23,6 +23,8 @@ pub fn input(t: T, input: &Input) -> Html {
         let process = process.as_ref().map(|name| format!(" › {name}"));
         format!("{}{} › {action}", t.s("view.cache"), process.unwrap_or_default())
     };
+    let guarantees =
+        |control: String| format!("{} › {} › {control}", t.s("view.raft"), t.s("raft.tab.guarantees"));
     let (place, text) = match input {
         Input::TermLine { term: 1, line } => (String::new(), code(line)),
         Input::TermLine { term, line } => (t.f("terminal.name", &[("n", term.to_string())]), code(line)),
@@ -47,6 +49,14 @@ pub fn input(t: T, input: &Input) -> Html {
                 _ => return Html::default(),
             };
             (place, Html::default())
+        }
+        Input::Safeguard { safeguard, enabled } => {
+            let name = t.f(&format!("safeguard.{}", safeguard.name()), &[]);
+            let state = if *enabled { t.s("safeguard.on") } else { t.s("safeguard.off") };
+            (guarantees(format!("{name}: {state}")), Html::default())
+        }
+        Input::Workload(action) => {
+            (guarantees(t.f(&format!("workload.{}", action.name()), &[])), Html::default())
         }
         Input::Hold { stage: Stage::Reflector, process, .. } => {
             (reflector(process, t.s("cache.hold.server")), Html::default())

@@ -1,7 +1,7 @@
 //! The diagram: the client, the API server, the etcd members and their disks, with the phases and the arrows between them.
 
 use protocol::query::{Member, RaftRole};
-use trace::{Attribute, Client, Phase, Stage, find};
+use trace::{Attribute, Client, Phase, Safeguard, Stage, find};
 use yew::prelude::*;
 
 use super::geometry::{Arrangement, BOX, HEIGHT, WIDTH, arrow_data, path_data};
@@ -47,6 +47,11 @@ fn host(scene: &Scene, process: &str, with_caption: bool) -> Html {
         <span class={classes!("host", shared.then_some("shared"), (!host.running).then_some("down"))} title={scene.ui.t.f("host.runs", &args)}>
             <span class={(!with_caption).then_some("vh")}>{ scene.ui.t.s("host.one") }{ " " }</span>{ &host.name }</span>
     }
+}
+
+fn skipped_read_index(scene: &Scene) -> bool {
+    let skipped = Attribute::SafeguardDisabled(Safeguard::ReadIndex);
+    scene.path.spans.iter().any(|span| span.attributes.0.contains(&skipped))
 }
 
 /// Reports whether the request has passed a stage, up to the current step.
@@ -244,8 +249,10 @@ fn member_arrows(scene: &Scene, write: bool) -> Html {
     let row = |(i, row): (usize, &Vec<&Member>)| {
         let y = 54.0 - 31.0 * i as f64;
         let copied = write && passed(scene, Stage::Append) && row.iter().any(appended);
-        let confirmed =
-            !write && passed(scene, Stage::ReadIndex) && row.iter().any(|m| m.role != RaftRole::Stopped);
+        let confirmed = !write
+            && passed(scene, Stage::ReadIndex)
+            && !skipped_read_index(scene)
+            && row.iter().any(|m| m.role != RaftRole::Stopped);
         html! { <>{ arrow(&[(708.0, 84.0), (708.0, y), (736.0, y)], copied || confirmed, false) }{ arrow(&[(865.0, y), (884.0, y)], copied, false) }</> }
     };
     let (store, disk) = ((856.0, 113.0), (884.0, 113.0));

@@ -1,7 +1,7 @@
 //! The phases that a request has in the diagram, their stages, and a short summary of each.
 
 use protocol::query::{Cluster, Path, RaftRole, StageSpan};
-use trace::{Attribute as A, Client, MvccResult, Phase, ProviderResult, ReadSource, Stage, find};
+use trace::{Attribute as A, Client, MvccResult, Phase, ProviderResult, ReadSource, Safeguard, Stage, find};
 
 use i18n::explain::{is_revision_probe, media_name, provider};
 use i18n::{T, num};
@@ -142,6 +142,7 @@ fn result(t: T, path: &Path, span: &StageSpan, phase: Phase) -> Option<String> {
                     .into(),
                 A::CacheRead { returned, .. } => count("summary.objects", returned),
                 A::ReadIndexConfirmed { index } => count("summary.index", index),
+                A::SafeguardDisabled(Safeguard::ReadIndex) => t.s("summary.switched-off").into(),
                 A::Range(_) if is_revision_probe(path, span) => t.s("summary.revision.only").into(),
                 A::Range(range) => count("summary.keys", &range.count),
                 A::Decrypt { providers, .. } if phase == Phase::Decrypt => cipher(

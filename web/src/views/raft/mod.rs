@@ -1,9 +1,10 @@
-//! The Raft view: the topology beside the members' logs, with the sequence diagram and tables as further tabs.
+//! The Raft view: the topology beside the members' logs, with the sequence diagram, tables and guarantees as further tabs.
 
 mod consequences;
 mod fate;
 mod faults;
 mod geometry;
+mod guarantees;
 mod links;
 mod logs;
 mod member;
@@ -19,7 +20,9 @@ mod topology;
 mod traffic;
 
 use protocol::TermId;
+use protocol::lesson::RaftTab;
 use protocol::query::Cluster;
+use protocol::query::guarantees::WorkloadRun;
 use protocol::query::net::{Message, Messages};
 use protocol::query::replication::Replication;
 use yew::prelude::*;
@@ -35,7 +38,7 @@ use crate::components::size::{Size, use_size};
 use crate::state::Ptr;
 use crate::state::scenario::{Progress, Step};
 use crate::state::session::Session;
-use crate::state::view::ViewAction;
+use crate::state::view::{Select, ViewAction};
 use crate::ui::{Seg, Ui};
 use crate::views::overview::start::role_key;
 
@@ -60,7 +63,13 @@ pub struct Props {
     /// The event at which the last leader was elected.
     pub election: Option<u64>,
     pub heartbeats: bool,
+    pub tab: RaftTab,
+    /// Shows tables in place of the topology or the sequence diagram.
     pub table: bool,
+    /// The latest run of the Guarantees panel.
+    pub workload: Option<Ptr<WorkloadRun>>,
+    /// The speed at which a paused cluster resumes, in thousandths of real time.
+    pub speed: u32,
     pub paused: bool,
     /// The terminals in which a command is running.
     pub busy_terminals: Vec<TermId>,
@@ -104,16 +113,22 @@ fn term_color(term: u64) -> String {
 #[component(RaftView)]
 pub fn raft_view(props: &Props) -> Html {
     let (t, network) = (props.ui.t, props.network());
-    let sequence = use_state_eq(|| false);
     let body = use_node_ref();
     let size = use_size(&body);
-    let options: Vec<AttrValue> =
-        [t.s("raft.tab.topology"), t.s("raft.tab.sequence"), t.s("twin.table")].map(Into::into).into();
-    let chosen = if props.table { 2 } else { usize::from(*sequence) };
-    let (view, show_sequence) = (props.ui.view.clone(), sequence.setter());
-    let choose = move |tab| {
-        show_sequence.set(tab == 1);
-        view.dispatch(ViewAction::Table(tab == 2));
+    let names =
+        [t.s("raft.tab.topology"), t.s("raft.tab.sequence"), t.s("twin.table"), t.s("raft.tab.guarantees")];
+    let options: Vec<AttrValue> = names.map(Into::into).into();
+    let chosen = match props.tab {
+        RaftTab::Guarantees => 3,
+        _ if props.table => 2,
+        RaftTab::Sequence => 1,
+        RaftTab::Topology => 0,
+    };
+    let view = props.ui.view.clone();
+    let choose = move |index: usize| {
+        let tab = [RaftTab::Topology, RaftTab::Sequence, RaftTab::Topology, RaftTab::Guarantees][index];
+        view.dispatch(ViewAction::Select(Select::RaftTab(tab)));
+        view.dispatch(ViewAction::Table(index == 2));
     };
     let heal = {
         let props = props.clone();
@@ -121,6 +136,7 @@ pub fn raft_view(props: &Props) -> Html {
     };
     let content = |size: Size| match chosen {
         0 => topology_and_logs(props, size),
+        3 => guarantees::panel(props),
         _ => html! {
             <>
                 if props.table { { tables::members(props) }{ tables::entries(props) }{ fate::summary(t, network, &props.replication) } }
@@ -135,6 +151,7 @@ pub fn raft_view(props: &Props) -> Html {
             <div class="ph">
                 <h2>{ t.f("raft.title", &[("n", props.cluster.members.len().to_string()), ("quorum", network.quorum().to_string())]) }</h2>
                 <span class="sp" />
+                if chosen != 3 && props.workload.as_ref().is_some_and(|run| run.phase.is_active()) { <span class="tag">{ t.s("workload.active") }</span> }
                 if props.cluster.links.iter().any(|link| link.cut) { <button class="btn sm" data-do="heal" onclick={heal}>{ if network.groups().len() > 1 { t.s("raft.heal.partition") } else { t.s("raft.heal.links") } }</button> }
                 <ScenarioMenu ..props.clone() />
                 <Seg label={t.s("raft.tabs")} {options} {chosen} {choose} />

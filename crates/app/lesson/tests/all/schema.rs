@@ -43,7 +43,8 @@ fn the_schema_has_the_fields_and_values_of_the_format() {
         assert_same(&format!("/$defs/step/properties{pointer}"), &format!("steps: [{{{step}}}]"), &[]);
     }
     // The schema lists the tabs of all views.
-    let tabs: [(&str, &[&str]); 4] = [
+    let tabs: [(&str, &[&str]); 5] = [
+        ("raft", &["topology", "sequence", "guarantees"]),
         ("encryption", &["values", "providers", "rotation", "kms"]),
         ("storage", &["pages", "space", "maintenance"]),
         ("metrics", &["overview", "disk", "cache", "database"]),
@@ -80,6 +81,8 @@ fn the_schema_has_every_move() {
         "file: a",
         "hold: a",
         "release: a",
+        "safeguard: read-index",
+        "workload: start",
         "sleep: 1s",
     ];
     for (n, fields) in (1..).zip(moves) {
@@ -89,6 +92,8 @@ fn the_schema_has_every_move() {
             &[],
         );
     }
+    assert_same("/$defs/move/anyOf/12/properties/safeguard/enum", "setup: [{safeguard: bogus}]", &[]);
+    assert_same("/$defs/move/anyOf/13/properties/workload/enum", "setup: [{workload: bogus}]", &[]);
     let problems = Lesson::parse("setup: [{}]").unwrap_err();
     let kinds = problems.iter().find_map(|problem| problem.message.split_once("or one of ")).unwrap().1;
     for kind in kinds.split(", ") {

@@ -1,6 +1,6 @@
 //! A step can choose a tab of the Encryption, Storage, Metrics or Sizing view, and the parameters of Sizing.
 
-use protocol::lesson::{EncryptionTab, SizingTab, StorageTab, ViewTab};
+use protocol::lesson::{EncryptionTab, RaftTab, SizingTab, StorageTab, ViewTab};
 use protocol::sizing::{Parameters, Tier};
 
 /// Parses a one-step lesson with this `stage`, and returns it or its first problem.
@@ -26,11 +26,12 @@ fn the_tab_is_optional_and_validated() {
         Ok(Some(ViewTab::Encryption(EncryptionTab::Rotation)))
     );
     assert_eq!(tab("{view: storage, tab: space}"), Ok(Some(ViewTab::Storage(StorageTab::Space))));
+    assert_eq!(tab("{view: raft, tab: guarantees}"), Ok(Some(ViewTab::Raft(RaftTab::Guarantees))));
     let unknown = r#""keys" is not one of values, providers, rotation, kms"#;
     assert_eq!(tab("{view: encryption, tab: keys}"), Err(unknown.into()));
     assert_eq!(
-        tab("{view: raft, tab: values}"),
-        Err("requires view: encryption, storage, metrics or sizing".into())
+        tab("{view: keys, tab: values}"),
+        Err("requires view: raft, encryption, storage, metrics or sizing".into())
     );
 }
 

@@ -25,6 +25,8 @@ pub struct Cluster {
     pub hosts: Vec<Host>,
     /// The static Pods that are down for a reason other than an injected fault.
     pub outages: Vec<Outage>,
+    /// The safeguards that are switched off.
+    pub safeguards: trace::Safeguards,
 }
 
 impl Cluster {

@@ -103,7 +103,12 @@ pub(super) fn cluster(
 ) -> Cluster {
     let cluster = world.etcd();
     let sim = world.sim();
-    let mut out = Cluster { profile: world.config().profile, hosts: world.hosts(), ..Cluster::default() };
+    let mut out = Cluster {
+        profile: world.config().profile,
+        hosts: world.hosts(),
+        safeguards: sim.safeguards(),
+        ..Cluster::default()
+    };
     for i in world.member_indexes() {
         add_member(&mut out, cluster, i, crashed.get(&i));
     }

@@ -24,6 +24,7 @@ mod trace_strip;
 pub(crate) mod value;
 pub mod watch_cache;
 
+use crate::guarantees::WorkloadRunner;
 use crate::store;
 use crate::tamper::Tamperer;
 use cluster::{ApiServerSupervisor, World, home_path};
@@ -45,6 +46,7 @@ pub struct QueryContext<'a> {
     pub crashed_members: &'a BTreeMap<usize, Member>,
     pub crashed_terms: &'a BTreeMap<usize, Vec<TermRange>>,
     pub tamperer: &'a Tamperer,
+    pub workload: &'a WorkloadRunner,
     pub metrics: &'a metrics::History,
     pub decoder_input: &'a [u8],
     pub analyses: &'a storage::AnalysisCache,
@@ -181,6 +183,7 @@ impl QueryContext<'_> {
                 .map(Box::new)
                 .map_or_else(not_found, QueryResult::Page),
             Query::SnapshotFile { member } => storage::snapshot_file(world, *member),
+            Query::Guarantees => QueryResult::Guarantees(self.workload.query(world).map(Box::new)),
             Query::Lesson { .. } => not_found(),
         }
     }

@@ -3,6 +3,7 @@
 mod apiservers;
 mod common;
 mod database;
+mod guarantees;
 mod guests;
 mod hosts;
 mod kms;

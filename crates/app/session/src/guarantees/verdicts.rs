@@ -1,0 +1,104 @@
+//! Turns a run's report into the verdicts and timelines that the page shows.
+
+use checker::watch::InvariantViolation::Mismatch;
+use cluster::World;
+use etcd_soak::{Outcome, Report, Violation};
+use protocol::query::guarantees::{Check, Guarantee, Operation, Request, Response, Verdict};
+use sim::{TraceId, TraceRecord};
+use trace::Stage;
+
+/// A timeline has up to this many operations before and after the marked one.
+const NEIGHBOURS: (usize, usize) = (6, 3);
+
+pub fn checks(world: &World, report: &Report) -> Vec<Check> {
+    let check = |guarantee| {
+        let checked = match guarantee {
+            Guarantee::Linearizability => etcd_soak::Guarantee::Linearizability,
+            Guarantee::Durability => etcd_soak::Guarantee::Durability,
+            Guarantee::Watch => etcd_soak::Guarantee::Watch,
+            Guarantee::RaftSafety => etcd_soak::Guarantee::RaftSafety,
+            Guarantee::ReplicaEquality => etcd_soak::Guarantee::ReplicaEquality,
+            Guarantee::Progress => etcd_soak::Guarantee::Progress,
+        };
+        let verdict = match &report.verdicts[&checked] {
+            etcd_soak::Verdict::Passed => Verdict::Passed,
+            etcd_soak::Verdict::Unknown => Verdict::Unknown,
+            etcd_soak::Verdict::Violated(violation) => Verdict::Violated {
+                message: violation.to_string(),
+                timeline: evidence(report, violation).map_or(Vec::new(), |i| timeline(world, report, i)),
+            },
+        };
+        Check { guarantee, verdict }
+    };
+    Guarantee::ALL.map(check).into()
+}
+
+/// Returns the index of the operation whose response is impossible, or of the write that a watcher missed.
+fn evidence(report: &Report, violation: &Violation) -> Option<usize> {
+    let Violation::Watch { problem: Mismatch { revision, .. }, .. } = violation else {
+        return violation.operation();
+    };
+    // A later delete of a missing key reports the same revision.
+    report.history.iter().position(|operation| {
+        operation.revision == *revision && matches!(operation.outcome, Outcome::Done | Outcome::Swapped(true))
+    })
+}
+
+fn timeline(world: &World, report: &Report, marked: usize) -> Vec<Operation> {
+    let history = &report.history;
+    // A read that failed shows nothing.
+    let is_neighbour = |i: &usize| {
+        let operation = &history[*i];
+        let is_failed_read =
+            operation.request == etcd_soak::Request::Get && matches!(operation.outcome, Outcome::Failed(_));
+        operation.key == history[marked].key && !is_failed_read
+    };
+    let mut shown: Vec<usize> = (0..marked).rev().filter(is_neighbour).take(NEIGHBOURS.0).collect();
+    shown.reverse();
+    shown.push(marked);
+    shown.extend((marked + 1..history.len()).filter(is_neighbour).take(NEIGHBOURS.1));
+    let describe = |i: usize| {
+        let recorded = history[i].clone();
+        Operation {
+            number: i as u32,
+            client: recorded.client,
+            key: recorded.key,
+            request: match recorded.request {
+                etcd_soak::Request::Get => Request::Get,
+                etcd_soak::Request::Put(value) => Request::Put(value),
+                etcd_soak::Request::Delete => Request::Delete,
+                etcd_soak::Request::CompareAndSwap { expected, new } => {
+                    Request::CompareAndSwap { expected, new }
+                }
+            },
+            response: match recorded.outcome {
+                Outcome::Value(value) => Response::Value(value),
+                Outcome::Done | Outcome::Swapped(true) => Response::Done,
+                Outcome::Swapped(false) => Response::Conflict,
+                Outcome::Failed(_) => Response::Failed,
+            },
+            server: recorded.trace.and_then(|id| world.sim().trace().inspect(TraceId(id), server)?),
+            start: recorded.start,
+            end: recorded.end.unwrap_or(report.end),
+            trace: recorded.trace,
+            marked: i == marked,
+        }
+    };
+    shown.into_iter().map(describe).collect()
+}
+
+/// Returns the API server that received a request, or else the member that received its last attempt.
+fn server(t: &TraceRecord) -> Option<String> {
+    let mut stages = [Stage::Http, Stage::Propose, Stage::ReadIndex].into_iter();
+    stages.find_map(|stage| t.spans_of(stage).next_back()).map(|span| span.process.to_string())
+}
+
+/// Removes the links to requests that the recorder no longer has.
+pub fn forget_evicted_traces(world: &World, checks: &mut [Check]) {
+    for check in checks {
+        let Verdict::Violated { timeline, .. } = &mut check.verdict else { continue };
+        for operation in timeline {
+            operation.trace.take_if(|id| world.sim().trace().inspect(TraceId(*id), |_| ()).is_none());
+        }
+    }
+}

@@ -1,0 +1,177 @@
+//! The Guarantees panel: the safeguards, a workload with faults, and the checkers' verdicts on it.
+
+mod fault_strip;
+mod timeline;
+
+use protocol::WorkloadAction;
+use protocol::query::Member;
+use protocol::query::guarantees::{Check, Guarantee, RunPhase, Verdict, WorkloadRun};
+use trace::Safeguard;
+use yew::prelude::*;
+
+use self::timeline::Violation;
+use super::Props;
+use super::faults::{self, Action};
+use crate::actions::{step, world};
+use crate::ui::icon;
+use i18n::{T, num};
+
+pub fn panel(props: &Props) -> Html {
+    let (t, run) = (props.ui.t, props.workload.as_deref());
+    let checks = run.map_or(&[][..], |run| &run.checks);
+    let violated = checks.iter().filter(|check| matches!(check.verdict, Verdict::Violated { .. }));
+    let passed_by_luck = !props.cluster.safeguards.disabled.is_empty()
+        && !checks.is_empty()
+        && checks.iter().all(|check| check.verdict == Verdict::Passed);
+    let violation = |(index, check): (usize, &Check)| {
+        let faults = run.map_or(Vec::new(), |run| run.faults.clone());
+        html! { <Violation key={check.guarantee.name()} ui={props.ui.clone()} check={check.clone()} {faults} first={index == 0} /> }
+    };
+    html! {
+        <div class="gt">
+            <div class="gt-columns">
+                <fieldset>
+                    <legend>{ t.s("safeguards.title") }</legend>
+                    { for Safeguard::ALL.iter().map(|safeguard| switch(props, *safeguard)) }
+                </fieldset>
+                <section aria-labelledby="gt-workload">
+                    <h3 id="gt-workload">{ t.s("workload.title") }</h3>
+                    { controls(props, run) }
+                    <p role="status" data-cell="workload">{ status(t, run) }</p>
+                    if passed_by_luck { <p class="lab">{ t.s("workload.not-provoked") }</p> }
+                    if let Some(run) = run.filter(|run| !matches!(run.phase, RunPhase::Failed(_))) {
+                        <p class="lab">{ t.f("workload.counts", &[("succeeded", num(run.succeeded)), ("failed", num(run.failed))]) }</p>
+                        { for props.cluster.members.iter().map(|member| member_row(props, run, member)) }
+                        { fault_strip::legend(t, run) }
+                    }
+                </section>
+                <section aria-labelledby="gt-verdicts">
+                    <h3 id="gt-verdicts">{ t.s("raft.tab.guarantees") }</h3>
+                    <ul>{ for Guarantee::ALL.map(|guarantee| verdict(t, guarantee, checks)) }</ul>
+                </section>
+            </div>
+            <div>{ for violated.enumerate().map(violation) }</div>
+        </div>
+    }
+}
+
+fn switch(props: &Props, safeguard: Safeguard) -> Html {
+    let (t, name) = (props.ui.t, safeguard.name());
+    let enabled = !props.cluster.safeguards.disabled.contains(&safeguard);
+    let applies = safeguard != Safeguard::ModRevisionComparison || !props.cluster.apiservers.is_empty();
+    let about = if applies {
+        t.f(&format!("safeguard.{name}.about"), &[])
+    } else {
+        t.s("safeguard.no-apiserver").into()
+    };
+    // The box follows the engine's state, which a rewind can change too.
+    let onclick = move |event: MouseEvent| {
+        event.prevent_default();
+        world::set_safeguard(safeguard, !enabled);
+    };
+    html! {
+        <label class="gt-switch">
+            <input type="checkbox" data-safeguard={name} checked={enabled} disabled={!applies && enabled} {onclick} />
+            <span>{ t.f(&format!("safeguard.{name}"), &[]) }{ " " }<span class="lab">{ about }</span></span>
+        </label>
+    }
+}
+
+fn controls(props: &Props, run: Option<&WorkloadRun>) -> Html {
+    let phase = run.map(|run| &run.phase);
+    let active = phase.is_some_and(RunPhase::is_active);
+    // A button that is disabled while it has the focus would lose it.
+    let button = |action: WorkloadAction, enabled: bool| {
+        let (paused, speed) = (props.paused, props.speed);
+        let onclick = move |_| {
+            if enabled {
+                world::control_workload(action);
+                if paused {
+                    world::run(speed);
+                }
+            }
+        };
+        html! {
+            <button class="btn sm" data-workload={action.name()} aria-disabled={(!enabled).to_string()} {onclick}>
+                { props.ui.t.f(&format!("workload.{}", action.name()), &[]) }
+            </button>
+        }
+    };
+    let ui = props.ui.clone();
+    html! {
+        <div class="gt-buttons">
+            { button(WorkloadAction::StartWithFaults, !active) }
+            { button(WorkloadAction::Start, !active) }
+            { button(WorkloadAction::Stop, phase == Some(&RunPhase::Running)) }
+            if let Some(event) = run.filter(|_| !active).map(|run| run.start_event.saturating_sub(1)) {
+                <button class="btn sm" data-do="rewind-workload" onclick={move |_| step::to(&ui, event)}>{ props.ui.t.s("workload.rewind") }</button>
+            }
+        </div>
+    }
+}
+
+fn status(t: T, run: Option<&WorkloadRun>) -> Html {
+    let Some(run) = run else { return html! { <span class="ink2">{ t.s("workload.about") }</span> } };
+    let count = |name| run.checks.iter().filter(|check| check.verdict.name() == name).count().to_string();
+    match &run.phase {
+        RunPhase::Running if run.random_faults => t.s("workload.running.random").into(),
+        RunPhase::Running => t.s("workload.running").into(),
+        RunPhase::Recovering => t.s("workload.recovering").into(),
+        RunPhase::Finished => {
+            let counts = ["passed", "violated", "unknown"].map(|name| (name, count(name)));
+            t.f("workload.finished", &counts).into()
+        }
+        RunPhase::Failed(error) => {
+            html! { <>{ t.s("workload.failed") }{ " " }<code lang="en">{ error }</code></> }
+        }
+    }
+}
+
+/// Renders a member's faults over time and, while the clients run, the faults on offer.
+fn member_row(props: &Props, run: &WorkloadRun, member: &Member) -> Html {
+    let (t, network) = (props.ui.t, props.network());
+    let button = |action: Action| {
+        let label = t.f(&action.label_key(), &[]);
+        html! {
+            <button class="btn sm" data-do={format!("{}-{}", action.name(), member.name)} aria-label={format!("{label}: {}", member.name)}
+                onclick={faults::on_click(action.faults(network, member))}>{ label }</button>
+        }
+    };
+    let mut actions = Action::available(network, member);
+    actions.retain(|action| run.phase == RunPhase::Running && !run.random_faults && *action != Action::Lead);
+    // Each button keeps its place when it turns into its opposite.
+    actions.sort_by_key(|action| match action {
+        Action::Isolate | Action::Reconnect => 0,
+        Action::Crash | Action::Restart => 1,
+        _ => 2,
+    });
+    html! {
+        <div class="gt-member">
+            <b>{ &member.name }</b>
+            { fault_strip::strip(t, run, &member.name) }
+            if !actions.is_empty() { <span class="gt-actions">{ for actions.into_iter().map(button) }</span> }
+        </div>
+    }
+}
+
+fn verdict(t: T, guarantee: Guarantee, checks: &[Check]) -> Html {
+    let name = guarantee.name();
+    let verdict = checks.iter().find(|check| check.guarantee == guarantee).map(|check| &check.verdict);
+    let tag = |verdict: &Verdict| {
+        let mark = match verdict {
+            Verdict::Passed => icon("check"),
+            Verdict::Violated { .. } => icon("cross"),
+            Verdict::Unknown => Html::default(),
+        };
+        html! { <b class={format!("gt-{}", verdict.name())}>{ mark }{ t.f(&format!("verdict.{}", verdict.name()), &[]) }</b> }
+    };
+    let about = match verdict {
+        Some(Verdict::Unknown) => t.s("verdict.unknown.about").into(),
+        _ => t.f(&format!("guarantee.{name}.about"), &[]),
+    };
+    html! {
+        <li class="gt-verdict" data-guarantee={name} data-verdict={verdict.map(Verdict::name)}>
+            <span>{ t.f(&format!("guarantee.{name}"), &[]) }{ " " }</span>{ verdict.map(tag) }{ " " }<span class="lab">{ about }</span>
+        </li>
+    }
+}

@@ -1,0 +1,170 @@
+//! Draws a violation as a timeline of client operations.
+//!
+//! Only the order of calls and responses matters to the checkers, so each of them gets one grid line, whatever the time
+//! between them.
+
+use protocol::query::guarantees::{Check, MemberFault, Operation, Request, Response, Verdict};
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::fault_strip::condition_name;
+use crate::actions::step;
+use crate::state::view::{ViewAction, ViewKind};
+use crate::ui::Ui;
+use i18n::T;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub check: Check,
+    pub faults: Vec<MemberFault>,
+    /// The first violation is scrolled into view.
+    pub first: bool,
+}
+
+#[component(Violation)]
+pub fn violation(props: &Props) -> Html {
+    let (t, name, root) = (props.ui.t, props.check.guarantee.name(), use_node_ref());
+    use_effect_with((root.clone(), props.first), |(root, first)| _ = reveal(root, *first));
+    let Verdict::Violated { message, timeline } = &props.check.verdict else { return Html::default() };
+    let marked = timeline.iter().find(|operation| operation.marked);
+    let explanation = match marked {
+        Some(operation) => t.f(
+            &format!("guarantee.{name}.marked"),
+            &[("client", client_name(t, operation.client)), ("operation", summary(t, operation))],
+        ),
+        None => t.f(&format!("guarantee.{name}.violated"), &[]),
+    };
+    html! {
+        <section class="gt-violation" data-violation={name} ref={root} aria-labelledby={format!("gt-{name}")}>
+            <div class="gt-head">
+                <h3 id={format!("gt-{name}")} class="gt-violated">{ t.f("violation.title", &[("guarantee", t.f(&format!("guarantee.{name}"), &[]))]) }</h3>
+                <p>{ explanation }</p>
+                if let Some(onclick) = marked.and_then(|operation| open(&props.ui, operation)) {
+                    <button class="btn sm strong" data-do="open-request" {onclick}>{ t.s("violation.open") }</button>
+                }
+            </div>
+            if let Some(marked) = marked {
+                { lanes(props, timeline) }
+                <p class="lab">{ t.f("violation.axis", &[("key", marked.key.clone())]) }</p>
+            }
+            <p class="lab"><code lang="en">{ message }</code></p>
+        </section>
+    }
+}
+
+/// Centres the marked operation in its timeline, and scrolls the panel to the first violation.
+fn reveal(root: &NodeRef, first: bool) -> Option<()> {
+    let root = root.cast::<Element>()?;
+    let panel = root.closest(".raft-body").ok()??;
+    let (own, view) = (root.get_bounding_client_rect(), panel.get_bounding_client_rect());
+    if first {
+        panel.set_scroll_top(
+            panel.scroll_top() + (own.top() - view.top()).min(own.bottom() - view.bottom()) as i32,
+        );
+    }
+    let lanes = root.query_selector(".gt-lanes").ok()??;
+    let marked = lanes.query_selector(".marked").ok()??.get_bounding_client_rect();
+    lanes.set_scroll_left((marked.left() + marked.width() / 2.0 - view.left() - view.width() / 2.0) as i32);
+    Some(())
+}
+
+/// Returns a handler that shows an operation's request in Overview, if its trace is still there.
+fn open(ui: &Ui, operation: &Operation) -> Option<Callback<MouseEvent>> {
+    let (ui, trace) = (ui.clone(), operation.trace?);
+    Some(Callback::from(move |_| {
+        step::follow(&ui, trace);
+        ui.view.dispatch(ViewAction::Show(ViewKind::Overview));
+    }))
+}
+
+fn client_name(t: T, client: u32) -> String {
+    t.f("violation.client", &[("n", client.to_string())])
+}
+
+/// Describes a request and its response, as in `get → 1-7`.
+fn summary(t: T, operation: &Operation) -> String {
+    let value = |value: &Option<String>| value.clone().unwrap_or_else(|| t.s("operation.absent").into());
+    let request = match &operation.request {
+        Request::Get => "get".to_owned(),
+        Request::Put(new) => format!("put {new}"),
+        Request::Delete => "del".to_owned(),
+        Request::CompareAndSwap { expected, new } => format!("put {new} if {}", value(expected)),
+    };
+    let response = match &operation.response {
+        Response::Value(found) => value(found),
+        Response::Done => "OK".to_owned(),
+        Response::Conflict => t.s("operation.conflict").into(),
+        Response::Failed => t.s("operation.failed").into(),
+    };
+    format!("{request} → {response}")
+}
+
+/// Returns the grid lines, from 0, at which each operation starts and ends.
+fn grid_lines(operations: &[Operation]) -> Vec<(usize, usize)> {
+    // At one instant, responses come before the calls that they lead to. An operation that takes no time ends last.
+    let span = |o: &Operation| [(o.start, 1), (o.end, if o.end == o.start { 2 } else { 0 })];
+    let mut times: Vec<_> = operations.iter().flat_map(span).collect();
+    times.sort_unstable();
+    times.dedup();
+    let line = |time| times.partition_point(|other| *other < time);
+    operations.iter().map(|operation| span(operation).map(line).into()).collect()
+}
+
+fn lanes(props: &Props, operations: &[Operation]) -> Html {
+    let t = props.ui.t;
+    let mut clients: Vec<u32> = operations.iter().map(|operation| operation.client).collect();
+    clients.sort_unstable();
+    clients.dedup();
+    let lane = |(row, client): (usize, &u32)| {
+        html! { <span class="lab gt-lane" aria-hidden="true" style={format!("grid-row:{}", row + 1)}>{ client_name(t, *client) }</span> }
+    };
+    let bar = |(operation, (start, end)): (&Operation, (usize, usize))| {
+        let row = clients.partition_point(|client| *client < operation.client) + 1;
+        let during = |fault: &&MemberFault| {
+            Some(&fault.member) == operation.server.as_ref()
+                && fault.start <= operation.end
+                && fault.end.is_none_or(|end| end >= operation.start)
+        };
+        let condition = props.faults.iter().find(during).map(|fault| condition_name(t, fault.condition));
+        let details = [Some(format!("#{}", operation.number)), operation.server.clone(), condition];
+        let onclick = open(&props.ui, operation);
+        html! {
+            <button class={classes!("gt-operation", operation.marked.then_some("marked"), (operation.response == Response::Failed).then_some("failed"))}
+                style={format!("grid-area:{row}/{}/auto/{}", start + 2, end + 2)} disabled={onclick.is_none()} {onclick}>
+                <span class="vh">{ client_name(t, operation.client) }{ ": " }if operation.marked { { t.s("verdict.violated") }{ ": " } }</span>
+                <code>{ summary(t, operation) }</code>{ " " }
+                <span class="lab">{ details.into_iter().flatten().collect::<Vec<_>>().join(" · ") }</span>
+            </button>
+        }
+    };
+    html! {
+        <div class="gt-lanes" role="group" aria-label={t.s("violation.timeline")}>
+            { for clients.iter().enumerate().map(lane) }
+            { for operations.iter().zip(grid_lines(operations)).map(bar) }
+        </div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn bars_overlap_only_if_the_operations_do() {
+        let operation = |(start, end)| Operation {
+            number: 0,
+            client: 0,
+            key: String::new(),
+            request: Request::Get,
+            response: Response::Failed,
+            server: None,
+            start,
+            end,
+            trace: None,
+            marked: false,
+        };
+        let operations = [(10, 500), (20, 21), (500, 500), (500, 950)].map(operation);
+        assert_eq!(grid_lines(&operations), [(0, 3), (1, 2), (4, 5), (4, 6)]);
+    }
+}
