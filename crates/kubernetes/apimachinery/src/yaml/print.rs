@@ -55,8 +55,11 @@ fn value(v: &Json, out: &mut Vec<Event>) {
         }
         Json::Obj(m) => {
             out.push(Event::mapping_start(None, None, true, MappingStyle::Block));
-            let mut keys: Vec<&String> = m.keys().collect();
-            keys.sort_by(|a, b| key_order(a, b));
+            // The order has cycles (2 < 10 < 1a < 2), on which `sort_by` may panic.
+            let mut keys: Vec<&String> = Vec::with_capacity(m.len());
+            for key in m.keys() {
+                keys.insert(keys.partition_point(|earlier| key_order(earlier, key).is_lt()), key);
+            }
             for k in keys {
                 scalar(k, style(k), out);
                 value(&m[k], out);
