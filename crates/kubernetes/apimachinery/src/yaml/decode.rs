@@ -18,6 +18,7 @@ pub(super) fn decode(text: &[u8], strict: bool) -> Result<Json, YamlError> {
         open: Vec::new(),
         decoded: 0,
         aliased: 0,
+        aliased_bytes: 0,
         alias_depth: 0,
         depth: 0,
     };
@@ -53,9 +54,13 @@ struct Decoder<'a> {
     open: Vec<NodeId>,
     decoded: u64,
     aliased: u64,
+    aliased_bytes: usize,
     alias_depth: u32,
     depth: usize,
 }
+
+/// The most scalar text that aliases may expand to, in bytes. go-yaml limits only the number of nodes.
+const MAX_ALIASED_BYTES: usize = 16 << 20;
 
 /// Returns the fraction of decoded nodes that may come from alias expansion.
 fn allowed_alias_ratio(decoded: u64) -> f64 {
@@ -67,20 +72,24 @@ fn allowed_alias_ratio(decoded: u64) -> f64 {
 }
 
 impl Decoder<'_> {
-    fn count(&mut self) -> Result<(), YamlError> {
+    fn count(&mut self, id: NodeId) -> Result<(), YamlError> {
         self.decoded += 1;
         if self.alias_depth > 0 {
             self.aliased += 1;
+            if let YKind::Scalar { value, .. } = &self.tree.nodes[id].kind {
+                self.aliased_bytes += value.len();
+            }
         }
         let ratio = self.aliased as f64 / self.decoded as f64;
-        if self.aliased > 100 && self.decoded > 1000 && ratio > allowed_alias_ratio(self.decoded) {
+        let too_many = self.aliased > 100 && self.decoded > 1000 && ratio > allowed_alias_ratio(self.decoded);
+        if too_many || self.aliased_bytes > MAX_ALIASED_BYTES {
             return Err(YamlError::new("document contains excessive aliasing"));
         }
         Ok(())
     }
 
     fn value(&mut self, id: NodeId) -> Result<Value, YamlError> {
-        self.count()?;
+        self.count(id)?;
         self.depth += 1;
         if self.depth > MAX_DEPTH {
             return Err(YamlError::new(format!(
@@ -182,7 +191,7 @@ impl Decoder<'_> {
 
     fn merge_one(&mut self, v: NodeId, out: &mut Items) -> Result<(), YamlError> {
         let want_map = || YamlError::new("map merge requires map or sequence of maps as the value");
-        self.count()?;
+        self.count(v)?;
         let tree = self.tree;
         match &tree.nodes[v].kind {
             YKind::Map(_) => {
