@@ -85,6 +85,7 @@ pub fn decode_stream(text: &[u8]) -> (Vec<(Json, Document)>, Option<StreamError>
     let mut first_error = None;
     let space = |at: usize| text[at..].iter().take_while(|c| c.is_ascii_whitespace()).count();
     if text.get(space(0)) == Some(&b'{') {
+        let mut line = 0;
         loop {
             let begin = at + space(at);
             if begin >= text.len() {
@@ -92,7 +93,9 @@ pub fn decode_stream(text: &[u8]) -> (Vec<(Json, Document)>, Option<StreamError>
             }
             match parse_prefix(&text[begin..]) {
                 Ok((v, n)) => {
-                    out.push((v, Document { range: begin..begin + n, line: line_of(text, begin) }));
+                    line += line_of(&text[at..], begin - at);
+                    out.push((v, Document { range: begin..begin + n, line }));
+                    line += line_of(&text[begin..], n);
                     at = begin + n;
                 }
                 Err(e) => {
