@@ -5,6 +5,7 @@
 //! `yaml.Marshal` chooses them.
 
 mod decode;
+mod input;
 mod kyaml;
 mod positions;
 mod print;

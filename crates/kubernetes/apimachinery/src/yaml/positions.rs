@@ -24,28 +24,20 @@ pub struct Position {
 /// Returns the positions of all values in the first document, parents first. Aliases are not expanded.
 pub fn positions(text: &[u8]) -> Result<Vec<Position>, YamlError> {
     let tree = parse(text)?;
-    let lines = Lines::new(text);
     let mut out = Vec::new();
     if let Some(root) = tree.root {
-        walk(&tree, &lines, root, None, String::new(), &mut out);
+        walk(&tree, root, None, String::new(), &mut out);
     }
     Ok(out)
 }
 
-fn walk(
-    tree: &Tree,
-    lines: &Lines<'_>,
-    id: NodeId,
-    key: Option<NodeId>,
-    path: String,
-    out: &mut Vec<Position>,
-) {
+fn walk(tree: &Tree, id: NodeId, key: Option<NodeId>, path: String, out: &mut Vec<Position>) {
     let n = &tree.nodes[id];
-    let value = lines.offset(n.line, n.column)..lines.offset(n.end_line, n.end_column);
+    let value = n.bytes.clone();
     let (key_range, line, column) = match key {
         Some(k) => {
             let k = &tree.nodes[k];
-            (lines.offset(k.line, k.column)..lines.offset(k.end_line, k.end_column), k.line, k.column)
+            (k.bytes.clone(), k.line, k.column)
         }
         None => (value.start..value.start, n.line, n.column),
     };
@@ -53,7 +45,9 @@ fn walk(
     match &n.kind {
         YKind::Seq(items) => {
             for (i, item) in items.iter().enumerate() {
-                walk(tree, lines, *item, None, format!("{path}[{i}]"), out);
+                let mut p = path.clone();
+                append_path(&mut p, &PathElem::Index(i));
+                walk(tree, *item, None, p, out);
             }
         }
         YKind::Map(children) => {
@@ -61,7 +55,7 @@ fn walk(
                 let Some(name) = key_name(tree, pair[0]) else { continue };
                 let mut p = path.clone();
                 append_path(&mut p, &PathElem::Key(name));
-                walk(tree, lines, pair[1], Some(pair[0]), p, out);
+                walk(tree, pair[1], Some(pair[0]), p, out);
             }
         }
         _ => {}
@@ -80,44 +74,5 @@ fn key_name(tree: &Tree, id: NodeId) -> Option<String> {
         Scalar::Int(i) => Some(i.to_string()),
         Scalar::Float(f) => Some(super::decode::go_g(f, true)),
         _ => Some(value.clone()),
-    }
-}
-
-/// From line and column (in characters) to bytes.
-struct Lines<'a> {
-    text: &'a [u8],
-    starts: Vec<usize>,
-}
-
-impl<'a> Lines<'a> {
-    fn new(text: &'a [u8]) -> Lines<'a> {
-        let mut starts = vec![0];
-        let mut i = 0;
-        while i < text.len() {
-            // libyaml's line breaks: CR LF, CR, LF (NEL, LS and PS do not occur in practice).
-            if text[i] == b'\r' && text.get(i + 1) == Some(&b'\n') {
-                i += 1;
-            }
-            if matches!(text[i], b'\n' | b'\r') {
-                starts.push(i + 1);
-            }
-            i += 1;
-        }
-        Lines { text, starts }
-    }
-
-    fn offset(&self, line: u32, column: u32) -> usize {
-        let Some(start) = self.starts.get(line as usize) else { return self.text.len() };
-        let mut at = *start;
-        for _ in 0..column {
-            if at >= self.text.len() {
-                break;
-            }
-            at += 1;
-            while at < self.text.len() && self.text[at] & 0xc0 == 0x80 {
-                at += 1;
-            }
-        }
-        at
     }
 }

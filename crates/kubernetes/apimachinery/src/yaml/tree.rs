@@ -1,8 +1,10 @@
 //! libyaml's events as an arena of nodes, as go-yaml's parser keeps them.
 
 use super::YamlError;
-use libyaml_safer::{ErrorKind, EventData, Mark, Parser, ScalarStyle};
+use super::input::{self, ADDED_BREAK};
+use libyaml_safer::{Encoding, ErrorKind, EventData, Mark, Parser, ScalarStyle};
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 /// Nesting limit that keeps recursive walks within the stack.
 pub(super) const MAX_DEPTH: usize = crate::json::MAX_TREE_DEPTH;
@@ -24,8 +26,8 @@ pub(super) struct YNode {
     pub line: u32,
     /// 0-based, in characters
     pub column: u32,
-    pub end_line: u32,
-    pub end_column: u32,
+    /// The position in the input, if that is UTF-8.
+    pub bytes: Range<usize>,
 }
 
 pub(super) enum YKind {
@@ -42,7 +44,7 @@ pub(super) enum YKind {
 }
 
 /// Go's `parser.fail`: the line is the problem's, not increased except for scanner errors.
-fn fail(e: &libyaml_safer::Error) -> YamlError {
+fn fail(e: &libyaml_safer::Error, source: &str) -> YamlError {
     let scanner = e.kind() == ErrorKind::Scanner;
     let mark = e.problem_mark();
     let mut line = 0;
@@ -51,7 +53,9 @@ fn fail(e: &libyaml_safer::Error) -> YamlError {
         (_, Some(c)) if c.line != 0 => line = c.line,
         _ => {}
     }
+    let at_tag = mark.is_some_and(|m| source.as_bytes().get(m.index as usize) == Some(&b'!'));
     let text = match e.problem() {
+        "found character that cannot start any token" if at_tag => "not modelled here: a comma in a tag",
         "" => "unknown problem parsing YAML content",
         p => p,
     };
@@ -62,58 +66,35 @@ fn fail(e: &libyaml_safer::Error) -> YamlError {
     }
 }
 
-/// Returns go-yaml's error for input that is not validly encoded text.
-fn unreadable(text: &[u8]) -> Option<&'static str> {
-    let bad = std::str::from_utf8(text).err()?.valid_up_to();
-    if text.starts_with(b"\xff\xfe") || text.starts_with(b"\xfe\xff") {
-        return None;
-    }
-    let control = |b: &u8| matches!(b, 0..=8 | 11 | 12 | 14..=31 | 127);
-    if text[..bad].iter().any(control) {
-        return Some("control characters are not allowed");
-    }
-    let width = match text[bad] {
-        0xc0..=0xdf => 2,
-        0xe0..=0xef => 3,
-        0xf0..=0xf7 => 4,
-        _ => return Some("invalid leading UTF-8 octet"),
-    };
-    Some(match text.get(bad..bad + width) {
-        None => "incomplete UTF-8 octet sequence",
-        Some(c) if c[1..].iter().any(|b| b & 0xc0 != 0x80) => "invalid trailing UTF-8 octet",
-        Some(_) if width == 3 => "invalid Unicode character",
-        Some(_) => "invalid length of a UTF-8 sequence",
-    })
-}
-
-/// Returns whether the input may end in a block scalar without a final newline. libyaml-safer cannot parse
-/// that, so a newline is added and later removed.
-fn ends_in_a_block(text: &[u8]) -> bool {
-    let lines = || text.split(|b| *b == b'\n').map(<[u8]>::trim_ascii_end);
-    let begins = |l: &[u8]| {
-        let head = l.iter().rposition(|b| !matches!(b, b'+' | b'-' | b'0'..=b'9'));
-        head.is_some_and(|i| matches!(l[i], b'|' | b'>')) || l.windows(2).any(|w| w == b" #")
-    };
-    lines().next_back().is_some_and(|l| !l.is_empty()) && lines().any(begins)
-}
-
 /// Reads the first document.
-pub(super) fn parse(text: &[u8]) -> Result<Tree, YamlError> {
-    if let Some(why) = unreadable(text) {
-        return Err(YamlError::new(why));
+pub(super) fn parse(data: &[u8]) -> Result<Tree, YamlError> {
+    let mut text = input::decoded(data)?;
+    let length = text.len();
+    if input::needs_final_break(&text) {
+        text.to_mut().push(ADDED_BREAK);
     }
-    let unended = ends_in_a_block(text);
-    let whole = if unended { [text, b"\n"].concat() } else { Vec::new() };
-    let mut input = if unended { &whole[..] } else { text };
+    if let Some(replaced) = input::without_tags_before_commas(&text) {
+        read(&replaced, &text[..length])?;
+    }
+    let mut tree = read(text.as_bytes(), &text[..length])?;
+    let byte_order_mark = data.strip_suffix(&text.as_bytes()[..length]).map_or(0, <[u8]>::len);
+    let offset = |at: usize| (at + byte_order_mark).min(data.len());
+    tree.nodes.iter_mut().for_each(|node| node.bytes = offset(node.bytes.start)..offset(node.bytes.end));
+    Ok(tree)
+}
+
+/// Reads `prepared`, which is `text` with the changes that the [`input`] module describes.
+fn read(prepared: &[u8], text: &str) -> Result<Tree, YamlError> {
     let mut parser = Parser::new();
-    parser.set_input_string(&mut input);
+    parser.set_encoding(Encoding::Utf8);
+    parser.set_input(prepared);
     let mut tree = Tree { nodes: Vec::new(), root: None };
     let mut anchors: BTreeMap<String, NodeId> = BTreeMap::new();
     let mut stack: Vec<NodeId> = Vec::new();
     // Position at which the nesting limit was exceeded.
     let mut deep: Option<Mark> = None;
     loop {
-        let event = parser.parse().map_err(|e| fail(&e))?;
+        let event = parser.parse().map_err(|e| fail(&e, text))?;
         let (from, to) = (event.start_mark, event.end_mark);
         match event.data {
             EventData::StreamStart { .. } | EventData::DocumentStart { .. } => {}
@@ -131,7 +112,7 @@ pub(super) fn parse(text: &[u8]) -> Result<Tree, YamlError> {
             }
             EventData::Scalar { anchor, tag, mut value, plain_implicit, style, .. } => {
                 let block = matches!(style, ScalarStyle::Literal | ScalarStyle::Folded);
-                if unended && block && to.index as usize > text.len() && value.ends_with('\n') {
+                if block && to.index as usize > text.len() && value.ends_with(ADDED_BREAK) {
                     value.pop();
                 }
                 let kind = YKind::Scalar { value, tag: tag.unwrap_or_default(), implicit: plain_implicit };
@@ -156,12 +137,10 @@ pub(super) fn parse(text: &[u8]) -> Result<Tree, YamlError> {
                         _ => None,
                     };
                     let flow = to.index > from.index;
-                    let (l, c) = match last {
-                        Some(child) if !flow => (tree.nodes[child].end_line, tree.nodes[child].end_column),
-                        _ => (to.line as u32, to.column as u32),
+                    tree.nodes[id].bytes.end = match last {
+                        Some(child) if !flow => tree.nodes[child].bytes.end,
+                        _ => to.index as usize,
                     };
-                    tree.nodes[id].end_line = l;
-                    tree.nodes[id].end_column = c;
                 }
             }
         }
@@ -182,8 +161,7 @@ fn add(tree: &mut Tree, stack: &[NodeId], kind: YKind, from: Mark, to: Mark) -> 
         kind,
         line: from.line as u32,
         column: from.column as u32,
-        end_line: to.line as u32,
-        end_column: to.column as u32,
+        bytes: from.index as usize..to.index as usize,
     });
     match stack.last() {
         Some(parent) => match &mut tree.nodes[*parent].kind {
