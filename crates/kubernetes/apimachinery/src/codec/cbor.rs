@@ -368,14 +368,14 @@ impl<'a> Parser<'a> {
         Ok(String::new())
     }
 
-    /// Starts the span of a member or element at offset `start`. Returns its index and the length of its parent's path.
+    /// Starts the span of a member or element at offset `start`. Returns its index and its parent's path.
     fn open_span(
         &mut self,
         name: impl FnOnce() -> PathElem,
         start: usize,
         depth: u16,
-    ) -> Option<(usize, usize)> {
-        let (spans, parent) = (self.spans.as_mut()?, self.path.len());
+    ) -> Option<(usize, String)> {
+        let (spans, parent) = (self.spans.as_mut()?, self.path.clone());
         let name = name();
         append_path(&mut self.path, &name);
         let label = if matches!(name, PathElem::Key(_)) { "member" } else { "element" };
@@ -383,10 +383,10 @@ impl<'a> Parser<'a> {
         Some((spans.len() - 1, parent))
     }
 
-    fn close_span(&mut self, open: Option<(usize, usize)>, content: usize) {
+    fn close_span(&mut self, open: Option<(usize, String)>, content: usize) {
         if let Some(((index, parent), spans)) = open.zip(self.spans.as_mut()) {
             (spans[index].len.end, spans[index].value) = (content, content..self.at);
-            self.path.truncate(parent);
+            self.path = parent;
         }
     }
 

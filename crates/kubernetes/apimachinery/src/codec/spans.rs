@@ -112,7 +112,9 @@ fn walk_json(
         }
         NodeKind::Arr(a) => {
             for (i, v) in a.iter().enumerate() {
-                walk_json(v, format!("{path}[{i}]"), "element", 0..0, depth + 1, out);
+                let mut p = path.clone();
+                append_path(&mut p, &PathElem::Index(i));
+                walk_json(v, p, "element", 0..0, depth + 1, out);
             }
         }
         _ => {}
@@ -193,7 +195,7 @@ impl SpanCollector<'_> {
                     let kind = match &f.kind {
                         Kind::List(e) => {
                             let i = counts.entry(n).or_default();
-                            p = format!("{p}[{i}]");
+                            append_path(&mut p, &PathElem::Index(*i));
                             *i += 1;
                             &**e
                         }

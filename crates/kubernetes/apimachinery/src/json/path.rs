@@ -1,6 +1,11 @@
 //! Field paths as Kubernetes writes them in messages: `spec.containers[0].image`, `metadata.labels["a.b/c"]`.
 
+use sha2::{Digest, Sha256};
 use std::borrow::Cow;
+
+/// The longest path that [`append_path`] builds, in bytes. Each value of a document has its own copy of its path, so
+/// a long key above many values would take memory quadratic in the size of the document.
+const MAX_PATH: usize = 512;
 
 /// One step of a path.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -113,8 +118,19 @@ impl<'a> Elems<'a> {
     }
 }
 
-/// Appends `.name`, `[3]`, or `["a.b/c"]` for a key that needs quoting.
+/// Appends one step to a path. The end of a very long path is replaced with a digest, which keeps it distinct.
 pub(crate) fn append_path(path: &mut String, e: &PathElem) {
+    append_step(path, e);
+    if path.len() > MAX_PATH {
+        let digest: String = Sha256::digest(&*path)[..8].iter().map(|byte| format!("{byte:02x}")).collect();
+        path.truncate(path.floor_char_boundary(MAX_PATH / 2));
+        path.push('…');
+        path.push_str(&digest);
+    }
+}
+
+/// Appends `.name`, `[3]`, or `["a.b/c"]` for a key that needs quoting.
+fn append_step(path: &mut String, e: &PathElem) {
     match e {
         PathElem::Index(i) => path.push_str(&format!("[{i}]")),
         PathElem::Key(k) => {
