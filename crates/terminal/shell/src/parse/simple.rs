@@ -31,7 +31,7 @@ impl Parser {
                         assigns.push(a);
                         continue;
                     }
-                    _ => self.at = start,
+                    _ => self.rewind(start)?,
                 }
             }
             match self.word()? {
@@ -58,14 +58,14 @@ impl Parser {
             match self.index() {
                 Ok(i) => index = Some(i),
                 Err(_) => {
-                    self.at = start;
+                    self.rewind(start)?;
                     return Ok(None);
                 }
             }
         }
         let append = self.eat("+=");
         if !append && !self.eat("=") {
-            self.at = start;
+            self.rewind(start)?;
             return Ok(None);
         }
         if index.is_none() && self.eat("(") {
@@ -83,7 +83,7 @@ impl Parser {
                 if self.eat("[") {
                     match self.index() {
                         Ok(i) if self.eat("=") => key = Some(i),
-                        _ => self.at = before,
+                        _ => self.rewind(before)?,
                     }
                 }
                 let word = match self.word()? {

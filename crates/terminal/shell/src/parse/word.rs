@@ -197,7 +197,7 @@ impl Parser {
         match self.peek() {
             Some('(') if self.peek_at(1) == Some('(') => {
                 self.at += 2;
-                let word = self.arith_until("))")?;
+                let word = self.deeper(|p| p.arith_until("))"))?;
                 parts.push(Part::Arith(word.0));
             }
             Some('(') => {
@@ -214,7 +214,7 @@ impl Parser {
             }
             Some('[') => {
                 self.at += 1;
-                let word = self.arith_until("]")?; // as old scripts write `$((…))`
+                let word = self.deeper(|p| p.arith_until("]"))?; // as old scripts write `$((…))`
                 parts.push(Part::Arith(word.0));
             }
             Some('{') => {
@@ -435,9 +435,11 @@ impl Parser {
                 _ => return Ok(None),
             }
             close += 1;
+            self.spend(1)?;
         }
         let inner: String = self.chars[start + 1..close - 1].iter().collect();
         if let Some(range) = sequence(&inner) {
+            self.spend(range.iter().map(String::len).sum())?;
             self.at = close;
             return Ok(Some(range.iter().map(|s| Word::quoted(s)).collect()));
         }
@@ -473,7 +475,7 @@ fn sequence(inner: &str) -> Option<Vec<String>> {
     let (b, step) = b.split_once("..").map_or((b, 1), |(b, s)| (b, s.parse::<i64>().unwrap_or(0)));
     let step = step.unsigned_abs().max(1) as usize;
     if let (Ok(x), Ok(y)) = (a.parse::<i64>(), b.parse::<i64>()) {
-        if x.abs_diff(y) > 100_000 {
+        if x.abs_diff(y) > 100_000 || a.len().max(b.len()) > 100 {
             return None;
         }
         let padded = |t: &str| t.trim_start_matches('-').starts_with('0') && t.len() > 1;
