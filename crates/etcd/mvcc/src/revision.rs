@@ -6,6 +6,10 @@
 use bytes::Bytes;
 use std::fmt;
 
+/// The highest revision or version that is read from a file. It leaves room for later writes, also after the
+/// largest `--bump-revision`.
+pub(crate) const MAX_STORED: i64 = i64::MAX / 4 * 3;
+
 /// The logical time of a change. `main` counts write transactions; `sub` counts the changes within one, from
 /// 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -59,7 +63,7 @@ impl BucketKey {
         b[..17 + usize::from(self.tombstone)].into()
     }
 
-    /// Decodes a key. Returns `None` if it is malformed or has a negative revision.
+    /// Decodes a key. Returns `None` if it is malformed or its revision is out of range.
     pub fn from_bytes(b: &[u8]) -> Option<BucketKey> {
         let tombstone = match b.len() {
             17 => false,
@@ -71,7 +75,10 @@ impl BucketKey {
         }
         let main = i64::from_be_bytes(b[..8].try_into().ok()?);
         let sub = i64::from_be_bytes(b[9..17].try_into().ok()?);
-        (main >= 0 && sub >= 0).then_some(BucketKey { rev: Revision { main, sub }, tombstone })
+        [main, sub]
+            .iter()
+            .all(|n| (0..=MAX_STORED).contains(n))
+            .then_some(BucketKey { rev: Revision { main, sub }, tombstone })
     }
 }
 

@@ -10,7 +10,7 @@ mod value;
 pub use preview::compacted;
 pub use value::Value;
 
-use crate::revision::BucketKey;
+use crate::revision::{BucketKey, MAX_STORED};
 use bolt::{Commit, Database};
 use bytes::Bytes;
 use prost::Message;
@@ -158,7 +158,7 @@ pub enum OpenError {
     /// The file is not a valid bbolt database.
     #[error(transparent)]
     Bolt(#[from] bolt::read::Error),
-    /// A key in the `key` bucket is not an encoded revision.
+    /// A key in the `key` bucket is not an encoded revision, or two keys have the same revision.
     #[error("invalid revision in the key bucket")]
     InvalidRowKey,
     /// The value at this revision is not a `KeyValue` message as etcd encodes it.
@@ -189,7 +189,13 @@ impl Backend {
     /// # Errors
     /// The file is not a valid etcd database.
     pub fn open(file: &Bytes) -> Result<Backend, OpenError> {
-        bolt::read::layout(file, decode_value).map(Backend::with_all_buckets)
+        let backend = Backend::with_all_buckets(bolt::read::layout(file, decode_value)?);
+        // A put and a tombstone are different keys to bbolt.
+        let revisions = backend.rows().map(|(key, _)| key.rev);
+        if !revisions.is_sorted_by(|earlier, later| earlier < later) {
+            return Err(OpenError::InvalidRowKey);
+        }
+        Ok(backend)
     }
 
     fn with_all_buckets(mut db: Database<Value>) -> Backend {
@@ -299,6 +305,8 @@ fn decode_value(bucket: &[u8], key: &[u8], value: &Bytes) -> Result<Value, OpenE
         return Ok(copy.into());
     }
     let key = BucketKey::from_bytes(key).ok_or(OpenError::InvalidRowKey)?;
-    let kv = KeyValue::decode(copy).ok().filter(|kv| kv.encoded_len() == value.len());
+    let kv = KeyValue::decode(copy)
+        .ok()
+        .filter(|kv| kv.encoded_len() == value.len() && (0..=MAX_STORED).contains(&kv.version));
     Ok(Rc::new(kv.ok_or(OpenError::InvalidRowValue(key.rev.main))?).into())
 }
