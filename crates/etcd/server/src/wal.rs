@@ -38,6 +38,8 @@ pub const SNAPSHOT: i64 = 5;
 pub const SEGMENT_BYTES: u64 = 1 << 20;
 /// Payloads of at least this many bytes are shared instead of copied.
 const MIN_SHARED_BYTES: usize = 256;
+/// The highest term or index that is read from a file. It leaves room for later ones.
+const MAX_COUNTER: u64 = u64::MAX / 2;
 const DIR: &str = "member/wal/";
 
 /// An error reading the WAL.
@@ -371,18 +373,21 @@ fn read_file(
             }
             *crc = sum;
         }
+        let in_range = |term: u64, index: u64| term.max(index) <= MAX_COUNTER;
         match record.r#type {
             METADATA => {
-                let metadata = Metadata::decode(data).map_err(|_| malformed())?;
+                let metadata =
+                    Metadata::decode(data).ok().filter(|m| m.node_id != 0).ok_or_else(malformed)?;
                 if contents.metadata.replace(metadata).is_some_and(|earlier| earlier != metadata) {
                     return Err(WalError::MetadataConflict);
                 }
             }
             ENTRY => {
-                let e = Entry::decode(data).map_err(|_| malformed())?;
+                let e =
+                    Entry::decode(data).ok().filter(|e| in_range(e.term, e.index)).ok_or_else(malformed)?;
                 let offset = contents.snapshot.index;
                 if e.index > offset {
-                    let keep = (e.index - offset - 1) as usize;
+                    let keep = usize::try_from(e.index - offset - 1).unwrap_or(usize::MAX);
                     if keep > contents.entries.len() {
                         return Err(malformed());
                     }
@@ -390,9 +395,15 @@ fn read_file(
                     contents.entries.push(e);
                 }
             }
-            STATE => contents.hard_state = HardState::decode(data).map_err(|_| malformed())?,
+            STATE => {
+                let state = HardState::decode(data).ok().filter(|s| in_range(s.term, s.commit));
+                contents.hard_state = state.ok_or_else(malformed)?;
+            }
             SNAPSHOT => {
-                let s = Snapshot::decode(data).map_err(|_| malformed())?;
+                let s = Snapshot::decode(data)
+                    .ok()
+                    .filter(|s| in_range(s.term, s.index))
+                    .ok_or_else(malformed)?;
                 let position =
                     s.index.checked_sub(contents.snapshot.index).and_then(|distance| distance.checked_sub(1));
                 let entry = position.and_then(|i| contents.entries.get(usize::try_from(i).ok()?));
