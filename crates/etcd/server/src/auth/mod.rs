@@ -97,7 +97,7 @@ impl AuthStore {
     }
 
     fn commit_revision(&mut self, tx: &mut BatchTx) {
-        self.revision += 1;
+        self.revision = self.revision.saturating_add(1);
         tx.put(Bucket::Auth, REVISION, self.revision.to_be_bytes().to_vec());
     }
 
