@@ -13,6 +13,8 @@ const HOUR: Duration = Duration::from_secs(3600);
 const REVISION_INTERVAL: Duration = Duration::from_secs(300);
 /// Revision samples per period in periodic mode.
 const SAMPLES_PER_PERIOD: u32 = 10;
+/// The shortest interval between samples. Without it, a retention of nanoseconds would stop virtual time.
+const MIN_SAMPLE_INTERVAL: Duration = Duration::from_millis(10);
 
 /// Proposes compactions whenever this member is the leader.
 pub(super) async fn compaction_loop(m: Rc<Member>, keep: Retention) {
@@ -34,8 +36,8 @@ pub(super) async fn compaction_loop(m: Rc<Member>, keep: Retention) {
 /// Samples the revision ten times per period (or per hour, if shorter) and compacts to the sample taken one
 /// period ago.
 async fn periodic(m: &Rc<Member>, period: Duration) {
-    let step = period.min(HOUR) / SAMPLES_PER_PERIOD;
-    let max_samples = (period.as_nanos() / step.as_nanos().max(1)) as usize + 1;
+    let step = (period.min(HOUR) / SAMPLES_PER_PERIOD).max(MIN_SAMPLE_INTERVAL);
+    let max_samples = usize::try_from(period.as_nanos() / step.as_nanos() + 1).unwrap_or(usize::MAX);
     let mut revisions = VecDeque::new();
     let (mut last, mut since, mut wait) = (0, m.sim.now(), period);
     loop {
