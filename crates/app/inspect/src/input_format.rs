@@ -143,6 +143,8 @@ fn offset(line: &str) -> Option<(usize, &str)> {
 
 /// Number of lines, such as a shell prompt, that may precede a dump.
 const MAX_LEADING_LINES: usize = 8;
+/// The offset up to which a `*` repeats a row. By default, etcd accepts values of up to 1.5 MiB.
+const MAX_REPEATED: usize = 2 << 20;
 
 /// Parses `hexdump -C` or `xxd` output, ignoring the lines around it. A `*` repeats the previous row up to
 /// the next offset.
@@ -167,7 +169,7 @@ fn dump(text: &str) -> Result<Option<(&'static str, Vec<u8>)>, String> {
         }
         let Some((at, rest)) = offset(line) else { return Err(format!("line {n}: no offset")) };
         let at = at.checked_sub(first).ok_or_else(|| format!("line {n}: the offset decreases"))?;
-        while repeat && !row.is_empty() && out.len() < at && out.len() < 16 << 20 {
+        while repeat && !row.is_empty() && out.len() < at && out.len() < MAX_REPEATED {
             out.extend_from_slice(&row);
         }
         repeat = false;
