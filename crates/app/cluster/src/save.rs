@@ -97,6 +97,10 @@ impl SavedCluster {
         let n = r.u32()? as usize;
         let head: Header =
             serde_json::from_slice(r.take(n)?).map_err(|_| LoadError::Corrupt("its header is unreadable"))?;
+        // Timers need room after the current time.
+        if i64::try_from(head.now_nanos).is_err() {
+            return Err(LoadError::Corrupt("its time is out of range"));
+        }
         let mut saved = SavedCluster {
             config: head.config,
             now: sim::Time(head.now_nanos),
