@@ -3,6 +3,7 @@
 mod bench;
 mod browser;
 mod dist;
+mod fuzz;
 mod lesson;
 mod record;
 mod serve;
@@ -39,6 +40,8 @@ enum Task {
         #[arg(allow_hyphen_values = true)]
         flags: Vec<String>,
     },
+    /// Fuzz the formats that users paste or open (requires a C++ compiler)
+    Fuzz(fuzz::Options),
     /// Create lessons
     #[command(subcommand)]
     Lesson(lesson::Command),
@@ -85,6 +88,7 @@ fn run(task: Task) -> sh::Result {
         Task::Soak { flags } => {
             sh::run(sh::cargo(&["run", "--profile", "test", "-p", "etcdscope-soak", "--"]).args(flags))
         }
+        Task::Fuzz(options) => fuzz::fuzz(&options),
         Task::Lesson(lesson::Command::New { name }) => lesson::create(&name),
         Task::Record { flags } => record::record(&flags),
         Task::Shots { no_build } => {

@@ -1,0 +1,152 @@
+//! Database files, as the page browses them and as `etcdutl` hashes and restores them.
+//!
+//! The sections of an input are the pages of a file, or the rows to put into a new one.
+
+use crate::encryption_config::CONFIG;
+use crate::{etcd, framing, value};
+use bolt::format::{PAGE_HEADER, PAGE_SIZE, checksum};
+use bytes::Bytes;
+use etcd_server::restore::RestoreTarget;
+use mvcc::{Backend, Bucket, BucketKey, Revision, Write};
+use protocol::query::storage::PageRef;
+use protocol::query::{Query, QueryResult, Source, SubscriptionId};
+use protocol::snapshot::{Reply, Request, Step};
+use session::SnapshotSession;
+use wire::mvccpb::KeyValue;
+
+/// Bits of the mode: the sections are rows; the file is also restored and a member is started on it.
+const ROWS: u8 = 1;
+const RESTORE: u8 = 2;
+/// The length of the fields of a meta page that its checksum covers.
+const META_FIELDS: usize = 56;
+const PEER_URL: &str = "http://127.0.0.1:2380";
+
+pub fn run(data: &[u8]) {
+    let Some((mode, data)) = data.split_first() else { return };
+    let sections = framing::sections(data);
+    let file = if mode & ROWS == 0 { from_pages(&sections) } else { from_rows(&sections) };
+    let _ = browse(&file);
+    let _ = etcd_server::SnapshotStatus::read(&file);
+    let _ = etcd_server::hash_kv(&file, 0);
+    let Ok(mut backend) = Backend::open(&file) else { return };
+    let hash = backend.hash();
+    assert_eq!(Backend::open(&backend.to_bytes()).map(|read| read.hash()), Ok(hash));
+    backend.defragment();
+    assert_eq!(Backend::open(&backend.to_bytes()).map(|read| read.hash()), Ok(hash));
+    if mode & RESTORE != 0 {
+        restore(file);
+    }
+}
+
+/// Pads each section to whole pages, and corrects the checksums of the meta pages.
+fn from_pages(sections: &[&[u8]]) -> Bytes {
+    let mut file = Vec::new();
+    for (id, section) in sections.iter().enumerate() {
+        let start = file.len();
+        file.extend_from_slice(section);
+        file.resize(start + section.len().max(1).next_multiple_of(PAGE_SIZE as usize), 0);
+        if id < 2 {
+            let (fields, rest) = file[start + PAGE_HEADER..].split_at_mut(META_FIELDS);
+            rest[..8].copy_from_slice(&checksum(fields).to_le_bytes());
+        }
+    }
+    file.into()
+}
+
+/// Splits a file into the sections of [`from_pages`].
+fn to_pages(file: &[u8]) -> Vec<Vec<u8>> {
+    let used = |page: &[u8]| page.iter().rposition(|byte| *byte != 0).map_or(0, |last| last + 1);
+    file.chunks(PAGE_SIZE as usize).map(|page| page[..used(page)].to_vec()).collect()
+}
+
+/// Builds a file. A section is the number of a bucket, the length of the key, the key and the value.
+pub fn from_rows(sections: &[&[u8]]) -> Bytes {
+    let mut database = bolt::Database::<Bytes>::new();
+    let mut tx = database.begin();
+    for section in sections {
+        if let [bucket, length @ 1..=255, rest @ ..] = section
+            && let Some((key, value)) = rest.split_at_checked(usize::from(*length))
+        {
+            let bucket = Bucket::ALL[usize::from(*bucket) % Bucket::ALL.len()];
+            tx.bucket(bucket.name().as_bytes()).put(key, Bytes::copy_from_slice(value));
+        }
+    }
+    tx.commit();
+    database.file().concat().into()
+}
+
+fn to_rows(backend: &Backend) -> Vec<Vec<u8>> {
+    let rows = |(bucket, number): (Bucket, u8)| {
+        backend
+            .encoded(bucket)
+            .map(move |(key, value)| [&[number, key.len() as u8][..], &key, &value].concat())
+    };
+    Bucket::ALL.into_iter().zip(0..).flat_map(rows).collect()
+}
+
+/// Supplies the bytes that the session wants, until it replies.
+fn finish(session: &mut SnapshotSession, file: &Bytes, mut step: Step) -> Result<Reply, String> {
+    loop {
+        step = match step {
+            Step::Read { range, .. } => {
+                session.supply(file.slice(range.start as usize..range.end as usize))?
+            }
+            Step::Done(reply) => return Ok(reply),
+        };
+    }
+}
+
+/// Opens a file, and looks at its pages and its first keys.
+fn browse(file: &Bytes) -> Result<(), String> {
+    let mut session = SnapshotSession::default();
+    let step = session.open(file.len() as u64)?;
+    finish(&mut session, file, step)?;
+    let mut send = |request| {
+        let step = session.request(request).expect("the file is open");
+        finish(&mut session, file, step).expect("the file is open")
+    };
+    let query = |query| Request::Query { id: SubscriptionId(1), query };
+    send(Request::Configure(CONFIG.to_owned()));
+    send(query(Query::Axis { prefix: String::new() }));
+    for id in 0..16 {
+        send(query(Query::Page { member: 0, page: PageRef::Id(id) }));
+    }
+    let list = Query::Keys { search: String::new(), first: 0, count: 4, at: None, find: None, open: None };
+    let Reply::Query { result, .. } = send(query(list)) else { panic!("a query has a result") };
+    let QueryResult::Keys(keys) = *result else { panic!("the result is a list of keys") };
+    for row in keys.rows {
+        let source = Source::Stored { key: row.key.clone(), revision: None };
+        send(query(Query::Value { source, at: 0, len: 64 }));
+        send(query(Query::Key { key: row.key.clone() }));
+        send(Request::Export { key: row.key, revision: row.mod_revision });
+    }
+    Ok(())
+}
+
+fn restore(file: Bytes) {
+    let sim = sim::Sim::new(1);
+    let members = format!("{}={PEER_URL}", etcd::MEMBER);
+    let target =
+        RestoreTarget::new(&sim.net(), etcd::MEMBER, PEER_URL, &members, "").expect("the flags are valid");
+    let disk = sim.disk(etcd::MEMBER);
+    let restored = sim.block_on(async move { target.restore(&file, 0, &disk).await });
+    restored.expect("it finishes").expect("a file that opens can be restored");
+    etcd::start_member(&sim.disk(etcd::MEMBER));
+    sim.shut_down();
+}
+
+pub fn seeds() -> Vec<Vec<u8>> {
+    let small = Backend::open(&etcd::sample_file("/db").1).expect("a member's database is valid");
+    // Enough rows for a branch page.
+    let mut large = small.clone();
+    large.commit(value::recorded().into_iter().take(12).zip(10..).map(|(value, revision)| {
+        let key = format!("/registry/configmaps/default/{}", revision % 3).into();
+        let kv =
+            KeyValue { key, mod_revision: revision, version: 1, value: value.into(), ..KeyValue::default() };
+        Write::Row(BucketKey { rev: Revision::new(revision, 0), tombstone: false }, kv.into())
+    }));
+    let seeds = |backend: Backend| {
+        [framing::join(0, to_pages(&backend.to_bytes())), framing::join(ROWS | RESTORE, to_rows(&backend))]
+    };
+    [small, large].into_iter().flat_map(seeds).collect()
+}
