@@ -13,7 +13,8 @@ pub(crate) const CLIENT_LINK: Duration = Duration::from_micros(200);
 pub(crate) const ETCD_LINK: Duration = Duration::from_micros(250);
 /// One-way latency between two etcd members.
 pub const PEER_LINK: Duration = Duration::from_micros(150);
-pub(crate) const FSYNC: Duration = Duration::from_millis(1);
+/// The duration of an fsync on a healthy disk.
+pub const FSYNC: Duration = Duration::from_millis(1);
 /// The time to read or write one byte of a database file: 200 MB/s, an estimate for a cloud disk.
 pub(crate) const DISK_NANOS_PER_BYTE: u64 = 5;
 

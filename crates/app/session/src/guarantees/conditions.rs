@@ -3,8 +3,8 @@
 use cluster::World;
 use protocol::Fault;
 use protocol::query::guarantees::{Condition, MemberFault};
+use sim::latency::FSYNC;
 use sim::{LinkState, Process};
-const FSYNC: sim::Duration = sim::Duration::from_millis(1);
 
 /// Returns the processes of the members.
 pub fn members(world: &World) -> Vec<Process> {
