@@ -14,12 +14,12 @@ steps:
 # 1: the guarantees hold under faults
 - text:
     en: >-
-      First test etcd as it is. Choose Run with random faults. Four clients read and write for about 30 seconds while members
+      First test etcd as it is. Choose Run with random faults. Four clients read and write for about 35 seconds while members
       crash and links fail. Checkers then compare what the clients saw with etcd's guarantees.
     ko: >-
-      먼저 etcd를 그대로 시험합니다. ‘무작위 장애로 실행’을 선택하세요. 멤버가 죽고 링크가 끊기는 약 30초 동안 클라이언트 4개가 읽고 씁니다.
+      먼저 etcd를 그대로 시험합니다. ‘무작위 장애로 실행’을 선택하세요. 멤버가 강제 종료되고 링크가 끊기는 약 35초 동안 클라이언트 4개가 읽고 씁니다.
       끝나면 검사기가 클라이언트가 본 결과를 etcd의 보장과 비교합니다.
-    ja: まず、そのままのetcdを試します。「ランダムな障害で実行」を選んでください。メンバーのクラッシュやリンクの切断が起きる約30秒の間、4つのクライアントが読み書きを続けます。そのあとチェッカーが、クライアントの見た結果をetcdの保証と照らし合わせます。
+    ja: まず、そのままのetcdを試します。「ランダムな障害で実行」を選んでください。メンバーのクラッシュやリンクの切断が起きる約35秒の間、4つのクライアントが読み書きを続けます。そのあとチェッカーが、クライアントの見た結果をetcdの保証と照らし合わせます。
   stage: {view: raft, tab: guarantees}
   predict:
     question:
@@ -59,9 +59,9 @@ steps:
   - en: The button is in the Guarantees tab of the Raft view.
     ko: 버튼은 Raft 보기의 ‘보장’ 탭에 있습니다.
     ja: ボタンは、Raftビューの「保証」タブにあります。
-  - en: The run stops by itself. It takes less time if you raise the speed in the options of the bar below.
-    ko: 실행은 저절로 끝납니다. 아래 막대의 옵션에서 속도를 높이면 더 빨리 끝납니다.
-    ja: 実行は自動的に終わります。下のバーのオプションで速度を上げると、早く終わります。
+  - en: The run stops by itself. To make it faster, raise the speed in the menu beside Timeline.
+    ko: 실행은 저절로 끝납니다. ‘타임라인’ 옆의 메뉴에서 속도를 높이면 더 빨리 끝납니다.
+    ja: 実行は自動的に終わります。「タイムライン」の隣のメニューで速度を上げると、早く終わります。
   - en: Choose Run with random faults and wait.
     ko: ‘무작위 장애로 실행’을 선택하고 기다리세요.
     ja: 「ランダムな障害で実行」を選び、待ってください。
@@ -98,12 +98,12 @@ steps:
 # 3: a stale read by hand
 - text:
     en: >-
-      The key `/lock` says that alice holds a lock. Click m3 and choose Isolate, then give the lock to bob with a write to
+      The key `/lock` says that alice holds a lock. Click m3 and choose Isolate, then give the lock to bob with `etcdctl put /lock bob` on
       m1 (port 2379) or m2 (port 22379). Finally read `/lock` from m3 (port 32379), without other flags.
     ko: >-
       `/lock` 키는 alice가 락을 가지고 있다는 뜻입니다. m3 멤버를 클릭해 ‘격리’를 선택한 다음, m1(2379번 포트)이나 m2(22379번 포트)에
-      값을 써서 락을 bob에게 넘기세요. 마지막으로 다른 플래그 없이 m3(32379번 포트)에서 `/lock` 키를 읽어 보세요.
-    ja: キー`/lock`は、aliceがロックを持っていることを表します。m3をクリックして「隔離」を選び、m1(ポート2379)かm2(ポート22379)への書き込みでロックをbobに渡してください。最後に、ほかのフラグを付けずにm3(ポート32379)から`/lock`を読んでください。
+      `etcdctl put /lock bob` 명령을 보내 락을 bob에게 넘기세요. 마지막으로 다른 플래그 없이 m3(32379번 포트)에서 `/lock` 키를 읽어 보세요.
+    ja: キー`/lock`は、aliceがロックを持っていることを表します。m3をクリックして「隔離」を選び、m1(ポート2379)かm2(ポート22379)への`etcdctl put /lock bob`でロックをbobに渡してください。最後に、ほかのフラグを付けずにm3(ポート32379)から`/lock`を読んでください。
   stage: {view: raft, tab: topology}
   predict:
     question:
@@ -125,7 +125,6 @@ steps:
       en: m3 has not received the write, and no longer checks whether it has missed any. With ReadIndex, the read would time out.
       ko: m3 멤버는 쓰기를 받지 못했고, 놓친 쓰기가 있는지도 확인하지 않습니다. ReadIndex가 있었다면 읽기는 타임아웃됩니다.
       ja: m3には書き込みが届いておらず、取りこぼしがあるかどうかも確認しません。ReadIndexがあれば、読み込みはタイムアウトします。
-  type: etcdctl put /lock bob
   goals:
   - text:
       en: Give the lock to bob
@@ -169,7 +168,7 @@ steps:
       Let the checker find such a read. With m3 still isolated, choose Run with my faults. Wait a few seconds, then choose
       Recover and check.
     ko: 이번에는 검사기가 이런 읽기를 찾게 해 보세요. m3 멤버를 격리한 채 ‘직접 장애를 넣어 실행’을 선택하고, 몇 초 기다린 뒤 ‘복구 후 검사’를 선택하세요.
-    ja: 今度は、このような読み込みをチェッカーに見つけさせます。m3を隔離したまま「手動の障害で実行」を選び、数秒待ってから「復旧して検査」を選んでください。
+    ja: 今度は、このような読み込みをチェッカーに見つけさせます。m3を隔離したまま「障害を手動で起こして実行」を選び、数秒待ってから「復旧して検査」を選んでください。
   stage: {view: raft, tab: guarantees}
   predict:
     question:
@@ -198,9 +197,9 @@ steps:
       ja: チェッカーで違反を検出する
     cel: verdicts.exists(v, v.guarantee == "linearizability" && v.result == "violated")
     unmet:
-      en: Keep ReadIndex off, and a member isolated for about ten seconds of the run.
-      ko: ReadIndex를 끈 채, 실행 중에 멤버 하나를 10초 정도 격리하세요.
-      ja: ReadIndexをオフにしたまま、実行中にメンバーを10秒ほど隔離してください。
+      en: Keep ReadIndex off, and a member isolated for a few seconds of the run.
+      ko: ReadIndex를 끈 채, 실행 중에 멤버 하나를 몇 초 동안 격리하세요.
+      ja: ReadIndexをオフにしたまま、実行中にメンバーを数秒間隔離してください。
   after:
     en: >-
       The marked read returned a value that had been replaced before the read began. Choose Step through the request to see it
@@ -251,7 +250,7 @@ steps:
 solution:
 - - answer: 2
   - {workload: start-with-faults}
-  - {sleep: 45s}
+  - {sleep: 55s}
 - - {safeguard: read-index, enabled: false}
 - - answer: 3
   - {fault: cut, from: m3, to: m1, both: true}
@@ -281,7 +280,7 @@ also:
   - etcdctl --endpoints=127.0.0.1:32379 get /lock -w json
   - answer: 2
   - {workload: start-with-faults}
-  - {sleep: 45s}
+  - {sleep: 55s}
   - {safeguard: read-index, enabled: true}
 refused:
 # another safeguard

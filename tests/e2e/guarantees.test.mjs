@@ -32,6 +32,13 @@ test("a stale read is drawn, links to its request, and the missing safeguard sho
   assert.match(await page.innerText('[data-cell="safeguards"]'), /Safeguards switched off: ReadIndex\./);
   await page.click('[data-do="restore-safeguards"]');
   await page.waitForSelector('[data-cell="safeguards"]', { state: "detached" });
+
+  // The run began without ReadIndex.
+  await showView(page, "raft");
+  await page.click('[data-do="rewind-workload"]');
+  await page.waitForSelector("[data-verdict]", { state: "detached" });
+  await page.waitForSelector('[data-safeguard="read-index"]:not(:checked)');
+  await page.waitForSelector('[data-workload="start"][aria-disabled="false"]');
   assert.deepEqual(errors, []);
   await context.close();
 });

@@ -8,6 +8,7 @@ export type Request =
   | { type: "command"; bytes: Bytes; more?: boolean }
   | { type: "retry-download" }
   | { type: "rewind"; event: number }
+  | { type: "rewind-before-input"; event: number }
   | { type: "rewind-to-revision"; revision: number }
   | { type: "undo"; event: number; inputs: number }
   | { type: "switch-timeline" }

@@ -54,7 +54,7 @@ function dispatch(supervisor: Supervisor, request: ClusterRequest): void {
   const guarded = (work: () => void) => supervisor.guarded(work);
   const switching = (work: Promise<unknown>) => void work.catch((error) => outbox.notice("rejected", errorMessage(error)));
   // Saving is throttled, and stops while an earlier moment is shown.
-  if (supervisor.guest === "lesson" && ["rewind", "rewind-to-revision", "undo"].includes(request.type)) switching(lessons.save());
+  if (supervisor.guest === "lesson" && ["rewind", "rewind-before-input", "rewind-to-revision", "undo"].includes(request.type)) switching(lessons.save());
   switch (request.type) {
     case "command":
       // Opening or resizing a terminal is an input, which would discard the rest of the learner's work.
@@ -62,6 +62,8 @@ function dispatch(supervisor: Supervisor, request: ClusterRequest): void {
       return outbox.batch(request.more ?? false, () => guarded(() => runner.command(request.bytes)));
     case "rewind":
       return guarded(() => timeline.rewind(BigInt(request.event)));
+    case "rewind-before-input":
+      return guarded(() => timeline.rewindBeforeInput(BigInt(request.event)));
     case "rewind-to-revision":
       return guarded(() => timeline.rewindToRevision(BigInt(request.revision)));
     case "undo":

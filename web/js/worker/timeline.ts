@@ -116,6 +116,12 @@ export class Timeline {
     this.moveTo({ event, inputs: ALL_INPUTS });
   }
 
+  // Moves to an event, before the last input that entered at it, and pauses.
+  rewindBeforeInput(event: bigint) {
+    const last = this.log.findLastIndex((input) => input.event === event);
+    this.moveTo({ event, inputs: last < 0 ? ALL_INPUTS : last });
+  }
+
   // Moves to the last position at which `revision` was current. Only revisions created during this run have one.
   rewindToRevision(revision: bigint) {
     const next = this.revisions.findIndex((r) => r.revision > revision);

@@ -158,6 +158,14 @@ pub fn to(ui: &Ui, event: u64) {
     rewind(ui, event);
 }
 
+/// Moves the cluster to an event, before the last input that entered at it.
+pub fn to_before_input(ui: &Ui, event: u64) {
+    show_latest(ui);
+    ui.view.dispatch(ViewAction::Keys(KeysAction::At(None)));
+    ui.session.dispatch(SessionAction::Moving(Some(event)));
+    host::post(Request::RewindBeforeInput { event });
+}
+
 fn rewind(ui: &Ui, event: u64) {
     ui.view.dispatch(ViewAction::Keys(KeysAction::At(None)));
     ui.session.dispatch(SessionAction::Moving(Some(event)));

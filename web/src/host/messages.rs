@@ -17,6 +17,8 @@ pub enum Request<'a> {
     RetryDownload,
     /// Moves to an event that has already happened, and pauses.
     Rewind { event: u64 },
+    /// Like [`Request::Rewind`], but stops before the last input that entered at the event.
+    RewindBeforeInput { event: u64 },
     /// Moves to the last moment at which a revision was the newest, and pauses.
     RewindToRevision { revision: i64 },
     /// Moves to an event and a number of inputs, and discards what followed.

@@ -38,7 +38,7 @@ mod workload;
 pub use coverage::{Coverage, Reached};
 pub use generate::{between, pick};
 pub use injector::Injector;
-pub use live::{LiveError, LiveRun};
+pub use live::{LiveError, LiveReport, LiveRun};
 pub use monitor::Monitor;
 pub use reduce::reduce;
 pub use report::{Guarantee, InjectedFault, Operation, Outcome, Report, Request, Verdict, Violation};

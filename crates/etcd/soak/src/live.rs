@@ -2,13 +2,16 @@
 
 use crate::run::Driver;
 use crate::workload::{PREFIX, TIMEOUT, key};
-use crate::{Guarantee, Injector, Monitor, Report, Scenario, Verdict, Workload};
+use crate::{Injector, Monitor, Report, Scenario, Workload};
+use bytes::Bytes;
 use checker::history::History;
+use etcd_client::Client;
 use etcd_server::Cluster;
 use futures::FutureExt;
 use futures::channel::oneshot;
 use sim::{Duration, Process, Sim, Task};
 use std::cell::Cell;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 use wire::etcdserverpb::DeleteRangeRequest;
 use wire::rpc::Status;
@@ -18,8 +21,20 @@ const WORKLOAD: Workload =
     Workload { clients: 3, keys: 2, watchers: 2, operations: 0, pause_ms: 150, traced: true };
 /// How long the cluster may take to recover, in election timeouts. A person is waiting.
 const PATIENCE: u32 = 20;
-/// The deadline for deleting the keys of an earlier run.
-const SETUP_TIMEOUT: Duration = Duration::from_secs(5);
+/// The deadline for each request before the clients start, and the number of attempts at the first.
+const SETUP_TIMEOUT: Duration = Duration::from_secs(2);
+const SETUP_ATTEMPTS: u32 = 3;
+
+/// The result of a [`LiveRun`], with what the cluster's other users did that the checks do not allow for.
+#[derive(Clone, Debug)]
+pub struct LiveReport {
+    /// The verdicts and the history.
+    pub report: Report,
+    /// An alarm was raised or authentication was enabled. Only the verdict on Raft's safety is then reliable.
+    pub restricted: bool,
+    /// The keys that were changed from a terminal. The history does not explain their values.
+    pub user_keys: BTreeSet<Bytes>,
+}
 
 /// The reason why a [`LiveRun`] could not begin.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
@@ -32,19 +47,17 @@ pub enum LiveError {
     NoLeader,
 }
 
-/// A run in an existing simulation. It first deletes every key under [`LiveRun::PREFIX`]. Dropping it ends its clients.
+/// A run in an existing simulation. It first deletes every key under `soak/`. Dropping it ends its clients.
 pub struct LiveRun {
     cluster: Cluster,
     processes: Vec<Process>,
     history: History,
     has_begun: Rc<Cell<bool>>,
     stop: Option<oneshot::Sender<()>>,
-    task: Task<Result<Report, LiveError>>,
+    task: Task<Result<LiveReport, LiveError>>,
 }
 
 impl LiveRun {
-    /// The prefix of the keys that a run writes.
-    pub const PREFIX: &str = PREFIX;
     /// The lowest client number that is free for the owner's own clients.
     pub const FREE_CLIENT: u32 = WORKLOAD.clients + 1;
 
@@ -78,7 +91,7 @@ impl LiveRun {
     }
 
     /// Returns the result once, when the run has ended.
-    pub fn poll(&mut self) -> Option<Result<Report, LiveError>> {
+    pub fn poll(&mut self) -> Option<Result<LiveReport, LiveError>> {
         (&mut self.task).now_or_never().flatten()
     }
 }
@@ -96,12 +109,22 @@ async fn run(
     history: History,
     has_begun: Rc<Cell<bool>>,
     stopped: oneshot::Receiver<()>,
-) -> Result<Report, LiveError> {
-    let range_end = mvcc::prefix_end(PREFIX.as_bytes());
-    let request = DeleteRangeRequest { key: PREFIX.into(), range_end, prev_kv: false };
-    let client = cluster.client_of(&process, cluster.leader().ok_or(LiveError::NoLeader)?);
-    client.with_timeout(SETUP_TIMEOUT).delete_range(None, request).await.map_err(LiveError::Write)?;
+) -> Result<LiveReport, LiveError> {
+    let mut cleared = clear(&process, &cluster).await;
+    // A fault just before the run may have started an election.
+    for _ in 1..SETUP_ATTEMPTS {
+        if cleared.is_err() {
+            process.sim().sleep(TIMEOUT).await;
+            cleared = clear(&process, &cluster).await;
+        }
+    }
+    let leader = history.client(WORKLOAD.clients, cleared?);
     let monitor = Monitor::attach(&process, &cluster).ok_or(LiveError::NoLeader)?;
+    // A stale read of an earlier run's value then follows a write that is in the history.
+    for number in 0..WORKLOAD.keys {
+        let value = format!("{}-{number}", WORKLOAD.clients);
+        leader.write(&key(number.into()), value.into()).await.map_err(LiveError::Write)?;
+    }
     let election = (0..cluster.len()).filter_map(|slot| Some(cluster.config(slot)?.election)).max();
     let driver = Driver {
         scenario: Scenario { workload: WORKLOAD, ..Scenario::default() },
@@ -112,14 +135,31 @@ async fn run(
     };
     has_begun.set(true);
     let reader = Box::pin(read_in_turn(driver.injector.clone(), driver.history.clone()));
-    let mut report = driver.run(futures::future::select(stopped, reader).map(drop)).await;
-    if monitor.writes_were_restricted() {
-        let uses_reference = |guarantee| !matches!(guarantee, Guarantee::RaftSafety | Guarantee::Progress);
-        for (_, verdict) in report.verdicts.iter_mut().filter(|(guarantee, _)| uses_reference(**guarantee)) {
-            *verdict = Verdict::Unknown;
-        }
-    }
-    Ok(report)
+    let report = driver.run(futures::future::select(stopped, reader).map(drop)).await;
+    Ok(LiveReport { report, restricted: monitor.writes_were_restricted(), user_keys: user_keys(&monitor) })
+}
+
+/// Deletes the keys of an earlier run, and returns a client of the leader.
+async fn clear(process: &Process, cluster: &Cluster) -> Result<Client, LiveError> {
+    let range_end = mvcc::prefix_end(PREFIX.as_bytes());
+    let request = DeleteRangeRequest { key: PREFIX.into(), range_end, prev_kv: false };
+    let leader = cluster.leader().ok_or(LiveError::NoLeader)?;
+    let client = cluster.client_of(process, leader).with_timeout(SETUP_TIMEOUT);
+    client.delete_range(None, request).await.map_err(LiveError::Write)?;
+    Ok(client)
+}
+
+/// Returns the keys that requests from a terminal have changed during the run.
+fn user_keys(monitor: &Monitor) -> BTreeSet<Bytes> {
+    let is_by_user = |revision| {
+        let ctx = monitor.cluster.request_of_revision(revision)?;
+        monitor.sim.trace().inspect(ctx.trace, |trace| trace.client.is_user())
+    };
+    let reference = monitor.reference_store();
+    let rows = reference.rows_from(mvcc::Revision::new(monitor.first_revision(), 0));
+    rows.filter(|(revision, _)| is_by_user(revision.main) == Some(true))
+        .map(|(_, row)| row.kv.key.clone())
+        .collect()
 }
 
 /// Keeps reading from each member in turn. The other clients rarely read from an isolated member, because their writes

@@ -10,6 +10,8 @@ pub struct WorkloadRun {
     pub phase: RunPhase,
     /// Whether it draws its own faults.
     pub random_faults: bool,
+    /// Whether a safeguard was off at any time during it.
+    pub lacked_safeguard: bool,
     /// The index of the event after which it was started.
     pub start_event: u64,
     pub start: u64,
@@ -127,8 +129,7 @@ pub struct Check {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Verdict {
     Passed,
-    /// The check ran out of budget, or the cluster never reached the state that it needs.
-    Unknown,
+    Unknown(UnknownReason),
     Violated {
         /// The checker's message about the first violation.
         message: String,
@@ -143,8 +144,33 @@ impl Verdict {
     pub fn name(&self) -> &'static str {
         match self {
             Verdict::Passed => "passed",
-            Verdict::Unknown => "unknown",
+            Verdict::Unknown(_) => "unknown",
             Verdict::Violated { .. } => "violated",
+        }
+    }
+}
+
+/// Why a check has no result.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum UnknownReason {
+    /// It ran out of budget, or the cluster never reached the state that it needs.
+    Incomplete,
+    /// A command in a terminal changed one of the clients' keys.
+    OtherWriter,
+    /// An alarm was raised or authentication was enabled.
+    Restricted,
+    /// A voting member could not be started, so the faults never ended.
+    MemberDown,
+}
+
+impl UnknownReason {
+    /// Returns the name in locale keys.
+    pub fn name(self) -> &'static str {
+        match self {
+            UnknownReason::Incomplete => "incomplete",
+            UnknownReason::OtherWriter => "other-writer",
+            UnknownReason::Restricted => "restricted",
+            UnknownReason::MemberDown => "member-down",
         }
     }
 }
@@ -158,8 +184,10 @@ pub struct Operation {
     pub key: String,
     pub request: Request,
     pub response: Response,
-    /// The member or API server that received the request, if that is known.
-    pub server: Option<String>,
+    /// The revision in the response, or 0.
+    pub revision: i64,
+    /// The API server and the member that received the request, as far as there were any.
+    pub servers: Vec<String>,
     pub start: u64,
     /// The time of the response or the error, or else the end of the run.
     pub end: u64,

@@ -78,6 +78,7 @@ impl WorkloadRunner {
         let active = self.active.as_mut().filter(|active| active.next_update <= now);
         let (Some(run), Some(active)) = (&mut self.run, active) else { return Vec::new() };
         active.next_update = now + INTERVAL;
+        run.lacked_safeguard |= !world.sim().safeguards().disabled.is_empty();
         conditions::record(world, &mut run.faults);
         if let Some(result) = active.live.poll() {
             count(run, &active.live, now);

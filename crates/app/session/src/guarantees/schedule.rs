@@ -1,4 +1,4 @@
-//! Draws a series of faults. It has one episode of each kind, so that every safeguard is needed at some point.
+//! Draws a series of faults. It has episodes of every kind, so that every safeguard is needed at some point.
 
 use super::conditions::{members, normal_disk};
 use cluster::World;
@@ -41,7 +41,9 @@ impl Schedule {
         let rng = world.sim().rng("guarantees/faults");
         let members: Vec<String> = members(world).iter().map(|member| member.name().to_owned()).collect();
         let mut plan = Plan { steps: VecDeque::new(), at: world.sim().now(), rng: rng.clone() };
-        let mut episodes = vec![Isolation, Crash, Pause, MessageLoss, PowerFailure, StaleCandidate];
+        // A crash can keep unsynced writes, so one power failure often loses nothing.
+        let mut episodes =
+            vec![Isolation, Crash, Pause, MessageLoss, PowerFailure, PowerFailure, StaleCandidate];
         while !episodes.is_empty() && !members.is_empty() {
             plan.wait(1500, 2500);
             plan.steps.push_back((plan.at, Step::Compact));

@@ -17,6 +17,8 @@ use wire::rpc::{Code, Status};
 
 const COLLECTION: &str = "/api/v1/namespaces/default/configmaps";
 const NAME: &str = "soak";
+/// The end of its etcd key, whatever the API server's `--etcd-prefix`.
+pub const STORAGE_KEY: &str = "/configmaps/default/soak";
 /// The name of the object in the history.
 const KEY: Bytes = Bytes::from_static(b"configmap/soak");
 const INTERVAL: Duration = Duration::from_secs(1);

@@ -1,8 +1,11 @@
 //! Turns a run's report into the verdicts and timelines that the page shows.
 
+use super::updates;
 use checker::watch::InvariantViolation::Mismatch;
 use cluster::World;
-use etcd_soak::{Outcome, Report, Violation};
+use etcd_server::ExitReason;
+use etcd_soak::{LiveReport, Outcome, Report, Violation};
+use protocol::query::guarantees::UnknownReason::{Incomplete, MemberDown, OtherWriter, Restricted};
 use protocol::query::guarantees::{Check, Guarantee, Operation, Request, Response, Verdict};
 use sim::{TraceId, TraceRecord};
 use trace::Stage;
@@ -10,7 +13,8 @@ use trace::Stage;
 /// A timeline has up to this many operations before and after the marked one.
 const NEIGHBOURS: (usize, usize) = (6, 3);
 
-pub fn checks(world: &World, report: &Report) -> Vec<Check> {
+pub fn checks(world: &World, live: &LiveReport) -> Vec<Check> {
+    let report = &live.report;
     let check = |guarantee| {
         let checked = match guarantee {
             Guarantee::Linearizability => etcd_soak::Guarantee::Linearizability,
@@ -21,8 +25,15 @@ pub fn checks(world: &World, report: &Report) -> Vec<Check> {
             Guarantee::Progress => etcd_soak::Guarantee::Progress,
         };
         let verdict = match &report.verdicts[&checked] {
+            _ if live.restricted && guarantee != Guarantee::RaftSafety => Verdict::Unknown(Restricted),
+            _ if guarantee == Guarantee::Linearizability && has_other_writer(live) => {
+                Verdict::Unknown(OtherWriter)
+            }
+            etcd_soak::Verdict::Violated(_) if guarantee == Guarantee::Progress && has_voter_down(world) => {
+                Verdict::Unknown(MemberDown)
+            }
             etcd_soak::Verdict::Passed => Verdict::Passed,
-            etcd_soak::Verdict::Unknown => Verdict::Unknown,
+            etcd_soak::Verdict::Unknown => Verdict::Unknown(Incomplete),
             etcd_soak::Verdict::Violated(violation) => Verdict::Violated {
                 message: violation.to_string(),
                 timeline: evidence(report, violation).map_or(Vec::new(), |i| timeline(world, report, i)),
@@ -33,9 +44,30 @@ pub fn checks(world: &World, report: &Report) -> Vec<Check> {
     Guarantee::ALL.map(check).into()
 }
 
+/// Reports whether a command has changed a key of the history.
+fn has_other_writer(live: &LiveReport) -> bool {
+    live.user_keys.iter().any(|key| {
+        key.ends_with(updates::STORAGE_KEY.as_bytes())
+            || live.report.history.iter().any(|operation| operation.key.as_bytes() == &key[..])
+    })
+}
+
+/// Reports whether a voting member is not running, for a reason other than a log that the faults have damaged.
+fn has_voter_down(world: &World) -> bool {
+    let etcd = world.etcd();
+    let is_damaged = |slot| {
+        matches!(
+            etcd.exit_reason(slot),
+            Some(ExitReason::LogLost { .. } | ExitReason::CommittedEntryConflict(_))
+        )
+    };
+    world.member_indexes().into_iter().any(|slot| !etcd.process(slot).alive() && !is_damaged(slot))
+        || world.guests().iter().any(|guest| guest.etcd.is_none() && !guest.is_learner)
+}
+
 /// Returns the index of the operation whose response is impossible, or of the write that a watcher missed.
 fn evidence(report: &Report, violation: &Violation) -> Option<usize> {
-    let Violation::Watch { problem: Mismatch { revision, .. }, .. } = violation else {
+    let Violation::Watch { problem: Mismatch { revision: revision @ 1.., .. }, .. } = violation else {
         return violation.operation();
     };
     // A later delete of a missing key reports the same revision.
@@ -77,7 +109,11 @@ fn timeline(world: &World, report: &Report, marked: usize) -> Vec<Operation> {
                 Outcome::Swapped(false) => Response::Conflict,
                 Outcome::Failed(_) => Response::Failed,
             },
-            server: recorded.trace.and_then(|id| world.sim().trace().inspect(TraceId(id), server)?),
+            revision: recorded.revision,
+            servers: recorded
+                .trace
+                .and_then(|id| world.sim().trace().inspect(TraceId(id), servers))
+                .unwrap_or_default(),
             start: recorded.start,
             end: recorded.end.unwrap_or(report.end),
             trace: recorded.trace,
@@ -87,10 +123,11 @@ fn timeline(world: &World, report: &Report, marked: usize) -> Vec<Operation> {
     shown.into_iter().map(describe).collect()
 }
 
-/// Returns the API server that received a request, or else the member that received its last attempt.
-fn server(t: &TraceRecord) -> Option<String> {
-    let mut stages = [Stage::Http, Stage::Propose, Stage::ReadIndex].into_iter();
-    stages.find_map(|stage| t.spans_of(stage).next_back()).map(|span| span.process.to_string())
+/// Returns the API server that received a request, and the member that received its last attempt.
+fn servers(t: &TraceRecord) -> Vec<String> {
+    let last = |stage| t.spans_of(stage).next_back();
+    let spans = [last(Stage::Http), last(Stage::Propose).or(last(Stage::ReadIndex))];
+    spans.into_iter().flatten().map(|span| span.process.to_string()).collect()
 }
 
 /// Removes the links to requests that the recorder no longer has.

@@ -2,7 +2,9 @@
 
 use crate::common::Page;
 use etcd_server::ExitReason;
-use protocol::query::guarantees::{Condition, Guarantee, Operation, Request, RunPhase, Verdict, WorkloadRun};
+use protocol::query::guarantees::{
+    Condition, Guarantee, Operation, Request, RunPhase, UnknownReason, Verdict, WorkloadRun,
+};
 use protocol::{Config, Fault, Input, Profile, Query, QueryResult, WorkloadAction};
 use trace::{Attribute, Safeguard, Stage};
 
@@ -58,7 +60,7 @@ fn results(run: &WorkloadRun) -> Vec<&str> {
 fn marked(run: &WorkloadRun, guarantee: Guarantee) -> Option<&Operation> {
     match &run.checks.iter().find(|check| check.guarantee == guarantee)?.verdict {
         Verdict::Violated { timeline, .. } => timeline.iter().find(|operation| operation.marked),
-        Verdict::Passed | Verdict::Unknown => None,
+        Verdict::Passed | Verdict::Unknown(_) => None,
     }
 }
 
@@ -84,7 +86,7 @@ fn a_stale_read_is_marked_and_its_trace_shows_the_missing_safeguard() {
     let faults: Vec<_> = run.faults.iter().map(|fault| (&*fault.member, fault.condition)).collect();
     assert_eq!(faults, [("m3", Condition::Partitioned)]);
     let read = marked(&run, Guarantee::Linearizability).expect("a marked operation");
-    assert_eq!((&read.request, read.server.as_deref()), (&Request::Get, Some("m3")));
+    assert_eq!((&read.request, read.servers.join(" ")), (&Request::Get, "m3".into()));
     let path = page.path(read.trace);
     let stages: Vec<_> = path.steps.passed.iter().map(|step| step.stage).collect();
     assert_eq!(stages, [Stage::Etcdctl, Stage::ReadIndex, Stage::Range, Stage::Response]);
@@ -98,7 +100,7 @@ fn concurrent_updates_both_succeed_without_the_comparison() {
     disable(&mut page, Safeguard::ModRevisionComparison);
     let run = with_faults(&mut page, &[]);
     let update = marked(&run, Guarantee::Linearizability).expect("a marked operation");
-    assert_eq!((&*update.key, update.server.as_deref()), ("configmap/soak", Some("kube-apiserver")));
+    assert_eq!((&*update.key, &*update.servers[0]), ("configmap/soak", "kube-apiserver"));
 }
 
 #[test]
@@ -144,10 +146,42 @@ fn an_alarm_makes_the_verdicts_unknown() {
     page.pass(1);
     assert!(page.enter(1, "seq 10000 | etcdctl put big").contains("database space exceeded"));
     page.input(Input::Workload(WorkloadAction::Stop));
-    assert_eq!(
-        results(&finish(&mut page)),
-        ["unknown", "unknown", "unknown", "unknown", "unknown", "violated"]
-    );
+    let run = finish(&mut page);
+    assert_eq!(results(&run), ["unknown"; 6]);
+    assert_eq!(run.checks[0].verdict, Verdict::Unknown(UnknownReason::Restricted));
+}
+
+#[test]
+fn the_users_own_commands_are_not_violations() {
+    let mut page =
+        Page::new(Config { profile: Profile::Kubeadm, nodes: 0, controllers: false, ..Config::default() }, 1);
+    for (command, guarantee, verdict) in [
+        ("etcdctl put soak/other 1", 0, Verdict::Passed),
+        ("etcdctl put soak/k0 mine", 0, Verdict::Unknown(UnknownReason::OtherWriter)),
+        ("kubectl delete configmap soak", 0, Verdict::Unknown(UnknownReason::OtherWriter)),
+        (
+            "mv /etc/kubernetes/manifests/etcd-3.yaml ~; sleep 25",
+            5,
+            Verdict::Unknown(UnknownReason::MemberDown),
+        ),
+    ] {
+        page.input(Input::Workload(WorkloadAction::Start));
+        page.pass(1);
+        page.enter(1, command);
+        page.pass(1);
+        page.input(Input::Workload(WorkloadAction::Stop));
+        let run = finish(&mut page);
+        assert_eq!(run.checks[guarantee].verdict, verdict, "{command}");
+        assert!(!results(&run).contains(&"violated"), "{command}");
+    }
+}
+
+#[test]
+fn a_run_waits_for_a_new_leader() {
+    let mut page = etcd_only(1);
+    let leader = page.session.world().etcd().leader().expect("a leader");
+    page.input(Input::Fault(Fault::Pause { process: format!("m{}", leader + 1) }));
+    assert_eq!(results(&with_faults(&mut page, &[])), ["passed"; 6]);
 }
 
 #[test]

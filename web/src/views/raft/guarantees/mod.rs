@@ -13,16 +13,22 @@ use self::timeline::Violation;
 use super::Props;
 use super::faults::{self, Action};
 use crate::actions::{step, world};
-use crate::ui::icon;
+use crate::keys;
+use crate::ui::{Ui, icon};
 use i18n::{T, num};
 
 pub fn panel(props: &Props) -> Html {
     let (t, run) = (props.ui.t, props.workload.as_deref());
     let checks = run.map_or(&[][..], |run| &run.checks);
-    let violated = checks.iter().filter(|check| matches!(check.verdict, Verdict::Violated { .. }));
-    let passed_by_luck = !props.cluster.safeguards.disabled.is_empty()
-        && !checks.is_empty()
-        && checks.iter().all(|check| check.verdict == Verdict::Passed);
+    let mut violated: Vec<_> =
+        checks.iter().filter(|check| matches!(check.verdict, Verdict::Violated { .. })).collect();
+    // A lost write is the cause of the other violations.
+    violated.sort_by_key(|check| check.guarantee != Guarantee::Durability);
+    let all_passed = !checks.is_empty() && checks.iter().all(|check| check.verdict == Verdict::Passed);
+    let note = match run.is_some_and(|run| run.lacked_safeguard) {
+        true => all_passed.then(|| t.s("workload.not-provoked")),
+        false => (!violated.is_empty()).then(|| t.s("workload.other-cause")),
+    };
     let violation = |(index, check): (usize, &Check)| {
         let faults = run.map_or(Vec::new(), |run| run.faults.clone());
         html! { <Violation key={check.guarantee.name()} ui={props.ui.clone()} check={check.clone()} {faults} first={index == 0} /> }
@@ -38,7 +44,7 @@ pub fn panel(props: &Props) -> Html {
                     <h3 id="gt-workload">{ t.s("workload.title") }</h3>
                     { controls(props, run) }
                     <p role="status" data-cell="workload">{ status(t, run) }</p>
-                    if passed_by_luck { <p class="lab">{ t.s("workload.not-provoked") }</p> }
+                    if let Some(note) = note { <p class="lab">{ note }</p> }
                     if let Some(run) = run.filter(|run| !matches!(run.phase, RunPhase::Failed(_))) {
                         <p class="lab">{ t.f("workload.counts", &[("succeeded", num(run.succeeded)), ("failed", num(run.failed))]) }</p>
                         { for props.cluster.members.iter().map(|member| member_row(props, run, member)) }
@@ -50,7 +56,7 @@ pub fn panel(props: &Props) -> Html {
                     <ul>{ for Guarantee::ALL.map(|guarantee| verdict(t, guarantee, checks)) }</ul>
                 </section>
             </div>
-            <div>{ for violated.enumerate().map(violation) }</div>
+            <div>{ for violated.into_iter().enumerate().map(violation) }</div>
         </div>
     }
 }
@@ -103,11 +109,16 @@ fn controls(props: &Props, run: Option<&WorkloadRun>) -> Html {
             { button(WorkloadAction::StartWithFaults, !active) }
             { button(WorkloadAction::Start, !active) }
             { button(WorkloadAction::Stop, phase == Some(&RunPhase::Running)) }
-            if let Some(event) = run.filter(|_| !active).map(|run| run.start_event.saturating_sub(1)) {
-                <button class="btn sm" data-do="rewind-workload" onclick={move |_| step::to(&ui, event)}>{ props.ui.t.s("workload.rewind") }</button>
+            if let Some(event) = run.filter(|_| !active).map(|run| run.start_event) {
+                <button class="btn sm" data-do="rewind-workload" onclick={move |_| rewind(&ui, event)}>{ props.ui.t.s("workload.rewind") }</button>
             }
         </div>
     }
+}
+
+fn rewind(ui: &Ui, event: u64) {
+    keys::focus("[data-workload]");
+    step::to_before_input(ui, event);
 }
 
 fn status(t: T, run: Option<&WorkloadRun>) -> Html {
@@ -161,12 +172,12 @@ fn verdict(t: T, guarantee: Guarantee, checks: &[Check]) -> Html {
         let mark = match verdict {
             Verdict::Passed => icon("check"),
             Verdict::Violated { .. } => icon("cross"),
-            Verdict::Unknown => Html::default(),
+            Verdict::Unknown(_) => Html::default(),
         };
         html! { <b class={format!("gt-{}", verdict.name())}>{ mark }{ t.f(&format!("verdict.{}", verdict.name()), &[]) }</b> }
     };
     let about = match verdict {
-        Some(Verdict::Unknown) => t.s("verdict.unknown.about").into(),
+        Some(Verdict::Unknown(reason)) => t.f(&format!("verdict.unknown.{}", reason.name()), &[]),
         _ => t.f(&format!("guarantee.{name}.about"), &[]),
     };
     html! {

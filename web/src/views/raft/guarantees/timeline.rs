@@ -73,6 +73,8 @@ fn reveal(root: &NodeRef, first: bool) -> Option<()> {
 fn open(ui: &Ui, operation: &Operation) -> Option<Callback<MouseEvent>> {
     let (ui, trace) = (ui.clone(), operation.trace?);
     Some(Callback::from(move |_| {
+        // The button is about to disappear.
+        crate::keys::focus("#primary");
         step::follow(&ui, trace);
         ui.view.dispatch(ViewAction::Show(ViewKind::Overview));
     }))
@@ -84,7 +86,7 @@ fn client_name(t: T, client: u32) -> String {
 
 /// Describes a request and its response, as in `get → 1-7`.
 fn summary(t: T, operation: &Operation) -> String {
-    let value = |value: &Option<String>| value.clone().unwrap_or_else(|| t.s("operation.absent").into());
+    let value = |value: &Option<String>| value.clone().unwrap_or_else(|| "∅".into());
     let request = match &operation.request {
         Request::Get => "get".to_owned(),
         Request::Put(new) => format!("put {new}"),
@@ -122,12 +124,14 @@ fn lanes(props: &Props, operations: &[Operation]) -> Html {
     let bar = |(operation, (start, end)): (&Operation, (usize, usize))| {
         let row = clients.partition_point(|client| *client < operation.client) + 1;
         let during = |fault: &&MemberFault| {
-            Some(&fault.member) == operation.server.as_ref()
+            operation.servers.contains(&fault.member)
                 && fault.start <= operation.end
                 && fault.end.is_none_or(|end| end >= operation.start)
         };
         let condition = props.faults.iter().find(during).map(|fault| condition_name(t, fault.condition));
-        let details = [Some(format!("#{}", operation.number)), operation.server.clone(), condition];
+        let revision = (operation.revision > 0).then(|| format!("rev {}", operation.revision));
+        let servers = (!operation.servers.is_empty()).then(|| operation.servers.join(" › "));
+        let details = [Some(format!("#{}", operation.number)), revision, servers, condition];
         let onclick = open(&props.ui, operation);
         html! {
             <button class={classes!("gt-operation", operation.marked.then_some("marked"), (operation.response == Response::Failed).then_some("failed"))}
@@ -158,7 +162,8 @@ mod tests {
             key: String::new(),
             request: Request::Get,
             response: Response::Failed,
-            server: None,
+            revision: 0,
+            servers: Vec::new(),
             start,
             end,
             trace: None,
