@@ -62,7 +62,8 @@ fn aliases_of_a_long_scalar_are_limited() {
 
 #[test]
 fn hexadecimal_keys_are_printed_as_yaml() {
-    crate::yaml::assert_round_trip(&Json::Obj((0..600).map(|n| (format!("{n:x}"), Json::Int(n))).collect()));
+    let members = (0..100).map(|n| (format!("{:x}", n * 7919), Json::Int(n)));
+    crate::yaml::assert_round_trip(&Json::Obj(members.collect()));
 }
 
 #[test]
