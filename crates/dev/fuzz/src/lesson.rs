@@ -30,8 +30,8 @@ const BUILT_IN: [&str; 5] = [
     include_str!("../../../../static/templates/blank.yaml"),
     include_str!("../../../../static/templates/question.yaml"),
     include_str!("../../../../static/templates/repair.yaml"),
-    include_str!("../../../../static/lessons/25-no-space.yaml"),
-    include_str!("../../../../static/lessons/26-dead-member.yaml"),
+    include_str!("../../../../static/lessons/26-no-space.yaml"),
+    include_str!("../../../../static/lessons/27-dead-member.yaml"),
 ];
 
 pub fn run(data: &[u8]) {
