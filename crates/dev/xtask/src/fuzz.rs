@@ -23,9 +23,9 @@ const TARGETS: [&str; 10] = [
     "result",
 ];
 
-/// An input that takes 20 seconds or raises the memory in use to 2 GB is a finding.
+/// An input that takes 20 seconds or raises the memory in use to 4 GB, the most that the engine can have, is a finding.
 const LIBFUZZER_FLAGS: [&str; 4] =
-    ["-max_len=65536", "-timeout=20", "-rss_limit_mb=2048", "-print_final_stats=1"];
+    ["-max_len=65536", "-timeout=20", "-rss_limit_mb=4096", "-print_final_stats=1"];
 
 #[derive(clap::Args)]
 pub struct Options {
