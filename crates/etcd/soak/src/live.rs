@@ -13,7 +13,7 @@ use sim::{Duration, Process, Sim, Task};
 use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
-use wire::etcdserverpb::DeleteRangeRequest;
+use wire::etcdserverpb::PutRequest;
 use wire::rpc::Status;
 
 /// Few clients and keys at a slow pace, so that a person can read the history.
@@ -47,7 +47,7 @@ pub enum LiveError {
     NoLeader,
 }
 
-/// A run in an existing simulation. It first deletes every key under `soak/`. Dropping it ends its clients.
+/// A run in an existing simulation. It overwrites keys under `soak/`. Dropping it ends its clients.
 pub struct LiveRun {
     cluster: Cluster,
     processes: Vec<Process>,
@@ -110,17 +110,17 @@ async fn run(
     has_begun: Rc<Cell<bool>>,
     stopped: oneshot::Receiver<()>,
 ) -> Result<LiveReport, LiveError> {
-    let mut cleared = clear(&process, &cluster).await;
+    let mut probed = probe(&process, &cluster).await;
     // A fault just before the run may have started an election.
     for _ in 1..SETUP_ATTEMPTS {
-        if cleared.is_err() {
+        if probed.is_err() {
             process.sim().sleep(TIMEOUT).await;
-            cleared = clear(&process, &cluster).await;
+            probed = probe(&process, &cluster).await;
         }
     }
-    let leader = history.client(WORKLOAD.clients, cleared?);
+    let leader = history.client(WORKLOAD.clients, probed?);
     let monitor = Monitor::attach(&process, &cluster).ok_or(LiveError::NoLeader)?;
-    // A stale read of an earlier run's value then follows a write that is in the history.
+    // The history begins with a write of each key, which replaces the value of an earlier run.
     for number in 0..WORKLOAD.keys {
         let value = format!("{}-{number}", WORKLOAD.clients);
         leader.write(&key(number.into()), value.into()).await.map_err(LiveError::Write)?;
@@ -139,13 +139,14 @@ async fn run(
     Ok(LiveReport { report, restricted: monitor.writes_were_restricted(), user_keys: user_keys(&monitor) })
 }
 
-/// Deletes the keys of an earlier run, and returns a client of the leader.
-async fn clear(process: &Process, cluster: &Cluster) -> Result<Client, LiveError> {
-    let range_end = mvcc::prefix_end(PREFIX.as_bytes());
-    let request = DeleteRangeRequest { key: PREFIX.into(), range_end, prev_kv: false };
+/// Returns a client of the leader once it has accepted a write.
+///
+/// A write that times out can still be applied during the run, so its key is not one of the history's.
+async fn probe(process: &Process, cluster: &Cluster) -> Result<Client, LiveError> {
     let leader = cluster.leader().ok_or(LiveError::NoLeader)?;
     let client = cluster.client_of(process, leader).with_timeout(SETUP_TIMEOUT);
-    client.delete_range(None, request).await.map_err(LiveError::Write)?;
+    let request = PutRequest { key: format!("{PREFIX}start").into(), ..Default::default() };
+    client.put(None, request).await.map_err(LiveError::Write)?;
     Ok(client)
 }
 
