@@ -5,7 +5,7 @@
 use protocol::query::{Path, StageSpan};
 use trace::{
     AdmissionResult, Attribute as A, AuthMethod, CachePart, MvccResult, Phase, ProviderResult, RangeRead,
-    RouteReason, Stage, StorageOp, StorageResult, StrategyStep, TxnKind, find,
+    RouteReason, Safeguard, Stage, StorageOp, StorageResult, StrategyStep, TxnKind, find,
 };
 
 use crate::{T, duration, num};
@@ -304,8 +304,13 @@ pub fn sentence(t: T, path: &Path, span: &StageSpan) -> String {
     if let Some(error) = span.attributes.error().filter(|_| !explains_error) {
         return format!("{}: {error}", span.stage.name());
     }
-    if let Some(safeguard) = find!(span.attributes, A::SafeguardDisabled(safeguard) => safeguard) {
-        return say(&format!("say.without.{}", safeguard.name()), &[]).unwrap_or_default();
+    let without = find!(span.attributes,
+        A::SafeguardDisabled(Safeguard::ReadIndex) => "say.without.read-index",
+        A::SafeguardDisabled(Safeguard::WalFsync) => "say.without.wal-fsync",
+        A::SafeguardDisabled(Safeguard::ModRevisionComparison) => "say.without.mod-revision-comparison",
+    );
+    if let Some(sentence) = without.and_then(|key| say(key, &[])) {
+        return sentence;
     }
     let plugins = |wanted: AdmissionResult| -> Vec<&str> {
         let names = attributes.iter().filter_map(|attribute| match attribute {
