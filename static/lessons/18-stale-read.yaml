@@ -308,3 +308,18 @@ refused:
   - etcdctl --endpoints=127.0.0.1:32379 get /lock --consistency=s
   step: 3
   goal: 2
+# m3 receives the write before it is isolated
+- moves:
+  - answer: 2
+  - {workload: start}
+  - {workload: stop}
+  - {sleep: 10s}
+  - {safeguard: read-index, enabled: false}
+  - answer: 3
+  - etcdctl put /lock bob
+  - {sleep: 1s}
+  - {fault: cut, from: m3, to: m1, both: true}
+  - {fault: cut, from: m3, to: m2, both: true}
+  - etcdctl --endpoints=127.0.0.1:32379 get /lock
+  step: 3
+  goal: 2
