@@ -5,6 +5,7 @@
 
 import type { PlotHooks } from "./chart";
 import * as classFiles from "./class-files";
+import { watchFileDrags } from "./drop-zones";
 import type { Editor, EditorHooks } from "./editor";
 import * as files from "./files";
 import { JobPool } from "./jobs";
@@ -58,7 +59,7 @@ const api = {
   sizing: (plan: Uint8Array, memoryLimit: number, listener: (message: SizingMessage) => void) => startSizing(workerUrl, worker.engine, plan.slice(), memoryLimit, listener),
   snapshot: {
     listen: (listener: (message: SnapshotMessage) => void) => snapshot.listen(listener),
-    choose: () => void files.choose().then((file) => file && snapshot.open(file)),
+    open: (file: File) => void snapshot.open(file),
     request: (slot: number, bytes: Uint8Array) => snapshot.request(slot, bytes.slice()),
     close: () => snapshot.close(),
   },
@@ -154,6 +155,8 @@ const api = {
 
 export type Api = typeof api;
 (globalThis as unknown as { etcdscope: Api }).etcdscope = api;
+
+watchFileDrags();
 
 // A linked lesson downloads alongside the engine.
 if (api.param("lesson")) loadLessons().catch(() => undefined);

@@ -80,6 +80,7 @@ export async function chooseClassFiles(folder: boolean): Promise<ClassFile[]> {
 }
 
 export async function droppedClassFiles(event: DragEvent): Promise<ClassFile[]> {
+  event.stopPropagation();
   // The items can be accessed only until the event handler returns.
   const items = [...(event.dataTransfer?.items ?? [])].map((item) => ({ entry: item.webkitGetAsEntry(), file: item.getAsFile() }));
   const reader = new Reader();

@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use protocol::samples::SAMPLES;
 use yew::prelude::*;
 
-use crate::actions::{edit, lesson};
+use crate::actions::{edit, lesson, upload};
 use crate::components::dock::Dock;
 use crate::components::files::{FileDialog, FileList};
 use crate::components::glossary::{Glossary, use_glossary};
@@ -30,6 +30,7 @@ use crate::state::link::{Link, Slots, deal};
 use crate::state::prefs::{self, Prefs};
 use crate::state::session::Session;
 use crate::state::teach::TeachTab;
+use crate::state::upload::Target;
 use crate::state::view::{View, ViewKind};
 use crate::teach::editor::{Cluster, ExerciseEditor};
 use crate::teach::{self, Teach};
@@ -118,6 +119,7 @@ fn frame(props: &Props) -> Html {
     html! {
         <ContextProvider<Glossary> context={glossary}><ContextProvider<Ptr<Slots>> context={slots}>
             <div class={classes!("app", layout.classes(), session.looking_back().then_some("past"), (session.ran.mode == protocol::Mode::Paused).then_some("paused"), view.teach.map(|tab| format!("teach-{}", tab.id())))} style={layout.style()}
+                data-drop={upload::hint(&ui, &Target::Editor)} ondrop={upload::on_drop(&ui, Target::Editor)}
                 data-now={session.ran.now.to_string()} data-event={session.ran.event.to_string()} data-ready={session.ready.to_string()}
                 data-revision={session.ran.revision.to_string()} data-saved={session.saved.map(|r| r.to_string())}>
                 if layout.presenting {

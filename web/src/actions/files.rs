@@ -1,11 +1,11 @@
-//! Creates, imports, renames, deletes and downloads the files of the terminals.
+//! Creates, renames, deletes and downloads the files of the terminals.
 
 use protocol::Input;
 use protocol::query::File;
 
-use crate::host::{self, files::Upload};
+use crate::host;
 use crate::keys;
-use crate::state::file_rules::{self, MAX_BYTES, MAX_MIB, OpenError};
+use crate::state::file_rules::{self, OpenError};
 use crate::state::files::{Download, FilesAction, Prompt};
 use crate::state::view::{DocumentAction, View, ViewAction};
 use crate::ui::Ui;
@@ -79,35 +79,4 @@ pub fn finish_download(ui: &Ui, file: &Result<File, String>) {
         Err(path) => prompt(ui, Prompt::CannotOpen { name: path.clone(), error: OpenError::Unreadable }),
     }
     dispatch(ui, FilesAction::Download(None));
-}
-
-/// Lets the user choose a file on their computer, and imports it.
-pub fn choose_upload(ui: &Ui) {
-    let ui = ui.clone();
-    host::files::choose(MAX_BYTES, move |upload| import(&ui, upload));
-}
-
-/// Imports every file that is dropped on the page from now on.
-pub fn accept_drops(ui: &Ui) {
-    let ui = ui.clone();
-    host::files::on_drop(MAX_BYTES, move |upload| import(&ui, upload));
-}
-
-/// Returns the name of an upload, and its contents or the reason why it was not read.
-pub fn contents(upload: Upload, limit_mib: usize) -> (String, Result<Vec<u8>, OpenError>) {
-    match upload {
-        Upload::File { name, bytes } => (name, Ok(bytes.into_vec())),
-        Upload::TooLarge { name } => (name, Err(OpenError::TooLarge { limit_mib })),
-        Upload::Folder { name } => (name, Err(OpenError::Folder)),
-        Upload::Unreadable { name } => (name, Err(OpenError::Unreadable)),
-        Upload::Several => (String::new(), Err(OpenError::Several)),
-    }
-}
-
-fn import(ui: &Ui, upload: Upload) {
-    let (name, bytes) = contents(upload, MAX_MIB);
-    match bytes.and_then(|bytes| file_rules::uploaded_text(&bytes)) {
-        Ok(text) => prompt(ui, Prompt::Import { name, text: text.into() }),
-        Err(error) => prompt(ui, Prompt::CannotOpen { name, error }),
-    }
 }

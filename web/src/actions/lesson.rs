@@ -91,7 +91,7 @@ pub fn assign(ui: &Ui, text: &str, current: &[String]) {
 }
 
 /// Has the exercises of a link or file validated, and then assigned.
-fn open(session: &UseReducerDispatcher<Session>, text: &str) {
+pub fn open(session: &UseReducerDispatcher<Session>, text: &str) {
     let text = text.trim_start_matches('\u{feff}').to_owned();
     session.dispatch(SessionAction::Course(CourseAction::Opened(Some(text))));
 }
@@ -158,16 +158,6 @@ pub fn share(session: UseReducerDispatcher<Session>, boot: &[u8]) {
             }),
         }
     });
-}
-
-/// Lets the user choose an exercise or an assignment, and opens it.
-pub fn pick(session: UseReducerDispatcher<Session>) {
-    host::read_chosen_file(move |bytes| open(&session, &String::from_utf8_lossy(&bytes)));
-}
-
-/// Imports progress from a file that the user chooses.
-pub fn import() {
-    host::read_chosen_file(|bytes| host::post(Request::ImportProgress { bytes: Bytes::new(&bytes) }));
 }
 
 /// Requests the stored progress of these lesson files.

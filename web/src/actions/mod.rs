@@ -2,7 +2,6 @@
 
 pub mod apply;
 pub mod ask;
-pub mod decoder;
 pub mod edit;
 pub mod encrypt;
 pub mod files;
@@ -16,4 +15,5 @@ pub mod scenario;
 pub mod snapshot;
 pub mod step;
 pub mod terminal;
+pub mod upload;
 pub mod world;

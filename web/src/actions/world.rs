@@ -18,11 +18,6 @@ pub fn export() {
     host::post(Request::ExportCluster);
 }
 
-/// Lets the user choose a file, and continues with the cluster in it.
-pub fn import() {
-    host::read_chosen_file(|bytes| host::post(Request::ImportCluster { bytes: Bytes::new(&bytes) }));
-}
-
 /// Undoes the last reset or import.
 pub fn restore_backup() {
     host::post(Request::RestoreBackup);

@@ -5,7 +5,9 @@ use yew::prelude::*;
 use super::api_servers;
 use super::size::use_size;
 use super::snapshot_bar::SnapshotBar;
+use crate::actions::upload;
 use crate::state::session::Session;
+use crate::state::upload::Target;
 use crate::state::view::View;
 use crate::ui::Ui;
 use crate::views;
@@ -24,8 +26,10 @@ pub fn main_area(Props { ui, session, view, detail }: &Props) -> Html {
     let node = use_node_ref();
     let size = use_size(&node);
     let (t, kind) = (ui.t, view.view_kind);
+    let target = Target::of_view(view);
     html! {
-        <main class="main" inert={session.restoring}>
+        <main class="main" inert={session.restoring}
+            data-drop={target.as_ref().map(|target| upload::hint(ui, target))} ondrop={target.map(|target| upload::on_drop(ui, target))}>
             <div class="view-column">
                 <SnapshotBar ui={ui.clone()} view={view.clone()} value={session.value.clone()} />
                 if view.shown_file().is_none() { { api_servers::bar(ui, session, kind) } }

@@ -5,13 +5,14 @@ use protocol::query::RaftRole;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use crate::actions::{ask, encrypt, lesson, open, page, step, world};
+use crate::actions::{ask, encrypt, open, page, step, upload, world};
 use crate::components::transport::primary;
 use crate::keys::{self, Keys, reveal};
 use crate::state::frame::FrameAction;
 use crate::state::link::use_highlight;
 use crate::state::prefs::{Prefs, PrefsAction, Theme};
 use crate::state::session::Session;
+use crate::state::upload::Target;
 use crate::state::view::{Panel, Subject, View, ViewAction, ViewKind};
 use crate::ui::{Ui, typed};
 use i18n::{Lang, T, num};
@@ -135,8 +136,8 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
         Box::new(move || ask::restart_server(&server, paused)),
     );
     add(t.s("terminal.new").to_string(), "", view(|| ViewAction::Frame(FrameAction::NewTerminal)));
-    let session = props.ui.session.clone();
-    add(t.s("lesson.file").to_string(), "", Box::new(move || lesson::pick(session.clone())));
+    let ui = props.ui.clone();
+    add(t.s("lesson.file").to_string(), "", Box::new(move || upload::choose(&ui, Target::Exercise)));
     if props.session.lesson.is_some() {
         add(t.s("lesson.leave").to_string(), "", Box::new(world::leave_guest));
     } else if props.session.guest {
@@ -179,7 +180,12 @@ fn named_otherwise(props: &Props) -> Vec<Action> {
     };
     add("find.share", t.s("world.share").to_string(), panel(world::share));
     add("find.export", t.s("world.export").to_string(), Box::new(world::export));
-    add("find.import", t.s("world.import").to_string(), Box::new(world::import));
+    let ui = props.ui.clone();
+    add(
+        "find.import",
+        t.s("world.import").to_string(),
+        Box::new(move || upload::choose(&ui, Target::Cluster)),
+    );
     // What forgets this world is pressed where it says so.
     add("find.reset", t.s("world.reset").to_string(), panel(|| {}));
     let embedded = props.view.view_kind;

@@ -8,8 +8,9 @@ use yew::prelude::*;
 
 use super::glossary::{Prose, Words};
 use super::{help, hosts};
-use crate::actions::world;
+use crate::actions::{upload, world};
 use crate::state::Ptr;
+use crate::state::upload::Target;
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Ui, icon};
 use i18n::num;
@@ -58,8 +59,14 @@ pub fn sheet(props: &Props) -> Html {
             (t.s("words.title"), html! { <Words ui={props.ui.clone()} word={props.word.clone()} /> })
         }
     };
+    let target = match props.panel {
+        Panel::Lessons => Some(Target::Exercise),
+        Panel::Cluster => Some(Target::Cluster),
+        Panel::Files | Panel::Help | Panel::Glossary => None,
+    };
     html! {
-        <section class="sheet" role="dialog" aria-label={title} tabindex="-1">
+        <section class="sheet" role="dialog" aria-label={title} tabindex="-1"
+            data-drop={target.as_ref().map(|target| upload::hint(&props.ui, target))} ondrop={target.map(|target| upload::on_drop(&props.ui, target))}>
             <div class="ph"><h2>{ title }</h2><span class="sp" />
                 <button class="tool" data-do="close-panel" aria-label={t.s("panel.close")} onclick={close}>{ icon("cross") }</button></div>
             <div class="scroll fill pad" tabindex="0" role="group" aria-label={title}>{ body }</div>
@@ -156,7 +163,7 @@ fn world_panel(props: &WorldProps) -> Html {
             <p>{ t.s("world.file.text") }</p>
             <div class="row gap wrap">
                 <button class="btn" onclick={Callback::from(|_| world::export())} data-do="export">{ t.s("world.export") }</button>
-                <button class="btn" onclick={Callback::from(|_| world::import())} data-do="import">{ t.s("world.import") }</button>
+                <button class="btn" onclick={upload::on_click(&props.ui, Target::Cluster)} data-do="import">{ t.s("world.import") }</button>
             </div>
         </>
     }

@@ -5,8 +5,10 @@ use protocol::snapshot::Checksum;
 use yew::prelude::*;
 
 use crate::actions::snapshot::{self, dispatch};
+use crate::actions::upload;
 use crate::state::Ptr;
 use crate::state::snapshot::{OpenFile, SnapshotAction, Status};
+use crate::state::upload::Target;
 use crate::state::view::{View, ViewAction, ViewKind};
 use crate::ui::{Ui, icon, typed};
 
@@ -22,7 +24,16 @@ pub struct Props {
 pub fn snapshot_bar(props: &Props) -> Html {
     let Props { ui, view, .. } = props;
     let t = ui.t;
-    let editing = use_state(|| false);
+    let editing = use_state_eq(|| false);
+    // A configuration that is dropped on the view opens the form.
+    use_effect_with(view.snapshot.config.clone(), {
+        let editing = editing.setter();
+        move |config| {
+            if !config.is_empty() {
+                editing.set(true);
+            }
+        }
+    });
     let close = |label: &'static str| {
         let (ui, editing) = (ui.clone(), editing.setter());
         let onclick = move |_| {
@@ -46,7 +57,7 @@ pub fn snapshot_bar(props: &Props) -> Html {
             "failed",
             html! { <>
                 <span class="about" role="alert">{ name(file) }{ t.s("snapshot.failed") }{ " " }<code lang="en">{ error }</code></span>
-                <button class="btn sm" onclick={|_| snapshot::choose()}>{ t.s("snapshot.another") }</button>
+                <button class="btn sm" onclick={upload::on_click(ui, Target::Snapshot)}>{ t.s("snapshot.another") }</button>
                 { close(t.s("panel.close")) }
             </> },
         ),
@@ -95,13 +106,13 @@ fn export_button(props: &Props) -> Html {
 
 /// Renders the form for the EncryptionConfiguration.
 fn configuration(Props { ui, view, .. }: &Props) -> Html {
-    let (t, typist, chooser) = (ui.t, ui.clone(), ui.clone());
+    let (t, typist) = (ui.t, ui.clone());
     html! {
         <div class="snapshot-config">
             <label><span class="lab">{ t.s("snapshot.config") }</span>
                 <textarea class="mono area" data-do="snapshot-config" lang="en" rows="4" spellcheck="false" autocomplete="off" placeholder={"kind: EncryptionConfiguration"}
                     value={view.snapshot.config.to_string()} oninput={move |e| dispatch(&typist, SnapshotAction::Config(typed(&e).into()))} /></label>
-            <button class="btn sm" onclick={move |_| snapshot::choose_config(&chooser)}>{ t.s("own.open") }</button>
+            <button class="btn sm" onclick={upload::on_click(ui, Target::SnapshotConfig)}>{ t.s("own.open") }</button>
         </div>
     }
 }

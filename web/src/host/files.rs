@@ -7,22 +7,24 @@ use wasm_bindgen::prelude::*;
 
 /// What the user chose or dropped.
 #[derive(Debug, Deserialize)]
-#[serde(tag = "type", rename_all = "kebab-case")]
-pub enum Upload {
-    File {
-        name: String,
-        bytes: ByteBuf,
-    },
-    /// A file above the size limit. It was not read.
-    TooLarge {
-        name: String,
-    },
-    Folder {
-        name: String,
-    },
-    Unreadable {
-        name: String,
-    },
+pub struct Upload {
+    pub name: String,
+    /// The browser's `File`.
+    #[serde(with = "serde_wasm_bindgen::preserve")]
+    pub file: JsValue,
+    /// The contents. Only their start if the file is too large, and empty after any other `error`.
+    #[serde(default)]
+    pub bytes: ByteBuf,
+    pub error: Option<UploadError>,
+}
+
+/// Why an [`Upload`] was not read completely.
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum UploadError {
+    TooLarge,
+    Folder,
+    Unreadable,
     /// More than one file.
     Several,
 }
@@ -55,12 +57,6 @@ extern "C" {
     fn choose_upload(limit: usize) -> Promise;
     #[wasm_bindgen(js_namespace = etcdscope, js_name = droppedUpload)]
     fn dropped_upload(event: &JsValue, limit: usize) -> Promise;
-    #[wasm_bindgen(js_namespace = etcdscope, js_name = onFileDrop)]
-    fn on_file_drop(limit: usize, handler: &Closure<dyn FnMut(JsValue)>);
-}
-
-fn decode(value: JsValue) -> Upload {
-    serde_wasm_bindgen::from_value(value).expect("files.ts declares the same type")
 }
 
 /// Shows the file chooser, and calls `done` unless it is cancelled. `limit` is in bytes.
@@ -76,16 +72,9 @@ pub fn read_drop(event: &JsValue, limit: usize, done: impl FnOnce(Upload) + 'sta
 fn when_uploaded(promise: Promise, done: impl FnOnce(Upload) + 'static) {
     super::then(promise, |value| {
         if !value.is_null() {
-            done(decode(value));
+            done(serde_wasm_bindgen::from_value(value).expect("files.ts declares the same type"));
         }
     });
-}
-
-/// Calls `handler` for every file dropped on the page, for the lifetime of the page. `limit` is in bytes.
-pub fn on_drop(limit: usize, handler: impl Fn(Upload) + 'static) {
-    let listener = Closure::new(move |value| handler(decode(value)));
-    on_file_drop(limit, &listener);
-    listener.forget();
 }
 
 /// Shows the chooser for several files or for a folder, and calls `done` with what was chosen.

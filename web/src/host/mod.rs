@@ -9,7 +9,7 @@ pub mod recorder;
 pub mod sizing;
 pub mod snapshot;
 
-use js_sys::{Array, Function, Object, Promise, Reflect, Uint8Array};
+use js_sys::{Array, Function, Object, Promise, Reflect};
 use protocol::{Command, Input, Run, View};
 use serde_bytes::Bytes;
 use wasm_bindgen::prelude::*;
@@ -45,8 +45,6 @@ extern "C" {
     pub fn open_editor(host: &web_sys::HtmlElement, text: &str, hooks: &JsValue) -> Promise;
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn download(name: &str, bytes: &[u8]);
-    #[wasm_bindgen(js_namespace = etcdscope)]
-    fn pick() -> Promise;
     /// Returns the text of a paste event.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn pasted(event: &JsValue) -> Vec<u8>;
@@ -160,15 +158,6 @@ pub fn view(view: View) {
 
 pub fn run(run: Run) {
     send(Command::Run(run));
-}
-
-/// Shows the file chooser, and calls `done` with the file's contents unless it is cancelled.
-pub fn read_chosen_file(done: impl FnOnce(Vec<u8>) + 'static) {
-    then(pick(), |value| {
-        if let Ok(bytes) = value.dyn_into::<Uint8Array>() {
-            done(bytes.to_vec());
-        }
-    });
 }
 
 /// Builds the object of callbacks and options that [`open_term`] and [`open_editor`] take.

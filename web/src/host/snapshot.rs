@@ -28,9 +28,9 @@ pub enum Message {
 
 #[wasm_bindgen]
 extern "C" {
-    /// Shows the file chooser, and starts to read the file unless it is cancelled.
+    /// Starts to read a `File`, in place of the open one.
     #[wasm_bindgen(js_namespace = ["etcdscope", "snapshot"])]
-    pub fn choose();
+    pub fn open(file: &JsValue);
     /// Closes the file, or stops reading it.
     #[wasm_bindgen(js_namespace = ["etcdscope", "snapshot"])]
     pub fn close();

@@ -52,6 +52,23 @@ pub struct Own {
     pub config: String,
 }
 
+/// Replaces one input of the decoder.
+pub enum DecoderAction {
+    Data(Rc<[u8]>),
+    Key(String),
+    Config(String),
+}
+
+impl Own {
+    pub(super) fn apply(&mut self, action: DecoderAction) {
+        match action {
+            DecoderAction::Data(data) => (self.data, self.number) = (data, self.number + 1),
+            DecoderAction::Key(key) => self.key = key,
+            DecoderAction::Config(config) => self.config = config,
+        }
+    }
+}
+
 /// A request and span to show instead of the followed request and its latest span.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Carried {

@@ -23,6 +23,7 @@ pub mod snapshot;
 pub mod stepper;
 pub mod storage;
 pub mod teach;
+pub mod upload;
 pub mod view;
 pub mod view_kind;
 

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use protocol::view::Breakpoint;
 use yew::Reducible;
 
-use super::bytes::BytesSource;
+use super::bytes::{BytesSource, DecoderAction};
 pub use super::bytes::{Carried, Own, Subject};
 use super::documents::Documents;
 pub use super::documents::{Doc, DocumentAction};
@@ -77,7 +77,7 @@ pub enum ViewAction {
     KeyList(KeyListAction),
     Subject(Subject),
     Carried(Carried),
-    Own(Rc<Own>),
+    Decoder(DecoderAction),
     Select(Select),
     Storage(StorageAction),
     Sizing(SizingAction),
@@ -221,7 +221,7 @@ impl Reducible for View {
             }
             ViewAction::Subject(subject) => v.bytes.subject = subject,
             ViewAction::Carried(carried) => v.bytes.carried = carried,
-            ViewAction::Own(own) => v.bytes.own = own,
+            ViewAction::Decoder(action) => Rc::make_mut(&mut v.bytes.own).apply(action),
             ViewAction::Select(action) => {
                 match action {
                     Select::Metric(_) => v.frame.apply(FrameAction::Show(Tab::Detail)),

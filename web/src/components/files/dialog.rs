@@ -1,4 +1,4 @@
-//! The modal dialog for a [`Prompt`]. It is always mounted, so it also accepts drops and completes downloads.
+//! The modal dialog for a [`Prompt`]. It is always mounted, so it also completes downloads.
 
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
@@ -21,10 +21,6 @@ pub struct Props {
 
 #[component(FileDialog)]
 pub fn file_dialog(Props { ui, session, view }: &Props) -> Html {
-    use_effect_with((), {
-        let ui = ui.clone();
-        move |()| files::accept_drops(&ui)
-    });
     // Names must not be checked against an old listing.
     let listed = use_state_eq(|| None::<String>);
     use_effect_with(view.listed_folder().map(str::to_owned), {

@@ -3,10 +3,11 @@
 use protocol::query::FileEntry;
 use yew::prelude::*;
 
-use crate::actions::{files, open};
+use crate::actions::{files, open, upload};
 use crate::state::Ptr;
 use crate::state::file_rules::{HOME, abbreviate, file_name, join, parent};
 use crate::state::files::Prompt;
+use crate::state::upload::Target;
 use crate::state::view::View;
 use crate::ui::{Ui, icon};
 use i18n::num;
@@ -37,7 +38,7 @@ pub fn file_list(props: &Props) -> Html {
     html! {
         <div class="file-list" role="group" aria-label={folder.clone()} tabindex="-1">
             <div class="row wrap">
-                <button class="btn" data-do="upload" onclick={props.on(folder, |ui, _, _| files::choose_upload(ui))}>{ t.s("files.upload") }</button>
+                <button class="btn" data-do="upload" onclick={upload::on_click(&props.ui, Target::Editor)}>{ t.s("files.upload") }</button>
                 <button class="btn" data-do="new-file" onclick={props.on(folder, |ui, _, _| files::prompt(ui, Prompt::New))}>{ t.s("files.new.title") }</button>
             </div>
             <p class="lab">{ t.s("files.drop") }</p>

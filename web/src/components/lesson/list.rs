@@ -5,11 +5,12 @@ use yew::prelude::*;
 
 use super::finish::name_field;
 use super::text::line;
-use crate::actions::lesson;
+use crate::actions::{lesson, upload};
 use crate::components::glossary::Glossary;
 use crate::state::Ptr;
 use crate::state::course::LessonProgress;
 use crate::state::course::{Course, request};
+use crate::state::upload::Target;
 use crate::ui::Ui;
 use i18n::T;
 
@@ -76,20 +77,20 @@ pub fn lesson_list(props: &Props) -> Html {
     let assigned = entries(props, &course.assignment, request::ASSIGNMENT, 0);
     let lessons = entries(props, &course.built_in, request::BUILT_IN, course.assignment.len());
     let loaded = assigned.zip(lessons).filter(|(_, lessons)| !lessons.is_empty());
-    let (session, learner) = (ui.session.clone(), course.learner.clone());
+    let learner = course.learner.clone();
     html! {
         <div class="lesson-list">
             if let Some((assigned, lessons)) = &loaded {
                 if !assigned.is_empty() { { assignment(props, assigned) } }
                 { built_in(ui, lessons) }
             } else { <p class="lab" role="status">{ t.s("lesson.loading") }</p> }
-            <div class="row gap wrap"><button class="btn sm" onclick={move |_| lesson::pick(session.clone())} data-do="pick">{ t.s("lesson.file") }</button></div>
+            <div class="row gap wrap"><button class="btn sm" onclick={upload::on_click(ui, Target::Exercise)} data-do="pick">{ t.s("lesson.file") }</button></div>
             <p class="lab">{ t.s("lesson.world") }</p>
             <h3>{ t.s("lesson.progress") }</h3>
             <p>{ t.s("lesson.progress.text") }</p>
-            <div class="row gap wrap">
+            <div class="row gap wrap" data-drop={upload::hint(ui, &Target::Progress)} ondrop={upload::on_drop(ui, Target::Progress)}>
                 <button class="btn sm" onclick={move |_| lesson::export_progress(&learner)} data-do="progress">{ t.s("lesson.export") }</button>
-                <button class="btn sm" onclick={Callback::from(|_| lesson::import())} data-do="progressed">{ t.s("lesson.import") }</button>
+                <button class="btn sm" onclick={upload::on_click(ui, Target::Progress)} data-do="progressed">{ t.s("lesson.import") }</button>
             </div>
             if let Some(n) = props.taken { <p class="lab" role="status" data-taken={n.to_string()}>{ t.f("lesson.taken", &[("n", n.to_string())]) }</p> }
             <StartOver ui={ui.clone()} />

@@ -27,10 +27,11 @@ use self::problems::use_problems;
 use self::recording::use_recorder;
 use self::source::Source;
 use self::toolbar::DraftBar;
-use crate::actions::lesson;
+use crate::actions::{lesson, upload};
 use crate::host::exercise::{self, Tools};
 use crate::state::Ptr;
 use crate::state::teach::TeachTab;
+use crate::state::upload::Target as UploadTarget;
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]
@@ -125,6 +126,9 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
         let handing_out = handing_out.setter();
         Callback::from(move |()| handing_out.set(open))
     };
+    let dispatcher = drafts.dispatcher();
+    let file_target =
+        UploadTarget::Drafts(Callback::from(move |text| dispatcher.dispatch(Action::Add(text))));
     let form = exercise.as_ref().clone().map(|exercise| Form {
         t,
         exercise,
@@ -133,11 +137,12 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
     });
     html! {
         <>
-            <main class="teach" id="region-main" tabindex="-1" aria-label={t.s("teach.title")} data-preview={preview.state()}>
+            <main class="teach" id="region-main" tabindex="-1" aria-label={t.s("teach.title")} data-preview={preview.state()}
+                data-drop={upload::hint(ui, &file_target)} ondrop={upload::on_drop(ui, file_target.clone())}>
                 <div class="ph">{ super::tabs(ui, TeachTab::Editor) }<span class="sp" />
                     <button class="btn sm" data-do="check-exercise" onclick={problems.check.reform(|_| ())}>{ t.s("exercise.check") }</button>
                     <button class="btn sm primary" data-do="hand-out" onclick={hand_out(true).reform(|_| ())}>{ t.s("handout.open") }</button></div>
-                <DraftBar {t} drafts={drafts.clone()} resources={resources.clone()} />
+                <DraftBar {t} drafts={drafts.clone()} resources={resources.clone()} open_file={upload::on_click(ui, file_target)} />
                 if drafts.unsaved { <p class="err" role="alert">{ t.s("exercise.unsaved") }</p> }
                 <div class="exercise-panes">
                     <div class="exercise-form scroll">

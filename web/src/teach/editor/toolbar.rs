@@ -1,7 +1,6 @@
 //! Chooses, creates, opens, downloads and deletes drafts.
 
 use gloo::utils::window;
-use protocol::teach::exercises;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -16,6 +15,8 @@ pub(super) struct Props {
     pub t: T,
     pub drafts: UseReducerHandle<Drafts>,
     pub resources: Resources,
+    /// Shows the file chooser.
+    pub open_file: Callback<MouseEvent>,
 }
 
 /// Returns `id`, or the first of `id-2`, `id-3` and so on that is not taken.
@@ -33,7 +34,7 @@ pub fn file_name(id: &str, suffix: &str) -> String {
 }
 
 #[component(DraftBar)]
-pub(super) fn draft_bar(Props { t, drafts, resources }: &Props) -> Html {
+pub(super) fn draft_bar(Props { t, drafts, resources, open_file }: &Props) -> Html {
     let (t, lang, tools) = (*t, t.0.tag(), &resources.tools);
     // The templates, then the built-in lessons, each with its ID and title.
     let sources = use_memo(lang, |lang| {
@@ -55,14 +56,6 @@ pub(super) fn draft_bar(Props { t, drafts, resources }: &Props) -> Html {
                 drafts.dispatch(Action::Add(exercise.set("id", unused_id(&id, &taken))));
             }
         }
-    };
-    let dispatcher = drafts.dispatcher();
-    let open_file = move |_| {
-        let drafts = dispatcher.clone();
-        host::read_chosen_file(move |bytes| {
-            let text = String::from_utf8_lossy(&bytes).replace("\r\n", "\n");
-            exercises(&text).into_iter().for_each(|(_, text)| drafts.dispatch(Action::Add(text.into())));
-        });
     };
     let text = drafts.current().map(|draft| draft.text.clone()).unwrap_or_default();
     let download = move |_| host::download(&file_name(&id, ""), text.as_bytes());

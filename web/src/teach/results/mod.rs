@@ -85,12 +85,11 @@ pub fn class_results(props: &Props) -> Html {
     let export = move |_| host::download("results.csv", format!("\u{feff}{}", csv(&rows)).as_bytes());
     let dispatcher = results.dispatcher();
     let ondrop = move |e: DragEvent| {
-        e.prevent_default();
         let dispatcher = dispatcher.clone();
         files::read_class_drop(&e, move |files| dispatcher.dispatch(Action::Add(files)));
     };
     html! {
-        <div class="class-results" data-dropzone="" ondragover={|e: DragEvent| e.prevent_default()} {ondrop}>
+        <div class="class-results" data-drop={t.s("drop.results")} {ondrop}>
             <div class="results-main">
                 <div class="ph">{ props.children.clone() }<span class="sp" />
                     if class.is_some() { { exercise_select(props, &classes, chosen) } }

@@ -13,11 +13,12 @@ use yew::prelude::*;
 
 pub use self::page_detail::PageDetail;
 use self::page_map::PageMapPanel;
-use crate::actions::snapshot;
+use crate::actions::upload;
 use crate::components::size::Size;
 use crate::state::Ptr;
 use crate::state::files::{Download, FilesAction};
 use crate::state::storage::{StorageAction, StorageSelection};
+use crate::state::upload::Target;
 use crate::state::view::ViewAction;
 use crate::ui::{Seg, Ui};
 
@@ -113,7 +114,7 @@ fn header(props: &Props, tabbed: bool) -> Html {
             }
             <span class="sp" />
             if !props.read_only { <button class="btn sm" data-do="save-snapshot" disabled={props.database.is_none()} onclick={save}>{ t.s("storage.save") }</button> }
-            <button class="btn sm" data-do="open-snapshot" onclick={|_| snapshot::choose()}>{ t.s("snapshot.open") }</button>
+            <button class="btn sm" data-do="open-snapshot" onclick={upload::on_click(ui, Target::Snapshot)}>{ t.s("snapshot.open") }</button>
         </div>
     }
 }

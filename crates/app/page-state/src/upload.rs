@@ -1,0 +1,100 @@
+//! Decides where a file from the user's computer goes, whether it was dropped or chosen.
+
+use yew::Callback;
+
+use crate::file_rules::MAX_MIB;
+use crate::snapshot::Status;
+use crate::view::{Subject, View, ViewKind};
+
+/// A control that accepts a file.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Target {
+    /// The editor, and with it the simulated cluster's file system.
+    Editor,
+    Snapshot,
+    /// The EncryptionConfiguration of the open snapshot.
+    SnapshotConfig,
+    DecoderValue,
+    DecoderConfig,
+    /// An exported cluster, which replaces the running one.
+    Cluster,
+    /// An exercise or assignment to start.
+    Exercise,
+    /// A learner's exported progress.
+    Progress,
+    /// The exercise editor. The callback adds a draft.
+    Drafts(Callback<String>),
+}
+
+impl Target {
+    /// Returns the target of the main area, if the view has one. It covers the whole view, so that a file which
+    /// narrowly misses the decoder or the Decrypt box is not saved.
+    pub fn of_view(view: &View) -> Option<Target> {
+        if view.shown_file().is_some() || matches!(view.snapshot.status, Status::Reading { .. }) {
+            return Some(Target::SnapshotConfig);
+        }
+        match view.view_kind {
+            ViewKind::Storage => Some(Target::Snapshot),
+            ViewKind::Bytes if view.bytes.subject == Subject::Own => Some(Target::DecoderValue),
+            _ => None,
+        }
+    }
+
+    /// Returns the target of a file that starts with `head`. Every control passes a bbolt file to the snapshot viewer.
+    pub fn for_contents(self, head: &[u8]) -> Target {
+        // The magic number follows the header of page 0.
+        if head.get(16..20) == Some(&0xED0C_DAED_u32.to_le_bytes()) { Target::Snapshot } else { self }
+    }
+
+    /// Returns the size of the largest file that is read into memory for this target.
+    pub fn limit_mib(&self) -> usize {
+        match self {
+            // The viewer reads a file of any size in slices.
+            Target::Snapshot => 0,
+            // The largest value that etcd accepts by default is about 7.5 MiB as a hex dump.
+            Target::DecoderValue => 16,
+            Target::Cluster | Target::Progress => 1024,
+            _ => MAX_MIB,
+        }
+    }
+
+    /// Returns the locale key of the hint that is shown while a file is dragged over the control.
+    pub fn hint(&self) -> &'static str {
+        match self {
+            Target::Editor => "drop.editor",
+            Target::Snapshot => "drop.snapshot",
+            Target::SnapshotConfig => "drop.snapshot-config",
+            Target::DecoderValue => "drop.value",
+            Target::DecoderConfig => "drop.config",
+            Target::Cluster => "drop.cluster",
+            Target::Exercise => "drop.exercise",
+            Target::Progress => "drop.progress",
+            Target::Drafts(_) => "drop.draft",
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_bbolt_file_opens_as_a_snapshot() {
+        let bbolt = b"\0\0\0\0\0\0\0\0\x04\0\0\0\0\0\0\0\xed\xda\x0c\xed";
+        assert_eq!(Target::Editor.for_contents(bbolt), Target::Snapshot);
+        assert_eq!(Target::DecoderValue.for_contents(&bbolt[..19]), Target::DecoderValue);
+    }
+
+    #[test]
+    fn the_decoder_and_the_snapshot_viewer_take_drops_on_the_whole_view() {
+        let mut view = View::new("~/a.yaml", "");
+        view.view_kind = ViewKind::Bytes;
+        assert_eq!(Target::of_view(&view), None);
+        view.bytes.subject = Subject::Own;
+        assert_eq!(Target::of_view(&view), Some(Target::DecoderValue));
+        view.view_kind = ViewKind::Storage;
+        assert_eq!(Target::of_view(&view), Some(Target::Snapshot));
+        view.snapshot.status = Status::Reading { name: "backup.db".into(), percent: 0 };
+        assert_eq!(Target::of_view(&view), Some(Target::SnapshotConfig));
+    }
+}
