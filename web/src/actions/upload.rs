@@ -55,9 +55,19 @@ fn receive(ui: &Ui, target: Target, upload: Upload) {
         Some(UploadError::TooLarge) if target != Target::Snapshot => {
             OpenError::TooLarge { limit_mib: target.limit_mib() }
         }
+        None if target.needs_warning(&upload.bytes) => return warn(ui, target, upload),
         _ => return accept(ui, &target, &upload),
     };
     files::prompt(ui, Prompt::CannotOpen { name: upload.name, error });
+}
+
+fn warn(ui: &Ui, target: Target, upload: Upload) {
+    let (name, receiver) = (upload.name.clone(), ui.clone());
+    let confirm = Callback::from(move |()| {
+        files::close_prompt(&receiver);
+        accept(&receiver, &target, &upload);
+    });
+    files::prompt(ui, Prompt::ContainsKeys { name, confirm });
 }
 
 fn accept(ui: &Ui, target: &Target, upload: &Upload) {

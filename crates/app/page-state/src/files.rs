@@ -3,18 +3,24 @@
 use std::rc::Rc;
 
 use protocol::query::FileEntry;
+use yew::Callback;
 
 use super::view::{Panel, View};
 use crate::file_rules::{HOME, OpenError, Taken, abbreviate, file_name, parent};
 
 /// A file operation that is waiting for the user.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Prompt {
     New,
     /// A file from the user's computer. The dialog appears only if its name cannot be used.
     Import {
         name: String,
         text: Rc<str>,
+    },
+    /// A file from the user's computer contains keys. Only `confirm` holds its contents, and delivers them.
+    ContainsKeys {
+        name: String,
+        confirm: Callback<()>,
     },
     Rename {
         path: String,
@@ -37,7 +43,7 @@ pub enum Download {
     Snapshot(usize),
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Files {
     /// The folder in the file list.
     pub folder: String,

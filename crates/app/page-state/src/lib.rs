@@ -12,6 +12,7 @@ pub mod files;
 pub mod fixtures;
 pub mod frame;
 pub mod key_list;
+mod key_material;
 pub mod keys;
 pub mod link;
 pub mod news;

@@ -3,6 +3,7 @@
 use yew::Callback;
 
 use crate::file_rules::MAX_MIB;
+use crate::key_material::contains_keys;
 use crate::snapshot::Status;
 use crate::view::{Subject, View, ViewKind};
 
@@ -46,6 +47,18 @@ impl Target {
         if head.get(16..20) == Some(&0xED0C_DAED_u32.to_le_bytes()) { Target::Snapshot } else { self }
     }
 
+    /// Reports whether the user must confirm before this target gets a file, because it would save the keys in it.
+    pub fn needs_warning(&self, contents: &[u8]) -> bool {
+        match self {
+            Target::Editor | Target::Exercise | Target::Drafts(_) => {
+                str::from_utf8(contents).is_ok_and(contains_keys)
+            }
+            Target::Snapshot | Target::SnapshotConfig | Target::DecoderValue | Target::DecoderConfig => false,
+            // These accept only etcdscope's own exports, whose keys have already been in a simulated cluster.
+            Target::Cluster | Target::Progress => false,
+        }
+    }
+
     /// Returns the size of the largest file that is read into memory for this target.
     pub fn limit_mib(&self) -> usize {
         match self {
@@ -83,6 +96,15 @@ mod tests {
         let bbolt = b"\0\0\0\0\0\0\0\0\x04\0\0\0\0\0\0\0\xed\xda\x0c\xed";
         assert_eq!(Target::Editor.for_contents(bbolt), Target::Snapshot);
         assert_eq!(Target::DecoderValue.for_contents(&bbolt[..19]), Target::DecoderValue);
+    }
+
+    #[test]
+    fn only_targets_that_save_a_file_warn_about_its_keys() {
+        let key = b"-----BEGIN PRIVATE KEY-----";
+        for target in [Target::Editor, Target::Exercise, Target::Drafts(Callback::noop())] {
+            assert!(target.needs_warning(key) && !target.needs_warning(b"kind: Pod"), "{target:?}");
+        }
+        assert!(!Target::SnapshotConfig.needs_warning(key) && !Target::DecoderConfig.needs_warning(key));
     }
 
     #[test]

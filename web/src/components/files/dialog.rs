@@ -105,6 +105,19 @@ fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) ->
             let form = html! { <NameForm key={name.clone()} {t} initial={name.clone()} taken={taken?} submit_label={t.s("files.open")} can_replace=true {onsubmit} {oncancel} /> };
             (named("files.open.title", &name), form)
         }
+        Prompt::ContainsKeys { name, confirm } => {
+            // A modal dialog focuses its first button, which makes Cancel the default.
+            let body = html! {
+                <>
+                    <div id="file-message"><p>{ t.s("files.keys.text") }</p><p>{ t.s("files.keys.instead") }</p></div>
+                    <div class="dialog-buttons">
+                        <button class="btn strong" onclick={oncancel}>{ t.s("files.cancel") }</button>
+                        <button class="btn" onclick={confirm.reform(|_| ())}>{ t.s("files.keys.confirm") }</button>
+                    </div>
+                </>
+            };
+            (named("files.keys.title", &name), body)
+        }
         Prompt::Rename { path } => {
             let (initial, mut taken) = (file_name(&path).to_owned(), taken?);
             taken.retain(|taken| taken.name != initial);
