@@ -182,6 +182,7 @@ steps:
       ko: "`v1alpha1` 버전으로 저장된 값을 읽을 수 없게 되기 때문입니다. 정의의 `status.storedVersions` 필드에 기록된 버전은 `spec.versions` 필드에서 제거할 수 없습니다."
       ja: "`v1alpha1`で保存された値が読めなくなるためです。定義の`status.storedVersions`に記録されたバージョンは、`spec.versions`から削除できません。"
   type: kubectl apply -f toys-v1.yaml
+  fails: true
   goals:
   - text:
       en: Try to remove `v1alpha1`

@@ -150,6 +150,7 @@ steps:
     ja: プラグインを停止したまま「kube-apiserverを再起動」を選び、もう一度`s1`を読み込んでください。その後、読める状態に戻してください。
   stage: {view: encryption, tab: kms}
   type: kubectl get secret s1
+  fails: true
   remember:
     failures: requests.filter(r, r.verb == "GET" && r.resource == "secrets" && r.code >= 429).size()
   goals:

@@ -247,6 +247,7 @@ steps:
         리더가 아니었다면 어느 로그에도 없습니다. 클라이언트는 어느 쪽인지 알 수 없습니다.
       ja: 残ったメンバーがまだリーダーだった場合、エントリはそのログに追加され、クォーラムの回復後にコミットされることがあります。そうでなければ、どのログにも残りません。クライアントには区別できません。
   type: kubectl create configmap piyo
+  fails: true
   goals:
   - text:
       en: Try to create `piyo` without a quorum

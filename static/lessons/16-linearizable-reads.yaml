@@ -148,6 +148,7 @@ steps:
         etcd는 클라이언트를 리디렉션하지 않으며, etcdctl은 5초 뒤에 포기합니다.
       ja: リーダーがいないとReadIndexを完了できないため、m3には自分のコピーが最新かどうか分かりません。etcdはクライアントをリダイレクトせず、etcdctlは5秒後に諦めます。
   type: etcdctl --endpoints=127.0.0.1:32379 get /color
+  fails: true
   goals:
   - text:
       en: Try a default read from the isolated m3

@@ -62,6 +62,7 @@ steps:
       ko: 리더는 항목을 먼저 추가한 뒤 쿼럼을 기다립니다. 어느 팔로워도 항목을 받지 못하므로 etcdctl은 타임아웃됩니다.
       ja: リーダーは先にエントリを追加し、それからクォーラムを待ちます。どのフォロワーにも届かないため、etcdctlはタイムアウトします。
   type: etcdctl put /owner bob
+  fails: true
   remember: {revision: revision}
   goals:
   - text:

@@ -72,6 +72,7 @@ steps:
     ja: 名前空間`shop`の運用チームから、昨夜のメンテナンス以降アプリケーションが認証情報を読み込めないと報告がありました。症状を確認してください。
   stage: {view: overview}
   type: kubectl get secrets -n shop
+  fails: true
   goals:
   - text:
       en: Reproduce the error

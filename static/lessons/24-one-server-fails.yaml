@@ -52,6 +52,7 @@ steps:
     ja: アプリケーションから、Secret`payments`の読み込みが半分ほど失敗すると報告がありました。接続先のAPIサーバーは、kubectlのデフォルトと`https://127.0.0.2:6443`の2台です。両方で試してください。
   stage: {view: overview}
   type: kubectl get secret payments --server https://127.0.0.2:6443
+  fails: true
   goals:
   - text:
       en: Get an error from one server

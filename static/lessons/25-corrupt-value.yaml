@@ -26,6 +26,7 @@ steps:
     ja: 名前空間`shop`のデプロイパイプラインが止まりました。最初の処理は、ConfigMapのリストの取得です。症状を確認してください。
   stage: {view: overview}
   type: kubectl get configmaps -n shop
+  fails: true
   goals:
   - text:
       en: Reproduce the error

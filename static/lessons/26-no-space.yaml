@@ -26,6 +26,7 @@ steps:
     ja: 昨夜レポートのジョブが動いてから、デプロイが失敗しています。ConfigMap`check`を作成してみてください。次に、etcdの状態を調べてください。
   stage: {view: overview}
   type: kubectl create configmap check
+  fails: true
   goals:
   - text:
       en: Reproduce the failed write

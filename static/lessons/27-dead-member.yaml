@@ -29,6 +29,7 @@ steps:
     ja: Kubernetesは動いていますが、監視が異常なetcdエンドポイントを報告しています。どのエンドポイントかを調べ、プロセスが終了する理由を確認してください。ログは`/var/log`にあります。
   stage: {view: raft}
   type: etcdctl endpoint health --cluster
+  fails: true
   goals:
   - text:
       en: Print the error with which the member exits

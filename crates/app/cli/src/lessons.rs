@@ -4,7 +4,7 @@ use lesson::{Lesson, Player, Rules};
 
 #[derive(clap::Subcommand)]
 pub enum Command {
-    /// Play each lesson's solution, alternatives and wrong answers, and report problems
+    /// Play each lesson's solution, offered commands, alternatives and wrong answers, and report problems
     Check {
         /// Apply the rules for built-in lessons: three languages, three hints, two solutions and three wrong answers
         #[arg(long)]

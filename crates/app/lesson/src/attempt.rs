@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 
 const SECOND: u64 = 1_000_000_000;
 
-/// Captured values of placeholders, keyed by their source text.
+/// Captured values of placeholders, keyed by their source text. Those without a value are missing.
 type Placeholders = BTreeMap<String, String>;
 
 /// The latest evaluation of a goal.
@@ -46,7 +46,7 @@ pub struct StepState {
     pub goals: Vec<GoalState>,
     continued: bool,
     /// Placeholder values captured when the step started and when it ended.
-    at_start: Placeholders,
+    pub(crate) at_start: Placeholders,
     at_end: Placeholders,
 }
 
@@ -54,7 +54,7 @@ pub struct StepState {
 pub struct Attempt {
     /// The lesson being attempted.
     pub lesson: Lesson,
-    context: GoalContext,
+    pub(crate) context: GoalContext,
     /// The steps started so far. The last one is current, unless the lesson is done.
     pub steps: Vec<StepState>,
     /// Whether the last step has ended.
@@ -139,12 +139,13 @@ impl Attempt {
         let first = prediction
             .chain([&step.text])
             .flat_map(|t| t.placeholders())
+            .chain(step.command.placeholders())
             .chain(step.view.iter().flat_map(|s| &s.revision));
         self.steps.push(StepState {
             event: session.progress().event,
             inputs: self.input_times.len() as u32,
             goals: vec![GoalState::default(); step.goals.len()],
-            at_start: first.map(|p| fill(&scope, p)).collect(),
+            at_start: first.filter_map(|p| fill(&scope, p)).collect(),
             ..StepState::default()
         });
     }
@@ -178,7 +179,7 @@ impl Attempt {
             }
             let late = step.predict.iter().map(|p| &p.why).chain(&step.after).chain(&step.hints);
             let late = late.chain(step.goals.iter().map(|g| &g.text)).flat_map(|t| t.placeholders());
-            state.at_end = late.map(|p| fill(&scope, p)).collect();
+            state.at_end = late.filter_map(|p| fill(&scope, p)).collect();
             self.start_next_step(session);
         }
     }
@@ -248,8 +249,8 @@ impl Attempt {
     }
 }
 
-fn fill(scope: &GoalScope, program: &Program) -> (String, String) {
-    (program.source().to_owned(), scope.display(program).unwrap_or_else(|| UNKNOWN.to_owned()))
+fn fill(scope: &GoalScope, program: &Program) -> Option<(String, String)> {
+    Some((program.source().to_owned(), scope.display(program)?))
 }
 
 /// Returns the lesson's entry in the lesson list.
@@ -317,7 +318,7 @@ fn render_step(
         view: step.view.as_ref().map(view),
         stop: step.stop.clone(),
         predict: step.predict.as_ref().map(predict),
-        command: step.command.clone(),
+        command: step.command.fill(&state.at_start).unwrap_or_default(),
         goals: step.goals.iter().zip(&state.goals).map(goal).collect(),
         hints: step.hints.iter().take(usize::from(state.hints)).map(|h| h.get(lang).line(&late)).collect(),
         hint_count: step.hints.len() as u16,

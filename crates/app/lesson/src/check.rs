@@ -1,10 +1,12 @@
-//! Validates a lesson file by playing its solution, alternatives and wrong answers.
+//! Validates a lesson file by playing its solution, offered commands, alternatives and wrong answers.
 
+use crate::engine_session::EngineSession;
 use crate::format::Lesson;
 use crate::moves::Move;
 use crate::player::Player;
 use crate::reader::{Diagnostics, Rules};
 use protocol::teach::{Problem, Warning, exercises};
+use session::CommandRecord;
 use std::collections::BTreeSet;
 
 /// How long a learner who does nothing is given, in virtual nanoseconds.
@@ -33,13 +35,10 @@ fn play(lesson: &Lesson, text: &str, rules: Rules) -> Vec<Problem> {
         }
     };
     for command in &player.engine.failed_setup {
-        let output = String::from_utf8_lossy(&command.output);
-        let message =
-            format!("{} failed: {}", command.line, output.trim().lines().last().unwrap_or_default());
-        problems.warn("setup", Warning::SetupFailed, message);
+        problems.warn("setup", Warning::SetupFailed, describe_failure(command));
     }
     let mut idle_goals = BTreeSet::new();
-    if let Err(reason) = play_solution(lesson, &mut player, &mut idle_goals, &problems) {
+    if let Err(reason) = play_solution(lesson, text, &mut player, &mut idle_goals, &problems) {
         problems.report("solution", reason);
     }
     // A built-in lesson has wrong answers for this.
@@ -78,6 +77,7 @@ fn goals_met(player: &Player, step: usize) -> Vec<(usize, usize)> {
 /// Plays the solution as far as there is one, and collects the goals that are met before their step's moves.
 fn play_solution(
     lesson: &Lesson,
+    text: &str,
     player: &mut Player,
     idle_goals: &mut BTreeSet<(usize, usize)>,
     problems: &Diagnostics,
@@ -85,7 +85,11 @@ fn play_solution(
     for (index, step) in lesson.steps.iter().enumerate() {
         idle_goals.extend(goals_met(player, index));
         let moves = lesson.solution.get(index).map_or(&[][..], Vec::as_slice);
+        let earlier = player.engine.commands().len();
         let ended = player.solve_step(index, moves)?;
+        if let Err(reason) = check_offered_command(lesson, text, index, player, earlier) {
+            problems.report(&format!("steps[{index}].type"), reason);
+        }
         if moves.is_empty() && !step.goals.is_empty() {
             idle_goals.extend(goals_met(player, index));
             if !ended {
@@ -100,6 +104,70 @@ fn play_solution(
     }
     check_references(lesson, player, problems);
     Ok(())
+}
+
+fn describe_failure(command: &CommandRecord) -> String {
+    let output = String::from_utf8_lossy(&command.output);
+    format!("{} failed: {}", command.line, output.trim().lines().last().unwrap_or_default())
+}
+
+/// Checks that the command which a step offers is complete, and fails only if the step says so. `solver` has just
+/// played the step's solution, after `earlier` commands.
+fn check_offered_command(
+    lesson: &Lesson,
+    text: &str,
+    index: usize,
+    solver: &mut Player,
+    earlier: usize,
+) -> Result<(), String> {
+    let step = &lesson.steps[index];
+    let state = solver.engine.attempt().and_then(|a| a.steps.get(index)).ok_or("the step did not start")?;
+    let line = step.command.fill(&state.at_start);
+    let line = line.map_err(|p| format!("{{{}}} has no value when the step starts", p.source()))?;
+    if line.is_empty() {
+        return Ok(());
+    }
+    // The solution knows what the learner has to do before the command.
+    let commands = match solver.engine.commands().into_iter().skip(earlier).find(|c| c.line == line) {
+        Some(command) => vec![command],
+        None => run_at_start_of_step(lesson, text, index, &line)?,
+    };
+    // A status above 128 is that of a signal: Ctrl-C, or a closed pipe.
+    match (commands.iter().find(|c| matches!(c.status, Some(1..=128))), step.command_fails) {
+        (Some(command), false) => {
+            Err(format!("{} (if it should, add `fails: true`)", describe_failure(command)))
+        }
+        (None, true) => Err(format!("{line} did not fail, although the step has `fails: true`")),
+        _ => Ok(()),
+    }
+}
+
+/// Solves the earlier steps in a new cluster and enters `line`. Returns its commands that finish in a virtual minute.
+fn run_at_start_of_step(
+    lesson: &Lesson,
+    text: &str,
+    index: usize,
+    line: &str,
+) -> Result<Vec<CommandRecord>, String> {
+    let mut player = Player::new(text)?;
+    for step in 0..index {
+        player.solve_step(step, lesson.solution.get(step).map_or(&[], Vec::as_slice))?;
+    }
+    // The page offers the command only at a prompt.
+    let is_idle = |engine: &EngineSession| !engine.session().command_log().is_running(1);
+    player.play(&Move::Interrupt(1))?;
+    player.settle(is_idle);
+    player.play(&Move::Line { terminal: 1, line: "set -o pipefail".to_owned(), wait: true })?;
+    let earlier = player.engine.commands().len();
+    player.play(&Move::Line { terminal: 1, line: line.to_owned(), wait: false })?;
+    let finished = player.settle(is_idle);
+    let commands: Vec<_> =
+        player.engine.commands().into_iter().skip(earlier).filter(|c| c.terminal == 1).collect();
+    if finished && commands.is_empty() {
+        Err(format!("{line} is not a complete command"))
+    } else {
+        Ok(commands)
+    }
 }
 
 /// Returns the current step, its first unmet goal (0 if none) and the reason, or `None` if the lesson is

@@ -84,6 +84,14 @@ impl EngineSession {
         self.attempt.as_deref()
     }
 
+    /// Returns the commands that have finished since the lesson started, oldest first.
+    pub fn commands(&mut self) -> Vec<CommandRecord> {
+        let Some(attempt) = &mut self.attempt else { return Vec::new() };
+        // A lesson that is done no longer collects them.
+        attempt.context.update(&self.session);
+        attempt.context.commands().collect()
+    }
+
     /// Applies a command. Its events are returned by [`Self::take_events`].
     pub fn handle(&mut self, command: Command) {
         match command {

@@ -1,6 +1,6 @@
 //! The lesson file format: one YAML document. See `docs/LESSONS.md`.
 
-use crate::markup::Text;
+use crate::markup::{CommandTemplate, Text};
 use crate::moves::Move;
 use crate::reader::{Diagnostics, Node, Rules};
 use apimachinery::json;
@@ -63,8 +63,10 @@ pub struct Step {
     pub stop: Option<Stop>,
     /// A question that must be answered before the step can end.
     pub predict: Option<Predict>,
-    /// A suggested command, or empty.
-    pub command: String,
+    /// The command that the page offers to run; may be empty.
+    pub command: CommandTemplate,
+    /// Whether that command is meant to fail.
+    pub command_fails: bool,
     /// Named expressions evaluated when the step starts. They cannot refer to each other.
     pub remember: Vec<(String, Program)>,
     /// Conditions that complete the step. Without any, the learner presses Continue.
@@ -170,7 +172,7 @@ impl Step {
             [&self.text].into_iter().chain(&self.after).chain(&self.hints).chain(prediction).chain(goals);
         let view = self.view.iter().flat_map(|s| &s.revision);
         let checked = self.goals.iter().map(|g| &g.cel).chain(self.remember.iter().map(|r| &r.1));
-        texts.flat_map(Text::placeholders).chain(view).chain(checked)
+        texts.flat_map(Text::placeholders).chain(self.command.placeholders()).chain(view).chain(checked)
     }
 }
 
@@ -305,7 +307,9 @@ fn config(node: &Node) -> Config {
 }
 
 fn step(node: &Node) -> Step {
-    node.allow_fields(&["text", "stage", "stop", "predict", "type", "remember", "goals", "after", "hints"]);
+    node.allow_fields(&[
+        "text", "stage", "stop", "predict", "type", "fails", "remember", "goals", "after", "hints",
+    ]);
     let goal = |node: &Node| {
         node.allow_fields(&["text", "cel", "unmet"]);
         Some(Goal {
@@ -321,12 +325,16 @@ fn step(node: &Node) -> Step {
         view: view(&node.get("stage")),
         stop: stop(&node.get("stop")),
         predict: predict(&node.get("predict")),
-        command: node.get("type").string(),
+        command: node.get("type").command(),
+        command_fails: node.get("fails").boolean(false),
         remember: names.into_iter().filter_map(|n| Some((n.clone(), remember.get(&n).program()?))).collect(),
         goals: node.get("goals").items().iter().filter_map(goal).collect(),
         after: node.get("after").text(),
         hints: node.get("hints").items().iter().map(Node::required_text).collect(),
     };
+    if step.command_fails && node.get("type").is_missing() {
+        node.get("fails").report("requires type");
+    }
     let wanted = if node.get("goals").items().is_empty() { 0 } else { 3 };
     if step.hints.len() != wanted && node.is_strict() {
         node.get("hints").report(format!("must be {wanted}: three in a step with goals, none otherwise"));

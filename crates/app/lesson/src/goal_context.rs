@@ -138,6 +138,12 @@ fn command(t: &CommandRecord, output: &str) -> Value {
     ])
 }
 
+/// Returns the output in the result of [`command`].
+fn output_of(command: &Value) -> &str {
+    let Value::Map(fields) = command else { return "" };
+    if let Some(Value::Text(output)) = fields.get("output") { output } else { "" }
+}
+
 /// The history since the lesson started, as goals see it.
 pub struct GoalContext {
     requests: Requests,
@@ -175,6 +181,13 @@ impl GoalContext {
         self.all_requests.enabled |= names.contains("all_requests");
     }
 
+    /// Returns the finished commands, oldest first.
+    pub fn commands(&self) -> impl Iterator<Item = CommandRecord> {
+        self.commands
+            .iter()
+            .map(|(record, value)| CommandRecord { output: output_of(value).into(), ..record.clone() })
+    }
+
     /// Records new requests and finished commands. Only this method changes the history, so rendering the
     /// lesson cannot affect a grade.
     pub fn update(&mut self, session: &Session) {
@@ -192,11 +205,7 @@ impl GoalContext {
         }
         while self.output > MAX_OUTPUT && self.truncated < self.commands.len() {
             let (record, value) = &mut self.commands[self.truncated];
-            if let Value::Map(m) = &*value
-                && let Some(Value::Text(t)) = m.get("output")
-            {
-                self.output = self.output.saturating_sub(t.len());
-            }
+            self.output = self.output.saturating_sub(output_of(value).len());
             *value = command(record, "");
             self.truncated += 1;
         }
@@ -211,9 +220,9 @@ pub struct GoalScope<'a> {
 }
 
 impl GoalScope<'_> {
-    /// Evaluates an expression for display. Returns `None` on error.
+    /// Evaluates an expression for display. Returns `None` on error and for `null`.
     pub fn display(&self, program: &Program) -> Option<String> {
-        program.eval(self).ok().map(|v| v.shown())
+        program.eval(self).ok().filter(|v| *v != Value::Null).map(|v| v.shown())
     }
 }
 

@@ -1,15 +1,25 @@
 //! Lesson markup: `` `code` ``, `*term*`, `{expression}`, and blank lines between paragraphs.
 //!
-//! `{` starts an expression only before a letter, so JSON and JSONPath need no escaping.
+//! `{` starts an expression only before a letter and not after `$`, so JSON, JSONPath and `${name}` need no escaping.
 
 use cel::Program;
 use protocol::lesson::{Lang, Line, Run};
+use std::collections::BTreeMap;
 
 /// Literal text or a placeholder.
 #[derive(Clone, Debug, PartialEq)]
 enum Piece {
     Text(String),
     Placeholder(Program),
+}
+
+impl Piece {
+    fn placeholder(&self) -> Option<&Program> {
+        match self {
+            Piece::Placeholder(program) => Some(program),
+            Piece::Text(_) => None,
+        }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -28,23 +38,12 @@ pub struct Markup {
 /// Shown for a placeholder that has no value.
 pub const UNKNOWN: &str = "?";
 
-/// Parses up to and including the delimiter `end`. Returns the pieces and the remaining text.
-fn pieces(text: &str, end: Option<char>) -> Result<(Vec<Piece>, &str), String> {
+/// Parses up to the first of the `delimiters`. Returns the pieces and the remaining text, which starts with it.
+fn pieces<'a>(text: &'a str, delimiters: &[char]) -> Result<(Vec<Piece>, &'a str), String> {
     let (mut out, mut plain, mut rest) = (Vec::new(), String::new(), text);
-    while let Some(c) = rest.chars().next() {
+    while let Some(c) = rest.chars().next().filter(|c| !delimiters.contains(c)) {
         let after = &rest[c.len_utf8()..];
-        if Some(c) == end {
-            rest = after;
-            if !plain.is_empty() {
-                out.push(Piece::Text(plain));
-            }
-            return Ok((out, rest));
-        }
-        // Plain text ends at the next delimiter.
-        if end.is_none() && matches!(c, '`' | '*') {
-            break;
-        }
-        if c == '{' && after.starts_with(|c: char| c.is_ascii_alphabetic()) {
+        if c == '{' && after.starts_with(|c: char| c.is_ascii_alphabetic()) && !plain.ends_with('$') {
             let len = expression(after).ok_or_else(|| format!("{{{after}: the brace is not closed"))?;
             if !plain.is_empty() {
                 out.push(Piece::Text(core::mem::take(&mut plain)));
@@ -56,9 +55,6 @@ fn pieces(text: &str, end: Option<char>) -> Result<(Vec<Piece>, &str), String> {
         }
         plain.push(c);
         rest = after;
-    }
-    if end.is_some() {
-        return Err(format!("the backtick before {text:?} is not closed"));
     }
     if !plain.is_empty() {
         out.push(Piece::Text(plain));
@@ -93,15 +89,16 @@ impl Markup {
             let (mut parts, mut rest) = (Vec::new(), paragraph);
             while !rest.is_empty() {
                 if let Some(code) = rest.strip_prefix('`') {
-                    let (inside, after) = pieces(code, Some('`'))?;
+                    let (inside, after) = pieces(code, &['`'])?;
                     parts.push(Part::Code(inside));
-                    rest = after;
+                    let unclosed = || format!("the backtick before {code:?} is not closed");
+                    rest = after.strip_prefix('`').ok_or_else(unclosed)?;
                 } else if let Some(term) = rest.strip_prefix('*') {
                     let (inside, after) = term.split_once('*').ok_or("a * is not closed")?;
                     parts.push(Part::Term(inside.to_owned()));
                     rest = after;
                 } else {
-                    let (plain, after) = pieces(rest, None)?;
+                    let (plain, after) = pieces(rest, &['`', '*'])?;
                     parts.extend(plain.into_iter().map(Part::Plain));
                     rest = after;
                 }
@@ -120,10 +117,7 @@ impl Markup {
                 Part::Term(_) => &[],
             }
         }
-        self.paragraphs.iter().flatten().flat_map(inside).filter_map(|p| match p {
-            Piece::Placeholder(f) => Some(f),
-            Piece::Text(_) => None,
-        })
+        self.paragraphs.iter().flatten().flat_map(inside).filter_map(Piece::placeholder)
     }
 
     /// Renders the paragraphs, using `fill` to evaluate placeholders.
@@ -147,6 +141,31 @@ impl Markup {
     pub fn line(&self, fill: &dyn Fn(&Program) -> String) -> Line {
         let lines = self.paragraphs(fill);
         lines.join(&Run::Text(" ".to_owned()))
+    }
+}
+
+/// A shell command, in which placeholders are the only markup.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct CommandTemplate(Vec<Piece>);
+
+impl CommandTemplate {
+    /// Parses a command. Fails on an unclosed brace or an invalid expression.
+    pub fn parse(text: &str) -> Result<CommandTemplate, String> {
+        Ok(CommandTemplate(pieces(text.trim(), &[])?.0))
+    }
+
+    /// Returns the placeholder expressions.
+    pub fn placeholders(&self) -> impl Iterator<Item = &Program> {
+        self.0.iter().filter_map(Piece::placeholder)
+    }
+
+    /// Substitutes `values`, which are keyed by source text. The error is the first placeholder without a value.
+    pub fn fill(&self, values: &BTreeMap<String, String>) -> Result<String, &Program> {
+        let text = self.0.iter().map(|piece| match piece {
+            Piece::Text(text) => Ok(text.as_str()),
+            Piece::Placeholder(program) => values.get(program.source()).map(String::as_str).ok_or(program),
+        });
+        text.collect()
     }
 }
 

@@ -93,7 +93,7 @@ impl Player {
     }
 
     /// Gives the current step time to end. Returns whether `ready` holds.
-    fn settle(&mut self, ready: impl Fn(&EngineSession) -> bool) -> bool {
+    pub(crate) fn settle(&mut self, ready: impl Fn(&EngineSession) -> bool) -> bool {
         self.wait(STEP_TIMEOUT, ready)
     }
 

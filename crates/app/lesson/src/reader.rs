@@ -1,7 +1,7 @@
 //! Typed access to a lesson's YAML. On invalid input, accessors report a diagnostic and return a default, so
 //! that one pass finds every problem.
 
-use crate::markup::{Markup, Text};
+use crate::markup::{CommandTemplate, Markup, Text};
 use apimachinery::json::Json;
 use cel::Program;
 use protocol::teach::{Problem, Warning};
@@ -245,6 +245,14 @@ impl<'a> Node<'a> {
         });
         markup.placeholders().for_each(|p| self.check_names(p));
         markup
+    }
+
+    /// Reads an optional command.
+    pub fn command(&self) -> CommandTemplate {
+        let command =
+            CommandTemplate::parse(&self.string()).map_err(|why| self.report(why)).unwrap_or_default();
+        command.placeholders().for_each(|p| self.check_names(p));
+        command
     }
 
     /// Reads optional markup: a string, or one for each language. A missing language takes the first that is given.
