@@ -87,7 +87,7 @@ test("a result from another build can still be saved", async () => {
   await page.waitForSelector('[data-do="learner"]:invalid:focus');
   await page.fill('[data-do="learner"]', "Ann");
   const result = await download(page, '[data-do="result"]');
-  result.engine = "0.0.0+earlier";
+  result.replay_version = 0;
   Object.assign(result.claims[0], { goals: [true], done: true });
   await page.click('[data-do="leave"]');
   await page.waitForSelector(".lesson", { state: "detached" });
@@ -96,7 +96,7 @@ test("a result from another build can still be saved", async () => {
   await page.waitForSelector("[data-taken]");
   await page.click(".assignment [data-lesson]");
   await page.waitForSelector('[data-cell="earlier-result"]');
-  assert.equal((await download(page, '[data-do="result"]')).engine, "0.0.0+earlier");
+  assert.equal((await download(page, '[data-do="result"]')).replay_version, 0);
   assert.deepEqual(errors, []);
   await context.close();
 });

@@ -18,7 +18,7 @@ interface Claim extends FirstTry {
 // As crates/app/lesson/src/result.rs writes it.
 export interface Result {
   format: string;
-  engine: string;
+  replay_version: number;
   lesson: { id: string; digest: string };
   learner: string;
   claims: Claim[];

@@ -3,7 +3,7 @@
 use crate::attempt::{Attempt, about};
 use crate::format::Lesson;
 use crate::player::Player;
-use crate::result::{ENGINE_VERSION, ResultFile};
+use crate::result::ResultFile;
 use protocol::host::Boot;
 use protocol::lesson::Lang;
 use protocol::query::{Query, QueryResult, SubscriptionId};
@@ -176,16 +176,16 @@ impl EngineSession {
         if self.attempt.is_some() {
             return Err("a lesson is shared as a file".to_owned());
         }
-        share_link::encode(&self.session, log, ENGINE_VERSION)
+        share_link::encode(&self.session, log)
     }
 
     /// Converts a share link or a result file to a replay message. That of a result has no boot message.
     pub fn open(text: &[u8]) -> Result<Vec<u8>, String> {
-        if let Some(message) = share_link::decode(text, ENGINE_VERSION)? {
+        if let Some(message) = share_link::decode(text)? {
             return Ok(message);
         }
         let result = ResultFile::parse(text)?;
-        share_link::check_engine(&result.engine, ENGINE_VERSION)?;
+        share_link::check_replay_version(result.replay_version)?;
         share_link::replay_message(&[], vec![share_link::Run { end: result.end, inputs: result.inputs }])
     }
 

@@ -1,6 +1,6 @@
 //! Grades a result by replaying its inputs against the teacher's copy of the exercise.
 //!
-//! | The replay | same build | another build |
+//! | The replay | same replay version | another one |
 //! |---|---|---|
 //! | reaches the goals that the file claims | graded | graded |
 //! | does not | refused as edited | unverified, with the file's claims |
@@ -9,10 +9,10 @@ use crate::attempt::{Attempt, about};
 use crate::format::Lesson;
 use crate::markup::{Text, UNKNOWN};
 use crate::replay::Replayer;
-use crate::result::{ENGINE_VERSION, ResultFile, claims};
-use protocol::Input;
+use crate::result::{ResultFile, claims};
 use protocol::lesson::{self as page, Lang};
 use protocol::teach::{Claim, Grade, Outline, Replay, StepOutline, Work};
+use protocol::{Input, REPLAY_VERSION};
 use session::share_link::{self, Run};
 use sha2::{Digest, Sha256};
 
@@ -50,9 +50,9 @@ fn find_exercise(result: &ResultFile, exercises: &[String]) -> Result<(usize, Le
     let versions = parsed.filter_map(|(index, text)| Some((index, Lesson::parse(text).ok()?)));
     let best = versions.filter(|(_, l)| l.id == *id).min_by_key(|(_, l)| l.digest != result.lesson.digest);
     let (index, lesson) = best.ok_or_else(|| format!("there is no lesson {id:?} here"))?;
-    // Another build may have come with another version of a built-in lesson.
+    // Another release may have come with another version of a built-in lesson.
     if lesson.digest != result.lesson.digest
-        && (result.engine == ENGINE_VERSION || !same_shape(result, &lesson))
+        && (result.replay_version == REPLAY_VERSION || !same_shape(result, &lesson))
     {
         return Err(format!("made with a different version of the lesson {id:?}"));
     }
@@ -69,12 +69,13 @@ fn replay(
     lesson: &Lesson,
     lang: Lang,
 ) -> Result<Work, String> {
-    let (same_build, same_version) = (result.engine == ENGINE_VERSION, lesson.digest == result.lesson.digest);
+    let (is_exact, same_lesson) =
+        (result.replay_version == REPLAY_VERSION, lesson.digest == result.lesson.digest);
     if !same_shape(result, lesson) {
         return Err("edited: its steps and goals are not those of the lesson".to_owned());
     }
     let mut replayer = Replayer::new(text)?;
-    if !same_build {
+    if !is_exact {
         replayer.by_time(result);
     } else if result.config == lesson.config {
         replayer.by_event(result)?;
@@ -84,9 +85,9 @@ fn replay(
     let Replayer { engine, log } = replayer;
     let attempt = engine.attempt().ok_or("no lesson is running")?;
     let unverified = match first_mismatch(&result.claims, &claims(attempt)) {
-        Some(reason) if same_build => return Err(format!("edited: {reason}")),
-        None if !same_version => Some("made with a different version of the lesson".to_owned()),
-        reason => reason.map(|reason| format!("made by another build, and {reason}")),
+        Some(reason) if is_exact => return Err(format!("edited: {reason}")),
+        None if !same_lesson => Some("made with a different version of the lesson".to_owned()),
+        reason => reason.map(|reason| format!("made by another version of etcdscope, and {reason}")),
     };
     let grade = Grade {
         unverified,

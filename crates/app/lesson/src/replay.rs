@@ -1,7 +1,7 @@
 //! Replays the inputs of a result in a new cluster.
 //!
-//! On the build that recorded them, each input enters at its event, and the replay is exact. Another build numbers
-//! its events differently, so there the inputs enter in the same order at the same virtual times.
+//! Under the replay version that recorded them, each input enters at its event, and the replay is exact. Another
+//! version numbers its events differently, so there the inputs enter in the same order at the same virtual times.
 
 use crate::engine_session::EngineSession;
 use crate::result::{ResultFile, claims};
@@ -14,7 +14,7 @@ const MAX_EVENTS: u64 = 200_000_000;
 /// Events per call of the engine, and the same while waiting for a condition.
 const SLICE: u64 = 10_000;
 const SHORT_SLICE: u64 = 50;
-/// How much longer than in the recording something may take on another build, in virtual nanoseconds.
+/// How much longer than in the recording something may take under another version, in virtual nanoseconds.
 const GRACE: u64 = 10_000_000_000;
 /// The time given to a command of a result that has no times.
 const COMMAND_TIMEOUT: u64 = 60_000_000_000;
@@ -22,7 +22,7 @@ const COMMAND_TIMEOUT: u64 = 60_000_000_000;
 /// A cluster that receives a result's inputs.
 pub struct Replayer {
     pub engine: EngineSession,
-    /// The inputs so far, at the events of this build.
+    /// The inputs so far, at the events of this replay version.
     pub log: Vec<LoggedInput>,
 }
 
@@ -38,7 +38,7 @@ impl Replayer {
         self.engine.take_events();
     }
 
-    /// Replays a result of this build.
+    /// Replays a result of this replay version.
     ///
     /// # Errors
     /// Fails if its events are out of order or do not exist.
@@ -66,7 +66,7 @@ impl Replayer {
         Ok(())
     }
 
-    /// Replays a result of another build. Without times, each input waits for the previous command to finish.
+    /// Replays a result of another replay version. Without times, each input waits for the previous command to finish.
     pub fn by_time(&mut self, result: &ResultFile) {
         let start = self.engine.progress().now;
         let mut last_terminal = 0;

@@ -3,20 +3,18 @@
 
 use crate::attempt::Attempt;
 use crate::engine_session::EngineSession;
-use protocol::Config;
 use protocol::teach::{Claim, FirstTry};
+use protocol::{Config, REPLAY_VERSION};
 use serde::{Deserialize, Serialize};
 use session::input_log::{self, LoggedInput};
 
 const FORMAT: &str = "etcdscope result";
 /// The only supported format version.
-const VERSION: u32 = 1;
+const VERSION: u32 = 2;
 /// Maximum size of a result file, in bytes.
 pub const MAX_FILE_SIZE: usize = 64 << 20;
 /// Maximum number of results in a progress file.
 const MAX_RESULTS: usize = 50;
-/// The engine version: the release and a digest of its sources.
-pub const ENGINE_VERSION: &str = env!("ENGINE_VERSION");
 
 /// The contents of a result file.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -25,8 +23,8 @@ pub struct ResultFile {
     pub format: String,
     /// The format version.
     pub version: u32,
-    /// The version of the engine that ran the inputs.
-    pub engine: String,
+    /// The [`REPLAY_VERSION`] of the engine that ran the inputs.
+    pub replay_version: u32,
     /// The lesson attempted.
     pub lesson: LessonVersion,
     /// The name entered by the learner; may be empty.
@@ -89,7 +87,7 @@ impl EngineSession {
         Ok(ResultFile {
             format: FORMAT.to_owned(),
             version: VERSION,
-            engine: ENGINE_VERSION.to_owned(),
+            replay_version: REPLAY_VERSION,
             lesson: LessonVersion { id: attempt.lesson.id.clone(), digest: attempt.lesson.digest.clone() },
             learner: String::new(),
             config: self.session().world().config().clone(),
@@ -163,7 +161,7 @@ mod tests {
         ResultFile {
             format: FORMAT.to_owned(),
             version: VERSION,
-            engine: ENGINE_VERSION.to_owned(),
+            replay_version: REPLAY_VERSION,
             lesson: LessonVersion { id: "revisions".into(), digest: "ab".into() },
             learner: "피요 \"a\"".into(),
             config: Config::default(),
@@ -208,10 +206,6 @@ mod tests {
         assert!(error("[").starts_with("not a result file: "));
         assert!(error(&"[".repeat(100_000)).starts_with("not a result file: "));
         assert_eq!(error(r#"{"format":"x","version":1}"#), "not a result file: its format is \"x\"");
-        assert_eq!(
-            error(r#"{"format":"etcdscope result","version":2}"#),
-            "format version 2: this program reads 1"
-        );
-        assert!(error(r#"{"format":"etcdscope result","version":1}"#).starts_with("damaged: missing field"));
+        assert!(error(r#"{"format":"etcdscope result","version":2}"#).starts_with("damaged: missing field"));
     }
 }

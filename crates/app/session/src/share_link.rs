@@ -1,18 +1,18 @@
 //! Share links: a cluster's configuration and input log as JSON. Opening a link replays the inputs.
 //!
-//! The page compresses this text into the URL. A replay is exact only on the same engine build, so the link names
-//! it. Reloading the page restarts every process from its disk and resets the event index, so a link holds one run
-//! per page load.
+//! The page compresses this text into the URL. A replay is exact only under the same [`REPLAY_VERSION`], so the link
+//! names it. Reloading the page restarts every process from its disk and resets the event index, so a link holds one
+//! run per page load.
 
 use crate::Session;
 use crate::input_log::{self, LoggedInput};
-use protocol::Config;
 use protocol::host::Boot;
+use protocol::{Config, REPLAY_VERSION};
 use serde::{Deserialize, Serialize};
 
 const FORMAT: &str = "etcdscope link";
 /// The only version that is written or read.
-const VERSION: u32 = 2;
+const VERSION: u32 = 3;
 const MAX_BYTES: usize = 4 << 20;
 /// The longest replay: two virtual days of an idle cluster, or minutes of real time.
 const MAX_EVENTS: u64 = 50_000_000;
@@ -22,14 +22,13 @@ const MAX_EVENTS: u64 = 50_000_000;
 struct Header {
     format: String,
     version: u32,
-    engine: String,
 }
 
 #[derive(Serialize, Deserialize)]
 struct ShareLink {
     format: String,
     version: u32,
-    engine: String,
+    replay_version: u32,
     config: Config,
     runs: Vec<Run>,
 }
@@ -47,7 +46,7 @@ pub struct Run {
 ///
 /// # Errors
 /// Fails if the log is malformed.
-pub fn encode(session: &Session, mut log: &[u8], engine: &str) -> Result<Vec<u8>, String> {
+pub fn encode(session: &Session, mut log: &[u8]) -> Result<Vec<u8>, String> {
     let (mut runs, mut inputs) = (Vec::new(), Vec::new());
     while !log.is_empty() {
         match input_log::read_entry(&mut log)? {
@@ -57,16 +56,21 @@ pub fn encode(session: &Session, mut log: &[u8], engine: &str) -> Result<Vec<u8>
     }
     runs.push(Run { end: session.progress().event, inputs });
     let config = session.world().config().clone();
-    let link =
-        ShareLink { format: FORMAT.to_owned(), version: VERSION, engine: engine.to_owned(), config, runs };
+    let link = ShareLink {
+        format: FORMAT.to_owned(),
+        version: VERSION,
+        replay_version: REPLAY_VERSION,
+        config,
+        runs,
+    };
     serde_json::to_vec(&link).map_err(|e| e.to_string())
 }
 
 /// Converts the text of a link to a [`replay_message`]. Returns `None` if it declares another format.
 ///
 /// # Errors
-/// Fails if the text is malformed or too long, or was not created by `engine`.
-pub fn decode(text: &[u8], engine: &str) -> Result<Option<Vec<u8>>, String> {
+/// Fails if the text is malformed or too long, or has another format version or replay version.
+pub fn decode(text: &[u8]) -> Result<Option<Vec<u8>>, String> {
     if text.len() > MAX_BYTES {
         return Err(format!("longer than {} MB", MAX_BYTES >> 20));
     }
@@ -75,19 +79,19 @@ pub fn decode(text: &[u8], engine: &str) -> Result<Option<Vec<u8>>, String> {
         return Ok(None);
     }
     if header.version != VERSION {
-        return Err(format!("version {}: this page reads version {VERSION}", header.version));
+        return Err(format!("format version {}: this program reads {VERSION}", header.version));
     }
-    check_engine(&header.engine, engine)?;
     let link: ShareLink = serde_json::from_slice(text).map_err(|e| format!("not a world: {e}"))?;
+    check_replay_version(link.replay_version)?;
     replay_message(&protocol::encode(&Boot { config: link.config, ..Boot::default() }), link.runs).map(Some)
 }
 
-/// Fails unless the inputs were recorded by the `current` engine build.
-pub fn check_engine(recorded: &str, current: &str) -> Result<(), String> {
-    if recorded == current {
+/// Fails unless inputs were `recorded` under this [`REPLAY_VERSION`].
+pub fn check_replay_version(recorded: u32) -> Result<(), String> {
+    if recorded == REPLAY_VERSION {
         Ok(())
     } else {
-        Err(format!("it was made by {recorded}, this page has {current}"))
+        Err(format!("replay version {recorded}: this program has {REPLAY_VERSION}"))
     }
 }
 
@@ -116,10 +120,6 @@ mod tests {
     use super::*;
     use protocol::{Command, Input};
 
-    fn open(text: &[u8]) -> Result<Option<Vec<u8>>, String> {
-        decode(text, "test")
-    }
-
     #[test]
     fn link_round_trips() {
         let config = Config { seed: 7, members: 1, kube: false, ..Config::default() };
@@ -131,18 +131,15 @@ mod tests {
         let end = |event: u64| [&event.to_le_bytes()[..], &[0; 4]].concat();
         let log = [input_at(3), end(9), input_at(0)].concat();
         let boot = protocol::encode(&Boot { config, ..Boot::default() });
-        let opened = open(&encode(&session, &log, "test").unwrap()).unwrap().unwrap();
+        let opened = decode(&encode(&session, &log).unwrap()).unwrap().unwrap();
         assert_eq!(opened[4..4 + boot.len()], boot);
         assert_eq!(opened[4 + boot.len()..], [log, end(session.progress().event)].concat());
     }
 
     #[test]
     fn invalid_links_are_rejected() {
-        assert!(open(b"").unwrap_err().starts_with("not a world: "));
-        assert!(open("[".repeat(100_000).as_bytes()).unwrap_err().starts_with("not a world: "));
-        let text = r#"{"format":"etcdscope link","version":9,"engine":"x","config":{},"runs":[]}"#;
-        assert_eq!(open(text.as_bytes()).unwrap_err(), "version 9: this page reads version 2");
-        assert!(open(text.replace(":9", ":2").as_bytes()).unwrap_err().starts_with("it was made by x, "));
+        assert!(decode(b"").unwrap_err().starts_with("not a world: "));
+        assert!(decode("[".repeat(100_000).as_bytes()).unwrap_err().starts_with("not a world: "));
         let endless =
             vec![Run { end: MAX_EVENTS, inputs: Vec::new() }, Run { end: u64::MAX, inputs: Vec::new() }];
         assert!(

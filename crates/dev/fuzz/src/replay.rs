@@ -9,12 +9,11 @@ use lesson::EngineSession;
 use lesson::result::ResultFile;
 use protocol::host::Boot;
 use protocol::lesson::Lang;
-use protocol::{Command, Input};
+use protocol::{Command, Input, REPLAY_VERSION};
 use serde_json::json;
 use session::input_log::LoggedInput;
 use session::share_link;
 
-const ENGINE: &str = "fuzz";
 /// The most simulation events that run before an input.
 const MAX_GAP: u64 = 200;
 
@@ -45,7 +44,7 @@ const INPUTS: &str = r#"[
 ]"#;
 
 pub fn run_link(data: &[u8]) {
-    let Ok(Some(message)) = share_link::decode(data, ENGINE) else { return };
+    let Ok(Some(message)) = share_link::decode(data) else { return };
     let (length, rest) = message.split_first_chunk::<4>().expect("the message starts with a length");
     let (boot, log) = rest.split_at(u32::from_le_bytes(*length) as usize);
     let boot: Boot = protocol::decode(boot).expect("the boot message is valid");
@@ -54,8 +53,8 @@ pub fn run_link(data: &[u8]) {
     }
     let Ok(engine) = EngineSession::boot(boot) else { return };
     // Sharing the opened cluster adds a run to the same log.
-    let shared = share_link::encode(engine.session(), log, ENGINE).expect("the log is valid");
-    if let Ok(reopened) = share_link::decode(&shared, ENGINE) {
+    let shared = share_link::encode(engine.session(), log).expect("the log is valid");
+    if let Ok(reopened) = share_link::decode(&shared) {
         assert!(reopened.is_some_and(|reopened| reopened.starts_with(&message)));
     }
     let mut link: serde_json::Value = serde_json::from_slice(&shared).expect("a link is JSON");
@@ -101,7 +100,9 @@ pub fn link_seeds() -> Vec<Vec<u8>> {
     let link = |members, etcd_flags: &str, inputs: &[LoggedInput]| {
         let config = protocol::Config { members, etcd_flags: etcd_flags.to_owned(), ..etcd::config() };
         let runs = json!([{"end": 1000, "inputs": inputs}]);
-        let link = json!({"format": "etcdscope link", "version": 2, "engine": ENGINE, "config": config, "runs": runs});
+        let link = json!({
+            "format": "etcdscope link", "version": 3, "replay_version": REPLAY_VERSION, "config": config, "runs": runs
+        });
         link.to_string().into_bytes()
     };
     let flags = "--election-timeout=1000 --heartbeat-interval=100 --snapshot-count=10 --quota-backend-bytes=99999 \

@@ -7,3 +7,4 @@ mod lessons;
 mod results;
 mod schema;
 mod tabs;
+mod versions;

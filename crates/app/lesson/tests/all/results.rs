@@ -135,20 +135,20 @@ fn rejects_tampered_results() {
     }
 }
 
-/// Returns a result as another build would write it, with other event numbers.
-fn from_another_build(moves: &[Move]) -> ResultFile {
-    let mut result = ResultFile { engine: "0.0.1".into(), end: 7, ..result_file(&played(moves)) };
+/// Returns a result as another replay version would write it, with other event numbers.
+fn from_another_version(moves: &[Move]) -> ResultFile {
+    let mut result = ResultFile { replay_version: 0, end: 7, ..result_file(&played(moves)) };
     result.inputs.iter_mut().for_each(|input| input.event = 7);
     result
 }
 
 #[test]
-fn a_result_from_another_build_is_replayed_by_time() {
+fn a_result_from_another_version_is_replayed_by_time() {
     // The lease expires during the sleep, so the outcome depends on the time of the last command.
     let lease = line("etcdctl lease grant 5 | cut -d' ' -f2 > id");
     let moves =
         [lease, line("etcdctl put /a 1"), Move::Sleep(9_000_000_000), line("etcdctl lease revoke $(cat id)")];
-    let mut result = from_another_build(&moves);
+    let mut result = from_another_version(&moves);
     let grade = graded(&result.to_bytes());
     assert_eq!((grade.refused, grade.unverified, &grade.steps[0].goals[..]), (None, None, &[true, true][..]));
 
@@ -156,7 +156,10 @@ fn a_result_from_another_build_is_replayed_by_time() {
     let grade = graded(&result.to_bytes());
     assert_eq!(
         grade.unverified.as_deref(),
-        Some("made by another build, and it claims goal 2 of step 1 as met, the replay finds it not met")
+        Some(
+            "made by another version of etcdscope, and \
+            it claims goal 2 of step 1 as met, the replay finds it not met"
+        )
     );
     assert_eq!((grade.refused, &grade.steps[0].goals[..]), (None, &[true, true][..]));
 }
@@ -164,7 +167,7 @@ fn a_result_from_another_build_is_replayed_by_time() {
 #[test]
 fn a_result_without_times_is_replayed_in_order() {
     let mut result =
-        from_another_build(&[Move::Answer(2), line("etcdctl put /a 1"), line("false"), Move::Continue]);
+        from_another_version(&[Move::Answer(2), line("etcdctl put /a 1"), line("false"), Move::Continue]);
     result.inputs.iter_mut().for_each(|input| input.time = None);
     let grade = graded(&ResultFile { duration: None, ..result }.to_bytes());
     assert!(grade.done() && grade.unverified.is_none(), "{grade:?}");

@@ -118,7 +118,7 @@ pub struct Grade {
     pub lesson: String,
     /// The reason the result was rejected, if it was.
     pub refused: Option<String>,
-    /// For a result from another build: why the replay did not confirm it. `steps` is then what the file claims.
+    /// For a result of another replay version: why the replay did not confirm it. `steps` is then the file's claim.
     pub unverified: Option<String>,
     /// The file of another learner that has exactly the same inputs.
     pub same_inputs: Option<String>,
