@@ -57,7 +57,7 @@ test("a term opens its glossary entry in the current language", async () => {
 });
 
 test("a URL opens a view at a key and a revision", async () => {
-  const { page, context } = await open({ path: "#view=keyspace&key=%2Fregistry%2Fnamespaces%2Fdefault&lang=ja" });
+  const { page, context } = await open({ path: "#view=keys&key=%2Fregistry%2Fnamespaces%2Fdefault&lang=ja" });
   await page.waitForSelector('.views [data-view="keys"][aria-current]');
   await soon(async () => assert.equal(await page.evaluate(() => document.documentElement.lang), "ja"));
   // The list scrolls to the key.
@@ -112,7 +112,7 @@ test("a share link replays a cluster across reloads and preserves the recipient'
 });
 
 test("an embedded figure shows one view and saves nothing", async () => {
-  const { page, context, errors } = await open({ path: "?embed=consensus&theme=dark", width: 900, height: 600 });
+  const { page, context, errors } = await open({ path: "?embed=raft&theme=dark", width: 900, height: 600 });
   await page.waitForSelector(".raft");
   assert.equal(await page.locator(".top").isVisible(), false);
   assert.equal(await page.locator(".dock").isVisible(), false);

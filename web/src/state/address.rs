@@ -74,9 +74,7 @@ pub fn read(view: View) -> View {
     let teach = host::param("teach");
     v.teach = TeachTab::ALL.into_iter().find(|tab| teach.as_deref() == Some(tab.id()) && !embedded());
     v.word = host::param("word");
-    if let Some(stage) =
-        host::param("stage").or_else(|| host::param("station")).and_then(|id| Stage::from_id(&id))
-    {
+    if let Some(stage) = host::param("stage").and_then(|id| Stage::from_id(&id)) {
         v.stepper.apply(StepperAction::Go(None, Position::Stage(stage)));
     }
     v

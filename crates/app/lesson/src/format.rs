@@ -342,21 +342,6 @@ fn step(node: &Node) -> Step {
     step
 }
 
-/// Reads the `stage` field, which older lessons call `station`.
-fn stage_field(node: &Node) -> Option<Stage> {
-    node.get("stage").stage().or(node.get("station").stage())
-}
-
-/// Reads the name of a view, translating those of older lessons.
-fn view_name(node: &Node) -> String {
-    match node.json.as_str() {
-        Some("system" | "pipeline") => "overview".into(),
-        Some("keyspace") => "keys".into(),
-        Some("consensus") => "raft".into(),
-        _ => node.one_of(&VIEWS),
-    }
-}
-
 fn tab(node: &Node, view: &str) -> Option<ViewTab> {
     let tabs: &[(&str, ViewTab)] = match view {
         "raft" => &[
@@ -426,10 +411,10 @@ fn view(node: &Node) -> Option<ViewSelection> {
         return None;
     }
     node.allow_fields(&[
-        "view", "key", "revision", "stage", "station", "field", "cache", "open", "tab", "server", "sizing",
+        "view", "key", "revision", "stage", "field", "cache", "open", "tab", "server", "sizing",
     ]);
 
-    let (view, revision) = (view_name(&node.get("view")), node.get("revision"));
+    let (view, revision) = (node.get("view").one_of(&VIEWS), node.get("revision"));
     Some(ViewSelection {
         tab: tab(&node.get("tab"), &view),
         sizing: sizing(&node.get("sizing")),
@@ -442,7 +427,7 @@ fn view(node: &Node) -> Option<ViewSelection> {
             None if revision.is_missing() => None,
             None => revision.program(),
         },
-        stage: stage_field(node),
+        stage: node.get("stage").stage(),
         field: node.get("field").string(),
         cache: node.get("cache").string(),
         open: node.get("open").string(),
@@ -453,12 +438,12 @@ fn stop(node: &Node) -> Option<Stop> {
     if node.is_missing() {
         return None;
     }
-    node.allow_fields(&["stage", "station", "verb", "resource"]);
+    node.allow_fields(&["stage", "verb", "resource"]);
 
     Some(Stop {
         verb: node.get("verb").one_of(&["GET", "POST", "PUT", "PATCH", "DELETE"]),
         resource: node.get("resource").string(),
-        stage: stage_field(node)?,
+        stage: node.get("stage").stage()?,
     })
 }
 

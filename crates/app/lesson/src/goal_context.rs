@@ -123,9 +123,6 @@ fn request(a: &RequestSummary) -> Value {
         ("reason", a.reason.as_str().into()),
         ("stages", Value::list(a.stages.iter().map(|stage| stage.id().into()))),
         ("served_by", served_by.into()),
-        // Aliases for older lessons.
-        ("stations", Value::list(a.stages.iter().map(|stage| stage.legacy_id().into()))),
-        ("answered_by", served_by.into()),
     ])
 }
 

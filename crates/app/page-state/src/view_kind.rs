@@ -48,28 +48,21 @@ impl ViewKind {
         self.key().trim_start_matches("view.")
     }
 
-    /// Parses a name. Earlier names are accepted, because existing links and lessons use them.
+    /// Parses the result of [`ViewKind::id`].
     pub fn from_id(id: &str) -> Option<ViewKind> {
-        match id {
-            "system" | "pipeline" => Some(ViewKind::Overview),
-            "keyspace" => Some(ViewKind::Keys),
-            "consensus" => Some(ViewKind::Raft),
-            _ => ViewKind::ALL.into_iter().find(|kind| kind.id() == id),
-        }
+        ViewKind::ALL.into_iter().find(|kind| kind.id() == id)
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::ViewKind::{self, Keys, Overview, Raft};
+    use super::ViewKind;
 
     #[test]
-    fn current_and_earlier_names_are_parsed() {
+    fn names_are_parsed() {
         for kind in ViewKind::ALL {
             assert_eq!(ViewKind::from_id(kind.id()), Some(kind));
         }
-        let earlier = ["system", "pipeline", "keyspace", "consensus"].map(ViewKind::from_id);
-        assert_eq!(earlier, [Overview, Overview, Keys, Raft].map(Some));
         assert_eq!(ViewKind::from_id("<script>"), None);
     }
 }

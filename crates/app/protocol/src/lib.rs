@@ -166,7 +166,6 @@ pub enum Input {
     /// Blocks a request (every request, if `trace` is `None`) before a stage while the cluster keeps running.
     Hold {
         trace: Option<TraceId>,
-        #[serde(alias = "station")]
         stage: Stage,
         /// Limits the hold to one process.
         #[serde(default)]
@@ -175,7 +174,6 @@ pub enum Input {
     /// Removes the [`Input::Hold`] with the same fields.
     Release {
         trace: Option<TraceId>,
-        #[serde(alias = "station")]
         stage: Stage,
         #[serde(default)]
         process: Option<String>,

@@ -1,6 +1,5 @@
 //! Integration tests for playing and grading lessons.
 
-mod aliases;
 mod drafts;
 mod exercises;
 mod lessons;

@@ -6,8 +6,8 @@ use std::collections::BTreeSet;
 
 const SCHEMA: &str = include_str!("../../../../../static/lesson.schema.json");
 
-/// Asserts that the names at `pointer` in the schema are `aliases` and those that the parser offers in place of `bogus`.
-fn assert_same(pointer: &str, exercise: &str, aliases: &[&str]) {
+/// Asserts that the names at `pointer` in the schema are `others` and those that the parser offers in place of `bogus`.
+fn assert_same(pointer: &str, exercise: &str, others: &[&str]) {
     let schema: Value = serde_json::from_str(SCHEMA).unwrap();
     let published: BTreeSet<&str> = match schema.pointer(pointer).expect(pointer) {
         Value::Object(fields) => fields.keys().map(String::as_str).collect(),
@@ -16,7 +16,7 @@ fn assert_same(pointer: &str, exercise: &str, aliases: &[&str]) {
     let problems = Lesson::parse(exercise).unwrap_err();
     let problem = problems.iter().find(|problem| problem.to_string().contains("bogus")).expect(exercise);
     let accepted = problem.message.split_once("one of ").unwrap().1.split(", ");
-    assert_eq!(published, accepted.chain(aliases.iter().copied()).collect(), "{pointer}");
+    assert_eq!(published, accepted.chain(others.iter().copied()).collect(), "{pointer}");
 }
 
 #[test]
@@ -33,6 +33,7 @@ fn the_schema_has_the_fields_and_values_of_the_format() {
     for (pointer, step) in [
         ("", "bogus: 1"),
         ("/stage/properties", "stage: {bogus: 1}"),
+        ("/stage/properties/view/enum", "stage: {view: bogus}"),
         ("/stage/properties/sizing/properties", "stage: {sizing: {bogus: 1}}"),
         ("/stage/properties/sizing/properties/tier/enum", "stage: {sizing: {tier: bogus}}"),
         ("/stop/properties", "stop: {bogus: 1}"),
@@ -58,13 +59,7 @@ fn the_schema_has_the_fields_and_values_of_the_format() {
             &others.copied().collect::<Vec<_>>(),
         );
     }
-    let old_views = ["system", "pipeline", "keyspace", "consensus"];
-    assert_same(
-        "/$defs/step/properties/stage/properties/view/enum",
-        "steps: [{stage: {view: bogus}}]",
-        &old_views,
-    );
-    assert_same("/$defs/stage/enum", "setup: [{hold: bogus}]", &["answer"]);
+    assert_same("/$defs/stage/enum", "setup: [{hold: bogus}]", &[]);
 }
 
 #[test]
