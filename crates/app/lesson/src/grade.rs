@@ -76,7 +76,7 @@ fn replay(
     }
     let mut replayer = Replayer::new(text)?;
     if !is_exact {
-        replayer.by_time(result);
+        replayer.by_time(result)?;
     } else if result.config == lesson.config {
         replayer.by_event(result)?;
     } else {

@@ -16,8 +16,6 @@ const SLICE: u64 = 10_000;
 const SHORT_SLICE: u64 = 50;
 /// How much longer than in the recording something may take under another version, in virtual nanoseconds.
 const GRACE: u64 = 10_000_000_000;
-/// The time given to a command of a result that has no times.
-const COMMAND_TIMEOUT: u64 = 60_000_000_000;
 
 /// A cluster that receives a result's inputs.
 pub struct Replayer {
@@ -66,36 +64,29 @@ impl Replayer {
         Ok(())
     }
 
-    /// Replays a result of another replay version. Without times, each input waits for the previous command to finish.
-    pub fn by_time(&mut self, result: &ResultFile) {
+    /// Replays a result of another replay version.
+    ///
+    /// # Errors
+    /// Fails if an input has no time.
+    pub fn by_time(&mut self, result: &ResultFile) -> Result<(), String> {
         let start = self.engine.progress().now;
-        let mut last_terminal = 0;
-        let mut wait_for = |replayer: &mut Replayer, time: Option<u64>, next: Option<&Input>| {
-            match time {
-                Some(time) => replayer.run_until(start.saturating_add(time), SLICE, |_| false),
-                None => {
-                    replayer.wait(COMMAND_TIMEOUT, |e| !e.session().command_log().is_running(last_terminal))
-                }
-            }
-            if let Some(Input::TermLine { term, .. }) = next {
-                last_terminal = *term;
-            }
-        };
         for LoggedInput { time, input, .. } in &result.inputs {
-            wait_for(self, *time, Some(input));
+            let time = time.ok_or("damaged: an input has no time")?;
+            self.run_until(start.saturating_add(time), SLICE, |_| false);
             if let Input::Lesson(LessonAction::Answer { step, .. } | LessonAction::Continue { step }) = input
             {
                 self.wait(GRACE, |e| e.attempt().is_some_and(|a| a.steps.len() >= usize::from(*step)));
             }
             self.apply(input);
         }
-        wait_for(self, result.duration, None);
+        self.run_until(start.saturating_add(result.duration), SLICE, |_| false);
         let claimed = result.claims.iter().flat_map(|claim| &claim.goals).filter(|met| **met).count();
         self.wait(GRACE, |e| {
             e.attempt().is_some_and(|a| {
                 claims(a).iter().flat_map(|c| &c.goals).filter(|met| **met).count() >= claimed
             })
         });
+        Ok(())
     }
 
     fn wait(&mut self, limit: u64, done: impl Fn(&EngineSession) -> bool) {

@@ -34,13 +34,11 @@ pub struct ResultFile {
     /// The progress that the page showed, per step.
     pub claims: Vec<Claim>,
     /// The first answers and the hints, per step, including tries that were rewound.
-    #[serde(default)]
     pub first_tries: Vec<FirstTry>,
     /// The event at which the file was created.
     pub end: u64,
     /// The virtual time from the start of the lesson to `end`, in nanoseconds.
-    #[serde(default)]
-    pub duration: Option<u64>,
+    pub duration: u64,
     /// All inputs, in order.
     pub inputs: Vec<LoggedInput>,
 }
@@ -94,7 +92,7 @@ impl EngineSession {
             claims: claims(attempt),
             first_tries: Vec::new(),
             end: self.progress().event,
-            duration: Some(self.progress().now - attempt.start),
+            duration: self.progress().now - attempt.start,
             inputs,
         })
     }
@@ -167,7 +165,7 @@ mod tests {
             config: Config::default(),
             claims: vec![Claim { answer: Some(2), hints: 1, goals: vec![true, false], ..Claim::default() }],
             first_tries: Vec::new(),
-            duration: Some(5),
+            duration: 5,
             end: 9,
             inputs: vec![
                 LoggedInput {

@@ -8,8 +8,8 @@
 //! - `1`, [`View`]: read-only. It must not draw random numbers or advance the event index.
 //! - `2`, [`Run`]: controls virtual time.
 //!
-//! [`Input`] and [`Config`] are persisted in share links, results and saves: do not rename or reorder their
-//! variants and fields. Other types are only exchanged within one build. [`host`] describes the framing.
+//! [`Input`] and [`Config`] are persisted in share links, results and saves, so a change to them needs a new version
+//! of those formats. Other types are only exchanged within one build. [`host`] describes the framing.
 
 mod deployment;
 pub mod host;
@@ -57,7 +57,6 @@ pub struct Config {
     /// Number of nodes, each with a kubelet: 0 to [`MAX_NODES`].
     pub nodes: u16,
     /// Whether kubelets are hollow, like kubemark's: Pods start immediately and no events are emitted.
-    #[serde(default)]
     pub hollow: bool,
     /// Whether the scheduler and the controllers run; without them Pods stay Pending.
     pub controllers: bool,
@@ -70,16 +69,12 @@ pub struct Config {
     /// Additional command-line flags for every etcd member.
     pub etcd_flags: String,
     /// Whether to write the [`samples`] to the home directory.
-    #[serde(default)]
     pub samples: bool,
     /// API servers: 1 to [`MAX_APISERVERS`].
-    #[serde(default = "one")]
     pub apiservers: u8,
     /// How etcd is installed.
-    #[serde(default)]
     pub profile: Profile,
     /// Which processes share a host. See [`Config::effective_topology`] for the default.
-    #[serde(default)]
     pub topology: Option<Topology>,
 }
 
@@ -88,10 +83,6 @@ pub const MAX_APISERVERS: u8 = 3;
 
 /// The largest number of nodes.
 pub const MAX_NODES: u16 = 1000;
-
-fn one() -> u8 {
-    1
-}
 
 impl Config {
     /// Returns the configuration for a first visit to the page.
@@ -156,11 +147,7 @@ pub enum Input {
     Edited { effect: u64, text: Option<String> },
     /// Enables encryption at rest with this EncryptionConfiguration, or disables it, and restarts the API
     /// server with the index `server`, or all of them. An invalid configuration is rejected.
-    Encryption {
-        config: Option<String>,
-        #[serde(default)]
-        server: Option<usize>,
-    },
+    Encryption { config: Option<String>, server: Option<usize> },
     /// Injects or clears a fault.
     Fault(Fault),
     /// Blocks a request (every request, if `trace` is `None`) before a stage while the cluster keeps running.
@@ -168,16 +155,10 @@ pub enum Input {
         trace: Option<TraceId>,
         stage: Stage,
         /// Limits the hold to one process.
-        #[serde(default)]
         process: Option<String>,
     },
     /// Removes the [`Input::Hold`] with the same fields.
-    Release {
-        trace: Option<TraceId>,
-        stage: Stage,
-        #[serde(default)]
-        process: Option<String>,
-    },
+    Release { trace: Option<TraceId>, stage: Stage, process: Option<String> },
     /// An action in the running lesson.
     Lesson(lesson::LessonAction),
     /// Removes a file. A directory is rejected.

@@ -152,7 +152,9 @@ fn a_result_from_another_version_is_replayed_by_time() {
     let grade = graded(&result.to_bytes());
     assert_eq!((grade.refused, grade.unverified, &grade.steps[0].goals[..]), (None, None, &[true, true][..]));
 
-    result.inputs.iter_mut().for_each(|input| input.time = None);
+    // The lease is revoked a second after the put instead.
+    let put = result.inputs[result.inputs.len() - 2].time;
+    result.inputs.last_mut().unwrap().time = put.map(|time| time + 1_000_000_000);
     let grade = graded(&result.to_bytes());
     assert_eq!(
         grade.unverified.as_deref(),
@@ -162,15 +164,9 @@ fn a_result_from_another_version_is_replayed_by_time() {
         )
     );
     assert_eq!((grade.refused, &grade.steps[0].goals[..]), (None, &[true, true][..]));
-}
 
-#[test]
-fn a_result_without_times_is_replayed_in_order() {
-    let mut result =
-        from_another_version(&[Move::Answer(2), line("etcdctl put /a 1"), line("false"), Move::Continue]);
-    result.inputs.iter_mut().for_each(|input| input.time = None);
-    let grade = graded(&ResultFile { duration: None, ..result }.to_bytes());
-    assert!(grade.done() && grade.unverified.is_none(), "{grade:?}");
+    result.inputs[0].time = None;
+    assert_eq!(rejection(&result), "damaged: an input has no time");
 }
 
 #[test]

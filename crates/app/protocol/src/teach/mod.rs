@@ -89,7 +89,6 @@ pub struct Claim {
     /// Number of hints revealed.
     pub hints: u16,
     /// Whether the solution was revealed.
-    #[serde(default)]
     pub solution: bool,
     /// Whether each goal was met.
     pub goals: Vec<bool>,
