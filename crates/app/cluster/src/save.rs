@@ -4,15 +4,15 @@
 //!   "etcdscope world" LF   u32 version   u32 length, JSON header   files …   u32 CRC-32C of all preceding bytes
 //!   file: u32 length, name   u64 length, bytes
 //! ```
-//! Integers are little-endian. A file's name is `disk/PROCESS/FILE` or `files/PATH`. Older versions must
-//! remain readable.
+//! Integers are little-endian. A file's name is `disk/PROCESS/FILE` or `files/PATH`. Only the current
+//! version is read: raise it when the layout, or the meaning of a saved file, changes.
 
 use bytes::Bytes;
 use protocol::Config;
 use serde::{Deserialize, Serialize};
 
 const MAGIC: &[u8] = b"etcdscope world\n";
-const VERSION: u32 = 1;
+const VERSION: u32 = 2;
 
 /// A file name and the slices that make up its content.
 type FileParts = (String, Vec<Bytes>);
@@ -36,8 +36,10 @@ pub enum LoadError {
     /// The magic number is missing.
     #[error("this is not a saved cluster")]
     BadMagic,
-    /// The format version is newer than this program supports.
-    #[error("this cluster was saved by a later version (format {0}, known up to {VERSION})")]
+    /// The format version is not the one that this program writes.
+    #[error(
+        "this cluster was saved by another version of etcdscope (format {0}; this version reads {VERSION})"
+    )]
     UnsupportedVersion(u32),
     /// The file is truncated or corrupt.
     #[error("the saved cluster is damaged: {0}")]
@@ -88,7 +90,7 @@ impl SavedCluster {
         let (body, sum) = bytes.split_last_chunk::<4>().ok_or(LoadError::Corrupt("it is truncated"))?;
         let mut r = Reader(rest);
         let version = r.u32()?;
-        if version > VERSION {
+        if version != VERSION {
             return Err(LoadError::UnsupportedVersion(version));
         }
         if crc32c::crc32c(body) != u32::from_le_bytes(*sum) {

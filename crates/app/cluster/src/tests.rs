@@ -61,27 +61,3 @@ fn a_removed_manifest_stays_removed_after_a_save() {
     );
     assert_eq!(out, "kube-apiserver.yaml\n7\nok");
 }
-
-/// The fixture was written by the first version of the page. Do not regenerate it.
-#[test]
-fn cluster_saved_in_format_1_opens() {
-    let mut file = flate2::read::GzDecoder::new(&include_bytes!("../testdata/saved-v1.gz")[..]);
-    let mut bytes = Vec::new();
-    std::io::copy(&mut file, &mut bytes).unwrap();
-    let saved = SavedCluster::from_bytes(&bytes).unwrap();
-    let databases = |saved: &SavedCluster| -> Vec<String> {
-        let names = saved.disks.iter().flat_map(|(_, files)| files).map(|(name, _)| name.clone());
-        names.filter(|name| name.starts_with("member/snap/")).take(1).collect()
-    };
-    assert_eq!(databases(&saved), ["member/snap/db.records"]);
-    let world = World::start(saved.config.clone(), Some(saved)).unwrap();
-    let (out, _) = world.script_output(
-        "cat f; kubectl scale deploy web --replicas=2
-        P=/etc/kubernetes/pki/etcd
-        export ETCDCTL_CACERT=$P/ca.crt ETCDCTL_CERT=$P/server.crt ETCDCTL_KEY=$P/server.key
-        etcdctl get /registry/secrets/default/db --print-value-only | head -c 23
-        kubectl get secret db -o jsonpath='{.data.password}' | base64 -d",
-    );
-    assert_eq!(out, "note\ndeployment.apps/web scaled\nk8s:enc:aescbc:v1:key1:hunter2");
-    assert_eq!(databases(&world.save()), ["member/snap/db"]);
-}

@@ -118,7 +118,7 @@ impl World {
             for (process, files) in saved.disks {
                 sim.disk(&process).import(files);
             }
-            fs.import(crate::pki::migrate(saved.files));
+            fs.import(saved.files);
         } else if config.samples {
             for (name, text) in SAMPLES.into_iter().chain(crate::pki::SAMPLE_TLS_PAIR) {
                 fs.write(&home_path(name), text.as_bytes()).expect("there is a home folder");

@@ -9,7 +9,7 @@ use cluster::SavedCluster;
 /// A bit of the mode: the input has sections.
 const SECTIONS: u8 = 1;
 /// The magic number and the version.
-const START: &[u8] = b"etcdscope world\n\x01\0\0\0";
+const START: &[u8] = b"etcdscope world\n\x02\0\0\0";
 
 pub fn run(data: &[u8]) {
     let Some((mode, data)) = data.split_first() else { return };

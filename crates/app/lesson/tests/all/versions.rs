@@ -75,3 +75,13 @@ fn links_and_results_of_other_versions_are_refused() {
         assert_eq!(open(&file.to_string()), format!("replay version 0: this program has {REPLAY_VERSION}"));
     }
 }
+
+#[test]
+fn saved_clusters_of_other_versions_are_refused() {
+    for version in [1u32, 3] {
+        let saved = [&b"etcdscope world\n"[..], &version.to_le_bytes(), b"any layout"].concat();
+        let error = EngineSession::boot(Boot { saved: Some(saved), ..Boot::default() }).err().unwrap();
+        let formats = format!("format {version}; this version reads 2");
+        assert_eq!(error, format!("this cluster was saved by another version of etcdscope ({formats})"));
+    }
+}
