@@ -4,6 +4,7 @@ use js_sys::Array;
 use protocol::host::Boot;
 use protocol::lesson::{Lang as Language, LessonAction, Step, ViewSelection, ViewTab};
 use protocol::query::storage::PageRef;
+use protocol::teach::exercise_id;
 use protocol::{View as ViewCommand, view::Breakpoint};
 use serde_bytes::{ByteBuf, Bytes};
 use yew::UseReducerDispatcher;
@@ -60,12 +61,6 @@ fn start(text: &str, keep_running: bool) {
     let index = stored_assignment().iter().position(|exercise| exercise == text);
     host::set_pref(EXERCISE, &index.map(|index| index.to_string()).unwrap_or_default());
     host::post(Request::StartLesson { boot: Bytes::new(&boot(text)), keep_running });
-}
-
-/// Reports whether a lesson file has this ID.
-fn has_id(text: &str, id: &str) -> bool {
-    let mut values = text.lines().filter_map(|line| line.strip_prefix("id:")?.split_whitespace().next());
-    values.any(|value| value.trim_matches(['"', '\'']) == id)
 }
 
 /// Returns the exercises of the link or file that was opened last.
@@ -130,11 +125,11 @@ pub fn follow(ui: &Ui, (linked, shared): &(Linked, bool)) {
             // After a reload the ID is that of the exercise started last, even if a built-in lesson has it too.
             let last = host::pref(EXERCISE)
                 .and_then(|index| stored_assignment().into_iter().nth(index.parse().ok()?));
-            if let Some(text) = last.filter(|text| !shared && has_id(text, id)) {
+            if let Some(text) = last.filter(|text| !shared && exercise_id(text) == Some(id)) {
                 return start(&text, true);
             }
             let id = id.clone();
-            load(move |all| match all.iter().find(|text| has_id(text, &id)) {
+            load(move |all| match all.iter().find(|text| exercise_id(text) == Some(&id)) {
                 Some(text) => start(text, true),
                 None => missing(&session, "notice.nolesson"),
             });
@@ -149,14 +144,11 @@ pub fn share(session: UseReducerDispatcher<Session>, boot: &[u8]) {
         host::then(host::copy(&link), |_| {});
         session.dispatch(SessionAction::Linked(Some(link)));
     };
-    load(move |all| {
-        let id = text.lines().find_map(|line| line.strip_prefix("id: ")).map(str::trim);
-        match id.filter(|_| all.contains(&text)) {
-            Some(id) => done(format!("{}#lesson={id}", host::place())),
-            None => host::then(host::pack(&text), move |packed| {
-                done(format!("{}#pack={}", host::place(), packed.as_string().unwrap_or_default()));
-            }),
-        }
+    load(move |all| match exercise_id(&text).filter(|_| all.contains(&text)) {
+        Some(id) => done(format!("{}#lesson={id}", host::place())),
+        None => host::then(host::pack(&text), move |packed| {
+            done(format!("{}#pack={}", host::place(), packed.as_string().unwrap_or_default()));
+        }),
     });
 }
 

@@ -11,7 +11,7 @@ use crate::markup::{Text, UNKNOWN};
 use crate::replay::Replayer;
 use crate::result::{ResultFile, claims};
 use protocol::lesson::{self as page, Lang};
-use protocol::teach::{Claim, Grade, Outline, Replay, StepOutline, Work};
+use protocol::teach::{Claim, Grade, Outline, Replay, StepOutline, Work, exercise_id};
 use protocol::{Input, REPLAY_VERSION};
 use session::share_link::{self, Run};
 use sha2::{Digest, Sha256};
@@ -45,8 +45,8 @@ fn truncate(text: &str) -> String {
 fn find_exercise(result: &ResultFile, exercises: &[String]) -> Result<(usize, Lesson), String> {
     let id = &result.lesson.id;
     // Parsing every built-in lesson would be slow.
-    let names = |text: &str| text.lines().any(|line| line.contains("id") && line.contains(id.as_str()));
-    let parsed = exercises.iter().enumerate().filter(|(_, text)| names(text));
+    let parsed =
+        exercises.iter().enumerate().filter(|(_, text)| exercise_id(text).is_none_or(|other| other == id));
     let versions = parsed.filter_map(|(index, text)| Some((index, Lesson::parse(text).ok()?)));
     let best = versions.filter(|(_, l)| l.id == *id).min_by_key(|(_, l)| l.digest != result.lesson.digest);
     let (index, lesson) = best.ok_or_else(|| format!("there is no lesson {id:?} here"))?;

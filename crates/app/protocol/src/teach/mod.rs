@@ -25,6 +25,13 @@ pub fn exercises(assignment: &str) -> Vec<(usize, &str)> {
     documents
 }
 
+/// Returns an exercise's ID without parsing it, if a line of the usual form `id: NAME` gives it.
+pub fn exercise_id(exercise: &str) -> Option<&str> {
+    let value = exercise.lines().find_map(|line| line.strip_prefix("id:"))?.split_whitespace().next()?;
+    Some(value.trim_matches(['"', '\'']))
+        .filter(|id| id.chars().all(|c| c.is_ascii_alphanumeric() || c == '-'))
+}
+
 /// Work that needs no running cluster.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Job {
@@ -205,6 +212,13 @@ pub struct StepOutline {
 
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn the_id_is_read_from_a_plain_line_only() {
+        let exercises =
+            ["a:\n  id: b\nid: c-1 # d", "id:  'c-1'\r\n", "{id: c-1}", "id: &a c-1", "id:\n  c-1"];
+        assert_eq!(exercises.map(super::exercise_id), [Some("c-1"), Some("c-1"), None, None, None]);
+    }
+
     #[test]
     fn an_assignment_is_split_at_document_markers() {
         let text = "# Week 1\n---\nid: a\ntext: |\n  ---\n--- \r\nid: b";
