@@ -6,8 +6,6 @@ import { Engine, EnginePanic, OP } from "./engine";
 // Simulation events per call of the engine. Memory is checked between calls.
 const SLICE = new Uint8Array(Uint32Array.of(5000).buffer);
 const REPORT_INTERVAL_MS = 250;
-// The first byte of `Update::Done`.
-const DONE = 1;
 
 export async function runSizing({ module, plan, memoryLimit }: SizingRequest, post: (message: SizingMessage) => void) {
   let engine: Engine | undefined;
@@ -20,8 +18,9 @@ export async function runSizing({ module, plan, memoryLimit }: SizingRequest, po
       for (const end = performance.now() + REPORT_INTERVAL_MS; !done && performance.now() < end; ) {
         // A browser that runs out of memory may close the whole tab, so stop before it does.
         if (memory() > memoryLimit) return post({ type: "out-of-memory", bytes: memory() });
-        updates.push(engine.query(OP.sizingAdvance, SLICE));
-        done = updates.at(-1)![0] === DONE;
+        const response = engine.query(OP.sizingAdvance, SLICE);
+        done = response[0] === 1;
+        updates.push(response.slice(1));
       }
       post({ type: "updates", updates });
       // A worker that never returns to its event loop is terminated only after a delay.

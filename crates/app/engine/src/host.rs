@@ -1,8 +1,9 @@
 //! Decodes the worker's requests, dispatches them to the session and encodes the responses.
 
 use lesson::EngineSession;
-use protocol::host::{self, Op};
-use protocol::{Config, Event, RunProgress};
+use protocol::host::{self, Boot, Op};
+use protocol::sizing::Update;
+use protocol::{Command, Config, Event, Run, RunProgress};
 use session::SnapshotSession;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -34,6 +35,15 @@ fn dispatch(state: &mut State, request: &[u8]) -> Result<(RunProgress, Vec<u8>),
         (Op::Boot, _) => {
             protocol::encode(&cluster.insert(EngineSession::boot(protocol::decode(body)?)?).take_events())
         }
+        (Op::Restore, _) => {
+            let boot = Boot { saved: Some(body.to_vec()), ..Boot::default() };
+            protocol::encode(&cluster.insert(EngineSession::boot(boot)?).take_events())
+        }
+        (Op::Describe, _) => {
+            let command = protocol::decode(body)?;
+            let (kind, text) = host::describe(&command);
+            [&[kind as u8], text.as_bytes()].concat()
+        }
         (Op::Open, _) => EngineSession::open(body)?,
         (Op::Script, _) => return Ok((RunProgress::default(), run_script(body)?)),
         (Op::Job, _) => protocol::encode(&lesson::job::run(protocol::decode(body)?)),
@@ -48,13 +58,20 @@ fn dispatch(state: &mut State, request: &[u8]) -> Result<(RunProgress, Vec<u8>),
         }
         (Op::SizingAdvance, _) => {
             let events = u32::from_le_bytes(body.try_into().map_err(|_| "sizing: expected 4 bytes")?);
-            protocol::encode(&sizing.as_mut().ok_or("the sizing run has not been started")?.advance(events))
+            let update = sizing.as_mut().ok_or("the sizing run has not been started")?.advance(events);
+            [vec![u8::from(matches!(update, Update::Done { .. }))], protocol::encode(&update)].concat()
         }
         (_, None) => return Err("the cluster has not been started".into()),
         (Op::Command, Some(session)) => {
             session.handle(protocol::decode(body)?);
             protocol::encode(&session.take_events())
         }
+        (Op::SetSpeed, Some(session)) => {
+            let speed = u32::from_le_bytes(body.try_into().map_err(|_| "speed: expected 4 bytes")?);
+            session.handle(Command::Run(if speed == 0 { Run::Pause } else { Run::Go { speed } }));
+            protocol::encode(&session.take_events())
+        }
+        (Op::Seed, Some(session)) => session.session().world().config().seed.to_le_bytes().to_vec(),
         (Op::Run, Some(session)) => {
             let body: &[u8; 17] = body.try_into().map_err(|_| "run: expected 17 bytes")?;
             let number = |at: usize| u64::from_le_bytes(body[at..at + 8].try_into().expect("eight bytes"));
@@ -91,8 +108,7 @@ fn run_script(body: &[u8]) -> Result<Vec<u8>, String> {
 mod tests {
     use super::*;
     use lesson::result::ResultFile;
-    use protocol::host::Boot;
-    use protocol::{Command, Mode, Run};
+    use protocol::Mode;
 
     fn call(state: &mut State, op: Op, body: &[u8]) -> Result<(RunProgress, Vec<u8>), String> {
         let response = respond(state, &[&[op as u8], body].concat());

@@ -6,7 +6,7 @@
 //! | offset | size | field |
 //! |---|---|---|
 //! | 0 | 1 | mode: 0 paused, 1 real time, 2 fast, 255 error (the rest is a UTF-8 message) |
-//! | 1 | 1 | bit 0: disks changed since the last save; bit 1: events are queued; bit 2: paused at a breakpoint |
+//! | 1 | 1 | from bit 0: `dirty`, `pending_events`, `at_breakpoint` and `command_running` of [`RunProgress`] |
 //! | 4 | 4 | speed × 1000 in real-time mode |
 //! | 8 | 8 | event index |
 //! | 16 | 8 | virtual time, ns |
@@ -14,7 +14,7 @@
 //! | 32 | 8 | revision |
 //! | 40 | … | body |
 
-use crate::{Config, Mode, RunProgress};
+use crate::{Command, Config, Input, Mode, RunProgress, View};
 use serde::{Deserialize, Serialize};
 
 /// Length in bytes of a response header.
@@ -64,23 +64,76 @@ pub enum Op {
     SnapshotRequest = 11,
     /// Starts a run of the sizing lab, in an instance without a cluster. Body: postcard [`crate::sizing::Plan`].
     SizingStart = 12,
-    /// Advances that run. Body: the most simulation events to run, u32. Returns a [`crate::sizing::Update`].
+    /// Advances that run. Body: the most simulation events to run, u32. Returns a byte that is 1 if the run has
+    /// ended, and a [`crate::sizing::Update`].
     SizingAdvance = 13,
+    /// Like [`Op::Boot`], for a saved cluster. Body: the output of [`Op::Save`].
+    Restore = 14,
+    /// Like [`Op::Command`] with [`crate::Run::Go`], or with [`crate::Run::Pause`] if the speed is 0. Body: u32.
+    SetSpeed = 15,
+    /// Body: postcard [`Command`]. Returns the result of [`describe`]: a [`CommandKind`] byte and UTF-8 text.
+    Describe = 16,
+    /// Returns the cluster's seed, u64. No body.
+    Seed = 17,
 }
 
 impl Op {
+    /// Every operation.
+    #[rustfmt::skip]
+    pub const ALL: [Op; 18] = [
+        Op::Boot, Op::Command, Op::Run, Op::Save, Op::Result, Op::Link, Op::Open, Op::Script, Op::Job,
+        Op::SnapshotOpen, Op::SnapshotData, Op::SnapshotRequest, Op::SizingStart, Op::SizingAdvance,
+        Op::Restore, Op::SetSpeed, Op::Describe, Op::Seed,
+    ];
+
     /// Decodes the first byte of a request.
     pub fn from_byte(byte: u8) -> Option<Op> {
-        [Op::Boot, Op::Command, Op::Run, Op::Save, Op::Result, Op::Link, Op::Open, Op::Script, Op::Job]
-            .into_iter()
-            .chain([
-                Op::SnapshotOpen,
-                Op::SnapshotData,
-                Op::SnapshotRequest,
-                Op::SizingStart,
-                Op::SizingAdvance,
-            ])
-            .find(|op| *op as u8 == byte)
+        Op::ALL.into_iter().find(|op| *op as u8 == byte)
+    }
+}
+
+/// What the worker, which does not decode commands, needs to know about one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[repr(u8)]
+pub enum CommandKind {
+    /// A [`crate::Run`].
+    Run = 0,
+    /// A [`View`] other than [`View::Follow`].
+    View = 1,
+    /// Selects the request to follow.
+    Follow = 2,
+    /// Opens or resizes a terminal, which the page does without the user. This and the following kinds are inputs.
+    TerminalSetup = 3,
+    /// A line entered in a terminal.
+    TerminalLine = 4,
+    /// Interrupts a terminal's command, ends its input or closes the terminal.
+    TerminalControl = 5,
+    /// Returns from the editor to the command that opened it.
+    Edited = 6,
+    /// An action in the running lesson.
+    LessonAction = 7,
+    /// Any other input.
+    OtherInput = 8,
+}
+
+/// Returns the kind of a command, and the line that it enters or the path that it writes, if any.
+pub fn describe(command: &Command) -> (CommandKind, &str) {
+    let input = match command {
+        Command::Run(_) => return (CommandKind::Run, ""),
+        Command::View(View::Follow(_)) => return (CommandKind::Follow, ""),
+        Command::View(_) => return (CommandKind::View, ""),
+        Command::Input(input) => input,
+    };
+    match input {
+        Input::TermOpen { .. } | Input::TermResize { .. } => (CommandKind::TerminalSetup, ""),
+        Input::TermLine { line, .. } => (CommandKind::TerminalLine, line),
+        Input::TermInterrupt { .. } | Input::TermEof { .. } | Input::TermClose { .. } => {
+            (CommandKind::TerminalControl, "")
+        }
+        Input::Edited { .. } => (CommandKind::Edited, ""),
+        Input::Lesson(_) => (CommandKind::LessonAction, ""),
+        Input::WriteFile { path, .. } => (CommandKind::OtherInput, path),
+        _ => (CommandKind::OtherInput, ""),
     }
 }
 
@@ -91,7 +144,7 @@ pub struct Boot {
     pub config: Config,
     /// The text of a lesson file, which configures the cluster.
     pub lesson: Option<String>,
-    /// The output of [`Op::Save`]. This field must be last, because the worker appends it.
+    /// The output of [`Op::Save`].
     pub saved: Option<Vec<u8>>,
 }
 
@@ -106,7 +159,8 @@ pub fn head(progress: &RunProgress) -> [u8; HEAD] {
     head[0] = mode;
     head[1] = u8::from(progress.dirty)
         | u8::from(progress.pending_events) << 1
-        | u8::from(progress.at_breakpoint) << 2;
+        | u8::from(progress.at_breakpoint) << 2
+        | u8::from(progress.command_running) << 3;
     head[4..8].copy_from_slice(&speed.to_le_bytes());
     head[8..16].copy_from_slice(&progress.event.to_le_bytes());
     head[16..24].copy_from_slice(&progress.now.to_le_bytes());
@@ -137,6 +191,7 @@ pub fn split(response: &[u8]) -> Result<(RunProgress, &[u8]), String> {
         dirty: head[1] & 1 != 0,
         pending_events: head[1] & 2 != 0,
         at_breakpoint: head[1] & 4 != 0,
+        command_running: head[1] & 8 != 0,
     };
     Ok((progress, body))
 }
@@ -156,6 +211,7 @@ mod tests {
             dirty: false,
             pending_events: true,
             at_breakpoint: true,
+            command_running: true,
         };
         let mut response = head(&progress).to_vec();
         response.push(9);

@@ -3,10 +3,10 @@
 //! The page sends [`Command`]s and receives [`Event`]s. A view subscribes to a [`Query`] and receives a new
 //! [`QueryResult`] whenever it changes, so the page's state does not grow with the cluster.
 //!
-//! The worker distinguishes commands by their first byte:
-//! - `0`, [`Input`]: changes the cluster. It is logged with its event index and replayed when stepping back.
-//! - `1`, [`View`]: read-only. It must not draw random numbers or advance the event index.
-//! - `2`, [`Run`]: controls virtual time.
+//! There are three groups of commands:
+//! - [`Input`]: changes the cluster. It is logged with its event index and replayed when stepping back.
+//! - [`View`]: read-only. It must not draw random numbers or advance the event index.
+//! - [`Run`]: controls virtual time.
 //!
 //! [`Input`] and [`Config`] are persisted in share links, results and saves, so a change to them needs a new version
 //! of those formats. Other types are only exchanged within one build. [`host`] describes the framing.
@@ -322,6 +322,8 @@ pub struct RunProgress {
     pub pending_events: bool,
     /// Whether the last event hit a breakpoint. The request that hit it is followed.
     pub at_breakpoint: bool,
+    /// Whether the terminal that received the last input is running a command.
+    pub command_running: bool,
 }
 
 /// How virtual time advances.
@@ -349,15 +351,6 @@ pub fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn first_byte_identifies_the_command() {
-        let input = Command::Input(Input::TermInterrupt { term: 1 });
-        let view = Command::View(View::Unsubscribe { id: SubscriptionId(1) });
-        assert_eq!(encode(&input)[0], 0);
-        assert_eq!(encode(&view)[0], 1);
-        assert_eq!(encode(&Command::Run(Run::Pause))[0], 2);
-    }
 
     #[test]
     fn events_round_trip() {

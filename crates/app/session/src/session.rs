@@ -285,6 +285,7 @@ impl Session {
             dirty: self.saver.is_dirty(&self.world),
             pending_events: !self.outbox.is_empty(),
             at_breakpoint: self.stepper.breakpoint_event() == Some(sim.event()),
+            command_running: self.terminals.active_is_busy(),
         }
     }
 

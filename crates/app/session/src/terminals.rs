@@ -17,6 +17,8 @@ pub struct Terminals {
     /// The running commands as last reported to the page.
     reported: BTreeMap<TermId, Vec<String>>,
     edits: Rc<RefCell<PendingEdits>>,
+    /// The terminal that received the last input.
+    active: TermId,
     pub log: Rc<CommandLog>,
 }
 
@@ -24,7 +26,7 @@ pub struct Terminals {
 #[derive(Default)]
 struct PendingEdits {
     last_id: u64,
-    waiting: BTreeMap<u64, oneshot::Sender<Option<String>>>,
+    waiting: BTreeMap<u64, (TermId, oneshot::Sender<Option<String>>)>,
 }
 
 impl Terminals {
@@ -47,13 +49,15 @@ impl Terminals {
     }
 
     pub fn close(&mut self, term: TermId) {
+        self.active = term;
         if let Some(shell) = self.shells.remove(&term) {
             shell.interrupt();
         }
     }
 
     /// Calls `f` with the shell of a terminal, if it is open.
-    pub fn with_shell(&self, term: TermId, f: impl FnOnce(&Rc<shell::Session>)) {
+    pub fn with_shell(&mut self, term: TermId, f: impl FnOnce(&Rc<shell::Session>)) {
+        self.active = term;
         if let Some(shell) = self.shells.get(&term) {
             f(shell);
         }
@@ -67,13 +71,19 @@ impl Terminals {
         self.shells.get(&term).is_some_and(|s| s.busy())
     }
 
+    /// Reports whether the terminal that received the last input is running a command.
+    pub fn active_is_busy(&self) -> bool {
+        self.is_busy(self.active)
+    }
+
     pub fn all_idle(&self) -> bool {
         self.shells.values().all(|s| !s.busy())
     }
 
     /// Passes the edited text to the command that opened the editor.
-    pub fn finish_edit(&self, id: u64, text: Option<String>) {
-        if let Some(sender) = self.edits.borrow_mut().waiting.remove(&id) {
+    pub fn finish_edit(&mut self, id: u64, text: Option<String>) {
+        if let Some((term, sender)) = self.edits.borrow_mut().waiting.remove(&id) {
+            self.active = term;
             let _ = sender.send(text); // The command may have been interrupted.
         }
     }
@@ -103,7 +113,7 @@ impl Host for PageHost {
         let mut edits = self.edits.borrow_mut();
         edits.last_id += 1;
         let effect = edits.last_id;
-        edits.waiting.insert(effect, sender);
+        edits.waiting.insert(effect, (self.term, sender));
         self.outbox.push(Event::Edit {
             effect,
             term: self.term,

@@ -44,8 +44,8 @@ pub struct Progress {
 /// The result of advancing a run.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Update {
-    /// Encoded with the first byte 0.
+    /// The run continues.
     Running(Progress),
-    /// Encoded with the first byte 1. `csv` has the measured samples.
+    /// The run has ended. `csv` has the measured samples.
     Done { report: Box<Report>, csv: String },
 }
