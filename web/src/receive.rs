@@ -111,6 +111,7 @@ fn locale_key(kind: NoticeKind) -> &'static str {
         NoticeKind::StorageLocked => "notice.elsewhere",
         NoticeKind::SaveFailed => "notice.unsaved",
         NoticeKind::SavedClusterDamaged => "notice.damaged",
+        NoticeKind::SavedProgressDamaged => "notice.damaged-progress",
         NoticeKind::ClusterReplaced => "notice.replaced",
         NoticeKind::RevisionUnavailable => "notice.older",
         NoticeKind::LinkDamaged => "notice.cut",

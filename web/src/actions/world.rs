@@ -18,6 +18,11 @@ pub fn export() {
     host::post(Request::ExportCluster);
 }
 
+/// Downloads the saved data that this version cannot read.
+pub fn export_unreadable() {
+    host::post(Request::ExportUnreadable);
+}
+
 /// Undoes the last reset or import.
 pub fn restore_backup() {
     host::post(Request::RestoreBackup);

@@ -105,6 +105,9 @@ fn notice(ui: &Ui, notice: &Notice) -> Html {
     let help: Option<(_, fn())> = match notice.key {
         "notice.unsaved" => Some(("world.export", world::export)),
         "notice.outdated" => Some(("do.reload", page::reload)),
+        "notice.damaged" | "notice.damaged-progress" => {
+            Some(("notice.damaged.download", world::export_unreadable))
+        }
         "notice.replaced" => Some(("world.before", world::restore_backup)),
         _ => None,
     };

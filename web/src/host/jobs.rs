@@ -2,8 +2,7 @@
 
 use js_sys::Promise;
 use protocol::teach::{Job, JobResult};
-use serde::Deserialize;
-use serde_bytes::ByteBuf;
+use protocol::worker::JobOutcome;
 use wasm_bindgen::prelude::*;
 
 /// The time limit of a job, in seconds. It is the default of `etcdscope grade`.
@@ -16,14 +15,6 @@ pub enum JobError {
     Timeout,
     /// The engine panicked or ran out of memory, or the worker did not load.
     Crashed(String),
-}
-
-#[derive(Deserialize)]
-#[serde(tag = "type", rename_all = "kebab-case")]
-enum Outcome {
-    Done { bytes: ByteBuf },
-    Timeout,
-    Crashed { detail: String },
 }
 
 #[wasm_bindgen]
@@ -43,10 +34,10 @@ pub fn outcome(request: &Job) -> impl Future<Output = Result<JobResult, JobError
     let job = wasm_bindgen_futures::JsFuture::from(job(&protocol::encode(request), TIMEOUT * 1000));
     async move {
         let value = job.await.map_err(|error| JobError::Crashed(format!("{error:?}")))?;
-        match serde_wasm_bindgen::from_value(value).expect("messages.ts declares the same type") {
-            Outcome::Done { bytes } => protocol::decode(&bytes).map_err(JobError::Crashed),
-            Outcome::Timeout => Err(JobError::Timeout),
-            Outcome::Crashed { detail } => Err(JobError::Crashed(detail)),
+        match serde_wasm_bindgen::from_value(value).expect("the TypeScript type is generated") {
+            JobOutcome::Done { bytes } => protocol::decode(&bytes).map_err(JobError::Crashed),
+            JobOutcome::Timeout => Err(JobError::Timeout),
+            JobOutcome::Crashed { detail } => Err(JobError::Crashed(detail)),
         }
     }
 }

@@ -4,7 +4,6 @@ pub mod chart;
 pub mod exercise;
 pub mod files;
 pub mod jobs;
-pub mod messages;
 pub mod recorder;
 pub mod sizing;
 pub mod snapshot;
@@ -13,6 +12,8 @@ use js_sys::{Array, Function, Object, Promise, Reflect};
 use protocol::{Command, Input, Run, View};
 use serde_bytes::Bytes;
 use wasm_bindgen::prelude::*;
+
+pub use protocol::worker as messages;
 
 use messages::{Message, NoticeKind, Request};
 

@@ -2,29 +2,11 @@
 
 use js_sys::Function;
 use protocol::sizing::{MEMORY_LIMIT, Plan};
-use serde::Deserialize;
-use serde_bytes::ByteBuf;
+pub use protocol::worker::SizingMessage as Message;
 use wasm_bindgen::prelude::*;
 
 /// A run is stopped above this many bytes. The margin allows for an estimate that was too low.
 const MEMORY_CEILING: u64 = MEMORY_LIMIT + MEMORY_LIMIT / 4;
-
-/// News about the run.
-#[derive(Debug, Deserialize)]
-#[serde(tag = "type", rename_all = "kebab-case")]
-pub enum Message {
-    /// Each is a postcard [`protocol::sizing::Update`].
-    Updates {
-        updates: Vec<ByteBuf>,
-    },
-    /// The engine's memory has reached this size, and may not grow.
-    OutOfMemory {
-        bytes: u64,
-    },
-    Failed {
-        error: String,
-    },
-}
 
 #[wasm_bindgen]
 extern "C" {
@@ -42,7 +24,7 @@ impl Worker {
     /// Starts a run, and calls `handler` with its messages.
     pub fn start(plan: &Plan, handler: impl Fn(Message) + 'static) -> Worker {
         let listener = Closure::new(move |value| {
-            handler(serde_wasm_bindgen::from_value(value).expect("messages.ts declares the same type"));
+            handler(serde_wasm_bindgen::from_value(value).expect("the TypeScript type is generated"));
         });
         let terminate = sizing(&protocol::encode(plan), MEMORY_CEILING as f64, &listener);
         Worker { terminate, _listener: listener }

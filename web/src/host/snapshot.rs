@@ -1,30 +1,8 @@
 //! The database file that the user opened. `web/js/snapshot-file.ts` owns its worker.
 
 use protocol::snapshot::Request;
-use serde::Deserialize;
-use serde_bytes::ByteBuf;
+pub use protocol::worker::SnapshotMessage as Message;
 use wasm_bindgen::prelude::*;
-
-/// News about the file.
-#[derive(Debug, Deserialize)]
-#[serde(tag = "type", rename_all = "kebab-case")]
-pub enum Message {
-    /// A file was chosen, and replaces any other.
-    Opening {
-        name: String,
-    },
-    Progress {
-        percent: u8,
-    },
-    /// A postcard [`protocol::snapshot::Reply`].
-    Reply {
-        bytes: ByteBuf,
-    },
-    /// The file is invalid or cannot be read, and has been closed.
-    Failed {
-        error: String,
-    },
-}
 
 #[wasm_bindgen]
 extern "C" {
@@ -43,7 +21,7 @@ extern "C" {
 /// Calls `handler` with every message, for the lifetime of the page.
 pub fn listen(handler: impl Fn(Message) + 'static) {
     let listener = Closure::new(move |value| {
-        handler(serde_wasm_bindgen::from_value(value).expect("messages.ts declares the same type"));
+        handler(serde_wasm_bindgen::from_value(value).expect("the TypeScript type is generated"));
     });
     set_listener(&listener);
     listener.forget();

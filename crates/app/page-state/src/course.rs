@@ -1,7 +1,7 @@
 //! The learner's name, assignment and progress. They outlast the running cluster.
 
-use protocol::teach::{FirstTry, exercises};
-use serde::Deserialize;
+use protocol::teach::exercises;
+pub use protocol::worker::{LessonProgress, RunningLesson};
 
 use super::Ptr;
 
@@ -10,25 +10,6 @@ pub mod request {
     pub const BUILT_IN: u32 = 0;
     pub const ASSIGNMENT: u32 = 1000;
     pub const OPENED: u32 = 2000;
-}
-
-/// What is stored of the lesson that the learner is taking.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct RunningLesson {
-    /// Its index in [`Course::files`].
-    pub index: Option<usize>,
-    pub first_tries: Vec<FirstTry>,
-    /// An earlier attempt got further, and remains the stored result.
-    pub behind: bool,
-}
-
-/// The stored progress of one lesson.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-pub struct LessonProgress {
-    /// The number of completed steps.
-    pub done: u16,
-    pub steps: u16,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]

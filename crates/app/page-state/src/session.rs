@@ -73,7 +73,8 @@ pub struct Notice {
 }
 
 /// What is said of this tab's own world is shown until it is closed; anything else, until something else is said.
-const STANDING: [&str; 3] = ["notice.elsewhere", "notice.unsaved", "notice.replaced"];
+const STANDING: [&str; 5] =
+    ["notice.elsewhere", "notice.unsaved", "notice.replaced", "notice.damaged", "notice.damaged-progress"];
 
 /// `kubectl edit` and its like wait for a text.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -94,6 +94,7 @@ impl Op {
 
 /// What the worker, which does not decode commands, needs to know about one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(repr(enum)))]
 #[repr(u8)]
 pub enum CommandKind {
     /// A [`crate::Run`].

@@ -20,6 +20,7 @@ pub mod sizing;
 pub mod snapshot;
 pub mod teach;
 pub mod view;
+pub mod worker;
 
 pub use deployment::{Profile, Topology};
 pub use query::{Query, QueryResult, SubscriptionId};

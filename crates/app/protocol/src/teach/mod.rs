@@ -90,6 +90,7 @@ impl fmt::Display for Problem {
 
 /// A learner's progress in one step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Claim {
     /// The chosen option, counted from 1.
     pub answer: Option<u16>,
@@ -105,6 +106,7 @@ pub struct Claim {
 
 /// What the learner's browser has recorded of a step, including tries that were rewound. No replay can verify it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(default)]
 pub struct FirstTry {
     /// The option chosen first, counted from 1.

@@ -1,17 +1,23 @@
-//! The messages between the page and the worker. `web/js/messages.ts` declares the same types in TypeScript.
+//! The messages between the page and its workers. `web/js/generated/protocol.ts` is generated from them.
 //!
 //! A *guest* cluster belongs to a lesson or a share link. The user's own cluster stays saved while it runs.
 
+#[cfg(test)]
+mod typescript;
+
+use crate::teach::FirstTry;
 use serde::{Deserialize, Serialize};
+#[cfg(not(test))]
 use serde_bytes::{ByteBuf, Bytes};
+#[cfg(test)]
+use typescript::{Bytes, Bytes as ByteBuf};
 
-use crate::state::course::{LessonProgress, RunningLesson};
-
-/// A request from the page to the worker. A `boot` field is an encoded [`protocol::host::Boot`].
+/// A request from the page to the worker. A `boot` field is an encoded [`crate::host::Boot`].
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "type", rename_all = "kebab-case", rename_all_fields = "camelCase")]
 pub enum Request<'a> {
-    /// Executes an encoded [`protocol::Command`].
+    /// Executes an encoded [`crate::Command`].
     Command { bytes: &'a Bytes },
     /// Restarts a failed download of the engine.
     RetryDownload,
@@ -37,10 +43,14 @@ pub enum Request<'a> {
     Share,
     /// Starts or resumes a lesson as a guest. With `keep_running`, does nothing if it is already running.
     StartLesson { boot: &'a Bytes, keep_running: bool },
-    /// Starts a guest with the [`protocol::teach::Replay::log`] of a learner, at one of its `starts`.
+    /// Starts a guest with the [`crate::teach::Replay::log`] of a learner, at one of its `starts`.
     Replay { boot: &'a Bytes, log: &'a Bytes, start: (u64, u32) },
-    /// Starts a draft as a guest that is never saved, and replays the `log` of a [`protocol::teach::Job::Solve`].
-    Preview { boot: &'a Bytes, log: Option<&'a Bytes> },
+    /// Starts a draft as a guest that is never saved, and replays the `log` of a [`crate::teach::Job::Solve`].
+    Preview {
+        boot: &'a Bytes,
+        #[cfg_attr(test, ts(optional))]
+        log: Option<&'a Bytes>,
+    },
     /// Returns to the user's own cluster.
     LeaveGuest,
     /// Requests the results of an assignment, given as boot messages, as a [`Message::File`]. Without any, it has the running lesson's.
@@ -53,10 +63,13 @@ pub enum Request<'a> {
     ClearProgress,
     /// Merges a progress file into the stored progress.
     ImportProgress { bytes: &'a Bytes },
+    /// Requests a [`Message::File`] for everything that was set aside because this version cannot read it.
+    ExportUnreadable,
 }
 
 /// A message from the worker to the page.
 #[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "type", rename_all = "kebab-case")]
 pub enum Message {
     /// A response from the engine.
@@ -99,9 +112,10 @@ pub enum Message {
 
 /// An engine response and its place in the timeline.
 #[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Response {
-    /// A header and events, as described in [`protocol::host`].
+    /// A header and events, as described in [`crate::host`].
     pub bytes: ByteBuf,
     pub cause: Cause,
     /// The furthest event reached.
@@ -109,11 +123,13 @@ pub struct Response {
     /// The number of this response. After a rewind, that of the last response before the restored state.
     pub sequence: u64,
     /// The original event of a response that a rewind replayed.
+    #[cfg_attr(test, ts(optional))]
     pub replayed_at: Option<u64>,
 }
 
 /// Why the engine responded. After any cause but `Update` it has no subscriptions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum Cause {
     /// A command was executed or time has passed.
@@ -128,6 +144,7 @@ pub enum Cause {
 
 /// What a [`Message::Notice`] reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum NoticeKind {
     /// The engine rejected a request.
@@ -141,16 +158,90 @@ pub enum NoticeKind {
     /// Another tab holds the saved cluster, so this one saves nothing.
     StorageLocked,
     SaveFailed,
-    /// The saved cluster could not be read and was set aside.
+    /// A saved cluster, the user's own or a guest, could not be read. See [`Request::ExportUnreadable`].
     SavedClusterDamaged,
+    /// The stored progress could not be read. See [`Request::ExportUnreadable`].
+    SavedProgressDamaged,
     /// The previous cluster is available through [`Request::RestoreBackup`].
     ClusterReplaced,
     /// The revision is from before the page was loaded, so it has no position to rewind to.
     RevisionUnavailable,
     LinkDamaged,
-    /// The link is from another build.
+    /// The link is from another replay version.
     LinkIncompatible,
     /// The stored progress is from another version of the engine. It is kept, but cannot be resumed.
     LessonRestarted,
     ProgressUnreadable,
+}
+
+/// What is stored of the lesson that the learner is taking.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub struct RunningLesson {
+    /// Its index in [`Request::LoadProgress`].
+    #[cfg_attr(test, ts(optional))]
+    pub index: Option<usize>,
+    pub first_tries: Vec<FirstTry>,
+    /// An earlier attempt got further, and remains the stored result.
+    pub behind: bool,
+}
+
+/// The stored progress of one lesson.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct LessonProgress {
+    /// The number of completed steps.
+    pub done: u16,
+    pub steps: u16,
+}
+
+/// How a job in the pool of workers has ended. `bytes` are a postcard [`crate::teach::JobResult`].
+#[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(tag = "type", rename_all = "kebab-case")]
+pub enum JobOutcome {
+    Done { bytes: ByteBuf },
+    Timeout,
+    Crashed { detail: String },
+}
+
+/// News about a run of the sizing lab.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(tag = "type", rename_all = "kebab-case")]
+pub enum SizingMessage {
+    /// Each is a postcard [`crate::sizing::Update`].
+    Updates {
+        updates: Vec<ByteBuf>,
+    },
+    /// The engine's memory has reached this size, and may not grow.
+    OutOfMemory {
+        bytes: u64,
+    },
+    Failed {
+        error: String,
+    },
+}
+
+/// News about the database file that the user opened.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(tag = "type", rename_all = "kebab-case")]
+pub enum SnapshotMessage {
+    /// A file was chosen, and replaces any other.
+    Opening {
+        name: String,
+    },
+    Progress {
+        percent: u8,
+    },
+    /// A postcard [`crate::snapshot::Reply`].
+    Reply {
+        bytes: ByteBuf,
+    },
+    /// The file is invalid or cannot be read, and has been closed.
+    Failed {
+        error: String,
+    },
 }

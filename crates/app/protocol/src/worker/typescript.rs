@@ -1,0 +1,46 @@
+//! Generates the TypeScript declarations of the messages, and checks that the committed file is current.
+
+use super::*;
+use crate::host::{self, CommandKind, Op};
+use crate::teach::Claim;
+use ts_rs::{Config, TS};
+
+const REGENERATE: &str = "UPDATE_TYPES=1 cargo test -p etcdscope-protocol typescript";
+
+/// Stands in for the types of `serde_bytes`, which do not implement [`TS`].
+#[derive(Debug, Serialize, Deserialize, TS)]
+#[ts(type = "Uint8Array<ArrayBuffer>")]
+pub struct Bytes;
+
+fn generate() -> String {
+    // `serde-wasm-bindgen` converts 64-bit integers to numbers.
+    let config = Config::new().with_large_int("number");
+    macro_rules! declare {
+        ($($name:ty),*) => { [$(format!("export {}\n", <$name>::decl(&config))),*].concat() };
+    }
+    let cluster = declare!(Bytes, Request, Message, Response, Cause, NoticeKind, CommandKind);
+    let progress = declare!(RunningLesson, LessonProgress, FirstTry, Claim);
+    let others = declare!(JobOutcome, SizingMessage, SnapshotMessage);
+    let ops = Op::ALL.map(|op| format!("  {op:?} = {},\n", op as u8)).concat();
+    let constants = [
+        ("REPLAY_VERSION", crate::REPLAY_VERSION as usize),
+        ("HEAD", host::HEAD),
+        ("PASS_STOPS", host::PASS_STOPS.into()),
+        ("KEEP_EVENTS", host::KEEP_EVENTS.into()),
+    ]
+    .map(|(name, value)| format!("export const {name} = {value};\n"))
+    .concat();
+    let header = format!("// Generated from crates/app/protocol by `{REGENERATE}`.\n");
+    let text = format!("{header}\n{cluster}{progress}{others}export enum Op {{\n{ops}}}\n{constants}");
+    // Put each variant on a line of its own.
+    text.replace(" | {", "\n  | {").replace(" | \"", "\n  | \"").replace(" \n", "\n")
+}
+
+#[test]
+fn the_generated_file_is_current() {
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../web/js/generated/protocol.ts");
+    if std::env::var_os("UPDATE_TYPES").is_some() {
+        std::fs::write(path, generate()).unwrap();
+    }
+    assert!(std::fs::read_to_string(path).unwrap() == generate(), "{path} is stale: run `{REGENERATE}`");
+}

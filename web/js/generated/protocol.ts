@@ -1,0 +1,160 @@
+// Generated from crates/app/protocol by `UPDATE_TYPES=1 cargo test -p etcdscope-protocol typescript`.
+
+export type Bytes = Uint8Array<ArrayBuffer>;
+export type Request = { "type": "command", bytes: Bytes, }
+  | { "type": "retry-download" }
+  | { "type": "rewind", event: number, }
+  | { "type": "rewind-before-input", event: number, }
+  | { "type": "rewind-to-revision", revision: number, }
+  | { "type": "undo", event: number, inputs: number, }
+  | { "type": "switch-timeline" }
+  | { "type": "reset", boot: Bytes, }
+  | { "type": "restore-backup" }
+  | { "type": "import-cluster", bytes: Bytes, }
+  | { "type": "export-cluster" }
+  | { "type": "share" }
+  | { "type": "start-lesson", boot: Bytes, keepRunning: boolean, }
+  | { "type": "replay", boot: Bytes, log: Bytes, start: [number, number], }
+  | { "type": "preview", boot: Bytes, log?: Bytes, }
+  | { "type": "leave-guest" }
+  | { "type": "export-result", learner: string, assignment: Array<Bytes>, }
+  | { "type": "load-progress", boots: Array<Bytes>, }
+  | { "type": "export-progress", learner: string, }
+  | { "type": "clear-progress" }
+  | { "type": "import-progress", bytes: Bytes, }
+  | { "type": "export-unreadable" };
+export type Message = { "type": "response" } & Response
+  | { "type": "download-progress", percent: number, }
+  | { "type": "download-failed", error: string, }
+  | { "type": "restoring" }
+  | { "type": "switching" }
+  | { "type": "guest" }
+  | { "type": "preview" }
+  | { "type": "saved", revision: number, }
+  | { "type": "loaded", revision: number, }
+  | { "type": "forked", end: number, firstLine: string, }
+  | { "type": "file", name: string, bytes: Bytes, }
+  | { "type": "share-link", payload: string, }
+  | { "type": "share-lesson", boot: Bytes, }
+  | { "type": "share-unavailable" }
+  | { "type": "progress", lessons: Array<LessonProgress | null>, running: RunningLesson | null, }
+  | { "type": "progress-imported", count: number, }
+  | { "type": "notice", kind: NoticeKind, detail: string, };
+export type Response = {
+/**
+ * A header and events, as described in [`crate::host`].
+ */
+bytes: Bytes, cause: Cause,
+/**
+ * The furthest event reached.
+ */
+newest: number,
+/**
+ * The number of this response. After a rewind, that of the last response before the restored state.
+ */
+sequence: number,
+/**
+ * The original event of a response that a rewind replayed.
+ */
+replayedAt?: number, };
+export type Cause = "update"
+  | "started"
+  | "replaying"
+  | "rewound";
+export type NoticeKind = "rejected"
+  | "crashed"
+  | "fatal"
+  | "script-unavailable"
+  | "storage-locked"
+  | "save-failed"
+  | "saved-cluster-damaged"
+  | "saved-progress-damaged"
+  | "cluster-replaced"
+  | "revision-unavailable"
+  | "link-damaged"
+  | "link-incompatible"
+  | "lesson-restarted"
+  | "progress-unreadable";
+export enum CommandKind { "Run" = 0, "View" = 1, "Follow" = 2, "TerminalSetup" = 3, "TerminalLine" = 4, "TerminalControl" = 5, "Edited" = 6, "LessonAction" = 7, "OtherInput" = 8 }
+export type RunningLesson = {
+/**
+ * Its index in [`Request::LoadProgress`].
+ */
+index?: number, firstTries: Array<FirstTry>,
+/**
+ * An earlier attempt got further, and remains the stored result.
+ */
+behind: boolean, };
+export type LessonProgress = {
+/**
+ * The number of completed steps.
+ */
+done: number, steps: number, };
+export type FirstTry = {
+/**
+ * The option chosen first, counted from 1.
+ */
+answer: number | null,
+/**
+ * The highest number of hints revealed.
+ */
+hints: number,
+/**
+ * Whether the solution was ever revealed.
+ */
+solution: boolean, };
+export type Claim = {
+/**
+ * The chosen option, counted from 1.
+ */
+answer: number | null,
+/**
+ * Number of hints revealed.
+ */
+hints: number,
+/**
+ * Whether the solution was revealed.
+ */
+solution: boolean,
+/**
+ * Whether each goal was met.
+ */
+goals: Array<boolean>,
+/**
+ * Whether the step was completed.
+ */
+done: boolean, };
+export type JobOutcome = { "type": "done", bytes: Bytes, }
+  | { "type": "timeout" }
+  | { "type": "crashed", detail: string, };
+export type SizingMessage = { "type": "updates", updates: Array<Bytes>, }
+  | { "type": "out-of-memory", bytes: number, }
+  | { "type": "failed", error: string, };
+export type SnapshotMessage = { "type": "opening", name: string, }
+  | { "type": "progress", percent: number, }
+  | { "type": "reply", bytes: Bytes, }
+  | { "type": "failed", error: string, };
+export enum Op {
+  Boot = 0,
+  Command = 1,
+  Run = 2,
+  Save = 3,
+  Result = 4,
+  Link = 5,
+  Open = 6,
+  Script = 7,
+  Job = 8,
+  SnapshotOpen = 9,
+  SnapshotData = 10,
+  SnapshotRequest = 11,
+  SizingStart = 12,
+  SizingAdvance = 13,
+  Restore = 14,
+  SetSpeed = 15,
+  Describe = 16,
+  Seed = 17,
+}
+export const REPLAY_VERSION = 1;
+export const HEAD = 40;
+export const PASS_STOPS = 1;
+export const KEEP_EVENTS = 2;
