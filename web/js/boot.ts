@@ -10,30 +10,34 @@ import type { Editor, EditorHooks } from "./editor";
 import * as files from "./files";
 import { JobPool } from "./jobs";
 import { type Message, type Request, type SizingMessage, type SnapshotMessage, errorMessage } from "./messages";
+import { nextFrame, setPending, settled, track, watchRenderer } from "./pending";
 import { startSizing } from "./sizing-run";
 import { SnapshotFile } from "./snapshot-file";
 import type { Term, TermHooks } from "./term";
-import { WorkerClient, afterFrame } from "./worker-client";
+import { WorkerClient } from "./worker-client";
 
 type Href = HTMLLinkElement | null;
 const link = (id: string, fallback: string): string =>
   (document.getElementById(id) as Href)?.href ?? new URL(fallback, document.baseURI).href;
 
+// A test's init script selects the manual clock, under which virtual time moves only on demand (worker/runner.ts).
+const manualClock = (globalThis as { etcdscopeManualClock?: boolean }).etcdscopeManualClock === true;
+
 const workerUrl = link("worker-js", "parts/worker.js");
-const worker = new WorkerClient(workerUrl);
+const worker = new WorkerClient(workerUrl, manualClock);
 const jobs = new JobPool(workerUrl, worker.engine);
 const snapshot = new SnapshotFile(workerUrl, worker.engine);
 
 // Reports a failed dynamic import. After a deployment the host may no longer have the file.
 const lazy = <T>(part: Promise<T>): Promise<T> =>
-  part.catch((why) => {
+  track(part).catch((why) => {
     worker.receive({ type: "notice", kind: "script-unavailable", detail: errorMessage(why) });
     throw why;
   });
 
 const terms = lazy(import("./term"));
 // Nonessential downloads wait until a second after the engine has started.
-const settled = worker.started.then(() => new Promise((done) => setTimeout(done, 1000)));
+const warmedUp = worker.started.then(() => track(new Promise((done) => setTimeout(done, manualClock ? 0 : 1000))));
 // Only `cargo xtask build` emits this link and the service worker; Trunk does not.
 const pageJs = document.getElementById("page-js") as Href;
 const offline = pageJs !== null && "serviceWorker" in navigator;
@@ -52,6 +56,17 @@ const loadLessons = () =>
     }));
 
 const api = {
+  settled,
+  setPending,
+  watchRenderer,
+  // Runs the cluster for `ms` virtual milliseconds, unless it is paused, and resolves when the page has settled.
+  async advance(ms: number) {
+    if (!manualClock) throw new Error("advance() needs the manual clock");
+    if (!Number.isFinite(ms) || ms < 0) throw new RangeError(`cannot advance by ${ms} ms`);
+    await settled();
+    worker.post({ type: "advance", ms });
+    await settled();
+  },
   // Messages from and to worker.ts.
   listen: (listener: (message: Message) => void) => worker.listen(listener),
   post: (request: Request) => worker.post(request),
@@ -65,6 +80,7 @@ const api = {
   },
   start(boot: Uint8Array, persistent: boolean) {
     worker.post({ type: "start", boot: boot.slice(), persistent, link: api.param("world") ?? undefined, offline });
+    setPending(api, false);
   },
   // Reads a parameter from the URL's fragment or query.
   param(name: string): string | null {
@@ -74,7 +90,7 @@ const api = {
   address(pairs: [string, string][]) {
     const params = new URLSearchParams(pairs);
     // Updating the history takes about a frame, so paint first.
-    afterFrame(() => {
+    void track(nextFrame()).then(() => {
       // Only a change of view adds a history entry.
       const from = new URLSearchParams(location.hash.slice(1)).get("view");
       const another = from !== null && from !== params.get("view");
@@ -83,7 +99,7 @@ const api = {
   },
   glossary(lang: string): Promise<unknown> {
     const all = { en: () => import("../../static/glossary/en.json"), ko: () => import("../../static/glossary/ko.json"), ja: () => import("../../static/glossary/ja.json") };
-    return settled.then(() => lazy((all[lang as keyof typeof all] ?? all.en)())).then((m) => m.default);
+    return warmedUp.then(() => lazy((all[lang as keyof typeof all] ?? all.en)())).then((m) => m.default);
   },
   term(host: HTMLElement, hooks: TermHooks): Promise<Term> {
     // Buffer keyboard input until xterm.js has loaded.
@@ -115,10 +131,10 @@ const api = {
   lessons: () => lazy(loadLessons()),
   exerciseTools: () => lazy(import("./exercise")).then((m) => m.tools),
   // Compression of text for URLs.
-  pack: (text: string) => lazy(import("./input-log")).then((m) => m.pack(new TextEncoder().encode(text))),
+  pack: (text: string) => lazy(import("./input-log")).then((m) => track(m.pack(new TextEncoder().encode(text)))),
   unpack: (packed: string) =>
     lazy(import("./input-log"))
-      .then((m) => m.unpack(packed))
+      .then((m) => track(m.unpack(packed)))
       .then((bytes) => new TextDecoder().decode(bytes))
       .catch(() => null),
   reload: () => location.reload(),
@@ -129,7 +145,7 @@ const api = {
     return btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(count))));
   },
   async copy(text: string): Promise<void> {
-    if (navigator.clipboard) return navigator.clipboard.writeText(text);
+    if (navigator.clipboard) return track(navigator.clipboard.writeText(text));
     // A page that is served over plain HTTP has only the older interface.
     const oncopy = (e: ClipboardEvent) => (e.clipboardData?.setData("text/plain", text), e.preventDefault());
     document.addEventListener("copy", oncopy, { capture: true });
@@ -155,6 +171,8 @@ const api = {
 
 export type Api = typeof api;
 (globalThis as unknown as { etcdscope: Api }).etcdscope = api;
+// The page's module is pending until it calls `start`.
+setPending(api, true);
 
 watchFileDrags();
 
@@ -171,11 +189,15 @@ addEventListener("hashchange", () => {
 });
 
 if (offline) {
-  void settled.then(() => navigator.serviceWorker.register("./sw.js")).catch(() => undefined);
+  void warmedUp.then(() => navigator.serviceWorker.register("./sw.js")).catch(() => undefined);
 }
 
 // Trunk starts the page's module itself; our own build leaves it to us.
 if (pageJs) {
-  const page = await import(pageJs.href);
-  await page.default({ module_or_path: link("page-wasm", "page_bg.wasm") });
+  try {
+    const page = await import(pageJs.href);
+    await page.default({ module_or_path: link("page-wasm", "page_bg.wasm") });
+  } finally {
+    setPending(api, false);
+  }
 }

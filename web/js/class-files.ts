@@ -1,5 +1,7 @@
 // Reads the files that a teacher chooses or drops: single files, folders, and zip archives as learning platforms export them.
 
+import { track } from "./pending";
+
 // Declared in Rust in web/src/host/files.rs.
 export type ClassFile = { name: string } & ({ bytes: Uint8Array } | { error: "too-large" | "unreadable" });
 
@@ -75,7 +77,7 @@ export async function chooseClassFiles(folder: boolean): Promise<ClassFile[]> {
     input.click();
   });
   const reader = new Reader();
-  for (const file of input.files ?? []) await reader.file(file.webkitRelativePath || file.name, file);
+  for (const file of input.files ?? []) await track(reader.file(file.webkitRelativePath || file.name, file));
   return reader.files;
 }
 
@@ -85,8 +87,8 @@ export async function droppedClassFiles(event: DragEvent): Promise<ClassFile[]> 
   const items = [...(event.dataTransfer?.items ?? [])].map((item) => ({ entry: item.webkitGetAsEntry(), file: item.getAsFile() }));
   const reader = new Reader();
   for (const { entry, file } of items) {
-    if (entry?.isDirectory) await reader.entry(entry);
-    else if (file) await reader.file(file.name, file);
+    if (entry?.isDirectory) await track(reader.entry(entry));
+    else if (file) await track(reader.file(file.name, file));
   }
   return reader.files;
 }

@@ -1,12 +1,13 @@
 // The YAML editor: CodeMirror with diagnostics, field completion and field highlights from the engine.
 
-import { autocompletion, type CompletionContext, type CompletionResult, closeBrackets } from "@codemirror/autocomplete";
+import { autocompletion, type CompletionContext, type CompletionResult, closeBrackets, completionStatus } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, indentLess, indentMore } from "@codemirror/commands";
 import { yaml } from "@codemirror/lang-yaml";
 import { indentUnit } from "@codemirror/language";
 import { lintKeymap, setDiagnostics } from "@codemirror/lint";
 import { EditorState, type Range, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
+import { setPending } from "./pending";
 
 export interface EditorHooks {
   changed(text: string): void;
@@ -154,6 +155,7 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
       ...lintKeymap,
     ]),
     EditorView.updateListener.of((u) => {
+      setPending(host, completionStatus(u.state) === "pending");
       if (u.docChanged) hooks.changed(u.state.doc.toString());
       if (u.selectionSet && u.view.hasFocus) {
         const at = u.view.domAtPos(u.state.selection.main.head).node;
@@ -179,6 +181,7 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
       if (text === view.state.doc.toString()) return;
       // Reset the undo history, so that undo never restores the previous document.
       view.setState(EditorState.create({ doc: text, extensions }));
+      setPending(host, false);
     },
     setLabel(text) {
       label = text;
@@ -225,6 +228,9 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
       view.focus();
     },
     focus: () => view.focus(),
-    dispose: () => view.destroy(),
+    dispose() {
+      view.destroy();
+      setPending(host, false);
+    },
   };
 }

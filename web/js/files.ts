@@ -1,5 +1,7 @@
 // Exchanges files with the user's computer.
 
+import { track } from "./pending";
+
 // Declared in Rust in web/src/host/files.rs.
 export type Upload = {
   name: string;
@@ -21,7 +23,7 @@ export function download(name: string, bytes: Uint8Array) {
 async function read(file: File, limit: number): Promise<Upload> {
   const error = file.size > limit ? "too-large" : undefined;
   try {
-    const bytes = new Uint8Array(await (error ? file.slice(0, HEAD) : file).arrayBuffer());
+    const bytes = new Uint8Array(await track((error ? file.slice(0, HEAD) : file).arrayBuffer()));
     return { name: file.name, file, error, bytes };
   } catch {
     return { name: file.name, file, error: "unreadable" };

@@ -4,6 +4,7 @@
 // terminating its worker.
 
 import type { Bytes, JobOutcome, JobRequest } from "./messages";
+import { setPending } from "./pending";
 
 // One core is left to the page, but there are at least two workers, so that a never-ending job does not block the others.
 const SIZE = Math.min(4, Math.max(2, navigator.hardwareConcurrency - 1));
@@ -23,6 +24,7 @@ export class JobPool {
   // Runs a job once a worker is free. The timeout starts then.
   async run(bytes: Bytes, timeoutMs: number): Promise<JobOutcome> {
     const request: JobRequest = { type: "job", module: await this.module, bytes };
+    setPending(request, true);
     if (this.running < SIZE) this.running++;
     else await new Promise<void>((resolve) => this.waiting.push(resolve));
     const worker = this.take();
@@ -38,6 +40,7 @@ export class JobPool {
     const next = this.waiting.shift();
     if (next) next();
     else this.running--;
+    setPending(request, false);
     return outcome;
   }
 

@@ -3,6 +3,7 @@
 // The file gets a worker and an engine instance of its own. Closing the file, or cancelling, terminates the worker.
 
 import type { Bytes, SnapshotMessage, SnapshotRequest } from "./messages";
+import { setPending } from "./pending";
 
 export class SnapshotFile {
   private worker: Worker | undefined;
@@ -34,7 +35,10 @@ export class SnapshotFile {
     worker.onerror = (e) => receive({ type: "failed", error: e.message ?? "" });
     this.busy = true;
     this.listener({ type: "opening", name: file.name });
-    worker.postMessage({ type: "snapshot-open", module: await this.module, file } satisfies SnapshotRequest);
+    const module = await this.module;
+    if (this.worker !== worker) return;
+    setPending(this, true);
+    worker.postMessage({ type: "snapshot-open", module, file } satisfies SnapshotRequest);
   }
 
   request(slot: number, bytes: Bytes) {
@@ -47,11 +51,13 @@ export class SnapshotFile {
     this.worker?.terminate();
     this.worker = undefined;
     this.queue.clear();
+    setPending(this, false);
   }
 
   private sendNext() {
     const [next] = this.queue;
     this.busy = next !== undefined;
+    setPending(this, this.busy && this.worker !== undefined);
     if (!next) return;
     this.queue.delete(next[0]);
     this.worker?.postMessage({ type: "snapshot-request", bytes: next[1] } satisfies SnapshotRequest);

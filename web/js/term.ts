@@ -5,6 +5,7 @@
 
 import { FitAddon } from "@xterm/addon-fit";
 import { type ITheme, Terminal } from "@xterm/xterm";
+import { nextFrame, setPending, track } from "./pending";
 
 export interface TermHooks {
   line(text: string): void;
@@ -95,13 +96,22 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
 
   // Output arrives with an update of the whole page, so write it in one batch a frame later.
   let queued: string | undefined;
-  const put = (text: string) => (queued === undefined ? term.write(text) : void (queued += text));
+  // xterm.js parses asynchronously, and draws in the frame after that.
+  let unparsed = 0;
+  const countUnparsed = (change: number) => setPending(term, (unparsed += change) > 0 && host.isConnected);
+  function write(text: string) {
+    countUnparsed(1);
+    term.write(text, () => countUnparsed(-1));
+  }
+  const put = (text: string) => (queued === undefined ? write(text) : void (queued += text));
   function gather() {
     if (queued !== undefined) return;
     queued = "";
+    countUnparsed(1);
     setTimeout(() => {
-      if (host.isConnected) term.write(queued!.slice(-200 * LINES).split("\n").slice(-LINES).join("\n"));
+      if (host.isConnected) write(queued!.slice(-200 * LINES).split("\n").slice(-LINES).join("\n"));
       queued = undefined;
+      countUnparsed(-1);
     }, 20);
   }
 
@@ -464,7 +474,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       // A hidden terminal cannot take the focus, and a busy page can need several frames to show it.
       const attempt = (frames: number) => {
         term.focus();
-        if (document.activeElement !== term.textarea && frames > 0) requestAnimationFrame(() => attempt(frames - 1));
+        if (document.activeElement !== term.textarea && frames > 0) void track(nextFrame()).then(() => attempt(frames - 1));
       };
       attempt(10);
     },
@@ -496,7 +506,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       return JSON.stringify([text, history.slice(-COMMANDS), running]);
     },
     recall(kept) {
-      const [text, commands, running = []] = JSON.parse(kept) as [string, string[], string[]?];
+      const [text, commands, running] = JSON.parse(kept) as [string, string[], string[]];
       // The edited line is redrawn with the prompt.
       if (line.length > 0) put("\r\x1b[J");
       if (text) put(text + "\r\n");
@@ -506,6 +516,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     dispose() {
       watching.disconnect();
       term.dispose();
+      setPending(term, false);
     },
   };
   // The screen is at least 80 columns wide, so a narrower pane scrolls sideways to follow the cursor.
@@ -517,7 +528,10 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     const x = ((cursorX + 6) / term.cols) * host.clientWidth;
     pane.scrollLeft = editing ? Math.max(0, x - pane.clientWidth) : 0;
   });
-  const watching = new ResizeObserver(() => api.fit());
+  const watching = new ResizeObserver(() => {
+    api.fit();
+    void track(nextFrame());
+  });
   watching.observe(host);
   api.fit();
   // The accessibility tree measures each row, so wait until the number of rows is final.

@@ -1,41 +1,53 @@
 // The page's end of the connection to the worker. It batches requests and paces the delivery of messages.
 
-import type { Compiled, Message, Request } from "./messages";
-
-export const afterFrame = (work: () => void) => requestAnimationFrame(() => setTimeout(work));
+import type { Call, ClusterRequest, FromWorker, Message, ToWorker } from "./messages";
+import { nextFrame, setPending } from "./pending";
 
 // The interval between background updates, in ms, is longer for a hidden page or with reduced motion.
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 const updateInterval = () => (document.hidden ? 1000 : reducedMotion.matches ? 250 : 0);
 
-// The longest wait for the next response of a batch, in ms. The worker may drop a command without responding.
-const BATCH_TIMEOUT = 1000;
+// Requests that always replace the cluster.
+const SWITCHES: ClusterRequest["type"][] = ["reset", "import-cluster", "leave-guest"];
 
 export class WorkerClient {
   // Resolves when the first cluster has started.
   readonly started: Promise<void>;
   readonly engine: Promise<WebAssembly.Module>;
   private readonly worker: Worker;
-  private readonly requests: Request[] = [];
-  private readonly messages: Message[] = [];
+  private readonly batch: Call[] = [];
+  private readonly messages: Exclude<FromWorker, { type: "compiled" }>[] = [];
+  private readonly unanswered = new Set<number>();
+  private nextId = 1;
+  // The number of clusters whose start has been delivered.
+  private cluster = 0;
+  // Set while the worker cannot respond, because its script or the engine did not load.
+  private stalled: "script" | "engine" | undefined;
   private listener: ((message: Message) => void) | undefined;
   private painting = false;
-  // Set while the rest of a batch's responses is awaited.
-  private batchTimer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(url: string) {
+  constructor(
+    url: string,
+    private readonly manualClock: boolean,
+  ) {
     this.worker = new Worker(url, { type: "module" });
     let compiled: (module: WebAssembly.Module) => void;
     this.engine = new Promise((resolve) => (compiled = resolve));
     this.started = new Promise((resolve) => {
-      this.worker.onmessage = ({ data: message }: MessageEvent<Message | Compiled>) => {
-        if (message.type === "compiled") return compiled(message.module);
-        if (message.type === "response") resolve();
-        this.receive(message);
+      this.worker.onmessage = ({ data }: MessageEvent<FromWorker[]>) => {
+        for (const message of data) {
+          if (message.type === "response") resolve();
+          if (message.type === "compiled") compiled(message.module);
+          else this.messages.push(message);
+        }
+        this.deliver();
       };
     });
-    // An event without a message means that the worker's script did not load.
-    this.worker.onerror = (e) => this.receive({ type: "notice", kind: e.message ? "fatal" : "script-unavailable", detail: e.message ?? "" });
+    this.worker.onerror = (e) => {
+      // An event without a message means that the worker's script did not load.
+      if (!e.message) this.stalled = "script";
+      this.receive({ type: "notice", kind: e.message ? "fatal" : "script-unavailable", detail: e.message ?? "" });
+    };
   }
 
   listen(listener: (message: Message) => void) {
@@ -43,51 +55,57 @@ export class WorkerClient {
     this.deliver();
   }
 
-  // Sends a request. Commands sent in one task are marked as a batch, so that their responses are rendered together.
-  post(request: Request) {
-    if (this.requests.push(request) === 1) queueMicrotask(() => this.flush());
+  // Sends a request, together with the others made in this task.
+  post(request: ClusterRequest) {
+    const id = this.nextId++;
+    this.unanswered.add(id);
+    if (request.type === "retry-download" && this.stalled === "engine") this.stalled = undefined;
+    if (this.batch.push({ id, cluster: this.cluster, request }) === 1) queueMicrotask(() => this.flush());
+    this.reportPending();
   }
 
-  // Queues a message for the page. Half a batch is not delivered, because the page would act on a state that the batch only passes through.
+  // Queues a message for the page, as if the worker had sent it.
   receive(message: Message) {
     this.messages.push(message);
-    if (message.type !== "response") return this.deliver();
-    clearTimeout(this.batchTimer);
-    if (message.more) this.batchTimer = setTimeout(() => this.endBatch(), BATCH_TIMEOUT);
-    else this.endBatch();
+    this.deliver();
   }
 
   terminate() {
     this.worker.terminate();
   }
 
-  private endBatch() {
-    this.batchTimer = undefined;
-    this.deliver();
-  }
-
   private flush() {
-    const batch = this.requests.splice(0);
-    for (const [i, request] of batch.entries()) {
-      if (request.type === "command") request.more = batch[i + 1]?.type === "command";
-      this.worker.postMessage(request, "bytes" in request ? [request.bytes.buffer] : []);
-    }
+    const calls = this.batch.splice(0);
+    const transfer = calls.flatMap(({ request }) => ("bytes" in request ? [request.bytes.buffer] : []));
+    this.worker.postMessage({ type: "batch", calls, manualClock: this.manualClock } satisfies ToWorker, transfer);
+    // A line typed before the worker has announced the switch would reach a cluster without terminals.
+    if (calls.some(({ request }) => SWITCHES.includes(request.type))) this.receive({ type: "switching" });
   }
 
-  // Delivers queued messages at most once per frame, and acknowledges them after painting, so that updates never pile up ahead of
-  // user input. A hidden page gets no animation frames and uses a timer.
+  private reportPending() {
+    const hasNotice = this.messages.some((message) => message.type === "notice");
+    setPending(this, hasNotice || (this.unanswered.size > 0 && !this.stalled));
+  }
+
+  // Delivers queued messages at most once per frame, and acknowledges them after painting, so that updates never pile
+  // up ahead of user input.
   private deliver() {
-    if (this.painting || this.batchTimer !== undefined || !this.listener || this.messages.length === 0) return;
-    const messages = this.messages.splice(0);
+    if (this.painting || !this.listener || this.messages.length === 0) return this.reportPending();
     this.painting = true;
-    for (const message of messages) this.listener(message);
-    const count = messages.filter((message) => message.type === "response").length;
-    const painted = () => {
+    let count = 0;
+    for (const message of this.messages.splice(0)) {
+      if (message.type === "response") count++;
+      if (message.type === "response" && (message.cause === "started" || message.cause === "replaying")) this.cluster++;
+      if (message.type === "download-failed") this.stalled = "engine";
+      if (message.type === "done") this.unanswered.delete(message.id);
+      else this.listener(message);
+    }
+    this.reportPending();
+    void nextFrame().then(() => {
       this.painting = false;
-      if (count > 0) this.post({ type: "acknowledge", count, interval: updateInterval() });
+      const acknowledgement: ToWorker = { type: "acknowledge", count, interval: updateInterval() };
+      if (count > 0) this.worker.postMessage(acknowledgement);
       this.deliver();
-    };
-    if (document.hidden) setTimeout(painted);
-    else afterFrame(painted);
+    });
   }
 }

@@ -1,104 +1,43 @@
-// Entry point of the worker, which owns the engine. It dispatches the page's requests to the modules in worker/.
+// Entry point of every worker. The first message decides whether it runs the cluster, jobs, a sizing run or a file.
 
-import { type JobOutcome, type JobRequest, type Request, type SizingRequest, type SnapshotRequest, errorMessage } from "./messages";
-import { isInput, isTerminalInput, isTerminalSetup } from "./worker/commands";
-import { Engine, OP } from "./worker/engine";
+import { type JobOutcome, type JobRequest, Op, type SizingRequest, type SnapshotRequest, type ToWorker, errorMessage } from "./messages";
+import { manualClock, systemClock } from "./worker/clock";
+import { Dispatcher } from "./worker/dispatcher";
+import { downloadEngine } from "./worker/download";
+import { Engine } from "./worker/engine";
 import { Outbox } from "./worker/outbox";
-import { share } from "./worker/share";
 import { runSizing } from "./worker/sizing";
 import { SnapshotReader } from "./worker/snapshot";
-import { Startup } from "./worker/startup";
-import type { Supervisor } from "./worker/supervisor";
+import { acquireLock } from "./worker/storage";
 
-const outbox = new Outbox();
-const startup = new Startup(outbox);
 const snapshot = new SnapshotReader((message) => postMessage(message));
+const outbox = new Outbox((messages) => {
+  postMessage(messages, { transfer: messages.flatMap((message) => ("bytes" in message ? [message.bytes.buffer] : [])) });
+});
+let dispatcher: Dispatcher | undefined;
 
-onmessage = ({ data: request }: MessageEvent<Request | JobRequest | SizingRequest | SnapshotRequest>) => {
-  switch (request.type) {
+onmessage = ({ data: message }: MessageEvent<ToWorker | JobRequest | SizingRequest | SnapshotRequest>) => {
+  switch (message.type) {
     case "job":
-      return postMessage(runJob(request));
+      return postMessage(runJob(message));
     case "sizing":
-      return void runSizing(request, (message) => postMessage(message));
+      return void runSizing(message, (update) => postMessage(update));
     case "snapshot-open":
     case "snapshot-request":
-      return void snapshot.handle(request);
-    case "start":
-      return startup.start(request);
-    case "retry-download":
-      return startup.retryDownload();
+      return void snapshot.handle(message);
     case "acknowledge":
-      return outbox.acknowledge(request.count, request.interval);
-    case "command": {
-      // The page opens its terminals and subscribes again when the cluster starts, so only other inputs wait for it.
-      const waits = isInput(request.bytes) && !isTerminalInput(request.bytes);
-      if (!startup.supervisor && !waits) return;
-    }
+      return outbox.acknowledge(message.count, message.interval);
+    case "batch":
+      dispatcher ??= new Dispatcher(outbox, message.manualClock ? manualClock : systemClock(), { downloadEngine, acquireLock });
+      return dispatcher.receive(message.calls);
   }
-  startup.whenStarted((supervisor) => dispatch(supervisor, request));
 };
 
 // A worker of the job pool receives only jobs, and never starts a cluster.
 function runJob({ module, bytes }: JobRequest): JobOutcome {
   try {
-    return { type: "done", bytes: new Engine(module).query(OP.job, bytes) };
+    return { type: "done", bytes: new Engine(module).query(Op.Job, bytes) };
   } catch (error) {
     return { type: "crashed", detail: errorMessage(error) };
-  }
-}
-
-type ClusterRequest = Exclude<Request, { type: "start" | "retry-download" | "acknowledge" }>;
-
-function dispatch(supervisor: Supervisor, request: ClusterRequest): void {
-  const { timeline, runner, lessons } = supervisor;
-  const guarded = (work: () => void) => supervisor.guarded(work);
-  const switching = (work: Promise<unknown>) => void work.catch((error) => outbox.notice("rejected", errorMessage(error)));
-  // Saving is throttled, and stops while an earlier moment is shown.
-  if (supervisor.guest === "lesson" && ["rewind", "rewind-before-input", "rewind-to-revision", "undo"].includes(request.type)) switching(lessons.save());
-  switch (request.type) {
-    case "command":
-      // Opening or resizing a terminal is an input, which would discard the rest of the learner's work.
-      if (supervisor.guest === "replay" && isInput(request.bytes) && isTerminalSetup(request.bytes)) return outbox.batch(request.more ?? false, () => {});
-      return outbox.batch(request.more ?? false, () => guarded(() => runner.command(request.bytes)));
-    case "rewind":
-      return guarded(() => timeline.rewind(BigInt(request.event)));
-    case "rewind-before-input":
-      return guarded(() => timeline.rewindBeforeInput(BigInt(request.event)));
-    case "rewind-to-revision":
-      return guarded(() => timeline.rewindToRevision(BigInt(request.revision)));
-    case "undo":
-      return guarded(() => timeline.undo({ event: BigInt(request.event), inputs: request.inputs }));
-    case "switch-timeline":
-      return guarded(() => supervisor.switchTimeline());
-    case "reset":
-      return switching(supervisor.reset(request.boot));
-    case "restore-backup":
-      return switching(supervisor.restoreBackup());
-    case "import-cluster":
-      return switching(supervisor.importCluster(request.bytes));
-    case "start-lesson":
-      return switching(supervisor.startLesson(request.boot, request.keepRunning));
-    case "replay":
-      return guarded(() => supervisor.replay(request.boot, request.log, { event: BigInt(request.start[0]), inputs: request.start[1] }));
-    case "preview":
-      return guarded(() => supervisor.preview(request.boot, request.log));
-    case "leave-guest":
-      return switching(supervisor.leaveGuest());
-    case "export-cluster":
-      return guarded(() => supervisor.exportCluster());
-    case "export-result":
-      return switching(lessons.exportResult(request.learner, request.assignment));
-    case "load-progress":
-      return switching(lessons.list(request.boots));
-    case "export-progress":
-      return switching(lessons.exportProgress(request.learner));
-    case "import-progress":
-      return switching(lessons.importProgress(request.bytes));
-    case "clear-progress":
-      return switching(supervisor.clearProgress());
-    case "share":
-      return guarded(() => share(outbox, supervisor));
-    default:
-      request satisfies never;
   }
 }

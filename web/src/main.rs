@@ -14,7 +14,6 @@ mod teach;
 mod ui;
 mod views;
 
-use gloo::timers::callback::Timeout;
 use protocol::Config;
 use protocol::host::Boot;
 
@@ -26,9 +25,10 @@ fn main() {
     // The memory grows once, not page by page: each time a browser thinks of collecting garbage, in the middle of a frame.
     drop(std::hint::black_box(Vec::<u8>::with_capacity(HEAP)));
     let boot = protocol::encode(&Boot { config: Config::page(), ..Boot::default() });
+    host::pending::watch_renderer();
     host::start(&boot, !state::address::embedded());
     // The world begins while the page is drawn: the browser gives a new worker its messages between this thread's tasks.
-    Timeout::new(0, draw).forget();
+    host::timeout(0, draw).forget();
 }
 
 fn draw() {

@@ -24,22 +24,18 @@ export interface Checkpoint {
 
 export class Checkpoints {
   list: Checkpoint[] = [];
-  // Milliseconds that the last copy took, to keep copying below a share of the run time.
-  cost = 0;
   private newest = new Int32Array();
 
   take(memory: WebAssembly.Memory, event: bigint, inputs: number, seq: number) {
     if (memory.buffer.byteLength > TOO_LARGE) return;
     const last = this.list.at(-1);
     if (last && last.event === event && last.inputs === inputs) return;
-    const start = performance.now();
     const now = new Int32Array(memory.buffer);
     if (last) last.difference = difference(this.newest.subarray(0, last.words), now);
     if (this.newest.length < now.length) this.newest = new Int32Array(now.length);
     this.newest.set(now);
     this.list.push({ event, inputs, seq, words: now.length, difference: new Int32Array() });
     this.thin();
-    this.cost = performance.now() - start;
   }
 
   // Restores the newest checkpoint.

@@ -5,11 +5,9 @@ declare const ENGINE_FILE: string;
 declare const ENGINE_SIZE: number;
 
 const ENGINE_URL = new URL(ENGINE_FILE, import.meta.url).href;
-// Identifies this build. An input log is valid only for the build that wrote it.
-export const BUILD = ENGINE_URL;
 const REPORT_INTERVAL_MS = 100;
 
-interface Options {
+export interface DownloadOptions {
   // Whether to store the module in the service worker's cache, so that the service worker does not download it again.
   offline: boolean;
   // Whether to bypass the HTTP cache, which may hold the bad response of a failed attempt.
@@ -18,7 +16,7 @@ interface Options {
 }
 
 // Returns the compiled module. Throws if the request fails or the response is incomplete or invalid.
-export async function downloadEngine({ offline, reload, onProgress }: Options): Promise<WebAssembly.Module> {
+export async function downloadEngine({ offline, reload, onProgress }: DownloadOptions): Promise<WebAssembly.Module> {
   const response = await fetch(ENGINE_URL, { cache: reload ? "reload" : "default" });
   if (!response.ok) throw new Error(`HTTP ${response.status}`);
   // Caching is best effort: storage may be disabled or full.
@@ -36,7 +34,7 @@ export async function downloadEngine({ offline, reload, onProgress }: Options): 
   }
 }
 
-async function trackProgress(response: Response, onProgress: Options["onProgress"]) {
+async function trackProgress(response: Response, onProgress: DownloadOptions["onProgress"]) {
   const reader = response.body!.getReader();
   let received = 0;
   let timer = 0;

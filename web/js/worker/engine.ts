@@ -1,10 +1,6 @@
 // Wraps an instance of the engine module. crates/app/protocol/src/host.rs defines the request and response formats.
 
-import type { Bytes } from "../messages";
-
-export const OP = { boot: 0, command: 1, run: 2, save: 3, result: 4, link: 5, open: 6, job: 8, snapshotOpen: 9, snapshotData: 10, snapshotRequest: 11, sizingStart: 12, sizingAdvance: 13 } as const;
-// Length in bytes of a response header.
-export const HEAD = 40;
+import { type Bytes, CommandKind, HEAD, KEEP_EVENTS, Op, PASS_STOPS } from "../messages";
 
 interface Exports {
   memory: WebAssembly.Memory;
@@ -20,10 +16,20 @@ export interface Head {
   speed: number;
   dirty: boolean;
   pendingOutput: boolean;
+  commandRunning: boolean;
   event: bigint;
   now: bigint;
   next: bigint | undefined;
   revision: bigint;
+}
+
+// What the engine reports about a command.
+export interface Description {
+  kind: CommandKind;
+  isInput: boolean;
+  isTerminalInput: boolean;
+  // The line entered or the path written; otherwise empty.
+  text: string;
 }
 
 // An error returned by the engine.
@@ -42,7 +48,7 @@ export const eventOf = (response: Bytes) => new DataView(response.buffer, respon
 export class Engine {
   readonly memory: WebAssembly.Memory;
   private x: Exports;
-  head: Head = { mode: "paused", speed: 0, dirty: false, pendingOutput: false, event: 0n, now: 0n, next: undefined, revision: 0n };
+  head: Head = { mode: "paused", speed: 0, dirty: false, pendingOutput: false, commandRunning: false, event: 0n, now: 0n, next: undefined, revision: 0n };
 
   constructor(module: WebAssembly.Module) {
     this.x = new WebAssembly.Instance(module, {}).exports as unknown as Exports;
@@ -50,7 +56,7 @@ export class Engine {
   }
 
   // Sends a request and returns a copy of the response.
-  call(op: number, body: Uint8Array): Bytes {
+  call(op: Op, body: Uint8Array = new Uint8Array()): Bytes {
     let response: Bytes;
     try {
       const ptr = this.x.alloc(body.length + 1);
@@ -72,7 +78,7 @@ export class Engine {
   }
 
   // Sends a request and returns the response without its header.
-  query(op: number, body: Uint8Array): Bytes {
+  query(op: Op, body?: Uint8Array): Bytes {
     return this.call(op, body).slice(HEAD);
   }
 
@@ -81,14 +87,31 @@ export class Engine {
     const view = new DataView(body.buffer);
     view.setBigUint64(0, max, true);
     view.setBigUint64(8, until, true);
-    body[16] = (passStops ? 1 : 0) | (keepEvents ? 2 : 0);
-    return this.call(OP.run, body);
+    body[16] = (passStops ? PASS_STOPS : 0) | (keepEvents ? KEEP_EVENTS : 0);
+    return this.call(Op.Run, body);
+  }
+
+  // Runs at `speed`/1000 times real time, or pauses if it is 0.
+  setSpeed(speed: number): Bytes {
+    return this.call(Op.SetSpeed, new Uint8Array(Uint32Array.of(speed).buffer));
+  }
+
+  describe(command: Bytes): Description {
+    const response = this.query(Op.Describe, command);
+    const kind: CommandKind = response[0];
+    const { Run, View, Follow, TerminalSetup, TerminalLine, TerminalControl } = CommandKind;
+    return {
+      kind,
+      isInput: ![Run, View, Follow].includes(kind),
+      isTerminalInput: [TerminalSetup, TerminalLine, TerminalControl].includes(kind),
+      text: new TextDecoder().decode(response.subarray(1)),
+    };
   }
 
   // Returns the serialized persistent state.
   saved(): Bytes {
     const pieces: Uint8Array[] = [];
-    do pieces.push(this.call(OP.save, new Uint8Array()).subarray(HEAD));
+    do pieces.push(this.call(Op.Save).subarray(HEAD));
     while (pieces.at(-1)!.length > 0);
     const all = new Uint8Array(pieces.reduce((size, piece) => size + piece.length, 0));
     let at = 0;
@@ -106,6 +129,7 @@ export class Engine {
       mode: response[0] === 0 ? "paused" : response[0] === 1 ? "real-time" : "fast",
       dirty: (response[1] & 1) === 1,
       pendingOutput: (response[1] & 2) === 2,
+      commandRunning: (response[1] & 8) === 8,
       speed: view.getUint32(4, true),
       event: eventOf(response),
       now: view.getBigUint64(16, true),

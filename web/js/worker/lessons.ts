@@ -1,15 +1,16 @@
 // Saves, resumes, reports, exports and imports the learner's results. A replay or a preview is never recorded.
 
 import { type LoggedInput, decodeLog, encodeLog } from "../input-log";
-import { type Bytes, type LessonProgress, errorMessage } from "../messages";
-import { Engine, EngineError, OP } from "./engine";
+import { type Bytes, type LessonProgress, Op, errorMessage } from "../messages";
+import { Engine, EngineError } from "./engine";
 import type { Outbox } from "./outbox";
 import * as progress from "./progress";
 import type { RunningCluster } from "./saver";
 import type { Timeline } from "./timeline";
+import type { Unreadable } from "./unreadable";
 
 // Returns the engine's result. The first tries are added when it is stored, and the learner's name when it is exported.
-const resultOf = (engine: Engine, log: LoggedInput[]): progress.Result => progress.parse(engine.query(OP.result, encodeLog([], log)));
+const resultOf = (engine: Engine, log: LoggedInput[]): progress.Result => progress.parse(engine.query(Op.Result, encodeLog([], log)));
 
 // The length and the 32-bit FNV-1a hash of a boot message.
 const hash = (boot: Bytes) => `${boot.length}-${boot.reduce((h, byte) => Math.imul(h ^ byte, 0x01000193), 0x811c9dc5) >>> 0}`;
@@ -19,6 +20,7 @@ const hasStoredId = (all: progress.Progress, text: string) =>
   all.entries.some(({ result }) => new RegExp(`\\bid["']?\\s*:\\s*["']?${result.lesson.id}(?![a-z0-9-])`).test(text));
 
 export class Lessons {
+  readonly store: progress.Store;
   // The exercises whose progress the page shows.
   private listed: { boot: Bytes; hash: string; text: string }[] = [];
   private reported = "";
@@ -28,14 +30,17 @@ export class Lessons {
     private readonly module: WebAssembly.Module,
     private readonly outbox: Outbox,
     private readonly cluster: RunningCluster,
-  ) {}
+    unreadable: Unreadable,
+  ) {
+    this.store = new progress.Store(unreadable);
+  }
 
   // Stores the running lesson's state, unless an earlier moment is shown. Returns all progress.
   async save(): Promise<progress.Progress> {
     const running = this.running();
-    if (!running || running.timeline.inPast) return progress.load();
+    if (!running || running.timeline.inPast) return this.store.load();
     const result = resultOf(running.timeline.engine, running.timeline.run().inputs);
-    const all = await progress.change((all) => {
+    const all = await this.store.change((all) => {
       all.versions[running.hash] = progress.versionOf(result);
       progress.add(all, result, running.id);
     });
@@ -43,17 +48,16 @@ export class Lessons {
     return all;
   }
 
-  // Replays the stored result of the lesson that has just started, unless it is finished or from another build.
+  // Replays the stored result of the lesson that has just started, unless it is finished or from another version.
   resume(all: progress.Progress) {
     const { timeline } = this.cluster;
     const stored = progress.find(all, progress.versionOf(resultOf(timeline.engine, [])))?.result;
     try {
-      if (stored && !progress.finished(stored)) timeline.replayRun(decodeLog(timeline.engine.query(OP.open, progress.serialize(stored))).runs[0]);
+      if (stored && !progress.finished(stored)) timeline.replayRun(decodeLog(timeline.engine.query(Op.Open, progress.serialize(stored))).runs[0]);
     } catch (error) {
       if (!(error instanceof EngineError)) throw error;
       this.outbox.notice("lesson-restarted", error.message);
     }
-    void this.save();
   }
 
   // Reports the progress of these exercises, now and whenever it changes.
@@ -66,14 +70,14 @@ export class Lessons {
     for (const { boot, hash, text } of listed) {
       if (hash in all.versions || !hasStoredId(all, text)) continue;
       const blank = this.blankResult(boot);
-      all = await progress.change((all) => (all.versions[hash] = blank ? progress.versionOf(blank) : ""));
+      all = await this.store.change((all) => (all.versions[hash] = blank ? progress.versionOf(blank) : ""));
       this.report(all);
     }
   }
 
   // Downloads the results of an assignment's exercises, started or not, or else that of the running lesson.
   async exportResult(learner: string, assignment: Bytes[]) {
-    const boots = assignment.length > 0 ? assignment : [this.cluster.timeline.boot];
+    const boots = assignment.length > 0 ? assignment : [this.cluster.timeline.origin.boot];
     const all = await this.save();
     const results = boots.flatMap((boot) => {
       const found = progress.find(all, all.versions[hash(boot)])?.result ?? this.blankResult(boot);
@@ -96,20 +100,20 @@ export class Lessons {
     } catch (error) {
       return this.outbox.notice("progress-unreadable", errorMessage(error));
     }
-    await progress.change((all) => results.forEach((result) => progress.add(all, result)));
+    await this.store.change((all) => results.forEach((result) => progress.add(all, result)));
     await this.list(this.listed.map(({ boot }) => boot));
     this.outbox.post({ type: "progress-imported", count: results.length });
   }
 
   // Deletes every result. No lesson may be running.
   async clear() {
-    this.report(await progress.change((all) => (all.entries = [])));
+    this.report(await this.store.change((all) => (all.entries = [])));
   }
 
   private running() {
     const { timeline, guest } = this.cluster;
     if (guest !== "lesson") return undefined;
-    if (this.attempt?.timeline !== timeline) this.attempt = { timeline, id: Math.random(), hash: hash(timeline.boot) };
+    if (this.attempt?.timeline !== timeline) this.attempt = { timeline, id: Math.random(), hash: hash(timeline.origin.boot) };
     return this.attempt;
   }
 
@@ -117,7 +121,7 @@ export class Lessons {
   private blankResult(boot: Bytes): progress.Result | undefined {
     try {
       const engine = new Engine(this.module);
-      engine.call(OP.boot, boot);
+      engine.call(Op.Boot, boot);
       return resultOf(engine, []);
     } catch {
       return undefined;
@@ -138,7 +142,7 @@ export class Lessons {
     });
     const entry = attempt && progress.find(all, all.versions[attempt.hash]);
     const index = this.listed.findIndex(({ hash }) => hash === attempt?.hash);
-    const running = entry && { index: index < 0 ? undefined : index, firstTries: entry.result.first_tries ?? [], behind: entry.attempt !== attempt.id };
+    const running = entry ? { index: index < 0 ? undefined : index, firstTries: entry.result.first_tries, behind: entry.attempt !== attempt.id } : null;
     const text = JSON.stringify([lessons, running, attempt?.id]);
     if (text !== this.reported) this.outbox.post({ type: "progress", lessons, running });
     this.reported = text;

@@ -1,25 +1,32 @@
 // Sends messages to the page in order, and tracks how far the page is behind.
 
-import type { Bytes, Cause, Message, NoticeKind } from "../messages";
+import type { Bytes, Cause, FromWorker, NoticeKind } from "../messages";
 
 export class Outbox {
   // The number of the last response. The page uses these numbers to restore its terminals at a checkpoint.
   sequence = 0;
   // The number of responses that the page has not painted yet.
   unacknowledged = 0;
-  // When the last response was sent, as `performance.now()`.
-  lastResponseAt = 0;
+  // The number of clusters that have started.
+  clusters = 0;
   // The minimum time between background updates that the page requested, in ms.
   interval = 0;
-  private batching = false;
+  // The messages of the batch in progress.
+  private batched: FromWorker[] | undefined;
   // The tail of the queue of delayed messages.
   private queue: Promise<unknown> | undefined;
 
+  constructor(private readonly send: (messages: FromWorker[]) => void) {}
+
   // Sends a message. Its `bytes` are transferred and must not be used afterwards.
-  post(message: Message) {
-    const send = () => postMessage(message, { transfer: "bytes" in message ? [message.bytes.buffer] : [] });
-    if (this.queue) this.setQueue(this.queue.then(send));
-    else send();
+  post(message: FromWorker) {
+    if (this.batched) this.batched.push(message);
+    else this.enqueue([message]);
+  }
+
+  // Announces another cluster at once, because starting it takes a while.
+  announceSwitch() {
+    this.enqueue([...(this.batched?.splice(0) ?? []), { type: "switching" }]);
   }
 
   notice(kind: NoticeKind, detail = "") {
@@ -29,9 +36,9 @@ export class Outbox {
   // Sends an engine response. `newest` is the furthest event reached, and `replayedAt` the original event of a replayed response.
   response(bytes: Bytes, cause: Cause, newest: bigint, options: { sequence?: number; replayedAt?: number } = {}) {
     const { sequence = ++this.sequence, replayedAt } = options;
-    this.lastResponseAt = performance.now();
+    if (cause === "started" || cause === "replaying") this.clusters++;
     this.unacknowledged++;
-    this.post({ type: "response", bytes, cause, newest: Number(newest), sequence, replayedAt, more: this.batching });
+    this.post({ type: "response", bytes, cause, newest: Number(newest), sequence, replayedAt });
   }
 
   acknowledge(count: number, interval: number) {
@@ -39,19 +46,25 @@ export class Outbox {
     this.interval = interval;
   }
 
-  // Runs `work`. With `more`, the page renders its responses together with the next one.
-  batch(more: boolean, work: () => void) {
-    this.batching = more;
+  // Runs `work`, and sends its messages together, so that the page never acts on a state that it only passes through.
+  batch<T>(work: () => T): T {
+    const messages = (this.batched = []);
     try {
-      work();
+      return work();
     } finally {
-      this.batching = false;
+      this.batched = undefined;
+      if (messages.length > 0) this.enqueue(messages);
     }
   }
 
   // Delays all later messages until `promise` resolves.
   holdUntil(promise: Promise<unknown>) {
     this.setQueue(Promise.all([this.queue, promise]));
+  }
+
+  private enqueue(messages: FromWorker[]) {
+    if (this.queue) this.setQueue(this.queue.then(() => this.send(messages)));
+    else this.send(messages);
   }
 
   private setQueue(tail: Promise<unknown>) {

@@ -1,28 +1,18 @@
 // Lesson progress, stored as one result for each version of an exercise. A result contains every input, so the exercise can be
 // resumed from it.
 
-import type { Bytes } from "../messages";
+import type { Bytes, Claim, FirstTry } from "../messages";
 import { update } from "./storage";
-
-// `FirstTry` and `Claim` of crates/app/protocol/src/teach/mod.rs.
-export interface FirstTry {
-  answer?: number | null;
-  hints: number;
-  solution: boolean;
-}
-interface Claim extends FirstTry {
-  goals: boolean[];
-  done: boolean;
-}
+import type { Unreadable } from "./unreadable";
 
 // As crates/app/lesson/src/result.rs writes it.
 export interface Result {
   format: string;
-  replay_version: number;
+  version: number;
   lesson: { id: string; digest: string };
   learner: string;
   claims: Claim[];
-  first_tries?: FirstTry[];
+  first_tries: FirstTry[];
   end: number;
   inputs: unknown[];
 }
@@ -36,7 +26,7 @@ export interface Progress {
 
 const FORMAT = "etcdscope progress";
 const VERSION = 1;
-const KEY = "lessons";
+const RESULT_VERSION = 2;
 // The page counts steps, options and hints in 16 bits.
 const MAX_COUNT = 0xffff;
 
@@ -51,7 +41,7 @@ const compare = (a: Result, b: Result) => completedSteps(a) - completedSteps(b) 
 // Returns the first answers and the most help of these results, oldest first.
 function firstTries(results: Result[]): FirstTry[] {
   return results.at(-1)!.claims.map((_, step) => {
-    const tries = results.flatMap((r) => [r.first_tries?.[step], r.claims[step]]);
+    const tries = results.flatMap((r) => [r.first_tries[step], r.claims[step]]);
     return {
       answer: tries.find((t) => t?.answer)?.answer ?? null,
       hints: Math.max(...tries.map((t) => t?.hints ?? 0)),
@@ -72,29 +62,52 @@ export function add(all: Progress, result: Result, attempt?: number) {
   old.result = { ...old.result, first_tries };
 }
 
-// Earlier builds stored an object of results by ID.
-const upgrade = (stored: Progress | Record<string, Result> = {}): Progress =>
-  Array.isArray(stored.entries) ? (stored as Progress) : { entries: Object.values(stored).map((result) => ({ result })), versions: {} };
+const isCount = (n: number) => Number.isInteger(n) && n >= 0 && n <= MAX_COUNT;
+const isTry = (t?: FirstTry) => isCount(t?.answer ?? 0) && isCount(t?.hints ?? 0);
+const isValid = (r?: Result) =>
+  r?.format === "etcdscope result" &&
+  r.version === RESULT_VERSION &&
+  /^[a-z0-9-]+$/.test(r.lesson?.id) &&
+  typeof r.lesson?.digest === "string" &&
+  Number.isSafeInteger(r.end) &&
+  Array.isArray(r.inputs) &&
+  Array.isArray(r.claims) &&
+  r.claims.length > 0 &&
+  isCount(r.claims.length) &&
+  r.claims.every((c) => typeof c?.done === "boolean" && Array.isArray(c.goals) && isTry(c)) &&
+  Array.isArray(r.first_tries) &&
+  r.first_tries.every(isTry);
+const isReadable = (all: Progress) =>
+  all?.versions instanceof Object && Array.isArray(all.entries) && all.entries.every((entry) => isValid(entry?.result));
 
-// If storage is disabled or full, progress lasts until the page is closed.
-let memory = upgrade();
-let unsaved = false;
+// The stored progress. If storage is disabled or full, it lasts until the page is closed.
+export class Store {
+  private memory: Progress = { entries: [], versions: {} };
+  private unsaved = false;
 
-// Changes the stored progress in one transaction, and returns it.
-export async function change(edit: (all: Progress) => void): Promise<Progress> {
-  let edited = false;
-  const apply = (stored?: Progress) => {
-    if (!unsaved) memory = upgrade(stored);
-    edit(memory);
-    edited = true;
-    return memory;
-  };
-  unsaved = await update<Progress>(KEY, apply).then(() => false, () => true);
-  if (!edited) edit(memory);
-  return memory;
+  constructor(private readonly unreadable: Unreadable) {}
+
+  load(): Promise<Progress> {
+    return this.change(() => {});
+  }
+
+  // Changes the progress in one transaction, and returns it. Progress that cannot be read is set aside.
+  async change(edit: (all: Progress) => void): Promise<Progress> {
+    let edited = false;
+    let setAside: Promise<void> | undefined;
+    const apply = (stored?: Progress) => {
+      if (stored !== undefined && !isReadable(stored)) setAside = this.unreadable.setAside("lessons", stored, "");
+      else if (!this.unsaved) this.memory = stored ?? { entries: [], versions: {} };
+      edit(this.memory);
+      edited = true;
+      return this.memory;
+    };
+    this.unsaved = await update<Progress>("lessons", apply).then(() => false, () => true);
+    if (!edited) edit(this.memory);
+    await setAside;
+    return this.memory;
+  }
 }
-
-export const load = () => change(() => {});
 
 // A seed can exceed the precision of a JavaScript number, so a long one is held as a string.
 export const parse = (bytes: Uint8Array) => JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes).replace(/("seed":\s*)(\d{16,})/g, '$1"$2"'));
@@ -102,23 +115,10 @@ export const serialize = (file: object): Bytes => new TextEncoder().encode(JSON.
 
 export const toFile = (lessons: Result[]) => serialize({ format: FORMAT, version: VERSION, lessons });
 
-// Parses a progress file or a single result. Throws if it is malformed.
+// Parses a progress file or a single result. Throws if it is malformed or of another version.
 export function fromFile(bytes: Uint8Array): Result[] {
   const file = parse(bytes);
   const lessons: Result[] = file?.format === FORMAT && file.version === VERSION ? file.lessons : [file];
-  const isCount = (n: number) => Number.isInteger(n) && n >= 0 && n <= MAX_COUNT;
-  const isTry = (t?: FirstTry) => isCount(t?.answer ?? 0) && isCount(t?.hints ?? 0);
-  const isValid = (r?: Result) =>
-    r?.format === "etcdscope result" &&
-    /^[a-z0-9-]+$/.test(r.lesson?.id) &&
-    typeof r.lesson.digest === "string" &&
-    Number.isSafeInteger(r.end) &&
-    Array.isArray(r.inputs) &&
-    Array.isArray(r.claims) &&
-    r.claims.length > 0 &&
-    isCount(r.claims.length) &&
-    r.claims.every((c) => typeof c?.done === "boolean" && Array.isArray(c.goals) && isTry(c)) &&
-    (r.first_tries ?? []).every(isTry);
   if (!Array.isArray(lessons) || !lessons.every(isValid)) throw new Error(String(file?.format ?? ""));
   return lessons;
 }

@@ -1,7 +1,7 @@
 // Performs a run of the sizing lab. `Update` in crates/app/protocol/src/sizing/mod.rs defines the responses.
 
-import { type Bytes, type SizingMessage, type SizingRequest, errorMessage } from "../messages";
-import { Engine, EnginePanic, OP } from "./engine";
+import { type Bytes, Op, type SizingMessage, type SizingRequest, errorMessage } from "../messages";
+import { Engine, EnginePanic } from "./engine";
 
 // Simulation events per call of the engine. Memory is checked between calls.
 const SLICE = new Uint8Array(Uint32Array.of(5000).buffer);
@@ -12,13 +12,13 @@ export async function runSizing({ module, plan, memoryLimit }: SizingRequest, po
   const memory = () => engine?.memory.buffer.byteLength ?? 0;
   try {
     engine = new Engine(module);
-    engine.call(OP.sizingStart, plan);
+    engine.call(Op.SizingStart, plan);
     for (let done = false; !done; ) {
       const updates: Bytes[] = [];
       for (const end = performance.now() + REPORT_INTERVAL_MS; !done && performance.now() < end; ) {
         // A browser that runs out of memory may close the whole tab, so stop before it does.
         if (memory() > memoryLimit) return post({ type: "out-of-memory", bytes: memory() });
-        const response = engine.query(OP.sizingAdvance, SLICE);
+        const response = engine.query(Op.SizingAdvance, SLICE);
         done = response[0] === 1;
         updates.push(response.slice(1));
       }

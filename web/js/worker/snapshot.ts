@@ -1,7 +1,7 @@
 // Serves a database file to an engine instance, one slice at a time. `Step` in crates/app/protocol/src/snapshot.rs defines the responses.
 
-import { type SnapshotMessage, type SnapshotRequest, errorMessage } from "../messages";
-import { Engine, OP } from "./engine";
+import { Op, type SnapshotMessage, type SnapshotRequest, errorMessage } from "../messages";
+import { Engine } from "./engine";
 
 export class SnapshotReader {
   private opened: { engine: Engine; file: File } | undefined;
@@ -12,22 +12,22 @@ export class SnapshotReader {
   // The page sends a request only after the reply to the previous one.
   async handle(request: SnapshotRequest) {
     try {
-      if (request.type === "snapshot-request") return await this.run(OP.snapshotRequest, request.bytes);
+      if (request.type === "snapshot-request") return await this.run(Op.SnapshotRequest, request.bytes);
       this.opened = { engine: new Engine(request.module), file: request.file };
-      await this.run(OP.snapshotOpen, new Uint8Array(BigUint64Array.of(BigInt(request.file.size)).buffer));
+      await this.run(Op.SnapshotOpen, new Uint8Array(BigUint64Array.of(BigInt(request.file.size)).buffer));
     } catch (error) {
       this.post({ type: "failed", error: errorMessage(error) });
     }
   }
 
   // Calls the engine, and reads what it wants until it has a reply.
-  private async run(op: number, body: Uint8Array) {
+  private async run(op: Op, body: Uint8Array) {
     const { engine, file } = this.opened!;
     let step = engine.query(op, body);
     for (let reported = 0; step[0] === 0; ) {
-      if (op === OP.snapshotOpen && step[1] !== reported) this.post({ type: "progress", percent: (reported = step[1]) });
+      if (op === Op.SnapshotOpen && step[1] !== reported) this.post({ type: "progress", percent: (reported = step[1]) });
       const [start, end] = [2, 10].map((at) => Number(new DataView(step.buffer).getBigUint64(at, true)));
-      step = engine.query(OP.snapshotData, await this.read(file.slice(start, end)));
+      step = engine.query(Op.SnapshotData, await this.read(file.slice(start, end)));
     }
     this.post({ type: "reply", bytes: step.slice(1) });
   }

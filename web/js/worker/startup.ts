@@ -1,49 +1,53 @@
 // Downloads the engine and starts the first cluster.
 
-import { type Compiled, type StartOptions, errorMessage } from "../messages";
-import { BUILD, downloadEngine } from "./download";
+import { REPLAY_VERSION, type StartOptions, errorMessage } from "../messages";
+import type { Clock } from "./clock";
+import type { DownloadOptions } from "./download";
 import { EngineError } from "./engine";
 import type { Outbox } from "./outbox";
 import { openLink } from "./share";
 import * as storage from "./storage";
-import { Supervisor, ignore } from "./supervisor";
+import { ignore } from "./storage";
+import { Supervisor } from "./supervisor";
+
+// The services that only a browser has.
+export interface Platform {
+  downloadEngine(options: DownloadOptions): Promise<WebAssembly.Module>;
+  acquireLock(): Promise<boolean>;
+}
 
 export class Startup {
   // Set once the first cluster runs.
   supervisor: Supervisor | undefined;
+  // Resolves then, or without a supervisor if no cluster can be started.
+  readonly started: Promise<Supervisor | undefined>;
+  start!: (options: StartOptions) => void;
   retryDownload = () => {};
-  private readonly waiting: ((supervisor: Supervisor) => void)[] = [];
 
-  constructor(private readonly outbox: Outbox) {}
-
-  async start(options: StartOptions) {
-    try {
-      this.supervisor = await this.startFirstCluster(options);
-    } catch (error) {
-      return this.outbox.notice("fatal", errorMessage(error));
-    }
-    for (const work of this.waiting.splice(0)) work(this.supervisor);
-  }
-
-  // Runs `work` now, or as soon as the first cluster runs.
-  whenStarted(work: (supervisor: Supervisor) => void) {
-    if (this.supervisor) work(this.supervisor);
-    else this.waiting.push(work);
+  constructor(
+    private readonly outbox: Outbox,
+    private readonly clock: Clock,
+    private readonly platform: Platform,
+  ) {
+    this.started = new Promise<StartOptions>((resolve) => (this.start = resolve))
+      .then(async (options) => (this.supervisor = await this.startFirstCluster(options)))
+      .catch((error) => void outbox.notice("fatal", errorMessage(error)));
   }
 
   // Starts the first of these that works: the share link, an unfinished guest cluster, the saved cluster, a new cluster.
   private async startFirstCluster({ boot, persistent, link, offline }: StartOptions): Promise<Supervisor> {
     const { outbox } = this;
     const download = this.download(offline);
-    const hasLock = persistent && (await storage.acquireLock());
+    const hasLock = persistent && (await this.platform.acquireLock());
     if (persistent && !hasLock) outbox.notice("storage-locked");
     const [guest, saved] = hasLock ? await Promise.all([storage.loadGuest().catch(ignore), storage.load().catch(ignore)]) : [];
     if (link || guest || saved) outbox.post({ type: "restoring" });
     const module = await download;
-    const supervisor = new Supervisor(module, outbox, boot, hasLock);
+    const supervisor = new Supervisor(module, outbox, this.clock, boot, hasLock);
+    if (hasLock) await supervisor.unreadable.load();
     if (link) {
       try {
-        supervisor.startGuest({ kind: "link", ...(await openLink(module, outbox, boot, link)) });
+        supervisor.startGuest({ kind: "link", ...(await openLink(module, outbox, link)) });
         return supervisor;
       } catch (error) {
         // A link that does not decompress was truncated or altered.
@@ -51,24 +55,19 @@ export class Startup {
         else outbox.notice("link-damaged");
       }
     }
-    if (guest?.build === BUILD) {
+    if (guest) {
       try {
+        if (guest.replayVersion !== REPLAY_VERSION) {
+          throw new Error(`replay version ${guest.replayVersion}: this program runs ${REPLAY_VERSION}`);
+        }
         supervisor.startGuest(guest);
         return supervisor;
-      } catch {
-        await storage.forgetGuest().catch(ignore);
-      }
-    }
-    if (saved) {
-      try {
-        supervisor.startOwn(saved);
-        return supervisor;
       } catch (error) {
-        await storage.setAside(saved).catch(ignore);
-        outbox.notice("saved-cluster-damaged", errorMessage(error));
+        await supervisor.unreadable.setAside("guest", guest, error);
+        await storage.forget("guest").catch(ignore);
       }
     }
-    supervisor.startOwn();
+    await supervisor.startOwn(saved);
     return supervisor;
   }
 
@@ -77,9 +76,9 @@ export class Startup {
     const onProgress = (percent: number) => this.outbox.post({ type: "download-progress", percent });
     for (let reload = false; ; reload = true) {
       try {
-        const module = await downloadEngine({ offline, reload, onProgress });
+        const module = await this.platform.downloadEngine({ offline, reload, onProgress });
         onProgress(100);
-        postMessage({ type: "compiled", module } satisfies Compiled);
+        this.outbox.post({ type: "compiled", module });
         return module;
       } catch (error) {
         this.outbox.post({ type: "download-failed", error: errorMessage(error) });

@@ -2,12 +2,19 @@
 
 import type { Run } from "../input-log";
 import type { Bytes } from "../messages";
+import type { Origin } from "./timeline";
+
+// The records: the user's own cluster, its backup, a guest cluster and the lesson progress.
+export type Key = "saved" | "before" | "guest" | "lessons";
+
+// Storage may be disabled or full, and the cluster runs without it.
+export const ignore = () => undefined;
 
 export interface Saved {
   blob: Bytes;
-  revision: string;
-  // Valid only for `build`; absent for an imported cluster.
-  build: string;
+  revision: number;
+  replayVersion: number;
+  // Valid only for `replayVersion`; absent for an imported cluster.
   runs?: Run[];
 }
 
@@ -80,7 +87,7 @@ function run<T>(mode: IDBTransactionMode, work: (store: IDBObjectStore) => IDBRe
 }
 
 // Reads and writes in one transaction, so that no tab undoes what another has just written.
-export async function update<T>(key: string, change: (old?: T) => T): Promise<T> {
+export async function update<T>(key: Key, change: (old?: T) => T): Promise<T> {
   let next: T;
   await run("readwrite", (s) => s.get(key), (s, old) => s.put((next = change(old)), key));
   return next!;
@@ -96,16 +103,25 @@ export const loadBackup = (): Promise<Saved | undefined> => run("readonly", (s) 
 // A "replay" shows a learner's work to the teacher. It is never saved.
 export type GuestKind = "lesson" | "link" | "replay" | "preview";
 
-// A running cluster of a lesson or share link: its boot message and inputs.
+// A running cluster of a lesson or share link: its origin and inputs.
 export interface Guest {
-  build: string;
+  replayVersion: number;
   kind: GuestKind;
-  boot: Bytes;
+  origin: Origin;
   past?: Run[];
   run: Run;
 }
 export const loadGuest = (): Promise<Guest | undefined> => run("readonly", (s) => s.get("guest"));
 export const saveGuest = (guest: Guest): Promise<unknown> => run("readwrite", (s) => s.put(guest, "guest"));
-export const forgetGuest = (): Promise<unknown> => run("readwrite", (s) => s.delete("guest"));
-// Keeps an unreadable saved cluster instead of deleting it.
-export const setAside = (saved: Saved): Promise<unknown> => run("readwrite", (s) => s.put(saved, "damaged"));
+export const forget = (key: Key): Promise<unknown> => run("readwrite", (s) => s.delete(key));
+
+// A record that this version cannot read.
+export interface SetAside {
+  key: Key;
+  value: unknown;
+  reason: string;
+}
+export const loadSetAside = (): Promise<SetAside[] | undefined> => run("readonly", (s) => s.get("unreadable"));
+export const setAside = (record: SetAside): Promise<unknown> =>
+  run("readwrite", (s) => s.get("unreadable"), (s, old = []) => s.put([...old, record], "unreadable"));
+export const forgetSetAside = (): Promise<unknown> => run("readwrite", (s) => s.delete("unreadable"));

@@ -3,20 +3,17 @@
 // A guest cluster belongs to a lesson or a share link. The user's own cluster stays saved while a guest runs.
 
 import { type Run, decodeLog } from "../input-log";
-import type { Bytes, Cause } from "../messages";
-import { bootWithSaved, go, printableText, seed } from "./commands";
-import { BUILD } from "./download";
-import { EngineError, EnginePanic } from "./engine";
+import { type Bytes, type Cause, CommandKind, REPLAY_VERSION, errorMessage } from "../messages";
+import type { Clock } from "./clock";
+import { Engine, EngineError, EnginePanic } from "./engine";
 import { Lessons } from "./lessons";
 import type { Outbox } from "./outbox";
-import * as progress from "./progress";
 import { Runner } from "./runner";
 import { type RunningCluster, Saver } from "./saver";
 import * as storage from "./storage";
-import { type Position, Timeline } from "./timeline";
-
-// Storage may be disabled or full, and the cluster runs without it.
-export const ignore = () => undefined;
+import { ignore } from "./storage";
+import { type Origin, type Position, Timeline } from "./timeline";
+import { Unreadable } from "./unreadable";
 
 export class Supervisor implements RunningCluster {
   // Set by the first successful start.
@@ -24,24 +21,29 @@ export class Supervisor implements RunningCluster {
   guest: storage.GuestKind | undefined;
   readonly runner: Runner;
   readonly lessons: Lessons;
+  readonly unreadable: Unreadable;
   private readonly saver: Saver;
+  // The restart after a failed recovery.
+  private restarting: Promise<void> | undefined;
 
   constructor(
     private readonly module: WebAssembly.Module,
     private readonly outbox: Outbox,
+    clock: Clock,
     // The boot message of a new cluster.
     private newClusterBoot: Bytes,
     // Whether this tab may write the saved cluster.
     private readonly hasLock: boolean,
   ) {
-    this.lessons = new Lessons(module, outbox, this);
-    this.saver = new Saver(this, outbox, hasLock);
-    this.runner = new Runner(this, outbox, this.saver);
+    this.unreadable = new Unreadable(outbox);
+    this.lessons = new Lessons(module, outbox, this, this.unreadable);
+    this.saver = new Saver(this, outbox, clock, hasLock);
+    this.runner = new Runner(this, outbox, clock, this.saver);
   }
 
-  guarded(work: () => void) {
+  guarded<T>(work: () => T): T | undefined {
     try {
-      work();
+      return work();
     } catch (error) {
       if (error instanceof EnginePanic) this.recover(error);
       else if (error instanceof EngineError) this.outbox.notice("rejected", error.message);
@@ -49,18 +51,45 @@ export class Supervisor implements RunningCluster {
     }
   }
 
-  // Starts the user's cluster from its saved disks, or a new one. The input log is kept only if this build wrote it.
-  startOwn(saved?: storage.Saved) {
-    if (!saved) return this.start(this.newClusterBoot, []);
-    this.start(bootWithSaved(this.newClusterBoot, saved.blob), saved.build === BUILD ? saved.runs : undefined);
-    this.outbox.post({ type: "loaded", revision: Number(saved.revision) || 0 });
+  // Resolves once the step in progress has ended and the state after it is saved.
+  async settle() {
+    await this.runner.stepEnded();
+    await this.restarting;
+    await this.saver.flush();
+  }
+
+  // Starts the user's cluster from its saved disks, or a new one if there are none or they cannot be read. The input
+  // log is kept only if it has this replay version.
+  async startOwn(saved: storage.Saved | undefined, key: storage.Key = "saved") {
+    try {
+      if (saved) {
+        if (!(saved.blob instanceof Uint8Array)) throw new Error("not a saved cluster");
+        const runs = saved.replayVersion === REPLAY_VERSION ? saved.runs : undefined;
+        this.start({ boot: this.newClusterBoot, saved: saved.blob }, runs);
+        this.guest = undefined;
+        return this.outbox.post({ type: "loaded", revision: Number(saved.revision) || 0 });
+      }
+    } catch (error) {
+      await this.unreadable.setAside(key, saved, error);
+      await storage.forget(key).catch(ignore);
+    }
+    this.start({ boot: this.newClusterBoot }, []);
+    this.guest = undefined;
+  }
+
+  // Moves to another point of the timeline.
+  move(rewind: () => void) {
+    // Saving is throttled, and stops while an earlier moment is shown.
+    this.saver.saveLesson();
+    this.runner.forgetDemand();
+    rewind();
   }
 
   // Starts a guest cluster and replays its last run.
-  startGuest({ kind, boot, past, run }: Omit<storage.Guest, "build">) {
+  startGuest({ kind, origin, past, run }: Omit<storage.Guest, "replayVersion">) {
     try {
       this.guest = kind;
-      this.start(boot, past, "replaying");
+      this.start(origin, past, "replaying");
       this.timeline.replayRun(run);
     } catch (error) {
       this.guest = undefined;
@@ -71,18 +100,19 @@ export class Supervisor implements RunningCluster {
 
   // Starts or resumes a lesson. With `keepRunning`, does nothing if that lesson is already running.
   async startLesson(boot: Bytes, keepRunning: boolean) {
-    if (keepRunning && this.guest === "lesson" && String(boot) === String(this.timeline.boot)) return;
+    if (keepRunning && this.guest === "lesson" && String(boot) === String(this.timeline.origin.boot)) return;
     this.prepareSwitch();
-    const stored = await progress.load();
-    this.start(boot, []);
+    const stored = await this.lessons.store.load();
+    this.start({ boot }, []);
     this.guest = "lesson";
     this.lessons.resume(stored);
+    this.saver.saveLesson();
   }
 
   // Starts a lesson with a learner's inputs as its future, and moves to `position`. The user's progress is not touched.
   replay(boot: Bytes, log: Bytes, position: Position) {
     this.prepareSwitch();
-    this.start(boot, [], "replaying");
+    this.start({ boot }, [], "replaying");
     this.guest = "replay";
     this.timeline.replayRun(decodeLog(log).runs[0], position);
   }
@@ -90,7 +120,7 @@ export class Supervisor implements RunningCluster {
   // Starts a draft from the exercise editor, and replays the inputs in `log`. Nothing of it is saved.
   preview(boot: Bytes, log?: Bytes) {
     this.prepareSwitch();
-    this.start(boot, [], log ? "replaying" : "started");
+    this.start({ boot }, [], log ? "replaying" : "started");
     this.guest = "preview";
     if (log) this.timeline.replayRun(decodeLog(log).runs[0]);
     this.outbox.post({ type: "preview" });
@@ -98,12 +128,10 @@ export class Supervisor implements RunningCluster {
 
   // Returns to the user's own cluster.
   async leaveGuest() {
-    this.outbox.post({ type: "switching" });
+    this.outbox.announceSwitch();
     if (this.guest === "lesson") await this.lessons.save().catch(ignore);
-    this.startOwn(this.hasLock ? await storage.load().catch(ignore) : undefined);
-    // Cleared last, so that the guest is never saved as the user's own cluster.
-    this.guest = undefined;
-    if (this.hasLock) await storage.forgetGuest().catch(ignore);
+    await this.startOwn(this.hasLock ? await storage.load().catch(ignore) : undefined);
+    if (this.hasLock) await storage.forget("guest").catch(ignore);
   }
 
   // Leaves the running lesson, and deletes all lesson progress.
@@ -115,7 +143,7 @@ export class Supervisor implements RunningCluster {
   // Starts a new cluster. The user's own is kept as a backup; resetting a guest leaves it untouched.
   async reset(boot: Bytes) {
     this.prepareSwitch();
-    this.start(boot, []);
+    this.start({ boot }, []);
     this.saver.markUnsaved(false);
     if (this.guest) {
       this.guest = "link";
@@ -127,18 +155,18 @@ export class Supervisor implements RunningCluster {
 
   // Undoes a reset or an import. The page saved that cluster's terminal contents when it was replaced.
   async restoreBackup() {
-    this.startOwn(await storage.loadBackup().catch(ignore));
+    await this.startOwn(await storage.loadBackup().catch(ignore), "before");
     this.saveAsOwn();
   }
 
   async importCluster(saved: Bytes) {
     this.prepareSwitch();
-    this.start(bootWithSaved(this.newClusterBoot, saved), undefined);
+    this.start({ boot: this.newClusterBoot, saved }, undefined);
     this.guest = undefined;
     // IndexedDB transactions run in order, so the backup precedes the save.
     const backup = this.hasLock && storage.moveToBackup().catch(ignore);
     this.saveAsOwn();
-    if (this.hasLock) await storage.forgetGuest().catch(ignore);
+    if (this.hasLock) await storage.forget("guest").catch(ignore);
     if (await backup) this.outbox.notice("cluster-replaced");
   }
 
@@ -150,22 +178,23 @@ export class Supervisor implements RunningCluster {
 
   switchTimeline() {
     if (!this.timeline.switchBranch()) return;
+    this.runner.forgetDemand();
     this.saver.markUnsaved();
     this.saver.saveSoon();
   }
 
   // Replaces the running cluster. If the engine rejects the boot message, throws and changes nothing.
-  private start(boot: Bytes, earlierRuns: Run[] | undefined, cause: Cause = "started") {
-    this.timeline = new Timeline(this.module, this.outbox, boot, earlierRuns, cause);
+  private start(origin: Origin, earlierRuns: Run[] | undefined, cause: Cause = "started") {
+    this.timeline = new Timeline(this.module, this.outbox, origin, earlierRuns, cause);
     this.saver.start();
     this.runner.start();
   }
 
   // Announces another cluster, and saves the user's own or the lesson so that it can be returned to.
   private prepareSwitch() {
-    this.outbox.post({ type: "switching" });
+    this.outbox.announceSwitch();
     if (!this.guest) this.guarded(() => this.saver.saveNow());
-    if (this.guest === "lesson") this.lessons.save().catch(ignore);
+    this.saver.saveLesson();
   }
 
   private saveAsOwn() {
@@ -175,15 +204,23 @@ export class Supervisor implements RunningCluster {
 
   // Reports a panic and undoes the last input. If that fails too, restarts from the saved cluster.
   private recover(panic: EnginePanic) {
-    const { event, mode, speed } = this.timeline.head;
-    // Skip inputs without text, such as opening a terminal.
-    const inputs = this.timeline.run().inputs.map((input) => printableText(input.bytes)).filter((text) => text.length > 2);
-    this.outbox.notice("crashed", `seed ${seed(this.newClusterBoot)}, event ${event}: ${panic.message}; last inputs: ${inputs.slice(-3).join(" | ")}`);
+    const { timeline } = this;
+    const { event, mode, speed } = timeline.head;
+    // The instance that panicked cannot describe them.
+    const engine = new Engine(this.module);
+    const inputs = timeline.run().inputs.map((input) => engine.describe(input.bytes));
+    const texts = inputs.filter(({ kind }) => kind !== CommandKind.TerminalSetup).map(({ kind, text }) => text.slice(0, 200) || CommandKind[kind]);
+    this.outbox.notice("crashed", `seed ${timeline.seed}, event ${event}: ${panic.message}; last inputs: ${texts.slice(-3).join(" | ")}`);
+    this.runner.forgetDemand();
     try {
-      this.timeline.dropLastInput();
-      if (mode === "real-time") this.runner.command(go(speed));
+      timeline.dropLastInput();
+      if (mode === "real-time") this.runner.resume(speed);
     } catch {
-      void storage.load().then((saved) => this.startOwn(saved));
+      this.restarting = storage
+        .load()
+        .catch(ignore)
+        .then((saved) => this.startOwn(saved))
+        .catch((error) => this.outbox.notice("fatal", errorMessage(error)));
     }
   }
 }

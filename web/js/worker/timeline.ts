@@ -5,15 +5,20 @@
 // until the next fork.
 
 import type { LoggedInput, Run } from "../input-log";
-import type { Bytes, Cause } from "../messages";
+import { type Bytes, type Cause, CommandKind, HEAD, Op } from "../messages";
 import { Checkpoints } from "./checkpoints";
-import { PAUSE, isFollow, isInput, isTerminalLine, isTerminalSetup, terminalLine } from "./commands";
-import { Engine, FOREVER, HEAD, OP, eventOf } from "./engine";
+import { type Description, Engine, FOREVER, eventOf } from "./engine";
 import type { Outbox } from "./outbox";
 
 export interface Position {
   event: bigint;
   inputs: number;
+}
+
+// What a cluster starts from: its saved state if there is one, and otherwise the boot message.
+export interface Origin {
+  boot: Bytes;
+  saved?: Bytes;
 }
 
 const ALL_INPUTS = Number.MAX_SAFE_INTEGER;
@@ -24,12 +29,14 @@ const min = (a: bigint, b: bigint) => (a < b ? a : b);
 
 export class Timeline {
   engine: Engine;
+  readonly seed: bigint;
   readonly checkpoints = new Checkpoints();
   // The number of logged inputs that have been applied.
   applied = 0;
   // Incremented whenever history is discarded, which makes the saved state obsolete.
   truncations = 0;
   private log: LoggedInput[] = [];
+  private readonly descriptions = new WeakMap<Bytes, Description>();
   // The furthest event reached.
   private newest: bigint;
   // The last position of each revision created in this run.
@@ -42,13 +49,14 @@ export class Timeline {
   constructor(
     private readonly module: WebAssembly.Module,
     private readonly outbox: Outbox,
-    readonly boot: Bytes,
+    readonly origin: Origin,
     // The runs before the last page load; undefined if the cluster cannot be reproduced from its inputs.
     readonly earlierRuns: Run[] | undefined,
     cause?: Cause,
   ) {
     this.engine = new Engine(module);
-    const response = this.engine.call(OP.boot, boot);
+    const response = this.boot();
+    this.seed = new DataView(this.engine.query(Op.Seed).buffer).getBigUint64(0, true);
     this.newest = this.head.event;
     this.recordRevision();
     if (cause) outbox.response(response, cause, this.newest);
@@ -64,7 +72,13 @@ export class Timeline {
 
   // Whether the user has entered anything.
   get hasUserInput(): boolean {
-    return !this.log.every((input) => isTerminalSetup(input.bytes));
+    return !this.log.every((input) => this.is(CommandKind.TerminalSetup, input.bytes));
+  }
+
+  // Describes a command. Throws an `EngineError` if it is malformed.
+  describe(command: Bytes): Description {
+    if (!this.descriptions.has(command)) this.descriptions.set(command, this.engine.describe(command));
+    return this.descriptions.get(command)!;
   }
 
   // Returns this run up to the current position.
@@ -78,17 +92,17 @@ export class Timeline {
 
   // Executes a command and returns the response. An input is logged, and forks the timeline if the cluster is in the past.
   execute(command: Bytes): Bytes {
-    if (isInput(command)) {
+    if (this.describe(command).isInput) {
       const hasLaterInputs = this.applied < this.log.length;
       if (hasLaterInputs || this.inPast) {
         const hasLaterRevisions = this.head.revision < (this.revisions.at(-1)?.revision ?? 0n);
-        if (hasLaterInputs || (isTerminalLine(command) && hasLaterRevisions)) this.abandon(this.applied);
+        if (hasLaterInputs || (this.is(CommandKind.TerminalLine, command) && hasLaterRevisions)) this.abandon(this.applied);
         this.truncate();
       }
       this.applied = this.log.push({ event: this.head.event, bytes: command });
     }
-    const response = this.engine.call(OP.command, command);
-    if (isFollow(command)) this.lastFollow = { command, event: this.head.event, inputs: this.applied };
+    const response = this.engine.call(Op.Command, command);
+    if (this.is(CommandKind.Follow, command)) this.lastFollow = { command, event: this.head.event, inputs: this.applied };
     return response;
   }
 
@@ -97,7 +111,7 @@ export class Timeline {
     const next = this.log[this.applied];
     if (next && next.event <= this.head.event) {
       this.applied++;
-      return this.engine.call(OP.command, next.bytes);
+      return this.engine.call(Op.Command, next.bytes);
     }
     if (next) max = min(max, next.event - this.head.event);
     else if (this.inPast) max = min(max, this.newest - this.head.event);
@@ -174,13 +188,22 @@ export class Timeline {
     this.truncate();
   }
 
+  private boot(): Bytes {
+    const { boot, saved } = this.origin;
+    return saved ? this.engine.call(Op.Restore, saved) : this.engine.call(Op.Boot, boot);
+  }
+
+  private is(kind: CommandKind, command: Bytes): boolean {
+    return this.describe(command).kind === kind;
+  }
+
   // Records the last position at which the current revision is the newest, before any input that leads to the next one.
   private recordRevision() {
     const { event, revision } = this.head;
     const last = this.revisions.at(-1);
     if (last && event <= last.event) return;
     if (last?.revision !== revision) this.revisions.push({ revision, event, inputs: this.applied });
-    else if (this.log.slice(last.inputs, this.applied).every((input) => isTerminalSetup(input.bytes))) {
+    else if (this.log.slice(last.inputs, this.applied).every((input) => this.is(CommandKind.TerminalSetup, input.bytes))) {
       [last.event, last.inputs] = [event, this.applied];
     }
   }
@@ -202,8 +225,8 @@ export class Timeline {
   // Keeps the current branch as the abandoned one. Its first `shared` inputs are common to both.
   private abandon(shared: number) {
     this.abandoned = { inputs: [...this.log], end: this.newest };
-    const line = this.log.slice(shared).find((input) => isTerminalLine(input.bytes));
-    this.outbox.post({ type: "forked", end: Number(this.newest), firstLine: line ? terminalLine(line.bytes) : "" });
+    const line = this.log.slice(shared).find((input) => this.is(CommandKind.TerminalLine, input.bytes));
+    this.outbox.post({ type: "forked", end: Number(this.newest), firstLine: line ? this.describe(line.bytes).text : "" });
   }
 
   // Moves to a position, then on until `revision` exists, and pauses. Sends the new state, followed by the replayed responses.
@@ -214,7 +237,7 @@ export class Timeline {
     const follow = this.lastFollow;
     if (follow && follow.event <= target.event && follow.inputs <= target.inputs && (follow.event > this.head.event || follow.inputs > this.applied)) {
       this.replayWithCheckpoint(follow, responses);
-      responses.push(this.engine.call(OP.command, follow.command));
+      responses.push(this.engine.call(Op.Command, follow.command));
     }
     this.replayWithCheckpoint(target, responses);
     while (this.head.revision < revision && this.inPast) {
@@ -222,7 +245,7 @@ export class Timeline {
       const response = this.advance(1n, FOREVER, { passStops: true, keepEvents: true });
       if (this.applied > applied) responses.push(response);
     }
-    responses.push(this.engine.call(OP.command, PAUSE));
+    responses.push(this.engine.setSpeed(0));
     const state = this.engine.run(0n, 0n, { passStops: true });
     // Give every replayed response the final header, so that the page shows only the final position.
     const header = state.slice(0, HEAD);
@@ -241,7 +264,7 @@ export class Timeline {
     if (!checkpoint || newInstance) this.engine = new Engine(this.module);
     this.applied = checkpoint?.inputs ?? 0;
     if (!checkpoint) {
-      responses.push(this.engine.call(OP.boot, this.boot));
+      responses.push(this.boot());
       return 0;
     }
     this.checkpoints.restore(this.engine.memory);

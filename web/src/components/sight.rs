@@ -1,6 +1,5 @@
 //! The field that is looked at comes into sight in every pane that has it.
 
-use gloo::timers::callback::Timeout;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -25,7 +24,7 @@ where
                 show(&pane, &path);
                 return None;
             }
-            Some(Timeout::new(REST, move || {
+            Some(crate::host::timeout(REST, move || {
                 if pane.matches(":hover,:focus-visible") == Ok(false) {
                     show(&pane, &path);
                 }

@@ -36,7 +36,11 @@ pub fn use_size(node: &NodeRef) -> Option<Size> {
         let observed = node.cast::<Element>().and_then(|element| {
             setter.set(Some(Size::of(&element)));
             let target = element.clone();
-            let resized = Closure::<dyn FnMut()>::new(move || setter.set(Some(Size::of(&target))));
+            let resized = Closure::<dyn FnMut()>::new(move || {
+                // The next render can resize further elements, which the browser may report a frame later.
+                drop(crate::host::pending::Pending::begin());
+                setter.set(Some(Size::of(&target)));
+            });
             let observer = ResizeObserver::new(resized.as_ref().unchecked_ref()).ok()?;
             observer.observe(&element);
             Some((observer, resized))

@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use gloo::timers::callback::Timeout;
 use protocol::query::{Field, Layer, Origin, Role};
 use yew::prelude::*;
 
@@ -104,7 +103,7 @@ pub fn text<W: 'static>(props: &Props<W>) -> Html {
     let all = use_state_eq(|| has);
     let rest = all.setter();
     use_effect_with((), move |()| {
-        let later = Timeout::new(FIRST.1, move || rest.set(true));
+        let later = crate::host::timeout(FIRST.1, move || rest.set(true));
         move || drop(later)
     });
     let window = &props.at.window;

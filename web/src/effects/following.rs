@@ -66,7 +66,7 @@ fn use_typed_commands(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRe
             }
             let new = wanted.filter(|_| !occupied && *handled.borrow() != request);
             let timer = new.map(|trace| {
-                Timeout::new(SETTLE, move || {
+                host::timeout(SETTLE, move || {
                     handled.replace(request);
                     step::follow(&ui, trace);
                 })
@@ -146,6 +146,7 @@ fn use_play(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandl
         }
         let delay = if stride == Stride::Phase && message.is_none() { PLAY_PHASE } else { PLAY_STAGE };
         let timer = (playing && !done && !stepping).then(|| {
+            // Playback continues by itself, so it is not pending work.
             Timeout::new(delay, move || {
                 let Some((session, view)) = latest.borrow().clone() else { return };
                 let steps = &session.path.steps;

@@ -4,6 +4,7 @@ pub mod chart;
 pub mod exercise;
 pub mod files;
 pub mod jobs;
+pub mod pending;
 pub mod recorder;
 pub mod sizing;
 pub mod snapshot;
@@ -13,6 +14,7 @@ use protocol::{Command, Input, Run, View};
 use serde_bytes::Bytes;
 use wasm_bindgen::prelude::*;
 
+pub use pending::timeout;
 pub use protocol::worker as messages;
 
 use messages::{Message, NoticeKind, Request};

@@ -129,7 +129,7 @@ impl Form {
 
 /// Moves the focus to an element once the next render has created it.
 pub fn focus(selector: String) {
-    gloo::timers::callback::Timeout::new(0, move || {
+    crate::host::timeout(0, move || {
         if let Ok(Some(element)) = gloo::utils::document().query_selector(&selector) {
             _ = wasm_bindgen::JsCast::unchecked_into::<web_sys::HtmlElement>(element).focus();
         }

@@ -3,7 +3,6 @@
 //! Changed steps are sent to the running cluster, so that goals are evaluated against what the teacher has done so far. The
 //! cluster restarts only when its initial state changes, or on request.
 
-use gloo::timers::callback::Timeout;
 use protocol::View;
 use protocol::host::Boot;
 use protocol::lesson::{Goal, Lesson};
@@ -120,8 +119,9 @@ pub fn use_preview(ui: &Ui, cluster: &Cluster, target: Option<Target>, visible: 
     use_effect_with(outdated.cloned(), {
         let (restart, delay) = (restart.clone(), if cluster.preview { RESTART_DELAY } else { 0 });
         move |outdated| {
-            let timer =
-                outdated.as_ref().map(|&Target { step, .. }| Timeout::new(delay, move || restart.emit(step)));
+            let timer = outdated
+                .as_ref()
+                .map(|&Target { step, .. }| host::timeout(delay, move || restart.emit(step)));
             move || drop(timer)
         }
     });

@@ -1,6 +1,5 @@
 //! Validates the draft after each change, checks it on request, and lists its problems by line.
 
-use gloo::timers::callback::Timeout;
 use protocol::teach::{Job, JobResult, Problem, Warning};
 use yew::prelude::*;
 
@@ -54,7 +53,8 @@ pub fn use_problems(text: &str) -> Problems {
         move |text| {
             checked.set(None);
             let text = text.clone();
-            let timer = Timeout::new(DELAY, move || run(Job::Parse { exercise: text.clone() }, text, parsed));
+            let timer =
+                crate::host::timeout(DELAY, move || run(Job::Parse { exercise: text.clone() }, text, parsed));
             move || drop(timer)
         }
     });

@@ -1,0 +1,118 @@
+// Executes the page's requests, and responds to each exactly once, whether it succeeded, failed or was dropped.
+
+import { type Call, CommandKind, errorMessage } from "../messages";
+import type { Clock } from "./clock";
+import type { Outbox } from "./outbox";
+import { share } from "./share";
+import { type Platform, Startup } from "./startup";
+import type { Supervisor } from "./supervisor";
+
+export class Dispatcher {
+  private readonly startup: Startup;
+  // The last batch that had to wait for its turn.
+  private queue: Promise<void> | undefined;
+
+  constructor(
+    private readonly outbox: Outbox,
+    private readonly clock: Clock,
+    platform: Platform,
+  ) {
+    this.startup = new Startup(outbox, clock, platform);
+  }
+
+  // Handles a batch. One that arrives before the first cluster runs waits for it. Under the manual clock, a batch also
+  // waits until the previous one has been answered, so that the time of its arrival makes no difference.
+  receive(calls: Call[]) {
+    for (const { request } of calls) {
+      if (request.type === "start") this.startup.start(request);
+      if (request.type === "retry-download") this.startup.retryDownload();
+    }
+    const { supervisor, started } = this.startup;
+    if (supervisor && !this.clock.manual) return void this.handle(supervisor, calls, false);
+    const turn = this.clock.manual ? Promise.all([started, this.queue]).then(([first]) => first) : started;
+    this.queue = turn.then((first) => this.handle(first, calls, !supervisor));
+  }
+
+  // There is no `supervisor` if no cluster could be started.
+  private async handle(supervisor: Supervisor | undefined, calls: Call[], early: boolean) {
+    const { outbox } = this;
+    try {
+      if (!supervisor) return;
+      const finishing = outbox.batch(() => {
+        const results = calls.map((call) => supervisor.guarded(() => this.dispatch(supervisor, call, early)));
+        supervisor.guarded(() => supervisor.runner.runOnDemand());
+        return results;
+      });
+      const reject = (error: unknown) => outbox.notice("rejected", errorMessage(error));
+      await Promise.all(finishing.map((result) => result?.catch(reject)));
+      await supervisor.settle();
+    } catch (error) {
+      outbox.notice("fatal", errorMessage(error));
+    } finally {
+      outbox.batch(() => calls.forEach(({ id }) => outbox.post({ type: "done", id })));
+    }
+  }
+
+  // Executes a request, and returns the rest of its work if there is any. An `early` one arrived before the start.
+  private dispatch(supervisor: Supervisor, { request, cluster }: Call, early: boolean): Promise<unknown> | void {
+    const { timeline, runner, lessons } = supervisor;
+    switch (request.type) {
+      case "start":
+      case "retry-download":
+        return;
+      case "command": {
+        const { kind, isInput, isTerminalInput } = timeline.describe(request.bytes);
+        // The page opens its terminals and subscribes again when a cluster starts, so only other inputs wait for it.
+        if (early && (!isInput || isTerminalInput)) return;
+        // In a replay, opening a terminal would discard the rest of the learner's work.
+        const isUnwanted = cluster !== this.outbox.clusters || supervisor.guest === "replay";
+        if (kind === CommandKind.TerminalSetup && isUnwanted) return;
+        return runner.command(request.bytes);
+      }
+      case "advance":
+        return runner.advance(request.ms);
+      case "rewind":
+        return supervisor.move(() => timeline.rewind(BigInt(request.event)));
+      case "rewind-before-input":
+        return supervisor.move(() => timeline.rewindBeforeInput(BigInt(request.event)));
+      case "rewind-to-revision":
+        return supervisor.move(() => timeline.rewindToRevision(BigInt(request.revision)));
+      case "undo":
+        return supervisor.move(() => timeline.undo({ event: BigInt(request.event), inputs: request.inputs }));
+      case "switch-timeline":
+        return supervisor.switchTimeline();
+      case "reset":
+        return supervisor.reset(request.boot);
+      case "restore-backup":
+        return supervisor.restoreBackup();
+      case "import-cluster":
+        return supervisor.importCluster(request.bytes);
+      case "start-lesson":
+        return supervisor.startLesson(request.boot, request.keepRunning);
+      case "replay":
+        return supervisor.replay(request.boot, request.log, { event: BigInt(request.start[0]), inputs: request.start[1] });
+      case "preview":
+        return supervisor.preview(request.boot, request.log);
+      case "leave-guest":
+        return supervisor.leaveGuest();
+      case "export-cluster":
+        return supervisor.exportCluster();
+      case "export-result":
+        return lessons.exportResult(request.learner, request.assignment);
+      case "load-progress":
+        return lessons.list(request.boots);
+      case "export-progress":
+        return lessons.exportProgress(request.learner);
+      case "import-progress":
+        return lessons.importProgress(request.bytes);
+      case "clear-progress":
+        return supervisor.clearProgress();
+      case "export-unreadable":
+        return supervisor.unreadable.download();
+      case "share":
+        return share(this.outbox, supervisor);
+      default:
+        request satisfies never;
+    }
+  }
+}
