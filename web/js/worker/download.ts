@@ -37,9 +37,9 @@ export async function downloadEngine({ offline, reload, onProgress }: DownloadOp
 async function trackProgress(response: Response, onProgress: DownloadOptions["onProgress"]) {
   const reader = response.body!.getReader();
   let received = 0;
-  let timer = 0;
+  let timer: ReturnType<typeof setTimeout> | undefined;
   const report = () => {
-    timer = 0;
+    timer = undefined;
     onProgress(Math.floor(100 * Math.min(1, received / ENGINE_SIZE)));
   };
   try {

@@ -45,6 +45,23 @@ export const FOREVER = NEVER - 1n;
 // Returns the event index in a response's header.
 export const eventOf = (response: Bytes) => new DataView(response.buffer, response.byteOffset).getBigUint64(8, true);
 
+// Decodes a response's header.
+export function parseHead(response: Bytes): Head {
+  const view = new DataView(response.buffer, response.byteOffset, HEAD);
+  const next = view.getBigUint64(24, true);
+  return {
+    mode: response[0] === 0 ? "paused" : response[0] === 1 ? "real-time" : "fast",
+    dirty: (response[1] & 1) === 1,
+    pendingOutput: (response[1] & 2) === 2,
+    commandRunning: (response[1] & 8) === 8,
+    speed: view.getUint32(4, true),
+    event: eventOf(response),
+    now: view.getBigUint64(16, true),
+    next: next === NEVER ? undefined : next,
+    revision: view.getBigUint64(32, true),
+  };
+}
+
 export class Engine {
   readonly memory: WebAssembly.Memory;
   private x: Exports;
@@ -73,7 +90,7 @@ export class Engine {
       throw new EnginePanic(this.panic() || String(e));
     }
     if (response[0] === 255) throw new EngineError(new TextDecoder().decode(response.subarray(1)));
-    this.read(response);
+    this.head = parseHead(response);
     return response;
   }
 
@@ -120,22 +137,6 @@ export class Engine {
       at += piece.length;
     }
     return all;
-  }
-
-  private read(response: Bytes) {
-    const view = new DataView(response.buffer, response.byteOffset, HEAD);
-    const next = view.getBigUint64(24, true);
-    this.head = {
-      mode: response[0] === 0 ? "paused" : response[0] === 1 ? "real-time" : "fast",
-      dirty: (response[1] & 1) === 1,
-      pendingOutput: (response[1] & 2) === 2,
-      commandRunning: (response[1] & 8) === 8,
-      speed: view.getUint32(4, true),
-      event: eventOf(response),
-      now: view.getBigUint64(16, true),
-      next: next === NEVER ? undefined : next,
-      revision: view.getBigUint64(32, true),
-    };
   }
 
   private panic(): string {
