@@ -1,21 +1,12 @@
 // Lesson progress, stored as one result for each version of an exercise. A result contains every input, so the exercise can be
 // resumed from it.
 
-import type { Bytes, Claim, FirstTry } from "../messages";
+import { RESULT_FORMAT, RESULT_VERSION, type ResultFile } from "../generated/result";
+import type { Bytes, FirstTry } from "../messages";
 import { update } from "./storage";
 import type { Unreadable } from "./unreadable";
 
-// As crates/app/lesson/src/result.rs writes it.
-export interface Result {
-  format: string;
-  version: number;
-  lesson: { id: string; digest: string };
-  learner: string;
-  claims: Claim[];
-  first_tries: FirstTry[];
-  end: number;
-  inputs: unknown[];
-}
+export type Result = ResultFile;
 
 export interface Progress {
   // `attempt` identifies the run of the exercise that produced the result.
@@ -26,7 +17,6 @@ export interface Progress {
 
 const FORMAT = "etcdscope progress";
 const VERSION = 1;
-const RESULT_VERSION = 2;
 // The page counts steps, options and hints in 16 bits.
 const MAX_COUNT = 0xffff;
 
@@ -65,7 +55,7 @@ export function add(all: Progress, result: Result, attempt?: number) {
 const isCount = (n: number) => Number.isInteger(n) && n >= 0 && n <= MAX_COUNT;
 const isTry = (t?: FirstTry) => isCount(t?.answer ?? 0) && isCount(t?.hints ?? 0);
 const isValid = (r?: Result) =>
-  r?.format === "etcdscope result" &&
+  r?.format === RESULT_FORMAT &&
   r.version === RESULT_VERSION &&
   /^[a-z0-9-]+$/.test(r.lesson?.id) &&
   typeof r.lesson?.digest === "string" &&

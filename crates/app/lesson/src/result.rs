@@ -18,6 +18,7 @@ const MAX_RESULTS: usize = 50;
 
 /// The contents of a result file.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ResultFile {
     /// Always `etcdscope result`.
     pub format: String,
@@ -30,21 +31,26 @@ pub struct ResultFile {
     /// The name entered by the learner; may be empty.
     pub learner: String,
     /// The initial cluster configuration.
+    #[cfg_attr(test, ts(type = "unknown"))]
     pub config: Config,
     /// The progress that the page showed, per step.
+    #[cfg_attr(test, ts(type = "Claim[]"))]
     pub claims: Vec<Claim>,
     /// The first answers and the hints, per step, including tries that were rewound.
+    #[cfg_attr(test, ts(type = "FirstTry[]"))]
     pub first_tries: Vec<FirstTry>,
     /// The event at which the file was created.
     pub end: u64,
     /// The virtual time from the start of the lesson to `end`, in nanoseconds.
     pub duration: u64,
     /// All inputs, in order.
+    #[cfg_attr(test, ts(type = "unknown[]"))]
     pub inputs: Vec<LoggedInput>,
 }
 
 /// Identifies an exact version of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LessonVersion {
     /// The lesson's ID.
     pub id: String,
@@ -185,6 +191,25 @@ mod tests {
                 },
             ],
         }
+    }
+
+    #[test]
+    fn the_generated_typescript_is_current() {
+        use ts_rs::TS;
+        let regenerate = "UPDATE_TYPES=1 cargo test -p etcdscope-lesson typescript";
+        let config = ts_rs::Config::new().with_large_int("number");
+        let lines = [
+            format!("// Generated from crates/app/lesson by `{regenerate}`.\n"),
+            "import type { Claim, FirstTry } from \"./protocol\";\n".to_owned(),
+            format!("export const RESULT_FORMAT = {FORMAT:?};\nexport const RESULT_VERSION = {VERSION};"),
+            format!("export {}\nexport {}\n", ResultFile::decl(&config), LessonVersion::decl(&config)),
+        ];
+        let text = lines.join("\n").replace(" \n", "\n");
+        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../web/js/generated/result.ts");
+        if std::env::var_os("UPDATE_TYPES").is_some() {
+            std::fs::write(path, &text).unwrap();
+        }
+        assert!(std::fs::read_to_string(path).unwrap() == text, "{path} is stale: run `{regenerate}`");
     }
 
     #[test]
