@@ -1,0 +1,92 @@
+// Saving, resuming, exporting and merging lesson progress.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { type Result, parse, serialize } from "../../web/js/worker/progress";
+import { Tab, answer, boot, clearStorage, go, line, openTerminal } from "./tab";
+
+const lesson = (id: string) =>
+  boot(`format: 1
+id: ${id}
+title: A lesson
+world: {kube: false, members: 1}
+steps:
+- text: Put /a.
+  predict: {question: Which?, options: [One, Two], right: 2, why: Because.}
+  goals: [{text: It exists, cel: 'key("/a") != null'}]
+- text: Read this.
+`);
+const boots = [lesson("first"), lesson("second")];
+const HALF_DONE = [{ done: 1, steps: 2 }, null];
+
+async function listed() {
+  const tab = await new Tab().load();
+  await tab.send({ type: "load-progress", boots });
+  return tab;
+}
+
+async function start(tab: Tab) {
+  await tab.send({ type: "start-lesson", boot: boots[0], keepRunning: false });
+  await tab.send(openTerminal(), go());
+  return tab;
+}
+
+// Completes the first step of the first lesson in a new browser, and returns the result file.
+async function halfDone(): Promise<Result> {
+  const tab = await start(await listed());
+  await tab.send(answer(2), line("etcdctl put /a 1"));
+  await tab.send({ type: "export-result", learner: "Ann", assignment: [] });
+  assert.deepEqual([tab.last("file").name, tab.last("progress").lessons], ["first-Ann.json", HALF_DONE]);
+  return parse(tab.last("file").bytes);
+}
+
+test("a lesson resumes after a reload and after leaving it, and does not touch the own cluster", async () => {
+  await halfDone();
+  const tab = await listed();
+  assert.deepEqual([tab.last("progress").running?.index, await tab.keys()], [0, "/a"]);
+  await tab.send({ type: "leave-guest" });
+  await tab.send(openTerminal());
+  assert.equal(await tab.keys(), "");
+  assert.equal(await (await start(tab)).keys(), "/a");
+  await tab.send({ type: "clear-progress" });
+  assert.deepEqual((await listed()).last("progress").lessons, [null, null]);
+});
+
+test("imported progress resumes, and an older, damaged or newer file changes nothing", async () => {
+  const result = await halfDone();
+  clearStorage();
+  const tab = await listed();
+  const older = { ...result, inputs: [], claims: result.claims.map((claim) => ({ ...claim, done: false })) };
+  const files = [serialize(result), serialize(older), serialize(result).slice(0, 99), serialize({ ...result, version: 99 })];
+  for (const bytes of files) await tab.send({ type: "import-progress", bytes });
+  assert.deepEqual(tab.notices, ["progress-unreadable", "progress-unreadable"]);
+  assert.deepEqual([tab.last("progress").lessons, await (await start(tab)).keys()], [HALF_DONE, "/a"]);
+});
+
+test("a result of another replay version is kept while the lesson restarts", async () => {
+  const result = await halfDone();
+  clearStorage();
+  const tab = await listed();
+  await tab.send({ type: "import-progress", bytes: serialize({ ...result, replay_version: 0 }) });
+  await (await start(tab)).send({ type: "export-progress", learner: "" });
+  assert.deepEqual([tab.notices, tab.last("progress").running?.behind], [["lesson-restarted"], true]);
+  assert.equal(parse(tab.last("file").bytes).lessons[0].replay_version, 0);
+});
+
+test("an assignment's file has every exercise, and the first answer even if it was undone", async () => {
+  const tab = await start(await listed());
+  await tab.send(answer(1));
+  await tab.send({ type: "undo", event: Number(tab.head.event), inputs: 1 });
+  await tab.send(answer(2), { type: "export-result", learner: "Ann", assignment: boots });
+  const results: Result[] = parse(tab.last("file").bytes).lessons;
+  const rows = results.map((r) => [r.lesson.id, r.learner, r.claims[0].answer, r.first_tries[0]?.answer]);
+  assert.deepEqual(rows, [["first", "Ann", 2, 1], ["second", "Ann", null, undefined]]);
+});
+
+test("a preview is never saved", async () => {
+  const tab = await listed();
+  await tab.send({ type: "preview", boot: boots[0] });
+  await tab.send(openTerminal(), go(), answer(2), line("etcdctl put /a 1"));
+  const reloaded = await listed();
+  assert.deepEqual([reloaded.last("progress").lessons, await reloaded.keys()], [[null, null], ""]);
+});

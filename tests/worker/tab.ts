@@ -1,0 +1,124 @@
+// Runs the cluster's worker in Node.js with the real engine, and stands in for the page.
+
+import "fake-indexeddb/auto";
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { beforeEach } from "node:test";
+import { type ClusterRequest, type FromWorker, HEAD } from "../../web/js/messages";
+import { type Clock, manualClock } from "../../web/js/worker/clock";
+import { Dispatcher } from "../../web/js/worker/dispatcher";
+import { parseHead } from "../../web/js/worker/engine";
+import { Outbox } from "../../web/js/worker/outbox";
+
+export const engine = new WebAssembly.Module(readFileSync(process.env.ENGINE_WASM!));
+
+// Discards everything stored, like a new browser profile.
+export const clearStorage = () => void (globalThis.indexedDB = new IDBFactory());
+beforeEach(clearStorage);
+
+// What the page's Rust code would encode: `Boot` (three members without Kubernetes) and `Command`.
+const varint = (n: number): number[] => (n < 128 ? [n] : [(n & 127) | 128, ...varint(n >> 7)]);
+const string = (text: string) => [...varint(Buffer.byteLength(text)), ...Buffer.from(text)];
+export const boot = (lesson?: string) =>
+  Uint8Array.of(1, 3, 1, 0, 1, 0, 0, 0, 0, 0, 1, 0, 0, ...(lesson ? [1, ...string(lesson)] : [0]), 0);
+export const command = (...bytes: number[]): ClusterRequest => ({ type: "command", bytes: Uint8Array.from(bytes) });
+export const line = (text: string, term = 1) => command(0, 2, term, ...string(text));
+export const openTerminal = (term = 1) => command(0, 0, term, 80, 24);
+export const writeFile = (path: string, text: string) => command(0, 6, ...string(path), ...string(text));
+export const answer = (option: number) => command(0, 12, 0, 1, option);
+export const pause = () => command(2, 0);
+export const go = (speed = 1000) => command(2, 1, ...varint(speed));
+export const untilIdle = () => command(2, 6, ...varint(2e9));
+// A breakpoint at `Stage::Etcdctl`.
+export const breakAtEtcdctl = () => command(1, 5, 1, 1, 0, 0, 0);
+
+// A wall clock that the test moves.
+export class FakeClock implements Clock {
+  readonly manual = false;
+  private time = 0;
+  private readonly timers: { at: number; work: () => void }[] = [];
+  now = () => this.time;
+  after = (ms: number, work: () => void) => void this.timers.push({ at: this.time + ms, work });
+
+  // Moves by `ms`, and runs the timers that are due.
+  advance(ms: number) {
+    const end = this.time + ms;
+    while (this.timers.sort((a, b) => a.at - b.at)[0]?.at <= end) {
+      const { at, work } = this.timers.shift()!;
+      this.time = at;
+      work();
+    }
+    this.time = end;
+  }
+}
+
+export class Tab {
+  readonly messages: FromWorker[] = [];
+  readonly outbox = new Outbox((messages) => messages.forEach((message) => this.receive(message)));
+  private readonly dispatcher: Dispatcher;
+  private readonly unanswered = new Map<number, () => void>();
+  private nextId = 0;
+  private listener = (_: FromWorker) => {};
+
+  constructor({ clock = manualClock, hasLock = true, downloadEngine = async () => engine } = {}) {
+    this.dispatcher = new Dispatcher(this.outbox, clock, { downloadEngine, acquireLock: async () => hasLock });
+  }
+
+  // Loads the page, which starts a cluster, opens a terminal and lets the cluster run.
+  async load(link?: string) {
+    await this.send({ type: "start", boot: boot(), persistent: true, offline: false, link });
+    await this.send(openTerminal(), go());
+    return this;
+  }
+
+  // Sends a batch and waits for its responses. Returns the engine's output since then, with its framing.
+  async send(...requests: ClusterRequest[]): Promise<string> {
+    const from = this.messages.length;
+    const cluster = this.all("response").filter(({ cause }) => cause === "started" || cause === "replaying").length;
+    const calls = requests.map((request) => ({ id: this.nextId++, cluster, request }));
+    const answered = calls.map(({ id }) => new Promise<void>((resolve) => this.unanswered.set(id, resolve)));
+    this.dispatcher.receive(calls);
+    await Promise.all(answered);
+    return this.output(from);
+  }
+
+  // Returns the keys in etcd.
+  async keys() {
+    const output = await this.send(go(), line("echo keys=$(etcdctl get / --prefix --keys-only | xargs)=end"));
+    return output.match(/keys=([^$=]*)=end/)![1];
+  }
+
+  output(from = 0) {
+    const bodies = this.messages.slice(from).map((m) => (m.type === "response" ? m.bytes.subarray(HEAD) : []));
+    return Buffer.concat(bodies.map((body) => Buffer.from(body))).toString();
+  }
+
+  all<T extends FromWorker["type"]>(type: T) {
+    return this.messages.filter((message): message is Extract<FromWorker, { type: T }> => message.type === type);
+  }
+
+  last<T extends FromWorker["type"]>(type: T) {
+    return this.all(type).at(-1)!;
+  }
+
+  // Resolves at the next message for which `matches` is true.
+  next(matches: (message: FromWorker) => boolean) {
+    return new Promise<void>((resolve) => (this.listener = (message) => matches(message) && resolve()));
+  }
+
+  get head() {
+    return parseHead(this.last("response").bytes);
+  }
+
+  get notices() {
+    return this.all("notice").map(({ kind }) => kind);
+  }
+
+  private receive(message: FromWorker) {
+    this.messages.push(message);
+    this.listener(message);
+    if (message.type !== "done") return;
+    this.unanswered.get(message.id)?.();
+    assert.ok(this.unanswered.delete(message.id), `a second response to request ${message.id}`);
+  }
+}
