@@ -1,0 +1,261 @@
+// One tab of the page. Every action returns once the page has settled, so the next line can assert its result.
+
+import { readFile } from "node:fs/promises";
+import { type Locator, type Page, expect } from "@playwright/test";
+import { violations } from "./axe";
+
+declare global {
+  /** The part of the page's API (web/js/boot.ts) that tests use. */
+  var etcdscope: {
+    settled(): Promise<void>;
+    advance(ms: number): Promise<void>;
+    sizing(plan: Uint8Array, memoryLimit: number, listener: unknown): unknown;
+  };
+}
+
+/** An element: a locator, or the first match of a selector. */
+export type Target = string | Locator;
+
+const PROMPT = /^\S+ \$( |$)/;
+/** The virtual time within which `advanceUntil` must succeed. */
+const LIMIT_MS = 180_000;
+
+export class App {
+  constructor(
+    readonly page: Page,
+    private readonly axe: boolean,
+  ) {}
+
+  /** Waits until nothing is unanswered or unsaved, and the result is painted. */
+  settled() {
+    return this.page.evaluate(() => etcdscope.settled());
+  }
+
+  /** Advances virtual time, unless the cluster is paused. */
+  advance(ms: number) {
+    return this.page.evaluate((ms) => etcdscope.advance(ms), ms);
+  }
+
+  /** Advances virtual time in equal steps until the condition holds. */
+  async advanceUntil(holds: () => Promise<boolean>, stepMs = 1000) {
+    for (let elapsed = 0; !(await holds()); elapsed += stepMs) {
+      const before = await this.state("now");
+      if (elapsed < LIMIT_MS) await this.advance(stepMs);
+      if ((await this.state("now")) === before) throw new Error(`still false after ${elapsed} virtual ms: ${holds}`);
+    }
+  }
+
+  /** Advances virtual time until an element matches the selector and, if a pattern is given, shows that text. */
+  async advanceTo(selector: string, pattern = /(?:)/, stepMs = 1000) {
+    const shown = async () => (await this.locator(selector).allInnerTexts()).some((text) => pattern.test(text));
+    await this.advanceUntil(shown, stepMs).catch((cause) => {
+      throw new Error(`${selector} does not show ${pattern}`, { cause });
+    });
+  }
+
+  /** Loads the page anew, even if only the URL's fragment differs. */
+  async goto(url: string) {
+    if (this.page.url() !== "about:blank") await this.page.goto("about:blank");
+    await this.act(this.page.goto(url || "./"));
+  }
+
+  reload() {
+    return this.act(this.page.reload());
+  }
+
+  /** Waits for any action, and then until the page has settled. */
+  async act(action: Promise<unknown>) {
+    await action;
+    await this.settled();
+  }
+
+  locator(selector: string, hasText?: string | RegExp) {
+    return this.page.locator(selector, { hasText });
+  }
+
+  element(target: Target) {
+    return typeof target === "string" ? this.locator(target).first() : target;
+  }
+
+  click(target: Target) {
+    return this.act(this.element(target).click());
+  }
+
+  /** Clicks the control with this `data-do` attribute. */
+  do(action: string) {
+    return this.click(`[data-do="${action}"]`);
+  }
+
+  hover(target: Target) {
+    return this.act(this.element(target).hover());
+  }
+
+  fill(target: Target, value: string) {
+    return this.act(this.element(target).fill(value));
+  }
+
+  select(target: Target, option: string | { label: string }) {
+    return this.act(this.element(target).selectOption(option));
+  }
+
+  /** Presses a key on the target, or on the focused element. */
+  press(key: string, target?: Target) {
+    return this.act((target ? this.element(target) : this.page.keyboard).press(key));
+  }
+
+  type(text: string) {
+    return this.act(this.page.keyboard.type(text));
+  }
+
+  /** Clicks a control and returns the file that it downloads. */
+  async download(target: Target) {
+    const [file] = await Promise.all([this.page.waitForEvent("download"), this.click(target)]);
+    const bytes = await readFile(await file.path());
+    return { name: file.suggestedFilename(), bytes, text: bytes.toString() };
+  }
+
+  /** Clicks a control and chooses a file in the dialog that it opens. */
+  async upload(target: Target, name: string, contents: string | Buffer) {
+    const [chooser] = await Promise.all([this.page.waitForEvent("filechooser"), this.click(target)]);
+    await this.act(chooser.setFiles({ name, mimeType: "application/octet-stream", buffer: Buffer.from(contents) }));
+  }
+
+  /** Drops files from the disk on the middle of an element, as the operating system would. */
+  async drop(target: Target, files: string[]) {
+    await this.hover(target);
+    const { x, y, width, height } = await this.box(target);
+    const session = await this.page.context().newCDPSession(this.page);
+    const event = { x: x + width / 2, y: y + height / 2, data: { items: [], files, dragOperationsMask: 1 } };
+    // The protocol acknowledges a drop before the page has received it.
+    const drop = await this.page.evaluateHandle(() => ({
+      received: new Promise<void>((done) => addEventListener("drop", () => done(), { capture: true, once: true })),
+    }));
+    for (const type of ["dragEnter", "dragOver", "drop"] as const) {
+      await session.send("Input.dispatchDragEvent", { type, ...event });
+    }
+    await this.act(drop.evaluate(({ received }) => received));
+  }
+
+  showView(name: string) {
+    const narrow = this.page.viewportSize()!.width < 860;
+    return narrow ? this.select(".view-select", name) : this.click(`[data-view=${name}]`);
+  }
+
+  /** Shows a tab of the dock, such as "editor", "detail" or "terminal-1". */
+  async showTab(name: string) {
+    const tab = `[data-tab="${name}"]`;
+    if (!(await this.has(`.dock:not(.closed) ${tab}[aria-selected="true"]`))) await this.click(tab);
+  }
+
+  /** Clicks the button of a side panel: "lessons" or "cluster". */
+  showPanel(name: string) {
+    return this.click(`[data-panel="${name}"]`);
+  }
+
+  /** Chooses an item of the top bar's menu. */
+  async menu(item: string) {
+    await this.click('[data-menu="open"]');
+    await this.click(`[data-menu="${item}"]`);
+  }
+
+  pause() {
+    return this.click('.transport [data-do="pause"]');
+  }
+
+  resume() {
+    return this.click('.transport [data-do="run"]');
+  }
+
+  /** Focuses terminal `n` and pastes text into it. */
+  async paste(text: string, n = 1) {
+    await this.showTab(`terminal-${n}`);
+    await this.locator(`[data-term="${n}"] textarea`).evaluate((field, text) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData("text/plain", text);
+      field.focus();
+      field.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+    }, text);
+  }
+
+  /** Enters a command. It may still be running afterwards, as the page gives it one virtual second. */
+  async enter(line: string, n = 1) {
+    await this.paste(line, n);
+    await this.press("Enter");
+  }
+
+  /** Advances virtual time until terminal `n` shows its prompt. Returns the output of its last command. */
+  async finish(n = 1) {
+    await this.advanceUntil(async () => /(^|\n)\S+ \$$/.test(await this.terminal(n)));
+    const lines = (await this.terminal(n)).split("\n").slice(0, -1);
+    const start = lines.findLastIndex((line) => PROMPT.test(line)) + 1;
+    return lines.slice(start).join("\n").trim();
+  }
+
+  /** Runs a command to its end and returns its output. */
+  async run(line: string, n = 1) {
+    await this.enter(line, n);
+    return this.finish(n);
+  }
+
+  /** Writes a file with a here-document. */
+  async writeFile(name: string, text: string) {
+    for (const line of [`cat > ${name} <<'EOF'`, ...text.trimEnd().split("\n"), "EOF"]) await this.enter(line);
+  }
+
+  /** Returns all text of terminal `n`, including its scrollback. */
+  terminal(n = 1) {
+    return this.locator(`[data-term="${n}"]`).evaluate((host: HTMLElement & { terminalText(): string }) =>
+      host.terminalText(),
+    );
+  }
+
+  /** Returns the number of the current event, the virtual time in ns, the revision, or the saved revision. */
+  async state(name: "event" | "now" | "revision" | "saved") {
+    return Number(await this.attribute(".app", `data-${name}`));
+  }
+
+  async has(selector: string) {
+    return (await this.locator(selector).count()) > 0;
+  }
+
+  text(target: Target) {
+    return this.element(target).innerText();
+  }
+
+  async attribute(target: Target, name: string) {
+    return (await this.element(target).getAttribute(name)) ?? missing(`${target} has no ${name}`);
+  }
+
+  async box(target: Target) {
+    return (await this.element(target).boundingBox()) ?? missing(`${target} is not visible`);
+  }
+
+  /** Returns the text of each cell of the matching table rows. */
+  cells(rows: string) {
+    return this.locator(rows).evaluateAll((all: HTMLTableRowElement[]) =>
+      all.map((row) => Array.from(row.cells, (cell) => cell.textContent.trim())),
+    );
+  }
+
+  expectVisible(target: Target) {
+    return expect(this.element(target)).toBeVisible();
+  }
+
+  expectAbsent(selector: string) {
+    return expect(this.locator(selector)).toHaveCount(0);
+  }
+
+  /** Asserts that one of the matching elements shows this text. */
+  expectText(selector: string, text: string | RegExp) {
+    return expect(this.locator(selector)).toContainText([text], { useInnerText: true });
+  }
+
+  /** Asserts that axe finds no violation under `selector`. Only the full tier scans. */
+  async expectAccessible(selector = "html", { contrastOnly = false } = {}) {
+    if (this.axe) expect.soft(await violations(this.page, selector, contrastOnly)).toEqual([]);
+  }
+}
+
+function missing(message: string): never {
+  throw new Error(message);
+}
