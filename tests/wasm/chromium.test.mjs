@@ -7,9 +7,10 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { close, launch } from "../e2e/browser.mjs";
+import { chromium } from "@playwright/test";
 
-after(close);
+const browser = await chromium.launch({ executablePath: process.env.CHROMIUM });
+after(() => browser.close());
 
 const SEEDS = Number(process.env.SEEDS ?? 200);
 // Every fourth seed runs a Pod in a full cluster; the others use a bare API server with one, three or five etcd members.
@@ -63,7 +64,7 @@ async function natively(seed, folder) {
 }
 
 test(`a cluster is the same in Chromium and natively, for ${SEEDS} seeds`, async () => {
-  const page = await (await launch()).newPage();
+  const page = await browser.newPage();
   await page.route("**/*", (route) =>
     route.request().url().endsWith(".wasm")
       ? route.fulfill({ path: process.env.ENGINE_WASM, contentType: "application/wasm" })

@@ -16,6 +16,12 @@ declare global {
 /** An element: a locator, or the first match of a selector. */
 export type Target = string | Locator;
 
+/** The status line, and the primary button beside it. */
+export const STATUS = '[data-cell="now"]';
+export const PRIMARY = "#primary";
+/** Virtual time that is enough for an API server to restart. */
+export const RESTART_MS = 3000;
+
 const PROMPT = /^\S+ \$( |$)/;
 /** The virtual time within which `advanceUntil` must succeed. */
 const LIMIT_MS = 180_000;
@@ -39,9 +45,9 @@ export class App {
   /** Advances virtual time in equal steps until the condition holds. */
   async advanceUntil(holds: () => Promise<boolean>, stepMs = 1000) {
     for (let elapsed = 0; !(await holds()); elapsed += stepMs) {
-      const before = await this.state("now");
-      if (elapsed < LIMIT_MS) await this.advance(stepMs);
-      if ((await this.state("now")) === before) throw new Error(`still false after ${elapsed} virtual ms: ${holds}`);
+      if (await this.has(".app.paused")) throw new Error(`the cluster is paused, and this is false: ${holds}`);
+      if (elapsed >= LIMIT_MS) throw new Error(`after ${elapsed} virtual ms, this is still false: ${holds}`);
+      await this.advance(stepMs);
     }
   }
 
@@ -61,6 +67,14 @@ export class App {
 
   reload() {
     return this.act(this.page.reload());
+  }
+
+  /** Waits until the service worker has cached every file and controls the page. */
+  untilCached() {
+    return this.page.evaluate(async () => {
+      const workers = navigator.serviceWorker;
+      if (!workers.controller) await new Promise((done) => workers.addEventListener("controllerchange", done));
+    });
   }
 
   /** Waits for any action, and then until the page has settled. */
@@ -158,6 +172,18 @@ export class App {
     await this.click(`[data-menu="${item}"]`);
   }
 
+  /** Opens a file of the cluster in the editor. */
+  async openFile(name: string) {
+    await this.menu("files");
+    await this.click(this.locator(".sheet button", name).first());
+  }
+
+  /** Turns on the suggested encryption in the Encryption view, and lets the API server restart. */
+  async enableEncryption() {
+    await this.do("encryption-on");
+    await this.advance(RESTART_MS);
+  }
+
   pause() {
     return this.click('.transport [data-do="pause"]');
   }
@@ -209,6 +235,11 @@ export class App {
     );
   }
 
+  /** Waits until terminal `n` shows this text on screen. Only the real clock needs this. */
+  untilPrinted(text: string | RegExp, n = 1) {
+    return expect(this.locator(`[data-term="${n}"] .xterm-rows`)).toContainText(text);
+  }
+
   /** Returns the number of the current event, the virtual time in ns, the revision, or the saved revision. */
   async state(name: "event" | "now" | "revision" | "saved") {
     return Number(await this.attribute(".app", `data-${name}`));
@@ -239,6 +270,10 @@ export class App {
 
   expectVisible(target: Target) {
     return expect(this.element(target)).toBeVisible();
+  }
+
+  expectHidden(selector: string) {
+    return expect(this.locator(selector)).toBeHidden();
   }
 
   expectAbsent(selector: string) {

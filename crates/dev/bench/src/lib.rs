@@ -1,6 +1,6 @@
 //! The benchmark workload: closed-loop clients that create Pods through the whole write path, and a rollout.
 //!
-//! The caller measures time: `benches/write_path.rs` natively, and `tests/e2e/bench-engine.mjs` in Chromium.
+//! The caller measures time: `benches/write_path.rs` natively, and `tests/bench/engine.bench.ts` in Chromium.
 
 #![warn(missing_docs)]
 

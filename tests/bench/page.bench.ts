@@ -1,0 +1,243 @@
+// `cargo xtask bench page`: responsiveness in Chromium, on the real clock and with animations on.
+
+import { readFileSync } from "node:fs";
+import type { Locator, Page } from "@playwright/test";
+import type { App } from "../e2e/support/app";
+import { test as base } from "../e2e/support/fixtures";
+import { readExercises } from "../e2e/support/lessons";
+import { follow, setSpeed, step } from "../e2e/support/stepping";
+import { grade, solve } from "../e2e/support/teaching";
+import { median, row, seconds } from "./report";
+
+const test = base.extend({
+  app: async ({ open }, use) => use(await open({ realTime: true, motion: true })),
+  page: ({ app }, use) => use(app.page),
+});
+
+declare const scheduler: { postTask(work: () => void, options: { priority: string }): void };
+type TraceEvent = { name: string; tid: number; dur: number; tdur: number; args?: { name: string } };
+
+let commands = 0;
+async function run(app: App, line: string) {
+  await app.paste(`${line}; echo end-$((${++commands}))\n`, 2);
+  await app.untilPrinted(`end-${commands}`, 2);
+}
+
+/** Reports the longest main-thread task during `work`, in CPU time and in wall time (with waiting for a core). */
+async function tasks(page: Page, when: string, work: () => Promise<unknown>) {
+  const browser = page.context().browser()!;
+  await browser.startTracing(page, { categories: ["disabled-by-default-devtools.timeline"] });
+  await work();
+  const traceEvents: TraceEvent[] = JSON.parse(String(await browser.stopTracing())).traceEvents;
+  const threads = traceEvents.filter((e) => e.args?.name === "CrRendererMain").map((e) => e.tid);
+  const all = traceEvents.filter((e) => e.name === "RunTask" && e.tdur && threads.includes(e.tid));
+  if (all.length === 0) throw new Error("the trace has no tasks");
+  // The thread clock is coarse and can exceed the task's duration.
+  const longest = (clock: "dur" | "tdur") => all.reduce((most, e) => Math.max(most, Math.min(e[clock], e.dur)), 0) / 1000;
+  row(`longest task ${when}, ms`, longest("tdur"), 16);
+  row(`  ${when}, in wall time, ms`, longest("dur"));
+}
+
+/**
+ * Measures ms from an event to the end of the first frame that matches all `wanted` selectors. The browser defers
+ * pointer moves to the next frame, so they are timed from delivery.
+ */
+async function shown(page: Page, type: string, wanted: string[], act: () => Promise<void>) {
+  const measurement = await page.evaluateHandle(
+    ({ type, wanted }) => ({
+      ms: new Promise<number>((resolve, reject) => {
+        setTimeout(reject, 10_000, new Error(`${wanted} is not shown`));
+        const begin = (e: Event) => {
+          const start = type === "mouseover" ? performance.now() : e.timeStamp;
+          const drawn = () => scheduler.postTask(() => resolve(performance.now() - start), { priority: "user-blocking" });
+          const look = () => requestAnimationFrame(() => (wanted.every((w) => document.querySelector(w)) ? drawn() : look()));
+          look();
+        };
+        addEventListener(type, begin, { capture: true, once: true });
+      }),
+    }),
+    { type, wanted },
+  );
+  await act();
+  return measurement.evaluate(({ ms }) => ms);
+}
+
+function middle(locator: Locator) {
+  return locator.evaluate((e): [number, number] => {
+    e.scrollIntoView({ block: "nearest" });
+    const { x, y, width, height } = e.getClientRects()[0];
+    return [x + width / 2, y + height / 2];
+  });
+}
+
+// For each view, a selector that matches once its data has arrived.
+const VIEWS = { bytes: ".blocks .b", keys: ".kr[role=row]", raft: ".raft .le", cache: ".wc svg", encryption: ".enc table", metrics: ".metric canvas", overview: ".hexbox .b" };
+
+// Switches views and hovers over fields in the most expensive case, an encrypted Pod.
+test("interaction", async ({ app, page }) => {
+  await page.click("[data-view=encryption]");
+  await page.click('[data-do="encryption-on"]');
+  await page.waitForSelector('.conf:has-text("aescbc")');
+  await run(app, "until kubectl get ns default; do sleep 1; done");
+  await page.click("[data-view=overview]");
+  await follow(app, "kubectl apply -f dnsutils.yaml");
+  const steps = [];
+  for (const stage of ["admit", "storage", "codec", "transformer"]) {
+    const place = await middle(page.locator("#primary"));
+    await page.waitForTimeout(300);
+    steps.push(await shown(page, "click", [`.overview[data-stage=${stage}] .payload[data-stage]`], () => page.mouse.click(...place)));
+  }
+  row("Overview: one phase forward, median, ms", median(steps), 100);
+
+  async function point(view: string, fields: string, beside: string) {
+    const times = [];
+    for (const field of await page.locator(fields).all()) {
+      await page.mouse.move(0, 0);
+      const place = await middle(field);
+      await page.waitForTimeout(100);
+      // On the second hover the bytes are already scrolled into view.
+      for (const wanted of [[".foot .hot"], [".foot .hot", beside, ".b.hot"]]) {
+        times.push(await shown(page, "mouseover", wanted, () => page.mouse.move(...place)));
+        await page.waitForTimeout(300);
+        await page.mouse.move(0, 0);
+        await page.waitForTimeout(50);
+      }
+    }
+    row(`${view}: hover to highlight in all panes, median, ms`, median(times), 16);
+    row(`  ${view}: the slowest of ${times.length}, ms`, Math.max(...times));
+  }
+  await app.showTab("editor");
+  await point("Overview", ".cm-content .u", ".cm-content .hot");
+  await page.click("[data-view=bytes]");
+  await page.locator(".by > .ph .seg button").nth(1).click();
+  await page.waitForSelector('.inspector [data-f$="containerPort"]');
+  await point("Bytes", ".inspector .yl .u", ".yl.hot");
+
+  await page.click("[data-view=overview]");
+  const times = [];
+  for (const [view, whole] of Object.entries(VIEWS)) {
+    const place = await middle(page.locator(`[data-view=${view}]`));
+    await page.waitForTimeout(300);
+    times.push(await shown(page, "click", [`[data-view=${view}][aria-current]`, whole], () => page.mouse.click(...place)));
+  }
+  row("switching views, slowest of 7, ms", Math.max(...times), 100);
+});
+
+// Counts frames for five seconds, during Play and in the Raft view.
+test("animation", async ({ app, page }) => {
+  const rate = () =>
+    page.evaluate(async () => {
+      let frames = 0;
+      for (const end = performance.now() + 5000; performance.now() < end; frames++) await new Promise(requestAnimationFrame);
+      return frames / 5;
+    });
+  await step(app);
+  await page.click('[data-do="play"]');
+  row("Play, frames/s", await rate(), 60);
+  await page.click('.transport [data-do="run"]');
+  await page.click("[data-view=raft]");
+  row("Raft view, frames/s", await rate(), 60);
+});
+
+// Creates 5,000 objects at full speed, first undisturbed and then while typing.
+test("load", async ({ app, page }) => {
+  await setSpeed(app, 1_000_000);
+  async function begin(name: string) {
+    await run(app, String.raw`printf -- '---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}-%s}}\n' $(seq 5000) > many.yaml`);
+    await app.paste("kubectl create -f many.yaml\n");
+  }
+  // Read only the visible rows; reading the whole buffer would itself be the longest task.
+  const lastPrinted = () => document.querySelector(".xterm-rows")!.textContent.includes("a-5000");
+  await begin("a");
+  await tasks(page, "while 5,000 objects load", async () => {
+    const time = await seconds(() => page.waitForFunction(lastPrinted, null, { polling: 100, timeout: 0 }));
+    row("objects created by one kubectl, all traced, 1/s", 5000 / time);
+  });
+  await begin("b");
+  await page.locator(".cm-content").focus();
+  const times = [];
+  for (const letter of "#abcdefghi") {
+    await page.waitForTimeout(200);
+    times.push(await shown(page, "keydown", [], () => page.keyboard.press(letter)));
+  }
+  row("key latency while 5,000 objects load, slowest of 10, ms", Math.max(...times), 50);
+});
+
+// Types into the Sizing view's form while a medium cluster is measured and its charts fill.
+test("sizing", async ({ page }) => {
+  await page.click("[data-view=sizing]");
+  await page.click('.sizing .seg button:text("Medium")');
+  await page.fill('.sz-form [name="duration-minutes"]', "30");
+  await page.click('[data-do="sizing-run"]');
+  await page.waitForSelector('[data-cell="db-size"]', { timeout: 300_000 });
+  await page.focus('.sz-form [name="watchers"]');
+  const times = [];
+  for (let i = 0; i < 20; i++) {
+    await page.waitForTimeout(130);
+    times.push(await shown(page, "keydown", [], () => page.keyboard.press(i % 2 ? "Backspace" : "1")));
+  }
+  row("key latency during a sizing run, slowest of 20, ms", Math.max(...times), 50);
+  row("  during a sizing run, median, ms", median(times));
+  // This fails if the run had already finished.
+  await page.click('[data-do="sizing-cancel"]');
+});
+
+// Scrolls through 50,000 keys, one page per frame.
+test("scrolling", async ({ app, page }) => {
+  await setSpeed(app, 1_000_000);
+  await run(app, String.raw`for i in $(seq 391); do printf "\n$(printf "put /k/$i-%s v\n" $(seq 128))\n\n\n" | etcdctl txn >/dev/null; done`);
+  await setSpeed(app, 1000);
+  await page.click("[data-view=keys]");
+  await page.fill("input.prefix", "/k/");
+  const grid = await page.waitForSelector('.ks [role=grid][aria-rowcount="50048"]');
+  const scroll = async (grid: Element) => {
+    for (let top = 0, high = grid.clientHeight; top < 200 * high; top += high) {
+      await new Promise(requestAnimationFrame);
+      grid.scrollTop = top;
+    }
+  };
+  await tasks(page, "while 50,000 keys scroll", () => grid.evaluate(scroll));
+});
+
+// Measures the renderer's resident memory, including the engine. Linux only.
+test("memory", async ({ app, page, browser }) => {
+  test.skip(process.platform !== "linux");
+  await setSpeed(app, 1_000_000);
+  const after = async (duration: number) => {
+    await run(app, `sleep ${duration}`);
+    await page.click('.transport [data-do="pause"]');
+    const session = await browser.newBrowserCDPSession();
+    // Collect garbage in the page and the worker.
+    for (const { targetId } of (await session.send("Target.getTargets")).targetInfos) {
+      const { sessionId } = await session.send("Target.attachToTarget", { targetId });
+      await session.send("Target.sendMessageToTarget", { sessionId, message: JSON.stringify({ id: 1, method: "HeapProfiler.collectGarbage" }) });
+    }
+    await page.waitForTimeout(5000);
+    const { processInfo } = await session.send("SystemInfo.getProcessInfo");
+    const resident = ({ id }: { id: number }) => Number(/VmRSS:\s*(\d+)/.exec(readFileSync(`/proc/${id}/status`, "utf8"))![1]) / 1000;
+    return Math.max(...processInfo.filter((p) => p.type === "renderer").map(resident));
+  };
+  const before = await after(600);
+  row("memory of the page after ten virtual minutes, MB", before);
+  await page.click('.transport [data-do="run"]');
+  row("the same after another virtual hour, ×", (await after(3600)) / before, 1.1);
+});
+
+test("teaching", async ({ app, page }) => {
+  await page.click('[data-panel="lessons"]');
+  await page.waitForSelector("[data-lesson]");
+  const start = performance.now();
+  await page.click("[data-lesson]");
+  await page.waitForSelector(".lesson");
+  row("a lesson opens, ms", performance.now() - start, 1000);
+
+  const solved: object[] = [];
+  for (const lesson of readExercises("lessons").values()) solved.push(JSON.parse(await solve(lesson, "")));
+  const result = (i: number) => [`${i}.json`, JSON.stringify({ ...solved[i % solved.length], learner: `${i}` })];
+  const results = Object.fromEntries(Array.from({ length: 40 }, (_, i) => result(i)));
+  await app.do("teach");
+  await tasks(page, "while grading", async () => {
+    row("40 results graded, s", await seconds(() => grade(app, results, 40)), 30);
+  });
+  await app.expectAbsent(".grades.refused");
+});

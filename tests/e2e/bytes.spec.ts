@@ -1,0 +1,96 @@
+// The Bytes view: the last write, a stored key, and the decoder for pasted values.
+
+import type { App } from "./support/app";
+import { JOURNEY, expect, test } from "./support/fixtures";
+import { highlighted } from "./support/stepping";
+
+// runtime.Unknown with a ConfigMap called a, whose data.color is teal: written by hand after the schema.
+const field = (n: number, ...parts: (string | Buffer)[]) => {
+  const body = Buffer.concat(parts.map((part) => Buffer.from(part)));
+  return Buffer.from([(n << 3) | 2, body.length, ...body]);
+};
+const VALUE = Buffer.concat([
+  Buffer.from("k8s\0"),
+  field(1, field(1, "v1"), field(2, "ConfigMap")),
+  field(2, field(1, field(1, "a")), field(2, field(1, "color"), field(2, "teal"))),
+]);
+const PASTE = '[data-do="paste"]';
+
+async function showDecoder(app: App) {
+  await app.showView("bytes");
+  await app.click(app.locator(".by .seg button").nth(2));
+}
+
+test("a pasted value is decoded stage by stage, up to the stage that fails", JOURNEY, async ({ app }) => {
+  await showDecoder(app);
+  await app.fill(PASTE, VALUE.toString("hex"));
+  await app.expectText('[data-step="decode"]', "v1 ConfigMap");
+  await app.expectText('[data-step="input"]', new RegExp(`hex\\s+${VALUE.length} bytes`));
+  // The field's bytes light up in the grid when its row in the tree is chosen.
+  await app.click(app.locator('.inspector [data-f="data.color"]').last());
+  expect((await highlighted(app, ".blocks")).text).toBe("teal");
+
+  await app.fill(PASTE, VALUE.toString("base64"));
+  await app.expectText('[data-step="input"]', "base64");
+  // A truncated value shows its readable fields and upstream's error.
+  await app.fill(PASTE, VALUE.subarray(0, -2).toString("hex"));
+  await app.expectText('[data-step="decode"].bad', /v1 ConfigMap\s+unexpected EOF/);
+  await app.expectText(".by p", "truncated by 2 bytes");
+  await app.click('.inspector .seg :text("Text")');
+  await app.expectText(".inspector", /color: te\b/);
+  // Encrypted with an unknown key.
+  await app.fill(PASTE, Buffer.from("k8s:enc:aescbc:v1:other:0123456789abcdef0123456789abcdef").toString("hex"));
+  await app.expectText('[data-step="transformer"].bad', "identity transformer tried to read encrypted data");
+});
+
+test("the last write is shown at each stage", JOURNEY, async ({ app }) => {
+  await app.run("kubectl create configmap color --from-literal=color=teal");
+  await app.showView("bytes");
+  await app.advanceTo(".placement", /Page \d+/);
+  await app.expectText(".icicle", /^mvccpb\.KeyValue/);
+  await app.select('[data-do="stage"]', { label: "codec" });
+  await app.expectText(".icicle", /^v1\.ConfigMap/);
+  await app.select('[data-do="stage"]', { label: "client txn" });
+  await app.expectText(".icicle", "TxnRequest");
+});
+
+test("the page survives a 5 MB paste", async ({ app }) => {
+  await showDecoder(app);
+  await app.locator(PASTE).evaluate((field) => {
+    const clipboardData = new DataTransfer();
+    const text = JSON.stringify({ apiVersion: "v1", kind: "ConfigMap", data: { a: "piyo".repeat(937_500) } });
+    clipboardData.setData("text", btoa(text).replace(/.{76}/g, "$&\n"));
+    field.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+  });
+  await app.settled();
+  await app.expectText('[data-step="input"]', /base64\s+3,750,0\d\d bytes/);
+  await expect(app.locator(PASTE)).toHaveValue("");
+  await app.showView("overview");
+  await app.showView("bytes");
+  await app.expectText('[data-step="input"]', "base64");
+});
+
+test("the fields of a stored key and its bytes lead to each other", async ({ app }) => {
+  await app.run("kubectl run dnsutils --image=agnhost");
+  await app.showView("bytes");
+  await app.click(".by > .ph .seg button");
+  await app.fill(".by input.prefix", "/registry/pods/");
+  await expect(app.locator("#suggestions option")).toHaveJSProperty("value", "/registry/pods/default/dnsutils");
+  await app.fill(".by input.prefix", "/registry/pods/default/dnsutils");
+  await app.press("Enter");
+
+  // The side panel opens on the field tree.
+  await app.expectVisible(".inspector [role=tree]");
+  await app.click('.inspector .seg :text("Text")');
+  // Once the Pod runs, the image field is scrolled out of view.
+  await app.advanceTo('.inspector [data-f="status.podIP"]');
+  await app.hover('.inspector [data-f="spec.containers[0].image"]');
+  expect((await highlighted(app, ".blocks")).text).toBe("agnhost");
+  // From the last of its bytes back to the field.
+  const { x, y, width } = await app.box(app.locator(".blocks .b.hot").last());
+  await app.act(app.page.mouse.click(x + width - 5, y + 10));
+  await app.expectText(".inspector .foot", "spec.containers[0].image");
+  // Arrow keys continue from there.
+  await app.press("ArrowLeft");
+  await app.expectVisible('.b.cur:text-is("73")');
+});

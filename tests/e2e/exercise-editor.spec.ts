@@ -1,0 +1,100 @@
+// Writes, records, checks and hands out exercises in the editor.
+
+import { parse, parseAllDocuments } from "yaml";
+import type { App } from "./support/app";
+import { LAPTOP, expect, test } from "./support/fixtures";
+import { SMALL_EXERCISE, handoutLink, openEditor, unpack, writeAndHandOut, writeYaml } from "./support/teaching";
+
+const field = (app: App, path: string) => app.locator(`[data-field="${path}"]`);
+const exercises = (link: string) => parseAllDocuments(unpack(link)).map((document) => document.toJS());
+
+async function record(app: App, action: string, command: string, output: string) {
+  await app.do(action);
+  await app.expectVisible("[data-recording]");
+  expect(await app.run(command)).toContain(output);
+  await app.do("stop-recording");
+}
+
+test("an exercise is written, recorded, checked and handed out, apart from the teacher's cluster", async ({ open }) => {
+  const app = await open(LAPTOP);
+  await app.run("kubectl create configmap mine");
+  await openEditor(app);
+  await app.fill(field(app, "title"), "<b>Colors</b>");
+  await app.expectText(".lesson h2", /^<b>Colors<\/b>$/);
+  await app.do("check-exercise");
+  await app.expectText('.exercise-problems[data-state="failed"]', "Line 5 steps[0] Warning: this step has no solution");
+
+  await app.click('[data-cell="setup"] summary');
+  await record(app, "record-setup", "kubectl create namespace shop", "shop created");
+  await record(app, "record-solution", "kubectl create configmap demo --from-literal=color=red", "demo created");
+  await app.expectVisible('.exercise-goal[data-met="true"]');
+
+  // Recording a later step starts from the solution of the earlier ones.
+  await app.do("add-step");
+  await app.select('[data-do="goal-kind"]', "field");
+  await app.do("add-goal");
+  await app.expectVisible('.exercise-goal[data-met="false"]');
+  const patch = `kubectl patch configmap demo -p '{"data":{"color":"blue"}}'`;
+  await record(app, "record-solution", patch, "demo patched");
+  await app.expectVisible('.exercise-goal[data-met="true"]');
+  await app.do("add-hint");
+  await app.fill(field(app, "steps.1.hints.0"), "no");
+  await app.do("check-exercise");
+  await app.expectVisible('.exercise-problems[data-state="passed"]');
+  await app.expectAccessible();
+
+  await app.do("hand-out");
+  await app.act(app.locator('[data-choose="with-hints"]').uncheck());
+  await app.expectAccessible();
+  await app.do("create-handout");
+  await app.expectVisible('[data-cell="qr-code"]');
+  await app.expectAccessible();
+  const { text } = await app.download('[data-do="download-teachers-copy"]');
+  const { solution, ...full } = parse(text, { version: "1.1" });
+  expect([full.setup, solution[1], full.steps[1].hints]).toEqual([["kubectl create namespace shop"], [patch], ["no"]]);
+  delete full.steps[1].hints;
+  expect(exercises(await handoutLink(app))).toStrictEqual([full]);
+  await app.do("close-handout");
+
+  await app.showView("keys");
+  await app.do("own");
+  await app.expectAbsent('[data-cell="preview"]');
+  expect(await app.run("kubectl get configmaps -o name")).toContain("configmap/mine");
+  expect(await app.terminal()).not.toContain("configmap/demo");
+  await app.reload();
+  await openEditor(app);
+  await expect(field(app, "title")).toHaveValue("<b>Colors</b>");
+});
+
+test("the YAML and the form stay in step, and only valid assignments are handed out", async ({ app, open }) => {
+  const link = await writeAndHandOut(app, SMALL_EXERCISE);
+  expect(exercises(link)).toStrictEqual([parse(SMALL_EXERCISE)]);
+  const learner = await open({ path: link });
+  await learner.expectText(".lesson h2", /^Store a ConfigMap$/);
+
+  const invalid = `# Week 1\n${SMALL_EXERCISE}minutes: 500\n`;
+  await writeYaml(app, invalid);
+  await app.expectVisible('.exercise-problems [data-line="10"]');
+  await app.fill(field(app, "id"), "apply");
+  expect((await app.download('[data-do="download-draft"]')).text).toBe(invalid.replace("first-key", "apply"));
+  await app.do("hand-out");
+  await app.do("create-handout");
+  await app.expectText(".handout [role=alert]", /has errors.*line 10: minutes/);
+  await app.do("close-handout");
+
+  await writeYaml(app, SMALL_EXERCISE.replace("first-key", "apply"));
+  await app.select('[data-do="draft-source"]', "apply");
+  await app.do("new-draft");
+  await expect(field(app, "id")).toHaveValue("apply-2");
+  await app.do("hand-out");
+  const [draft, builtIn] = await app.locator('[data-choose="apply"]').all();
+  await app.act(draft.check());
+  await app.act(builtIn.check());
+  await app.do("create-handout");
+  await app.expectText(".handout [role=alert]", "Two exercises have the ID");
+  await app.act(draft.uncheck());
+  await app.do("create-handout");
+  const [copy, original] = exercises(await handoutLink(app));
+  expect({ ...copy, id: "apply" }).toStrictEqual(original);
+  for (const answers of ["solution", "also", "refused"]) expect(original).not.toHaveProperty(answers);
+});

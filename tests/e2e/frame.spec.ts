@@ -1,0 +1,94 @@
+// The frame: its sizes, the dock, presenter mode and the lesson layout.
+
+import type { App } from "./support/app";
+import { LAPTOP, PHONE, expect, test } from "./support/fixtures";
+import { CONTINUE } from "./support/lessons";
+import { follow } from "./support/stepping";
+
+const ROWS = '[data-term="1"] .xterm-rows > div';
+
+const scrollsSideways = (app: App, selector: string) =>
+  app.element(selector).evaluate((e) => e.scrollWidth > e.clientWidth);
+
+async function expectInside(app: App, inner: string, outer: string) {
+  const [a, b] = [await app.box(inner), await app.box(outer)];
+  const fits = a.x + a.width <= b.x + b.width + 1 && a.y + a.height <= b.y + b.height + 1;
+  expect(a.x >= b.x && a.y >= b.y && fits, `${inner} is inside ${outer}`).toBe(true);
+}
+
+test("on a laptop the terminal has 12 rows and 80 columns, and the splitters are remembered", async ({ open }) => {
+  const app = await open(LAPTOP);
+  expect(await app.box(".main")).toEqual({ x: 0, y: 40, width: 950, height: 562 });
+  await app.run("printf '%080d\\n' 7");
+  await expect(app.locator(ROWS, /^0{79}7\s*$/)).toHaveCount(1);
+  expect(await app.locator(ROWS).count()).toBeGreaterThanOrEqual(12);
+  expect(await scrollsSideways(app, ".terminal-scroll")).toBe(true);
+  await app.do("widen");
+  expect(await scrollsSideways(app, ".terminal-scroll")).toBe(false);
+  await app.do("widen");
+
+  const { mouse } = app.page;
+  await mouse.move(951, 200);
+  await app.act(mouse.down());
+  await app.act(mouse.move(851, 200));
+  await app.act(mouse.up());
+  await app.press("ArrowUp", '.splitter[aria-orientation="horizontal"]');
+  const sizes = async () => [(await app.box(".dock")).width, (await app.box(".dock-terminals")).height];
+  expect(await sizes()).toEqual([516, 312]);
+  await app.reload();
+  expect(await sizes()).toEqual([516, 312]);
+});
+
+test("the side panel shows the object of the followed request", async ({ open }) => {
+  const app = await open(LAPTOP);
+  await app.press("Space", "#region-main");
+  await app.expectVisible('.clock[data-do="run"]');
+  await app.resume();
+  await follow(app, "kubectl create configmap other --from-literal=color=teal");
+  await app.expectVisible('.detail [data-f="data.color"]');
+});
+
+test("presenter mode magnifies the view and hides the dock until it is requested", async ({ open }) => {
+  const app = await open({ width: 1920, height: 1080, view: "keys" });
+  await app.do("present");
+  await app.expectAbsent(".top");
+  await app.expectHidden(".dock");
+  expect(Math.round((await app.box(".kr[role=row]")).height)).toBe(41);
+  await app.press("`");
+  await expect(app.locator('[data-term="1"] textarea')).toBeFocused();
+  await app.type("sleep 2\n");
+  await app.expectText(".caption", "$ sleep 2");
+  await app.expectAccessible();
+  await app.press("Escape", "#region-main");
+  await app.expectVisible(".top");
+});
+
+for (const size of [LAPTOP, PHONE]) {
+  test(`a lesson keeps its hints and its subject in view, ${size.width} px`, async ({ open }) => {
+    const app = await open({ ...size, path: "#lesson=encryption" });
+    await app.expectVisible('[data-do="hint"]');
+    for (let count = 1; await app.has('[data-do="hint"]'); count++) {
+      await app.do("hint");
+      await expect(app.locator(".hints li")).toHaveCount(count);
+      await expectInside(app, ".hints li:last-child", ".lesson-body");
+    }
+    await app.do("type");
+    await expectInside(app, ".hex .asc", ".view");
+    // The next step starts with a question, whose options need no scrolling.
+    await app.click(CONTINUE);
+    await expectInside(app, ".opt:last-of-type", ".lesson-body");
+    await app.click('.opt[data-option="2"]');
+    await app.expectVisible(".opt.on");
+    if (size === LAPTOP) {
+      await expectInside(app, '[data-do="hint"]', ".lesson-body");
+    } else {
+      await expectInside(app, '[data-do="next-help"]', ".lesson");
+      await app.showTab("detail");
+    }
+    await app.enableEncryption();
+    await app.expectText(".stored", "○");
+    expect(await scrollsSideways(app, ".enc-sections")).toBe(false);
+    if (size === LAPTOP) expect(await app.locator(ROWS).count()).toBeGreaterThanOrEqual(12);
+    await app.expectAccessible();
+  });
+}

@@ -1,0 +1,39 @@
+// The Guarantees panel. The native tests cover each safeguard and the verdicts.
+
+import { PRIMARY, STATUS } from "./support/app";
+import { JOURNEY, expect, test } from "./support/fixtures";
+import { stepTo } from "./support/stepping";
+
+test("a stale read is drawn and links to its request, and every view names the cause", JOURNEY, async ({ open }) => {
+  // The lesson opens the panel on a cluster without an API server, so the read is that of an etcd client.
+  const app = await open({ path: "#lesson=stale-read" });
+  const readIndex = app.locator('[data-safeguard="read-index"]');
+  await app.click(readIndex);
+  await expect(readIndex).not.toBeChecked();
+  await app.click('[data-workload="start"]');
+  await app.do("isolate-m3");
+  await app.expectVisible('[data-do="reconnect-m3"]');
+  await app.advance(10_000);
+  await app.click('[data-workload="stop"]');
+
+  await app.advanceTo('[data-guarantee="linearizability"][data-verdict="violated"]');
+  await expect(app.locator('[data-verdict="passed"]')).toHaveCount(5);
+  await app.expectText(".gt-operation.marked code", /^get → /);
+  await app.expectAccessible();
+  await app.do("open-request");
+  await app.expectText(PRIMARY, "Next: ReadIndex");
+  await stepTo(app, "read-index");
+  await app.expectText(STATUS, "ReadIndex is switched off");
+
+  await app.showView("keys");
+  await app.expectText('[data-cell="safeguards"]', "Safeguards switched off: ReadIndex.");
+  await app.do("restore-safeguards");
+  await app.expectAbsent('[data-cell="safeguards"]');
+
+  // The run began without ReadIndex.
+  await app.showView("raft");
+  await app.do("rewind-workload");
+  await app.expectAbsent("[data-verdict]");
+  await expect(readIndex).not.toBeChecked();
+  await app.expectVisible('[data-workload="start"][aria-disabled="false"]');
+});

@@ -1,0 +1,23 @@
+// The default cluster: stopping a host, and the notice about a static Pod that is down.
+
+import { LAPTOP, test } from "./support/fixtures";
+
+const MANIFEST = "/etc/kubernetes/manifests/etcd-2.yaml";
+const OUTAGES = '[data-cell="outages"]';
+const HOST = '[data-host="cp1"]';
+
+test("a broken manifest is reported, and a host stops its processes together", async ({ open }) => {
+  const app = await open(LAPTOP);
+  await app.run(`sed -i s/snapshot-count/oops/ ${MANIFEST}`);
+  await app.advanceTo(OUTAGES, /m2 is down: flag provided but not defined: -oops\s+\/var\/log\/etcd-2.log/);
+  await app.showPanel("cluster");
+  await app.expectText(HOST, /kube-apiserver, m1.*no member can gather a quorum.*No API server is left/s);
+  await app.click(`${HOST} button`);
+  await app.expectText(".diagram .api-server", /stopped.*cp1/s);
+  await app.expectAccessible();
+  await app.click(`${HOST} button`);
+  await app.expectText(`${HOST} button`, "Stop host");
+  await app.do("close-panel");
+  await app.run(`sed -i s/oops/snapshot-count/ ${MANIFEST}`);
+  await app.advanceUntil(async () => !(await app.has(OUTAGES)));
+});

@@ -1,3 +1,0 @@
-import { lessons } from "./lessons.mjs";
-
-lessons(["encryption", "leader", "one-server-fails"]);

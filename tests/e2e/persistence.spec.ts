@@ -1,0 +1,115 @@
+// Saved state and editor drafts survive failed downloads, second tabs, updates and reloads.
+
+import { JOURNEY, expect, test } from "./support/fixtures";
+
+test("the saved cluster survives a failed engine download", JOURNEY, async ({ open }) => {
+  const engine = /\/engine-/;
+  const app = await open({ expectedErrors: engine });
+  await app.run("etcdctl put /kept yes");
+  expect(await app.state("saved")).toBe(await app.state("revision"));
+  await app.page.context().route(engine, (route) => route.abort());
+  await app.reload();
+  await app.expectText(".notice", /could not be downloaded.*saved data is unchanged/);
+  await app.page.context().unroute(engine);
+  await app.do("retry");
+  await app.expectAbsent(".notice");
+  // Terminal contents and history are restored too.
+  expect(await app.terminal()).toMatch(/\$ etcdctl put \/kept yes\nOK\n~ \$$/);
+  await app.press("ArrowUp", '[data-term="1"] textarea');
+  expect(await app.terminal()).toMatch(/\nOK\n~ \$ etcdctl put \/kept yes$/);
+  await app.press("Control+u");
+  expect(await app.run("etcdctl get /kept --print-value-only")).toBe("yes");
+});
+
+/** Simulates Chromium ignoring the abort of a lock request. */
+function ignoreLockAbort() {
+  const request = navigator.locks.request.bind(navigator.locks);
+  Object.assign(navigator.locks, { request: (name: string, _: unknown, work: () => unknown) => request(name, work) });
+}
+
+test("a second tab runs without saving", async ({ app, open }) => {
+  await app.run("etcdctl put /mine yes");
+  const second = await open({ context: app.page.context(), path: "#world=AAAA", inWorker: ignoreLockAbort });
+  await second.expectText(".notice", "Another tab is using the saved cluster");
+  await second.expectText(".notice + .notice", "This link is damaged");
+  expect(await second.run("etcdctl put /other yes")).toBe("OK");
+  await expect(second.locator(".app")).not.toHaveAttribute("data-saved");
+  await second.page.close();
+  // A reload terminates background jobs, and the terminal reports it.
+  expect(await app.run("sleep 1000 &")).toMatch(/^\[1\] \d+$/);
+  await app.reload();
+  expect(await app.terminal()).toMatch(/ended these commands: sleep 1000.*\$$/s);
+  expect(await app.run("etcdctl get / --prefix --keys-only | grep -v registry")).toBe("/mine");
+});
+
+test("a saved cluster that cannot be read can be downloaded", async ({ app }) => {
+  const unreadable = "from another version";
+  await app.run("etcdctl put /kept yes");
+  // Any other document of the origin can change the database while the page is closed.
+  await app.page.goto("lesson.schema.json");
+  await app.page.evaluate(async (text) => {
+    const result = <T>(request: IDBRequest<T>) => new Promise<T>((done) => (request.onsuccess = () => done(request.result)));
+    const transaction = (await result(indexedDB.open("etcdscope"))).transaction("world", "readwrite");
+    const store = transaction.objectStore("world");
+    store.put({ ...(await result(store.get("saved"))), blob: new TextEncoder().encode(text) }, "saved");
+    await new Promise((done) => (transaction.oncomplete = done));
+  }, unreadable);
+  await app.goto("./");
+  await app.expectText(".notice", /This version cannot read a saved cluster.*this is not a saved cluster/s);
+  expect((await app.download(".notice .btn")).text).toBe(unreadable);
+  expect(await app.run("etcdctl get /kept")).toBe("");
+});
+
+function failWrites() {
+  IDBObjectStore.prototype.put = () => {
+    throw new Error("no room");
+  };
+}
+
+test("a browser failure is reported once, with a remedy", async ({ newTab }) => {
+  const app = await newTab({ inWorker: failWrites, expectedErrors: /lessons-\w+\.json|Failed to fetch/ });
+  await app.page.route(/lessons-\w+\.json/, (route) => route.abort());
+  await app.goto("./");
+  await app.run("kubectl create cm first");
+  await app.click('.notice:has-text("no room") button:has-text("Save cluster file") ~ button');
+  expect(await app.run("kubectl create cm more")).toBe("configmap/more created");
+  await app.expectAbsent(".notice");
+  await app.showPanel("lessons");
+  await app.expectText(".notice button", "Reload the page");
+});
+
+for (const updated of [false, true]) {
+  test(`the second visit works offline${updated ? " after an update" : ""}`, async ({ open }) => {
+    const app = await open({ serviceWorker: true });
+    await app.untilCached();
+    if (updated) {
+      // A service worker with a new URL finds the previous build's page in the cache.
+      await app.page.evaluate(async () => {
+        await (await caches.open("etcdscope")).put("./", new Response("the page before"));
+        const worker = (await navigator.serviceWorker.register("./sw.js?next")).installing!;
+        await new Promise<void>((done) => (worker.onstatechange = () => worker.state === "installed" && done()));
+      });
+    }
+    await app.page.context().setOffline(true);
+    await app.reload();
+    expect(await app.run("etcdctl put /a b")).toBe("OK");
+  });
+}
+
+test("editor drafts survive a reload that opens another file", async ({ app }) => {
+  const append = async (text: string) => {
+    await app.click(".cm-content");
+    await app.press("Control+End");
+    await app.type(text);
+  };
+  await append("# first");
+  await app.openFile("web.yaml");
+  await app.expectText(".cm-content", "kind: Deployment");
+  await append("# second");
+  await app.goto("?open=color.yaml");
+  await app.expectText(".cm-content", "name: color");
+  await app.openFile("web.yaml");
+  await app.expectText(".cm-content", "# second");
+  await app.openFile("dnsutils.yaml");
+  await app.expectText(".cm-content", "# first");
+});

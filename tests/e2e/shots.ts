@@ -1,0 +1,122 @@
+// `cargo xtask shots`: the README's animation, and one contact sheet per state of the page, in three sizes, three
+// languages and both themes. ONLY=walkthrough,bytes selects among them.
+
+import { mkdir, writeFile } from "node:fs/promises";
+import gifenc from "gifenc";
+import { PNG } from "pngjs";
+import { type App, PRIMARY } from "./support/app";
+import { LAPTOP, PHONE, test } from "./support/fixtures";
+import { currentStage, step, stepTo } from "./support/stepping";
+
+const DIR = process.env.SHOTS ?? "target/shots";
+const SIZES = [LAPTOP, { width: 1920, height: 1080 }, PHONE];
+const LOCALES = ["en-US", "ko-KR", "ja-JP"];
+const wanted = (name: string) => process.env.ONLY?.split(",").includes(name) ?? true;
+
+test.beforeAll(() => mkdir(DIR, { recursive: true }));
+
+// Records the first walk as a GIF: one frame per phase of the write and of the read.
+test("walkthrough", async ({ open }) => {
+  test.skip(!wanted("walkthrough"));
+  const app = await open({ ...LAPTOP, realTime: true });
+  const gif = gifenc.GIFEncoder();
+  let previous: Buffer | undefined;
+  for (const last of ["db-page", "response"]) {
+    do {
+      await step(app);
+      const { data, width, height } = PNG.sync.read(await app.page.screenshot());
+      const colours = gifenc.quantize(data, 63);
+      // Pixels that have not changed are transparent, which halves the file.
+      const transparentIndex = colours.length;
+      const unchanged = (i: number) => previous?.readUInt32LE(4 * i) === data.readUInt32LE(4 * i);
+      const indexed: Uint8Array = gifenc.applyPalette(data, colours);
+      const pixels = indexed.map((colour, i) => (unchanged(i) ? transparentIndex : colour));
+      const palette = [...colours, [0, 0, 0]];
+      gif.writeFrame(pixels, width, height, { palette, transparent: true, transparentIndex, dispose: 1, delay: 2000 });
+      previous = data;
+    } while ((await currentStage(app)) !== last);
+  }
+  gif.finish();
+  await writeFile(`${DIR}/walkthrough.gif`, gif.bytes());
+});
+
+/** Runs a command in the first terminal and waits for its output. */
+async function run(app: App, line: string, output: string) {
+  await app.enter(line);
+  await app.act(app.untilPrinted(output));
+}
+
+// The states, in the order in which one cluster reaches them.
+const STATES = Object.entries<(app: App) => Promise<void>>({
+  first: async () => {},
+  key: (app) => stepTo(app, "storage"),
+  encode: (app) => stepTo(app, "codec"),
+  disk: (app) => stepTo(app, "db-page"),
+  range: (app) => stepTo(app, "range"),
+  keys: async (app) => {
+    await stepTo(app, "response");
+    await app.click(PRIMARY);
+    await app.showView("keys");
+  },
+  bytes: (app) => app.showView("bytes"),
+  raft: (app) => app.showView("raft"),
+  cache: (app) => app.showView("cache"),
+  storage: (app) => app.showView("storage"),
+  metrics: (app) => app.showView("metrics"),
+  sizing: async (app) => {
+    await app.showView("sizing");
+    await app.fill('.sz-form [name="pods"]', "100");
+    await app.fill('.sz-form [name="nodes"]', "10");
+    await app.do("sizing-run");
+    await app.act(app.locator('[data-done="true"]').waitFor());
+  },
+  encryption: async (app) => {
+    await app.showView("encryption");
+    await app.showTab("detail");
+    await app.do("encryption-on");
+    await app.expectText(".conf", "aescbc");
+  },
+  decrypt: async (app) => {
+    await app.showView("overview");
+    await run(app, "until kubectl create secret generic db --from-literal=password=piyo; do sleep 1; done", "db created");
+    await run(app, "kubectl get secret db", "Opaque");
+    await stepTo(app, "decrypt");
+  },
+  failure: async (app) => {
+    await run(app, "kubectl create ns Bad_Name", "Invalid value");
+    await app.click(".phase[data-phase=admission]");
+  },
+  lesson: async (app) => {
+    await app.press("l", "body");
+    await app.click('[data-lesson="bytes"]');
+  },
+});
+
+// Writes one sheet per state: rows are sizes, columns are languages and themes.
+test("contact sheets", async ({ open, page }) => {
+  const states = STATES.slice(0, STATES.findLastIndex(([state]) => wanted(state)) + 1);
+  test.skip(states.length === 0);
+  const shots: { state: string; width: number; png: Buffer }[] = [];
+  for (const { width, height } of SIZES) {
+    for (const locale of LOCALES) {
+      for (const theme of ["light", "dark"]) {
+        const app = await open({ width, height, locale, dark: theme === "dark", realTime: true });
+        for (const [state, reach] of states) {
+          await reach(app);
+          const path = `${DIR}/${state}-${width}-${locale.slice(0, 2)}-${theme}.png`;
+          if (wanted(state)) shots.push({ state, width, png: await app.page.screenshot({ path }) });
+        }
+        await app.page.close();
+      }
+    }
+  }
+  await page.setViewportSize({ width: 2400, height: 1000 });
+  for (const state of new Set(shots.map((shot) => shot.state))) {
+    const rows = SIZES.map(({ width }) => shots.filter((shot) => shot.state === state && shot.width === width));
+    const image = ({ png }: { png: Buffer }) => `<img src="data:image/png;base64,${png.toString("base64")}">`;
+    const style = "body{background:#888}div{display:flex;gap:8px;margin-bottom:8px}img{flex:1;min-width:0}";
+    const sheet = rows.map((row) => `<div>${row.map(image).join("")}</div>`).join("");
+    await page.setContent(`<style>${style}</style>${sheet}`);
+    await page.screenshot({ path: `${DIR}/sheet-${state}.png`, fullPage: true });
+  }
+});

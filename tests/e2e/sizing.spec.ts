@@ -1,0 +1,80 @@
+// The Sizing view. The runs are tiny; the figures themselves are tested natively.
+
+import type { App } from "./support/app";
+import { JOURNEY, expect, test } from "./support/fixtures";
+
+const field = (name: string) => `.sz-form [name="${name}"]`;
+
+/** Waits for the outcome of a run, which `settled` does not. */
+const outcome = (app: App, selector: string) => app.act(app.locator(selector).waitFor({ timeout: 300_000 }));
+const finished = (app: App, run: number) => outcome(app, `[data-run="${run}"][data-done="true"]`);
+
+test("a run is measured, projected, compared and exported", JOURNEY, async ({ open }) => {
+  const app = await open({ path: "#view=sizing&nodes=10&pods=20&duration-minutes=1&compaction-minutes=0" });
+  await app.fill(field("members"), "4");
+  await app.expectText(".sz-refusal", "Enter an odd number from 1 to 5.");
+  await app.do("sizing-run");
+  await expect(app.locator(field("members"))).toBeFocused();
+  await app.fill(field("members"), "1");
+  await app.expectAbsent(".sz-refusal");
+  await app.press("Enter");
+  await finished(app, 1);
+  const verdict = /Without compaction, reaches the 2.15\sGB quota in about [\d.]+ days.*leases cause \d+%/s;
+  await app.expectText('[data-cell="verdict"]', verdict);
+  const keys = (await app.cells('[data-cell="resources"] tbody tr')).map(([name, count]) => `${name} ${count}`);
+  expect(keys).toEqual(["nodes 10", "leases 10", "pods 20", "configmaps 1"]);
+  await expect(app.locator(".sz-charts canvas")).toHaveCount(5);
+
+  const { text } = await app.download('[data-do="sizing-csv"]');
+  const rows = text.trim().split("\n").map((line) => line.split(","));
+  expect(rows.at(-1)![rows[0].indexOf("db_size_bytes")]).toBe(await app.attribute('[data-cell="db-size"]', "data-bytes"));
+
+  await app.fill(field("disk-latency-ms"), "50");
+  await expect(app.page).toHaveURL(/disk-latency-ms=50/);
+  await app.do("sizing-run");
+  await finished(app, 2);
+  await app.select('[name="compared"]', "1");
+  await finished(app, 1);
+  expect(await app.cells('[data-cell="differences"] tbody tr')).toEqual([["Disk latency, ms", "1", "50"]]);
+  await app.expectAccessible(".main");
+  // Ten nodes renew one Lease per second.
+  const tabs = { Projected: /× \(1\s×\s\d+\sB \+/, Quoted: /Medium50–200≤ 5,0003416 GB100 GB/ };
+  for (const [tab, text] of Object.entries(tabs)) {
+    await app.click(`.sz-tools .seg button:text("${tab}")`);
+    await expect(app.locator(".sz-results")).toHaveText(text);
+    await app.expectAccessible(".main");
+  }
+});
+
+test("a run that is too large, cancelled or out of memory leaves the user's cluster intact", async ({ app }) => {
+  const { page } = app;
+  await app.run("etcdctl put /mine kept");
+  await app.showView("sizing");
+  await app.fill(field("pods"), "150000");
+  await app.fill(field("pod-churn-percent"), "100");
+  await app.expectVisible('[data-cell="offer"]');
+  const started = page.waitForEvent("worker");
+  await app.click('[data-do="sizing-run"]:text("Run smaller and project")');
+  const closed = (await started).waitForEvent("close");
+  await app.do("sizing-cancel");
+  await app.expectVisible('[data-cell="cancelled"]');
+  await closed;
+  expect(page.workers()).toHaveLength(1);
+
+  // The next run gets 1 MB.
+  await page.evaluate(() => {
+    const { sizing } = etcdscope;
+    etcdscope.sizing = (plan, _, listener) => (etcdscope.sizing = sizing)(plan, 1e6, listener);
+  });
+  await app.click('.sizing .seg button:text("Small")');
+  await expect(page).toHaveURL(/tier=small$/);
+  await app.fill(field("pods"), "20");
+  await app.fill(field("duration-minutes"), "1");
+  await expect(page).toHaveURL(/duration-minutes=1/);
+  await app.do("sizing-run");
+  await outcome(app, '[data-cell="out-of-memory"]');
+  await app.do("sizing-smaller");
+  await finished(app, 3);
+  expect(await app.text('[data-cell="scaled"]')).toBe("Measured on a smaller cluster: 13 nodes, 5 Pods.");
+  expect(await app.run("etcdctl get /mine --print-value-only; kubectl get ns | grep -c load-")).toBe("kept\n0");
+});

@@ -1,0 +1,58 @@
+// Opening a snapshot of a real cluster: the views that show it, decryption, export, cancelling and damaged files.
+
+import { readFileSync } from "node:fs";
+import { gunzipSync } from "node:zlib";
+import { localFiles } from "./support/files";
+import { JOURNEY, expect, test } from "./support/fixtures";
+
+const recording = (name: string) => readFileSync(new URL(`../golden/snapshots/${name}`, import.meta.url));
+const SNAPSHOT = gunzipSync(recording("kubernetes.db.gz"));
+const SECRET = "/registry/secrets/shop/encrypted";
+const OPEN = '[data-do="open-snapshot"]';
+
+test("a snapshot is shown read-only, and its values can be decrypted and exported", JOURNEY, async ({ open }) => {
+  const app = await open({ view: "storage" });
+  await app.upload(OPEN, "backup.db", SNAPSHOT);
+  await app.expectText('[data-cell="keys"]', "400");
+  await app.expectText(".snapshot-bar", "Read-only");
+
+  await app.showView("keys");
+  await app.fill(".ks .prefix", SECRET);
+  await app.click(app.locator(".kr", SECRET));
+  await app.expectText('[data-cell="snapshot-encrypted"]', "This value is encrypted");
+  await app.do("snapshot-decrypt");
+  await app.fill('[data-do="snapshot-config"]', recording("encryption.yaml").toString());
+  expect((await app.download('[data-do="snapshot-export"]')).text).toBe(recording("secret.yaml").toString());
+  await app.expectAccessible(".snapshot-bar");
+
+  await app.showView("bytes");
+  await expect(app.locator(".by")).toContainText("k8s:enc:aesgcm:v1:key1:");
+  await app.expectAbsent('[data-do="tamper"]');
+  await expect(app.page).toHaveURL(/#view=bytes$/);
+
+  await app.showView("raft");
+  await app.expectText(".snapshot-bar", "shows the simulated cluster, not backup.db");
+  await app.do("snapshot-close");
+  await app.showView("keys");
+  await app.fill(".ks .prefix", "/shop/");
+  await app.expectText(".ks .ph", /(?<!\d)0 at revision [1-9]/);
+});
+
+test("reading can be cancelled, and a damaged file names its page", async ({ open }) => {
+  const app = await open({ view: "storage" });
+  // The next worker gets no messages, so the page cannot settle until the reading is cancelled.
+  await app.page.evaluate(() => {
+    const Real = Worker;
+    globalThis.Worker = class extends Real {
+      override postMessage() {
+        globalThis.Worker = Real;
+      }
+    };
+  });
+  const [chooser] = await Promise.all([app.page.waitForEvent("filechooser"), app.click(OPEN)]);
+  await chooser.setFiles(localFiles({ "backup.db": SNAPSHOT }));
+  await app.click('.snapshot-bar[data-state="reading"] [data-do="snapshot-close"]');
+  await app.expectAbsent(".snapshot-bar");
+  await app.upload(OPEN, "backup.db", SNAPSHOT.subarray(0, 50_000));
+  await app.expectText('.snapshot-bar[data-state="failed"]', "page 12: the file is truncated");
+});

@@ -1,0 +1,77 @@
+// Steps through the request that Overview follows, and through Raft messages.
+
+import { expect } from "@playwright/test";
+import { type App, PRIMARY } from "./app";
+
+type Action = () => Promise<void>;
+
+export const currentStage = (app: App) => app.locator(".overview").getAttribute("data-stage");
+
+export const expectStage = async (app: App, stage: string) => expect(await currentStage(app)).toBe(stage);
+
+/** Opens the stepping options for the duration of `work`. */
+export async function withOptions(app: App, work: Action) {
+  await app.do("options");
+  await work();
+  await app.do("options");
+}
+
+/** Sets the speed of virtual time, in thousandths of real time. The manual clock ignores it. */
+export const setSpeed = (app: App, speed: number) => withOptions(app, () => app.select("select.speed", `${speed}`));
+
+/** Makes Next and Back move by one stage instead of one phase. */
+export const stepByStage = (app: App) => withOptions(app, () => app.click(app.locator(".popover .seg button").last()));
+
+/** Presses the primary button or performs `action`, and asserts that the request is then at another step. */
+export async function step(app: App, action: Action = () => app.click(PRIMARY)) {
+  const position = () => app.locator(".overview").getAttribute("data-step");
+  const before = await position();
+  await action();
+  expect([before, null], "the step has changed").not.toContain(await position());
+  expect(await app.attribute(PRIMARY, "aria-disabled")).toBe("false");
+}
+
+export const stepBack = (app: App) => step(app, () => app.do("back"));
+
+/** Presses Next message in the Raft view, and asserts that the cluster has paused at a later event. */
+export async function nextMessage(app: App) {
+  const before = await app.state("event");
+  await app.click(`${PRIMARY}:has-text("Next message")`);
+  expect(await app.state("event")).toBeGreaterThan(before);
+  await app.expectVisible(`.app.paused ${PRIMARY}[aria-disabled="false"]`);
+}
+
+/** Takes steps until the condition holds, which must happen within `limit` of them. */
+export async function repeatUntil(holds: () => Promise<boolean>, action: Action, limit = 60) {
+  for (let count = 0; !(await holds()); count++) {
+    if (count === limit) throw new Error(`after ${limit} steps, this is still false: ${holds}`);
+    await action();
+  }
+}
+
+/** Steps until the request is at a stage. */
+export function stepTo(app: App, stage: string, action?: Action) {
+  return repeatUntil(
+    async () => (await currentStage(app)) === stage,
+    () => step(app, action),
+  );
+}
+
+/** Pauses the cluster, enters a command and follows it to its first step. */
+export async function follow(app: App, line: string, n = 1) {
+  await app.pause();
+  await app.enter(line, n);
+  await app.expectText(PRIMARY, "Follow the command");
+  await step(app);
+}
+
+/** Returns the highlighted bytes under `selector`: their text without tag bytes, and their count with them. */
+export async function highlighted(app: App, selector: string) {
+  const bytes = async (runs: string) =>
+    Buffer.from((await app.locator(`${selector} ${runs}`).allTextContents()).join("").replaceAll(" ", ""), "hex");
+  return { text: (await bytes(".b.hot:not(.t)")).toString("latin1"), count: (await bytes(".b.hot")).length };
+}
+
+/** The hex grids of a stage's input and output. */
+export const BEFORE = '.payload .hexbox[aria-label^="Before"]';
+export const AFTER = '.payload .hexbox[aria-label^="After"]';

@@ -1,0 +1,4 @@
+// Packages without type declarations.
+
+declare module "gifenc";
+declare module "pngjs";

@@ -1,0 +1,107 @@
+// A teacher writes an exercise, hands it out and grades the results, with only a browser.
+
+import { strToU8, zipSync } from "fflate";
+import { localDirectory, native } from "./support/files";
+import { JOURNEY, expect, test } from "./support/fixtures";
+import { expectStep } from "./support/lessons";
+import { grade, solve, writeAndHandOut } from "./support/teaching";
+
+const EXERCISE = `format: 1
+id: two-keys
+title: Store two keys
+world: {kube: false, members: 1}
+steps:
+- text: Store /a.
+  predict: {question: What is its first version?, options: [0, 1], right: 2}
+  goals:
+  - {text: /a exists, cel: 'key("/a") != null'}
+  hints: [Use etcdctl put.]
+- text: Store /b.
+  goals:
+  - {text: /b exists, cel: 'key("/b") != null'}
+solution: [[etcdctl put /a 1], [etcdctl put /b 2]]
+`;
+
+test("an exercise goes from the editor to three learners, and on to the results", JOURNEY, async ({ app, open }) => {
+  const link = await writeAndHandOut(app, EXERCISE);
+  const resultOf = async (name: string, option: number, commands: string[]) => {
+    const learner = await open({ path: link });
+    await learner.click(`.lesson [data-option="${option}"]`);
+    for (const command of commands) await learner.run(command);
+    await learner.fill('[data-do="learner"]', name);
+    return (await learner.download('[data-do="result"]')).text;
+  };
+  const results = {
+    "ann.json": await resultOf("Ann", 2, ["etcdctl put /a 1", "etcdctl put /b 2"]),
+    "bo.json": await resultOf("Bo", 2, ["etcdctl put /a x"]),
+    "cy.json": await resultOf("Cy", 1, ["etcdctl put /c 1"]),
+  };
+  await app.click('[data-teach="results"]');
+  await grade(app, results, 3);
+  expect(await app.cells(".grades :is(tbody, tfoot) tr")).toEqual([
+    ["Ann", "✓met", "✓met", "2 of 2", "✓ B", "Replay"],
+    ["Bo", "✓met", "✕ not met", "1 of 2", "✓ B", "Replay"],
+    ["Cy", "✕ not met", "not reached", "0 of 2", "✕ A", "Replay"],
+    ["Class of 3", "2 met", "1 met", "", "2 correct", ""],
+  ]);
+  await app.expectText(".most-missed", "1 of 3 missed it");
+  const lessons = localDirectory({ "two-keys.yaml": EXERCISE });
+  const { stdout } = await native("grade", localDirectory(results), "--lessons", lessons);
+  expect(stdout).toMatch(/^bo.json,Bo,two-keys,not done,,1,2,1,1,0,met,not met,B,0\r$/m);
+  expect((await app.download('[data-do="export-csv"]')).text).toBe(`\ufeff${stdout}`);
+});
+
+test("each bad file gets a row, and the others are graded", async ({ open }) => {
+  const app = await open({ path: "#teach=results" });
+  const good = await solve(EXERCISE, "<b>=Ann</b>");
+  const archive = zipSync({
+    "Ann_1/r.json": strToU8(good),
+    "Ann_2/r.json": strToU8(good),
+    "Bo/r.json": strToU8(good.replace("put /b", "put /c")),
+    "Cy/r.json": strToU8(good.slice(0, 99)),
+    "__MACOSX/._r.json": strToU8("x"),
+  });
+  const bomb = zipSync({ "big.json": new Uint8Array(65 << 20) }, { level: 1 });
+  await grade(app, { "class.zip": archive, "cut.zip": "PK", "large.zip": bomb }, 6);
+  await app.expectText(".grades.refused", "Drop your copy of the exercise");
+  await grade(app, { "two-keys.yaml": EXERCISE }, 6);
+  await app.expectVisible("[data-learner]");
+
+  // The time limit of the next job expires at once.
+  await app.page.evaluate(() => {
+    const real = window.setTimeout;
+    const expire = (work: () => void) => (window.setTimeout = real)(work);
+    Object.assign(window, { setTimeout: (work: () => void, ms: number) => (ms === 60_000 ? expire(work) : real(work, ms)) });
+  });
+  await grade(app, { "endless.json": good.replace(/"end":\d+/, '"end":199999999') }, 7);
+  const refused = await app.cells(".grades.refused tbody tr");
+  expect(refused.map(([file, , reason]) => `${file}: ${reason.split(/[:,]/)[0]}`)).toEqual([
+    "Ann_2/r.json: duplicate of Ann_1/r.json",
+    "Bo/r.json: edited",
+    "Cy/r.json: not a result file",
+    "cut.zip: the file or archive could not be read",
+    "endless.json: the replay took longer than 60 s",
+    "large.zip: too large",
+  ]);
+  await app.click("[data-learner] th button");
+  expect(await app.text(".learner h2")).toBe("<b>=Ann</b>");
+  await app.expectAccessible();
+});
+
+test("a replay leaves the teacher's cluster and progress untouched", async ({ app }) => {
+  await app.run("etcdctl put /mine kept");
+  await app.do("teach");
+  await grade(app, { "e.yaml": EXERCISE, "ann.json": await solve(EXERCISE, "Ann") }, 1);
+  await app.click('[data-learner] [data-do="replay"]');
+  await app.expectVisible('.lesson [data-met="false"]');
+  await app.do("replay-end");
+  expect(await app.terminal()).toMatch(/OK.*OK/s);
+  await expectStep(app, 2);
+  await app.do("replay-back");
+  await app.expectAbsent(".lesson");
+  await expect(app.locator("[data-learner]")).toHaveCount(1);
+  await app.showView("overview");
+  expect(await app.run("etcdctl get /mine --print-value-only")).toBe("kept");
+  await app.showPanel("lessons");
+  expect(JSON.parse((await app.download('[data-do="progress"]')).text).lessons).toEqual([]);
+});
