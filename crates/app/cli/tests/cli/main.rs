@@ -1,0 +1,8 @@
+//! Tests of the `etcdscope` program, in one binary.
+
+mod arguments;
+mod grade;
+mod inspect;
+mod size;
+mod trace;
+mod warnings;

@@ -1,0 +1,4 @@
+//! Tests of the sizing lab, in one binary.
+
+mod conformance;
+mod runs;
