@@ -2,8 +2,7 @@
 //! Missing a target does not fail the run.
 
 use std::collections::BTreeMap;
-use std::io::{BufRead, BufReader};
-use std::process::{Command, Stdio};
+use std::process::Command;
 use std::time::Instant;
 
 use crate::sh::{self, Result, cargo, cmd, root, step, target};
@@ -44,19 +43,19 @@ fn measure(part: Part, table: &mut Table) -> Result {
     match part {
         Part::Load => {
             dist::build(options)?;
-            table.collect(&mut browser::node(&["tests/e2e/bench-load.mjs"])?)
+            table.collect(browser::playwright("bench")?.arg("load.bench"))
         }
         Part::Page => {
             dist::build(options)?;
             sh::run(&mut cargo(&["build", "--quiet", "--profile", "test", "-p", "etcdscope-cli"]))?;
             let program = target().join("debug/etcdscope");
-            table.collect(browser::node(&["tests/e2e/bench-page.mjs"])?.env("ETCDSCOPE", program))
+            table.collect(browser::playwright("bench")?.arg("page.bench").env("ETCDSCOPE", program))
         }
         Part::Engine => {
             // Selecting the page too resolves the same features as the site's build, which is then reused.
             dist::compile(options, &["etcdscope-web", "etcdscope-bench"])?;
             let workload = options.artifact("workload.wasm");
-            table.collect(browser::node(&["tests/e2e/bench-engine.mjs"])?.env("WORKLOAD_WASM", workload))
+            table.collect(browser::playwright("bench")?.arg("engine.bench").env("WORKLOAD_WASM", workload))
         }
         Part::Native => {
             table.collect(&mut cargo(&["bench", "-q", "-p", "etcdscope-mvcc", "--bench", "store"]))?;
@@ -74,9 +73,8 @@ fn measure(part: Part, table: &mut Table) -> Result {
                     .arg(&file),
             )?;
             let program = target().join("release/etcdscope");
-            table.collect(
-                browser::node(&["tests/e2e/bench-snapshot.mjs"])?.arg(file).env("ETCDSCOPE", program),
-            )?;
+            let mut command = browser::playwright("bench")?;
+            table.collect(command.arg("snapshot.bench").env("SNAPSHOT", file).env("ETCDSCOPE", program))?;
             sh::recreate_dir(&dir)
         }
         Part::Build => {
@@ -141,14 +139,8 @@ impl Table {
 
     /// Runs a benchmark and adds its rows as it prints them.
     fn collect(&mut self, command: &mut Command) -> Result {
-        let program = command.get_program().to_string_lossy().into_owned();
-        let mut child = command.stdout(Stdio::piped()).spawn().map_err(|e| format!("{program}: {e}"))?;
-        for line in BufReader::new(child.stdout.take().expect("stdout is piped")).lines() {
-            if let Some((name, value, target)) = parse_row(&line.map_err(|e| e.to_string())?) {
-                self.add(name, value, target)?;
-            }
-        }
-        let status = child.wait().map_err(|e| e.to_string())?;
-        if status.success() { Ok(()) } else { Err(format!("{program}: {status}")) }
+        sh::for_each_line(command, |line| {
+            parse_row(line).map_or(Ok(()), |(name, value, target)| self.add(name, value, target))
+        })
     }
 }

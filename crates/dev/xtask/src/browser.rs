@@ -1,4 +1,4 @@
-//! Runs Node.js scripts that drive Chromium.
+//! Finds Chromium, and runs the Playwright projects that drive it.
 
 use std::path::Path;
 use std::process::Command;
@@ -39,17 +39,18 @@ fn find_or_install() -> Result<String> {
         .into())
 }
 
-/// Serves `dist/` and returns a `node` command with the environment that `tests/e2e/browser.mjs` reads.
-pub fn node(args: &[&str]) -> Result<Command> {
+/// Serves `dist/` and returns a command that runs a project of `tests/e2e/playwright.config.ts`.
+pub fn playwright(project: &str) -> Result<Command> {
     dist::install_npm_packages()?;
-    let mut command = cmd("node", args);
+    let mut command = cmd("node", &["node_modules/@playwright/test/cli.js", "test", "--config=tests/e2e"]);
+    command.arg(format!("--project={project}"));
     command.env("CHROMIUM", chromium()?).env("PAGE", serve::start(0)?).env("SHOTS", target().join("shots"));
     Ok(command)
 }
 
 /// Takes screenshots of every view and prints their directory.
 pub fn screenshots() -> Result {
-    run(&mut node(&["tests/e2e/shots.mjs"])?)?;
+    run(&mut playwright("shots")?)?;
     println!("{}", target().join("shots").display());
     Ok(())
 }

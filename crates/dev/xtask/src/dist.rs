@@ -90,7 +90,8 @@ fn generate_bindings(options: Options) -> Result<PathBuf> {
     Ok(out)
 }
 
-fn esbuild(args: &[&str]) -> Command {
+/// Returns a command that bundles TypeScript, JavaScript or CSS.
+pub fn esbuild(args: &[&str]) -> Command {
     let launcher = if cfg!(windows) { "esbuild.cmd" } else { "esbuild" };
     let mut command = cmd(root().join("node_modules/.bin").join(launcher), args);
     command.args(["--bundle", "--minify", "--target=es2022", "--log-level=warning"]);

@@ -3,6 +3,7 @@
 mod bench;
 mod browser;
 mod dist;
+mod format;
 mod fuzz;
 mod lesson;
 mod record;
@@ -29,7 +30,9 @@ enum Task {
     /// Build the site and serve it on 127.0.0.1
     Serve(serve::Options),
     /// Run all checks, or the named parts
-    Test { parts: Vec<test::Part> },
+    Test(test::Options),
+    /// Format the Rust, TypeScript and CSS
+    Fmt,
     /// Check the project's conventions
     Tidy,
     /// Report sizes and speeds (by default, all parts except `build`)
@@ -82,7 +85,8 @@ fn run(task: Task) -> sh::Result {
     match task {
         Task::Build(options) => dist::build(options),
         Task::Serve(options) => serve::serve(options),
-        Task::Test { parts } => test::test(&parts),
+        Task::Test(options) => test::test(&options),
+        Task::Fmt => format::format(format::Mode::Write),
         Task::Tidy => tidy::tidy(),
         Task::Bench { parts } => bench::bench(&parts),
         Task::Soak { flags } => {
@@ -112,7 +116,8 @@ mod tests {
     #[test]
     fn parses_flags_and_parts() {
         assert!(parse("xtask serve --port 0 --watch --quick --no-build").is_some());
-        assert!(parse("xtask test fmt clippy tidy unit golden wasm e2e").is_some());
+        assert!(parse("xtask test fmt clippy tidy native wasm worker e2e --full").is_some());
+        assert!(parse("xtask test --quick --browser keys").is_some());
         assert!(parse("xtask test typo").is_none());
         let record = parse("xtask record -only etcd/* -check");
         assert!(matches!(record, Some(Task::Record { flags }) if flags == ["-only", "etcd/*", "-check"]));

@@ -1,8 +1,9 @@
 //! Helpers for running commands and accessing files, with context in their errors.
 
 use std::ffi::OsStr;
+use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, Stdio};
 use std::time::Instant;
 
 /// A result whose error is the message to print before exiting.
@@ -67,6 +68,18 @@ pub fn output(command: &mut Command) -> Result<String> {
     } else {
         Err(format!("{}: {}\n{}", command_line(command), out.status, String::from_utf8_lossy(&out.stderr)))
     }
+}
+
+/// Runs a command, and calls `each` with every line of its standard output as it is printed.
+pub fn for_each_line(command: &mut Command, mut each: impl FnMut(&str) -> Result) -> Result {
+    let name = command_line(command);
+    let context = |error: std::io::Error| format!("{name}: {error}");
+    let mut child = command.stdout(Stdio::piped()).spawn().map_err(context)?;
+    for line in BufReader::new(child.stdout.take().expect("stdout is piped")).split(b'\n') {
+        each(&String::from_utf8_lossy(&line.map_err(context)?))?;
+    }
+    let status = child.wait().map_err(context)?;
+    if status.success() { Ok(()) } else { Err(format!("{name}: {status}")) }
 }
 
 fn command_line(command: &Command) -> String {

@@ -1,25 +1,45 @@
-//! `cargo xtask test`: runs the project's checks, the quickest first.
+//! `cargo xtask test`: runs the project's checks, the quickest first, and ends with a table of the results.
 
+mod summary;
+
+use std::path::PathBuf;
 use std::process::Command;
 use std::sync::OnceLock;
 use std::thread;
+use std::time::Instant;
 
-use crate::sh::{self, Result, cargo, root, run, step};
-use crate::{browser, dist, tidy};
+use clap::ValueEnum;
 
-#[derive(clap::ValueEnum, Clone, Copy, Debug, PartialEq)]
-pub enum Part {
+use crate::sh::{self, Result, cargo, root, run, step, target};
+use crate::{browser, dist, format, tidy};
+use summary::{Counts, Row};
+
+#[derive(clap::Args)]
+pub struct Options {
+    parts: Vec<Part>,
+    /// Add the browser tests beyond the main journeys, with languages, viewports and accessibility scans
+    #[arg(long)]
+    full: bool,
+    /// Run only the browser tests, of either tier, whose file or title matches
+    #[arg(long, value_name = "REGEX", conflicts_with = "parts")]
+    browser: Option<String>,
+    #[command(flatten)]
+    build: dist::Options,
+}
+
+#[derive(ValueEnum, Clone, Copy, Debug, PartialEq)]
+enum Part {
     Fmt,
     Tidy,
-    /// Type checking of `web/js`
+    /// Type checking of the TypeScript
     Types,
     Clippy,
-    /// Unit, integration and documentation tests; includes `golden`
-    Unit,
-    /// Comparison with the recordings of upstream
-    Golden,
+    /// Unit, integration and documentation tests, including the recordings and the lessons
+    Native,
     /// The engine module in Node.js and Chromium, compared with the native program
     Wasm,
+    /// The worker in Node.js, with a fake clock
+    Worker,
     /// The page in Chromium
     E2e,
 }
@@ -27,74 +47,119 @@ pub enum Part {
 /// xtask is tested separately, because feature unification would rebuild its dependencies.
 const ALL_BUT_XTASK: [&str; 3] = ["--workspace", "--exclude", "xtask"];
 
-/// Runs `parts`, or everything if it is empty.
-pub fn test(parts: &[Part]) -> Result {
+/// Runs the selected parts, or all of them.
+pub fn test(options: &Options) -> Result {
     use Part::*;
-    let parts = if parts.is_empty() { &[Fmt, Tidy, Types, Clippy, Unit, Wasm, E2e] } else { parts };
-    let run_selected = |group: &[Part]| {
-        let mut selected = group.iter().filter(|part| parts.contains(part));
-        selected.try_for_each(|part| step(&format!("test {part:?}").to_lowercase(), || run_part(*part)))
+    let start = Instant::now();
+    let parts = match options.parts.as_slice() {
+        _ if options.browser.is_some() => &[E2e],
+        [] => Part::value_variants(),
+        parts => parts,
     };
-    run_selected(&[Fmt, Tidy, Types])?;
-    // Neither group keeps all cores busy on its own.
-    thread::scope(|scope| {
-        let browser_tests = scope.spawn(|| {
-            if parts.contains(&Wasm) || parts.contains(&E2e) {
+    let run_group = |group: &[Part]| -> Vec<Row> {
+        let selected = group.iter().filter(|part| parts.contains(part));
+        selected
+            .map(|part| row(&format!("{part:?}").to_lowercase(), |c| run_part(*part, options, c)))
+            .collect()
+    };
+    let passed = |rows: &[Row]| rows.iter().all(|row| row.result.is_ok());
+
+    let mut rows = run_group(&[Fmt, Tidy, Types]);
+    if passed(&rows) {
+        // Neither group keeps all cores busy on its own.
+        thread::scope(|scope| {
+            let needs_site = [Wasm, Worker, E2e].iter().any(|part| parts.contains(part));
+            let page = needs_site.then(|| {
                 scope.spawn(browser::chromium);
-                dist::build(dist::Options::default())?;
+                scope.spawn(|| {
+                    let mut rows = vec![row("build site", |_| dist::build(options.build))];
+                    if passed(&rows) {
+                        rows.extend(run_group(&[Worker, Wasm, E2e]));
+                    }
+                    rows
+                })
+            });
+            if parts.contains(&Native) {
+                rows.push(row("build native", |_| native_program().and_then(|_| build_tests(&[]))));
             }
-            run_selected(&[Wasm, E2e])
+            if passed(&rows) {
+                rows.extend(run_group(&[Native, Clippy]));
+            }
+            rows.extend(page.into_iter().flat_map(|thread| thread.join().expect("test thread panicked")));
         });
-        run_selected(&[Clippy, Unit, Golden]).and(browser_tests.join().expect("test thread panicked"))
-    })
+    }
+    println!("\n{}", summary::table(&rows, start.elapsed()));
+    rows.into_iter().try_for_each(|row| row.result)
 }
 
-fn run_part(part: Part) -> Result {
+/// Runs `work`, and records its result and duration.
+fn row(name: &str, work: impl FnOnce(&mut Counts) -> Result) -> Row {
+    let (start, mut counts) = (Instant::now(), Counts::default());
+    let result = step(name, || work(&mut counts));
+    Row { name: name.into(), counts, time: start.elapsed(), result }
+}
+
+fn run_part(part: Part, options: &Options, counts: &mut Counts) -> Result {
     match part {
-        Part::Fmt => run(&mut cargo(&["fmt", "--all", "--check"])),
+        Part::Fmt => format::format(format::Mode::Check),
         Part::Tidy => tidy::tidy(),
         Part::Types => {
             dist::install_npm_packages()?;
-            run(&mut sh::cmd("node", &["node_modules/typescript/bin/tsc", "--project", "web/js"]))
+            ["web/js", "tests/worker", "tests/e2e"].iter().try_for_each(|project| {
+                run(&mut sh::cmd("node", &["node_modules/typescript/bin/tsc", "--project", project]))
+            })
         }
         Part::Clippy => {
             run(&mut cargo(&["clippy", "--workspace", "--all-targets", "-q", "--", "-Dwarnings"]))
         }
-        Part::Unit => {
-            build_native()?;
-            // The browser tests run concurrently and have timeouts, so they get priority.
-            let nice = "target.'cfg(unix)'.runner='nice -n 5'";
-            run(cargo(&["test", "--quiet", "--no-fail-fast", "--config", nice]).args(ALL_BUT_XTASK))?;
-            run(&mut cargo(&["test", "--quiet", "--profile", "dev", "-p", "xtask"]))
+        Part::Native => {
+            let workspace = counts.run(cargo(&["test", "--quiet", "--no-fail-fast"]).args(ALL_BUT_XTASK));
+            workspace.and(counts.run(&mut cargo(&["test", "--quiet", "--profile", "dev", "-p", "xtask"])))
         }
-        Part::Golden => {
-            let packages = ["raft", "mvcc", "apimachinery", "api", "golden"];
-            run(cargo(&["test", "--tests"]).args(packages.map(|name| format!("--package=etcdscope-{name}"))))
+        Part::Wasm => counts.run(
+            node_test(sh::files(&root().join("tests/wasm")), options)
+                .env("CHROMIUM", browser::chromium()?)
+                .env("ETCDSCOPE", native_program()?),
+        ),
+        Part::Worker => {
+            // Node.js 20 cannot run TypeScript.
+            let out = target().join("xtask/worker-tests");
+            sh::recreate_dir(&out)?;
+            run(dist::esbuild(&[
+                "tests/worker/*.test.ts",
+                "--platform=node",
+                "--format=esm",
+                "--sourcemap=inline",
+            ])
+            .args(["--out-extension:.js=.mjs", &format!("--outdir={}", out.display())]))?;
+            counts.run(&mut node_test(sh::files(&out), options))
         }
-        Part::Wasm => {
-            build_native()?;
-            run(node_tests("tests/wasm", 1)?
-                .env("ENGINE_WASM", dist::Options::default().engine())
-                .env("ETCDSCOPE", sh::target().join("debug/etcdscope")))
-        }
-        // One more than the number of cores, because pages spend some of their time waiting.
         Part::E2e => {
-            build_native()?;
-            run(node_tests("tests/e2e", thread::available_parallelism().map_or(1, usize::from) + 1)?
-                .env("ETCDSCOPE", sh::target().join("debug/etcdscope")))
+            let full = options.full || options.browser.is_some();
+            let mut command = browser::playwright(if full { "full" } else { "journeys" })?;
+            command.args(options.browser.iter().flat_map(|pattern| ["--grep", pattern]));
+            counts.run(command.env("ETCDSCOPE", native_program()?))
         }
     }
 }
 
-/// Builds the native program and the test binaries, once.
-fn build_native() -> Result {
-    static RESULT: OnceLock<Result> = OnceLock::new();
-    let build = || run(cargo(&["test", "--no-run", "--quiet"]).args(ALL_BUT_XTASK));
-    RESULT.get_or_init(|| step("building the native program and its tests", build)).clone()
+/// Builds the native program, once, and returns its path.
+fn native_program() -> Result<PathBuf> {
+    static BUILT: OnceLock<Result> = OnceLock::new();
+    // Building it for its own tests resolves the same features as the other tests, which then reuse its crates.
+    BUILT.get_or_init(|| step("building the native program", || build_tests(&["--test", "cli"]))).clone()?;
+    Ok(target().join("debug/etcdscope"))
 }
 
-fn node_tests(dir: &str, concurrency: usize) -> Result<Command> {
-    let mut command = browser::node(&["--test", &format!("--test-concurrency={concurrency}")])?;
-    command.args(sh::files(&root().join(dir)).iter().filter(|p| p.to_string_lossy().ends_with(".test.mjs")));
-    Ok(command)
+/// Builds the test binaries that the `selection` of targets names, or all of them.
+fn build_tests(selection: &[&str]) -> Result {
+    run(cargo(&["test", "--no-run", "--quiet"]).args(ALL_BUT_XTASK).args(selection))
+}
+
+/// Returns a command that runs the `*.test.mjs` among `files` against the engine module.
+fn node_test(files: Vec<PathBuf>, options: &Options) -> Command {
+    let mut command = sh::cmd("node", &["--enable-source-maps", "--test", "--test-reporter=spec"]);
+    command.args(files.iter().filter(|path| path.to_string_lossy().ends_with(".test.mjs")));
+    command.env("ENGINE_WASM", options.build.engine());
+    command
 }
