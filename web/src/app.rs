@@ -26,7 +26,7 @@ use crate::layout::{Layout, Mode};
 use crate::state::Ptr;
 use crate::state::address;
 use crate::state::api_server::SelectedServer;
-use crate::state::link::{Link, Slots, deal};
+use crate::state::highlight::{Highlight, Slots, assign_slots};
 use crate::state::prefs::{self, Prefs};
 use crate::state::session::Session;
 use crate::state::teach::TeachTab;
@@ -41,17 +41,17 @@ use i18n::T;
 /// Owns the highlighted field outside the frame, so that moving the pointer renders only the components that show fields.
 #[component(App)]
 pub fn app() -> Html {
-    let link = use_reducer_eq(Link::default);
-    let linked = use_memo((), |()| Ptr::<RefCell<Link>>::default());
-    linked.replace((*link).clone());
-    html! { <ContextProvider<Link> context={(*link).clone()}><Frame link={link.dispatcher()} linked={(*linked).clone()} /></ContextProvider<Link>> }
+    let highlight = use_reducer_eq(Highlight::default);
+    let latest = use_memo((), |()| Ptr::<RefCell<Highlight>>::default());
+    latest.replace((*highlight).clone());
+    html! { <ContextProvider<Highlight> context={(*highlight).clone()}><Frame highlight={highlight.dispatcher()} latest={(*latest).clone()} /></ContextProvider<Highlight>> }
 }
 
 #[derive(Properties, PartialEq)]
 struct Props {
-    link: UseReducerDispatcher<Link>,
+    highlight: UseReducerDispatcher<Highlight>,
     /// The highlighted field, for keyboard shortcuts.
-    linked: Ptr<RefCell<Link>>,
+    latest: Ptr<RefCell<Highlight>>,
 }
 
 #[component(Frame)]
@@ -60,8 +60,8 @@ fn frame(props: &Props) -> Html {
     let prefs = use_reducer(Prefs::load);
     let session = use_reducer(Session::default);
     let view = use_reducer_eq(move || {
-        let kept = edit::kept().filter(|_| !address::embedded());
-        let view = kept.unwrap_or_else(|| View::new(&format!("~/{name}"), text));
+        let stored = edit::stored().filter(|_| !address::embedded());
+        let view = stored.unwrap_or_else(|| View::new(&format!("~/{name}"), text));
         address::read(View { frame: prefs::saved_frame(), ..view })
     });
     let window = use_window_size();
@@ -71,11 +71,20 @@ fn frame(props: &Props) -> Html {
     let embedded = use_memo((), |()| address::embedded());
     let embedded = *embedded;
     let server = SelectedServer::new(&session.cluster, view.selection.api_server);
-    let ui =
-        Ui { t, server, view: view.dispatcher(), link: props.link.clone(), session: session.dispatcher() };
+    let ui = Ui {
+        t,
+        server,
+        view: view.dispatcher(),
+        highlight: props.highlight.clone(),
+        session: session.dispatcher(),
+    };
 
-    let keys =
-        Keys { ui: ui.clone(), session: session.clone(), view: view.clone(), link: props.linked.clone() };
+    let keys = Keys {
+        ui: ui.clone(),
+        session: session.clone(),
+        view: view.clone(),
+        highlight: props.latest.clone(),
+    };
 
     // Only the user's own cluster is saved: not that of an embedded view, a lesson or a second tab.
     let own = !embedded && session.lesson.is_none() && !session.preview && !session.elsewhere;
@@ -96,10 +105,10 @@ fn frame(props: &Props) -> Html {
     effects::lesson::use_lifecycle(&ui, &session, &view);
 
     // Bytes can show another object than the editor does, and then colours that object's fields.
-    let dealt = use_memo((view.view_kind == ViewKind::Bytes, session.value.clone()), |(own, value)| {
-        value.as_ref().filter(|_| *own).map(|value| Ptr::new(deal(&value.fields)))
+    let value_slots = use_memo((view.view_kind == ViewKind::Bytes, session.value.clone()), |(own, value)| {
+        value.as_ref().filter(|_| *own).map(|value| Ptr::new(assign_slots(&value.fields)))
     });
-    let slots = (*dealt)
+    let slots = (*value_slots)
         .clone()
         .filter(|own| !own.keys().eq(session.slots.keys()))
         .unwrap_or_else(|| session.slots.clone());
@@ -129,7 +138,7 @@ fn frame(props: &Props) -> Html {
                 }
                 { notice::notices(&ui, &session, teach::bar(&ui, &session, &view)) }
                 if let Some(panel) = view.panel {
-                    <Sheet ui={ui.clone()} {panel} word={view.word.clone()} link={session.link.clone()} cluster={session.cluster.clone()} messages={session.messages.clone()}
+                    <Sheet ui={ui.clone()} {panel} word={view.glossary_term.clone()} link={session.link.clone()} cluster={session.cluster.clone()} messages={session.messages.clone()}
                         files={html! { <FileList ui={ui.clone()} view={view.clone()} entries={session.files.clone()} /> }}
                         lessons={html! { <LessonList ui={ui.clone()} course={session.course.clone()} summaries={session.lessons.clone()} taken={session.taken} /> }} />
                 }

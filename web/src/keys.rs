@@ -12,7 +12,7 @@ use crate::components::{field_footer, terminals, transport::primary};
 use crate::host;
 use crate::state::Ptr;
 use crate::state::frame::{FrameAction, Tab};
-use crate::state::link::{Link, LinkAction, parent, related};
+use crate::state::highlight::{Highlight, HighlightAction, parent, related};
 use crate::state::session::Session;
 use crate::state::stepper::Position;
 use crate::state::view::{KeysAction, Panel, View, ViewAction, ViewKind};
@@ -24,7 +24,7 @@ pub struct Keys {
     pub ui: Ui,
     pub session: UseReducerHandle<Session>,
     pub view: UseReducerHandle<View>,
-    pub link: Ptr<RefCell<Link>>,
+    pub highlight: Ptr<RefCell<Highlight>>,
 }
 
 fn document() -> Option<web_sys::Document> {
@@ -48,8 +48,8 @@ fn pressing(e: &KeyboardEvent) -> bool {
 }
 
 impl Keys {
-    fn hot(&self) -> Option<Rc<str>> {
-        self.link.borrow().hot().cloned()
+    fn active(&self) -> Option<Rc<str>> {
+        self.highlight.borrow().active().cloned()
     }
 
     /// Handles a key press that no widget has consumed.
@@ -105,8 +105,8 @@ impl Keys {
             self.ui.view.dispatch(ViewAction::Panel(None));
         } else if self.view.frame.presenting {
             self.ui.frame(FrameAction::Present(false));
-        } else if self.hot().is_some() {
-            self.ui.link.dispatch(LinkAction::Pin(None));
+        } else if self.active().is_some() {
+            self.ui.highlight.dispatch(HighlightAction::Pin(None));
         } else if matches!(
             self.view.stepper.position(&self.session.path),
             Position::Span(_) | Position::Stage(_)
@@ -152,7 +152,7 @@ impl Keys {
             "k" | "K" => return press(".raft tr:focus-within [data-do=link]"),
             "f" | "F" => self.field(if shift { -1 } else { 1 }),
             "c" | "C" => {
-                if let Some(path) = &self.hot() {
+                if let Some(path) = &self.active() {
                     copy(s, path, shift);
                 }
             }
@@ -180,24 +180,25 @@ impl Keys {
 
     /// Pins the highlighted field's parent or its first child.
     fn group(&self, into: bool) {
-        let (Some(hot), Some(value)) =
-            (&self.hot(), self.session.value.as_ref().or(self.session.text.as_ref()))
+        let (Some(active), Some(value)) =
+            (&self.active(), self.session.value.as_ref().or(self.session.text.as_ref()))
         else {
             return;
         };
-        let inside = |path: &&str| path.len() > hot.len() && related(hot, path);
-        let next = if into { value.fields.iter().map(|f| f.path.as_str()).find(inside) } else { parent(hot) };
+        let inside = |path: &&str| path.len() > active.len() && related(active, path);
+        let next =
+            if into { value.fields.iter().map(|f| f.path.as_str()).find(inside) } else { parent(active) };
         if let Some(next) = next {
-            self.ui.link.dispatch(LinkAction::Pin(Some(next.into())));
+            self.ui.highlight.dispatch(HighlightAction::Pin(Some(next.into())));
         }
     }
 
     /// Pins the next or previous field that the user wrote.
     fn field(&self, by: i32) {
         let subject = self.session.value.as_ref().or(self.session.text.as_ref());
-        let next = subject.and_then(|v| field_footer::neighbour(v, self.hot().as_deref(), by));
+        let next = subject.and_then(|v| field_footer::neighbour(v, self.active().as_deref(), by));
         if let Some(next) = next {
-            self.ui.link.dispatch(LinkAction::Pin(Some(next.into())));
+            self.ui.highlight.dispatch(HighlightAction::Pin(Some(next.into())));
         }
     }
 }

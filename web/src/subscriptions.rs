@@ -23,7 +23,7 @@ const BYTES: u32 = 65_536;
 /// The request that is looked at; in Bytes it may be one of its own.
 pub fn request(s: &Session, v: &View) -> Option<TraceId> {
     let shown = s.now.trace.or(s.followed);
-    if v.view_kind == ViewKind::Bytes { v.bytes.carried.trace.or(shown) } else { shown }
+    if v.view_kind == ViewKind::Bytes { v.bytes.request.trace.or(shown) } else { shown }
 }
 
 /// Where the value comes from that bytes, tree and inspector show.
@@ -32,8 +32,8 @@ pub fn source(s: &Session, v: &View) -> Option<Source> {
         v.view_kind == ViewKind::Keys || v.view_kind == ViewKind::Bytes && v.bytes.subject == Subject::Stored;
     match &v.keys.key {
         Some(key) if stored => Some(Source::Stored { key: key.to_vec(), revision: v.keys.revision }),
-        _ if v.view_kind == ViewKind::Bytes && v.bytes.subject == Subject::Own => {
-            let own = &v.bytes.own;
+        _ if v.view_kind == ViewKind::Bytes && v.bytes.subject == Subject::Pasted => {
+            let own = &v.bytes.input;
             Some(Source::DecoderInput {
                 number: own.number,
                 key: own.key.clone(),
@@ -42,7 +42,7 @@ pub fn source(s: &Session, v: &View) -> Option<Source> {
         }
         None if v.view_kind == ViewKind::Bytes && stored => None,
         _ if v.view_kind == ViewKind::Bytes => {
-            request(s, v).map(|trace| Source::Request { trace: Some(trace), span: v.bytes.carried.span })
+            request(s, v).map(|trace| Source::Request { trace: Some(trace), span: v.bytes.request.span })
         }
         _ => request(s, v).map(|trace| Source::Request { trace: Some(trace), span: None }),
     }
@@ -123,7 +123,7 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
     if v.view_kind == ViewKind::Raft {
         list.push((id::GUARANTEES, Query::Guarantees));
     }
-    if v.view_kind == ViewKind::Raft && !s.going() {
+    if v.view_kind == ViewKind::Raft && !s.in_real_time() {
         list.push((id::RECENT_MESSAGES, Query::Messages { count: SEARCHED, heartbeats: true }));
     }
     if v.view_kind == ViewKind::Keys {
@@ -138,7 +138,7 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
                 open: v.keys.list.groups(),
             },
         ));
-        let has_registry = v.snapshot.file().map_or(s.served(), |file| file.info.has_registry);
+        let has_registry = v.snapshot.file().map_or(s.has_api_server(), |file| file.info.has_registry);
         list.push((id::AXIS, Query::Axis { prefix: v.keys.list.axis_prefix(has_registry).into() }));
     }
     if let Some(folder) = v.listed_folder() {

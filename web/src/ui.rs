@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::state::api_server::SelectedServer;
 use crate::state::frame::FrameAction;
-use crate::state::link::Link;
+use crate::state::highlight::Highlight;
 use crate::state::session::Session;
 use crate::state::stepper::StepperAction;
 use crate::state::view::{View, ViewAction};
@@ -16,7 +16,7 @@ pub struct Ui {
     pub t: T,
     pub server: SelectedServer,
     pub view: UseReducerDispatcher<View>,
-    pub link: UseReducerDispatcher<Link>,
+    pub highlight: UseReducerDispatcher<Highlight>,
     pub session: UseReducerDispatcher<Session>,
 }
 
@@ -122,13 +122,13 @@ pub fn seg(props: &SegProps) -> Html {
 
 /// Drawing or table: the same data, for the eye or for reading, copying and screen readers.
 #[derive(Properties, PartialEq)]
-pub struct TwinProps {
+pub struct TableToggleProps {
     pub ui: Ui,
     pub table: bool,
 }
 
-#[component(Twin)]
-pub fn twin(props: &TwinProps) -> Html {
+#[component(TableToggle)]
+pub fn table_toggle(props: &TableToggleProps) -> Html {
     let t = props.ui.t;
     let view = props.ui.view.clone();
     let choose = Callback::from(move |i| view.dispatch(ViewAction::Table(i == 1)));
@@ -143,7 +143,7 @@ pub fn typed(e: &InputEvent) -> String {
 }
 
 /// Characters without a shape, which turn the order of others around or hide between them.
-fn unseen(c: char) -> bool {
+fn is_invisible(c: char) -> bool {
     matches!(c, '\u{ad}' | '\u{61c}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{206f}' | '\u{feff}')
 }
 
@@ -153,7 +153,7 @@ pub fn key_text(key: &[u8]) -> String {
     let mut out = String::new();
     for chunk in key.utf8_chunks() {
         for c in chunk.valid().chars() {
-            if c.is_control() || unseen(c) {
+            if c.is_control() || is_invisible(c) {
                 out.extend(c.escape_default());
             } else {
                 out.push(c);

@@ -3,7 +3,7 @@
 use protocol::Run;
 use protocol::query::Stride;
 
-use super::{ask, edit, step};
+use super::{command, edit, step};
 use crate::components::terminals;
 use crate::host;
 use crate::state::session::{Session, SessionAction};
@@ -18,7 +18,7 @@ fn command(doc: &Doc) -> String {
 /// Applies, and nothing else; a paused world runs until it is done.
 pub fn apply(ui: &Ui, doc: &Doc, paused: bool) {
     edit::write(ui, doc);
-    ask::run_in(terminals::free(ui), &ui.server.address(&command(doc)), paused);
+    command::run_in(terminals::free(ui), &ui.server.address(&command(doc)), paused);
 }
 
 /// Applies the editor's text and pauses at the start of the write.

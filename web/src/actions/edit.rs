@@ -52,7 +52,7 @@ const MAX_STORED: usize = 1 << 20;
 
 /// Stores the open document and the drafts for the next visit. A document that a command is waiting for is not
 /// stored, because a reload ends the command.
-pub fn keep(doc: &Doc, drafts: &BTreeMap<String, Rc<str>>) {
+pub fn store(doc: &Doc, drafts: &BTreeMap<String, Rc<str>>) {
     if doc.effect.is_some() {
         return;
     }
@@ -68,8 +68,8 @@ pub fn keep(doc: &Doc, drafts: &BTreeMap<String, Rc<str>>) {
     }
 }
 
-/// Returns the initial view with the texts that [`keep`] stored.
-pub fn kept() -> Option<View> {
+/// Returns the initial view with the texts that [`store`] saved.
+pub fn stored() -> Option<View> {
     let rows: Array = JSON::parse(&host::pref("texts")?).ok()?.dyn_into().ok()?;
     let mut texts = rows.iter().filter_map(|row| {
         let row: Array = row.dyn_into().ok()?;

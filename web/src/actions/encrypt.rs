@@ -13,7 +13,7 @@ pub fn secret() -> String {
 }
 
 /// Sets the configuration of the server with this index, or of all. `None` turns encryption off.
-pub fn turn(config: Option<String>, server: Option<usize>, paused: bool) {
+pub fn configure(config: Option<String>, server: Option<usize>, paused: bool) {
     host::input(Input::Encryption { config, server });
     if paused {
         host::run(Run::Go { speed: 1000 });

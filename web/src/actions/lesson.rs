@@ -12,7 +12,7 @@ use yew::UseReducerDispatcher;
 use crate::host::{self, messages::Request};
 use crate::state::course::{CourseAction, split};
 use crate::state::frame::{FrameAction, Tab};
-use crate::state::link::LinkAction;
+use crate::state::highlight::HighlightAction;
 use crate::state::session::{Notice, Session, SessionAction};
 use crate::state::sizing::{Form, SizingAction};
 use crate::state::stepper::{Position, StepperAction};
@@ -193,7 +193,7 @@ pub fn act(action: LessonAction) {
 /// Returns to the start of a step, given as an event and a number of inputs, and resumes the cluster.
 pub fn restart_step(event: u64, inputs: u32) {
     host::post(Request::Undo { event, inputs });
-    super::world::run(1000);
+    super::cluster::run(1000);
 }
 
 /// Opens a step's view and selection, and sets its breakpoint.
@@ -260,6 +260,6 @@ fn select(ui: &Ui, selection: &ViewSelection) {
         ui.view.dispatch(ViewAction::Show(view_kind));
     }
     if !selection.field.is_empty() {
-        ui.link.dispatch(LinkAction::Pin(Some(selection.field.as_str().into())));
+        ui.highlight.dispatch(HighlightAction::Pin(Some(selection.field.as_str().into())));
     }
 }

@@ -19,7 +19,7 @@ pub fn applies(session: &Session, view: &View) -> bool {
 
 /// Whether the cluster is paused at the moment at which a message is sent.
 fn at_message(session: &Session) -> bool {
-    !session.going() && session.replication.messages.last().is_some_and(|m| m.sent == session.ran.now)
+    !session.in_real_time() && session.replication.messages.last().is_some_and(|m| m.sent == session.ran.now)
 }
 
 /// Runs until a member sends a message.

@@ -1,7 +1,8 @@
 //! What the user can do. Components call these functions instead of the host.
 
 pub mod apply;
-pub mod ask;
+pub mod cluster;
+pub mod command;
 pub mod edit;
 pub mod encrypt;
 pub mod files;
@@ -16,4 +17,3 @@ pub mod snapshot;
 pub mod step;
 pub mod terminal;
 pub mod upload;
-pub mod world;

@@ -17,7 +17,7 @@ const DESCRIPTIONS: [&str; SAMPLES.len()] = [
 ];
 
 /// Returns each sample's file name and the locale key of its description.
-pub fn ready() -> impl Iterator<Item = (&'static str, &'static str)> {
+pub fn samples() -> impl Iterator<Item = (&'static str, &'static str)> {
     SAMPLES.iter().zip(DESCRIPTIONS).map(|((name, _), description)| (*name, description))
 }
 

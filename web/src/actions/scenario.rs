@@ -3,7 +3,7 @@
 use protocol::Run;
 use protocol::query::replication::Replication;
 
-use super::world;
+use super::cluster;
 use crate::components::terminals;
 use crate::state::scenario::Progress;
 use crate::state::session::Session;
@@ -19,7 +19,7 @@ const SPEED: u32 = 1000;
 fn run(ui: &Ui) {
     ui.stepper(StepperAction::Play(false));
     ui.view.dispatch(ViewAction::Speed(SPEED));
-    world::run(SPEED);
+    cluster::run(SPEED);
 }
 
 /// Injects the faults of the next step and runs the cluster. `event` is the current event.
@@ -30,8 +30,8 @@ pub fn begin_step(ui: &Ui, network: Network, replication: &Replication, event: u
         return exit(ui);
     };
     ui.stepper(StepperAction::Play(false));
-    world::pause();
-    raft::scenario::step_faults(step, network, leader).into_iter().for_each(world::inject);
+    cluster::pause();
+    raft::scenario::step_faults(step, network, leader).into_iter().for_each(cluster::inject);
     if progress.index() == 0 {
         let command = progress.scenario.command(&replica.client_url);
         terminals::run_line(progress.terminal, &command, Some(Run::Go { speed: WRITE_SPEED }));
@@ -44,7 +44,7 @@ pub fn begin_step(ui: &Ui, network: Network, replication: &Replication, event: u
 /// Begins the next step, or resumes the one that the user has paused.
 pub fn next(ui: &Ui, session: &Session, progress: &Progress) {
     match (progress.is_running(), progress.index()) {
-        (true, 0) => world::run(WRITE_SPEED),
+        (true, 0) => cluster::run(WRITE_SPEED),
         (true, _) => run(ui),
         _ => {
             begin_step(ui, raft::network(session), &session.replication, session.ran.event, progress.clone())

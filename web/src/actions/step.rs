@@ -94,7 +94,7 @@ pub fn until(stage: Stage) {
 pub fn toggle_play(ui: &Ui, session: &Session, view: &View) {
     let (steps, playing) = (&session.path.steps, view.stepper.playing);
     if message_step::applies(session, view) {
-        if !playing && session.going() {
+        if !playing && session.in_real_time() {
             message_step::next(ui, session);
         }
     } else if !playing
@@ -125,7 +125,7 @@ pub fn resume(ui: &Ui, session: &Session, view: &View) {
 /// Sets the speed of virtual time.
 pub fn speed(ui: &Ui, session: &Session, speed: u32) {
     ui.view.dispatch(ViewAction::Speed(speed));
-    if session.going() {
+    if session.in_real_time() {
         host::run(Run::Go { speed });
     }
 }

@@ -5,7 +5,7 @@ use protocol::lesson::Track;
 use protocol::query::ApiServer;
 use yew::prelude::*;
 
-use crate::actions::{step, world};
+use crate::actions::{cluster, step};
 use crate::state::session::Session;
 use crate::state::view::{Select, ViewAction, ViewKind};
 use crate::ui::{Seg, Ui};
@@ -29,7 +29,7 @@ pub fn bar(ui: &Ui, session: &Session, kind: ViewKind) -> Html {
         .is_some_and(|lesson| lesson.about.track == Some(Track::Incidents) && !lesson.done);
     let process = || selected.process.name.clone();
     let fault = |name: &str, fault: Fault| {
-        html! { <button class="btn sm" data-fault={name.to_owned()} onclick={move |_| world::inject(fault.clone())}>{ t.f(&format!("fault.{name}"), &[]) }</button> }
+        html! { <button class="btn sm" data-fault={name.to_owned()} onclick={move |_| cluster::inject(fault.clone())}>{ t.f(&format!("fault.{name}"), &[]) }</button> }
     };
     html! {
         <div class="api-servers">

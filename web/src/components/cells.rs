@@ -9,7 +9,7 @@ use protocol::query::{Field, Layer, Mark, Role};
 use yew::prelude::*;
 
 use super::tree::origin_class;
-use crate::state::link::{FieldHighlight, related};
+use crate::state::highlight::{FieldHighlight, related};
 
 /// What one byte belongs to.
 #[derive(Clone, Copy, Default)]
@@ -17,7 +17,7 @@ struct Cell<'a> {
     /// The innermost field whose value or tag it is.
     field: Option<&'a Field>,
     tag: bool,
-    hot: bool,
+    highlight: bool,
     chain: bool,
     copy: bool,
 }
@@ -26,7 +26,7 @@ struct Cell<'a> {
 fn cells<'a>(
     layer: &Layer,
     fields: &'a [Field],
-    hot: &FieldHighlight,
+    highlight: &FieldHighlight,
     from: usize,
     to: usize,
 ) -> Vec<Cell<'a>> {
@@ -37,17 +37,17 @@ fn cells<'a>(
             continue;
         }
         let Some(field) = fields.get(mark.field as usize) else { continue };
-        let is_hot = hot.is(&field.path);
+        let is_hot = highlight.is(&field.path);
         for cell in &mut cells[start.max(from) - from..end.min(to) - from] {
             match mark.role {
                 Role::Value | Role::Tag | Role::Covers => {
                     // Inner fields come after the ones that hold them.
                     // The field that is looked at wins where several share a cipher block.
-                    if (field.leaf && !cell.hot) || cell.field.is_none() || (is_hot && field.leaf) {
+                    if (field.leaf && !cell.highlight) || cell.field.is_none() || (is_hot && field.leaf) {
                         cell.field = Some(field);
                         cell.tag = mark.role == Role::Tag;
                     }
-                    cell.hot |= is_hot;
+                    cell.highlight |= is_hot;
                 }
                 Role::Chain => cell.chain |= is_hot,
                 Role::Copy => cell.copy |= is_hot,
@@ -93,18 +93,27 @@ pub struct Look {
 }
 
 /// The looks of the bytes `from..to` of a layer's data, as far as it goes.
-pub fn looks(layer: &Layer, fields: &[Field], hot: &FieldHighlight, from: usize, to: usize) -> Vec<Look> {
-    let cells = cells(layer, fields, hot, layer.at as usize + from, layer.at as usize + to);
+pub fn looks(
+    layer: &Layer,
+    fields: &[Field],
+    highlight: &FieldHighlight,
+    from: usize,
+    to: usize,
+) -> Vec<Look> {
+    let cells = cells(layer, fields, highlight, layer.at as usize + from, layer.at as usize + to);
     let mut bytes = layer.data.iter().skip(from);
     let mut looks = Vec::with_capacity(cells.len());
     for run in cells.chunk_by(|a, b| a.field.map(core::ptr::from_ref) == b.field.map(core::ptr::from_ref)) {
         let field = run[0].field;
-        let slot = field.map_or((0, 0), |f| hot.look(&f.path));
+        let slot = field.map_or((0, 0), |f| highlight.style(&f.path));
         let origin = field.filter(|f| f.leaf && slot.0 == 0).map(|f| origin_class(f.origin));
         for (cell, &byte) in run.iter().zip(&mut bytes) {
             let kind = cell.tag.then_some("t").or((byte == 0 && field.is_none()).then_some("zero"));
-            let link =
-                cell.hot.then_some("hot").or(cell.chain.then_some("chain")).or(cell.copy.then_some("copy"));
+            let link = cell
+                .highlight
+                .then_some("hot")
+                .or(cell.chain.then_some("chain"))
+                .or(cell.copy.then_some("copy"));
             looks.push(Look { byte, slot, origin, kind, link });
         }
     }
@@ -217,8 +226,8 @@ mod tests {
     #[test]
     fn tag_bytes_are_told_from_the_value() {
         let (fields, layer) = layer();
-        let hot = FieldHighlight { link: Default::default(), slots: Ptr::default() };
-        let cells = cells(&layer, &fields, &hot, 0, 10);
+        let highlight = FieldHighlight { state: Default::default(), slots: Ptr::default() };
+        let cells = cells(&layer, &fields, &highlight, 0, 10);
         let tags: Vec<bool> = cells.iter().map(|c| c.tag).collect();
         assert_eq!(tags, [true, true, true, true, false, false, false, false, false, false]);
     }

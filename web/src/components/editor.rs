@@ -12,7 +12,7 @@ use yew::prelude::*;
 use crate::actions::edit;
 use crate::host::{self, Editor, Hooks};
 use crate::state::Ptr;
-use crate::state::link::{FieldHighlight, LinkAction, use_highlight};
+use crate::state::highlight::{FieldHighlight, HighlightAction, use_highlight};
 use crate::state::view::{Doc, DocumentAction, ViewAction};
 use crate::ui::Ui;
 
@@ -81,14 +81,16 @@ pub fn manifest_editor(props: &Props) -> Html {
             });
             let (save_ui, save_doc) = (ui.clone(), doc.clone());
             let save = Closure::<dyn FnMut()>::new(move || edit::save(&save_ui, &save_doc.borrow()));
-            let (link, find) = (ui.link.clone(), path.clone());
-            let over = Closure::<dyn FnMut(i32)>::new(move |f| link.dispatch(LinkAction::Over(find(f))));
-            let (link, find) = (ui.link.clone(), path.clone());
-            let cursor = Closure::<dyn FnMut(i32)>::new(move |f| link.dispatch(LinkAction::Over(find(f))));
-            let (link, find) = (ui.link.clone(), path);
+            let (link, find) = (ui.highlight.clone(), path.clone());
+            let over =
+                Closure::<dyn FnMut(i32)>::new(move |f| link.dispatch(HighlightAction::Hover(find(f))));
+            let (link, find) = (ui.highlight.clone(), path.clone());
+            let cursor =
+                Closure::<dyn FnMut(i32)>::new(move |f| link.dispatch(HighlightAction::Hover(find(f))));
+            let (link, find) = (ui.highlight.clone(), path);
             let pin = Closure::<dyn FnMut(i32)>::new(move |f| {
                 if let Some(path) = find(f) {
-                    link.dispatch(LinkAction::Toggle(path));
+                    link.dispatch(HighlightAction::Toggle(path));
                 }
             });
             let leave = Closure::<dyn FnMut(bool)>::new(crate::keys::next_region);
@@ -188,7 +190,7 @@ fn marks(value: &Value, highlight: &FieldHighlight) -> Array {
     let rows = Array::new();
     for mark in layer.marks.iter().filter(|m| m.role == protocol::query::Role::Value) {
         let Some(field) = value.fields.get(mark.field as usize).filter(|f| f.leaf) else { continue };
-        let (hue, pattern) = highlight.look(&field.path);
+        let (hue, pattern) = highlight.style(&field.path);
         let level = if highlight.is(&field.path) { 2 } else { 0 };
         let row = Array::new();
         for n in [mark.start, mark.end, mark.field, u32::from(hue), u32::from(pattern), level] {

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::tree::{encoded, origin_key};
 use crate::state::Ptr;
-use crate::state::link::{LinkAction, use_highlight};
+use crate::state::highlight::{HighlightAction, use_highlight};
 use crate::ui::{Ui, icon};
 
 #[derive(Properties, PartialEq)]
@@ -17,18 +17,18 @@ pub struct Props {
 #[component(FieldFooter)]
 pub fn field_footer(props: &Props) -> Html {
     let t = props.ui.t;
-    let hot = use_highlight();
-    let path = hot.link.hot().cloned();
+    let highlight = use_highlight();
+    let path = highlight.state.active().cloned();
     let field = path.as_ref().and_then(|p| props.value.as_ref()?.fields.iter().position(|f| f.path == **p));
     let step = |by: i32| {
-        let (link, value, path) = (props.ui.link.clone(), props.value.clone(), path.clone());
+        let (link, value, path) = (props.ui.highlight.clone(), props.value.clone(), path.clone());
         Callback::from(move |_: MouseEvent| {
             if let Some(next) = value.as_ref().and_then(|v| neighbour(v, path.as_deref(), by)) {
-                link.dispatch(LinkAction::Pin(Some(next.into())));
+                link.dispatch(HighlightAction::Pin(Some(next.into())));
             }
         })
     };
-    let (hue, pattern) = path.as_ref().map_or((0, 0), |p| hot.look(p));
+    let (hue, pattern) = path.as_ref().map_or((0, 0), |p| highlight.style(p));
     html! {
         <div class="foot" aria-live="polite">
             <div class="row">
@@ -38,7 +38,7 @@ pub fn field_footer(props: &Props) -> Html {
                     <span class="ink2 keyhint">{ t.s("footer.none") }</span><span class="ink2 touchhint">{ t.s("footer.touch") }</span>
                 }
                 <span class="sp" />
-                if hot.link.pinned.is_some() { <span class="lab keyhint">{ t.s("footer.pinned") }</span><span class="lab touchhint">{ t.s("footer.pinned.touch") }</span> }
+                if highlight.state.pinned.is_some() { <span class="lab keyhint">{ t.s("footer.pinned") }</span><span class="lab touchhint">{ t.s("footer.pinned.touch") }</span> }
                 <button class="tool sm" aria-label={t.s("footer.previous")} onclick={step(-1)} data-do="field-back">{ icon("back") }</button>
                 <button class="tool sm" aria-label={t.s("footer.next")} onclick={step(1)} data-do="field-next">{ icon("forward") }</button>
             </div>

@@ -92,7 +92,7 @@ pub fn prose(props: &ProseProps) -> Html {
     while let Some((start, end, at)) = next_term(rest, &glossary.0, &linked) {
         let term = &glossary.0[at];
         let (view, id) = (props.ui.view.clone(), term.id.clone());
-        let open = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Word(id.clone())));
+        let open = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Glossary(id.clone())));
         out.push(html! { <>{ &rest[..start] }<button type="button" class="term" title={term.text.clone()} onclick={open}>{ &rest[start..end] }</button></> });
         rest = &rest[end..];
         linked.push(at);

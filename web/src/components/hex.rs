@@ -5,9 +5,9 @@ use protocol::query::{Field, Layer};
 use yew::prelude::*;
 
 use super::cells::{Cells, field_at, first_byte, letters, looks, pointed};
-use super::sight::use_sight;
+use super::scroll_to_field::use_scroll_to_field;
 use crate::state::Ptr;
-use crate::state::link::{LinkAction, use_highlight};
+use crate::state::highlight::{HighlightAction, use_highlight};
 use crate::ui::Ui;
 
 /// Height of a row, px: larger where fingers are and eight bytes make a row.
@@ -78,7 +78,7 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
     let node = use_node_ref();
     let top = use_state_eq(|| 0usize);
     let cursor = use_state(|| None::<usize>);
-    let hot = use_highlight();
+    let highlight = use_highlight();
     let window = &props.at.window;
     let fields = (props.at.fields)(window);
     let layer = (props.at.layer)(window, props.at.index);
@@ -95,7 +95,7 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
     });
     {
         let (at, rows) = (props.at.clone(), props.rows);
-        use_sight(&node, props.at.clone(), move |element, path| {
+        use_scroll_to_field(&node, props.at.clone(), move |element, path| {
             let fields = (at.fields)(&at.window);
             if let Some(layer) = (at.layer)(&at.window, at.index)
                 && let Some(byte) = first_byte(layer, fields, path)
@@ -120,7 +120,7 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
     let first = (*top).min(total_rows.saturating_sub(1));
     let last = (first + shown + 2).min(total_rows);
     let start = bytes(first).0;
-    let looks = looks(layer, fields, &hot, start, if last == 0 { 0 } else { bytes(last - 1).1 });
+    let looks = looks(layer, fields, &highlight, start, if last == 0 { 0 } else { bytes(last - 1).1 });
 
     let onscroll = {
         let top = top.clone();
@@ -131,14 +131,14 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
         })
     };
     let go = {
-        let (cursor, link, node) = (cursor.clone(), props.ui.link.clone(), node.clone());
+        let (cursor, link, node) = (cursor.clone(), props.ui.highlight.clone(), node.clone());
         let at = props.at.clone();
         let rows = props.rows as i32;
         move |byte: usize| {
             cursor.set(Some(byte));
             let fields = (at.fields)(&at.window);
             if let Some(layer) = (at.layer)(&at.window, at.index) {
-                link.dispatch(LinkAction::Over(field_at(layer, fields, base + byte)));
+                link.dispatch(HighlightAction::Hover(field_at(layer, fields, base + byte)));
             }
             if let Some(element) = node.cast::<web_sys::Element>() {
                 let row = ((byte + free) / wide) as i32;
@@ -152,7 +152,8 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
         }
     };
     let onkeydown = {
-        let (go, cursor, at, link) = (go.clone(), cursor.clone(), props.at.clone(), props.ui.link.clone());
+        let (go, cursor, at, link) =
+            (go.clone(), cursor.clone(), props.at.clone(), props.ui.highlight.clone());
         let page = props.rows * wide;
         Callback::from(move |e: KeyboardEvent| {
             if e.alt_key() || e.ctrl_key() || e.meta_key() {
@@ -173,7 +174,7 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
                     let fields = (at.fields)(&at.window);
                     let layer = (at.layer)(&at.window, at.index);
                     if let Some(path) = layer.and_then(|l| field_at(l, fields, base + here)) {
-                        link.dispatch(LinkAction::Toggle(path));
+                        link.dispatch(HighlightAction::Toggle(path));
                     }
                     e.prevent_default();
                     return;
@@ -191,15 +192,15 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
             Some((byte, field_at(layer, (at.fields)(&at.window), base + byte)))
         }
     };
-    let (link, over) = (props.ui.link.clone(), under.clone());
+    let (link, over) = (props.ui.highlight.clone(), under.clone());
     let onmousemove = Callback::from(move |e| {
-        over(&e).into_iter().for_each(|(_, path)| link.dispatch(LinkAction::Over(path)))
+        over(&e).into_iter().for_each(|(_, path)| link.dispatch(HighlightAction::Hover(path)))
     });
-    let link = props.ui.link.clone();
+    let link = props.ui.highlight.clone();
     let onclick = Callback::from(move |e| {
         let Some((byte, path)) = under(&e) else { return };
         go(byte);
-        path.into_iter().for_each(|path| link.dispatch(LinkAction::Toggle(path)));
+        path.into_iter().for_each(|path| link.dispatch(HighlightAction::Toggle(path)));
     });
     let active = cursor.map(|byte| AttrValue::from(format!("b{}-{byte}", props.at.index)));
     html! {

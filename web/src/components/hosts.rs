@@ -5,7 +5,7 @@ use protocol::query::net::Messages;
 use protocol::query::{Cluster, Host};
 use yew::prelude::*;
 
-use crate::actions::world;
+use crate::actions::cluster;
 use crate::views::raft::{Network, describe_host_failure};
 use i18n::T;
 
@@ -32,7 +32,7 @@ pub fn hosts(t: T, cluster: &Cluster, messages: &Messages) -> Html {
         html! {
             <li data-host={host.name.clone()}>
                 <span lang="en"><b class={(!host.running).then_some("down")}>{ &host.name }</b>{ " " }{ host.processes.join(", ") }</span>
-                <button class="btn sm" aria-label={format!("{label}: {}", host.name)} aria-describedby={id.clone()} onclick={move |_| world::inject(fault.clone())}>{ label }</button>
+                <button class="btn sm" aria-label={format!("{label}: {}", host.name)} aria-describedby={id.clone()} onclick={move |_| cluster::inject(fault.clone())}>{ label }</button>
                 <span class="lab" {id}>{ preview }</span>
             </li>
         }

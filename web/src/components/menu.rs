@@ -51,7 +51,7 @@ pub fn menu(props: &Props) -> Html {
                     }
                     { item("glossary", t.s("words.title"), None, || ViewAction::Panel(Some(Panel::Glossary))) }
                     { item("help", t.s("help.title"), Some("?"), || ViewAction::Panel(Some(Panel::Help))) }
-                    <li><button data-menu="theme" onclick={move |_| prefs.dispatch(PrefsAction::Other)}>{ theme }{ icon("light") }</button></li>
+                    <li><button data-menu="theme" onclick={move |_| prefs.dispatch(PrefsAction::ToggleTheme)}>{ theme }{ icon("light") }</button></li>
                     if props.narrow { <li>{ language_select(t, &props.prefs) }</li> }
                     if let Some(revision) = props.saved { <li class="lab">{ t.f("saved", &[("revision", num(revision))]) }</li> }
                 </ul>

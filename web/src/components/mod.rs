@@ -23,7 +23,7 @@ pub mod panels;
 pub mod placement;
 pub mod popover;
 pub mod presenter;
-pub mod sight;
+pub mod scroll_to_field;
 pub mod size;
 pub mod snapshot_bar;
 pub mod splitter;

@@ -3,7 +3,7 @@
 use protocol::query::{Outage, OutageCause};
 use yew::prelude::*;
 
-use crate::actions::{files, page, world};
+use crate::actions::{cluster, files, page};
 use crate::state::session::{Notice, Session, SessionAction};
 use crate::ui::{Ui, icon};
 use i18n::num;
@@ -32,7 +32,7 @@ fn safeguards(ui: &Ui, session: &Session) -> Html {
         return Html::default();
     }
     let names: Vec<_> = disabled.iter().map(|s| t.f(&format!("safeguard.{}", s.name()), &[])).collect();
-    let restore = move |_| disabled.iter().for_each(|safeguard| world::set_safeguard(*safeguard, true));
+    let restore = move |_| disabled.iter().for_each(|safeguard| cluster::set_safeguard(*safeguard, true));
     html! {
         <div class="notice warning safeguards" role="status" data-cell="safeguards">
             <p><b>{ t.f("notice.safeguards", &[("names", names.join(", "))]) }</b>{ " " }<span>{ t.s("notice.safeguards.effect") }</span></p>
@@ -93,7 +93,7 @@ fn not_modelled(ui: &Ui, session: &Session) -> Html {
 fn guest(ui: &Ui) -> Html {
     html! {
         <div class="notice left" data-cell="guest"><span>{ ui.t.s("world.guest") }</span><span class="sp" />
-            <button class="btn sm" data-do="own" onclick={Callback::from(|_: MouseEvent| world::leave_guest())}>{ ui.t.s("world.own") }</button></div>
+            <button class="btn sm" data-do="own" onclick={Callback::from(|_: MouseEvent| cluster::leave_guest())}>{ ui.t.s("world.own") }</button></div>
     }
 }
 
@@ -103,12 +103,12 @@ fn notice(ui: &Ui, notice: &Notice) -> Html {
     let close = Callback::from(move |_: MouseEvent| dispatch.dispatch(SessionAction::Heard(key)));
     // What helps.
     let help: Option<(_, fn())> = match notice.key {
-        "notice.unsaved" => Some(("world.export", world::export)),
+        "notice.unsaved" => Some(("world.export", cluster::export)),
         "notice.outdated" => Some(("do.reload", page::reload)),
         "notice.damaged" | "notice.damaged-progress" => {
-            Some(("notice.damaged.download", world::export_unreadable))
+            Some(("notice.damaged.download", cluster::export_unreadable))
         }
-        "notice.replaced" => Some(("world.before", world::restore_backup)),
+        "notice.replaced" => Some(("world.before", cluster::restore_backup)),
         _ => None,
     };
     html! {
@@ -130,7 +130,7 @@ fn left(ui: &Ui, session: &Session) -> Html {
     html! {
         <div class="notice left">
             <span>{ ui.t.f("left.text", &[("event", num(*end))]) }</span>if !typed.is_empty() { <span class="lab">{ ui.t.s("left.typed") }</span><code lang="en">{ typed }</code> }<span class="sp" />
-            <button class="btn sm" data-do="reopen" onclick={Callback::from(|_: MouseEvent| world::switch_timeline())}>{ ui.t.s("left.reopen") }</button>
+            <button class="btn sm" data-do="reopen" onclick={Callback::from(|_: MouseEvent| cluster::switch_timeline())}>{ ui.t.s("left.reopen") }</button>
             <button class="tool sm" aria-label={ui.t.s("panel.close")} onclick={close}>{ icon("cross") }</button>
         </div>
     }

@@ -5,11 +5,11 @@ use protocol::query::RaftRole;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use crate::actions::{ask, encrypt, open, page, step, upload, world};
+use crate::actions::{cluster, command, encrypt, open, page, step, upload};
 use crate::components::transport::primary;
 use crate::keys::{self, Keys, reveal};
 use crate::state::frame::FrameAction;
-use crate::state::link::use_highlight;
+use crate::state::highlight::use_highlight;
 use crate::state::prefs::{Prefs, PrefsAction, Theme};
 use crate::state::session::Session;
 use crate::state::upload::Target;
@@ -97,7 +97,7 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     add(t.s("source.own").to_string(), "", {
         let view = props.ui.view.clone();
         Box::new(move || {
-            view.dispatch(ViewAction::Subject(Subject::Own));
+            view.dispatch(ViewAction::Subject(Subject::Pasted));
             view.dispatch(ViewAction::Show(ViewKind::Bytes));
         })
     });
@@ -111,7 +111,7 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
         let view = props.ui.view.clone();
         add(t.f(name, &[]), key, Box::new(move || view.dispatch(ViewAction::Panel(Some(panel)))));
     }
-    for (name, what) in open::ready() {
+    for (name, what) in open::samples() {
         let ui = props.ui.clone();
         let label = t.f("palette.open", &[("name", name.to_string()), ("what", t.f(what, &[]))]);
         add(label, "", Box::new(move || open::open(&ui, name)));
@@ -120,28 +120,30 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     let server = props.ui.server.clone();
     let target = server.encryption_target();
     match props.session.cluster.encryption.is_empty() {
-        _ if !props.session.served() => {}
+        _ if !props.session.has_api_server() => {}
         true => add(
             t.s("encryption.open").to_string(),
             "",
-            Box::new(move || encrypt::turn(Some(encrypt::FIRST.to_string()), target, paused)),
+            Box::new(move || encrypt::configure(Some(encrypt::FIRST.to_string()), target, paused)),
         ),
-        false => {
-            add(t.s("encryption.off").to_string(), "", Box::new(move || encrypt::turn(None, target, paused)))
-        }
+        false => add(
+            t.s("encryption.off").to_string(),
+            "",
+            Box::new(move || encrypt::configure(None, target, paused)),
+        ),
     }
     add(
         t.f("cache.restart", &[("name", server.name.to_string())]),
         "",
-        Box::new(move || ask::restart_server(&server, paused)),
+        Box::new(move || command::restart_server(&server, paused)),
     );
     add(t.s("terminal.new").to_string(), "", view(|| ViewAction::Frame(FrameAction::NewTerminal)));
     let ui = props.ui.clone();
     add(t.s("lesson.file").to_string(), "", Box::new(move || upload::choose(&ui, Target::Exercise)));
     if props.session.lesson.is_some() {
-        add(t.s("lesson.leave").to_string(), "", Box::new(world::leave_guest));
+        add(t.s("lesson.leave").to_string(), "", Box::new(cluster::leave_guest));
     } else if props.session.guest {
-        add(t.s("world.own").to_string(), "", Box::new(world::leave_guest));
+        add(t.s("world.own").to_string(), "", Box::new(cluster::leave_guest));
     }
     for lang in Lang::ALL.into_iter().filter(|l| *l != props.prefs.lang) {
         let prefs = props.prefs.dispatcher();
@@ -178,8 +180,8 @@ fn named_otherwise(props: &Props) -> Vec<Action> {
             then();
         })
     };
-    add("find.share", t.s("world.share").to_string(), panel(world::share));
-    add("find.export", t.s("world.export").to_string(), Box::new(world::export));
+    add("find.share", t.s("world.share").to_string(), panel(cluster::share));
+    add("find.export", t.s("world.export").to_string(), Box::new(cluster::export));
     let ui = props.ui.clone();
     add(
         "find.import",
@@ -196,7 +198,7 @@ fn named_otherwise(props: &Props) -> Vec<Action> {
     add(
         "find.compact",
         t.f("palette.compact", &[("n", num(revision))]),
-        Box::new(move || ask::run(&compact, paused)),
+        Box::new(move || command::run(&compact, paused)),
     );
     let leader = cluster.members.iter().find(|m| m.role == RaftRole::Leader).map(|m| &m.name);
     for (process, alive) in cluster.processes.iter().map(|p| (&p.name, p.alive)) {
@@ -207,23 +209,27 @@ fn named_otherwise(props: &Props) -> Vec<Action> {
         };
         let process = process.clone();
         let fault = if alive { Fault::Crash { process } } else { Fault::Restart { process } };
-        add("find.crash", name, Box::new(move || world::inject(fault.clone())));
+        add("find.crash", name, Box::new(move || cluster::inject(fault.clone())));
     }
     for host in &cluster.hosts {
         let (label, fault) = super::hosts::toggle(t, host);
-        add("find.crash", format!("{label}: {}", host.name), Box::new(move || world::inject(fault.clone())));
+        add(
+            "find.crash",
+            format!("{label}: {}", host.name),
+            Box::new(move || cluster::inject(fault.clone())),
+        );
     }
     for p in cluster.processes.iter().filter(|p| p.alive) {
         let process = p.name.clone();
         let name = t.s(if p.paused { "fault.resume" } else { "fault.pause" });
         let name = format!("{name}: {process}");
         let fault = if p.paused { Fault::Resume { process } } else { Fault::Pause { process } };
-        add("find.pause", name, Box::new(move || world::inject(fault.clone())));
+        add("find.pause", name, Box::new(move || cluster::inject(fault.clone())));
     }
     for m in cluster.members.iter().filter(|m| m.role == RaftRole::Follower) {
         let fault = Fault::Lead { process: m.name.clone() };
         let name = format!("{}: {}", t.s("fault.lead"), m.name);
-        add("find.lead", name, Box::new(move || world::inject(fault.clone())));
+        add("find.lead", name, Box::new(move || cluster::inject(fault.clone())));
     }
     // Both directions of a link at once; one alone is cut in the Raft view.
     for l in cluster.links.iter().filter(|l| l.from < l.to) {
@@ -233,7 +239,7 @@ fn named_otherwise(props: &Props) -> Vec<Action> {
         let name = format!("{name}: {from} – {to}");
         let fault =
             if l.cut || back { Fault::Heal { from, to, both } } else { Fault::Cut { from, to, both } };
-        add("find.network", name, Box::new(move || world::inject(fault.clone())));
+        add("find.network", name, Box::new(move || cluster::inject(fault.clone())));
     }
     for (speed, shown) in step::SPEEDS.into_iter().filter(|(speed, _)| *speed != props.view.speed) {
         let (ui, session) = (props.ui.clone(), props.session.clone());
@@ -280,7 +286,7 @@ fn fits(name: &str, typed: &str) -> bool {
 #[component(Palette)]
 pub fn palette(props: &Props) -> Html {
     let t = props.ui.t;
-    let hot = use_highlight();
+    let highlight = use_highlight();
     let text = use_state(String::new);
     let chosen = use_state(|| 0usize);
     let field = use_node_ref();
@@ -306,7 +312,7 @@ pub fn palette(props: &Props) -> Html {
     }
     use_effect_with(*chosen, |at| reveal(&format!("#do-{at}")));
     let buttons = use_memo((), |()| buttons());
-    let mut all = actions(props, hot.link.hot().is_some());
+    let mut all = actions(props, highlight.state.active().is_some());
     let others = buttons.iter().filter(|b| !all.iter().any(|a| a.name == b.name)).map(|b| {
         let element = b.element.clone();
         let name = format!("{}: {}", b.place, b.name);

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::glossary::{Prose, Words};
 use super::{help, hosts};
-use crate::actions::{upload, world};
+use crate::actions::{cluster, upload};
 use crate::state::Ptr;
 use crate::state::upload::Target;
 use crate::state::view::{Panel, ViewAction};
@@ -52,7 +52,10 @@ pub fn sheet(props: &Props) -> Html {
         Panel::Files => (t.s("panel.files"), props.files.clone()),
         Panel::Cluster => {
             let hosts = hosts::hosts(t, &props.cluster, &props.messages);
-            (t.s("world.title"), html! { <World ui={props.ui.clone()} link={props.link.clone()} {hosts} /> })
+            (
+                t.s("world.title"),
+                html! { <ClusterPanel ui={props.ui.clone()} link={props.link.clone()} {hosts} /> },
+            )
         }
         Panel::Help => (t.s("help.title"), help::help(&props.ui)),
         Panel::Glossary => {
@@ -75,14 +78,14 @@ pub fn sheet(props: &Props) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct WorldProps {
+struct ClusterPanelProps {
     ui: Ui,
     link: Option<Option<String>>,
     hosts: Html,
 }
 
-#[component(World)]
-fn world_panel(props: &WorldProps) -> Html {
+#[component(ClusterPanel)]
+fn world_panel(props: &ClusterPanelProps) -> Html {
     let t = props.ui.t;
     let config = use_state(Config::page);
     let number = |f: fn(&mut Config, u64)| {
@@ -124,7 +127,7 @@ fn world_panel(props: &WorldProps) -> Html {
     };
     let begin = {
         let config = config.clone();
-        Callback::from(move |_: MouseEvent| world::reset((*config).clone()))
+        Callback::from(move |_: MouseEvent| cluster::reset((*config).clone()))
     };
     html! {
         <>
@@ -153,7 +156,7 @@ fn world_panel(props: &WorldProps) -> Html {
             { props.hosts.clone() }
             <h3>{ t.s("world.link") }</h3>
             <p>{ t.s("world.link.text") }</p>
-            <div class="row gap wrap"><button class="btn" onclick={Callback::from(|_| world::share())} data-do="share">{ t.s("world.share") }</button></div>
+            <div class="row gap wrap"><button class="btn" onclick={Callback::from(|_| cluster::share())} data-do="share">{ t.s("world.share") }</button></div>
             { match &props.link {
                 Some(Some(link)) => html! { <p role="status" class="lab" data-link={link.clone()}>{ t.f("world.shared", &[("n", num(link.len() as u64))]) }</p> },
                 Some(None) => html! { <p role="status" class="lab">{ t.s("world.unlinked") }</p> },
@@ -162,7 +165,7 @@ fn world_panel(props: &WorldProps) -> Html {
             <h3>{ t.s("world.file") }</h3>
             <p>{ t.s("world.file.text") }</p>
             <div class="row gap wrap">
-                <button class="btn" onclick={Callback::from(|_| world::export())} data-do="export">{ t.s("world.export") }</button>
+                <button class="btn" onclick={Callback::from(|_| cluster::export())} data-do="export">{ t.s("world.export") }</button>
                 <button class="btn" onclick={upload::on_click(&props.ui, Target::Cluster)} data-do="import">{ t.s("world.import") }</button>
             </div>
         </>

@@ -6,9 +6,9 @@ use protocol::query::{Field, Layer, Origin, Role};
 use yew::prelude::*;
 
 use super::hex::LayerRef;
-use super::sight::use_sight;
+use super::scroll_to_field::use_scroll_to_field;
 use crate::state::Ptr;
-use crate::state::link::{FieldHighlight, LinkAction, use_highlight};
+use crate::state::highlight::{FieldHighlight, HighlightAction, use_highlight};
 use crate::ui::Ui;
 
 /// Longer texts are shown up to here and say so.
@@ -95,11 +95,11 @@ fn reveal(pane: &web_sys::Element) {
 
 #[component(Text)]
 pub fn text<W: 'static>(props: &Props<W>) -> Html {
-    let hot = use_highlight();
+    let highlight = use_highlight();
     // The text with the field may come later.
     let node = use_node_ref();
-    let has = (props.at.fields)(&props.at.window).iter().any(|f| hot.is(&f.path));
-    use_sight(&node, has, |pane, _| reveal(pane));
+    let has = (props.at.fields)(&props.at.window).iter().any(|f| highlight.is(&f.path));
+    use_scroll_to_field(&node, has, |pane, _| reveal(pane));
     let all = use_state_eq(|| has);
     let rest = all.setter();
     use_effect_with((), move |()| {
@@ -115,8 +115,8 @@ pub fn text<W: 'static>(props: &Props<W>) -> Html {
     html! {
         <div ref={node} class={classes!("yaml", "scroll", props.numbers.then_some("numbered"))} role="region" tabindex="0" aria-label={props.label.clone()} lang="en">
             { for lines.iter().take(if *all || has { LINES } else { FIRST.0 }).enumerate().map(|(n, pieces)| {
-                let hot = hot.among(pieces.iter().flat_map(|p| &p.field).map(|(path, _)| &**path));
-                html! { <Line ui={props.ui.clone()} pieces={pieces.clone()} {hot} number={props.numbers.then_some(n + 1)} alone={lines.len() == 1} /> }
+                let highlight = highlight.among(pieces.iter().flat_map(|p| &p.field).map(|(path, _)| &**path));
+                html! { <Line ui={props.ui.clone()} pieces={pieces.clone()} {highlight} number={props.numbers.then_some(n + 1)} alone={lines.len() == 1} /> }
             }) }
             if more > 0 {
                 <div class="lab">{ props.ui.t.f("text.more", &[("n", i18n::num(more as u64))]) }</div>
@@ -129,43 +129,44 @@ pub fn text<W: 'static>(props: &Props<W>) -> Html {
 struct LineProps {
     ui: Ui,
     pieces: Ptr<Vec<Piece>>,
-    hot: FieldHighlight,
+    highlight: FieldHighlight,
     number: Option<usize>,
     alone: bool,
 }
 
 #[component(Line)]
 fn line(props: &LineProps) -> Html {
-    let LineProps { pieces, hot, .. } = props;
+    let LineProps { pieces, highlight, .. } = props;
     // A line that holds everything says nothing by being hot.
-    let lit = pieces.iter().flat_map(|p| &p.field).find(|(path, _)| !props.alone && hot.is(path));
-    let hue = lit.map_or(0, |(path, _)| hot.look(path).0);
+    let lit = pieces.iter().flat_map(|p| &p.field).find(|(path, _)| !props.alone && highlight.is(path));
+    let hue = lit.map_or(0, |(path, _)| highlight.style(path).0);
     let indent = pieces.first().map_or(0, |p| p.text.len() - p.text.trim_start_matches([' ', '-']).len()) + 2;
     html! {
         <div class={classes!("yl", lit.is_some().then_some("hot"))} data-h={(hue > 0).then(|| hue.to_string())} style={format!("--in:{indent}ch")}>
             if let Some(number) = props.number { <span class="g" aria-hidden="true">{ number }</span> }
-            { for pieces.iter().map(|piece| self::piece(props, hot, piece)) }
+            { for pieces.iter().map(|piece| self::piece(props, highlight, piece)) }
         </div>
     }
 }
 
-fn piece(props: &LineProps, hot: &FieldHighlight, piece: &Piece) -> Html {
+fn piece(props: &LineProps, highlight: &FieldHighlight, piece: &Piece) -> Html {
     let Some((field, origin)) = piece.field.as_ref().filter(|_| !piece.tag) else {
         return html! { <span class="k">{ &piece.text }</span> };
     };
-    let (hue, pattern) = hot.look(field);
+    let (hue, pattern) = highlight.style(field);
     let path = field.clone();
-    let (link, over) = (props.ui.link.clone(), path.clone());
-    let enter = Callback::from(move |_: MouseEvent| link.dispatch(LinkAction::Over(Some(over.clone()))));
-    let link = props.ui.link.clone();
-    let leave = Callback::from(move |_: MouseEvent| link.dispatch(LinkAction::Over(None)));
-    let link = props.ui.link.clone();
-    let click = Callback::from(move |_: MouseEvent| link.dispatch(LinkAction::Toggle(path.clone())));
+    let (link, over) = (props.ui.highlight.clone(), path.clone());
+    let enter =
+        Callback::from(move |_: MouseEvent| link.dispatch(HighlightAction::Hover(Some(over.clone()))));
+    let link = props.ui.highlight.clone();
+    let leave = Callback::from(move |_: MouseEvent| link.dispatch(HighlightAction::Hover(None)));
+    let link = props.ui.highlight.clone();
+    let click = Callback::from(move |_: MouseEvent| link.dispatch(HighlightAction::Toggle(path.clone())));
     // A certificate or a token is one word of a thousand letters: it begins where its name ends.
     let long = piece.text.len() > 64 && !piece.text.contains(' ');
     let origin = (hue == 0).then(|| super::tree::origin_class(*origin));
     html! {
-        <span class={classes!(if hue > 0 { "u" } else { "u0" }, origin, long.then_some("long"), hot.is(field).then_some("hot"))}
+        <span class={classes!(if hue > 0 { "u" } else { "u0" }, origin, long.then_some("long"), highlight.is(field).then_some("hot"))}
             data-f={field.clone()} data-h={(hue > 0).then(|| hue.to_string())} data-p={(hue > 0).then(|| pattern.to_string())}
             onmouseenter={enter} onmouseleave={leave} onclick={click}>{ &piece.text }</span>
     }

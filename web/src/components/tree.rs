@@ -7,9 +7,9 @@ use std::rc::Rc;
 use protocol::query::{Field, Form, Origin, Role, Value};
 use yew::prelude::*;
 
-use super::sight::use_sight;
+use super::scroll_to_field::use_scroll_to_field;
 use crate::state::Ptr;
-use crate::state::link::{FieldHighlight, LinkAction, use_highlight};
+use crate::state::highlight::{FieldHighlight, HighlightAction, use_highlight};
 use crate::ui::Ui;
 use crate::views::bytes::icicle::label;
 
@@ -136,27 +136,30 @@ pub fn tree(props: &Props) -> Html {
     let closed = use_state(|| None::<BTreeSet<Id>>);
     let cursor = use_state(|| None::<usize>);
     let node = use_node_ref();
-    let hot = use_highlight();
+    let highlight = use_highlight();
     let t = props.ui.t;
     let fields = &props.value.fields;
     let at_first = use_memo(props.value.clone(), |value| closed_at_first(&value.fields));
     let mut shut = closed.as_ref().unwrap_or(&at_first).clone();
     // A pinned field is never hidden.
-    if let Some(at) = hot.link.pinned.as_ref().and_then(|path| fields.iter().position(|f| f.path == **path)) {
+    if let Some(at) =
+        highlight.state.pinned.as_ref().and_then(|path| fields.iter().position(|f| f.path == **path))
+    {
         for i in (0..at).filter(|&i| end(fields, i) > at) {
             shut.remove(&id(&fields[i]));
         }
     }
     let visible = visible(fields, &shut);
-    let lit = visible.iter().position(|i| hot.is(&fields[*i].path));
-    use_sight(&node, lit.is_some(), move |pane, _| lit.into_iter().for_each(|row| show(pane, row)));
+    let lit = visible.iter().position(|i| highlight.is(&fields[*i].path));
+    use_scroll_to_field(&node, lit.is_some(), move |pane, _| lit.into_iter().for_each(|row| show(pane, row)));
     // The first row in sight and how many are, as of the last scrolling.
-    let sight = use_state_eq(|| (0, 0));
-    let first = usize::min(sight.0, visible.len()).saturating_sub(2);
-    let drawn = &visible[first..visible.len().min(first + props.rows.max(sight.1) + SPARE)];
+    let scroll_to_field = use_state_eq(|| (0, 0));
+    let first = usize::min(scroll_to_field.0, visible.len()).saturating_sub(2);
+    let drawn = &visible[first..visible.len().min(first + props.rows.max(scroll_to_field.1) + SPARE)];
     let onscroll = Callback::from(move |e: Event| {
         if let Some(pane) = e.target_dyn_into::<web_sys::Element>() {
-            sight.set(((pane.scroll_top() / ROW).max(0) as usize, (pane.client_height() / ROW) as usize));
+            scroll_to_field
+                .set(((pane.scroll_top() / ROW).max(0) as usize, (pane.client_height() / ROW) as usize));
         }
     });
 
@@ -171,7 +174,7 @@ pub fn tree(props: &Props) -> Html {
     });
     let onkeydown = {
         let (cursor, visible, value) = (cursor.clone(), visible.clone(), props.value.clone());
-        let (link, toggle, node) = (props.ui.link.clone(), toggle.clone(), node.clone());
+        let (link, toggle, node) = (props.ui.highlight.clone(), toggle.clone(), node.clone());
         Callback::from(move |e: KeyboardEvent| {
             if e.alt_key() || e.ctrl_key() || e.meta_key() || visible.is_empty() {
                 return;
@@ -181,7 +184,7 @@ pub fn tree(props: &Props) -> Html {
             let go = |to: usize| {
                 let to = to.min(visible.len() - 1);
                 cursor.set(Some(visible[to]));
-                link.dispatch(LinkAction::Over(path(&value.fields[visible[to]])));
+                link.dispatch(HighlightAction::Hover(path(&value.fields[visible[to]])));
                 if let Some(element) = node.cast::<web_sys::Element>() {
                     show(&element, to);
                 }
@@ -194,7 +197,9 @@ pub fn tree(props: &Props) -> Html {
                 "ArrowRight" if !field.leaf => toggle.emit((id(field), Some(true))),
                 "ArrowLeft" if !field.leaf => toggle.emit((id(field), Some(false))),
                 "ArrowRight" | "ArrowLeft" => {}
-                "Enter" => path(field).into_iter().for_each(|path| link.dispatch(LinkAction::Toggle(path))),
+                "Enter" => {
+                    path(field).into_iter().for_each(|path| link.dispatch(HighlightAction::Toggle(path)))
+                }
                 _ => return,
             }
             e.prevent_default();
@@ -209,7 +214,7 @@ pub fn tree(props: &Props) -> Html {
             <div class="tree scroll" ref={node} role="tree" tabindex="0" aria-label={t.s("tree.label")} {onkeydown} {onscroll}
                 aria-activedescendant={cursor.filter(|i| drawn.contains(i)).map(|i| format!("f{i}"))}>
                 <div role="presentation" style={format!("height:{}px;padding-top:{}px", visible.len() as i32 * ROW, first as i32 * ROW)}>{ for drawn.iter().map(|&i| html! {
-                    <Row key={i} ui={props.ui.clone()} value={props.value.clone()} hot={hot.among([&*fields[i].path].into_iter())} {i}
+                    <Row key={i} ui={props.ui.clone()} value={props.value.clone()} highlight={highlight.among([&*fields[i].path].into_iter())} {i}
                         shut={shut.contains(&id(&fields[i]))} at_cursor={*cursor == Some(i)} toggle={toggle.clone()} cursor={cursor.setter()} />
                 }) }</div>
             </div>
@@ -226,7 +231,7 @@ fn path(field: &Field) -> Option<Rc<str>> {
 struct RowProps {
     ui: Ui,
     value: Ptr<Value>,
-    hot: FieldHighlight,
+    highlight: FieldHighlight,
     i: usize,
     shut: bool,
     at_cursor: bool,
@@ -237,31 +242,31 @@ struct RowProps {
 
 #[component(Row)]
 fn row(props: &RowProps) -> Html {
-    let RowProps { ref hot, i, shut, at_cursor, ref toggle, .. } = *props;
+    let RowProps { ref highlight, i, shut, at_cursor, ref toggle, .. } = *props;
     let t = props.ui.t;
     let field: &Field = &props.value.fields[i];
-    let (hue, pattern) = hot.look(&field.path);
-    let (link, over) = (props.ui.link.clone(), path(field));
-    let enter = Callback::from(move |_: MouseEvent| link.dispatch(LinkAction::Over(over.clone())));
-    let link = props.ui.link.clone();
-    let leave = Callback::from(move |_: MouseEvent| link.dispatch(LinkAction::Over(None)));
-    let (link, value, toggle) = (props.ui.link.clone(), props.value.clone(), toggle.clone());
+    let (hue, pattern) = highlight.style(&field.path);
+    let (link, over) = (props.ui.highlight.clone(), path(field));
+    let enter = Callback::from(move |_: MouseEvent| link.dispatch(HighlightAction::Hover(over.clone())));
+    let link = props.ui.highlight.clone();
+    let leave = Callback::from(move |_: MouseEvent| link.dispatch(HighlightAction::Hover(None)));
+    let (link, value, toggle) = (props.ui.highlight.clone(), props.value.clone(), toggle.clone());
     let cursor = props.cursor.clone();
     let click = Callback::from(move |_: MouseEvent| {
         cursor.set(Some(i));
         match &value.fields[i] {
             field if !field.leaf => toggle.emit((id(field), None)),
-            field => path(field).into_iter().for_each(|path| link.dispatch(LinkAction::Toggle(path))),
+            field => path(field).into_iter().for_each(|path| link.dispatch(HighlightAction::Toggle(path))),
         }
     });
     let range = range(&props.value, i);
-    let is_hot = hot.is(&field.path);
+    let is_hot = highlight.is(&field.path);
     let note = (field.leaf && field.origin != Origin::User && field.origin != Origin::Unknown)
         .then(|| t.s(origin_key(field.origin)));
     let has_wire = field.number > 0;
     html! {
         <div class={classes!("tr", is_hot.then_some("hot"), at_cursor.then_some("cur"))} role="treeitem" id={format!("f{i}")}
-            aria-level={(field.depth + 1).to_string()} aria-selected={(hot.link.pinned.as_deref() == Some(&*field.path)).to_string()}
+            aria-level={(field.depth + 1).to_string()} aria-selected={(highlight.state.pinned.as_deref() == Some(&*field.path)).to_string()}
             aria-expanded={(!field.leaf).then(|| (!shut).to_string())} data-h={(hue > 0).then(|| hue.to_string())}
             data-f={field.path.clone()} onmouseenter={enter} onmouseleave={leave} onclick={click}>
             <span class="nm" style={format!("padding-left:{}px", u32::from(field.depth) * 12)}>

@@ -74,7 +74,7 @@ pub fn use_documents(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRed
     {
         use_effect_with((own, view.editor.doc.clone(), view.editor.drafts.clone()), |(own, doc, drafts)| {
             if *own {
-                edit::keep(doc, drafts);
+                edit::store(doc, drafts);
             }
         });
     }

@@ -14,10 +14,10 @@ use crate::{host, subscriptions};
 /// Sends the pasted bytes, the breakpoints, the selected API server and the editor's text.
 #[hook]
 pub fn use_inputs(session: &Session, view: &View) {
-    let own = view.bytes.own.clone();
-    use_effect_with((session.restored, own.number), move |(_, number)| {
+    let input = view.bytes.input.clone();
+    use_effect_with((session.restored, input.number), move |(_, number)| {
         if *number > 0 {
-            host::view(Command::SetDecoderInput { data: own.data.to_vec() });
+            host::view(Command::SetDecoderInput { data: input.data.to_vec() });
         }
     });
     use_effect_with((session.restored, view.breakpoints.clone()), |(_, breakpoints)| {

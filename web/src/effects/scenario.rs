@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::actions::world;
+use crate::actions::cluster;
 use crate::state::scenario::Progress;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
@@ -17,7 +17,7 @@ pub fn use_scenario(ui: &Ui, session: &Session, view: &View) {
     use_effect_with(ended, move |ended| {
         if let Some(progress) = ended.clone().map(|progress| progress.advance(event)) {
             if progress.step().is_some() {
-                world::pause();
+                cluster::pause();
             }
             dispatcher.dispatch(ViewAction::Scenario(Some(progress)));
         }
@@ -39,7 +39,7 @@ pub fn use_scenario(ui: &Ui, session: &Session, view: &View) {
 
 fn step_is_done(session: &Session, progress: &Progress) -> bool {
     // After a rewind the cluster is paused, and the query results may still be those of another time.
-    let live = session.going() && !session.looking_back();
+    let live = session.in_real_time() && !session.looking_back();
     let written = session.replication.write.as_ref().map(|write| write.trace) != progress.previous_write;
     let step = progress.step().filter(|_| live && written && progress.is_running());
     step.is_some_and(|step| {

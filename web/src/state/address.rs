@@ -73,7 +73,7 @@ pub fn read(view: View) -> View {
         Panel::NAMES.into_iter().find(|(name, _)| panel.as_deref() == Some(name)).map(|(_, panel)| panel);
     let teach = host::param("teach");
     v.teach = TeachTab::ALL.into_iter().find(|tab| teach.as_deref() == Some(tab.id()) && !embedded());
-    v.word = host::param("word");
+    v.glossary_term = host::param("word");
     if let Some(stage) = host::param("stage").and_then(|id| Stage::from_id(&id)) {
         v.stepper.apply(StepperAction::Go(None, Position::Stage(stage)));
     }
@@ -118,7 +118,7 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     }
     if let Some((name, panel)) = Panel::NAMES.into_iter().find(|(_, panel)| v.panel == Some(*panel)) {
         out.push(("panel", name.to_string()));
-        out.extend(v.word.clone().filter(|_| panel == Panel::Glossary).map(|word| ("word", word)));
+        out.extend(v.glossary_term.clone().filter(|_| panel == Panel::Glossary).map(|word| ("word", word)));
     }
     out.extend(v.teach.map(|tab| ("teach", tab.id().to_owned())));
     // After a reload, the URL of a replay or a preview must not start the lesson.
@@ -131,7 +131,7 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
         // The first one is open anyway.
         None => {
             let name =
-                open::ready().skip(1).map(|(name, _)| name).find(|n| v.editor.doc.path == format!("~/{n}"));
+                open::samples().skip(1).map(|(name, _)| name).find(|n| v.editor.doc.path == format!("~/{n}"));
             out.extend(name.map(|name| ("open", name.to_string())));
         }
     }

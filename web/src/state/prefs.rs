@@ -78,7 +78,7 @@ pub enum PrefsAction {
     Lang(Lang),
     Theme(Theme),
     /// Light instead of dark, or the other way round. What the system prefers too stays its choice.
-    Other,
+    ToggleTheme,
 }
 
 impl Reducible for Prefs {
@@ -87,7 +87,7 @@ impl Reducible for Prefs {
     fn reduce(self: Rc<Self>, action: PrefsAction) -> Rc<Self> {
         let mut next = (*self).clone();
         match action {
-            PrefsAction::Other => {
+            PrefsAction::ToggleTheme => {
                 let other = if self.shown() == Theme::Dark { Theme::Light } else { Theme::Dark };
                 return self.reduce(PrefsAction::Theme(if other == system() { Theme::Auto } else { other }));
             }

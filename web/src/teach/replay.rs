@@ -7,7 +7,7 @@ use protocol::teach::Replay;
 use serde_bytes::Bytes;
 use yew::prelude::*;
 
-use crate::actions::{step, world};
+use crate::actions::{cluster, step};
 use crate::host::{self, messages::Request};
 use crate::state::session::Session;
 use crate::state::teach::{Replaying, TeachTab};
@@ -48,7 +48,7 @@ pub fn bar(ui: &Ui, session: &Session, Replaying { learner, replay, .. }: &Repla
         .filter(|_| session.looking_back() && session.left.is_none());
     let view = ui.view.clone();
     let back = move |_| {
-        world::leave_guest();
+        cluster::leave_guest();
         view.dispatch(ViewAction::Teach(Some(TeachTab::Results)));
     };
     html! {

@@ -32,7 +32,7 @@ use crate::ui::Ui;
 
 /// Renders the current view for a main area of the given size.
 pub fn main(ui: &Ui, session: &Session, view: &View, size: Size) -> Html {
-    let (ui, table, paused) = (ui.clone(), view.table, !session.going());
+    let (ui, table, paused) = (ui.clone(), view.table, !session.in_real_time());
     let file = view.shown_file().is_some();
     match view.view_kind {
         ViewKind::Overview => {
@@ -50,8 +50,8 @@ pub fn main(ui: &Ui, session: &Session, view: &View, size: Size) -> Html {
             }
         }
         ViewKind::Bytes => html! {
-            <BytesView {ui} subject={view.bytes.subject} own={view.bytes.own.clone()} key_name={view.keys.key.clone()} typing={view.keys.typing.clone()} suggestions={session.offered.clone()} revision={view.keys.revision} history={session.key.clone()}
-                value={session.value.clone()} not_found={session.value_gone.clone()} path={session.path.clone()} requests={session.requests.clone()} carried={view.bytes.carried} read_only={file} {paused} stride={view.stepper.stride} {size} />
+            <BytesView {ui} subject={view.bytes.subject} own={view.bytes.input.clone()} key_name={view.keys.key.clone()} typing={view.keys.typing.clone()} suggestions={session.offered.clone()} revision={view.keys.revision} history={session.key.clone()}
+                value={session.value.clone()} not_found={session.value_gone.clone()} path={session.path.clone()} requests={session.requests.clone()} carried={view.bytes.request} read_only={file} {paused} stride={view.stepper.stride} {size} />
         },
         ViewKind::Keys => html! {
             <KeysView {ui} keys={session.keys.clone()} history={session.key.clone()} selected={view.keys.key.clone()}
@@ -142,7 +142,7 @@ pub fn detail(ui: &Ui, session: &Session, view: &View) -> Html {
             html! { <ReadDetail {ui} cache={session.cache.clone()} selected={view.selection.read} /> }
         }
         ViewKind::Encryption => {
-            html! { <Configuration {ui} encryption={session.encryption.clone()} draft={view.selection.encryption_draft.clone()} paused={!session.going()} /> }
+            html! { <Configuration {ui} encryption={session.encryption.clone()} draft={view.selection.encryption_draft.clone()} paused={!session.in_real_time()} /> }
         }
         ViewKind::Sizing => sizing::detail(t),
         ViewKind::Storage => {

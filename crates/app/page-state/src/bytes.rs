@@ -7,8 +7,8 @@ use protocol::{SpanId, TraceId};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct BytesSource {
     pub subject: Subject,
-    pub carried: Carried,
-    pub own: Rc<Own>,
+    pub request: RequestSelection,
+    pub input: Rc<DecoderInput>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -19,18 +19,18 @@ pub enum Subject {
     /// A request's payload.
     Request,
     /// Bytes supplied by the user.
-    Own,
+    Pasted,
 }
 
 impl Subject {
-    pub const ALL: [Subject; 3] = [Subject::Stored, Subject::Request, Subject::Own];
+    pub const ALL: [Subject; 3] = [Subject::Stored, Subject::Request, Subject::Pasted];
 
     /// Returns the locale key of its title.
     pub fn key(self) -> &'static str {
         match self {
             Subject::Stored => "source.stored",
             Subject::Request => "source.request",
-            Subject::Own => "source.own",
+            Subject::Pasted => "source.own",
         }
     }
 
@@ -42,7 +42,7 @@ impl Subject {
 
 /// User-supplied input for the value decoder.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Own {
+pub struct DecoderInput {
     pub data: Rc<[u8]>,
     /// Incremented when the data changes, so that it is sent to the engine only once.
     pub number: u32,
@@ -59,7 +59,7 @@ pub enum DecoderAction {
     Config(String),
 }
 
-impl Own {
+impl DecoderInput {
     pub(super) fn apply(&mut self, action: DecoderAction) {
         match action {
             DecoderAction::Data(data) => (self.data, self.number) = (data, self.number + 1),
@@ -71,7 +71,7 @@ impl Own {
 
 /// A request and span to show instead of the followed request and its latest span.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Carried {
+pub struct RequestSelection {
     pub trace: Option<TraceId>,
     pub span: Option<SpanId>,
 }

@@ -11,10 +11,10 @@ pub mod files;
 #[doc(hidden)]
 pub mod fixtures;
 pub mod frame;
+pub mod highlight;
 pub mod key_list;
 mod key_material;
 pub mod keys;
-pub mod link;
 pub mod news;
 pub mod scenario;
 pub mod selection;

@@ -29,7 +29,7 @@ pub fn since(before: &Cluster, now: &Cluster, time: u64) -> Option<ClusterEvent>
 }
 
 /// Who leads, and since which term.
-pub fn led(c: &Cluster, time: u64) -> Option<ClusterEvent> {
+pub fn leadership(c: &Cluster, time: u64) -> Option<ClusterEvent> {
     let of = |m: &Member| (m.name.clone(), ClusterEventKind::BecameLeader(m.term));
     newest_leader(c).map(of).map(|(process, kind)| ClusterEvent {
         time,

@@ -9,7 +9,7 @@ use yew::Reducible;
 
 use super::Ptr;
 use super::course::{Course, CourseAction, request};
-use super::link::{Slots, deal};
+use super::highlight::{Slots, assign_slots};
 use crate::news;
 
 /// The windows of the page. One number each: a view that shows another thing subscribes its window again.
@@ -212,7 +212,7 @@ impl Session {
     }
 
     /// Whether this world has an API server, running or not; until the processes are known it is taken to have one.
-    pub fn served(&self) -> bool {
+    pub fn has_api_server(&self) -> bool {
         self.cluster.processes.is_empty() || !self.cluster.apiservers.is_empty()
     }
 
@@ -222,7 +222,7 @@ impl Session {
     }
 
     /// Time runs on by itself, not only up to some end.
-    pub fn going(&self) -> bool {
+    pub fn in_real_time(&self) -> bool {
         matches!(self.ran.mode, Mode::RealTime { .. })
     }
 
@@ -237,7 +237,7 @@ impl Session {
     }
 
     /// A terminal whose command was entered while time stood still, with that command.
-    pub fn entered(&self) -> Option<(TermId, &str)> {
+    pub fn pending_command(&self) -> Option<(TermId, &str)> {
         let waits = |t: &&TermState| t.busy.is_some() && t.since == self.ran.event;
         let term = self.terms.iter().find(waits).filter(|_| self.paused() && !self.looking_back())?;
         Some((term.id, term.busy.as_deref()?))
@@ -307,7 +307,7 @@ impl Session {
             QueryResult::Value(value) if id == id::TEXT => {
                 // A manifest that cannot be read keeps the looks it had.
                 if !value.fields.is_empty() {
-                    self.slots = Ptr::new(deal(&value.fields));
+                    self.slots = Ptr::new(assign_slots(&value.fields));
                 }
                 self.text = Some(Ptr::new(*value));
             }
@@ -600,7 +600,7 @@ mod tests {
         let busy = Event::Busy { term: 2, command: "kubectl get pods -w".into() };
         let s = answer(Session::default(), 0, RunProgress::default(), vec![busy]);
         assert_eq!(s.terms, [TermState { id: 2, busy: Some("kubectl get pods -w".into()), since: 0 }]);
-        assert_eq!(s.entered(), Some((2, "kubectl get pods -w")));
+        assert_eq!(s.pending_command(), Some((2, "kubectl get pods -w")));
         let s = answer(
             s,
             0,
@@ -608,7 +608,7 @@ mod tests {
             vec![Event::Prompt { term: 2, prompt: "~ $ ".into(), more: false }],
         );
         assert_eq!(s.terms, [TermState { id: 2, busy: None, since: 0 }]);
-        assert_eq!(s.entered(), None);
+        assert_eq!(s.pending_command(), None);
     }
 
     #[test]

@@ -36,7 +36,7 @@ impl Target {
         }
         match view.view_kind {
             ViewKind::Storage => Some(Target::Snapshot),
-            ViewKind::Bytes if view.bytes.subject == Subject::Own => Some(Target::DecoderValue),
+            ViewKind::Bytes if view.bytes.subject == Subject::Pasted => Some(Target::DecoderValue),
             _ => None,
         }
     }
@@ -112,7 +112,7 @@ mod tests {
         let mut view = View::new("~/a.yaml", "");
         view.view_kind = ViewKind::Bytes;
         assert_eq!(Target::of_view(&view), None);
-        view.bytes.subject = Subject::Own;
+        view.bytes.subject = Subject::Pasted;
         assert_eq!(Target::of_view(&view), Some(Target::DecoderValue));
         view.view_kind = ViewKind::Storage;
         assert_eq!(Target::of_view(&view), Some(Target::Snapshot));

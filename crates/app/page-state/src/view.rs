@@ -7,7 +7,7 @@ use protocol::view::Breakpoint;
 use yew::Reducible;
 
 use super::bytes::{BytesSource, DecoderAction};
-pub use super::bytes::{Carried, Own, Subject};
+pub use super::bytes::{DecoderInput, RequestSelection, Subject};
 use super::documents::Documents;
 pub use super::documents::{Doc, DocumentAction};
 use super::files::{Files, FilesAction};
@@ -34,7 +34,7 @@ pub struct View {
     pub table: bool,
     pub panel: Option<Panel>,
     /// The term that the glossary opens at.
-    pub word: Option<String>,
+    pub glossary_term: Option<String>,
     pub frame: Frame,
     pub editor: Documents,
     pub files: Files,
@@ -66,7 +66,7 @@ pub enum ViewAction {
     Panel(Option<Panel>),
     TogglePanel(Panel),
     /// Opens the glossary at a term.
-    Word(String),
+    Glossary(String),
     Frame(FrameAction),
     Editor(DocumentAction),
     /// Requests a file for the editor, or ends the request.
@@ -76,7 +76,7 @@ pub enum ViewAction {
     Keys(KeysAction),
     KeyList(KeyListAction),
     Subject(Subject),
-    Carried(Carried),
+    Request(RequestSelection),
     Decoder(DecoderAction),
     Select(Select),
     Storage(StorageAction),
@@ -106,7 +106,7 @@ impl View {
             view_kind: ViewKind::default(),
             table: false,
             panel: None,
-            word: None,
+            glossary_term: None,
             frame: Frame::default(),
             editor: Documents::new(path, text),
             files: Files::default(),
@@ -196,7 +196,7 @@ impl Reducible for View {
             ViewAction::Table(table) => v.table = table,
             ViewAction::Panel(panel) => v.panel = panel,
             ViewAction::TogglePanel(panel) => v.panel = (v.panel != Some(panel)).then_some(panel),
-            ViewAction::Word(word) => (v.word, v.panel) = (Some(word), Some(Panel::Glossary)),
+            ViewAction::Glossary(term) => (v.glossary_term, v.panel) = (Some(term), Some(Panel::Glossary)),
             ViewAction::Frame(action) => v.frame.apply(action),
             ViewAction::Editor(action) => v.edit(action),
             ViewAction::Opening(path) => {
@@ -220,8 +220,8 @@ impl Reducible for View {
                 }
             }
             ViewAction::Subject(subject) => v.bytes.subject = subject,
-            ViewAction::Carried(carried) => v.bytes.carried = carried,
-            ViewAction::Decoder(action) => Rc::make_mut(&mut v.bytes.own).apply(action),
+            ViewAction::Request(request) => v.bytes.request = request,
+            ViewAction::Decoder(action) => Rc::make_mut(&mut v.bytes.input).apply(action),
             ViewAction::Select(action) => {
                 match action {
                     Select::Metric(_) => v.frame.apply(FrameAction::Show(Tab::Detail)),
@@ -239,7 +239,7 @@ impl Reducible for View {
             ViewAction::Sizing(action) => v.sizing.apply(action),
             ViewAction::Stepper(action) => {
                 if matches!(action, StepperAction::Go(..) | StepperAction::Begin(_)) {
-                    v.bytes.carried.span = None;
+                    v.bytes.request.span = None;
                 }
                 v.stepper.apply(action);
             }
@@ -251,7 +251,7 @@ impl Reducible for View {
             ViewAction::LessonStep(step) => v.lesson_step = step,
             ViewAction::NewCluster => {
                 v.apply_snapshot(SnapshotAction::Close);
-                v.bytes.carried = Carried::default();
+                v.bytes.request = RequestSelection::default();
                 v.stepper.apply(StepperAction::Go(None, Position::Latest));
                 v.editor.forget_cluster();
                 v.keys = KeySelection::default();
@@ -262,7 +262,7 @@ impl Reducible for View {
                 v.scenario = None;
             }
             ViewAction::FollowNew => {
-                v.bytes.carried = Carried::default();
+                v.bytes.request = RequestSelection::default();
                 v.stepper.apply(StepperAction::Go(None, Position::Move(0, v.stepper.stride)));
                 v.show(ViewKind::Overview);
             }

@@ -63,7 +63,7 @@ fn row(props: &Props, entry: &FileEntry) -> Html {
         let onclick = props.on(&path, |ui, _, folder| files::browse(ui, folder));
         return html! { <li key={name}><button class="file-name" {onclick}><code lang="en">{ name }{ "/" }</code></button></li> };
     }
-    let description = match open::ready().find(|(sample, _)| path == join(HOME, sample)) {
+    let description = match open::samples().find(|(sample, _)| path == join(HOME, sample)) {
         _ if props.view.unsaved_text(&path).is_some() => t.s("editor.unsaved").into(),
         Some((_, description)) => t.f(description, &[]),
         None => t.f("bytes", &[("n", num(entry.size))]),
@@ -93,7 +93,7 @@ fn open_button(props: &Props, path: &str, description: String) -> Html {
 /// Offers the samples that were deleted, or that a lesson's cluster never had.
 fn missing_samples(props: &Props, entries: &[FileEntry]) -> Html {
     let t = props.ui.t;
-    let missing: Vec<_> = open::ready()
+    let missing: Vec<_> = open::samples()
         .filter(|(name, _)| entries.iter().all(|entry| file_name(&entry.path) != *name))
         .collect();
     html! {

@@ -13,7 +13,7 @@ pub use self::list::LessonList;
 use self::prediction::prediction;
 use super::glossary::Glossary;
 use super::terminals;
-use crate::actions::{lesson, world};
+use crate::actions::{cluster, lesson};
 use crate::keys::reveal;
 use crate::state::Ptr;
 use crate::state::course::Course;
@@ -83,7 +83,7 @@ pub fn lesson_panel(props: &Props) -> Html {
     let command = step.command.clone();
     let view = ui.view.clone();
     let exit = move |_| {
-        world::leave_guest();
+        cluster::leave_guest();
         view.dispatch(ViewAction::Panel(Some(Panel::Lessons)));
     };
     html! {

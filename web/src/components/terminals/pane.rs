@@ -5,7 +5,7 @@ use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
 use super::{COMPLETING, TERMS, flush, open_shell};
-use crate::actions::{terminal, world};
+use crate::actions::{cluster, terminal};
 use crate::host::{self, Hooks, Term};
 use crate::state::view::{DocumentAction, ViewAction};
 use crate::ui::Ui;
@@ -46,7 +46,7 @@ fn note(props: &Props) -> Option<Html> {
             <button class="l" data-do="asked" onclick={move |_| view.dispatch(ViewAction::Editor(DocumentAction::ShowQueued(id)))}>{ t.s("terminal.asked") }</button>
         },
         true if props.paused => html! {
-            <>{ t.s("terminal.paused") }{ " " }<button class="l" data-do="run-terminal" onclick={move |_| world::run(speed)}>{ t.s("terminal.resume") }</button></>
+            <>{ t.s("terminal.paused") }{ " " }<button class="l" data-do="run-terminal" onclick={move |_| cluster::run(speed)}>{ t.s("terminal.resume") }</button></>
         },
         false => t.f("terminal.unreached", &[("endpoint", props.other_endpoint?.into())]).into(),
         _ => return None,

@@ -60,7 +60,7 @@ pub fn transport(props: &Props) -> Html {
             // Not `disabled` during a step, which would take the keyboard focus away.
             <button class="btn primary" id="primary" disabled={action.is_disabled() && !action.is_waiting()} aria-disabled={action.is_disabled().to_string()} onclick={props.on_click(primary::press)}>
                 { primary::label(t, s, v) }if action.is_step() { { icon("right") } }</button>
-            <div class={classes!("status", tone, status.is_long().then_some("long"))} data-cell="now" aria-live={if s.trace().is_some() || !s.going() { "polite" } else { "off" }}>
+            <div class={classes!("status", tone, status.is_long().then_some("long"))} data-cell="now" aria-live={if s.trace().is_some() || !s.in_real_time() { "polite" } else { "off" }}>
                 <p title={status.text.clone()}>if !status.label.is_empty() { <b>{ status.label }</b>{ " " } }<span>{ status.text }</span></p>
                 if !s.ready && s.download_error.is_none() { <progress max="100" value={s.download_percent.to_string()} aria-label={t.s("now.loading")} /> }
                 if s.moving { <p class="late">{ t.s("now.rewinding") }</p> }

@@ -47,10 +47,13 @@ impl Primary {
         let next = v.stepper.next_step(&s.path);
         let at_newest = next == Some(steps.passed.len());
         let in_progress = next.is_some() && !steps.finished;
-        let apply =
-            if v.editor.doc.is_script() || s.served() { Primary::Apply } else { Primary::NoApiServer };
+        let apply = if v.editor.doc.is_script() || s.has_api_server() {
+            Primary::Apply
+        } else {
+            Primary::NoApiServer
+        };
         let by_message = message_step::applies(s, v);
-        match (s.entered(), next.and_then(|next| steps.at(next))) {
+        match (s.pending_command(), next.and_then(|next| steps.at(next))) {
             _ if !s.ready || s.another => Primary::Loading,
             _ if s.stepping() => Primary::Busy,
             _ if let Some(action) = Primary::in_scenario(s, v) => action,

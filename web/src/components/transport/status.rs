@@ -56,12 +56,12 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
     }
     let in_raft = v.view_kind == ViewKind::Raft;
     let message = raft::message_text::status(t, &s.replication.messages, s.ran.now)
-        .filter(|_| in_raft && !s.going())
+        .filter(|_| in_raft && !s.in_real_time())
         .map(|(label, text)| Status { label, ..plain(text) });
     // The Raft view does not show the steps of the followed request.
     let step = if in_raft { message } else { step(t, s, v) };
     if s.looking_back() {
-        let election = news::led(&s.cluster, s.ran.now).filter(|_| s.election() == Some(s.ran.event));
+        let election = news::leadership(&s.cluster, s.ran.now).filter(|_| s.election() == Some(s.ran.event));
         let text = election.map(|event| cluster_events::sentence(t, &event)).or(step.map(|step| step.text));
         return Status {
             label: t.s("now.past").into(),
@@ -139,7 +139,7 @@ fn idle(t: T, s: &Session) -> String {
             if down.alive { "now.suspended" } else { "now.down" },
             &[("process", down.name.clone()), revision],
         ),
-        None if !s.served() => t.f("now.etcd", &[revision]),
+        None if !s.has_api_server() => t.f("now.etcd", &[revision]),
         None => t.f(if s.paused() { "now.paused" } else { "now.running" }, &[revision]),
     }
 }

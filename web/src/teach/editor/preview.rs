@@ -10,7 +10,7 @@ use protocol::teach::{Job, JobResult};
 use serde_bytes::Bytes;
 use yew::prelude::*;
 
-use crate::actions::world;
+use crate::actions::cluster;
 use crate::host::exercise::Exercise;
 use crate::host::{self, jobs, messages::Request, recorder};
 use crate::state::Ptr;
@@ -140,7 +140,7 @@ pub fn use_preview(ui: &Ui, cluster: &Cluster, target: Option<Target>, visible: 
     let started = cluster.preview && requested.as_ref().is_some_and(|(_, before)| cluster.began > *before);
     // A cluster is paused after its earlier steps were replayed.
     use_effect_with(cluster.preview.then_some(cluster.began), |preview| {
-        preview.iter().for_each(|_| world::run(1000))
+        preview.iter().for_each(|_| cluster::run(1000))
     });
     let running = started && cluster.lesson.is_some() && target.as_ref().is_none_or(is_requested);
     // The last version that was sent. It is sent again after a rewind, which restores an older one.
@@ -165,7 +165,7 @@ pub fn bar(ui: &Ui) -> Html {
         <div class="notice left" data-cell="preview">
             <span>{ t.s(if recorder::is_active() { "exercise.preview.recording" } else { "exercise.preview" }) }</span><span class="sp" />
             <button class="btn sm strong" data-do="back-to-editor" onclick={move |_| view.dispatch(ViewAction::Teach(Some(TeachTab::Editor)))}>{ t.s("exercise.back") }</button>
-            <button class="btn sm" data-do="own" onclick={|_| world::leave_guest()}>{ t.s("world.own") }</button>
+            <button class="btn sm" data-do="own" onclick={|_| cluster::leave_guest()}>{ t.s("world.own") }</button>
         </div>
     }
 }

@@ -6,9 +6,9 @@ use yew::prelude::*;
 
 use super::icicle::inner;
 use crate::components::cells::{Cells, Look, field_at, first_byte, letters, looks, pointed};
-use crate::components::sight::use_sight;
+use crate::components::scroll_to_field::use_scroll_to_field;
 use crate::state::Ptr;
-use crate::state::link::{LinkAction, use_highlight};
+use crate::state::highlight::{HighlightAction, use_highlight};
 use crate::ui::Ui;
 
 const ROW: i32 = 20;
@@ -45,7 +45,7 @@ pub fn blocks(props: &Props) -> Html {
     let node = use_node_ref();
     let top = use_state_eq(|| 0usize);
     let cursor = use_state(|| None::<usize>);
-    let hot = use_highlight();
+    let highlight = use_highlight();
     let (v, row_bytes) = (&props.value, props.row_bytes);
     let show = {
         let node = node.clone();
@@ -60,7 +60,7 @@ pub fn blocks(props: &Props) -> Html {
     };
     {
         let (show, value, plain) = (show.clone(), v.clone(), props.plain);
-        use_sight(&node, v.clone(), move |_, path| {
+        use_scroll_to_field(&node, v.clone(), move |_, path| {
             value
                 .layers
                 .get(plain)
@@ -86,12 +86,12 @@ pub fn blocks(props: &Props) -> Html {
     let first = (*top).min(total.saturating_sub(1));
     let last = (first + props.rows + 2).min(total);
     let plain_cells =
-        looks(layer, &v.fields, &hot, (first * row_bytes).min(len), (last * row_bytes).min(len));
+        looks(layer, &v.fields, &highlight, (first * row_bytes).min(len), (last * row_bytes).min(len));
     let hidden = encrypted.map(|l| {
         let mut looks = looks(
             l,
             &v.fields,
-            &hot,
+            &highlight,
             shift + first * row_bytes,
             (shift + last * row_bytes).min(shift + cipher_len),
         );
@@ -108,7 +108,7 @@ pub fn blocks(props: &Props) -> Html {
     };
     let onkeydown = {
         let (cursor, link, value, plain, page) =
-            (cursor.clone(), props.ui.link.clone(), v.clone(), props.plain, props.rows * row_bytes);
+            (cursor.clone(), props.ui.highlight.clone(), v.clone(), props.plain, props.rows * row_bytes);
         Callback::from(move |e: KeyboardEvent| {
             if e.alt_key() || e.ctrl_key() || e.meta_key() {
                 return;
@@ -126,7 +126,7 @@ pub fn blocks(props: &Props) -> Html {
                 "End" => len,
                 "Enter" => {
                     if let Some(path) = field_at(layer, &value.fields, here) {
-                        link.dispatch(LinkAction::Toggle(path));
+                        link.dispatch(HighlightAction::Toggle(path));
                     }
                     e.prevent_default();
                     return;
@@ -137,7 +137,7 @@ pub fn blocks(props: &Props) -> Html {
             e.prevent_default();
             cursor.set(Some(next));
             show(next);
-            link.dispatch(LinkAction::Over(field_at(layer, &value.fields, next)));
+            link.dispatch(HighlightAction::Hover(field_at(layer, &value.fields, next)));
         })
     };
     let under = {
@@ -148,16 +148,17 @@ pub fn blocks(props: &Props) -> Html {
             Some(field_at(layer, &value.fields, byte))
         }
     };
-    let (link, over) = (props.ui.link.clone(), under.clone());
-    let onmousemove =
-        Callback::from(move |e| over(&e).into_iter().for_each(|path| link.dispatch(LinkAction::Over(path))));
-    let link = props.ui.link.clone();
+    let (link, over) = (props.ui.highlight.clone(), under.clone());
+    let onmousemove = Callback::from(move |e| {
+        over(&e).into_iter().for_each(|path| link.dispatch(HighlightAction::Hover(path)))
+    });
+    let link = props.ui.highlight.clone();
     let place = cursor.setter();
     let onclick = Callback::from(move |e| {
         if let Some((byte, hidden)) = pointed(&e) {
             place.set(Some((byte - if hidden { shift } else { 0 }).min(len.saturating_sub(1))));
         }
-        under(&e).flatten().into_iter().for_each(|path| link.dispatch(LinkAction::Toggle(path)));
+        under(&e).flatten().into_iter().for_each(|path| link.dispatch(HighlightAction::Toggle(path)));
     });
     let active = cursor.map(|byte| AttrValue::from(format!("x{byte}")));
     let t = props.ui.t;

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::components::size::Size;
 use crate::components::tree::origin_class;
 use crate::state::Ptr;
-use crate::state::link::{FieldHighlight, LinkAction, use_highlight};
+use crate::state::highlight::{FieldHighlight, HighlightAction, use_highlight};
 use crate::ui::Ui;
 use i18n::num;
 
@@ -130,7 +130,7 @@ pub fn icicle(props: &Props) -> Html {
     // The rest is padding, the gap after the label and a scrollbar.
     let width = size.width - label_width - 52;
     let layout = use_memo(value.clone(), |value| rows(value));
-    let hot = use_highlight();
+    let highlight = use_highlight();
     let (total @ 1.., rows) = &*layout else { return Html::default() };
     let scale = f64::from(width) / f64::from(*total);
     // Blocks narrower than 1.5 px are too small to see or click.
@@ -140,8 +140,8 @@ pub fn icicle(props: &Props) -> Html {
             { for rows.iter().map(|row| html! {
                 <div class="ir"><span class="lab cut" lang="en" title={row.name.clone()} style={format!("width:{label_width}px")}>{ &row.name }</span>
                     <span class="ib" style={format!("width:{width}px")}>{ for row.blocks.iter().filter(visible).map(|b| {
-                        let hot = hot.among(b.field.iter().map(|i| &*value.fields[*i as usize].path));
-                        html! { <BlockView ui={ui.clone()} {hot} value={value.clone()} block={b.clone()} {scale} font={size.font} /> }
+                        let highlight = highlight.among(b.field.iter().map(|i| &*value.fields[*i as usize].path));
+                        html! { <BlockView ui={ui.clone()} {highlight} value={value.clone()} block={b.clone()} {scale} font={size.font} /> }
                     }) }</span></div>
             }) }
         </div>
@@ -151,7 +151,7 @@ pub fn icicle(props: &Props) -> Html {
 #[derive(Properties, PartialEq)]
 struct BlockProps {
     ui: Ui,
-    hot: FieldHighlight,
+    highlight: FieldHighlight,
     value: Ptr<Value>,
     block: Block,
     /// Pixels per byte.
@@ -160,7 +160,7 @@ struct BlockProps {
 }
 
 #[component(BlockView)]
-fn block_view(BlockProps { ui, hot, value, block: b, scale, font }: &BlockProps) -> Html {
+fn block_view(BlockProps { ui, highlight, value, block: b, scale, font }: &BlockProps) -> Html {
     let width = f64::from(b.end - b.start) * scale;
     let style = format!("left:{:.1}px;width:{:.1}px", f64::from(b.start) * scale, width);
     let size = num(b.end - b.start);
@@ -172,15 +172,16 @@ fn block_view(BlockProps { ui, hot, value, block: b, scale, font }: &BlockProps)
     else {
         return html! { <i style={style} title={title}>{ label }</i> };
     };
-    let (hue, pattern) = hot.look(&field.path);
+    let (hue, pattern) = highlight.style(&field.path);
     let path: std::rc::Rc<str> = field.path.as_str().into();
-    let (link, over) = (ui.link.clone(), path.clone());
-    let enter = Callback::from(move |_: MouseEvent| link.dispatch(LinkAction::Over(Some(over.clone()))));
-    let link = ui.link.clone();
-    let click = Callback::from(move |_: MouseEvent| link.dispatch(LinkAction::Toggle(path.clone())));
+    let (link, over) = (ui.highlight.clone(), path.clone());
+    let enter =
+        Callback::from(move |_: MouseEvent| link.dispatch(HighlightAction::Hover(Some(over.clone()))));
+    let link = ui.highlight.clone();
+    let click = Callback::from(move |_: MouseEvent| link.dispatch(HighlightAction::Toggle(path.clone())));
     let origin = (hue == 0 && field.leaf).then(|| origin_class(field.origin));
     html! {
-        <i class={classes!("f", origin, hot.is(&field.path).then_some("hot"))} style={style} title={title} data-h={(hue > 0).then(|| hue.to_string())}
+        <i class={classes!("f", origin, highlight.is(&field.path).then_some("hot"))} style={style} title={title} data-h={(hue > 0).then(|| hue.to_string())}
             data-p={(hue > 0).then(|| pattern.to_string())} onmouseenter={enter} onclick={click}>{ label }</i>
     }
 }

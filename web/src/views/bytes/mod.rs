@@ -20,7 +20,7 @@ use crate::components::inspector::{absent, fields, layer};
 use crate::components::placement::placement;
 use crate::components::size::Size;
 use crate::state::Ptr;
-use crate::state::view::{Carried, KeysAction, Own, Subject, ViewAction, ViewKind};
+use crate::state::view::{DecoderInput, KeysAction, RequestSelection, Subject, ViewAction, ViewKind};
 use crate::ui::{Seg, Ui, key_text, typed};
 use i18n::num;
 
@@ -31,7 +31,7 @@ const SHORT: i32 = 440;
 pub struct Props {
     pub ui: Ui,
     pub subject: Subject,
-    pub own: Rc<Own>,
+    pub own: Rc<DecoderInput>,
     pub key_name: Option<Rc<[u8]>>,
     /// An incomplete key, and the keys that match it.
     pub typing: Option<String>,
@@ -44,7 +44,7 @@ pub struct Props {
     pub path: Ptr<Path>,
     /// The newest writes.
     pub requests: Ptr<Vec<Request>>,
-    pub carried: Carried,
+    pub carried: RequestSelection,
     /// Whether stored values come from a database file.
     pub read_only: bool,
     pub paused: bool,
@@ -69,7 +69,7 @@ pub fn bytes_view(props: &Props) -> Html {
     let view = props.ui.view.clone();
     use_effect_with(last.filter(|trace| nothing && *trace != shown), move |trace| {
         if trace.is_some() {
-            view.dispatch(ViewAction::Carried(Carried { trace: *trace, span: None }));
+            view.dispatch(ViewAction::Request(RequestSelection { trace: *trace, span: None }));
         }
     });
     // A short main area shows either the hex or the layers.
@@ -98,7 +98,7 @@ pub fn bytes_view(props: &Props) -> Html {
                 { match props.subject {
                     Subject::Stored => stored(props),
                     Subject::Request => request(props),
-                    Subject::Own => html! { <span class="lab cut">{ t.s("own.private") }</span> },
+                    Subject::Pasted => html! { <span class="lab cut">{ t.s("own.private") }</span> },
                 } }
                 if current.is_some() && !tampered {
                     <button class="btn sm" data-do="tamper" aria-expanded={tamper_open.to_string()} onclick={move |_| toggle_tamper.set(!*toggle_tamper)}>{ t.s("tamper.open") }</button>
@@ -108,7 +108,7 @@ pub fn bytes_view(props: &Props) -> Html {
             if let Some((key_name, value)) = current.filter(|_| *tamper_open || tampered) {
                 <TamperPanel key={key_text(&key_name)} ui={props.ui.clone()} key_name={key_name.clone()} {value} paused={props.paused} stride={props.stride} />
             }
-            if props.subject == Subject::Own { <DecoderForm ui={props.ui.clone()} own={props.own.clone()} small={props.value.is_some()} /> }
+            if props.subject == Subject::Pasted { <DecoderForm ui={props.ui.clone()} own={props.own.clone()} small={props.value.is_some()} /> }
             if let Some(value) = &props.value {
                 if !short || *show_layers || failed { { steps(props, value) } }
                 if let Some(at) = value.placement.as_ref().filter(|_| !short || *show_layers) { { placement(&props.ui, at.member.as_deref(), &at.row) } }
@@ -118,7 +118,7 @@ pub fn bytes_view(props: &Props) -> Html {
                 <p class="err"><code lang="en">{ why }</code></p>
             } else if props.not_found.is_some() && props.subject == Subject::Stored {
                 <p class="pad ink2">{ absent(t, props.revision) }</p>
-            } else if props.subject != Subject::Own {
+            } else if props.subject != Subject::Pasted {
                 { empty_state(props) }
             }
         </div>
@@ -184,16 +184,16 @@ fn stages(path: &Path) -> Vec<(String, &StageSpan)> {
 fn request(props: &Props) -> Html {
     let t = props.ui.t;
     let shown = &props.path.request;
-    let choose = |carried: fn(u64, Option<u64>) -> Carried| {
+    let choose = |carried: fn(u64, Option<u64>) -> RequestSelection| {
         let (view, now) = (props.ui.view.clone(), shown.trace);
         Callback::from(move |e: Event| {
             if let Some(select) = e.target_dyn_into::<web_sys::HtmlSelectElement>() {
-                view.dispatch(ViewAction::Carried(carried(now, select.value().parse().ok())));
+                view.dispatch(ViewAction::Request(carried(now, select.value().parse().ok())));
             }
         })
     };
-    let other = choose(|_, trace| Carried { trace, span: None });
-    let at = choose(|now, span| Carried { trace: Some(now), span });
+    let other = choose(|_, trace| RequestSelection { trace, span: None });
+    let at = choose(|now, span| RequestSelection { trace: Some(now), span });
     let newer = props.value.as_ref().and_then(|v| v.newer.clone()).map(|(key, revision)| {
         let view = props.ui.view.clone();
         let open = Callback::from(move |_: MouseEvent| {
@@ -304,7 +304,7 @@ fn headings(props: &Props) -> [&'static str; 2] {
         Subject::Request if applied => ["bytes.encrypted", "bytes.stored"],
         Subject::Request if passed(Stage::Transformer) => ["bytes.encrypted.then", "bytes.stored.then"],
         Subject::Request => ["bytes.encrypted.then", "inspector.bytes"],
-        Subject::Stored | Subject::Own => ["bytes.encrypted", "bytes.stored"],
+        Subject::Stored | Subject::Pasted => ["bytes.encrypted", "bytes.stored"],
     }
 }
 

@@ -8,7 +8,7 @@ use crate::actions::upload;
 use crate::host;
 use crate::state::bytes::DecoderAction;
 use crate::state::upload::Target;
-use crate::state::view::{Own, ViewAction};
+use crate::state::view::{DecoderInput, ViewAction};
 use crate::ui::{Ui, typed};
 use i18n::num;
 
@@ -18,7 +18,7 @@ const MAX_SHOWN: usize = 64 * 1024;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub own: Rc<Own>,
+    pub own: Rc<DecoderInput>,
     /// Leaves room for the decoded value below.
     pub small: bool,
 }

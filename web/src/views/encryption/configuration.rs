@@ -33,7 +33,7 @@ pub fn configuration(Props { ui, encryption, draft, paused }: &Props) -> Html {
     let view = ui.view.clone();
     let oninput = move |e| view.dispatch(ViewAction::Select(Select::EncryptionDraft(Some(typed(&e).into()))));
     let apply = |config: Option<Rc<str>>, server| {
-        move |_| encrypt::turn(config.as_deref().map(str::to_string), server, paused)
+        move |_| encrypt::configure(config.as_deref().map(str::to_string), server, paused)
     };
     let (server, target) = (&ui.server, ui.server.encryption_target());
     html! {

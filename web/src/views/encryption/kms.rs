@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::rotation::rewrite_command;
 use super::servers::restart_note;
-use crate::actions::{apply, ask, encrypt};
+use crate::actions::{apply, command, encrypt};
 use crate::ui::Ui;
 use i18n::{T, duration, num};
 
@@ -14,7 +14,7 @@ const DELAYS: [u64; 3] = [0, 1, 5];
 
 /// Renders a button that types a command.
 fn command(name: &'static str, label: String, command: String, paused: bool) -> Html {
-    html! { <button class="btn sm" data-do={name} title={command.clone()} onclick={move |_| ask::run(&command, paused)}>{ label }</button> }
+    html! { <button class="btn sm" data-do={name} title={command.clone()} onclick={move |_| command::run(&command, paused)}>{ label }</button> }
 }
 
 pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
@@ -29,7 +29,7 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
     };
     let delay = |seconds: u64| {
         let chosen = kms.delay == seconds * 1_000_000_000;
-        html! { <button aria-pressed={chosen.to_string()} onclick={move |_| ask::run(&format!("kms-plugin delay {seconds}s"), paused)}>{ format!("{seconds} s") }</button> }
+        html! { <button aria-pressed={chosen.to_string()} onclick={move |_| command::run(&format!("kms-plugin delay {seconds}s"), paused)}>{ format!("{seconds} s") }</button> }
     };
     html! {
         <div class="kms">
@@ -38,13 +38,13 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                 { for kms.providers.iter().map(|provider| self::provider(t, kms, provider)) }
                 if let Some(config) = kms.enable.clone() {
                     <p>{ t.s("kms.intro") }</p>
-                    <div class="row wrap"><button class="btn sm strong" data-do="kms-on" onclick={move |_| encrypt::turn(Some(config.clone()), target, paused)}>{ t.s("kms.on") }</button>
+                    <div class="row wrap"><button class="btn sm strong" data-do="kms-on" onclick={move |_| encrypt::configure(Some(config.clone()), target, paused)}>{ t.s("kms.on") }</button>
                         <span class="lab">{ restart_note(ui) }</span></div>
                 } else {
                     <div class="row wrap">
                         <button class="btn sm" data-do="kms-wait" onclick={wait}>{ t.s("kms.wait") }</button>
                         if let Some(rewrite) = rewrite_command(ui, e).filter(|_| can_write) { { command("kms-rewrite", t.s("kms.rewrite").into(), rewrite, paused) } }
-                        <button class="btn sm" data-do="kms-restart" onclick={move |_| ask::restart_server(&server, paused)}>{ t.f("cache.restart", &[("name", ui.server.name.to_string())]) }</button>
+                        <button class="btn sm" data-do="kms-restart" onclick={move |_| command::restart_server(&server, paused)}>{ t.f("cache.restart", &[("name", ui.server.name.to_string())]) }</button>
                     </div>
                 }
             </section>

@@ -91,7 +91,7 @@ pub fn encryption_view(props: &Props) -> Html {
                 <button class="btn sm open-detail" onclick={ui.on_frame(FrameAction::Show(Tab::Detail))}>{ t.s("detail.configuration") }</button>
                 if let Some(draft) = selection.encryption_draft.clone().filter(|_| e.text.is_empty()) {
                     // Like the button before it, this is shown only while the configuration panel is not.
-                    <button class="btn sm strong open-detail" onclick={move |_| encrypt::turn(Some(draft.to_string()), target, paused)}>{ t.s("encryption.on") }</button>
+                    <button class="btn sm strong open-detail" onclick={move |_| encrypt::configure(Some(draft.to_string()), target, paused)}>{ t.s("encryption.on") }</button>
                 }
                 <Seg label={t.s("view.section")} {options} {chosen} {choose} />
             </div>

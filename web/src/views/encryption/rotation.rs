@@ -5,7 +5,7 @@ use protocol::query::encryption::{
 };
 use yew::prelude::*;
 
-use crate::actions::{ask, encrypt};
+use crate::actions::{command, encrypt};
 use crate::ui::{Ui, icon};
 use i18n::num;
 
@@ -49,8 +49,10 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
     let button = |action: &RotationAction| {
         let (RotationAction { server, config, state }, command) = (action.clone(), command.clone());
         let onclick = move |_| match &command {
-            Some(command) => ask::run(command, paused),
-            None => encrypt::turn(Some(config.replace(SECRET, &encrypt::secret())), Some(server), paused),
+            Some(command) => command::run(command, paused),
+            None => {
+                encrypt::configure(Some(config.replace(SECRET, &encrypt::secret())), Some(server), paused)
+            }
         };
         let per_server = s.actions.len() > 1;
         html! {

@@ -9,7 +9,7 @@ use crate::actions::step;
 use crate::state::Ptr;
 use crate::state::key_list::KeyListAction;
 use crate::state::view::{KeysAction, ViewAction};
-use crate::ui::{Twin, Ui, key_text};
+use crate::ui::{TableToggle, Ui, key_text};
 use i18n::{T, num};
 
 #[derive(Properties, PartialEq)]
@@ -92,7 +92,7 @@ pub fn axis_view(props: &Props) -> Html {
     }
     html! {
         <section class="axis" aria-label={t.s("axis.label")}>
-            <div class="row"><span class="sp" /><Twin ui={props.ui.clone()} table={false} /></div>
+            <div class="row"><span class="sp" /><TableToggle ui={props.ui.clone()} table={false} /></div>
             <div class="ar"><span class="lab"><label for="revision">{ t.f(if past { "axis.at" } else { "axis.now" }, &[("n", num(at.unsigned_abs()))]) }</label>
                     if past { { " " }<button class="l" onclick={back}>{ t.s("do.return") }</button> }</span>
                 <span class="ax"><input id="revision" type="range" min={first.to_string()} max={last.to_string()} value={at.to_string()} oninput={slide} onchange={go} /></span></div>
@@ -133,7 +133,7 @@ fn table(props: &Props) -> Html {
     let t = props.ui.t;
     html! {
         <section class="axis" aria-label={t.s("axis.label")}>
-            <div class="row"><span class="sp" /><Twin ui={props.ui.clone()} table={true} /></div>
+            <div class="row"><span class="sp" /><TableToggle ui={props.ui.clone()} table={true} /></div>
             <table class="tbl"><thead><tr><th>{ t.s("keys.prefix") }</th><th class="r">{ t.s("keys.title") }</th><th>{ t.s("axis.puts") }</th><th>{ t.s("axis.deletes") }</th></tr></thead>
                 <tbody>{ for props.axis.rows.iter().map(|r| html! {
                     <tr><td class="mono" lang="en">{ key_text(r.prefix.as_bytes()) }</td><td class="r">{ num(r.keys) }</td><td class="wrap mono">{ ranges(t, &r.puts) }</td><td class="wrap mono">{ ranges(t, &r.deletes) }</td></tr>

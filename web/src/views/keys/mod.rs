@@ -10,8 +10,8 @@ use yew::prelude::*;
 
 use self::axis::AxisView;
 use crate::state::Ptr;
+use crate::state::highlight::{FieldHighlight, use_highlight};
 use crate::state::key_list::KeyListAction;
-use crate::state::link::{FieldHighlight, use_highlight};
 use crate::state::view::{KeysAction, ViewAction};
 use crate::ui::{Ui, key_text};
 use crate::views::overview::changes::changes;
@@ -62,7 +62,7 @@ pub fn keys_view(props: &Props) -> Html {
             view.dispatch(ViewAction::KeyList(KeyListAction::Search(input.value())));
         }
     });
-    let hot = use_highlight();
+    let highlight = use_highlight();
     // A long history scrolls to the selected revision. The other scroll containers stay where they are.
     let history_pane = use_node_ref();
     let newest =
@@ -92,7 +92,7 @@ pub fn keys_view(props: &Props) -> Html {
                 if keys.total == 0 && !props.search.is_empty() { <p class="pad ink2" role="status">{ t.s("keys.unmatched") }</p> }
                 <KeyGrid search={props.search.clone()} ui={props.ui.clone()} keys={keys.clone()} selected={props.selected.clone()} groups={props.groups.clone()} rows={props.rows.saturating_sub(props.axis.rows.len() as u32 * 2 / 3).max(8)} />
             </section>
-            { history(props, &hot, history_pane) }
+            { history(props, &highlight, history_pane) }
             <AxisView ui={props.ui.clone()} axis={props.axis.clone()} at={props.at} table={props.table}
                 read_only={props.read_only} latest={props.latest} now={props.now} history={props.history.clone().filter(|k| props.selected.as_deref() == Some(k.key.as_slice()))} />
         </div>
@@ -281,7 +281,7 @@ fn group_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u
     }
 }
 
-fn history(props: &Props, hot: &FieldHighlight, pane: NodeRef) -> Html {
+fn history(props: &Props, highlight: &FieldHighlight, pane: NodeRef) -> Html {
     let t = props.ui.t;
     let (Some(key), Some(selected)) = (&props.history, &props.selected) else {
         return html! { <section class="kcol empty"><p class="ink2">{ t.s("keys.choose") }</p></section> };
@@ -335,7 +335,7 @@ fn history(props: &Props, hot: &FieldHighlight, pane: NodeRef) -> Html {
                         </>
                     }) }
                 </dl>
-                if !changed.is_empty() { { changes(&props.ui, hot, &changed) } }
+                if !changed.is_empty() { { changes(&props.ui, highlight, &changed) } }
             </div>
         </div>
     }

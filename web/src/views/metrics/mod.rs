@@ -13,7 +13,7 @@ use crate::components::chart::{Chart, ChartData};
 use crate::state::Ptr;
 use crate::state::selection::MetricsSelection;
 use crate::state::view::{Select, ViewAction};
-use crate::ui::{Seg, Twin, Ui};
+use crate::ui::{Seg, TableToggle, Ui};
 
 const TABS: [(MetricsTab, &str); 4] = [
     (MetricsTab::Overview, "metrics.tab.overview"),
@@ -53,7 +53,7 @@ pub fn metrics_view(props: &Props) -> Html {
                     { choice(&props.ui, t.s("metrics.percentile"), &percentiles, selection.percentile, Select::Percentile) }
                 }
                 { choice(&props.ui, t.s("metrics.range"), &ranges, selection.range, Select::TimeRange) }
-                <Twin ui={props.ui.clone()} table={props.table} />
+                <TableToggle ui={props.ui.clone()} table={props.table} />
             </div>
             <div key={selection.tab() as usize} class="scroll fill" tabindex="0" role="group" aria-label={t.s("view.metrics")}>
                 if props.metrics.is_some() && charts.is_empty() { <p class="pad ink2">{ t.s("metrics.no-server") }</p> }

@@ -4,12 +4,12 @@ use protocol::query::Change;
 use yew::prelude::*;
 
 use crate::components::tree::{origin_class, origin_key};
-use crate::state::link::{FieldHighlight, LinkAction};
+use crate::state::highlight::{FieldHighlight, HighlightAction};
 use crate::ui::Ui;
 use i18n::num;
 
 /// A table of the changes; a click on one follows its field.
-pub fn changes(ui: &Ui, hot: &FieldHighlight, changes: &[Change]) -> Html {
+pub fn changes(ui: &Ui, highlight: &FieldHighlight, changes: &[Change]) -> Html {
     let t = ui.t;
     // Most stages only add; a column of dashes would say nothing.
     let before = changes.iter().any(|c| c.before.is_some());
@@ -23,10 +23,10 @@ pub fn changes(ui: &Ui, hot: &FieldHighlight, changes: &[Change]) -> Html {
                     <th>{ if before { t.s("payload.after") } else { t.s("payload.added") } }</th><th>{ t.s("payload.by") }</th></tr></thead>
                 <tbody>
                     { for changes.iter().map(|c| {
-                        let (link, path) = (ui.link.clone(), c.path.clone());
-                        let click = Callback::from(move |_: MouseEvent| link.dispatch(LinkAction::Toggle(path.as_str().into())));
+                        let (link, path) = (ui.highlight.clone(), c.path.clone());
+                        let click = Callback::from(move |_: MouseEvent| link.dispatch(HighlightAction::Toggle(path.as_str().into())));
                         html! {
-                            <tr class={classes!(hot.is(&c.path).then_some("selr"))} onclick={click}>
+                            <tr class={classes!(highlight.is(&c.path).then_some("selr"))} onclick={click}>
                                 <td>if c.path.is_empty() { { t.s("inspector.value") } } else { <code lang="en">{ &c.path }</code> }</td>
                                 if before { <td class="v" lang="en">{ c.before.as_deref().unwrap_or("–") }</td> }
                                 <td class="v" lang="en">{ c.after.as_deref().unwrap_or("–") }</td>

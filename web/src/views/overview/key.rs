@@ -3,11 +3,11 @@
 use trace::KeyParts;
 use yew::prelude::*;
 
-use crate::state::link::{FieldHighlight, LinkAction};
+use crate::state::highlight::{FieldHighlight, HighlightAction};
 use crate::ui::Ui;
 
 /// Renders each part with its source and its bytes. `resource` is the name in the request's URL.
-pub fn key(ui: &Ui, hot: &FieldHighlight, key: &str, parts: KeyParts<'_>, resource: &str) -> Html {
+pub fn key(ui: &Ui, highlight: &FieldHighlight, key: &str, parts: KeyParts<'_>, resource: &str) -> Html {
     let t = ui.t;
     let path_prefix = Some(parts.path_prefix).filter(|prefix| !prefix.is_empty());
     let all = [
@@ -20,10 +20,12 @@ pub fn key(ui: &Ui, hot: &FieldHighlight, key: &str, parts: KeyParts<'_>, resour
         let text = text?;
         let hex: Vec<_> = text.bytes().map(|byte| format!("{byte:02x}")).collect();
         let hover = |field: Option<&'static str>| {
-            let link = ui.link.clone();
-            move |_| link.dispatch(LinkAction::Over(field.filter(|field| !field.is_empty()).map(Into::into)))
+            let link = ui.highlight.clone();
+            move |_| {
+                link.dispatch(HighlightAction::Hover(field.filter(|field| !field.is_empty()).map(Into::into)))
+            }
         };
-        let (hue, pattern) = hot.look(field);
+        let (hue, pattern) = highlight.style(field);
         Some(html! {
             <li data-h={hue.to_string()} data-p={pattern.to_string()} style={format!("flex-grow:{}", text.len().max(8))} onmouseenter={hover(Some(field))} onmouseleave={hover(None)}>
                 <b>{ t.s(title) }</b><code class="source" lang="en">{ source }</code>

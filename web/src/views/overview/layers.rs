@@ -10,7 +10,7 @@ use crate::components::size::Size;
 use crate::components::text::Text;
 use crate::components::tree::{origin_class, origin_key};
 use crate::state::Ptr;
-use crate::state::link::FieldHighlight;
+use crate::state::highlight::FieldHighlight;
 use crate::ui::Ui;
 use i18n::{T, num};
 
@@ -51,7 +51,7 @@ pub fn encrypted_data(detail: &StageDetail) -> Option<String> {
 }
 
 /// Renders the input and the output, or only one of them if they are equal. `size` is the space for both.
-pub fn layers(ui: &Ui, hot: &FieldHighlight, detail: &Ptr<StageDetail>, size: Size) -> Html {
+pub fn layers(ui: &Ui, highlight: &FieldHighlight, detail: &Ptr<StageDetail>, size: Size) -> Html {
     let t = ui.t;
     let same = detail
         .before
@@ -90,7 +90,7 @@ pub fn layers(ui: &Ui, hot: &FieldHighlight, detail: &Ptr<StageDetail>, size: Si
     let bytes = shown.len() == 2 && shown.iter().all(|(_, layer)| !is_text(layer));
     html! { <>
         { for shown.iter().map(pane) }
-        if bytes { <div class="full">{ ruler(t, hot, &detail.fields, detail.before.as_ref(), detail.after.as_ref(), f64::from(size.width.clamp(200, 640) - 16)) }</div> }
+        if bytes { <div class="full">{ ruler(t, highlight, &detail.fields, detail.before.as_ref(), detail.after.as_ref(), f64::from(size.width.clamp(200, 640) - 16)) }</div> }
     </> }
 }
 

@@ -16,10 +16,10 @@ use crate::components::glossary::Prose;
 use crate::components::placement::placement;
 use crate::components::size::Size;
 use crate::state::Ptr;
-use crate::state::link::{LinkAction, use_highlight};
+use crate::state::highlight::{HighlightAction, use_highlight};
 use crate::state::news::newest_leader;
 use crate::state::stepper::{Position, StepperAction};
-use crate::state::view::{Carried, KeysAction, Subject, ViewAction, ViewKind};
+use crate::state::view::{KeysAction, RequestSelection, Subject, ViewAction, ViewKind};
 use crate::ui::Seg;
 use i18n::explain;
 use i18n::{T, duration};
@@ -43,13 +43,13 @@ pub struct Props {
 #[component(Payload)]
 pub fn payload(props: &Props) -> Html {
     let scene = &props.scene;
-    let (t, path, cursor, hot) = (scene.ui.t, &scene.path, scene.cursor(), use_highlight());
+    let (t, path, cursor, highlight) = (scene.ui.t, &scene.path, scene.cursor(), use_highlight());
     // Ciphertext is only interesting for what it hides, so the object's data is highlighted unless the user has pinned a field.
     let hidden = props.detail.as_ref().and_then(|detail| layers::encrypted_data(detail));
-    let (link, unpinned) = (scene.ui.link.clone(), hot.link.pinned.is_none());
+    let (link, unpinned) = (scene.ui.highlight.clone(), highlight.state.pinned.is_none());
     use_effect_with(hidden, move |field| {
         if let Some(field) = field.as_deref().filter(|_| unpinned) {
-            link.dispatch(LinkAction::Pin(Some(field.into())));
+            link.dispatch(HighlightAction::Pin(Some(field.into())));
         }
     });
     if let Some(stage) = cursor.missing {
@@ -75,7 +75,8 @@ pub fn payload(props: &Props) -> Html {
     let resource =
         path.spans.iter().find_map(|span| find!(span.attributes, Attribute::Http(info) => &*info.resource));
     let key = span.attributes.key().zip(span.attributes.key_parts());
-    let key = key.map(|(text, parts)| key::key(&scene.ui, &hot, text, parts, resource.unwrap_or_default()));
+    let key =
+        key.map(|(text, parts)| key::key(&scene.ui, &highlight, text, parts, resource.unwrap_or_default()));
     let sentence = explain::sentence(t, path, span);
     let latest = scene.live && index + 1 == path.steps.passed.len();
     let key_chain = find!(span.attributes, Attribute::Envelope(_) => KEY_CHAIN).unwrap_or(0);
@@ -120,8 +121,8 @@ pub fn payload(props: &Props) -> Html {
                     if in_raft { { members(t, path, &scene.cluster) } }
                     if let Some(detail) = detail {
                         { encodings(t, &detail.encodings) }
-                        if !detail.changes.is_empty() { { changes(&scene.ui, &hot, &detail.changes) } }
-                        { layers::layers(&scene.ui, &hot, detail, size) }
+                        if !detail.changes.is_empty() { { changes(&scene.ui, &highlight, &detail.changes) } }
+                        { layers::layers(&scene.ui, &highlight, detail, size) }
                     }
                     if let Some(rules) = find!(span.attributes, Attribute::Route(reason) => read::routing_rules(t, *reason)).flatten() { { rules } }
                     else if span.before.is_none() && span.after.is_none() && span.stage != Stage::DbPage { <p class="full ink2"><Prose ui={scene.ui.clone()} text={explain::about(t, span.stage)} /></p> }
@@ -211,11 +212,11 @@ fn open_button(scene: &Scene, span: &StageSpan) -> Html {
         };
         return html! { <button class="btn sm" data-do="open-keys" {onclick}>{ t.s("payload.keys") }</button> };
     }
-    let carried = Carried { trace: None, span: Some(span.span) };
+    let carried = RequestSelection { trace: None, span: Some(span.span) };
     let onclick = move |_| {
         view.dispatch(ViewAction::Show(ViewKind::Bytes));
         view.dispatch(ViewAction::Subject(Subject::Request));
-        view.dispatch(ViewAction::Carried(carried));
+        view.dispatch(ViewAction::Request(carried));
     };
     let has_bytes = span.before.is_some() || span.after.is_some() || span.stage == Stage::DbPage;
     html! { if has_bytes { <button class="btn sm" data-do="open-bytes" {onclick}>{ t.s("payload.bytes") }</button> } }

@@ -3,7 +3,7 @@
 use protocol::query::{Field, Layer, Part, Role};
 use yew::prelude::*;
 
-use crate::state::link::FieldHighlight;
+use crate::state::highlight::FieldHighlight;
 use i18n::T;
 
 /// Left and right edge of a stretch, px.
@@ -14,13 +14,18 @@ fn span(layer: &Layer, start: u32, end: u32, longest: u32, width: f64) -> (f64, 
 }
 
 /// The smallest stretch that holds the highlighted field, of some roles.
-fn stretch(layer: &Layer, fields: &[Field], hot: &FieldHighlight, roles: &[Role]) -> Option<(u32, u32)> {
+fn stretch(
+    layer: &Layer,
+    fields: &[Field],
+    highlight: &FieldHighlight,
+    roles: &[Role],
+) -> Option<(u32, u32)> {
     let mine = || {
         layer
             .marks
             .iter()
             .filter(|m| roles.contains(&m.role))
-            .filter(|m| fields.get(m.field as usize).is_some_and(|f| hot.is(&f.path)))
+            .filter(|m| fields.get(m.field as usize).is_some_and(|f| highlight.is(&f.path)))
     };
     Some((mine().map(|m| m.start).min()?, mine().map(|m| m.end).max()?))
 }
@@ -30,7 +35,7 @@ const OWN: [Role; 3] = [Role::Value, Role::Tag, Role::Covers];
 /// Draws nothing when a side is missing.
 pub fn ruler(
     t: T,
-    hot: &FieldHighlight,
+    highlight: &FieldHighlight,
     fields: &[Field],
     before: Option<&Layer>,
     after: Option<&Layer>,
@@ -38,16 +43,16 @@ pub fn ruler(
 ) -> Html {
     let (Some(before), Some(after)) = (before, after) else { return Html::default() };
     let longest = before.total.max(after.total);
-    let a = stretch(before, fields, hot, &OWN);
-    let b = stretch(after, fields, hot, &OWN);
-    let chain = stretch(after, fields, hot, &[Role::Chain]);
-    let hue = hot.link.hot().map_or(0, |path| hot.look(path).0);
+    let a = stretch(before, fields, highlight, &OWN);
+    let b = stretch(after, fields, highlight, &OWN);
+    let chain = stretch(after, fields, highlight, &[Role::Chain]);
+    let hue = highlight.state.active().map_or(0, |path| highlight.style(path).0);
     let fill = if hue > 0 { format!("var(--f{hue})") } else { "var(--ink2)".to_string() };
     let join = a.zip(b).map(|(a, b)| {
         let (a, b) = (span(before, a.0, a.1, longest, width), span(after, b.0, b.1, longest, width));
         format!("M{:.1} 18 L{:.1} 18 L{:.1} 54 L{:.1} 54 Z", a.0, a.1.max(a.0 + 2.0), b.1.max(b.0 + 2.0), b.0)
     });
-    let name = hot.link.hot().and_then(|path| path.rsplit('.').next().map(str::to_string));
+    let name = highlight.state.active().and_then(|path| path.rsplit('.').next().map(str::to_string));
     let label = match (a, &name) {
         (Some((from, to)), Some(name)) => format!("{name} {from:03x}–{:03x}", to.saturating_sub(1)),
         _ => String::new(),
@@ -91,7 +96,7 @@ pub fn ruler(
     }
 }
 
-fn bar(layer: &Layer, y: f64, longest: u32, width: f64, hot: Option<(u32, u32)>) -> Html {
+fn bar(layer: &Layer, y: f64, longest: u32, width: f64, highlight: Option<(u32, u32)>) -> Html {
     let (_, right) = span(layer, 0, layer.total, longest, width);
     html! {
         <g>
@@ -99,7 +104,7 @@ fn bar(layer: &Layer, y: f64, longest: u32, width: f64, hot: Option<(u32, u32)>)
             { for layer.parts.iter().map(|part: &Part| {
                 let (from, to) = span(layer, part.start, part.end, longest, width);
                 // A label that the highlighted field would cover is left out.
-                let covered = hot.is_some_and(|(a, b)| {
+                let covered = highlight.is_some_and(|(a, b)| {
                     let (a, b) = span(layer, a, b, longest, width);
                     b > from && a < from + 8.0 + part.name.len() as f64 * 6.2
                 });

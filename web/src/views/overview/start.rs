@@ -73,7 +73,7 @@ pub fn start(props: &Props) -> Html {
             <div class="sec wide">
                 <h3>{ t.s("start.other") }</h3>
                 <ul class="plain">
-                    { for open::ready().map(|(name, key)| {
+                    { for open::samples().map(|(name, key)| {
                         let ui = props.ui.clone();
                         html! {
                             <li class="row"><button class="l" lang="en" onclick={Callback::from(move |_| open::open(&ui, name))}>{ name }</button>

@@ -5,10 +5,10 @@ use protocol::query::{Cluster, Member, RaftRole};
 use yew::prelude::*;
 
 use super::quorum::{Network, is_degraded};
-use crate::actions::world;
+use crate::actions::cluster;
 
 pub fn inject(faults: &[Fault]) {
-    faults.iter().for_each(|fault| world::inject(fault.clone()));
+    faults.iter().for_each(|fault| cluster::inject(fault.clone()));
 }
 
 /// Returns a click handler that injects faults.

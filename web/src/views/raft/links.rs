@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::quorum::Network;
 use super::{consequences, faults};
-use crate::actions::world;
+use crate::actions::cluster;
 use crate::components::glossary::Prose;
 use crate::ui::Ui;
 use i18n::{T, duration};
@@ -74,7 +74,7 @@ fn change(l: &Link, state: fn(u64, &Link) -> (u64, u16)) -> Callback<u64> {
     Callback::from(move |n: u64| {
         let (delay, loss) = state(n, &link);
         let (from, to) = (link.from.clone(), link.to.clone());
-        world::inject(Fault::Link { from, to, delay, loss });
+        cluster::inject(Fault::Link { from, to, delay, loss });
     })
 }
 
@@ -102,11 +102,11 @@ fn hold(t: T, l: &Link, rules: &[HoldRule]) -> Html {
     let (link, old) = (l.clone(), rules.to_vec());
     let onchange = Callback::from(move |e: Event| {
         for HoldRule { from, to, kind } in old.clone() {
-            world::inject(Fault::ReleaseMessages { from, to, kind });
+            cluster::inject(Fault::ReleaseMessages { from, to, kind });
         }
         if let Some(kind) = chosen(&e).filter(|kind| kind != "-") {
             let kind = if kind == "*" { String::new() } else { kind };
-            world::inject(Fault::HoldMessages { from: link.from.clone(), to: link.to.clone(), kind });
+            cluster::inject(Fault::HoldMessages { from: link.from.clone(), to: link.to.clone(), kind });
         }
     });
     let held = |kind: &str| rules.first().is_some_and(|r| r.kind == kind);

@@ -20,7 +20,7 @@ const LISTED: usize = 50;
 pub fn pending(session: &Session) -> Vec<&Message> {
     let now = session.ran.now;
     let in_flight = |m: &&Message| matches!(m.fate, Delivery::Arrives(at) if (m.sent..at).contains(&now));
-    let recent = session.recent_messages.iter().filter(|_| !session.going());
+    let recent = session.recent_messages.iter().filter(|_| !session.in_real_time());
     let mut list: Vec<&Message> = recent.filter(in_flight).chain(&session.messages.held).collect();
     list.sort_by_key(|m| std::cmp::Reverse(m.id));
     list.dedup_by_key(|m| m.id);
@@ -30,12 +30,12 @@ pub fn pending(session: &Session) -> Vec<&Message> {
 /// Returns the panel's title, with the number of pending messages if it is known.
 pub fn title(t: T, session: &Session) -> String {
     let (count, recent) = (pending(session).len(), &session.recent_messages);
-    if session.going() && count == 0 {
+    if session.in_real_time() && count == 0 {
         return t.s("net.title").into();
     }
     // Messages older than those searched can still be on a slow link.
     let slowest = session.cluster.links.iter().map(|link| link.latency).max().unwrap_or(0);
-    let partial = session.going()
+    let partial = session.in_real_time()
         || recent.len() == usize::from(SEARCHED) && recent[0].sent + slowest > session.ran.now;
     format!("{} ({count}{})", t.s("net.title"), if partial { "+" } else { "" })
 }
@@ -63,7 +63,7 @@ pub fn panel(ui: &Ui, session: &Session, selected: Option<u64>) -> Html {
     };
     let hint = match list.len() {
         _ if session.cluster.members.len() == 1 => Some(t.s("raft.messages.single").into()),
-        _ if session.going() => Some(t.s("raft.messages.running").into()),
+        _ if session.in_real_time() => Some(t.s("raft.messages.running").into()),
         0 => Some(t.s("raft.messages.none").into()),
         n => (n > LISTED).then(|| t.f("cache.more", &[("n", num((n - LISTED) as u64))])),
     };

@@ -1,7 +1,6 @@
 //! The Raft view: the topology beside the members' logs, with the sequence diagram, tables and guarantees as further tabs.
 
 mod consequences;
-mod fate;
 mod faults;
 mod geometry;
 mod guarantees;
@@ -18,6 +17,7 @@ mod sequence;
 mod tables;
 mod topology;
 mod traffic;
+mod write_outcome;
 
 use protocol::TermId;
 use protocol::lesson::RaftTab;
@@ -139,7 +139,7 @@ pub fn raft_view(props: &Props) -> Html {
         3 => guarantees::panel(props),
         _ => html! {
             <>
-                if props.table { { tables::members(props) }{ tables::entries(props) }{ fate::summary(t, network, &props.replication) } }
+                if props.table { { tables::members(props) }{ tables::entries(props) }{ write_outcome::summary(t, network, &props.replication) } }
                 <SequenceDiagram ui={props.ui.clone()} cluster={props.cluster.clone()} messages={props.messages.clone()} election={props.election} heartbeats={props.heartbeats} table={props.table} width={f64::from((size.width - 32).max(300))} />
                 { links::links(&props.ui, &props.cluster, &props.messages) }
                 { tables::processes(props) }
@@ -199,7 +199,7 @@ fn topology_and_logs(props: &Props, size: Size) -> Html {
             </div>
             <div>
                 { logs::logs(t, network, &props.replication, columns.max(0) as usize) }
-                { fate::summary(t, network, &props.replication) }
+                { write_outcome::summary(t, network, &props.replication) }
             </div>
         </div>
     }

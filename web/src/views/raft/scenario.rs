@@ -4,9 +4,9 @@ use protocol::Fault;
 use protocol::query::replication::Replication;
 use protocol::query::{Member, RaftRole};
 
-use super::fate::{self, Fate};
 use super::faults;
 use super::quorum::{Network, Outlook, is_voter};
+use super::write_outcome::{self, WriteOutcome};
 use crate::state::scenario::Step;
 
 /// Returns the faults that begin the step. `leader` was the leader when the scenario started.
@@ -36,8 +36,8 @@ pub fn is_done(
     command_running: bool,
 ) -> bool {
     let members = &network.cluster.members;
-    let fate = fate::of(network.cluster, replication);
-    let decided = !matches!(fate, Some(Fate::Uncommitted));
+    let outcome = write_outcome::of(network.cluster, replication);
+    let decided = !matches!(outcome, Some(WriteOutcome::Uncommitted));
     // A new leader is established once it has committed an entry of its own term.
     let established = members.iter().find(|m| {
         network.keeps_leadership(m)
@@ -46,7 +46,8 @@ pub fn is_done(
     match step {
         Step::Write | Step::AwaitTimeout => !command_running,
         Step::PartitionAndWrite | Step::CrashFollowersAndWrite => {
-            fate::holders(replication).len() + network.quorum() >= network.voters() || !command_running
+            write_outcome::holders(replication).len() + network.quorum() >= network.voters()
+                || !command_running
         }
         Step::CrashLeader | Step::AwaitElection => established.is_some_and(|m| m.name != leader),
         Step::Heal | Step::Restart => {

@@ -10,7 +10,7 @@ use super::figures::{self, KINDS, run_name};
 use super::{dispatch, form, measured, projected, quoted, summary};
 use crate::state::Ptr;
 use crate::state::sizing::{Run, SizingAction};
-use crate::ui::{Seg, Twin, Ui};
+use crate::ui::{Seg, TableToggle, Ui};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -51,7 +51,7 @@ pub fn results(props: &Props) -> Html {
             <div class="sz-tools">
                 <Seg label={t.s("sizing.kind")} {options} chosen={*tab as usize} {choose} />
                 <span class="sp" />
-                if *tab != SizingTab::Quoted { <Twin ui={ui.clone()} table={*table} /> }
+                if *tab != SizingTab::Quoted { <TableToggle ui={ui.clone()} table={*table} /> }
             </div>
             { figures::definition(t, *tab) }
             { match tab {

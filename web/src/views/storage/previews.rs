@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::etcdctl;
 use super::page_map::Grid;
-use crate::actions::ask;
+use crate::actions::command;
 use crate::ui::Ui;
 use i18n::{T, num, size};
 
@@ -16,7 +16,7 @@ pub fn panels(ui: &Ui, database: &Database, paused: bool) -> Html {
     let (t, owner) = (ui.t, database.owner.as_ref());
     let button = |name: &'static str, title, arguments: &str, enabled: bool| {
         owner.map(|owner| etcdctl(owner, arguments)).map(|command| html! {
-            <button class="btn sm" data-do={name} disabled={!enabled} title={command.clone()} onclick={move |_| ask::run(&command, paused)}>{ title }</button>
+            <button class="btn sm" data-do={name} disabled={!enabled} title={command.clone()} onclick={move |_| command::run(&command, paused)}>{ title }</button>
         })
     };
     let (file, compactable) = (&database.file, database.compacted < database.revision);

@@ -5,7 +5,7 @@ use protocol::query::storage::{AlarmKind, Database};
 use yew::prelude::*;
 
 use super::{etcdctl, select};
-use crate::actions::ask;
+use crate::actions::command;
 use crate::state::storage::{Listing, StorageAction};
 use crate::ui::Ui;
 use i18n::{T, num, percent, size};
@@ -94,7 +94,7 @@ fn alarms(t: T, database: &Database, members: &[Member], paused: bool) -> Html {
             <p class="alarm" data-cell="alarm">
                 <span>{ for active.map(|(kind, text)| html! { <b>{ t.f(text, &[("members", raised_by(kind))]) }</b> }) }</span>
                 if let Some(command) = disarm {
-                    <button class="l" data-do="disarm" title={command.clone()} onclick={move |_| ask::run(&command, paused)}>{ t.s("storage.disarm") }</button>
+                    <button class="l" data-do="disarm" title={command.clone()} onclick={move |_| command::run(&command, paused)}>{ t.s("storage.disarm") }</button>
                 }
             </p>
         }</div>

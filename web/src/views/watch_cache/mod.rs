@@ -11,11 +11,11 @@ use yew::prelude::*;
 use self::reads::Experiments;
 pub use self::reads::ReadDetail;
 use self::ring::TRACKS;
-use crate::actions::{self, ask};
+use crate::actions::{self, command};
 use crate::components::glossary::Prose;
 use crate::state::Ptr;
 use crate::state::view::{Select, ViewAction};
-use crate::ui::{Twin, Ui};
+use crate::ui::{TableToggle, Ui};
 use i18n::{duration, num};
 
 #[derive(Properties, PartialEq)]
@@ -79,8 +79,8 @@ pub fn cache_view(props: &Props) -> Html {
                 </select>
                 <span class="summary">{ window_text(props, c) }</span>
                 <button class="btn sm" data-do="hold-reflector" aria-pressed={props.held.is_some().to_string()} onclick={hold}>{ hold_label }</button>
-                <button class="btn sm" data-do="restart-server" onclick={move |_| ask::restart_server(&server, paused)}>{ restart_label }</button>
-                <Twin ui={props.ui.clone()} table={props.table} />
+                <button class="btn sm" data-do="restart-server" onclick={move |_| command::restart_server(&server, paused)}>{ restart_label }</button>
+                <TableToggle ui={props.ui.clone()} table={props.table} />
             </div>
             <div class="wcbody">
                 if props.table { { table(props, c) } } else { { diagram(props, c, at, &choose) } }

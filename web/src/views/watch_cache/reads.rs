@@ -4,7 +4,7 @@ use protocol::query::cache::{Cache, Read, Rule};
 use trace::{Client, ReadSource};
 use yew::prelude::*;
 
-use crate::actions::ask;
+use crate::actions::command;
 use crate::state::Ptr;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::Ui;
@@ -180,7 +180,7 @@ fn variants(props: &Props, exact: u64) -> Html {
                     let (view, server) = (props.ui.view.clone(), props.ui.server.clone());
                     let click = Callback::from(move |_: MouseEvent| {
                         view.dispatch(ViewAction::Select(Select::Read(None)));
-                        ask::raw(&server, &target, paused);
+                        command::raw(&server, &target, paused);
                     });
                     html! {
                         <tr><td class="mono" lang="en">{ name.clone() }</td><td class="wrap">{ t.f(rule, &[]) }</td>

@@ -12,7 +12,7 @@ use yew::prelude::*;
 use self::timeline::Violation;
 use super::Props;
 use super::faults::{self, Action};
-use crate::actions::{step, world};
+use crate::actions::{cluster, step};
 use crate::keys;
 use crate::ui::{Ui, icon};
 use i18n::{T, num};
@@ -73,7 +73,7 @@ fn switch(props: &Props, safeguard: Safeguard) -> Html {
     // The box follows the engine's state, which a rewind can change too.
     let onclick = move |event: MouseEvent| {
         event.prevent_default();
-        world::set_safeguard(safeguard, !enabled);
+        cluster::set_safeguard(safeguard, !enabled);
     };
     html! {
         <label class="gt-switch">
@@ -91,9 +91,9 @@ fn controls(props: &Props, run: Option<&WorkloadRun>) -> Html {
         let (paused, speed) = (props.paused, props.speed);
         let onclick = move |_| {
             if enabled {
-                world::control_workload(action);
+                cluster::control_workload(action);
                 if paused {
-                    world::run(speed);
+                    cluster::run(speed);
                 }
             }
         };

@@ -9,7 +9,7 @@ use crate::state::api_server::SelectedServer;
 /// The terminal that the command is typed into.
 const TERMINAL: u32 = 1;
 /// Virtual time a paused world runs for the response: longer than a refused wait takes.
-const PATIENCE: u64 = 8_000_000_000;
+const RUN_LIMIT: u64 = 8_000_000_000;
 
 /// GETs a path; a paused world runs until the response arrives.
 pub fn raw(server: &SelectedServer, path: &str, paused: bool) {
@@ -23,7 +23,7 @@ pub fn run(command: &str, paused: bool) {
 
 /// The same in another terminal.
 pub fn run_in(term: TermId, command: &str, paused: bool) {
-    terminals::run_line(term, command, paused.then_some(Run::UntilIdle { limit: PATIENCE }));
+    terminals::run_line(term, command, paused.then_some(Run::UntilIdle { limit: RUN_LIMIT }));
 }
 
 /// Ends the API server and starts it again: its watch caches are reloaded.

@@ -8,7 +8,7 @@ use super::quorum::{Network, Outlook};
 use i18n::{T, num};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub enum WriteOutcome {
     /// No leader has appended the entry.
     NotAppended,
     /// The entry may still be committed or overwritten.
@@ -29,21 +29,21 @@ pub fn holders(replication: &Replication) -> Vec<&str> {
     replication.members.iter().filter(has).map(|replica| replica.name.as_str()).collect()
 }
 
-pub fn of(cluster: &Cluster, replication: &Replication) -> Option<Fate> {
+pub fn of(cluster: &Cluster, replication: &Replication) -> Option<WriteOutcome> {
     let entry = &replication.write.as_ref()?.entry;
     if entry.index == 0 {
-        return Some(Fate::NotAppended);
+        return Some(WriteOutcome::NotAppended);
     }
     let verdict = |(commit, replica): (u64, &Replica)| {
         let term = replica.term_at(commit.min(entry.index))?;
         if commit >= entry.index && term == entry.term {
-            Some(Fate::Committed)
+            Some(WriteOutcome::Committed)
         } else if commit >= entry.index || term > entry.term {
             // Terms never decrease along a log, so a higher term at an earlier index also rules the entry out.
             Some(if holders(replication).is_empty() {
-                Fate::Overwritten(term)
+                WriteOutcome::Overwritten(term)
             } else {
-                Fate::Superseded(term)
+                WriteOutcome::Superseded(term)
             })
         } else {
             None
@@ -51,27 +51,27 @@ pub fn of(cluster: &Cluster, replication: &Replication) -> Option<Fate> {
     };
     let commits = cluster.members.iter().map(|m| m.commit);
     let compacted = commits.clone().any(|commit| commit >= entry.index);
-    let undecided = if compacted { Fate::Compacted } else { Fate::Uncommitted };
+    let undecided = if compacted { WriteOutcome::Compacted } else { WriteOutcome::Uncommitted };
     Some(commits.zip(&replication.members).find_map(verdict).unwrap_or(undecided))
 }
 
 /// Renders the fate of the write, and what its client knows.
 pub fn summary(t: T, network: Network, replication: &Replication) -> Html {
-    let Some((write, fate)) = replication.write.as_ref().zip(of(network.cluster, replication)) else {
+    let Some((write, outcome)) = replication.write.as_ref().zip(of(network.cluster, replication)) else {
         return html! { <section class="fate"><h3>{ t.s("raft.fate.none") }</h3><p class="ink2">{ t.s("raft.fate.none.text") }</p></section> };
     };
     let holders = holders(replication);
     let leader = write.leader.clone().unwrap_or_default();
     let replicating =
         matches!(network.outlook(), Outlook::Commits { leader: current, .. } if current == leader);
-    let (name, class, mark, term) = match fate {
-        Fate::NotAppended => ("not_appended", "warn", "", 0),
-        Fate::Uncommitted if replicating => ("replicating", "", "", 0),
-        Fate::Uncommitted => ("uncommitted", "warn", "", 0),
-        Fate::Committed => ("committed", "good", "✓ ", 0),
-        Fate::Superseded(term) => ("superseded", "bad", "✕ ", term),
-        Fate::Overwritten(term) => ("overwritten", "bad", "✕ ", term),
-        Fate::Compacted => ("compacted", "", "", 0),
+    let (name, class, mark, term) = match outcome {
+        WriteOutcome::NotAppended => ("not_appended", "warn", "", 0),
+        WriteOutcome::Uncommitted if replicating => ("replicating", "", "", 0),
+        WriteOutcome::Uncommitted => ("uncommitted", "warn", "", 0),
+        WriteOutcome::Committed => ("committed", "good", "✓ ", 0),
+        WriteOutcome::Superseded(term) => ("superseded", "bad", "✕ ", term),
+        WriteOutcome::Overwritten(term) => ("overwritten", "bad", "✕ ", term),
+        WriteOutcome::Compacted => ("compacted", "", "", 0),
     };
     let args = [
         ("n", holders.len().to_string()),
@@ -85,16 +85,16 @@ pub fn summary(t: T, network: Network, replication: &Replication) -> Html {
         ("client", write.client.name().to_string()),
     ];
     let error = write.outcome.as_ref().filter(|outcome| outcome.failed);
-    let lost = matches!(fate, Fate::Superseded(_) | Fate::Overwritten(_));
+    let lost = matches!(outcome, WriteOutcome::Superseded(_) | WriteOutcome::Overwritten(_));
     let client = match &write.outcome {
         Some(outcome) if !outcome.failed => "raft.client.acknowledged",
         _ if lost => "raft.client.never_acknowledged",
-        Some(_) if fate == Fate::Committed => "raft.client.failed_but_committed",
+        Some(_) if outcome == WriteOutcome::Committed => "raft.client.failed_but_committed",
         Some(_) => "raft.client.failed",
         None => "raft.client.waiting",
     };
     html! {
-        <section class="fate" data-fate={name}>
+        <section class="fate" data-outcome={name}>
             <h3 {class} aria-live="polite"><span aria-hidden="true">{ mark }</span>{ t.f(&format!("raft.fate.{name}"), &args) }</h3>
             <p class="lab mono cut" lang="en" title={write.entry.summary.clone()}>{ &write.entry.summary }</p>
             <p>{ t.f(&format!("raft.fate.{name}.text"), &args) }</p>
@@ -111,7 +111,7 @@ mod tests {
     use super::*;
 
     /// Returns the fate of entry 3 of term 2. Each member has a commit index and a term per entry; 0 is compacted.
-    fn fate(members: &[(u64, &[u64])]) -> Fate {
+    fn outcome(members: &[(u64, &[u64])]) -> WriteOutcome {
         let range =
             |(index, &term): (u64, &u64)| (term > 0).then_some(TermRange { term, first: index, last: index });
         let replica =
@@ -128,20 +128,20 @@ mod tests {
 
     #[test]
     fn only_committed_entries_decide() {
-        assert_eq!(fate(&[(2, &[1, 2, 2]), (2, &[1, 2, 2])]), Fate::Uncommitted);
-        assert_eq!(fate(&[(2, &[1, 2, 2]), (2, &[1, 2, 3])]), Fate::Uncommitted);
-        assert_eq!(fate(&[(2, &[1, 2, 2]), (3, &[1, 2, 2])]), Fate::Committed);
-        assert_eq!(fate(&[(2, &[1, 2, 2]), (3, &[1, 2, 3])]), Fate::Superseded(3));
-        assert_eq!(fate(&[(3, &[1, 2, 3]), (3, &[1, 2, 3])]), Fate::Overwritten(3));
+        assert_eq!(outcome(&[(2, &[1, 2, 2]), (2, &[1, 2, 2])]), WriteOutcome::Uncommitted);
+        assert_eq!(outcome(&[(2, &[1, 2, 2]), (2, &[1, 2, 3])]), WriteOutcome::Uncommitted);
+        assert_eq!(outcome(&[(2, &[1, 2, 2]), (3, &[1, 2, 2])]), WriteOutcome::Committed);
+        assert_eq!(outcome(&[(2, &[1, 2, 2]), (3, &[1, 2, 3])]), WriteOutcome::Superseded(3));
+        assert_eq!(outcome(&[(3, &[1, 2, 3]), (3, &[1, 2, 3])]), WriteOutcome::Overwritten(3));
     }
 
     #[test]
     fn a_higher_term_at_an_earlier_index_supersedes() {
-        assert_eq!(fate(&[(1, &[1, 2, 2]), (2, &[1, 3])]), Fate::Superseded(3));
+        assert_eq!(outcome(&[(1, &[1, 2, 2]), (2, &[1, 3])]), WriteOutcome::Superseded(3));
     }
 
     #[test]
     fn a_compacted_index_is_not_guessed() {
-        assert_eq!(fate(&[(2, &[1, 2, 2]), (4, &[0, 0, 0, 3])]), Fate::Compacted);
+        assert_eq!(outcome(&[(2, &[1, 2, 2]), (4, &[0, 0, 0, 3])]), WriteOutcome::Compacted);
     }
 }

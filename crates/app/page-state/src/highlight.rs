@@ -31,7 +31,7 @@ pub type Slots = BTreeMap<String, Slot>;
 
 /// Gives the leaves a person wrote their slots in document order; when they are more than twelve, the deepest ancestors
 /// that are at most twelve share one.
-pub fn deal(fields: &[Field]) -> Slots {
+pub fn assign_slots(fields: &[Field]) -> Slots {
     let leaves: Vec<&str> =
         fields.iter().filter(|f| f.leaf && f.origin == Origin::User).map(|f| f.path.as_str()).collect();
     let mut depth = leaves.iter().map(|path| parts(path)).max().unwrap_or(0);
@@ -88,37 +88,37 @@ fn ancestor(path: &str, depth: usize) -> &str {
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Link {
+pub struct Highlight {
     pub hover: Option<Rc<str>>,
     pub pinned: Option<Rc<str>>,
 }
 
-impl Link {
+impl Highlight {
     /// The field that is drawn hot: the pinned one, else the one under the pointer.
-    pub fn hot(&self) -> Option<&Rc<str>> {
+    pub fn active(&self) -> Option<&Rc<str>> {
         self.pinned.as_ref().or(self.hover.as_ref())
     }
 }
 
-pub enum LinkAction {
+pub enum HighlightAction {
     /// The pointer or the cursor came to a field, or left it.
-    Over(Option<Rc<str>>),
+    Hover(Option<Rc<str>>),
     /// A click or Enter: pins it, or lets it go when it is pinned.
     Toggle(Rc<str>),
     Pin(Option<Rc<str>>),
 }
 
-impl Reducible for Link {
-    type Action = LinkAction;
+impl Reducible for Highlight {
+    type Action = HighlightAction;
 
-    fn reduce(self: Rc<Self>, action: LinkAction) -> Rc<Self> {
+    fn reduce(self: Rc<Self>, action: HighlightAction) -> Rc<Self> {
         let next = match action {
-            LinkAction::Over(hover) => Link { hover, pinned: self.pinned.clone() },
-            LinkAction::Toggle(path) if self.pinned.as_deref() == Some(&*path) => {
-                Link { hover: None, pinned: None }
+            HighlightAction::Hover(hover) => Highlight { hover, pinned: self.pinned.clone() },
+            HighlightAction::Toggle(path) if self.pinned.as_deref() == Some(&*path) => {
+                Highlight { hover: None, pinned: None }
             }
-            LinkAction::Toggle(path) => Link { hover: None, pinned: Some(path) },
-            LinkAction::Pin(pinned) => Link { hover: None, pinned },
+            HighlightAction::Toggle(path) => Highlight { hover: None, pinned: Some(path) },
+            HighlightAction::Pin(pinned) => Highlight { hover: None, pinned },
         };
         if next == *self { self } else { next.into() }
     }
@@ -128,7 +128,7 @@ impl Reducible for Link {
 #[hook]
 pub fn use_highlight() -> FieldHighlight {
     FieldHighlight {
-        link: use_context::<Link>().unwrap_or_default(),
+        state: use_context::<Highlight>().unwrap_or_default(),
         slots: use_context::<Ptr<Slots>>().unwrap_or_default(),
     }
 }
@@ -136,23 +136,23 @@ pub fn use_highlight() -> FieldHighlight {
 /// What the parts that draw fields know of them.
 #[derive(Clone, PartialEq)]
 pub struct FieldHighlight {
-    pub link: Link,
+    pub state: Highlight,
     pub slots: Ptr<Slots>,
 }
 
 impl FieldHighlight {
     pub fn is(&self, path: &str) -> bool {
-        self.link.hot().is_some_and(|hot| related(hot, path))
+        self.state.active().is_some_and(|active| related(active, path))
     }
 
     /// The same for a part that has only these fields: it stays equal, and is not drawn again, while others are hot.
     pub fn among<'a>(&self, mut paths: impl Iterator<Item = &'a str>) -> FieldHighlight {
-        let link = if paths.any(|path| self.is(path)) { self.link.clone() } else { Link::default() };
-        FieldHighlight { link, slots: self.slots.clone() }
+        let state = if paths.any(|path| self.is(path)) { self.state.clone() } else { Highlight::default() };
+        FieldHighlight { state, slots: self.slots.clone() }
     }
 
     /// The slot's attributes: hue and pattern, 0 for a field that has none.
-    pub fn look(&self, path: &str) -> (u8, u8) {
+    pub fn style(&self, path: &str) -> (u8, u8) {
         self.slots.get(path).map_or((0, 0), |s| (s.hue, s.pattern))
     }
 }
@@ -163,8 +163,8 @@ pub fn parent(path: &str) -> Option<&str> {
 }
 
 /// The same field, or a part of it.
-pub fn related(hot: &str, path: &str) -> bool {
-    path.strip_prefix(hot).is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
+pub fn related(active: &str, path: &str) -> bool {
+    path.strip_prefix(active).is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
 }
 
 #[cfg(test)]
@@ -193,7 +193,7 @@ mod tests {
     fn leaves_get_slots_in_document_order() {
         let fields =
             [leaf("kind".into()), leaf("metadata.name".into()), leaf("spec.containers[0].image".into())];
-        let slots = deal(&fields);
+        let slots = assign_slots(&fields);
         assert_eq!(slots["kind"], slot(1));
         assert_eq!(slots["spec.containers[0].image"], slot(3));
     }
@@ -204,7 +204,7 @@ mod tests {
             .flat_map(|i| ["name", "image"].map(|f| leaf(format!("spec.containers[{i}].{f}"))))
             .chain([leaf("kind".into())])
             .collect();
-        let slots = deal(&fields);
+        let slots = assign_slots(&fields);
         assert_eq!(slots.len(), 41);
         // Twenty containers are more than twelve, their list is one.
         assert_eq!(slots["spec.containers[0].name"], slots["spec.containers[19].image"]);
