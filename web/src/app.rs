@@ -23,15 +23,16 @@ use crate::components::transport::Transport;
 use crate::effects;
 use crate::keys::Keys;
 use crate::layout::{Layout, Mode};
+use crate::query;
 use crate::state::Ptr;
 use crate::state::address;
 use crate::state::api_server::SelectedServer;
-use crate::state::highlight::{Highlight, Slots, assign_slots};
+use crate::state::highlight::{Highlight, Slots};
 use crate::state::prefs::{self, Prefs};
-use crate::state::session::Session;
+use crate::state::session::{Owner, Session};
 use crate::state::teach::TeachTab;
 use crate::state::upload::Target;
-use crate::state::view::{View, ViewKind};
+use crate::state::view::View;
 use crate::teach::editor::{Cluster, ExerciseEditor};
 use crate::teach::{self, Teach};
 use crate::ui::Ui;
@@ -79,23 +80,27 @@ fn frame(props: &Props) -> Html {
         session: session.dispatcher(),
     };
 
+    query::set_context(query::QueryContext::new(&session, &view));
+    effects::engine::use_session_queries(&ui, &session, &view, lesson::language(prefs.lang));
+    let inspected = effects::engine::use_inspected(&session, &view);
     let keys = Keys {
         ui: ui.clone(),
         session: session.clone(),
         view: view.clone(),
+        inspected: inspected.clone(),
         highlight: props.latest.clone(),
     };
 
     // Only the user's own cluster is saved: not that of an embedded view, a lesson or a second tab.
-    let own = !embedded && session.lesson.is_none() && !session.preview && !session.elsewhere;
-    let live = session.ready && !session.another && !session.guest && !session.looking_back();
+    let preview = session.owner == Owner::Preview;
+    let own = !embedded && session.lesson.is_none() && !preview && !session.persistence.locked;
+    let live = session.is_usable() && session.owner != Owner::Guest && !session.looking_back();
     effects::browser::use_worker(&ui, own && live);
     effects::browser::use_theme(&prefs);
     effects::browser::use_shortcuts(&keys);
     effects::browser::use_address(&ui, &session, &view, embedded);
-    // A query for pasted bytes must follow the bytes themselves.
-    effects::engine::use_inputs(&session, &view);
-    effects::engine::use_subscriptions(&ui, &session, &view, lesson::language(prefs.lang));
+    effects::engine::use_settings(&session, &view);
+    effects::snapshot::use_file(&ui, &view);
     effects::cluster::use_lifecycle(&ui, &session, &view);
     effects::following::use_following(&ui, &session, &view);
     effects::scenario::use_scenario(&ui, &session, &view);
@@ -104,54 +109,48 @@ fn frame(props: &Props) -> Html {
     effects::course::use_course(&ui, &session, &view);
     effects::lesson::use_lifecycle(&ui, &session, &view);
 
-    // Bytes can show another object than the editor does, and then colours that object's fields.
-    let value_slots = use_memo((view.view_kind == ViewKind::Bytes, session.value.clone()), |(own, value)| {
-        value.as_ref().filter(|_| *own).map(|value| Ptr::new(assign_slots(&value.fields)))
-    });
-    let slots = (*value_slots)
-        .clone()
-        .filter(|own| !own.keys().eq(session.slots.keys()))
-        .unwrap_or_else(|| session.slots.clone());
+    let slots = effects::highlight::use_slots(&view, &inspected);
     let mode = match &session.lesson {
         _ if embedded => Mode::Embed,
         _ if view.teach == Some(TeachTab::Editor) => Mode::Editor,
         Some(_) => Mode::Lesson,
         None => Mode::Normal,
     };
-    let replay = view.replay(session.began);
-    let bars = i32::from(ui.server.several) + i32::from(replay.is_some() || session.preview);
+    let replay = view.replay(session.cluster_number);
+    let bars = i32::from(ui.server.several) + i32::from(replay.is_some() || preview);
     let layout = Layout::new(window, mode, &view.frame, bars);
+    let needs_detail = views::use_needs_detail(&view);
+    let inline_detail = layout.inline_detail() && needs_detail;
     // The step of a replay is wherever the learner was.
     let reading = view.lesson_step.clone().filter(|_| replay.is_none());
-    let course =
-        (replay.is_none() && view.teach.is_none() && !session.preview).then(|| session.course.clone());
+    let course = (replay.is_none() && view.teach.is_none() && !preview).then(|| session.course.clone());
     html! {
         <ContextProvider<Glossary> context={glossary}><ContextProvider<Ptr<Slots>> context={slots}>
-            <div class={classes!("app", layout.classes(), session.looking_back().then_some("past"), (session.ran.mode == protocol::Mode::Paused).then_some("paused"), view.teach.map(|tab| format!("teach-{}", tab.id())))} style={layout.style()}
+            <div class={classes!("app", layout.classes(), session.looking_back().then_some("past"), session.paused().then_some("paused"), view.teach.map(|tab| format!("teach-{}", tab.id())))} style={layout.style()}
                 data-drop={upload::hint(&ui, &Target::Editor)} ondrop={upload::on_drop(&ui, Target::Editor)}
-                data-now={session.ran.now.to_string()} data-event={session.ran.event.to_string()} data-ready={session.ready.to_string()}
-                data-revision={session.ran.revision.to_string()} data-saved={session.saved.map(|r| r.to_string())}>
+                data-now={session.progress.now.to_string()} data-event={session.progress.event.to_string()} data-ready={session.has_cluster().to_string()}
+                data-revision={session.progress.revision.to_string()} data-saved={session.persistence.saved_revision.map(|r| r.to_string())}>
                 if layout.presenting {
                     <Presenter ui={ui.clone()} command={terminals::last_command(view.frame.terminal)} />
                 } else if !embedded {
-                    <TopBar ui={ui.clone()} view_kind={view.teach.is_none().then_some(view.view_kind)} panel={view.panel} prefs={prefs.clone()} members={session.cluster.members.len()} saved={session.saved} narrow={layout.tools_in_menu} />
+                    <TopBar ui={ui.clone()} view_kind={view.teach.is_none().then_some(view.view_kind)} panel={view.panel} prefs={prefs.clone()} members={session.cluster.members.len()} saved={session.persistence.saved_revision} narrow={layout.tools_in_menu} />
                 }
                 { notice::notices(&ui, &session, teach::bar(&ui, &session, &view)) }
                 if let Some(panel) = view.panel {
-                    <Sheet ui={ui.clone()} {panel} word={view.glossary_term.clone()} link={session.link.clone()} cluster={session.cluster.clone()} messages={session.messages.clone()}
-                        files={html! { <FileList ui={ui.clone()} view={view.clone()} entries={session.files.clone()} /> }}
-                        lessons={html! { <LessonList ui={ui.clone()} course={session.course.clone()} summaries={session.lessons.clone()} taken={session.taken} /> }} />
+                    <Sheet ui={ui.clone()} {panel} word={view.glossary_term.clone()} share={session.persistence.share.clone()} cluster={session.cluster.clone()} messages={session.messages.clone()}
+                        files={html! { <FileList ui={ui.clone()} view={view.clone()} /> }}
+                        lessons={html! { <LessonList ui={ui.clone()} course={session.course.clone()} /> }} />
                 }
                 if let Some(lesson) = session.lesson.clone() {
                     <LessonPanel ui={ui.clone()} {lesson} {reading} {course} view_kind={view.view_kind} terminal_idle={!session.busy(1)} />
                 }
-                <Teach ui={ui.clone()} tab={view.teach} cluster={session.began} narrow={layout.narrow} />
+                <Teach ui={ui.clone()} tab={view.teach} cluster={session.cluster_number} narrow={layout.narrow} />
                 <ExerciseEditor ui={ui.clone()} visible={mode == Mode::Editor} cluster={Cluster::of(&session)} />
-                if view.teach.is_none() { <MainArea ui={ui.clone()} session={session.clone()} view={view.clone()} detail={layout.inline_detail() && views::needs_detail(&session, &view)} /> }
+                if view.teach.is_none() { <MainArea ui={ui.clone()} session={session.clone()} view={view.clone()} inspected={inspected.clone()} detail={inline_detail} /> }
                 if view.frame.timeline { <Timeline ui={ui.clone()} session={session.clone()} table={view.table} even={view.frame.even} /> }
                 <div class="transport-slot" id="region-transport"><Transport ui={ui.clone()} session={session.clone()} view={view.clone()} /></div>
-                <Dock ui={ui.clone()} session={session.clone()} view={view.clone()} layout={layout.clone()} />
-                <FileDialog ui={ui.clone()} session={session.clone()} view={view.clone()} />
+                <Dock ui={ui.clone()} session={session.clone()} view={view.clone()} {inspected} layout={layout.clone()} {inline_detail} />
+                <FileDialog ui={ui.clone()} view={view.clone()} />
                 if view.frame.palette { <Palette ui={ui.clone()} session={session.clone()} view={view.clone()} prefs={prefs.clone()} {keys} /> }
                 if embedded { <footer class="embed-footer"><h1 class="vh">{ t.s(view.view_kind.key()) }</h1><a href="./" target="_blank" rel="noopener">{ t.s("embed.open") }</a></footer> }
             </div>

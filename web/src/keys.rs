@@ -13,6 +13,7 @@ use crate::host;
 use crate::state::Ptr;
 use crate::state::frame::{FrameAction, Tab};
 use crate::state::highlight::{Highlight, HighlightAction, parent, related};
+use crate::state::inspected::Inspected;
 use crate::state::session::Session;
 use crate::state::stepper::Position;
 use crate::state::view::{KeysAction, Panel, View, ViewAction, ViewKind};
@@ -24,6 +25,7 @@ pub struct Keys {
     pub ui: Ui,
     pub session: UseReducerHandle<Session>,
     pub view: UseReducerHandle<View>,
+    pub inspected: Inspected,
     pub highlight: Ptr<RefCell<Highlight>>,
 }
 
@@ -128,7 +130,7 @@ impl Keys {
             "PageDown" if frame.presenting => primary::press(ui, s, &self.view),
             "PageUp" if frame.presenting => return self.press("ArrowLeft", false),
             // The cluster has not started.
-            "ArrowRight" | "ArrowLeft" | "." | "," | " " | "Home" | "End" if !s.ready || s.another => {
+            "ArrowRight" | "ArrowLeft" | "." | "," | " " | "Home" | "End" if !s.is_usable() => {
                 return false;
             }
             "ArrowRight" => primary::step_forward(ui, s, &self.view),
@@ -153,7 +155,7 @@ impl Keys {
             "f" | "F" => self.field(if shift { -1 } else { 1 }),
             "c" | "C" => {
                 if let Some(path) = &self.active() {
-                    copy(s, path, shift);
+                    copy(&self.inspected, path, shift);
                 }
             }
             "\\" => ui.view.dispatch(ViewAction::Frame(FrameAction::ToggleEven)),
@@ -180,9 +182,7 @@ impl Keys {
 
     /// Pins the highlighted field's parent or its first child.
     fn group(&self, into: bool) {
-        let (Some(active), Some(value)) =
-            (&self.active(), self.session.value.as_ref().or(self.session.text.as_ref()))
-        else {
+        let (Some(active), Some(value)) = (&self.active(), self.inspected.value_or_text()) else {
             return;
         };
         let inside = |path: &&str| path.len() > active.len() && related(active, path);
@@ -195,8 +195,8 @@ impl Keys {
 
     /// Pins the next or previous field that the user wrote.
     fn field(&self, by: i32) {
-        let subject = self.session.value.as_ref().or(self.session.text.as_ref());
-        let next = subject.and_then(|v| field_footer::neighbour(v, self.active().as_deref(), by));
+        let subject = self.inspected.value_or_text();
+        let next = subject.and_then(|v| field_footer::neighbour(&v, self.active().as_deref(), by));
         if let Some(next) = next {
             self.ui.highlight.dispatch(HighlightAction::Pin(Some(next.into())));
         }
@@ -204,9 +204,9 @@ impl Keys {
 }
 
 /// Copies a field's value, optionally with its path.
-fn copy(session: &Session, path: &str, with_path: bool) {
-    let subject = session.value.as_ref().or(session.text.as_ref());
-    let Some(field) = subject.and_then(|v| v.fields.iter().find(|f| f.path == path)) else { return };
+fn copy(inspected: &Inspected, path: &str, with_path: bool) {
+    let subject = inspected.value_or_text();
+    let Some(field) = subject.as_ref().and_then(|v| v.fields.iter().find(|f| f.path == path)) else { return };
     let text = if with_path { format!("{path}: {}", field.value) } else { field.value.clone() };
     host::then(host::copy(&text), |_| {});
 }

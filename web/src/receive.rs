@@ -7,8 +7,10 @@ use crate::actions::lesson;
 use crate::components::{editor, terminals};
 use crate::host;
 use crate::host::messages::{Cause, Message, NoticeKind, Response};
+use crate::query::{self, Origin};
 use crate::state::course::CourseAction;
-use crate::state::session::{Notice, Session, SessionAction};
+use crate::state::notice::Topic;
+use crate::state::session::{self, Fork, Owner, Session, SessionAction, Share};
 
 type Dispatcher = UseReducerDispatcher<Session>;
 
@@ -39,35 +41,37 @@ fn receive(session: &Dispatcher, message: Message) {
         Message::Restoring => session.dispatch(SessionAction::Restoring),
         Message::Switching => {
             terminals::hold(true);
-            session.dispatch(SessionAction::Heard(locale_key(NoticeKind::Rejected)));
-            session.dispatch(SessionAction::Another);
+            session.dispatch(SessionAction::Switching);
         }
-        Message::Guest => session.dispatch(SessionAction::Guest),
-        Message::Preview => session.dispatch(SessionAction::Preview),
+        Message::Guest => session.dispatch(SessionAction::Owner(Owner::Guest)),
+        Message::Preview => session.dispatch(SessionAction::Owner(Owner::Preview)),
         Message::Saved { revision } => session.dispatch(SessionAction::Saved(revision)),
         Message::Loaded { revision } => {
             terminals::recall();
-            session.dispatch(SessionAction::Heard(locale_key(NoticeKind::ClusterReplaced)));
             session.dispatch(SessionAction::Loaded(revision));
         }
-        Message::Forked { end, first_line } => session.dispatch(SessionAction::Left(Some((end, first_line)))),
+        Message::Forked { end, first_line } => {
+            session.dispatch(SessionAction::Forked(Some(Fork { end, first_line })))
+        }
         Message::File { name, bytes } => host::download(&name, &bytes),
         Message::ShareLink { payload } => {
             let link = format!("{}#world={payload}", host::place());
             host::then(host::copy(&link), |_| {});
-            session.dispatch(SessionAction::Linked(Some(link)));
+            session.dispatch(SessionAction::Shared(Share::Link(link)));
         }
         Message::ShareLesson { boot } => lesson::share(session.clone(), &boot),
-        Message::ShareUnavailable => session.dispatch(SessionAction::Linked(None)),
+        Message::ShareUnavailable => session.dispatch(SessionAction::Shared(Share::Unavailable)),
         Message::Progress { lessons, running } => {
             session.dispatch(SessionAction::Course(CourseAction::Progress(lessons, running)))
         }
-        Message::ProgressImported { count } => session.dispatch(SessionAction::Progressed(count)),
+        Message::ProgressImported { count } => {
+            session.dispatch(SessionAction::Course(CourseAction::Imported(count)))
+        }
         Message::Notice { kind, detail } => notify(session, kind, detail),
     }
 }
 
-/// Passes the engine's events to the terminals, the editor and the session.
+/// Passes the engine's events to the terminals, the editor, the session and the queries.
 fn receive_response(session: &Dispatcher, response: &Response) -> Result<(), String> {
     let &Response { cause, newest, sequence, replayed_at, .. } = response;
     let (progress, body) = protocol::host::split(&response.bytes)?;
@@ -82,41 +86,20 @@ fn receive_response(session: &Dispatcher, response: &Response) -> Result<(), Str
         editor::deliver(event);
         host::recorder::deliver(event);
     }
-    session.dispatch(SessionAction::Answer {
-        ran: progress,
-        at: replayed_at.unwrap_or(progress.event),
-        newest,
-        restored: cause != Cause::Update,
-        began: matches!(cause, Cause::Started | Cause::Replaying),
-        again: cause == Cause::Replaying,
-        events,
-    });
+    let (results, events): (Vec<_>, _) =
+        events.into_iter().partition(|event| matches!(event, Event::QueryResult { .. }));
+    let response = session::Response { cause, progress, newest, replayed_at, events };
+    session.dispatch(SessionAction::Response(response));
+    // The results follow, because a cluster's first response resets the session.
+    for event in results {
+        if let Event::QueryResult { id, result } = event {
+            query::deliver(Origin::Cluster, id, *result);
+        }
+    }
     Ok(())
 }
 
-fn notify(session: &Dispatcher, kind: NoticeKind, text: String) {
-    if kind == NoticeKind::StorageLocked {
-        session.dispatch(SessionAction::Elsewhere);
-    }
+fn notify(session: &Dispatcher, kind: NoticeKind, detail: String) {
     terminals::hold(false);
-    session.dispatch(SessionAction::Notice(Notice { key: locale_key(kind), text }));
-}
-
-fn locale_key(kind: NoticeKind) -> &'static str {
-    match kind {
-        NoticeKind::Rejected => "notice.refused",
-        NoticeKind::Crashed => "notice.crash",
-        NoticeKind::Fatal => "notice.broken",
-        NoticeKind::ScriptUnavailable => "notice.outdated",
-        NoticeKind::StorageLocked => "notice.elsewhere",
-        NoticeKind::SaveFailed => "notice.unsaved",
-        NoticeKind::SavedClusterDamaged => "notice.damaged",
-        NoticeKind::SavedProgressDamaged => "notice.damaged-progress",
-        NoticeKind::ClusterReplaced => "notice.replaced",
-        NoticeKind::RevisionUnavailable => "notice.older",
-        NoticeKind::LinkDamaged => "notice.cut",
-        NoticeKind::LinkIncompatible => "notice.foreign",
-        NoticeKind::LessonRestarted => "notice.restarted",
-        NoticeKind::ProgressUnreadable => "notice.unread",
-    }
+    session.dispatch(SessionAction::Notify(Topic::Worker(kind), detail));
 }

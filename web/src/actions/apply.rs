@@ -66,7 +66,7 @@ pub fn pause_for_command(ui: &Ui, term: u32, stride: Stride, running: bool) -> R
 
 /// Returns whether the awaited command sent a request, or `None` until that is known.
 pub fn sent_request(s: &Session) -> Option<bool> {
-    let (term, started) = s.awaits?;
+    let (term, started) = s.following.awaited?;
     (started && s.paused()).then(|| s.now.trace.is_some() || s.busy(term))
 }
 

@@ -5,6 +5,8 @@ use protocol::query::File;
 
 use crate::host;
 use crate::keys;
+use crate::query::QueryState;
+use crate::state::Ptr;
 use crate::state::file_rules::{self, OpenError};
 use crate::state::files::{Download, FilesAction, Prompt};
 use crate::state::view::{DocumentAction, View, ViewAction};
@@ -73,10 +75,14 @@ pub fn download(ui: &Ui, view: &View, path: &str) {
     }
 }
 
-pub fn finish_download(ui: &Ui, file: &Result<File, String>) {
+/// Completes a download once its contents have arrived.
+pub fn finish_download(ui: &Ui, file: &QueryState<Ptr<File>>) {
     match file {
-        Ok(file) => host::download(file_rules::file_name(&file.path), &file.data),
-        Err(path) => prompt(ui, Prompt::CannotOpen { name: path.clone(), error: OpenError::Unreadable }),
+        QueryState::Loading => return,
+        QueryState::Found(file) => host::download(file_rules::file_name(&file.path), &file.data),
+        QueryState::NotFound(path) => {
+            prompt(ui, Prompt::CannotOpen { name: path.clone(), error: OpenError::Unreadable })
+        }
     }
     dispatch(ui, FilesAction::Download(None));
 }

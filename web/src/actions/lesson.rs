@@ -5,6 +5,7 @@ use protocol::host::Boot;
 use protocol::lesson::{Lang as Language, LessonAction, Step, ViewSelection, ViewTab};
 use protocol::query::storage::PageRef;
 use protocol::teach::exercise_id;
+use protocol::worker::NoticeKind;
 use protocol::{View as ViewCommand, view::Breakpoint};
 use serde_bytes::{ByteBuf, Bytes};
 use yew::UseReducerDispatcher;
@@ -13,7 +14,8 @@ use crate::host::{self, messages::Request};
 use crate::state::course::{CourseAction, split};
 use crate::state::frame::{FrameAction, Tab};
 use crate::state::highlight::HighlightAction;
-use crate::state::session::{Notice, Session, SessionAction};
+use crate::state::notice::Topic;
+use crate::state::session::{Session, SessionAction, Share};
 use crate::state::sizing::{Form, SizingAction};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::storage::StorageAction;
@@ -111,15 +113,15 @@ pub fn linked() -> Option<(Linked, bool)> {
 /// Starts the lesson that a link refers to.
 pub fn follow(ui: &Ui, (linked, shared): &(Linked, bool)) {
     let (session, shared) = (ui.session.clone(), *shared);
-    let missing = move |session: &UseReducerDispatcher<Session>, key| {
+    let missing = move |session: &UseReducerDispatcher<Session>, topic| {
         if shared {
-            session.dispatch(SessionAction::Notice(Notice { key, text: String::new() }));
+            session.dispatch(SessionAction::Notify(topic, String::new()));
         }
     };
     match linked {
         Linked::Packed(packed) => host::then(host::unpack(packed), move |text| match text.as_string() {
             Some(text) => open(&session, &text),
-            None => missing(&session, "notice.cut"),
+            None => missing(&session, Topic::Worker(NoticeKind::LinkDamaged)),
         }),
         Linked::Id(id) => {
             // After a reload the ID is that of the exercise started last, even if a built-in lesson has it too.
@@ -131,7 +133,7 @@ pub fn follow(ui: &Ui, (linked, shared): &(Linked, bool)) {
             let id = id.clone();
             load(move |all| match all.iter().find(|text| exercise_id(text) == Some(&id)) {
                 Some(text) => start(text, true),
-                None => missing(&session, "notice.nolesson"),
+                None => missing(&session, Topic::LessonNotFound),
             });
         }
     }
@@ -142,7 +144,7 @@ pub fn share(session: UseReducerDispatcher<Session>, boot: &[u8]) {
     let Some(text) = protocol::decode::<Boot>(boot).ok().and_then(|boot| boot.lesson) else { return };
     let done = move |link: String| {
         host::then(host::copy(&link), |_| {});
-        session.dispatch(SessionAction::Linked(Some(link)));
+        session.dispatch(SessionAction::Shared(Share::Link(link)));
     };
     load(move |all| match exercise_id(&text).filter(|_| all.contains(&text)) {
         Some(id) => done(format!("{}#lesson={id}", host::place())),

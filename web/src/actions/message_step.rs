@@ -19,25 +19,26 @@ pub fn applies(session: &Session, view: &View) -> bool {
 
 /// Whether the cluster is paused at the moment at which a message is sent.
 fn at_message(session: &Session) -> bool {
-    !session.in_real_time() && session.replication.messages.last().is_some_and(|m| m.sent == session.ran.now)
+    !session.in_real_time()
+        && session.replication.messages.last().is_some_and(|m| m.sent == session.progress.now)
 }
 
 /// Runs until a member sends a message.
 pub fn next(ui: &Ui, session: &Session) {
-    ui.view.dispatch(ViewAction::MessageStop(at_message(session).then_some(session.ran.event)));
+    ui.view.dispatch(ViewAction::MessageStop(at_message(session).then_some(session.progress.event)));
     host::run(Run::StepMessage);
 }
 
 /// Returns the event of the message that was stepped through before the current one.
 pub fn previous(session: &Session, view: &View) -> Option<u64> {
-    let event = session.towards.unwrap_or(session.ran.event);
+    let event = session.target_event();
     view.message_stops.range(..event).next_back().copied().filter(|_| at_message(session))
 }
 
 /// Rewinds to the previous message.
 pub fn back(ui: &Ui, session: &Session, view: &View) {
     if let Some(event) = previous(session, view) {
-        ui.view.dispatch(ViewAction::MessageStop(Some(session.ran.event)));
+        ui.view.dispatch(ViewAction::MessageStop(Some(session.progress.event)));
         step::to(ui, event);
     }
 }

@@ -46,9 +46,13 @@ pub fn next(ui: &Ui, session: &Session, progress: &Progress) {
     match (progress.is_running(), progress.index()) {
         (true, 0) => cluster::run(WRITE_SPEED),
         (true, _) => run(ui),
-        _ => {
-            begin_step(ui, raft::network(session), &session.replication, session.ran.event, progress.clone())
-        }
+        _ => begin_step(
+            ui,
+            raft::network(session),
+            &session.replication,
+            session.progress.event,
+            progress.clone(),
+        ),
     }
 }
 

@@ -79,7 +79,7 @@ fn back_to(ui: &Ui, session: &Session, index: usize, stride: Stride) {
     // A watch event can pass its stages before the response, although they are later steps.
     let event = steps.passed.iter().take(index + 1).map(|step| step.event).max();
     if let Some(event) =
-        event.filter(|event| session.paused() && !steps.finished && *event < session.ran.event)
+        event.filter(|event| session.paused() && !steps.finished && *event < session.progress.event)
     {
         rewind(ui, event);
     }
@@ -136,20 +136,20 @@ pub fn next_event(ui: &Ui) {
 }
 
 pub fn previous_event(ui: &Ui, session: &Session) {
-    to(ui, session.towards.unwrap_or(session.ran.event).saturating_sub(1));
+    to(ui, session.target_event().saturating_sub(1));
 }
 
 /// Rewinds to when `revision` was the newest. Until then, or if the history does not reach it, only Keys shows it.
 pub fn to_revision(ui: &Ui, revision: i64) {
     show_latest(ui);
     ui.view.dispatch(ViewAction::Keys(KeysAction::At(Some(revision))));
-    ui.session.dispatch(SessionAction::Moving(None));
+    ui.session.dispatch(SessionAction::Rewinding(None));
     host::post(Request::RewindToRevision { revision });
 }
 
 /// Moves to the furthest event that has run.
 pub fn return_to_now(ui: &Ui, session: &Session) {
-    to(ui, session.newest);
+    to(ui, session.timeline.newest);
 }
 
 /// Moves the cluster to an event that has run.
@@ -162,13 +162,13 @@ pub fn to(ui: &Ui, event: u64) {
 pub fn to_before_input(ui: &Ui, event: u64) {
     show_latest(ui);
     ui.view.dispatch(ViewAction::Keys(KeysAction::At(None)));
-    ui.session.dispatch(SessionAction::Moving(Some(event)));
+    ui.session.dispatch(SessionAction::Rewinding(Some(event)));
     host::post(Request::RewindBeforeInput { event });
 }
 
 fn rewind(ui: &Ui, event: u64) {
     ui.view.dispatch(ViewAction::Keys(KeysAction::At(None)));
-    ui.session.dispatch(SessionAction::Moving(Some(event)));
+    ui.session.dispatch(SessionAction::Rewinding(Some(event)));
     host::post(Request::Rewind { event });
 }
 

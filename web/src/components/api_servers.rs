@@ -2,16 +2,17 @@
 
 use protocol::Fault;
 use protocol::lesson::Track;
-use protocol::query::ApiServer;
+use protocol::query::{ApiServer, Request};
 use yew::prelude::*;
 
 use crate::actions::{cluster, step};
+use crate::state::Ptr;
 use crate::state::session::Session;
 use crate::state::view::{Select, ViewAction, ViewKind};
 use crate::ui::{Seg, Ui};
 
 /// Renders the bar, if the cluster has several API servers and the view depends on which is selected.
-pub fn bar(ui: &Ui, session: &Session, kind: ViewKind) -> Html {
+pub fn bar(ui: &Ui, session: &Session, kind: ViewKind, requests: Ptr<Vec<Request>>) -> Html {
     let (t, all) = (ui.t, &session.cluster.apiservers);
     let applies = ui.server.several
         && !matches!(kind, ViewKind::Raft | ViewKind::Storage | ViewKind::Sizing | ViewKind::Metrics);
@@ -34,7 +35,7 @@ pub fn bar(ui: &Ui, session: &Session, kind: ViewKind) -> Html {
     html! {
         <div class="api-servers">
             <b>{ t.s("servers.one") }</b>
-            <Seg label={t.s("servers.one")} {options} chosen={ui.server.index} choose={choose(ui, session, kind)} />
+            <Seg label={t.s("servers.one")} {options} chosen={ui.server.index} choose={choose(ui, session, kind, requests)} />
             <code class="lab" lang="en">{ &selected.url }</code>
             if !selected.process.alive {
                 { fault("restart", Fault::Restart { process: process() }) }
@@ -48,8 +49,8 @@ pub fn bar(ui: &Ui, session: &Session, kind: ViewKind) -> Html {
 }
 
 /// Returns the handler that selects a server. Overview then shows the user's latest request to it, or none.
-fn choose(ui: &Ui, session: &Session, kind: ViewKind) -> Callback<usize> {
-    let (ui, cluster, requests) = (ui.clone(), session.cluster.clone(), session.requests.clone());
+fn choose(ui: &Ui, session: &Session, kind: ViewKind, requests: Ptr<Vec<Request>>) -> Callback<usize> {
+    let (ui, cluster) = (ui.clone(), session.cluster.clone());
     let shown = session.path.request.server.clone();
     Callback::from(move |index: usize| {
         ui.view.dispatch(ViewAction::Select(Select::ApiServer(index)));

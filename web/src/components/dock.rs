@@ -14,7 +14,8 @@ use super::tabs::{TabItem, TabList};
 use super::terminals::{self, TerminalPane};
 use crate::layout::Layout;
 use crate::state::frame::{FrameAction, MAX_TERMINALS, Tab};
-use crate::state::session::Session;
+use crate::state::inspected::Inspected;
+use crate::state::session::{Lifecycle, Session};
 use crate::state::view::{View, ViewKind};
 use crate::ui::{Ui, icon};
 use crate::views::raft::messages;
@@ -25,14 +26,18 @@ pub struct Props {
     pub ui: Ui,
     pub session: UseReducerHandle<Session>,
     pub view: UseReducerHandle<View>,
+    pub inspected: Inspected,
     pub layout: Layout,
+    /// The view's detail panel is in the main area.
+    pub inline_detail: bool,
 }
 
 #[component(Dock)]
 pub fn dock(props: &Props) -> Html {
-    let Props { ui, session, view, layout } = props;
+    let Props { ui, session, view, inspected, layout, inline_detail } = props;
     let (t, frame, column) = (ui.t, &view.frame, layout.side_column);
-    let has_detail = !(layout.inline_detail() && views::needs_detail(session, view));
+    let has_detail = !inline_detail;
+    let recent = messages::use_recent(session, view);
     let terminal = Tab::Terminal(frame.terminal);
     // Without room for their own tab, the Raft messages follow the detail panel.
     let raft = view.view_kind == ViewKind::Raft;
@@ -57,7 +62,7 @@ pub fn dock(props: &Props) -> Html {
     });
 
     // The editor's manifest would be misleading beside a request for another object, so that object is shown instead.
-    let other_object = view.view_kind == ViewKind::Overview && views::is_other_object(session);
+    let other_object = view.view_kind == ViewKind::Overview && inspected.is_other_object();
     use_effect_with(other_object.then_some(session.path.request.trace), {
         let (ui, in_use) = (ui.clone(), view.editor.doc.edited || view.editor.doc.effect.is_some());
         move |request| {
@@ -80,12 +85,12 @@ pub fn dock(props: &Props) -> Html {
     if messages_tab {
         panels.push(TabItem {
             tab: Tab::Messages,
-            title: messages::title(t, session),
+            title: messages::title(t, session, &recent.list),
             abbreviation: None,
             badge: None,
         });
     }
-    let message_list = || messages::panel(ui, session, view.selection.message);
+    let message_list = || messages::panel(ui, session, &recent.list, view.selection.message);
     let crowded = layout.narrow || column && (frame.terminals.len() > 2 || layout.side_width < 400);
     let mut tabs: Vec<TabItem> = (frame.terminals.iter())
         .map(|&id| TabItem {
@@ -107,18 +112,18 @@ pub fn dock(props: &Props) -> Html {
         Profile::Basic => "127.0.0.1:22379",
         Profile::Kubeadm => "https://etcd2:2379",
     });
-    let file_buttons = visible(Tab::Editor).then(|| html! { <FileButtons ui={ui.clone()} doc={view.editor.doc.clone()} ready={session.ready} paused={session.paused()} /> });
+    let file_buttons = visible(Tab::Editor).then(|| html! { <FileButtons ui={ui.clone()} doc={view.editor.doc.clone()} ready={session.has_cluster()} paused={session.paused()} /> });
     html! {
-        <aside class={classes!("dock", (!column && !frame.drawer_open).then_some("closed"))} aria-label={t.s("dock.label")} inert={session.restoring}>
+        <aside class={classes!("dock", (!column && !frame.drawer_open).then_some("closed"))} aria-label={t.s("dock.label")} inert={session.lifecycle == Lifecycle::Restoring}>
             if column { { width_splitter(props) } }
             <div class="dock-panels" id="region-panel">
                 if column { <div class="tab-bar"><TabList ui={ui.clone()} label={t.s("dock.panels")} items={panels} selected={side_tab} />{ file_buttons.clone() }</div> }
-                <EditorPane ui={ui.clone()} doc={view.editor.doc.clone()} text={session.text.clone()} value={session.value.clone().filter(|_| !views::is_other_object(session)).or_else(|| session.text.clone())} diagnostics={session.diagnostics.clone()}
+                <EditorPane ui={ui.clone()} doc={view.editor.doc.clone()} text={inspected.text.clone()} value={inspected.value.found().filter(|_| !inspected.is_other_object()).or_else(|| inspected.text.clone())} diagnostics={session.diagnostics.clone()}
                     buttons={file_buttons.filter(|_| !column)} visible={visible(Tab::Editor)} />
                 if visible(Tab::Detail) {
                     <div class="detail" role="tabpanel" aria-label={detail_title}>
-                        { views::detail(ui, session, view) }
-                        if raft && !messages_tab { <h3 class="messages-title">{ messages::title(t, session) }</h3>{ message_list() } }
+                        { views::detail(ui, session, view, inspected) }
+                        if raft && !messages_tab { <h3 class="messages-title">{ messages::title(t, session, &recent.list) }</h3>{ message_list() } }
                     </div>
                 }
                 if visible(Tab::Messages) { <div class="detail" role="tabpanel" aria-label={t.s("net.title")}>{ message_list() }</div> }

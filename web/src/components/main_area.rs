@@ -6,9 +6,11 @@ use super::api_servers;
 use super::size::use_size;
 use super::snapshot_bar::SnapshotBar;
 use crate::actions::upload;
-use crate::state::session::Session;
+use crate::query::{self, use_query};
+use crate::state::inspected::Inspected;
+use crate::state::session::{Lifecycle, Session};
 use crate::state::upload::Target;
-use crate::state::view::View;
+use crate::state::view::{View, ViewKind};
 use crate::ui::Ui;
 use crate::views;
 
@@ -17,28 +19,31 @@ pub struct Props {
     pub ui: Ui,
     pub session: UseReducerHandle<Session>,
     pub view: UseReducerHandle<View>,
+    pub inspected: Inspected,
     /// Shows the view's detail panel here instead of in the dock.
     pub detail: bool,
 }
 
 #[component(MainArea)]
-pub fn main_area(Props { ui, session, view, detail }: &Props) -> Html {
+pub fn main_area(Props { ui, session, view, inspected, detail }: &Props) -> Html {
     let node = use_node_ref();
     let size = use_size(&node);
     let (t, kind) = (ui.t, view.view_kind);
+    let requests =
+        use_query((kind == ViewKind::Overview).then(query::user_requests)).found().unwrap_or_default();
     let target = Target::of_view(view);
     html! {
-        <main class="main" inert={session.restoring}
+        <main class="main" inert={session.lifecycle == Lifecycle::Restoring}
             data-drop={target.as_ref().map(|target| upload::hint(ui, target))} ondrop={target.map(|target| upload::on_drop(ui, target))}>
             <div class="view-column">
-                <SnapshotBar ui={ui.clone()} view={view.clone()} value={session.value.clone()} />
-                if view.shown_file().is_none() { { api_servers::bar(ui, session, kind) } }
+                <SnapshotBar ui={ui.clone()} view={view.clone()} value={inspected.value.found()} />
+                if view.shown_file().is_none() { { api_servers::bar(ui, session, kind, requests) } }
                 <section class="view" id="region-main" ref={node} tabindex="-1" aria-label={t.s(kind.key())}>
                     <h2 class="vh">{ t.s(kind.key()) }</h2>
-                    if let Some(size) = size { { views::main(ui, session, view, size) } }
+                    if let Some(size) = size { { views::main(ui, session, view, inspected, size) } }
                 </section>
             </div>
-            if *detail { <section class="detail" aria-label={t.s(views::detail_title(kind))}>{ views::detail(ui, session, view) }</section> }
+            if *detail { <section class="detail" aria-label={t.s(views::detail_title(kind))}>{ views::detail(ui, session, view, inspected) }</section> }
         </main>
     }
 }

@@ -1,22 +1,24 @@
-//! Lines above the stage: what a person must know, and the future that was left.
+//! The notices above the view.
 
 use protocol::query::{Outage, OutageCause};
+use protocol::worker::NoticeKind;
 use yew::prelude::*;
 
 use crate::actions::{cluster, files, page};
-use crate::state::session::{Notice, Session, SessionAction};
+use crate::state::notice::Topic;
+use crate::state::session::{Fork, Owner, Session, SessionAction};
 use crate::ui::{Ui, icon};
 use i18n::num;
 
 /// Renders all notices, followed by `extra`.
 pub fn notices(ui: &Ui, session: &Session, extra: Html) -> Html {
-    let guest = session.guest && !crate::state::address::embedded();
-    html! { <div class="notices">{ download_error(ui, session) }{ safeguards(ui, session) }{ outages(ui, session) }{ not_modelled(ui, session) }{ for session.notices.iter().map(|n| notice(ui, n)) }if guest { { self::guest(ui) } }{ left(ui, session) }{ extra }</div> }
+    let guest = session.owner == Owner::Guest && !crate::state::address::embedded();
+    html! { <div class="notices">{ download_error(ui, session) }{ safeguards(ui, session) }{ outages(ui, session) }{ not_modelled(ui, session) }{ for session.notices.list.iter().map(|(topic, detail)| notice(ui, *topic, detail)) }if guest { { self::guest(ui) } }{ fork(ui, session) }{ extra }</div> }
 }
 
 /// Shows a failed engine download. It cannot be dismissed, because nothing works without the engine.
 fn download_error(ui: &Ui, session: &Session) -> Html {
-    let Some(error) = &session.download_error else { return Html::default() };
+    let Some(error) = &session.download.error else { return Html::default() };
     html! {
         <div class="notice err download" role="alert">
             <span>{ ui.t.s("notice.download") }{ " " }<code lang="en">{ error }</code></span>
@@ -44,7 +46,7 @@ fn safeguards(ui: &Ui, session: &Session) -> Html {
 /// Says which static Pods are down and why. Once closed, it returns when another goes down.
 fn outages(ui: &Ui, session: &Session) -> Html {
     let (t, outages) = (ui.t, &session.cluster.outages);
-    if outages.is_empty() || session.outages_dismissed {
+    if outages.is_empty() || session.notices.outages_dismissed {
         return Html::default();
     }
     let line = |Outage { process, cause }: &Outage| {
@@ -74,7 +76,7 @@ fn outages(ui: &Ui, session: &Session) -> Html {
 /// Lists the static Pods' settings that are not modelled. Once closed, it returns when the list changes.
 fn not_modelled(ui: &Ui, session: &Session) -> Html {
     let settings = &session.cluster.not_modelled;
-    if settings.is_empty() || session.not_modelled_dismissed {
+    if settings.is_empty() || session.notices.not_modelled_dismissed {
         return Html::default();
     }
     let dispatch = ui.session.clone();
@@ -89,7 +91,7 @@ fn not_modelled(ui: &Ui, session: &Session) -> Html {
     }
 }
 
-/// The world is a link's: the person's own is one press away.
+/// Says that the cluster is from a link, and offers to return to the user's own.
 fn guest(ui: &Ui) -> Html {
     html! {
         <div class="notice left" data-cell="guest"><span>{ ui.t.s("world.guest") }</span><span class="sp" />
@@ -97,39 +99,38 @@ fn guest(ui: &Ui) -> Html {
     }
 }
 
-/// What a person must know, with the engine's own words.
-fn notice(ui: &Ui, notice: &Notice) -> Html {
-    let (dispatch, key) = (ui.session.clone(), notice.key);
-    let close = Callback::from(move |_: MouseEvent| dispatch.dispatch(SessionAction::Heard(key)));
-    // What helps.
-    let help: Option<(_, fn())> = match notice.key {
-        "notice.unsaved" => Some(("world.export", cluster::export)),
-        "notice.outdated" => Some(("do.reload", page::reload)),
-        "notice.damaged" | "notice.damaged-progress" => {
+/// Renders a notice with its untranslated detail, and a button for the remedy if there is one.
+fn notice(ui: &Ui, topic: Topic, detail: &str) -> Html {
+    let (dispatch, key) = (ui.session.clone(), topic.key());
+    let close = Callback::from(move |_: MouseEvent| dispatch.dispatch(SessionAction::Dismiss(topic)));
+    let help: Option<(_, fn())> = match topic {
+        Topic::Worker(NoticeKind::SaveFailed) => Some(("world.export", cluster::export)),
+        Topic::Worker(NoticeKind::ScriptUnavailable) => Some(("do.reload", page::reload)),
+        Topic::Worker(NoticeKind::ClusterReplaced) => Some(("world.before", cluster::restore_backup)),
+        Topic::Worker(NoticeKind::SavedClusterDamaged | NoticeKind::SavedProgressDamaged) => {
             Some(("notice.damaged.download", cluster::export_unreadable))
         }
-        "notice.replaced" => Some(("world.before", cluster::restore_backup)),
         _ => None,
     };
     html! {
-        <div class={classes!("notice", if key == "notice.replaced" { "left" } else { "err" })} role="alert" key={key}>
-            <span>{ ui.t.f(notice.key, &[]) }</span><code lang="en" class={classes!((key == "notice.invalid-exercise").then_some("lines"))}>{ &notice.text }</code><span class="sp" />
+        <div class={classes!("notice", if topic == Topic::Worker(NoticeKind::ClusterReplaced) { "left" } else { "err" })} role="alert" key={key}>
+            <span>{ ui.t.f(key, &[]) }</span><code lang="en" class={classes!((topic == Topic::InvalidExercise).then_some("lines"))}>{ detail }</code><span class="sp" />
             if let Some((name, act)) = help { <button class="btn sm" onclick={Callback::from(move |_: MouseEvent| act())}>{ ui.t.f(name, &[]) }</button> }
             <button class="tool sm" aria-label={ui.t.s("panel.close")} onclick={close}>{ icon("cross") }</button>
         </div>
     }
 }
 
-/// The future that was left: what was typed first in it, and the way there.
-fn left(ui: &Ui, session: &Session) -> Html {
-    let Some((end, typed)) = &session.left else {
+/// Offers to switch to the abandoned branch of the timeline.
+fn fork(ui: &Ui, session: &Session) -> Html {
+    let Some(Fork { end, first_line }) = &session.timeline.fork else {
         return Html::default();
     };
     let dispatch = ui.session.clone();
-    let close = Callback::from(move |_: MouseEvent| dispatch.dispatch(SessionAction::Left(None)));
+    let close = Callback::from(move |_: MouseEvent| dispatch.dispatch(SessionAction::Forked(None)));
     html! {
         <div class="notice left">
-            <span>{ ui.t.f("left.text", &[("event", num(*end))]) }</span>if !typed.is_empty() { <span class="lab">{ ui.t.s("left.typed") }</span><code lang="en">{ typed }</code> }<span class="sp" />
+            <span>{ ui.t.f("left.text", &[("event", num(*end))]) }</span>if !first_line.is_empty() { <span class="lab">{ ui.t.s("left.typed") }</span><code lang="en">{ first_line }</code> }<span class="sp" />
             <button class="btn sm" data-do="reopen" onclick={Callback::from(|_: MouseEvent| cluster::switch_timeline())}>{ ui.t.s("left.reopen") }</button>
             <button class="tool sm" aria-label={ui.t.s("panel.close")} onclick={close}>{ icon("cross") }</button>
         </div>

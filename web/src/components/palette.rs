@@ -11,7 +11,7 @@ use crate::keys::{self, Keys, reveal};
 use crate::state::frame::FrameAction;
 use crate::state::highlight::use_highlight;
 use crate::state::prefs::{Prefs, PrefsAction, Theme};
-use crate::state::session::Session;
+use crate::state::session::{Owner, Session};
 use crate::state::upload::Target;
 use crate::state::view::{Panel, Subject, View, ViewAction, ViewKind};
 use crate::ui::{Ui, typed};
@@ -142,7 +142,7 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     add(t.s("lesson.file").to_string(), "", Box::new(move || upload::choose(&ui, Target::Exercise)));
     if props.session.lesson.is_some() {
         add(t.s("lesson.leave").to_string(), "", Box::new(cluster::leave_guest));
-    } else if props.session.guest {
+    } else if props.session.owner == Owner::Guest {
         add(t.s("world.own").to_string(), "", Box::new(cluster::leave_guest));
     }
     for lang in Lang::ALL.into_iter().filter(|l| *l != props.prefs.lang) {
@@ -193,7 +193,7 @@ fn named_otherwise(props: &Props) -> Vec<Action> {
     let embedded = props.view.view_kind;
     add("find.embed", t.s("palette.embed").to_string(), Box::new(move || page::copy_embed_code(embedded)));
     let (cluster, paused) = (&props.session.cluster, props.session.paused());
-    let revision = props.session.ran.revision;
+    let revision = props.session.progress.revision;
     let compact = format!("etcdctl compact {revision}");
     add(
         "find.compact",

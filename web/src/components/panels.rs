@@ -10,6 +10,7 @@ use super::glossary::{Prose, Words};
 use super::{help, hosts};
 use crate::actions::{cluster, upload};
 use crate::state::Ptr;
+use crate::state::session::Share;
 use crate::state::upload::Target;
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Ui, icon};
@@ -24,7 +25,7 @@ pub struct Props {
     pub panel: Panel,
     pub files: Html,
     pub word: Option<String>,
-    pub link: Option<Option<String>>,
+    pub share: Option<Share>,
     pub cluster: Ptr<Cluster>,
     pub messages: Ptr<Messages>,
     /// The list of lessons.
@@ -54,7 +55,7 @@ pub fn sheet(props: &Props) -> Html {
             let hosts = hosts::hosts(t, &props.cluster, &props.messages);
             (
                 t.s("world.title"),
-                html! { <ClusterPanel ui={props.ui.clone()} link={props.link.clone()} {hosts} /> },
+                html! { <ClusterPanel ui={props.ui.clone()} share={props.share.clone()} {hosts} /> },
             )
         }
         Panel::Help => (t.s("help.title"), help::help(&props.ui)),
@@ -80,7 +81,7 @@ pub fn sheet(props: &Props) -> Html {
 #[derive(Properties, PartialEq)]
 struct ClusterPanelProps {
     ui: Ui,
-    link: Option<Option<String>>,
+    share: Option<Share>,
     hosts: Html,
 }
 
@@ -157,9 +158,9 @@ fn world_panel(props: &ClusterPanelProps) -> Html {
             <h3>{ t.s("world.link") }</h3>
             <p>{ t.s("world.link.text") }</p>
             <div class="row gap wrap"><button class="btn" onclick={Callback::from(|_| cluster::share())} data-do="share">{ t.s("world.share") }</button></div>
-            { match &props.link {
-                Some(Some(link)) => html! { <p role="status" class="lab" data-link={link.clone()}>{ t.f("world.shared", &[("n", num(link.len() as u64))]) }</p> },
-                Some(None) => html! { <p role="status" class="lab">{ t.s("world.unlinked") }</p> },
+            { match &props.share {
+                Some(Share::Link(link)) => html! { <p role="status" class="lab" data-link={link.clone()}>{ t.f("world.shared", &[("n", num(link.len() as u64))]) }</p> },
+                Some(Share::Unavailable) => html! { <p role="status" class="lab">{ t.s("world.unlinked") }</p> },
                 None => Html::default(),
             } }
             <h3>{ t.s("world.file") }</h3>

@@ -51,7 +51,7 @@ pub fn use_address(ui: &Ui, session: &Session, view: &View, embedded: bool) {
         move || drop(listener)
     });
     // A linked lesson stays in the URL until it has started.
-    let starting = session.began <= 1 && session.lesson.is_none();
+    let starting = session.cluster_number <= 1 && session.lesson.is_none();
     let linked =
         ["lesson", "pack"].into_iter().filter(|_| starting).find_map(|name| Some((name, host::param(name)?)));
     let params: Vec<_> = address::write(view, session).into_iter().chain(linked).collect();

@@ -12,12 +12,12 @@ use crate::ui::Ui;
 #[hook]
 pub fn use_lifecycle(ui: &Ui, session: &Session, view: &View) {
     // A cluster runs from the start, unless it is a replay. Only the first one keeps the selection, which came from the URL.
-    let (dispatcher, replay) = (ui.view.clone(), view.replay(session.began).is_some());
-    use_effect_with(session.began, move |began| {
-        if *began > 0 && !replay {
+    let (dispatcher, replay) = (ui.view.clone(), view.replay(session.cluster_number).is_some());
+    use_effect_with(session.cluster_number, move |number| {
+        if *number > 0 && !replay {
             host::run(Run::Go { speed: 1000 });
         }
-        if *began > 1 {
+        if *number > 1 {
             dispatcher.dispatch(ViewAction::NewCluster);
         }
     });
@@ -32,8 +32,8 @@ pub fn use_lifecycle(ui: &Ui, session: &Session, view: &View) {
         },
     );
     // Once the whole cluster is rewound to the revision being read, that revision is the latest.
-    let (dispatcher, reached) = (ui.view.clone(), view.keys.at == Some(session.ran.revision as i64));
-    use_effect_with(session.restored, move |_| {
+    let (dispatcher, reached) = (ui.view.clone(), view.keys.at == Some(session.progress.revision as i64));
+    use_effect_with(session.timeline.restores, move |_| {
         if reached {
             dispatcher.dispatch(ViewAction::Keys(KeysAction::At(None)));
         }

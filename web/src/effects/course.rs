@@ -5,7 +5,8 @@ use yew::prelude::*;
 
 use crate::actions::lesson;
 use crate::state::course::{CourseAction, request, split};
-use crate::state::session::{Notice, Session, SessionAction};
+use crate::state::notice::Topic;
+use crate::state::session::{Session, SessionAction};
 use crate::state::view::{Panel, View};
 use crate::ui::Ui;
 
@@ -34,12 +35,15 @@ pub fn use_course(ui: &Ui, session: &Session, view: &View) {
     });
     // The summaries are discarded with their cluster.
     let lang = ui.t.0;
-    use_effect_with((listing && session.ready, session.began, lang, files), move |(wanted, .., files)| {
-        if *wanted {
-            lesson::request_summaries(request::ASSIGNMENT, &files.0, lang);
-            lesson::request_summaries(request::BUILT_IN, &files.1, lang);
-        }
-    });
+    use_effect_with(
+        (listing && session.has_cluster(), session.cluster_number, lang, files),
+        move |(wanted, .., files)| {
+            if *wanted {
+                lesson::request_summaries(request::ASSIGNMENT, &files.0, lang);
+                lesson::request_summaries(request::BUILT_IN, &files.1, lang);
+            }
+        },
+    );
     use_opened(ui, session);
 }
 
@@ -52,27 +56,27 @@ fn documents(text: &str) -> Vec<String> {
 /// Has the engine parse the opened file, and then assigns it or lists its errors.
 #[hook]
 fn use_opened(ui: &Ui, session: &Session) {
-    let (opened, lang) = (session.course.opened.clone().filter(|_| session.ready), ui.t.0);
+    let (opened, lang) = (session.course.opened.clone().filter(|_| session.has_cluster()), ui.t.0);
     let documents = use_memo(opened.clone(), |text| text.as_ref().map(|text| documents(text)));
     let requested = documents.clone();
-    use_effect_with((opened.clone(), session.began), move |_| {
+    use_effect_with((opened.clone(), session.cluster_number), move |_| {
         requested.iter().for_each(|files| lesson::request_summaries(request::OPENED, files, lang));
     });
-    let parsed = || session.lessons.iter().filter(|(id, _)| *id >= request::OPENED);
+    let parsed = || session.course.summaries.range(request::OPENED..);
     let complete = (*documents).as_ref().is_some_and(|all| all.len() == parsed().count());
     let errors: Vec<String> = parsed().filter_map(|(_, summary)| summary.clone().err()).collect();
     let (ui, current) = (ui.clone(), session.course.assignment.clone());
     use_effect_with(opened.filter(|_| complete), move |text| {
         let Some(text) = text else { return };
-        let reject = |key, text| ui.session.dispatch(SessionAction::Notice(Notice { key, text }));
+        let reject = |topic, detail| ui.session.dispatch(SessionAction::Notify(topic, detail));
         ui.session.dispatch(SessionAction::Course(CourseAction::Opened(None)));
         if split(text).len() > MAX_EXERCISES {
-            reject("notice.too-many-exercises", String::new());
+            reject(Topic::TooManyExercises, String::new());
         } else if errors.is_empty() {
-            ui.session.dispatch(SessionAction::Heard("notice.invalid-exercise"));
+            ui.session.dispatch(SessionAction::Dismiss(Topic::InvalidExercise));
             lesson::assign(&ui, text, &current);
         } else {
-            reject("notice.invalid-exercise", errors.join("\n"));
+            reject(Topic::InvalidExercise, errors.join("\n"));
         }
     });
 }

@@ -3,9 +3,12 @@
 use yew::prelude::*;
 
 use crate::actions::{edit, files, open};
+use crate::query::{self, QueryState, use_query};
+use crate::state::documents::Documents;
 use crate::state::file_rules;
 use crate::state::files::Prompt;
-use crate::state::session::{Notice, Session, SessionAction};
+use crate::state::notice::Topic;
+use crate::state::session::{Session, SessionAction};
 use crate::state::view::{DocumentAction, View, ViewAction};
 use crate::ui::Ui;
 
@@ -15,7 +18,7 @@ pub fn use_documents(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRed
     // Open the document of a command such as `kubectl edit`.
     {
         let (ui, session) = (ui.clone(), session.clone());
-        let request = session.edit.clone().filter(|_| !session.looking_back());
+        let request = session.terminals.edit.clone().filter(|_| !session.looking_back());
         use_effect_with(request, move |request| {
             let Some(request) = request else { return };
             if session.busy(request.term) {
@@ -25,7 +28,7 @@ pub fn use_documents(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRed
                     Some((request.effect, request.term)),
                 )));
             }
-            ui.session.dispatch(SessionAction::EditTaken);
+            ui.session.dispatch(SessionAction::EditOpened);
         });
     }
     // Close the documents of commands that have ended, unless the cluster is showing the past.
@@ -33,21 +36,28 @@ pub fn use_documents(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRed
         let waiting = view.editor.effects();
         let idle: Vec<u32> = waiting.map(|(_, term)| term).filter(|term| !session.busy(*term)).collect();
         let view = view.dispatcher();
-        use_effect_with(Some(idle).filter(|_| !session.looking_back() && session.ready), move |idle| {
-            if let Some(idle) = idle.clone().filter(|idle| !idle.is_empty()) {
-                view.dispatch(ViewAction::Editor(DocumentAction::Idle(idle)));
-            }
-        });
+        use_effect_with(
+            Some(idle).filter(|_| !session.looking_back() && session.has_cluster()),
+            move |idle| {
+                if let Some(idle) = idle.clone().filter(|idle| !idle.is_empty()) {
+                    view.dispatch(ViewAction::Editor(DocumentAction::Idle(idle)));
+                }
+            },
+        );
     }
     // Open the requested file, and show what commands write to the open one.
-    use_effect_with((session.file.clone(), session.no_file.clone(), view.editor.opening.clone()), {
+    let Documents { doc, opening, .. } = &view.editor;
+    let file = use_query(
+        opening.as_ref().or(doc.effect.is_none().then_some(&doc.path)).map(|path| query::file(path)),
+    );
+    use_effect_with((opening.clone(), file), {
         let ui = ui.clone();
-        move |(file, missing, opening)| match (opening, file) {
-            (Some(path), Some(file)) if file.path == *path => finish_opening(&ui, path, Some(&file.data)),
-            (Some(path), _) if missing.as_ref() == Some(path) => {
+        move |state| match state {
+            (Some(path), QueryState::Found(file)) => finish_opening(&ui, path, Some(&file.data)),
+            (Some(path), QueryState::NotFound(_)) => {
                 finish_opening(&ui, path, open::sample(path).map(str::as_bytes))
             }
-            (None, Some(file)) => {
+            (None, QueryState::Found(file)) => {
                 if let Ok(text) = file_rules::text(&file.data) {
                     ui.view.dispatch(ViewAction::Editor(DocumentAction::Changed(
                         file.path.clone(),
@@ -62,7 +72,7 @@ pub fn use_documents(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRed
     {
         let dispatch = view.dispatcher();
         let was = use_mut_ref(|| false);
-        use_effect_with((session.began, session.lesson.is_some()), move |(_, is)| {
+        use_effect_with((session.cluster_number, session.lesson.is_some()), move |(_, is)| {
             match (was.replace(*is), *is) {
                 (false, true) => dispatch.dispatch(ViewAction::Editor(DocumentAction::Park)),
                 (true, false) => dispatch.dispatch(ViewAction::Editor(DocumentAction::Unpark)),
@@ -89,10 +99,7 @@ fn finish_opening(ui: &Ui, path: &str, contents: Option<&[u8]>) {
         Some(Err(error)) => {
             files::prompt(ui, Prompt::CannotOpen { name: file_rules::file_name(path).into(), error })
         }
-        None => {
-            ui.session.dispatch(SessionAction::Notice(Notice { key: "notice.nofile", text: path.into() }))
-        }
+        None => ui.session.dispatch(SessionAction::Notify(Topic::FileNotFound, path.into())),
     }
     ui.view.dispatch(ViewAction::Opening(None));
-    ui.session.dispatch(SessionAction::ForgetFile);
 }

@@ -1,61 +1,78 @@
-//! Sends the engine what it needs to know of the page's state. A rewind restores the engine's memory, so everything is sent again
-//! after one.
+//! Sends the engine the page's settings, and runs the queries that the whole frame needs.
 
+use protocol::View as Command;
 use protocol::lesson::Lang;
-use protocol::view::{Follow, View as Command};
+use protocol::query::Source;
 use yew::prelude::*;
 
 use crate::actions::edit;
+use crate::host;
+use crate::query::{self, EXCERPT, QueryState, TypedQuery, WHOLE, use_query, use_query_with};
+use crate::state::Ptr;
+use crate::state::inspected::{self, Inspected};
 use crate::state::session::{Session, SessionAction};
-use crate::state::view::View;
+use crate::state::view::{View, ViewKind};
 use crate::ui::Ui;
-use crate::{host, subscriptions};
 
-/// Sends the pasted bytes, the breakpoints, the selected API server and the editor's text.
+/// The number of messages in the sequence diagram.
+const MESSAGES: u16 = 30;
+
+/// Sends the breakpoints, the selected API server and the editor's text, and sends them again after each rewind.
 #[hook]
-pub fn use_inputs(session: &Session, view: &View) {
-    let input = view.bytes.input.clone();
-    use_effect_with((session.restored, input.number), move |(_, number)| {
-        if *number > 0 {
-            host::view(Command::SetDecoderInput { data: input.data.to_vec() });
-        }
-    });
-    use_effect_with((session.restored, view.breakpoints.clone()), |(_, breakpoints)| {
+pub fn use_settings(session: &Session, view: &View) {
+    let restores = session.timeline.restores;
+    use_effect_with((restores, view.breakpoints.clone()), |(_, breakpoints)| {
         host::view(Command::Breakpoints(breakpoints.clone()));
     });
-    use_effect_with((session.restored, view.selection.api_server), |(_, index)| {
+    use_effect_with((restores, view.selection.api_server), |(_, index)| {
         host::view(Command::SelectApiServer(*index));
     });
     use_effect_with(
-        (session.restored, session.ready, view.editor.doc.text.clone()),
-        |(restored, ready, text)| {
+        (restores, session.has_cluster(), view.editor.doc.text.clone()),
+        |(restores, ready, text)| {
             if *ready {
-                edit::check(*restored, text);
+                edit::check(*restores, text);
             }
         },
     );
 }
 
-/// Subscribes to the queries that the visible components need.
+/// Keeps the query results in the session up to date.
 #[hook]
-pub fn use_subscriptions(ui: &Ui, session: &Session, view: &View, lang: Lang) {
-    let previous = use_mut_ref(|| (0, Vec::new()));
-    let wanted = if session.ready { subscriptions::wanted(session, view, lang) } else { Vec::new() };
-    let (of_file, wanted): (Vec<_>, Vec<_>) = wanted
-        .into_iter()
-        .partition(|(_, query)| view.shown_file().is_some() && protocol::snapshot::supports(query));
-    super::snapshot::use_file(ui, session, view, of_file);
-    let followed = session.followed;
-    use_effect_with((session.restored, wanted), move |(restored, wanted)| {
-        let (before, active) = previous.replace((*restored, wanted.clone()));
-        let lost = before != *restored;
-        if let Some(trace) = followed.filter(|_| lost) {
-            host::view(Command::Follow(Follow::Trace(trace)));
+pub fn use_session_queries(ui: &Ui, session: &Session, view: &View, lang: Lang) {
+    use_in_session(ui, Some(query::now()), SessionAction::Now);
+    use_in_session(ui, Some(query::cluster()), SessionAction::Cluster);
+    use_in_session(ui, Some(query::lesson(lang)), SessionAction::Lesson);
+    // The engine stops following a request some time after it has ended.
+    let named = view.view_kind == ViewKind::Bytes || session.now.trace.is_none();
+    let path = inspected::request(session, view).map(|trace| query::path(named.then_some(trace)));
+    use_in_session(ui, path, SessionAction::Path);
+    let raft = view.view_kind == ViewKind::Raft || view.active_scenario().is_some();
+    use_in_session(ui, raft.then(query::replication), SessionAction::Replication);
+    let messages = raft.then(|| query::messages(MESSAGES, view.selection.heartbeats));
+    use_in_session(ui, messages, SessionAction::Messages);
+}
+
+#[hook]
+fn use_in_session<T: 'static>(
+    ui: &Ui,
+    query: Option<TypedQuery<T>>,
+    action: fn(Option<Ptr<T>>) -> SessionAction,
+) {
+    let session = ui.session.clone();
+    use_query_with(query, move |result| {
+        if result != QueryState::Loading {
+            session.dispatch(action(result.found()));
         }
-        subscriptions::subscribe(if lost { &[] } else { &active }, wanted);
     });
-    // Drop the previous value while that of a new source is on its way.
-    let source = subscriptions::source(session, view);
-    let dispatcher = ui.session.clone();
-    use_effect_with(source, move |_| dispatcher.dispatch(SessionAction::ForgetValue));
+}
+
+/// Returns the current view's value and the editor's parsed text.
+#[hook]
+pub fn use_inspected(session: &Session, view: &View) -> Inspected {
+    let len = if view.view_kind == ViewKind::Bytes { WHOLE } else { EXCERPT };
+    let value = use_query(inspected::source(session, view).map(|source| query::value(source, len)));
+    let text =
+        use_query(Some(query::value(Source::Text { text: view.editor.doc.text.to_string() }, EXCERPT)));
+    Inspected { value, text: text.found() }
 }

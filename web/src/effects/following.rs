@@ -9,6 +9,7 @@ use yew::prelude::*;
 use crate::actions::{apply, hold, message_step, step};
 use crate::components::terminals;
 use crate::host;
+use crate::query::{self, use_query};
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::{Select, View, ViewAction, ViewKind};
@@ -53,12 +54,13 @@ fn use_typed_commands(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRe
     // A lesson step that names a write's stage is about the write of an earlier step, whatever has been read since.
     let about_write = session.lesson.is_some()
         && matches!(view.stepper.position(&session.path), Position::Stage(stage) if !READ_STAGES.contains(&stage));
-    let last_write = session.requests.iter().find(|r| r.write && r.client.is_user()).map(|r| r.trace);
+    let requests = use_query(about_write.then(query::user_requests)).found().unwrap_or_default();
+    let last_write = requests.iter().find(|r| r.write && r.client.is_user()).map(|r| r.trace);
     let wanted = if about_write { last_write } else { session.now.typed };
     let handled = use_mut_ref(|| None);
-    let (ui, shown, stepping) = (ui.clone(), session.followed, session.stepping());
+    let (ui, shown, stepping) = (ui.clone(), session.following.trace, session.stepping());
     use_effect_with(
-        (session.began, wanted, occupied, stepping),
+        (session.cluster_number, wanted, occupied, stepping),
         move |&(cluster, wanted, occupied, stepping)| {
             let request = Some((cluster, wanted));
             if wanted == shown || occupied && !stepping {
@@ -80,7 +82,7 @@ fn use_typed_commands(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRe
 #[hook]
 fn use_breakpoints(ui: &Ui, session: &UseReducerHandle<Session>) {
     let (ui, trace) = (ui.clone(), session.now.trace);
-    use_effect_with(session.at_breakpoint().then_some(session.ran.event), move |hit| {
+    use_effect_with(session.at_breakpoint().then_some(session.progress.event), move |hit| {
         if let Some(trace) = hit.and(trace) {
             // A command to follow an earlier request may still be on its way to the engine.
             step::follow(&ui, trace);
@@ -94,7 +96,7 @@ fn use_breakpoints(ui: &Ui, session: &UseReducerHandle<Session>) {
 #[hook]
 fn use_request_server(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>) {
     // The path of a request can still arrive after the user has turned away from it.
-    let name = session.path.request.server.as_ref().filter(|_| session.trace() == session.followed);
+    let name = session.path.request.server.as_ref().filter(|_| session.trace() == session.following.trace);
     let index = session.cluster.apiservers.iter().position(|server| Some(&server.process.name) == name);
     let (dispatcher, shown) = (ui.view.clone(), view.view_kind == ViewKind::Overview);
     let selected = view.selection.api_server;
@@ -134,7 +136,7 @@ fn use_play(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandl
     let at_end = steps.finished && at == steps.passed.len().checked_sub(1);
     // In the Raft view, Play steps by message and has no end.
     let message =
-        message_step::applies(session, view).then_some(session.paused().then_some(session.ran.event));
+        message_step::applies(session, view).then_some(session.paused().then_some(session.progress.event));
     let done = message.is_none() && (at_end || at.is_none()) || hold::held(&session.now).is_some();
     let state = (view.stepper.playing, session.stepping(), (at, message), done);
     let latest = use_mut_ref(|| None);

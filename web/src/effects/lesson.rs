@@ -3,21 +3,21 @@
 use yew::prelude::*;
 
 use crate::actions::lesson;
-use crate::state::session::Session;
+use crate::state::session::{Owner, Session};
 use crate::state::view::{View, ViewAction};
 use crate::ui::Ui;
 
 #[hook]
 pub fn use_lifecycle(ui: &Ui, session: &Session, view: &View) {
     let (linked, starter) = (use_memo((), |()| lesson::linked()), ui.clone());
-    use_effect_with(session.ready && session.began == 1, move |ready| {
+    use_effect_with(session.has_cluster() && session.cluster_number == 1, move |ready| {
         if let (true, Some(linked)) = (*ready, &*linked) {
             lesson::follow(&starter, linked);
         }
     });
     // A lesson that is started from the teacher's tools replaces them.
-    let (dispatcher, covered) = (ui.view.clone(), view.teach.is_some() && !session.preview);
-    use_effect_with(session.lesson.is_some().then_some(session.began), move |started| {
+    let (dispatcher, covered) = (ui.view.clone(), view.teach.is_some() && session.owner != Owner::Preview);
+    use_effect_with(session.lesson.is_some().then_some(session.cluster_number), move |started| {
         if covered && started.is_some_and(|cluster| cluster > 1) {
             dispatcher.dispatch(ViewAction::Teach(None));
         }

@@ -8,7 +8,7 @@ use yew::Reducible;
 
 use crate::actions::open;
 use crate::host;
-use crate::state::session::Session;
+use crate::state::session::{Owner, Session};
 use crate::state::sizing::Form;
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::teach::TeachTab;
@@ -89,7 +89,7 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     if let Some(key) = v.keys.key.as_ref().filter(|key| stored && key_text(key).as_bytes() == &***key) {
         out.push(("key", key_text(key)));
     }
-    let past = s.looking_back().then_some(s.ran.revision as i64);
+    let past = s.looking_back().then_some(s.progress.revision as i64);
     if let Some(at) = v.keys.at.or(past).filter(|_| stored) {
         out.push(("at", at.to_string()));
     }
@@ -122,7 +122,7 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     }
     out.extend(v.teach.map(|tab| ("teach", tab.id().to_owned())));
     // After a reload, the URL of a replay or a preview must not start the lesson.
-    if v.teach.is_some() || s.preview || v.replay(s.began).is_some() {
+    if v.teach.is_some() || s.owner == Owner::Preview || v.replay(s.cluster_number).is_some() {
         return out;
     }
     out.extend(v.lesson_step.as_ref().map(|(_, index)| ("step", (index + 1).to_string())));

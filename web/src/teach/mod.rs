@@ -8,7 +8,7 @@ mod results;
 use yew::prelude::*;
 
 use self::results::{ClassResults, Results};
-use crate::state::session::Session;
+use crate::state::session::{Owner, Session};
 use crate::state::teach::TeachTab;
 use crate::state::view::{View, ViewAction};
 use crate::ui::Ui;
@@ -49,9 +49,9 @@ fn tabs(ui: &Ui, current: TeachTab) -> Html {
 
 /// Renders the bar above the view of a replay or a preview.
 pub fn bar(ui: &Ui, session: &Session, view: &View) -> Html {
-    match view.replay(session.began) {
+    match view.replay(session.cluster_number) {
         Some(replaying) => replay::bar(ui, session, replaying),
-        None if session.preview && view.teach.is_none() => editor::preview::bar(ui),
+        None if session.owner == Owner::Preview && view.teach.is_none() => editor::preview::bar(ui),
         None => Html::default(),
     }
 }

@@ -44,8 +44,8 @@ pub fn bar(ui: &Ui, session: &Session, Replaying { learner, replay, .. }: &Repla
         move |_| event.into_iter().for_each(|event| step::to(&ui, event))
     };
     // An input of the teacher's own discards the rest of the learner's work.
-    let next = after_next_action(replay, session.ran.event)
-        .filter(|_| session.looking_back() && session.left.is_none());
+    let next = after_next_action(replay, session.progress.event)
+        .filter(|_| session.looking_back() && session.timeline.fork.is_none());
     let view = ui.view.clone();
     let back = move |_| {
         cluster::leave_guest();

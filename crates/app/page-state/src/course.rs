@@ -1,5 +1,9 @@
 //! The learner's name, assignment and progress. They outlast the running cluster.
 
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use protocol::lesson::LessonSummary;
 use protocol::teach::exercises;
 pub use protocol::worker::{LessonProgress, RunningLesson};
 
@@ -24,6 +28,10 @@ pub struct Course {
     /// The progress of each of [`Course::files`].
     pub progress: Ptr<Vec<Option<LessonProgress>>>,
     pub running: Option<RunningLesson>,
+    /// The summary or the errors of each lesson file, by the ID of its [`request`].
+    pub summaries: Ptr<BTreeMap<u32, Result<LessonSummary, String>>>,
+    /// The number of lessons in the progress file that was just imported.
+    pub imported: Option<u32>,
 }
 
 pub enum CourseAction {
@@ -32,6 +40,8 @@ pub enum CourseAction {
     Assign(Vec<String>),
     Opened(Option<String>),
     Progress(Vec<Option<LessonProgress>>, Option<RunningLesson>),
+    /// Sets [`Course::imported`].
+    Imported(u32),
 }
 
 /// Splits an assignment into its exercises.
@@ -45,11 +55,29 @@ impl Course {
             CourseAction::Learner(name) => self.learner = name,
             CourseAction::BuiltIn(files) => self.built_in = Ptr::new(files),
             CourseAction::Assign(files) => {
+                self.forget_summaries(request::ASSIGNMENT);
                 (self.assignment, self.progress, self.running) = (Ptr::new(files), Ptr::default(), None)
             }
-            CourseAction::Opened(text) => self.opened = text.map(Ptr::new),
+            CourseAction::Opened(text) => {
+                self.forget_summaries(request::OPENED);
+                self.opened = text.map(Ptr::new);
+            }
+            CourseAction::Imported(count) => self.imported = Some(count),
             CourseAction::Progress(all, running) => (self.progress, self.running) = (Ptr::new(all), running),
         }
+    }
+
+    pub(crate) fn add_summary(&mut self, request: u32, summary: Result<LessonSummary, String>) {
+        Rc::make_mut(&mut self.summaries.0).insert(request, summary);
+    }
+
+    /// Drops the summaries of the requests from `first` on, whose files have been replaced.
+    fn forget_summaries(&mut self, first: u32) {
+        Rc::make_mut(&mut self.summaries.0).retain(|request, _| *request < first);
+    }
+
+    pub(crate) fn forget_cluster(&mut self) {
+        (self.running, self.summaries, self.imported) = (None, Ptr::default(), None);
     }
 
     /// Returns the assignment's exercises, followed by the built-in lessons.

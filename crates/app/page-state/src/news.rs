@@ -6,8 +6,29 @@ use trace::{ClusterEvent, ClusterEventKind};
 
 use i18n::T;
 
-/// The latest of what changed between two windows; an election's end is reported rather than what led to it.
-pub fn since(before: &Cluster, now: &Cluster, time: u64) -> Option<ClusterEvent> {
+/// The latest change to the cluster's processes or leader.
+#[derive(Clone, Debug, Default)]
+pub struct News {
+    /// `None` until there is one, and after a rewind.
+    pub latest: Option<ClusterEvent>,
+    /// The next result is from another point in the timeline, so its differences are not changes.
+    rewound: bool,
+}
+
+impl News {
+    pub(crate) fn rewind(&mut self) {
+        *self = News { latest: None, rewound: true };
+    }
+
+    pub(crate) fn update(&mut self, before: &Cluster, now: &Cluster, time: u64) {
+        if !std::mem::take(&mut self.rewound) {
+            self.latest = since(before, now, time).or(self.latest.take());
+        }
+    }
+}
+
+/// Returns the latest change between two results. A new leader takes precedence over what caused the election.
+fn since(before: &Cluster, now: &Cluster, time: u64) -> Option<ClusterEvent> {
     let event =
         |process: &str, kind| ClusterEvent { time, process: process.into(), kind, log_line: String::new() };
     let mut changed = now.processes.iter().filter_map(|p| {

@@ -5,9 +5,9 @@ use yew::prelude::*;
 
 use super::name_form::NameForm;
 use crate::actions::files;
+use crate::query::{self, use_query};
 use crate::state::file_rules::{HOME, OpenError, Taken, check_name, file_name, join, unused_name};
 use crate::state::files::Prompt;
-use crate::state::session::{Session, SessionAction};
 use crate::state::view::View;
 use crate::ui::Ui;
 use i18n::T;
@@ -15,33 +15,20 @@ use i18n::T;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub session: UseReducerHandle<Session>,
     pub view: UseReducerHandle<View>,
 }
 
 #[component(FileDialog)]
-pub fn file_dialog(Props { ui, session, view }: &Props) -> Html {
-    // Names must not be checked against an old listing.
-    let listed = use_state_eq(|| None::<String>);
-    use_effect_with(view.listed_folder().map(str::to_owned), {
-        let (session, listed) = (session.dispatcher(), listed.setter());
-        move |folder| {
-            session.dispatch(SessionAction::ForgetListing);
-            listed.set(folder.clone());
-        }
-    });
-    use_effect_with(session.download.clone(), {
-        let (ui, requested) = (ui.clone(), view.files.download.is_some());
-        move |file| {
-            if let Some(file) = file.as_ref().filter(|_| requested) {
-                files::finish_download(&ui, file);
-            }
-        }
+pub fn file_dialog(Props { ui, view }: &Props) -> Html {
+    let download = use_query(view.files.download.as_ref().map(query::download));
+    use_effect_with(download, {
+        let ui = ui.clone();
+        move |file| files::finish_download(&ui, file)
     });
 
     let folder = view.listed_folder().unwrap_or(HOME);
-    let entries = session.files.as_ref().filter(|_| listed.as_deref() == view.listed_folder());
-    let taken = entries.map(|entries| view.taken_names(entries));
+    let entries = use_query(view.listed_folder().map(query::files)).found();
+    let taken = entries.map(|entries| view.taken_names(&entries));
     let importable = match (&view.files.prompt, &taken) {
         (Some(Prompt::Import { name, text }), Some(taken)) if check_name(name, taken).is_ok() => {
             Some((join(folder, name), text.clone()))

@@ -4,7 +4,7 @@ use protocol::query::FileEntry;
 use yew::prelude::*;
 
 use crate::actions::{files, open, upload};
-use crate::state::Ptr;
+use crate::query::{self, use_query};
 use crate::state::file_rules::{HOME, abbreviate, file_name, join, parent};
 use crate::state::files::Prompt;
 use crate::state::upload::Target;
@@ -19,8 +19,6 @@ const CONTROL_PLANE: &str = "/etc/kubernetes";
 pub struct Props {
     pub ui: Ui,
     pub view: UseReducerHandle<View>,
-    /// `None` until the folder has been listed.
-    pub entries: Option<Ptr<Vec<FileEntry>>>,
 }
 
 impl Props {
@@ -34,6 +32,7 @@ impl Props {
 #[component(FileList)]
 pub fn file_list(props: &Props) -> Html {
     let (t, folder) = (props.ui.t, &props.view.files.folder);
+    let entries = use_query(Some(query::files(folder))).found();
     let browse = |folder| props.on(folder, |ui, _, folder| files::browse(ui, folder));
     html! {
         <div class="file-list" role="group" aria-label={folder.clone()} tabindex="-1">
@@ -48,7 +47,7 @@ pub fn file_list(props: &Props) -> Html {
                 <button class="l" onclick={browse(CONTROL_PLANE)} lang="en">{ CONTROL_PLANE }</button>
                 if let Some(parent) = parent(folder) { <button class="l" onclick={browse(parent)}>{ t.s("files.up") }</button> }
             </div>
-            if let Some(entries) = &props.entries {
+            if let Some(entries) = &entries {
                 if entries.is_empty() { <p>{ t.s("files.empty") }</p> } else { <ul class="plain">{ for entries.iter().map(|entry| row(props, entry)) }</ul> }
                 if folder == HOME { { missing_samples(props, entries) } }
             }

@@ -18,10 +18,6 @@ use i18n::T;
 pub struct Props {
     pub ui: Ui,
     pub course: Course,
-    /// By the ID of their [`request`].
-    pub summaries: Ptr<Vec<(u32, Result<LessonSummary, String>)>>,
-    /// The number of lessons in the progress file just imported.
-    pub taken: Option<u32>,
 }
 
 /// A numbered lesson of the course or exercise of the assignment.
@@ -58,7 +54,7 @@ fn entries<'a>(
 ) -> Option<Vec<Entry<'a>>> {
     let mut all = Vec::new();
     for index in 0..files.len() {
-        let (_, summary) = props.summaries.iter().find(|(id, _)| *id == first + index as u32)?;
+        let summary = props.course.summaries.get(&(first + index as u32))?;
         let files = files.clone();
         all.extend(summary.as_ref().ok().map(|about| Entry {
             number: index + 1,
@@ -72,7 +68,7 @@ fn entries<'a>(
 
 #[component(LessonList)]
 pub fn lesson_list(props: &Props) -> Html {
-    let Props { ui, course, .. } = props;
+    let Props { ui, course } = props;
     let t = ui.t;
     let assigned = entries(props, &course.assignment, request::ASSIGNMENT, 0);
     let lessons = entries(props, &course.built_in, request::BUILT_IN, course.assignment.len());
@@ -92,7 +88,7 @@ pub fn lesson_list(props: &Props) -> Html {
                 <button class="btn sm" onclick={move |_| lesson::export_progress(&learner)} data-do="progress">{ t.s("lesson.export") }</button>
                 <button class="btn sm" onclick={upload::on_click(ui, Target::Progress)} data-do="progressed">{ t.s("lesson.import") }</button>
             </div>
-            if let Some(n) = props.taken { <p class="lab" role="status" data-taken={n.to_string()}>{ t.f("lesson.taken", &[("n", n.to_string())]) }</p> }
+            if let Some(n) = course.imported { <p class="lab" role="status" data-taken={n.to_string()}>{ t.f("lesson.taken", &[("n", n.to_string())]) }</p> }
             <StartOver ui={ui.clone()} />
         </div>
     }
@@ -104,7 +100,7 @@ fn heading(t: T, title: &str, entries: &[Entry]) -> Html {
     html! { <div class="row"><h3>{ title }</h3><span class="sp" /><span class="lab" data-cell="finished">{ t.f("course.finished", &counts) }</span></div> }
 }
 
-fn assignment(Props { ui, course, .. }: &Props, entries: &[Entry]) -> Html {
+fn assignment(Props { ui, course }: &Props, entries: &[Entry]) -> Html {
     let (t, session) = (ui.t, ui.session.clone());
     let (learner, files) = (course.learner.clone(), course.assignment.clone());
     html! {

@@ -8,8 +8,12 @@ use yew::prelude::*;
 use self::spans::SpanTable;
 use self::strip::TraceStrip;
 use super::size::use_size;
+use crate::query::{self, use_query};
 use crate::state::session::Session;
 use crate::ui::Ui;
+
+/// The virtual time that is shown when no request is followed, in ns.
+const STRIP: u64 = 12_000_000_000;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -24,15 +28,16 @@ pub struct Props {
 pub fn timeline(Props { ui, session, table, even }: &Props) -> Html {
     let node = use_node_ref();
     let size = use_size(&node);
+    let strip = use_query(Some(query::strip(STRIP))).found().unwrap_or_default();
     let following = session.now.trace.is_some();
     let current = session.now.now.as_ref().map(|span| span.span);
     html! {
         <section class={classes!("timeline", table.then_some("scroll"))} id="region-timeline" ref={node} aria-label={ui.t.s("timeline.title")} tabindex="-1">
             if *table {
-                <SpanTable ui={ui.clone()} strip={session.strip.clone()} {following} {current} />
+                <SpanTable ui={ui.clone()} {strip} {following} {current} />
             } else if let Some(size) = size {
-                <TraceStrip ui={ui.clone()} strip={session.strip.clone()} width={size.width} past={session.looking_back()} {even} {following}
-                    event={session.ran.event} members={session.cluster.members.len()} {current} />
+                <TraceStrip ui={ui.clone()} {strip} width={size.width} past={session.looking_back()} {even} {following}
+                    event={session.progress.event} members={session.cluster.members.len()} {current} />
             }
         </section>
     }

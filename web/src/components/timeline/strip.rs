@@ -6,10 +6,10 @@ use core::fmt::Write as _;
 use protocol::query::{Strip, StripSpan};
 use yew::prelude::*;
 
+use super::STRIP;
 use crate::actions::step;
 use crate::state::Ptr;
 use crate::state::api_server;
-use crate::subscriptions::STRIP;
 use crate::ui::Ui;
 use i18n::duration;
 

@@ -14,7 +14,7 @@ use self::status::Tone;
 use super::popover::use_popover;
 use crate::actions::{message_step, step};
 use crate::state::frame::FrameAction;
-use crate::state::session::Session;
+use crate::state::session::{Lifecycle, Session};
 use crate::state::stepper::StepperAction;
 use crate::state::view::View;
 use crate::ui::{Seg, Ui, icon};
@@ -62,11 +62,11 @@ pub fn transport(props: &Props) -> Html {
                 { primary::label(t, s, v) }if action.is_step() { { icon("right") } }</button>
             <div class={classes!("status", tone, status.is_long().then_some("long"))} data-cell="now" aria-live={if s.trace().is_some() || !s.in_real_time() { "polite" } else { "off" }}>
                 <p title={status.text.clone()}>if !status.label.is_empty() { <b>{ status.label }</b>{ " " } }<span>{ status.text }</span></p>
-                if !s.ready && s.download_error.is_none() { <progress max="100" value={s.download_percent.to_string()} aria-label={t.s("now.loading")} /> }
-                if s.moving { <p class="late">{ t.s("now.rewinding") }</p> }
+                if !s.has_cluster() && s.download.error.is_none() { <progress max="100" value={s.download.percent.to_string()} aria-label={t.s("now.loading")} /> }
+                if matches!(s.lifecycle, Lifecycle::Rewinding { .. }) { <p class="late">{ t.s("now.rewinding") }</p> }
             </div>
-            <button class="tool clock" data-do={if running { "pause" } else { "run" }} title={toggle} disabled={!s.ready} onclick={props.on_click(step::toggle_run)}>
-                { icon(if running { "clock-pause" } else { "clock-run" }) }<span class="vh">{ toggle }</span><span class="mono time">{ clock(s.ran.now).0 }</span></button>
+            <button class="tool clock" data-do={if running { "pause" } else { "run" }} title={toggle} disabled={!s.has_cluster()} onclick={props.on_click(step::toggle_run)}>
+                { icon(if running { "clock-pause" } else { "clock-run" }) }<span class="vh">{ toggle }</span><span class="mono time">{ clock(s.progress.now).0 }</span></button>
             <Options ui={props.ui.clone()} session={props.session.clone()} view={props.view.clone()} />
             <button class="tool" data-do="timeline" aria-expanded={v.frame.timeline.to_string()} onclick={props.ui.on_frame(FrameAction::ToggleTimeline)}>
                 <span>{ t.s("timeline.title") }</span>{ icon(if v.frame.timeline { "down" } else { "up" }) }</button>
@@ -102,7 +102,7 @@ fn options(props: &Props) -> Html {
     };
     let toggle = open.clone();
     let by_message = message_step::applies(s, v);
-    let (time, fraction) = clock(s.ran.now);
+    let (time, fraction) = clock(s.progress.now);
     html! {
         <div class="step-options" ref={root} {onkeydown}>
             <button class="tool" ref={button} data-do="options" aria-expanded={open.to_string()} onclick={move |_| toggle.set(!*toggle)}>
@@ -120,9 +120,9 @@ fn options(props: &Props) -> Html {
                             { for step::SPEEDS.iter().map(|(speed, name)| html! { <option value={speed.to_string()} selected={*speed == v.speed}>{ *name }</option> }) }
                         </select></label>
                     <div class="row"><span>{ t.s("clock.time") }</span><span class="mono">{ time }{ fraction }</span><span class="sp" />
-                        <button class="btn sm" data-do="previous-event" aria-label={t.s("transport.event.back")} title={t.s("transport.event.back")} disabled={s.ran.event <= s.first}
+                        <button class="btn sm" data-do="previous-event" aria-label={t.s("transport.event.back")} title={t.s("transport.event.back")} disabled={s.progress.event <= s.timeline.first}
                             onclick={props.on_click(|ui, s, _| step::previous_event(ui, s))}>{ icon("left") }</button>
-                        <button class="btn sm" data-do="next-event" aria-label={t.s("transport.event.forward")} title={t.s("transport.event.forward")} disabled={!s.ready}
+                        <button class="btn sm" data-do="next-event" aria-label={t.s("transport.event.forward")} title={t.s("transport.event.forward")} disabled={!s.has_cluster()}
                             onclick={props.on_click(|ui, _, _| step::next_event(ui))}>{ icon("right") }</button></div>
                     <Breakpoints ui={props.ui.clone()} list={v.breakpoints.clone()} />
                 </div>

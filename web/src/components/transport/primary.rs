@@ -6,7 +6,7 @@ use trace::{Phase, Stage};
 
 use crate::actions::{apply, hold, message_step, scenario, step};
 use crate::state::scenario::Step;
-use crate::state::session::Session;
+use crate::state::session::{Lifecycle, Session};
 use crate::state::view::View;
 use crate::ui::Ui;
 use i18n::T;
@@ -54,11 +54,11 @@ impl Primary {
         };
         let by_message = message_step::applies(s, v);
         match (s.pending_command(), next.and_then(|next| steps.at(next))) {
-            _ if !s.ready || s.another => Primary::Loading,
+            _ if !s.is_usable() => Primary::Loading,
             _ if s.stepping() => Primary::Busy,
             _ if let Some(action) = Primary::in_scenario(s, v) => action,
             _ if at_newest && hold::held(&s.now).is_some() => Primary::Release,
-            _ if by_message && (!s.looking_back() || v.message_stops.contains(&s.ran.event)) => {
+            _ if by_message && (!s.looking_back() || v.message_stops.contains(&s.progress.event)) => {
                 Primary::NextMessage
             }
             _ if by_message => Primary::ReturnToNow,
@@ -164,8 +164,8 @@ pub fn label(t: T, s: &Session, v: &View) -> String {
         Primary::Apply if v.editor.doc.is_script() => "do.run",
         Primary::Apply | Primary::NoApiServer => "do.apply",
         Primary::Busy => "do.busy",
-        Primary::Loading if s.download_error.is_some() => "do.unavailable",
-        Primary::Loading if s.restoring => "do.restoring",
+        Primary::Loading if s.download.error.is_some() => "do.unavailable",
+        Primary::Loading if s.lifecycle == Lifecycle::Restoring => "do.restoring",
         Primary::Loading => "do.loading",
     };
     t.s(key).into()
@@ -175,7 +175,8 @@ pub fn label(t: T, s: &Session, v: &View) -> String {
 mod tests {
     use super::*;
     use crate::state::Ptr;
-    use crate::state::fixtures::{GET, path, progress};
+    use crate::state::fixtures::{self, GET, path};
+    use crate::state::session::Timeline;
     use crate::state::stepper::{Position, StepperAction};
     use i18n::Lang;
     use protocol::query::Path;
@@ -184,7 +185,11 @@ mod tests {
     fn label_of(path: Path, actions: &[StepperAction]) -> String {
         let mut view = View::new("~/a.yaml", "");
         actions.iter().for_each(|action| view.stepper.apply(*action));
-        label(T(Lang::En), &Session { ready: true, path: Ptr::new(path), ..Session::default() }, &view)
+        label(
+            T(Lang::En),
+            &Session { lifecycle: Lifecycle::Ready, path: Ptr::new(path), ..Session::default() },
+            &view,
+        )
     }
 
     #[test]
@@ -203,10 +208,15 @@ mod tests {
     #[test]
     fn a_scenario_takes_precedence_over_the_followed_request() {
         let label = |boundaries: &[u64], mode, newest| {
-            let ran = RunProgress { mode, ..RunProgress::default() };
+            let timeline = Timeline { newest, ..Timeline::default() };
+            let progress = RunProgress { mode, ..RunProgress::default() };
             let path = Ptr::new(path(&GET[..4], Some((Stage::ReadIndex, Phase::ReadIndex))));
-            let view = View { scenario: Some(progress(boundaries)), ..View::new("~/a.yaml", "") };
-            label(T(Lang::En), &Session { ready: true, ran, newest, path, ..Session::default() }, &view)
+            let view = View { scenario: Some(fixtures::progress(boundaries)), ..View::new("~/a.yaml", "") };
+            label(
+                T(Lang::En),
+                &Session { lifecycle: Lifecycle::Ready, progress, timeline, path, ..Session::default() },
+                &view,
+            )
         };
         assert_eq!(label(&[0], Mode::RealTime { speed: 100 }, 0), "Running…");
         assert_eq!(label(&[0], Mode::Paused, 0), "Resume the cluster");

@@ -4,7 +4,7 @@ use trace::Stage;
 
 use crate::actions::hold;
 use crate::state::news;
-use crate::state::session::Session;
+use crate::state::session::{Lifecycle, Session};
 use crate::state::view::{View, ViewKind};
 use crate::views::overview::{cluster_events, phases};
 use crate::views::raft;
@@ -41,27 +41,26 @@ impl Status {
 
 pub fn status(t: T, s: &Session, v: &View) -> Status {
     let plain = |text: String| Status { label: String::new(), text, tone: Tone::Present };
-    if s.download_error.is_some() {
+    if s.download.error.is_some() {
         return Status { tone: Tone::Failure, ..plain(t.s("now.unloaded").into()) };
     }
-    if !s.ready || s.another {
-        let key = if s.restoring {
-            "now.restoring"
-        } else if s.ready {
-            "now.another"
-        } else {
-            "now.loading"
+    if !s.is_usable() {
+        let key = match s.lifecycle {
+            Lifecycle::Restoring => "now.restoring",
+            Lifecycle::Switching => "now.another",
+            _ => "now.loading",
         };
         return plain(t.s(key).into());
     }
     let in_raft = v.view_kind == ViewKind::Raft;
-    let message = raft::message_text::status(t, &s.replication.messages, s.ran.now)
+    let message = raft::message_text::status(t, &s.replication.messages, s.progress.now)
         .filter(|_| in_raft && !s.in_real_time())
         .map(|(label, text)| Status { label, ..plain(text) });
     // The Raft view does not show the steps of the followed request.
     let step = if in_raft { message } else { step(t, s, v) };
     if s.looking_back() {
-        let election = news::leadership(&s.cluster, s.ran.now).filter(|_| s.election() == Some(s.ran.event));
+        let election =
+            news::leadership(&s.cluster, s.progress.now).filter(|_| s.election() == Some(s.progress.event));
         let text = election.map(|event| cluster_events::sentence(t, &event)).or(step.map(|step| step.text));
         return Status {
             label: t.s("now.past").into(),
@@ -80,7 +79,7 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
     }
     let stepping = s.paused() && (v.view_kind == ViewKind::Overview || !s.path.steps.finished);
     match (step, fault(t, s)) {
-        (Some(step), _) if s.paused() && s.ran.at_breakpoint => {
+        (Some(step), _) if s.paused() && s.progress.at_breakpoint => {
             Status { label: t.s("now.breakpoint").into(), ..step }
         }
         (Some(step), _) if in_raft || stepping => step,
@@ -122,10 +121,10 @@ fn step(t: T, s: &Session, v: &View) -> Option<Status> {
 /// Describes a recent fault or election, and an election in progress.
 fn fault(t: T, s: &Session) -> Option<String> {
     let request_start = s.path.request.start;
-    let recent = s
-        .news
-        .as_ref()
-        .filter(|event| event.time >= request_start && s.ran.now.saturating_sub(event.time) < RECENT);
+    let recent =
+        s.news.latest.as_ref().filter(|event| {
+            event.time >= request_start && s.progress.now.saturating_sub(event.time) < RECENT
+        });
     let election = news::election(t, &s.cluster).map(|(state, _)| state);
     let parts: Vec<_> =
         recent.map(|event| cluster_events::sentence(t, event)).into_iter().chain(election).collect();
@@ -133,7 +132,7 @@ fn fault(t: T, s: &Session) -> Option<String> {
 }
 
 fn idle(t: T, s: &Session) -> String {
-    let revision = ("revision", num(s.now.revision.max(s.ran.revision)));
+    let revision = ("revision", num(s.now.revision.max(s.progress.revision)));
     match s.cluster.processes.iter().find(|p| !p.alive || p.paused) {
         Some(down) => t.f(
             if down.alive { "now.suspended" } else { "now.down" },
@@ -158,7 +157,7 @@ mod tests {
             let (processes, apiservers) =
                 (vec![process.clone()], vec![ApiServer { process, ..ApiServer::default() }]);
             let session = Session {
-                ready: true,
+                lifecycle: Lifecycle::Ready,
                 cluster: Ptr::new(Cluster { processes, apiservers, ..Cluster::default() }),
                 ..Session::default()
             };

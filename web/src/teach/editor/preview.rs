@@ -7,6 +7,7 @@ use protocol::View;
 use protocol::host::Boot;
 use protocol::lesson::{Goal, Lesson};
 use protocol::teach::{Job, JobResult};
+use protocol::worker::NoticeKind;
 use serde_bytes::Bytes;
 use yew::prelude::*;
 
@@ -14,7 +15,8 @@ use crate::actions::cluster;
 use crate::host::exercise::Exercise;
 use crate::host::{self, jobs, messages::Request, recorder};
 use crate::state::Ptr;
-use crate::state::session::{Notice, Session, SessionAction};
+use crate::state::notice::Topic;
+use crate::state::session::{Owner, Session, SessionAction};
 use crate::state::teach::TeachTab;
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
@@ -22,19 +24,19 @@ use crate::ui::Ui;
 /// How long the initial state must stay unchanged before a running preview restarts, in milliseconds.
 const RESTART_DELAY: u32 = 700;
 
-/// What the editor needs to know of the running cluster. The fields are those of [`Session`].
+/// What the editor needs to know of the running cluster.
 #[derive(Clone, PartialEq)]
 pub struct Cluster {
-    began: u32,
-    pub restored: u32,
+    number: u32,
+    pub restores: u32,
     preview: bool,
     lesson: Option<Ptr<Lesson>>,
 }
 
 impl Cluster {
     pub fn of(session: &Session) -> Cluster {
-        let &Session { began, restored, preview, .. } = session;
-        Cluster { began, restored, preview, lesson: session.lesson.clone() }
+        let (number, restores) = (session.cluster_number, session.timeline.restores);
+        Cluster { number, restores, preview: session.owner == Owner::Preview, lesson: session.lesson.clone() }
     }
 }
 
@@ -84,7 +86,8 @@ fn start(ui: &Ui, text: &str, step: usize, wanted: impl Fn() -> bool + 'static) 
         return host::post(Request::Preview { boot: Bytes::new(&boot), log: None });
     }
     let session = ui.session.clone();
-    let refuse = move |text| session.dispatch(SessionAction::Notice(Notice { key: "notice.refused", text }));
+    let refuse =
+        move |text| session.dispatch(SessionAction::Notify(Topic::Worker(NoticeKind::Rejected), text));
     jobs::run(&Job::Solve { exercise: text.into(), steps: step }, move |outcome| match outcome {
         _ if !wanted() => {}
         Ok(JobResult::Solve(Ok(log))) => {
@@ -103,11 +106,12 @@ pub fn use_preview(ui: &Ui, cluster: &Cluster, target: Option<Target>, visible: 
     // Incremented to cancel a request whose earlier steps are still being solved.
     let generation = use_mut_ref(|| 0_u32);
     let restart = {
-        let (ui, target, requested, began) = (ui.clone(), target.clone(), requested.setter(), cluster.began);
+        let (ui, target, requested, number) =
+            (ui.clone(), target.clone(), requested.setter(), cluster.number);
         let generation = generation.clone();
         Callback::from(move |step| {
             let Some(target) = &target else { return };
-            requested.set(Some((target.initial.clone(), began)));
+            requested.set(Some((target.initial.clone(), number)));
             *generation.borrow_mut() += 1;
             let (own, generation) = (*generation.borrow(), generation.clone());
             start(&ui, &target.text, step, move || *generation.borrow() == own);
@@ -115,7 +119,7 @@ pub fn use_preview(ui: &Ui, cluster: &Cluster, target: Option<Target>, visible: 
     };
     let is_requested =
         |target: &Target| requested.as_ref().is_some_and(|(initial, _)| *initial == target.initial);
-    let outdated = target.as_ref().filter(|target| visible && cluster.began > 0 && !is_requested(target));
+    let outdated = target.as_ref().filter(|target| visible && cluster.number > 0 && !is_requested(target));
     use_effect_with(outdated.cloned(), {
         let (restart, delay) = (restart.clone(), if cluster.preview { RESTART_DELAY } else { 0 });
         move |outdated| {
@@ -137,9 +141,9 @@ pub fn use_preview(ui: &Ui, cluster: &Cluster, target: Option<Target>, visible: 
         }
     });
 
-    let started = cluster.preview && requested.as_ref().is_some_and(|(_, before)| cluster.began > *before);
+    let started = cluster.preview && requested.as_ref().is_some_and(|(_, before)| cluster.number > *before);
     // A cluster is paused after its earlier steps were replayed.
-    use_effect_with(cluster.preview.then_some(cluster.began), |preview| {
+    use_effect_with(cluster.preview.then_some(cluster.number), |preview| {
         preview.iter().for_each(|_| cluster::run(1000))
     });
     let running = started && cluster.lesson.is_some() && target.as_ref().is_none_or(is_requested);
@@ -149,7 +153,7 @@ pub fn use_preview(ui: &Ui, cluster: &Cluster, target: Option<Target>, visible: 
         sent.replace(target.clone());
     }
     let (view, latest) = (ui.view.clone(), sent.borrow().clone().filter(|_| running));
-    use_effect_with((latest, cluster.restored), move |(latest, _)| {
+    use_effect_with((latest, cluster.restores), move |(latest, _)| {
         if let Some(Target { text, id, step, .. }) = latest.clone() {
             host::view(View::Draft { text, step });
             view.dispatch(ViewAction::LessonStep(Some((id, step))));

@@ -7,7 +7,9 @@ mod tamper;
 
 use std::rc::Rc;
 
-use protocol::query::{DecodeStage, Form, Key, Keys, Path, Request, StageSpan, Step, Stride, Value};
+use protocol::query::{
+    ClientFilter, DecodeStage, Form, Key, Keys, Path, Request, StageSpan, Step, Stride, Value,
+};
 use trace::Stage;
 use yew::prelude::*;
 
@@ -19,6 +21,7 @@ use crate::components::hex::{Hex, LayerRef};
 use crate::components::inspector::{absent, fields, layer};
 use crate::components::placement::placement;
 use crate::components::size::Size;
+use crate::query::{self, use_query};
 use crate::state::Ptr;
 use crate::state::view::{DecoderInput, KeysAction, RequestSelection, Subject, ViewAction, ViewKind};
 use crate::ui::{Seg, Ui, key_text, typed};
@@ -33,17 +36,15 @@ pub struct Props {
     pub subject: Subject,
     pub own: Rc<DecoderInput>,
     pub key_name: Option<Rc<[u8]>>,
-    /// An incomplete key, and the keys that match it.
+    /// An incomplete key.
     pub typing: Option<String>,
-    pub suggestions: Ptr<Keys>,
+    /// The revision at which keys are suggested.
+    pub at: Option<i64>,
     pub revision: Option<i64>,
-    pub history: Option<Ptr<Key>>,
     pub value: Option<Ptr<Value>>,
     pub not_found: Option<String>,
     /// The stages of the selected request.
     pub path: Ptr<Path>,
-    /// The newest writes.
-    pub requests: Ptr<Vec<Request>>,
     pub carried: RequestSelection,
     /// Whether stored values come from a database file.
     pub read_only: bool,
@@ -59,13 +60,19 @@ pub fn bytes_view(props: &Props) -> Html {
     let choose = Callback::from(move |i: usize| view.dispatch(ViewAction::Subject(Subject::ALL[i])));
     let options: Vec<AttrValue> = Subject::ALL.iter().map(|f| t.s(f.key()).into()).collect();
     let chosen = Subject::ALL.iter().position(|f| *f == props.subject).unwrap_or(0);
+    let writes = (props.subject == Subject::Request).then(|| query::writes(12, ClientFilter::All));
+    let requests = use_query(writes).found().unwrap_or_default();
+    let key = props.key_name.as_deref().filter(|_| props.subject == Subject::Stored);
+    let history = use_query(key.map(query::key_history)).found();
+    let suggestions =
+        use_query(props.typing.as_deref().map(|search| query::key_suggestions(search, props.at)));
     // If no request is followed, select the user's latest write, or else a component's. Later writes do not change the selection.
     let shown = props.path.request.trace;
     let nothing = props.subject == Subject::Request
         && props.value.is_none()
         && (shown == 0 || props.not_found.is_some());
     let by_user = |r: &&Request| r.client == trace::Client::Kubectl;
-    let last = props.requests.iter().find(by_user).or(props.requests.first()).map(|r| r.trace);
+    let last = requests.iter().find(by_user).or(requests.first()).map(|r| r.trace);
     let view = props.ui.view.clone();
     use_effect_with(last.filter(|trace| nothing && *trace != shown), move |trace| {
         if trace.is_some() {
@@ -96,8 +103,8 @@ pub fn bytes_view(props: &Props) -> Html {
             <div class="ph">
                 <Seg label={t.s("bytes.source")} {options} {chosen} {choose} />
                 { match props.subject {
-                    Subject::Stored => stored(props),
-                    Subject::Request => request(props),
+                    Subject::Stored => stored(props, history.as_deref(), &suggestions.found().unwrap_or_default()),
+                    Subject::Request => request(props, &requests),
                     Subject::Pasted => html! { <span class="lab cut">{ t.s("own.private") }</span> },
                 } }
                 if current.is_some() && !tampered {
@@ -181,7 +188,7 @@ fn stages(path: &Path) -> Vec<(String, &StageSpan)> {
 }
 
 /// Renders the selectors for the request and its stage.
-fn request(props: &Props) -> Html {
+fn request(props: &Props, requests: &[Request]) -> Html {
     let t = props.ui.t;
     let shown = &props.path.request;
     let choose = |carried: fn(u64, Option<u64>) -> RequestSelection| {
@@ -202,11 +209,11 @@ fn request(props: &Props) -> Html {
         });
         html! { <button class="btn sm" data-do="newer" onclick={open}>{ t.f("bytes.newer", &[("n", revision.to_string())]) }</button> }
     });
-    let older = Some(shown).filter(|r| r.trace > 0 && !props.requests.iter().any(|o| o.trace == r.trace));
+    let older = Some(shown).filter(|r| r.trace > 0 && !requests.iter().any(|o| o.trace == r.trace));
     html! {
         <>
             <select class="pick wide mono" lang="en" aria-label={t.s("source.request")} data-do="request" onchange={other}>
-                { for older.into_iter().chain(props.requests.iter()).map(|r| html! {
+                { for older.into_iter().chain(requests.iter()).map(|r| html! {
                     <option value={r.trace.to_string()} selected={r.trace == shown.trace}>{ format!("{} {} · {}", r.verb, r.target, r.client.name()) }</option>
                 }) }
             </select>
@@ -220,7 +227,7 @@ fn request(props: &Props) -> Html {
 }
 
 /// Renders the selectors for the key and its revision.
-fn stored(props: &Props) -> Html {
+fn stored(props: &Props, history: Option<&Key>, suggestions: &Keys) -> Html {
     let t = props.ui.t;
     let view = props.ui.view.clone();
     let key = Callback::from(move |e: Event| {
@@ -239,8 +246,7 @@ fn stored(props: &Props) -> Html {
     let view = props.ui.view.clone();
     let typing = Callback::from(move |e| view.dispatch(ViewAction::Keys(KeysAction::Typing(typed(&e)))));
     let name = props.typing.clone().or(props.key_name.as_deref().map(key_text)).unwrap_or_default();
-    let revisions: Vec<i64> = props
-        .history
+    let revisions: Vec<i64> = history
         .iter()
         .filter(|k| Some(k.key.as_slice()) == props.key_name.as_deref())
         .flat_map(|k| k.history.iter().rev().filter(|r| r.version > 0).map(|r| r.mod_revision))
@@ -249,7 +255,7 @@ fn stored(props: &Props) -> Html {
     html! {
         <>
             <input class="prefix mono" lang="en" aria-label={t.s("keys.key")} value={name} oninput={typing} onchange={key} list="suggestions" autocomplete="off" spellcheck="false" placeholder={"/registry/…"} />
-            <datalist id="suggestions">{ for props.suggestions.rows.iter().map(|row| html! { <option value={key_text(&row.key)} /> }) }</datalist>
+            <datalist id="suggestions">{ for suggestions.rows.iter().map(|row| html! { <option value={key_text(&row.key)} /> }) }</datalist>
             if !revisions.is_empty() {
                 <label class="lab">{ t.s("bytes.revision") }{ " " }<select class="pick mono" onchange={at}>
                     { for revisions.iter().map(|r| html! { <option value={r.to_string()} selected={Some(*r) == shown}>{ *r }</option> }) }

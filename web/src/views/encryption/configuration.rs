@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::servers::restart_note;
 use crate::actions::encrypt;
-use crate::state::Ptr;
+use crate::query::{self, use_query};
 use crate::state::view::{Select, ViewAction};
 use crate::ui::{Ui, typed};
 use i18n::{T, num};
@@ -17,16 +17,16 @@ const QUOTES: [char; 2] = ['"', '\''];
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub encryption: Option<Ptr<Encryption>>,
     /// The configuration being edited.
     pub draft: Option<Rc<str>>,
     pub paused: bool,
 }
 
 #[component(Configuration)]
-pub fn configuration(Props { ui, encryption, draft, paused }: &Props) -> Html {
+pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
     let (t, paused) = (ui.t, *paused);
-    let Some(e) = encryption else { return Html::default() };
+    let encryption = use_query(Some(query::encryption(draft.as_deref()))).found();
+    let Some(e) = &encryption else { return Html::default() };
     let enabled = !e.text.is_empty();
     let (view, text) = (ui.view.clone(), draft.is_none().then(|| Rc::from(e.text.as_str())));
     let toggle_edit = move |_| view.dispatch(ViewAction::Select(Select::EncryptionDraft(text.clone())));

@@ -11,7 +11,6 @@ mod servers;
 mod value;
 
 use protocol::lesson::EncryptionTab;
-use protocol::query::Keys;
 use protocol::query::encryption::{Encryption, Outdated};
 use yew::prelude::*;
 
@@ -19,10 +18,10 @@ pub use self::configuration::Configuration;
 use self::value::StoredValue;
 use crate::actions::encrypt;
 use crate::components::size::Size;
+use crate::query::{self, use_query};
 use crate::state::Ptr;
 use crate::state::frame::{FrameAction, Tab};
 use crate::state::selection::Selection;
-use crate::state::session::Compared;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::{Seg, Ui};
 use i18n::T;
@@ -38,11 +37,7 @@ const TABS: [(EncryptionTab, &str); 4] = [
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub encryption: Option<Ptr<Encryption>>,
     pub selection: Selection,
-    pub values: [Compared; 2],
-    /// The keys that match the search for a value to compare.
-    pub suggestions: Ptr<Keys>,
     pub paused: bool,
     pub size: Size,
 }
@@ -51,16 +46,17 @@ pub struct Props {
 pub fn encryption_view(props: &Props) -> Html {
     let Props { ui, selection, .. } = props;
     let (t, paused, target) = (ui.t, props.paused, ui.server.encryption_target());
+    let encryption = use_query(Some(query::encryption(selection.encryption_draft.as_deref()))).found();
     // A new configuration ends the edit. Without any, the draft starts as an example.
     let view = ui.view.clone();
-    use_effect_with(props.encryption.as_ref().map(|e| e.text.clone()), move |text| {
+    use_effect_with(encryption.as_ref().map(|e| e.text.clone()), move |text| {
         if let Some(text) = text {
             view.dispatch(ViewAction::Select(Select::EncryptionDraft(
                 text.is_empty().then(|| encrypt::FIRST.into()),
             )));
         }
     });
-    let Some(e) = &props.encryption else { return Html::default() };
+    let Some(e) = &encryption else { return Html::default() };
     let options: Vec<AttrValue> = TABS.iter().map(|(_, title)| t.s(title).into()).collect();
     let chosen = TABS.iter().position(|(tab, _)| *tab == selection.encryption_tab).unwrap_or(0);
     let view = ui.view.clone();
@@ -144,8 +140,8 @@ fn values(props: &Props, e: &Ptr<Encryption>) -> Html {
     let rows = if props.size.height < 520 { 3 } else { 5 };
     let value = |(side, key_name): (usize, _)| {
         html! {
-            <StoredValue ui={props.ui.clone()} {side} {key_name} pinned={props.selection.compared[side].is_some()} value={props.values[side].clone()}
-                encryption={e.clone()} suggestions={props.suggestions.clone()} {rows} />
+            <StoredValue ui={props.ui.clone()} {side} {key_name} pinned={props.selection.compared[side].is_some()}
+                encryption={e.clone()} search={props.selection.compare_search.clone()} {rows} />
         }
     };
     let keys = props.selection.compared_keys(&e.examples);

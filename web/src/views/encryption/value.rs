@@ -4,14 +4,14 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use protocol::query::encryption::{Encryption, StoredState};
-use protocol::query::{Form, Keys, Layer, Value};
+use protocol::query::{Form, Layer, Source, Value};
 use yew::prelude::*;
 
 use super::counts::state_key;
 use super::excerpt::{Excerpt, Line, Note};
 use super::key_picker::KeyPicker;
+use crate::query::{self, QueryState, use_query};
 use crate::state::Ptr;
-use crate::state::session::Compared;
 use crate::ui::Ui;
 use i18n::{T, num};
 
@@ -23,9 +23,9 @@ pub struct Props {
     pub key_name: Option<Rc<[u8]>>,
     /// The user chose the key.
     pub pinned: bool,
-    pub value: Compared,
     pub encryption: Ptr<Encryption>,
-    pub suggestions: Ptr<Keys>,
+    /// The text typed in search of another key.
+    pub search: Option<String>,
     /// Rows in each of the excerpt's two parts.
     pub rows: usize,
 }
@@ -33,23 +33,22 @@ pub struct Props {
 #[component(StoredValue)]
 pub fn stored_value(props: &Props) -> Html {
     let (t, key) = (props.ui.t, props.key_name.as_deref());
-    let value = match (&props.value, key) {
-        // The previous key's value remains until the engine responds.
-        (Compared::Found(value), Some(key)) if value.title == String::from_utf8_lossy(key) => Some(value),
-        _ => None,
-    };
+    let source = key.map(|key| Source::Stored { key: key.to_vec(), revision: None });
+    let result = use_query(source.map(|source| query::value(source, query::WHOLE)));
+    let suggestions = use_query(props.search.as_deref().map(|search| query::key_suggestions(search, None)));
+    let value = result.found();
     // The last layer is the backend row, which contains the one before it.
-    let stored = value.and_then(|value| Some((value, value.layers.iter().nth_back(1)?)));
+    let stored = value.as_ref().and_then(|value| Some((value, value.layers.iter().nth_back(1)?)));
     html! {
         <div class="stored-value">
-            <KeyPicker ui={props.ui.clone()} side={props.side} key_name={props.key_name.clone()} pinned={props.pinned} suggestions={props.suggestions.clone()} />
+            <KeyPicker ui={props.ui.clone()} side={props.side} key_name={props.key_name.clone()} pinned={props.pinned} suggestions={suggestions.found().unwrap_or_default()} />
             if let Some(((value, layer), key)) = stored.zip(key) {
                 { facts(t, value, layer, state(&props.encryption, key, layer)) }
                 if let Some(error) = &value.error { <p class="bad"><code lang="en">{ error }</code></p> }
                 { dump(t, layer, &Excerpt::new(layer, &value.fields, props.rows)) }
             } else if key.is_none() {
                 <p class="ink2">{ t.s(if props.side == 0 { "encryption.value.none" } else { "encryption.value.second" }) }</p>
-            } else if props.value == Compared::Absent {
+            } else if matches!(result, QueryState::NotFound(_)) {
                 <p class="ink2">{ t.s("keys.absent") }</p>
             }
         </div>

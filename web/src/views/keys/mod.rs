@@ -4,14 +4,15 @@ mod axis;
 
 use std::rc::Rc;
 
-use protocol::query::axis::Axis;
 use protocol::query::{Change, Key, KeyRow, Keys, Origin, Value};
 use yew::prelude::*;
 
 use self::axis::AxisView;
+use crate::query::{self, use_query};
 use crate::state::Ptr;
 use crate::state::highlight::{FieldHighlight, use_highlight};
 use crate::state::key_list::KeyListAction;
+use crate::state::keys::KeySelection;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::ui::{Ui, key_text};
 use crate::views::overview::changes::changes;
@@ -22,25 +23,18 @@ const ROW: i32 = 24;
 /// etcd's error for a read before the last compaction.
 const COMPACTED: &str = "etcdserver: mvcc: required revision has been compacted";
 /// Rows requested at once.
-pub const COUNT: u16 = 400;
+const COUNT: u16 = 400;
 /// Rows are drawn in steps, so that most scrolling changes nothing.
 const STEP: u32 = 2;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub keys: Ptr<Keys>,
-    pub history: Option<Ptr<Key>>,
-    pub selected: Option<Rc<[u8]>>,
-    pub revision: Option<i64>,
-    pub search: String,
-    /// The expanded groups of the tree, or `None` for a flat list.
-    pub groups: Option<Vec<Vec<u8>>>,
+    pub selection: KeySelection,
+    /// Whether the keys are those of an API server.
+    pub has_registry: bool,
     /// The selected key's value at the selected revision.
     pub value: Option<Ptr<Value>>,
-    pub axis: Ptr<Axis>,
-    /// The revision at which all keys are listed; `None` for the latest.
-    pub at: Option<i64>,
     /// The latest revision, even while the cluster is rewound.
     pub latest: i64,
     /// While the cluster is rewound, the index of the latest event.
@@ -55,7 +49,11 @@ pub struct Props {
 #[component(KeysView)]
 pub fn keys_view(props: &Props) -> Html {
     let t = props.ui.t;
-    let keys = &props.keys;
+    let KeySelection { key: selected, revision, at, list, .. } = &props.selection;
+    let keys = use_query(Some(query::key_list(&props.selection, COUNT))).found();
+    let (loaded, keys) = (keys.is_some(), keys.unwrap_or_default());
+    let axis = use_query(Some(query::axis(list.axis_prefix(props.has_registry)))).found().unwrap_or_default();
+    let key_history = use_query(selected.as_deref().map(query::key_history)).found();
     let view = props.ui.view.clone();
     let search = Callback::from(move |e: InputEvent| {
         if let Some(input) = e.target_dyn_into::<web_sys::HtmlInputElement>() {
@@ -66,8 +64,8 @@ pub fn keys_view(props: &Props) -> Html {
     // A long history scrolls to the selected revision. The other scroll containers stay where they are.
     let history_pane = use_node_ref();
     let newest =
-        props.history.as_ref().map(|key| (key.key.clone(), key.history.last().map(|row| row.mod_revision)));
-    use_effect_with((history_pane.clone(), newest, props.revision), |(pane, ..)| {
+        key_history.as_ref().map(|key| (key.key.clone(), key.history.last().map(|row| row.mod_revision)));
+    use_effect_with((history_pane.clone(), newest, *revision), |(pane, ..)| {
         let Some(pane) = pane.cast::<web_sys::Element>() else { return };
         if let Ok(Some(row)) = pane.query_selector(".selr") {
             let (outer, inner) = (pane.get_bounding_client_rect(), row.get_bounding_client_rect());
@@ -78,23 +76,23 @@ pub fn keys_view(props: &Props) -> Html {
         }
     });
     html! {
-        <div class="ks" style={format!("--digits:{}", props.keys.revision.to_string().len())}>
+        <div class="ks" style={format!("--digits:{}", keys.revision.to_string().len())}>
             <section class="kcol" aria-label={t.s("keys.label")}>
                 <div class="ph"><b>{ t.s("keys.title") }</b>
-                    <input class="prefix mono" lang="en" aria-label={t.s("keys.search")} placeholder={t.s("keys.search")} value={props.search.clone()} oninput={search} spellcheck="false" />
+                    <input class="prefix mono" lang="en" aria-label={t.s("keys.search")} placeholder={t.s("keys.search")} value={list.search.clone()} oninput={search} spellcheck="false" />
                     <span class="lab">{ t.f("keys.count", &[("n", num(keys.keys)), ("revision", num(keys.revision))]) }</span>
                 </div>
                 <div class="kr head" aria-hidden="true"><span>{ t.s("keys.key") }</span><span class="r" lang="en">{ "create" }</span><span class="r" lang="en">{ "mod" }</span>
                     <span class="r" lang="en">{ "version" }</span><span class="r">{ t.s("tree.bytes") }</span></div>
-                if props.at.is_some_and(|at| at.unsigned_abs() < keys.compacted) {
+                if at.is_some_and(|at| at.unsigned_abs() < keys.compacted) {
                     <p class="pad err" role="status"><code lang="en">{ COMPACTED }</code></p>
                 }
-                if keys.total == 0 && !props.search.is_empty() { <p class="pad ink2" role="status">{ t.s("keys.unmatched") }</p> }
-                <KeyGrid search={props.search.clone()} ui={props.ui.clone()} keys={keys.clone()} selected={props.selected.clone()} groups={props.groups.clone()} rows={props.rows.saturating_sub(props.axis.rows.len() as u32 * 2 / 3).max(8)} />
+                if loaded && keys.total == 0 && !list.search.is_empty() { <p class="pad ink2" role="status">{ t.s("keys.unmatched") }</p> }
+                <KeyGrid search={list.search.clone()} ui={props.ui.clone()} keys={keys.clone()} selected={selected.clone()} groups={list.groups()} rows={props.rows.saturating_sub(axis.rows.len() as u32 * 2 / 3).max(8)} />
             </section>
-            { history(props, &highlight, history_pane) }
-            <AxisView ui={props.ui.clone()} axis={props.axis.clone()} at={props.at} table={props.table}
-                read_only={props.read_only} latest={props.latest} now={props.now} history={props.history.clone().filter(|k| props.selected.as_deref() == Some(k.key.as_slice()))} />
+            { history(props, key_history.as_deref(), &highlight, history_pane) }
+            <AxisView ui={props.ui.clone()} axis={axis.clone()} at={*at} table={props.table}
+                read_only={props.read_only} latest={props.latest} now={props.now} history={key_history.clone().filter(|k| selected.as_deref() == Some(k.key.as_slice()))} />
         </div>
     }
 }
@@ -281,16 +279,16 @@ fn group_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u
     }
 }
 
-fn history(props: &Props, highlight: &FieldHighlight, pane: NodeRef) -> Html {
+fn history(props: &Props, key: Option<&Key>, highlight: &FieldHighlight, pane: NodeRef) -> Html {
     let t = props.ui.t;
-    let (Some(key), Some(selected)) = (&props.history, &props.selected) else {
+    let (Some(key), Some(selected)) = (key, &props.selection.key) else {
         return html! { <section class="kcol empty"><p class="ink2">{ t.s("keys.choose") }</p></section> };
     };
     if key.key != **selected {
         return html! { <section class="kcol empty" /> };
     }
     // The entry that was current at the selected revision.
-    let entry = key.history.iter().rfind(|r| props.revision.is_none_or(|at| r.mod_revision <= at));
+    let entry = key.history.iter().rfind(|r| props.selection.revision.is_none_or(|at| r.mod_revision <= at));
     let at = entry.map(|r| r.mod_revision);
     // The changes of this revision, once its value is loaded. managedFields is omitted.
     let now = props.value.as_ref().filter(|v| v.revision == at);

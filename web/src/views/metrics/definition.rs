@@ -4,6 +4,7 @@ use protocol::Profile;
 use protocol::query::metrics::{Aggregation, METRICS, Metric, Program, STORAGE_SIZE};
 use yew::prelude::*;
 
+use crate::query::{self, use_query};
 use crate::state::selection::MetricsSelection;
 use crate::ui::Ui;
 
@@ -11,8 +12,6 @@ use crate::ui::Ui;
 pub struct Props {
     pub ui: Ui,
     pub selection: MetricsSelection,
-    /// The seconds that rates and percentiles cover.
-    pub window: u32,
     pub profile: Profile,
 }
 
@@ -44,7 +43,9 @@ fn promql(metric: &Metric, window: u32, percentile: u8) -> String {
 }
 
 #[component(Definition)]
-pub fn definition(Props { ui, selection, window, profile }: &Props) -> Html {
+pub fn definition(Props { ui, selection, profile }: &Props) -> Html {
+    let metrics = use_query(Some(query::metrics(*selection))).found();
+    let Some(window) = metrics.as_ref().map(|metrics| &metrics.window) else { return Html::default() };
     let (t, metric) = (ui.t, &METRICS[selection.metric]);
     let name = metric.name;
     let chart = match metric.aggregation {

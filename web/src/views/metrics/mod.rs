@@ -5,12 +5,12 @@ mod definition;
 
 use std::rc::Rc;
 
-use protocol::query::metrics::{Aggregation, METRICS, Metrics, MetricsTab, PERCENTILES, TimeRange};
+use protocol::query::metrics::{Aggregation, METRICS, MetricsTab, PERCENTILES, TimeRange};
 use yew::prelude::*;
 
 pub use self::definition::Definition;
 use crate::components::chart::{Chart, ChartData};
-use crate::state::Ptr;
+use crate::query::{self, use_query};
 use crate::state::selection::MetricsSelection;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::{Seg, TableToggle, Ui};
@@ -27,7 +27,6 @@ const RANGES: [(TimeRange, &str); 2] =
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub metrics: Option<Ptr<Metrics>>,
     pub selection: MetricsSelection,
     pub table: bool,
 }
@@ -35,7 +34,8 @@ pub struct Props {
 #[component(MetricsView)]
 pub fn metrics_view(props: &Props) -> Html {
     let (t, selection) = (props.ui.t, props.selection);
-    let charts = use_memo((props.metrics.clone(), selection.percentile, t), |(metrics, percentile, t)| {
+    let metrics = use_query(Some(query::metrics(selection))).found();
+    let charts = use_memo((metrics.clone(), selection.percentile, t), |(metrics, percentile, t)| {
         let charts = metrics.iter().flat_map(|metrics| {
             metrics.series.iter().map(|s| (s.metric, Rc::new(charts::chart(*t, metrics, s, *percentile))))
         });
@@ -56,7 +56,7 @@ pub fn metrics_view(props: &Props) -> Html {
                 <TableToggle ui={props.ui.clone()} table={props.table} />
             </div>
             <div key={selection.tab() as usize} class="scroll fill" tabindex="0" role="group" aria-label={t.s("view.metrics")}>
-                if props.metrics.is_some() && charts.is_empty() { <p class="pad ink2">{ t.s("metrics.no-server") }</p> }
+                if metrics.is_some() && charts.is_empty() { <p class="pad ink2">{ t.s("metrics.no-server") }</p> }
                 <div class={classes!("metrics-grid", props.table.then_some("metrics-tables"))}>
                     { for charts.iter().map(|(metric, data)| figure(props, *metric, data)) }
                 </div>

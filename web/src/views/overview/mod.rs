@@ -17,7 +17,7 @@ mod read;
 mod ruler;
 pub mod start;
 
-use protocol::query::{Cluster, Held, Path, Request, StageDetail, Stride};
+use protocol::query::{ClientFilter, Cluster, Held, Path, Stride};
 use trace::Phase;
 use yew::prelude::*;
 
@@ -28,6 +28,7 @@ use self::phase_button::{phase_button, stage_buttons};
 use self::start::Start;
 use crate::actions::hold;
 use crate::components::size::Size;
+use crate::query::{self, use_query};
 use crate::state::Ptr;
 use crate::state::stepper::{Cursor, Position, Stepper, StepperAction};
 use crate::ui::{Seg, Ui};
@@ -94,9 +95,6 @@ impl Scene {
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub scene: Scene,
-    pub detail: Option<Ptr<StageDetail>>,
-    pub user_requests: Ptr<Vec<Request>>,
-    pub component_writes: Ptr<Vec<Request>>,
     pub holds: Vec<Held>,
     pub size: Size,
 }
@@ -105,6 +103,10 @@ pub struct Props {
 pub fn overview(props: &Props) -> Html {
     let (scene, size) = (&props.scene, props.size);
     let (t, cursor) = (scene.ui.t, scene.cursor());
+    let detail = use_query(cursor.span.map(|span| query::stage(scene.path.request.trace, span))).found();
+    let user_requests = use_query(Some(query::user_requests())).found().unwrap_or_default();
+    let component_writes =
+        use_query(Some(query::writes(8, ClientFilter::Components))).found().unwrap_or_default();
     let vertical = size.width < MIN_DIAGRAM_WIDTH;
     let scale = (f64::from(size.width) / geometry::WIDTH)
         .min(f64::from(size.height) / 2.0 / geometry::HEIGHT)
@@ -126,7 +128,7 @@ pub fn overview(props: &Props) -> Html {
     });
 
     // A lesson selects a stage and a field. In its small subject area they have to be scrolled into view.
-    let loaded = props.detail.as_ref().map(|detail| detail.span.span);
+    let loaded = detail.as_ref().map(|detail| detail.span.span);
     let cramped = stage_selected && size.height < CRAMPED_HEIGHT;
     use_effect_with(loaded.filter(|_| cramped), move |loaded| {
         if loaded.is_some() {
@@ -139,12 +141,12 @@ pub fn overview(props: &Props) -> Html {
 
     let payload_height = if vertical || compact { size.height } else { size.height - diagram_height };
     let payload = if cursor.step.is_some() || cursor.missing.is_some() {
-        html! { <Payload scene={scene.clone()} detail={props.detail.clone()} size={Size { height: payload_height, ..size }} /> }
+        html! { <Payload scene={scene.clone()} {detail} size={Size { height: payload_height, ..size }} /> }
     } else {
         html! { <Start ui={scene.ui.clone()} cluster={scene.cluster.clone()} /> }
     };
     let following = html! {
-        <Following ui={scene.ui.clone()} shown={scene.path.request.clone()} user_requests={props.user_requests.clone()} component_writes={props.component_writes.clone()} />
+        <Following ui={scene.ui.clone()} shown={scene.path.request.clone()} {user_requests} {component_writes} />
     };
     let holds = props.holds.iter().map(|held| hold_bar(&scene.ui, held));
     let step = cursor.step.map(|step| scene.path.steps.passed[step]);

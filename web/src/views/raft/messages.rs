@@ -1,26 +1,35 @@
 //! The Messages panel: the messages that are in flight or held, and the details of the selected one.
 
 use protocol::Fault;
-use protocol::query::net::{Delivery, Message};
+use protocol::query::net::{Delivery, Message, Messages};
 use yew::prelude::*;
 
 use super::faults;
 use super::message_text::{describe, sentence};
+use crate::query::{self, use_query};
+use crate::state::Ptr;
 use crate::state::session::Session;
-use crate::state::view::{Select, ViewAction};
+use crate::state::view::{Select, View, ViewAction, ViewKind};
 use crate::ui::Ui;
 use i18n::{T, duration, num};
 
 /// The number of recent messages that are searched for those in flight.
-pub const SEARCHED: u16 = 512;
+const SEARCHED: u16 = 512;
 /// The maximum number of messages listed.
 const LISTED: usize = 50;
 
+/// Returns the latest messages including heartbeats, while the Raft view is shown and time is not running.
+#[hook]
+pub fn use_recent(session: &Session, view: &View) -> Ptr<Messages> {
+    let needed = view.view_kind == ViewKind::Raft && !session.in_real_time();
+    use_query(needed.then(|| query::messages(SEARCHED, true))).found().unwrap_or_default()
+}
+
 /// Returns the messages that have not arrived, newest first. While time runs, only held ones last long enough to list.
-pub fn pending(session: &Session) -> Vec<&Message> {
-    let now = session.ran.now;
+pub fn pending<'a>(session: &'a Session, recent: &'a [Message]) -> Vec<&'a Message> {
+    let now = session.progress.now;
     let in_flight = |m: &&Message| matches!(m.fate, Delivery::Arrives(at) if (m.sent..at).contains(&now));
-    let recent = session.recent_messages.iter().filter(|_| !session.in_real_time());
+    let recent = recent.iter().filter(|_| !session.in_real_time());
     let mut list: Vec<&Message> = recent.filter(in_flight).chain(&session.messages.held).collect();
     list.sort_by_key(|m| std::cmp::Reverse(m.id));
     list.dedup_by_key(|m| m.id);
@@ -28,27 +37,27 @@ pub fn pending(session: &Session) -> Vec<&Message> {
 }
 
 /// Returns the panel's title, with the number of pending messages if it is known.
-pub fn title(t: T, session: &Session) -> String {
-    let (count, recent) = (pending(session).len(), &session.recent_messages);
+pub fn title(t: T, session: &Session, recent: &[Message]) -> String {
+    let count = pending(session, recent).len();
     if session.in_real_time() && count == 0 {
         return t.s("net.title").into();
     }
     // Messages older than those searched can still be on a slow link.
     let slowest = session.cluster.links.iter().map(|link| link.latency).max().unwrap_or(0);
     let partial = session.in_real_time()
-        || recent.len() == usize::from(SEARCHED) && recent[0].sent + slowest > session.ran.now;
+        || recent.len() == usize::from(SEARCHED) && recent[0].sent + slowest > session.progress.now;
     format!("{} ({count}{})", t.s("net.title"), if partial { "+" } else { "" })
 }
 
 /// Renders the panel. The newest message is expanded unless the selected one is still pending.
-pub fn panel(ui: &Ui, session: &Session, selected: Option<u64>) -> Html {
-    let (t, list) = (ui.t, pending(session));
+pub fn panel(ui: &Ui, session: &Session, recent: &[Message], selected: Option<u64>) -> Html {
+    let (t, list) = (ui.t, pending(session, recent));
     let expanded = list.iter().find(|m| Some(m.id) == selected).or(list.first()).map(|m| m.id);
     let item = |m: &&Message| {
         let (view, id, open) = (ui.view.clone(), m.id, expanded == Some(m.id));
         let state = match m.fate {
             Delivery::Arrives(at) => {
-                t.f("raft.messages.arrives", &[("time", duration(at - session.ran.now))])
+                t.f("raft.messages.arrives", &[("time", duration(at - session.progress.now))])
             }
             _ => t.s("net.held").into(),
         };
@@ -98,11 +107,9 @@ pub fn held_actions(t: T, m: &Message) -> Html {
 
 #[cfg(test)]
 mod tests {
-    use protocol::query::net::Messages;
     use protocol::{Mode, RunProgress};
 
     use super::*;
-    use crate::state::Ptr;
     use i18n::Lang;
 
     #[test]
@@ -116,14 +123,13 @@ mod tests {
             message(4, 10, Delivery::Arrives(11)),
         ];
         let mut session = Session {
-            ran: RunProgress { now: 10, mode: Mode::Paused, ..RunProgress::default() },
-            recent_messages: Ptr::new(recent),
+            progress: RunProgress { now: 10, mode: Mode::Paused, ..RunProgress::default() },
             messages: Ptr::new(Messages { held: vec![held], ..Messages::default() }),
             ..Session::default()
         };
-        assert_eq!(pending(&session).iter().map(|m| m.id).collect::<Vec<_>>(), [4, 2]);
-        assert_eq!(title(T(Lang::En), &session), "Messages (2)");
-        session.ran.mode = Mode::RealTime { speed: 1000 };
-        assert_eq!(title(T(Lang::En), &session), "Messages (1+)");
+        assert_eq!(pending(&session, &recent).iter().map(|m| m.id).collect::<Vec<_>>(), [4, 2]);
+        assert_eq!(title(T(Lang::En), &session, &recent), "Messages (2)");
+        session.progress.mode = Mode::RealTime { speed: 1000 };
+        assert_eq!(title(T(Lang::En), &session, &recent), "Messages (1+)");
     }
 }

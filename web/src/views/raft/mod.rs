@@ -35,10 +35,11 @@ use self::scenario_controls::{ScenarioMenu, scenario_bar};
 use self::sequence::SequenceDiagram;
 use crate::actions;
 use crate::components::size::{Size, use_size};
+use crate::query::{self, use_query};
 use crate::state::Ptr;
 use crate::state::scenario::{Progress, Step};
 use crate::state::session::Session;
-use crate::state::view::{Select, ViewAction};
+use crate::state::view::{Select, View, ViewAction};
 use crate::ui::{Seg, Ui};
 use crate::views::overview::start::role_key;
 
@@ -110,8 +111,44 @@ fn term_color(term: u64) -> String {
     format!("--term:var(--f{});", [8, 1, 3, 6, 2, 5][(term % 6) as usize])
 }
 
+#[derive(Properties, PartialEq)]
+pub struct RaftProps {
+    pub ui: Ui,
+    pub session: UseReducerHandle<Session>,
+    pub view: UseReducerHandle<View>,
+    pub size: Size,
+}
+
+/// Gathers what the view's panels draw.
+#[component(Raft)]
+pub fn raft(RaftProps { ui, session, view, size }: &RaftProps) -> Html {
+    let recent = messages::use_recent(session, view);
+    let pending = messages::pending(session, &recent.list);
+    let props = Props {
+        ui: ui.clone(),
+        cluster: session.cluster.clone(),
+        messages: session.messages.clone(),
+        replication: session.replication.clone(),
+        selected: view.selection.member.clone(),
+        message: pending.into_iter().find(|m| Some(m.id) == view.selection.message).cloned(),
+        election: session.election(),
+        heartbeats: view.selection.heartbeats,
+        tab: view.selection.raft_tab,
+        table: view.table,
+        workload: use_query(Some(query::workload())).found(),
+        speed: view.speed,
+        paused: !session.in_real_time(),
+        busy_terminals: session.terminals.running.keys().copied().collect(),
+        scenario: view.scenario.as_ref().and_then(|progress| progress.at(session.progress.event)),
+        event: session.progress.event,
+        looking_back: session.looking_back(),
+        size: *size,
+    };
+    html! { <RaftView ..props /> }
+}
+
 #[component(RaftView)]
-pub fn raft_view(props: &Props) -> Html {
+fn raft_view(props: &Props) -> Html {
     let (t, network) = (props.ui.t, props.network());
     let body = use_node_ref();
     let size = use_size(&body);

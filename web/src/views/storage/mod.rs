@@ -7,7 +7,7 @@ mod previews;
 mod sizes;
 
 use protocol::lesson::StorageTab;
-use protocol::query::storage::{Database, Owner, Page, PageMap};
+use protocol::query::storage::Owner;
 use protocol::query::{Cluster, RaftRole};
 use yew::prelude::*;
 
@@ -15,6 +15,7 @@ pub use self::page_detail::PageDetail;
 use self::page_map::PageMapPanel;
 use crate::actions::upload;
 use crate::components::size::Size;
+use crate::query::{self, use_query};
 use crate::state::Ptr;
 use crate::state::files::{Download, FilesAction};
 use crate::state::storage::{StorageAction, StorageSelection};
@@ -34,10 +35,6 @@ const TABS: [(StorageTab, &str); 3] = [
 pub struct Props {
     pub ui: Ui,
     pub cluster: Ptr<Cluster>,
-    pub database: Option<Ptr<Database>>,
-    /// The pages around the selected one, while the map is zoomed.
-    pub zoomed_map: Option<Ptr<PageMap>>,
-    pub page: Option<Ptr<Page>>,
     pub selection: StorageSelection,
     /// Whether the database is that of a file which the user opened, and not a member's.
     pub read_only: bool,
@@ -58,6 +55,11 @@ fn etcdctl(owner: &Owner, arguments: &str) -> String {
 pub fn storage_view(props: &Props) -> Html {
     let Props { ui, selection, size, .. } = props;
     let t = ui.t;
+    let database = use_query(Some(query::database(selection.member))).found();
+    let page = use_query(query::page(selection)).found();
+    let zoomed =
+        page.as_ref().filter(|_| selection.zoomed).map(|page| query::page_map(selection.member, page.id));
+    let zoomed_map = use_query(zoomed).found();
     let tabbed = size.height < MIN_FULL_HEIGHT;
     let shows = |tab| !tabbed || selection.tab == tab;
     let stopped = props
@@ -68,14 +70,13 @@ pub fn storage_view(props: &Props) -> Html {
     html! {
         <div class={classes!("storage", tabbed.then_some("tabbed"))}>
             { page_map::patterns() }
-            { header(props, tabbed) }
-            if let Some(database) = &props.database {
+            { header(props, tabbed, database.is_some()) }
+            if let Some(database) = &database {
                 <div class="storage-body scroll" tabindex="0" role="group" aria-label={t.s("storage.title")}>
                     { sizes::file(ui, database) }
                     { sizes::limits(ui, database, &props.cluster.members, props.paused) }
                     if shows(StorageTab::Pages) {
-                        <PageMapPanel ui={ui.clone()} database={database.clone()} page={props.page.clone()}
-                            zoomed_map={props.zoomed_map.clone().filter(|_| selection.zoomed)} />
+                        <PageMapPanel ui={ui.clone()} database={database.clone()} {page} {zoomed_map} />
                     }
                     if shows(StorageTab::Space) { { listing::panel(ui, database, selection.listing) } }
                     if shows(StorageTab::Maintenance) { { previews::panels(ui, database, props.paused) } }
@@ -87,7 +88,7 @@ pub fn storage_view(props: &Props) -> Html {
     }
 }
 
-fn header(props: &Props, tabbed: bool) -> Html {
+fn header(props: &Props, tabbed: bool, loaded: bool) -> Html {
     let Props { ui, selection, .. } = props;
     let t = ui.t;
     let members: Vec<AttrValue> =
@@ -113,7 +114,7 @@ fn header(props: &Props, tabbed: bool) -> Html {
                     chosen={TABS.iter().position(|(tab, _)| *tab == selection.tab).unwrap_or(0)} choose={choose_tab} />
             }
             <span class="sp" />
-            if !props.read_only { <button class="btn sm" data-do="save-snapshot" disabled={props.database.is_none()} onclick={save}>{ t.s("storage.save") }</button> }
+            if !props.read_only { <button class="btn sm" data-do="save-snapshot" disabled={!loaded} onclick={save}>{ t.s("storage.save") }</button> }
             <button class="btn sm" data-do="open-snapshot" onclick={upload::on_click(ui, Target::Snapshot)}>{ t.s("snapshot.open") }</button>
         </div>
     }

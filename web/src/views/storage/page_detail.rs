@@ -6,8 +6,8 @@ use yew::prelude::*;
 use super::listing::open_key;
 use super::page_map::use_name;
 use super::select;
-use crate::state::Ptr;
-use crate::state::storage::StorageAction;
+use crate::query::{self, QueryState, use_query};
+use crate::state::storage::{StorageAction, StorageSelection};
 use crate::state::view::ViewKind;
 use crate::ui::{Ui, key_text};
 use i18n::{T, num, size};
@@ -15,9 +15,8 @@ use i18n::{T, num, size};
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub page: Option<Ptr<Page>>,
-    /// How the page was selected. A key's row is listed first.
-    pub selected: Option<PageRef>,
+    /// If the page was selected by a key, that row is listed first.
+    pub selection: StorageSelection,
 }
 
 /// Returns a page's number and use, such as "Page 7: leaf, current data".
@@ -29,9 +28,13 @@ pub fn title(t: T, page: &Page) -> String {
 }
 
 #[component(PageDetail)]
-pub fn page_detail(Props { ui, page, selected }: &Props) -> Html {
-    let t = ui.t;
-    let Some(page) = page.as_ref().filter(|_| selected.is_some()) else {
+pub fn page_detail(Props { ui, selection }: &Props) -> Html {
+    let (t, selected) = (ui.t, &selection.page);
+    let page = use_query(query::page(selection));
+    if selected.is_some() && page == QueryState::Loading {
+        return Html::default();
+    }
+    let Some(page) = &page.found() else {
         let text = if matches!(selected, Some(PageRef::Row { .. })) {
             "storage.page.no-row"
         } else {

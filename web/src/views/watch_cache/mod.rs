@@ -13,6 +13,7 @@ pub use self::reads::ReadDetail;
 use self::ring::TRACKS;
 use crate::actions::{self, command};
 use crate::components::glossary::Prose;
+use crate::query::{self, QueryState, use_query};
 use crate::state::Ptr;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::{TableToggle, Ui};
@@ -21,7 +22,6 @@ use i18n::{duration, num};
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub cache: Option<Ptr<Cache>>,
     /// The selected resource.
     pub name: String,
     /// Virtual time, ns.
@@ -45,7 +45,11 @@ pub fn hold(now: &Now, server: &str) -> Option<Held> {
 pub fn cache_view(props: &Props) -> Html {
     let t = props.ui.t;
     let chosen = use_state(|| None::<u64>);
-    let Some(c) = props.cache.as_ref().filter(|c| c.name == props.name) else {
+    let cache = use_query(Some(query::cache(&props.name)));
+    if cache == QueryState::Loading {
+        return Html::default();
+    }
+    let Some(c) = &cache.found().filter(|c| c.name == props.name) else {
         return html! { <p class="pad ink2">{ t.f("cache.none", &[("name", props.ui.server.name.to_string())]) }</p> };
     };
     let paused = props.paused;

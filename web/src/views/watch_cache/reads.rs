@@ -5,6 +5,7 @@ use trace::{Client, ReadSource};
 use yew::prelude::*;
 
 use crate::actions::command;
+use crate::query::{self, use_query};
 use crate::state::Ptr;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::Ui;
@@ -73,14 +74,16 @@ fn shown(cache: &Cache, selected: Option<u64>) -> Option<&Read> {
 #[derive(Properties, PartialEq)]
 pub struct DetailProps {
     pub ui: Ui,
-    pub cache: Option<Ptr<Cache>>,
+    /// The selected resource.
+    pub name: String,
     /// The trace of the selected read. `None` follows the latest.
     pub selected: Option<u64>,
 }
 
 /// The view's detail panel: how the selected read was served.
 #[component(ReadDetail)]
-pub fn read_detail(DetailProps { ui, cache, selected }: &DetailProps) -> Html {
+pub fn read_detail(DetailProps { ui, name, selected }: &DetailProps) -> Html {
+    let cache = use_query(Some(query::cache(name))).found();
     let read = cache.as_ref().and_then(|cache| Some((cache, shown(cache, *selected)?)));
     // The list is below the response, so selecting from it scrolls back up.
     let pane = use_node_ref();

@@ -1,0 +1,62 @@
+//! The value that the editor, the detail panel and the field shortcuts refer to.
+
+use protocol::TraceId;
+use protocol::query::{Source, Value};
+
+use crate::Ptr;
+use crate::query::QueryState;
+use crate::session::Session;
+use crate::view::{Subject, View, ViewKind};
+
+/// The selected value, and the editor's text.
+#[derive(Clone, PartialEq)]
+pub struct Inspected {
+    /// The value of the current [`source`].
+    pub value: QueryState<Ptr<Value>>,
+    /// The editor's text, parsed.
+    pub text: Option<Ptr<Value>>,
+}
+
+impl Inspected {
+    /// Returns the selected value, or else the editor's text.
+    pub fn value_or_text(&self) -> Option<Ptr<Value>> {
+        self.value.found().or(self.text.clone())
+    }
+
+    /// Whether the value and the text are different objects, judging by kind and name.
+    pub fn is_other_object(&self) -> bool {
+        let (Some(value), Some(text)) = (self.value.found(), &self.text) else { return false };
+        let differs = |path| field(&value, path).zip(field(text, path)).is_some_and(|(a, b)| a != b);
+        differs("kind") || differs("metadata.name")
+    }
+}
+
+/// Returns the value of a field, without quotes.
+pub fn field<'a>(value: &'a Value, path: &str) -> Option<&'a str> {
+    value.fields.iter().find(|field| field.path == path).map(|field| field.value.trim_matches('"'))
+}
+
+/// Returns the request that is shown: the followed one, unless Bytes has selected another.
+pub fn request(session: &Session, view: &View) -> Option<TraceId> {
+    let selected = view.bytes.request.trace.filter(|_| view.view_kind == ViewKind::Bytes);
+    selected.or(session.now.trace).or(session.following.trace)
+}
+
+/// Returns where the current view's value comes from.
+pub fn source(session: &Session, view: &View) -> Option<Source> {
+    let request = |span| request(session, view).map(|trace| Source::Request { trace: Some(trace), span });
+    let stored =
+        view.keys.key.as_ref().map(|key| Source::Stored { key: key.to_vec(), revision: view.keys.revision });
+    let input = &view.bytes.input;
+    match (view.view_kind, view.bytes.subject) {
+        (ViewKind::Bytes, Subject::Stored) => stored,
+        (ViewKind::Bytes, Subject::Request) => request(view.bytes.request.span),
+        (ViewKind::Bytes, Subject::Pasted) => Some(Source::DecoderInput {
+            number: input.number,
+            key: input.key.clone(),
+            config: input.config.clone(),
+        }),
+        (ViewKind::Keys, _) if stored.is_some() => stored,
+        _ => request(None),
+    }
+}

@@ -1,0 +1,93 @@
+//! The notices above the view.
+
+use protocol::query::Cluster;
+use protocol::worker::NoticeKind;
+
+/// What a notice is about. At most one notice per topic is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Topic {
+    /// Something that the worker reports.
+    Worker(NoticeKind),
+    /// A member did not become the leader.
+    LeaderTransferFailed,
+    /// The file to open does not exist.
+    FileNotFound,
+    /// A link names an unknown lesson.
+    LessonNotFound,
+    /// An opened exercise has errors.
+    InvalidExercise,
+    /// An assignment has more exercises than can be graded.
+    TooManyExercises,
+    /// A value of the database file cannot be exported.
+    ExportFailed,
+}
+
+impl Topic {
+    /// Returns the locale key of the notice's sentence.
+    pub fn key(self) -> &'static str {
+        match self {
+            Topic::Worker(NoticeKind::Rejected) => "notice.refused",
+            Topic::Worker(NoticeKind::Crashed) => "notice.crash",
+            Topic::Worker(NoticeKind::Fatal) => "notice.broken",
+            Topic::Worker(NoticeKind::ScriptUnavailable) => "notice.outdated",
+            Topic::Worker(NoticeKind::StorageLocked) => "notice.elsewhere",
+            Topic::Worker(NoticeKind::SaveFailed) => "notice.unsaved",
+            Topic::Worker(NoticeKind::SavedClusterDamaged) => "notice.damaged",
+            Topic::Worker(NoticeKind::SavedProgressDamaged) => "notice.damaged-progress",
+            Topic::Worker(NoticeKind::ClusterReplaced) => "notice.replaced",
+            Topic::Worker(NoticeKind::RevisionUnavailable) => "notice.older",
+            Topic::Worker(NoticeKind::LinkDamaged) => "notice.cut",
+            Topic::Worker(NoticeKind::LinkIncompatible) => "notice.foreign",
+            Topic::Worker(NoticeKind::LessonRestarted) => "notice.restarted",
+            Topic::Worker(NoticeKind::ProgressUnreadable) => "notice.unread",
+            Topic::LeaderTransferFailed => "notice.stayed",
+            Topic::FileNotFound => "notice.nofile",
+            Topic::LessonNotFound => "notice.nolesson",
+            Topic::InvalidExercise => "notice.invalid-exercise",
+            Topic::TooManyExercises => "notice.too-many-exercises",
+            Topic::ExportFailed => "snapshot.export.failed",
+        }
+    }
+
+    /// Whether the notice stays until it is dismissed, and not only until the next one.
+    fn is_persistent(self) -> bool {
+        use NoticeKind::{
+            ClusterReplaced, SaveFailed, SavedClusterDamaged, SavedProgressDamaged, StorageLocked,
+        };
+        matches!(
+            self,
+            Topic::Worker(
+                StorageLocked | SaveFailed | ClusterReplaced | SavedClusterDamaged | SavedProgressDamaged
+            )
+        )
+    }
+}
+
+/// The open notices, and which of the cluster's warnings the user has closed.
+#[derive(Clone, Debug, Default)]
+pub struct Notices {
+    /// Each with its untranslated detail, oldest first.
+    pub list: Vec<(Topic, String)>,
+    /// The warning about settings that are not modelled is closed.
+    pub not_modelled_dismissed: bool,
+    /// The warning about static Pods that are down is closed.
+    pub outages_dismissed: bool,
+}
+
+impl Notices {
+    pub(crate) fn push(&mut self, topic: Topic, detail: String) {
+        self.list.retain(|(other, _)| other.is_persistent() && *other != topic);
+        self.list.push((topic, detail));
+    }
+
+    pub(crate) fn dismiss(&mut self, topic: Topic) {
+        self.list.retain(|(other, _)| *other != topic);
+    }
+
+    /// Reopens a closed warning if it has something new to report.
+    pub(crate) fn cluster_changed(&mut self, before: &Cluster, now: &Cluster) {
+        self.not_modelled_dismissed &= before.not_modelled == now.not_modelled;
+        let was_down = |name: &String| before.outages.iter().any(|outage| outage.process == *name);
+        self.outages_dismissed &= now.outages.iter().all(|outage| was_down(&outage.process));
+    }
+}

@@ -1,0 +1,235 @@
+//! Turns the components' queries into subscriptions, and delivers their results.
+//!
+//! Each component has an *observer*, which names its query whenever it renders. Observers of equal queries share a
+//! subscription. An ID is never used for a second query, so a late result cannot be taken for that of a newer one.
+
+use std::collections::BTreeMap;
+use std::mem;
+use std::rc::Rc;
+
+use protocol::query::{Query, QueryResult, Source};
+use protocol::view::Follow;
+use protocol::{SubscriptionId, TraceId, View as Command, snapshot};
+
+use super::{Erased, QueryState, TypedQuery};
+use crate::Ptr;
+use crate::bytes::DecoderInput;
+use crate::session::Session;
+use crate::view::View;
+
+/// Where a query is evaluated.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Origin {
+    /// The running cluster, which sends a result whenever it changes.
+    Cluster,
+    /// The open database file, which responds once.
+    File,
+}
+
+/// A message that the page must send.
+#[derive(Debug, PartialEq)]
+pub enum Outgoing {
+    /// For the cluster's engine.
+    Cluster(Command),
+    /// For the worker of the open file.
+    File(snapshot::Request),
+}
+
+/// The state that results depend on, besides their queries.
+#[derive(Clone, Default)]
+pub struct QueryContext {
+    has_cluster: bool,
+    cluster_number: u32,
+    restores: u32,
+    followed: Option<TraceId>,
+    decoder_input: Rc<DecoderInput>,
+    /// The EncryptionConfiguration of the open file, if a file is open.
+    file_config: Option<Rc<str>>,
+    shows_file: bool,
+}
+
+impl QueryContext {
+    /// Takes the context from the page's state.
+    pub fn new(session: &Session, view: &View) -> QueryContext {
+        QueryContext {
+            has_cluster: session.has_cluster(),
+            cluster_number: session.cluster_number,
+            restores: session.timeline.restores,
+            followed: session.following.trace,
+            decoder_input: view.bytes.input.clone(),
+            file_config: view.snapshot.file().map(|_| view.snapshot.config.clone()),
+            shows_file: view.shown_file().is_some(),
+        }
+    }
+}
+
+/// Identifies an observer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct ObserverId(u32);
+
+struct Observer {
+    subscription: Option<SubscriptionId>,
+    /// Until the subscription has a result, this can be that of the observer's previous query.
+    shown: Erased,
+    notify: Box<dyn Fn(&Erased)>,
+}
+
+struct Subscription {
+    origin: Origin,
+    query: Query,
+    result: Erased,
+    sent: bool,
+}
+
+/// The observers and their subscriptions.
+#[derive(Default)]
+pub struct Registry {
+    context: QueryContext,
+    last_id: u32,
+    observers: BTreeMap<ObserverId, Observer>,
+    subscriptions: BTreeMap<SubscriptionId, Subscription>,
+    /// The messages that precede the next queries.
+    outbox: Vec<Outgoing>,
+    /// The query that the file is evaluating. The others wait, so that scrolling does not pile them up.
+    file_query: Option<SubscriptionId>,
+}
+
+/// Whether the result of `old` can stay on screen until that of `new` arrives, so that typing and scrolling do not
+/// flicker. It cannot if it would pass for another value or file.
+fn can_stand_in(old: &Query, new: &Query) -> bool {
+    match (old, new) {
+        (Query::Value { source: old, .. }, Query::Value { source: new, .. }) => {
+            old == new || matches!((old, new), (Source::Text { .. }, Source::Text { .. }))
+        }
+        _ => !matches!(new, Query::Files { .. } | Query::File { .. } | Query::SnapshotFile { .. }),
+    }
+}
+
+impl Registry {
+    /// Adds an observer. `notify` gets each result, and `Loading` when the query must be named again. It must not call
+    /// the registry.
+    pub fn add_observer<T: 'static>(&mut self, notify: impl Fn(QueryState<Ptr<T>>) + 'static) -> ObserverId {
+        self.last_id += 1;
+        let notify = Box::new(move |result: &Erased| notify(result.downcast()));
+        let observer = Observer { subscription: None, shown: QueryState::Loading, notify };
+        self.observers.insert(ObserverId(self.last_id), observer);
+        ObserverId(self.last_id)
+    }
+
+    /// Removes an observer.
+    pub fn remove_observer(&mut self, id: ObserverId) {
+        self.observers.remove(&id);
+    }
+
+    /// Sets an observer's query, and returns what it shows.
+    pub fn observe<T: 'static>(
+        &mut self,
+        id: ObserverId,
+        query: Option<TypedQuery<T>>,
+    ) -> QueryState<Ptr<T>> {
+        let subscription = query.map(|TypedQuery(query, _)| self.subscription(query));
+        let observer = self.observers.get_mut(&id).expect("the observer has not been removed");
+        let previous = mem::replace(&mut observer.subscription, subscription);
+        let [old, new] = [previous, subscription].map(|id| self.subscriptions.get(&id?));
+        let related =
+            old.zip(new).is_some_and(|(a, b)| a.origin == b.origin && can_stand_in(&a.query, &b.query));
+        let result = new.map_or(QueryState::Loading, |new| new.result.clone());
+        if !related || !matches!(result, QueryState::Loading) {
+            observer.shown = result;
+        }
+        observer.shown.downcast()
+    }
+
+    /// Returns the subscription for a query, and creates it if there is none.
+    fn subscription(&mut self, query: Query) -> SubscriptionId {
+        let of_file = self.context.shows_file && snapshot::supports(&query);
+        let origin = if of_file { Origin::File } else { Origin::Cluster };
+        if let Some((id, _)) = self.subscriptions.iter().find(|(_, s)| s.origin == origin && s.query == query)
+        {
+            return *id;
+        }
+        self.last_id += 1;
+        let subscription = Subscription { origin, query, result: QueryState::Loading, sent: false };
+        self.subscriptions.insert(SubscriptionId(self.last_id), subscription);
+        SubscriptionId(self.last_id)
+    }
+
+    /// Updates the context. It must be current before an observer names its query.
+    pub fn set_context(&mut self, new: QueryContext) {
+        let old = mem::replace(&mut self.context, new.clone());
+        let (restored, configured) = (new.restores != old.restores, new.file_config != old.file_config);
+        let input = &new.decoder_input;
+        if input.number > 0 && (restored || input.number != old.decoder_input.number) {
+            self.outbox.push(Outgoing::Cluster(Command::SetDecoderInput { data: input.data.to_vec() }));
+        }
+        if let Some(trace) = new.followed.filter(|_| restored) {
+            self.outbox.push(Outgoing::Cluster(Command::Follow(Follow::Trace(trace))));
+        }
+        match &new.file_config {
+            Some(text) if configured => {
+                self.outbox.push(Outgoing::File(snapshot::Request::Configure(text.to_string())))
+            }
+            Some(_) => {}
+            None => self.file_query = None,
+        }
+        for subscription in self.subscriptions.values_mut() {
+            subscription.sent &= !if subscription.origin == Origin::File { configured } else { restored };
+            if new.cluster_number != old.cluster_number {
+                (subscription.result, subscription.sent) = (QueryState::Loading, false);
+            }
+        }
+        if new.cluster_number != old.cluster_number || new.shows_file != old.shows_file {
+            for observer in self.observers.values_mut() {
+                observer.shown = QueryState::Loading;
+                (observer.notify)(&observer.shown);
+            }
+        }
+    }
+
+    /// Delivers a result to its observers. One that nobody is waiting for is dropped.
+    pub fn receive(&mut self, origin: Origin, id: SubscriptionId, result: QueryResult) {
+        self.file_query.take_if(|pending| *pending == id);
+        let Some(subscription) = self.subscriptions.get_mut(&id).filter(|s| s.origin == origin) else {
+            // A rewind can bring back a subscription that ended after the checkpoint.
+            if origin == Origin::Cluster {
+                self.outbox.push(Outgoing::Cluster(Command::Unsubscribe { id }));
+            }
+            return;
+        };
+        subscription.result = Erased::new(result);
+        for observer in self.observers.values_mut().filter(|observer| observer.subscription == Some(id)) {
+            observer.shown = subscription.result.clone();
+            (observer.notify)(&observer.shown);
+        }
+    }
+
+    /// Returns the messages that bring the engine and the file up to date, in the order in which they must be sent.
+    pub fn flush(&mut self) -> Vec<Outgoing> {
+        let mut messages = mem::take(&mut self.outbox);
+        self.subscriptions.retain(|&id, subscription| {
+            let observed = self.observers.values().any(|observer| observer.subscription == Some(id));
+            if !observed && subscription.origin == Origin::Cluster {
+                messages.push(Outgoing::Cluster(Command::Unsubscribe { id }));
+            }
+            observed
+        });
+        for (&id, subscription) in self.subscriptions.iter_mut().filter(|(_, s)| !s.sent) {
+            let query = subscription.query.clone();
+            messages.push(match subscription.origin {
+                Origin::Cluster if self.context.has_cluster => {
+                    Outgoing::Cluster(Command::Subscribe { id, query })
+                }
+                Origin::File if self.file_query.is_none() => {
+                    self.file_query = Some(id);
+                    Outgoing::File(snapshot::Request::Query { id, query })
+                }
+                Origin::Cluster | Origin::File => continue,
+            });
+            subscription.sent = true;
+        }
+        messages
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,118 @@
+use protocol::query::{Keys, Value};
+
+use super::*;
+use crate::query::{self, EXCERPT};
+
+fn running() -> QueryContext {
+    QueryContext { has_cluster: true, cluster_number: 1, restores: 1, ..QueryContext::default() }
+}
+
+/// Returns a registry for a running cluster, with observer 1, which shows the 7 keys of subscription 2 for "a".
+fn observing() -> (Registry, ObserverId) {
+    let mut registry = Registry::default();
+    registry.set_context(running());
+    let observer = registry.add_observer::<Keys>(|_| {});
+    assert_eq!(search(&mut registry, observer, "a"), None);
+    assert_eq!(sent(&mut registry), ["subscribe 2"]);
+    respond(&mut registry, Origin::Cluster, 2, 7);
+    (registry, observer)
+}
+
+/// Observes a search, and returns the number of keys shown.
+fn search(registry: &mut Registry, observer: ObserverId, text: &str) -> Option<u32> {
+    registry.observe(observer, Some(query::key_suggestions(text, None))).found().map(|keys| keys.total)
+}
+
+fn respond(registry: &mut Registry, origin: Origin, id: u32, total: u32) {
+    registry.receive(origin, SubscriptionId(id), QueryResult::Keys(Keys { total, ..Keys::default() }));
+}
+
+fn sent(registry: &mut Registry) -> Vec<String> {
+    let describe = |message| match message {
+        Outgoing::Cluster(Command::Subscribe { id, .. }) => format!("subscribe {}", id.0),
+        Outgoing::Cluster(Command::Unsubscribe { id }) => format!("unsubscribe {}", id.0),
+        Outgoing::File(snapshot::Request::Query { id, .. }) => format!("file {}", id.0),
+        Outgoing::Cluster(other) => format!("{other:?}"),
+        Outgoing::File(other) => format!("{other:?}"),
+    };
+    registry.flush().into_iter().map(describe).collect()
+}
+
+#[test]
+fn equal_queries_share_a_subscription_until_the_last_observer_leaves() {
+    let (mut registry, first) = observing();
+    let second = registry.add_observer::<Keys>(|_| {});
+    assert_eq!(search(&mut registry, second, "a"), Some(7));
+    registry.remove_observer(first);
+    assert!(sent(&mut registry).is_empty());
+    registry.remove_observer(second);
+    assert_eq!(sent(&mut registry), ["unsubscribe 2"]);
+}
+
+#[test]
+fn a_changed_search_keeps_its_rows_and_ignores_late_results() {
+    let (mut registry, observer) = observing();
+    assert_eq!(search(&mut registry, observer, "ab"), Some(7));
+    assert_eq!(sent(&mut registry), ["unsubscribe 2", "subscribe 3"]);
+    respond(&mut registry, Origin::Cluster, 2, 8);
+    assert_eq!(search(&mut registry, observer, "ab"), Some(7));
+    assert_eq!(sent(&mut registry), ["unsubscribe 2"], "a rewind may have restored it");
+    respond(&mut registry, Origin::Cluster, 3, 1);
+    assert_eq!(search(&mut registry, observer, "ab"), Some(1));
+}
+
+#[test]
+fn a_result_never_stands_in_for_another_value() {
+    let mut registry = Registry::default();
+    let observer = registry.add_observer::<Value>(|_| {});
+    let value = |key: &str| Some(query::value(Source::Stored { key: key.into(), revision: None }, EXCERPT));
+    registry.observe(observer, value("/a"));
+    registry.receive(
+        Origin::Cluster,
+        SubscriptionId(2),
+        QueryResult::NotFound { reason: "compacted".into() },
+    );
+    assert_eq!(registry.observe(observer, value("/a")), QueryState::NotFound("compacted".into()));
+    assert_eq!(registry.observe(observer, value("/b")), QueryState::Loading);
+}
+
+#[test]
+fn after_a_rewind_the_inputs_precede_the_queries_and_the_results_stay() {
+    let (mut registry, observer) = observing();
+    let decoder_input = Rc::new(DecoderInput { number: 1, ..DecoderInput::default() });
+    registry.set_context(QueryContext { decoder_input: decoder_input.clone(), ..running() });
+    assert_eq!(sent(&mut registry), ["SetDecoderInput { data: [] }"]);
+    registry.set_context(QueryContext { restores: 2, followed: Some(5), decoder_input, ..running() });
+    assert_eq!(search(&mut registry, observer, "a"), Some(7));
+    assert_eq!(sent(&mut registry), ["SetDecoderInput { data: [] }", "Follow(Trace(5))", "subscribe 2"]);
+}
+
+#[test]
+fn a_new_cluster_clears_the_results_and_is_queried_once_it_is_restored() {
+    let (mut registry, observer) = observing();
+    registry.set_context(QueryContext { has_cluster: false, cluster_number: 2, restores: 2, ..running() });
+    assert_eq!((search(&mut registry, observer, "a"), sent(&mut registry)), (None, vec![]));
+    registry.set_context(QueryContext { cluster_number: 2, restores: 3, ..running() });
+    assert_eq!(sent(&mut registry), ["subscribe 2"]);
+}
+
+#[test]
+fn the_file_and_the_cluster_never_show_each_others_data() {
+    let (mut registry, observer) = observing();
+    let file =
+        |config: &str| QueryContext { file_config: Some(config.into()), shows_file: true, ..running() };
+    registry.set_context(file("x"));
+    assert_eq!(search(&mut registry, observer, "a"), None);
+    assert_eq!(sent(&mut registry), ["Configure(\"x\")", "unsubscribe 2", "file 3"]);
+    respond(&mut registry, Origin::Cluster, 2, 8);
+    assert_eq!(search(&mut registry, observer, "ab"), None);
+    assert_eq!(sent(&mut registry), ["unsubscribe 2"], "the file evaluates one query at a time");
+    respond(&mut registry, Origin::File, 3, 2);
+    assert_eq!(sent(&mut registry), ["file 4"]);
+    respond(&mut registry, Origin::File, 4, 1);
+    registry.set_context(file("y"));
+    assert_eq!(search(&mut registry, observer, "ab"), Some(1));
+    assert_eq!(sent(&mut registry), ["Configure(\"y\")", "file 4"]);
+    registry.set_context(running());
+    assert_eq!(search(&mut registry, observer, "ab"), None);
+}

@@ -1,0 +1,82 @@
+use protocol::query::Process;
+
+use super::*;
+
+/// Returns a response at `event`, in a timeline that has reached event 9.
+fn response(cause: Cause, event: u64, events: Vec<Event>) -> SessionAction {
+    let progress = RunProgress { event, ..RunProgress::default() };
+    SessionAction::Response(Response { cause, progress, newest: 9, replayed_at: None, events })
+}
+
+fn running() -> Rc<Session> {
+    let started = Rc::new(Session::default()).reduce(response(Cause::Started, 0, vec![]));
+    started.reduce(response(Cause::Update, 9, vec![]))
+}
+
+fn notify(kind: NoticeKind) -> SessionAction {
+    SessionAction::Notify(Topic::Worker(kind), String::new())
+}
+
+#[test]
+fn the_lifecycle_follows_the_worker() {
+    let mut session = Rc::new(Session::default());
+    for (action, expected) in [
+        (SessionAction::Restoring, Lifecycle::Restoring),
+        (notify(NoticeKind::StorageLocked), Lifecycle::Restoring),
+        (response(Cause::Replaying, 0, vec![]), Lifecycle::Restoring),
+        (response(Cause::Rewound, 9, vec![]), Lifecycle::Ready),
+        (SessionAction::Rewinding(Some(8)), Lifecycle::Rewinding { to: Some(8) }),
+        (SessionAction::Rewinding(Some(7)), Lifecycle::Rewinding { to: Some(7) }),
+        (response(Cause::Rewound, 8, vec![]), Lifecycle::Rewinding { to: Some(7) }),
+        (response(Cause::Rewound, 7, vec![]), Lifecycle::Ready),
+        (SessionAction::Switching, Lifecycle::Switching),
+        (notify(NoticeKind::Rejected), Lifecycle::Ready),
+        (SessionAction::Switching, Lifecycle::Switching),
+        (response(Cause::Update, 7, vec![]), Lifecycle::Switching),
+        (response(Cause::Started, 0, vec![]), Lifecycle::Ready),
+    ] {
+        session = session.reduce(action);
+        assert_eq!(session.lifecycle, expected);
+    }
+    assert_eq!((session.cluster_number, session.persistence.locked), (2, true));
+}
+
+#[test]
+fn looking_back_is_before_the_newest_event() {
+    assert!(!running().looking_back());
+    assert!(running().reduce(response(Cause::Rewound, 5, vec![])).looking_back());
+}
+
+#[test]
+fn a_change_across_a_rewind_is_not_news() {
+    let cluster = |alive| {
+        let processes = vec![Process { name: "m1".into(), alive, ..Process::default() }];
+        SessionAction::Cluster(Some(Ptr::new(Cluster { processes, ..Cluster::default() })))
+    };
+    let has_news = |event| {
+        let rewound = running().reduce(cluster(true)).reduce(response(Cause::Rewound, event, vec![]));
+        rewound.reduce(cluster(false)).news.latest.is_some()
+    };
+    assert_eq!([9, 5].map(has_news), [true, false]);
+}
+
+#[test]
+fn a_terminal_is_busy_until_its_prompt() {
+    let busy = Event::Busy { term: 2, command: "sleep 1".into() };
+    let session = running().reduce(response(Cause::Update, 9, vec![busy]));
+    assert_eq!((session.busy(2), session.pending_command()), (true, Some((2, "sleep 1"))));
+    let prompt = Event::Prompt { term: 2, prompt: "~ $ ".into(), more: false };
+    let session = session.reduce(response(Cause::Update, 9, vec![prompt]));
+    assert_eq!((session.busy(2), session.pending_command()), (false, None));
+}
+
+#[test]
+fn only_a_persistent_notice_outlasts_the_next() {
+    use NoticeKind::{LinkDamaged, Rejected, StorageLocked};
+    let session =
+        running().reduce(notify(StorageLocked)).reduce(notify(LinkDamaged)).reduce(notify(Rejected));
+    assert_eq!(
+        session.notices.list,
+        [StorageLocked, Rejected].map(|kind| (Topic::Worker(kind), String::new()))
+    );
+}
