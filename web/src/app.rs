@@ -102,6 +102,7 @@ fn frame(props: &Props) -> Html {
     effects::engine::use_settings(&session, &view);
     effects::snapshot::use_file(&ui, &view);
     effects::cluster::use_lifecycle(&ui, &session, &view);
+    effects::highlight::use_pin(&ui, &session, &view, &inspected);
     effects::following::use_following(&ui, &session, &view);
     effects::scenario::use_scenario(&ui, &session, &view);
     effects::sizing::use_run(&ui, &view);
@@ -147,7 +148,7 @@ fn frame(props: &Props) -> Html {
                 <Teach ui={ui.clone()} tab={view.teach} cluster={session.cluster_number} narrow={layout.narrow} />
                 <ExerciseEditor ui={ui.clone()} visible={mode == Mode::Editor} cluster={Cluster::of(&session)} />
                 if view.teach.is_none() { <MainArea ui={ui.clone()} session={session.clone()} view={view.clone()} inspected={inspected.clone()} detail={inline_detail} /> }
-                if view.frame.timeline { <Timeline ui={ui.clone()} session={session.clone()} table={view.table} even={view.frame.even} /> }
+                if view.frame.timeline { <Timeline ui={ui.clone()} session={session.clone()} table={view.presentation().table} even={view.frame.even} /> }
                 <div class="transport-slot" id="region-transport"><Transport ui={ui.clone()} session={session.clone()} view={view.clone()} /></div>
                 <Dock ui={ui.clone()} session={session.clone()} view={view.clone()} {inspected} layout={layout.clone()} {inline_detail} />
                 <FileDialog ui={ui.clone()} view={view.clone()} />

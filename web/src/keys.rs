@@ -159,7 +159,7 @@ impl Keys {
                 }
             }
             "\\" => ui.view.dispatch(ViewAction::Frame(FrameAction::ToggleEven)),
-            "t" | "T" => ui.view.dispatch(ViewAction::Table(!self.view.table)),
+            "t" | "T" => ui.view.dispatch(ViewAction::Table(!self.view.presentation().table)),
             "l" | "L" => ui.view.dispatch(ViewAction::TogglePanel(Panel::Lessons)),
             "y" | "Y" => {
                 let editing = exists(".editor-pane:not([hidden])");

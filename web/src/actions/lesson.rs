@@ -19,7 +19,7 @@ use crate::state::session::{Session, SessionAction, Share};
 use crate::state::sizing::{Form, SizingAction};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::storage::StorageAction;
-use crate::state::view::{KeysAction, Panel, Select, ViewAction, ViewKind};
+use crate::state::view::{KeysAction, Panel, Select, Subject, ViewAction, ViewKind};
 use crate::ui::Ui;
 use i18n::Lang;
 
@@ -229,6 +229,7 @@ fn select(ui: &Ui, selection: &ViewSelection) {
     } else {
         ui.view.dispatch(ViewAction::Keys(KeysAction::Select(Some(selection.key.as_bytes().into()))));
         ui.view.dispatch(ViewAction::Keys(KeysAction::Revision(selection.revision)));
+        ui.view.dispatch(ViewAction::Subject(Subject::Stored));
     }
     if !selection.cache.is_empty() {
         ui.view.dispatch(ViewAction::Select(Select::Cache(selection.cache.clone())));
@@ -240,10 +241,7 @@ fn select(ui: &Ui, selection: &ViewSelection) {
         Some(ViewTab::Encryption(tab)) => ui.view.dispatch(ViewAction::Select(Select::EncryptionTab(tab))),
         Some(ViewTab::Storage(tab)) => ui.view.dispatch(ViewAction::Storage(StorageAction::Tab(tab))),
         Some(ViewTab::Metrics(tab)) => ui.view.dispatch(ViewAction::Select(Select::MetricsTab(tab))),
-        Some(ViewTab::Raft(tab)) => {
-            ui.view.dispatch(ViewAction::Table(false));
-            ui.view.dispatch(ViewAction::Select(Select::RaftTab(tab)));
-        }
+        Some(ViewTab::Raft(tab)) => ui.view.dispatch(ViewAction::Select(Select::RaftTab(tab))),
         Some(ViewTab::Sizing(tab)) => ui.view.dispatch(ViewAction::Sizing(SizingAction::Tab(tab))),
         None => {}
     }
@@ -260,6 +258,9 @@ fn select(ui: &Ui, selection: &ViewSelection) {
     }
     if let Some(view_kind) = ViewKind::from_id(&selection.view) {
         ui.view.dispatch(ViewAction::Show(view_kind));
+    }
+    if let Some(ViewTab::Raft(_)) = selection.tab {
+        ui.view.dispatch(ViewAction::Table(false));
     }
     if !selection.field.is_empty() {
         ui.highlight.dispatch(HighlightAction::Pin(Some(selection.field.as_str().into())));

@@ -9,7 +9,7 @@ use super::size::{Size, use_size};
 use super::text::Text;
 use super::tree::{Tree, count};
 use crate::state::Ptr;
-use crate::state::view::{Select, ValueFormat, ViewAction};
+use crate::state::view::{ValueFormat, ViewAction};
 use crate::ui::{Seg, Ui};
 use i18n::{T, num};
 
@@ -61,8 +61,7 @@ pub fn inspector(props: &Props) -> Html {
     let format = formats.get(chosen).copied();
     let options: Vec<AttrValue> = formats.iter().map(|format| t.s(format.key()).into()).collect();
     let view = ui.view.clone();
-    let choose =
-        Callback::from(move |i: usize| view.dispatch(ViewAction::Select(Select::ValueFormat(formats[i]))));
+    let choose = Callback::from(move |i: usize| view.dispatch(ViewAction::ValueFormat(formats[i])));
     let binary = value.layers.iter().position(|l| matches!(l.form, Form::Protobuf | Form::Cbor));
     let index = selected_layer.filter(|i| *i < value.layers.len()).or(binary).unwrap_or(0);
     let at = |index| LayerRef { window: value.clone(), fields, layer, index };

@@ -4,6 +4,7 @@ use protocol::Run;
 use yew::prelude::*;
 
 use crate::host;
+use crate::state::highlight::HighlightAction;
 use crate::state::key_list::KeyListAction;
 use crate::state::session::Session;
 use crate::state::view::{KeysAction, View, ViewAction};
@@ -12,13 +13,14 @@ use crate::ui::Ui;
 #[hook]
 pub fn use_lifecycle(ui: &Ui, session: &Session, view: &View) {
     // A cluster runs from the start, unless it is a replay. Only the first one keeps the selection, which came from the URL.
-    let (dispatcher, replay) = (ui.view.clone(), view.replay(session.cluster_number).is_some());
+    let (target, replay) = (ui.clone(), view.replay(session.cluster_number).is_some());
     use_effect_with(session.cluster_number, move |number| {
         if *number > 0 && !replay {
             host::run(Run::Go { speed: 1000 });
         }
         if *number > 1 {
-            dispatcher.dispatch(ViewAction::NewCluster);
+            target.view.dispatch(ViewAction::NewCluster);
+            target.highlight.dispatch(HighlightAction::NewCluster);
         }
     });
     // Keys opens on the user's latest write.

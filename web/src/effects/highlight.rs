@@ -1,11 +1,23 @@
-//! Assigns the fields their colours.
+//! Assigns the fields their colours, and unpins a field that no longer applies.
 
 use yew::prelude::*;
 
 use crate::state::Ptr;
-use crate::state::highlight::{Slots, assign_slots};
-use crate::state::inspected::Inspected;
+use crate::state::highlight::{HighlightAction, Slots, assign_slots};
+use crate::state::inspected::{self, Inspected};
+use crate::state::session::Session;
 use crate::state::view::{View, ViewKind};
+use crate::ui::Ui;
+
+/// Reports each value that is shown, or the editor's text while there is none to show.
+#[hook]
+pub fn use_pin(ui: &Ui, session: &Session, view: &View, inspected: &Inspected) {
+    let text = inspected.text.clone().filter(|_| inspected::source(session, view).is_none());
+    let highlight = ui.highlight.clone();
+    use_effect_with(inspected.value.found().or(text), move |value| {
+        value.iter().for_each(|value| highlight.dispatch(HighlightAction::Inspect(value.clone())));
+    });
+}
 
 /// Returns the slots of the editor's fields. Bytes can show another object, and then colours that object's fields.
 #[hook]

@@ -64,7 +64,7 @@ pub fn read(view: View) -> View {
     if v.view_kind == ViewKind::Sizing {
         v.sizing.form = Form::from_params(host::param);
     }
-    v.table = host::param("table").is_some();
+    v.presentation_mut().table = host::param("table").is_some();
     let subject = host::param("source");
     v.bytes.subject =
         Subject::ALL.into_iter().find(|s| subject.as_deref() == Some(s.name())).unwrap_or(v.bytes.subject);
@@ -102,7 +102,7 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     if v.view_kind == ViewKind::Sizing {
         out.extend(v.sizing.form.params());
     }
-    if v.table {
+    if v.presentation().table {
         out.push(("table", String::new()));
     }
     if v.view_kind == ViewKind::Bytes && v.bytes.subject != Subject::default() {

@@ -40,8 +40,10 @@ pub fn main(
     inspected: &Inspected,
     size: Size,
 ) -> Html {
-    let (ui, table, paused) = (ui.clone(), view.table, !session.in_real_time());
+    let (ui, table, paused) = (ui.clone(), view.presentation().table, !session.in_real_time());
     let file = view.shown_file().is_some();
+    // The key discards a view's local state with its cluster. Input made while the first one loads is kept.
+    let cluster = session.cluster_number.max(1);
     let not_found =
         if let QueryState::NotFound(reason) = &inspected.value { Some(reason.clone()) } else { None };
     match view.view_kind {
@@ -60,22 +62,22 @@ pub fn main(
             }
         }
         ViewKind::Bytes => html! {
-            <BytesView {ui} subject={view.bytes.subject} own={view.bytes.input.clone()} key_name={view.keys.key.clone()} typing={view.keys.typing.clone()} at={view.keys.at} revision={view.keys.revision}
+            <BytesView key={cluster} {ui} subject={view.bytes.subject} own={view.bytes.input.clone()} key_name={view.keys.key.clone()} typing={view.keys.typing.clone()} at={view.keys.at} revision={view.keys.revision}
                 value={inspected.value.found()} {not_found} path={session.path.clone()} carried={view.bytes.request} read_only={file} {paused} stride={view.stepper.stride} {size} />
         },
         ViewKind::Keys => {
             let has_registry =
                 view.snapshot.file().map_or(session.has_api_server(), |file| file.info.has_registry);
             html! {
-                <KeysView {ui} selection={view.keys.clone()} {has_registry} value={inspected.value.found()}
+                <KeysView key={cluster} {ui} selection={view.keys.clone()} {has_registry} value={inspected.value.found()}
                     read_only={file} latest={if file { 0 } else { session.timeline.newest_revision as i64 }} now={(session.looking_back() && !file).then_some(session.timeline.newest)} {table} rows={(size.height / 24).max(8) as u32} />
             }
         }
         ViewKind::Raft => {
-            html! { <Raft key={session.cluster_number} {ui} session={session.clone()} view={view.clone()} {size} /> }
+            html! { <Raft key={cluster} {ui} session={session.clone()} view={view.clone()} {size} /> }
         }
         ViewKind::Cache => html! {
-            <CacheView held={watch_cache::hold(&session.now, &ui.server.name)} ui={ui.clone()} now={session.progress.now} name={view.selection.cache.clone()} {table} {paused} />
+            <CacheView key={cluster} held={watch_cache::hold(&session.now, &ui.server.name)} ui={ui.clone()} now={session.progress.now} name={view.selection.cache.clone()} {table} {paused} />
         },
         ViewKind::Encryption => {
             html! { <EncryptionView {ui} selection={view.selection.clone()} {paused} {size} /> }
@@ -125,7 +127,7 @@ pub fn detail(ui: &Ui, session: &Session, view: &View, inspected: &Inspected) ->
     let (t, ui) = (ui.t, ui.clone());
     let inspector = |value: Option<Ptr<Value>>, formats: &'static [ValueFormat]| {
         value.map(
-            |value| html! { <Inspector ui={ui.clone()} {value} {formats} selected={view.selection.value_format} /> },
+            |value| html! { <Inspector ui={ui.clone()} {value} {formats} selected={view.presentation().value_format} /> },
         )
     };
     let message = |text: &str| html! { <p class="pad ink2">{ text }</p> };

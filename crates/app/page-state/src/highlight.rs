@@ -4,10 +4,10 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use protocol::query::{Field, Origin};
+use protocol::query::{Field, Origin, Value};
 use yew::prelude::*;
 
-use super::Ptr;
+use crate::{Ptr, inspected};
 
 /// A field's look: hue 1…8 and pattern 1…4 (solid, dashed, dotted, double).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -91,6 +91,8 @@ fn ancestor(path: &str, depth: usize) -> &str {
 pub struct Highlight {
     pub hover: Option<Rc<str>>,
     pub pinned: Option<Rc<str>>,
+    /// The kind of the object that was inspected last.
+    kind: Option<Rc<str>>,
 }
 
 impl Highlight {
@@ -106,19 +108,35 @@ pub enum HighlightAction {
     /// A click or Enter: pins it, or lets it go when it is pinned.
     Toggle(Rc<str>),
     Pin(Option<Rc<str>>),
+    /// This value is shown. If it is of another kind than the last and lacks the pinned field, that is unpinned.
+    Inspect(Ptr<Value>),
+    /// Another cluster has started.
+    NewCluster,
 }
 
 impl Reducible for Highlight {
     type Action = HighlightAction;
 
     fn reduce(self: Rc<Self>, action: HighlightAction) -> Rc<Self> {
+        let pin = |pinned| Highlight { hover: None, pinned, kind: self.kind.clone() };
         let next = match action {
-            HighlightAction::Hover(hover) => Highlight { hover, pinned: self.pinned.clone() },
-            HighlightAction::Toggle(path) if self.pinned.as_deref() == Some(&*path) => {
-                Highlight { hover: None, pinned: None }
+            HighlightAction::Hover(hover) => Highlight { hover, ..(*self).clone() },
+            HighlightAction::Toggle(path) => {
+                pin(Some(path).filter(|path| self.pinned.as_ref() != Some(path)))
             }
-            HighlightAction::Toggle(path) => Highlight { hover: None, pinned: Some(path) },
-            HighlightAction::Pin(pinned) => Highlight { hover: None, pinned },
+            HighlightAction::Pin(pinned) => pin(pinned),
+            HighlightAction::Inspect(value) => {
+                let Some(kind) = inspected::field(&value, "kind") else { return self };
+                let same_kind = self.kind.as_deref().is_none_or(|known| known == kind);
+                let applies =
+                    |path: &Rc<str>| same_kind || value.fields.iter().any(|f| related(path, &f.path));
+                Highlight {
+                    hover: self.hover.clone(),
+                    pinned: self.pinned.clone().filter(applies),
+                    kind: Some(kind.into()),
+                }
+            }
+            HighlightAction::NewCluster => Highlight::default(),
         };
         if next == *self { self } else { next.into() }
     }
@@ -187,6 +205,20 @@ mod tests {
 
     fn leaf(path: String) -> Field {
         Field { path, leaf: true, origin: Origin::User, ..Field::default() }
+    }
+
+    #[test]
+    fn a_pin_ends_with_its_cluster_or_at_a_kind_without_the_field() {
+        let inspect = |kind: &str, path: &str| {
+            let fields = vec![Field { value: kind.into(), ..leaf("kind".into()) }, leaf(path.into())];
+            HighlightAction::Inspect(Ptr::new(Value { fields, ..Value::default() }))
+        };
+        let secret = Rc::new(Highlight::default()).reduce(inspect("Secret", "data.password"));
+        let stays = |action| {
+            secret.clone().reduce(HighlightAction::Pin(Some("data".into()))).reduce(action).pinned.is_some()
+        };
+        assert!(stays(inspect("Secret", "type")) && stays(inspect("ConfigMap", "data.color")));
+        assert!(!stays(inspect("Pod", "spec")) && !stays(HighlightAction::NewCluster));
     }
 
     #[test]

@@ -6,6 +6,8 @@ use protocol::TraceId;
 use protocol::lesson::{EncryptionTab, RaftTab};
 use protocol::query::metrics::{METRICS, MetricsTab, TimeRange};
 
+use crate::view_kind::ViewKind;
+
 /// How the detail panel shows a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ValueFormat {
@@ -25,10 +27,18 @@ impl ValueFormat {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Selection {
+/// The choices that each view has for itself.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Presentation {
+    /// Tables instead of drawings.
+    pub table: bool,
     /// `None` is the view's default.
     pub value_format: Option<ValueFormat>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Selection {
+    pub(crate) presentations: [Presentation; ViewKind::ALL.len()],
     /// The index of the API server.
     pub api_server: usize,
     /// Raft: the member, the ID of the message, and whether the sequence diagram includes heartbeats.
@@ -69,7 +79,7 @@ impl Default for Selection {
     fn default() -> Self {
         let cache = "pods".into();
         Selection {
-            value_format: None,
+            presentations: Default::default(),
             api_server: 0,
             member: None,
             message: None,
@@ -87,7 +97,6 @@ impl Default for Selection {
 }
 
 pub enum Select {
-    ValueFormat(ValueFormat),
     ApiServer(usize),
     Member(String),
     Message(u64),
@@ -110,7 +119,6 @@ pub enum Select {
 impl Selection {
     pub fn apply(&mut self, action: Select) {
         match action {
-            Select::ValueFormat(format) => self.value_format = Some(format),
             Select::ApiServer(index) => self.api_server = index,
             Select::Member(name) => self.member = Some(name),
             Select::Message(id) => self.message = Some(id),
@@ -140,10 +148,5 @@ impl Selection {
             [None, Some(key)] => [other_than(key, [0, 1]), Some(key.clone())],
             both => both.clone(),
         }
-    }
-
-    pub fn forget_cluster(&mut self) {
-        (self.api_server, self.compared, self.raft_tab) = (0, [None, None], RaftTab::default());
-        (self.member, self.message, self.read, self.encryption_draft) = (None, None, None, None);
     }
 }

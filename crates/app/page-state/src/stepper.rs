@@ -75,6 +75,11 @@ impl Stepper {
         }
     }
 
+    /// Keeps only the options.
+    pub(crate) fn forget_cluster(&mut self) {
+        *self = Stepper { stride: self.stride, step_commands: self.step_commands, ..Stepper::default() };
+    }
+
     /// Returns the position in a request. A breakpoint can switch to a request that has none.
     pub fn position(&self, path: &Path) -> Position {
         if self.trace.is_none_or(|trace| trace == path.request.trace) {

@@ -17,7 +17,7 @@ use super::key_list::KeyListAction;
 use super::keys::KeySelection;
 pub use super::keys::KeysAction;
 use super::scenario::Progress;
-use super::selection::Selection;
+use super::selection::{Presentation, Selection};
 pub use super::selection::{Select, ValueFormat};
 use super::sizing::{Sizing, SizingAction};
 use super::snapshot::{Snapshot, SnapshotAction};
@@ -30,8 +30,6 @@ use crate::file_rules::abbreviate;
 #[derive(Clone, Debug, PartialEq)]
 pub struct View {
     pub view_kind: ViewKind,
-    /// Tables instead of drawings.
-    pub table: bool,
     pub panel: Option<Panel>,
     /// The term that the glossary opens at.
     pub glossary_term: Option<String>,
@@ -63,6 +61,7 @@ pub struct View {
 pub enum ViewAction {
     Show(ViewKind),
     Table(bool),
+    ValueFormat(ValueFormat),
     Panel(Option<Panel>),
     TogglePanel(Panel),
     /// Opens the glossary at a term.
@@ -104,7 +103,6 @@ impl View {
     pub fn new(path: &str, text: &str) -> View {
         View {
             view_kind: ViewKind::default(),
-            table: false,
             panel: None,
             glossary_term: None,
             frame: Frame::default(),
@@ -124,6 +122,39 @@ impl View {
             lesson_step: None,
             teach: None,
             replaying: None,
+        }
+    }
+
+    /// Returns how the current view presents its data.
+    pub fn presentation(&self) -> Presentation {
+        self.selection.presentations[self.view_kind as usize]
+    }
+
+    /// Like [`View::presentation`], for changing it.
+    pub fn presentation_mut(&mut self) -> &mut Presentation {
+        &mut self.selection.presentations[self.view_kind as usize]
+    }
+
+    /// Returns the state for a new cluster. Only what is listed here outlasts a cluster.
+    fn for_new_cluster(mut self) -> View {
+        self.editor.forget_cluster();
+        self.stepper.forget_cluster();
+        let keeps_subject = self.bytes.subject == Subject::Pasted || self.view_kind == ViewKind::Bytes;
+        let subject = if keeps_subject { self.bytes.subject } else { Subject::default() };
+        View {
+            view_kind: self.view_kind,
+            panel: self.panel,
+            glossary_term: self.glossary_term,
+            frame: self.frame,
+            editor: self.editor,
+            files: Files { prompt: self.files.prompt, focus: self.files.focus, ..Files::default() },
+            bytes: BytesSource { subject, input: self.bytes.input, ..BytesSource::default() },
+            sizing: self.sizing,
+            stepper: self.stepper,
+            lesson_step: self.lesson_step,
+            teach: self.teach,
+            replaying: self.replaying,
+            ..View::new("", "")
         }
     }
 
@@ -193,7 +224,8 @@ impl Reducible for View {
             }
             ViewAction::Teach(tab) => (v.teach, v.panel) = (tab, None),
             ViewAction::Replay(replaying) => (v.teach, v.replaying) = (None, Some(replaying)),
-            ViewAction::Table(table) => v.table = table,
+            ViewAction::Table(table) => v.presentation_mut().table = table,
+            ViewAction::ValueFormat(format) => v.presentation_mut().value_format = Some(format),
             ViewAction::Panel(panel) => v.panel = panel,
             ViewAction::TogglePanel(panel) => v.panel = (v.panel != Some(panel)).then_some(panel),
             ViewAction::Glossary(term) => (v.glossary_term, v.panel) = (Some(term), Some(Panel::Glossary)),
@@ -249,18 +281,7 @@ impl Reducible for View {
             ViewAction::Speed(speed) => v.speed = speed,
             ViewAction::Breakpoints(list) => v.breakpoints = list,
             ViewAction::LessonStep(step) => v.lesson_step = step,
-            ViewAction::NewCluster => {
-                v.apply_snapshot(SnapshotAction::Close);
-                v.bytes.request = RequestSelection::default();
-                v.stepper.apply(StepperAction::Go(None, Position::Latest));
-                v.editor.forget_cluster();
-                v.keys = KeySelection::default();
-                v.selection.forget_cluster();
-                v.storage = StorageSelection::default();
-                v.breakpoints.clear();
-                v.message_stops.clear();
-                v.scenario = None;
-            }
+            ViewAction::NewCluster => v = v.for_new_cluster(),
             ViewAction::FollowNew => {
                 v.bytes.request = RequestSelection::default();
                 v.stepper.apply(StepperAction::Go(None, Position::Move(0, v.stepper.stride)));

@@ -134,7 +134,7 @@ pub fn raft(RaftProps { ui, session, view, size }: &RaftProps) -> Html {
         election: session.election(),
         heartbeats: view.selection.heartbeats,
         tab: view.selection.raft_tab,
-        table: view.table,
+        table: view.presentation().table,
         workload: use_query(Some(query::workload())).found(),
         speed: view.speed,
         paused: !session.in_real_time(),

@@ -1,87 +1,102 @@
+use protocol::lesson::EncryptionTab;
+
 use super::*;
 
+fn start() -> Rc<View> {
+    Rc::new(View::new("~/a.yaml", "saved"))
+}
+
+fn edit(view: &Rc<View>, actions: impl IntoIterator<Item = DocumentAction>) -> Rc<View> {
+    actions.into_iter().fold(view.clone(), |view, action| view.reduce(ViewAction::Editor(action)))
+}
+
+fn open(path: &str) -> DocumentAction {
+    DocumentAction::Open(path.into(), "saved".into(), None)
+}
+
+/// Opens the document of a command that waits in terminal `n`.
+fn command(n: u32) -> DocumentAction {
+    DocumentAction::Open(format!("/tmp/{n}"), "a: 1".into(), Some((n.into(), n)))
+}
+
+fn shown(view: &View) -> (&str, &str) {
+    (&view.editor.doc.path, &view.editor.doc.text)
+}
+
 #[test]
-fn what_was_typed_is_there_again() {
-    let act = |v: View, action| (*Rc::new(v).reduce(action)).clone();
-    let open =
-        |v, path: &str| act(v, ViewAction::Editor(DocumentAction::Open(path.into(), "saved".into(), None)));
-    let typed = act(View::new("~/a.yaml", "saved"), ViewAction::Editor(DocumentAction::Text("typed".into())));
-    let back = open(open(typed, "~/b.yaml"), "~/a.yaml");
-    assert_eq!((&*back.editor.doc.text, back.editor.doc.edited), ("typed", true));
-    let written = act(back, ViewAction::Editor(DocumentAction::Written));
-    assert_eq!(&*open(open(written, "~/b.yaml"), "~/a.yaml").editor.doc.text, "saved");
-    // Beside a command's text it stays what it is, and no older one comes back.
-    let typed = act(View::new("~/a.yaml", "saved"), ViewAction::Editor(DocumentAction::Text("typed".into())));
-    let waits = act(
-        typed,
-        ViewAction::Editor(DocumentAction::Open("/tmp/edit.yaml".into(), "a: 1".into(), Some((1, 1)))),
-    );
-    let more = act(
-        act(waits, ViewAction::Editor(DocumentAction::EffectDone)),
-        ViewAction::Editor(DocumentAction::Text("typed more".into())),
-    );
-    let saved = open(act(more, ViewAction::Editor(DocumentAction::Written)), "~/b.yaml");
-    assert_eq!(&*open(saved, "~/a.yaml").editor.doc.text, "saved");
-    // What a command writes is taken over, but never instead of what was typed.
-    let changed = |v| act(v, ViewAction::Editor(DocumentAction::Changed("~/a.yaml".into(), "by cat".into())));
-    assert_eq!(&*changed(View::new("~/a.yaml", "saved")).editor.doc.text, "by cat");
-    let typed = act(View::new("~/a.yaml", "saved"), ViewAction::Editor(DocumentAction::Text("typed".into())));
-    assert_eq!(&*changed(typed).editor.doc.text, "typed");
-    // A lesson's file of the same name is the lesson's.
-    let own = act(View::new("~/a.yaml", "saved"), ViewAction::Editor(DocumentAction::Text("typed".into())));
-    let lesson = open(act(own, ViewAction::Editor(DocumentAction::Park)), "~/a.yaml");
-    assert_eq!(&*lesson.editor.doc.text, "saved");
-    assert_eq!(&*act(lesson, ViewAction::Editor(DocumentAction::Unpark)).editor.doc.text, "typed");
+fn unsaved_text_is_kept_until_it_is_written() {
+    use DocumentAction::{Changed, EffectDone, Park, Text, Unpark, Written};
+    let typed = edit(&start(), [Text("typed".into())]);
+    let back = edit(&typed, [open("~/b.yaml"), open("~/a.yaml")]);
+    assert_eq!((shown(&back).1, back.editor.doc.edited), ("typed", true));
+    let write_and_reopen = || [Written, open("~/b.yaml"), open("~/a.yaml")];
+    assert_eq!(shown(&edit(&back, write_and_reopen())).1, "saved");
+    // A command's document leaves no outdated draft behind.
+    let more = edit(&typed, [command(1), EffectDone, Text("typed more".into())]);
+    assert_eq!(shown(&edit(&more, write_and_reopen())).1, "saved");
+    // What a command writes never replaces unsaved text.
+    let changed = || [Changed("~/a.yaml".into(), "by cat".into())];
+    assert_eq!(shown(&edit(&start(), changed())).1, "by cat");
+    assert_eq!(shown(&edit(&typed, changed())).1, "typed");
+    // A lesson's file is separate from the user's file of the same name.
+    let lesson = edit(&typed, [Park, open("~/a.yaml")]);
+    assert_eq!(shown(&lesson).1, "saved");
+    assert_eq!(shown(&edit(&lesson, [Unpark])).1, "typed");
 }
 
 #[test]
 fn a_command_that_waits_for_a_document_shows_the_editor() {
-    let act = |v: View, action| (*Rc::new(v).reduce(action)).clone();
-    let reads = act(View::new("~/a.yaml", "mine"), ViewAction::Show(ViewKind::Keys));
-    let waits = act(
-        reads,
-        ViewAction::Editor(DocumentAction::Open("/tmp/edit.yaml".into(), "a: 1".into(), Some((1, 1)))),
-    );
-    assert!(
-        waits.frame.drawer_open
-            && waits.frame.side_tab == Tab::Editor
-            && waits.frame.drawer_tab == Tab::Editor
-    );
-    let done = act(waits, ViewAction::Editor(DocumentAction::EffectDone));
-    assert!(done.frame.side_tab == Tab::Detail && done.frame.drawer_tab == Tab::Terminal(1));
-    assert_eq!((done.editor.doc.path.as_str(), &*done.editor.doc.text), ("~/a.yaml", "mine"));
+    let waiting = edit(&start().reduce(ViewAction::Show(ViewKind::Keys)), [command(1)]);
+    let frame = &waiting.frame;
+    assert_eq!((frame.drawer_open, frame.side_tab, frame.drawer_tab), (true, Tab::Editor, Tab::Editor));
+    let done = edit(&waiting, [DocumentAction::EffectDone]);
+    assert_eq!((done.frame.side_tab, done.frame.drawer_tab), (Tab::Detail, Tab::Terminal(1)));
+    assert_eq!(shown(&done), ("~/a.yaml", "saved"));
 }
 
 #[test]
 fn each_command_that_waits_keeps_its_text() {
-    let act = |v: View, action| (*Rc::new(v).reduce(action)).clone();
-    let edit = |v, n: u32| {
-        act(
-            v,
-            ViewAction::Editor(DocumentAction::Open(format!("/tmp/{n}"), "a: 1".into(), Some((n.into(), n)))),
-        )
-    };
-    let first =
-        act(edit(View::new("~/a.yaml", "mine"), 1), ViewAction::Editor(DocumentAction::Text("a: 2".into())));
-    // A second command asks; the first one's text waits, and can be had.
-    let second = edit(first, 2);
-    assert_eq!(second.editor.doc.path, "/tmp/2");
-    let back = act(second.clone(), ViewAction::Editor(DocumentAction::ShowQueued(1)));
-    assert_eq!((back.editor.doc.path.as_str(), &*back.editor.doc.text), ("/tmp/1", "a: 2"));
-    // It comes back by itself too, when the second has its response, and is not requested twice.
-    let again = edit(act(second, ViewAction::Editor(DocumentAction::EffectDone)), 1);
-    assert_eq!((again.editor.doc.path.as_str(), &*again.editor.doc.text), ("/tmp/1", "a: 2"));
-    // A file can be looked at meanwhile; a command that was interrupted waits no more.
-    let looks = act(again, ViewAction::Editor(DocumentAction::Open("~/b.yaml".into(), "b".into(), None)));
-    assert_eq!((looks.editor.doc.path.as_str(), looks.editor.effects().count()), ("~/b.yaml", 1));
-    let ended = act(
-        act(looks.clone(), ViewAction::Editor(DocumentAction::ShowQueued(1))),
-        ViewAction::Editor(DocumentAction::Idle(vec![1])),
-    );
-    assert_eq!((ended.editor.doc.path.as_str(), ended.editor.effects().count()), ("~/b.yaml", 0));
-    assert!(
-        act(looks, ViewAction::Editor(DocumentAction::Idle(vec![1, 2]))).editor.effects().next().is_none()
-    );
+    use DocumentAction::{EffectDone, Idle, ShowQueued, Text};
+    let second = edit(&start(), [command(1), Text("a: 2".into()), command(2)]);
+    assert_eq!(shown(&second).0, "/tmp/2");
+    assert_eq!(shown(&edit(&second, [ShowQueued(1)])), ("/tmp/1", "a: 2"));
+    // The first document returns when the second is done, and a repeated request does not reset it.
+    let first = edit(&second, [EffectDone, command(1)]);
+    assert_eq!(shown(&first), ("/tmp/1", "a: 2"));
+    // A file can be opened meanwhile. An interrupted command no longer waits.
+    let file = edit(&first, [open("~/b.yaml")]);
+    assert_eq!((shown(&file).0, file.editor.effects().count()), ("~/b.yaml", 1));
+    let ended = edit(&file, [ShowQueued(1), Idle(vec![1])]);
+    assert_eq!((shown(&ended).0, ended.editor.effects().count()), ("~/b.yaml", 0));
+    assert_eq!(edit(&file, [Idle(vec![1, 2])]).editor.effects().count(), 0);
+}
+
+#[test]
+fn each_view_has_its_own_table_and_format() {
+    let keys = start().reduce(ViewAction::Show(ViewKind::Keys)).reduce(ViewAction::Table(true));
+    let raft =
+        keys.reduce(ViewAction::ValueFormat(ValueFormat::Bytes)).reduce(ViewAction::Show(ViewKind::Raft));
+    assert_eq!(raft.presentation(), Presentation::default());
+    let chosen = Presentation { table: true, value_format: Some(ValueFormat::Bytes) };
+    assert_eq!(raft.reduce(ViewAction::Show(ViewKind::Keys)).presentation(), chosen);
+}
+
+#[test]
+fn a_new_cluster_clears_the_selections_but_not_the_users_work() {
+    let before = edit(&start(), [DocumentAction::Text("typed".into())])
+        .reduce(ViewAction::Frame(FrameAction::ToggleTimeline))
+        .reduce(ViewAction::Stepper(StepperAction::StepCommands(true)));
+    let selections = [
+        ViewAction::Select(Select::EncryptionTab(EncryptionTab::Kms)),
+        ViewAction::Select(Select::Cache("secrets".into())),
+        ViewAction::Table(true),
+        ViewAction::Subject(Subject::Request),
+        ViewAction::Files(FilesAction::Browse("/etc".into())),
+        ViewAction::Stepper(StepperAction::Expand(Some(trace::Phase::Store))),
+        ViewAction::Speed(10),
+        ViewAction::NewCluster,
+    ];
+    assert_eq!(selections.into_iter().fold(before.clone(), View::reduce), before);
 }
 
 #[test]
