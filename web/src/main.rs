@@ -1,4 +1,4 @@
-//! The page: views of a world that runs in a worker. Yew draws; the engine is only spoken to through `protocol`.
+//! The page: Yew views of a cluster that runs in a worker. It reaches the engine only through `protocol`.
 
 mod actions;
 mod app;
@@ -17,17 +17,17 @@ mod views;
 use protocol::Config;
 use protocol::host::Boot;
 
-/// What the page will need, bytes; what is not used of it costs nothing.
+/// The heap that is reserved at startup, in bytes. Unused pages cost nothing.
 const HEAP: usize = 12 << 20;
 
 fn main() {
     console_error_panic_hook::set_once();
-    // The memory grows once, not page by page: each time a browser thinks of collecting garbage, in the middle of a frame.
+    // Grow the memory once, because each growth can trigger a garbage collection in the middle of a frame.
     drop(std::hint::black_box(Vec::<u8>::with_capacity(HEAP)));
     let boot = protocol::encode(&Boot { config: Config::page(), ..Boot::default() });
     host::pending::watch_renderer();
     host::start(&boot, !state::address::embedded());
-    // The world begins while the page is drawn: the browser gives a new worker its messages between this thread's tasks.
+    // A new worker gets its messages only between this thread's tasks, so yield to start the cluster before rendering.
     host::timeout(0, draw).forget();
 }
 

@@ -1,4 +1,4 @@
-//! What every part gets: the words and the ways to change what is open, selected and linked; and the small shared pieces.
+//! The property that every component gets, and small shared components and helpers.
 
 use yew::prelude::*;
 
@@ -10,7 +10,7 @@ use crate::state::stepper::StepperAction;
 use crate::state::view::{View, ViewAction};
 use i18n::T;
 
-/// Handed down as one property; equal as long as the language and the selected API server are.
+/// The translations and the dispatchers. It changes only with the language and the selected API server.
 #[derive(Clone, PartialEq)]
 pub struct Ui {
     pub t: T,
@@ -36,7 +36,7 @@ impl Ui {
     }
 }
 
-/// The icons: 16 × 16, one line 1.5 wide.
+/// Renders a 16 × 16 line icon.
 pub fn icon(name: &str) -> Html {
     let d = match name {
         "first" => "M3 3v10M13 3 7 8l6 5z",
@@ -66,8 +66,8 @@ pub fn icon(name: &str) -> Html {
     html! { <svg class="i" viewBox="0 0 16 16" aria-hidden="true"><path d={d} /></svg> }
 }
 
-/// The mark: a step down and up, the square is the time cursor.
-pub fn mark() -> Html {
+/// Renders the logo.
+pub fn logo() -> Html {
     html! {
         <svg width="20" height="20" viewBox="0 0 20 20" aria-hidden="true">
             <path d="M2 4.5h5.5v11H18" fill="none" stroke="currentColor" stroke-width="2" />
@@ -120,7 +120,7 @@ pub fn seg(props: &SegProps) -> Html {
     }
 }
 
-/// Drawing or table: the same data, for the eye or for reading, copying and screen readers.
+/// Switches the current view between drawings and tables of the same data.
 #[derive(Properties, PartialEq)]
 pub struct TableToggleProps {
     pub ui: Ui,
@@ -136,19 +136,18 @@ pub fn table_toggle(props: &TableToggleProps) -> Html {
     html! { <Seg label={t.s("twin.label")} {options} chosen={usize::from(props.table)} {choose} /> }
 }
 
-/// The text of the field that someone types into, of one line or several.
+/// Returns the value of the input or textarea that an event is from.
 pub fn typed(e: &InputEvent) -> String {
     let value = e.target().and_then(|field| js_sys::Reflect::get(&field, &"value".into()).ok());
     value.and_then(|v| v.as_string()).unwrap_or_default()
 }
 
-/// Characters without a shape, which turn the order of others around or hide between them.
+/// Whether a character has no width, or changes the direction of the text.
 fn is_invisible(c: char) -> bool {
     matches!(c, '\u{ad}' | '\u{61c}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{206f}' | '\u{feff}')
 }
 
-/// A key of etcd as text: what is printable stays, the rest is `\x` and two digits, as etcdctl prints with `-w simple`
-/// quoted by Go's `%q` would.
+/// Formats an etcd key, escaping invalid bytes and control or invisible characters.
 pub fn key_text(key: &[u8]) -> String {
     let mut out = String::new();
     for chunk in key.utf8_chunks() {

@@ -15,7 +15,7 @@ fn command(doc: &Doc) -> String {
     format!("{} {}", if doc.is_script() { "source" } else { "kubectl apply -f" }, quoted(name))
 }
 
-/// Applies, and nothing else; a paused world runs until it is done.
+/// Applies the editor's text without following it. A paused cluster runs until the command ends.
 pub fn apply(ui: &Ui, doc: &Doc, paused: bool) {
     edit::write(ui, doc);
     command::run_in(terminals::free(ui), &ui.server.address(&command(doc)), paused);
@@ -75,7 +75,7 @@ pub fn follow_command(ui: &Ui, term: u32, stride: Stride) {
     host::run(step::follow_next_command(ui, term, stride));
 }
 
-/// A file name as one word of the shell.
+/// Quotes a file name as one shell word.
 pub fn quoted(name: &str) -> String {
     if !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || "._-/~".contains(c)) {
         name.to_string()

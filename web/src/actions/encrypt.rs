@@ -5,7 +5,7 @@ use protocol::{Input, Run, Tamper};
 use crate::host;
 
 /// The suggested configuration: aescbc for Secrets, ConfigMaps and Pods, with identity to read existing plaintext.
-pub const FIRST: &str = include_str!("../../../static/manifests/encryption.yaml");
+pub const EXAMPLE: &str = include_str!("../../../static/manifests/encryption.yaml");
 
 /// Returns a random 256-bit key in base64, like `head -c 32 /dev/urandom | base64`.
 pub fn secret() -> String {

@@ -124,7 +124,7 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
         true => add(
             t.s("encryption.open").to_string(),
             "",
-            Box::new(move || encrypt::configure(Some(encrypt::FIRST.to_string()), target, paused)),
+            Box::new(move || encrypt::configure(Some(encrypt::EXAMPLE.to_string()), target, paused)),
         ),
         false => add(
             t.s("encryption.off").to_string(),

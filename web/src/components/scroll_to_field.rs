@@ -1,4 +1,4 @@
-//! The field that is looked at comes into sight in every pane that has it.
+//! Scrolls the highlighted field into view in every pane that has it.
 
 use web_sys::Element;
 use yew::prelude::*;
@@ -6,11 +6,11 @@ use yew::prelude::*;
 use crate::host;
 use crate::state::highlight::use_highlight;
 
-/// How long the pointer rests on a field before other panes move, ms: on its way it passes many.
+/// How long the pointer must stay on a field before other panes scroll, in ms.
 const HOVER_DELAY: u32 = 150;
 
-/// Calls `show` with a pane and the highlighted field's path, when that or `content` changes: at once for a pinned field, after a rest for
-/// one that is pointed at. The pane in which a person points or moves the cursor stays as it is.
+/// Calls `show` with a pane and the highlighted field's path when that or `content` changes: immediately for a pinned
+/// field, and after a delay for a hovered one. The pane that has the pointer or the focus does not scroll.
 #[hook]
 pub fn use_scroll_to_field<T, F>(pane: &NodeRef, content: T, show: F)
 where
@@ -22,7 +22,7 @@ where
     use_effect_with(
         (highlight.active().cloned(), highlight.pinned.is_some(), content),
         move |(path, pinned, _)| {
-            let rest = path.clone().zip(pane.cast::<Element>()).and_then(|(path, pane)| {
+            let timer = path.clone().zip(pane.cast::<Element>()).and_then(|(path, pane)| {
                 if *pinned {
                     show(&pane, &path);
                     return None;
@@ -33,7 +33,7 @@ where
                     }
                 }))
             });
-            move || drop(rest)
+            move || drop(timer)
         },
     );
 }

@@ -8,7 +8,7 @@ use crate::state::frame::FrameAction;
 use crate::state::prefs::Prefs;
 use crate::state::teach::TeachTab;
 use crate::state::view::{Panel, ViewAction, ViewKind};
-use crate::ui::{Ui, icon, mark};
+use crate::ui::{Ui, icon, logo};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -44,7 +44,7 @@ pub fn top_bar(props: &Props) -> Html {
     };
     html! {
         <header class="top" id="region-top">
-            <h1 class="brand">{ mark() }<span lang="en">{ "etcdscope" }</span></h1>
+            <h1 class="brand">{ logo() }<span lang="en">{ "etcdscope" }</span></h1>
             { views(props) }
             <div class="tools">
                 { panel_button(Panel::Lessons, "lessons", t.s("lesson.title").into()) }

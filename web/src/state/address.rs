@@ -15,17 +15,17 @@ use crate::state::teach::TeachTab;
 use crate::state::view::{DocumentAction, Panel, Subject, View, ViewAction, ViewKind};
 use crate::ui::key_text;
 
-/// The view that the address names.
+/// Returns the view that the URL names.
 pub fn named() -> Option<ViewKind> {
     host::param("view").and_then(|name| ViewKind::from_id(&name))
 }
 
-/// Whether this page is a figure in another one.
+/// Whether the page is embedded in another site.
 pub fn embedded() -> bool {
     host::param("embed").is_some()
 }
 
-/// The first screen as the address wants it.
+/// Applies the URL to the initial state.
 pub fn read(view: View) -> View {
     let mut v = view;
     if let Some(view_kind) =
@@ -40,7 +40,7 @@ pub fn read(view: View) -> View {
     v.frame.follow_view(v.view_kind);
     let step = host::param("step").and_then(|n| n.parse::<usize>().ok()?.checked_sub(1));
     v.lesson_step = host::param("lesson").zip(step);
-    // What was typed into it stays.
+    // A file that is already open keeps its unsaved text.
     if let Some(path) =
         host::param("open").map(|name| format!("~/{name}")).filter(|path| *path != v.editor.doc.path)
     {
@@ -80,12 +80,12 @@ pub fn read(view: View) -> View {
     v
 }
 
-/// What the address says of what is open, as names and values.
+/// Returns the URL's parameters for the current state.
 pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     let mut out = vec![("view", v.view_kind.id().to_string())];
     // Nothing of an open file appears in the URL.
     let stored = matches!(v.view_kind, ViewKind::Keys | ViewKind::Bytes) && v.snapshot.file().is_none();
-    // A key that is no text cannot appear in an address.
+    // A key that is not text cannot appear in a URL.
     if let Some(key) = v.keys.key.as_ref().filter(|key| stored && key_text(key).as_bytes() == &***key) {
         out.push(("key", key_text(key)));
     }
@@ -128,7 +128,7 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     out.extend(v.lesson_step.as_ref().map(|(_, index)| ("step", (index + 1).to_string())));
     match &s.lesson {
         Some(lesson) => out.push(("lesson", lesson.about.id.clone())),
-        // The first one is open anyway.
+        // The first sample is open by default.
         None => {
             let name =
                 open::samples().skip(1).map(|(name, _)| name).find(|n| v.editor.doc.path == format!("~/{n}"));
@@ -145,7 +145,7 @@ mod tests {
     use crate::state::keys::KeySelection;
 
     #[test]
-    fn an_address_says_what_is_open() {
+    fn the_url_names_what_is_open() {
         let at_7 = KeySelection { at: Some(7), ..KeySelection::default() };
         let with = |keys| View { view_kind: ViewKind::Keys, keys, ..View::new("~/a.yaml", "") };
         let view = with(at_7.clone());
@@ -162,14 +162,17 @@ mod tests {
             "one value's revision beside that of all"
         );
         let odd = with(KeySelection { key: Some([0xff].as_slice().into()), ..at_7 });
-        assert_eq!(write(&odd, &Session::default()).len(), 2, "bytes that are no text are left out");
+        assert_eq!(write(&odd, &Session::default()).len(), 2, "bytes that are not text are left out");
         let opened = View {
             view_kind: ViewKind::Bytes,
             bytes: BytesSource { subject: Subject::Request, ..BytesSource::default() },
             panel: Some(Panel::Files),
             ..View::new("~/web.yaml", "")
         };
-        let said = [("view", "bytes"), ("source", "request"), ("panel", "files"), ("open", "web.yaml")];
-        assert_eq!(write(&opened, &Session::default()), said.map(|(name, value)| (name, value.to_string())));
+        let expected = [("view", "bytes"), ("source", "request"), ("panel", "files"), ("open", "web.yaml")];
+        assert_eq!(
+            write(&opened, &Session::default()),
+            expected.map(|(name, value)| (name, value.to_string()))
+        );
     }
 }

@@ -1,4 +1,4 @@
-//! Language, theme and the sizes of the dock: the choices that belong to the person, kept by the browser.
+//! The user's preferences, which the browser stores: the language, the theme and the dock's sizes.
 
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ use i18n::Lang;
 /// Names of the preferences that store the splitters' positions.
 const SIZE_PREFS: [&str; 2] = ["side-width", "terminal-height"];
 
-/// Which surfaces are used.
+/// The colour scheme.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Theme {
     #[default]
@@ -39,7 +39,7 @@ pub struct Prefs {
 }
 
 impl Prefs {
-    /// What the address wants, else what was chosen before, else what the browser prefers.
+    /// Reads the preferences from the URL, or else from storage, or else from the browser's settings.
     pub fn load() -> Prefs {
         let browser = web_sys::window().and_then(|w| w.navigator().language());
         let lang = host::param("lang")
@@ -54,12 +54,12 @@ impl Prefs {
         prefs
     }
 
-    /// The surfaces that are shown.
+    /// Returns the theme with `Auto` resolved.
     fn shown(&self) -> Theme {
         if self.theme == Theme::Auto { system() } else { self.theme }
     }
 
-    /// Puts language and theme on the document.
+    /// Sets the language and theme on the document.
     pub fn show(&self) {
         let document = web_sys::window().and_then(|w| w.document());
         let Some(root) = document.and_then(|d| d.document_element()) else { return };
@@ -68,7 +68,7 @@ impl Prefs {
     }
 }
 
-/// What the system prefers.
+/// Returns the system's colour scheme.
 fn system() -> Theme {
     let dark = web_sys::window().and_then(|w| w.match_media("(prefers-color-scheme: dark)").ok().flatten());
     if dark.is_some_and(|m| m.matches()) { Theme::Dark } else { Theme::Light }
@@ -77,7 +77,7 @@ fn system() -> Theme {
 pub enum PrefsAction {
     Lang(Lang),
     Theme(Theme),
-    /// Light instead of dark, or the other way round. What the system prefers too stays its choice.
+    /// Switches between light and dark. If that is the system's scheme, the theme becomes `Auto`.
     ToggleTheme,
 }
 

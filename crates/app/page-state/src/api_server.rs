@@ -6,8 +6,10 @@ use yew::AttrValue;
 /// The process of the first API server. The names of the others start with it.
 pub const FIRST: &str = "kube-apiserver";
 
+/// The selected API server, and what buttons need to know about the others.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SelectedServer {
+    /// Its position in the cluster's list.
     pub index: usize,
     /// The name of its process.
     pub name: AttrValue,

@@ -4,13 +4,18 @@ use std::rc::Rc;
 
 use protocol::{SpanId, TraceId};
 
+/// The selection of the Bytes view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct BytesSource {
+    /// Which of the sources is shown.
     pub subject: Subject,
+    /// The request, for [`Subject::Request`].
     pub request: RequestSelection,
+    /// The bytes, for [`Subject::Pasted`].
     pub input: Rc<DecoderInput>,
 }
 
+/// A source of bytes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Subject {
     /// The selected key.
@@ -23,6 +28,7 @@ pub enum Subject {
 }
 
 impl Subject {
+    /// Every source, in the order of its buttons.
     pub const ALL: [Subject; 3] = [Subject::Stored, Subject::Request, Subject::Pasted];
 
     /// Returns the locale key of its title.
@@ -43,6 +49,7 @@ impl Subject {
 /// User-supplied input for the value decoder.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DecoderInput {
+    /// The value, in any format that the decoder detects.
     pub data: Rc<[u8]>,
     /// Incremented when the data changes, so that it is sent to the engine only once.
     pub number: u32,
@@ -54,8 +61,11 @@ pub struct DecoderInput {
 
 /// Replaces one input of the decoder.
 pub enum DecoderAction {
+    /// The value.
     Data(Rc<[u8]>),
+    /// Its etcd key.
     Key(String),
+    /// The EncryptionConfiguration.
     Config(String),
 }
 
@@ -72,6 +82,8 @@ impl DecoderInput {
 /// A request and span to show instead of the followed request and its latest span.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RequestSelection {
+    /// `None` is the followed request.
     pub trace: Option<TraceId>,
+    /// `None` is the latest span.
     pub span: Option<SpanId>,
 }

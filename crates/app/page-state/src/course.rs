@@ -11,13 +11,18 @@ use super::Ptr;
 
 /// The first ID of a request for a lesson's summary, for each list of files.
 pub mod request {
+    /// For the built-in lessons.
     pub const BUILT_IN: u32 = 0;
+    /// For the assignment's exercises.
     pub const ASSIGNMENT: u32 = 1000;
+    /// For a link or file that is being validated.
     pub const OPENED: u32 = 2000;
 }
 
+/// The lesson files, and the learner's progress in them.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Course {
+    /// The name that goes into a result.
     pub learner: String,
     /// The files of the built-in lessons, once they have loaded.
     pub built_in: Ptr<Vec<String>>,
@@ -27,6 +32,7 @@ pub struct Course {
     pub opened: Option<Ptr<String>>,
     /// The progress of each of [`Course::files`].
     pub progress: Ptr<Vec<Option<LessonProgress>>>,
+    /// The lesson that the learner is taking.
     pub running: Option<RunningLesson>,
     /// The summary or the errors of each lesson file, by the ID of its [`request`].
     pub summaries: Ptr<BTreeMap<u32, Result<LessonSummary, String>>>,
@@ -34,11 +40,17 @@ pub struct Course {
     pub imported: Option<u32>,
 }
 
+/// A change to the [`Course`].
 pub enum CourseAction {
+    /// Sets the learner's name.
     Learner(String),
+    /// The built-in lessons have loaded.
     BuiltIn(Vec<String>),
+    /// Replaces the assignment.
     Assign(Vec<String>),
+    /// Starts or ends the validation of a link or file.
     Opened(Option<String>),
+    /// The worker has reported the stored progress.
     Progress(Vec<Option<LessonProgress>>, Option<RunningLesson>),
     /// Sets [`Course::imported`].
     Imported(u32),
@@ -50,6 +62,7 @@ pub fn split(assignment: &str) -> Vec<String> {
 }
 
 impl Course {
+    /// Applies an action.
     pub fn apply(&mut self, action: CourseAction) {
         match action {
             CourseAction::Learner(name) => self.learner = name,

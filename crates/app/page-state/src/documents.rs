@@ -9,10 +9,12 @@ use protocol::TermId;
 /// Unsaved text by path.
 pub type Drafts = BTreeMap<String, Rc<str>>;
 
+/// A document in the editor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Doc {
     /// The path in the shell's file system. `~/` is the home directory.
     pub path: String,
+    /// Its text, including unsaved changes.
     pub text: Rc<str>,
     /// Incremented when the text is replaced from outside the editor.
     pub version: u32,
@@ -39,9 +41,12 @@ impl Doc {
     }
 }
 
+/// The editor's state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Documents {
+    /// The open document.
     pub doc: Doc,
+    /// The unsaved changes to other files.
     pub drafts: Drafts,
     /// The path of a file that has been requested from the engine.
     pub opening: Option<String>,
@@ -53,6 +58,7 @@ pub struct Documents {
     parked: Option<(Doc, Drafts)>,
 }
 
+/// A change to the [`Documents`].
 pub enum DocumentAction {
     /// The user has typed.
     Text(Rc<str>),
@@ -70,10 +76,12 @@ pub enum DocumentAction {
     ShowQueued(TermId),
     /// Puts the user's documents away for a lesson.
     Park,
+    /// Brings the user's documents back after a lesson.
     Unpark,
 }
 
 impl Documents {
+    /// Opens the first file.
     pub fn new(path: &str, text: &str) -> Documents {
         let doc = Doc { path: path.into(), text: text.into(), version: 0, effect: None, edited: false };
         Documents { doc, drafts: Drafts::new(), opening: None, aside: None, queued: Vec::new(), parked: None }
@@ -84,6 +92,7 @@ impl Documents {
         self.queued.iter().chain([&self.doc]).filter_map(|doc| doc.effect)
     }
 
+    /// Applies an action.
     pub fn apply(&mut self, action: DocumentAction) {
         match action {
             DocumentAction::Text(text) => {

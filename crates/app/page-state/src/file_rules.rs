@@ -5,6 +5,7 @@ pub const HOME: &str = "~";
 
 /// The size limit of the editor. It is above etcd's request limit of 1.5 MiB, so that one can be exceeded.
 pub const MAX_MIB: usize = 2;
+/// [`MAX_MIB`] in bytes.
 pub const MAX_BYTES: usize = MAX_MIB << 20;
 
 /// `NAME_MAX` on Linux, in bytes.
@@ -13,28 +14,44 @@ const MAX_NAME: usize = 255;
 /// Why a file cannot be opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OpenError {
+    /// It is not UTF-8 text.
     Binary,
+    /// It has nothing but white space.
     Empty,
-    TooLarge { limit_mib: usize },
+    /// It exceeds a size limit.
+    TooLarge {
+        /// The limit, in MiB.
+        limit_mib: usize,
+    },
+    /// It is a folder.
     Folder,
+    /// Reading it failed.
     Unreadable,
+    /// More than one file was dropped.
     Several,
 }
 
 /// Why a file cannot have a name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NameError {
+    /// The name is empty.
     Empty,
+    /// It has a character or form that is not allowed.
     Invalid,
+    /// It exceeds `NAME_MAX`.
     TooLong,
+    /// A file has this name.
     FileExists,
+    /// A folder has this name.
     FolderExists,
 }
 
 /// A name that is in use in a folder.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Taken {
+    /// The name, without its folder.
     pub name: String,
+    /// Whether it belongs to a folder.
     pub is_folder: bool,
 }
 
@@ -82,10 +99,12 @@ pub fn abbreviate(path: &str) -> String {
     }
 }
 
+/// Returns the path of a name in a folder.
 pub fn join(folder: &str, name: &str) -> String {
     format!("{}/{name}", folder.trim_end_matches('/'))
 }
 
+/// Returns the last component of a path.
 pub fn file_name(path: &str) -> &str {
     path.rsplit_once('/').map_or(path, |(_, name)| name)
 }

@@ -11,25 +11,37 @@ use crate::file_rules::{HOME, OpenError, Taken, abbreviate, file_name, parent};
 /// A file operation that is waiting for the user.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Prompt {
+    /// Asks for the name of a new file.
     New,
     /// A file from the user's computer. The dialog appears only if its name cannot be used.
     Import {
+        /// The file's name on that computer.
         name: String,
+        /// Its contents.
         text: Rc<str>,
     },
     /// A file from the user's computer contains keys. Only `confirm` holds its contents, and delivers them.
     ContainsKeys {
+        /// The file's name.
         name: String,
+        /// Accepts the file.
         confirm: Callback<()>,
     },
+    /// Asks for a file's new name.
     Rename {
+        /// The file.
         path: String,
     },
+    /// Asks whether to delete a file.
     Delete {
+        /// The file.
         path: String,
     },
+    /// Reports an error.
     CannotOpen {
+        /// The file's name.
         name: String,
+        /// Why it cannot be opened.
         error: OpenError,
     },
 }
@@ -43,10 +55,12 @@ pub enum Download {
     Snapshot(usize),
 }
 
+/// The state of the file list and its dialog.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Files {
     /// The folder in the file list.
     pub folder: String,
+    /// The open dialog.
     pub prompt: Option<Prompt>,
     /// What is being read for a download.
     pub download: Option<Download>,
@@ -60,15 +74,23 @@ impl Default for Files {
     }
 }
 
+/// A change to the [`Files`].
 pub enum FilesAction {
+    /// Lists a folder.
     Browse(String),
+    /// Opens or closes the dialog.
     Prompt(Option<Prompt>),
+    /// Starts or ends a download.
     Download(Option<Download>),
+    /// Sets [`Files::focus`].
     Focus(Option<&'static str>),
     /// A file was deleted or replaced, so its unsaved changes are dropped. The editor keeps showing its text.
     Discard(String),
+    /// A file was renamed, and its unsaved changes follow it.
     Renamed {
+        /// The old path.
         from: String,
+        /// The new path.
         to: String,
     },
 }

@@ -4,15 +4,21 @@ use protocol::TermId;
 
 use super::view_kind::ViewKind;
 
+/// The most terminals that can be open.
 pub const MAX_TERMINALS: usize = 4;
 
 /// A panel that opens over the main area.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Panel {
+    /// The list of lessons.
     Lessons,
+    /// The file list.
     Files,
+    /// The cluster's settings, link and file.
     Cluster,
+    /// The keyboard shortcuts.
     Help,
+    /// The glossary.
     Glossary,
 }
 
@@ -30,33 +36,42 @@ impl Panel {
 /// A tab of the dock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tab {
+    /// The file editor.
     Editor,
     /// The current view's detail panel.
     Detail,
     /// The Raft view's messages.
     Messages,
+    /// A terminal.
     Terminal(TermId),
 }
 
+/// The arrangement around the view.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Frame {
-    /// The open terminals, and the selected one.
+    /// The open terminals.
     pub terminals: Vec<TermId>,
+    /// The selected terminal.
     pub terminal: TermId,
     /// The tab above the terminal, when the dock is a side column.
     pub side_tab: Tab,
     /// The only visible tab, when the dock is a drawer.
     pub drawer_tab: Tab,
+    /// The drawer is expanded.
     pub drawer_open: bool,
-    /// Sizes set with the splitters, in px.
+    /// The width set with the splitter, in px.
     pub side_width: Option<i32>,
+    /// The height set with the splitter, in px.
     pub terminal_height: Option<i32>,
     /// The side column is widened to show 80 terminal columns.
     pub widened: bool,
+    /// The timeline is shown.
     pub timeline: bool,
     /// The timeline spaces spans evenly instead of by time.
     pub even: bool,
+    /// The command palette is open.
     pub palette: bool,
+    /// Presenter mode is on.
     pub presenting: bool,
 }
 
@@ -79,25 +94,37 @@ impl Default for Frame {
     }
 }
 
+/// A change to the [`Frame`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FrameAction {
     /// Selects a tab and opens the drawer.
     Show(Tab),
     /// Selects a tab, but leaves a closed drawer closed.
     Select(Tab),
+    /// Expands or collapses the drawer.
     Drawer(bool),
+    /// Opens a terminal, up to [`MAX_TERMINALS`].
     NewTerminal,
+    /// Closes a terminal, unless it is the last.
     CloseTerminal(TermId),
+    /// Sets the side column's width, in px.
     SideWidth(i32),
+    /// Sets the terminal's height, in px.
     TerminalHeight(i32),
+    /// Toggles [`Frame::widened`].
     ToggleWiden,
+    /// Shows or hides the timeline.
     ToggleTimeline,
+    /// Toggles [`Frame::even`].
     ToggleEven,
+    /// Opens or closes the command palette.
     Palette(bool),
+    /// Starts or ends presenter mode.
     Present(bool),
 }
 
 impl Frame {
+    /// Applies an action.
     pub fn apply(&mut self, action: FrameAction) {
         match action {
             FrameAction::Show(tab) => {

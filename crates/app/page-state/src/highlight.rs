@@ -1,5 +1,5 @@
-//! One field, everywhere: the field under the pointer or the cursor, and the one that is pinned. Every part that shows
-//! bytes, text or a tree draws the same field hot. Fields are known by their path; which look a field has is its slot.
+//! The highlighted field, which every component that shows bytes, text or a tree marks. Fields are identified by path,
+//! and styled by their slot.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -9,28 +9,29 @@ use yew::prelude::*;
 
 use crate::{Ptr, inspected};
 
-/// A field's look: hue 1…8 and pattern 1…4 (solid, dashed, dotted, double).
+/// A field's colour and underline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Slot {
+    /// From 1 to 8.
     pub hue: u8,
+    /// From 1 to 4: solid, dashed, dotted or double.
     pub pattern: u8,
 }
 
-/// Slot `n`, from 1: hue and pattern together are never the same for two of twelve, and two slots of one hue never share a
-/// pattern.
+/// Returns slot `n`, from 1. The first twelve differ in hue or pattern.
 pub fn slot(n: usize) -> Slot {
     let n = n.max(1) - 1;
     Slot { hue: (n % 8) as u8 + 1, pattern: ((n % 4 + n / 8) % 4) as u8 + 1 }
 }
 
-/// How many slots there are; above that, fields share a slot with their neighbours.
+/// The number of distinct slots.
 pub const SLOTS: usize = 12;
 
-/// Which look each field a person wrote has, by path.
+/// The slot of each field that the user wrote, by path.
 pub type Slots = BTreeMap<String, Slot>;
 
-/// Gives the leaves a person wrote their slots in document order; when they are more than twelve, the deepest ancestors
-/// that are at most twelve share one.
+/// Assigns slots to the user's leaf fields in document order. If there are more than [`SLOTS`], the fields under one
+/// ancestor share a slot, at the greatest depth at which the slots suffice.
 pub fn assign_slots(fields: &[Field]) -> Slots {
     let leaves: Vec<&str> =
         fields.iter().filter(|f| f.leaf && f.origin == Origin::User).map(|f| f.path.as_str()).collect();
@@ -54,7 +55,7 @@ pub fn assign_slots(fields: &[Field]) -> Slots {
     }
 }
 
-/// Where a path's parts end: `spec.containers[0].image` has four. Quoted keys in brackets are one part.
+/// Returns the offsets at which a path's parts end: `spec.containers[0].image` has four. Quoted keys in brackets are one part.
 fn ends(path: &str) -> Vec<usize> {
     let mut ends = Vec::new();
     let mut inside = false;
@@ -79,7 +80,7 @@ fn parts(path: &str) -> usize {
     ends(path).len()
 }
 
-/// The first `depth` parts of a path.
+/// Returns the first `depth` parts of a path.
 fn ancestor(path: &str, depth: usize) -> &str {
     match ends(path).get(depth.max(1) - 1) {
         Some(&end) => &path[..end],
@@ -87,26 +88,31 @@ fn ancestor(path: &str, depth: usize) -> &str {
     }
 }
 
+/// The paths of the highlighted fields.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Highlight {
+    /// The field under the pointer or the cursor.
     pub hover: Option<Rc<str>>,
+    /// The field that stays highlighted.
     pub pinned: Option<Rc<str>>,
     /// The kind of the object that was inspected last.
     kind: Option<Rc<str>>,
 }
 
 impl Highlight {
-    /// The field that is drawn hot: the pinned one, else the one under the pointer.
+    /// Returns the highlighted field: the pinned one, or else the one under the pointer.
     pub fn active(&self) -> Option<&Rc<str>> {
         self.pinned.as_ref().or(self.hover.as_ref())
     }
 }
 
+/// A change to the [`Highlight`].
 pub enum HighlightAction {
-    /// The pointer or the cursor came to a field, or left it.
+    /// The pointer or the cursor has entered or left a field.
     Hover(Option<Rc<str>>),
-    /// A click or Enter: pins it, or lets it go when it is pinned.
+    /// Pins a field, or unpins it if it is pinned.
     Toggle(Rc<str>),
+    /// Pins a field, or unpins.
     Pin(Option<Rc<str>>),
     /// This value is shown. If it is of another kind than the last and lacks the pinned field, that is unpinned.
     Inspect(Ptr<Value>),
@@ -142,7 +148,7 @@ impl Reducible for Highlight {
     }
 }
 
-/// The highlighted field and the looks of all; who asks is drawn again when either changes.
+/// Returns the highlight and the slots, and renders the component again when either changes.
 #[hook]
 pub fn use_highlight() -> FieldHighlight {
     FieldHighlight {
@@ -151,36 +157,39 @@ pub fn use_highlight() -> FieldHighlight {
     }
 }
 
-/// What the parts that draw fields know of them.
+/// What a component needs to draw fields.
 #[derive(Clone, PartialEq)]
 pub struct FieldHighlight {
+    /// Which field is highlighted.
     pub state: Highlight,
+    /// The style of each field.
     pub slots: Ptr<Slots>,
 }
 
 impl FieldHighlight {
+    /// Whether a field is the highlighted one, or part of it.
     pub fn is(&self, path: &str) -> bool {
         self.state.active().is_some_and(|active| related(active, path))
     }
 
-    /// The same for a part that has only these fields: it stays equal, and is not drawn again, while others are hot.
+    /// Narrows the highlight to these fields, so that their component does not render when another is highlighted.
     pub fn among<'a>(&self, mut paths: impl Iterator<Item = &'a str>) -> FieldHighlight {
         let state = if paths.any(|path| self.is(path)) { self.state.clone() } else { Highlight::default() };
         FieldHighlight { state, slots: self.slots.clone() }
     }
 
-    /// The slot's attributes: hue and pattern, 0 for a field that has none.
+    /// Returns a field's hue and pattern, or zeros if it has no slot.
     pub fn style(&self, path: &str) -> (u8, u8) {
         self.slots.get(path).map_or((0, 0), |s| (s.hue, s.pattern))
     }
 }
 
-/// What a field is a part of.
+/// Returns the path of the field that contains this one.
 pub fn parent(path: &str) -> Option<&str> {
     ends(path).iter().rev().nth(1).map(|end| &path[..*end])
 }
 
-/// The same field, or a part of it.
+/// Whether `path` is the field `active`, or part of it.
 pub fn related(active: &str, path: &str) -> bool {
     path.strip_prefix(active).is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
 }
@@ -190,14 +199,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn twelve_looks_differ_and_one_hue_never_shares_a_pattern() {
+    fn twelve_slots_differ_and_one_hue_never_shares_a_pattern() {
         let all: Vec<Slot> = (1..=SLOTS).map(slot).collect();
         for (i, a) in all.iter().enumerate() {
             for b in &all[i + 1..] {
                 assert_ne!(a, b);
             }
         }
-        // As the design's sheet shows them.
         assert_eq!(slot(7), Slot { hue: 7, pattern: 3 });
         assert_eq!(slot(9), Slot { hue: 1, pattern: 2 });
         assert_eq!(slot(12), Slot { hue: 4, pattern: 1 });
@@ -238,13 +246,13 @@ mod tests {
             .collect();
         let slots = assign_slots(&fields);
         assert_eq!(slots.len(), 41);
-        // Twenty containers are more than twelve, their list is one.
+        // Twenty containers exceed the slots, so their list gets one.
         assert_eq!(slots["spec.containers[0].name"], slots["spec.containers[19].image"]);
         assert_ne!(slots["spec.containers[0].name"], slots["kind"]);
     }
 
     #[test]
-    fn a_parent_lights_its_parts() {
+    fn a_parent_highlights_its_parts() {
         assert!(related("spec.containers[0]", "spec.containers[0].image"));
         assert!(related("spec", "spec"));
         assert!(!related("spec.containers[0]", "spec.containers[01]"));
@@ -252,7 +260,7 @@ mod tests {
     }
 
     #[test]
-    fn a_dot_inside_brackets_does_not_part() {
+    fn a_dot_inside_brackets_is_not_a_separator() {
         assert_eq!(parts("metadata.annotations[kubectl.kubernetes.io/x]"), 3);
         assert_eq!(parent("spec.containers[0].image"), Some("spec.containers[0]"));
         assert_eq!(parent("spec"), None);

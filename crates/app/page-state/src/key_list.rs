@@ -3,6 +3,7 @@
 /// The prefix of the API server's keys.
 const REGISTRY: &str = "/registry/";
 
+/// The search, scroll position and expanded groups.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KeyList {
     /// The text that listed keys contain. While it is empty, all keys are shown as a tree.
@@ -15,11 +16,15 @@ pub struct KeyList {
     expanded: Vec<Vec<u8>>,
 }
 
+/// A change to the [`KeyList`].
 pub enum KeyListAction {
+    /// Sets the search, and returns to the first row.
     Search(String),
+    /// Sets the first row to request.
     Scroll(u32),
     /// Expands or collapses the group with this prefix.
     Toggle(Vec<u8>),
+    /// The user has written this key.
     Written(Vec<u8>),
 }
 
@@ -30,6 +35,7 @@ impl Default for KeyList {
 }
 
 impl KeyList {
+    /// Applies an action.
     pub fn apply(&mut self, action: KeyListAction) {
         match action {
             KeyListAction::Search(text) => (self.search, self.first) = (text, 0),

@@ -4,8 +4,10 @@ use std::rc::Rc;
 
 use super::key_list::KeyList;
 
+/// The selection of Keys and Bytes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct KeySelection {
+    /// The selected key.
     pub key: Option<Rc<[u8]>>,
     /// The revision at which the selected key is read. `None` is the latest.
     pub revision: Option<i64>,
@@ -15,18 +17,26 @@ pub struct KeySelection {
     pub typing: Option<String>,
     /// Each of the user's writes selects its key, until another is selected.
     pub follows_writes: bool,
+    /// The list of keys.
     pub list: KeyList,
 }
 
+/// A change to the [`KeySelection`].
 pub enum KeysAction {
+    /// Selects a key and reveals it in the list.
     Select(Option<Rc<[u8]>>),
+    /// Reads the selected key at a revision.
     Revision(Option<i64>),
+    /// Reads all keys at a revision.
     At(Option<i64>),
+    /// Sets the incomplete key.
     Typing(String),
+    /// Turns on [`KeySelection::follows_writes`].
     FollowWrites,
 }
 
 impl KeySelection {
+    /// Applies an action.
     pub fn apply(&mut self, action: KeysAction) {
         match action {
             KeysAction::Select(key) => {

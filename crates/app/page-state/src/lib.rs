@@ -1,6 +1,9 @@
 //! The page's state, as Yew reducers. Nothing here calls the browser or the engine.
 //!
-//! [`session`] is what the engine has reported, [`view`] what is open and selected, and [`link`] the highlighted field.
+//! [`session`] is what the worker has reported, [`view`] what is open and selected, and [`highlight`] the highlighted
+//! field. [`query`] gets each view its data.
+
+#![warn(missing_docs)]
 
 pub mod api_server;
 pub mod bytes;
@@ -40,6 +43,7 @@ use std::rc::Rc;
 pub struct Ptr<T>(Rc<T>);
 
 impl<T> Ptr<T> {
+    /// Wraps a value, which is equal only to its clones.
     pub fn new(value: T) -> Self {
         Ptr(Rc::new(value))
     }

@@ -1,5 +1,4 @@
-//! What has just happened to the cluster itself, whether or not a request is followed: who was killed, who leads now. It is seen by
-//! comparing what the cluster's window says with what it said before.
+//! Detects crashes, restarts and elections by comparing consecutive results of the cluster query.
 
 use protocol::query::{Cluster, Member, RaftRole};
 use trace::{ClusterEvent, ClusterEventKind};
@@ -42,14 +41,15 @@ fn since(before: &Cluster, now: &Cluster, time: u64) -> Option<ClusterEvent> {
         };
         Some(event(&p.name, kind))
     });
-    let leads = |c: &Cluster| newest_leader(c).map(|m| (m.name.clone(), m.term));
-    let elected = leads(now).filter(|new| !before.members.is_empty() && leads(before).as_ref() != Some(new));
+    let leader = |c: &Cluster| newest_leader(c).map(|m| (m.name.clone(), m.term));
+    let elected =
+        leader(now).filter(|new| !before.members.is_empty() && leader(before).as_ref() != Some(new));
     elected
         .map(|(name, term)| event(&name, ClusterEventKind::BecameLeader(term)))
         .or_else(|| changed.next_back())
 }
 
-/// Who leads, and since which term.
+/// Returns the current leader's election as an event.
 pub fn leadership(c: &Cluster, time: u64) -> Option<ClusterEvent> {
     let of = |m: &Member| (m.name.clone(), ClusterEventKind::BecameLeader(m.term));
     newest_leader(c).map(of).map(|(process, kind)| ClusterEvent {
@@ -60,27 +60,27 @@ pub fn leadership(c: &Cluster, time: u64) -> Option<ClusterEvent> {
     })
 }
 
-/// A member that is cut off may still take itself for the leader of an earlier term.
+/// Returns the leader of the highest term. A partitioned member can still be the leader of an earlier one.
 pub fn newest_leader(c: &Cluster) -> Option<&Member> {
     c.members.iter().filter(|m| m.role == RaftRole::Leader).max_by_key(|m| m.term)
 }
 
-/// While nobody leads: how far the election is, and what ends it.
+/// If there is no leader, describes the state of the election and what would end it.
 pub fn election(t: T, c: &Cluster) -> Option<(String, String)> {
     if c.members.is_empty() || newest_leader(c).is_some() {
         return None;
     }
-    let votes = c.members.iter().filter(|m| m.role != RaftRole::Learner);
-    let up = votes.clone().filter(|m| m.role != RaftRole::Stopped).count();
-    let all = votes.count();
-    let most = all / 2 + 1;
-    let values = [("n", most.to_string()), ("all", all.to_string()), ("up", up.to_string())];
-    if up < most {
+    let voters = c.members.iter().filter(|m| m.role != RaftRole::Learner);
+    let up = voters.clone().filter(|m| m.role != RaftRole::Stopped).count();
+    let all = voters.count();
+    let quorum = all / 2 + 1;
+    let values = [("n", quorum.to_string()), ("all", all.to_string()), ("up", up.to_string())];
+    if up < quorum {
         return Some((t.f("now.quorum", &values), t.f("then.quorum", &values)));
     }
-    let asks = |role| c.members.iter().find(|m| m.role == role);
+    let with_role = |role| c.members.iter().find(|m| m.role == role);
     let process = |m: &Member| ("process", m.name.clone());
-    let now = match (asks(RaftRole::Candidate), asks(RaftRole::PreCandidate)) {
+    let now = match (with_role(RaftRole::Candidate), with_role(RaftRole::PreCandidate)) {
         (Some(m), _) => t.f("story.campaigns", &[process(m), ("term", m.term.to_string())]),
         (_, Some(m)) => t.f("now.prevote", &[process(m)]),
         _ => t.s("now.leaderless").into(),
@@ -106,22 +106,22 @@ mod tests {
     }
 
     #[test]
-    fn a_killed_leader_is_told_until_another_leads() {
+    fn a_killed_leader_is_reported_until_another_is_elected() {
         use RaftRole::{Candidate, Follower, Leader, Stopped};
         let t = T(Lang::En);
         let unknown = Cluster::default();
-        let calm = cluster([Leader, Follower, Follower], 2);
+        let healthy = cluster([Leader, Follower, Follower], 2);
         let killed = cluster([Stopped, Follower, Follower], 2);
-        let asks = cluster([Stopped, Candidate, Follower], 3);
-        let led = cluster([Stopped, Leader, Follower], 3);
+        let campaigning = cluster([Stopped, Candidate, Follower], 3);
+        let elected = cluster([Stopped, Leader, Follower], 3);
         let event = |a, b| since(a, b, 7).map(|event| (event.process, event.kind));
-        assert_eq!(event(&unknown, &calm), None);
-        assert_eq!(event(&calm, &calm), None);
-        assert_eq!(event(&calm, &killed), Some(("m1".into(), ClusterEventKind::Crashed)));
-        assert_eq!(event(&killed, &asks), None);
-        assert_eq!(event(&asks, &led), Some(("m2".into(), ClusterEventKind::BecameLeader(3))));
-        assert_eq!(election(t, &calm), None);
-        assert_eq!(election(t, &asks).unwrap().0, "m2 requests votes for term 3");
+        assert_eq!(event(&unknown, &healthy), None);
+        assert_eq!(event(&healthy, &healthy), None);
+        assert_eq!(event(&healthy, &killed), Some(("m1".into(), ClusterEventKind::Crashed)));
+        assert_eq!(event(&killed, &campaigning), None);
+        assert_eq!(event(&campaigning, &elected), Some(("m2".into(), ClusterEventKind::BecameLeader(3))));
+        assert_eq!(election(t, &healthy), None);
+        assert_eq!(election(t, &campaigning).unwrap().0, "m2 requests votes for term 3");
         assert_eq!(
             election(t, &cluster([Stopped, Follower, Stopped], 2)).unwrap().1,
             "Start a member again: 2 of 3 must run"

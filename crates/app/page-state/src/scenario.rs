@@ -2,28 +2,43 @@
 
 use protocol::{TermId, TraceId};
 
+/// A guided sequence of faults.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scenario {
+    /// The leader is partitioned from the majority during a write.
     MinorityLeader,
+    /// The leader crashes after a write.
     LeaderCrash,
+    /// A majority crashes before a write.
     QuorumLoss,
 }
 
+/// A step of a scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
+    /// Writes a key.
     Write,
+    /// Partitions the leader, and writes to it.
     PartitionAndWrite,
+    /// Crashes followers until quorum is lost, and writes.
     CrashFollowersAndWrite,
+    /// Crashes the leader.
     CrashLeader,
+    /// Waits for a new leader.
     AwaitElection,
+    /// Waits for the write to time out.
     AwaitTimeout,
+    /// Restores every link.
     Heal,
+    /// Restarts the crashed members.
     Restart,
 }
 
 impl Scenario {
+    /// Every scenario, in the order of the menu.
     pub const ALL: [Scenario; 3] = [Scenario::MinorityLeader, Scenario::LeaderCrash, Scenario::QuorumLoss];
 
+    /// Returns the name used in locale keys.
     pub fn name(self) -> &'static str {
         match self {
             Scenario::MinorityLeader => "minority",
@@ -32,6 +47,7 @@ impl Scenario {
         }
     }
 
+    /// Returns the steps in order.
     pub fn steps(self) -> [Step; 3] {
         match self {
             Scenario::MinorityLeader => [Step::PartitionAndWrite, Step::AwaitElection, Step::Heal],
@@ -47,6 +63,7 @@ impl Scenario {
 }
 
 impl Step {
+    /// Returns the name used in locale keys.
     pub fn name(self) -> &'static str {
         match self {
             Step::Write => "write",
@@ -64,6 +81,7 @@ impl Step {
 /// A scenario that has been started.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Progress {
+    /// Which scenario it is.
     pub scenario: Scenario,
     /// The leader at the start.
     pub leader: String,

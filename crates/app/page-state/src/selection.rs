@@ -11,8 +11,11 @@ use crate::view_kind::ViewKind;
 /// How the detail panel shows a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ValueFormat {
+    /// As YAML or JSON.
     Text,
+    /// As a tree of fields.
     Tree,
+    /// As a hex dump.
     Bytes,
 }
 
@@ -36,25 +39,33 @@ pub struct Presentation {
     pub value_format: Option<ValueFormat>,
 }
 
+/// The selections in the running cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Selection {
     pub(crate) presentations: [Presentation; ViewKind::ALL.len()],
     /// The index of the API server.
     pub api_server: usize,
-    /// Raft: the member, the ID of the message, and whether the sequence diagram includes heartbeats.
+    /// Raft: the member.
     pub member: Option<String>,
+    /// Raft: the ID of the message.
     pub message: Option<u64>,
+    /// Raft: the sequence diagram includes heartbeats.
     pub heartbeats: bool,
+    /// Raft: the tab.
     pub raft_tab: RaftTab,
-    /// Watch cache: the resource and the read.
+    /// Watch cache: the resource.
     pub cache: String,
+    /// Watch cache: the read, by default the latest.
     pub read: Option<TraceId>,
     /// Encryption: the configuration being edited.
     pub encryption_draft: Option<Rc<str>>,
+    /// Encryption: the tab.
     pub encryption_tab: EncryptionTab,
-    /// Encryption: the keys that the user chose to compare, and the search for one.
+    /// Encryption: the keys that the user chose to compare.
     pub compared: [Option<Rc<[u8]>>; 2],
+    /// Encryption: the search for a key to compare.
     pub compare_search: Option<String>,
+    /// The Metrics view.
     pub metrics: MetricsSelection,
 }
 
@@ -63,6 +74,7 @@ pub struct Selection {
 pub struct MetricsSelection {
     /// The index in [`METRICS`] of the metric in the detail panel. It decides the tab.
     pub metric: usize,
+    /// The time axis.
     pub range: TimeRange,
     /// The percentile at which members are compared.
     pub percentile: u8,
@@ -96,27 +108,42 @@ impl Default for Selection {
     }
 }
 
+/// A change to the [`Selection`].
 pub enum Select {
+    /// Selects an API server by index.
     ApiServer(usize),
+    /// Selects a member by name.
     Member(String),
+    /// Selects a Raft message by ID.
     Message(u64),
+    /// Shows or hides heartbeats.
     ToggleHeartbeats,
+    /// Selects a tab of Raft.
     RaftTab(RaftTab),
+    /// Selects a resource's watch cache.
     Cache(String),
+    /// Selects a read.
     Read(Option<TraceId>),
+    /// Starts, changes or ends the edit of the configuration.
     EncryptionDraft(Option<Rc<str>>),
+    /// Selects a tab of Encryption.
     EncryptionTab(EncryptionTab),
     /// Shows a key's value on one side, or returns that side to the automatic choice.
     Compare(usize, Option<Rc<[u8]>>),
+    /// Sets the search for a key to compare.
     CompareSearch(String),
+    /// Selects a metric by index.
     Metric(usize),
     /// Selects the first metric of a tab.
     MetricsTab(MetricsTab),
+    /// Sets the time axis.
     TimeRange(TimeRange),
+    /// Sets the percentile.
     Percentile(u8),
 }
 
 impl Selection {
+    /// Applies an action.
     pub fn apply(&mut self, action: Select) {
         match action {
             Select::ApiServer(index) => self.api_server = index,

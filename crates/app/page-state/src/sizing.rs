@@ -28,6 +28,7 @@ impl Default for Form {
 }
 
 impl Form {
+    /// Returns a form with these values.
     pub fn new(parameters: Parameters) -> Form {
         let tier = Tier::ALL.into_iter().find(|tier| tier.parameters() == parameters);
         Form { tier, parameters, typed: Vec::new(), ignored: Vec::new() }
@@ -111,35 +112,46 @@ fn parse(mut parameters: Parameters, parameter: Parameter, text: &str) -> Option
 /// Why a run has no report.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Interruption {
+    /// The user stopped it.
     Cancelled,
     /// The engine had `bytes` of memory, and could not have more.
     OutOfMemory {
+        /// The size of its memory.
         bytes: u64,
     },
     /// The engine reported an error or panicked, or the worker did not load.
     Failed(String),
 }
 
+/// The state of a run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Status {
     /// The progress has the samples of all updates so far.
     Running(Progress),
+    /// It has finished.
     Done {
+        /// The measurements and projections.
         report: Box<Report>,
+        /// The same as CSV.
         csv: String,
     },
+    /// It ended early, with the samples taken until then.
     Interrupted(Interruption, Vec<Sample>),
 }
 
+/// A run of the sizing lab.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Run {
     /// Counts from 1.
     pub number: u32,
+    /// What it measures.
     pub plan: Plan,
+    /// How far it has got.
     pub status: Status,
 }
 
 impl Run {
+    /// Returns the report of a finished run.
     pub fn report(&self) -> Option<&Report> {
         match &self.status {
             Status::Done { report, .. } => Some(report),
@@ -161,9 +173,12 @@ impl Run {
     }
 }
 
+/// The state of the Sizing view.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Sizing {
+    /// The parameters of the next run.
     pub form: Form,
+    /// The tab of the results.
     pub tab: SizingTab,
     /// Oldest first. All but the last have a report.
     pub runs: Vec<Ptr<Run>>,
@@ -172,24 +187,32 @@ pub struct Sizing {
     compared: Option<u32>,
 }
 
+/// A change to the [`Sizing`].
 pub enum SizingAction {
     /// Replaces the whole form.
     Set(Form),
     /// Keeps the values, but no longer as a tier's.
     Customize,
+    /// Sets the text of a field.
     Edit(Parameter, String),
+    /// Turns the watch cache on or off.
     WatchCache(bool),
+    /// Selects a tab.
     Tab(SizingTab),
     /// Starts a run in place of one that has no report.
     Start(Plan),
     /// Updates, or ends, the run with this number if it is in progress.
     Update(u32, Update),
+    /// Ends the run with this number without a report.
     Interrupt(u32, Interruption),
+    /// Selects a run.
     Show(u32),
+    /// Selects the run to compare with, or none.
     Compare(Option<u32>),
 }
 
 impl Sizing {
+    /// Applies an action.
     pub fn apply(&mut self, action: SizingAction) {
         match action {
             SizingAction::Set(form) => self.form = form,
@@ -212,8 +235,8 @@ impl Sizing {
                 }
                 Update::Done { report, csv } => Status::Done { report, csv },
             }),
-            SizingAction::Interrupt(number, why) => {
-                self.advance(number, |samples| Status::Interrupted(why, samples));
+            SizingAction::Interrupt(number, reason) => {
+                self.advance(number, |samples| Status::Interrupted(reason, samples));
             }
             SizingAction::Show(number) => {
                 if self.compared == Some(number) {
@@ -234,10 +257,12 @@ impl Sizing {
         }
     }
 
+    /// Returns the selected run.
     pub fn shown(&self) -> Option<&Ptr<Run>> {
         self.runs.iter().find(|run| run.number == self.shown)
     }
 
+    /// Returns the run that it is compared with.
     pub fn compared(&self) -> Option<&Ptr<Run>> {
         self.runs.iter().find(|run| Some(run.number) == self.compared)
     }

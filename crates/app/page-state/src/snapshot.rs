@@ -8,8 +8,10 @@ use super::keys::KeySelection;
 use super::storage::StorageSelection;
 use super::view::{Subject, View, ViewKind};
 
+/// The file and the keys to decrypt it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Snapshot {
+    /// Whether a file is open.
     pub status: Status,
     /// The text of the user's EncryptionConfiguration. Like the file, it is never saved.
     pub config: Rc<str>,
@@ -17,34 +19,54 @@ pub struct Snapshot {
     pub config_error: Option<String>,
 }
 
+/// The state of the file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Status {
+    /// No file is open.
     #[default]
     Closed,
+    /// The file is being read.
     Reading {
+        /// The file's name.
         name: String,
+        /// How much has been read.
         percent: u8,
     },
+    /// The file can be queried.
     Open(OpenFile),
+    /// The file is invalid or cannot be read.
     Failed {
+        /// The file's name.
         name: String,
+        /// Why it was not opened.
         error: String,
     },
 }
 
+/// A file that has been read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpenFile {
+    /// Its name on the user's computer.
     pub name: String,
+    /// What reading it found.
     pub info: FileInfo,
 }
 
+/// A change to the [`Snapshot`].
 pub enum SnapshotAction {
+    /// A file with this name was chosen.
     Opening(String),
+    /// This percentage has been read.
     Progress(u8),
+    /// The file has been read.
     Opened(FileInfo),
+    /// The file cannot be used.
     Failed(String),
+    /// Closes the file, and forgets its keys.
     Close,
+    /// Sets the EncryptionConfiguration.
     Config(Rc<str>),
+    /// The configuration has been checked.
     ConfigError(Option<String>),
 }
 

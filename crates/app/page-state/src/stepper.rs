@@ -18,11 +18,13 @@ pub enum Position {
     Stage(Stage),
 }
 
+/// The position in the followed request, and how Next and Back move.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Stepper {
     position: Position,
     /// The request that `position` is in; `None` for whichever is followed.
     trace: Option<TraceId>,
+    /// Whether a move is by phase or by stage.
     pub stride: Stride,
     /// Next is pressed automatically.
     pub playing: bool,
@@ -32,15 +34,20 @@ pub struct Stepper {
     pub expanded: Option<Phase>,
 }
 
+/// A change to the [`Stepper`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StepperAction {
     /// Moves within a request, or within whichever is followed.
     Go(Option<TraceId>, Position),
     /// Starts at the first step of a request, unless a lesson or link has selected a stage.
     Begin(Option<TraceId>),
+    /// Moves by phase or by stage from now on.
     Stride(Stride),
+    /// Starts or stops Play.
     Play(bool),
+    /// Sets [`Stepper::step_commands`].
     StepCommands(bool),
+    /// Lists the stages of a phase, or of none.
     Expand(Option<Phase>),
 }
 
@@ -56,6 +63,7 @@ pub struct Cursor {
 }
 
 impl Stepper {
+    /// Applies an action.
     pub fn apply(&mut self, action: StepperAction) {
         match action {
             StepperAction::Go(trace, position) => {
@@ -89,6 +97,7 @@ impl Stepper {
         }
     }
 
+    /// Resolves the position in a request.
     pub fn cursor(&self, path: &Path) -> Cursor {
         let steps = &path.steps;
         let newest = steps.passed.len().checked_sub(1);

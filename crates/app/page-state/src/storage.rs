@@ -9,36 +9,52 @@ pub const ZOOMED_PAGES: u64 = 512;
 /// A list of what takes space in the file, or of what needs attention.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Listing {
+    /// Space by resource.
     #[default]
     Resources,
+    /// Space by namespace.
     Namespaces,
+    /// The keys with the largest values.
     LargestKeys,
+    /// The keys with the most revisions.
     MostRewrittenKeys,
+    /// Secrets that are stored as plaintext.
     UnencryptedSecrets,
+    /// Values that cannot be decoded.
     Undecodable,
 }
 
+/// The selection of the Storage view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StorageSelection {
     /// The index of the member.
     pub member: usize,
     /// The section that is shown if there is no space for all of them.
     pub tab: StorageTab,
+    /// The list in the Space section.
     pub listing: Listing,
+    /// The page in the detail panel.
     pub page: Option<PageRef>,
     /// The page map shows only the pages around the selected one.
     pub zoomed: bool,
 }
 
+/// A change to the [`StorageSelection`].
 pub enum StorageAction {
+    /// Selects a member by index.
     Member(usize),
+    /// Selects a section.
     Tab(StorageTab),
+    /// Selects a list, and shows its section.
     Listing(Listing),
+    /// Selects a page, and shows its section.
     Page(Option<PageRef>),
+    /// Zooms the page map in or out.
     Zoom(bool),
 }
 
 impl StorageSelection {
+    /// Applies an action.
     pub fn apply(&mut self, action: StorageAction) {
         match action {
             StorageAction::Member(member) => {

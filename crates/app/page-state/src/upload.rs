@@ -12,10 +12,13 @@ use crate::view::{Subject, View, ViewKind};
 pub enum Target {
     /// The editor, and with it the simulated cluster's file system.
     Editor,
+    /// The snapshot viewer.
     Snapshot,
     /// The EncryptionConfiguration of the open snapshot.
     SnapshotConfig,
+    /// The decoder's value.
     DecoderValue,
+    /// The decoder's EncryptionConfiguration.
     DecoderConfig,
     /// An exported cluster, which replaces the running one.
     Cluster,

@@ -27,21 +27,34 @@ use super::teach::{Replaying, TeachTab};
 pub use super::view_kind::ViewKind;
 use crate::file_rules::abbreviate;
 
+/// Everything that the user has opened or selected.
 #[derive(Clone, Debug, PartialEq)]
 pub struct View {
+    /// The current view.
     pub view_kind: ViewKind,
+    /// The panel over the main area.
     pub panel: Option<Panel>,
     /// The term that the glossary opens at.
     pub glossary_term: Option<String>,
+    /// The dock, the timeline and presenter mode.
     pub frame: Frame,
+    /// The editor's documents.
     pub editor: Documents,
+    /// The file list and its dialog.
     pub files: Files,
+    /// The database file that the user opened.
     pub snapshot: Snapshot,
+    /// The selection of Keys and Bytes.
     pub keys: KeySelection,
+    /// The source of Bytes.
     pub bytes: BytesSource,
+    /// The selections of the smaller views.
     pub selection: Selection,
+    /// The selection of Storage.
     pub storage: StorageSelection,
+    /// The sizing lab.
     pub sizing: Sizing,
+    /// The position in the followed request.
     pub stepper: Stepper,
     /// The events at which stepping by Raft message has stopped.
     pub message_stops: BTreeSet<u64>,
@@ -49,6 +62,7 @@ pub struct View {
     pub scenario: Option<Progress>,
     /// The speed of virtual time, in thousandths of real time.
     pub speed: u32,
+    /// The stages at which the cluster pauses.
     pub breakpoints: Vec<Breakpoint>,
     /// The lesson and the index of the step being read. The engine may already be at a later step.
     pub lesson_step: Option<(String, usize)>,
@@ -58,37 +72,61 @@ pub struct View {
     pub replaying: Option<Replaying>,
 }
 
+/// A change to the [`View`].
 pub enum ViewAction {
+    /// Switches to a view.
     Show(ViewKind),
+    /// Shows the current view as tables or as drawings.
     Table(bool),
+    /// Sets the format of the current view's detail panel.
     ValueFormat(ValueFormat),
+    /// Opens a panel, or closes it.
     Panel(Option<Panel>),
+    /// Closes this panel if it is open, and opens it otherwise.
     TogglePanel(Panel),
     /// Opens the glossary at a term.
     Glossary(String),
+    /// Changes the frame.
     Frame(FrameAction),
+    /// Changes the documents.
     Editor(DocumentAction),
     /// Requests a file for the editor, or ends the request.
     Opening(Option<String>),
+    /// Changes the file list or its dialog.
     Files(FilesAction),
+    /// Changes the database file's state.
     Snapshot(SnapshotAction),
+    /// Changes the selected key or revision.
     Keys(KeysAction),
+    /// Changes the list of keys.
     KeyList(KeyListAction),
+    /// Selects the source of Bytes.
     Subject(Subject),
+    /// Selects the request that Bytes shows.
     Request(RequestSelection),
+    /// Changes the decoder's input.
     Decoder(DecoderAction),
+    /// Changes a selection of the smaller views.
     Select(Select),
+    /// Changes the selection of Storage.
     Storage(StorageAction),
+    /// Changes the sizing lab.
     Sizing(SizingAction),
+    /// Moves in the followed request, or changes how.
     Stepper(StepperAction),
     /// Records a stop, or with `None` starts a new series of them.
     MessageStop(Option<u64>),
+    /// Starts, advances or ends the Raft scenario.
     Scenario(Option<Progress>),
+    /// Sets [`View::speed`].
     Speed(u32),
+    /// Replaces the breakpoints.
     Breakpoints(Vec<Breakpoint>),
+    /// Sets [`View::lesson_step`].
     LessonStep(Option<(String, usize)>),
     /// Leaves the teacher's tools for a view.
     Open(ViewKind),
+    /// Opens one of the teacher's tools, or leaves them.
     Teach(Option<TeachTab>),
     /// Leaves the teacher's tools for a replay.
     Replay(Replaying),

@@ -3,19 +3,29 @@
 /// A tab of the top bar.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ViewKind {
+    /// The path of the followed request.
     #[default]
     Overview,
+    /// One value, layer by layer.
     Bytes,
+    /// etcd's keys and their history.
     Keys,
+    /// The members and their logs.
     Raft,
+    /// The watch cache.
     Cache,
+    /// Encryption at rest.
     Encryption,
+    /// The database file.
     Storage,
+    /// Metrics over virtual time.
     Metrics,
+    /// The sizing lab.
     Sizing,
 }
 
 impl ViewKind {
+    /// Every view, in the order of the tabs.
     pub const ALL: [ViewKind; 9] = [
         ViewKind::Overview,
         ViewKind::Bytes,

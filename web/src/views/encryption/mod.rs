@@ -52,7 +52,7 @@ pub fn encryption_view(props: &Props) -> Html {
     use_effect_with(encryption.as_ref().map(|e| e.text.clone()), move |text| {
         if let Some(text) = text {
             view.dispatch(ViewAction::Select(Select::EncryptionDraft(
-                text.is_empty().then(|| encrypt::FIRST.into()),
+                text.is_empty().then(|| encrypt::EXAMPLE.into()),
             )));
         }
     });
