@@ -31,6 +31,10 @@ test("a rewind reaches each revision of this run", async () => {
     await tab.send({ type: "rewind-to-revision", revision });
     assert.equal(tab.head.revision, BigInt(revision));
   }
+  // The terminal was opened at the first event, and must still be open.
+  await tab.send({ type: "rewind-to-revision", revision: 1 });
+  assert.equal(await tab.keys(), "");
+  await tab.send({ type: "switch-timeline" });
   const reloaded = await new Tab().load();
   await reloaded.send({ type: "rewind-to-revision", revision: 2 });
   assert.deepEqual(reloaded.notices, ["revision-unavailable"]);

@@ -100,6 +100,7 @@ export class Timeline {
         this.truncate();
       }
       this.applied = this.log.push({ event: this.head.event, bytes: command });
+      this.recordRevision();
     }
     const response = this.engine.call(Op.Command, command);
     if (this.is(CommandKind.Follow, command)) this.lastFollow = { command, event: this.head.event, inputs: this.applied };
@@ -111,6 +112,7 @@ export class Timeline {
     const next = this.log[this.applied];
     if (next && next.event <= this.head.event) {
       this.applied++;
+      this.recordRevision();
       return this.engine.call(Op.Command, next.bytes);
     }
     if (next) max = min(max, next.event - this.head.event);
@@ -201,7 +203,7 @@ export class Timeline {
   private recordRevision() {
     const { event, revision } = this.head;
     const last = this.revisions.at(-1);
-    if (last && event <= last.event) return;
+    if (last && (event < last.event || (event === last.event && this.applied <= last.inputs))) return;
     if (last?.revision !== revision) this.revisions.push({ revision, event, inputs: this.applied });
     else if (this.log.slice(last.inputs, this.applied).every((input) => this.is(CommandKind.TerminalSetup, input.bytes))) {
       [last.event, last.inputs] = [event, this.applied];
