@@ -11,6 +11,8 @@ test("a stale read is drawn and links to its request, and every view names the c
   await app.click(readIndex);
   await expect(readIndex).not.toBeChecked();
   await app.click('[data-workload="start"]');
+  // A rewind to the start of the run undoes only the last input at that event.
+  await app.advance(100);
   await app.do("isolate-m3");
   await app.expectVisible('[data-do="reconnect-m3"]');
   await app.advance(10_000);
