@@ -1,4 +1,0 @@
-//! Tests of the sizing lab, in one binary.
-
-mod conformance;
-mod runs;
