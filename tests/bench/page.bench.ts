@@ -33,7 +33,8 @@ async function tasks(page: Page, when: string, work: () => Promise<unknown>) {
   const all = traceEvents.filter((e) => e.name === "RunTask" && e.tdur && threads.includes(e.tid));
   if (all.length === 0) throw new Error("the trace has no tasks");
   // The thread clock is coarse and can exceed the task's duration.
-  const longest = (clock: "dur" | "tdur") => all.reduce((most, e) => Math.max(most, Math.min(e[clock], e.dur)), 0) / 1000;
+  const longest = (clock: "dur" | "tdur") =>
+    all.reduce((most, e) => Math.max(most, Math.min(e[clock], e.dur)), 0) / 1000;
   row(`longest task ${when}, ms`, longest("tdur"), 16);
   row(`  ${when}, in wall time, ms`, longest("dur"));
 }
@@ -49,8 +50,10 @@ async function shown(page: Page, type: string, wanted: string[], act: () => Prom
         setTimeout(reject, 10_000, new Error(`${wanted} is not shown`));
         const begin = (e: Event) => {
           const start = type === "mouseover" ? performance.now() : e.timeStamp;
-          const drawn = () => scheduler.postTask(() => resolve(performance.now() - start), { priority: "user-blocking" });
-          const look = () => requestAnimationFrame(() => (wanted.every((w) => document.querySelector(w)) ? drawn() : look()));
+          const drawn = () =>
+            scheduler.postTask(() => resolve(performance.now() - start), { priority: "user-blocking" });
+          const look = () =>
+            requestAnimationFrame(() => (wanted.every((w) => document.querySelector(w)) ? drawn() : look()));
           look();
         };
         addEventListener(type, begin, { capture: true, once: true });
@@ -71,7 +74,15 @@ function middle(locator: Locator) {
 }
 
 // For each view, a selector that matches once its data has arrived.
-const VIEWS = { bytes: ".blocks .b", keys: ".kr[role=row]", raft: ".raft .le", cache: ".wc svg", encryption: ".enc table", metrics: ".metric canvas", overview: ".hexbox .b" };
+const VIEWS = {
+  bytes: ".blocks .b",
+  keys: ".kr[role=row]",
+  raft: ".raft .le",
+  cache: ".wc svg",
+  encryption: ".enc table",
+  metrics: ".metric canvas",
+  overview: ".hexbox .b",
+};
 
 // Switches views and hovers over fields in the most expensive case, an encrypted Pod.
 test("interaction", async ({ app, page }) => {
@@ -85,7 +96,11 @@ test("interaction", async ({ app, page }) => {
   for (const stage of ["admit", "storage", "codec", "transformer"]) {
     const place = await middle(page.locator("#primary"));
     await page.waitForTimeout(300);
-    steps.push(await shown(page, "click", [`.overview[data-stage=${stage}] .payload[data-stage]`], () => page.mouse.click(...place)));
+    steps.push(
+      await shown(page, "click", [`.overview[data-stage=${stage}] .payload[data-stage]`], () =>
+        page.mouse.click(...place),
+      ),
+    );
   }
   row("Overview: one phase forward, median, ms", median(steps), 100);
 
@@ -118,7 +133,9 @@ test("interaction", async ({ app, page }) => {
   for (const [view, whole] of Object.entries(VIEWS)) {
     const place = await middle(page.locator(`[data-view=${view}]`));
     await page.waitForTimeout(300);
-    times.push(await shown(page, "click", [`[data-view=${view}][aria-current]`, whole], () => page.mouse.click(...place)));
+    times.push(
+      await shown(page, "click", [`[data-view=${view}][aria-current]`, whole], () => page.mouse.click(...place)),
+    );
   }
   row("switching views, slowest of 7, ms", Math.max(...times), 100);
 });
@@ -128,7 +145,8 @@ test("animation", async ({ app, page }) => {
   const rate = () =>
     page.evaluate(async () => {
       let frames = 0;
-      for (const end = performance.now() + 5000; performance.now() < end; frames++) await new Promise(requestAnimationFrame);
+      for (const end = performance.now() + 5000; performance.now() < end; frames++)
+        await new Promise(requestAnimationFrame);
       return frames / 5;
     });
   await step(app);
@@ -143,7 +161,10 @@ test("animation", async ({ app, page }) => {
 test("load", async ({ app, page }) => {
   await setSpeed(app, 1_000_000);
   async function begin(name: string) {
-    await run(app, String.raw`printf -- '---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}-%s}}\n' $(seq 5000) > many.yaml`);
+    await run(
+      app,
+      String.raw`printf -- '---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}-%s}}\n' $(seq 5000) > many.yaml`,
+    );
     await app.paste("kubectl create -f many.yaml\n");
   }
   // Read only the visible rows; reading the whole buffer would itself be the longest task.
@@ -185,7 +206,10 @@ test("sizing", async ({ page }) => {
 // Scrolls through 50,000 keys, one page per frame.
 test("scrolling", async ({ app, page }) => {
   await setSpeed(app, 1_000_000);
-  await run(app, String.raw`for i in $(seq 391); do printf "\n$(printf "put /k/$i-%s v\n" $(seq 128))\n\n\n" | etcdctl txn >/dev/null; done`);
+  await run(
+    app,
+    String.raw`for i in $(seq 391); do printf "\n$(printf "put /k/$i-%s v\n" $(seq 128))\n\n\n" | etcdctl txn >/dev/null; done`,
+  );
   await setSpeed(app, 1000);
   await page.click("[data-view=keys]");
   await page.fill("input.prefix", "/k/");
@@ -210,11 +234,15 @@ test("memory", async ({ app, page, browser }) => {
     // Collect garbage in the page and the worker.
     for (const { targetId } of (await session.send("Target.getTargets")).targetInfos) {
       const { sessionId } = await session.send("Target.attachToTarget", { targetId });
-      await session.send("Target.sendMessageToTarget", { sessionId, message: JSON.stringify({ id: 1, method: "HeapProfiler.collectGarbage" }) });
+      await session.send("Target.sendMessageToTarget", {
+        sessionId,
+        message: JSON.stringify({ id: 1, method: "HeapProfiler.collectGarbage" }),
+      });
     }
     await page.waitForTimeout(5000);
     const { processInfo } = await session.send("SystemInfo.getProcessInfo");
-    const resident = ({ id }: { id: number }) => Number(/VmRSS:\s*(\d+)/.exec(readFileSync(`/proc/${id}/status`, "utf8"))![1]) / 1000;
+    const resident = ({ id }: { id: number }) =>
+      Number(/VmRSS:\s*(\d+)/.exec(readFileSync(`/proc/${id}/status`, "utf8"))![1]) / 1000;
     return Math.max(...processInfo.filter((p) => p.type === "renderer").map(resident));
   };
   const before = await after(600);

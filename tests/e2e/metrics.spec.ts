@@ -4,7 +4,10 @@ import { JOURNEY, expect, test } from "./support/fixtures";
 
 test("the view matches /metrics", JOURNEY, async ({ open }) => {
   const app = await open({ view: "metrics" });
-  await app.advanceTo('[data-metric="etcd_request_duration_seconds"]', /p50\s+2.5\sms\s+p90\s+4.5\sms\s+p99\s+4.95\sms/);
+  await app.advanceTo(
+    '[data-metric="etcd_request_duration_seconds"]',
+    /p50\s+2.5\sms\s+p90\s+4.5\sms\s+p99\s+4.95\sms/,
+  );
   await app.click('[data-metric="apiserver_resource_objects"] button');
   await app.expectText(".detail", "apiserver_storage_objects, etcd_object_counts");
   // The definition's command prints the value in the legend.
@@ -29,7 +32,12 @@ test("the charts share a cursor, mark a compaction and follow the theme", async 
   expect(await cursors()).toEqual(Array(6).fill("0"));
   await app.press("ArrowRight");
   expect(await cursors()).toEqual(Array(6).fill("1"));
-  await app.act(plots.nth(1).locator(".u-over").hover({ position: { x: 1, y: 20 } }));
+  await app.act(
+    plots
+      .nth(1)
+      .locator(".u-over")
+      .hover({ position: { x: 1, y: 20 } }),
+  );
   expect(await cursors()).toEqual(Array(6).fill("0"));
   const picture = () => app.element(".chart-plot canvas").evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
   const light = await picture();

@@ -19,7 +19,9 @@ test("the palette finds and runs an action", JOURNEY, async ({ app }) => {
     return app.locator(".palette li span").allInnerTexts();
   };
   // Each process and host is listed once, and the leader is labelled.
-  const killed = (await search("election")).map((name) => /^(?:Crash the leader,|Crash:|Stop host:) (.*)$/.exec(name)![1]);
+  const killed = (await search("election")).map(
+    (name) => /^(?:Crash the leader,|Crash:|Stop host:) (.*)$/.exec(name)![1],
+  );
   expect(killed.filter((name) => /^m\d$/.test(name))).toEqual(["m1", "m2", "m3"]);
   expect(new Set(killed).size).toBe(killed.length);
   expect(await search("crash the leader")).toHaveLength(1);

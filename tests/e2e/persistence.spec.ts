@@ -48,7 +48,8 @@ test("a saved cluster that cannot be read can be downloaded", async ({ app }) =>
   // Any other document of the origin can change the database while the page is closed.
   await app.page.goto("lesson.schema.json");
   await app.page.evaluate(async (text) => {
-    const result = <T>(request: IDBRequest<T>) => new Promise<T>((done) => (request.onsuccess = () => done(request.result)));
+    const result = <T>(request: IDBRequest<T>) =>
+      new Promise<T>((done) => (request.onsuccess = () => done(request.result)));
     const transaction = (await result(indexedDB.open("etcdscope"))).transaction("world", "readwrite");
     const store = transaction.objectStore("world");
     store.put({ ...(await result(store.get("saved"))), blob: new TextEncoder().encode(text) }, "saved");

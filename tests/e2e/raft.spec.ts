@@ -164,7 +164,9 @@ test("no label covers another, a member or a caption", async ({ open }) => {
     for (let i = 0; i < 4; i++) {
       await nextMessage(app);
       await app.expectVisible(".packet.current b");
-      expect(await app.locator(".topology :is(.packet b, .mem > svg, .role, .wall b)").evaluateAll(overlaps)).toEqual([]);
+      expect(await app.locator(".topology :is(.packet b, .mem > svg, .role, .wall b)").evaluateAll(overlaps)).toEqual(
+        [],
+      );
     }
   }
 });

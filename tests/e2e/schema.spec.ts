@@ -8,7 +8,8 @@ import { readExercises } from "./support/lessons";
 import { SMALL_EXERCISE } from "./support/teaching";
 
 const test = base.extend<{ validate: ValidateFunction }>({
-  validate: async ({ request }, use) => use(new Ajv2020().compile(await (await request.get("lesson.schema.json")).json())),
+  validate: async ({ request }, use) =>
+    use(new Ajv2020().compile(await (await request.get("lesson.schema.json")).json())),
 });
 
 test("the built-in lessons and the templates conform to the schema", JOURNEY, ({ validate }) => {
@@ -21,6 +22,11 @@ test("the built-in lessons and the templates conform to the schema", JOURNEY, ({
 test("the schema accepts the smallest exercise, and rejects mistakes", ({ validate }) => {
   const small = parse(SMALL_EXERCISE);
   expect(validate(small)).toBe(true);
-  const mistakes = [{ id: "First key" }, { steps: [] }, { steps: [{ text: "a", goal: [] }] }, { setup: [{ fault: "cut" }] }];
+  const mistakes = [
+    { id: "First key" },
+    { steps: [] },
+    { steps: [{ text: "a", goal: [] }] },
+    { setup: [{ fault: "cut" }] },
+  ];
   for (const mistake of mistakes) expect(validate({ ...small, ...mistake }), JSON.stringify(mistake)).toBe(false);
 });

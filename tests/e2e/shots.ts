@@ -78,7 +78,11 @@ const STATES = Object.entries<(app: App) => Promise<void>>({
   },
   decrypt: async (app) => {
     await app.showView("overview");
-    await run(app, "until kubectl create secret generic db --from-literal=password=piyo; do sleep 1; done", "db created");
+    await run(
+      app,
+      "until kubectl create secret generic db --from-literal=password=piyo; do sleep 1; done",
+      "db created",
+    );
     await run(app, "kubectl get secret db", "Opaque");
     await stepTo(app, "decrypt");
   },

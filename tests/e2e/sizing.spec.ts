@@ -26,8 +26,13 @@ test("a run is measured, projected, compared and exported", JOURNEY, async ({ op
   await expect(app.locator(".sz-charts canvas")).toHaveCount(5);
 
   const { text } = await app.download('[data-do="sizing-csv"]');
-  const rows = text.trim().split("\n").map((line) => line.split(","));
-  expect(rows.at(-1)![rows[0].indexOf("db_size_bytes")]).toBe(await app.attribute('[data-cell="db-size"]', "data-bytes"));
+  const rows = text
+    .trim()
+    .split("\n")
+    .map((line) => line.split(","));
+  expect(rows.at(-1)![rows[0].indexOf("db_size_bytes")]).toBe(
+    await app.attribute('[data-cell="db-size"]', "data-bytes"),
+  );
 
   await app.fill(field("disk-latency-ms"), "50");
   await expect(app.page).toHaveURL(/disk-latency-ms=50/);

@@ -41,7 +41,9 @@ test("the keyboard selects pages, and the buttons compact, defragment and save",
 
 test("the buttons recover from NOSPACE", async ({ open }) => {
   const app = await open({ ...LAPTOP, view: "storage" });
-  await app.run("sed -i 's#^    - etcd$#&\\n    - --quota-backend-bytes=2000000#' /etc/kubernetes/manifests/etcd*.yaml");
+  await app.run(
+    "sed -i 's#^    - etcd$#&\\n    - --quota-backend-bytes=2000000#' /etc/kubernetes/manifests/etcd*.yaml",
+  );
   await app.run("until etcdctl endpoint health --cluster; do sleep 1; done");
   await app.run('while etcdctl put /junk "$(seq 20000)" 2>/dev/null; do :; done | tail -1; sleep 1');
   await app.expectText('[data-cell="alarm"]', /NOSPACE on m\d/);

@@ -71,7 +71,9 @@ test("each bad file gets a row, and the others are graded", async ({ open }) => 
   await app.page.evaluate(() => {
     const real = window.setTimeout;
     const expire = (work: () => void) => (window.setTimeout = real)(work);
-    Object.assign(window, { setTimeout: (work: () => void, ms: number) => (ms === 60_000 ? expire(work) : real(work, ms)) });
+    Object.assign(window, {
+      setTimeout: (work: () => void, ms: number) => (ms === 60_000 ? expire(work) : real(work, ms)),
+    });
   });
   await grade(app, { "endless.json": good.replace(/"end":\d+/, '"end":199999999') }, 7);
   const refused = await app.cells(".grades.refused tbody tr");

@@ -8,8 +8,9 @@ import { AFTER, BEFORE, expectStage, follow, highlighted, repeatUntil, stepBySta
 const IMAGE = "registry.k8s.io/e2e-test-images/agnhost:2.39";
 const IMAGE_FIELD = "spec.containers[0].image";
 // The stages of a write, from the second to the transformer.
-const STAGES =
-  "http authn authz decode default mutate strategy validate admit storage convert codec transformer".split(" ");
+const STAGES = "http authn authz decode default mutate strategy validate admit storage convert codec transformer".split(
+  " ",
+);
 
 /** Checks that the stored Pod has key1's prefix, that the API server can read it, and that the note exists. */
 async function expectEverything(app: App) {

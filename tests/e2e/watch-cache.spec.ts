@@ -24,7 +24,10 @@ test("lists with different resourceVersions, and a 410", JOURNEY, async ({ open 
   };
   // Without resourceVersion, the cache first gets the current revision from etcd. With 0, it responds immediately.
   await send(0);
-  await app.expectText(".read-detail .facts", "The namespaces watch cache. Only the current revision was read from etcd");
+  await app.expectText(
+    ".read-detail .facts",
+    "The namespaces watch cache. Only the current revision was read from etcd",
+  );
   await send(1);
   await app.expectText(".read-detail .facts", /state at revision \d+, which may be stale/);
 

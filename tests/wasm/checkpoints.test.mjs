@@ -6,7 +6,10 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { transform } from "esbuild";
 
-const { code } = await transform(await readFile(new URL("../../web/js/worker/checkpoints.ts", import.meta.url), "utf8"), { loader: "ts" });
+const { code } = await transform(
+  await readFile(new URL("../../web/js/worker/checkpoints.ts", import.meta.url), "utf8"),
+  { loader: "ts" },
+);
 const { Checkpoints } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
 const digest = (memory) => createHash("sha256").update(new Uint8Array(memory.buffer)).digest("hex");
 

@@ -43,7 +43,10 @@ etcdctl get --prefix "" | sha256sum
   shows: /configmap\/dns labeled/,
 };
 // Every seventh also has the kubeadm profile.
-const world = (seed) => ({ ...(seed % 4 === 1 ? whole : { ...bare, members: [1, 3, 5][seed % 3] }), kubeadm: Number(seed % 7 === 0) });
+const world = (seed) => ({
+  ...(seed % 4 === 1 ? whole : { ...bare, members: [1, 3, 5][seed % 3] }),
+  kubeadm: Number(seed % 7 === 0),
+});
 
 const sha256 = (bytes) => createHash("sha256").update(bytes).digest("hex");
 
@@ -55,7 +58,9 @@ async function natively(seed, folder) {
     const args = ["run", "--seed", seed, "--members", members, "--nodes", controllers, "--trace", file, "-"];
     if (!controllers) args.push("--controllers", "off");
     if (kubeadm) args.push("--profile", "kubeadm");
-    const child = execFile(process.env.ETCDSCOPE, args.map(String), (error, out) => (error ? reject(error) : resolve(out)));
+    const child = execFile(process.env.ETCDSCOPE, args.map(String), (error, out) =>
+      error ? reject(error) : resolve(out),
+    );
     child.stdin.end(script);
   });
   const traces = await readFile(file);
@@ -81,7 +86,24 @@ test(`a cluster is the same in Chromium and natively, for ${SEEDS} seeds`, async
         const varint = (n) => (n < 128 ? [n] : [(n & 127) | 128, ...varint(Math.floor(n / 128))]);
         const text = new TextEncoder().encode(script);
         // crates/app/protocol: Config { seed, members, nodes, hollow, controllers, kube, encryption, two flag strings, samples, apiservers, profile, topology }, then the script.
-        const body = [7, ...varint(seed), members, controllers, 0, controllers, 1, 0, 0, 0, 0, 1, kubeadm, 0, ...varint(text.length), ...text];
+        const body = [
+          7,
+          ...varint(seed),
+          members,
+          controllers,
+          0,
+          controllers,
+          1,
+          0,
+          0,
+          0,
+          0,
+          1,
+          kubeadm,
+          0,
+          ...varint(text.length),
+          ...text,
+        ];
         const x = (await WebAssembly.instantiate(window.module, {})).exports;
         const ptr = x.alloc(body.length);
         new Uint8Array(x.memory.buffer, ptr, body.length).set(body);

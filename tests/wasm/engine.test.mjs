@@ -125,10 +125,16 @@ function settle(e, wanted) {
 // Otherwise a copy of the linear memory would not be a complete checkpoint.
 test("the module has no imports, and exports no table or mutable global", () => {
   assert.deepEqual(WebAssembly.Module.imports(module), []);
-  const state = WebAssembly.Module.exports(module).filter((e) => e.kind !== "function" && !["__data_end", "__heap_base"].includes(e.name));
-  assert.deepEqual(state.map((e) => e.name), ["memory"]);
+  const state = WebAssembly.Module.exports(module).filter(
+    (e) => e.kind !== "function" && !["__data_end", "__heap_base"].includes(e.name),
+  );
+  assert.deepEqual(
+    state.map((e) => e.name),
+    ["memory"],
+  );
   const { exports } = new WebAssembly.Instance(module, {});
-  for (const name of ["alloc", "free", "call", "panic_ptr", "panic_len"]) assert.equal(typeof exports[name], "function", name);
+  for (const name of ["alloc", "free", "call", "panic_ptr", "panic_len"])
+    assert.equal(typeof exports[name], "function", name);
 });
 
 test("the same seed and inputs give identical responses", () => {
@@ -207,7 +213,15 @@ test("a lesson result from the module gets the same grade natively", async () =>
     const args = ["grade", "--replay", join(folder, "result.json"), "--lessons", folder];
     const [{ fingerprint, ...grade }] = JSON.parse(execFileSync(native, args, { encoding: "utf8" }));
     const steps = [{ answer: 2, hints: 0, solution: false, goals: [true], done: true }];
-    assert.deepEqual(grade, { learner: "", lesson: "new", refused: null, unverified: null, same_inputs: null, steps, right: [2] });
+    assert.deepEqual(grade, {
+      learner: "",
+      lesson: "new",
+      refused: null,
+      unverified: null,
+      same_inputs: null,
+      steps,
+      right: [2],
+    });
   } finally {
     await rm(folder, { recursive: true });
   }

@@ -57,7 +57,12 @@ test("imported progress resumes, and an older, damaged or newer file changes not
   clearStorage();
   const tab = await listed();
   const older = { ...result, inputs: [], claims: result.claims.map((claim) => ({ ...claim, done: false })) };
-  const files = [serialize(result), serialize(older), serialize(result).slice(0, 99), serialize({ ...result, version: 99 })];
+  const files = [
+    serialize(result),
+    serialize(older),
+    serialize(result).slice(0, 99),
+    serialize({ ...result, version: 99 }),
+  ];
   for (const bytes of files) await tab.send({ type: "import-progress", bytes });
   assert.deepEqual(tab.notices, ["progress-unreadable", "progress-unreadable"]);
   assert.deepEqual([tab.last("progress").lessons, await (await start(tab)).keys()], [HALF_DONE, "/a"]);
@@ -80,7 +85,10 @@ test("an assignment's file has every exercise, and the first answer even if it w
   await tab.send(answer(2), { type: "export-result", learner: "Ann", assignment: boots });
   const results: Result[] = parse(tab.last("file").bytes).lessons;
   const rows = results.map((r) => [r.lesson.id, r.learner, r.claims[0].answer, r.first_tries[0]?.answer]);
-  assert.deepEqual(rows, [["first", "Ann", 2, 1], ["second", "Ann", null, undefined]]);
+  assert.deepEqual(rows, [
+    ["first", "Ann", 2, 1],
+    ["second", "Ann", null, undefined],
+  ]);
 });
 
 test("a preview is never saved", async () => {

@@ -4,7 +4,21 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Op } from "../../web/js/messages";
 import { Engine, EnginePanic } from "../../web/js/worker/engine";
-import { FakeClock, Tab, boot, breakAtEtcdctl, clearStorage, command, engine, go, line, openTerminal, pause, untilIdle, writeFile } from "./tab";
+import {
+  FakeClock,
+  Tab,
+  boot,
+  breakAtEtcdctl,
+  clearStorage,
+  command,
+  engine,
+  go,
+  line,
+  openTerminal,
+  pause,
+  untilIdle,
+  writeFile,
+} from "./tab";
 
 const advance = (ms: number) => ({ type: "advance", ms }) as const;
 const elapsedMs = (tab: Tab, since: bigint) => Number(tab.head.now - since) / 1e6;

@@ -23,7 +23,10 @@ test("in real time, saves are throttled, but output waits for one", async () => 
   const before = tab.messages.length;
   clock.advance(250);
   await written;
-  assert.deepEqual(tab.messages.slice(before).map(({ type }) => type), ["saved", "done"]);
+  assert.deepEqual(
+    tab.messages.slice(before).map(({ type }) => type),
+    ["saved", "done"],
+  );
   await tab.send(line("etcdctl put /a 1"));
   tab.outbox.acknowledge(tab.outbox.unacknowledged, 0);
   clock.advance(100);
@@ -69,10 +72,13 @@ test("unreadable data is reported on every visit until it has been downloaded", 
   const tab = await new Tab().load();
   assert.deepEqual(tab.notices, ["saved-cluster-damaged", "saved-cluster-damaged", "saved-progress-damaged"]);
   await tab.send({ type: "export-unreadable" });
-  assert.deepEqual(Object.fromEntries(tab.all("file").map(({ name, bytes }) => [name, Buffer.from(bytes).toString()])), {
-    "unreadable-guest.json": '{"replayVersion":0,"run":{"end":"7","inputs":["0a"]}}',
-    "unreadable.etcdscope": "\x01\x02",
-    "unreadable-lessons.json": '{"old":true}',
-  });
+  assert.deepEqual(
+    Object.fromEntries(tab.all("file").map(({ name, bytes }) => [name, Buffer.from(bytes).toString()])),
+    {
+      "unreadable-guest.json": '{"replayVersion":0,"run":{"end":"7","inputs":["0a"]}}',
+      "unreadable.etcdscope": "\x01\x02",
+      "unreadable-lessons.json": '{"old":true}',
+    },
+  );
   assert.deepEqual((await new Tab().load()).notices, []);
 });

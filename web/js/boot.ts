@@ -71,7 +71,8 @@ const api = {
   listen: (listener: (message: Message) => void) => worker.listen(listener),
   post: (request: Request) => worker.post(request),
   job: (bytes: Uint8Array, timeoutMs: number) => jobs.run(bytes.slice(), timeoutMs),
-  sizing: (plan: Uint8Array, memoryLimit: number, listener: (message: SizingMessage) => void) => startSizing(workerUrl, worker.engine, plan.slice(), memoryLimit, listener),
+  sizing: (plan: Uint8Array, memoryLimit: number, listener: (message: SizingMessage) => void) =>
+    startSizing(workerUrl, worker.engine, plan.slice(), memoryLimit, listener),
   snapshot: {
     listen: (listener: (message: SnapshotMessage) => void) => snapshot.listen(listener),
     open: (file: File) => void snapshot.open(file),
@@ -98,7 +99,11 @@ const api = {
     });
   },
   glossary(lang: string): Promise<unknown> {
-    const all = { en: () => import("../../static/glossary/en.json"), ko: () => import("../../static/glossary/ko.json"), ja: () => import("../../static/glossary/ja.json") };
+    const all = {
+      en: () => import("../../static/glossary/en.json"),
+      ko: () => import("../../static/glossary/ko.json"),
+      ja: () => import("../../static/glossary/ja.json"),
+    };
     return warmedUp.then(() => lazy((all[lang as keyof typeof all] ?? all.en)())).then((m) => m.default);
   },
   term(host: HTMLElement, hooks: TermHooks): Promise<Term> {
@@ -127,7 +132,8 @@ const api = {
   editor(host: HTMLElement, text: string, hooks: EditorHooks): Promise<Editor> {
     return lazy(import("./editor")).then((m) => m.open(host, text, hooks));
   },
-  plotter: () => lazy(import("./chart")).then((m) => ({ open: (host: HTMLElement, hooks: PlotHooks) => new m.Plot(host, hooks) })),
+  plotter: () =>
+    lazy(import("./chart")).then((m) => ({ open: (host: HTMLElement, hooks: PlotHooks) => new m.Plot(host, hooks) })),
   lessons: () => lazy(loadLessons()),
   exerciseTools: () => lazy(import("./exercise")).then((m) => m.tools),
   // Compression of text for URLs.

@@ -66,7 +66,8 @@ export class Plot {
 
   /** Replaces the samples. `values` holds one line after the other, with NaN for a gap. Both arrays are copied. */
   update(style: Style, times: Float64Array, values: Float64Array) {
-    const line = (i: number) => Array.from(values.subarray(i * times.length, (i + 1) * times.length), (v) => (Number.isFinite(v) ? v : null));
+    const line = (i: number) =>
+      Array.from(values.subarray(i * times.length, (i + 1) * times.length), (v) => (Number.isFinite(v) ? v : null));
     this.style = style;
     this.data = [Array.from(times), ...style.lines.map((_, i) => line(i))];
     this.draw();
@@ -104,7 +105,13 @@ export class Plot {
     const color = (name: string) => () => this.token(name);
     const { lines } = this.style;
     const em = parseFloat(font);
-    const axis = { font, stroke: color("--ink3"), grid: { stroke: color("--line"), width: 1 }, ticks: { show: false }, gap: 4 };
+    const axis = {
+      font,
+      stroke: color("--ink3"),
+      grid: { stroke: color("--line"), width: 1 },
+      ticks: { show: false },
+      gap: 4,
+    };
     const top = (highest: number | null) => Math.max((highest ?? 0) * 1.05, this.style.minTop * 1.05) || 1;
     return {
       padding: [MARK_ROW, 2 * em, 0, 0],
@@ -120,8 +127,20 @@ export class Plot {
         y: { range: (_, lowest, highest) => [Math.min(lowest ?? 0, 0), top(highest)] },
       },
       axes: [
-        { ...axis, size: em + 8, space: 5.2 * em, incrs: TIME_STEPS, values: (_, ticks) => ticks.map((t) => this.hooks.formatTime(t)) },
-        { ...axis, size: 5 * em, space: 1.6 * em, incrs: decades(this.style.whole ? 0 : -7, 15), values: (_, ticks) => ticks.map((v) => this.hooks.formatValue(v)) },
+        {
+          ...axis,
+          size: em + 8,
+          space: 5.2 * em,
+          incrs: TIME_STEPS,
+          values: (_, ticks) => ticks.map((t) => this.hooks.formatTime(t)),
+        },
+        {
+          ...axis,
+          size: 5 * em,
+          space: 1.6 * em,
+          incrs: decades(this.style.whole ? 0 : -7, 15),
+          values: (_, ticks) => ticks.map((v) => this.hooks.formatValue(v)),
+        },
       ],
       series: [
         {},
@@ -132,7 +151,10 @@ export class Plot {
           points: { show: false, filter: isolated, size: 4, fill: color(line.color) },
         })),
       ],
-      hooks: { drawAxes: [(u) => this.drawMarks(u, em)], setCursor: [(u) => this.hooks.cursor(u.cursor.idx ?? undefined)] },
+      hooks: {
+        drawAxes: [(u) => this.drawMarks(u, em)],
+        setCursor: [(u) => this.hooks.cursor(u.cursor.idx ?? undefined)],
+      },
     };
   }
 
@@ -146,7 +168,13 @@ export class Plot {
       ctx.stroke(new Path2D(`M${x1} ${y1}L${x2} ${y2}`));
     };
     ctx.save();
-    Object.assign(ctx, { lineWidth: px, fillStyle: this.token("--ink2"), font: `${(em - 2) * px}px ${this.token("--ui")}`, textAlign: "center", textBaseline: "bottom" });
+    Object.assign(ctx, {
+      lineWidth: px,
+      fillStyle: this.token("--ink2"),
+      font: `${(em - 2) * px}px ${this.token("--ui")}`,
+      textAlign: "center",
+      textBaseline: "bottom",
+    });
     // Marks that would overlap share a label, which has each symbol once.
     const labels: { x: number; symbols: Set<string> }[] = [];
     for (const { time, symbol } of this.style.marks) {
@@ -168,7 +196,16 @@ export class Plot {
     const last = times.length - 1;
     const at = this.u?.cursor.idx ?? last;
     const page = Math.ceil(times.length / 10);
-    const targets: Record<string, number> = { ArrowLeft: at - 1, ArrowDown: at - 1, ArrowRight: at + 1, ArrowUp: at + 1, PageDown: at - page, PageUp: at + page, Home: 0, End: last };
+    const targets: Record<string, number> = {
+      ArrowLeft: at - 1,
+      ArrowDown: at - 1,
+      ArrowRight: at + 1,
+      ArrowUp: at + 1,
+      PageDown: at - page,
+      PageUp: at + page,
+      Home: 0,
+      End: last,
+    };
     if (!(e.key in targets) || e.ctrlKey || e.metaKey || e.altKey) return;
     e.preventDefault();
     this.moveCursor(times[Math.max(0, Math.min(last, targets[e.key]))]);

@@ -44,19 +44,26 @@ class Reader {
     const isFile = (entry: { name: string }) => !entry.name.endsWith("/") && !isMetadata(entry.name);
     const before = [this.bytesLeft, this.countLeft];
     let fits = true;
-    unzipSync(zip, { filter: (entry) => ((fits &&= !isFile(entry) || this.reserve(Math.max(entry.size, entry.originalSize))), false) });
+    unzipSync(zip, {
+      filter: (entry) => ((fits &&= !isFile(entry) || this.reserve(Math.max(entry.size, entry.originalSize))), false),
+    });
     if (!fits) {
       [this.bytesLeft, this.countLeft] = before;
       return void this.files.push({ name, error: "too-large" });
     }
-    for (const [path, bytes] of Object.entries(unzipSync(zip, { filter: isFile }))) this.files.push({ name: path, bytes });
+    for (const [path, bytes] of Object.entries(unzipSync(zip, { filter: isFile })))
+      this.files.push({ name: path, bytes });
   }
 
   async entry(entry: FileSystemEntry) {
     const name = entry.fullPath.slice(1);
     if (isMetadata(name)) return;
     try {
-      if (entry.isFile) return await this.file(name, await new Promise((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject)));
+      if (entry.isFile)
+        return await this.file(
+          name,
+          await new Promise((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject)),
+        );
       const directory = (entry as FileSystemDirectoryEntry).createReader();
       const next = () => new Promise<FileSystemEntry[]>((resolve, reject) => directory.readEntries(resolve, reject));
       for (let batch; (batch = await next()).length > 0; ) {
@@ -71,7 +78,11 @@ class Reader {
 
 // Shows the browser's chooser for files or for a folder.
 export async function chooseClassFiles(folder: boolean): Promise<ClassFile[]> {
-  const input = Object.assign(document.createElement("input"), { type: "file", multiple: true, webkitdirectory: folder });
+  const input = Object.assign(document.createElement("input"), {
+    type: "file",
+    multiple: true,
+    webkitdirectory: folder,
+  });
   await new Promise((resolve) => {
     input.onchange = input.oncancel = resolve;
     input.click();
@@ -84,7 +95,10 @@ export async function chooseClassFiles(folder: boolean): Promise<ClassFile[]> {
 export async function droppedClassFiles(event: DragEvent): Promise<ClassFile[]> {
   event.stopPropagation();
   // The items can be accessed only until the event handler returns.
-  const items = [...(event.dataTransfer?.items ?? [])].map((item) => ({ entry: item.webkitGetAsEntry(), file: item.getAsFile() }));
+  const items = [...(event.dataTransfer?.items ?? [])].map((item) => ({
+    entry: item.webkitGetAsEntry(),
+    file: item.getAsFile(),
+  }));
   const reader = new Reader();
   for (const { entry, file } of items) {
     if (entry?.isDirectory) await track(reader.entry(entry));

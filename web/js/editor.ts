@@ -1,12 +1,25 @@
 // The YAML editor: CodeMirror with diagnostics, field completion and field highlights from the engine.
 
-import { autocompletion, type CompletionContext, type CompletionResult, closeBrackets, completionStatus } from "@codemirror/autocomplete";
+import {
+  autocompletion,
+  type CompletionContext,
+  type CompletionResult,
+  closeBrackets,
+  completionStatus,
+} from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, indentLess, indentMore } from "@codemirror/commands";
 import { yaml } from "@codemirror/lang-yaml";
 import { indentUnit } from "@codemirror/language";
 import { lintKeymap, setDiagnostics } from "@codemirror/lint";
 import { EditorState, type Range, StateEffect, StateField } from "@codemirror/state";
-import { Decoration, type DecorationSet, EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
+import {
+  Decoration,
+  type DecorationSet,
+  EditorView,
+  highlightSpecialChars,
+  keymap,
+  lineNumbers,
+} from "@codemirror/view";
 import { setPending } from "./pending";
 
 export interface EditorHooks {
@@ -71,7 +84,10 @@ const marks = StateField.define<DecorationSet>({
     for (const e of tr.effects) {
       if (!e.is(setMarks)) continue;
       const text = tr.state.doc.toString();
-      const at = toUtf16(text, e.value.flatMap((m) => [m[0], m[1]]));
+      const at = toUtf16(
+        text,
+        e.value.flatMap((m) => [m[0], m[1]]),
+      );
       const out: Range<Decoration>[] = [];
       for (const [start, end, field, hue, pattern, hot] of e.value) {
         const from = at.get(start)!;
@@ -224,7 +240,10 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
     },
     goToLine(line) {
       const { doc } = view.state;
-      view.dispatch({ selection: { anchor: doc.line(Math.min(Math.max(line, 1), doc.lines)).from }, scrollIntoView: true });
+      view.dispatch({
+        selection: { anchor: doc.line(Math.min(Math.max(line, 1), doc.lines)).from },
+        scrollIntoView: true,
+      });
       view.focus();
     },
     focus: () => view.focus(),

@@ -4,7 +4,20 @@
 // other fields. The engine, not this module, decides whether an exercise is valid.
 
 import { renderSVG } from "uqr";
-import { type Document, type Node, Scalar, YAMLSeq, isCollection, isMap, isNode, isScalar, isSeq, parseDocument, stringify, visit } from "yaml";
+import {
+  type Document,
+  type Node,
+  Scalar,
+  YAMLSeq,
+  isCollection,
+  isMap,
+  isNode,
+  isScalar,
+  isSeq,
+  parseDocument,
+  stringify,
+  visit,
+} from "yaml";
 import blank from "../../static/templates/blank.yaml";
 import question from "../../static/templates/question.yaml";
 import repair from "../../static/templates/repair.yaml";
@@ -15,7 +28,8 @@ const LANGUAGES = ["en", "ko", "ja"];
 const STYLE = { lineWidth: 0, indentSeq: false, flowCollectionPadding: false, doubleQuotedAsJSON: true };
 
 const keys = (path: string): Path => path.split(".").map((key) => (/^\d+$/.test(key) ? Number(key) : key));
-const isTranslated = (node: unknown) => isMap(node) && node.items.length > 0 && node.items.every(({ key }) => LANGUAGES.includes(String(key)));
+const isTranslated = (node: unknown) =>
+  isMap(node) && node.items.length > 0 && node.items.every(({ key }) => LANGUAGES.includes(String(key)));
 
 class Exercise {
   constructor(
@@ -75,7 +89,9 @@ class Exercise {
 
   // Returns the exercise without its other translations.
   inOneLanguage(): string {
-    return this.edit((doc) => visit(doc, { Map: (_, map) => (isTranslated(map) ? (map.get(this.lang, true) as Node) : undefined) }));
+    return this.edit((doc) =>
+      visit(doc, { Map: (_, map) => (isTranslated(map) ? (map.get(this.lang, true) as Node) : undefined) }),
+    );
   }
 
   // Extends the path of a translated text by the language that the engine shows.

@@ -35,7 +35,11 @@ export class JobPool {
       worker.onerror = (e) => finish({ type: "crashed", detail: e.message ?? "" });
       worker.postMessage(request, [bytes.buffer]);
     });
-    if (outcome.type === "done") this.idle.set(worker, setTimeout(() => this.idle.delete(worker) && worker.terminate(), IDLE_MS));
+    if (outcome.type === "done")
+      this.idle.set(
+        worker,
+        setTimeout(() => this.idle.delete(worker) && worker.terminate(), IDLE_MS),
+      );
     else worker.terminate();
     const next = this.waiting.shift();
     if (next) next();

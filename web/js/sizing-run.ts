@@ -5,11 +5,19 @@
 import type { SizingMessage, SizingRequest } from "./messages";
 
 // Starts a run, and returns the function that ends it. The listener is not called after that.
-export function startSizing(url: string, engine: Promise<WebAssembly.Module>, plan: Uint8Array, memoryLimit: number, listener: (message: SizingMessage) => void) {
+export function startSizing(
+  url: string,
+  engine: Promise<WebAssembly.Module>,
+  plan: Uint8Array,
+  memoryLimit: number,
+  listener: (message: SizingMessage) => void,
+) {
   const worker = new Worker(url, { type: "module" });
   worker.onmessage = ({ data }) => listener(data);
   worker.onerror = (e) => listener({ type: "failed", error: e.message ?? `cannot load ${url}` });
-  void engine.then((module) => worker.postMessage({ type: "sizing", module, plan, memoryLimit } satisfies SizingRequest));
+  void engine.then((module) =>
+    worker.postMessage({ type: "sizing", module, plan, memoryLimit } satisfies SizingRequest),
+  );
   return () => {
     worker.onmessage = worker.onerror = null;
     worker.terminate();

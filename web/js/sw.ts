@@ -19,8 +19,11 @@ self.addEventListener("install", (e) => {
       const have = new Set((await cache.keys()).map((r) => r.url));
       const wanted = FILES.map((f) => new URL(f, self.registration.scope).href);
       // index.html has the same name in every build, so replace it only after its assets are cached.
-      await Promise.all(wanted.filter((url) => url !== self.registration.scope && !have.has(url)).map((url) => cache.add(url)));
-      for (const name of [SCHEMA, "./"]) await cache.add(new Request(new URL(name, self.registration.scope), { cache: "reload" }));
+      await Promise.all(
+        wanted.filter((url) => url !== self.registration.scope && !have.has(url)).map((url) => cache.add(url)),
+      );
+      for (const name of [SCHEMA, "./"])
+        await cache.add(new Request(new URL(name, self.registration.scope), { cache: "reload" }));
     })(),
   );
 });
@@ -47,7 +50,10 @@ self.addEventListener("fetch", (e) => {
         try {
           return await fetch(e.request);
         } catch {
-          return (await cache.match(new URL(url.pathname.endsWith(SCHEMA) ? SCHEMA : "./", self.registration.scope).href)) ?? Response.error();
+          return (
+            (await cache.match(new URL(url.pathname.endsWith(SCHEMA) ? SCHEMA : "./", self.registration.scope).href)) ??
+            Response.error()
+          );
         }
       }
       return (await cache.match(e.request, { ignoreVary: true })) ?? fetch(e.request);

@@ -109,7 +109,14 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     queued = "";
     countUnparsed(1);
     setTimeout(() => {
-      if (host.isConnected) write(queued!.slice(-200 * LINES).split("\n").slice(-LINES).join("\n"));
+      if (host.isConnected)
+        write(
+          queued!
+            .slice(-200 * LINES)
+            .split("\n")
+            .slice(-LINES)
+            .join("\n"),
+        );
       queued = undefined;
       countUnparsed(-1);
     }, 20);
@@ -137,10 +144,16 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
   function say() {
     const text = printed.end.replace(/\x1b\[[0-9;]*[A-Za-z]/g, "").trim();
     const last = text.slice(text.lastIndexOf("\n") + 1);
-    status.textContent = printed.lines > 2 ? hooks.printed.replace("{n}", String(printed.lines)).replace("{last}", last) : text;
+    status.textContent =
+      printed.lines > 2 ? hooks.printed.replace("{n}", String(printed.lines)).replace("{last}", last) : text;
   }
 
-  const width = (c: string) => (/[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6]|[\u{1f300}-\u{1faff}]|[\u{20000}-\u{3fffd}]/u.test(c) ? 2 : 1);
+  const width = (c: string) =>
+    /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6]|[\u{1f300}-\u{1faff}]|[\u{20000}-\u{3fffd}]/u.test(
+      c,
+    )
+      ? 2
+      : 1;
   const cells = (s: string[]) => s.reduce((n, c) => n + width(c), 0);
   let drawnRows = 0; // Rows that the edited line occupies above the cursor.
 
@@ -202,7 +215,10 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
   }
   function feed(data: string) {
     // Filter out control characters.
-    const parts = data.replace(/\r\n?/g, "\n").replace(/[\x00-\x08\x0b-\x1f\x7f]/g, "").split("\n");
+    const parts = data
+      .replace(/\r\n?/g, "\n")
+      .replace(/[\x00-\x08\x0b-\x1f\x7f]/g, "")
+      .split("\n");
     insert(parts[0]);
     if (parts.length === 1) return;
     enter();
@@ -228,7 +244,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     if (data === "\x12" && editing) {
       if (search === undefined) {
         search = "";
-        find(at = history.length);
+        find((at = history.length));
       } else find(at);
       return true;
     }
@@ -355,7 +371,8 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
 
   // Emoji pickers and dictation send no key events, and xterm.js drops their input in screen reader mode.
   let pressed = false;
-  for (const type of ["keydown", "keyup", "focusout"]) host.addEventListener(type, () => (pressed = type === "keydown"), true);
+  for (const type of ["keydown", "keyup", "focusout"])
+    host.addEventListener(type, () => (pressed = type === "keydown"), true);
   host.addEventListener("input", (e) => {
     const { inputType, data } = e as InputEvent;
     if (inputType === "insertText" && data && !pressed) term.input(data);
@@ -474,7 +491,8 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       // A hidden terminal cannot take the focus, and a busy page can need several frames to show it.
       const attempt = (frames: number) => {
         term.focus();
-        if (document.activeElement !== term.textarea && frames > 0) void track(nextFrame()).then(() => attempt(frames - 1));
+        if (document.activeElement !== term.textarea && frames > 0)
+          void track(nextFrame()).then(() => attempt(frames - 1));
       };
       attempt(10);
     },
@@ -548,7 +566,13 @@ function columns(words: string[], cols: number): string {
   const per = Math.max(1, Math.floor(cols / wide));
   const rows: string[] = [];
   for (let i = 0; i < words.length; i += per) {
-    rows.push(words.slice(i, i + per).map((w) => w.padEnd(wide)).join("").trimEnd());
+    rows.push(
+      words
+        .slice(i, i + per)
+        .map((w) => w.padEnd(wide))
+        .join("")
+        .trimEnd(),
+    );
   }
   return rows.join("\n");
 }

@@ -1,6 +1,14 @@
 // Entry point of every worker. The first message decides whether it runs the cluster, jobs, a sizing run or a file.
 
-import { type JobOutcome, type JobRequest, Op, type SizingRequest, type SnapshotRequest, type ToWorker, errorMessage } from "./messages";
+import {
+  type JobOutcome,
+  type JobRequest,
+  Op,
+  type SizingRequest,
+  type SnapshotRequest,
+  type ToWorker,
+  errorMessage,
+} from "./messages";
 import { manualClock, systemClock } from "./worker/clock";
 import { Dispatcher } from "./worker/dispatcher";
 import { downloadEngine } from "./worker/download";
@@ -12,7 +20,9 @@ import { acquireLock } from "./worker/storage";
 
 const snapshot = new SnapshotReader((message) => postMessage(message));
 const outbox = new Outbox((messages) => {
-  postMessage(messages, { transfer: messages.flatMap((message) => ("bytes" in message ? [message.bytes.buffer] : [])) });
+  postMessage(messages, {
+    transfer: messages.flatMap((message) => ("bytes" in message ? [message.bytes.buffer] : [])),
+  });
 });
 let dispatcher: Dispatcher | undefined;
 
@@ -28,7 +38,10 @@ onmessage = ({ data: message }: MessageEvent<ToWorker | JobRequest | SizingReque
     case "acknowledge":
       return outbox.acknowledge(message.count, message.interval);
     case "batch":
-      dispatcher ??= new Dispatcher(outbox, message.manualClock ? manualClock : systemClock(), { downloadEngine, acquireLock });
+      dispatcher ??= new Dispatcher(outbox, message.manualClock ? manualClock : systemClock(), {
+        downloadEngine,
+        acquireLock,
+      });
       return dispatcher.receive(message.calls);
   }
 };

@@ -45,7 +45,11 @@ pub fn app() -> Html {
     let highlight = use_reducer_eq(Highlight::default);
     let latest = use_memo((), |()| Ptr::<RefCell<Highlight>>::default());
     latest.replace((*highlight).clone());
-    html! { <ContextProvider<Highlight> context={(*highlight).clone()}><Frame highlight={highlight.dispatcher()} latest={(*latest).clone()} /></ContextProvider<Highlight>> }
+    html! {
+        <ContextProvider<Highlight> context={(*highlight).clone()}>
+            <Frame highlight={highlight.dispatcher()} latest={(*latest).clone()} />
+        </ContextProvider<Highlight>>
+    }
 }
 
 #[derive(Properties, PartialEq)]
@@ -126,35 +130,112 @@ fn frame(props: &Props) -> Html {
     let reading = view.lesson_step.clone().filter(|_| replay.is_none());
     let course = (replay.is_none() && view.teach.is_none() && !preview).then(|| session.course.clone());
     html! {
-        <ContextProvider<Glossary> context={glossary}><ContextProvider<Ptr<Slots>> context={slots}>
-            <div class={classes!("app", layout.classes(), session.looking_back().then_some("past"), session.paused().then_some("paused"), view.teach.map(|tab| format!("teach-{}", tab.id())))} style={layout.style()}
-                data-drop={upload::hint(&ui, &Target::Editor)} ondrop={upload::on_drop(&ui, Target::Editor)}
-                data-now={session.progress.now.to_string()} data-event={session.progress.event.to_string()} data-ready={session.has_cluster().to_string()}
-                data-revision={session.progress.revision.to_string()} data-saved={session.persistence.saved_revision.map(|r| r.to_string())}>
-                if layout.presenting {
-                    <Presenter ui={ui.clone()} command={terminals::last_command(view.frame.terminal)} />
-                } else if !embedded {
-                    <TopBar ui={ui.clone()} view_kind={view.teach.is_none().then_some(view.view_kind)} panel={view.panel} prefs={prefs.clone()} members={session.cluster.members.len()} saved={session.persistence.saved_revision} narrow={layout.tools_in_menu} />
-                }
-                { notice::notices(&ui, &session, teach::bar(&ui, &session, &view)) }
-                if let Some(panel) = view.panel {
-                    <Sheet ui={ui.clone()} {panel} word={view.glossary_term.clone()} share={session.persistence.share.clone()} cluster={session.cluster.clone()} messages={session.messages.clone()}
-                        files={html! { <FileList ui={ui.clone()} view={view.clone()} /> }}
-                        lessons={html! { <LessonList ui={ui.clone()} course={session.course.clone()} /> }} />
-                }
-                if let Some(lesson) = session.lesson.clone() {
-                    <LessonPanel ui={ui.clone()} {lesson} {reading} {course} view_kind={view.view_kind} terminal_idle={!session.busy(1)} />
-                }
-                <Teach ui={ui.clone()} tab={view.teach} cluster={session.cluster_number} narrow={layout.narrow} />
-                <ExerciseEditor ui={ui.clone()} visible={mode == Mode::Editor} cluster={Cluster::of(&session)} />
-                if view.teach.is_none() { <MainArea ui={ui.clone()} session={session.clone()} view={view.clone()} inspected={inspected.clone()} detail={inline_detail} /> }
-                if view.frame.timeline { <Timeline ui={ui.clone()} session={session.clone()} table={view.presentation().table} even={view.frame.even} /> }
-                <div class="transport-slot" id="region-transport"><Transport ui={ui.clone()} session={session.clone()} view={view.clone()} /></div>
-                <Dock ui={ui.clone()} session={session.clone()} view={view.clone()} {inspected} layout={layout.clone()} {inline_detail} />
-                <FileDialog ui={ui.clone()} view={view.clone()} />
-                if view.frame.palette { <Palette ui={ui.clone()} session={session.clone()} view={view.clone()} prefs={prefs.clone()} {keys} /> }
-                if embedded { <footer class="embed-footer"><h1 class="vh">{ t.s(view.view_kind.key()) }</h1><a href="./" target="_blank" rel="noopener">{ t.s("embed.open") }</a></footer> }
-            </div>
-        </ContextProvider<Ptr<Slots>>></ContextProvider<Glossary>>
+        <ContextProvider<Glossary> context={glossary}>
+            <ContextProvider<Ptr<Slots>> context={slots}>
+                <div
+                    class={classes!("app", layout.classes(), session.looking_back().then_some("past"), session.paused().then_some("paused"), view.teach.map(|tab| format!("teach-{}", tab.id())))}
+                    style={layout.style()}
+                    data-drop={upload::hint(&ui, &Target::Editor)}
+                    ondrop={upload::on_drop(&ui, Target::Editor)}
+                    data-now={session.progress.now.to_string()}
+                    data-event={session.progress.event.to_string()}
+                    data-ready={session.has_cluster().to_string()}
+                    data-revision={session.progress.revision.to_string()}
+                    data-saved={session.persistence.saved_revision.map(|r| r.to_string())}
+                >
+                    if layout.presenting {
+                        <Presenter ui={ui.clone()} command={terminals::last_command(view.frame.terminal)} />
+                    } else if !embedded {
+                        <TopBar
+                            ui={ui.clone()}
+                            view_kind={view.teach.is_none().then_some(view.view_kind)}
+                            panel={view.panel}
+                            prefs={prefs.clone()}
+                            members={session.cluster.members.len()}
+                            saved={session.persistence.saved_revision}
+                            narrow={layout.tools_in_menu}
+                        />
+                    }
+                    { notice::notices(&ui, &session, teach::bar(&ui, &session, &view)) }
+                    if let Some(panel) = view.panel {
+                        <Sheet
+                            ui={ui.clone()}
+                            {panel}
+                            word={view.glossary_term.clone()}
+                            share={session.persistence.share.clone()}
+                            cluster={session.cluster.clone()}
+                            messages={session.messages.clone()}
+                            files={html! { <FileList ui={ui.clone()} view={view.clone()} /> }}
+                            lessons={html! { <LessonList ui={ui.clone()} course={session.course.clone()} /> }}
+                        />
+                    }
+                    if let Some(lesson) = session.lesson.clone() {
+                        <LessonPanel
+                            ui={ui.clone()}
+                            {lesson}
+                            {reading}
+                            {course}
+                            view_kind={view.view_kind}
+                            terminal_idle={!session.busy(1)}
+                        />
+                    }
+                    <Teach
+                        ui={ui.clone()}
+                        tab={view.teach}
+                        cluster={session.cluster_number}
+                        narrow={layout.narrow}
+                    />
+                    <ExerciseEditor
+                        ui={ui.clone()}
+                        visible={mode == Mode::Editor}
+                        cluster={Cluster::of(&session)}
+                    />
+                    if view.teach.is_none() {
+                        <MainArea
+                            ui={ui.clone()}
+                            session={session.clone()}
+                            view={view.clone()}
+                            inspected={inspected.clone()}
+                            detail={inline_detail}
+                        />
+                    }
+                    if view.frame.timeline {
+                        <Timeline
+                            ui={ui.clone()}
+                            session={session.clone()}
+                            table={view.presentation().table}
+                            even={view.frame.even}
+                        />
+                    }
+                    <div class="transport-slot" id="region-transport">
+                        <Transport ui={ui.clone()} session={session.clone()} view={view.clone()} />
+                    </div>
+                    <Dock
+                        ui={ui.clone()}
+                        session={session.clone()}
+                        view={view.clone()}
+                        {inspected}
+                        layout={layout.clone()}
+                        {inline_detail}
+                    />
+                    <FileDialog ui={ui.clone()} view={view.clone()} />
+                    if view.frame.palette {
+                        <Palette
+                            ui={ui.clone()}
+                            session={session.clone()}
+                            view={view.clone()}
+                            prefs={prefs.clone()}
+                            {keys}
+                        />
+                    }
+                    if embedded {
+                        <footer class="embed-footer">
+                            <h1 class="vh">{ t.s(view.view_kind.key()) }</h1>
+                            <a href="./" target="_blank" rel="noopener">{ t.s("embed.open") }</a>
+                        </footer>
+                    }
+                </div>
+            </ContextProvider<Ptr<Slots>>>
+        </ContextProvider<Glossary>>
     }
 }

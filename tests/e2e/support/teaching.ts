@@ -15,7 +15,8 @@ steps:
 `;
 
 /** Returns the fragment of a link to an assignment. */
-export const pack = (...exercises: string[]) => `#pack=${deflateRawSync(exercises.join("---\n")).toString("base64url")}`;
+export const pack = (...exercises: string[]) =>
+  `#pack=${deflateRawSync(exercises.join("---\n")).toString("base64url")}`;
 
 /** Returns the YAML in a link to an assignment. */
 export const unpack = (link: string) => inflateRawSync(Buffer.from(link.split("#pack=")[1], "base64url")).toString();

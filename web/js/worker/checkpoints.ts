@@ -64,7 +64,9 @@ export class Checkpoints {
     const budget = Math.max(BUDGET, this.newest.byteLength / 4);
     while (list.reduce((held, c) => held + c.difference.byteLength, 0) > budget) {
       const now = list.at(-1)!.event;
-      const worth = list.slice(0, -1).map((c, i) => Number(list[i + 1].event - (list[i - 1]?.event ?? 0n)) / Number(now - c.event + 1n));
+      const worth = list
+        .slice(0, -1)
+        .map((c, i) => Number(list[i + 1].event - (list[i - 1]?.event ?? 0n)) / Number(now - c.event + 1n));
       const least = worth.indexOf(Math.min(...worth));
       const [gone] = list.splice(least, 1);
       if (least > 0) list[least - 1].difference = joined(list[least - 1].difference, gone.difference);
@@ -77,7 +79,8 @@ function copy(from: Int32Array, at: number, into: Int32Array, to: number, words:
 }
 
 // Returns nonzero if half a line differs.
-const half = (a: Int32Array, b: Int32Array, at: number) => (a[at] ^ b[at]) | (a[at + 1] ^ b[at + 1]) | (a[at + 2] ^ b[at + 2]) | (a[at + 3] ^ b[at + 3]);
+const half = (a: Int32Array, b: Int32Array, at: number) =>
+  (a[at] ^ b[at]) | (a[at + 1] ^ b[at + 1]) | (a[at + 2] ^ b[at + 2]) | (a[at + 3] ^ b[at + 3]);
 
 // Returns the lines of `old` that differ in `now`.
 function difference(old: Int32Array, now: Int32Array): Int32Array {

@@ -90,7 +90,10 @@ export class Dispatcher {
       case "start-lesson":
         return supervisor.startLesson(request.boot, request.keepRunning);
       case "replay":
-        return supervisor.replay(request.boot, request.log, { event: BigInt(request.start[0]), inputs: request.start[1] });
+        return supervisor.replay(request.boot, request.log, {
+          event: BigInt(request.start[0]),
+          inputs: request.start[1],
+        });
       case "preview":
         return supervisor.preview(request.boot, request.log);
       case "leave-guest":

@@ -23,7 +23,11 @@ export async function downloadEngine({ offline, reload, onProgress }: DownloadOp
   const cache = offline ? await caches.open("etcdscope").catch(() => undefined) : undefined;
   const cached = await cache?.match(ENGINE_URL, { ignoreVary: true }).catch(() => undefined);
   const stored = cached ?? cache?.put(ENGINE_URL, response.clone()).catch(() => undefined);
-  const [received, compiled] = await Promise.allSettled([trackProgress(response.clone(), onProgress), compile(response), stored]);
+  const [received, compiled] = await Promise.allSettled([
+    trackProgress(response.clone(), onProgress),
+    compile(response),
+    stored,
+  ]);
   try {
     if (received.status === "rejected") throw received.reason;
     if (compiled.status === "rejected") throw compiled.reason;

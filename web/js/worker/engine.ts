@@ -65,7 +65,17 @@ export function parseHead(response: Bytes): Head {
 export class Engine {
   readonly memory: WebAssembly.Memory;
   private x: Exports;
-  head: Head = { mode: "paused", speed: 0, dirty: false, pendingOutput: false, commandRunning: false, event: 0n, now: 0n, next: undefined, revision: 0n };
+  head: Head = {
+    mode: "paused",
+    speed: 0,
+    dirty: false,
+    pendingOutput: false,
+    commandRunning: false,
+    event: 0n,
+    now: 0n,
+    next: undefined,
+    revision: 0n,
+  };
 
   constructor(module: WebAssembly.Module) {
     this.x = new WebAssembly.Instance(module, {}).exports as unknown as Exports;

@@ -10,10 +10,12 @@ import type { Timeline } from "./timeline";
 import type { Unreadable } from "./unreadable";
 
 // Returns the engine's result. The first tries are added when it is stored, and the learner's name when it is exported.
-const resultOf = (engine: Engine, log: LoggedInput[]): progress.Result => progress.parse(engine.query(Op.Result, encodeLog([], log)));
+const resultOf = (engine: Engine, log: LoggedInput[]): progress.Result =>
+  progress.parse(engine.query(Op.Result, encodeLog([], log)));
 
 // The length and the 32-bit FNV-1a hash of a boot message.
-const hash = (boot: Bytes) => `${boot.length}-${boot.reduce((h, byte) => Math.imul(h ^ byte, 0x01000193), 0x811c9dc5) >>> 0}`;
+const hash = (boot: Bytes) =>
+  `${boot.length}-${boot.reduce((h, byte) => Math.imul(h ^ byte, 0x01000193), 0x811c9dc5) >>> 0}`;
 
 // Reports whether the text of an exercise seems to declare the ID of a stored result.
 const hasStoredId = (all: progress.Progress, text: string) =>
@@ -53,7 +55,8 @@ export class Lessons {
     const { timeline } = this.cluster;
     const stored = progress.find(all, progress.versionOf(resultOf(timeline.engine, [])))?.result;
     try {
-      if (stored && !progress.finished(stored)) timeline.replayRun(decodeLog(timeline.engine.query(Op.Open, progress.serialize(stored))).runs[0]);
+      if (stored && !progress.finished(stored))
+        timeline.replayRun(decodeLog(timeline.engine.query(Op.Open, progress.serialize(stored))).runs[0]);
     } catch (error) {
       if (!(error instanceof EngineError)) throw error;
       this.outbox.notice("lesson-restarted", error.message);
@@ -62,7 +65,11 @@ export class Lessons {
 
   // Reports the progress of these exercises, now and whenever it changes.
   async list(boots: Bytes[]) {
-    const listed = (this.listed = boots.map((boot) => ({ boot, hash: hash(boot), text: new TextDecoder().decode(boot) })));
+    const listed = (this.listed = boots.map((boot) => ({
+      boot,
+      hash: hash(boot),
+      text: new TextDecoder().decode(boot),
+    })));
     this.reported = "";
     let all = await this.save();
     this.report(all);
@@ -85,7 +92,11 @@ export class Lessons {
     });
     if (results.length === 0) return;
     const single = boots.length === 1;
-    this.download(single ? results[0].lesson.id : "assignment", learner, single ? progress.serialize(results[0]) : progress.toFile(results));
+    this.download(
+      single ? results[0].lesson.id : "assignment",
+      learner,
+      single ? progress.serialize(results[0]) : progress.toFile(results),
+    );
   }
 
   async exportProgress(learner: string) {
@@ -113,7 +124,8 @@ export class Lessons {
   private running() {
     const { timeline, guest } = this.cluster;
     if (guest !== "lesson") return undefined;
-    if (this.attempt?.timeline !== timeline) this.attempt = { timeline, id: Math.random(), hash: hash(timeline.origin.boot) };
+    if (this.attempt?.timeline !== timeline)
+      this.attempt = { timeline, id: Math.random(), hash: hash(timeline.origin.boot) };
     return this.attempt;
   }
 
@@ -142,7 +154,13 @@ export class Lessons {
     });
     const entry = attempt && progress.find(all, all.versions[attempt.hash]);
     const index = this.listed.findIndex(({ hash }) => hash === attempt?.hash);
-    const running = entry ? { index: index < 0 ? undefined : index, firstTries: entry.result.first_tries, behind: entry.attempt !== attempt.id } : null;
+    const running = entry
+      ? {
+          index: index < 0 ? undefined : index,
+          firstTries: entry.result.first_tries,
+          behind: entry.attempt !== attempt.id,
+        }
+      : null;
     const text = JSON.stringify([lessons, running, attempt?.id]);
     if (text !== this.reported) this.outbox.post({ type: "progress", lessons, running });
     this.reported = text;

@@ -21,7 +21,8 @@ const VERSION = 1;
 const MAX_COUNT = 0xffff;
 
 export const versionOf = ({ lesson }: Result) => `${lesson.id}@${lesson.digest}`;
-export const find = (all: Progress, version?: string) => all.entries.find((entry) => versionOf(entry.result) === version);
+export const find = (all: Progress, version?: string) =>
+  all.entries.find((entry) => versionOf(entry.result) === version);
 export const completedSteps = (r: Result) => r.claims.filter((c) => c.done).length;
 export const finished = (r: Result) => completedSteps(r) === r.claims.length;
 const goalsMet = (r: Result) => r.claims.flatMap((c) => c.goals).filter(Boolean).length;
@@ -92,7 +93,10 @@ export class Store {
       edited = true;
       return this.memory;
     };
-    this.unsaved = await update<Progress>("lessons", apply).then(() => false, () => true);
+    this.unsaved = await update<Progress>("lessons", apply).then(
+      () => false,
+      () => true,
+    );
     if (!edited) edit(this.memory);
     await setAside;
     return this.memory;
@@ -100,8 +104,10 @@ export class Store {
 }
 
 // A seed can exceed the precision of a JavaScript number, so a long one is held as a string.
-export const parse = (bytes: Uint8Array) => JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes).replace(/("seed":\s*)(\d{16,})/g, '$1"$2"'));
-export const serialize = (file: object): Bytes => new TextEncoder().encode(JSON.stringify(file, undefined, 1).replace(/("seed": )"(\d+)"/g, "$1$2") + "\n");
+export const parse = (bytes: Uint8Array) =>
+  JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes).replace(/("seed":\s*)(\d{16,})/g, '$1"$2"'));
+export const serialize = (file: object): Bytes =>
+  new TextEncoder().encode(JSON.stringify(file, undefined, 1).replace(/("seed": )"(\d+)"/g, "$1$2") + "\n");
 
 export const toFile = (lessons: Result[]) => serialize({ format: FORMAT, version: VERSION, lessons });
 

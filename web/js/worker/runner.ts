@@ -75,7 +75,8 @@ export class Runner {
       this.resetOrigin();
       // The start of a step is a likely rewind target.
       const [cost, { list }] = [this.checkpointCostMs, timeline.checkpoints];
-      if (this.head.mode === "fast" && (this.workSinceCheckpointMs > cost || timeline.applied !== list.at(-1)?.inputs)) this.checkpoint();
+      if (this.head.mode === "fast" && (this.workSinceCheckpointMs > cost || timeline.applied !== list.at(-1)?.inputs))
+        this.checkpoint();
     }
     // Lesson answers change no disk, so the engine's dirty flag misses them.
     if (this.cluster.guest && isInput) this.saver.markUnsaved();
@@ -195,7 +196,8 @@ export class Runner {
     const spentMs = this.simulate();
     this.workSinceCheckpointMs += spentMs;
     const { mode, now, next } = this.head;
-    if (mode === "real-time" && this.hasDueEvent() && this.wallMs(this.deadline() - now) > MAX_LAG_MS) this.resetOrigin();
+    if (mode === "real-time" && this.hasDueEvent() && this.wallMs(this.deadline() - now) > MAX_LAG_MS)
+      this.resetOrigin();
     if (mode === "paused" || next === undefined || this.isUpdateDue(spentMs > SLICE_MS)) this.sendUpdate();
     if (this.isCheckpointDue()) this.checkpoint();
     this.saver.saveSoon();
@@ -222,7 +224,11 @@ export class Runner {
   // An update waits until the page has painted the previous one. Updates take at most 20% of the time.
   private isUpdateDue(busy: boolean): boolean {
     const { unacknowledged, interval } = this.outbox;
-    const minimumMs = Math.max(busy ? BUSY_UPDATE_MS : UPDATE_MS, this.head.pendingOutput ? 0 : interval, 4 * this.updateCostMs);
+    const minimumMs = Math.max(
+      busy ? BUSY_UPDATE_MS : UPDATE_MS,
+      this.head.pendingOutput ? 0 : interval,
+      4 * this.updateCostMs,
+    );
     return unacknowledged <= 0 && this.clock.now() - this.lastResponseAt >= minimumMs;
   }
 
@@ -237,7 +243,10 @@ export class Runner {
 
   // Checkpoints take at most 5% of the simulation time.
   private isCheckpointDue(): boolean {
-    return this.workSinceCheckpointMs >= 20 * this.checkpointCostMs && this.clock.now() - this.lastCheckpointAt >= CHECKPOINT_MS;
+    return (
+      this.workSinceCheckpointMs >= 20 * this.checkpointCostMs &&
+      this.clock.now() - this.lastCheckpointAt >= CHECKPOINT_MS
+    );
   }
 
   private checkpoint() {

@@ -90,7 +90,13 @@ export class Saver {
   saveBeforeOutput() {
     const { timeline, guest } = this.cluster;
     if (guest && timeline.head.pendingOutput) this.markUnsaved();
-    if (!timeline.head.pendingOutput || (guest && guest !== "lesson") || this.last.bytes > LARGE_BYTES || !timeline.hasUserInput) return;
+    if (
+      !timeline.head.pendingOutput ||
+      (guest && guest !== "lesson") ||
+      this.last.bytes > LARGE_BYTES ||
+      !timeline.hasUserInput
+    )
+      return;
     this.saveNow();
     if (this.inProgress) this.outbox.holdUntil(Promise.race([this.inProgress, this.sleep(OUTPUT_TIMEOUT_MS)]));
   }
@@ -125,9 +131,18 @@ export class Saver {
     if (!this.hasLock) return;
     const written = blob
       ? storage.save({ replayVersion: REPLAY_VERSION, blob, revision, runs: earlierRuns && [...earlierRuns, run] })
-      : storage.saveGuest({ replayVersion: REPLAY_VERSION, kind: guest!, origin: timeline.origin, past: earlierRuns, run });
+      : storage.saveGuest({
+          replayVersion: REPLAY_VERSION,
+          kind: guest!,
+          origin: timeline.origin,
+          past: earlierRuns,
+          run,
+        });
     const finished: Promise<void> = written
-      .then(() => this.outbox.post({ type: "saved", revision }), (error) => this.reportOnce(errorMessage(error)))
+      .then(
+        () => this.outbox.post({ type: "saved", revision }),
+        (error) => this.reportOnce(errorMessage(error)),
+      )
       .finally(() => {
         if (this.inProgress === finished) this.inProgress = undefined;
         // Save changes made in the meantime, even if the simulation has since paused.

@@ -21,6 +21,7 @@ export async function openLink(module: WebAssembly.Module, outbox: Outbox, paylo
   const link = decodeLog(new Engine(module).query(Op.Open, await unpack(payload)));
   const past = link.runs.slice(0, -1);
   let origin: Origin = { boot: link.boot };
-  for (const run of past) origin = { ...origin, saved: new Timeline(module, outbox, origin, undefined).savedStateAfter(run) };
+  for (const run of past)
+    origin = { ...origin, saved: new Timeline(module, outbox, origin, undefined).savedStateAfter(run) };
   return { origin, past, run: link.runs.at(-1)! };
 }

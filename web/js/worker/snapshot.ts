@@ -25,7 +25,8 @@ export class SnapshotReader {
     const { engine, file } = this.opened!;
     let step = engine.query(op, body);
     for (let reported = 0; step[0] === 0; ) {
-      if (op === Op.SnapshotOpen && step[1] !== reported) this.post({ type: "progress", percent: (reported = step[1]) });
+      if (op === Op.SnapshotOpen && step[1] !== reported)
+        this.post({ type: "progress", percent: (reported = step[1]) });
       const [start, end] = [2, 10].map((at) => Number(new DataView(step.buffer).getBigUint64(at, true)));
       step = engine.query(Op.SnapshotData, await this.read(file.slice(start, end)));
     }

@@ -40,7 +40,9 @@ export class Startup {
     const download = this.download(offline);
     const hasLock = persistent && (await this.platform.acquireLock());
     if (persistent && !hasLock) outbox.notice("storage-locked");
-    const [guest, saved] = hasLock ? await Promise.all([storage.loadGuest().catch(ignore), storage.load().catch(ignore)]) : [];
+    const [guest, saved] = hasLock
+      ? await Promise.all([storage.loadGuest().catch(ignore), storage.load().catch(ignore)])
+      : [];
     if (link || guest || saved) outbox.post({ type: "restoring" });
     const module = await download;
     const supervisor = new Supervisor(module, outbox, this.clock, boot, hasLock);

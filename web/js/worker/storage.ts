@@ -59,7 +59,11 @@ function open(): Promise<IDBDatabase> {
 }
 
 // Runs one transaction. `next` continues it with the first request's result.
-function run<T>(mode: IDBTransactionMode, work: (store: IDBObjectStore) => IDBRequest<T>, next?: (store: IDBObjectStore, result: T) => void): Promise<T> {
+function run<T>(
+  mode: IDBTransactionMode,
+  work: (store: IDBObjectStore) => IDBRequest<T>,
+  next?: (store: IDBObjectStore, result: T) => void,
+): Promise<T> {
   return open().then(
     (db) =>
       new Promise<T>((resolve, reject) => {
@@ -89,7 +93,11 @@ function run<T>(mode: IDBTransactionMode, work: (store: IDBObjectStore) => IDBRe
 // Reads and writes in one transaction, so that no tab undoes what another has just written.
 export async function update<T>(key: Key, change: (old?: T) => T): Promise<T> {
   let next: T;
-  await run("readwrite", (s) => s.get(key), (s, old) => s.put((next = change(old)), key));
+  await run(
+    "readwrite",
+    (s) => s.get(key),
+    (s, old) => s.put((next = change(old)), key),
+  );
   return next!;
 }
 
@@ -97,7 +105,11 @@ export const load = (): Promise<Saved | undefined> => run("readonly", (s) => s.g
 export const save = (saved: Saved): Promise<unknown> => run("readwrite", (s) => s.put(saved, "saved"));
 // Moves the saved cluster to a backup slot.
 export const moveToBackup = (): Promise<unknown> =>
-  run("readwrite", (s) => s.get("saved"), (s, old) => (old && s.put(old, "before"), s.delete("saved")));
+  run(
+    "readwrite",
+    (s) => s.get("saved"),
+    (s, old) => (old && s.put(old, "before"), s.delete("saved")),
+  );
 export const loadBackup = (): Promise<Saved | undefined> => run("readonly", (s) => s.get("before"));
 
 // A "replay" shows a learner's work to the teacher. It is never saved.
@@ -123,5 +135,9 @@ export interface SetAside {
 }
 export const loadSetAside = (): Promise<SetAside[] | undefined> => run("readonly", (s) => s.get("unreadable"));
 export const setAside = (record: SetAside): Promise<unknown> =>
-  run("readwrite", (s) => s.get("unreadable"), (s, old = []) => s.put([...old, record], "unreadable"));
+  run(
+    "readwrite",
+    (s) => s.get("unreadable"),
+    (s, old = []) => s.put([...old, record], "unreadable"),
+  );
 export const forgetSetAside = (): Promise<unknown> => run("readwrite", (s) => s.delete("unreadable"));

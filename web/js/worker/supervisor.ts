@@ -209,8 +209,13 @@ export class Supervisor implements RunningCluster {
     // The instance that panicked cannot describe them.
     const engine = new Engine(this.module);
     const inputs = timeline.run().inputs.map((input) => engine.describe(input.bytes));
-    const texts = inputs.filter(({ kind }) => kind !== CommandKind.TerminalSetup).map(({ kind, text }) => text.slice(0, 200) || CommandKind[kind]);
-    this.outbox.notice("crashed", `seed ${timeline.seed}, event ${event}: ${panic.message}; last inputs: ${texts.slice(-3).join(" | ")}`);
+    const texts = inputs
+      .filter(({ kind }) => kind !== CommandKind.TerminalSetup)
+      .map(({ kind, text }) => text.slice(0, 200) || CommandKind[kind]);
+    this.outbox.notice(
+      "crashed",
+      `seed ${timeline.seed}, event ${event}: ${panic.message}; last inputs: ${texts.slice(-3).join(" | ")}`,
+    );
     this.runner.forgetDemand();
     try {
       timeline.dropLastInput();

@@ -96,14 +96,16 @@ export class Timeline {
       const hasLaterInputs = this.applied < this.log.length;
       if (hasLaterInputs || this.inPast) {
         const hasLaterRevisions = this.head.revision < (this.revisions.at(-1)?.revision ?? 0n);
-        if (hasLaterInputs || (this.is(CommandKind.TerminalLine, command) && hasLaterRevisions)) this.abandon(this.applied);
+        if (hasLaterInputs || (this.is(CommandKind.TerminalLine, command) && hasLaterRevisions))
+          this.abandon(this.applied);
         this.truncate();
       }
       this.applied = this.log.push({ event: this.head.event, bytes: command });
       this.recordRevision();
     }
     const response = this.engine.call(Op.Command, command);
-    if (this.is(CommandKind.Follow, command)) this.lastFollow = { command, event: this.head.event, inputs: this.applied };
+    if (this.is(CommandKind.Follow, command))
+      this.lastFollow = { command, event: this.head.event, inputs: this.applied };
     return response;
   }
 
@@ -205,7 +207,9 @@ export class Timeline {
     const last = this.revisions.at(-1);
     if (last && (event < last.event || (event === last.event && this.applied <= last.inputs))) return;
     if (last?.revision !== revision) this.revisions.push({ revision, event, inputs: this.applied });
-    else if (this.log.slice(last.inputs, this.applied).every((input) => this.is(CommandKind.TerminalSetup, input.bytes))) {
+    else if (
+      this.log.slice(last.inputs, this.applied).every((input) => this.is(CommandKind.TerminalSetup, input.bytes))
+    ) {
       [last.event, last.inputs] = [event, this.applied];
     }
   }
@@ -228,7 +232,11 @@ export class Timeline {
   private abandon(shared: number) {
     this.abandoned = { inputs: [...this.log], end: this.newest };
     const line = this.log.slice(shared).find((input) => this.is(CommandKind.TerminalLine, input.bytes));
-    this.outbox.post({ type: "forked", end: Number(this.newest), firstLine: line ? this.describe(line.bytes).text : "" });
+    this.outbox.post({
+      type: "forked",
+      end: Number(this.newest),
+      firstLine: line ? this.describe(line.bytes).text : "",
+    });
   }
 
   // Moves to a position, then on until `revision` exists, and pauses. Sends the new state, followed by the replayed responses.
@@ -237,7 +245,12 @@ export class Timeline {
     const backwards = newInstance || target.event < this.head.event || target.inputs < this.applied;
     const sequence = backwards ? this.restoreBefore(target, newInstance, responses) : this.outbox.sequence;
     const follow = this.lastFollow;
-    if (follow && follow.event <= target.event && follow.inputs <= target.inputs && (follow.event > this.head.event || follow.inputs > this.applied)) {
+    if (
+      follow &&
+      follow.event <= target.event &&
+      follow.inputs <= target.inputs &&
+      (follow.event > this.head.event || follow.inputs > this.applied)
+    ) {
       this.replayWithCheckpoint(follow, responses);
       responses.push(this.engine.call(Op.Command, follow.command));
     }
@@ -288,7 +301,8 @@ export class Timeline {
   private replay(target: Position, responses: Bytes[]) {
     for (;;) {
       const [event, applied] = [this.head.event, this.applied];
-      const inputIsDue = applied < target.inputs && applied < this.log.length && this.log[applied].event <= target.event;
+      const inputIsDue =
+        applied < target.inputs && applied < this.log.length && this.log[applied].event <= target.event;
       if (event >= target.event && !inputIsDue) return;
       responses.push(this.advance(target.event - event, FOREVER, { passStops: true }));
       if (this.head.event === event && this.applied === applied) return;

@@ -30,20 +30,39 @@ pub fn bar(ui: &Ui, session: &Session, kind: ViewKind, requests: Ptr<Vec<Request
         .is_some_and(|lesson| lesson.about.track == Some(Track::Incidents) && !lesson.done);
     let process = || selected.process.name.clone();
     let fault = |name: &str, fault: Fault| {
-        html! { <button class="btn sm" data-fault={name.to_owned()} onclick={move |_| cluster::inject(fault.clone())}>{ t.f(&format!("fault.{name}"), &[]) }</button> }
+        html! {
+            <button
+                class="btn sm"
+                data-fault={name.to_owned()}
+                onclick={move |_| cluster::inject(fault.clone())}
+            >
+                { t.f(&format!("fault.{name}"), &[]) }
+            </button>
+        }
     };
     html! {
         <div class="api-servers">
             <b>{ t.s("servers.one") }</b>
-            <Seg label={t.s("servers.one")} {options} chosen={ui.server.index} choose={choose(ui, session, kind, requests)} />
+            <Seg
+                label={t.s("servers.one")}
+                {options}
+                chosen={ui.server.index}
+                choose={choose(ui, session, kind, requests)}
+            />
             <code class="lab" lang="en">{ &selected.url }</code>
             if !selected.process.alive {
                 { fault("restart", Fault::Restart { process: process() }) }
             } else {
-                if selected.process.paused { { fault("resume", Fault::Resume { process: process() }) } } else { { fault("pause", Fault::Pause { process: process() }) } }
+                if selected.process.paused {
+                    { fault("resume", Fault::Resume { process: process() }) }
+                } else {
+                    { fault("pause", Fault::Pause { process: process() }) }
+                }
                 { fault("crash", Fault::Crash { process: process() }) }
             }
-            if !diagnosing { <span class="disagreements" role="status">{ disagreements(ui, all) }</span> }
+            if !diagnosing {
+                <span class="disagreements" role="status">{ disagreements(ui, all) }</span>
+            }
         </div>
     }
 }
@@ -77,12 +96,24 @@ fn disagreements(ui: &Ui, all: &[ApiServer]) -> Html {
             view.dispatch(ViewAction::Show(ViewKind::Cache));
         };
         let numbers: Vec<_> = lagging.iter().map(|(index, _)| (index + 1).to_string()).collect();
-        html! { <button class="l" data-cell="cache-lags" {onclick}>{ t.f("servers.lags", &[("servers", numbers.join(", "))]) }</button> }
-    });
-    html! { <>
-        if ui.server.encryption_differs {
-            <button class="l" data-cell="encryption-differs" onclick={move |_| view.dispatch(ViewAction::Show(ViewKind::Encryption))}>{ t.s("servers.differ") }</button>
+        html! {
+            <button class="l" data-cell="cache-lags" {onclick}>
+                { t.f("servers.lags", &[("servers", numbers.join(", "))]) }
+            </button>
         }
-        { lag }
-    </> }
+    });
+    html! {
+        <>
+            if ui.server.encryption_differs {
+                <button
+                    class="l"
+                    data-cell="encryption-differs"
+                    onclick={move |_| view.dispatch(ViewAction::Show(ViewKind::Encryption))}
+                >
+                    { t.s("servers.differ") }
+                </button>
+            }
+            { lag }
+        </>
+    }
 }

@@ -162,9 +162,24 @@ pub fn row_cells(props: &Props) -> Html {
             |byte: u8| [byte >> 4, byte & 15].map(|d| char::from(b"0123456789abcdef"[usize::from(d)]));
         let text: String =
             run.iter().map(|(_, look)| digits(look.byte)).flat_map(|[a, b]| [' ', a, b]).skip(1).collect();
-        html! { <span {class} id={cursor(n).cloned()} role={(!props.encrypted).then_some("gridcell")} data-at={(props.from + n).to_string()} data-h={digit(look.slot.0)} data-p={digit(look.slot.1)}>{ text }</span> }
+        html! {
+            <span
+                {class}
+                id={cursor(n).cloned()}
+                role={(!props.encrypted).then_some("gridcell")}
+                data-at={(props.from + n).to_string()}
+                data-h={digit(look.slot.0)}
+                data-p={digit(look.slot.1)}
+            >
+                { text }
+            </span>
+        }
     };
-    html! { <span class="cells" role={if props.encrypted { "gridcell" } else { "presentation" }}>{ for runs.map(one) }</span> }
+    html! {
+        <span class="cells" role={if props.encrypted { "gridcell" } else { "presentation" }}>
+            { for runs.map(one) }
+        </span>
+    }
 }
 
 /// The same bytes as text.
@@ -172,9 +187,11 @@ pub fn letters(looks: &[Look]) -> Html {
     let lit = |look: &Look| (look.link == Some("hot")).then_some(look.slot.0);
     let letter = |look: &Look| if (0x20..0x7f).contains(&look.byte) { char::from(look.byte) } else { '·' };
     html! {
-        <span class="asc" role="gridcell">{ for looks.chunk_by(|a, b| lit(a) == lit(b)).map(|run| html! {
+        <span class="asc" role="gridcell">
+            { for looks.chunk_by(|a, b| lit(a) == lit(b)).map(|run| html! {
             <i class={lit(&run[0]).map(|_| "hot")} data-h={lit(&run[0]).and_then(digit)}>{ run.iter().map(letter).collect::<String>() }</i>
-        }) }</span>
+        }) }
+        </span>
     }
 }
 

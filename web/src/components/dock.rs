@@ -112,26 +112,66 @@ pub fn dock(props: &Props) -> Html {
         Profile::Basic => "127.0.0.1:22379",
         Profile::Kubeadm => "https://etcd2:2379",
     });
-    let file_buttons = visible(Tab::Editor).then(|| html! { <FileButtons ui={ui.clone()} doc={view.editor.doc.clone()} ready={session.has_cluster()} paused={session.paused()} /> });
+    let file_buttons = visible(Tab::Editor).then(|| {
+        html! {
+            <FileButtons
+                ui={ui.clone()}
+                doc={view.editor.doc.clone()}
+                ready={session.has_cluster()}
+                paused={session.paused()}
+            />
+        }
+    });
     html! {
-        <aside class={classes!("dock", (!column && !frame.drawer_open).then_some("closed"))} aria-label={t.s("dock.label")} inert={session.lifecycle == Lifecycle::Restoring}>
+        <aside
+            class={classes!("dock", (!column && !frame.drawer_open).then_some("closed"))}
+            aria-label={t.s("dock.label")}
+            inert={session.lifecycle == Lifecycle::Restoring}
+        >
             if column { { width_splitter(props) } }
             <div class="dock-panels" id="region-panel">
-                if column { <div class="tab-bar"><TabList ui={ui.clone()} label={t.s("dock.panels")} items={panels} selected={side_tab} />{ file_buttons.clone() }</div> }
-                <EditorPane ui={ui.clone()} doc={view.editor.doc.clone()} text={inspected.text.clone()} value={inspected.value.found().filter(|_| !inspected.is_other_object()).or_else(|| inspected.text.clone())} diagnostics={session.diagnostics.clone()}
-                    buttons={file_buttons.filter(|_| !column)} visible={visible(Tab::Editor)} />
+                if column {
+                    <div class="tab-bar">
+                        <TabList
+                            ui={ui.clone()}
+                            label={t.s("dock.panels")}
+                            items={panels}
+                            selected={side_tab}
+                        />
+                        { file_buttons.clone() }
+                    </div>
+                }
+                <EditorPane
+                    ui={ui.clone()}
+                    doc={view.editor.doc.clone()}
+                    text={inspected.text.clone()}
+                    value={inspected.value.found().filter(|_| !inspected.is_other_object()).or_else(|| inspected.text.clone())}
+                    diagnostics={session.diagnostics.clone()}
+                    buttons={file_buttons.filter(|_| !column)}
+                    visible={visible(Tab::Editor)}
+                />
                 if visible(Tab::Detail) {
                     <div class="detail" role="tabpanel" aria-label={detail_title}>
                         { views::detail(ui, session, view, inspected) }
-                        if raft && !messages_tab { <h3 class="messages-title">{ messages::title(t, session, &recent.list) }</h3>{ message_list() } }
+                        if raft && !messages_tab {
+                            <h3 class="messages-title">{ messages::title(t, session, &recent.list) }</h3>
+                            { message_list() }
+                        }
                     </div>
                 }
-                if visible(Tab::Messages) { <div class="detail" role="tabpanel" aria-label={t.s("net.title")}>{ message_list() }</div> }
+                if visible(Tab::Messages) {
+                    <div class="detail" role="tabpanel" aria-label={t.s("net.title")}>{ message_list() }</div>
+                }
             </div>
             <div class="dock-terminals" id="region-terminals">
                 if column || frame.drawer_open { { height_splitter(props) } }
                 <div class="tab-bar">
-                    <TabList ui={ui.clone()} label={t.s(if column { "terminals" } else { "dock.label" })} items={tabs} selected={if column { terminal } else { front }} />
+                    <TabList
+                        ui={ui.clone()}
+                        label={t.s(if column { "terminals" } else { "dock.label" })}
+                        items={tabs}
+                        selected={if column { terminal } else { front }}
+                    />
                     { buttons(props, visible(terminal)) }
                 </div>
                 <div class="terminals">
@@ -156,18 +196,48 @@ fn buttons(Props { ui, view, layout, .. }: &Props, terminal_visible: bool) -> Ht
     html! {
         <>
             if frame.terminals.len() < MAX_TERMINALS {
-                <button class="tool" data-do="new-terminal" aria-label={t.s("terminal.new")} title={t.s("terminal.new")} onclick={ui.on_frame(FrameAction::NewTerminal)}>{ icon("plus") }</button>
+                <button
+                    class="tool"
+                    data-do="new-terminal"
+                    aria-label={t.s("terminal.new")}
+                    title={t.s("terminal.new")}
+                    onclick={ui.on_frame(FrameAction::NewTerminal)}
+                >
+                    { icon("plus") }
+                </button>
             }
             // Lessons and actions type into the first two.
             if id > 2 && terminal_visible {
-                <button class="tool" data-do="close-terminal" aria-label={close_label.clone()} title={close_label} onclick={close}>{ icon("cross") }</button>
+                <button
+                    class="tool"
+                    data-do="close-terminal"
+                    aria-label={close_label.clone()}
+                    title={close_label}
+                    onclick={close}
+                >
+                    { icon("cross") }
+                </button>
             }
             <span class="sp" />
             if layout.side_column {
-                <button class="tool" data-do="widen" aria-pressed={frame.widened.to_string()} onclick={ui.on_frame(FrameAction::ToggleWiden)}>{ t.s("terminal.widen") }</button>
+                <button
+                    class="tool"
+                    data-do="widen"
+                    aria-pressed={frame.widened.to_string()}
+                    onclick={ui.on_frame(FrameAction::ToggleWiden)}
+                >
+                    { t.s("terminal.widen") }
+                </button>
             } else {
-                <button class="tool" data-do="drawer" aria-label={t.s("dock.label")} aria-expanded={frame.drawer_open.to_string()}
-                    onclick={ui.on_frame(FrameAction::Drawer(!frame.drawer_open))}>{ icon(if frame.drawer_open { "down" } else { "up" }) }</button>
+                <button
+                    class="tool"
+                    data-do="drawer"
+                    aria-label={t.s("dock.label")}
+                    aria-expanded={frame.drawer_open.to_string()}
+                    onclick={ui.on_frame(FrameAction::Drawer(!frame.drawer_open))}
+                >
+                    { icon(if frame.drawer_open { "down" } else { "up" }) }
+                </button>
             }
         </>
     }
@@ -176,11 +246,26 @@ fn buttons(Props { ui, view, layout, .. }: &Props, terminal_visible: bool) -> Ht
 fn width_splitter(Props { ui, layout, .. }: &Props) -> Html {
     let resize = ui.clone();
     let onchange = Callback::from(move |width| resize.frame(FrameAction::SideWidth(width)));
-    html! { <Splitter label={ui.t.s("dock.width")} vertical=true value={layout.side_width} range={layout.side_range.clone()} {onchange} /> }
+    html! {
+        <Splitter
+            label={ui.t.s("dock.width")}
+            vertical=true
+            value={layout.side_width}
+            range={layout.side_range.clone()}
+            {onchange}
+        />
+    }
 }
 
 fn height_splitter(Props { ui, layout, .. }: &Props) -> Html {
     let resize = ui.clone();
     let onchange = Callback::from(move |height| resize.frame(FrameAction::TerminalHeight(height)));
-    html! { <Splitter label={ui.t.s("terminal.height")} value={layout.terminal_height} range={layout.terminal_range.clone()} {onchange} /> }
+    html! {
+        <Splitter
+            label={ui.t.s("terminal.height")}
+            value={layout.terminal_height}
+            range={layout.terminal_range.clone()}
+            {onchange}
+        />
+    }
 }

@@ -20,7 +20,9 @@ pub fn editor_bar(ui: &Ui, doc: &Doc) -> Html {
             <span class="sp" />
             <button class="btn sm" onclick={on(edit::cancel)}>{ t.s("editor.close") }</button>
             <button class="btn sm" data-do="save" onclick={on(edit::save)}>{ t.s("editor.save") }</button>
-            <button class="btn sm" data-do="save-follow" onclick={on(edit::save_and_follow)}>{ t.s("editor.follow") }</button>
+            <button class="btn sm" data-do="save-follow" onclick={on(edit::save_and_follow)}>
+                { t.s("editor.follow") }
+            </button>
         </div>
     }
 }

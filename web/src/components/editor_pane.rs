@@ -34,8 +34,17 @@ pub fn editor_pane(props: &Props) -> Html {
     let name = doc.path.strip_prefix("~/").unwrap_or(&doc.path).to_string();
     html! {
         <div class="editor-pane" role="tabpanel" aria-label={ui.t.s("editor.title")} hidden={!props.visible}>
-            if let Some(buttons) = &props.buttons { <div class="editor-head"><b class="cut" lang="en">{ &name }</b>{ buttons.clone() }</div> }
-            <ManifestEditor ui={ui.clone()} doc={doc.clone()} text={props.text.clone()} diagnostics={props.diagnostics.clone()} label={name} seen={props.visible} />
+            if let Some(buttons) = &props.buttons {
+                <div class="editor-head"><b class="cut" lang="en">{ &name }</b>{ buttons.clone() }</div>
+            }
+            <ManifestEditor
+                ui={ui.clone()}
+                doc={doc.clone()}
+                text={props.text.clone()}
+                diagnostics={props.diagnostics.clone()}
+                label={name}
+                seen={props.visible}
+            />
             { problems(props) }
             if props.visible { <FieldFooter ui={ui.clone()} value={props.value.clone()} /> }
             { editor_bar(ui, doc) }
@@ -54,7 +63,11 @@ fn problems(Props { ui, diagnostics, .. }: &Props) -> Html {
             { for diagnostics.iter().take(LISTED).map(|d| html! {
                 <li>{ icon("cross") }<span>{ t.f("editor.line", &[("n", d.line.to_string())]) }{ " " }<code lang="en">{ &d.message }</code></span></li>
             }) }
-            if diagnostics.len() > LISTED { <li class="lab">{ t.f("editor.more", &[("n", (diagnostics.len() - LISTED).to_string())]) }</li> }
+            if diagnostics.len() > LISTED {
+                <li class="lab">
+                    { t.f("editor.more", &[("n", (diagnostics.len() - LISTED).to_string())]) }
+                </li>
+            }
         </ul>
     }
 }

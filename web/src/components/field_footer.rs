@@ -33,16 +33,43 @@ pub fn field_footer(props: &Props) -> Html {
         <div class="foot" aria-live="polite">
             <div class="row">
                 if let Some(path) = &path {
-                    <span class={classes!("mono", "cut", "strong", "u", "hot")} data-h={(hue > 0).then(|| hue.to_string())} data-p={(hue > 0).then(|| pattern.to_string())} lang="en">{ path.to_string() }</span>
+                    <span
+                        class={classes!("mono", "cut", "strong", "u", "hot")}
+                        data-h={(hue > 0).then(|| hue.to_string())}
+                        data-p={(hue > 0).then(|| pattern.to_string())}
+                        lang="en"
+                    >
+                        { path.to_string() }
+                    </span>
                 } else {
-                    <span class="ink2 keyhint">{ t.s("footer.none") }</span><span class="ink2 touchhint">{ t.s("footer.touch") }</span>
+                    <span class="ink2 keyhint">{ t.s("footer.none") }</span>
+                    <span class="ink2 touchhint">{ t.s("footer.touch") }</span>
                 }
                 <span class="sp" />
-                if highlight.state.pinned.is_some() { <span class="lab keyhint">{ t.s("footer.pinned") }</span><span class="lab touchhint">{ t.s("footer.pinned.touch") }</span> }
-                <button class="tool sm" aria-label={t.s("footer.previous")} onclick={step(-1)} data-do="field-back">{ icon("back") }</button>
-                <button class="tool sm" aria-label={t.s("footer.next")} onclick={step(1)} data-do="field-next">{ icon("forward") }</button>
+                if highlight.state.pinned.is_some() {
+                    <span class="lab keyhint">{ t.s("footer.pinned") }</span>
+                    <span class="lab touchhint">{ t.s("footer.pinned.touch") }</span>
+                }
+                <button
+                    class="tool sm"
+                    aria-label={t.s("footer.previous")}
+                    onclick={step(-1)}
+                    data-do="field-back"
+                >
+                    { icon("back") }
+                </button>
+                <button
+                    class="tool sm"
+                    aria-label={t.s("footer.next")}
+                    onclick={step(1)}
+                    data-do="field-next"
+                >
+                    { icon("forward") }
+                </button>
             </div>
-            <div class="lab cut" data-cell="field">{ field.and_then(|i| props.value.as_ref().map(|v| describe(props, v, i))).unwrap_or_else(|| "\u{a0}".into()) }</div>
+            <div class="lab cut" data-cell="field">
+                { field.and_then(|i| props.value.as_ref().map(|v| describe(props, v, i))).unwrap_or_else(|| "\u{a0}".into()) }
+            </div>
         </div>
     }
 }

@@ -93,7 +93,14 @@ pub fn prose(props: &ProseProps) -> Html {
         let term = &glossary.0[at];
         let (view, id) = (props.ui.view.clone(), term.id.clone());
         let open = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Glossary(id.clone())));
-        out.push(html! { <>{ &rest[..start] }<button type="button" class="term" title={term.text.clone()} onclick={open}>{ &rest[start..end] }</button></> });
+        out.push(html! {
+            <>
+                { &rest[..start] }
+                <button type="button" class="term" title={term.text.clone()} onclick={open}>
+                    { &rest[start..end] }
+                </button>
+            </>
+        });
         rest = &rest[end..];
         linked.push(at);
     }
@@ -131,7 +138,14 @@ pub fn words(props: &Props) -> Html {
     html! {
         <>
             <p><button class="l" onclick={keys}>{ t.s("help.title") }</button></p>
-            <input type="search" class="find" aria-label={t.s("words.find")} placeholder={t.s("words.find")} value={(*wanted).clone()} oninput={find} />
+            <input
+                type="search"
+                class="find"
+                aria-label={t.s("words.find")}
+                placeholder={t.s("words.find")}
+                value={(*wanted).clone()}
+                oninput={find}
+            />
             <dl class="words">
                 { for glossary.0.iter().filter(fits).map(|term| html! {
                     <div id={format!("word-{}", term.id)} class={classes!((props.word.as_ref() == Some(&term.id)).then_some("on"))}>

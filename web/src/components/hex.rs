@@ -204,9 +204,25 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
     });
     let active = cursor.map(|byte| AttrValue::from(format!("b{}-{byte}", props.at.index)));
     html! {
-        <div class="hexbox" ref={node} style={format!("height:{}px;--hex-row:{high}px", shown as i32 * high)} {onscroll} tabindex="0" role="grid"
-            aria-label={props.label.clone()} aria-rowcount={total_rows.to_string()} aria-activedescendant={active.clone()} {onkeydown} {onmousemove} {onclick}>
-            <div class="hex" role="presentation" style={format!("height:{}px;padding-top:{}px", total_rows as i32 * high, first as i32 * high)}>
+        <div
+            class="hexbox"
+            ref={node}
+            style={format!("height:{}px;--hex-row:{high}px", shown as i32 * high)}
+            {onscroll}
+            tabindex="0"
+            role="grid"
+            aria-label={props.label.clone()}
+            aria-rowcount={total_rows.to_string()}
+            aria-activedescendant={active.clone()}
+            {onkeydown}
+            {onmousemove}
+            {onclick}
+        >
+            <div
+                class="hex"
+                role="presentation"
+                style={format!("height:{}px;padding-top:{}px", total_rows as i32 * high, first as i32 * high)}
+            >
                 { for (first..last).map(|row| {
                     let (from, to) = bytes(row);
                     let slice = &looks[from - start..to - start];

@@ -31,8 +31,19 @@ pub fn hosts(t: T, cluster: &Cluster, messages: &Messages) -> Html {
         let id = format!("host-preview-{}", host.name);
         html! {
             <li data-host={host.name.clone()}>
-                <span lang="en"><b class={(!host.running).then_some("down")}>{ &host.name }</b>{ " " }{ host.processes.join(", ") }</span>
-                <button class="btn sm" aria-label={format!("{label}: {}", host.name)} aria-describedby={id.clone()} onclick={move |_| cluster::inject(fault.clone())}>{ label }</button>
+                <span lang="en">
+                    <b class={(!host.running).then_some("down")}>{ &host.name }</b>
+                    { " " }
+                    { host.processes.join(", ") }
+                </span>
+                <button
+                    class="btn sm"
+                    aria-label={format!("{label}: {}", host.name)}
+                    aria-describedby={id.clone()}
+                    onclick={move |_| cluster::inject(fault.clone())}
+                >
+                    { label }
+                </button>
                 <span class="lab" {id}>{ preview }</span>
             </li>
         }

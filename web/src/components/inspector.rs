@@ -74,9 +74,13 @@ pub fn inspector(props: &Props) -> Html {
                 if format == Some(ValueFormat::Bytes) {
                     { layer_select(t, value, index, selected_layer.setter()) }
                 } else if let Some(revision) = value.revision {
-                    <span class="lab cut">{ t.f("inspector.revision", &[("n", num(revision.unsigned_abs()))]) }</span>
+                    <span class="lab cut">
+                        { t.f("inspector.revision", &[("n", num(revision.unsigned_abs()))]) }
+                    </span>
                 } else {
-                    <span class="lab cut">{ t.f("tree.count", &[("yours", num(yours)), ("added", num(added))]) }</span>
+                    <span class="lab cut">
+                        { t.f("tree.count", &[("yours", num(yours)), ("added", num(added))]) }
+                    </span>
                 }
             </div>
             <div class="inspector-body" ref={body}>
@@ -129,7 +133,11 @@ fn bytes(ui: &Ui, at: LayerRef<Value>, size: Size) -> Html {
     let rows = ((size.height - 28) / row_height).max(4) as usize;
     html! {
         <div class="padx scroll">
-            <div class="lab"><span class="mono" lang="en">{ &layer.name }</span>{ " " }{ t.f("bytes", &[("n", num(layer.total))]) }</div>
+            <div class="lab">
+                <span class="mono" lang="en">{ &layer.name }</span>
+                { " " }
+                { t.f("bytes", &[("n", num(layer.total))]) }
+            </div>
             <Hex<Value> ui={ui.clone()} {at} {label} {rows} {wide} />
             <ul class="plain parts">
                 { for layer.parts.iter().map(|p| html! { <li><span lang="en">{ &p.name }</span>{ " " }<span class="mono dimtext">{ format!("{:x}–{:x}", p.start, p.end.saturating_sub(1)) }</span></li> }) }

@@ -33,8 +33,12 @@ pub fn main_area(Props { ui, session, view, inspected, detail }: &Props) -> Html
         use_query((kind == ViewKind::Overview).then(query::user_requests)).found().unwrap_or_default();
     let target = Target::of_view(view);
     html! {
-        <main class="main" inert={session.lifecycle == Lifecycle::Restoring}
-            data-drop={target.as_ref().map(|target| upload::hint(ui, target))} ondrop={target.map(|target| upload::on_drop(ui, target))}>
+        <main
+            class="main"
+            inert={session.lifecycle == Lifecycle::Restoring}
+            data-drop={target.as_ref().map(|target| upload::hint(ui, target))}
+            ondrop={target.map(|target| upload::on_drop(ui, target))}
+        >
             <div class="view-column">
                 <SnapshotBar ui={ui.clone()} view={view.clone()} value={inspected.value.found()} />
                 if view.shown_file().is_none() { { api_servers::bar(ui, session, kind, requests) } }
@@ -43,7 +47,11 @@ pub fn main_area(Props { ui, session, view, inspected, detail }: &Props) -> Html
                     if let Some(size) = size { { views::main(ui, session, view, inspected, size) } }
                 </section>
             </div>
-            if *detail { <section class="detail" aria-label={t.s(views::detail_title(kind))}>{ views::detail(ui, session, view, inspected) }</section> }
+            if *detail {
+                <section class="detail" aria-label={t.s(views::detail_title(kind))}>
+                    { views::detail(ui, session, view, inspected) }
+                </section>
+            }
         </main>
     }
 }

@@ -33,13 +33,29 @@ pub fn menu(props: &Props) -> Html {
             close.emit(());
             view.dispatch(action());
         };
-        html! { <li><button data-menu={name} {onclick}>{ title }if let Some(shortcut) = shortcut { <kbd>{ shortcut }</kbd> }</button></li> }
+        html! {
+            <li>
+                <button data-menu={name} {onclick}>
+                    { title }
+                    if let Some(shortcut) = shortcut { <kbd>{ shortcut }</kbd> }
+                </button>
+            </li>
+        }
     };
     let theme = t.f("theme.label", &[("name", t.f(&format!("theme.{}", props.prefs.theme.name()), &[]))]);
     let (prefs, toggle) = (props.prefs.dispatcher(), open.clone());
     html! {
         <div class="menu" ref={root} {onkeydown}>
-            <button class="tool" ref={button} data-menu="open" aria-expanded={open.to_string()} onclick={move |_| toggle.set(!*toggle)}>{ t.s("menu.title") }{ icon("down") }</button>
+            <button
+                class="tool"
+                ref={button}
+                data-menu="open"
+                aria-expanded={open.to_string()}
+                onclick={move |_| toggle.set(!*toggle)}
+            >
+                { t.s("menu.title") }
+                { icon("down") }
+            </button>
             if *open {
                 <ul class="menu-items">
                     { item("palette", t.s("palette.title"), Some("Ctrl K"), || ViewAction::Frame(FrameAction::Palette(true))) }
@@ -51,9 +67,19 @@ pub fn menu(props: &Props) -> Html {
                     }
                     { item("glossary", t.s("words.title"), None, || ViewAction::Panel(Some(Panel::Glossary))) }
                     { item("help", t.s("help.title"), Some("?"), || ViewAction::Panel(Some(Panel::Help))) }
-                    <li><button data-menu="theme" onclick={move |_| prefs.dispatch(PrefsAction::ToggleTheme)}>{ theme }{ icon("light") }</button></li>
+                    <li>
+                        <button
+                            data-menu="theme"
+                            onclick={move |_| prefs.dispatch(PrefsAction::ToggleTheme)}
+                        >
+                            { theme }
+                            { icon("light") }
+                        </button>
+                    </li>
                     if props.narrow { <li>{ language_select(t, &props.prefs) }</li> }
-                    if let Some(revision) = props.saved { <li class="lab">{ t.f("saved", &[("revision", num(revision))]) }</li> }
+                    if let Some(revision) = props.saved {
+                        <li class="lab">{ t.f("saved", &[("revision", num(revision))]) }</li>
+                    }
                 </ul>
             }
         </div>

@@ -13,7 +13,18 @@ use i18n::num;
 /// Renders all notices, followed by `extra`.
 pub fn notices(ui: &Ui, session: &Session, extra: Html) -> Html {
     let guest = session.owner == Owner::Guest && !crate::state::address::embedded();
-    html! { <div class="notices">{ download_error(ui, session) }{ safeguards(ui, session) }{ outages(ui, session) }{ not_modelled(ui, session) }{ for session.notices.list.iter().map(|(topic, detail)| notice(ui, *topic, detail)) }if guest { { self::guest(ui) } }{ fork(ui, session) }{ extra }</div> }
+    html! {
+        <div class="notices">
+            { download_error(ui, session) }
+            { safeguards(ui, session) }
+            { outages(ui, session) }
+            { not_modelled(ui, session) }
+            { for session.notices.list.iter().map(|(topic, detail)| notice(ui, *topic, detail)) }
+            if guest { { self::guest(ui) } }
+            { fork(ui, session) }
+            { extra }
+        </div>
+    }
 }
 
 /// Shows a failed engine download. It cannot be dismissed, because nothing works without the engine.
@@ -22,7 +33,9 @@ fn download_error(ui: &Ui, session: &Session) -> Html {
     html! {
         <div class="notice err download" role="alert">
             <span>{ ui.t.s("notice.download") }{ " " }<code lang="en">{ error }</code></span>
-            <button class="btn strong" data-do="retry" onclick={|_| page::retry_download()}>{ ui.t.s("do.retry") }</button>
+            <button class="btn strong" data-do="retry" onclick={|_| page::retry_download()}>
+                { ui.t.s("do.retry") }
+            </button>
         </div>
     }
 }
@@ -37,8 +50,14 @@ fn safeguards(ui: &Ui, session: &Session) -> Html {
     let restore = move |_| disabled.iter().for_each(|safeguard| cluster::set_safeguard(*safeguard, true));
     html! {
         <div class="notice warning safeguards" role="status" data-cell="safeguards">
-            <p><b>{ t.f("notice.safeguards", &[("names", names.join(", "))]) }</b>{ " " }<span>{ t.s("notice.safeguards.effect") }</span></p>
-            <button class="btn sm" data-do="restore-safeguards" onclick={restore}>{ t.s("notice.safeguards.restore") }</button>
+            <p>
+                <b>{ t.f("notice.safeguards", &[("names", names.join(", "))]) }</b>
+                { " " }
+                <span>{ t.s("notice.safeguards.effect") }</span>
+            </p>
+            <button class="btn sm" data-do="restore-safeguards" onclick={restore}>
+                { t.s("notice.safeguards.restore") }
+            </button>
         </div>
     }
 }
@@ -58,8 +77,15 @@ fn outages(ui: &Ui, session: &Session) -> Html {
             OutageCause::Failed { error, log } => {
                 let (ui, path) = (ui.clone(), log.clone());
                 html! {
-                    <p>{ t.f("notice.process-failed", &name) }{ " " }<code lang="en">{ error }</code>{ " " }
-                        <button class="l" lang="en" onclick={move |_| files::open(&ui, &path)}>{ log }</button></p>
+                    <p>
+                        { t.f("notice.process-failed", &name) }
+                        { " " }
+                        <code lang="en">{ error }</code>
+                        { " " }
+                        <button class="l" lang="en" onclick={move |_| files::open(&ui, &path)}>
+                            { log }
+                        </button>
+                    </p>
                 }
             }
         }
@@ -68,7 +94,13 @@ fn outages(ui: &Ui, session: &Session) -> Html {
     html! {
         <div class="notice warning outages" role="status" data-cell="outages">
             <div>{ for outages.iter().map(line) }</div>
-            <button class="tool sm" aria-label={t.s("panel.close")} onclick={move |_| dispatch.dispatch(SessionAction::DismissOutages)}>{ icon("cross") }</button>
+            <button
+                class="tool sm"
+                aria-label={t.s("panel.close")}
+                onclick={move |_| dispatch.dispatch(SessionAction::DismissOutages)}
+            >
+                { icon("cross") }
+            </button>
         </div>
     }
 }
@@ -86,7 +118,9 @@ fn not_modelled(ui: &Ui, session: &Session) -> Html {
             <span>{ ui.t.s("notice.not-modelled") }</span>
             { for settings.iter().map(|s| html! { <code lang="en">{ format!("{} --{}={}", s.program, s.flag, s.value) }</code> }) }
             <span class="sp" />
-            <button class="tool sm" aria-label={ui.t.s("panel.close")} onclick={close}>{ icon("cross") }</button>
+            <button class="tool sm" aria-label={ui.t.s("panel.close")} onclick={close}>
+                { icon("cross") }
+            </button>
         </div>
     }
 }
@@ -94,8 +128,17 @@ fn not_modelled(ui: &Ui, session: &Session) -> Html {
 /// Says that the cluster is from a link, and offers to return to the user's own.
 fn guest(ui: &Ui) -> Html {
     html! {
-        <div class="notice left" data-cell="guest"><span>{ ui.t.s("world.guest") }</span><span class="sp" />
-            <button class="btn sm" data-do="own" onclick={Callback::from(|_: MouseEvent| cluster::leave_guest())}>{ ui.t.s("world.own") }</button></div>
+        <div class="notice left" data-cell="guest">
+            <span>{ ui.t.s("world.guest") }</span>
+            <span class="sp" />
+            <button
+                class="btn sm"
+                data-do="own"
+                onclick={Callback::from(|_: MouseEvent| cluster::leave_guest())}
+            >
+                { ui.t.s("world.own") }
+            </button>
+        </div>
     }
 }
 
@@ -113,10 +156,28 @@ fn notice(ui: &Ui, topic: Topic, detail: &str) -> Html {
         _ => None,
     };
     html! {
-        <div class={classes!("notice", if topic == Topic::Worker(NoticeKind::ClusterReplaced) { "left" } else { "err" })} role="alert" key={key}>
-            <span>{ ui.t.f(key, &[]) }</span><code lang="en" class={classes!((topic == Topic::InvalidExercise).then_some("lines"))}>{ detail }</code><span class="sp" />
-            if let Some((name, act)) = help { <button class="btn sm" onclick={Callback::from(move |_: MouseEvent| act())}>{ ui.t.f(name, &[]) }</button> }
-            <button class="tool sm" aria-label={ui.t.s("panel.close")} onclick={close}>{ icon("cross") }</button>
+        <div
+            class={classes!("notice", if topic == Topic::Worker(NoticeKind::ClusterReplaced) { "left" } else { "err" })}
+            role="alert"
+            key={key}
+        >
+            <span>{ ui.t.f(key, &[]) }</span>
+            <code lang="en" class={classes!((topic == Topic::InvalidExercise).then_some("lines"))}>
+                { detail }
+            </code>
+            <span class="sp" />
+            if let Some((name, act)) = help {
+                <button class="btn sm" onclick={Callback::from(move |_: MouseEvent| act())}>
+                    { ui.t.f(name, &[]) }
+                </button>
+            }
+            <button
+                class="tool sm"
+                aria-label={ui.t.s("panel.close")}
+                onclick={close}
+            >
+                { icon("cross") }
+            </button>
         </div>
     }
 }
@@ -130,9 +191,24 @@ fn fork(ui: &Ui, session: &Session) -> Html {
     let close = Callback::from(move |_: MouseEvent| dispatch.dispatch(SessionAction::Forked(None)));
     html! {
         <div class="notice left">
-            <span>{ ui.t.f("left.text", &[("event", num(*end))]) }</span>if !first_line.is_empty() { <span class="lab">{ ui.t.s("left.typed") }</span><code lang="en">{ first_line }</code> }<span class="sp" />
-            <button class="btn sm" data-do="reopen" onclick={Callback::from(|_: MouseEvent| cluster::switch_timeline())}>{ ui.t.s("left.reopen") }</button>
-            <button class="tool sm" aria-label={ui.t.s("panel.close")} onclick={close}>{ icon("cross") }</button>
+            <span>{ ui.t.f("left.text", &[("event", num(*end))]) }</span>
+            if !first_line.is_empty() {
+                <span class="lab">{ ui.t.s("left.typed") }</span>
+                <code lang="en">{ first_line }</code>
+            }
+            <span
+                class="sp"
+            />
+            <button
+                class="btn sm"
+                data-do="reopen"
+                onclick={Callback::from(|_: MouseEvent| cluster::switch_timeline())}
+            >
+                { ui.t.s("left.reopen") }
+            </button>
+            <button class="tool sm" aria-label={ui.t.s("panel.close")} onclick={close}>
+                { icon("cross") }
+            </button>
         </div>
     }
 }

@@ -366,9 +366,20 @@ pub fn palette(props: &Props) -> Html {
     let away = Callback::from(move |_: FocusEvent| close());
     html! {
         <div class="palette" role="dialog" aria-label={t.s("palette.title")} onfocusout={away}>
-            <input ref={field} type="text" role="combobox" aria-expanded="true" aria-controls="do" aria-autocomplete="list"
-                aria-activedescendant={format!("do-{at}")} aria-label={t.s("palette.title")} placeholder={t.s("palette.hint")}
-                value={(*text).clone()} {oninput} {onkeydown} />
+            <input
+                ref={field}
+                type="text"
+                role="combobox"
+                aria-expanded="true"
+                aria-controls="do"
+                aria-autocomplete="list"
+                aria-activedescendant={format!("do-{at}")}
+                aria-label={t.s("palette.title")}
+                placeholder={t.s("palette.hint")}
+                value={(*text).clone()}
+                {oninput}
+                {onkeydown}
+            />
             <ul id="do" role="listbox" aria-label={t.s("palette.title")}>
                 { for names.into_iter().enumerate().map(|(i, (name, key))| {
                     let act = act.clone();
@@ -379,7 +390,9 @@ pub fn palette(props: &Props) -> Html {
                             <span>{ name }</span>if !key.is_empty() { <kbd>{ key }</kbd> }</li>
                     }
                 }) }
-                if count == 0 { <li class="lab" role="option" aria-selected="false">{ t.s("palette.none") }</li> }
+                if count == 0 {
+                    <li class="lab" role="option" aria-selected="false">{ t.s("palette.none") }</li>
+                }
             </ul>
         </div>
     }

@@ -69,10 +69,21 @@ pub fn sheet(props: &Props) -> Html {
         Panel::Files | Panel::Help | Panel::Glossary => None,
     };
     html! {
-        <section class="sheet" role="dialog" aria-label={title} tabindex="-1"
-            data-drop={target.as_ref().map(|target| upload::hint(&props.ui, target))} ondrop={target.map(|target| upload::on_drop(&props.ui, target))}>
-            <div class="ph"><h2>{ title }</h2><span class="sp" />
-                <button class="tool" data-do="close-panel" aria-label={t.s("panel.close")} onclick={close}>{ icon("cross") }</button></div>
+        <section
+            class="sheet"
+            role="dialog"
+            aria-label={title}
+            tabindex="-1"
+            data-drop={target.as_ref().map(|target| upload::hint(&props.ui, target))}
+            ondrop={target.map(|target| upload::on_drop(&props.ui, target))}
+        >
+            <div class="ph">
+                <h2>{ title }</h2>
+                <span class="sp" />
+                <button class="tool" data-do="close-panel" aria-label={t.s("panel.close")} onclick={close}>
+                    { icon("cross") }
+                </button>
+            </div>
             <div class="scroll fill pad" tabindex="0" role="group" aria-label={title}>{ body }</div>
         </section>
     }
@@ -121,7 +132,12 @@ fn world_panel(props: &ClusterPanelProps) -> Html {
         let option = |(i, value): (usize, &'static str)| {
             html! { <option {value} selected={i == current}>{ t.f(&format!("{name}.{value}"), &[]) }</option> }
         };
-        html! { <label class="wide">{ t.f(&format!("{name}.title"), &[]) }<select data-do={name} {onchange}>{ for values.into_iter().enumerate().map(option) }</select></label> }
+        html! {
+            <label class="wide">
+                { t.f(&format!("{name}.title"), &[]) }
+                <select data-do={name} {onchange}>{ for values.into_iter().enumerate().map(option) }</select>
+            </label>
+        }
     };
     let set_profile: fn(&mut Config, &str) = |config, name| {
         (config.profile, config.topology) = (Profile::from_name(name).unwrap_or_default(), None);
@@ -138,17 +154,41 @@ fn world_panel(props: &ClusterPanelProps) -> Html {
                 if let Some(topology) = config.effective_topology() {
                     { choice("topology", Topology::NAMES, topology as usize, |c, name| c.topology = Topology::from_name(name)) }
                 }
-                <label>{ t.s("world.seed") }<input type="number" min="0" value={config.seed.to_string()} onchange={number(|c, n| c.seed = n)} /></label>
-                <label>{ t.s("world.size") }
+                <label>
+                    { t.s("world.seed") }
+                    <input
+                        type="number"
+                        min="0"
+                        value={config.seed.to_string()}
+                        onchange={number(|c, n| c.seed = n)}
+                    />
+                </label>
+                <label>
+                    { t.s("world.size") }
                     <select onchange={number(|c, n| c.members = n as u8)}>
                         { for [1u8, 3, 5].into_iter().map(|n| html! { <option value={n.to_string()} selected={config.members == n}>{ n }</option> }) }
-                    </select></label>
-                <label>{ t.s("servers.count") }
+                    </select>
+                </label>
+                <label>
+                    { t.s("servers.count") }
                     <select data-do="apiservers" onchange={number(|c, n| c.apiservers = n as u8)}>
                         { for (1..=protocol::MAX_APISERVERS).map(|n| html! { <option value={n.to_string()} selected={config.apiservers == n}>{ n }</option> }) }
-                    </select></label>
-                <label>{ t.s("world.nodes") }<input type="number" min="0" max={MAX_NODES.to_string()} value={config.nodes.to_string()} onchange={number(|c, n| c.nodes = n.min(MAX_NODES) as u16)} /></label>
-                <label class="check"><input type="checkbox" checked={config.controllers} onchange={check} />{ t.s("world.controllers") }</label>
+                    </select>
+                </label>
+                <label>
+                    { t.s("world.nodes") }
+                    <input
+                        type="number"
+                        min="0"
+                        max={MAX_NODES.to_string()}
+                        value={config.nodes.to_string()}
+                        onchange={number(|c, n| c.nodes = n.min(MAX_NODES) as u16)}
+                    />
+                </label>
+                <label class="check">
+                    <input type="checkbox" checked={config.controllers} onchange={check} />
+                    { t.s("world.controllers") }
+                </label>
             </div>
             <div class="row gap wrap">
                 <button class="btn" onclick={begin} data-do="reset">{ t.s("world.reset") }</button>
@@ -157,7 +197,11 @@ fn world_panel(props: &ClusterPanelProps) -> Html {
             { props.hosts.clone() }
             <h3>{ t.s("world.link") }</h3>
             <p>{ t.s("world.link.text") }</p>
-            <div class="row gap wrap"><button class="btn" onclick={Callback::from(|_| cluster::share())} data-do="share">{ t.s("world.share") }</button></div>
+            <div class="row gap wrap">
+                <button class="btn" onclick={Callback::from(|_| cluster::share())} data-do="share">
+                    { t.s("world.share") }
+                </button>
+            </div>
             { match &props.share {
                 Some(Share::Link(link)) => html! { <p role="status" class="lab" data-link={link.clone()}>{ t.f("world.shared", &[("n", num(link.len() as u64))]) }</p> },
                 Some(Share::Unavailable) => html! { <p role="status" class="lab">{ t.s("world.unlinked") }</p> },
@@ -166,8 +210,12 @@ fn world_panel(props: &ClusterPanelProps) -> Html {
             <h3>{ t.s("world.file") }</h3>
             <p>{ t.s("world.file.text") }</p>
             <div class="row gap wrap">
-                <button class="btn" onclick={Callback::from(|_| cluster::export())} data-do="export">{ t.s("world.export") }</button>
-                <button class="btn" onclick={upload::on_click(&props.ui, Target::Cluster)} data-do="import">{ t.s("world.import") }</button>
+                <button class="btn" onclick={Callback::from(|_| cluster::export())} data-do="export">
+                    { t.s("world.export") }
+                </button>
+                <button class="btn" onclick={upload::on_click(&props.ui, Target::Cluster)} data-do="import">
+                    { t.s("world.import") }
+                </button>
             </div>
         </>
     }

@@ -15,7 +15,13 @@ pub fn placement(ui: &Ui, member: Option<&str>, row: &RowLocation) -> Html {
     let capacity = (row.overflow + 1) * row.page_size;
     let part = |class: &'static str, name: &str, size: u32| {
         let label = format!("{name} {}", num(size));
-        html! { if size > 0 { <i {class} style={format!("flex-grow:{size}")} title={label.clone()}><span>{ label }</span></i> } }
+        html! {
+            if size > 0 {
+                <i {class} style={format!("flex-grow:{size}")} title={label.clone()}>
+                    <span>{ label }</span>
+                </i>
+            }
+        }
     };
     let (view, key, revision) = (ui.view.clone(), row.etcd_key.clone(), Some(row.revision));
     let index = member.and_then(|name| name.strip_prefix('m')?.parse::<usize>().ok()?.checked_sub(1));
@@ -31,14 +37,32 @@ pub fn placement(ui: &Ui, member: Option<&str>, row: &RowLocation) -> Html {
     let position =
         [("size", t.f("bytes", &[("n", num(row.value.len() as u32))])), ("offset", num(row.value.start))];
     html! {
-        <div class="placement full" data-page={row.page.to_string()} data-offset={row.value.start.to_string()}>
+        <div
+            class="placement full"
+            data-page={row.page.to_string()}
+            data-offset={row.value.start.to_string()}
+        >
             <div class="row wrap">
-                <b>{ member.map(|name| format!("{name} · ")) }{ t.f("storage.page.number", &[("id", row.page.to_string())]) }</b>
+                <b>
+                    { member.map(|name| format!("{name} · ")) }
+                    { t.f("storage.page.number", &[("id", row.page.to_string())]) }
+                </b>
                 <span>{ t.f("storage.row.position", &position) }</span>
                 <span class="lab">{ t.s("storage.page.offset") }{ " " }{ num(row.file_offset()) }</span>
-                if row.overflow > 0 { <span class="lab">{ t.s("storage.page.overflow") }{ ": " }{ t.f("storage.page.pages", &[("n", row.overflow.to_string())]) }</span> }
-                <span class="lab">{ t.f("placement.path", &[("pages", path.join(" → "))]) }</span>
-                <span class="sp" /><button class="btn sm" data-do="open-page" {onclick}>{ t.s("placement.open") }</button>
+                if row.overflow > 0 {
+                    <span class="lab">
+                        { t.s("storage.page.overflow") }
+                        { ": " }
+                        { t.f("storage.page.pages", &[("n", row.overflow.to_string())]) }
+                    </span>
+                }
+                <span
+                    class="lab"
+                >
+                    { t.f("placement.path", &[("pages", path.join(" → "))]) }
+                </span>
+                <span class="sp" />
+                <button class="btn sm" data-do="open-page" {onclick}>{ t.s("placement.open") }</button>
             </div>
             <div class="page-bar" aria-hidden="true">
                 { part("", t.s("placement.before"), row.key.start) }

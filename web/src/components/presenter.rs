@@ -37,9 +37,19 @@ pub fn presenter(props: &Props) -> Html {
     html! {
         <header class="caption">
             <h1 class="vh" lang="en">{ "etcdscope" }</h1>
-            if let Some(command) = &props.command { <code class="cut" lang="en">{ "$ " }{ command }</code> } else { <span class="lab cut">{ t.s("present.hint") }</span> }
+            if let Some(command) = &props.command {
+                <code class="cut" lang="en">{ "$ " }{ command }</code>
+            } else {
+                <span class="lab cut">{ t.s("present.hint") }</span>
+            }
             <span class="sp" />
-            <button class="tool sm" data-do="stop-presenting" onclick={props.ui.on_frame(FrameAction::Present(false))}>{ t.s("present.stop") }</button>
+            <button
+                class="tool sm"
+                data-do="stop-presenting"
+                onclick={props.ui.on_frame(FrameAction::Present(false))}
+            >
+                { t.s("present.stop") }
+            </button>
         </header>
     }
 }

@@ -47,47 +47,85 @@ pub fn snapshot_bar(props: &Props) -> Html {
         Status::Closed => return Html::default(),
         Status::Reading { name: file, percent } => (
             "reading",
-            html! { <>
-                <span class="about" role="status">{ name(file) }{ t.s("snapshot.reading") }</span>
-                <progress max="100" value={percent.to_string()} aria-label={t.s("snapshot.progress")} />
-                { close(t.s("snapshot.cancel")) }
-            </> },
+            html! {
+                <>
+                    <span class="about" role="status">{ name(file) }{ t.s("snapshot.reading") }</span>
+                    <progress max="100" value={percent.to_string()} aria-label={t.s("snapshot.progress")} />
+                    { close(t.s("snapshot.cancel")) }
+                </>
+            },
         ),
         Status::Failed { name: file, error } => (
             "failed",
-            html! { <>
-                <span class="about" role="alert">{ name(file) }{ t.s("snapshot.failed") }{ " " }<code lang="en">{ error }</code></span>
-                <button class="btn sm" onclick={upload::on_click(ui, Target::Snapshot)}>{ t.s("snapshot.another") }</button>
-                { close(t.s("panel.close")) }
-            </> },
+            html! {
+                <>
+                    <span class="about" role="alert">
+                        { name(file) }
+                        { t.s("snapshot.failed") }
+                        { " " }
+                        <code lang="en">{ error }</code>
+                    </span>
+                    <button class="btn sm" onclick={upload::on_click(ui, Target::Snapshot)}>
+                        { t.s("snapshot.another") }
+                    </button>
+                    { close(t.s("panel.close")) }
+                </>
+            },
         ),
         Status::Open(file) if view.shown_file().is_none() => {
             let dispatcher = ui.view.clone();
             (
                 "hidden",
-                html! { <>
-                    <span class="about" role="status">{ t.f("snapshot.simulated", &[("name", file.name.clone())]) }</span>
-                    <button class="btn sm" data-do="snapshot-show" onclick={move |_| dispatcher.dispatch(ViewAction::Show(ViewKind::Storage))}>{ t.s("snapshot.show") }</button>
-                    { close(t.s("snapshot.close")) }
-                </> },
+                html! {
+                    <>
+                        <span class="about" role="status">
+                            { t.f("snapshot.simulated", &[("name", file.name.clone())]) }
+                        </span>
+                        <button
+                            class="btn sm"
+                            data-do="snapshot-show"
+                            onclick={move |_| dispatcher.dispatch(ViewAction::Show(ViewKind::Storage))}
+                        >
+                            { t.s("snapshot.show") }
+                        </button>
+                        { close(t.s("snapshot.close")) }
+                    </>
+                },
             )
         }
         Status::Open(file) => {
             let toggle = editing.clone();
             (
                 "shown",
-                html! { <>
-                    <span class="about" role="status">{ icon("lock") }{ name(&file.name) }{ t.s("snapshot.read-only") }</span>
-                    { export_button(props) }
-                    <button class="btn sm" data-do="snapshot-decrypt" aria-expanded={editing.to_string()} onclick={move |_| toggle.set(!*toggle)}>{ t.s("snapshot.decrypt") }</button>
-                    { close(t.s("snapshot.close")) }
-                    if *editing { { configuration(props) } }
-                    { warnings(props, file) }
-                </> },
+                html! {
+                    <>
+                        <span class="about" role="status">
+                            { icon("lock") }
+                            { name(&file.name) }
+                            { t.s("snapshot.read-only") }
+                        </span>
+                        { export_button(props) }
+                        <button
+                            class="btn sm"
+                            data-do="snapshot-decrypt"
+                            aria-expanded={editing.to_string()}
+                            onclick={move |_| toggle.set(!*toggle)}
+                        >
+                            { t.s("snapshot.decrypt") }
+                        </button>
+                        { close(t.s("snapshot.close")) }
+                        if *editing { { configuration(props) } }
+                        { warnings(props, file) }
+                    </>
+                },
             )
         }
     };
-    html! { <section class="snapshot-bar" data-state={state} aria-label={t.s("snapshot.label")}>{ content }</section> }
+    html! {
+        <section class="snapshot-bar" data-state={state} aria-label={t.s("snapshot.label")}>
+            { content }
+        </section>
+    }
 }
 
 /// Returns the value that Keys or Bytes shows.
@@ -101,7 +139,11 @@ fn selected(props: &Props) -> Option<&Value> {
 fn export_button(props: &Props) -> Html {
     let revision = selected(props).filter(|value| value.error.is_none()).and_then(|value| value.revision);
     let Some((key, revision)) = props.view.keys.key.clone().zip(revision) else { return Html::default() };
-    html! { <button class="btn sm" data-do="snapshot-export" onclick={move |_| snapshot::export(&key, revision)}>{ props.ui.t.s("snapshot.export") }</button> }
+    html! {
+        <button class="btn sm" data-do="snapshot-export" onclick={move |_| snapshot::export(&key, revision)}>
+            { props.ui.t.s("snapshot.export") }
+        </button>
+    }
 }
 
 /// Renders the form for the EncryptionConfiguration.
@@ -109,10 +151,23 @@ fn configuration(Props { ui, view, .. }: &Props) -> Html {
     let (t, typist) = (ui.t, ui.clone());
     html! {
         <div class="snapshot-config">
-            <label><span class="lab">{ t.s("snapshot.config") }</span>
-                <textarea class="mono area" data-do="snapshot-config" lang="en" rows="4" spellcheck="false" autocomplete="off" placeholder={"kind: EncryptionConfiguration"}
-                    value={view.snapshot.config.to_string()} oninput={move |e| dispatch(&typist, SnapshotAction::Config(typed(&e).into()))} /></label>
-            <button class="btn sm" onclick={upload::on_click(ui, Target::SnapshotConfig)}>{ t.s("own.open") }</button>
+            <label>
+                <span class="lab">{ t.s("snapshot.config") }</span>
+                <textarea
+                    class="mono area"
+                    data-do="snapshot-config"
+                    lang="en"
+                    rows="4"
+                    spellcheck="false"
+                    autocomplete="off"
+                    placeholder="kind: EncryptionConfiguration"
+                    value={view.snapshot.config.to_string()}
+                    oninput={move |e| dispatch(&typist, SnapshotAction::Config(typed(&e).into()))}
+                />
+            </label>
+            <button class="btn sm" onclick={upload::on_click(ui, Target::SnapshotConfig)}>
+                { t.s("own.open") }
+            </button>
         </div>
     }
 }
@@ -123,16 +178,22 @@ fn warnings(props: &Props, file: &OpenFile) -> Html {
     let steps = selected(props).into_iter().flat_map(|value| &value.steps);
     let encrypted =
         steps.filter(|step| step.stage == DecodeStage::Transformer).find(|step| step.error.is_some());
-    html! { <>
-        if file.info.checksum == Checksum::Mismatch { <p class="bad" role="alert">{ t.s("snapshot.checksum") }</p> }
-        if let Some(error) = &state.config_error {
-            <p class="bad" role="alert"><code lang="en">{ error }</code></p>
-        } else if let Some(step) = encrypted {
-            <p data-cell="snapshot-encrypted">{ match () {
+    html! {
+        <>
+            if file.info.checksum == Checksum::Mismatch {
+                <p class="bad" role="alert">{ t.s("snapshot.checksum") }</p>
+            }
+            if let Some(error) = &state.config_error {
+                <p class="bad" role="alert"><code lang="en">{ error }</code></p>
+            } else if let Some(step) = encrypted {
+                <p data-cell="snapshot-encrypted">
+                    { match () {
                 () if step.found.starts_with("k8s:enc:kms:") => t.s("snapshot.kms"),
                 () if state.config.trim().is_empty() => t.s("snapshot.encrypted"),
                 () => t.s("snapshot.wrong-key"),
-            } }</p>
-        }
-    </> }
+            } }
+                </p>
+            }
+        </>
+    }
 }

@@ -50,8 +50,18 @@ pub fn splitter(props: &Props) -> Html {
         Some(value + change)
     });
     html! {
-        <div class="splitter" role="separator" tabindex="0" aria-label={props.label.clone()} aria-orientation={if vertical { "vertical" } else { "horizontal" }}
-            aria-valuenow={value.to_string()} aria-valuemin={min.to_string()} aria-valuemax={max.to_string()}
-            {onpointerdown} onpointermove={move |e| _ = onpointermove.emit(e)} onkeydown={move |e| _ = onkeydown.emit(e)} />
+        <div
+            class="splitter"
+            role="separator"
+            tabindex="0"
+            aria-label={props.label.clone()}
+            aria-orientation={if vertical { "vertical" } else { "horizontal" }}
+            aria-valuenow={value.to_string()}
+            aria-valuemin={min.to_string()}
+            aria-valuemax={max.to_string()}
+            {onpointerdown}
+            onpointermove={move |e| _ = onpointermove.emit(e)}
+            onkeydown={move |e| _ = onkeydown.emit(e)}
+        />
     }
 }

@@ -113,7 +113,14 @@ pub fn text<W: 'static>(props: &Props<W>) -> Html {
     let Some(layer) = (props.at.layer)(window, props.at.index) else { return Html::default() };
     let more = layer.data.len() - shown(&layer.data);
     html! {
-        <div ref={node} class={classes!("yaml", "scroll", props.numbers.then_some("numbered"))} role="region" tabindex="0" aria-label={props.label.clone()} lang="en">
+        <div
+            ref={node}
+            class={classes!("yaml", "scroll", props.numbers.then_some("numbered"))}
+            role="region"
+            tabindex="0"
+            aria-label={props.label.clone()}
+            lang="en"
+        >
             { for lines.iter().take(if *all || has { LINES } else { FIRST.0 }).enumerate().map(|(n, pieces)| {
                 let highlight = highlight.among(pieces.iter().flat_map(|p| &p.field).map(|(path, _)| &**path));
                 html! { <Line ui={props.ui.clone()} pieces={pieces.clone()} {highlight} number={props.numbers.then_some(n + 1)} alone={lines.len() == 1} /> }
@@ -142,7 +149,11 @@ fn line(props: &LineProps) -> Html {
     let hue = lit.map_or(0, |(path, _)| highlight.style(path).0);
     let indent = pieces.first().map_or(0, |p| p.text.len() - p.text.trim_start_matches([' ', '-']).len()) + 2;
     html! {
-        <div class={classes!("yl", lit.is_some().then_some("hot"))} data-h={(hue > 0).then(|| hue.to_string())} style={format!("--in:{indent}ch")}>
+        <div
+            class={classes!("yl", lit.is_some().then_some("hot"))}
+            data-h={(hue > 0).then(|| hue.to_string())}
+            style={format!("--in:{indent}ch")}
+        >
             if let Some(number) = props.number { <span class="g" aria-hidden="true">{ number }</span> }
             { for pieces.iter().map(|piece| self::piece(props, highlight, piece)) }
         </div>
@@ -166,9 +177,17 @@ fn piece(props: &LineProps, highlight: &FieldHighlight, piece: &Piece) -> Html {
     let long = piece.text.len() > 64 && !piece.text.contains(' ');
     let origin = (hue == 0).then(|| super::tree::origin_class(*origin));
     html! {
-        <span class={classes!(if hue > 0 { "u" } else { "u0" }, origin, long.then_some("long"), highlight.is(field).then_some("hot"))}
-            data-f={field.clone()} data-h={(hue > 0).then(|| hue.to_string())} data-p={(hue > 0).then(|| pattern.to_string())}
-            onmouseenter={enter} onmouseleave={leave} onclick={click}>{ &piece.text }</span>
+        <span
+            class={classes!(if hue > 0 { "u" } else { "u0" }, origin, long.then_some("long"), highlight.is(field).then_some("hot"))}
+            data-f={field.clone()}
+            data-h={(hue > 0).then(|| hue.to_string())}
+            data-p={(hue > 0).then(|| pattern.to_string())}
+            onmouseenter={enter}
+            onmouseleave={leave}
+            onclick={click}
+        >
+            { &piece.text }
+        </span>
     }
 }
 

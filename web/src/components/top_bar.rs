@@ -32,15 +32,28 @@ pub fn top_bar(props: &Props) -> Html {
     let panel_button = |panel: Panel, name: &'static str, content: Html| {
         let view = ui.view.clone();
         html! {
-            <button class="tool" data-panel={name} aria-haspopup="dialog" aria-expanded={(props.panel == Some(panel)).to_string()}
-                onclick={move |_| view.dispatch(ViewAction::TogglePanel(panel))}>{ content }</button>
+            <button
+                class="tool"
+                data-panel={name}
+                aria-haspopup="dialog"
+                aria-expanded={(props.panel == Some(panel)).to_string()}
+                onclick={move |_| view.dispatch(ViewAction::TogglePanel(panel))}
+            >
+                { content }
+            </button>
         }
     };
     let view = ui.view.clone();
     let teach = move |_| view.dispatch(ViewAction::Teach(Some(TeachTab::Results)));
     let members = (props.members > 0).then(|| t.f("world.members", &[("n", props.members.to_string())]));
     let cluster = html! {
-        <><span>{ t.s("world.title") }if let Some(members) = members { <span class="member-count">{ ": " }{ members }</span> }</span>{ icon("down") }</>
+        <>
+            <span>
+                { t.s("world.title") }
+                if let Some(members) = members { <span class="member-count">{ ": " }{ members }</span> }
+            </span>
+            { icon("down") }
+        </>
     };
     html! {
         <header class="top" id="region-top">
@@ -49,13 +62,27 @@ pub fn top_bar(props: &Props) -> Html {
             <div class="tools">
                 { panel_button(Panel::Lessons, "lessons", t.s("lesson.title").into()) }
                 if !narrow {
-                    <button class="tab" data-do="teach" aria-current={props.view_kind.is_none().then_some("page")} onclick={teach}>{ t.s("teach.title") }</button>
+                    <button
+                        class="tab"
+                        data-do="teach"
+                        aria-current={props.view_kind.is_none().then_some("page")}
+                        onclick={teach}
+                    >
+                        { t.s("teach.title") }
+                    </button>
                     <span class="vsep" />
                     { panel_button(Panel::Cluster, "cluster", cluster) }
-                    <button class="tool" data-do="present" onclick={ui.on_frame(FrameAction::Present(true))}>{ t.s("present.start") }</button>
+                    <button class="tool" data-do="present" onclick={ui.on_frame(FrameAction::Present(true))}>
+                        { t.s("present.start") }
+                    </button>
                     { language_select(t, &props.prefs) }
                 }
-                <Menu ui={ui.clone()} prefs={props.prefs.clone()} saved={props.saved} {narrow} />
+                <Menu
+                    ui={ui.clone()}
+                    prefs={props.prefs.clone()}
+                    saved={props.saved}
+                    {narrow}
+                />
             </div>
         </header>
     }

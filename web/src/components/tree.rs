@@ -208,15 +208,30 @@ pub fn tree(props: &Props) -> Html {
     html! {
         <>
             <div class="tr hdr" aria-hidden="true">
-                <span>{ t.s("tree.field") }</span><span>{ t.s("tree.number") }</span>
-                <span>{ t.s("tree.bytes") }</span><span class="ln">{ t.s("tree.length") }</span>
+                <span>{ t.s("tree.field") }</span>
+                <span>{ t.s("tree.number") }</span>
+                <span>{ t.s("tree.bytes") }</span>
+                <span class="ln">{ t.s("tree.length") }</span>
             </div>
-            <div class="tree scroll" ref={node} role="tree" tabindex="0" aria-label={t.s("tree.label")} {onkeydown} {onscroll}
-                aria-activedescendant={cursor.filter(|i| drawn.contains(i)).map(|i| format!("f{i}"))}>
-                <div role="presentation" style={format!("height:{}px;padding-top:{}px", visible.len() as i32 * ROW, first as i32 * ROW)}>{ for drawn.iter().map(|&i| html! {
+            <div
+                class="tree scroll"
+                ref={node}
+                role="tree"
+                tabindex="0"
+                aria-label={t.s("tree.label")}
+                {onkeydown}
+                {onscroll}
+                aria-activedescendant={cursor.filter(|i| drawn.contains(i)).map(|i| format!("f{i}"))}
+            >
+                <div
+                    role="presentation"
+                    style={format!("height:{}px;padding-top:{}px", visible.len() as i32 * ROW, first as i32 * ROW)}
+                >
+                    { for drawn.iter().map(|&i| html! {
                     <Row key={i} ui={props.ui.clone()} value={props.value.clone()} highlight={highlight.among([&*fields[i].path].into_iter())} {i}
                         shut={shut.contains(&id(&fields[i]))} at_cursor={*cursor == Some(i)} toggle={toggle.clone()} cursor={cursor.setter()} />
-                }) }</div>
+                }) }
+                </div>
             </div>
         </>
     }
@@ -265,18 +280,40 @@ fn row(props: &RowProps) -> Html {
         .then(|| t.s(origin_key(field.origin)));
     let has_wire = field.number > 0;
     html! {
-        <div class={classes!("tr", is_hot.then_some("hot"), at_cursor.then_some("cur"))} role="treeitem" id={format!("f{i}")}
-            aria-level={(field.depth + 1).to_string()} aria-selected={(highlight.state.pinned.as_deref() == Some(&*field.path)).to_string()}
-            aria-expanded={(!field.leaf).then(|| (!shut).to_string())} data-h={(hue > 0).then(|| hue.to_string())}
-            data-f={field.path.clone()} onmouseenter={enter} onmouseleave={leave} onclick={click}>
+        <div
+            class={classes!("tr", is_hot.then_some("hot"), at_cursor.then_some("cur"))}
+            role="treeitem"
+            id={format!("f{i}")}
+            aria-level={(field.depth + 1).to_string()}
+            aria-selected={(highlight.state.pinned.as_deref() == Some(&*field.path)).to_string()}
+            aria-expanded={(!field.leaf).then(|| (!shut).to_string())}
+            data-h={(hue > 0).then(|| hue.to_string())}
+            data-f={field.path.clone()}
+            onmouseenter={enter}
+            onmouseleave={leave}
+            onclick={click}
+        >
             <span class="nm" style={format!("padding-left:{}px", u32::from(field.depth) * 12)}>
-                <span class="tw" aria-hidden="true">{ if field.leaf { "" } else if shut { "▸" } else { "▾" } }</span>
-                <span class={if hue > 0 { "u" } else { "" }} data-h={(hue > 0).then(|| hue.to_string())}
-                    data-p={(hue > 0).then(|| pattern.to_string())} lang="en">{ label(&field.path, &field.name) }</span>
-                { " " }<span class="dimtext">{ note.unwrap_or("") }</span>
+                <span class="tw" aria-hidden="true">
+                    { if field.leaf { "" } else if shut { "▸" } else { "▾" } }
+                </span>
+                <span
+                    class={if hue > 0 { "u" } else { "" }}
+                    data-h={(hue > 0).then(|| hue.to_string())}
+                    data-p={(hue > 0).then(|| pattern.to_string())}
+                    lang="en"
+                >
+                    { label(&field.path, &field.name) }
+                </span>
+                { " " }
+                <span class="dimtext">{ note.unwrap_or("") }</span>
             </span>
-            <span class="ty" lang="en">{ if has_wire { format!("{} · {}", field.number, wire(field.wire)) } else { String::new() } }</span>
-            <span class="of">{ range.map(|(a, b)| format!("{a:03x}–{:03x}", b.saturating_sub(1))).unwrap_or_default() }</span>
+            <span class="ty" lang="en">
+                { if has_wire { format!("{} · {}", field.number, wire(field.wire)) } else { String::new() } }
+            </span>
+            <span class="of">
+                { range.map(|(a, b)| format!("{a:03x}–{:03x}", b.saturating_sub(1))).unwrap_or_default() }
+            </span>
             <span class="ln">{ range.map(|(a, b)| (b - a).to_string()).unwrap_or_default() }</span>
         </div>
     }

@@ -31,7 +31,9 @@ pub fn teach(props: &Props) -> Html {
     }
     html! {
         <main class="teach" id="region-main" tabindex="-1" aria-label={props.ui.t.s("teach.title")}>
-            <ClassResults ui={props.ui.clone()} {results} cluster={props.cluster} narrow={props.narrow}>{ tabs(&props.ui, TeachTab::Results) }</ClassResults>
+            <ClassResults ui={props.ui.clone()} {results} cluster={props.cluster} narrow={props.narrow}>
+                { tabs(&props.ui, TeachTab::Results) }
+            </ClassResults>
         </main>
     }
 }
@@ -40,11 +42,19 @@ fn tabs(ui: &Ui, current: TeachTab) -> Html {
     let button = |tab: TeachTab| {
         let view = ui.view.clone();
         html! {
-            <button class="tab" data-teach={tab.id()} aria-current={(tab == current).then_some("page")}
-                onclick={move |_| view.dispatch(ViewAction::Teach(Some(tab)))}>{ ui.t.f(&format!("teach.{}", tab.id()), &[]) }</button>
+            <button
+                class="tab"
+                data-teach={tab.id()}
+                aria-current={(tab == current).then_some("page")}
+                onclick={move |_| view.dispatch(ViewAction::Teach(Some(tab)))}
+            >
+                { ui.t.f(&format!("teach.{}", tab.id()), &[]) }
+            </button>
         }
     };
-    html! { <nav class="teach-tabs" aria-label={ui.t.s("teach.title")}>{ for TeachTab::ALL.map(button) }</nav> }
+    html! {
+        <nav class="teach-tabs" aria-label={ui.t.s("teach.title")}>{ for TeachTab::ALL.map(button) }</nav>
+    }
 }
 
 /// Renders the bar above the view of a replay or a preview.

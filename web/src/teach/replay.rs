@@ -53,12 +53,41 @@ pub fn bar(ui: &Ui, session: &Session, Replaying { learner, replay, .. }: &Repla
     };
     html! {
         <div class="notice left" data-cell="replay">
-            <span>if let Some(name) = learner { { t.s("replay.of") }{ " " }<b><bdi>{ name }</bdi></b> } else { { t.s("replay.class") } }</span><span class="sp" />
+            <span>
+                if let Some(name) = learner {
+                    { t.s("replay.of") }
+                    { " " }
+                    <b><bdi>{ name }</bdi></b>
+                } else {
+                    { t.s("replay.class") }
+                }
+            </span>
+            <span class="sp" />
             if learner.is_some() {
-                <button class="btn sm strong" data-do="replay-next" disabled={next.is_none()} onclick={go(next)}>{ t.s("replay.next") }</button>
-                <button class="btn sm" data-do="replay-end" disabled={next.is_none()} onclick={go(Some(replay.end))}>{ t.s("replay.end") }</button>
+                <button
+                    class="btn sm strong"
+                    data-do="replay-next"
+                    disabled={next.is_none()}
+                    onclick={go(next)}
+                >
+                    { t.s("replay.next") }
+                </button>
+                <button
+                    class="btn sm"
+                    data-do="replay-end"
+                    disabled={next.is_none()}
+                    onclick={go(Some(replay.end))}
+                >
+                    { t.s("replay.end") }
+                </button>
             }
-            <button class="btn sm" data-do="replay-back" onclick={back}>{ t.s("replay.back") }</button>
+            <button
+                class="btn sm"
+                data-do="replay-back"
+                onclick={back}
+            >
+                { t.s("replay.back") }
+            </button>
         </div>
     }
 }

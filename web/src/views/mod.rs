@@ -57,34 +57,73 @@ pub fn main(
                 live,
                 speed: view.speed,
             };
-            html! {
-                <Overview {scene} holds={session.now.holds.clone()} {size} />
-            }
+            html! { <Overview {scene} holds={session.now.holds.clone()} {size} /> }
         }
         ViewKind::Bytes => html! {
-            <BytesView key={cluster} {ui} subject={view.bytes.subject} own={view.bytes.input.clone()} key_name={view.keys.key.clone()} typing={view.keys.typing.clone()} at={view.keys.at} revision={view.keys.revision}
-                value={inspected.value.found()} {not_found} path={session.path.clone()} carried={view.bytes.request} read_only={file} {paused} stride={view.stepper.stride} {size} />
+            <BytesView
+                key={cluster}
+                {ui}
+                subject={view.bytes.subject}
+                own={view.bytes.input.clone()}
+                key_name={view.keys.key.clone()}
+                typing={view.keys.typing.clone()}
+                at={view.keys.at}
+                revision={view.keys.revision}
+                value={inspected.value.found()}
+                {not_found}
+                path={session.path.clone()}
+                carried={view.bytes.request}
+                read_only={file}
+                {paused}
+                stride={view.stepper.stride}
+                {size}
+            />
         },
         ViewKind::Keys => {
             let has_registry =
                 view.snapshot.file().map_or(session.has_api_server(), |file| file.info.has_registry);
             html! {
-                <KeysView key={cluster} {ui} selection={view.keys.clone()} {has_registry} value={inspected.value.found()}
-                    read_only={file} latest={if file { 0 } else { session.timeline.newest_revision as i64 }} now={(session.looking_back() && !file).then_some(session.timeline.newest)} {table} rows={(size.height / 24).max(8) as u32} />
+                <KeysView
+                    key={cluster}
+                    {ui}
+                    selection={view.keys.clone()}
+                    {has_registry}
+                    value={inspected.value.found()}
+                    read_only={file}
+                    latest={if file { 0 } else { session.timeline.newest_revision as i64 }}
+                    now={(session.looking_back() && !file).then_some(session.timeline.newest)}
+                    {table}
+                    rows={(size.height / 24).max(8) as u32}
+                />
             }
         }
         ViewKind::Raft => {
             html! { <Raft key={cluster} {ui} session={session.clone()} view={view.clone()} {size} /> }
         }
         ViewKind::Cache => html! {
-            <CacheView key={cluster} held={watch_cache::hold(&session.now, &ui.server.name)} ui={ui.clone()} now={session.progress.now} name={view.selection.cache.clone()} {table} {paused} />
+            <CacheView
+                key={cluster}
+                held={watch_cache::hold(&session.now, &ui.server.name)}
+                ui={ui.clone()}
+                now={session.progress.now}
+                name={view.selection.cache.clone()}
+                {table}
+                {paused}
+            />
         },
         ViewKind::Encryption => {
             html! { <EncryptionView {ui} selection={view.selection.clone()} {paused} {size} /> }
         }
         ViewKind::Sizing => html! { <SizingView {ui} sizing={view.sizing.clone()} {table} /> },
         ViewKind::Storage => html! {
-            <StorageView {ui} read_only={file} cluster={session.cluster.clone()} selection={view.storage.clone()} {paused} {size} />
+            <StorageView
+                {ui}
+                read_only={file}
+                cluster={session.cluster.clone()}
+                selection={view.storage.clone()}
+                {paused}
+                {size}
+            />
         },
         ViewKind::Metrics => html! { <MetricsView {ui} selection={view.selection.metrics} {table} /> },
     }
@@ -126,9 +165,11 @@ pub fn detail(ui: &Ui, session: &Session, view: &View, inspected: &Inspected) ->
     use ValueFormat::{Bytes, Text, Tree};
     let (t, ui) = (ui.t, ui.clone());
     let inspector = |value: Option<Ptr<Value>>, formats: &'static [ValueFormat]| {
-        value.map(
-            |value| html! { <Inspector ui={ui.clone()} {value} {formats} selected={view.presentation().value_format} /> },
-        )
+        value.map(|value| {
+            html! {
+                <Inspector ui={ui.clone()} {value} {formats} selected={view.presentation().value_format} />
+            }
+        })
     };
     let message = |text: &str| html! { <p class="pad ink2">{ text }</p> };
     let empty = || message(t.s("inspector.empty"));
@@ -148,13 +189,26 @@ pub fn detail(ui: &Ui, session: &Session, view: &View, inspected: &Inspected) ->
             }
         }),
         ViewKind::Raft => {
-            html! { <MemberDetail {ui} cluster={session.cluster.clone()} messages={session.messages.clone()} selected={view.selection.member.clone()} /> }
+            html! {
+                <MemberDetail
+                    {ui}
+                    cluster={session.cluster.clone()}
+                    messages={session.messages.clone()}
+                    selected={view.selection.member.clone()}
+                />
+            }
         }
         ViewKind::Cache => {
             html! { <ReadDetail {ui} name={view.selection.cache.clone()} selected={view.selection.read} /> }
         }
         ViewKind::Encryption => {
-            html! { <Configuration {ui} draft={view.selection.encryption_draft.clone()} paused={!session.in_real_time()} /> }
+            html! {
+                <Configuration
+                    {ui}
+                    draft={view.selection.encryption_draft.clone()}
+                    paused={!session.in_real_time()}
+                />
+            }
         }
         ViewKind::Sizing => sizing::detail(t),
         ViewKind::Storage => {

@@ -51,15 +51,29 @@ fn drawing(Props { t, label, data, group, .. }: &Props) -> Html {
     let kinds = MarkKind::ALL.into_iter().filter(|kind| data.visible_marks().any(|mark| mark.kind == *kind));
     html! {
         <div class="chart">
-            <div class="chart-plot" ref={node} role="slider" tabindex="0" aria-label={label}
-                aria-valuemin="0" aria-valuemax={last.to_string()} aria-valuenow={index.to_string()} aria-valuetext={spoken} />
+            <div
+                class="chart-plot"
+                ref={node}
+                role="slider"
+                tabindex="0"
+                aria-label={label}
+                aria-valuemin="0"
+                aria-valuemax={last.to_string()}
+                aria-valuenow={index.to_string()}
+                aria-valuetext={spoken}
+            />
             <ul class="chart-legend">
                 <li class="chart-time">{ t.f("chart.at", &[("time", time)]) }</li>
                 for series in &data.series {
                     <li>{ key(series) }{ &series.label }{ " " }<b>{ value(series) }</b></li>
                 }
                 if let Some(threshold) = &data.threshold {
-                    <li><i class="chart-key chart-limit" />{ &threshold.label }{ " " }{ data.unit.format(t, threshold.value) }</li>
+                    <li>
+                        <i class="chart-key chart-limit" />
+                        { &threshold.label }
+                        { " " }
+                        { data.unit.format(t, threshold.value) }
+                    </li>
                 }
                 for kind in kinds {
                     <li><span aria-hidden="true">{ kind.symbol() }{ " " }</span>{ kind.name(t) }</li>
@@ -100,12 +114,12 @@ fn table(Props { t, label, data, .. }: &Props) -> Html {
     html! {
         <div class="chart">
             <table class="tbl" aria-label={label}>
-                <thead><tr>
-                    <th>{ t.s("chart.series") }</th>
-                    for heading in [t.s("chart.latest"), t.s("chart.lowest"), t.s("chart.highest"), t.s("chart.highest-at")] {
-                        <th class="r">{ heading }</th>
-                    }
-                </tr></thead>
+                <thead>
+                    <tr>
+                        <th>{ t.s("chart.series") }</th>
+                        for heading in [t.s("chart.latest"), t.s("chart.lowest"), t.s("chart.highest"), t.s("chart.highest-at")] { <th class="r">{ heading }</th> }
+                    </tr>
+                </thead>
                 <tbody>{ for data.series.iter().map(row) }</tbody>
             </table>
             <ul class="chart-legend">

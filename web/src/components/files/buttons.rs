@@ -28,12 +28,34 @@ pub fn file_buttons(Props { ui, doc, ready, paused }: &Props) -> Html {
     };
     html! {
         <div class="file-buttons">
-            <button class="tool" data-do="new-file" onclick={on(|ui, _, _| files::prompt(ui, Prompt::New))}>{ t.s("files.new") }</button>
-            <button class="tool" data-do="open-file" onclick={on(|ui, _, _| ui.view.dispatch(ViewAction::TogglePanel(Panel::Files)))}>{ t.s("files.open") }</button>
+            <button class="tool" data-do="new-file" onclick={on(|ui, _, _| files::prompt(ui, Prompt::New))}>
+                { t.s("files.new") }
+            </button>
+            <button
+                class="tool"
+                data-do="open-file"
+                onclick={on(|ui, _, _| ui.view.dispatch(ViewAction::TogglePanel(Panel::Files)))}
+            >
+                { t.s("files.open") }
+            </button>
             if doc.edited {
-                <button class="tool" data-do="save" title={t.s("editor.hint")} onclick={on(|ui, doc, _| edit::save(ui, doc))}>{ t.s("editor.save") }</button>
+                <button
+                    class="tool"
+                    data-do="save"
+                    title={t.s("editor.hint")}
+                    onclick={on(|ui, doc, _| edit::save(ui, doc))}
+                >
+                    { t.s("editor.save") }
+                </button>
             }
-            <button class="btn" data-do="apply" disabled={!ready} onclick={on(apply::apply)}>{ t.s(if doc.is_script() { "editor.run" } else { "editor.apply" }) }</button>
+            <button
+                class="btn"
+                data-do="apply"
+                disabled={!ready}
+                onclick={on(apply::apply)}
+            >
+                { t.s(if doc.is_script() { "editor.run" } else { "editor.apply" }) }
+            </button>
         </div>
     }
 }

@@ -63,7 +63,13 @@ pub fn file_dialog(Props { ui, view }: &Props) -> Html {
     });
     let ui = ui.clone();
     html! {
-        <dialog class="file-dialog" ref={node} aria-labelledby="file-title" aria-describedby="file-message" oncancel={move |_| files::close_prompt(&ui)}>
+        <dialog
+            class="file-dialog"
+            ref={node}
+            aria-labelledby="file-title"
+            aria-describedby="file-message"
+            oncancel={move |_| files::close_prompt(&ui)}
+        >
             if let Some((title, body)) = content { <h2 id="file-title">{ title }</h2>{ body } }
         </dialog>
     }
@@ -84,22 +90,48 @@ fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) ->
             let onsubmit = move |name: String| files::create(&ui, &join(&folder, &name), "");
             (
                 t.s("files.new.title").into(),
-                html! { <NameForm key="new" {t} {initial} {taken} submit_label={t.s("files.create")} {onsubmit} {oncancel} /> },
+                html! {
+                    <NameForm
+                        key="new"
+                        {t}
+                        {initial}
+                        {taken}
+                        submit_label={t.s("files.create")}
+                        {onsubmit}
+                        {oncancel}
+                    />
+                },
             )
         }
         Prompt::Import { name, text } => {
             let onsubmit = move |name: String| files::create(&ui, &join(&folder, &name), &text);
-            let form = html! { <NameForm key={name.clone()} {t} initial={name.clone()} taken={taken?} submit_label={t.s("files.open")} can_replace=true {onsubmit} {oncancel} /> };
+            let form = html! {
+                <NameForm
+                    key={name.clone()}
+                    {t}
+                    initial={name.clone()}
+                    taken={taken?}
+                    submit_label={t.s("files.open")}
+                    can_replace=true
+                    {onsubmit}
+                    {oncancel}
+                />
+            };
             (named("files.open.title", &name), form)
         }
         Prompt::ContainsKeys { name, confirm } => {
             // A modal dialog focuses its first button, which makes Cancel the default.
             let body = html! {
                 <>
-                    <div id="file-message"><p>{ t.s("files.keys.text") }</p><p>{ t.s("files.keys.instead") }</p></div>
+                    <div id="file-message">
+                        <p>{ t.s("files.keys.text") }</p>
+                        <p>{ t.s("files.keys.instead") }</p>
+                    </div>
                     <div class="dialog-buttons">
                         <button class="btn strong" onclick={oncancel}>{ t.s("files.cancel") }</button>
-                        <button class="btn" onclick={confirm.reform(|_| ())}>{ t.s("files.keys.confirm") }</button>
+                        <button class="btn" onclick={confirm.reform(|_| ())}>
+                            { t.s("files.keys.confirm") }
+                        </button>
                     </div>
                 </>
             };
@@ -115,7 +147,17 @@ fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) ->
             };
             (
                 title,
-                html! { <NameForm key="rename" {t} {initial} {taken} submit_label={t.s("files.rename")} {onsubmit} {oncancel} /> },
+                html! {
+                    <NameForm
+                        key="rename"
+                        {t}
+                        {initial}
+                        {taken}
+                        submit_label={t.s("files.rename")}
+                        {onsubmit}
+                        {oncancel}
+                    />
+                },
             )
         }
         Prompt::Delete { path } => {
@@ -125,7 +167,9 @@ fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) ->
                     <p id="file-message">{ t.s("files.delete.text") }</p>
                     <div class="dialog-buttons">
                         <button class="btn" onclick={oncancel}>{ t.s("files.cancel") }</button>
-                        <button class="btn strong" onclick={move |_| files::delete(&ui, &path)}>{ t.s("files.delete") }</button>
+                        <button class="btn strong" onclick={move |_| files::delete(&ui, &path)}>
+                            { t.s("files.delete") }
+                        </button>
                     </div>
                 </>
             };
@@ -135,7 +179,9 @@ fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) ->
             let body = html! {
                 <>
                     <p id="file-message">{ error_message(t, name, error) }</p>
-                    <div class="dialog-buttons"><button class="btn strong" onclick={oncancel}>{ t.s("panel.close") }</button></div>
+                    <div class="dialog-buttons">
+                        <button class="btn strong" onclick={oncancel}>{ t.s("panel.close") }</button>
+                    </div>
                 </>
             };
             (t.s("files.error.title").into(), body)

@@ -37,19 +37,36 @@ pub fn file_list(props: &Props) -> Html {
     html! {
         <div class="file-list" role="group" aria-label={folder.clone()} tabindex="-1">
             <div class="row wrap">
-                <button class="btn" data-do="upload" onclick={upload::on_click(&props.ui, Target::Editor)}>{ t.s("files.upload") }</button>
-                <button class="btn" data-do="new-file" onclick={props.on(folder, |ui, _, _| files::prompt(ui, Prompt::New))}>{ t.s("files.new.title") }</button>
+                <button class="btn" data-do="upload" onclick={upload::on_click(&props.ui, Target::Editor)}>
+                    { t.s("files.upload") }
+                </button>
+                <button
+                    class="btn"
+                    data-do="new-file"
+                    onclick={props.on(folder, |ui, _, _| files::prompt(ui, Prompt::New))}
+                >
+                    { t.s("files.new.title") }
+                </button>
             </div>
             <p class="lab">{ t.s("files.drop") }</p>
             <div class="row wrap">
-                <h3 class="mono" lang="en">{ folder }</h3><span class="sp" />
+                <h3 class="mono" lang="en">{ folder }</h3>
+                <span class="sp" />
                 <button class="l" onclick={browse(HOME)}>{ t.s("files.home") }</button>
                 <button class="l" onclick={browse(CONTROL_PLANE)} lang="en">{ CONTROL_PLANE }</button>
-                if let Some(parent) = parent(folder) { <button class="l" onclick={browse(parent)}>{ t.s("files.up") }</button> }
+                if let Some(parent) = parent(folder) {
+                    <button class="l" onclick={browse(parent)}>{ t.s("files.up") }</button>
+                }
             </div>
             if let Some(entries) = &entries {
-                if entries.is_empty() { <p>{ t.s("files.empty") }</p> } else { <ul class="plain">{ for entries.iter().map(|entry| row(props, entry)) }</ul> }
-                if folder == HOME { { missing_samples(props, entries) } }
+                if entries.is_empty() {
+                    <p>{ t.s("files.empty") }</p>
+                } else {
+                    <ul class="plain">{ for entries.iter().map(|entry| row(props, entry)) }</ul>
+                }
+                if folder == HOME {
+                    { missing_samples(props, entries) }
+                }
             }
         </div>
     }
@@ -60,7 +77,11 @@ fn row(props: &Props, entry: &FileEntry) -> Html {
     let name = file_name(&path);
     if entry.dir {
         let onclick = props.on(&path, |ui, _, folder| files::browse(ui, folder));
-        return html! { <li key={name}><button class="file-name" {onclick}><code lang="en">{ name }{ "/" }</code></button></li> };
+        return html! {
+            <li key={name}>
+                <button class="file-name" {onclick}><code lang="en">{ name }{ "/" }</code></button>
+            </li>
+        };
     }
     let description = match open::samples().find(|(sample, _)| path == join(HOME, sample)) {
         _ if props.view.unsaved_text(&path).is_some() => t.s("editor.unsaved").into(),
@@ -69,7 +90,17 @@ fn row(props: &Props, entry: &FileEntry) -> Html {
     };
     let tool = |id: &'static str, key, action| {
         let label = t.f(key, &[("name", name.into())]);
-        html! { <button class="tool" data-do={id} aria-label={label.clone()} title={label} onclick={props.on(&path, action)}>{ icon(id) }</button> }
+        html! {
+            <button
+                class="tool"
+                data-do={id}
+                aria-label={label.clone()}
+                title={label}
+                onclick={props.on(&path, action)}
+            >
+                { icon(id) }
+            </button>
+        }
     };
     html! {
         <li key={name}>
@@ -83,8 +114,14 @@ fn row(props: &Props, entry: &FileEntry) -> Html {
 
 fn open_button(props: &Props, path: &str, description: String) -> Html {
     html! {
-        <button class="file-name" aria-current={props.view.editor.doc.is_file(path).then_some("true")} onclick={props.on(path, |ui, _, path| files::open(ui, path))}>
-            <code lang="en">{ file_name(path) }</code>{ " " }<span class="lab">{ description }</span>
+        <button
+            class="file-name"
+            aria-current={props.view.editor.doc.is_file(path).then_some("true")}
+            onclick={props.on(path, |ui, _, path| files::open(ui, path))}
+        >
+            <code lang="en">{ file_name(path) }</code>
+            { " " }
+            <span class="lab">{ description }</span>
         </button>
     }
 }

@@ -51,15 +51,31 @@ pub fn name_form(props: &Props) -> Html {
     html! {
         <form {onsubmit}>
             <label for="file-name">{ t.s("files.name") }</label>
-            <input id="file-name" class="mono" ref={input} value={(*value).clone()} oninput={move |e| setter.set(typed(&e))}
-                autocomplete="off" autocapitalize="off" spellcheck="false" aria-invalid={error.is_some().to_string()} aria-describedby="file-message" />
+            <input
+                id="file-name"
+                class="mono"
+                ref={input}
+                value={(*value).clone()}
+                oninput={move |e| setter.set(typed(&e))}
+                autocomplete="off"
+                autocapitalize="off"
+                spellcheck="false"
+                aria-invalid={error.is_some().to_string()}
+                aria-describedby="file-message"
+            />
             <p id="file-message" class="name-error" role="alert">{ message }</p>
             <div class="dialog-buttons">
                 <button class="btn" type="button" onclick={&props.oncancel}>{ t.s("files.cancel") }</button>
                 if props.can_replace && error == Some(NameError::FileExists) {
                     <button class="btn" type="button" onclick={onreplace}>{ t.s("files.replace") }</button>
                 }
-                <button class="btn strong" type="submit" disabled={error.is_some()}>{ props.submit_label }</button>
+                <button
+                    class="btn strong"
+                    type="submit"
+                    disabled={error.is_some()}
+                >
+                    { props.submit_label }
+                </button>
             </div>
         </form>
     }

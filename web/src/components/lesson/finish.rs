@@ -40,32 +40,59 @@ pub fn summary(t: T, render: Render, lesson: &Lesson, recorded: &[FirstTry]) -> 
     let missed = questions().filter(|(p, answer)| p.right != *answer).filter_map(|(p, answer)| {
         let option = |n: Option<u16>| p.options.get(usize::from(n?).checked_sub(1)?);
         Some(html! {
-            <li><b>{ render(&p.question) }</b>
+            <li>
+                <b>{ render(&p.question) }</b>
                 <div>{ t.s("lesson.summary.first") }{ ": " }{ render(option(answer)?) }</div>
-                <div>{ t.s("lesson.summary.right") }{ ": " }{ render(option(p.right)?) }</div></li>
+                <div>{ t.s("lesson.summary.right") }{ ": " }{ render(option(p.right)?) }</div>
+            </li>
         })
     });
-    html! { <>
-        <dl class="lesson-summary">{ for rows.into_iter().filter(|(.., all)| *all > 0).map(|(name, n, all)| html! {
+    html! {
+        <>
+            <dl class="lesson-summary">
+                { for rows.into_iter().filter(|(.., all)| *all > 0).map(|(name, n, all)| html! {
             <div><dt>{ t.f(&format!("lesson.summary.{name}"), &[]) }</dt><dd data-summary={name}>{ format!("{n} / {all}") }</dd></div>
-        }) }</dl>
-        if right < questions().count() { <details class="missed"><summary>{ t.s("lesson.summary.missed") }</summary><ul>{ for missed }</ul></details> }
-    </> }
+        }) }
+            </dl>
+            if right < questions().count() {
+                <details class="missed">
+                    <summary>{ t.s("lesson.summary.missed") }</summary>
+                    <ul>{ for missed }</ul>
+                </details>
+            }
+        </>
+    }
 }
 
 /// Renders the button that starts the next exercise or lesson, if there is one.
 pub fn next(t: T, course: &Course) -> Html {
     let Some(text) = course.next().cloned() else { return Html::default() };
     let label = t.s(if course.position().is_some() { "lesson.next.exercise" } else { "lesson.next" });
-    html! { <p><button class="btn strong" data-do="next" onclick={move |_| lesson::begin(&text)}>{ label }{ icon("right") }</button></p> }
+    html! {
+        <p>
+            <button class="btn strong" data-do="next" onclick={move |_| lesson::begin(&text)}>
+                { label }
+                { icon("right") }
+            </button>
+        </p>
+    }
 }
 
 /// Renders the field for the learner's name. `id` is its `data-do`.
 pub fn name_field(ui: &Ui, course: &Course, id: &'static str) -> Html {
     let (t, ui) = (ui.t, ui.clone());
     html! {
-        <input class="learner-name" data-do={id} aria-label={t.s("lesson.name")} placeholder={t.s("lesson.name")} required=true maxlength="100" autocomplete="off"
-            value={course.learner.clone()} oninput={move |e: InputEvent| lesson::set_learner(&ui, typed(&e))} />
+        <input
+            class="learner-name"
+            data-do={id}
+            aria-label={t.s("lesson.name")}
+            placeholder={t.s("lesson.name")}
+            required=true
+            maxlength="100"
+            autocomplete="off"
+            value={course.learner.clone()}
+            oninput={move |e: InputEvent| lesson::set_learner(&ui, typed(&e))}
+        />
     }
 }
 
@@ -80,10 +107,18 @@ pub fn save(ui: &Ui, course: &Course) -> Html {
     };
     html! {
         <div class="hand-in">
-            <form class="row wrap" {onsubmit}>{ name_field(ui, course, "learner") }
-                <button class="btn sm" data-do="result">{ t.s(if several { "assignment.save" } else { "lesson.result" }) }</button></form>
-            <p class="lab">{ if several { t.f("assignment.save.text", &[("n", all.to_string())]) } else { t.s("lesson.result.text").into() } }</p>
-            if course.running.as_ref().is_some_and(|running| running.behind) { <p class="lab" data-cell="earlier-result">{ t.s("lesson.result.earlier") }</p> }
+            <form class="row wrap" {onsubmit}>
+                { name_field(ui, course, "learner") }
+                <button class="btn sm" data-do="result">
+                    { t.s(if several { "assignment.save" } else { "lesson.result" }) }
+                </button>
+            </form>
+            <p class="lab">
+                { if several { t.f("assignment.save.text", &[("n", all.to_string())]) } else { t.s("lesson.result.text").into() } }
+            </p>
+            if course.running.as_ref().is_some_and(|running| running.behind) {
+                <p class="lab" data-cell="earlier-result">{ t.s("lesson.result.earlier") }</p>
+            }
         </div>
     }
 }

@@ -79,17 +79,41 @@ pub fn lesson_list(props: &Props) -> Html {
             if let Some((assigned, lessons)) = &loaded {
                 if !assigned.is_empty() { { assignment(props, assigned) } }
                 { built_in(ui, lessons) }
-            } else { <p class="lab" role="status">{ t.s("lesson.loading") }</p> }
-            <div class="row gap wrap"><button class="btn sm" onclick={upload::on_click(ui, Target::Exercise)} data-do="pick">{ t.s("lesson.file") }</button></div>
+            } else {
+                <p class="lab" role="status">{ t.s("lesson.loading") }</p>
+            }
+            <div class="row gap wrap">
+                <button class="btn sm" onclick={upload::on_click(ui, Target::Exercise)} data-do="pick">
+                    { t.s("lesson.file") }
+                </button>
+            </div>
             <p class="lab">{ t.s("lesson.world") }</p>
             <h3>{ t.s("lesson.progress") }</h3>
             <p>{ t.s("lesson.progress.text") }</p>
-            <div class="row gap wrap" data-drop={upload::hint(ui, &Target::Progress)} ondrop={upload::on_drop(ui, Target::Progress)}>
-                <button class="btn sm" onclick={move |_| lesson::export_progress(&learner)} data-do="progress">{ t.s("lesson.export") }</button>
-                <button class="btn sm" onclick={upload::on_click(ui, Target::Progress)} data-do="progressed">{ t.s("lesson.import") }</button>
+            <div
+                class="row gap wrap"
+                data-drop={upload::hint(ui, &Target::Progress)}
+                ondrop={upload::on_drop(ui, Target::Progress)}
+            >
+                <button
+                    class="btn sm"
+                    onclick={move |_| lesson::export_progress(&learner)}
+                    data-do="progress"
+                >
+                    { t.s("lesson.export") }
+                </button>
+                <button class="btn sm" onclick={upload::on_click(ui, Target::Progress)} data-do="progressed">
+                    { t.s("lesson.import") }
+                </button>
             </div>
-            if let Some(n) = course.imported { <p class="lab" role="status" data-taken={n.to_string()}>{ t.f("lesson.taken", &[("n", n.to_string())]) }</p> }
-            <StartOver ui={ui.clone()} />
+            if let Some(n) = course.imported {
+                <p class="lab" role="status" data-taken={n.to_string()}>
+                    { t.f("lesson.taken", &[("n", n.to_string())]) }
+                </p>
+            }
+            <StartOver
+                ui={ui.clone()}
+            />
         </div>
     }
 }
@@ -97,7 +121,13 @@ pub fn lesson_list(props: &Props) -> Html {
 fn heading(t: T, title: &str, entries: &[Entry]) -> Html {
     let finished = entries.iter().filter(|entry| entry.state() == "finished").count();
     let counts = [("n", finished.to_string()), ("all", entries.len().to_string())];
-    html! { <div class="row"><h3>{ title }</h3><span class="sp" /><span class="lab" data-cell="finished">{ t.f("course.finished", &counts) }</span></div> }
+    html! {
+        <div class="row">
+            <h3>{ title }</h3>
+            <span class="sp" />
+            <span class="lab" data-cell="finished">{ t.f("course.finished", &counts) }</span>
+        </div>
+    }
 }
 
 fn assignment(Props { ui, course }: &Props, entries: &[Entry]) -> Html {
@@ -107,10 +137,23 @@ fn assignment(Props { ui, course }: &Props, entries: &[Entry]) -> Html {
         <section class="assignment">
             { heading(t, t.s("assignment.title"), entries) }
             <ol class="plain lessons">{ for entries.iter().map(|entry| item(ui, entry)) }</ol>
-            <div class="row wrap">{ name_field(ui, course, "assignment-learner") }
-                <button class="btn sm" data-do="assignment-result" onclick={move |_| lesson::export_result(&learner, &files)}>
-                    { t.s(if entries.len() > 1 { "assignment.save" } else { "lesson.result" }) }</button></div>
-            <button class="l lab" data-do="assignment-remove" onclick={move |_| lesson::set_assignment(&session, "")}>{ t.s("assignment.remove") }</button>
+            <div class="row wrap">
+                { name_field(ui, course, "assignment-learner") }
+                <button
+                    class="btn sm"
+                    data-do="assignment-result"
+                    onclick={move |_| lesson::export_result(&learner, &files)}
+                >
+                    { t.s(if entries.len() > 1 { "assignment.save" } else { "lesson.result" }) }
+                </button>
+            </div>
+            <button
+                class="l lab"
+                data-do="assignment-remove"
+                onclick={move |_| lesson::set_assignment(&session, "")}
+            >
+                { t.s("assignment.remove") }
+            </button>
         </section>
     }
 }
@@ -127,14 +170,26 @@ fn built_in(ui: &Ui, entries: &[Entry]) -> Html {
     let node = |entry: &Entry| {
         let title = format!("{}. {}", entry.number, plain(&entry.about.title));
         let label = [title].into_iter().chain(entry.status(t)).collect::<Vec<_>>().join(" · ");
-        html! { <button class="lesson-number" data-state={entry.state()} title={label.clone()} aria-label={label} onclick={entry.begin.clone()}>{ entry.number }</button> }
+        html! {
+            <button
+                class="lesson-number"
+                data-state={entry.state()}
+                title={label.clone()}
+                aria-label={label}
+                onclick={entry.begin.clone()}
+            >
+                { entry.number }
+            </button>
+        }
     };
     html! {
         <section class="course">
             { heading(t, t.s("course.title"), entries) }
-            <dl class="course-map">{ for tracks().map(|(id, name, entries)| html! {
+            <dl class="course-map">
+                { for tracks().map(|(id, name, entries)| html! {
                 <div data-track={id}><dt>{ name }</dt><dd>{ for entries.map(node) }</dd></div>
-            }) }</dl>
+            }) }
+            </dl>
             <p>{ t.s("lesson.list.text") }</p>
             { for tracks().map(|(id, name, entries)| html! {
                 <section data-track={id}><h4>{ name }</h4>
@@ -155,11 +210,16 @@ fn item(ui: &Ui, entry: &Entry) -> Html {
     let minutes = (about.minutes > 0).then(|| t.f("lesson.minutes", &[("n", about.minutes.to_string())]));
     let details: Vec<String> = minutes.into_iter().chain(entry.status(t)).collect();
     html! {
-        <li><button type="button" onclick={entry.begin.clone()} data-lesson={about.id.clone()}>
-            <span class="lesson-number" data-state={entry.state()}>{ entry.number }</span>
-            <span class="lesson-about"><b>{ line(ui, &glossary, &about.title) }</b>
-                if !about.question.is_empty() { <span>{ line(ui, &glossary, &about.question) }</span> }
-                if !details.is_empty() { <span class="lab">{ details.join(" · ") }</span> }</span></button></li>
+        <li>
+            <button type="button" onclick={entry.begin.clone()} data-lesson={about.id.clone()}>
+                <span class="lesson-number" data-state={entry.state()}>{ entry.number }</span>
+                <span class="lesson-about">
+                    <b>{ line(ui, &glossary, &about.title) }</b>
+                    if !about.question.is_empty() { <span>{ line(ui, &glossary, &about.question) }</span> }
+                    if !details.is_empty() { <span class="lab">{ details.join(" · ") }</span> }
+                </span>
+            </button>
+        </li>
     }
 }
 
@@ -178,11 +238,19 @@ fn start_over(props: &StartOverProps) -> Html {
         done.set(false);
         lesson::start_over(&ui);
     };
-    html! { <>
-        <p>{ t.s("course.reset.text") }</p>
-        <div class="row wrap">
-            <button class="btn sm" data-do="start-over" onclick={move |_| toggle.set(!*toggle)}>{ t.s(if *asking { "course.reset.cancel" } else { "course.reset" }) }</button>
-            if *asking { <button class="btn sm strong" data-do="start-over-confirm" onclick={confirm}>{ t.s("course.reset.confirm") }</button> }
-        </div>
-    </> }
+    html! {
+        <>
+            <p>{ t.s("course.reset.text") }</p>
+            <div class="row wrap">
+                <button class="btn sm" data-do="start-over" onclick={move |_| toggle.set(!*toggle)}>
+                    { t.s(if *asking { "course.reset.cancel" } else { "course.reset" }) }
+                </button>
+                if *asking {
+                    <button class="btn sm strong" data-do="start-over-confirm" onclick={confirm}>
+                        { t.s("course.reset.confirm") }
+                    </button>
+                }
+            </div>
+        </>
+    }
 }

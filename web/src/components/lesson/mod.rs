@@ -87,35 +87,66 @@ pub fn lesson_panel(props: &Props) -> Html {
         view.dispatch(ViewAction::Panel(Some(Panel::Lessons)));
     };
     html! {
-        <section class={classes!("lesson", (unanswered && current).then_some("asking"))} id="region-lesson" aria-label={t.s("lesson.running")}>
+        <section
+            class={classes!("lesson", (unanswered && current).then_some("asking"))}
+            id="region-lesson"
+            aria-label={t.s("lesson.running")}
+        >
             <div class="lesson-head">
                 <h2>{ render(&lesson.about.title) }</h2>
-                <span class="dimtext nowrap">{ t.f("lesson.at", &[("n", number.to_string()), ("all", lesson.about.steps.to_string())]) }</span>
+                <span class="dimtext nowrap">
+                    { t.f("lesson.at", &[("n", number.to_string()), ("all", lesson.about.steps.to_string())]) }
+                </span>
                 <button class="tool" data-do="leave" onclick={exit}>{ t.s("lesson.exit") }</button>
             </div>
-            <div class="lesson-body scroll" ref={body} tabindex="0" role="group" aria-label={t.s("lesson.step")}>
+            <div
+                class="lesson-body scroll"
+                ref={body}
+                tabindex="0"
+                role="group"
+                aria-label={t.s("lesson.step")}
+            >
                 { progress(t, number, lesson.about.steps) }
                 if let Some(link) = course.and_then(|course| assignment_link(ui, course)) { { link } }
                 { for step.text.iter().map(|paragraph| html! { <p>{ render(paragraph) }</p> }) }
                 if let Some(offer) = other_view(props, step) { { offer } }
                 if let Some(predict) = &step.predict { { prediction(t, &render, predict, number, all_met) } }
                 if !command.is_empty() && current {
-                    <p class="row wrap command"><code lang="en" class="cmd">{ &step.command }</code>
-                        <button class="btn sm" data-do="type" disabled={!props.terminal_idle || unanswered} onclick={move |_| terminals::run_line(1, &command, None)}>{ t.s("lesson.type") }</button></p>
+                    <p class="row wrap command">
+                        <code lang="en" class="cmd">{ &step.command }</code>
+                        <button
+                            class="btn sm"
+                            data-do="type"
+                            disabled={!props.terminal_idle || unanswered}
+                            onclick={move |_| terminals::run_line(1, &command, None)}
+                        >
+                            { t.s("lesson.type") }
+                        </button>
+                    </p>
                 }
                 if !step.goals.is_empty() {
                     <div>
-                        <h3>{ t.s("lesson.goal") }{ " " }<span class="lab plainw">{ t.s("lesson.goal.checked") }</span></h3>
-                        <ul class="plain goals" aria-live="polite">{ for step.goals.iter().map(|g| goal(t, &render, g)) }</ul>
+                        <h3>
+                            { t.s("lesson.goal") }
+                            { " " }
+                            <span class="lab plainw">{ t.s("lesson.goal.checked") }</span>
+                        </h3>
+                        <ul class="plain goals" aria-live="polite">
+                            { for step.goals.iter().map(|g| goal(t, &render, g)) }
+                        </ul>
                     </div>
                 }
                 { help(t, &render, step, current) }
                 if !step.after.is_empty() { <p class="takeaway">{ render(&step.after) }</p> }
-                if unanswered && all_met && !step.goals.is_empty() { <p class="lab" role="status" data-do="unanswered">{ t.s("lesson.predict") }</p> }
+                if unanswered && all_met && !step.goals.is_empty() {
+                    <p class="lab" role="status" data-do="unanswered">{ t.s("lesson.predict") }</p>
+                }
                 if finished {
-                    <div class="done" role="status"><p>{ icon("check") }{ t.s("lesson.done") }</p>
+                    <div class="done" role="status">
+                        <p>{ icon("check") }{ t.s("lesson.done") }</p>
                         { finish::summary(t, &render, lesson, first_tries) }
-                        if let Some(course) = course { { finish::next(t, course) } }</div>
+                        if let Some(course) = course { { finish::next(t, course) } }
+                    </div>
                 }
                 if let Some(course) = course { { finish::save(ui, course) } }
             </div>
@@ -151,7 +182,14 @@ fn use_reveal_additions(index: usize, step: Option<&Step>) {
 
 fn progress(t: T, number: u16, steps: u16) -> Html {
     html! {
-        <div class="lesson-progress" role="progressbar" aria-label={t.s("lesson.progress")} aria-valuemin="0" aria-valuemax={steps.to_string()} aria-valuenow={number.to_string()}>
+        <div
+            class="lesson-progress"
+            role="progressbar"
+            aria-label={t.s("lesson.progress")}
+            aria-valuemin="0"
+            aria-valuemax={steps.to_string()}
+            aria-valuenow={number.to_string()}
+        >
             { for (1..=steps).map(|n| html! { <i class={classes!((n < number).then_some("passed"), (n == number).then_some("current"))} /> }) }
         </div>
     }
@@ -162,9 +200,15 @@ fn assignment_link(ui: &Ui, course: &Course) -> Option<Html> {
     let (all, view) = (course.assignment.len(), ui.view.clone());
     let number = course.position().filter(|_| all > 1)? + 1;
     let label = ui.t.f("assignment.at", &[("n", number.to_string()), ("all", all.to_string())]);
-    Some(
-        html! { <button class="l lab" data-do="assignment" onclick={move |_| view.dispatch(ViewAction::Panel(Some(Panel::Lessons)))}>{ label }</button> },
-    )
+    Some(html! {
+        <button
+            class="l lab"
+            data-do="assignment"
+            onclick={move |_| view.dispatch(ViewAction::Panel(Some(Panel::Lessons)))}
+        >
+            { label }
+        </button>
+    })
 }
 
 /// Offers to return to the step's view if another one is open.
@@ -172,17 +216,27 @@ fn other_view(props: &Props, step: &Step) -> Option<Html> {
     let kind = ViewKind::from_id(&step.view.as_ref()?.view).filter(|kind| *kind != props.view_kind)?;
     let (t, ui, step) = (props.ui.t, props.ui.clone(), step.clone());
     Some(html! {
-        <p class="lab">{ t.f("lesson.elsewhere", &[("view", t.s(kind.key()).to_string())]) }{ " " }
-            <button class="l" data-do="show" onclick={move |_| lesson::show(&ui, &step)}>{ t.s("lesson.show") }</button></p>
+        <p class="lab">
+            { t.f("lesson.elsewhere", &[("view", t.s(kind.key()).to_string())]) }
+            { " " }
+            <button class="l" data-do="show" onclick={move |_| lesson::show(&ui, &step)}>
+                { t.s("lesson.show") }
+            </button>
+        </p>
     })
 }
 
 fn goal(t: T, render: Render, goal: &Goal) -> Html {
     let (mark, state) = if goal.met { ("✓", t.s("goal.met")) } else { ("○", t.s("goal.open")) };
     html! {
-        <li data-met={goal.met.to_string()}><span class="mark" aria-hidden="true">{ mark }</span>
-            <div><span class="vh">{ state }{ ": " }</span>{ render(&goal.text) }
-                if !goal.met && !goal.unmet.is_empty() { <div class="reason">{ render(&goal.unmet) }</div> }</div></li>
+        <li data-met={goal.met.to_string()}>
+            <span class="mark" aria-hidden="true">{ mark }</span>
+            <div>
+                <span class="vh">{ state }{ ": " }</span>
+                { render(&goal.text) }
+                if !goal.met && !goal.unmet.is_empty() { <div class="reason">{ render(&goal.unmet) }</div> }
+            </div>
+        </li>
     }
 }
 
@@ -198,17 +252,30 @@ fn help(t: T, render: Render, step: &Step, current: bool) -> Html {
     html! {
         <div class={classes!("lesson-help", revealed.then_some("revealed"))} aria-live="polite">
             if !step.hints.is_empty() {
-                <ol class="hints">{ for (1..).zip(&step.hints).map(|(n, hint): (u16, _)| html! {
+                <ol class="hints">
+                    { for (1..).zip(&step.hints).map(|(n, hint): (u16, _)| html! {
                     <li><b>{ t.f("lesson.hint.name", &[("n", n.to_string())]) }</b>{ " " }{ render(hint) }</li>
-                }) }</ol>
+                }) }
+                </ol>
             }
             if !step.solution.is_empty() {
-                <div class="solution"><h3>{ t.s("lesson.solution") }</h3><ol>{ for step.solution.iter().map(|input| solution::input(t, input)) }</ol></div>
+                <div class="solution">
+                    <h3>{ t.s("lesson.solution") }</h3>
+                    <ol>{ for step.solution.iter().map(|input| solution::input(t, input)) }</ol>
+                </div>
             }
             if more_hints || offer_solution {
                 <div class="row wrap hint-buttons">
-                    if more_hints { <button class="btn sm" data-do="hint" onclick={send(LessonAction::Hint)}>{ t.f("lesson.hint", &next_hint) }</button> }
-                    if offer_solution { <button class="btn sm" data-do="solution" onclick={send(LessonAction::Solution)}>{ t.s("lesson.solution.show") }</button> }
+                    if more_hints {
+                        <button class="btn sm" data-do="hint" onclick={send(LessonAction::Hint)}>
+                            { t.f("lesson.hint", &next_hint) }
+                        </button>
+                    }
+                    if offer_solution {
+                        <button class="btn sm" data-do="solution" onclick={send(LessonAction::Solution)}>
+                            { t.s("lesson.solution.show") }
+                        </button>
+                    }
                 </div>
             }
         </div>
@@ -246,14 +313,33 @@ fn footer(Props { ui, lesson, .. }: &Props, step: &Step, index: usize) -> Html {
     });
     html! {
         <div class="lesson-foot">
-            if index > 0 { <button class="btn" data-do="before" onclick={go_to(index - 1)}>{ t.s("lesson.before") }</button> }
-            <button class="btn" data-do="again" onclick={restart}>{ t.s("lesson.again") }</button>
-            <span class="lab sp">if current && step.goals.iter().any(|goal| !goal.met) { { t.s("lesson.goal.unmet") } }</span>
+            if index > 0 {
+                <button class="btn" data-do="before" onclick={go_to(index - 1)}>
+                    { t.s("lesson.before") }
+                </button>
+            }
+            <button
+                class="btn"
+                data-do="again"
+                onclick={restart}
+            >
+                { t.s("lesson.again") }
+            </button>
+            <span class="lab sp">
+                if current && step.goals.iter().any(|goal| !goal.met) { { t.s("lesson.goal.unmet") } }
+            </span>
             if let Some((title, action)) = next_help(t, step).filter(|_| current && answered) {
                 <button class="btn next-help" data-do="next-help" onclick={send(action)}>{ title }</button>
             }
             if completed || current {
-                <button class="btn strong" data-do="on" disabled={!(completed || step.may_continue && answered)} onclick={next}>{ t.s("lesson.on") }</button>
+                <button
+                    class="btn strong"
+                    data-do="on"
+                    disabled={!(completed || step.may_continue && answered)}
+                    onclick={next}
+                >
+                    { t.s("lesson.on") }
+                </button>
             }
         </div>
     }

@@ -30,7 +30,9 @@ pub fn prediction(t: T, render: Render, p: &Predict, step: u16, ran: bool) -> Ht
                 }
             }) }
             if p.answer.is_some() && !ran { <p class="lab" role="status">{ t.s("lesson.kept") }</p> }
-            if p.answer.is_some() && ran && !p.why.is_empty() { <p class={if right { "why ok" } else { "why" }} role="status">{ render(&p.why) }</p> }
+            if p.answer.is_some() && ran && !p.why.is_empty() {
+                <p class={if right { "why ok" } else { "why" }} role="status">{ render(&p.why) }</p>
+            }
         </fieldset>
     }
 }

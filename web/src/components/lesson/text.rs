@@ -19,7 +19,11 @@ pub fn line(ui: &Ui, glossary: &Glossary, line: &Line) -> Html {
                 let (view, id) = (ui.view.clone(), term.id.clone());
                 let open =
                     Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Glossary(id.clone())));
-                html! { <button type="button" class="term" title={term.text.clone()} onclick={open}>{ text }</button> }
+                html! {
+                    <button type="button" class="term" title={term.text.clone()} onclick={open}>
+                        { text }
+                    </button>
+                }
             }
             None => html! { <em>{ text }</em> },
         },

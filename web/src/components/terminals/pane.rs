@@ -31,7 +31,11 @@ pub fn terminal_pane(props: &Props) -> Html {
     let (t, id) = (props.ui.t, props.id);
     let name = t.f("terminal.name", &[("n", id.to_string())]);
     html! {
-        <div class={classes!("terminal", (!props.visible).then_some("inactive"))} role="tabpanel" aria-label={name.clone()}>
+        <div
+            class={classes!("terminal", (!props.visible).then_some("inactive"))}
+            role="tabpanel"
+            aria-label={name.clone()}
+        >
             <div class="terminal-scroll"><Screen ui={props.ui.clone()} {id} label={name} /></div>
             if let Some(note) = note(props) { { note } }
         </div>
@@ -43,10 +47,22 @@ fn note(props: &Props) -> Option<Html> {
     let (t, view) = (props.ui.t, props.ui.view.clone());
     let content = match props.busy {
         true if props.waits_for_editor => html! {
-            <button class="l" data-do="asked" onclick={move |_| view.dispatch(ViewAction::Editor(DocumentAction::ShowQueued(id)))}>{ t.s("terminal.asked") }</button>
+            <button
+                class="l"
+                data-do="asked"
+                onclick={move |_| view.dispatch(ViewAction::Editor(DocumentAction::ShowQueued(id)))}
+            >
+                { t.s("terminal.asked") }
+            </button>
         },
         true if props.paused => html! {
-            <>{ t.s("terminal.paused") }{ " " }<button class="l" data-do="run-terminal" onclick={move |_| cluster::run(speed)}>{ t.s("terminal.resume") }</button></>
+            <>
+                { t.s("terminal.paused") }
+                { " " }
+                <button class="l" data-do="run-terminal" onclick={move |_| cluster::run(speed)}>
+                    { t.s("terminal.resume") }
+                </button>
+            </>
         },
         false => t.f("terminal.unreached", &[("endpoint", props.other_endpoint?.into())]).into(),
         _ => return None,

@@ -32,12 +32,27 @@ pub fn timeline(Props { ui, session, table, even }: &Props) -> Html {
     let following = session.now.trace.is_some();
     let current = session.now.now.as_ref().map(|span| span.span);
     html! {
-        <section class={classes!("timeline", table.then_some("scroll"))} id="region-timeline" ref={node} aria-label={ui.t.s("timeline.title")} tabindex="-1">
+        <section
+            class={classes!("timeline", table.then_some("scroll"))}
+            id="region-timeline"
+            ref={node}
+            aria-label={ui.t.s("timeline.title")}
+            tabindex="-1"
+        >
             if *table {
                 <SpanTable ui={ui.clone()} {strip} {following} {current} />
             } else if let Some(size) = size {
-                <TraceStrip ui={ui.clone()} {strip} width={size.width} past={session.looking_back()} {even} {following}
-                    event={session.progress.event} members={session.cluster.members.len()} {current} />
+                <TraceStrip
+                    ui={ui.clone()}
+                    {strip}
+                    width={size.width}
+                    past={session.looking_back()}
+                    {even}
+                    {following}
+                    event={session.progress.event}
+                    members={session.cluster.members.len()}
+                    {current}
+                />
             }
         </section>
     }

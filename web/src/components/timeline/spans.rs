@@ -37,8 +37,20 @@ pub fn span_table(props: &Props) -> Html {
     let drawing = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Table(false)));
     html! {
         <>
-            <table class="tbl spans"><thead><tr><th>{ t.s("start.process") }</th><th>{ t.s(if props.following { "strip.stage" } else { "strip.request" }) }</th><th class="r">{ t.s("strip.begins") }</th><th class="r">{ t.s("strip.took") }</th><th class="r"><button class="l" onclick={drawing}>{ t.s("twin.drawing") }</button></th></tr></thead>
-                <tbody>{ for spans.iter().take(ROWS).map(|s| {
+            <table class="tbl spans">
+                <thead>
+                    <tr>
+                        <th>{ t.s("start.process") }</th>
+                        <th>{ t.s(if props.following { "strip.stage" } else { "strip.request" }) }</th>
+                        <th class="r">{ t.s("strip.begins") }</th>
+                        <th class="r">{ t.s("strip.took") }</th>
+                        <th class="r">
+                            <button class="l" onclick={drawing}>{ t.s("twin.drawing") }</button>
+                        </th>
+                    </tr>
+                </thead>
+                <tbody>
+                    { for spans.iter().take(ROWS).map(|s| {
                     let (event, ui) = (s.event, props.ui.clone());
                     let name = s.label.clone();
                     let now = props.current == Some(s.span);
@@ -47,8 +59,12 @@ pub fn span_table(props: &Props) -> Html {
                             <td lang="en"><button class="l" onclick={Callback::from(move |_: MouseEvent| step::to(&ui, event))}>{ name }</button></td>
                             <td class="r">{ begins(s) }</td><td class="r">{ s.end.map_or_else(|| t.s("strip.lasts").into(), |end| duration(end.saturating_sub(s.start))) }</td><td /></tr>
                     }
-                }) }</tbody></table>
-            if spans.len() > ROWS { <p class="lab padx">{ t.f("cache.more", &[("n", num((spans.len() - ROWS) as u64))]) }</p> }
+                }) }
+                </tbody>
+            </table>
+            if spans.len() > ROWS {
+                <p class="lab padx">{ t.f("cache.more", &[("n", num((spans.len() - ROWS) as u64))]) }</p>
+            }
         </>
     }
 }

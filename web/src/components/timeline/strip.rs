@@ -108,9 +108,20 @@ pub fn trace_strip(props: &Props) -> Html {
     // Room for the sentence right of now, px.
     let said = if props.past { 360.0 } else { 220.0 };
     html! {
-        <svg width={width.to_string()} height="64" role="img" aria-label={t.f("strip.label", &[("n", strip.spans.len().to_string())])}>
+        <svg
+            width={width.to_string()}
+            height="64"
+            role="img"
+            aria-label={t.f("strip.label", &[("n", strip.spans.len().to_string())])}
+        >
             <defs>
-                <pattern id="nyet" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+                <pattern
+                    id="nyet"
+                    width="6"
+                    height="6"
+                    patternUnits="userSpaceOnUse"
+                    patternTransform="rotate(45)"
+                >
                     <line x1="0" y1="0" x2="0" y2="6" stroke="var(--line)" stroke-width="1.5" />
                 </pattern>
             </defs>
@@ -118,10 +129,18 @@ pub fn trace_strip(props: &Props) -> Html {
             <text x="12" y="14" lang="en">{ "kubectl" }</text>
             <text x="12" y="28" lang="en">{ "kube-apiserver" }</text>
             <text x="12" y="47" lang="en">{ members.join(" ") }</text>
-            <rect x={now_x.to_string()} y="0" width={(width - now_x).to_string()} height="64" fill="url(#nyet)" />
-            <svg x={LEFT.to_string()} width={(width - LEFT).to_string()} height="64"><g onclick={open}>
-                <path d={lines} stroke="var(--line)" />
-                <g>{ for ticks.into_iter().filter(|at| (x(*at) - (now_x - LEFT)).abs() > 50.0).map(|at| {
+            <rect
+                x={now_x.to_string()}
+                y="0"
+                width={(width - now_x).to_string()}
+                height="64"
+                fill="url(#nyet)"
+            />
+            <svg x={LEFT.to_string()} width={(width - LEFT).to_string()} height="64">
+                <g onclick={open}>
+                    <path d={lines} stroke="var(--line)" />
+                    <g>
+                        { for ticks.into_iter().filter(|at| (x(*at) - (now_x - LEFT)).abs() > 50.0).map(|at| {
                     let since = at - strip.start;
                     let label = match (props.following, since) {
                         (true, 0) => "+0".to_string(),
@@ -129,15 +148,35 @@ pub fn trace_strip(props: &Props) -> Html {
                         _ => duration(at),
                     };
                     html! { <text key={at.to_string()} x={(x(at) + 4.0).to_string()} y="61">{ label }</text> }
-                }) }</g>
-                if still { { for strip.spans.iter().map(|s| span(props, s, &members, &starts, &x)) } }
-                if !still { { passing(strip, &members, &starts, &x) } }
-            </g></svg>
-            <path d={format!("M{} 0h10l-5 6z", now_x - 5.0)} fill={if props.past { "var(--ink)" } else { "var(--now)" }} />
-            <line x1={now_x.to_string()} x2={now_x.to_string()} y1="0" y2="64" stroke={if props.past { "var(--ink)" } else { "var(--now)" }} stroke-width="1.5" />
-            <text class={if props.past { "strong ink" } else { "strong now" }} x={(now_x + 8.0).to_string()} y="14">{ since }</text>
+                }) }
+                    </g>
+                    if still { { for strip.spans.iter().map(|s| span(props, s, &members, &starts, &x)) } }
+                    if !still { { passing(strip, &members, &starts, &x) } }
+                </g>
+            </svg>
+            <path
+                d={format!("M{} 0h10l-5 6z", now_x - 5.0)}
+                fill={if props.past { "var(--ink)" } else { "var(--now)" }}
+            />
+            <line
+                x1={now_x.to_string()}
+                x2={now_x.to_string()}
+                y1="0"
+                y2="64"
+                stroke={if props.past { "var(--ink)" } else { "var(--now)" }}
+                stroke-width="1.5"
+            />
+            <text
+                class={if props.past { "strong ink" } else { "strong now" }}
+                x={(now_x + 8.0).to_string()}
+                y="14"
+            >
+                { since }
+            </text>
             if width - now_x > said {
-                <text x={(now_x + 8.0).to_string()} y="30">{ if props.past { t.s("strip.past") } else { t.s("strip.future") } }</text>
+                <text x={(now_x + 8.0).to_string()} y="30">
+                    { if props.past { t.s("strip.past") } else { t.s("strip.future") } }
+                </text>
             }
         </svg>
     }
@@ -177,10 +216,26 @@ fn passing(strip: &Strip, members: &[&str], starts: &[(u32, u64)], x: &impl Fn(u
         let colour = if s.waiting { 0 } else { 2 - usize::from(s.process.starts_with(api_server::FIRST)) };
         let _ = write!(paths[colour].1, "M{left} {top}h{wide}v{high}h-{wide}z");
         if fits(s, (top, high), (left, wide), &s.label, starts, x) {
-            names.push(html! { <text key={s.span.to_string()} x={(left + 5.0).to_string()} y={(top + 10.0).to_string()} lang="en" class="inbar" style="fill:var(--s0)">{ &s.label }</text> });
+            names.push(html! {
+                <text
+                    key={s.span.to_string()}
+                    x={(left + 5.0).to_string()}
+                    y={(top + 10.0).to_string()}
+                    lang="en"
+                    class="inbar"
+                    style="fill:var(--s0)"
+                >
+                    { &s.label }
+                </text>
+            });
         }
     }
-    html! { <>{ for paths.into_iter().map(|(fill, d)| html! { <path class="span" {fill} {d} /> }) }<g>{ for names }</g></> }
+    html! {
+        <>
+            { for paths.into_iter().map(|(fill, d)| html! { <path class="span" {fill} {d} /> }) }
+            <g>{ for names }</g>
+        </>
+    }
 }
 
 /// Whether a name has room in its span, before the next one of its lane.
@@ -221,9 +276,25 @@ fn span(
     let took = duration(s.end.unwrap_or(now).saturating_sub(s.start));
     html! {
         <g key={s.span.to_string()} data-past={s.event.to_string()} class="span">
-            <rect x={left.to_string()} y={top.to_string()} width={wide.to_string()} height={high.to_string()} {fill}><title>{ format!("{name} {took}") }</title></rect>
+            <rect
+                x={left.to_string()}
+                y={top.to_string()}
+                width={wide.to_string()}
+                height={high.to_string()}
+                {fill}
+            >
+                <title>{ format!("{name} {took}") }</title>
+            </rect>
             if room {
-                <text x={(left + 5.0).to_string()} y={(top + 10.0).to_string()} lang="en" class="inbar" style="fill:var(--s0)">{ name }</text>
+                <text
+                    x={(left + 5.0).to_string()}
+                    y={(top + 10.0).to_string()}
+                    lang="en"
+                    class="inbar"
+                    style="fill:var(--s0)"
+                >
+                    { name }
+                </text>
             }
         </g>
     }

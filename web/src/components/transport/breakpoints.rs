@@ -57,20 +57,40 @@ pub fn breakpoints(props: &Props) -> Html {
     html! {
         <section class="breakpoints" aria-label={t.s("break.title")}>
             <h3>{ t.s("break.title") }</h3>
-            <ul class="plain">{ for props.list.iter().enumerate().map(|(i, b)| {
+            <ul class="plain">
+                { for props.list.iter().enumerate().map(|(i, b)| {
                     let mut rest = props.list.clone();
                     rest.remove(i);
                     html! { <li class="row wrap"><b lang="en">{ b.stage.name() }</b><span class="mono" lang="en">{ requests(b, t.s("break.any")) }</span><span class="sp" />
                         <button class="tool sm" aria-label={t.s("break.remove")} onclick={set(rest)}>{ icon("cross") }</button></li> }
-            }) }</ul>
+            }) }
+            </ul>
             <div class="row wrap">
-                    <select class="sm" aria-label={t.s("break.stage")} onchange={Callback::from(move |e: Event| stage(select(&e)))}>
-                        { for Stage::ALL.iter().map(|s| html! { <option value={s.id()} selected={next.stage == *s}>{ s.name() }</option> }) }</select>
-                    <select class="sm" aria-label={t.s("break.verb")} onchange={Callback::from(move |e: Event| verb(select(&e)))}>
-                        { for VERBS.iter().map(|v| html! { <option value={*v} selected={next.verb == *v}>{ if v.is_empty() { t.s("break.any") } else { *v } }</option> }) }</select>
-                    <input class="find sm mono" lang="en" spellcheck="false" aria-label={t.s("break.resource")} placeholder={"configmaps"} value={next.resource.clone()}
-                        oninput={Callback::from(move |e: InputEvent| resource(typed(&e)))} />
-                    <button class="btn sm" data-do="break" onclick={set(more)}>{ t.s("break.set") }</button></div>
+                <select
+                    class="sm"
+                    aria-label={t.s("break.stage")}
+                    onchange={Callback::from(move |e: Event| stage(select(&e)))}
+                >
+                    { for Stage::ALL.iter().map(|s| html! { <option value={s.id()} selected={next.stage == *s}>{ s.name() }</option> }) }
+                </select>
+                <select
+                    class="sm"
+                    aria-label={t.s("break.verb")}
+                    onchange={Callback::from(move |e: Event| verb(select(&e)))}
+                >
+                    { for VERBS.iter().map(|v| html! { <option value={*v} selected={next.verb == *v}>{ if v.is_empty() { t.s("break.any") } else { *v } }</option> }) }
+                </select>
+                <input
+                    class="find sm mono"
+                    lang="en"
+                    spellcheck="false"
+                    aria-label={t.s("break.resource")}
+                    placeholder="configmaps"
+                    value={next.resource.clone()}
+                    oninput={Callback::from(move |e: InputEvent| resource(typed(&e)))}
+                />
+                <button class="btn sm" data-do="break" onclick={set(more)}>{ t.s("break.set") }</button>
+            </div>
             <p class="lab">{ t.s("break.hint") }</p>
         </section>
     }

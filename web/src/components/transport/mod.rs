@@ -53,23 +53,76 @@ pub fn transport(props: &Props) -> Html {
     let toggle = t.s(if running { "clock.pause" } else { "do.resume" });
     html! {
         <section class="transport" aria-label={t.s("transport.label")}>
-            <button class="btn" data-do="back" disabled={!step::can_go_back(s, v)} onclick={props.on_click(step::back)}>
-                { icon("left") }<span>{ t.s("transport.back") }</span></button>
-            <button class="btn" data-do="play" disabled={s.path.steps.passed.is_empty() && !message_step::applies(s, v)} onclick={props.on_click(step::toggle_play)}>
-                { icon(if playing { "pause" } else { "run" }) }<span>{ t.s(if playing { "transport.pause" } else { "transport.play" }) }</span></button>
+            <button
+                class="btn"
+                data-do="back"
+                disabled={!step::can_go_back(s, v)}
+                onclick={props.on_click(step::back)}
+            >
+                { icon("left") }
+                <span>{ t.s("transport.back") }</span>
+            </button>
+            <button
+                class="btn"
+                data-do="play"
+                disabled={s.path.steps.passed.is_empty() && !message_step::applies(s, v)}
+                onclick={props.on_click(step::toggle_play)}
+            >
+                { icon(if playing { "pause" } else { "run" }) }
+                <span>{ t.s(if playing { "transport.pause" } else { "transport.play" }) }</span>
+            </button>
             // Not `disabled` during a step, which would take the keyboard focus away.
-            <button class="btn primary" id="primary" disabled={action.is_disabled() && !action.is_waiting()} aria-disabled={action.is_disabled().to_string()} onclick={props.on_click(primary::press)}>
-                { primary::label(t, s, v) }if action.is_step() { { icon("right") } }</button>
-            <div class={classes!("status", tone, status.is_long().then_some("long"))} data-cell="now" aria-live={if s.trace().is_some() || !s.in_real_time() { "polite" } else { "off" }}>
-                <p title={status.text.clone()}>if !status.label.is_empty() { <b>{ status.label }</b>{ " " } }<span>{ status.text }</span></p>
-                if !s.has_cluster() && s.download.error.is_none() { <progress max="100" value={s.download.percent.to_string()} aria-label={t.s("now.loading")} /> }
-                if matches!(s.lifecycle, Lifecycle::Rewinding { .. }) { <p class="late">{ t.s("now.rewinding") }</p> }
+            <button
+                class="btn primary"
+                id="primary"
+                disabled={action.is_disabled() && !action.is_waiting()}
+                aria-disabled={action.is_disabled().to_string()}
+                onclick={props.on_click(primary::press)}
+            >
+                { primary::label(t, s, v) }
+                if action.is_step() { { icon("right") } }
+            </button>
+            <div
+                class={classes!("status", tone, status.is_long().then_some("long"))}
+                data-cell="now"
+                aria-live={if s.trace().is_some() || !s.in_real_time() { "polite" } else { "off" }}
+            >
+                <p title={status.text.clone()}>
+                    if !status.label.is_empty() { <b>{ status.label }</b>{ " " } }
+                    <span>{ status.text }</span>
+                </p>
+                if !s.has_cluster() && s.download.error.is_none() {
+                    <progress
+                        max="100"
+                        value={s.download.percent.to_string()}
+                        aria-label={t.s("now.loading")}
+                    />
+                }
+                if matches!(s.lifecycle, Lifecycle::Rewinding { .. }) {
+                    <p class="late">{ t.s("now.rewinding") }</p>
+                }
             </div>
-            <button class="tool clock" data-do={if running { "pause" } else { "run" }} title={toggle} disabled={!s.has_cluster()} onclick={props.on_click(step::toggle_run)}>
-                { icon(if running { "clock-pause" } else { "clock-run" }) }<span class="vh">{ toggle }</span><span class="mono time">{ clock(s.progress.now).0 }</span></button>
+            <button
+                class="tool clock"
+                data-do={if running { "pause" } else { "run" }}
+                title={toggle}
+                disabled={!s.has_cluster()}
+                onclick={props.on_click(step::toggle_run)}
+            >
+                { icon(if running { "clock-pause" } else { "clock-run" }) }
+                <span class="vh">{ toggle }</span>
+                <span class="mono time">{ clock(s.progress.now).0 }</span>
+            </button>
             <Options ui={props.ui.clone()} session={props.session.clone()} view={props.view.clone()} />
-            <button class="tool" data-do="timeline" aria-expanded={v.frame.timeline.to_string()} onclick={props.ui.on_frame(FrameAction::ToggleTimeline)}>
-                <span>{ t.s("timeline.title") }</span>{ icon(if v.frame.timeline { "down" } else { "up" }) }</button>
+            <button
+                class="tool"
+                data-do="timeline"
+                aria-expanded={v.frame.timeline.to_string()}
+                onclick={props.ui.on_frame(FrameAction::ToggleTimeline)}
+            >
+                <span>{ t.s("timeline.title") }</span>
+                { icon(if v.frame.timeline { "down" } else { "up" }) }
+            </button>
         </section>
     }
 }
@@ -105,25 +158,73 @@ fn options(props: &Props) -> Html {
     let (time, fraction) = clock(s.progress.now);
     html! {
         <div class="step-options" ref={root} {onkeydown}>
-            <button class="tool" ref={button} data-do="options" aria-expanded={open.to_string()} onclick={move |_| toggle.set(!*toggle)}>
-                <span>{ if by_message { t.s("stride.message") } else { t.s(strides[chosen].1) } }</span>{ icon("up") }</button>
+            <button
+                class="tool"
+                ref={button}
+                data-do="options"
+                aria-expanded={open.to_string()}
+                onclick={move |_| toggle.set(!*toggle)}
+            >
+                <span>{ if by_message { t.s("stride.message") } else { t.s(strides[chosen].1) } }</span>
+                { icon("up") }
+            </button>
             if *open {
                 <div class="popover">
                     if !by_message {
-                        <div class="row"><span>{ t.s("stride.label") }</span><span class="sp" />
-                            <Seg label={t.s("stride.label")} options={strides.map(|(_, key)| AttrValue::from(t.s(key))).to_vec()} {chosen} {choose} /></div>
+                        <div class="row">
+                            <span>{ t.s("stride.label") }</span>
+                            <span class="sp" />
+                            <Seg
+                                label={t.s("stride.label")}
+                                options={strides.map(|(_, key)| AttrValue::from(t.s(key))).to_vec()}
+                                {chosen}
+                                {choose}
+                            />
+                        </div>
                     }
-                    <label class="row"><input type="checkbox" data-do="step-commands" checked={v.stepper.step_commands}
-                        onclick={props.on_click(|ui, _, v| ui.stepper(StepperAction::StepCommands(!v.stepper.step_commands)))} />{ t.s("stride.commands") }</label>
-                    <label class="row"><span>{ t.s("clock.speed") }</span><span class="sp" />
+                    <label
+                        class="row"
+                    >
+                        <input
+                            type="checkbox"
+                            data-do="step-commands"
+                            checked={v.stepper.step_commands}
+                            onclick={props.on_click(|ui, _, v| ui.stepper(StepperAction::StepCommands(!v.stepper.step_commands)))}
+                        />
+                        { t.s("stride.commands") }
+                    </label>
+                    <label class="row">
+                        <span>{ t.s("clock.speed") }</span>
+                        <span class="sp" />
                         <select class="speed" onchange={set_speed}>
                             { for step::SPEEDS.iter().map(|(speed, name)| html! { <option value={speed.to_string()} selected={*speed == v.speed}>{ *name }</option> }) }
-                        </select></label>
-                    <div class="row"><span>{ t.s("clock.time") }</span><span class="mono">{ time }{ fraction }</span><span class="sp" />
-                        <button class="btn sm" data-do="previous-event" aria-label={t.s("transport.event.back")} title={t.s("transport.event.back")} disabled={s.progress.event <= s.timeline.first}
-                            onclick={props.on_click(|ui, s, _| step::previous_event(ui, s))}>{ icon("left") }</button>
-                        <button class="btn sm" data-do="next-event" aria-label={t.s("transport.event.forward")} title={t.s("transport.event.forward")} disabled={!s.has_cluster()}
-                            onclick={props.on_click(|ui, _, _| step::next_event(ui))}>{ icon("right") }</button></div>
+                        </select>
+                    </label>
+                    <div class="row">
+                        <span>{ t.s("clock.time") }</span>
+                        <span class="mono">{ time }{ fraction }</span>
+                        <span class="sp" />
+                        <button
+                            class="btn sm"
+                            data-do="previous-event"
+                            aria-label={t.s("transport.event.back")}
+                            title={t.s("transport.event.back")}
+                            disabled={s.progress.event <= s.timeline.first}
+                            onclick={props.on_click(|ui, s, _| step::previous_event(ui, s))}
+                        >
+                            { icon("left") }
+                        </button>
+                        <button
+                            class="btn sm"
+                            data-do="next-event"
+                            aria-label={t.s("transport.event.forward")}
+                            title={t.s("transport.event.forward")}
+                            disabled={!s.has_cluster()}
+                            onclick={props.on_click(|ui, _, _| step::next_event(ui))}
+                        >
+                            { icon("right") }
+                        </button>
+                    </div>
                     <Breakpoints ui={props.ui.clone()} list={v.breakpoints.clone()} />
                 </div>
             }

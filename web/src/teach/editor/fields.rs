@@ -56,8 +56,16 @@ impl Form {
         let code = matches!(kind, Kind::Code | Kind::OptionalCode);
         let rows = value.split('\n').map(|line| line.len() / 60 + 1).sum::<usize>().min(8);
         html! {
-            <textarea class={classes!("area", code.then_some("mono"))} data-field={path.to_owned()} aria-label={label} rows={rows.to_string()}
-                spellcheck={(!code).to_string()} autocapitalize={code.then_some("off")} {value} {oninput} />
+            <textarea
+                class={classes!("area", code.then_some("mono"))}
+                data-field={path.to_owned()}
+                aria-label={label}
+                rows={rows.to_string()}
+                spellcheck={(!code).to_string()}
+                autocapitalize={code.then_some("off")}
+                {value}
+                {oninput}
+            />
         }
     }
 
@@ -81,8 +89,12 @@ impl Form {
             html! { <option key={format!("{value}-{selected}")} {value} {selected}>{ label }</option> }
         };
         html! {
-            <label class="field"><span>{ label }</span>
-                <select class="pick" data-field={path.to_owned()} {onchange}>{ for options.into_iter().map(option) }</select></label>
+            <label class="field">
+                <span>{ label }</span>
+                <select class="pick" data-field={path.to_owned()} {onchange}>
+                    { for options.into_iter().map(option) }
+                </select>
+            </label>
         }
     }
 
@@ -93,7 +105,11 @@ impl Form {
         label: &str,
         change: impl Fn(&Form) -> String + 'static,
     ) -> Html {
-        html! { <button class="btn sm" data-do={action} onclick={self.on(move |form, _| change(form))}>{ label }</button> }
+        html! {
+            <button class="btn sm" data-do={action} onclick={self.on(move |form, _| change(form))}>
+                { label }
+            </button>
+        }
     }
 
     /// Renders a button that adds an empty text to a list, and moves the focus there.
@@ -108,7 +124,17 @@ impl Form {
     /// Renders the button that removes the item called `name`.
     pub fn remove(&self, name: &str, change: impl Fn(&Form) -> String + 'static) -> Html {
         let label = self.t.f("exercise.remove", &[("name", name.into())]);
-        html! { <button class="tool" data-do="remove" aria-label={label.clone()} title={label} onclick={self.on(move |form, _| change(form))}>{ icon("delete") }</button> }
+        html! {
+            <button
+                class="tool"
+                data-do="remove"
+                aria-label={label.clone()}
+                title={label}
+                onclick={self.on(move |form, _| change(form))}
+            >
+                { icon("delete") }
+            </button>
+        }
     }
 
     /// Renders a list of texts or moves. `name` is the locale key of an item's name.
@@ -121,7 +147,13 @@ impl Form {
             } else {
                 self.input(Some(name.clone()), &path, kind)
             };
-            html! { <li class="row"><span class="lab" aria-hidden="true">{ index + 1 }</span>{ content }{ self.remove(&name, move |form| form.exercise.remove(&path)) }</li> }
+            html! {
+                <li class="row">
+                    <span class="lab" aria-hidden="true">{ index + 1 }</span>
+                    { content }
+                    { self.remove(&name, move |form| form.exercise.remove(&path)) }
+                </li>
+            }
         };
         html! { <ol>{ for (0..self.exercise.count(path)).map(item) }</ol> }
     }

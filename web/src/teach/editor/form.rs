@@ -33,8 +33,15 @@ pub fn render(
     let t = form.t;
     html! {
         <>
-            if form.exercise.is_translated("title") { <p class="ink2">{ t.f("exercise.translated", &[("language", t.0.own_name().into())]) }</p> }
-            <div class="field-row">{ form.text(t.s("exercise.title"), "title", Kind::Text) }{ form.text(t.s("exercise.id"), "id", Kind::Code) }</div>
+            if form.exercise.is_translated("title") {
+                <p class="ink2">{ t.f("exercise.translated", &[("language", t.0.own_name().into())]) }</p>
+            }
+            <div
+                class="field-row"
+            >
+                { form.text(t.s("exercise.title"), "title", Kind::Text) }
+                { form.text(t.s("exercise.id"), "id", Kind::Code) }
+            </div>
             { cluster(form, recorder) }
             { step_tabs(form, step, select, recorder.active().is_some()) }
             if step < form.exercise.count("steps") { { step_fields(form, step, goals, recorder) } }
@@ -66,7 +73,10 @@ fn cluster(form: &Form, recorder: &Recorder) -> Html {
                 { count("exercise.apiservers", "world.apiservers", &[1, 2, 3]) }
                 { count("exercise.nodes", "world.nodes", &[0, 1, 2, 3]) }
             </div>
-            <div class="field-row">{ named("profile", Profile::NAMES) }{ named("topology", Topology::NAMES) }</div>
+            <div class="field-row">
+                { named("profile", Profile::NAMES) }
+                { named("topology", Topology::NAMES) }
+            </div>
             <p class="ink2">{ t.s("exercise.setup.help") }</p>
             { moves(form, Part::Setup, recorder) }
         </details>
@@ -77,7 +87,10 @@ fn moves(form: &Form, part: Part, recorder: &Recorder) -> Html {
     html! {
         <>
             { form.list("exercise.command", &part.path(), Kind::Code) }
-            <div class="row wrap">{ form.add("add-command", form.t.s("exercise.command.add"), &part.path()) }{ recorder.controls(form.t, part) }</div>
+            <div class="row wrap">
+                { form.add("add-command", form.t.s("exercise.command.add"), &part.path()) }
+                { recorder.controls(form.t, part) }
+            </div>
         </>
     }
 }
@@ -86,7 +99,16 @@ fn step_tabs(form: &Form, step: usize, select: &Callback<usize>, recording: bool
     let (t, count) = (form.t, form.exercise.count("steps"));
     let name = |index: usize| t.f("exercise.step", &[("n", (index + 1).to_string())]);
     let tab = |index: usize| {
-        html! { <button class="tab" data-step={(index + 1).to_string()} aria-current={(index == step).then_some("step")} onclick={select.reform(move |_| index)}>{ name(index) }</button> }
+        html! {
+            <button
+                class="tab"
+                data-step={(index + 1).to_string()}
+                aria-current={(index == step).then_some("step")}
+                onclick={select.reform(move |_| index)}
+            >
+                { name(index) }
+            </button>
+        }
     };
     let select = select.clone();
     let add = move |form: &Form| {
@@ -147,8 +169,10 @@ fn question(form: &Form, path: String) -> Html {
     }
     html! {
         <>
-            <div class="field-row">{ form.text(t.s("exercise.question.text"), &question, Kind::Text) }
-                { form.remove(t.s("exercise.question"), move |form| form.exercise.remove(&path)) }</div>
+            <div class="field-row">
+                { form.text(t.s("exercise.question.text"), &question, Kind::Text) }
+                { form.remove(t.s("exercise.question"), move |form| form.exercise.remove(&path)) }
+            </div>
             { form.list("exercise.option", &options, Kind::Text) }
             <div>{ form.add("add-option", t.s("exercise.option.add"), &options) }</div>
             { form.choice(t.s("exercise.right"), &right, numbers(1..=form.exercise.count(&options))) }

@@ -110,7 +110,10 @@ pub fn render(form: &Form, step: usize, evaluated: &[Goal]) -> Html {
         let (text, cel, live) = (format!("{path}.text"), format!("{path}.cel"), evaluated.get(index));
         html! {
             <li class="exercise-goal" data-met={live.map(|goal| goal.met.to_string())}>
-                <div class="field-row">{ form.text(&name, &text, Kind::Text) }{ form.remove(&name, move |form| form.exercise.remove(&path)) }</div>
+                <div class="field-row">
+                    { form.text(&name, &text, Kind::Text) }
+                    { form.remove(&name, move |form| form.exercise.remove(&path)) }
+                </div>
                 { form.text(t.s("exercise.parameter.cel"), &cel, Kind::Code) }
                 { match live {
                     Some(goal) if goal.met => html! { <p class="row ok">{ icon("check") }{ t.s("exercise.goal.met") }</p> },
@@ -123,8 +126,15 @@ pub fn render(form: &Form, step: usize, evaluated: &[Goal]) -> Html {
     let count = form.exercise.count(&list);
     html! {
         <>
-            if count == 0 { <p class="ink2">{ t.s("exercise.goals.none") }</p> } else { <ol>{ for (0..count).map(goal) }</ol> }
-            <Picker form={form.clone()} {step} />
+            if count == 0 {
+                <p class="ink2">{ t.s("exercise.goals.none") }</p>
+            } else {
+                <ol>{ for (0..count).map(goal) }</ol>
+            }
+            <Picker
+                form={form.clone()}
+                {step}
+            />
         </>
     }
 }
@@ -155,7 +165,13 @@ fn picker(Props { form, step }: &Props) -> Html {
         setter.set(PRESETS.iter().position(|preset| preset.id == id).map(|index| (index, examples(index))));
     };
     let current = chosen.as_ref().map_or("", |(index, _)| PRESETS[*index].id);
-    let option = |id: &'static str, label: String| html! { <option key={format!("{id}-{}", id == current)} value={id} selected={id == current}>{ label }</option> };
+    let option = |id: &'static str, label: String| {
+        html! {
+            <option key={format!("{id}-{}", id == current)} value={id} selected={id == current}>
+                { label }
+            </option>
+        }
+    };
     let presets =
         PRESETS.iter().map(|preset| option(preset.id, t.f(&format!("exercise.preset.{}", preset.id), &[])));
     let options = std::iter::once(option("", t.s("exercise.goal.choose").into())).chain(presets);
@@ -169,8 +185,17 @@ fn picker(Props { form, step }: &Props) -> Html {
                 setter.set(Some((index, values)));
             };
             html! {
-                <label class="field"><span>{ t.f(&format!("exercise.parameter.{name}"), &[]) }</span>
-                    <input class="mono" data-parameter={*name} spellcheck="false" autocapitalize="off" value={values[n].clone()} {oninput} /></label>
+                <label class="field">
+                    <span>{ t.f(&format!("exercise.parameter.{name}"), &[]) }</span>
+                    <input
+                        class="mono"
+                        data-parameter={*name}
+                        spellcheck="false"
+                        autocapitalize="off"
+                        value={values[n].clone()}
+                        {oninput}
+                    />
+                </label>
             }
         };
         let parameters: Html = preset.parameters.iter().enumerate().map(parameter).collect();
@@ -179,11 +204,18 @@ fn picker(Props { form, step }: &Props) -> Html {
             setter.set(None);
             add(form, step, preset, &values)
         };
-        html! { <><div class="field-row">{ parameters }</div><div>{ form.button("add-goal", t.s("exercise.goal.add"), add) }</div></> }
+        html! {
+            <>
+                <div class="field-row">{ parameters }</div>
+                <div>{ form.button("add-goal", t.s("exercise.goal.add"), add) }</div>
+            </>
+        }
     });
     html! {
         <div class="goal-picker">
-            <select class="pick" data-do="goal-kind" aria-label={t.s("exercise.goal.choose")} {onchange}>{ for options }</select>
+            <select class="pick" data-do="goal-kind" aria-label={t.s("exercise.goal.choose")} {onchange}>
+                { for options }
+            </select>
             { details }
         </div>
     }

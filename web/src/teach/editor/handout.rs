@@ -136,7 +136,17 @@ pub(super) fn handout(Props { t, drafts, resources, failed_check, onclose }: &Pr
     };
     let checkbox = |name: String, label: Html, checked: bool, toggled: Choice| {
         let choice = choice.setter();
-        html! { <label class="row"><input type="checkbox" data-choose={name} {checked} onchange={move |_| choice.set(toggled.clone())} />{ label }</label> }
+        html! {
+            <label class="row">
+                <input
+                    type="checkbox"
+                    data-choose={name}
+                    {checked}
+                    onchange={move |_| choice.set(toggled.clone())}
+                />
+                { label }
+            </label>
+        }
     };
     let item = |(index, item): (usize, &Item)| {
         let (mut toggled, position) =
@@ -146,30 +156,65 @@ pub(super) fn handout(Props { t, drafts, resources, failed_check, onclose }: &Pr
             None => toggled.items.push(index),
         }
         let order = position.filter(|_| choice.items.len() > 1).map(|position| position + 1);
-        let label = html! { <><span class="sp"><bdi>{ &item.title }</bdi>{ " " }<code class="ink2">{ &item.id }</code></span><b>{ order }</b></> };
+        let label = html! {
+            <>
+                <span class="sp">
+                    <bdi>{ &item.title }</bdi>
+                    { " " }
+                    <code class="ink2">{ &item.id }</code>
+                </span>
+                <b>{ order }</b>
+            </>
+        };
         checkbox(item.id.clone(), label, position.is_some(), toggled)
     };
     let group = |label, is_draft| {
-        html! { <fieldset><legend>{ t.s(label) }</legend>{ for items.iter().enumerate().filter(|(_, item)| item.is_draft == is_draft).map(item) }</fieldset> }
+        html! {
+            <fieldset>
+                <legend>{ t.s(label) }</legend>
+                { for items.iter().enumerate().filter(|(_, item)| item.is_draft == is_draft).map(item) }
+            </fieldset>
+        }
     };
     let dialog = node.clone();
     let close = move |_| dialog.cast::<HtmlDialogElement>().iter().for_each(HtmlDialogElement::close);
     html! {
-        <dialog class="file-dialog handout" ref={node} aria-labelledby="handout-title" onclose={onclose.reform(|_| ())}>
+        <dialog
+            class="file-dialog handout"
+            ref={node}
+            aria-labelledby="handout-title"
+            onclose={onclose.reform(|_| ())}
+        >
             <h2 id="handout-title">{ t.s("handout.open") }</h2>
-            if *failed_check && choice.items.contains(&drafts.open) { <p class="warn" data-cell="failed-check">{ t.s("handout.failed-check") }</p> }
-            if let Some(Some(Ok(assignment))) = outcome { <Links {t} assignment={assignment.clone()} /> } else {
+            if *failed_check && choice.items.contains(&drafts.open) {
+                <p class="warn" data-cell="failed-check">{ t.s("handout.failed-check") }</p>
+            }
+            if let Some(Some(Ok(assignment))) = outcome {
+                <Links {t} assignment={assignment.clone()} />
+            } else {
                 <p class="ink2">{ t.s("handout.choose") }</p>
-                <div class="handout-items scroll">{ group("exercise.drafts", true) }{ group("exercise.built-in", false) }</div>
+                <div class="handout-items scroll">
+                    { group("exercise.drafts", true) }
+                    { group("exercise.built-in", false) }
+                </div>
                 { checkbox("with-hints".into(), t.s("handout.hints").into(), choice.hints, Choice { hints: !choice.hints, ..(*choice).clone() }) }
                 { checkbox("with-solutions".into(), t.s("handout.solutions").into(), choice.solutions, Choice { solutions: !choice.solutions, ..(*choice).clone() }) }
-                if let Some(Some(Err((sentence, reason)))) = outcome { <p class="err" role="alert">{ sentence }{ " " }<code lang="en">{ reason }</code></p> }
+                if let Some(Some(Err((sentence, reason)))) = outcome {
+                    <p class="err" role="alert">{ sentence }{ " " }<code lang="en">{ reason }</code></p>
+                }
             }
             <div class="dialog-buttons">
                 <span role="status">if busy { { t.s("handout.preparing") } }</span>
                 <button class="btn" data-do="close-handout" onclick={close}>{ t.s("panel.close") }</button>
                 if !matches!(outcome, Some(Some(Ok(_)))) {
-                    <button class="btn primary" data-do="create-handout" disabled={choice.items.is_empty()} onclick={create}>{ t.s("handout.create") }</button>
+                    <button
+                        class="btn primary"
+                        data-do="create-handout"
+                        disabled={choice.items.is_empty()}
+                        onclick={create}
+                    >
+                        { t.s("handout.create") }
+                    </button>
                 }
             </div>
         </dialog>
@@ -200,17 +245,44 @@ fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
     html! {
         <div class="handout-links">
             <div>
-                <label class="field"><span>{ t.s("handout.link") }</span>
-                    <input class="mono" data-cell="handout-link" readonly=true value={link.clone()} onfocus={|e: FocusEvent| e.target_unchecked_into::<HtmlInputElement>().select()} /></label>
+                <label class="field">
+                    <span>{ t.s("handout.link") }</span>
+                    <input
+                        class="mono"
+                        data-cell="handout-link"
+                        readonly=true
+                        value={link.clone()}
+                        onfocus={|e: FocusEvent| e.target_unchecked_into::<HtmlInputElement>().select()}
+                    />
+                </label>
                 <p class="row wrap">
-                    <button class="btn sm primary" data-do="copy-link" onclick={copy}>{ t.s("handout.copy") }</button>
-                    <button class="btn sm" data-do="download-handout" onclick={download("", learners_copy)}>{ t.s("handout.file") }</button>
-                    <span role="status">if *copied { { t.s("handout.copied") } }</span></p>
-                if link.len() > LONG_LINK { <p class="warn">{ t.f("handout.long", &[("n", num(link.len() as u64))]) }</p> } else if qr_code.is_none() { <p class="ink2">{ t.s("handout.no-qr") }</p> }
+                    <button class="btn sm primary" data-do="copy-link" onclick={copy}>
+                        { t.s("handout.copy") }
+                    </button>
+                    <button class="btn sm" data-do="download-handout" onclick={download("", learners_copy)}>
+                        { t.s("handout.file") }
+                    </button>
+                    <span role="status">if *copied { { t.s("handout.copied") } }</span>
+                </p>
+                if link.len() > LONG_LINK {
+                    <p class="warn">{ t.f("handout.long", &[("n", num(link.len() as u64))]) }</p>
+                } else if qr_code.is_none() {
+                    <p class="ink2">{ t.s("handout.no-qr") }</p>
+                }
                 <p>{ t.s("handout.kept") }</p>
-                <p><button class="btn sm" data-do="download-teachers-copy" onclick={download("-teacher", teachers_copy)}>{ t.s("handout.teacher") }</button></p>
+                <p>
+                    <button
+                        class="btn sm"
+                        data-do="download-teachers-copy"
+                        onclick={download("-teacher", teachers_copy)}
+                    >
+                        { t.s("handout.teacher") }
+                    </button>
+                </p>
             </div>
-            if let Some(image) = qr_code { <img data-cell="qr-code" src={image.clone()} alt={t.s("handout.qr")} /> }
+            if let Some(image) = qr_code {
+                <img data-cell="qr-code" src={image.clone()} alt={t.s("handout.qr")} />
+            }
         </div>
     }
 }

@@ -137,27 +137,74 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
     });
     html! {
         <>
-            <main class="teach" id="region-main" tabindex="-1" aria-label={t.s("teach.title")} data-preview={preview.state()}
-                data-drop={upload::hint(ui, &file_target)} ondrop={upload::on_drop(ui, file_target.clone())}>
-                <div class="ph">{ super::tabs(ui, TeachTab::Editor) }<span class="sp" />
-                    <button class="btn sm" data-do="check-exercise" onclick={problems.check.reform(|_| ())}>{ t.s("exercise.check") }</button>
-                    <button class="btn sm primary" data-do="hand-out" onclick={hand_out(true).reform(|_| ())}>{ t.s("handout.open") }</button></div>
-                <DraftBar {t} drafts={drafts.clone()} resources={resources.clone()} open_file={upload::on_click(ui, file_target)} />
+            <main
+                class="teach"
+                id="region-main"
+                tabindex="-1"
+                aria-label={t.s("teach.title")}
+                data-preview={preview.state()}
+                data-drop={upload::hint(ui, &file_target)}
+                ondrop={upload::on_drop(ui, file_target.clone())}
+            >
+                <div class="ph">
+                    { super::tabs(ui, TeachTab::Editor) }
+                    <span class="sp" />
+                    <button class="btn sm" data-do="check-exercise" onclick={problems.check.reform(|_| ())}>
+                        { t.s("exercise.check") }
+                    </button>
+                    <button
+                        class="btn sm primary"
+                        data-do="hand-out"
+                        onclick={hand_out(true).reform(|_| ())}
+                    >
+                        { t.s("handout.open") }
+                    </button>
+                </div>
+                <DraftBar
+                    {t}
+                    drafts={drafts.clone()}
+                    resources={resources.clone()}
+                    open_file={upload::on_click(ui, file_target)}
+                />
                 if drafts.unsaved { <p class="err" role="alert">{ t.s("exercise.unsaved") }</p> }
                 <div class="exercise-panes">
                     <div class="exercise-form scroll">
                         if let Some(form) = &form {
                             { form::render(form, step, &select, preview.goals(cluster, step), &recorder) }
-                        } else { <p class="ink2">{ t.s("exercise.syntax") }</p> }
+                        } else {
+                            <p class="ink2">{ t.s("exercise.syntax") }</p>
+                        }
                     </div>
-                    <Source {key} label={t.s("exercise.yaml")} {text} {edit} errors={problems.errors()} cursor={(*cursor).clone()} />
+                    <Source
+                        {key}
+                        label={t.s("exercise.yaml")}
+                        {text}
+                        {edit}
+                        errors={problems.errors()}
+                        cursor={(*cursor).clone()}
+                    />
                 </div>
                 { problems.render(t, &go_to_line) }
-                if *handing_out { <Handout {t} drafts={(*drafts).clone()} resources={resources.clone()} failed_check={problems.failed_check()} onclose={hand_out(false)} /> }
+                if *handing_out {
+                    <Handout
+                        {t}
+                        drafts={(*drafts).clone()}
+                        resources={resources.clone()}
+                        failed_check={problems.failed_check()}
+                        onclose={hand_out(false)}
+                    />
+                }
             </main>
             <section class="preview-head" aria-labelledby="preview-title">
                 <span class="sp" id="preview-title">{ t.s("exercise.preview.title") }</span>
-                <button class="btn sm" data-do="restart-preview" disabled={!problems.is_valid()} onclick={preview.restart.reform(move |_| step)}>{ t.s("exercise.restart") }</button>
+                <button
+                    class="btn sm"
+                    data-do="restart-preview"
+                    disabled={!problems.is_valid()}
+                    onclick={preview.restart.reform(move |_| step)}
+                >
+                    { t.s("exercise.restart") }
+                </button>
             </section>
         </>
     }

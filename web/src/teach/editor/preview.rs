@@ -167,9 +167,20 @@ pub fn bar(ui: &Ui) -> Html {
     let (t, view) = (ui.t, ui.view.clone());
     html! {
         <div class="notice left" data-cell="preview">
-            <span>{ t.s(if recorder::is_active() { "exercise.preview.recording" } else { "exercise.preview" }) }</span><span class="sp" />
-            <button class="btn sm strong" data-do="back-to-editor" onclick={move |_| view.dispatch(ViewAction::Teach(Some(TeachTab::Editor)))}>{ t.s("exercise.back") }</button>
-            <button class="btn sm" data-do="own" onclick={|_| cluster::leave_guest()}>{ t.s("world.own") }</button>
+            <span>
+                { t.s(if recorder::is_active() { "exercise.preview.recording" } else { "exercise.preview" }) }
+            </span>
+            <span class="sp" />
+            <button
+                class="btn sm strong"
+                data-do="back-to-editor"
+                onclick={move |_| view.dispatch(ViewAction::Teach(Some(TeachTab::Editor)))}
+            >
+                { t.s("exercise.back") }
+            </button>
+            <button class="btn sm" data-do="own" onclick={|_| cluster::leave_guest()}>
+                { t.s("world.own") }
+            </button>
         </div>
     }
 }

@@ -97,9 +97,22 @@ impl Problems {
             let line = problem.line;
             let english = html! { <span lang="en">{ &problem.message }</span> };
             html! {
-                <li data-line={line.to_string()} class={if problem.warning.is_some() { "warn" } else { "bad" }}>
-                    if line > 0 { <button class="l" onclick={go_to_line.reform(move |_| line)}>{ t.f("exercise.line", &[("n", line.to_string())]) }</button> }
-                    { " " }<code lang="en">{ &problem.path }</code>{ " " }
+                <li
+                    data-line={line.to_string()}
+                    class={if problem.warning.is_some() { "warn" } else { "bad" }}
+                >
+                    if line > 0 {
+                        <button class="l" onclick={go_to_line.reform(move |_| line)}>
+                            { t.f("exercise.line", &[("n", line.to_string())]) }
+                        </button>
+                    }
+                    { " " }
+                    <code
+                        lang="en"
+                    >
+                        { &problem.path }
+                    </code>
+                    { " " }
                     { match problem.warning {
                         None => english,
                         Some(Warning::MetByDoingNothing) => t.s("exercise.warning.idle").into(),
@@ -111,8 +124,17 @@ impl Problems {
         };
         let status = t.f(&format!("exercise.state.{}", self.state), &[("n", self.list.len().to_string())]);
         html! {
-            <div class="exercise-problems scroll" data-state={self.state} tabindex="0" role="group" aria-label={t.s("exercise.problems")}>
-                <p class="row" role="status" aria-busy={(self.state == "validating").to_string()}>if self.state == "passed" { { icon("check") } }{ status }</p>
+            <div
+                class="exercise-problems scroll"
+                data-state={self.state}
+                tabindex="0"
+                role="group"
+                aria-label={t.s("exercise.problems")}
+            >
+                <p class="row" role="status" aria-busy={(self.state == "validating").to_string()}>
+                    if self.state == "passed" { { icon("check") } }
+                    { status }
+                </p>
                 <ul>{ for self.list.iter().map(item) }</ul>
             </div>
         }

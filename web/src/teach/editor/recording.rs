@@ -113,8 +113,21 @@ impl Recorder {
         let disabled = !self.enabled || !active && self.active().is_some();
         html! {
             <>
-                <button class={classes!("btn", "sm", if active { "primary" } else { "strong" })} data-do={action} {disabled} onclick={callback.reform(move |_| part)}>{ t.s(label) }</button>
-                <span class="record-status" role="status" data-recording={(active && self.running).then_some("")}>{ status }</span>
+                <button
+                    class={classes!("btn", "sm", if active { "primary" } else { "strong" })}
+                    data-do={action}
+                    {disabled}
+                    onclick={callback.reform(move |_| part)}
+                >
+                    { t.s(label) }
+                </button>
+                <span
+                    class="record-status"
+                    role="status"
+                    data-recording={(active && self.running).then_some("")}
+                >
+                    { status }
+                </span>
             </>
         }
     }

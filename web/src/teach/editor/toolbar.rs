@@ -70,7 +70,11 @@ pub(super) fn draft_bar(Props { t, drafts, resources, open_file }: &Props) -> Ht
     let index = |e: Event| e.target_unchecked_into::<HtmlSelectElement>().selected_index() as usize;
     let option = |selected: bool, index: usize, (id, title): &(String, String)| {
         let label = if title.is_empty() { t.s("exercise.untitled") } else { title };
-        html! { <option key={format!("{index}-{selected}")} value={id.clone()} {selected}>{ format!("{label} ({id})") }</option> }
+        html! {
+            <option key={format!("{index}-{selected}")} value={id.clone()} {selected}>
+                { format!("{label} ({id})") }
+            </option>
+        }
     };
     let group = |range: std::ops::Range<usize>| {
         range.map(|i| option(i == *source, i, &sources[i].0)).collect::<Html>()
@@ -78,20 +82,46 @@ pub(super) fn draft_bar(Props { t, drafts, resources, open_file }: &Props) -> Ht
     let (dispatcher, setter) = (drafts.dispatcher(), source.setter());
     html! {
         <div class="draft-bar">
-            <label class="row">{ t.s("exercise.draft") }
-                <select class="pick" data-do="draft" onchange={move |e| dispatcher.dispatch(Action::Open(index(e)))}>
+            <label class="row">
+                { t.s("exercise.draft") }
+                <select
+                    class="pick"
+                    data-do="draft"
+                    onchange={move |e| dispatcher.dispatch(Action::Open(index(e)))}
+                >
                     { for headings.iter().enumerate().map(|(i, heading)| option(i == drafts.open, i, heading)) }
-                </select></label>
-            <button class="tool" data-do="download-draft" aria-label={t.s("exercise.download")} title={t.s("exercise.download")} onclick={download}>{ icon("download") }</button>
-            <button class="tool" data-do="delete-draft" aria-label={t.s("exercise.delete")} title={t.s("exercise.delete")} onclick={delete}>{ icon("delete") }</button>
+                </select>
+            </label>
+            <button
+                class="tool"
+                data-do="download-draft"
+                aria-label={t.s("exercise.download")}
+                title={t.s("exercise.download")}
+                onclick={download}
+            >
+                { icon("download") }
+            </button>
+            <button
+                class="tool"
+                data-do="delete-draft"
+                aria-label={t.s("exercise.delete")}
+                title={t.s("exercise.delete")}
+                onclick={delete}
+            >
+                { icon("delete") }
+            </button>
             <span class="sp" />
-            <label class="row">{ t.s("exercise.from") }
+            <label class="row">
+                { t.s("exercise.from") }
                 <select class="pick" data-do="draft-source" onchange={move |e| setter.set(index(e))}>
                     <optgroup label={t.s("exercise.templates")}>{ group(0..templates) }</optgroup>
                     <optgroup label={t.s("exercise.built-in")}>{ group(templates..sources.len()) }</optgroup>
-                </select></label>
+                </select>
+            </label>
             <button class="btn sm" data-do="new-draft" onclick={create}>{ t.s("exercise.new") }</button>
-            <button class="btn sm" data-do="open-exercise" onclick={open_file}>{ t.s("exercise.open") }</button>
+            <button class="btn sm" data-do="open-exercise" onclick={open_file}>
+                { t.s("exercise.open") }
+            </button>
         </div>
     }
 }

@@ -35,13 +35,17 @@ fn steps_reached(entry: &Entry) -> usize {
 }
 
 pub fn replay_button(props: &Props, entry: &Entry, step: usize, label: String) -> Html {
-    html! { <button class="btn sm" data-do="replay" onclick={open(props, entry, step, true)}>{ label }</button> }
+    html! {
+        <button class="btn sm" data-do="replay" onclick={open(props, entry, step, true)}>{ label }</button>
+    }
 }
 
 pub fn most_missed(props: &Props, class: &Class) -> Html {
     let t = props.ui.t;
     let Some((step, missed)) = class.most_missed() else {
-        return html! { if !class.questions().is_empty() { <p class="pad ink2">{ t.s("results.missed.none") }</p> } };
+        return html! {
+            if !class.questions().is_empty() { <p class="pad ink2">{ t.s("results.missed.none") }</p> }
+        };
     };
     let (outline, answered) = (&class.outline.steps[step], class.count(step, |_| true));
     let number = class.questions().iter().filter(|other| **other <= step).count();
@@ -49,19 +53,39 @@ pub fn most_missed(props: &Props, class: &Class) -> Html {
         let (count, right) =
             (class.count(step, |answer| answer == option), Some(option) == class.right(step));
         html! {
-            <li class={right.then_some("right")}><b>{ letter(option) }</b>
-                <span>{ line(props, text) }if right { { " " }<b class="ok nowrap">{ "✓ " }{ t.s("lesson.right") }</b> }</span><b>{ count }</b>
-                <i aria-hidden="true"><i style={format!("width:{}%", 100 * count / answered)} /></i></li>
+            <li class={right.then_some("right")}>
+                <b>{ letter(option) }</b>
+                <span>
+                    { line(props, text) }
+                    if right { { " " }<b class="ok nowrap">{ "✓ " }{ t.s("lesson.right") }</b> }
+                </span>
+                <b>{ count }</b>
+                <i aria-hidden="true"><i style={format!("width:{}%", 100 * count / answered)} /></i>
+            </li>
         }
     };
     html! {
         <section class="most-missed">
-            <div class="ph"><h2 class="sp">{ t.s("results.missed") }</h2><span class="bad">{ "✕ " }{ t.f("results.missed.by", &[("n", missed.to_string()), ("all", answered.to_string())]) }</span></div>
-            <div class="pad"><p><b>{ t.f("results.question", &[("n", number.to_string())]) }</b>{ " " }{ line(props, &outline.question) }</p>
+            <div class="ph">
+                <h2 class="sp">{ t.s("results.missed") }</h2>
+                <span class="bad">
+                    { "✕ " }
+                    { t.f("results.missed.by", &[("n", missed.to_string()), ("all", answered.to_string())]) }
+                </span>
+            </div>
+            <div class="pad">
+                <p>
+                    <b>{ t.f("results.question", &[("n", number.to_string())]) }</b>
+                    { " " }
+                    { line(props, &outline.question) }
+                </p>
                 <ul class="plain answers">{ for (1..).zip(&outline.options).map(option) }</ul>
                 if let Some(entry) = class.entries.iter().find(|entry| steps_reached(entry) > step) {
-                    <button class="btn sm" data-do="show-step" onclick={open(props, entry, step, false)}>{ t.s("results.present") }</button>
-                }</div>
+                    <button class="btn sm" data-do="show-step" onclick={open(props, entry, step, false)}>
+                        { t.s("results.present") }
+                    </button>
+                }
+            </div>
         </section>
     }
 }
@@ -83,24 +107,48 @@ pub fn learner(props: &Props, class: &Class, entry: &Entry) -> Html {
     let last_step = steps_reached(entry).saturating_sub(1);
     html! {
         <section class="learner">
-            <div class="ph"><h2 class="sp cut"><bdi>{ entry.name() }</bdi></h2>
-                <span class="ink2">{ t.f("results.summary", &[("met", met.to_string()), ("all", all.to_string()), ("n", grade.hints().to_string())]) }</span></div>
+            <div class="ph">
+                <h2 class="sp cut"><bdi>{ entry.name() }</bdi></h2>
+                <span class="ink2">
+                    { t.f("results.summary", &[("met", met.to_string()), ("all", all.to_string()), ("n", grade.hints().to_string())]) }
+                </span>
+            </div>
             <div class="pad">
-                if let Some(reason) = &grade.unverified { <p class="warn">{ t.s("results.unverified.text") }{ " " }<code lang="en">{ reason }</code></p> }
-                if let Some(file) = &grade.same_inputs { <p class="warn">{ t.s("results.copy.text") }{ " " }<bdi>{ file }</bdi></p> }
+                if let Some(reason) = &grade.unverified {
+                    <p class="warn">
+                        { t.s("results.unverified.text") }
+                        { " " }
+                        <code lang="en">{ reason }</code>
+                    </p>
+                }
+                if let Some(file) = &grade.same_inputs {
+                    <p class="warn">{ t.s("results.copy.text") }{ " " }<bdi>{ file }</bdi></p>
+                }
                 if props.narrow {
                     <ul class="plain">
                         { for goals.iter().map(|&(step, goal, text)| html! { <li>{ table::goal_state(t, entry, step, goal) }{ " " }{ line(props, text) }</li> }) }
                         { for class.questions().into_iter().enumerate().map(|(n, step)| html! { <li>{ numbered("results.question", n) }{ " " }{ table::answer(t, class, entry, step) }</li> }) }
                     </ul>
                 }
-                if let Some(n) = stuck { <p><b class="bad">{ "✕ " }{ numbered("results.goal", n) }</b>{ " " }{ line(props, if replay.unmet.is_empty() { goals[n].2 } else { &replay.unmet }) }</p> }
+                if let Some(n) = stuck {
+                    <p>
+                        <b class="bad">{ "✕ " }{ numbered("results.goal", n) }</b>
+                        { " " }
+                        { line(props, if replay.unmet.is_empty() { goals[n].2 } else { &replay.unmet }) }
+                    </p>
+                }
                 if !actions.is_empty() {
                     <h3 class="lab">{ t.s("results.actions") }</h3>
-                    <ol class="actions" start={(actions.len().saturating_sub(LAST_ACTIONS) + 1).to_string()}>{ for actions[actions.len().saturating_sub(LAST_ACTIONS)..].iter().cloned() }</ol>
+                    <ol class="actions" start={(actions.len().saturating_sub(LAST_ACTIONS) + 1).to_string()}>
+                        { for actions[actions.len().saturating_sub(LAST_ACTIONS)..].iter().cloned() }
+                    </ol>
                 }
-                <div class="row wrap">
-                    if last_step > 0 { { replay_button(props, entry, last_step, numbered("results.replay.step", last_step)) } }
+                <div
+                    class="row wrap"
+                >
+                    if last_step > 0 {
+                        { replay_button(props, entry, last_step, numbered("results.replay.step", last_step)) }
+                    }
                     { replay_button(props, entry, 0, t.s("results.replay.start").into()) }
                 </div>
             </div>

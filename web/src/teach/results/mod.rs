@@ -91,22 +91,47 @@ pub fn class_results(props: &Props) -> Html {
     html! {
         <div class="class-results" data-drop={t.s("drop.results")} {ondrop}>
             <div class="results-main">
-                <div class="ph">{ props.children.clone() }<span class="sp" />
+                <div class="ph">
+                    { props.children.clone() }
+                    <span class="sp" />
                     if class.is_some() { { exercise_select(props, &classes, chosen) } }
-                    <button class="btn sm primary" data-do="export-csv" disabled={all == 0 || graded < all} onclick={export}>{ t.s("results.export") }</button></div>
+                    <button
+                        class="btn sm primary"
+                        data-do="export-csv"
+                        disabled={all == 0 || graded < all}
+                        onclick={export}
+                    >
+                        { t.s("results.export") }
+                    </button>
+                </div>
                 { drop_area(props, refused.len()) }
                 <div class="scroll fill" tabindex="0" role="group" aria-label={t.s("teach.results")}>
                     if let Some(class) = class { { table::learners(props, class, selected) } }
                     if !refused.is_empty() { { table::refused(t, &refused) } }
-                    if all == 0 { <ol class="teach-steps">{ for ["results.how.write", "results.how.solve", "results.how.drop"].map(|key| html! { <li>{ t.s(key) }</li> }) }</ol> }
-                    if let Some(class) = class.filter(|_| props.narrow) { { detail::most_missed(props, class) } }
+                    if all == 0 {
+                        <ol class="teach-steps">
+                            { for ["results.how.write", "results.how.solve", "results.how.drop"].map(|key| html! { <li>{ t.s(key) }</li> }) }
+                        </ol>
+                    }
+                    if let Some(class) = class.filter(|_| props.narrow) {
+                        { detail::most_missed(props, class) }
+                    }
                     <p class="pad ink2">{ t.s("results.proof") }</p>
                 </div>
             </div>
             if let Some(class) = class.filter(|_| !props.narrow) {
-                <div class="results-side scroll" tabindex="0" role="group" aria-label={t.s("results.details")}>
+                <div
+                    class="results-side scroll"
+                    tabindex="0"
+                    role="group"
+                    aria-label={t.s("results.details")}
+                >
                     { detail::most_missed(props, class) }
-                    if let Some(entry) = selected { { detail::learner(props, class, entry) } } else { <p class="pad ink2">{ t.s("results.select") }</p> }
+                    if let Some(entry) = selected {
+                        { detail::learner(props, class, entry) }
+                    } else {
+                        <p class="pad ink2">{ t.s("results.select") }</p>
+                    }
                 </div>
             }
         </div>
@@ -120,7 +145,11 @@ fn exercise_select(props: &Props, classes: &[Class], chosen: usize) -> Html {
         let (id, digest) = &keys[index];
         let has_versions = keys.iter().filter(|(other, _)| other == id).count() > 1;
         let version = if has_versions { format!(" #{}", &digest[..6]) } else { String::new() };
-        html! { <option key={format!("{id}-{digest}-{}", index == chosen)} selected={index == chosen}>{ format!("{}{version} ({})", plain(&class.outline.about.title), class.entries.len()) }</option> }
+        html! {
+            <option key={format!("{id}-{digest}-{}", index == chosen)} selected={index == chosen}>
+                { format!("{}{version} ({})", plain(&class.outline.about.title), class.entries.len()) }
+            </option>
+        }
     };
     let options: Html = classes.iter().enumerate().map(option).collect();
     let dispatcher = props.results.dispatcher();
@@ -131,7 +160,9 @@ fn exercise_select(props: &Props, classes: &[Class], chosen: usize) -> Html {
             dispatcher.dispatch(Action::Show(id.clone(), digest.clone()));
         }
     };
-    html! { <select class="pick" aria-label={props.ui.t.s("results.exercise")} {onchange}>{ options }</select> }
+    html! {
+        <select class="pick" aria-label={props.ui.t.s("results.exercise")} {onchange}>{ options }</select>
+    }
 }
 
 fn drop_area(Props { ui, results, .. }: &Props, refused: usize) -> Html {
@@ -148,18 +179,41 @@ fn drop_area(Props { ui, results, .. }: &Props, refused: usize) -> Html {
     let dispatcher = results.dispatcher();
     html! {
         <div class="drop-area">
-            <span class="sp"><b>{ t.s("results.drop") }</b>{ " " }<span class="ink2">{ t.s("results.private") }</span></span>
+            <span class="sp">
+                <b>{ t.s("results.drop") }</b>
+                { " " }
+                <span class="ink2">{ t.s("results.private") }</span>
+            </span>
             <span role="status" data-cell="grading">
                 if graded < all {
-                    <progress max={all.to_string()} value={graded.to_string()} aria-hidden="true" />{ t.f("results.grading", &counts) }
+                    <progress max={all.to_string()} value={graded.to_string()} aria-hidden="true" />
+                    { t.f("results.grading", &counts) }
                 } else if all > 0 {
                     <span class="ok">{ icon("check") }{ t.f("results.graded", &counts) }</span>
-                    if refused > 0 { <span class="bad">{ t.f("results.refused.count", &[("n", refused.to_string())]) }</span> }
-                } else if !results.exercises.is_empty() { { t.s("results.exercise.added") } }
+                    if refused > 0 {
+                        <span class="bad">
+                            { t.f("results.refused.count", &[("n", refused.to_string())]) }
+                        </span>
+                    }
+                } else if !results.exercises.is_empty() {
+                    { t.s("results.exercise.added") }
+                }
             </span>
-            <button class="btn sm" data-do="choose-results" onclick={choose(false)}>{ t.s("results.choose") }</button>
-            <button class="btn sm" data-do="choose-folder" onclick={choose(true)}>{ t.s("results.folder") }</button>
-            if all > 0 { <button class="btn sm" data-do="clear-results" onclick={move |_| dispatcher.dispatch(Action::Clear)}>{ t.s("results.clear") }</button> }
+            <button class="btn sm" data-do="choose-results" onclick={choose(false)}>
+                { t.s("results.choose") }
+            </button>
+            <button class="btn sm" data-do="choose-folder" onclick={choose(true)}>
+                { t.s("results.folder") }
+            </button>
+            if all > 0 {
+                <button
+                    class="btn sm"
+                    data-do="clear-results"
+                    onclick={move |_| dispatcher.dispatch(Action::Clear)}
+                >
+                    { t.s("results.clear") }
+                </button>
+            }
         </div>
     }
 }

@@ -12,19 +12,38 @@ use i18n::T;
 pub fn goal_state(t: T, entry: &Entry, step: usize, goal: usize) -> Html {
     let claim = &entry.grade.steps[step];
     let last = goal + 1 == claim.goals.len();
-    html! { <>
-        if claim.goals[goal] { <span class="ok"><span aria-hidden="true">{ "✓" }</span><span class="vh">{ t.s("goal.met") }</span></span> }
-        else if entry.grade.reached(step) { <span class="bad">{ "✕ " }{ t.s("results.unmet") }</span> }
-        else { <span class="dimtext">{ t.s("results.unreached") }</span> }
-        if last && claim.solution { { " " }<span class="lab">{ t.s("results.solution") }</span> }
-        else if last && claim.hints > 0 { { " " }<span class="lab">{ t.f("results.hints", &[("n", claim.hints.to_string())]) }</span> }
-    </> }
+    html! {
+        <>
+            if claim.goals[goal] {
+                <span class="ok">
+                    <span aria-hidden="true">{ "✓" }</span>
+                    <span class="vh">{ t.s("goal.met") }</span>
+                </span>
+            } else if entry.grade.reached(step) {
+                <span class="bad">{ "✕ " }{ t.s("results.unmet") }</span>
+            } else {
+                <span class="dimtext">{ t.s("results.unreached") }</span>
+            }
+            if last && claim.solution {
+                { " " }
+                <span class="lab">{ t.s("results.solution") }</span>
+            } else if last && claim.hints > 0 {
+                { " " }
+                <span class="lab">{ t.f("results.hints", &[("n", claim.hints.to_string())]) }</span>
+            }
+        </>
+    }
 }
 
 pub fn answer(t: T, class: &Class, entry: &Entry, step: usize) -> Html {
     match entry.grade.steps[step].answer {
         None => {
-            html! { <span class="dimtext"><span aria-hidden="true">{ "–" }</span><span class="vh">{ t.s("results.unanswered") }</span></span> }
+            html! {
+                <span class="dimtext">
+                    <span aria-hidden="true">{ "–" }</span>
+                    <span class="vh">{ t.s("results.unanswered") }</span>
+                </span>
+            }
         }
         Some(option) if Some(option) == class.right(step) => {
             html! { <span class="ok">{ "✓ " }{ letter(option) }</span> }
@@ -44,34 +63,63 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
         let (met, all) = entry.grade.goals();
         let (dispatcher, id) = (props.results.dispatcher(), entry.id);
         let is_selected = selected.is_some_and(|selected| selected.id == id);
-        html! { <key={format!("{id:?}")}>
-            <tr class={is_selected.then_some("selected")} data-learner={entry.name().to_owned()} onclick={move |_| dispatcher.dispatch(Action::Select(id))}>
-                <th scope="row"><button class="l" aria-pressed={is_selected.to_string()} title={entry.file.clone()}><bdi>{ entry.name() }</bdi></button>
-                    if entry.grade.unverified.is_some() { { " " }<span class="lab warn">{ t.s("results.unverified") }</span> }
-                    if entry.grade.same_inputs.is_some() { { " " }<span class="lab warn">{ t.s("results.copy") }</span> }</th>
-                { for goals.iter().map(|&(step, goal, _)| html! { <td>{ goal_state(t, entry, step, goal) }</td> }) }
-                <td class="total">{ t.f("results.of", &[("n", met.to_string()), ("all", all.to_string())]) }</td>
-                { for questions.iter().map(|&step| html! { <td>{ answer(t, class, entry, step) }</td> }) }
-                <td>{ detail::replay_button(props, entry, 0, t.s("results.replay").into()) }</td></tr>
-            if is_selected && props.narrow { <tr class="expanded"><td colspan="3">{ detail::learner(props, class, entry) }</td></tr> }
-        </> }
+        html! {
+            <key={format!("{id:?}")}>
+                <tr
+                    class={is_selected.then_some("selected")}
+                    data-learner={entry.name().to_owned()}
+                    onclick={move |_| dispatcher.dispatch(Action::Select(id))}
+                >
+                    <th scope="row">
+                        <button class="l" aria-pressed={is_selected.to_string()} title={entry.file.clone()}>
+                            <bdi>{ entry.name() }</bdi>
+                        </button>
+                        if entry.grade.unverified.is_some() {
+                            { " " }
+                            <span class="lab warn">{ t.s("results.unverified") }</span>
+                        }
+                        if entry.grade.same_inputs.is_some() {
+                            { " " }
+                            <span class="lab warn">{ t.s("results.copy") }</span>
+                        }
+                    </th>
+                    { for goals.iter().map(|&(step, goal, _)| html! { <td>{ goal_state(t, entry, step, goal) }</td> }) }
+                    <td class="total">
+                        { t.f("results.of", &[("n", met.to_string()), ("all", all.to_string())]) }
+                    </td>
+                    { for questions.iter().map(|&step| html! { <td>{ answer(t, class, entry, step) }</td> }) }
+                    <td>{ detail::replay_button(props, entry, 0, t.s("results.replay").into()) }</td>
+                </tr>
+                if is_selected && props.narrow {
+                    <tr class="expanded"><td colspan="3">{ detail::learner(props, class, entry) }</td></tr>
+                }
+            </>
+        }
     };
     let met = |step: usize, goal: usize| {
         class.entries.iter().filter(|entry| entry.grade.steps[step].goals[goal]).count()
     };
     html! {
         <table class="grades">
-            <thead><tr><th scope="col">{ t.s("results.learner") }</th>
-                { for goals.iter().enumerate().map(|(n, (.., text))| html! { <th scope="col" class="goal" title={plain(text)}>{ numbered("results.goal", n) }<span>{ plain(text) }</span></th> }) }
-                <th scope="col" class="total">{ t.s("results.goals") }</th>
-                { for questions.iter().enumerate().map(|(n, &step)| html! { <th scope="col" title={plain(&class.outline.steps[step].question)}>{ numbered("results.question", n) }<span>{ t.s("results.first") }</span></th> }) }
-                <th scope="col"><span class="vh">{ t.s("table.actions") }</span></th></tr></thead>
+            <thead>
+                <tr>
+                    <th scope="col">{ t.s("results.learner") }</th>
+                    { for goals.iter().enumerate().map(|(n, (.., text))| html! { <th scope="col" class="goal" title={plain(text)}>{ numbered("results.goal", n) }<span>{ plain(text) }</span></th> }) }
+                    <th scope="col" class="total">{ t.s("results.goals") }</th>
+                    { for questions.iter().enumerate().map(|(n, &step)| html! { <th scope="col" title={plain(&class.outline.steps[step].question)}>{ numbered("results.question", n) }<span>{ t.s("results.first") }</span></th> }) }
+                    <th scope="col"><span class="vh">{ t.s("table.actions") }</span></th>
+                </tr>
+            </thead>
             <tbody>{ for class.entries.iter().map(row) }</tbody>
-            <tfoot><tr><th scope="row">{ counted("results.class", class.entries.len()) }</th>
-                { for goals.iter().map(|&(step, goal, _)| html! { <td>{ counted("results.met", met(step, goal)) }</td> }) }
-                <td class="total" />
-                { for questions.iter().map(|&step| html! { <td>{ counted("results.correct", class.count(step, |answer| Some(answer) == class.right(step))) }</td> }) }
-                <td /></tr></tfoot>
+            <tfoot>
+                <tr>
+                    <th scope="row">{ counted("results.class", class.entries.len()) }</th>
+                    { for goals.iter().map(|&(step, goal, _)| html! { <td>{ counted("results.met", met(step, goal)) }</td> }) }
+                    <td class="total" />
+                    { for questions.iter().map(|&step| html! { <td>{ counted("results.correct", class.count(step, |answer| Some(answer) == class.right(step))) }</td> }) }
+                    <td />
+                </tr>
+            </tfoot>
         </table>
     }
 }
@@ -79,13 +127,27 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
 pub fn refused(t: T, entries: &[&Entry]) -> Html {
     let row = |entry: &&Entry| {
         html! {
-            <tr><th scope="row"><bdi>{ &entry.file }</bdi></th><td><bdi>{ &entry.grade.learner }</bdi></td>
-                <td><code lang="en">{ entry.grade.refused.clone() }</code>if entry.needs_exercise { <br />{ t.s("results.needs-exercise") } }</td></tr>
+            <tr>
+                <th scope="row"><bdi>{ &entry.file }</bdi></th>
+                <td><bdi>{ &entry.grade.learner }</bdi></td>
+                <td>
+                    <code lang="en">{ entry.grade.refused.clone() }</code>
+                    if entry.needs_exercise { <br />{ t.s("results.needs-exercise") } }
+                </td>
+            </tr>
         }
     };
     html! {
-        <table class="grades refused"><caption>{ t.s("results.refused") }</caption>
-            <thead><tr><th scope="col">{ t.s("results.file") }</th><th scope="col">{ t.s("results.learner") }</th><th scope="col">{ t.s("results.reason") }</th></tr></thead>
-            <tbody>{ for entries.iter().map(row) }</tbody></table>
+        <table class="grades refused">
+            <caption>{ t.s("results.refused") }</caption>
+            <thead>
+                <tr>
+                    <th scope="col">{ t.s("results.file") }</th>
+                    <th scope="col">{ t.s("results.learner") }</th>
+                    <th scope="col">{ t.s("results.reason") }</th>
+                </tr>
+            </thead>
+            <tbody>{ for entries.iter().map(row) }</tbody>
+        </table>
     }
 }

@@ -163,17 +163,51 @@ pub fn blocks(props: &Props) -> Html {
     let active = cursor.map(|byte| AttrValue::from(format!("x{byte}")));
     let t = props.ui.t;
     html! {
-        <div class={classes!("blocks", (encrypted.is_some() && row_bytes == 16).then_some("paired"))} style={format!("--bytes:{row_bytes}")}>
+        <div
+            class={classes!("blocks", (encrypted.is_some() && row_bytes == 16).then_some("paired"))}
+            style={format!("--bytes:{row_bytes}")}
+        >
             <div class="hx head" aria-hidden="true">
-                if let Some(l) = encrypted { <span class="off"><span class="lab">{ if l.block > 0 { t.s("bytes.block") } else { "" } }</span></span><span class="half"><span class="lab cut">{ t.s(props.headings[0]) }</span></span> }
-                <span class="off" /><span class="half"><span class="lab cut">{ t.s(if encrypted.is_some() { "bytes.plain" } else { props.headings[1] }) }</span></span><span class="asc"><span class="lab">{ t.s("layer.text") }</span></span>
+                if let Some(l) = encrypted {
+                    <span class="off">
+                        <span class="lab">{ if l.block > 0 { t.s("bytes.block") } else { "" } }</span>
+                    </span>
+                    <span class="half"><span class="lab cut">{ t.s(props.headings[0]) }</span></span>
+                }
+                <span
+                    class="off"
+                />
+                <span class="half">
+                    <span class="lab cut">
+                        { t.s(if encrypted.is_some() { "bytes.plain" } else { props.headings[1] }) }
+                    </span>
+                </span>
+                <span class="asc"><span class="lab">{ t.s("layer.text") }</span></span>
             </div>
             if let Some(l) = encrypted.or(Some(layer).filter(|l| l.form == Form::Stored)) {
-                <div class="parts">{ for l.parts.iter().filter(|p| !matches!(&*p.name, "ciphertext" | "framing" | "opaque")).map(|p| part(l, &p.name, p.start as usize, p.end as usize)) }</div>
+                <div class="parts">
+                    { for l.parts.iter().filter(|p| !matches!(&*p.name, "ciphertext" | "framing" | "opaque")).map(|p| part(l, &p.name, p.start as usize, p.end as usize)) }
+                </div>
             }
-            <div class="scroll" ref={node} style={format!("--all:{}px", total.max(1) as i32 * ROW)} {onscroll} {onkeydown} {onmousemove} {onclick} tabindex="0" role="grid"
-                aria-label={t.f("bytes.grid", &[("name", layer.name.clone())])} aria-rowcount={total.to_string()} aria-activedescendant={active.clone()}>
-                <div class="hex" role="presentation" style={format!("height:{}px;padding-top:{}px", total as i32 * ROW, first as i32 * ROW)}>
+            <div
+                class="scroll"
+                ref={node}
+                style={format!("--all:{}px", total.max(1) as i32 * ROW)}
+                {onscroll}
+                {onkeydown}
+                {onmousemove}
+                {onclick}
+                tabindex="0"
+                role="grid"
+                aria-label={t.f("bytes.grid", &[("name", layer.name.clone())])}
+                aria-rowcount={total.to_string()}
+                aria-activedescendant={active.clone()}
+            >
+                <div
+                    class="hex"
+                    role="presentation"
+                    style={format!("height:{}px;padding-top:{}px", total as i32 * ROW, first as i32 * ROW)}
+                >
                     { for (first..last).map(|row| {
                         // Padding may fill a last row of its own.
                         let from = row * row_bytes;
@@ -192,7 +226,9 @@ pub fn blocks(props: &Props) -> Html {
                     }) }
                 </div>
             </div>
-            if layer.total as usize > len { <p class="lab">{ t.f("text.more", &[("n", i18n::num(layer.total - len as u32))]) }</p> }
+            if layer.total as usize > len {
+                <p class="lab">{ t.f("text.more", &[("n", i18n::num(layer.total - len as u32))]) }</p>
+            }
         </div>
     }
 }

@@ -181,8 +181,17 @@ fn block_view(BlockProps { ui, highlight, value, block: b, scale, font }: &Block
     let click = Callback::from(move |_: MouseEvent| link.dispatch(HighlightAction::Toggle(path.clone())));
     let origin = (hue == 0 && field.leaf).then(|| origin_class(field.origin));
     html! {
-        <i class={classes!("f", origin, highlight.is(&field.path).then_some("hot"))} style={style} title={title} data-h={(hue > 0).then(|| hue.to_string())}
-            data-p={(hue > 0).then(|| pattern.to_string())} onmouseenter={enter} onclick={click}>{ label }</i>
+        <i
+            class={classes!("f", origin, highlight.is(&field.path).then_some("hot"))}
+            style={style}
+            title={title}
+            data-h={(hue > 0).then(|| hue.to_string())}
+            data-p={(hue > 0).then(|| pattern.to_string())}
+            onmouseenter={enter}
+            onclick={click}
+        >
+            { label }
+        </i>
     }
 }
 

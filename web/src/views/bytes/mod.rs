@@ -108,18 +108,45 @@ pub fn bytes_view(props: &Props) -> Html {
                     Subject::Pasted => html! { <span class="lab cut">{ t.s("own.private") }</span> },
                 } }
                 if current.is_some() && !tampered {
-                    <button class="btn sm" data-do="tamper" aria-expanded={tamper_open.to_string()} onclick={move |_| toggle_tamper.set(!*toggle_tamper)}>{ t.s("tamper.open") }</button>
+                    <button
+                        class="btn sm"
+                        data-do="tamper"
+                        aria-expanded={tamper_open.to_string()}
+                        onclick={move |_| toggle_tamper.set(!*toggle_tamper)}
+                    >
+                        { t.s("tamper.open") }
+                    </button>
                 }
-                if short && props.value.is_some() { <Seg label={t.s("view.section")} options={sections} chosen={usize::from(*show_layers)} choose={choose_section} /> }
+                if short && props.value.is_some() {
+                    <Seg
+                        label={t.s("view.section")}
+                        options={sections}
+                        chosen={usize::from(*show_layers)}
+                        choose={choose_section}
+                    />
+                }
             </div>
             if let Some((key_name, value)) = current.filter(|_| *tamper_open || tampered) {
-                <TamperPanel key={key_text(&key_name)} ui={props.ui.clone()} key_name={key_name.clone()} {value} paused={props.paused} stride={props.stride} />
+                <TamperPanel
+                    key={key_text(&key_name)}
+                    ui={props.ui.clone()}
+                    key_name={key_name.clone()}
+                    {value}
+                    paused={props.paused}
+                    stride={props.stride}
+                />
             }
-            if props.subject == Subject::Pasted { <DecoderForm ui={props.ui.clone()} own={props.own.clone()} small={props.value.is_some()} /> }
+            if props.subject == Subject::Pasted {
+                <DecoderForm ui={props.ui.clone()} own={props.own.clone()} small={props.value.is_some()} />
+            }
             if let Some(value) = &props.value {
                 if !short || *show_layers || failed { { steps(props, value) } }
-                if let Some(at) = value.placement.as_ref().filter(|_| !short || *show_layers) { { placement(&props.ui, at.member.as_deref(), &at.row) } }
-                if !short || *show_layers { <Icicle ui={props.ui.clone()} value={value.clone()} size={props.size} /> }
+                if let Some(at) = value.placement.as_ref().filter(|_| !short || *show_layers) {
+                    { placement(&props.ui, at.member.as_deref(), &at.row) }
+                }
+                if !short || *show_layers {
+                    <Icicle ui={props.ui.clone()} value={value.clone()} size={props.size} />
+                }
                 if !short || !*show_layers { { hex(props, value) } }
             } else if let Some(why) = props.not_found.as_ref().filter(|why| !why.is_empty()) {
                 <p class="err"><code lang="en">{ why }</code></p>
@@ -147,7 +174,8 @@ fn empty_state(props: &Props) -> Html {
     let view = props.ui.view.clone();
     let open = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Show(ViewKind::Keys)));
     html! {
-        <div class="pad ink2"><p>{ t.s("bytes.choose") }</p>
+        <div class="pad ink2">
+            <p>{ t.s("bytes.choose") }</p>
             <div class="row gap wrap">
                 { for written.map(|key| {
                     let (view, chosen) = (props.ui.view.clone(), Rc::<[u8]>::from(key.as_bytes()));
@@ -155,7 +183,8 @@ fn empty_state(props: &Props) -> Html {
                     html! { <button class="btn sm mono" lang="en" data-do="written" onclick={choose}>{ key.to_string() }</button> }
                 }) }
                 <button class="btn sm" onclick={open}>{ t.s("view.keys") }</button>
-            </div></div>
+            </div>
+        </div>
     }
 }
 
@@ -207,20 +236,36 @@ fn request(props: &Props, requests: &[Request]) -> Html {
             view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
             view.dispatch(ViewAction::Subject(Subject::Stored));
         });
-        html! { <button class="btn sm" data-do="newer" onclick={open}>{ t.f("bytes.newer", &[("n", revision.to_string())]) }</button> }
+        html! {
+            <button class="btn sm" data-do="newer" onclick={open}>
+                { t.f("bytes.newer", &[("n", revision.to_string())]) }
+            </button>
+        }
     });
     let older = Some(shown).filter(|r| r.trace > 0 && !requests.iter().any(|o| o.trace == r.trace));
     html! {
         <>
-            <select class="pick wide mono" lang="en" aria-label={t.s("source.request")} data-do="request" onchange={other}>
+            <select
+                class="pick wide mono"
+                lang="en"
+                aria-label={t.s("source.request")}
+                data-do="request"
+                onchange={other}
+            >
                 { for older.into_iter().chain(requests.iter()).map(|r| html! {
                     <option value={r.trace.to_string()} selected={r.trace == shown.trace}>{ format!("{} {} · {}", r.verb, r.target, r.client.name()) }</option>
                 }) }
             </select>
-            <label class="lab">{ t.s("bytes.stage") }{ " " }<select class="pick mono" data-do="stage" onchange={at}>
-                <option value="" selected={props.carried.span.is_none()}>{ t.s("bytes.stage.last") }</option>
-                { for stages(&props.path).into_iter().map(|(name, s)| html! { <option lang="en" value={s.span.to_string()} selected={props.carried.span == Some(s.span)}>{ name }</option> }) }
-            </select></label>
+            <label class="lab">
+                { t.s("bytes.stage") }
+                { " " }
+                <select class="pick mono" data-do="stage" onchange={at}>
+                    <option value="" selected={props.carried.span.is_none()}>
+                        { t.s("bytes.stage.last") }
+                    </option>
+                    { for stages(&props.path).into_iter().map(|(name, s)| html! { <option lang="en" value={s.span.to_string()} selected={props.carried.span == Some(s.span)}>{ name }</option> }) }
+                </select>
+            </label>
             { for newer }
         </>
     }
@@ -254,12 +299,29 @@ fn stored(props: &Props, history: Option<&Key>, suggestions: &Keys) -> Html {
     let shown = props.revision.or(revisions.first().copied());
     html! {
         <>
-            <input class="prefix mono" lang="en" aria-label={t.s("keys.key")} value={name} oninput={typing} onchange={key} list="suggestions" autocomplete="off" spellcheck="false" placeholder={"/registry/…"} />
-            <datalist id="suggestions">{ for suggestions.rows.iter().map(|row| html! { <option value={key_text(&row.key)} /> }) }</datalist>
+            <input
+                class="prefix mono"
+                lang="en"
+                aria-label={t.s("keys.key")}
+                value={name}
+                oninput={typing}
+                onchange={key}
+                list="suggestions"
+                autocomplete="off"
+                spellcheck="false"
+                placeholder="/registry/…"
+            />
+            <datalist id="suggestions">
+                { for suggestions.rows.iter().map(|row| html! { <option value={key_text(&row.key)} /> }) }
+            </datalist>
             if !revisions.is_empty() {
-                <label class="lab">{ t.s("bytes.revision") }{ " " }<select class="pick mono" onchange={at}>
-                    { for revisions.iter().map(|r| html! { <option value={r.to_string()} selected={Some(*r) == shown}>{ *r }</option> }) }
-                </select></label>
+                <label class="lab">
+                    { t.s("bytes.revision") }
+                    { " " }
+                    <select class="pick mono" onchange={at}>
+                        { for revisions.iter().map(|r| html! { <option value={r.to_string()} selected={Some(*r) == shown}>{ *r }</option> }) }
+                    </select>
+                </label>
             }
         </>
     }
@@ -279,7 +341,11 @@ fn steps(props: &Props, value: &Value) -> Html {
             <li class={s.error.as_ref().map(|_| "bad")} data-step={id}>
                 <span class="lab">{ if s.error.is_some() { "✕ " } else { "✓ " } }{ name }</span>
                 <b class="mono" lang="en">{ &s.found }</b>
-                if let Some(why) = &s.error { <code lang="en">{ why }</code> } else { <span class="lab">{ t.f("bytes", &[("n", num(s.after))]) }</span> }
+                if let Some(why) = &s.error {
+                    <code lang="en">{ why }</code>
+                } else {
+                    <span class="lab">{ t.f("bytes", &[("n", num(s.after))]) }</span>
+                }
             </li>
         }
     };
@@ -295,7 +361,9 @@ fn steps(props: &Props, value: &Value) -> Html {
     });
     html! {
         <>
-            <ol class="plain crumbs" aria-label={t.s("bytes.steps")} aria-live="polite">{ for value.steps.iter().map(one) }</ol>
+            <ol class="plain crumbs" aria-label={t.s("bytes.steps")} aria-live="polite">
+                { for value.steps.iter().map(one) }
+            </ol>
             if let Some(hint) = hint { <p class="padx ink2">{ hint }</p> }
         </>
     }
@@ -331,17 +399,38 @@ fn hex(props: &Props, value: &Ptr<Value>) -> Html {
     let [cipher_heading, plain_heading] = headings(props);
     let alone = |index, head| {
         html! {
-            <div class="padx"><p class="lab">{ t.s(head) }</p>
-                <Hex<Value> ui={props.ui.clone()} at={LayerRef { window: value.clone(), fields, layer, index }} label={t.s(head)} rows={if encrypted.is_some() { 5 } else { 10 }} wide={8} /></div>
+            <div class="padx">
+                <p class="lab">{ t.s(head) }</p>
+                <Hex<Value>
+                    ui={props.ui.clone()}
+                    at={LayerRef { window: value.clone(), fields, layer, index }}
+                    label={t.s(head)}
+                    rows={if encrypted.is_some() { 5 } else { 10 }}
+                    wide=8
+                />
+            </div>
         }
     };
     let columns = props.size.columns();
     match [16, 8].into_iter().find(|&n| blocks::columns(n, encrypted.is_some()) <= columns) {
         Some(row_bytes) => html! {
-            <Blocks ui={props.ui.clone()} value={value.clone()} {plain} {encrypted} headings={[cipher_heading, plain_heading]} rows={(props.size.height / 20) as usize} {row_bytes} />
+            <Blocks
+                ui={props.ui.clone()}
+                value={value.clone()}
+                {plain}
+                {encrypted}
+                headings={[cipher_heading, plain_heading]}
+                rows={(props.size.height / 20) as usize}
+                {row_bytes}
+            />
         },
         None => {
-            html! { <>{ for encrypted.map(|index| alone(index, cipher_heading)) }{ alone(plain, if encrypted.is_some() { "bytes.plain" } else { plain_heading }) }</> }
+            html! {
+                <>
+                    { for encrypted.map(|index| alone(index, cipher_heading)) }
+                    { alone(plain, if encrypted.is_some() { "bytes.plain" } else { plain_heading }) }
+                </>
+            }
         }
     }
 }

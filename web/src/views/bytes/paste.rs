@@ -51,13 +51,55 @@ pub fn decoder_form(props: &Props) -> Html {
     let file = text.is_empty() && !props.own.data.is_empty();
     html! {
         <div class={classes!("own", props.small.then_some("small"))}>
-            <label><span class="lab">{ t.s("own.bytes") }{ if file { format!(" · {}", t.f("own.file", &[("n", num(props.own.data.len() as u64))])) } else { String::new() } }</span>
-                <textarea class="mono area" data-do="paste" lang="en" spellcheck="false" autocomplete="off" value={text} oninput={write} onpaste={paste} placeholder={"00000000  6b 38 73 00 …  |k8s.…|"} /></label>
+            <label>
+                <span class="lab">
+                    { t.s("own.bytes") }
+                    { if file { format!(" · {}", t.f("own.file", &[("n", num(props.own.data.len() as u64))])) } else { String::new() } }
+                </span>
+                <textarea
+                    class="mono area"
+                    data-do="paste"
+                    lang="en"
+                    spellcheck="false"
+                    autocomplete="off"
+                    value={text}
+                    oninput={write}
+                    onpaste={paste}
+                    placeholder="00000000  6b 38 73 00 …  |k8s.…|"
+                />
+            </label>
             <div class="more">
-                <button class="btn sm" onclick={upload::on_click(ui, Target::DecoderValue)}>{ t.s("own.open") }</button>
-                <label><span class="lab">{ t.s("own.key") }</span><input class="mono" lang="en" spellcheck="false" autocomplete="off" value={props.own.key.clone()} oninput={key} placeholder={"/registry/secrets/default/…"} /></label>
-                <label data-drop={upload::hint(ui, &Target::DecoderConfig)} ondrop={upload::on_drop(ui, Target::DecoderConfig)}>
-                    <span class="lab">{ t.s("own.config") }</span><textarea class="mono area" data-do="config" lang="en" spellcheck="false" autocomplete="off" value={props.own.config.clone()} oninput={config} placeholder={"kind: EncryptionConfiguration"} /></label>
+                <button class="btn sm" onclick={upload::on_click(ui, Target::DecoderValue)}>
+                    { t.s("own.open") }
+                </button>
+                <label>
+                    <span class="lab">{ t.s("own.key") }</span>
+                    <input
+                        class="mono"
+                        lang="en"
+                        spellcheck="false"
+                        autocomplete="off"
+                        value={props.own.key.clone()}
+                        oninput={key}
+                        placeholder="/registry/secrets/default/…"
+                    />
+                </label>
+                <label
+                    data-drop={upload::hint(ui, &Target::DecoderConfig)}
+                    ondrop={upload::on_drop(ui, Target::DecoderConfig)}
+                >
+                    <span class="lab">{ t.s("own.config") }</span>
+                    <textarea
+                        class="mono area"
+                        data-do="config"
+                        lang="en"
+                        spellcheck="false"
+                        autocomplete="off"
+                        value={props.own.config.clone()}
+                        oninput={config}
+                        placeholder="kind: EncryptionConfiguration"
+                    />
+                </label>
             </div>
         </div>
     }

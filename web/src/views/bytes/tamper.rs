@@ -81,9 +81,17 @@ pub fn tamper_panel(props: &Props) -> Html {
                 <p data-cell="tamper-effect"><b>{ done }</b>{ " " }{ t.s(explanation(effect)) }</p>
                 <div class="row wrap">
                     if let Some(onclick) = step_read {
-                        <button class="btn sm strong" data-do="tamper-read" {onclick}>{ t.s("tamper.read") }</button>
+                        <button class="btn sm strong" data-do="tamper-read" {onclick}>
+                            { t.s("tamper.read") }
+                        </button>
                     }
-                    <button class="btn sm" data-do="tamper-restore" onclick={send(Some(Tamper::Restore))}>{ t.s("tamper.restore") }</button>
+                    <button
+                        class="btn sm"
+                        data-do="tamper-restore"
+                        onclick={send(Some(Tamper::Restore))}
+                    >
+                        { t.s("tamper.restore") }
+                    </button>
                 </div>
             </div>
         };
@@ -104,17 +112,58 @@ pub fn tamper_panel(props: &Props) -> Html {
         <div class="tamper">
             <p class="ink2">{ t.s("tamper.intro") }</p>
             <div class="row wrap">
-                <label class="row">{ t.s("tamper.offset") }<input class="mono" size="5" data-do="tamper-offset" value={offset_text} aria-invalid={offset.is_none().to_string()}
-                    oninput={move |e| typed_offset.set(Some(typed(&e)))} /></label>
-                <button class="btn sm" data-do="tamper-flip" disabled={flip.is_none()} onclick={send(flip.clone())}>{ t.s("tamper.flip") }</button>
-                if offset.is_none() { <span class="lab bad">{ t.f("tamper.range", &[("last", format!("{:04x}", layer.total.saturating_sub(1)))]) }</span> }
-                if let Some(part) = part { <code class="lab" lang="en">{ &part.name }</code> }
+                <label class="row">
+                    { t.s("tamper.offset") }
+                    <input
+                        class="mono"
+                        size="5"
+                        data-do="tamper-offset"
+                        value={offset_text}
+                        aria-invalid={offset.is_none().to_string()}
+                        oninput={move |e| typed_offset.set(Some(typed(&e)))}
+                    />
+                </label>
+                <button
+                    class="btn sm"
+                    data-do="tamper-flip"
+                    disabled={flip.is_none()}
+                    onclick={send(flip.clone())}
+                >
+                    { t.s("tamper.flip") }
+                </button>
+                if offset.is_none() {
+                    <span class="lab bad">
+                        { t.f("tamper.range", &[("last", format!("{:04x}", layer.total.saturating_sub(1)))]) }
+                    </span>
+                }
+                if let Some(part) = part {
+                    <code class="lab" lang="en">{ &part.name }</code>
+                }
             </div>
             <div class="row wrap">
-                <label class="row other">{ t.s("tamper.other") }<input class="mono" lang="en" data-do="tamper-other" list="siblings" spellcheck="false" value={other}
-                    oninput={move |e| typed_other.set(Some(typed(&e)))} /></label>
-                <datalist id="siblings">{ for siblings().map(|value| html! { <option {value} /> }) }</datalist>
-                <button class="btn sm" data-do="tamper-swap" disabled={swap.is_none()} onclick={send(swap.clone())}>{ t.s("tamper.swap") }</button>
+                <label class="row other">
+                    { t.s("tamper.other") }
+                    <input
+                        class="mono"
+                        lang="en"
+                        data-do="tamper-other"
+                        list="siblings"
+                        spellcheck="false"
+                        value={other}
+                        oninput={move |e| typed_other.set(Some(typed(&e)))}
+                    />
+                </label>
+                <datalist id="siblings">
+                    { for siblings().map(|value| html! { <option {value} /> }) }
+                </datalist>
+                <button
+                    class="btn sm"
+                    data-do="tamper-swap"
+                    disabled={swap.is_none()}
+                    onclick={send(swap.clone())}
+                >
+                    { t.s("tamper.swap") }
+                </button>
             </div>
         </div>
     }

@@ -41,22 +41,69 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
             <div class="toolbar">
                 if !enabled {
                     <span class="lab sp">{ restart_note(ui) }</span>
-                    <button class="btn sm strong" data-do="encryption-on" onclick={apply(draft.clone(), target)}>{ t.s("encryption.on") }</button>
+                    <button
+                        class="btn sm strong"
+                        data-do="encryption-on"
+                        onclick={apply(draft.clone(), target)}
+                    >
+                        { t.s("encryption.on") }
+                    </button>
                 } else {
                     if draft.is_some() {
-                        <button class="btn sm strong" data-do="encryption-use" title={t.f("encryption.restart", &[("name", server.name.to_string())])} onclick={apply(draft.clone(), Some(server.index))}>
-                            if server.several { { t.f("servers.apply", &[("n", (server.index + 1).to_string())]) } } else { { t.s("editor.apply") } }</button>
-                        if server.several { <button class="btn sm" data-do="encryption-use-all" title={t.s("encryption.restart.all")} onclick={apply(draft.clone(), None)}>{ t.s("servers.apply.all") }</button> }
-                        <button class="btn sm" data-do="encryption-off" title={restart_note(ui)} onclick={apply(None, target)}>{ t.s("encryption.off") }</button>
+                        <button
+                            class="btn sm strong"
+                            data-do="encryption-use"
+                            title={t.f("encryption.restart", &[("name", server.name.to_string())])}
+                            onclick={apply(draft.clone(), Some(server.index))}
+                        >
+                            if server.several {
+                                { t.f("servers.apply", &[("n", (server.index + 1).to_string())]) }
+                            } else {
+                                { t.s("editor.apply") }
+                            }
+                        </button>
+                        if server.several {
+                            <button
+                                class="btn sm"
+                                data-do="encryption-use-all"
+                                title={t.s("encryption.restart.all")}
+                                onclick={apply(draft.clone(), None)}
+                            >
+                                { t.s("servers.apply.all") }
+                            </button>
+                        }
+                        <button
+                            class="btn sm"
+                            data-do="encryption-off"
+                            title={restart_note(ui)}
+                            onclick={apply(None, target)}
+                        >
+                            { t.s("encryption.off") }
+                        </button>
                     } else {
                         <code class="cut lab" lang="en" title={e.path.clone()}>{ &e.path }</code>
                     }
                     <span class="sp" />
-                    <button class="btn sm" data-do="encryption-edit" aria-pressed={draft.is_some().to_string()} onclick={toggle_edit}>{ t.s("encryption.edit") }</button>
+                    <button
+                        class="btn sm"
+                        data-do="encryption-edit"
+                        aria-pressed={draft.is_some().to_string()}
+                        onclick={toggle_edit}
+                    >
+                        { t.s("encryption.edit") }
+                    </button>
                 }
             </div>
             if let Some(text) = draft {
-                <textarea class="mono" data-do="config" spellcheck="false" lang="en" aria-label={t.s("encryption.config")} value={text.to_string()} {oninput} />
+                <textarea
+                    class="mono"
+                    data-do="config"
+                    spellcheck="false"
+                    lang="en"
+                    aria-label={t.s("encryption.config")}
+                    value={text.to_string()}
+                    {oninput}
+                />
                 <div aria-live="polite">
                     if let Some(Err(why)) = &e.draft {
                         <p class="err"><code lang="en">{ why }</code></p>
@@ -65,7 +112,15 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
                     }
                 </div>
             } else {
-                <div class="scroll fill conf mono" tabindex="0" role="group" aria-label={t.s("encryption.config")} lang="en">{ for lines(t, e) }</div>
+                <div
+                    class="scroll fill conf mono"
+                    tabindex="0"
+                    role="group"
+                    aria-label={t.s("encryption.config")}
+                    lang="en"
+                >
+                    { for lines(t, e) }
+                </div>
             }
         </div>
     }
@@ -106,12 +161,21 @@ fn prefixes(text: &str) -> Vec<Vec<(String, bool)>> {
 fn lines(t: T, e: &Encryption) -> Vec<Html> {
     let note = |(prefix, writes): (String, bool)| {
         html! {
-            <span class={classes!("does", writes.then_some("strong"))} lang={t.0.tag()}>{ if writes { t.s("encryption.does.write") } else { t.s("encryption.does.read") } }{ " " }
-                <code lang="en">{ if prefix.is_empty() { "k8s\\0".to_string() } else { prefix } }</code></span>
+            <span class={classes!("does", writes.then_some("strong"))} lang={t.0.tag()}>
+                { if writes { t.s("encryption.does.write") } else { t.s("encryption.does.read") } }
+                { " " }
+                <code lang="en">{ if prefix.is_empty() { "k8s\\0".to_string() } else { prefix } }</code>
+            </span>
         }
     };
     let line = |(n, (text, prefixes)): (usize, (&str, Vec<_>))| {
-        html! { <div class="cl" key={n}><span class="g" aria-hidden="true">{ n + 1 }</span><span class="tx">{ text }</span>{ for prefixes.into_iter().map(note) }</div> }
+        html! {
+            <div class="cl" key={n}>
+                <span class="g" aria-hidden="true">{ n + 1 }</span>
+                <span class="tx">{ text }</span>
+                { for prefixes.into_iter().map(note) }
+            </div>
+        }
     };
     e.text.lines().zip(prefixes(&e.text)).enumerate().map(line).collect()
 }

@@ -19,9 +19,19 @@ pub fn state_key(state: StoredState) -> &'static str {
 pub fn table(ui: &Ui, e: &Encryption) -> Html {
     let t = ui.t;
     html! {
-        <div class="sec"><h3>{ t.s("encryption.counts") }</h3>
-            <table class="tbl stored"><thead><tr><th>{ t.s("cache.resource") }</th><th>{ t.s("encryption.prefix") }</th><th class="r">{ t.s("encryption.values") }</th><th>{ t.s("start.state") }</th></tr></thead>
-                <tbody>{ for e.stored.iter().map(|s| row(ui, s)) }</tbody></table>
+        <div class="sec">
+            <h3>{ t.s("encryption.counts") }</h3>
+            <table class="tbl stored">
+                <thead>
+                    <tr>
+                        <th>{ t.s("cache.resource") }</th>
+                        <th>{ t.s("encryption.prefix") }</th>
+                        <th class="r">{ t.s("encryption.values") }</th>
+                        <th>{ t.s("start.state") }</th>
+                    </tr>
+                </thead>
+                <tbody>{ for e.stored.iter().map(|s| row(ui, s)) }</tbody>
+            </table>
             <p class="lab">{ t.s("encryption.keys") }</p>
         </div>
     }
@@ -40,10 +50,36 @@ fn row(ui: &Ui, s: &StoredValues) -> Html {
         view.dispatch(ViewAction::Show(ViewKind::Keys));
     });
     html! {
-        <tr><td lang="en">if s.resource.is_empty() { <span lang={t.0.tag()}>{ t.s("encryption.rest") }</span> } else { <b>{ &s.resource }</b> }</td>
-            <td><code lang="en">{ &s.prefix }</code>if !s.key_id.is_empty() { <br /><span class="lab" lang="en">{ "keyID " }{ &s.key_id }</span> }</td>
-            <td class="r">if s.key.is_empty() { { num(s.count) } } else { <button class="l" title={key_text(&s.key)} aria-label={t.f("encryption.show", &[("n", num(s.count)), ("key", key_text(&s.key))])} onclick={open}>{ num(s.count) }</button> }</td>
-            <td class="wrap"><span class={class}>{ mark }{ t.s(state_key(s.state)) }</span>
-                if !s.error.is_empty() { <br /><code class="bad" lang="en">{ &s.error }</code> }</td></tr>
+        <tr>
+            <td lang="en">
+                if s.resource.is_empty() {
+                    <span lang={t.0.tag()}>{ t.s("encryption.rest") }</span>
+                } else {
+                    <b>{ &s.resource }</b>
+                }
+            </td>
+            <td>
+                <code lang="en">{ &s.prefix }</code>
+                if !s.key_id.is_empty() { <br /><span class="lab" lang="en">{ "keyID " }{ &s.key_id }</span> }
+            </td>
+            <td class="r">
+                if s.key.is_empty() {
+                    { num(s.count) }
+                } else {
+                    <button
+                        class="l"
+                        title={key_text(&s.key)}
+                        aria-label={t.f("encryption.show", &[("n", num(s.count)), ("key", key_text(&s.key))])}
+                        onclick={open}
+                    >
+                        { num(s.count) }
+                    </button>
+                }
+            </td>
+            <td class="wrap">
+                <span class={class}>{ mark }{ t.s(state_key(s.state)) }</span>
+                if !s.error.is_empty() { <br /><code class="bad" lang="en">{ &s.error }</code> }
+            </td>
+        </tr>
     }
 }

@@ -47,7 +47,13 @@ pub fn key_picker(props: &Props) -> Html {
             searching.set(true);
         };
         return html! {
-            <button class="key-picker" ref={button} title={t.s("encryption.value.choose")} data-do="choose-value" {onclick}>
+            <button
+                class="key-picker"
+                ref={button}
+                title={t.s("encryption.value.choose")}
+                data-do="choose-value"
+                {onclick}
+            >
                 if props.key_name.is_some() {
                     <span class="vh">{ t.s("encryption.value.choose") }{ ": " }</span>
                     <code lang="en">{ folder }<b>{ name }</b></code>
@@ -108,9 +114,20 @@ pub fn key_picker(props: &Props) -> Html {
         t.s(if props.pinned { "encryption.value.search.reset" } else { "encryption.value.search" });
     html! {
         <span class="key-picker">
-            <input ref={field} list={list.clone()} aria-label={t.s("encryption.value.choose")} {placeholder} autocomplete="off" spellcheck="false"
-                {oninput} {onkeydown} onblur={move |_| searching.set(false)} />
-            <datalist id={list}>{ for props.suggestions.rows.iter().map(|row| html! { <option value={key_text(&row.key)} /> }) }</datalist>
+            <input
+                ref={field}
+                list={list.clone()}
+                aria-label={t.s("encryption.value.choose")}
+                {placeholder}
+                autocomplete="off"
+                spellcheck="false"
+                {oninput}
+                {onkeydown}
+                onblur={move |_| searching.set(false)}
+            />
+            <datalist id={list}>
+                { for props.suggestions.rows.iter().map(|row| html! { <option value={key_text(&row.key)} /> }) }
+            </datalist>
         </span>
     }
 }

@@ -14,7 +14,16 @@ const DELAYS: [u64; 3] = [0, 1, 5];
 
 /// Renders a button that types a command.
 fn command(name: &'static str, label: String, command: String, paused: bool) -> Html {
-    html! { <button class="btn sm" data-do={name} title={command.clone()} onclick={move |_| command::run(&command, paused)}>{ label }</button> }
+    html! {
+        <button
+            class="btn sm"
+            data-do={name}
+            title={command.clone()}
+            onclick={move |_| command::run(&command, paused)}
+        >
+            { label }
+        </button>
+    }
 }
 
 pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
@@ -29,7 +38,14 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
     };
     let delay = |seconds: u64| {
         let chosen = kms.delay == seconds * 1_000_000_000;
-        html! { <button aria-pressed={chosen.to_string()} onclick={move |_| command::run(&format!("kms-plugin delay {seconds}s"), paused)}>{ format!("{seconds} s") }</button> }
+        html! {
+            <button
+                aria-pressed={chosen.to_string()}
+                onclick={move |_| command::run(&format!("kms-plugin delay {seconds}s"), paused)}
+            >
+                { format!("{seconds} s") }
+            </button>
+        }
     };
     html! {
         <div class="kms">
@@ -38,27 +54,63 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                 { for kms.providers.iter().map(|provider| self::provider(t, kms, provider)) }
                 if let Some(config) = kms.enable.clone() {
                     <p>{ t.s("kms.intro") }</p>
-                    <div class="row wrap"><button class="btn sm strong" data-do="kms-on" onclick={move |_| encrypt::configure(Some(config.clone()), target, paused)}>{ t.s("kms.on") }</button>
-                        <span class="lab">{ restart_note(ui) }</span></div>
+                    <div class="row wrap">
+                        <button
+                            class="btn sm strong"
+                            data-do="kms-on"
+                            onclick={move |_| encrypt::configure(Some(config.clone()), target, paused)}
+                        >
+                            { t.s("kms.on") }
+                        </button>
+                        <span class="lab">{ restart_note(ui) }</span>
+                    </div>
                 } else {
                     <div class="row wrap">
                         <button class="btn sm" data-do="kms-wait" onclick={wait}>{ t.s("kms.wait") }</button>
-                        if let Some(rewrite) = rewrite_command(ui, e).filter(|_| can_write) { { command("kms-rewrite", t.s("kms.rewrite").into(), rewrite, paused) } }
-                        <button class="btn sm" data-do="kms-restart" onclick={move |_| command::restart_server(&server, paused)}>{ t.f("cache.restart", &[("name", ui.server.name.to_string())]) }</button>
+                        if let Some(rewrite) = rewrite_command(ui, e).filter(|_| can_write) {
+                            { command("kms-rewrite", t.s("kms.rewrite").into(), rewrite, paused) }
+                        }
+                        <button
+                            class="btn sm"
+                            data-do="kms-restart"
+                            onclick={move |_| command::restart_server(&server, paused)}
+                        >
+                            { t.f("cache.restart", &[("name", ui.server.name.to_string())]) }
+                        </button>
                     </div>
                 }
             </section>
             <section class="sec">
-                <h3><span lang="en">{ "kms-plugin" }</span>{ " " }<span class={if kms.running { "lab" } else { "lab bad" }} data-cell="kms-state">{ t.s(if kms.running { "process.ready" } else { "process.stopped" }) }</span></h3>
-                <table class="tbl"><thead><tr><th>{ t.s("kms.kek") }</th><th class="r">{ t.s("encryption.values") }</th><th>{ t.s("start.state") }</th></tr></thead>
-                    <tbody>{ for kms.keys.iter().map(|key| kek(t, kms, key, paused)) }</tbody></table>
+                <h3>
+                    <span lang="en">{ "kms-plugin" }</span>
+                    { " " }
+                    <span class={if kms.running { "lab" } else { "lab bad" }} data-cell="kms-state">
+                        { t.s(if kms.running { "process.ready" } else { "process.stopped" }) }
+                    </span>
+                </h3>
+                <table class="tbl">
+                    <thead>
+                        <tr>
+                            <th>{ t.s("kms.kek") }</th>
+                            <th class="r">{ t.s("encryption.values") }</th>
+                            <th>{ t.s("start.state") }</th>
+                        </tr>
+                    </thead>
+                    <tbody>{ for kms.keys.iter().map(|key| kek(t, kms, key, paused)) }</tbody>
+                </table>
                 <div class="row wrap">
                     { command("kms-rotate", t.s("kms.rotate").into(), "kms-plugin rotate".into(), paused) }
                     { command("kms-toggle", t.s(toggle).into(), format!("kms-plugin {verb}"), paused) }
                 </div>
-                <div class="row wrap"><span>{ t.s("kms.delay") }</span>
-                    <div class="seg" role="group" aria-label={t.s("kms.delay")}>{ for DELAYS.map(delay) }</div>
-                    if !DELAYS.map(|seconds| seconds * 1_000_000_000).contains(&kms.delay) { <span>{ duration(kms.delay) }</span> }</div>
+                <div class="row wrap">
+                    <span>{ t.s("kms.delay") }</span>
+                    <div class="seg" role="group" aria-label={t.s("kms.delay")}>
+                        { for DELAYS.map(delay) }
+                    </div>
+                    if !DELAYS.map(|seconds| seconds * 1_000_000_000).contains(&kms.delay) {
+                        <span>{ duration(kms.delay) }</span>
+                    }
+                </div>
             </section>
         </div>
     }
@@ -79,8 +131,16 @@ fn provider(t: T, kms: &Kms, provider: &KmsProvider) -> Html {
         <div class="kms-provider">
             <code lang="en">{ &provider.name }</code>
             <p class={failing.then_some("bad")} data-cell="kms-seed">{ text }</p>
-            if let Some((_, current)) = behind { <p class="warn">{ t.f("kms.behind", &[("key", current.clone())]) }</p> }
-            if !healthy { <p class="lab bad">{ t.s("kms.check.failed") }{ " " }<code lang="en">{ &provider.error }</code></p> }
+            if let Some((_, current)) = behind {
+                <p class="warn">{ t.f("kms.behind", &[("key", current.clone())]) }</p>
+            }
+            if !healthy {
+                <p class="lab bad">
+                    { t.s("kms.check.failed") }
+                    { " " }
+                    <code lang="en">{ &provider.error }</code>
+                </p>
+            }
         </div>
     }
 }
@@ -104,9 +164,18 @@ fn kek(t: T, kms: &Kms, key: &Kek, paused: bool) -> Html {
         KekState::Destroyed => "kms.destroyed",
     };
     html! {
-        <tr key={key.id.clone()} data-kek={key.id.clone()}><td lang="en"><code>{ &key.id }</code></td><td class="r">if !uncounted { { num(key.values) } }</td>
-            <td><div class="row wrap">{ t.s(state) }
-                if key.state == KekState::Old { { command("kms-destroy", t.s("kms.destroy").into(), format!("kms-plugin destroy {}", key.id), paused) } }</div>
-                if let Some(warning) = warning { <p class="lab bad">{ warning }</p> }</td></tr>
+        <tr key={key.id.clone()} data-kek={key.id.clone()}>
+            <td lang="en"><code>{ &key.id }</code></td>
+            <td class="r">if !uncounted { { num(key.values) } }</td>
+            <td>
+                <div class="row wrap">
+                    { t.s(state) }
+                    if key.state == KekState::Old {
+                        { command("kms-destroy", t.s("kms.destroy").into(), format!("kms-plugin destroy {}", key.id), paused) }
+                    }
+                </div>
+                if let Some(warning) = warning { <p class="lab bad">{ warning }</p> }
+            </td>
+        </tr>
     }
 }

@@ -67,7 +67,12 @@ pub fn encryption_view(props: &Props) -> Html {
         }
         EncryptionTab::Rotation if e.stopped => servers::table(ui, e),
         EncryptionTab::Providers => {
-            html! { <><div class="sec">{ providers::tables(t, e, selection.encryption_draft.as_deref()) }</div>{ servers::table(ui, e) }</> }
+            html! {
+                <>
+                    <div class="sec">{ providers::tables(t, e, selection.encryption_draft.as_deref()) }</div>
+                    { servers::table(ui, e) }
+                </>
+            }
         }
         // A KMS provider's key is rotated in the plugin, not in the file.
         EncryptionTab::Rotation
@@ -77,24 +82,51 @@ pub fn encryption_view(props: &Props) -> Html {
         }
         EncryptionTab::Kms => kms::panel(ui, e, props.paused),
         EncryptionTab::Rotation => {
-            html! { <><div class="sec">{ rotation::steps(ui, e, props.paused) }</div>{ servers::table(ui, e) }{ counts::table(ui, e) }</> }
+            html! {
+                <>
+                    <div class="sec">{ rotation::steps(ui, e, props.paused) }</div>
+                    { servers::table(ui, e) }
+                    { counts::table(ui, e) }
+                </>
+            }
         }
     };
     html! {
         <div class={classes!("enc", e.text.is_empty().then_some("off"))}>
             <div class="ph">
                 <span class="summary">{ summary(ui, e) }</span>
-                <button class="btn sm open-detail" onclick={ui.on_frame(FrameAction::Show(Tab::Detail))}>{ t.s("detail.configuration") }</button>
+                <button class="btn sm open-detail" onclick={ui.on_frame(FrameAction::Show(Tab::Detail))}>
+                    { t.s("detail.configuration") }
+                </button>
                 if let Some(draft) = selection.encryption_draft.clone().filter(|_| e.text.is_empty()) {
                     // Like the button before it, this is shown only while the configuration panel is not.
-                    <button class="btn sm strong open-detail" onclick={move |_| encrypt::configure(Some(draft.to_string()), target, paused)}>{ t.s("encryption.on") }</button>
+                    <button
+                        class="btn sm strong open-detail"
+                        onclick={move |_| encrypt::configure(Some(draft.to_string()), target, paused)}
+                    >
+                        { t.s("encryption.on") }
+                    </button>
                 }
-                <Seg label={t.s("view.section")} {options} {chosen} {choose} />
+                <Seg
+                    label={t.s("view.section")}
+                    {options}
+                    {chosen}
+                    {choose}
+                />
             </div>
-            if !e.error.is_empty() { <p class="err"><b>{ t.s("encryption.down") }</b><br /><code lang="en">{ &e.error }</code></p> }
+            if !e.error.is_empty() {
+                <p class="err"><b>{ t.s("encryption.down") }</b><br /><code lang="en">{ &e.error }</code></p>
+            }
             { for e.outdated.iter().map(|reason| outdated(t, reason)) }
             { servers::alerts(ui, e) }
-            <div class="enc-sections scroll" tabindex="0" role="group" aria-label={t.s(TABS[chosen].1)}>{ content }</div>
+            <div
+                class="enc-sections scroll"
+                tabindex="0"
+                role="group"
+                aria-label={t.s(TABS[chosen].1)}
+            >
+                { content }
+            </div>
         </div>
     }
 }
@@ -109,7 +141,13 @@ fn outdated(t: T, reason: &Outdated) -> Html {
             html! { <p class="outdated warn" role="status">{ t.s("encryption.outdated.pending") }</p> }
         }
         Outdated::ReloadFailed(error) => {
-            html! { <p class="err" role="status"><b>{ t.s("encryption.outdated.failed") }</b><br /><code lang="en">{ error }</code></p> }
+            html! {
+                <p class="err" role="status">
+                    <b>{ t.s("encryption.outdated.failed") }</b>
+                    <br />
+                    <code lang="en">{ error }</code>
+                </p>
+            }
         }
     }
 }
@@ -140,8 +178,15 @@ fn values(props: &Props, e: &Ptr<Encryption>) -> Html {
     let rows = if props.size.height < 520 { 3 } else { 5 };
     let value = |(side, key_name): (usize, _)| {
         html! {
-            <StoredValue ui={props.ui.clone()} {side} {key_name} pinned={props.selection.compared[side].is_some()}
-                encryption={e.clone()} search={props.selection.compare_search.clone()} {rows} />
+            <StoredValue
+                ui={props.ui.clone()}
+                {side}
+                {key_name}
+                pinned={props.selection.compared[side].is_some()}
+                encryption={e.clone()}
+                search={props.selection.compare_search.clone()}
+                {rows}
+            />
         }
     };
     let keys = props.selection.compared_keys(&e.examples);

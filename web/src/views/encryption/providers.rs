@@ -11,11 +11,13 @@ pub fn tables(t: T, e: &Encryption, draft: Option<&str>) -> Html {
         <>
             if !e.stopped { { rules(t, &e.rules) } }
             if let Some(draft) = e.draft.as_ref().filter(|_| draft != Some(&e.text)) {
-                <div class="preview" data-do="encryption-draft" aria-live="polite"><h4>{ t.s("encryption.draft") }</h4>
+                <div class="preview" data-do="encryption-draft" aria-live="polite">
+                    <h4>{ t.s("encryption.draft") }</h4>
                     { match draft {
                         Ok(list) => rules(t, list),
                         Err(why) => html! { <p class="err"><code lang="en">{ why }</code></p> },
-                    } }</div>
+                    } }
+                </div>
             }
         </>
     }
@@ -32,17 +34,36 @@ pub fn prefix_text(t: T, prefix: &str) -> Html {
 fn rules(t: T, list: &[EncryptionRule]) -> Html {
     let rest = t.s(if list.is_empty() { "encryption.everything" } else { "encryption.rest" });
     html! {
-        <table class="tbl"><thead><tr><th>{ t.s("cache.resource") }</th><th>{ t.s("encryption.writes") }</th><th>{ t.s("encryption.reads") }</th></tr></thead>
-            <tbody>{ for list.iter().map(|r| rule(t, r)) }
+        <table class="tbl">
+            <thead>
+                <tr>
+                    <th>{ t.s("cache.resource") }</th>
+                    <th>{ t.s("encryption.writes") }</th>
+                    <th>{ t.s("encryption.reads") }</th>
+                </tr>
+            </thead>
+            <tbody>
+                { for list.iter().map(|r| rule(t, r)) }
                 if list.iter().all(|r| r.resource != "*.*") {
-                    <tr><td>{ rest }</td><td>{ t.s("encryption.plain") }</td><td>{ t.s("encryption.plain") }</td></tr>
-                }</tbody></table>
+                    <tr>
+                        <td>{ rest }</td>
+                        <td>{ t.s("encryption.plain") }</td>
+                        <td>{ t.s("encryption.plain") }</td>
+                    </tr>
+                }
+            </tbody>
+        </table>
     }
 }
 
 fn rule(t: T, r: &EncryptionRule) -> Html {
     html! {
-        <tr><td lang="en"><b>{ &r.resource }</b></td><td>{ prefix_text(t, r.prefixes.first().map_or("", String::as_str)) }</td>
-            <td class="wrap">{ for r.prefixes.iter().enumerate().map(|(i, p)| html! { <>{ if i > 0 { ", " } else { "" } }{ prefix_text(t, p) }</> }) }</td></tr>
+        <tr>
+            <td lang="en"><b>{ &r.resource }</b></td>
+            <td>{ prefix_text(t, r.prefixes.first().map_or("", String::as_str)) }</td>
+            <td class="wrap">
+                { for r.prefixes.iter().enumerate().map(|(i, p)| html! { <>{ if i > 0 { ", " } else { "" } }{ prefix_text(t, p) }</> }) }
+            </td>
+        </tr>
     }
 }

@@ -22,10 +22,12 @@ pub fn steps(ui: &Ui, e: &Encryption, paused: bool) -> Html {
         Some(server) => ui.t.f("rotate.waiting", &[("name", server.server.clone())]),
         None => ui.t.s("rotate.order").into(),
     };
-    html! { <>
-        if ui.server.several { <p class="lab">{ order }</p> }
-        <ol class="plain rot">{ for (1..).zip(&e.rotation).map(|(n, s)| step(ui, e, n, s, paused)) }</ol>
-    </> }
+    html! {
+        <>
+            if ui.server.several { <p class="lab">{ order }</p> }
+            <ol class="plain rot">{ for (1..).zip(&e.rotation).map(|(n, s)| step(ui, e, n, s, paused)) }</ol>
+        </>
+    }
 }
 
 fn is_possible(action: &RotationAction) -> bool {
@@ -56,19 +58,46 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
         };
         let per_server = s.actions.len() > 1;
         html! {
-            <button class="btn sm" disabled={!is_possible(action)} data-do={what} data-server={server.to_string()} {onclick}>
+            <button
+                class="btn sm"
+                disabled={!is_possible(action)}
+                data-do={what}
+                data-server={server.to_string()}
+                {onclick}
+            >
                 if recommended == Some(action) { { icon("forward") } }
-                if per_server && state == ActionState::Done { { icon("check") }<span class="vh">{ t.s("rotate.done") }</span> }
-                if per_server { { t.f("rotate.on", &[("n", (server + 1).to_string())]) } } else { { t.s("rotate.do") } }</button>
+                if per_server && state == ActionState::Done {
+                    { icon("check") }
+                    <span class="vh">{ t.s("rotate.done") }</span>
+                }
+                if per_server {
+                    { t.f("rotate.on", &[("n", (server + 1).to_string())]) }
+                } else {
+                    { t.s("rotate.do") }
+                }
+            </button>
         }
     };
     html! {
-        <li class={classes!(s.next.then_some("next"), (!possible).then_some("off"))} aria-current={s.next.then_some("step")}>
+        <li
+            class={classes!(s.next.then_some("next"), (!possible).then_some("off"))}
+            aria-current={s.next.then_some("step")}
+        >
             <span class="num">{ n }</span>
-            <span class="what"><b>{ t.f(what, &args) }</b><span class={classes!("lab", breaks.then_some("bad"))}>{ if breaks { "✕ " } else { "" } }{ t.f(after, &args) }</span>
-                if s.actions.iter().any(|action| action.state == ActionState::Premature) { <span class="lab bad" data-cell="premature">{ "✕ " }{ t.s("rotate.premature") }</span> }
-                if let Some(command) = &command { <code class="lab" lang="en">{ command }</code> }
-                if s.actions.len() > 1 { <span class="row wrap">{ for s.actions.iter().map(button) }</span> }</span>
+            <span class="what">
+                <b>{ t.f(what, &args) }</b>
+                <span class={classes!("lab", breaks.then_some("bad"))}>
+                    { if breaks { "✕ " } else { "" } }
+                    { t.f(after, &args) }
+                </span>
+                if s.actions.iter().any(|action| action.state == ActionState::Premature) {
+                    <span class="lab bad" data-cell="premature">{ "✕ " }{ t.s("rotate.premature") }</span>
+                }
+                if let Some(command) = &command {
+                    <code class="lab" lang="en">{ command }</code>
+                }
+                if s.actions.len() > 1 { <span class="row wrap">{ for s.actions.iter().map(button) }</span> }
+            </span>
             if let [action] = s.actions.as_slice() { { button(action) } }
         </li>
     }

@@ -11,7 +11,12 @@ use i18n::num;
 /// Names the servers that cannot read some of the stored values.
 pub fn alerts(ui: &Ui, e: &Encryption) -> Html {
     let alert = |s: &ServerKeys| {
-        html! { <p class="outdated bad" role="status" data-cell="server-unreadable">{ "✕ " }{ ui.t.f("servers.unreadable", &[("name", s.server.clone()), ("n", num(s.unreadable))]) }</p> }
+        html! {
+            <p class="outdated bad" role="status" data-cell="server-unreadable">
+                { "✕ " }
+                { ui.t.f("servers.unreadable", &[("name", s.server.clone()), ("n", num(s.unreadable))]) }
+            </p>
+        }
     };
     e.servers.iter().filter(|server| server.unreadable > 0).map(alert).collect()
 }
@@ -29,18 +34,33 @@ pub fn table(ui: &Ui, e: &Encryption) -> Html {
             .as_ref()
             .map(|rules| rules.first().map_or(vec![String::new()], |rule| rule.prefixes.clone()));
         html! {
-            <tr><td lang="en">if *s.server == *ui.server.name { <b>{ &s.server }</b> } else { { &s.server } }</td>
+            <tr>
+                <td lang="en">if *s.server == *ui.server.name { <b>{ &s.server }</b> } else { { &s.server } }</td>
                 if let Some(prefixes) = prefixes {
                     <td>{ for prefixes.first().map(|prefix| key(prefix)) }</td>
-                    <td class="wrap">{ for prefixes.iter().enumerate().map(|(i, prefix)| html! { <>{ if i > 0 { ", " } else { "" } }{ key(prefix) }</> }) }</td>
-                } else { <td colspan="2">{ t.s("process.stopped") }</td> }</tr>
+                    <td class="wrap">
+                        { for prefixes.iter().enumerate().map(|(i, prefix)| html! { <>{ if i > 0 { ", " } else { "" } }{ key(prefix) }</> }) }
+                    </td>
+                } else {
+                    <td colspan="2">{ t.s("process.stopped") }</td>
+                }
+            </tr>
         }
     };
     html! {
         if !e.servers.is_empty() {
-            <div class="sec"><table class="tbl server-keys">
-                <thead><tr><th>{ t.s("servers.one") }</th><th>{ t.s("encryption.writes") }</th><th>{ t.s("encryption.reads") }</th></tr></thead>
-                <tbody>{ for e.servers.iter().map(row) }</tbody></table></div>
+            <div class="sec">
+                <table class="tbl server-keys">
+                    <thead>
+                        <tr>
+                            <th>{ t.s("servers.one") }</th>
+                            <th>{ t.s("encryption.writes") }</th>
+                            <th>{ t.s("encryption.reads") }</th>
+                        </tr>
+                    </thead>
+                    <tbody>{ for e.servers.iter().map(row) }</tbody>
+                </table>
+            </div>
         }
     }
 }

@@ -41,13 +41,21 @@ pub fn stored_value(props: &Props) -> Html {
     let stored = value.as_ref().and_then(|value| Some((value, value.layers.iter().nth_back(1)?)));
     html! {
         <div class="stored-value">
-            <KeyPicker ui={props.ui.clone()} side={props.side} key_name={props.key_name.clone()} pinned={props.pinned} suggestions={suggestions.found().unwrap_or_default()} />
+            <KeyPicker
+                ui={props.ui.clone()}
+                side={props.side}
+                key_name={props.key_name.clone()}
+                pinned={props.pinned}
+                suggestions={suggestions.found().unwrap_or_default()}
+            />
             if let Some(((value, layer), key)) = stored.zip(key) {
                 { facts(t, value, layer, state(&props.encryption, key, layer)) }
                 if let Some(error) = &value.error { <p class="bad"><code lang="en">{ error }</code></p> }
                 { dump(t, layer, &Excerpt::new(layer, &value.fields, props.rows)) }
             } else if key.is_none() {
-                <p class="ink2">{ t.s(if props.side == 0 { "encryption.value.none" } else { "encryption.value.second" }) }</p>
+                <p class="ink2">
+                    { t.s(if props.side == 0 { "encryption.value.none" } else { "encryption.value.second" }) }
+                </p>
             } else if matches!(result, QueryState::NotFound(_)) {
                 <p class="ink2">{ t.s("keys.absent") }</p>
             }
@@ -85,7 +93,10 @@ fn facts(t: T, value: &Value, layer: &Layer, state: Option<StoredState>) -> Html
     html! {
         <>
             <b class={classes!("verdict", class)}><span aria-hidden="true">{ mark }</span>{ t.s(word) }</b>
-            <p class="dimtext">{ t.f("encryption.value.facts", &args) }if let Some(state) = stale { { " · " }{ t.s(state_key(state)) } }</p>
+            <p class="dimtext">
+                { t.f("encryption.value.facts", &args) }
+                if let Some(state) = stale { { " · " }{ t.s(state_key(state)) } }
+            </p>
         </>
     }
 }
@@ -95,7 +106,12 @@ fn dump(t: T, layer: &Layer, excerpt: &Excerpt) -> Html {
     let letter = |byte: u8| if (0x20..0x7f).contains(&byte) { char::from(byte) } else { '.' }.to_string();
     let line = |line: &Line| match line {
         Line::Hidden(n) => html! {
-            <tr><td colspan="4" class="lab">{ "··· " }{ t.f("encryption.value.hidden", &[("n", num(*n as u64))]) }</td></tr>
+            <tr>
+                <td colspan="4" class="lab">
+                    { "··· " }
+                    { t.f("encryption.value.hidden", &[("n", num(*n as u64))]) }
+                </td>
+            </tr>
         },
         Line::Row { bytes, notes } => html! {
             <tr>
@@ -106,7 +122,11 @@ fn dump(t: T, layer: &Layer, excerpt: &Excerpt) -> Html {
             </tr>
         },
     };
-    html! { <table class="excerpt" aria-label={t.s("bytes.stored")}><tbody>{ for excerpt.lines.iter().map(line) }</tbody></table> }
+    html! {
+        <table class="excerpt" aria-label={t.s("bytes.stored")}>
+            <tbody>{ for excerpt.lines.iter().map(line) }</tbody>
+        </table>
+    }
 }
 
 /// Formats the bytes of a row, marking the prefix and the user's data.
@@ -144,7 +164,11 @@ fn note(t: T, note: &Note) -> Html {
         Note::Ciphertext => t.s("encryption.note.ciphertext").into(),
         Note::Tag => t.s("encryption.note.tag").into(),
         Note::Field(path) => {
-            html! { <b lang="en">{ for path.split_inclusive('.').map(|segment| html! { <>{ segment }<wbr /></> }) }</b> }
+            html! {
+                <b lang="en">
+                    { for path.split_inclusive('.').map(|segment| html! { <>{ segment }<wbr /></> }) }
+                </b>
+            }
         }
     };
     html! { <span><span aria-hidden="true">{ "←\u{a0}" }</span>{ text }{ " " }</span> }

@@ -92,13 +92,31 @@ pub fn axis_view(props: &Props) -> Html {
     }
     html! {
         <section class="axis" aria-label={t.s("axis.label")}>
-            <div class="row"><span class="sp" /><TableToggle ui={props.ui.clone()} table={false} /></div>
-            <div class="ar"><span class="lab"><label for="revision">{ t.f(if past { "axis.at" } else { "axis.now" }, &[("n", num(at.unsigned_abs()))]) }</label>
-                    if past { { " " }<button class="l" onclick={back}>{ t.s("do.return") }</button> }</span>
-                <span class="ax"><input id="revision" type="range" min={first.to_string()} max={last.to_string()} value={at.to_string()} oninput={slide} onchange={go} /></span></div>
+            <div class="row"><span class="sp" /><TableToggle ui={props.ui.clone()} table=false /></div>
+            <div class="ar">
+                <span class="lab">
+                    <label for="revision">
+                        { t.f(if past { "axis.at" } else { "axis.now" }, &[("n", num(at.unsigned_abs()))]) }
+                    </label>
+                    if past { { " " }<button class="l" onclick={back}>{ t.s("do.return") }</button> }
+                </span>
+                <span class="ax">
+                    <input
+                        id="revision"
+                        type="range"
+                        min={first.to_string()}
+                        max={last.to_string()}
+                        value={at.to_string()}
+                        oninput={slide}
+                        onchange={go}
+                    />
+                </span>
+            </div>
             if let Some(key) = props.history.as_ref().filter(|l| !l.history.is_empty()) {
-                <div class="ar gen"><span class="lab strong">{ t.s("axis.key") }</span>
-                    <span class="ax">{ for generations(&key.history).iter().map(|g| {
+                <div class="ar gen">
+                    <span class="lab strong">{ t.s("axis.key") }</span>
+                    <span class="ax">
+                        { for generations(&key.history).iter().map(|g| {
                         let end = g.ended.unwrap_or(a.last);
                         let title = t.f("axis.generation", &[("from", num(g.created.unsigned_abs())), ("n", num(g.revisions.len() as u64))]);
                         html! { <>
@@ -106,14 +124,30 @@ pub fn axis_view(props: &Props) -> Html {
                             { marks("mine", &g.revisions, first, span) }
                             { for g.ended.iter().map(|r| html! { <i class="tomb" style={format!("left:{}", x(*r))}>{ "✕" }</i> }) }
                         </> }
-                    }) }</span></div>
+                    }) }
+                    </span>
+                </div>
             }
             { for a.rows.iter().map(|r| row(props, r, span)) }
-            if a.more > 0 { <p class="lab">{ t.f("cache.more", &[("n", num(a.more))]) }</p> }
-            <div class="over" aria-hidden="true"><span />
-                <span class="ax">if a.compacted > 1 { <i class="gone" style={format!("width:{}", x(a.compacted))} title={t.f("history.compacted", &[("revision", num(a.compacted.unsigned_abs()))])} /> }
-                    if props.now.is_some() { <i class="gone later" style={format!("left:{}", x(a.last))} /> }
-                    <i class={classes!("at", past.then_some("past"))} style={format!("left:{}", x(at))} /></span></div>
+            if a.more > 0 {
+                <p class="lab">{ t.f("cache.more", &[("n", num(a.more))]) }</p>
+            }
+            <div class="over" aria-hidden="true">
+                <span />
+                <span class="ax">
+                    if a.compacted > 1 {
+                        <i
+                            class="gone"
+                            style={format!("width:{}", x(a.compacted))}
+                            title={t.f("history.compacted", &[("revision", num(a.compacted.unsigned_abs()))])}
+                        />
+                    }
+                    if props.now.is_some() {
+                        <i class="gone later" style={format!("left:{}", x(a.last))} />
+                    }
+                    <i class={classes!("at", past.then_some("past"))} style={format!("left:{}", x(at))} />
+                </span>
+            </div>
         </section>
     }
 }
@@ -133,11 +167,22 @@ fn table(props: &Props) -> Html {
     let t = props.ui.t;
     html! {
         <section class="axis" aria-label={t.s("axis.label")}>
-            <div class="row"><span class="sp" /><TableToggle ui={props.ui.clone()} table={true} /></div>
-            <table class="tbl"><thead><tr><th>{ t.s("keys.prefix") }</th><th class="r">{ t.s("keys.title") }</th><th>{ t.s("axis.puts") }</th><th>{ t.s("axis.deletes") }</th></tr></thead>
-                <tbody>{ for props.axis.rows.iter().map(|r| html! {
+            <div class="row"><span class="sp" /><TableToggle ui={props.ui.clone()} table=true /></div>
+            <table class="tbl">
+                <thead>
+                    <tr>
+                        <th>{ t.s("keys.prefix") }</th>
+                        <th class="r">{ t.s("keys.title") }</th>
+                        <th>{ t.s("axis.puts") }</th>
+                        <th>{ t.s("axis.deletes") }</th>
+                    </tr>
+                </thead>
+                <tbody>
+                    { for props.axis.rows.iter().map(|r| html! {
                     <tr><td class="mono" lang="en">{ key_text(r.prefix.as_bytes()) }</td><td class="r">{ num(r.keys) }</td><td class="wrap mono">{ ranges(t, &r.puts) }</td><td class="wrap mono">{ ranges(t, &r.deletes) }</td></tr>
-                }) }</tbody></table>
+                }) }
+                </tbody>
+            </table>
             if props.axis.more > 0 { <p class="lab">{ t.f("cache.more", &[("n", num(props.axis.more))]) }</p> }
         </section>
     }
@@ -149,8 +194,14 @@ fn marks(class: &'static str, revisions: &[i64], first: i64, span: i64) -> Html 
         revisions.iter().map(|r| format!("M{} {y}v{high}", (r - first).max(0))).collect()
     };
     html! {
-        <svg class={classes!("marks", class)} viewBox={format!("0 0 {span} 8")} preserveAspectRatio="none" aria-hidden="true">
-            <path d={lines(0, 8)} />if class == "del" { <path class="hole" d={lines(1, 6)} /> }
+        <svg
+            class={classes!("marks", class)}
+            viewBox={format!("0 0 {span} 8")}
+            preserveAspectRatio="none"
+            aria-hidden="true"
+        >
+            <path d={lines(0, 8)} />
+            if class == "del" { <path class="hole" d={lines(1, 6)} /> }
         </svg>
     }
 }
@@ -164,9 +215,16 @@ fn row(props: &Props, r: &AxisRow, span: i64) -> Html {
     let name = key_text(r.prefix.as_bytes());
     let short = name.trim_end_matches('/').rsplit('/').next().unwrap_or(&name).to_string();
     html! {
-        <div class="ar"><button class="l mono cut" lang="en" title={name.clone()} onclick={open}>{ short }</button>
-            <span class="ax"><span class="vh">{ t.f("axis.row", &[("keys", num(r.keys)), ("n", num((r.puts.len() + r.deletes.len()) as u64))]) }</span>
-                { marks("put", &r.puts, props.axis.first, span) }{ marks("del", &r.deletes, props.axis.first, span) }</span></div>
+        <div class="ar">
+            <button class="l mono cut" lang="en" title={name.clone()} onclick={open}>{ short }</button>
+            <span class="ax">
+                <span class="vh">
+                    { t.f("axis.row", &[("keys", num(r.keys)), ("n", num((r.puts.len() + r.deletes.len()) as u64))]) }
+                </span>
+                { marks("put", &r.puts, props.axis.first, span) }
+                { marks("del", &r.deletes, props.axis.first, span) }
+            </span>
+        </div>
     }
 }
 

@@ -78,21 +78,54 @@ pub fn keys_view(props: &Props) -> Html {
     html! {
         <div class="ks" style={format!("--digits:{}", keys.revision.to_string().len())}>
             <section class="kcol" aria-label={t.s("keys.label")}>
-                <div class="ph"><b>{ t.s("keys.title") }</b>
-                    <input class="prefix mono" lang="en" aria-label={t.s("keys.search")} placeholder={t.s("keys.search")} value={list.search.clone()} oninput={search} spellcheck="false" />
-                    <span class="lab">{ t.f("keys.count", &[("n", num(keys.keys)), ("revision", num(keys.revision))]) }</span>
+                <div class="ph">
+                    <b>{ t.s("keys.title") }</b>
+                    <input
+                        class="prefix mono"
+                        lang="en"
+                        aria-label={t.s("keys.search")}
+                        placeholder={t.s("keys.search")}
+                        value={list.search.clone()}
+                        oninput={search}
+                        spellcheck="false"
+                    />
+                    <span class="lab">
+                        { t.f("keys.count", &[("n", num(keys.keys)), ("revision", num(keys.revision))]) }
+                    </span>
                 </div>
-                <div class="kr head" aria-hidden="true"><span>{ t.s("keys.key") }</span><span class="r" lang="en">{ "create" }</span><span class="r" lang="en">{ "mod" }</span>
-                    <span class="r" lang="en">{ "version" }</span><span class="r">{ t.s("tree.bytes") }</span></div>
+                <div class="kr head" aria-hidden="true">
+                    <span>{ t.s("keys.key") }</span>
+                    <span class="r" lang="en">{ "create" }</span>
+                    <span class="r" lang="en">{ "mod" }</span>
+                    <span class="r" lang="en">{ "version" }</span>
+                    <span class="r">{ t.s("tree.bytes") }</span>
+                </div>
                 if at.is_some_and(|at| at.unsigned_abs() < keys.compacted) {
                     <p class="pad err" role="status"><code lang="en">{ COMPACTED }</code></p>
                 }
-                if loaded && keys.total == 0 && !list.search.is_empty() { <p class="pad ink2" role="status">{ t.s("keys.unmatched") }</p> }
-                <KeyGrid search={list.search.clone()} ui={props.ui.clone()} keys={keys.clone()} selected={selected.clone()} groups={list.groups()} rows={props.rows.saturating_sub(axis.rows.len() as u32 * 2 / 3).max(8)} />
+                if loaded && keys.total == 0 && !list.search.is_empty() {
+                    <p class="pad ink2" role="status">{ t.s("keys.unmatched") }</p>
+                }
+                <KeyGrid
+                    search={list.search.clone()}
+                    ui={props.ui.clone()}
+                    keys={keys.clone()}
+                    selected={selected.clone()}
+                    groups={list.groups()}
+                    rows={props.rows.saturating_sub(axis.rows.len() as u32 * 2 / 3).max(8)}
+                />
             </section>
             { history(props, key_history.as_deref(), &highlight, history_pane) }
-            <AxisView ui={props.ui.clone()} axis={axis.clone()} at={*at} table={props.table}
-                read_only={props.read_only} latest={props.latest} now={props.now} history={key_history.clone().filter(|k| selected.as_deref() == Some(k.key.as_slice()))} />
+            <AxisView
+                ui={props.ui.clone()}
+                axis={axis.clone()}
+                at={*at}
+                table={props.table}
+                read_only={props.read_only}
+                latest={props.latest}
+                now={props.now}
+                history={key_history.clone().filter(|k| selected.as_deref() == Some(k.key.as_slice()))}
+            />
         </div>
     }
 }
@@ -216,11 +249,22 @@ fn key_grid(props: &GridProps) -> Html {
     let shown = (props.rows + 2 * STEP) as usize;
     let rows = (from..).zip(keys.rows.iter().skip((from - keys.first) as usize)).take(shown);
     html! {
-        <div class="scroll fill" ref={node} {onscroll} {onkeydown} role={if props.groups.is_some() { "treegrid" } else { "grid" }} tabindex="0" aria-label={t.s("keys.grid")}
-            aria-rowcount={keys.total.to_string()} aria-activedescendant={selected_at.map(|i| format!("k{i}"))}>
+        <div
+            class="scroll fill"
+            ref={node}
+            {onscroll}
+            {onkeydown}
+            role={if props.groups.is_some() { "treegrid" } else { "grid" }}
+            tabindex="0"
+            aria-label={t.s("keys.grid")}
+            aria-rowcount={keys.total.to_string()}
+            aria-activedescendant={selected_at.map(|i| format!("k{i}"))}
+        >
             <div role="presentation" style={format!("height:{}px", keys.total as i32 * ROW)}>
                 // Translating the rows inside a fixed-size box avoids a layout of the surrounding elements.
-                <div role="presentation" style={format!("translate:0 {}px", from as i32 * ROW)}>{ for rows.map(|(at, row)| key_row(props, at, row, &cursor)) }</div>
+                <div role="presentation" style={format!("translate:0 {}px", from as i32 * ROW)}>
+                    { for rows.map(|(at, row)| key_row(props, at, row, &cursor)) }
+                </div>
             </div>
         </div>
     }
@@ -238,11 +282,27 @@ fn key_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u32
         view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
     });
     html! {
-        <div class={classes!("kr", on.then_some("on"))} role="row" id={on.then(|| format!("k{at}"))} aria-selected={on.to_string()}
-            aria-rowindex={(at + 1).to_string()} onclick={click}>
-            <span class="mono name" role="gridcell" lang="en" title={key_text(&row.key)} style={indent(props, row)}><bdi>{ key_text(name) }</bdi></span>
-            <span class="r" role="gridcell">{ row.create_revision }</span><span class="r" role="gridcell">{ row.mod_revision }</span>
-            <span class="r" role="gridcell">{ row.version }</span><span class="r" role="gridcell">{ num(row.size) }</span>
+        <div
+            class={classes!("kr", on.then_some("on"))}
+            role="row"
+            id={on.then(|| format!("k{at}"))}
+            aria-selected={on.to_string()}
+            aria-rowindex={(at + 1).to_string()}
+            onclick={click}
+        >
+            <span
+                class="mono name"
+                role="gridcell"
+                lang="en"
+                title={key_text(&row.key)}
+                style={indent(props, row)}
+            >
+                <bdi>{ key_text(name) }</bdi>
+            </span>
+            <span class="r" role="gridcell">{ row.create_revision }</span>
+            <span class="r" role="gridcell">{ row.mod_revision }</span>
+            <span class="r" role="gridcell">{ row.version }</span>
+            <span class="r" role="gridcell">{ num(row.size) }</span>
         </div>
     }
 }
@@ -271,9 +331,24 @@ fn group_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u
         view.dispatch(ViewAction::KeyList(KeyListAction::Toggle(key.clone())));
     });
     html! {
-        <div class={classes!("kr", "group", here.then_some("at"))} role="row" aria-expanded={open.to_string()}
-            aria-level={(row.depth + 1).to_string()} aria-rowindex={(at + 1).to_string()} onclick={click}>
-            <span class="mono cut" role="gridcell" lang="en" title={key_text(&row.key)} style={indent(props, row)}><span class="tw" aria-hidden="true">{ if open { "▾" } else { "▸" } }</span>{ key_text(last_segment(&row.key)) }</span>
+        <div
+            class={classes!("kr", "group", here.then_some("at"))}
+            role="row"
+            aria-expanded={open.to_string()}
+            aria-level={(row.depth + 1).to_string()}
+            aria-rowindex={(at + 1).to_string()}
+            onclick={click}
+        >
+            <span
+                class="mono cut"
+                role="gridcell"
+                lang="en"
+                title={key_text(&row.key)}
+                style={indent(props, row)}
+            >
+                <span class="tw" aria-hidden="true">{ if open { "▾" } else { "▸" } }</span>
+                { key_text(last_segment(&row.key)) }
+            </span>
             <span class="r" role="gridcell">{ t.f("keys.below", &[("n", num(row.below))]) }</span>
         </div>
     }
@@ -296,14 +371,28 @@ fn history(props: &Props, key: Option<&Key>, highlight: &FieldHighlight, pane: N
     let changed: Vec<Change> = changed.cloned().collect();
     html! {
         <div class="kcol">
-            <div class="ph"><code class="cut" lang="en" title={key_text(&key.key)}>{ key_text(&key.key) }</code></div>
+            <div class="ph">
+                <code class="cut" lang="en" title={key_text(&key.key)}>{ key_text(&key.key) }</code>
+            </div>
             if key.compacted > 0 {
-                <p class="lab padx">{ t.f("history.compacted", &[("revision", num(key.compacted as u64))]) }</p>
+                <p class="lab padx">
+                    { t.f("history.compacted", &[("revision", num(key.compacted as u64))]) }
+                </p>
             }
-            if key.omitted > 0 { <p class="lab padx">{ t.f("history.omitted", &[("n", num(key.omitted))]) }</p> }
+            if key.omitted > 0 {
+                <p class="lab padx">{ t.f("history.omitted", &[("n", num(key.omitted))]) }</p>
+            }
             <div class="scroll fill" ref={pane} tabindex="0" role="group" aria-label={t.s("history.label")}>
                 <table class="tbl hist">
-                    <thead><tr><th class="r" lang="en">{ "mod" }</th><th class="r" lang="en">{ "create" }</th><th class="r" lang="en">{ "version" }</th><th>{ t.s("history.begins") }</th><th class="r">{ t.s("tree.bytes") }</th></tr></thead>
+                    <thead>
+                        <tr>
+                            <th class="r" lang="en">{ "mod" }</th>
+                            <th class="r" lang="en">{ "create" }</th>
+                            <th class="r" lang="en">{ "version" }</th>
+                            <th>{ t.s("history.begins") }</th>
+                            <th class="r">{ t.s("tree.bytes") }</th>
+                        </tr>
+                    </thead>
                     <tbody>
                         { for key.history.iter().enumerate().map(|(n, row)| {
                             let write = key.writes.get(key.history.len() - 1 - n).filter(|w| w.client.len() + w.fields.len() > 0);

@@ -59,17 +59,27 @@ pub fn definition(Props { ui, selection, profile }: &Props) -> Html {
         (Program::Etcd, _) => ("etcd", "curl -s http://127.0.0.1:2379/metrics"),
         (Program::ApiServer, _) => ("kube-apiserver", "kubectl get --raw /metrics"),
     };
-    let code = |term: &'static str, text: String| html! { <div><dt>{ term }</dt><dd><code lang="en">{ text }</code></dd></div> };
+    let code = |term: &'static str, text: String| {
+        html! { <div><dt>{ term }</dt><dd><code lang="en">{ text }</code></dd></div> }
+    };
     let former = former_names(name);
     html! {
-        <div class="scroll pad metric-definition" tabindex="0" role="group" aria-label={t.s("detail.metric")}>
+        <div
+            class="scroll pad metric-definition"
+            tabindex="0"
+            role="group"
+            aria-label={t.s("detail.metric")}
+        >
             <h3>{ t.f(&format!("metric.{name}"), &[]) }</h3>
             <p>{ t.f(&format!("metric.{name}.about"), &[]) }</p>
             <dl class="facts">
                 { code(t.s("metrics.name"), name.to_owned()) }
                 if !former.is_empty() { { code(t.s("metrics.former"), former.join(", ")) } }
                 <div><dt>{ t.s("start.process") }</dt><dd lang="en">{ process }</dd></div>
-                <div><dt>{ t.s("metrics.chart") }</dt><dd>{ t.f(chart, &[("n", window.to_string())]) }</dd></div>
+                <div>
+                    <dt>{ t.s("metrics.chart") }</dt>
+                    <dd>{ t.f(chart, &[("n", window.to_string())]) }</dd>
+                </div>
                 { code("PromQL", promql(metric, *window, selection.percentile)) }
                 { code(t.s("metrics.command"), format!("{scrape} | grep ^{name}")) }
             </dl>

@@ -53,11 +53,24 @@ pub fn metrics_view(props: &Props) -> Html {
                     { choice(&props.ui, t.s("metrics.percentile"), &percentiles, selection.percentile, Select::Percentile) }
                 }
                 { choice(&props.ui, t.s("metrics.range"), &ranges, selection.range, Select::TimeRange) }
-                <TableToggle ui={props.ui.clone()} table={props.table} />
+                <TableToggle
+                    ui={props.ui.clone()}
+                    table={props.table}
+                />
             </div>
-            <div key={selection.tab() as usize} class="scroll fill" tabindex="0" role="group" aria-label={t.s("view.metrics")}>
-                if metrics.is_some() && charts.is_empty() { <p class="pad ink2">{ t.s("metrics.no-server") }</p> }
-                <div class={classes!("metrics-grid", props.table.then_some("metrics-tables"))}>
+            <div
+                key={selection.tab() as usize}
+                class="scroll fill"
+                tabindex="0"
+                role="group"
+                aria-label={t.s("view.metrics")}
+            >
+                if metrics.is_some() && charts.is_empty() {
+                    <p class="pad ink2">{ t.s("metrics.no-server") }</p>
+                }
+                <div
+                    class={classes!("metrics-grid", props.table.then_some("metrics-tables"))}
+                >
                     { for charts.iter().map(|(metric, data)| figure(props, *metric, data)) }
                 </div>
             </div>
@@ -92,7 +105,13 @@ fn figure(props: &Props, index: usize, data: &Rc<ChartData>) -> Html {
     html! {
         <figure key={name} class="metric" data-metric={name}>
             <figcaption>
-                <button class="strong" aria-pressed={(index == props.selection.metric).to_string()} {onclick}>{ &title }</button>
+                <button
+                    class="strong"
+                    aria-pressed={(index == props.selection.metric).to_string()}
+                    {onclick}
+                >
+                    { &title }
+                </button>
                 <code class="lab" lang="en">{ name }</code>
             </figcaption>
             <Chart {t} label={title} data={data.clone()} group="metrics" table={props.table} />

@@ -15,12 +15,20 @@ pub fn changes(ui: &Ui, highlight: &FieldHighlight, changes: &[Change]) -> Html 
     let before = changes.iter().any(|c| c.before.is_some());
     html! {
         <div class="sec">
-            <div class="row under"><h3>{ t.s("payload.changes") }</h3><span class="sp" />
-                <span class="lab">{ t.f("payload.fields", &[("n", num(changes.len() as u64))]) }</span></div>
+            <div class="row under">
+                <h3>{ t.s("payload.changes") }</h3>
+                <span class="sp" />
+                <span class="lab">{ t.f("payload.fields", &[("n", num(changes.len() as u64))]) }</span>
+            </div>
             <table class="tbl diffs">
-                <thead><tr><th>{ t.s("tree.field") }</th>
-                    if before { <th>{ t.s("payload.before") }</th> }
-                    <th>{ if before { t.s("payload.after") } else { t.s("payload.added") } }</th><th>{ t.s("payload.by") }</th></tr></thead>
+                <thead>
+                    <tr>
+                        <th>{ t.s("tree.field") }</th>
+                        if before { <th>{ t.s("payload.before") }</th> }
+                        <th>{ if before { t.s("payload.after") } else { t.s("payload.added") } }</th>
+                        <th>{ t.s("payload.by") }</th>
+                    </tr>
+                </thead>
                 <tbody>
                     { for changes.iter().map(|c| {
                         let (link, path) = (ui.highlight.clone(), c.path.clone());

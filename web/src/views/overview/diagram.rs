@@ -30,7 +30,12 @@ fn place(x: f64, y: f64, width: f64, height: f64) -> String {
 
 fn arrow(points: &[(f64, f64)], travelled: bool, watch: bool) -> Html {
     let (line, head) = arrow_data(points);
-    html! { <g class={classes!("arrow", travelled.then_some("travelled"), watch.then_some("watch"))}><path class="line" d={line} /><path d={head} /></g> }
+    html! {
+        <g class={classes!("arrow", travelled.then_some("travelled"), watch.then_some("watch"))}>
+            <path class="line" d={line} />
+            <path d={head} />
+        </g>
+    }
 }
 
 /// Returns the API server that the diagram shows.
@@ -44,8 +49,13 @@ fn host(scene: &Scene, process: &str, with_caption: bool) -> Html {
     let shared = host.processes.len() > 1 && host.processes.iter().any(|name| name == api_server_name(scene));
     let args = [("host", host.name.clone()), ("processes", host.processes.join(", "))];
     html! {
-        <span class={classes!("host", shared.then_some("shared"), (!host.running).then_some("down"))} title={scene.ui.t.f("host.runs", &args)}>
-            <span class={(!with_caption).then_some("vh")}>{ scene.ui.t.s("host.one") }{ " " }</span>{ &host.name }</span>
+        <span
+            class={classes!("host", shared.then_some("shared"), (!host.running).then_some("down"))}
+            title={scene.ui.t.f("host.runs", &args)}
+        >
+            <span class={(!with_caption).then_some("vh")}>{ scene.ui.t.s("host.one") }{ " " }</span>
+            { &host.name }
+        </span>
     }
 }
 
@@ -101,15 +111,30 @@ pub fn diagram(props: &Props) -> Html {
         _ => (direct || api_server.is_none()).then(|| t.s("state.unused")),
     };
     html! {
-        <div class="diagram" style={format!("zoom:{:.3};width:{WIDTH}px;height:{HEIGHT}px", props.scale)} role="group" aria-label={t.s("overview.diagram")}>
-            <div class={classes!("process", "api-server", api_state.map(|_| "inactive"))} style={if direct { place(250.0, 205.0, 390.0, 77.0) } else { place(122.0, 10.0, 518.0, 272.0) }}>
-                <b lang="en">{ name }</b>{ " " }{ api_state }{ host(scene, name, true) }</div>
+        <div
+            class="diagram"
+            style={format!("zoom:{:.3};width:{WIDTH}px;height:{HEIGHT}px", props.scale)}
+            role="group"
+            aria-label={t.s("overview.diagram")}
+        >
+            <div
+                class={classes!("process", "api-server", api_state.map(|_| "inactive"))}
+                style={if direct { place(250.0, 205.0, 390.0, 77.0) } else { place(122.0, 10.0, 518.0, 272.0) }}
+            >
+                <b lang="en">{ name }</b>
+                { " " }
+                { api_state }
+                { host(scene, name, true) }
+            </div>
             { for plugin.iter().map(|(process, _)| process.clone()) }
             { client(scene, direct) }
             { members(scene, layout.write) }
             <svg width={WIDTH.to_string()} height={HEIGHT.to_string()} aria-hidden="true">
                 if let Some((x, y)) = current.filter(|_| props.pointer).map(|phase| layout.position(phase)) {
-                    <path class="pointer" d={path_data(&[(x + 30.0, y + BOX.1), (x + 58.0, y + BOX.1), (x + 74.0, HEIGHT), (x + 14.0, HEIGHT)]) + "z"} />
+                    <path
+                        class="pointer"
+                        d={path_data(&[(x + 30.0, y + BOX.1), (x + 58.0, y + BOX.1), (x + 74.0, HEIGHT), (x + 14.0, HEIGHT)]) + "z"}
+                    />
                 }
                 { for arrows.iter().map(|a| arrow(&a.points, travelled(a), a.watch)) }
                 { member_arrows(scene, layout.write) }
@@ -121,7 +146,11 @@ pub fn diagram(props: &Props) -> Html {
             if let Some(phase) = scene.expanded() { { stage_buttons(scene, phase) } }
             { notes(scene, layout) }
             if let Some(a) = entering {
-                <i class="request-marker" key={format!("{:?}", scene.cursor().step)} style={format!("offset-path:path('{}')", path_data(&a.points))} />
+                <i
+                    class="request-marker"
+                    key={format!("{:?}", scene.cursor().step)}
+                    style={format!("offset-path:path('{}')", path_data(&a.points))}
+                />
             }
         </div>
     }
@@ -144,7 +173,9 @@ fn kms_plugin(scene: &Scene, layout: Arrangement, boxes: &[Phase]) -> Option<(Ht
     let state = scene.ui.t.f(&format!("process.{}", plugin.state), &[]);
     let process = html! {
         <div class="process member kms-plugin" style={place(540.0, 4.0, 100.0, 26.0)} title={state.clone()}>
-            <b lang="en" class={(!plugin.alive || plugin.paused).then_some("down")}>{ &plugin.name }</b><span class="vh">{ state }</span></div>
+            <b lang="en" class={(!plugin.alive || plugin.paused).then_some("down")}>{ &plugin.name }</b>
+            <span class="vh">{ state }</span>
+        </div>
     };
     let called = calls.is_some_and(|calls| calls > 0)
         && !matches!(self::state(scene, phase), State::Ahead | State::Unused);
@@ -176,8 +207,13 @@ fn client(scene: &Scene, direct: bool) -> Html {
         client => client.name(),
     };
     html! {
-        <div class={classes!("process", "client", direct.then_some("direct"))} style={if direct { place(14.0, 72.0, 222.0, 154.0) } else { place(14.0, 87.0, 89.0, 125.0) }}>
-            <b lang="en">{ for name.split_inclusive('@').map(|part| html! { <>{ part }<wbr /></> }) }</b><span class="lab">{ status }</span></div>
+        <div
+            class={classes!("process", "client", direct.then_some("direct"))}
+            style={if direct { place(14.0, 72.0, 222.0, 154.0) } else { place(14.0, 87.0, 89.0, 125.0) }}
+        >
+            <b lang="en">{ for name.split_inclusive('@').map(|part| html! { <>{ part }<wbr /></> }) }</b>
+            <span class="lab">{ status }</span>
+        </div>
     }
 }
 
@@ -188,12 +224,28 @@ fn watch_path(scene: &Scene, write: bool, boxes: &[Phase]) -> Html {
     watchers.sort_unstable();
     watchers.dedup();
     let notified = write && passed(scene, Stage::Watcher);
-    html! { <>
-        <div class="process watch-clients" style={place(14.0, 222.0, 89.0, 60.0)} title={watchers.join(", ")}>
-            <b>{ t.s("overview.watchers") }</b>
-            if notified { <span class="lab">{ t.f("overview.notified", &[("n", watchers.len().to_string())]) }</span> }</div>
-        if !boxes.contains(&Phase::Cache) { <div class="cache-box" style={place(220.0, 227.0, 125.0, 39.0)}><i aria-hidden="true" />{ t.s("view.cache") }</div> }
-    </> }
+    html! {
+        <>
+            <div
+                class="process watch-clients"
+                style={place(14.0, 222.0, 89.0, 60.0)}
+                title={watchers.join(", ")}
+            >
+                <b>{ t.s("overview.watchers") }</b>
+                if notified {
+                    <span class="lab">
+                        { t.f("overview.notified", &[("n", watchers.len().to_string())]) }
+                    </span>
+                }
+            </div>
+            if !boxes.contains(&Phase::Cache) {
+                <div class="cache-box" style={place(220.0, 227.0, 125.0, 39.0)}>
+                    <i aria-hidden="true" />
+                    { t.s("view.cache") }
+                </div>
+            }
+        </>
+    }
 }
 
 /// Returns the member that serves the request, or else the leader, and the other members in at most two rows.
@@ -220,26 +272,50 @@ fn members(scene: &Scene, write: bool) -> Html {
     let mark = |done: bool| done.then_some("done");
     let row = |(i, row): (usize, &Vec<&Member>)| {
         let y = 41.0 - 31.0 * i as f64;
-        html! { <>
-            <div class="process member" style={place(736.0, y, 129.0, 26.0)}>
-                if let [m] = row.as_slice() { <b lang="en">{ prefix }{ &m.name }</b><span class={(m.role == RaftRole::Stopped).then_some("down")}>{ t.s(role_key(m.role)) }</span>{ host(scene, &m.name, false) } } else {
-                    { for row.iter().map(|m| html! { <><b lang="en" class={(m.role == RaftRole::Stopped).then_some("down")} title={t.s(role_key(m.role))}>{ &m.name }</b>if row.len() == 2 { { host(scene, &m.name, false) } }</> }) }
-                }
-            </div>
-            <div class="disk" style={place(884.0, y - 1.0, 56.0, 28.0)}>{ t.s("overview.disk") }</div>
-        </> }
+        html! {
+            <>
+                <div class="process member" style={place(736.0, y, 129.0, 26.0)}>
+                    if let [m] = row.as_slice() {
+                        <b lang="en">{ prefix }{ &m.name }</b>
+                        <span class={(m.role == RaftRole::Stopped).then_some("down")}>
+                            { t.s(role_key(m.role)) }
+                        </span>
+                        { host(scene, &m.name, false) }
+                    } else {
+                        { for row.iter().map(|m| html! { <><b lang="en" class={(m.role == RaftRole::Stopped).then_some("down")} title={t.s(role_key(m.role))}>{ &m.name }</b>if row.len() == 2 { { host(scene, &m.name, false) } }</> }) }
+                    }
+                </div>
+                <div class="disk" style={place(884.0, y - 1.0, 56.0, 28.0)}>{ t.s("overview.disk") }</div>
+            </>
+        }
     };
-    html! { <>
-        <div class="process etcd" style={place(652.0, 72.0, 213.0, 210.0)}>
-            <span><b lang="en">{ format!("etcd {}", main.name) }</b>{ " " }<span class={(main.role == RaftRole::Stopped).then_some("down")}>{ t.s(role_key(main.role)) }</span></span>
-            if running { <span class="lab">{ t.f(revision, &[("n", num(main.revision))]) }</span> }{ host(scene, &main.name, true) }</div>
-        { for rows.iter().enumerate().map(row) }
-        <div class={classes!("disk", committing.then_some("current"))} style={place(884.0, 80.0, 56.0, 134.0)}>
-            <b>{ t.s("overview.disk") }</b>
-            <span class={mark(passed(scene, if write { Stage::DbPage } else { Stage::Range }))}><span lang="en">{ "db" }</span>if running { <br />{ t.f("kilobytes", &[("n", num(main.db_size / 1000))]) } }</span>
-            <span class={mark(passed(scene, Stage::Append))} lang="en">{ "WAL" }</span>
-        </div>
-    </> }
+    html! {
+        <>
+            <div class="process etcd" style={place(652.0, 72.0, 213.0, 210.0)}>
+                <span>
+                    <b lang="en">{ format!("etcd {}", main.name) }</b>
+                    { " " }
+                    <span class={(main.role == RaftRole::Stopped).then_some("down")}>
+                        { t.s(role_key(main.role)) }
+                    </span>
+                </span>
+                if running { <span class="lab">{ t.f(revision, &[("n", num(main.revision))]) }</span> }
+                { host(scene, &main.name, true) }
+            </div>
+            { for rows.iter().enumerate().map(row) }
+            <div
+                class={classes!("disk", committing.then_some("current"))}
+                style={place(884.0, 80.0, 56.0, 134.0)}
+            >
+                <b>{ t.s("overview.disk") }</b>
+                <span class={mark(passed(scene, if write { Stage::DbPage } else { Stage::Range }))}>
+                    <span lang="en">{ "db" }</span>
+                    if running { <br />{ t.f("kilobytes", &[("n", num(main.db_size / 1000))]) } }
+                </span>
+                <span class={mark(passed(scene, Stage::Append))} lang="en">{ "WAL" }</span>
+            </div>
+        </>
+    }
 }
 
 fn member_arrows(scene: &Scene, write: bool) -> Html {
@@ -253,36 +329,59 @@ fn member_arrows(scene: &Scene, write: bool) -> Html {
             && passed(scene, Stage::ReadIndex)
             && !skipped_read_index(scene)
             && row.iter().any(|m| m.role != RaftRole::Stopped);
-        html! { <>{ arrow(&[(708.0, 84.0), (708.0, y), (736.0, y)], copied || confirmed, false) }{ arrow(&[(865.0, y), (884.0, y)], copied, false) }</> }
+        html! {
+            <>
+                { arrow(&[(708.0, 84.0), (708.0, y), (736.0, y)], copied || confirmed, false) }
+                { arrow(&[(865.0, y), (884.0, y)], copied, false) }
+            </>
+        }
     };
     let (store, disk) = ((856.0, 113.0), (884.0, 113.0));
-    html! { <>
-        { for arrange_members(scene).1.iter().enumerate().map(row) }
-        if write { { arrow(&[store, disk], passed(scene, Stage::DbPage), false) } } else { { arrow(&[disk, store], passed(scene, Stage::Range), false) } }
-    </> }
+    html! {
+        <>
+            { for arrange_members(scene).1.iter().enumerate().map(row) }
+            if write {
+                { arrow(&[store, disk], passed(scene, Stage::DbPage), false) }
+            } else {
+                { arrow(&[disk, store], passed(scene, Stage::Range), false) }
+            }
+        </>
+    }
 }
 
 /// Renders the labels of the arrows, and the link from an update to its read.
 fn notes(scene: &Scene, layout: Arrangement) -> Html {
     let (t, path) = (scene.ui.t, &scene.path);
-    let note = |x, y, width, class: &'static str, text: &str| html! { <p class={classes!("note", class)} style={format!("left:{x}px;top:{y}px;width:{width}px")}>{ text.to_owned() }</p> };
+    let note = |x, y, width, class: &'static str, text: &str| {
+        html! {
+            <p class={classes!("note", class)} style={format!("left:{x}px;top:{y}px;width:{width}px")}>
+                { text.to_owned() }
+            </p>
+        }
+    };
     let route = phases::nearest(path, scene.cursor().step)
         .find(|(phase, _)| *phase == Phase::Route)
         .map(|(_, span)| span);
     let read = path.steps.passed.iter().rposition(|step| step.phase == Phase::Route);
-    html! { <>
-        if scene.cluster.members.len() > 1 {
-            { note(642, 26, 62, "end", t.s(if layout.write { "overview.replicate" } else { "overview.confirm" })) }
-        }
-        if layout.write && !layout.direct {
-            { note(137, 167, 190, "", t.s("overview.response")) }
-            { note(664, 227, 150, "", t.s("overview.event")) }
-            if let Some(read) = read {
-                <button class="l read-link" data-do="read" onclick={scene.go(Position::Move(read, protocol::query::Stride::Phase))}>{ t.s("overview.read") }</button>
+    html! {
+        <>
+            if scene.cluster.members.len() > 1 {
+                { note(642, 26, 62, "end", t.s(if layout.write { "overview.replicate" } else { "overview.confirm" })) }
             }
-        }
-        if let Some(route) = route.filter(|_| !layout.write && passed(scene, Stage::Route) && scene.expanded().is_none()) {
-            <p class="note reason">{ i18n::explain::sentence(t, path, route) }</p>
-        }
-    </> }
+            if layout.write && !layout.direct {
+                { note(137, 167, 190, "", t.s("overview.response")) }
+                { note(664, 227, 150, "", t.s("overview.event")) }
+                if let Some(read) = read {
+                    <button
+                        class="l read-link"
+                        data-do="read"
+                        onclick={scene.go(Position::Move(read, protocol::query::Stride::Phase))}
+                    >
+                        { t.s("overview.read") }
+                    </button>
+                }
+            }
+            if let Some(route) = route.filter(|_| !layout.write && passed(scene, Stage::Route) && scene.expanded().is_none()) { <p class="note reason">{ i18n::explain::sentence(t, path, route) }</p> }
+        </>
+    }
 }

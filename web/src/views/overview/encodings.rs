@@ -19,8 +19,13 @@ pub fn encodings(t: T, encodings: &[Encoding]) -> Html {
         };
         html! {
             <tr class={encoding.used.then_some("selr")} aria-current={encoding.used.then_some("true")}>
-                <td>{ t.s(layer_key(encoding.form)) }if encoding.used { { " " }<small>{ t.s("encodings.used") }</small> }</td>
-                <td class="nowrap">{ encoding.size.map_or("–".to_owned(), |size| t.f("bytes", &[("n", num(size))])) }</td>
+                <td>
+                    { t.s(layer_key(encoding.form)) }
+                    if encoding.used { { " " }<small>{ t.s("encodings.used") }</small> }
+                </td>
+                <td class="nowrap">
+                    { encoding.size.map_or("–".to_owned(), |size| t.f("bytes", &[("n", num(size))])) }
+                </td>
                 <td class="nowrap"><code lang="en">{ head.join(" ") }</code></td>
                 <td>{ support }</td>
             </tr>
@@ -31,14 +36,26 @@ pub fn encodings(t: T, encodings: &[Encoding]) -> Html {
         Some(format!("{} {size}", t.s(layer_key(encoding.form))))
     };
     let sizes: Vec<String> = encodings.iter().filter_map(size).collect();
-    html! { if !encodings.is_empty() { <details class="full encodings">
-        <summary><b>{ t.s("encodings.compare") }</b>{ " " }<span class="ink2">{ sizes.join(" · ") }</span></summary>
-        <table class="tbl">
-            <thead><tr>
-                <th>{ t.s("encodings.format") }</th><th>{ t.s("encodings.size") }</th>
-                <th>{ t.s("encodings.head") }</th><th>{ t.s("encodings.support") }</th>
-            </tr></thead>
-            <tbody>{ for encodings.iter().map(row) }</tbody>
-        </table>
-    </details> } }
+    html! {
+        if !encodings.is_empty() {
+            <details class="full encodings">
+                <summary>
+                    <b>{ t.s("encodings.compare") }</b>
+                    { " " }
+                    <span class="ink2">{ sizes.join(" · ") }</span>
+                </summary>
+                <table class="tbl">
+                    <thead>
+                        <tr>
+                            <th>{ t.s("encodings.format") }</th>
+                            <th>{ t.s("encodings.size") }</th>
+                            <th>{ t.s("encodings.head") }</th>
+                            <th>{ t.s("encodings.support") }</th>
+                        </tr>
+                    </thead>
+                    <tbody>{ for encodings.iter().map(row) }</tbody>
+                </table>
+            </details>
+        }
+    }
 }

@@ -16,7 +16,14 @@ fn abbreviated(key: &[u8]) -> String {
 pub fn key_chain(t: T, stage: Stage, keys: &EnvelopeKeys) -> Html {
     let calls = [("n", keys.plugin_calls.to_string())];
     let link = |title: &'static str, value: String, note: String| {
-        html! { <li data-key={title}><b>{ t.s(title) }</b>{ " " }<code lang="en">{ value }</code><p class="lab">{ note }</p></li> }
+        html! {
+            <li data-key={title}>
+                <b>{ t.s(title) }</b>
+                { " " }
+                <code lang="en">{ value }</code>
+                <p class="lab">{ note }</p>
+            </li>
+        }
     };
     let source = match (stage, keys.plugin_calls) {
         (Stage::Transformer, 0) => t.s("envelope.memory").into(),

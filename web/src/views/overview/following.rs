@@ -33,13 +33,29 @@ pub fn following(props: &Props) -> Html {
         changed.set(None);
     };
     let shown = &props.shown;
-    let option = |r: &Request| html! { <option key={r.trace} value={r.trace.to_string()} selected={r.trace == shown.trace} lang="en">{ title(r) }</option> };
+    let option = |r: &Request| {
+        html! {
+            <option key={r.trace} value={r.trace.to_string()} selected={r.trace == shown.trace} lang="en">
+                { title(r) }
+            </option>
+        }
+    };
     let listed = lists.iter().any(|list| list.iter().any(|r| r.trace == shown.trace));
     html! {
-        <label class="following"><span class="lab">{ t.s("following.label") }</span>
+        <label class="following">
+            <span class="lab">{ t.s("following.label") }</span>
             <b aria-hidden="true">{ t.s(kind(shown)) }</b>
-            <select title={(shown.trace != 0).then(|| title(shown))} {onchange} onfocus={move |_| freeze.set(Some(current.clone()))} onblur={move |_| thaw.set(None)}>
-                if shown.trace == 0 { <option selected=true disabled=true>{ t.s("following.none") }</option> } else if !listed { { option(shown) } }
+            <select
+                title={(shown.trace != 0).then(|| title(shown))}
+                {onchange}
+                onfocus={move |_| freeze.set(Some(current.clone()))}
+                onblur={move |_| thaw.set(None)}
+            >
+                if shown.trace == 0 {
+                    <option selected=true disabled=true>{ t.s("following.none") }</option>
+                } else if !listed {
+                    { option(shown) }
+                }
                 { for lists.iter().zip(["following.yours", "following.components"]).map(|(list, key)| html! {
                     <optgroup label={t.s(key)}>{ for list.iter().map(option) }</optgroup>
                 }) }

@@ -27,9 +27,17 @@ pub fn key(ui: &Ui, highlight: &FieldHighlight, key: &str, parts: KeyParts<'_>, 
         };
         let (hue, pattern) = highlight.style(field);
         Some(html! {
-            <li data-h={hue.to_string()} data-p={pattern.to_string()} style={format!("flex-grow:{}", text.len().max(8))} onmouseenter={hover(Some(field))} onmouseleave={hover(None)}>
-                <b>{ t.s(title) }</b><code class="source" lang="en">{ source }</code>
-                <code class="part" lang="en">{ text.to_owned() }</code><code class="bytes" aria-hidden="true">{ hex.join(" ") }</code>
+            <li
+                data-h={hue.to_string()}
+                data-p={pattern.to_string()}
+                style={format!("flex-grow:{}", text.len().max(8))}
+                onmouseenter={hover(Some(field))}
+                onmouseleave={hover(None)}
+            >
+                <b>{ t.s(title) }</b>
+                <code class="source" lang="en">{ source }</code>
+                <code class="part" lang="en">{ text.to_owned() }</code>
+                <code class="bytes" aria-hidden="true">{ hex.join(" ") }</code>
             </li>
         })
     };
@@ -38,10 +46,16 @@ pub fn key(ui: &Ui, highlight: &FieldHighlight, key: &str, parts: KeyParts<'_>, 
         <div class="key-parts" data-key={key.to_owned()}>
             <ol>{ for all.into_iter().filter_map(part) }</ol>
             <div class="key-notes">
-                <p>{ t.f(if parts.name.is_some() { "parts.length" } else { "parts.range" }, &[("n", key.len().to_string())]) }{ " " }{ t.s("parts.others") }</p>
+                <p>
+                    { t.f(if parts.name.is_some() { "parts.length" } else { "parts.range" }, &[("n", key.len().to_string())]) }
+                    { " " }
+                    { t.s("parts.others") }
+                </p>
                 <dl lang="en">
-                    <dt lang="en">{ "Service" }</dt><dd><code>{ format!("{prefix}/services/specs/NAMESPACE/NAME") }</code></dd>
-                    <dt lang="en">{ "Node" }</dt><dd><code>{ format!("{prefix}/minions/NAME") }</code></dd>
+                    <dt lang="en">{ "Service" }</dt>
+                    <dd><code>{ format!("{prefix}/services/specs/NAMESPACE/NAME") }</code></dd>
+                    <dt lang="en">{ "Node" }</dt>
+                    <dd><code>{ format!("{prefix}/minions/NAME") }</code></dd>
                 </dl>
             </div>
         </div>

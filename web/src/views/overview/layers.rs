@@ -74,42 +74,71 @@ pub fn layers(ui: &Ui, highlight: &FieldHighlight, detail: &Ptr<StageDetail>, si
         let rows = ((size.height - 24) / crate::components::hex::row_height(wide)).clamp(4, 40) as usize;
         html! {
             <section class="pane">
-                <div class="row"><h3>{ title }</h3>
-                    if layer.form == Form::Yaml && detail.span.stage != Stage::Kubectl { <span class="lab cut">{ t.s("payload.object") }</span> } else {
-                        <span class="lab mono cut" lang="en">{ &layer.name }</span><span class="lab nowrap">{ t.f("bytes", &[("n", num(layer.total))]) }</span>
+                <div class="row">
+                    <h3>{ title }</h3>
+                    if layer.form == Form::Yaml && detail.span.stage != Stage::Kubectl {
+                        <span class="lab cut">{ t.s("payload.object") }</span>
+                    } else {
+                        <span class="lab mono cut" lang="en">{ &layer.name }</span>
+                        <span class="lab nowrap">{ t.f("bytes", &[("n", num(layer.total))]) }</span>
                     }
                 </div>
                 if is_text(layer) {
-                    <Text<StageDetail> ui={ui.clone()} {at} {label} numbers={false} />
+                    <Text<StageDetail> ui={ui.clone()} {at} {label} numbers=false />
                 } else {
-                    <Hex<StageDetail> ui={ui.clone()} {at} {label} {rows} {wide} open_at={recognizable(layer, &detail.fields)} />
+                    <Hex<StageDetail>
+                        ui={ui.clone()}
+                        {at}
+                        {label}
+                        {rows}
+                        {wide}
+                        open_at={recognizable(layer, &detail.fields)}
+                    />
                 }
             </section>
         }
     };
     let bytes = shown.len() == 2 && shown.iter().all(|(_, layer)| !is_text(layer));
-    html! { <>
-        { for shown.iter().map(pane) }
-        if bytes { <div class="full">{ ruler(t, highlight, &detail.fields, detail.before.as_ref(), detail.after.as_ref(), f64::from(size.width.clamp(200, 640) - 16)) }</div> }
-    </> }
+    html! {
+        <>
+            { for shown.iter().map(pane) }
+            if bytes {
+                <div class="full">
+                    { ruler(t, highlight, &detail.fields, detail.before.as_ref(), detail.after.as_ref(), f64::from(size.width.clamp(200, 640) - 16)) }
+                </div>
+            }
+        </>
+    }
 }
 
 /// Lists the fields of the etcd messages among the payloads.
 pub fn message_fields(detail: &StageDetail) -> Html {
     let rows = detail.before.iter().chain(&detail.after).flat_map(|layer| &layer.rows);
-    html! { <dl class="message" lang="en">{ for rows.map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> }) }</dl> }
+    html! {
+        <dl class="message" lang="en">
+            { for rows.map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> }) }
+        </dl>
+    }
 }
 
 /// Renders the output's size by the origin of its bytes, as a bar and a list. An object in memory is measured as JSON.
 pub fn size_breakdown(t: T, span: &StageSpan, output: Option<&Layer>) -> Html {
     let parts = || span.size_breakdown.iter().filter(|(_, n)| *n > 0);
-    html! { if parts().next().is_some() {
-        <div class="size-breakdown">
-            <div class="size-bar" aria-hidden="true">{ for parts().map(|(origin, n)| html! { <i class={origin_class(*origin)} style={format!("flex-grow:{n}")} /> }) }</div>
-            <ul aria-label={t.s("payload.sizes")}>{ for parts().map(|(origin, n)| html! {
+    html! {
+        if parts().next().is_some() {
+            <div class="size-breakdown">
+                <div class="size-bar" aria-hidden="true">
+                    { for parts().map(|(origin, n)| html! { <i class={origin_class(*origin)} style={format!("flex-grow:{n}")} /> }) }
+                </div>
+                <ul aria-label={t.s("payload.sizes")}>
+                    { for parts().map(|(origin, n)| html! {
                 <li><span class={classes!("swatch", origin_class(*origin))} aria-hidden="true" />{ t.s(origin_key(*origin)) }{ " " }<span class="dimtext">{ t.f("bytes", &[("n", num(*n))]) }</span></li>
-            }) }</ul>
-            if output.is_some_and(|layer| layer.form == Form::Yaml) { <p class="lab">{ t.s("payload.sizes.json") }</p> }
-        </div>
-    } }
+            }) }
+                </ul>
+                if output.is_some_and(|layer| layer.form == Form::Yaml) {
+                    <p class="lab">{ t.s("payload.sizes.json") }</p>
+                }
+            </div>
+        }
+    }
 }

@@ -32,8 +32,14 @@ pub fn members(t: T, path: &Path, cluster: &Cluster) -> Html {
     html! {
         <div class="sec">
             <table class="tbl">
-                <thead><tr><th>{ t.s("members.member") }</th><th>{ t.s("start.state") }</th>
-                    <th class="r">{ t.s("members.wal") }</th><th class="r">{ t.s("members.applied") }</th></tr></thead>
+                <thead>
+                    <tr>
+                        <th>{ t.s("members.member") }</th>
+                        <th>{ t.s("start.state") }</th>
+                        <th class="r">{ t.s("members.wal") }</th>
+                        <th class="r">{ t.s("members.applied") }</th>
+                    </tr>
+                </thead>
                 <tbody>
                     { for cluster.members.iter().map(|m| html! {
                         <tr><td lang="en"><b>{ &m.name }</b></td><td>{ t.s(role_key(m.role)) }</td>

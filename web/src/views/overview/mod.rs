@@ -146,31 +146,51 @@ pub fn overview(props: &Props) -> Html {
         html! { <Start ui={scene.ui.clone()} cluster={scene.cluster.clone()} /> }
     };
     let following = html! {
-        <Following ui={scene.ui.clone()} shown={scene.path.request.clone()} {user_requests} {component_writes} />
+        <Following
+            ui={scene.ui.clone()}
+            shown={scene.path.request.clone()}
+            {user_requests}
+            {component_writes}
+        />
     };
     let holds = props.holds.iter().map(|held| hold_bar(&scene.ui, held));
     let step = cursor.step.map(|step| scene.path.steps.passed[step]);
     let switch = show_payload.setter();
     html! {
-        <div class={classes!("overview", vertical.then_some("vertical"), compact.then_some("compact"))} data-step={step.map(|step| step.span.to_string())} data-stage={step.map(|step| step.stage.id())} data-phase={step.map(|step| step.phase.id())}>
+        <div
+            class={classes!("overview", vertical.then_some("vertical"), compact.then_some("compact"))}
+            data-step={step.map(|step| step.span.to_string())}
+            data-stage={step.map(|step| step.stage.id())}
+            data-phase={step.map(|step| step.phase.id())}
+        >
             if vertical {
                 <div class="scroll fill">
                     { following }
                     { for holds }
                     if scene.current_box().is_none() { { payload.clone() } }
-                    <ol>{ for scene.phases().into_iter().map(|phase| html! {
+                    <ol>
+                        { for scene.phases().into_iter().map(|phase| html! {
                         <li>{ phase_button(scene, phase, None) }
                             if scene.expanded() == Some(phase) { { stage_buttons(scene, phase) } }
                             if scene.current_box() == Some(phase) { { payload.clone() } }</li>
-                    }) }</ol>
+                    }) }
+                    </ol>
                 </div>
             } else {
-                if !compact || !*show_payload { <Diagram scene={scene.clone()} {scale} pointer={!compact}>{ following }</Diagram> }
+                if !compact || !*show_payload {
+                    <Diagram scene={scene.clone()} {scale} pointer={!compact}>{ following }</Diagram>
+                }
                 { for holds }
-                if !compact || *show_payload { { payload } }
+                if !compact || *show_payload {
+                    { payload }
+                }
                 if compact {
-                    <Seg label={t.s("view.overview")} options={vec![AttrValue::from(t.s("overview.diagram")), t.s("overview.payload").into()]}
-                        chosen={usize::from(*show_payload)} choose={move |i| switch.set(i == 1)} />
+                    <Seg
+                        label={t.s("view.overview")}
+                        options={vec![AttrValue::from(t.s("overview.diagram")), t.s("overview.payload").into()]}
+                        chosen={usize::from(*show_payload)}
+                        choose={move |i| switch.set(i == 1)}
+                    />
                 }
             }
         </div>
@@ -184,8 +204,11 @@ fn hold_bar(ui: &Ui, held: &Held) -> Html {
         <div class="hold-bar" data-cell="held">
             <b>{ t.f("hold.at", &[("stage", held.stage.name().into())]) }</b>
             if let Some(process) = &held.process { <span lang="en">{ process }</span> }
-            <span class="mono cut" lang="en">{ held.waiting.first().map(ToString::to_string) }</span><span class="sp" />
-            <button class="btn sm" data-do="release" onclick={move |_| hold::release(&release)}>{ t.s("hold.release") }</button>
+            <span class="mono cut" lang="en">{ held.waiting.first().map(ToString::to_string) }</span>
+            <span class="sp" />
+            <button class="btn sm" data-do="release" onclick={move |_| hold::release(&release)}>
+                { t.s("hold.release") }
+            </button>
         </div>
     }
 }

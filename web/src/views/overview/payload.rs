@@ -91,24 +91,49 @@ pub fn payload(props: &Props) -> Html {
     // Faults and elections explain what happens in etcd. Elsewhere the payload matters more.
     let events_first = in_raft || span.stage == Stage::ReadIndex || error.is_some();
     html! {
-        <section class={classes!("payload", failed.then_some("failed"))} aria-labelledby="payload-title" data-stage={detail.map(|detail| detail.span.stage.id())}>
+        <section
+            class={classes!("payload", failed.then_some("failed"))}
+            aria-labelledby="payload-title"
+            data-stage={detail.map(|detail| detail.span.stage.id())}
+        >
             <header>
-                <h2 id="payload-title"><span class="phase-name">{ number }{ explain::phase_name(t, span.stage, phase) }</span>{ " " }{ t.f(&format!("question.{question}"), &[]) }</h2>
-                <span class="sp" />{ repetitions(scene, span) }
-                <span class="lab nowrap">{ t.s("payload.stage") }{ " " }<span lang="en" data-cell="stage">{ span.stage.name() }</span></span>
+                <h2 id="payload-title">
+                    <span class="phase-name">{ number }{ explain::phase_name(t, span.stage, phase) }</span>
+                    { " " }
+                    { t.f(&format!("question.{question}"), &[]) }
+                </h2>
+                <span class="sp" />
+                { repetitions(scene, span) }
+                <span class="lab nowrap">
+                    { t.s("payload.stage") }
+                    { " " }
+                    <span lang="en" data-cell="stage">{ span.stage.name() }</span>
+                </span>
                 { open_button(scene, span) }
             </header>
-            <div class="payload-body scroll" key={span.span} tabindex="0" role="group" aria-label={t.s("overview.payload")}>
+            <div
+                class="payload-body scroll"
+                key={span.span}
+                tabindex="0"
+                role="group"
+                aria-label={t.s("overview.payload")}
+            >
                 if phase == Phase::Key { { key.clone() } }
                 <div class="results">
-                    if error.is_none_or(|error| !sentence.ends_with(error)) { <p class="result"><Prose ui={scene.ui.clone()} text={sentence} /></p> }
-                    if let Some(error) = error { <div class="err" role="alert"><code lang="en">{ error }</code></div> }
+                    if error.is_none_or(|error| !sentence.ends_with(error)) {
+                        <p class="result"><Prose ui={scene.ui.clone()} text={sentence} /></p>
+                    }
+                    if let Some(error) = error {
+                        <div class="err" role="alert"><code lang="en">{ error }</code></div>
+                    }
                     { find!(span.attributes,
                         Attribute::Decrypt { providers, .. } => Some(read::providers(t, providers)),
                         Attribute::Range(range) => range.index.as_ref().map(|index| read::key_index(t, index)),
                     ).flatten() }
                     if span.stage == Stage::Response { { read::watch_events(&scene.ui, &path.watch_events) } }
-                    if latest && (scene.expanded().is_some() || scene.stage_selected()) { { interventions(scene) } }
+                    if latest && (scene.expanded().is_some() || scene.stage_selected()) {
+                        { interventions(scene) }
+                    }
                     { layers::size_breakdown(t, span, detail.and_then(|detail| detail.after.as_ref())) }
                     { detail.map(|detail| layers::message_fields(detail)) }
                     { attributes(scene, span) }
@@ -124,9 +149,16 @@ pub fn payload(props: &Props) -> Html {
                         if !detail.changes.is_empty() { { changes(&scene.ui, &highlight, &detail.changes) } }
                         { layers::layers(&scene.ui, &highlight, detail, size) }
                     }
-                    if let Some(rules) = find!(span.attributes, Attribute::Route(reason) => read::routing_rules(t, *reason)).flatten() { { rules } }
-                    else if span.before.is_none() && span.after.is_none() && span.stage != Stage::DbPage { <p class="full ink2"><Prose ui={scene.ui.clone()} text={explain::about(t, span.stage)} /></p> }
-                    if !events_first { { cluster_events(t, path) } }
+                    if let Some(rules) = find!(span.attributes, Attribute::Route(reason) => read::routing_rules(t, *reason)).flatten() {
+                        { rules }
+                    } else if span.before.is_none() && span.after.is_none() && span.stage != Stage::DbPage {
+                        <p class="full ink2">
+                            <Prose ui={scene.ui.clone()} text={explain::about(t, span.stage)} />
+                        </p>
+                    }
+                    if !events_first {
+                        { cluster_events(t, path) }
+                    }
                 </div>
                 if phase != Phase::Key { { key } }
             </div>
@@ -143,8 +175,17 @@ fn watchers(t: T, path: &Path) -> Html {
             first.entry(name).or_insert(span.start.saturating_sub(start));
         }
     }
-    let row = |(name, delay): (&&str, &u64)| html! { <li><code lang="en">{ *name }</code>{ format!(" +{}", duration(*delay)) }</li> };
-    html! { if !first.is_empty() { <div class="full notified"><h3>{ t.s("overview.watchers") }</h3><ul>{ for first.iter().map(row) }</ul></div> } }
+    let row = |(name, delay): (&&str, &u64)| {
+        html! { <li><code lang="en">{ *name }</code>{ format!(" +{}", duration(*delay)) }</li> }
+    };
+    html! {
+        if !first.is_empty() {
+            <div class="full notified">
+                <h3>{ t.s("overview.watchers") }</h3>
+                <ul>{ for first.iter().map(row) }</ul>
+            </div>
+        }
+    }
 }
 
 /// Describes a selected stage that has not run.
@@ -152,11 +193,23 @@ fn missing(scene: &Scene, stage: Stage) -> Html {
     let (t, steps) = (scene.ui.t, &scene.path.steps);
     html! {
         <section class="payload" aria-labelledby="payload-title">
-            <header><h2 id="payload-title">{ t.s("payload.stage") }{ " " }<span lang="en" data-cell="stage">{ stage.name() }</span></h2></header>
+            <header>
+                <h2 id="payload-title">
+                    { t.s("payload.stage") }
+                    { " " }
+                    <span lang="en" data-cell="stage">{ stage.name() }</span>
+                </h2>
+            </header>
             <div class="pad scroll">
                 <p><Prose ui={scene.ui.clone()} text={explain::about(t, stage)} /></p>
-                if steps.finished { <p class="ink2">{ t.s("payload.unused") }</p> } else if !steps.passed.is_empty() {
-                    <div class="row gap"><button class="btn" data-do="until" onclick={move |_| step::until(stage)}>{ t.f("payload.until", &[("stage", stage.name().into())]) }</button></div>
+                if steps.finished {
+                    <p class="ink2">{ t.s("payload.unused") }</p>
+                } else if !steps.passed.is_empty() {
+                    <div class="row gap">
+                        <button class="btn" data-do="until" onclick={move |_| step::until(stage)}>
+                            { t.f("payload.until", &[("stage", stage.name().into())]) }
+                        </button>
+                    </div>
                 }
             </div>
         </section>
@@ -168,7 +221,9 @@ fn attributes(scene: &Scene, span: &StageSpan) -> Html {
     html! {
         <dl class="message">
             { for explain::details(span).into_iter().map(|(name, value)| html! { <div lang="en"><dt>{ name }</dt><dd>{ value }</dd></div> }) }
-            if let Some(took) = took { <div><dt>{ scene.ui.t.s("payload.duration") }</dt><dd>{ took }</dd></div> }
+            if let Some(took) = took {
+                <div><dt>{ scene.ui.t.s("payload.duration") }</dt><dd>{ took }</dd></div>
+            }
         </dl>
     }
 }
@@ -198,7 +253,14 @@ fn repetitions(scene: &Scene, shown: &StageSpan) -> Html {
     let chosen = all.iter().position(|span| span.span == shown.span).unwrap_or(0);
     let (ui, trace, spans): (_, _, Vec<_>) =
         (scene.ui.clone(), path.request.trace, all.iter().map(|span| span.span).collect());
-    html! { <Seg label={t.s("payload.repetitions")} {options} {chosen} choose={move |i: usize| ui.stepper(StepperAction::Go(Some(trace), Position::Span(spans[i])))} /> }
+    html! {
+        <Seg
+            label={t.s("payload.repetitions")}
+            {options}
+            {chosen}
+            choose={move |i: usize| ui.stepper(StepperAction::Go(Some(trace), Position::Span(spans[i])))}
+        />
+    }
 }
 
 /// Opens a key in Keys, or a payload in Bytes.
@@ -219,7 +281,11 @@ fn open_button(scene: &Scene, span: &StageSpan) -> Html {
         view.dispatch(ViewAction::Request(carried));
     };
     let has_bytes = span.before.is_some() || span.after.is_some() || span.stage == Stage::DbPage;
-    html! { if has_bytes { <button class="btn sm" data-do="open-bytes" {onclick}>{ t.s("payload.bytes") }</button> } }
+    html! {
+        if has_bytes {
+            <button class="btn sm" data-do="open-bytes" {onclick}>{ t.s("payload.bytes") }</button>
+        }
+    }
 }
 
 /// Offers to hold the request before its next stage, or to crash the leader.
@@ -229,10 +295,23 @@ fn interventions(scene: &Scene) -> Html {
     html! {
         <div class="row wrap">
             if let Some(stage) = hold::next_holdable(&scene.path.steps).filter(|_| !scene.path.request.held) {
-                <button class="btn sm" data-do="hold" title={t.s("hold.text")} onclick={move |_| hold::begin(trace, stage, speed)}>{ t.f("hold.hold", &[("stage", stage.name().into())]) }</button>
+                <button
+                    class="btn sm"
+                    data-do="hold"
+                    title={t.s("hold.text")}
+                    onclick={move |_| hold::begin(trace, stage, speed)}
+                >
+                    { t.f("hold.hold", &[("stage", stage.name().into())]) }
+                </button>
             }
             if let Some(leader) = leader {
-                <button class="btn sm" data-do="crash-leader" onclick={{ let leader = leader.clone(); move |_| hold::crash(&leader) }}>{ t.f("fault.leader", &[("process", leader)]) }</button>
+                <button
+                    class="btn sm"
+                    data-do="crash-leader"
+                    onclick={{ let leader = leader.clone(); move |_| hold::crash(&leader) }}
+                >
+                    { t.f("fault.leader", &[("process", leader)]) }
+                </button>
             }
         </div>
     }

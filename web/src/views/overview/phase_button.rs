@@ -73,13 +73,22 @@ pub fn phase_button(scene: &Scene, phase: Phase, at: Option<(f64, f64)>) -> Html
     let named = own.first().map_or(phase, |(_, step)| step.phase);
     let count = phases::stages(&scene.path, &boxes, phase).len();
     html! {
-        <button class={classes!("phase", state.id(), current.then_some("current"))} data-phase={phase.id()} style={at.map(|(x, y)| format!("left:{x}px;top:{y}px"))}
-            aria-current={current.then_some("step")} aria-expanded={expanded.to_string()} {onclick}>
+        <button
+            class={classes!("phase", state.id(), current.then_some("current"))}
+            data-phase={phase.id()}
+            style={at.map(|(x, y)| format!("left:{x}px;top:{y}px"))}
+            aria-current={current.then_some("step")}
+            aria-expanded={expanded.to_string()}
+            {onclick}
+        >
             <span class="number">{ boxes.iter().position(|other| *other == phase).unwrap_or(0) + 1 }</span>
             <b>{ t.f(&format!("phase.{}", named.id()), &[]) }</b>
             <span class="summary">{ summary }</span>
             if state == State::Done { <span class="vh">{ t.s("state.done") }</span> }
-            <span class="count">{ t.f("overview.stages", &[("n", count.to_string())]) }{ icon(if expanded { "up" } else { "down" }) }</span>
+            <span class="count">
+                { t.f("overview.stages", &[("n", count.to_string())]) }
+                { icon(if expanded { "up" } else { "down" }) }
+            </span>
         </button>
     }
 }

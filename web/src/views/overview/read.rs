@@ -30,7 +30,10 @@ pub fn routing_rules(t: T, reason: RouteReason) -> Option<Html> {
     };
     let row = |(i, (request, source)): (usize, (&'static str, &'static str))| {
         html! {
-            <tr class={(i == applied).then_some("selr")} aria-current={(i == applied).then_some("true")}><td>{ t.s(request) }</td><td>{ t.s(source) }</td></tr>
+            <tr class={(i == applied).then_some("selr")} aria-current={(i == applied).then_some("true")}>
+                <td>{ t.s(request) }</td>
+                <td>{ t.s(source) }</td>
+            </tr>
         }
     };
     Some(html! {
@@ -48,7 +51,8 @@ pub fn key_index(t: T, index: &KeyHistory) -> Html {
     };
     html! {
         <div class="key-index">
-            <h3>{ t.s("index.title") }</h3><code lang="en">{ &index.key }</code>
+            <h3>{ t.s("index.title") }</h3>
+            <code lang="en">{ &index.key }</code>
             { omitted(index.omitted.0) }
             { for index.revisions.chunk_by(|a, b| a.generation == b.generation).map(|generation| html! {
                 <div class="row wrap"><span class="lab">{ t.f("index.generation", &[("n", generation[0].generation.to_string())]) }</span>
@@ -75,11 +79,22 @@ pub fn providers(t: T, attempts: &[ProviderAttempt]) -> Html {
         };
         let name = provider(&attempt.prefix).map_or("identity", |(name, _)| name);
         html! {
-            <li {class}><div class="row"><b lang="en">{ format!("{} {name}", i + 1) }</b><span class="sp" /><span>{ t.s(key) }</span></div>
-                <code lang="en">{ &attempt.prefix }</code></li>
+            <li {class}>
+                <div class="row">
+                    <b lang="en">{ format!("{} {name}", i + 1) }</b>
+                    <span class="sp" />
+                    <span>{ t.s(key) }</span>
+                </div>
+                <code lang="en">{ &attempt.prefix }</code>
+            </li>
         }
     };
-    html! { <div class="providers"><p class="lab">{ t.s("providers.title") }</p><ol>{ for attempts.iter().enumerate().map(row) }</ol></div> }
+    html! {
+        <div class="providers">
+            <p class="lab">{ t.s("providers.title") }</p>
+            <ol>{ for attempts.iter().enumerate().map(row) }</ol>
+        </div>
+    }
 }
 
 /// Lists the events of a watch. A click follows the write that caused one, at the stage that sent it.
@@ -92,5 +107,12 @@ pub fn watch_events(ui: &Ui, events: &[WatchEvent]) -> Html {
         };
         html! { <li><button class="l" lang="en" {onclick}>{ title(&event.request) }</button></li> }
     };
-    html! { if !events.is_empty() { <div class="watch-events"><h3>{ ui.t.s("payload.events") }</h3><ol>{ for events.iter().map(row) }</ol></div> } }
+    html! {
+        if !events.is_empty() {
+            <div class="watch-events">
+                <h3>{ ui.t.s("payload.events") }</h3>
+                <ol>{ for events.iter().map(row) }</ol>
+            </div>
+        }
+    }
 }

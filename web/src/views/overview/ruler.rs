@@ -72,10 +72,22 @@ pub fn ruler(
     let x = a.map_or(0.0, |a| span(before, a.0, a.1, longest, width).0);
     let (anchor, at) = if x > width / 2.0 { ("end", x - 4.0) } else { ("start", x + 12.0) };
     html! {
-        <svg class="ruler" width={width.to_string()} height="74" role="img" aria-label={t.f("ruler.label", &[
-            ("before", i18n::num(before.total)), ("after", i18n::num(after.total))])}>
+        <svg
+            class="ruler"
+            width={width.to_string()}
+            height="74"
+            role="img"
+            aria-label={t.f("ruler.label", &[
+            ("before", i18n::num(before.total)), ("after", i18n::num(after.total))])}
+        >
             <defs>
-                <pattern id="chain" width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+                <pattern
+                    id="chain"
+                    width="5"
+                    height="5"
+                    patternUnits="userSpaceOnUse"
+                    patternTransform="rotate(45)"
+                >
                     <line x1="0" y1="0" x2="0" y2="5" stroke={fill.clone()} stroke-width="1.4" />
                 </pattern>
             </defs>
@@ -90,7 +102,16 @@ pub fn ruler(
                 { { let (from, to) = span(after, from, to, longest, width);
                     html! { <rect x={from.to_string()} y="54" width={(to - from).max(1.0).to_string()} height="18" fill="url(#chain)" /> } } }
             }
-            <text x={at.to_string()} y="32" text-anchor={anchor} class="strong" style={format!("fill:{fill}")} lang="en">{ label }</text>
+            <text
+                x={at.to_string()}
+                y="32"
+                text-anchor={anchor}
+                class="strong"
+                style={format!("fill:{fill}")}
+                lang="en"
+            >
+                { label }
+            </text>
             <text x={at.to_string()} y="47" text-anchor={anchor}>{ covered.unwrap_or_default() }</text>
         </svg>
     }
@@ -100,7 +121,14 @@ fn bar(layer: &Layer, y: f64, longest: u32, width: f64, highlight: Option<(u32, 
     let (_, right) = span(layer, 0, layer.total, longest, width);
     html! {
         <g>
-            <rect x="0.5" y={(y + 0.5).to_string()} width={(right - 1.0).max(1.0).to_string()} height="17" fill="var(--s1)" stroke="var(--line3)" />
+            <rect
+                x="0.5"
+                y={(y + 0.5).to_string()}
+                width={(right - 1.0).max(1.0).to_string()}
+                height="17"
+                fill="var(--s1)"
+                stroke="var(--line3)"
+            />
             { for layer.parts.iter().map(|part: &Part| {
                 let (from, to) = span(layer, part.start, part.end, longest, width);
                 // A label that the highlighted field would cover is left out.

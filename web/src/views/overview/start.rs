@@ -42,7 +42,14 @@ pub fn start(props: &Props) -> Html {
             <div class="sec wide">
                 <h3>{ t.s("start.running") }</h3>
                 <table class="tbl">
-                    <thead><tr><th>{ t.s("start.process") }</th><th>{ t.s("start.state") }</th><th class="r">{ t.s("start.revision") }</th><th class="r">{ t.s("start.data") }</th></tr></thead>
+                    <thead>
+                        <tr>
+                            <th>{ t.s("start.process") }</th>
+                            <th>{ t.s("start.state") }</th>
+                            <th class="r">{ t.s("start.revision") }</th>
+                            <th class="r">{ t.s("start.data") }</th>
+                        </tr>
+                    </thead>
                     <tbody>
                         { for props.cluster.processes.iter().filter(|p| !props.cluster.members.iter().any(|m| m.name == p.name)).map(|p| html! {
                             <tr><td lang="en"><b>{ &p.name }</b></td><td>{ t.f(&format!("process.{}", p.state), &[]) }</td><td /><td /></tr>
@@ -66,9 +73,16 @@ pub fn start(props: &Props) -> Html {
                     { for props.cluster.encryption.iter().map(|(resource, provider)| html! {
                         <div><dt lang="en">{ resource }</dt><dd lang="en">{ provider }</dd></div>
                     }) }
-                    <div><dt>{ if props.cluster.encryption.is_empty() { t.s("encryption.everything") } else { t.s("encryption.rest") } }</dt><dd>{ t.s("encryption.plain") }</dd></div>
+                    <div>
+                        <dt>
+                            { if props.cluster.encryption.is_empty() { t.s("encryption.everything") } else { t.s("encryption.rest") } }
+                        </dt>
+                        <dd>{ t.s("encryption.plain") }</dd>
+                    </div>
                 </dl>
-                <button class="l" onclick={configure}>{ t.s(if props.cluster.encryption.is_empty() { "encryption.open" } else { "encryption.config" }) }</button>
+                <button class="l" onclick={configure}>
+                    { t.s(if props.cluster.encryption.is_empty() { "encryption.open" } else { "encryption.config" }) }
+                </button>
             </div>
             <div class="sec wide">
                 <h3>{ t.s("start.other") }</h3>

@@ -38,8 +38,20 @@ pub fn links(ui: &Ui, c: &Cluster, messages: &Messages) -> Html {
     html! {
         <section class="sec wide" aria-label={t.s("links.title")}>
             <h3>{ t.s("links.title") }</h3>
-            <table class="tbl links"><thead><tr><th>{ t.s("links.ends") }</th><th class="r">{ t.s("links.latency") }</th><th>{ t.s("links.slower") }</th><th>{ t.s("links.loss") }</th><th>{ t.s("links.holds") }</th><th>{ t.s("links.follows") }</th><th><span class="vh">{ t.s("table.actions") }</span></th></tr></thead>
-                <tbody>{ for c.links.iter().map(|l| row(t, c, l, messages)) }</tbody></table>
+            <table class="tbl links">
+                <thead>
+                    <tr>
+                        <th>{ t.s("links.ends") }</th>
+                        <th class="r">{ t.s("links.latency") }</th>
+                        <th>{ t.s("links.slower") }</th>
+                        <th>{ t.s("links.loss") }</th>
+                        <th>{ t.s("links.holds") }</th>
+                        <th>{ t.s("links.follows") }</th>
+                        <th><span class="vh">{ t.s("table.actions") }</span></th>
+                    </tr>
+                </thead>
+                <tbody>{ for c.links.iter().map(|l| row(t, c, l, messages)) }</tbody>
+            </table>
             <p class="lab"><Prose ui={ui.clone()} text={t.s("links.hint")} /></p>
         </section>
     }
@@ -54,13 +66,32 @@ fn row(t: T, c: &Cluster, l: &Link, messages: &Messages) -> Html {
     let share = |n: u64| if n == 0 { "–".to_string() } else { format!("{}%", n / 10) };
     let more = |n: u64| if n == 0 { "–".to_string() } else { format!("+{}", duration(n)) };
     html! {
-        <tr><td lang="en" class="nowrap">{ format!("{} → {}", l.from, l.to) }</td><td class="r">{ duration(l.latency) }</td>
-            <td>{ choice(t.f("links.slower.label", &ends(l)), &SLOWER, l.delay, more, change(l, |delay, l| (delay, l.loss))) }</td>
-            <td>{ choice(t.f("links.loss.label", &ends(l)), &LOSS, u64::from(l.loss), share, change(l, |loss, l| (l.delay, loss as u16))) }</td>
+        <tr>
+            <td lang="en" class="nowrap">{ format!("{} → {}", l.from, l.to) }</td>
+            <td class="r">{ duration(l.latency) }</td>
+            <td>
+                { choice(t.f("links.slower.label", &ends(l)), &SLOWER, l.delay, more, change(l, |delay, l| (delay, l.loss))) }
+            </td>
+            <td>
+                { choice(t.f("links.loss.label", &ends(l)), &LOSS, u64::from(l.loss), share, change(l, |loss, l| (l.delay, loss as u16))) }
+            </td>
             <td>{ hold(t, l, &rules) }</td>
-            <td class="wrap lab">if l.cut { <span class="tag bad">{ "✕ " }{ t.s("links.cut") }</span>{ " " } } else if held.is_some() { <span class="tag">{ "❙❙ " }{ t.s("net.held") }</span>{ " " } }
-                { match held.filter(|_| !l.cut) { Some(kind) => consequences::of_hold(t, l, kind), None => consequences::of_link(t, Network { cluster: c, holds: &messages.rules }, &turn) } }</td>
-            <td class="r"><button class="btn sm" onclick={faults::on_click([turn.clone()])} data-do="link">{ if l.cut { t.s("fault.heal") } else { t.s("fault.cut") } }</button></td></tr>
+            <td class="wrap lab">
+                if l.cut {
+                    <span class="tag bad">{ "✕ " }{ t.s("links.cut") }</span>
+                    { " " }
+                } else if held.is_some() {
+                    <span class="tag">{ "❙❙ " }{ t.s("net.held") }</span>
+                    { " " }
+                }
+                { match held.filter(|_| !l.cut) { Some(kind) => consequences::of_hold(t, l, kind), None => consequences::of_link(t, Network { cluster: c, holds: &messages.rules }, &turn) } }
+            </td>
+            <td class="r">
+                <button class="btn sm" onclick={faults::on_click([turn.clone()])} data-do="link">
+                    { if l.cut { t.s("fault.heal") } else { t.s("fault.cut") } }
+                </button>
+            </td>
+        </tr>
     }
 }
 
@@ -111,7 +142,12 @@ fn hold(t: T, l: &Link, rules: &[HoldRule]) -> Html {
     });
     let held = |kind: &str| rules.first().is_some_and(|r| r.kind == kind);
     html! {
-        <select class="sm holds" aria-label={t.f("links.holds.label", &ends(l))} data-hold={format!("{}-{}", l.from, l.to)} {onchange}>
+        <select
+            class="sm holds"
+            aria-label={t.f("links.holds.label", &ends(l))}
+            data-hold={format!("{}-{}", l.from, l.to)}
+            {onchange}
+        >
             <option value="-" selected={rules.is_empty()}>{ "–" }</option>
             { for KINDS.iter().map(|(kind, what)| html! {
                 <option value={if kind.is_empty() { "*" } else { *kind }} selected={held(kind)}>{ [*kind, &t.f(what, &[])].join(" ").trim().to_string() }</option>

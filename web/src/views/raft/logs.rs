@@ -56,7 +56,13 @@ fn cell(
     let overlapping: Vec<_> = replica.terms.iter().filter(|r| r.first <= last && r.last >= first).collect();
     let Some((oldest, newest)) = overlapping.first().zip(overlapping.last()) else {
         let compacted = replica.terms.first().is_some_and(|range| range.first > last);
-        return html! { <td {class}><span class="lab">{ if compacted { t.s("raft.log.compacted") } else { t.s("cluster.absent") } }</span></td> };
+        return html! {
+            <td {class}>
+                <span class="lab">
+                    { if compacted { t.s("raft.log.compacted") } else { t.s("cluster.absent") } }
+                </span>
+            </td>
+        };
     };
     let (from, to) = (oldest.first.max(first), newest.last.min(last));
     let write = replication.write.as_ref().map(|write| &write.entry);
@@ -77,8 +83,13 @@ fn cell(
     let uncommitted = to > m.commit;
     html! {
         <td {class}>
-            <div class={classes!("le", uncommitted.then_some("uncommitted"))} style={(oldest.term == newest.term).then(|| term_color(newest.term))} title={entry.map(|entry| entry.summary.clone())}>
-                <b>{ t.f("raft.term", &[("n", terms)]) }</b><span class="cut">{ text }</span>
+            <div
+                class={classes!("le", uncommitted.then_some("uncommitted"))}
+                style={(oldest.term == newest.term).then(|| term_color(newest.term))}
+                title={entry.map(|entry| entry.summary.clone())}
+            >
+                <b>{ t.f("raft.term", &[("n", terms)]) }</b>
+                <span class="cut">{ text }</span>
                 if uncommitted { <span class="vh">{ t.s("cluster.uncommitted") }</span> }
             </div>
         </td>
@@ -95,23 +106,38 @@ pub fn logs(t: T, network: Network, replication: &Replication, limit: usize) -> 
     let heading = |column: &Column| {
         let range =
             if column.0 == column.1 { column.0.to_string() } else { format!("{}–{}", column.0, column.1) };
-        html! { <th scope="col" class={class(column)}>if is_pinned(column) { <span class="pin">{ t.s("raft.log.pinned") }</span> }{ range }</th> }
+        html! {
+            <th scope="col" class={class(column)}>
+                if is_pinned(column) { <span class="pin">{ t.s("raft.log.pinned") }</span> }
+                { range }
+            </th>
+        }
     };
     let row = |m: &&Member| {
         let replica = replication.members.iter().find(|replica| replica.name == m.name)?;
         let cells = columns.iter().map(|column| cell(t, replication, m, replica, *column, class(column)));
-        Some(
-            html! { <tr data-log={m.name.clone()}><th scope="row" lang="en">{ &m.name }</th>{ for cells }</tr> },
-        )
+        Some(html! {
+            <tr data-log={m.name.clone()}><th scope="row" lang="en">{ &m.name }</th>{ for cells }</tr>
+        })
     };
     html! {
         <section class="raft-logs">
             <h3>{ t.s("raft.logs") }</h3>
             <table aria-label={t.s("raft.logs")}>
-                <thead><tr><th scope="col" class="lab">{ t.s("raft.log.index") }</th>{ for columns.iter().map(heading) }</tr></thead>
+                <thead>
+                    <tr>
+                        <th scope="col" class="lab">{ t.s("raft.log.index") }</th>
+                        { for columns.iter().map(heading) }
+                    </tr>
+                </thead>
                 { for network.groups().iter().map(|group| html! { <tbody>{ for group.iter().filter_map(row) }</tbody> }) }
             </table>
-            <p class="raft-legend lab" aria-hidden="true"><i class="le" />{ t.s("cluster.committed") }<i class="le uncommitted" />{ t.s("cluster.uncommitted") }</p>
+            <p class="raft-legend lab" aria-hidden="true">
+                <i class="le" />
+                { t.s("cluster.committed") }
+                <i class="le uncommitted" />
+                { t.s("cluster.uncommitted") }
+            </p>
         </section>
     }
 }

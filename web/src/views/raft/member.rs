@@ -42,8 +42,17 @@ pub fn member_detail(Props { ui, cluster, messages, selected }: &Props) -> Html 
         let (hover, focus) = (pointed.setter(), pointed.setter());
         let disabled = action == Action::Lead && consequences::transferor(network, m).is_none();
         html! {
-            <button class="btn sm" {disabled} data-action={action.name()} aria-describedby="fault-preview" onclick={faults::on_click(action.faults(network, m))}
-                onpointerenter={move |_| hover.set(Some(action))} onfocus={move |_| focus.set(Some(action))}>{ t.f(&action.label_key(), &[]) }</button>
+            <button
+                class="btn sm"
+                {disabled}
+                data-action={action.name()}
+                aria-describedby="fault-preview"
+                onclick={faults::on_click(action.faults(network, m))}
+                onpointerenter={move |_| hover.set(Some(action))}
+                onfocus={move |_| focus.set(Some(action))}
+            >
+                { t.f(&action.label_key(), &[]) }
+            </button>
         }
     };
     let args = [
@@ -60,10 +69,27 @@ pub fn member_detail(Props { ui, cluster, messages, selected }: &Props) -> Html 
             <h3>{ t.f("raft.member.title", &args) }</h3>
             <dl class="facts">
                 <div><dt>{ t.s("member.id") }</dt><dd class="mono">{ format!("{:x}", m.id) }</dd></div>
-                <div><dt>{ t.s("raft.member.log") }</dt><dd>{ t.f(if stopped { "raft.member.on_disk" } else { "raft.member.indexes" }, &args) }</dd></div>
-                if !stopped { <div><dt>{ t.s("raft.member.revision") }</dt><dd data-cell="member-revision">{ num(m.revision) }</dd></div> }
-                if !reachable.is_empty() { <div><dt>{ t.s("member.reaches") }</dt><dd>{ names(&reachable) }</dd></div> }
-                if !unreachable.is_empty() { <div><dt>{ t.s("member.unreachable") }</dt><dd class="bad">{ "✕ " }{ names(&unreachable) }</dd></div> }
+                <div>
+                    <dt>{ t.s("raft.member.log") }</dt>
+                    <dd>
+                        { t.f(if stopped { "raft.member.on_disk" } else { "raft.member.indexes" }, &args) }
+                    </dd>
+                </div>
+                if !stopped {
+                    <div>
+                        <dt>{ t.s("raft.member.revision") }</dt>
+                        <dd data-cell="member-revision">{ num(m.revision) }</dd>
+                    </div>
+                }
+                if !reachable.is_empty() {
+                    <div><dt>{ t.s("member.reaches") }</dt><dd>{ names(&reachable) }</dd></div>
+                }
+                if !unreachable.is_empty() {
+                    <div>
+                        <dt>{ t.s("member.unreachable") }</dt>
+                        <dd class="bad">{ "✕ " }{ names(&unreachable) }</dd>
+                    </div>
+                }
             </dl>
             <div class="row wrap">{ for actions.iter().map(button) }</div>
             <p id="fault-preview"><b>{ condition }</b>{ " " }{ consequence }</p>

@@ -63,8 +63,15 @@ pub fn panel(ui: &Ui, session: &Session, recent: &[Message], selected: Option<u6
         };
         html! {
             <li key={id}>
-                <button aria-expanded={open.to_string()} onclick={move |_| view.dispatch(ViewAction::Select(Select::Message(id)))}>
-                    <b lang="en">{ format!("{} → {}", m.from, m.to) }</b>{ " " }<span lang="en">{ &m.kind }</span>{ " " }<span class="lab">{ state }</span>
+                <button
+                    aria-expanded={open.to_string()}
+                    onclick={move |_| view.dispatch(ViewAction::Select(Select::Message(id)))}
+                >
+                    <b lang="en">{ format!("{} → {}", m.from, m.to) }</b>
+                    { " " }
+                    <span lang="en">{ &m.kind }</span>
+                    { " " }
+                    <span class="lab">{ state }</span>
                 </button>
                 if open { { details(t, m) } }
             </li>
@@ -98,9 +105,27 @@ fn details(t: T, m: &Message) -> Html {
 pub fn held_actions(t: T, m: &Message) -> Html {
     html! {
         <>
-            <button class="btn sm" onclick={faults::on_click([Fault::Deliver { message: m.id }])} data-do="deliver">{ t.s("net.deliver") }</button>
-            <button class="btn sm" onclick={faults::on_click([Fault::Drop { message: m.id }])} data-do="drop">{ t.s("net.drop") }</button>
-            <button class="btn sm" onclick={faults::on_click([Fault::Duplicate { message: m.id }])} data-do="duplicate">{ t.s("net.duplicate") }</button>
+            <button
+                class="btn sm"
+                onclick={faults::on_click([Fault::Deliver { message: m.id }])}
+                data-do="deliver"
+            >
+                { t.s("net.deliver") }
+            </button>
+            <button
+                class="btn sm"
+                onclick={faults::on_click([Fault::Drop { message: m.id }])}
+                data-do="drop"
+            >
+                { t.s("net.drop") }
+            </button>
+            <button
+                class="btn sm"
+                onclick={faults::on_click([Fault::Duplicate { message: m.id }])}
+                data-do="duplicate"
+            >
+                { t.s("net.duplicate") }
+            </button>
         </>
     }
 }

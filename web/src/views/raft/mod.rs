@@ -176,8 +176,20 @@ fn raft_view(props: &Props) -> Html {
         3 => guarantees::panel(props),
         _ => html! {
             <>
-                if props.table { { tables::members(props) }{ tables::entries(props) }{ write_outcome::summary(t, network, &props.replication) } }
-                <SequenceDiagram ui={props.ui.clone()} cluster={props.cluster.clone()} messages={props.messages.clone()} election={props.election} heartbeats={props.heartbeats} table={props.table} width={f64::from((size.width - 32).max(300))} />
+                if props.table {
+                    { tables::members(props) }
+                    { tables::entries(props) }
+                    { write_outcome::summary(t, network, &props.replication) }
+                }
+                <SequenceDiagram
+                    ui={props.ui.clone()}
+                    cluster={props.cluster.clone()}
+                    messages={props.messages.clone()}
+                    election={props.election}
+                    heartbeats={props.heartbeats}
+                    table={props.table}
+                    width={f64::from((size.width - 32).max(300))}
+                />
                 { links::links(&props.ui, &props.cluster, &props.messages) }
                 { tables::processes(props) }
             </>
@@ -186,15 +198,25 @@ fn raft_view(props: &Props) -> Html {
     html! {
         <div class="raft">
             <div class="ph">
-                <h2>{ t.f("raft.title", &[("n", props.cluster.members.len().to_string()), ("quorum", network.quorum().to_string())]) }</h2>
+                <h2>
+                    { t.f("raft.title", &[("n", props.cluster.members.len().to_string()), ("quorum", network.quorum().to_string())]) }
+                </h2>
                 <span class="sp" />
-                if chosen != 3 && props.workload.as_ref().is_some_and(|run| run.phase.is_active()) { <span class="tag">{ t.s("workload.active") }</span> }
-                if props.cluster.links.iter().any(|link| link.cut) { <button class="btn sm" data-do="heal" onclick={heal}>{ if network.groups().len() > 1 { t.s("raft.heal.partition") } else { t.s("raft.heal.links") } }</button> }
+                if chosen != 3 && props.workload.as_ref().is_some_and(|run| run.phase.is_active()) {
+                    <span class="tag">{ t.s("workload.active") }</span>
+                }
+                if props.cluster.links.iter().any(|link| link.cut) {
+                    <button class="btn sm" data-do="heal" onclick={heal}>
+                        { if network.groups().len() > 1 { t.s("raft.heal.partition") } else { t.s("raft.heal.links") } }
+                    </button>
+                }
                 <ScenarioMenu ..props.clone() />
                 <Seg label={t.s("raft.tabs")} {options} {chosen} {choose} />
             </div>
             if let Some(progress) = &props.scenario { { scenario_bar(&props.ui, progress) } }
-            <div class="raft-body scroll" ref={body} tabindex="0" role="group" aria-label={t.s("view.raft")}>{ size.map(content) }</div>
+            <div class="raft-body scroll" ref={body} tabindex="0" role="group" aria-label={t.s("view.raft")}>
+                { size.map(content) }
+            </div>
         </div>
     }
 }
@@ -224,7 +246,10 @@ fn topology_and_logs(props: &Props, size: Size) -> Html {
     let dense = !stacked && size.height < 300 + 48 * members;
     let columns = (logs_width - 72) / (size.font * 5 + 2);
     html! {
-        <div class={classes!("raft-panes", stacked.then_some("stacked"), three_panes.then_some("three"), dense.then_some("dense"))} style={format!("--logs:{logs_width}px")}>
+        <div
+            class={classes!("raft-panes", stacked.then_some("stacked"), three_panes.then_some("three"), dense.then_some("dense"))}
+            style={format!("--logs:{logs_width}px")}
+        >
             <div style={format!("width:{width}px")}>
                 { topology::topology(props, width.into(), height.into()) }
                 if footer {

@@ -104,8 +104,15 @@ pub fn node(props: &Props, m: &Member, place: Placement, space: &mut Space) -> H
         let (condition, consequence) = consequences::of_action(t, network, m, action);
         let label = t.f(&action.label_key(), &[]);
         html! {
-            <button class="btn sm" data-do={format!("{}-{}", action.name(), m.name)} aria-label={format!("{label} {}", m.name)}
-                title={format!("{condition} {consequence}")} onclick={faults::on_click(action.faults(network, m))}>{ label }</button>
+            <button
+                class="btn sm"
+                data-do={format!("{}-{}", action.name(), m.name)}
+                aria-label={format!("{label} {}", m.name)}
+                title={format!("{condition} {consequence}")}
+                onclick={faults::on_click(action.faults(network, m))}
+            >
+                { label }
+            </button>
         }
     };
     let class = classes!(
@@ -116,15 +123,34 @@ pub fn node(props: &Props, m: &Member, place: Placement, space: &mut Space) -> H
         (side.centre.0 < centre.0).then_some("flip")
     );
     html! {
-        <div {class} style={at(centre) + &term_color(m.term)} data-member={m.name.clone()} data-role={role_key(m.role).trim_start_matches("role.")}>
-            <svg viewBox="0 0 72 72" aria-hidden="true"><circle cx="36" cy="36" r="34" />
-                if let Some(ring) = ring { <circle class="timer" cx="36" cy="36" r="34" pathLength="100" stroke-dasharray={ring} /> }
+        <div
+            {class}
+            style={at(centre) + &term_color(m.term)}
+            data-member={m.name.clone()}
+            data-role={role_key(m.role).trim_start_matches("role.")}
+        >
+            <svg viewBox="0 0 72 72" aria-hidden="true">
+                <circle cx="36" cy="36" r="34" />
+                if let Some(ring) = ring {
+                    <circle class="timer" cx="36" cy="36" r="34" pathLength="100" stroke-dasharray={ring} />
+                }
             </svg>
-            <button class="disc" aria-pressed={selected.to_string()} onclick={move |_| view.dispatch(ViewAction::Select(Select::Member(name.clone())))}>
-                <b lang="en">{ &m.name }</b>{ " " }<span>{ t.f("raft.term", &[("n", m.term.to_string())]) }</span>
+            <button
+                class="disc"
+                aria-pressed={selected.to_string()}
+                onclick={move |_| view.dispatch(ViewAction::Select(Select::Member(name.clone())))}
+            >
+                <b lang="en">{ &m.name }</b>
+                { " " }
+                <span>{ t.f("raft.term", &[("n", m.term.to_string())]) }</span>
             </button>
-            <p class="role" style={format!("margin-left:{:.0}px", place.caption.centre.0 - centre.0)}><b>{ role }</b><span>{ detail }</span></p>
-            <div class="actions">{ for Action::available(network, m).into_iter().take(ACTIONS).map(button) }</div>
+            <p class="role" style={format!("margin-left:{:.0}px", place.caption.centre.0 - centre.0)}>
+                <b>{ role }</b>
+                <span>{ detail }</span>
+            </p>
+            <div class="actions">
+                { for Action::available(network, m).into_iter().take(ACTIONS).map(button) }
+            </div>
         </div>
     }
 }

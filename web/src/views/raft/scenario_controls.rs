@@ -33,7 +33,13 @@ pub fn scenario_menu(props: &Props) -> Html {
             begin_step(&props.ui, props.network(), &props.replication, props.event, progress);
             close.emit(());
         };
-        html! { <li><button data-scenario={scenario.name()} disabled={obstacle.is_some()} {onclick}>{ t.f(&format!("raft.scenario.{}", scenario.name()), &[]) }</button></li> }
+        html! {
+            <li>
+                <button data-scenario={scenario.name()} disabled={obstacle.is_some()} {onclick}>
+                    { t.f(&format!("raft.scenario.{}", scenario.name()), &[]) }
+                </button>
+            </li>
+        }
     };
     let recover = {
         let (ui, button, recovery) = (props.ui.clone(), button.clone(), recovery.clone());
@@ -46,12 +52,27 @@ pub fn scenario_menu(props: &Props) -> Html {
     let toggle = open.clone();
     html! {
         <div class="menu scenarios" ref={root} {onkeydown}>
-            <button class="btn sm" ref={button} data-do="scenarios" aria-expanded={open.to_string()} onclick={move |_| toggle.set(!*toggle)}>{ t.s("raft.scenarios") }{ icon("down") }</button>
+            <button
+                class="btn sm"
+                ref={button}
+                data-do="scenarios"
+                aria-expanded={open.to_string()}
+                onclick={move |_| toggle.set(!*toggle)}
+            >
+                { t.s("raft.scenarios") }
+                { icon("down") }
+            </button>
             if *open {
                 <ul class="menu-items">
                     { for Scenario::ALL.map(item) }
                     if let Some(obstacle) = obstacle { <li class="lab">{ obstacle }</li> }
-                    if !recovery.is_empty() { <li><button data-do="recover" onclick={recover}>{ t.s("raft.scenarios.recover") }</button></li> }
+                    if !recovery.is_empty() {
+                        <li>
+                            <button data-do="recover" onclick={recover}>
+                                { t.s("raft.scenarios.recover") }
+                            </button>
+                        </li>
+                    }
                 </ul>
             }
         </div>
@@ -80,7 +101,9 @@ pub fn scenario_bar(ui: &Ui, progress: &Progress) -> Html {
     html! {
         <div class="scenario-bar" role="group" aria-label={title.clone()}>
             <p aria-live="polite"><b>{ title }</b>{ " " }{ text }</p>
-            <button class="btn sm" data-do="scenario-exit" onclick={move |_| exit(&ui)}>{ t.s("raft.step.exit") }</button>
+            <button class="btn sm" data-do="scenario-exit" onclick={move |_| exit(&ui)}>
+                { t.s("raft.step.exit") }
+            </button>
         </div>
     }
 }

@@ -87,15 +87,41 @@ pub fn sequence_diagram(props: &Props) -> Html {
         .map(|x| format!("{} → {} · {} · {}", x.from, x.to, describe(t, x), fate(t, x, m.now)));
     html! {
         <section class="sec wide" aria-label={t.s("net.title")}>
-            <div class="row under"><h3>{ t.s("net.title") }</h3><span class="sp" />
-                if let Some(event) = props.election { <button class="btn sm" data-do="election" onclick={election(event)}>{ t.s("net.election") }</button> }
-                <button class="btn sm" aria-pressed={props.heartbeats.to_string()} onclick={heartbeats}>{ t.s("net.beats") }</button></div>
+            <div class="row under">
+                <h3>{ t.s("net.title") }</h3>
+                <span class="sp" />
+                if let Some(event) = props.election {
+                    <button class="btn sm" data-do="election" onclick={election(event)}>
+                        { t.s("net.election") }
+                    </button>
+                }
+                <button
+                    class="btn sm"
+                    aria-pressed={props.heartbeats.to_string()}
+                    onclick={heartbeats}
+                >
+                    { t.s("net.beats") }
+                </button>
+            </div>
             { for m.held.iter().take(HELD).map(|x| held(t, x)) }
             if !m.held.is_empty() { <p class="lab">{ t.s("net.duplicate.hint") }</p> }
-            if m.held.len() > HELD { <p class="lab">{ t.f("cache.more", &[("n", num((m.held.len() - HELD) as u64))]) }</p> }
-            if props.table { { table(t, m) } } else {
-                <div class="space" tabindex="0" role="slider" aria-label={t.s("net.one")} aria-valuemin="0" aria-valuemax={last.to_string()}
-                    aria-valuenow={at.unwrap_or(last).to_string()} aria-valuetext={description.clone().unwrap_or_else(|| t.f("net.count", &[("n", num(m.list.len() as u64))]))} {onkeydown}>
+            if m.held.len() > HELD {
+                <p class="lab">{ t.f("cache.more", &[("n", num((m.held.len() - HELD) as u64))]) }</p>
+            }
+            if props.table {
+                { table(t, m) }
+            } else {
+                <div
+                    class="space"
+                    tabindex="0"
+                    role="slider"
+                    aria-label={t.s("net.one")}
+                    aria-valuemin="0"
+                    aria-valuemax={last.to_string()}
+                    aria-valuenow={at.unwrap_or(last).to_string()}
+                    aria-valuetext={description.clone().unwrap_or_else(|| t.f("net.count", &[("n", num(m.list.len() as u64))]))}
+                    {onkeydown}
+                >
                     { drawing(props, *chosen, &chosen) }
                 </div>
                 <p class="evline mono">{ description.unwrap_or_else(|| t.s("net.hint").to_string()) }</p>
@@ -179,14 +205,34 @@ fn drawing(props: &Props, on: Option<u64>, chosen: &UseStateHandle<Option<u64>>)
             labels.push(html! { <text x={left.to_string()} y={y.to_string()}>{ text }</text> });
         }
         if !mark.is_empty() {
-            labels.push(html! { <text class={class.clone()} x={line.to.0.to_string()} y={(line.to.1 + 4.0).to_string()} text-anchor="middle">{ mark }</text> });
+            labels.push(html! {
+                <text
+                    class={class.clone()}
+                    x={line.to.0.to_string()}
+                    y={(line.to.1 + 4.0).to_string()}
+                    text-anchor="middle"
+                >
+                    { mark }
+                </text>
+            });
         }
         let (pick, id) = (chosen.clone(), msg.id);
         let click = Callback::from(move |_: MouseEvent| pick.set(Some(id)));
-        let draw = |class| html! { <line {class} x1={from.0.to_string()} y1={from.1.to_string()} x2={line.to.0.to_string()} y2={line.to.1.to_string()} /> };
+        let draw = |class| html! {
+            <line
+                {class}
+                x1={from.0.to_string()}
+                y1={from.1.to_string()}
+                x2={line.to.0.to_string()}
+                y2={line.to.1.to_string()}
+            />
+        };
         html! {
-            <g {class} onclick={click}>{ draw("hit") }{ draw("") }
-                if mark.is_empty() { <circle cx={line.to.0.to_string()} cy={line.to.1.to_string()} r="2.5" /> }</g>
+            <g {class} onclick={click}>
+                { draw("hit") }
+                { draw("") }
+                if mark.is_empty() { <circle cx={line.to.0.to_string()} cy={line.to.1.to_string()} r="2.5" /> }
+            </g>
         }
     }).collect();
     html! {
@@ -195,7 +241,8 @@ fn drawing(props: &Props, on: Option<u64>, chosen: &UseStateHandle<Option<u64>>)
             { for times.iter().enumerate().step_by(every).map(|(i, time)| html! {
                 <text x={(LEFT + step * (i as f64 + 0.5)).to_string()} y={(high - 4.0).to_string()} text-anchor="middle">{ format!("{:.4}", *time as f64 / 1e9) }</text>
             }) }
-            { for lines }<g class="names">{ for labels }</g>
+            { for lines }
+            <g class="names">{ for labels }</g>
         </svg>
     }
 }
@@ -213,8 +260,15 @@ fn held(t: T, m: &Message) -> Html {
         _ => "then.other",
     };
     html! {
-        <div class="heldmsg"><span aria-hidden="true">{ "❙❙" }</span>
-            <span><b class="mono" lang="en">{ format!("{} → {}", m.from, m.to) }</b>{ " " }{ describe(t, m) }<br /><span class="lab">{ t.f(then, &args) }</span></span>
+        <div class="heldmsg">
+            <span aria-hidden="true">{ "❙❙" }</span>
+            <span>
+                <b class="mono" lang="en">{ format!("{} → {}", m.from, m.to) }</b>
+                { " " }
+                { describe(t, m) }
+                <br />
+                <span class="lab">{ t.f(then, &args) }</span>
+            </span>
             <span class="sp" />
             { held_actions(t, m) }
         </div>
@@ -223,10 +277,23 @@ fn held(t: T, m: &Message) -> Html {
 
 fn table(t: T, m: &Messages) -> Html {
     html! {
-        <table class="tbl"><thead><tr><th>{ t.s("net.sent") }</th><th>{ t.s("links.from") }</th><th>{ t.s("links.to") }</th><th>{ t.s("net.message") }</th><th class="r">{ t.s("tree.bytes") }</th><th>{ t.s("net.fate") }</th></tr></thead>
-            <tbody>{ for m.list.iter().rev().map(|x| html! {
+        <table class="tbl">
+            <thead>
+                <tr>
+                    <th>{ t.s("net.sent") }</th>
+                    <th>{ t.s("links.from") }</th>
+                    <th>{ t.s("links.to") }</th>
+                    <th>{ t.s("net.message") }</th>
+                    <th class="r">{ t.s("tree.bytes") }</th>
+                    <th>{ t.s("net.fate") }</th>
+                </tr>
+            </thead>
+            <tbody>
+                { for m.list.iter().rev().map(|x| html! {
                 <tr><td class="mono">{ format!("{:.6}", x.sent as f64 / 1e9) }</td><td lang="en">{ &x.from }</td><td lang="en">{ &x.to }</td><td>{ describe(t, x) }</td><td class="r">{ num(x.size) }</td><td>{ fate(t, x, m.now) }</td></tr>
-            }) }</tbody></table>
+            }) }
+            </tbody>
+        </table>
     }
 }
 

@@ -22,18 +22,52 @@ pub fn members(props: &Props) -> Html {
         let button = |action: Action| {
             let (condition, consequence) = consequences::of_action(t, network, m, action);
             let disabled = action == Action::Lead && consequences::transferor(network, m).is_none();
-            html! { <>{ " " }<button class="btn sm" {disabled} data-do={format!("{}-{}", action.name(), m.name)} title={format!("{condition} {consequence}")} onclick={faults::on_click(action.faults(network, m))}>{ t.f(&action.label_key(), &[]) }</button></> }
+            html! {
+                <>
+                    { " " }
+                    <button
+                        class="btn sm"
+                        {disabled}
+                        data-do={format!("{}-{}", action.name(), m.name)}
+                        title={format!("{condition} {consequence}")}
+                        onclick={faults::on_click(action.faults(network, m))}
+                    >
+                        { t.f(&action.label_key(), &[]) }
+                    </button>
+                </>
+            }
         };
         html! {
-            <tr data-member={m.name.clone()}><td lang="en"><b>{ &m.name }</b></td><td>{ role }<br /><span class="lab">{ detail }</span></td><td class="r">{ m.term }</td><td lang="en">{ vote }</td>
-                <td class="r">{ num(m.last_index) }</td><td class="r">{ num(m.commit) }</td><td class="r">{ if m.role == RaftRole::Stopped { "–".into() } else { num(m.applied) } }</td>
-                <td class="wrap">{ for Action::available(network, m).into_iter().map(button) }</td></tr>
+            <tr data-member={m.name.clone()}>
+                <td lang="en"><b>{ &m.name }</b></td>
+                <td>{ role }<br /><span class="lab">{ detail }</span></td>
+                <td class="r">{ m.term }</td>
+                <td lang="en">{ vote }</td>
+                <td class="r">{ num(m.last_index) }</td>
+                <td class="r">{ num(m.commit) }</td>
+                <td class="r">{ if m.role == RaftRole::Stopped { "–".into() } else { num(m.applied) } }</td>
+                <td class="wrap">{ for Action::available(network, m).into_iter().map(button) }</td>
+            </tr>
         }
     };
     html! {
-        <section class="sec wide"><h3>{ t.s("cluster.members") }</h3>
-            <table class="tbl"><thead><tr><th>{ t.s("members.member") }</th><th>{ t.s("cluster.role") }</th><th class="r">{ t.s("cluster.term.name") }</th><th>{ t.s("cluster.vote") }</th><th class="r">{ t.s("cluster.last") }</th><th class="r">{ t.s("cluster.commit") }</th><th class="r">{ t.s("members.applied") }</th><th><span class="vh">{ t.s("table.actions") }</span></th></tr></thead>
-                <tbody>{ for props.cluster.members.iter().map(row) }</tbody></table>
+        <section class="sec wide">
+            <h3>{ t.s("cluster.members") }</h3>
+            <table class="tbl">
+                <thead>
+                    <tr>
+                        <th>{ t.s("members.member") }</th>
+                        <th>{ t.s("cluster.role") }</th>
+                        <th class="r">{ t.s("cluster.term.name") }</th>
+                        <th>{ t.s("cluster.vote") }</th>
+                        <th class="r">{ t.s("cluster.last") }</th>
+                        <th class="r">{ t.s("cluster.commit") }</th>
+                        <th class="r">{ t.s("members.applied") }</th>
+                        <th><span class="vh">{ t.s("table.actions") }</span></th>
+                    </tr>
+                </thead>
+                <tbody>{ for props.cluster.members.iter().map(row) }</tbody>
+            </table>
         </section>
     }
 }
@@ -52,11 +86,23 @@ pub fn entries(props: &Props) -> Html {
         }
     };
     html! {
-        <section class="sec wide"><h3>{ t.s("raft.logs") }</h3>
-            <table class="tbl"><thead><tr><th class="r">{ t.s("raft.log.index") }</th><th class="r">{ t.s("cluster.term.name") }</th><th>{ t.s("cluster.entry") }</th>{ for members.iter().map(|m| html! { <th lang="en">{ &m.name }</th> }) }</tr></thead>
-                <tbody>{ for entries.values().rev().take(ENTRIES).map(|entry| html! {
+        <section class="sec wide">
+            <h3>{ t.s("raft.logs") }</h3>
+            <table class="tbl">
+                <thead>
+                    <tr>
+                        <th class="r">{ t.s("raft.log.index") }</th>
+                        <th class="r">{ t.s("cluster.term.name") }</th>
+                        <th>{ t.s("cluster.entry") }</th>
+                        { for members.iter().map(|m| html! { <th lang="en">{ &m.name }</th> }) }
+                    </tr>
+                </thead>
+                <tbody>
+                    { for entries.values().rev().take(ENTRIES).map(|entry| html! {
                     <tr><td class="r">{ entry.index }</td><td class="r">{ entry.term }</td><td class="wrap" lang="en">{ &entry.summary }</td>{ for members.iter().map(|m| html! { <td>{ state(m, entry) }</td> }) }</tr>
-                }) }</tbody></table>
+                }) }
+                </tbody>
+            </table>
         </section>
     }
 }
@@ -75,7 +121,9 @@ pub fn processes(props: &Props) -> Html {
     html! {
         <section class="sec wide" aria-label={t.s("processes.title")}>
             <h3>{ t.s("processes.title") }</h3>
-            <table class="tbl"><tbody>{ for list.into_iter().map(|p| {
+            <table class="tbl">
+                <tbody>
+                    { for list.into_iter().map(|p| {
                 let name = || p.name.clone();
                 html! {
                     <tr><td lang="en"><b>{ &p.name }</b></td>
@@ -89,7 +137,9 @@ pub fn processes(props: &Props) -> Html {
                             }
                         </td></tr>
                 }
-            }) }</tbody></table>
+            }) }
+                </tbody>
+            </table>
             <p class="lab">{ t.s("processes.hint") }</p>
         </section>
     }

@@ -46,9 +46,16 @@ pub fn topology(props: &Props, width: f64, height: f64) -> Html {
     let nodes: Html =
         placed.iter().zip(places).map(|(&(m, _), place)| node::node(props, m, place, &mut space)).collect();
     html! {
-        <div class="topology" style={format!("height:{height}px;--radius:{}px", layout.radius)} role="group" aria-label={t.s("raft.tab.topology")}>
+        <div
+            class="topology"
+            style={format!("height:{height}px;--radius:{}px", layout.radius)}
+            role="group"
+            aria-label={t.s("raft.tab.topology")}
+        >
             if groups.len() > 1 { <div>{ for sides }</div> }
-            <div>{ for walls.iter().map(|x| html! { <div class="wall" style={format!("left:{x:.0}px")}>if wall_label { <b>{ t.s("raft.partition") }</b> }</div> }) }</div>
+            <div>
+                { for walls.iter().map(|x| html! { <div class="wall" style={format!("left:{x:.0}px")}>if wall_label { <b>{ t.s("raft.partition") }</b> }</div> }) }
+            </div>
             <svg width={width.to_string()} height={height.to_string()} aria-hidden="true">{ for lines }</svg>
             <div aria-hidden="true">{ traffic(props, &centres, space) }</div>
             <div>{ nodes }</div>
@@ -80,11 +87,16 @@ fn side(
         _ => ("bad", t.s("raft.side.blocked")),
     };
     html! {
-        <p class={classes!("side", (!majority).then_some("minority"))} style={format!("left:{left:.0}px;width:{:.0}px", right - left)}>
+        <p
+            class={classes!("side", (!majority).then_some("minority"))}
+            style={format!("left:{left:.0}px;width:{:.0}px", right - left)}
+        >
             if compact && !majority {
-                <b>{ format!("{voters}/{}", network.voters()) }</b><span {class} role="img" aria-label={status} title={status}>{ "✕" }</span>
+                <b>{ format!("{voters}/{}", network.voters()) }</b>
+                <span {class} role="img" aria-label={status} title={status}>{ "✕" }</span>
             } else {
-                <b>{ t.f(if majority { "raft.side.majority" } else { "raft.side.minority" }, &args) }</b><span {class}>{ status }</span>
+                <b>{ t.f(if majority { "raft.side.majority" } else { "raft.side.minority" }, &args) }</b>
+                <span {class}>{ status }</span>
             }
         </p>
     }
@@ -116,9 +128,14 @@ fn link(
     );
     let path = format!("M{} {}L{} {}", from.0, from.1, to.0, to.1);
     html! {
-        <g class={classes!("peer-link", (!network.reaches(a, b)).then_some("down"))} data-link={format!("{}-{}", a.name, b.name)} onclick={faults::on_click([toggle.clone()])}>
+        <g
+            class={classes!("peer-link", (!network.reaches(a, b)).then_some("down"))}
+            data-link={format!("{}-{}", a.name, b.name)}
+            onclick={faults::on_click([toggle.clone()])}
+        >
             <title>{ consequences::of_link(t, network, &toggle) }</title>
-            <path class="hit" d={path.clone()} /><path d={path} />
+            <path class="hit" d={path.clone()} />
+            <path d={path} />
             if cut { <path class="cross" d={format!("M{x:.0} {y:.0}m-4-4l8 8m0-8l-8 8")} /> }
         </g>
     }

@@ -59,9 +59,20 @@ pub fn traffic(props: &Props, members: &[(&Member, Point)], mut space: Space) ->
         links.push((from, to));
         let (dx, dy) = (to.0 - from.0, to.1 - from.1);
         Some(html! {
-            <div key={format!("{}-{}", message.from, message.to)} class={classes!("packet", state, (paused && current.iter().any(|m| m.id == message.id)).then_some("current"))} style={term_color(message.term)}>
-                if !paused && state.is_empty() { <i class="dot" style={format!("{}--dx:{dx}px;--dy:{dy}px", at(from))} /> }
-                if let Some((place, text)) = label { <b class={text.is_none().then_some("heading-only")} style={at(place.centre)} lang="en">{ text }<i class="heading" style={format!("rotate:{:.2}rad", dy.atan2(dx))} /></b> }
+            <div
+                key={format!("{}-{}", message.from, message.to)}
+                class={classes!("packet", state, (paused && current.iter().any(|m| m.id == message.id)).then_some("current"))}
+                style={term_color(message.term)}
+            >
+                if !paused && state.is_empty() {
+                    <i class="dot" style={format!("{}--dx:{dx}px;--dy:{dy}px", at(from))} />
+                }
+                if let Some((place, text)) = label {
+                    <b class={text.is_none().then_some("heading-only")} style={at(place.centre)} lang="en">
+                        { text }
+                        <i class="heading" style={format!("rotate:{:.2}rad", dy.atan2(dx))} />
+                    </b>
+                }
             </div>
         })
     };

@@ -58,7 +58,12 @@ pub fn of(cluster: &Cluster, replication: &Replication) -> Option<WriteOutcome> 
 /// Renders the fate of the write, and what its client knows.
 pub fn summary(t: T, network: Network, replication: &Replication) -> Html {
     let Some((write, outcome)) = replication.write.as_ref().zip(of(network.cluster, replication)) else {
-        return html! { <section class="fate"><h3>{ t.s("raft.fate.none") }</h3><p class="ink2">{ t.s("raft.fate.none.text") }</p></section> };
+        return html! {
+            <section class="fate">
+                <h3>{ t.s("raft.fate.none") }</h3>
+                <p class="ink2">{ t.s("raft.fate.none.text") }</p>
+            </section>
+        };
     };
     let holders = holders(replication);
     let leader = write.leader.clone().unwrap_or_default();
@@ -95,10 +100,16 @@ pub fn summary(t: T, network: Network, replication: &Replication) -> Html {
     };
     html! {
         <section class="fate" data-outcome={name}>
-            <h3 {class} aria-live="polite"><span aria-hidden="true">{ mark }</span>{ t.f(&format!("raft.fate.{name}"), &args) }</h3>
+            <h3 {class} aria-live="polite">
+                <span aria-hidden="true">{ mark }</span>
+                { t.f(&format!("raft.fate.{name}"), &args) }
+            </h3>
             <p class="lab mono cut" lang="en" title={write.entry.summary.clone()}>{ &write.entry.summary }</p>
             <p>{ t.f(&format!("raft.fate.{name}.text"), &args) }</p>
-            <p class="ink2">{ t.f(client, &args) }if let Some(error) = error { { " " }<code class="lab" lang="en">{ &error.message }</code> }</p>
+            <p class="ink2">
+                { t.f(client, &args) }
+                if let Some(error) = error { { " " }<code class="lab" lang="en">{ &error.message }</code> }
+            </p>
         </section>
     }
 }

@@ -27,7 +27,12 @@ pub fn definition(t: T, kind: SizingTab) -> Html {
 }
 
 pub fn tag(t: T, kind: SizingTab) -> Html {
-    html! { <span class={classes!("sz-tag", class(kind))}><span aria-hidden="true">{ ["= ", "≈ ", "“ "][kind as usize] }</span>{ name(t, kind) }</span> }
+    html! {
+        <span class={classes!("sz-tag", class(kind))}>
+            <span aria-hidden="true">{ ["= ", "≈ ", "“ "][kind as usize] }</span>
+            { name(t, kind) }
+        </span>
+    }
 }
 
 pub fn legend(t: T) -> Html {
@@ -73,12 +78,16 @@ pub fn table(label: &str, head: &[&str], rows: Vec<Vec<String>>, current: Option
     html! {
         <div class="sz-table" tabindex="0" role="group" aria-label={label.to_owned()}>
             <table class="tbl">
-                <thead><tr>{ for head.iter().map(|title| html! { <th scope="col">{ *title }</th> }) }</tr></thead>
-                <tbody>{ for rows.iter().enumerate().map(|(index, row)| html! {
+                <thead>
+                    <tr>{ for head.iter().map(|title| html! { <th scope="col">{ *title }</th> }) }</tr>
+                </thead>
+                <tbody>
+                    { for rows.iter().enumerate().map(|(index, row)| html! {
                     <tr aria-current={(current == Some(index)).then_some("true")}>
                         <th scope="row">{ &row[0] }</th>{ for row[1..].iter().map(|cell| html! { <td>{ cell }</td> }) }
                     </tr>
-                }) }</tbody>
+                }) }
+                </tbody>
             </table>
         </div>
     }

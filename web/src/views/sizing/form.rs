@@ -42,7 +42,9 @@ pub fn fields(Props { ui, form }: &Props) -> Html {
     html! {
         <>
             if !form.ignored.is_empty() {
-                <p class="sz-refusal" role="alert">{ t.f("sizing.ignored", &[("parameters", form.ignored.join(", "))]) }</p>
+                <p class="sz-refusal" role="alert">
+                    { t.f("sizing.ignored", &[("parameters", form.ignored.join(", "))]) }
+                </p>
             }
             <fieldset>
                 <legend>{ t.s("sizing.group.load") }</legend>
@@ -51,7 +53,15 @@ pub fn fields(Props { ui, form }: &Props) -> Html {
             <fieldset>
                 <legend>{ t.s("sizing.group.control-plane") }</legend>
                 { fields(&[Members, DiskLatencyMs, CompactionMinutes, QuotaMib]) }
-                <label class="sz-field"><span>{ t.s("view.cache") }</span><input type="checkbox" name="watch-cache" checked={form.parameters.watch_cache} {onchange} /></label>
+                <label class="sz-field">
+                    <span>{ t.s("view.cache") }</span>
+                    <input
+                        type="checkbox"
+                        name="watch-cache"
+                        checked={form.parameters.watch_cache}
+                        {onchange}
+                    />
+                </label>
             </fieldset>
         </>
     }
@@ -71,8 +81,16 @@ fn field(ui: &Ui, form: &Form, parameter: Parameter) -> Html {
         <div>
             <label class="sz-field">
                 <span>{ label(t, parameter) }</span>
-                <input name={parameter.name()} inputmode="numeric" autocomplete="off" value={form.text(parameter)} title={limit.clone()}
-                    aria-invalid={refused.to_string()} aria-describedby={refused.then(|| id.clone())} {oninput} />
+                <input
+                    name={parameter.name()}
+                    inputmode="numeric"
+                    autocomplete="off"
+                    value={form.text(parameter)}
+                    title={limit.clone()}
+                    aria-invalid={refused.to_string()}
+                    aria-describedby={refused.then(|| id.clone())}
+                    {oninput}
+                />
             </label>
             if refused { <p class="sz-refusal" {id} role="alert">{ limit }</p> }
         </div>

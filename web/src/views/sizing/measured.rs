@@ -167,7 +167,9 @@ fn resources(t: T, run: &Run, title: String) -> Html {
             <figcaption>{ &title }</figcaption>
             if let Some(report) = run.report() {
                 { figures::table(&title, &head, report.measured.resources.iter().map(row).collect(), None) }
-                <p class="lab">{ t.f("sizing.sent", &[("rate", bytes_per_second(t, report.measured.summary.etcd_sent_bytes))]) }</p>
+                <p class="lab">
+                    { t.f("sizing.sent", &[("rate", bytes_per_second(t, report.measured.summary.etcd_sent_bytes))]) }
+                </p>
             } else {
                 { no_report(t, run) }
             }

@@ -57,13 +57,26 @@ pub fn sizing_view(Props { ui, sizing, table }: &Props) -> Html {
         <div class="sizing">
             { header(ui, sizing, plan) }
             <div class="sz-body">
-                <form class="sz-form" id="sizing-form" aria-label={t.s("sizing.parameters")} novalidate=true {onsubmit}>
+                <form
+                    class="sz-form"
+                    id="sizing-form"
+                    aria-label={t.s("sizing.parameters")}
+                    novalidate=true
+                    {onsubmit}
+                >
                     <Fields ui={ui.clone()} form={sizing.form.clone()} />
                 </form>
                 <div class="sz-results" tabindex="0" role="group" aria-label={t.s("sizing.results")}>
                     <div class="sz-offer" role="status">if let Some(plan) = offered { { offer(t, plan) } }</div>
                     if let Some(shown) = sizing.shown() {
-                        <Results ui={ui.clone()} runs={sizing.runs.clone()} shown={shown.clone()} compared={sizing.compared().cloned()} tab={sizing.tab} table={*table} />
+                        <Results
+                            ui={ui.clone()}
+                            runs={sizing.runs.clone()}
+                            shown={shown.clone()}
+                            compared={sizing.compared().cloned()}
+                            tab={sizing.tab}
+                            table={*table}
+                        />
                     } else {
                         { introduction(ui) }
                     }
@@ -100,7 +113,11 @@ fn header(ui: &Ui, sizing: &Sizing, plan: Option<Plan>) -> Html {
             };
             (
                 progress_bar(t, progress),
-                html! { <button class="btn sm" type="button" data-do="sizing-cancel" onclick={cancel}>{ t.s("sizing.cancel") }</button> },
+                html! {
+                    <button class="btn sm" type="button" data-do="sizing-cancel" onclick={cancel}>
+                        { t.s("sizing.cancel") }
+                    </button>
+                },
             )
         }
         None => {
@@ -108,14 +125,23 @@ fn header(ui: &Ui, sizing: &Sizing, plan: Option<Plan>) -> Html {
             let label = if projects { t.s("sizing.project") } else { t.s("sizing.run") };
             (
                 Html::default(),
-                html! { <button class="btn sm primary" type="submit" form="sizing-form" data-do="sizing-run">{ label }</button> },
+                html! {
+                    <button class="btn sm primary" type="submit" form="sizing-form" data-do="sizing-run">
+                        { label }
+                    </button>
+                },
             )
         }
     };
     html! {
         <div class="ph">
             <h3>{ t.s("sizing.title") }</h3>
-            <Seg label={t.s("sizing.tier")} {options} chosen={sizing.form.tier.map_or(Tier::ALL.len(), |tier| tier as usize)} {choose} />
+            <Seg
+                label={t.s("sizing.tier")}
+                {options}
+                chosen={sizing.form.tier.map_or(Tier::ALL.len(), |tier| tier as usize)}
+                {choose}
+            />
             { button }
             { progress }
             <span class="vh" role="status">{ announcement.unwrap_or_default() }</span>
@@ -161,14 +187,16 @@ fn introduction(ui: &Ui) -> Html {
         <div class="sz-introduction">
             <p>{ t.s("sizing.introduction") }</p>
             <h4>{ t.s("sizing.examples") }</h4>
-            <ul>{ for examples.map(|(name, question, parameters)| {
+            <ul>
+                { for examples.map(|(name, question, parameters)| {
                 let ui = ui.clone();
                 let onclick = move |_| {
                     dispatch(&ui, SizingAction::Set(Form::new(parameters)));
                     start(&ui, Plan::new(parameters, MEMORY_LIMIT));
                 };
                 html! { <li><button class="btn" data-example={name} {onclick}>{ question }</button></li> }
-            }) }</ul>
+            }) }
+            </ul>
             { figures::legend(t) }
         </div>
     }

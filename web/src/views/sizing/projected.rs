@@ -89,9 +89,11 @@ fn formulas(t: T, p: &Projection) -> Html {
     }
     html! {
         <>
-            <dl class="sz-formulas" data-cell="formulas">{ for lines.into_iter().map(|(words, numbers, result)| html! {
+            <dl class="sz-formulas" data-cell="formulas">
+                { for lines.into_iter().map(|(words, numbers, result)| html! {
                 <div><dt>{ t.s(words) }</dt><dd>{ numbers }{ " " }<b>{ format!("≈\u{a0}{result}") }</b></dd></div>
-            }) }</dl>
+            }) }
+            </dl>
             <p class="lab">{ t.s("sizing.formula.overhead") }</p>
         </>
     }

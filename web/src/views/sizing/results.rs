@@ -68,7 +68,9 @@ fn selectors(Props { ui, runs, shown, compared, .. }: &Props) -> Html {
     let t = ui.t;
     // A browser ignores the `selected` attribute of an option that the user has picked, so the key replaces the element.
     let option = |value: String, text: String, selected: bool| {
-        html! { <option key={format!("{value}-{selected}")} value={value.clone()} {selected}>{ text }</option> }
+        html! {
+            <option key={format!("{value}-{selected}")} value={value.clone()} {selected}>{ text }</option>
+        }
     };
     let of_run = |run: &Ptr<Run>, selected| {
         let cluster = figures::cluster(t, run.plan.parameters.nodes, run.plan.parameters.pods);
@@ -88,11 +90,21 @@ fn selectors(Props { ui, runs, shown, compared, .. }: &Props) -> Html {
         runs.iter().filter(|run| *run != shown).map(|run| of_run(run, Some(run) == compared.as_ref()));
     html! {
         <div class="sz-tools">
-            <label>{ t.s("sizing.show") }
-                <select class="sm" name="shown" onchange={onchange(|number| number.map(SizingAction::Show))}>{ for runs.iter().map(|run| of_run(run, run == shown)) }</select>
+            <label>
+                { t.s("sizing.show") }
+                <select class="sm" name="shown" onchange={onchange(|number| number.map(SizingAction::Show))}>
+                    { for runs.iter().map(|run| of_run(run, run == shown)) }
+                </select>
             </label>
-            <label>{ t.s("sizing.compare") }
-                <select class="sm" name="compared" onchange={onchange(|number| Some(SizingAction::Compare(number)))}>{ for std::iter::once(none).chain(others) }</select>
+            <label>
+                { t.s("sizing.compare") }
+                <select
+                    class="sm"
+                    name="compared"
+                    onchange={onchange(|number| Some(SizingAction::Compare(number)))}
+                >
+                    { for std::iter::once(none).chain(others) }
+                </select>
             </label>
         </div>
     }

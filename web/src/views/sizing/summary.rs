@@ -16,12 +16,24 @@ pub fn render(ui: &Ui, run: &Run) -> Html {
     let export = match &run.status {
         Status::Done { csv, .. } => {
             let (name, csv) = (format!("etcdscope-sizing-{}.csv", run.number), csv.clone());
-            html! { <button class="btn sm" data-do="sizing-csv" onclick={move |_| host::download(&name, csv.as_bytes())}>{ t.s("sizing.export") }</button> }
+            html! {
+                <button
+                    class="btn sm"
+                    data-do="sizing-csv"
+                    onclick={move |_| host::download(&name, csv.as_bytes())}
+                >
+                    { t.s("sizing.export") }
+                </button>
+            }
         }
         _ => Html::default(),
     };
     html! {
-        <div class="sz-summary" data-run={run.number.to_string()} data-done={run.report().is_some().to_string()}>
+        <div
+            class="sz-summary"
+            data-run={run.number.to_string()}
+            data-done={run.report().is_some().to_string()}
+        >
             <div class="sz-tools">
                 <h4>{ run_name(t, run.number) }</h4>
                 <span class="ink2 sp">{ figures::cluster(t, requested.nodes, requested.pods) }</span>
@@ -30,7 +42,10 @@ pub fn render(ui: &Ui, run: &Run) -> Html {
             if let Status::Interrupted(why, _) = &run.status { { interruption(ui, run, why) } }
             if let Some(report) = run.report() { { failures(t, &report.measured) } }
             <div class="sz-cards">
-                <div class="sz-box sz-measured">{ figures::tag(t, SizingTab::Measured) }{ database(t, run) }</div>
+                <div class="sz-box sz-measured">
+                    { figures::tag(t, SizingTab::Measured) }
+                    { database(t, run) }
+                </div>
                 <div class="sz-box sz-projected" data-cell="verdict">
                     { figures::tag(t, SizingTab::Projected) }
                     { run.report().map_or_else(|| no_report(t, run), |report| verdict(t, &report.projected.requested)) }
@@ -62,10 +77,14 @@ fn database(t: T, run: &Run) -> Html {
     ];
     html! {
         <>
-            <p class="sz-headline" data-cell="db-size" data-bytes={bytes.to_string()}>{ t.f("sizing.size", &[("size", size(bytes)), ("time", period(t, last.seconds.into()))]) }</p>
+            <p class="sz-headline" data-cell="db-size" data-bytes={bytes.to_string()}>
+                { t.f("sizing.size", &[("size", size(bytes)), ("time", period(t, last.seconds.into()))]) }
+            </p>
             <p>{ t.f("sizing.size.share", &values) }</p>
             if run.plan.divisor > 1 {
-                <p class="strong" data-cell="scaled">{ t.f("sizing.scaled", &[("cluster", figures::cluster(t, measured.nodes, measured.pods))]) }</p>
+                <p class="strong" data-cell="scaled">
+                    { t.f("sizing.scaled", &[("cluster", figures::cluster(t, measured.nodes, measured.pods))]) }
+                </p>
             }
         </>
     }
@@ -112,9 +131,14 @@ fn failures(t: T, measured: &Measured) -> Html {
         count("sizing.failed-requests", measured.failed_requests),
     ];
     let text = sentences.into_iter().flatten().collect::<Vec<_>>().join(" ");
-    html! { if !text.is_empty() {
-        <p class="sz-warning" data-cell="failures">{ text }if let Some(error) = &measured.first_error { <code lang="en">{ error }</code> }</p>
-    } }
+    html! {
+        if !text.is_empty() {
+            <p class="sz-warning" data-cell="failures">
+                { text }
+                if let Some(error) = &measured.first_error { <code lang="en">{ error }</code> }
+            </p>
+        }
+    }
 }
 
 fn interruption(ui: &Ui, run: &Run, why: &Interruption) -> Html {
@@ -131,7 +155,9 @@ fn interruption(ui: &Ui, run: &Run, why: &Interruption) -> Html {
             html! {
                 <div class="err" data-cell="out-of-memory">
                     <p role="alert">{ t.f("sizing.out-of-memory", &[("size", size(*bytes))]) }</p>
-                    <button class="btn sm" data-do="sizing-smaller" onclick={move |_| start(&ui, plan)}>{ t.s("sizing.project") }</button>
+                    <button class="btn sm" data-do="sizing-smaller" onclick={move |_| start(&ui, plan)}>
+                        { t.s("sizing.project") }
+                    </button>
                 </div>
             }
         }

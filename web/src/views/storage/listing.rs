@@ -65,13 +65,17 @@ pub fn panel(ui: &Ui, database: &Database, listing: Listing) -> Html {
                 <select data-do="listing" aria-label={t.s("storage.by")} {onchange}>
                     { for LISTINGS.map(|(option, title)| html! { <option key={format!("{title}{}", option == listing)} selected={option == listing}>{ t.s(title) }</option> }) }
                 </select>
-                if !items.is_empty() && listing != Listing::LargestKeys { <span class="lab">{ t.s("storage.by.note") }</span> }
+                if !items.is_empty() && listing != Listing::LargestKeys {
+                    <span class="lab">{ t.s("storage.by.note") }</span>
+                }
             </div>
             <ol class="scroll" tabindex="0" aria-label={t.s("storage.by")}>
                 { for items.iter().map(|item| usage(ui, item, largest, listing)) }
                 { for undecodable.iter().map(|row| undecodable_row(ui, row)) }
                 if shown == 0 { <li class="ink2">{ t.s("storage.by.none") }</li> }
-                if count > shown as u64 { <li class="ink2">{ t.f("storage.by.more", &[("n", num(count - shown as u64))]) }</li> }
+                if count > shown as u64 {
+                    <li class="ink2">{ t.f("storage.by.more", &[("n", num(count - shown as u64))]) }</li>
+                }
             </ol>
         </section>
     }
@@ -79,7 +83,11 @@ pub fn panel(ui: &Ui, database: &Database, listing: Listing) -> Html {
 
 fn key_link(ui: &Ui, key: &[u8], revision: Option<i64>) -> Html {
     let (ui, text, key) = (ui.clone(), key_text(key), key.to_vec());
-    html! { <button class="l name" lang="en" onclick={move |_| open_key(&ui, &key, revision, ViewKind::Keys)}>{ text }</button> }
+    html! {
+        <button class="l name" lang="en" onclick={move |_| open_key(&ui, &key, revision, ViewKind::Keys)}>
+            { text }
+        </button>
+    }
 }
 
 fn usage(ui: &Ui, item: &Usage, largest: u64, listing: Listing) -> Html {
@@ -101,9 +109,11 @@ fn usage(ui: &Ui, item: &Usage, largest: u64, listing: Listing) -> Html {
             } else {
                 <span class="name" lang="en">{ key_text(&item.name) }</span>
             }
-            <span class="lab">{ count }</span><span>{ size(item.bytes()) }</span>
+            <span class="lab">{ count }</span>
+            <span>{ size(item.bytes()) }</span>
             <div class="usage-bar" role="img" aria-label={split.clone()} title={split}>
-                { segment("current", item.current_bytes, largest) }{ segment("old", item.old_bytes, largest) }
+                { segment("current", item.current_bytes, largest) }
+                { segment("old", item.old_bytes, largest) }
             </div>
         </li>
     }
@@ -114,9 +124,19 @@ fn undecodable_row(ui: &Ui, row: &UndecodableRow) -> Html {
     let show_page = move |_| select(&page_ui, StorageAction::Page(Some(PageRef::Id(page))));
     html! {
         <li>
-            if row.key.is_empty() { <span class="name" /> } else { { key_link(ui, &row.key, Some(row.revision)) } }
-            <span class="lab">{ t.f("storage.row.revision", &[("revision", num(row.revision.unsigned_abs()))]) }</span>
-            <button class="l" onclick={show_page}>{ t.f("storage.page.number", &[("id", num(page))]) }</button>
+            if row.key.is_empty() {
+                <span class="name" />
+            } else {
+                { key_link(ui, &row.key, Some(row.revision)) }
+            }
+            <span
+                class="lab"
+            >
+                { t.f("storage.row.revision", &[("revision", num(row.revision.unsigned_abs()))]) }
+            </span>
+            <button class="l" onclick={show_page}>
+                { t.f("storage.page.number", &[("id", num(page))]) }
+            </button>
             <code class="lab reason" lang="en">{ &row.error }</code>
         </li>
     }

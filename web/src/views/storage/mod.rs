@@ -78,11 +78,15 @@ pub fn storage_view(props: &Props) -> Html {
                     if shows(StorageTab::Pages) {
                         <PageMapPanel ui={ui.clone()} database={database.clone()} {page} {zoomed_map} />
                     }
-                    if shows(StorageTab::Space) { { listing::panel(ui, database, selection.listing) } }
+                    if shows(StorageTab::Space) {
+                        { listing::panel(ui, database, selection.listing) }
+                    }
                     if shows(StorageTab::Maintenance) { { previews::panels(ui, database, props.paused) } }
                 </div>
             } else if let Some(member) = stopped {
-                <p class="pad ink2" role="status">{ t.f("storage.stopped", &[("name", member.name.clone())]) }</p>
+                <p class="pad ink2" role="status">
+                    { t.f("storage.stopped", &[("name", member.name.clone())]) }
+                </p>
             }
         </div>
     }
@@ -107,15 +111,40 @@ fn header(props: &Props, tabbed: bool, loaded: bool) -> Html {
     html! {
         <div class="ph">
             <h3>{ t.s("storage.title") }</h3>
-            if !members.is_empty() && !props.read_only { <Seg label={t.s("storage.member")} options={members} chosen={selection.member} choose={choose_member} /> }
-            if !props.read_only { <code class="path dimtext" lang="en">{ "member/snap/db" }</code> }
-            if tabbed {
-                <Seg label={t.s("view.section")} options={TABS.map(|(_, title)| AttrValue::from(t.s(title))).to_vec()}
-                    chosen={TABS.iter().position(|(tab, _)| *tab == selection.tab).unwrap_or(0)} choose={choose_tab} />
+            if !members.is_empty() && !props.read_only {
+                <Seg
+                    label={t.s("storage.member")}
+                    options={members}
+                    chosen={selection.member}
+                    choose={choose_member}
+                />
             }
-            <span class="sp" />
-            if !props.read_only { <button class="btn sm" data-do="save-snapshot" disabled={!loaded} onclick={save}>{ t.s("storage.save") }</button> }
-            <button class="btn sm" data-do="open-snapshot" onclick={upload::on_click(ui, Target::Snapshot)}>{ t.s("snapshot.open") }</button>
+            if !props.read_only {
+                <code class="path dimtext" lang="en">{ "member/snap/db" }</code>
+            }
+            if tabbed {
+                <Seg
+                    label={t.s("view.section")}
+                    options={TABS.map(|(_, title)| AttrValue::from(t.s(title))).to_vec()}
+                    chosen={TABS.iter().position(|(tab, _)| *tab == selection.tab).unwrap_or(0)}
+                    choose={choose_tab}
+                />
+            }
+            <span
+                class="sp"
+            />
+            if !props.read_only {
+                <button class="btn sm" data-do="save-snapshot" disabled={!loaded} onclick={save}>
+                    { t.s("storage.save") }
+                </button>
+            }
+            <button
+                class="btn sm"
+                data-do="open-snapshot"
+                onclick={upload::on_click(ui, Target::Snapshot)}
+            >
+                { t.s("snapshot.open") }
+            </button>
         </div>
     }
 }

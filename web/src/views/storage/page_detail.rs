@@ -44,7 +44,11 @@ pub fn page_detail(Props { ui, selection }: &Props) -> Html {
     };
     let link = |id: u64| {
         let ui = ui.clone();
-        html! { <button class="l" onclick={move |_| select(&ui, StorageAction::Page(Some(PageRef::Id(id))))}>{ num(id) }</button> }
+        html! {
+            <button class="l" onclick={move |_| select(&ui, StorageAction::Page(Some(PageRef::Id(id))))}>
+                { num(id) }
+            </button>
+        }
     };
     let fact =
         |name: &'static str, value: Html| html! { <div><dt>{ t.s(name) }</dt><dd>{ value }</dd></div> };
@@ -56,22 +60,36 @@ pub fn page_detail(Props { ui, selection }: &Props) -> Html {
     let (first, rest) = rows.split_at(rows.len().min(1));
     let other_keys: Vec<_> = page.other_keys.iter().map(|key| key_text(key)).collect();
     html! {
-        <div class="page-detail scroll" tabindex="0" role="group" aria-label={t.s("detail.page")} data-page={page.id.to_string()}>
+        <div
+            class="page-detail scroll"
+            tabindex="0"
+            role="group"
+            aria-label={t.s("detail.page")}
+            data-page={page.id.to_string()}
+        >
             <h3>{ title(t, page) }</h3>
             <ul class="page-rows">{ for first.iter().map(|r| row(ui, r, is_selected(r))) }</ul>
             <dl class="facts">
                 { fact("storage.page.offset", html! { <code>{ format!("{:#x}", page.id * u64::from(page.page_size)) }</code> }) }
-                if page.overflow > 0 { { fact("storage.page.overflow", t.f("storage.page.pages", &[("n", num(page.overflow))]).into()) } }
+                if page.overflow > 0 {
+                    { fact("storage.page.overflow", t.f("storage.page.pages", &[("n", num(page.overflow))]).into()) }
+                }
                 if !matches!(page.usage, PageUse::Free | PageUse::Pending) {
                     { fact("storage.page.used", t.f("storage.page.fill", &[("used", num(page.used_bytes)), ("capacity", num(capacity))]).into()) }
                 }
-                if !page.bucket.is_empty() { { fact("storage.page.bucket", html! { <code lang="en">{ &page.bucket }</code> }) } }
+                if !page.bucket.is_empty() {
+                    { fact("storage.page.bucket", html! { <code lang="en">{ &page.bucket }</code> }) }
+                }
                 if let Some((transaction, root)) = page.meta {
                     { fact("storage.page.transaction", num(transaction).into()) }
                     { fact("storage.page.root", link(root)) }
                 }
-                if !page.children.is_empty() { { fact("storage.page.children", html! { <span class="children">{ for page.children.iter().copied().map(link) }</span> }) } }
-                if !other_keys.is_empty() { { fact("storage.keys", html! { <code lang="en">{ other_keys.join(" ") }</code> }) } }
+                if !page.children.is_empty() {
+                    { fact("storage.page.children", html! { <span class="children">{ for page.children.iter().copied().map(link) }</span> }) }
+                }
+                if !other_keys.is_empty() {
+                    { fact("storage.keys", html! { <code lang="en">{ other_keys.join(" ") }</code> }) }
+                }
             </dl>
             <p class="explanation">{ t.f(&format!("storage.about.{}", use_name(page.usage)), &[]) }</p>
             <ul class="page-rows">{ for rest.iter().map(|r| row(ui, r, false)) }</ul>
@@ -97,10 +115,22 @@ fn row(ui: &Ui, row: &Row, selected: bool) -> Html {
         <li aria-current={selected.then_some("true")}>
             <code lang="en">{ key_text(&row.key) }</code>
             <span><i {class} />{ state }</span>
-            <span class="lab">{ t.f("storage.row.position", &[("size", size(row.size.into())), ("offset", num(row.offset))]) }</span>
+            <span class="lab">
+                { t.f("storage.row.position", &[("size", size(row.size.into())), ("offset", num(row.offset))]) }
+            </span>
             <span class="row wrap">
-                if row.state != RowState::Tombstone { <button class="l" data-do="open-bytes" onclick={open(ViewKind::Bytes)}>{ t.s("storage.row.bytes") }</button> }
-                <button class="l" data-do="open-keys" onclick={open(ViewKind::Keys)}>{ t.s("storage.row.history") }</button>
+                if row.state != RowState::Tombstone {
+                    <button class="l" data-do="open-bytes" onclick={open(ViewKind::Bytes)}>
+                        { t.s("storage.row.bytes") }
+                    </button>
+                }
+                <button
+                    class="l"
+                    data-do="open-keys"
+                    onclick={open(ViewKind::Keys)}
+                >
+                    { t.s("storage.row.history") }
+                </button>
             </span>
         </li>
     }

@@ -84,14 +84,16 @@ impl Grid {
         let of = |usage| (0..cells.len()).filter(move |cell| cells[*cell] == usage);
         let letters =
             USES.into_iter().filter(|(.., letter)| !letter.is_empty() && self.pitch >= LETTER_PITCH);
-        html! { <>
-            { for USES.map(|(usage, class, _)| html! { <path {class} d={self.squares(of(usage), false)} /> }) }
-            <path class="current" d={self.squares(of(PageUse::Mixed), true)} />
-            { for letters.flat_map(|(usage, class, letter)| of(usage).map(move |cell| {
+        html! {
+            <>
+                { for USES.map(|(usage, class, _)| html! { <path {class} d={self.squares(of(usage), false)} /> }) }
+                <path class="current" d={self.squares(of(PageUse::Mixed), true)} />
+                { for letters.flat_map(|(usage, class, letter)| of(usage).map(move |cell| {
                 let ((x, y), middle) = (self.corner(cell), self.pitch / 2 - 1);
                 html! { <text {class} x={(x + middle).to_string()} y={(y + middle).to_string()}>{ letter }</text> }
             })) }
-        </> }
+            </>
+        }
     }
 }
 
@@ -99,8 +101,15 @@ impl Grid {
 pub fn patterns() -> Html {
     html! {
         <svg class="patterns" aria-hidden="true">
-            <pattern id="old-pages" width="4" height="4" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-                <rect width="4" height="4" /><path d="M2 0v4" />
+            <pattern
+                id="old-pages"
+                width="4"
+                height="4"
+                patternUnits="userSpaceOnUse"
+                patternTransform="rotate(45)"
+            >
+                <rect width="4" height="4" />
+                <path d="M2 0v4" />
             </pattern>
         </svg>
     }
@@ -185,18 +194,41 @@ pub fn page_map_panel(Props { ui, database, zoomed_map, page }: &Props) -> Html 
     html! {
         <section class="pages">
             <div class="section-head">
-                <h4>{ t.s("storage.map") }</h4><span class="lab">{ caption }</span>
+                <h4>{ t.s("storage.map") }</h4>
+                <span class="lab">{ caption }</span>
                 if zoomed || step > 1 && page.is_some() {
-                    <button class="l" data-do="zoom" onclick={move |_| select(&zoom_ui, StorageAction::Zoom(!zoomed))}>{ t.s(if zoomed { "storage.zoom.out" } else { "storage.zoom.in" }) }</button>
+                    <button
+                        class="l"
+                        data-do="zoom"
+                        onclick={move |_| select(&zoom_ui, StorageAction::Zoom(!zoomed))}
+                    >
+                        { t.s(if zoomed { "storage.zoom.out" } else { "storage.zoom.in" }) }
+                    </button>
                 }
             </div>
-            <div class="page-grid" ref={node} tabindex="0" role="slider" aria-label={t.s("storage.map")} aria-valuemin="0" aria-valuemax={pages.saturating_sub(1).to_string()}
-                aria-valuenow={page.as_ref().map_or(0, |page| page.id).to_string()} aria-valuetext={value} {onclick} {onkeydown}>
-                <svg class="page-cells" aria-hidden="true">{ grid.draw(&map.cells) }<path class="selected" d={outline} /></svg>
+            <div
+                class="page-grid"
+                ref={node}
+                tabindex="0"
+                role="slider"
+                aria-label={t.s("storage.map")}
+                aria-valuemin="0"
+                aria-valuemax={pages.saturating_sub(1).to_string()}
+                aria-valuenow={page.as_ref().map_or(0, |page| page.id).to_string()}
+                aria-valuetext={value}
+                {onclick}
+                {onkeydown}
+            >
+                <svg class="page-cells" aria-hidden="true">
+                    { grid.draw(&map.cells) }
+                    <path class="selected" d={outline} />
+                </svg>
             </div>
-            <ul class="space-legend lab">{ for USES.iter().filter(|(usage, ..)| map.cells.contains(usage)).map(|(_, name, letter)| html! {
+            <ul class="space-legend lab">
+                { for USES.iter().filter(|(usage, ..)| map.cells.contains(usage)).map(|(_, name, letter)| html! {
                 <li><i class={*name} aria-hidden="true">{ *letter }</i>{ t.f(&format!("storage.use.{name}"), &[]) }</li>
-            }) }</ul>
+            }) }
+            </ul>
         </section>
     }
 }

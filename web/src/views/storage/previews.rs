@@ -15,8 +15,18 @@ const MINIATURE: (usize, usize) = (160, 56);
 pub fn panels(ui: &Ui, database: &Database, paused: bool) -> Html {
     let (t, owner) = (ui.t, database.owner.as_ref());
     let button = |name: &'static str, title, arguments: &str, enabled: bool| {
-        owner.map(|owner| etcdctl(owner, arguments)).map(|command| html! {
-            <button class="btn sm" data-do={name} disabled={!enabled} title={command.clone()} onclick={move |_| command::run(&command, paused)}>{ title }</button>
+        owner.map(|owner| etcdctl(owner, arguments)).map(|command| {
+            html! {
+                <button
+                    class="btn sm"
+                    data-do={name}
+                    disabled={!enabled}
+                    title={command.clone()}
+                    onclick={move |_| command::run(&command, paused)}
+                >
+                    { title }
+                </button>
+            }
         })
     };
     let (file, compactable) = (&database.file, database.compacted < database.revision);
@@ -39,10 +49,15 @@ pub fn panels(ui: &Ui, database: &Database, paused: bool) -> Html {
                     { button("compact", t.s("storage.compact"), &format!("compaction {} --physical", database.revision), compactable) }
                 </div>
                 { outcome(t, file, &database.after_compaction) }
-                <p class="ink2">{ t.s(if database.after_compaction.size > file.size { "storage.compact.grows" } else { "storage.compact.effect" }) }</p>
+                <p class="ink2">
+                    { t.s(if database.after_compaction.size > file.size { "storage.compact.grows" } else { "storage.compact.effect" }) }
+                </p>
             </section>
             <section data-cell="after-both">
-                <div class="section-head"><h4>{ defragment }</h4>{ button("defragment", t.s("storage.defragment"), "defrag", true) }</div>
+                <div class="section-head">
+                    <h4>{ defragment }</h4>
+                    { button("defragment", t.s("storage.defragment"), "defrag", true) }
+                </div>
                 { outcome(t, &database.after_compaction, &database.after_both) }
                 <p class="ink2">{ defragment_note }</p>
             </section>
@@ -60,15 +75,37 @@ fn outcome(t: T, before: &Layout, after: &Layout) -> Html {
         (0..after.map.pages).step_by(pages_per_cell as usize).filter_map(sample).collect();
     let change = |title: &'static str, from: u64, to: u64| {
         html! {
-            <div><dt>{ title }</dt><dd data-bytes={to.to_string()}>
-                if size(from) == size(to) { { t.f("storage.unchanged", &[("size", size(to))]) } } else { { size(from) }{ " → " }<b>{ size(to) }</b> }
-            </dd></div>
+            <div>
+                <dt>{ title }</dt>
+                <dd data-bytes={to.to_string()}>
+                    if size(from) == size(to) {
+                        { t.f("storage.unchanged", &[("size", size(to))]) }
+                    } else {
+                        { size(from) }
+                        { " → " }
+                        <b>{ size(to) }</b>
+                    }
+                </dd>
+            </div>
         }
     };
     html! {
         <div class="outcome">
-            <svg class="page-cells miniature" width={MINIATURE.0.to_string()} height={MINIATURE.1.to_string()} aria-hidden="true">
-                if after.size < before.size { <rect class="released" x="0.5" y="0.5" width={(grid.columns * grid.pitch - 1).to_string()} height={(grid.rows * grid.pitch - 1).to_string()} /> }
+            <svg
+                class="page-cells miniature"
+                width={MINIATURE.0.to_string()}
+                height={MINIATURE.1.to_string()}
+                aria-hidden="true"
+            >
+                if after.size < before.size {
+                    <rect
+                        class="released"
+                        x="0.5"
+                        y="0.5"
+                        width={(grid.columns * grid.pitch - 1).to_string()}
+                        height={(grid.rows * grid.pitch - 1).to_string()}
+                    />
+                }
                 { grid.draw(&cells) }
             </svg>
             <dl class="facts">

@@ -12,7 +12,11 @@ use i18n::{T, num, percent, size};
 
 /// Renders one segment of a meter.
 pub fn segment(class: &'static str, part: u64, whole: u64) -> Html {
-    html! { if part > 0 { <i {class} style={format!("width:{:.2}%", 100.0 * part as f64 / whole.max(part) as f64)} /> } }
+    html! {
+        if part > 0 {
+            <i {class} style={format!("width:{:.2}%", 100.0 * part as f64 / whole.max(part) as f64)} />
+        }
+    }
 }
 
 /// Renders the file's size, divided into current values, old revisions, overhead and free pages.
@@ -27,15 +31,23 @@ pub fn file(ui: &Ui, database: &Database) -> Html {
     html! {
         <section class="file-size">
             <p class="figures">
-                <span>{ t.s("storage.in-use") }</span><b data-cell="in-use" data-bytes={file.size_in_use.to_string()}>{ size(file.size_in_use) }</b>
-                <span class="dimtext share">{ t.f("storage.of-file", &[("percent", percent(file.size_in_use, file.size))]) }</span>
+                <span>{ t.s("storage.in-use") }</span>
+                <b data-cell="in-use" data-bytes={file.size_in_use.to_string()}>{ size(file.size_in_use) }</b>
+                <span class="dimtext share">
+                    { t.f("storage.of-file", &[("percent", percent(file.size_in_use, file.size))]) }
+                </span>
                 <span class="sp" />
-                <span>{ t.s("storage.size") }</span><b data-cell="size" data-bytes={file.size.to_string()}>{ size(file.size) }</b>
+                <span>{ t.s("storage.size") }</span>
+                <b data-cell="size" data-bytes={file.size.to_string()}>{ size(file.size) }</b>
             </p>
-            <div class="space-meter" aria-hidden="true">{ for parts.map(|(class, _, bytes)| segment(class, bytes, file.size)) }</div>
-            <ul class="space-legend lab">{ for parts.map(|(class, text, bytes)| html! {
+            <div class="space-meter" aria-hidden="true">
+                { for parts.map(|(class, _, bytes)| segment(class, bytes, file.size)) }
+            </div>
+            <ul class="space-legend lab">
+                { for parts.map(|(class, text, bytes)| html! {
                 <li title={(class == "overhead").then(|| t.s("storage.overhead"))}><i {class} />{ t.f(text, &[("size", size(bytes))]) }</li>
-            }) }</ul>
+            }) }
+            </ul>
         </section>
     }
 }
@@ -47,8 +59,10 @@ pub fn limits(ui: &Ui, database: &Database, members: &[Member], paused: bool) ->
         return html! {
             <section class="limits">
                 <p class="figures">
-                    <span>{ t.s("storage.revision") }</span><b data-cell="revision">{ num(database.revision.unsigned_abs()) }</b>
-                    <span>{ t.s("storage.keys") }</span><b data-cell="keys">{ num(database.keys) }</b>
+                    <span>{ t.s("storage.revision") }</span>
+                    <b data-cell="revision">{ num(database.revision.unsigned_abs()) }</b>
+                    <span>{ t.s("storage.keys") }</span>
+                    <b data-cell="keys">{ num(database.keys) }</b>
                 </p>
                 { alarms(t, database, &[], paused) }
                 { findings(ui, database) }
@@ -62,16 +76,27 @@ pub fn limits(ui: &Ui, database: &Database, members: &[Member], paused: bool) ->
         <section class="limits">
             if let Some(quota) = owner.quota {
                 <p class="figures">
-                    <span>{ t.s("storage.quota") }</span><b>{ size(quota) }</b>
-                    <span class="dimtext share">{ t.f("storage.quota.share", &[("percent", percent(file_size, quota))]) }</span>
+                    <span>{ t.s("storage.quota") }</span>
+                    <b>{ size(quota) }</b>
+                    <span class="dimtext share">
+                        { t.f("storage.quota.share", &[("percent", percent(file_size, quota))]) }
+                    </span>
                 </p>
-                <div class="space-meter" aria-hidden="true">{ segment(if file_size >= quota { "exceeded" } else { "taken" }, file_size, quota) }</div>
-                if database.alarms.is_empty() && larger.is_empty() { <p class="lab">{ t.s("storage.quota.effect") }</p> }
+                <div class="space-meter" aria-hidden="true">
+                    { segment(if file_size >= quota { "exceeded" } else { "taken" }, file_size, quota) }
+                </div>
+                if database.alarms.is_empty() && larger.is_empty() {
+                    <p class="lab">{ t.s("storage.quota.effect") }</p>
+                }
             } else {
                 <p class="figures"><span>{ t.s("storage.quota.none") }</span></p>
             }
             { alarms(t, database, members, paused) }
-            if !larger.is_empty() { <p class="lab larger" data-cell="larger">{ t.f("storage.larger", &[("members", larger.join(", "))]) }</p> }
+            if !larger.is_empty() {
+                <p class="lab larger" data-cell="larger">
+                    { t.f("storage.larger", &[("members", larger.join(", "))]) }
+                </p>
+            }
         </section>
     }
 }
@@ -90,14 +115,25 @@ fn alarms(t: T, database: &Database, members: &[Member], paused: bool) -> Html {
     };
     let disarm = database.owner.as_ref().map(|owner| etcdctl(owner, "alarm disarm"));
     html! {
-        <div role="status">if !database.alarms.is_empty() {
-            <p class="alarm" data-cell="alarm">
-                <span>{ for active.map(|(kind, text)| html! { <b>{ t.f(text, &[("members", raised_by(kind))]) }</b> }) }</span>
-                if let Some(command) = disarm {
-                    <button class="l" data-do="disarm" title={command.clone()} onclick={move |_| command::run(&command, paused)}>{ t.s("storage.disarm") }</button>
-                }
-            </p>
-        }</div>
+        <div role="status">
+            if !database.alarms.is_empty() {
+                <p class="alarm" data-cell="alarm">
+                    <span>
+                        { for active.map(|(kind, text)| html! { <b>{ t.f(text, &[("members", raised_by(kind))]) }</b> }) }
+                    </span>
+                    if let Some(command) = disarm {
+                        <button
+                            class="l"
+                            data-do="disarm"
+                            title={command.clone()}
+                            onclick={move |_| command::run(&command, paused)}
+                        >
+                            { t.s("storage.disarm") }
+                        </button>
+                    }
+                </p>
+            }
+        </div>
     }
 }
 
@@ -106,9 +142,15 @@ fn findings(ui: &Ui, database: &Database) -> Html {
     let t = ui.t;
     let link = |listing, text, count: u64| {
         let ui = ui.clone();
-        html! { if count > 0 {
-            <li><button class="l" onclick={move |_| select(&ui, StorageAction::Listing(listing))}>{ t.f(text, &[("n", num(count))]) }</button></li>
-        } }
+        html! {
+            if count > 0 {
+                <li>
+                    <button class="l" onclick={move |_| select(&ui, StorageAction::Listing(listing))}>
+                        { t.f(text, &[("n", num(count))]) }
+                    </button>
+                </li>
+            }
+        }
     };
     html! {
         <ul class="findings">

@@ -50,7 +50,9 @@ pub fn cache_view(props: &Props) -> Html {
         return Html::default();
     }
     let Some(c) = &cache.found().filter(|c| c.name == props.name) else {
-        return html! { <p class="pad ink2">{ t.f("cache.none", &[("name", props.ui.server.name.to_string())]) }</p> };
+        return html! {
+            <p class="pad ink2">{ t.f("cache.none", &[("name", props.ui.server.name.to_string())]) }</p>
+        };
     };
     let paused = props.paused;
     let view = props.ui.view.clone();
@@ -82,8 +84,21 @@ pub fn cache_view(props: &Props) -> Html {
                     }) }
                 </select>
                 <span class="summary">{ window_text(props, c) }</span>
-                <button class="btn sm" data-do="hold-reflector" aria-pressed={props.held.is_some().to_string()} onclick={hold}>{ hold_label }</button>
-                <button class="btn sm" data-do="restart-server" onclick={move |_| command::restart_server(&server, paused)}>{ restart_label }</button>
+                <button
+                    class="btn sm"
+                    data-do="hold-reflector"
+                    aria-pressed={props.held.is_some().to_string()}
+                    onclick={hold}
+                >
+                    { hold_label }
+                </button>
+                <button
+                    class="btn sm"
+                    data-do="restart-server"
+                    onclick={move |_| command::restart_server(&server, paused)}
+                >
+                    { restart_label }
+                </button>
                 <TableToggle ui={props.ui.clone()} table={props.table} />
             </div>
             <div class="wcbody">
@@ -142,22 +157,41 @@ fn diagram(props: &Props, c: &Ptr<Cache>, at: Option<usize>, choose: &Callback<u
     let shown = c.store.iter().take(3);
     html! {
         <section class="scroll ringside" aria-label={t.s("cache.drawing")}>
-            <div class="ringhold" tabindex="0" role="slider" aria-label={t.s("cache.ring")} aria-valuemin="0" aria-valuemax={last.to_string()}
-                aria-valuenow={at.unwrap_or(last).to_string()} aria-valuetext={description.clone()} {onkeydown}>
+            <div
+                class="ringhold"
+                tabindex="0"
+                role="slider"
+                aria-label={t.s("cache.ring")}
+                aria-valuemin="0"
+                aria-valuemax={last.to_string()}
+                aria-valuenow={at.unwrap_or(last).to_string()}
+                aria-valuetext={description.clone()}
+                {onkeydown}
+            >
                 { ring::ring(t, c, at, choose) }
                 <div class="storetext">
                     <b>{ t.f("cache.store", &[("n", num(c.objects))]) }</b>
                     { for shown.map(|(key, revision)| html! {
                         <span class="so mono" lang="en" title={key.clone()}><span class="cut">{ key.rsplit('/').next().unwrap_or(key).to_string() }</span>{ *revision }</span>
                     }) }
-                    if c.objects > 3 { <span class="lab">{ t.f("cache.more", &[("n", num(c.objects - 3))]) }</span> }
-                    <span class="lab" lang="en">{ "resourceVersion " }<b>{ c.revision }</b></span>
+                    if c.objects > 3 {
+                        <span class="lab">{ t.f("cache.more", &[("n", num(c.objects - 3))]) }</span>
+                    }
+                    <span
+                        class="lab"
+                        lang="en"
+                    >
+                        { "resourceVersion " }
+                        <b>{ c.revision }</b>
+                    </span>
                 </div>
             </div>
             <p class="evline">{ description }</p>
             <p class="legend">
-                <span><i class="lg added" /><span lang="en">{ "ADDED" }</span></span><span><i class="lg modified" /><span lang="en">{ "MODIFIED" }</span></span>
-                <span><i class="lg deleted" /><span lang="en">{ "DELETED" }</span></span><span><i class="lg free" />{ t.s("cache.free") }</span>
+                <span><i class="lg added" /><span lang="en">{ "ADDED" }</span></span>
+                <span><i class="lg modified" /><span lang="en">{ "MODIFIED" }</span></span>
+                <span><i class="lg deleted" /><span lang="en">{ "DELETED" }</span></span>
+                <span><i class="lg free" />{ t.s("cache.free") }</span>
             </p>
             <p class="lab"><Prose ui={props.ui.clone()} text={t.s("cache.full")} /></p>
         </section>
@@ -168,13 +202,25 @@ fn diagram(props: &Props, c: &Ptr<Cache>, at: Option<usize>, choose: &Callback<u
 fn replicas(props: &Props, c: &Cache) -> Html {
     let t = props.ui.t;
     html! {
-        <div class="sec wide"><table class="tbl cache-replicas">
-            <thead><tr><th>{ t.s("servers.one") }</th><th class="r">{ t.s("servers.objects") }</th><th class="r" lang="en">{ "resourceVersion" }</th></tr></thead>
-            <tbody>{ for c.replicas.iter().map(|replica| html! {
+        <div class="sec wide">
+            <table class="tbl cache-replicas">
+                <thead>
+                    <tr>
+                        <th>{ t.s("servers.one") }</th>
+                        <th class="r">{ t.s("servers.objects") }</th>
+                        <th class="r" lang="en">{ "resourceVersion" }</th>
+                    </tr>
+                </thead>
+                <tbody>
+                    { for c.replicas.iter().map(|replica| html! {
                 <tr><td lang="en">if *replica.server == *props.ui.server.name { <b>{ &replica.server }</b> } else { { &replica.server } }</td><td class="r">{ num(replica.objects) }</td>
                     <td class={classes!("r", replica.lags.then_some("warn"))}>if replica.lags { { t.s("servers.behind") }{ " · " } }{ replica.revision }</td></tr>
-            }) }</tbody></table>
-            if c.replicas.iter().any(|replica| replica.lags) { <p class="lab">{ t.s("servers.lags.text") }</p> }
+            }) }
+                </tbody>
+            </table>
+            if c.replicas.iter().any(|replica| replica.lags) {
+                <p class="lab">{ t.s("servers.lags.text") }</p>
+            }
         </div>
     }
 }
@@ -183,8 +229,11 @@ fn watchers(props: &Props, c: &Cache) -> Html {
     let t = props.ui.t;
     html! {
         <ol class="sec watchers" aria-label={t.s("cache.watchers")}>
-            <li class="lab">{ t.f("cache.watching", &[("n", num(c.watchers.len() as u64))]) }<br />
-                { t.f("cache.reflector", &[("loaded", num(c.loaded)), ("etcd", num(c.etcd))]) }</li>
+            <li class="lab">
+                { t.f("cache.watching", &[("n", num(c.watchers.len() as u64))]) }
+                <br />
+                { t.f("cache.reflector", &[("loaded", num(c.loaded)), ("etcd", num(c.etcd))]) }
+            </li>
             { for ring::tracked(c).map(|w| watcher(props, c, w)) }
             if c.watchers.len() > TRACKS {
                 <li class="lab">{ t.f("cache.more", &[("n", num((c.watchers.len() - TRACKS) as u64))]) }</li>
@@ -216,10 +265,15 @@ fn watcher(props: &Props, c: &Cache, w: &CacheWatcher) -> Html {
     html! {
         <li class={classes!("watcher", gone.then_some("gone"))} key={w.id.to_string()}>
             <span class="letter mono">{ if gone { "✕".to_string() } else { w.id.to_string() } }</span>
-            <span class="who"><b lang="en">{ &w.client }</b>
+            <span class="who">
+                <b lang="en">{ &w.client }</b>
                 <span class="lab" lang="en">{ [w.agent.as_str(), w.selectors.as_str()].join(" ") }</span>
                 <span class="lab">{ watcher_status(props, c, w) }</span>
-                if !gone { <span class="queue" aria-hidden="true">{ for (0..w.capacity.min(10)).map(|n| html! { <i class={((n as usize) < w.queue.len()).then_some("full")} /> }) }</span> }
+                if !gone {
+                    <span class="queue" aria-hidden="true">
+                        { for (0..w.capacity.min(10)).map(|n| html! { <i class={((n as usize) < w.queue.len()).then_some("full")} /> }) }
+                    </span>
+                }
             </span>
         </li>
     }
@@ -229,21 +283,63 @@ fn table(props: &Props, c: &Cache) -> Html {
     let t = props.ui.t;
     html! {
         <section class="scroll" tabindex="0" role="group" aria-label={t.s("cache.table")}>
-            <div class="sec wide"><h3>{ t.s("cache.watchers") }</h3>
-                <table class="tbl"><thead><tr><th>{ t.s("cache.client") }</th><th lang="en">{ "User-Agent" }</th><th>{ t.s("cache.watches") }</th><th class="r">{ t.s("cache.read") }</th><th class="r">{ t.s("cache.queued") }</th><th class="r">{ t.s("cache.sent") }</th></tr></thead>
-                    <tbody>{ for c.watchers.iter().chain(&c.gone).map(|w| html! {
+            <div class="sec wide">
+                <h3>{ t.s("cache.watchers") }</h3>
+                <table class="tbl">
+                    <thead>
+                        <tr>
+                            <th>{ t.s("cache.client") }</th>
+                            <th lang="en">{ "User-Agent" }</th>
+                            <th>{ t.s("cache.watches") }</th>
+                            <th class="r">{ t.s("cache.read") }</th>
+                            <th class="r">{ t.s("cache.queued") }</th>
+                            <th class="r">{ t.s("cache.sent") }</th>
+                        </tr>
+                    </thead>
+                    <tbody>
+                        { for c.watchers.iter().chain(&c.gone).map(|w| html! {
                         <tr><td lang="en"><b>{ &w.client }</b>if w.closed.is_some() { <br /><span class="lab" lang={t.0.tag()}>{ watcher_status(props, c, w) }</span> }</td><td lang="en">{ &w.agent }</td><td class="mono" lang="en">{ format!("{} {}", w.key, w.selectors) }</td>
                             <td class="r">{ w.read }</td><td class="r">{ format!("{}/{}", w.queue.len(), w.capacity) }</td><td class="r">{ num(w.sent) }</td></tr>
-                    }) }</tbody></table></div>
-            <div class="sec wide"><h3>{ t.f("cache.events", &[("n", num(c.count)), ("capacity", num(c.capacity))]) }</h3>
-                <table class="tbl"><thead><tr><th class="r">{ t.s("start.revision") }</th><th>{ t.s("cache.change") }</th><th>{ t.s("keys.key") }</th><th class="r">{ t.s("cache.age") }</th></tr></thead>
-                    <tbody>{ for c.events.iter().rev().map(|e| html! {
+                    }) }
+                    </tbody>
+                </table>
+            </div>
+            <div class="sec wide">
+                <h3>{ t.f("cache.events", &[("n", num(c.count)), ("capacity", num(c.capacity))]) }</h3>
+                <table class="tbl">
+                    <thead>
+                        <tr>
+                            <th class="r">{ t.s("start.revision") }</th>
+                            <th>{ t.s("cache.change") }</th>
+                            <th>{ t.s("keys.key") }</th>
+                            <th class="r">{ t.s("cache.age") }</th>
+                        </tr>
+                    </thead>
+                    <tbody>
+                        { for c.events.iter().rev().map(|e| html! {
                         <tr><td class="r">{ e.revision }</td><td lang="en">{ ring::change(e) }</td><td class="mono" lang="en">{ &e.key }</td><td class="r">{ duration(props.now.saturating_sub(e.time)) }</td></tr>
-                    }) }</tbody></table></div>
-            <div class="sec wide"><h3>{ t.f("cache.store", &[("n", num(c.objects))]) }</h3>
-                <table class="tbl"><thead><tr><th>{ t.s("keys.key") }</th><th class="r" lang="en">{ "resourceVersion" }</th></tr></thead>
-                    <tbody>{ for c.store.iter().map(|(key, revision)| html! { <tr><td class="mono" lang="en">{ key }</td><td class="r">{ *revision }</td></tr> }) }</tbody></table>
-                if c.objects as usize > c.store.len() { <p class="lab">{ t.f("cache.more", &[("n", num(u64::from(c.objects) - c.store.len() as u64))]) }</p> }
+                    }) }
+                    </tbody>
+                </table>
+            </div>
+            <div class="sec wide">
+                <h3>{ t.f("cache.store", &[("n", num(c.objects))]) }</h3>
+                <table class="tbl">
+                    <thead>
+                        <tr>
+                            <th>{ t.s("keys.key") }</th>
+                            <th class="r" lang="en">{ "resourceVersion" }</th>
+                        </tr>
+                    </thead>
+                    <tbody>
+                        { for c.store.iter().map(|(key, revision)| html! { <tr><td class="mono" lang="en">{ key }</td><td class="r">{ *revision }</td></tr> }) }
+                    </tbody>
+                </table>
+                if c.objects as usize > c.store.len() {
+                    <p class="lab">
+                        { t.f("cache.more", &[("n", num(u64::from(c.objects) - c.store.len() as u64))]) }
+                    </p>
+                }
             </div>
         </section>
     }

@@ -53,15 +53,19 @@ pub fn experiments(props: &Props) -> Html {
 
 fn recent(ui: &Ui, cache: &Cache, selected: u64) -> Html {
     html! {
-        <div class="recent-reads"><h4>{ ui.t.s("reads.title") }</h4>
-            <ul class="plain">{ for cache.reads.iter().map(|r| {
+        <div class="recent-reads">
+            <h4>{ ui.t.s("reads.title") }</h4>
+            <ul class="plain">
+                { for cache.reads.iter().map(|r| {
                 let (view, trace, on) = (ui.view.clone(), r.trace, r.trace == selected);
                 html! {
                     <li><button class={classes!("rdrow", on.then_some("on"))} aria-pressed={on.to_string()} onclick={move |_| view.dispatch(ViewAction::Select(Select::Read(Some(trace))))}>
                         <code lang="en">{ format!("{} {}", r.verb, r.target) }</code><span class="lab cut" lang="en">{ &r.client }</span>
                         <span class="lab" lang="en">{ if r.code >= 400 { r.code.to_string() } else { r.source.map(|source| source.to_string()).unwrap_or_default() } }</span></button></li>
                 }
-            }) }</ul></div>
+            }) }
+            </ul>
+        </div>
     }
 }
 
@@ -91,7 +95,13 @@ pub fn read_detail(DetailProps { ui, name, selected }: &DetailProps) -> Html {
         pane.cast::<web_sys::Element>().into_iter().for_each(|pane| pane.set_scroll_top(0))
     });
     html! {
-        <div class="read-detail scroll pad" ref={pane} tabindex="0" role="group" aria-label={ui.t.s("detail.read")}>
+        <div
+            class="read-detail scroll pad"
+            ref={pane}
+            tabindex="0"
+            role="group"
+            aria-label={ui.t.s("detail.read")}
+        >
             if let Some((cache, read)) = read {
                 { response(ui.t, cache, read) }
                 if cache.reads.len() > 1 { { recent(ui, cache, read.trace) } }
@@ -130,21 +140,40 @@ fn response(t: T, cache: &Cache, r: &Read) -> Html {
     html! {
         <div aria-live="polite">
             <h3 class="asked"><code lang="en">{ format!("{verb} {}", r.target) }</code></h3>
-            <p class="lab"><span lang="en">{ &r.client }</span>
-                if r.code > 0 { { " · " }<span class={classes!("tag", failed.then_some("bad"))}>{ if failed { "✕ " } else { "" } }{ r.code }</span> }
-                if let Some(n) = r.items { { " · " }{ t.f("reads.items", &[("n", num(n))]) } }
+            <p class="lab">
+                <span lang="en">{ &r.client }</span>
+                if r.code > 0 {
+                    { " · " }
+                    <span class={classes!("tag", failed.then_some("bad"))}>
+                        { if failed { "✕ " } else { "" } }
+                        { r.code }
+                    </span>
+                }
+                if let Some(n) = r.items {
+                    { " · " }
+                    { t.f("reads.items", &[("n", num(n))]) }
+                }
             </p>
             if !r.error.is_empty() {
                 <p class="err"><code lang="en">{ &r.error }</code></p>
-                if matches!(r.code, 410 | 504) { <p>{ if r.code == 410 { t.f("refused.410", &[("oldest", num(cache.oldest))]) } else { t.s("refused.504").to_string() } }</p> }
+                if matches!(r.code, 410 | 504) {
+                    <p>
+                        { if r.code == 410 { t.f("refused.410", &[("oldest", num(cache.oldest))]) } else { t.s("refused.504").to_string() } }
+                    </p>
+                }
             }
-            <dl class="facts">
+            <dl
+                class="facts"
+            >
                 if !failed || r.source.is_some() { <div><dt>{ t.s("reads.by") }</dt><dd>{ by }</dd></div> }
                 if !failed && r.source.is_some() {
                     <div><dt>{ t.s("reads.from") }</dt><dd>{ t.f(source(r), &[]) }</dd></div>
                     <div><dt>{ t.s("reads.fresh") }</dt><dd>{ freshness(t, r) }</dd></div>
                 }
-                <div><dt>{ t.s("reads.why") }</dt><dd>{ t.f(reason_key(r.rule), &[]) }</dd></div>
+                <div>
+                    <dt>{ t.s("reads.why") }</dt>
+                    <dd>{ t.f(reason_key(r.rule), &[]) }</dd>
+                </div>
             </dl>
         </div>
     }
@@ -171,9 +200,19 @@ fn variants(props: &Props, exact: u64) -> Html {
     // No revision is too old until the cache has been reloaded or has dropped an event.
     let none_old = old == 0;
     html! {
-        <div class="sec wide"><h3>{ t.s("reads.other") }</h3>
-            <table class="tbl ask"><thead><tr><th lang="en">{ "resourceVersion" }</th><th>{ t.s("reads.rule") }</th><th class="r">{ t.s("reads.got") }</th><th><span class="vh">{ t.s("table.actions") }</span></th></tr></thead>
-                <tbody>{ for requests.into_iter().map(|(name, query, rule)| {
+        <div class="sec wide">
+            <h3>{ t.s("reads.other") }</h3>
+            <table class="tbl ask">
+                <thead>
+                    <tr>
+                        <th lang="en">{ "resourceVersion" }</th>
+                        <th>{ t.s("reads.rule") }</th>
+                        <th class="r">{ t.s("reads.got") }</th>
+                        <th><span class="vh">{ t.s("table.actions") }</span></th>
+                    </tr>
+                </thead>
+                <tbody>
+                    { for requests.into_iter().map(|(name, query, rule)| {
                     let target = format!("{}{query}", c.path);
                     // The latest response to this request, if it was sent.
                     let response = c.reads.iter().find(|r| r.target == target);
@@ -190,7 +229,9 @@ fn variants(props: &Props, exact: u64) -> Html {
                             <td class="r">{ response.map(|r| if r.code >= 400 { format!("✕ {}", r.code) } else { r.revision.map(num).unwrap_or_default() }).unwrap_or_default() }</td>
                             <td class="r"><button class="btn sm" disabled={off} aria-label={t.f("reads.ask.label", &[("version", name.clone())])} onclick={click}>{ t.s("reads.ask") }</button></td></tr>
                     }
-                }) }</tbody></table>
+                }) }
+                </tbody>
+            </table>
             <p class="lab">{ t.s("why.quorum") }</p>
         </div>
     }

@@ -73,12 +73,26 @@ pub fn ring(t: T, c: &Cache, chosen: Option<usize>, choose: &Callback<usize>) ->
     let end = part(f64::from(c.count));
     let mark = |turn: f64, class: &'static str| {
         let ((ax, ay), (bx, by)) = (point(INNER - 10.0, turn), point(INNER + 2.0, turn));
-        html! { <line class={class} x1={ax.to_string()} y1={ay.to_string()} x2={bx.to_string()} y2={by.to_string()} /> }
+        html! {
+            <line
+                class={class}
+                x1={ax.to_string()}
+                y1={ay.to_string()}
+                x2={bx.to_string()}
+                y2={by.to_string()}
+            />
+        }
     };
     let (ex, ey) = point(INNER - 16.0, end.clamp(0.035, 0.965));
     let anchor = if (0.3..0.7).contains(&end) { "end" } else { "start" };
     html! {
-        <svg class="ring" width={SIZE.to_string()} height={SIZE.to_string()} viewBox={format!("0 0 {SIZE} {SIZE}")} aria-hidden="true">
+        <svg
+            class="ring"
+            width={SIZE.to_string()}
+            height={SIZE.to_string()}
+            viewBox={format!("0 0 {SIZE} {SIZE}")}
+            aria-hidden="true"
+        >
             if capacity > MAX_SLOTS {
                 // The slots are too small to draw, so only the filled part is shown.
                 <path class="slot free" d={slot(end, 0.9995)} />
@@ -114,7 +128,8 @@ pub fn ring(t: T, c: &Cache, chosen: Option<usize>, choose: &Callback<usize>) ->
                 }
             }) }
             <circle class="store" cx={CENTER.to_string()} cy={CENTER.to_string()} r={STORE.to_string()} />
-            { mark(0.0, "mk") }{ mark(end, "mk now") }
+            { mark(0.0, "mk") }
+            { mark(end, "mk now") }
             { label("", t.f("cache.start", &[("n", c.start.to_string())]), (CENTER - INNER + 5.0, CENTER + 26.0), "start") }
             { label("now", t.f("cache.end", &[("n", (c.start + u64::from(c.count)).to_string())]), (ex, ey - 18.0), anchor) }
         </svg>

@@ -27,7 +27,7 @@ pub fn contrast(files: &[File], report: &mut Report) {
         report.error(TOKENS, 1, "the tokens are missing");
         return;
     };
-    let Some((light, rest)) = file.text.split_once("[data-theme=dark]") else {
+    let Some((light, rest)) = file.text.split_once(r#"[data-theme="dark"]"#) else {
         report.error(TOKENS, 1, "there is no dark theme");
         return;
     };

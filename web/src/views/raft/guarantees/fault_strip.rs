@@ -28,12 +28,25 @@ pub fn strip(t: T, run: &WorkloadRun, member: &str) -> Html {
     let band = |fault: &MemberFault| {
         let (left, width) =
             (percent(fault.start - run.start), percent(fault.end.unwrap_or(run.end) - fault.start));
-        html! { <i class={format!("gt-{}", fault.condition.name())} style={format!("left:{left:.1}%;width:{width:.1}%")} title={describe(fault)} /> }
+        html! {
+            <i
+                class={format!("gt-{}", fault.condition.name())}
+                style={format!("left:{left:.1}%;width:{width:.1}%")}
+                title={describe(fault)}
+            />
+        }
     };
     let periods: Vec<_> = faults().map(describe).collect();
     let label = if periods.is_empty() { t.s("condition.none").into() } else { periods.join("; ") };
     html! {
-        <span class="gt-strip" role="img" aria-label={label} style={format!("--elapsed:{:.1}%", percent(elapsed))}>{ for faults().map(band) }</span>
+        <span
+            class="gt-strip"
+            role="img"
+            aria-label={label}
+            style={format!("--elapsed:{:.1}%", percent(elapsed))}
+        >
+            { for faults().map(band) }
+        </span>
     }
 }
 
@@ -45,6 +58,8 @@ pub fn legend(t: T, run: &WorkloadRun) -> Html {
             seen.push(fault.condition);
         }
     }
-    let item = |condition: Condition| html! { <span><i class={format!("gt-{}", condition.name())} />{ condition_name(t, condition) }</span> };
+    let item = |condition: Condition| {
+        html! { <span><i class={format!("gt-{}", condition.name())} />{ condition_name(t, condition) }</span> }
+    };
     html! { <p class="lab gt-legend" aria-hidden="true">{ for seen.into_iter().map(item) }</p> }
 }

@@ -31,7 +31,15 @@ pub fn panel(props: &Props) -> Html {
     };
     let violation = |(index, check): (usize, &Check)| {
         let faults = run.map_or(Vec::new(), |run| run.faults.clone());
-        html! { <Violation key={check.guarantee.name()} ui={props.ui.clone()} check={check.clone()} {faults} first={index == 0} /> }
+        html! {
+            <Violation
+                key={check.guarantee.name()}
+                ui={props.ui.clone()}
+                check={check.clone()}
+                {faults}
+                first={index == 0}
+            />
+        }
     };
     html! {
         <div class="gt">
@@ -46,7 +54,9 @@ pub fn panel(props: &Props) -> Html {
                     <p role="status" data-cell="workload">{ status(t, run) }</p>
                     if let Some(note) = note { <p class="lab">{ note }</p> }
                     if let Some(run) = run.filter(|run| !matches!(run.phase, RunPhase::Failed(_))) {
-                        <p class="lab">{ t.f("workload.counts", &[("succeeded", num(run.succeeded)), ("failed", num(run.failed))]) }</p>
+                        <p class="lab">
+                            { t.f("workload.counts", &[("succeeded", num(run.succeeded)), ("failed", num(run.failed))]) }
+                        </p>
                         { for props.cluster.members.iter().map(|member| member_row(props, run, member)) }
                         { fault_strip::legend(t, run) }
                     }
@@ -77,7 +87,13 @@ fn switch(props: &Props, safeguard: Safeguard) -> Html {
     };
     html! {
         <label class="gt-switch">
-            <input type="checkbox" data-safeguard={name} checked={enabled} disabled={!applies && enabled} {onclick} />
+            <input
+                type="checkbox"
+                data-safeguard={name}
+                checked={enabled}
+                disabled={!applies && enabled}
+                {onclick}
+            />
             <span>{ t.f(&format!("safeguard.{name}"), &[]) }{ " " }<span class="lab">{ about }</span></span>
         </label>
     }
@@ -98,7 +114,12 @@ fn controls(props: &Props, run: Option<&WorkloadRun>) -> Html {
             }
         };
         html! {
-            <button class="btn sm" data-workload={action.name()} aria-disabled={(!enabled).to_string()} {onclick}>
+            <button
+                class="btn sm"
+                data-workload={action.name()}
+                aria-disabled={(!enabled).to_string()}
+                {onclick}
+            >
                 { props.ui.t.f(&format!("workload.{}", action.name()), &[]) }
             </button>
         }
@@ -110,7 +131,9 @@ fn controls(props: &Props, run: Option<&WorkloadRun>) -> Html {
             { button(WorkloadAction::Start, !active) }
             { button(WorkloadAction::Stop, phase == Some(&RunPhase::Running)) }
             if let Some(event) = run.filter(|_| !active).map(|run| run.start_event) {
-                <button class="btn sm" data-do="rewind-workload" onclick={move |_| rewind(&ui, event)}>{ props.ui.t.s("workload.rewind") }</button>
+                <button class="btn sm" data-do="rewind-workload" onclick={move |_| rewind(&ui, event)}>
+                    { props.ui.t.s("workload.rewind") }
+                </button>
             }
         </div>
     }
@@ -144,8 +167,14 @@ fn member_row(props: &Props, run: &WorkloadRun, member: &Member) -> Html {
     let button = |action: Action| {
         let label = t.f(&action.label_key(), &[]);
         html! {
-            <button class="btn sm" data-do={format!("{}-{}", action.name(), member.name)} aria-label={format!("{label}: {}", member.name)}
-                onclick={faults::on_click(action.faults(network, member))}>{ label }</button>
+            <button
+                class="btn sm"
+                data-do={format!("{}-{}", action.name(), member.name)}
+                aria-label={format!("{label}: {}", member.name)}
+                onclick={faults::on_click(action.faults(network, member))}
+            >
+                { label }
+            </button>
         }
     };
     let mut actions = Action::available(network, member);
@@ -174,7 +203,12 @@ fn verdict(t: T, guarantee: Guarantee, checks: &[Check]) -> Html {
             Verdict::Violated { .. } => icon("cross"),
             Verdict::Unknown(_) => Html::default(),
         };
-        html! { <b class={format!("gt-{}", verdict.name())}>{ mark }{ t.f(&format!("verdict.{}", verdict.name()), &[]) }</b> }
+        html! {
+            <b class={format!("gt-{}", verdict.name())}>
+                { mark }
+                { t.f(&format!("verdict.{}", verdict.name()), &[]) }
+            </b>
+        }
     };
     let about = match verdict {
         Some(Verdict::Unknown(reason)) => t.f(&format!("verdict.unknown.{}", reason.name()), &[]),
@@ -182,7 +216,10 @@ fn verdict(t: T, guarantee: Guarantee, checks: &[Check]) -> Html {
     };
     html! {
         <li class="gt-verdict" data-guarantee={name} data-verdict={verdict.map(Verdict::name)}>
-            <span>{ t.f(&format!("guarantee.{name}"), &[]) }{ " " }</span>{ verdict.map(tag) }{ " " }<span class="lab">{ about }</span>
+            <span>{ t.f(&format!("guarantee.{name}"), &[]) }{ " " }</span>
+            { verdict.map(tag) }
+            { " " }
+            <span class="lab">{ about }</span>
         </li>
     }
 }

@@ -36,19 +36,32 @@ pub fn violation(props: &Props) -> Html {
         None => t.f(&format!("guarantee.{name}.violated"), &[]),
     };
     html! {
-        <section class="gt-violation" data-violation={name} ref={root} aria-labelledby={format!("gt-{name}")}>
+        <section
+            class="gt-violation"
+            data-violation={name}
+            ref={root}
+            aria-labelledby={format!("gt-{name}")}
+        >
             <div class="gt-head">
-                <h3 id={format!("gt-{name}")} class="gt-violated">{ t.f("violation.title", &[("guarantee", t.f(&format!("guarantee.{name}"), &[]))]) }</h3>
+                <h3 id={format!("gt-{name}")} class="gt-violated">
+                    { t.f("violation.title", &[("guarantee", t.f(&format!("guarantee.{name}"), &[]))]) }
+                </h3>
                 <p>{ explanation }</p>
                 if let Some(onclick) = marked.and_then(|operation| open(&props.ui, operation)) {
-                    <button class="btn sm strong" data-do="open-request" {onclick}>{ t.s("violation.open") }</button>
+                    <button class="btn sm strong" data-do="open-request" {onclick}>
+                        { t.s("violation.open") }
+                    </button>
                 }
             </div>
             if let Some(marked) = marked {
                 { lanes(props, timeline) }
                 <p class="lab">{ t.f("violation.axis", &[("key", marked.key.clone())]) }</p>
             }
-            <p class="lab"><code lang="en">{ message }</code></p>
+            <p
+                class="lab"
+            >
+                <code lang="en">{ message }</code>
+            </p>
         </section>
     }
 }
@@ -119,7 +132,11 @@ fn lanes(props: &Props, operations: &[Operation]) -> Html {
     clients.sort_unstable();
     clients.dedup();
     let lane = |(row, client): (usize, &u32)| {
-        html! { <span class="lab gt-lane" aria-hidden="true" style={format!("grid-row:{}", row + 1)}>{ client_name(t, *client) }</span> }
+        html! {
+            <span class="lab gt-lane" aria-hidden="true" style={format!("grid-row:{}", row + 1)}>
+                { client_name(t, *client) }
+            </span>
+        }
     };
     let bar = |(operation, (start, end)): (&Operation, (usize, usize))| {
         let row = clients.partition_point(|client| *client < operation.client) + 1;
@@ -134,10 +151,19 @@ fn lanes(props: &Props, operations: &[Operation]) -> Html {
         let details = [Some(format!("#{}", operation.number)), revision, servers, condition];
         let onclick = open(&props.ui, operation);
         html! {
-            <button class={classes!("gt-operation", operation.marked.then_some("marked"), (operation.response == Response::Failed).then_some("failed"))}
-                style={format!("grid-area:{row}/{}/auto/{}", start + 2, end + 2)} disabled={onclick.is_none()} {onclick}>
-                <span class="vh">{ client_name(t, operation.client) }{ ": " }if operation.marked { { t.s("verdict.violated") }{ ": " } }</span>
-                <code>{ summary(t, operation) }</code>{ " " }
+            <button
+                class={classes!("gt-operation", operation.marked.then_some("marked"), (operation.response == Response::Failed).then_some("failed"))}
+                style={format!("grid-area:{row}/{}/auto/{}", start + 2, end + 2)}
+                disabled={onclick.is_none()}
+                {onclick}
+            >
+                <span class="vh">
+                    { client_name(t, operation.client) }
+                    { ": " }
+                    if operation.marked { { t.s("verdict.violated") }{ ": " } }
+                </span>
+                <code>{ summary(t, operation) }</code>
+                { " " }
                 <span class="lab">{ details.into_iter().flatten().collect::<Vec<_>>().join(" · ") }</span>
             </button>
         }
