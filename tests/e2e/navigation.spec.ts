@@ -99,10 +99,12 @@ test("an embedded figure shows one view and saves nothing", async ({ open }) => 
 
 test("a choice does not carry over to another view, object or cluster", async ({ app }) => {
   const chosen = (name: string) => `.main .seg [aria-pressed="true"]:text-is("${name}")`;
-  const pinned = ".foot .keyhint";
+  const pinned = ".foot .lab.keyhint";
   await app.run("kubectl create secret generic s --from-literal=password=piyo");
   await stepTo(app, "codec");
-  await app.press("f", "#region-main");
+  // A pin ends only at an object without its field.
+  await app.click('.inspector .seg button:text-is("Tree")');
+  await app.click('.tree [data-f="data.password"]');
   await app.expectVisible(pinned);
   await app.run("kubectl apply -f dnsutils.yaml");
   await stepTo(app, "codec");
