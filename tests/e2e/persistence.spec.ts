@@ -81,7 +81,9 @@ test("a browser failure is reported once, with a remedy", async ({ newTab }) => 
 
 for (const updated of [false, true]) {
   test(`the second visit works offline${updated ? " after an update" : ""}`, async ({ open }) => {
-    const app = await open({ serviceWorker: true });
+    // After the update below, the page registers the original URL again, which cannot be fetched offline.
+    const expectedErrors = updated ? /unknown error occurred when fetching the script/ : undefined;
+    const app = await open({ serviceWorker: true, expectedErrors });
     await app.untilCached();
     if (updated) {
       // A service worker with a new URL finds the previous build's page in the cache.
