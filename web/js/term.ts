@@ -109,14 +109,9 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     queued = "";
     countUnparsed(1);
     setTimeout(() => {
-      if (host.isConnected)
-        write(
-          queued!
-            .slice(-200 * LINES)
-            .split("\n")
-            .slice(-LINES)
-            .join("\n"),
-        );
+      // Skip only what would scroll out anyway, so that no older line is left above a gap.
+      const lines = queued!.slice(-200 * LINES).split("\n");
+      if (host.isConnected) write(lines.slice(-(LINES + term.rows)).join("\n"));
       queued = undefined;
       countUnparsed(-1);
     }, 20);
