@@ -13,7 +13,8 @@ const browser = await chromium.launch({ executablePath: process.env.CHROMIUM });
 after(() => browser.close());
 
 const SEEDS = Number(process.env.SEEDS ?? 200);
-// Every fourth seed runs a Pod in a full cluster; the others use a bare API server with one, three or five etcd members.
+// Every fourth seed runs a Pod in a full cluster; the others use a bare API server with one, three or five etcd
+// members.
 const whole = {
   members: 3,
   controllers: 1,
@@ -85,7 +86,8 @@ test(`a cluster is the same in Chromium and natively, for ${SEEDS} seeds`, async
       async ([seed, { members, controllers, kubeadm, script }]) => {
         const varint = (n) => (n < 128 ? [n] : [(n & 127) | 128, ...varint(Math.floor(n / 128))]);
         const text = new TextEncoder().encode(script);
-        // crates/app/protocol: Config { seed, members, nodes, hollow, controllers, kube, encryption, two flag strings, samples, apiservers, profile, topology }, then the script.
+        // crates/app/protocol: Config { seed, members, nodes, hollow, controllers, kube, encryption, two flag strings,
+        // samples, apiservers, profile, topology }, then the script.
         const body = [
           7,
           ...varint(seed),

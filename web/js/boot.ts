@@ -1,7 +1,7 @@
 // Entry point: exposes browser services to the page's Rust code as `globalThis.etcdscope`, then starts the page.
 //
-// Load order: the page and the terminal first, so that the frame appears quickly; then the engine and the editor; and once the
-// engine runs, the glossary and the service worker.
+// Load order: the page and the terminal first, so that the frame appears quickly; then the engine and the editor; and
+// once the engine runs, the glossary and the service worker.
 
 import type { PlotHooks } from "./chart";
 import * as classFiles from "./class-files";

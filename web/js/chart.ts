@@ -1,4 +1,5 @@
-// Draws a time series with uPlot: the axes, lines, marks and cursor. The legend and all text come from web/src/components/chart.
+// Draws a time series with uPlot: the axes, lines, marks and cursor. The legend and all text come from
+// web/src/components/chart.
 
 import uPlot from "uplot";
 

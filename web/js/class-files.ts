@@ -1,4 +1,5 @@
-// Reads the files that a teacher chooses or drops: single files, folders, and zip archives as learning platforms export them.
+// Reads the files that a teacher chooses or drops: single files, folders, and zip archives as learning platforms export
+// them.
 
 import { track } from "./pending";
 

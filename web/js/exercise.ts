@@ -1,7 +1,7 @@
 // Reads and edits an exercise's YAML for the editor's form. web/src/host/exercise.rs declares the same interface.
 //
-// A path is a list of keys and indexes joined by dots, such as `steps.0.text`. An edit returns the new text, and keeps comments and all
-// other fields. The engine, not this module, decides whether an exercise is valid.
+// A path is a list of keys and indexes joined by dots, such as `steps.0.text`. An edit returns the new text, and keeps
+// comments and all other fields. The engine, not this module, decides whether an exercise is valid.
 
 import { renderSVG } from "uqr";
 import {
@@ -63,7 +63,8 @@ class Exercise {
     return this.edit((doc) => values.forEach((value, i) => put(doc, [...keys(path), this.count(path) + i], value)));
   }
 
-  // Removes a value with all its translations, and then each parent that has become empty, unless it is an item of a list.
+  // Removes a value with all its translations, and then each parent that has become empty, unless it is an item of a
+  // list.
   remove(path: string): string {
     return this.edit((doc) => {
       for (const at = keys(path); at.length > 0 && doc.hasIn(at); ) {

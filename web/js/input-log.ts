@@ -1,5 +1,5 @@
-// The input log, which together with the boot message reproduces a cluster. It is divided into runs: a page reload restarts every
-// process from disk and resets the event counter.
+// The input log, which together with the boot message reproduces a cluster. It is divided into runs: a page reload
+// restarts every process from disk and resets the event counter.
 
 import type { Bytes } from "./messages";
 

@@ -1,12 +1,13 @@
 // Runs the engine's jobs (crates/app/protocol/src/teach/mod.rs) in a pool of workers.
 //
-// A job gets a new engine instance, so it cannot disturb the running cluster or another job. One that takes too long is stopped by
-// terminating its worker.
+// A job gets a new engine instance, so it cannot disturb the running cluster or another job. One that takes too long is
+// stopped by terminating its worker.
 
 import type { Bytes, JobOutcome, JobRequest } from "./messages";
 import { setPending } from "./pending";
 
-// One core is left to the page, but there are at least two workers, so that a never-ending job does not block the others.
+// One core is left to the page, but there are at least two workers, so that a never-ending job does not block the
+// others.
 const SIZE = Math.min(4, Math.max(2, navigator.hardwareConcurrency - 1));
 // An unused worker is terminated after this long, to free its memory.
 const IDLE_MS = 30_000;

@@ -1,6 +1,7 @@
 // The page's end of a run of the sizing lab (crates/app/protocol/src/sizing/mod.rs).
 //
-// A run gets a worker and an engine instance of its own. The worker is terminated when the run ends, which frees its memory.
+// A run gets a worker and an engine instance of its own. The worker is terminated when the run ends, which frees its
+// memory.
 
 import type { SizingMessage, SizingRequest } from "./messages";
 

@@ -8,7 +8,8 @@ import { setPending } from "./pending";
 export class SnapshotFile {
   private worker: Worker | undefined;
   private busy = false;
-  // Requests that wait for the worker, by slot. One replaces an older one in its slot, so that scrolling does not pile them up.
+  // Requests that wait for the worker, by slot. One replaces an older one in its slot, so that scrolling does not pile
+  // them up.
   private readonly queue = new Map<number, Bytes>();
   private listener: (message: SnapshotMessage) => void = () => {};
 

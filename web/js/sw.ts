@@ -1,5 +1,5 @@
-// The service worker caches this build for offline use. File names contain a content hash, so cached files are never stale; only
-// index.html is fetched from the network first.
+// The service worker caches this build for offline use. File names contain a content hash, so cached files are never
+// stale; only index.html is fetched from the network first.
 
 declare const self: ServiceWorkerGlobalScope;
 export {};

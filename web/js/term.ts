@@ -1,7 +1,7 @@
 // A terminal: xterm.js and a line editor (history, cursor keys, completion, Ctrl-C, Ctrl-D, Ctrl-L, IME).
 //
-// The shell receives whole lines, which keeps the input log small and replay exact. Pasted lines are sent immediately and the shell
-// reads them in order.
+// The shell receives whole lines, which keeps the input log small and replay exact. Pasted lines are sent immediately
+// and the shell reads them in order.
 
 import { FitAddon } from "@xterm/addon-fit";
 import { type ITheme, Terminal } from "@xterm/xterm";
@@ -143,12 +143,9 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       printed.lines > 2 ? hooks.printed.replace("{n}", String(printed.lines)).replace("{last}", last) : text;
   }
 
-  const width = (c: string) =>
-    /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6]|[\u{1f300}-\u{1faff}]|[\u{20000}-\u{3fffd}]/u.test(
-      c,
-    )
-      ? 2
-      : 1;
+  const WIDE_BMP = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6]/u;
+  const WIDE_ASTRAL = /[\u{1f300}-\u{1faff}\u{20000}-\u{3fffd}]/u;
+  const width = (c: string) => (WIDE_BMP.test(c) || WIDE_ASTRAL.test(c) ? 2 : 1);
   const cells = (s: string[]) => s.reduce((n, c) => n + width(c), 0);
   let drawnRows = 0; // Rows that the edited line occupies above the cursor.
 

@@ -39,7 +39,8 @@ use crate::ui::Ui;
 use crate::views;
 use i18n::T;
 
-/// Owns the highlighted field outside the frame, so that moving the pointer renders only the components that show fields.
+/// Owns the highlighted field outside the frame, so that moving the pointer renders only the components that show
+/// fields.
 #[component(App)]
 pub fn app() -> Html {
     let highlight = use_reducer_eq(Highlight::default);
@@ -129,11 +130,18 @@ fn frame(props: &Props) -> Html {
     // The step of a replay is wherever the learner was.
     let reading = view.lesson_step.clone().filter(|_| replay.is_none());
     let course = (replay.is_none() && view.teach.is_none() && !preview).then(|| session.course.clone());
+    let class = classes!(
+        "app",
+        layout.classes(),
+        session.looking_back().then_some("past"),
+        session.paused().then_some("paused"),
+        view.teach.map(|tab| format!("teach-{}", tab.id()))
+    );
     html! {
         <ContextProvider<Glossary> context={glossary}>
             <ContextProvider<Ptr<Slots>> context={slots}>
                 <div
-                    class={classes!("app", layout.classes(), session.looking_back().then_some("past"), session.paused().then_some("paused"), view.teach.map(|tab| format!("teach-{}", tab.id())))}
+                    {class}
                     style={layout.style()}
                     data-drop={upload::hint(&ui, &Target::Editor)}
                     ondrop={upload::on_drop(&ui, Target::Editor)}

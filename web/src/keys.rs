@@ -1,4 +1,5 @@
-//! Keyboard shortcuts. Keys that the focused widget uses are left to it, as are letters typed into a field or an input method.
+//! Keyboard shortcuts. Keys that the focused widget uses are left to it, as are letters typed into a field or an input
+//! method.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -99,8 +100,8 @@ impl Keys {
         }
     }
 
-    /// Does the first that applies: closes the panel, leaves presenter mode, unpins the field, deselects the stage, returns to the
-    /// present.
+    /// Does the first that applies: closes the panel, leaves presenter mode, unpins the field, deselects the stage,
+    /// returns to the present.
     pub fn escape(&self) {
         let stored = matches!(self.view.view_kind, ViewKind::Keys | ViewKind::Bytes);
         if self.view.panel.is_some() {

@@ -1,7 +1,7 @@
 //! Chooses the arrangement of the frame for a window size. `20-frame.css` turns it into a grid.
 //!
-//! The dock holds the editor, the view's detail panel and the terminals. It is a column beside the main area if there is room, and
-//! otherwise a drawer below it.
+//! The dock holds the editor, the view's detail panel and the terminals. It is a column beside the main area if there
+//! is room, and otherwise a drawer below it.
 
 use std::ops::RangeInclusive;
 
@@ -56,8 +56,8 @@ pub struct Layout {
 }
 
 impl Layout {
-    /// `bars` is the number of one-line bars above the view. Under a lesson the terminal makes room for them, because a step's
-    /// subject needs the view's full height.
+    /// `bars` is the number of one-line bars above the view. Under a lesson the terminal makes room for them, because a
+    /// step's subject needs the view's full height.
     pub fn new((width, height): (i32, i32), mode: Mode, frame: &Frame, bars: i32) -> Layout {
         let (large, narrow, lesson) = (width >= LARGE, width < NARROW, mode == Mode::Lesson);
         let fits = width >= if lesson { LARGE } else { SIDE_COLUMN };

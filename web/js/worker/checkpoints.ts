@@ -1,6 +1,7 @@
-// Checkpoints are copies of the engine's linear memory, which holds the whole simulation. Only the newest is a full copy; each older
-// one stores the 32-byte lines that differ from its successor. (Pages would be too coarse: within minutes most of them change
-// slightly.) Checkpoints are thinned to a memory budget, and recent ones are kept more densely.
+// Checkpoints are copies of the engine's linear memory, which holds the whole simulation. Only the newest is a full
+// copy; each older one stores the 32-byte lines that differ from its successor. (Pages would be too coarse: within
+// minutes most of them change slightly.) Checkpoints are thinned to a memory budget, and recent ones are kept more
+// densely.
 
 // 32-bit words per line.
 const LINE = 8;
@@ -58,7 +59,8 @@ export class Checkpoints {
     }
   }
 
-  // Drops the checkpoints whose neighbours are closest together relative to their age. Boot counts as the first one's neighbour.
+  // Drops the checkpoints whose neighbours are closest together relative to their age. Boot counts as the first one's
+  // neighbour.
   private thin() {
     const { list } = this;
     const budget = Math.max(BUDGET, this.newest.byteLength / 4);

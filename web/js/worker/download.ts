@@ -1,6 +1,7 @@
 // Downloads the engine module and compiles it while it streams.
 
-// Defined by `cargo xtask build`. The size is uncompressed, like the bytes that a response body yields; Content-Length is not.
+// Defined by `cargo xtask build`. The size is uncompressed, like the bytes that a response body yields; Content-Length
+// is not.
 declare const ENGINE_FILE: string;
 declare const ENGINE_SIZE: number;
 

@@ -33,7 +33,8 @@ export class Outbox {
     this.post({ type: "notice", kind, detail });
   }
 
-  // Sends an engine response. `newest` is the furthest event reached, and `replayedAt` the original event of a replayed response.
+  // Sends an engine response. `newest` is the furthest event reached, and `replayedAt` the original event of a replayed
+  // response.
   response(bytes: Bytes, cause: Cause, newest: bigint, options: { sequence?: number; replayedAt?: number } = {}) {
     const { sequence = ++this.sequence, replayedAt } = options;
     if (cause === "started" || cause === "replaying") this.clusters++;

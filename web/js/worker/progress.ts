@@ -1,5 +1,5 @@
-// Lesson progress, stored as one result for each version of an exercise. A result contains every input, so the exercise can be
-// resumed from it.
+// Lesson progress, stored as one result for each version of an exercise. A result contains every input, so the exercise
+// can be resumed from it.
 
 import { RESULT_FORMAT, RESULT_VERSION, type ResultFile } from "../generated/result";
 import type { Bytes, FirstTry } from "../messages";
@@ -41,8 +41,9 @@ function firstTries(results: Result[]): FirstTry[] {
   });
 }
 
-// Adds a result; an imported one has no `attempt`. An attempt's latest state replaces its earlier ones, unless one of them was finished.
-// Another attempt has to catch up first, so that an idle tab or a restart after an update discards nothing. First tries are always merged.
+// Adds a result; an imported one has no `attempt`. An attempt's latest state replaces its earlier ones, unless one of
+// them was finished. Another attempt has to catch up first, so that an idle tab or a restart after an update discards
+// nothing. First tries are always merged.
 export function add(all: Progress, result: Result, attempt?: number) {
   const old = find(all, versionOf(result));
   const first_tries = firstTries(old ? [old.result, result] : [result]);

@@ -1,5 +1,5 @@
-// Decides when to save the running cluster. The user's own cluster is saved as its disks. A guest is saved as its inputs and restored
-// by replay, so that it can still be rewound, graded and shared.
+// Decides when to save the running cluster. The user's own cluster is saved as its disks. A guest is saved as its
+// inputs and restored by replay, so that it can still be rewound, graded and shared.
 
 import { REPLAY_VERSION, errorMessage } from "../messages";
 import type { Clock } from "./clock";
@@ -53,7 +53,8 @@ export class Saver {
     this.unsaved = unsaved;
   }
 
-  // Saves any changes, now or after a delay that keeps saving to 5% of the time (up to 20% if saves would otherwise lag).
+  // Saves any changes, now or after a delay that keeps saving to 5% of the time (up to 20% if saves would otherwise
+  // lag).
   saveSoon() {
     if (!this.needsSave() || this.inProgress) return;
     const { at, costMs } = this.last;
@@ -86,7 +87,8 @@ export class Saver {
     if (this.needsSave()) this.save();
   }
 
-  // Holds terminal output until the state is saved, so that an acknowledged write or a met goal survives an immediate reload.
+  // Holds terminal output until the state is saved, so that an acknowledged write or a met goal survives an immediate
+  // reload.
   saveBeforeOutput() {
     const { timeline, guest } = this.cluster;
     if (guest && timeline.head.pendingOutput) this.markUnsaved();
@@ -101,7 +103,8 @@ export class Saver {
     if (this.inProgress) this.outbox.holdUntil(Promise.race([this.inProgress, this.sleep(OUTPUT_TIMEOUT_MS)]));
   }
 
-  // Holds back the response to an answer or a request for help until it is recorded, so that an immediate reload cannot undo it.
+  // Holds back the response to an answer or a request for help until it is recorded, so that an immediate reload cannot
+  // undo it.
   saveFirstTry() {
     if (this.cluster.guest !== "lesson") return;
     this.saveLesson();

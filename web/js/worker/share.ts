@@ -15,8 +15,8 @@ export function share(outbox: Outbox, { timeline, guest }: RunningCluster) {
   return pack(text).then((payload) => outbox.post({ type: "share-link", payload }));
 }
 
-// Decodes a link and replays all its runs but the last, each from the disks of the previous one. Returns the last run and its
-// origin. Throws an `EngineError` if the link is from another replay version.
+// Decodes a link and replays all its runs but the last, each from the disks of the previous one. Returns the last run
+// and its origin. Throws an `EngineError` if the link is from another replay version.
 export async function openLink(module: WebAssembly.Module, outbox: Outbox, payload: string) {
   const link = decodeLog(new Engine(module).query(Op.Open, await unpack(payload)));
   const past = link.runs.slice(0, -1);

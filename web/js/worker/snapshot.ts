@@ -1,4 +1,5 @@
-// Serves a database file to an engine instance, one slice at a time. `Step` in crates/app/protocol/src/snapshot.rs defines the responses.
+// Serves a database file to an engine instance, one slice at a time. `Step` in crates/app/protocol/src/snapshot.rs
+// defines the responses.
 
 import { Op, type SnapshotMessage, type SnapshotRequest, errorMessage } from "../messages";
 import { Engine } from "./engine";
@@ -33,7 +34,8 @@ export class SnapshotReader {
     this.post({ type: "reply", bytes: step.slice(1) });
   }
 
-  // Reads a slice into the same buffer each time. With a new one for each, hundreds of megabytes would await garbage collection.
+  // Reads a slice into the same buffer each time. With a new one for each, hundreds of megabytes would await garbage
+  // collection.
   private async read(slice: Blob): Promise<Uint8Array> {
     let reader: ReadableStreamBYOBReader;
     try {

@@ -34,7 +34,8 @@ export class Startup {
       .catch((error) => void outbox.notice("fatal", errorMessage(error)));
   }
 
-  // Starts the first of these that works: the share link, an unfinished guest cluster, the saved cluster, a new cluster.
+  // Starts the first of these that works: the share link, an unfinished guest cluster, the saved cluster, a new
+  // cluster.
   private async startFirstCluster({ boot, persistent, link, offline }: StartOptions): Promise<Supervisor> {
     const { outbox } = this;
     const download = this.download(offline);

@@ -18,8 +18,8 @@ export interface Saved {
   runs?: Run[];
 }
 
-// Acquires the lock on the saved cluster; resolves to false if another tab holds it. Only a live tab reports that it holds the lock,
-// so a reloaded page waits for its predecessor to exit.
+// Acquires the lock on the saved cluster; resolves to false if another tab holds it. Only a live tab reports that it
+// holds the lock, so a reloaded page waits for its predecessor to exit.
 export function acquireLock(): Promise<boolean> {
   // Web Locks are available only in secure contexts.
   if (!navigator.locks) return Promise.resolve(true);

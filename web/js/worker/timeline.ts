@@ -1,8 +1,8 @@
 // The history of one running cluster: its engine instance, input log and checkpoints.
 //
-// The simulation is deterministic, so a position (an event index and a number of applied inputs) identifies a state. Going back restores
-// the nearest earlier checkpoint and replays the log from there. An input in the past forks the timeline; the abandoned branch is kept
-// until the next fork.
+// The simulation is deterministic, so a position (an event index and a number of applied inputs) identifies a state.
+// Going back restores the nearest earlier checkpoint and replays the log from there. An input in the past forks the
+// timeline; the abandoned branch is kept until the next fork.
 
 import type { LoggedInput, Run } from "../input-log";
 import { type Bytes, type Cause, CommandKind, HEAD, Op } from "../messages";
@@ -90,7 +90,8 @@ export class Timeline {
     this.outbox.response(response, "update", this.newest);
   }
 
-  // Executes a command and returns the response. An input is logged, and forks the timeline if the cluster is in the past.
+  // Executes a command and returns the response. An input is logged, and forks the timeline if the cluster is in the
+  // past.
   execute(command: Bytes): Bytes {
     if (this.describe(command).isInput) {
       const hasLaterInputs = this.applied < this.log.length;
@@ -109,7 +110,8 @@ export class Timeline {
     return response;
   }
 
-  // Applies the next logged input if it is due. Otherwise runs at most `max` events, none later than virtual time `until`.
+  // Applies the next logged input if it is due. Otherwise runs at most `max` events, none later than virtual time
+  // `until`.
   advance(max: bigint, until: bigint, flags: { passStops?: boolean; keepEvents?: boolean }): Bytes {
     const next = this.log[this.applied];
     if (next && next.event <= this.head.event) {
@@ -239,7 +241,8 @@ export class Timeline {
     });
   }
 
-  // Moves to a position, then on until `revision` exists, and pauses. Sends the new state, followed by the replayed responses.
+  // Moves to a position, then on until `revision` exists, and pauses. Sends the new state, followed by the replayed
+  // responses.
   private moveTo(target: Position, { newInstance = false, revision = 0n } = {}) {
     const responses: Bytes[] = [];
     const backwards = newInstance || target.event < this.head.event || target.inputs < this.applied;
@@ -272,7 +275,8 @@ export class Timeline {
     }
   }
 
-  // Restores the last checkpoint up to `target`, or boots again. Returns the number of the last response sent before that state.
+  // Restores the last checkpoint up to `target`, or boots again. Returns the number of the last response sent before
+  // that state.
   private restoreBefore(target: Position, newInstance: boolean, responses: Bytes[]): number {
     this.checkpoints.cut(target.event, target.inputs);
     const checkpoint = this.checkpoints.list.at(-1);

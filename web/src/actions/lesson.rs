@@ -102,8 +102,8 @@ pub enum Linked {
     Packed(String),
 }
 
-/// Returns the lesson in the page's URL, and whether the URL is a shared link. A URL that the page wrote also names a view; its
-/// lesson is already running and may have come from a local file.
+/// Returns the lesson in the page's URL, and whether the URL is a shared link. A URL that the page wrote also names a
+/// view; its lesson is already running and may have come from a local file.
 pub fn linked() -> Option<(Linked, bool)> {
     let shared = host::param("view").is_none();
     let linked = host::param("pack").map(Linked::Packed).or_else(|| host::param("lesson").map(Linked::Id));

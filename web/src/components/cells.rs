@@ -1,7 +1,7 @@
 //! Bytes as cells, for every grid of them: which field a byte belongs to, how it looks, which one is pointed at.
 //!
-//! A screen holds a thousand. Neighbours that look alike are one element, a row is drawn again only when its looks change, and
-//! the grid listens for all of them.
+//! A screen holds a thousand. Neighbours that look alike are one element, a row is drawn again only when its looks
+//! change, and the grid listens for all of them.
 
 use std::rc::Rc;
 
@@ -188,9 +188,11 @@ pub fn letters(looks: &[Look]) -> Html {
     let letter = |look: &Look| if (0x20..0x7f).contains(&look.byte) { char::from(look.byte) } else { '·' };
     html! {
         <span class="asc" role="gridcell">
-            { for looks.chunk_by(|a, b| lit(a) == lit(b)).map(|run| html! {
-            <i class={lit(&run[0]).map(|_| "hot")} data-h={lit(&run[0]).and_then(digit)}>{ run.iter().map(letter).collect::<String>() }</i>
-        }) }
+            for run in looks.chunk_by(|a, b| lit(a) == lit(b)) {
+                <i class={lit(&run[0]).map(|_| "hot")} data-h={lit(&run[0]).and_then(digit)}>
+                    { run.iter().map(letter).collect::<String>() }
+                </i>
+            }
         </span>
     }
 }

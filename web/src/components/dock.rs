@@ -1,7 +1,7 @@
 //! The dock: the editor, the view's detail panel and the terminals.
 //!
-//! As a side column it shows a panel above a terminal, each with its own tabs. As a drawer it shows one of them. The editor and the
-//! terminals stay mounted in both forms, so they keep their history.
+//! As a side column it shows a panel above a terminal, each with its own tabs. As a drawer it shows one of them. The
+//! editor and the terminals stay mounted in both forms, so they keep their history.
 
 use protocol::Profile;
 use protocol::query::RaftRole;
@@ -122,6 +122,8 @@ pub fn dock(props: &Props) -> Html {
             />
         }
     });
+    let editor_value =
+        inspected.value.found().filter(|_| !inspected.is_other_object()).or_else(|| inspected.text.clone());
     html! {
         <aside
             class={classes!("dock", (!column && !frame.drawer_open).then_some("closed"))}
@@ -145,7 +147,7 @@ pub fn dock(props: &Props) -> Html {
                     ui={ui.clone()}
                     doc={view.editor.doc.clone()}
                     text={inspected.text.clone()}
-                    value={inspected.value.found().filter(|_| !inspected.is_other_object()).or_else(|| inspected.text.clone())}
+                    value={editor_value}
                     diagnostics={session.diagnostics.clone()}
                     buttons={file_buttons.filter(|_| !column)}
                     visible={visible(Tab::Editor)}
@@ -175,10 +177,19 @@ pub fn dock(props: &Props) -> Html {
                     { buttons(props, visible(terminal)) }
                 </div>
                 <div class="terminals">
-                    { for frame.terminals.iter().map(|&id| html! {
-                        <TerminalPane key={id} ui={ui.clone()} {id} visible={visible(Tab::Terminal(id))} busy={session.busy(id)} paused={session.paused()}
-                            waits_for_editor={waiting(id) && !shown_in_editor(id)} {other_endpoint} speed={view.speed} />
-                    }) }
+                    for &id in &frame.terminals {
+                        <TerminalPane
+                            key={id}
+                            ui={ui.clone()}
+                            {id}
+                            visible={visible(Tab::Terminal(id))}
+                            busy={session.busy(id)}
+                            paused={session.paused()}
+                            waits_for_editor={waiting(id) && !shown_in_editor(id)}
+                            {other_endpoint}
+                            speed={view.speed}
+                        />
+                    }
                 </div>
             </div>
         </aside>

@@ -60,9 +60,16 @@ fn problems(Props { ui, diagnostics, .. }: &Props) -> Html {
     }
     html! {
         <ul class="problems plain" aria-label={t.s("editor.problems")} aria-live="polite" tabindex="0">
-            { for diagnostics.iter().take(LISTED).map(|d| html! {
-                <li>{ icon("cross") }<span>{ t.f("editor.line", &[("n", d.line.to_string())]) }{ " " }<code lang="en">{ &d.message }</code></span></li>
-            }) }
+            for d in diagnostics.iter().take(LISTED) {
+                <li>
+                    { icon("cross") }
+                    <span>
+                        { t.f("editor.line", &[("n", d.line.to_string())]) }
+                        { " " }
+                        <code lang="en">{ &d.message }</code>
+                    </span>
+                </li>
+            }
             if diagnostics.len() > LISTED {
                 <li class="lab">
                     { t.f("editor.more", &[("n", (diagnostics.len() - LISTED).to_string())]) }

@@ -1,4 +1,5 @@
-//! Describes the highlighted field: its path, type, byte range and origin. Its buttons step through the fields on a touch screen.
+//! Describes the highlighted field: its path, type, byte range and origin. Its buttons step through the fields on a
+//! touch screen.
 
 use protocol::query::{Field, Role, Value};
 use yew::prelude::*;
@@ -29,6 +30,7 @@ pub fn field_footer(props: &Props) -> Html {
         })
     };
     let (hue, pattern) = path.as_ref().map_or((0, 0), |p| highlight.style(p));
+    let description = field.and_then(|i| props.value.as_ref().map(|v| describe(props, v, i)));
     html! {
         <div class="foot" aria-live="polite">
             <div class="row">
@@ -67,9 +69,7 @@ pub fn field_footer(props: &Props) -> Html {
                     { icon("forward") }
                 </button>
             </div>
-            <div class="lab cut" data-cell="field">
-                { field.and_then(|i| props.value.as_ref().map(|v| describe(props, v, i))).unwrap_or_else(|| "\u{a0}".into()) }
-            </div>
+            <div class="lab cut" data-cell="field">{ description.unwrap_or_else(|| "\u{a0}".into()) }</div>
         </div>
     }
 }

@@ -1,5 +1,5 @@
-//! The glossary (static/glossary), and prose in which its terms can be looked up where they are. It arrives after the first
-//! screen; until then prose is plain.
+//! The glossary (static/glossary), and prose in which its terms can be looked up where they are. It arrives after the
+//! first screen; until then prose is plain.
 
 use std::rc::Rc;
 
@@ -59,7 +59,8 @@ fn whole(text: &str, start: usize, end: usize) -> bool {
         && (last.and_then(script) == Some(Script::Hangul) || !joined(last, rest.chars().next()))
 }
 
-/// The next term in a text that has not been linked yet: its range, and which it is. The earliest wins, then the longest.
+/// The next term in a text that has not been linked yet: its range, and which it is. The earliest wins, then the
+/// longest.
 pub fn next_term(text: &str, terms: &[Term], linked: &[usize]) -> Option<(usize, usize, usize)> {
     let mut from = 0;
     loop {
@@ -147,10 +148,15 @@ pub fn words(props: &Props) -> Html {
                 oninput={find}
             />
             <dl class="words">
-                { for glossary.0.iter().filter(fits).map(|term| html! {
-                    <div id={format!("word-{}", term.id)} class={classes!((props.word.as_ref() == Some(&term.id)).then_some("on"))}>
-                        <dt>{ &term.term }</dt><dd>{ &term.text }</dd></div>
-                }) }
+                for term in glossary.0.iter().filter(fits) {
+                    <div
+                        id={format!("word-{}", term.id)}
+                        class={classes!((props.word.as_ref() == Some(&term.id)).then_some("on"))}
+                    >
+                        <dt>{ &term.term }</dt>
+                        <dd>{ &term.text }</dd>
+                    </div>
+                }
             </dl>
         </>
     }

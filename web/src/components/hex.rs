@@ -1,5 +1,5 @@
-//! Bytes as rows of sixteen, linked to their fields. One tab stop: arrows move a byte cursor, Enter pins the field under
-//! it. Only the rows in sight are drawn, whatever the length.
+//! Bytes as rows of sixteen, linked to their fields. One tab stop: arrows move a byte cursor, Enter pins the field
+//! under it. Only the rows in sight are drawn, whatever the length.
 
 use protocol::query::{Field, Layer};
 use yew::prelude::*;
@@ -226,12 +226,15 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
                 { for (first..last).map(|row| {
                     let (from, to) = bytes(row);
                     let slice = &looks[from - start..to - start];
-                    let blank = |column: usize| html! { <span class={classes!("b", (column == 8).then_some("mid"))} role="gridcell" /> };
+                    let blank = |column: usize| html! {
+                        <span class={classes!("b", (column == 8).then_some("mid"))} role="gridcell" />
+                    };
+                    let cursor = cursor.filter(|at| (from..to).contains(at)).zip(active.clone());
                     html! {
                         <div class="hx" role="row" aria-rowindex={(row + 1).to_string()} key={row}>
                             <span class="off" role="rowheader">{ format!("{:04x}", base + from) }</span>
                             { for (0..if row == 0 { free } else { 0 }).map(blank) }
-                            <Cells looks={slice.to_vec()} {from} column={(from + free) % wide} cursor={cursor.filter(|at| (from..to).contains(at)).zip(active.clone())} />
+                            <Cells looks={slice.to_vec()} {from} column={(from + free) % wide} {cursor} />
                             { for (to + free - row * wide..wide).map(blank) }
                             if props.text { { letters(slice) } }
                         </div>

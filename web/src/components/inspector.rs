@@ -86,8 +86,12 @@ pub fn inspector(props: &Props) -> Html {
             <div class="inspector-body" ref={body}>
                 if let Some(error) = &value.error { <p class="err"><code lang="en">{ error }</code></p> }
                 { match (format, text) {
-                    (Some(ValueFormat::Text), Some(text)) => html! { <Text<Value> ui={ui.clone()} at={at(text)} label={value.title.clone()} numbers=true /> },
-                    (Some(ValueFormat::Tree), _) => html! { <Tree ui={ui.clone()} rows={(size.height / 20) as usize} value={value.clone()} /> },
+                    (Some(ValueFormat::Text), Some(text)) => html! {
+                        <Text<Value> ui={ui.clone()} at={at(text)} label={value.title.clone()} numbers=true />
+                    },
+                    (Some(ValueFormat::Tree), _) => html! {
+                        <Tree ui={ui.clone()} rows={(size.height / 20) as usize} value={value.clone()} />
+                    },
                     (Some(ValueFormat::Bytes), _) => bytes(ui, at(index), size),
                     _ => html! { <p class="pad ink2">{ t.s("inspector.unreadable") }</p> },
                 } }
@@ -119,7 +123,9 @@ fn layer_select(t: T, value: &Value, selected: usize, select: UseStateSetter<Opt
     let layers = value.layers.iter().enumerate().filter(|(i, l)| l.form != Form::Yaml || *i == selected);
     html! {
         <select class="pick" aria-label={t.s("inspector.layer")} {onchange}>
-            { for layers.map(|(i, l)| html! { <option value={i.to_string()} selected={i == selected}>{ t.s(layer_key(l.form)) }</option> }) }
+            for (i, l) in layers {
+                <option value={i.to_string()} selected={i == selected}>{ t.s(layer_key(l.form)) }</option>
+            }
         </select>
     }
 }
@@ -140,7 +146,15 @@ fn bytes(ui: &Ui, at: LayerRef<Value>, size: Size) -> Html {
             </div>
             <Hex<Value> ui={ui.clone()} {at} {label} {rows} {wide} />
             <ul class="plain parts">
-                { for layer.parts.iter().map(|p| html! { <li><span lang="en">{ &p.name }</span>{ " " }<span class="mono dimtext">{ format!("{:x}–{:x}", p.start, p.end.saturating_sub(1)) }</span></li> }) }
+                for p in &layer.parts {
+                    <li>
+                        <span lang="en">{ &p.name }</span>
+                        { " " }
+                        <span class="mono dimtext">
+                            { format!("{:x}–{:x}", p.start, p.end.saturating_sub(1)) }
+                        </span>
+                    </li>
+                }
             </ul>
         </div>
     }

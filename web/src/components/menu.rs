@@ -44,6 +44,8 @@ pub fn menu(props: &Props) -> Html {
     };
     let theme = t.f("theme.label", &[("name", t.f(&format!("theme.{}", props.prefs.theme.name()), &[]))]);
     let (prefs, toggle) = (props.prefs.dispatcher(), open.clone());
+    let open_palette = || ViewAction::Frame(FrameAction::Palette(true));
+    let present = || ViewAction::Frame(FrameAction::Present(true));
     html! {
         <div class="menu" ref={root} {onkeydown}>
             <button
@@ -58,12 +60,12 @@ pub fn menu(props: &Props) -> Html {
             </button>
             if *open {
                 <ul class="menu-items">
-                    { item("palette", t.s("palette.title"), Some("Ctrl K"), || ViewAction::Frame(FrameAction::Palette(true))) }
+                    { item("palette", t.s("palette.title"), Some("Ctrl K"), open_palette) }
                     { item("files", t.s("panel.files"), None, || ViewAction::Panel(Some(Panel::Files))) }
                     if props.narrow {
                         { item("teach", t.s("teach.title"), None, || ViewAction::Teach(Some(TeachTab::Results))) }
                         { item("cluster", t.s("world.title"), None, || ViewAction::Panel(Some(Panel::Cluster))) }
-                        { item("present", t.s("present.start"), None, || ViewAction::Frame(FrameAction::Present(true))) }
+                        { item("present", t.s("present.start"), None, present) }
                     }
                     { item("glossary", t.s("words.title"), None, || ViewAction::Panel(Some(Panel::Glossary))) }
                     { item("help", t.s("help.title"), Some("?"), || ViewAction::Panel(Some(Panel::Help))) }
@@ -96,7 +98,11 @@ pub fn language_select(t: T, prefs: &UseReducerHandle<Prefs>) -> Html {
     html! {
         <span class="language">
             <select class="tool lang" aria-label={t.s("language")} {onchange}>
-                { for Lang::ALL.into_iter().map(|lang| html! { <option value={lang.tag()} lang={lang.tag()} selected={lang == prefs.lang}>{ lang.own_name() }</option> }) }
+                for lang in Lang::ALL {
+                    <option value={lang.tag()} lang={lang.tag()} selected={lang == prefs.lang}>
+                        { lang.own_name() }
+                    </option>
+                }
             </select>
             { icon("down") }
         </span>

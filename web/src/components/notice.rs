@@ -116,7 +116,9 @@ fn not_modelled(ui: &Ui, session: &Session) -> Html {
     html! {
         <div class="notice warning" role="status" data-cell="not-modelled">
             <span>{ ui.t.s("notice.not-modelled") }</span>
-            { for settings.iter().map(|s| html! { <code lang="en">{ format!("{} --{}={}", s.program, s.flag, s.value) }</code> }) }
+            for s in settings.iter() {
+                <code lang="en">{ format!("{} --{}={}", s.program, s.flag, s.value) }</code>
+            }
             <span class="sp" />
             <button class="tool sm" aria-label={ui.t.s("panel.close")} onclick={close}>
                 { icon("cross") }

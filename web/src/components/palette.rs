@@ -1,4 +1,5 @@
-//! The command palette (Ctrl K): every action by its name, with its key. What is chosen is done, and the palette is gone.
+//! The command palette (Ctrl K): every action by its name, with its key. What is chosen is done, and the palette is
+//! gone.
 
 use protocol::Fault;
 use protocol::query::RaftRole;
@@ -386,8 +387,15 @@ pub fn palette(props: &Props) -> Html {
                     // The field keeps the focus, so that leaving it closes the palette.
                     let pick = Callback::from(move |e: MouseEvent| { e.prevent_default(); act.emit(i); });
                     html! {
-                        <li id={format!("do-{i}")} role="option" aria-selected={(i == at).to_string()} onmousedown={pick}>
-                            <span>{ name }</span>if !key.is_empty() { <kbd>{ key }</kbd> }</li>
+                        <li
+                            id={format!("do-{i}")}
+                            role="option"
+                            aria-selected={(i == at).to_string()}
+                            onmousedown={pick}
+                        >
+                            <span>{ name }</span>
+                            if !key.is_empty() { <kbd>{ key }</kbd> }
+                        </li>
                     }
                 }) }
                 if count == 0 {

@@ -146,13 +146,14 @@ fn world_panel(props: &ClusterPanelProps) -> Html {
         let config = config.clone();
         Callback::from(move |_: MouseEvent| cluster::reset((*config).clone()))
     };
+    let set_topology: fn(&mut Config, &str) = |c, name| c.topology = Topology::from_name(name);
     html! {
         <>
             <p><Prose ui={props.ui.clone()} text={t.s("world.text")} /></p>
             <div class="form">
                 { choice("profile", Profile::NAMES, config.profile as usize, set_profile) }
                 if let Some(topology) = config.effective_topology() {
-                    { choice("topology", Topology::NAMES, topology as usize, |c, name| c.topology = Topology::from_name(name)) }
+                    { choice("topology", Topology::NAMES, topology as usize, set_topology) }
                 }
                 <label>
                     { t.s("world.seed") }
@@ -166,13 +167,17 @@ fn world_panel(props: &ClusterPanelProps) -> Html {
                 <label>
                     { t.s("world.size") }
                     <select onchange={number(|c, n| c.members = n as u8)}>
-                        { for [1u8, 3, 5].into_iter().map(|n| html! { <option value={n.to_string()} selected={config.members == n}>{ n }</option> }) }
+                        for n in [1u8, 3, 5] {
+                            <option value={n.to_string()} selected={config.members == n}>{ n }</option>
+                        }
                     </select>
                 </label>
                 <label>
                     { t.s("servers.count") }
                     <select data-do="apiservers" onchange={number(|c, n| c.apiservers = n as u8)}>
-                        { for (1..=protocol::MAX_APISERVERS).map(|n| html! { <option value={n.to_string()} selected={config.apiservers == n}>{ n }</option> }) }
+                        for n in 1..=protocol::MAX_APISERVERS {
+                            <option value={n.to_string()} selected={config.apiservers == n}>{ n }</option>
+                        }
                     </select>
                 </label>
                 <label>
@@ -203,7 +208,11 @@ fn world_panel(props: &ClusterPanelProps) -> Html {
                 </button>
             </div>
             { match &props.share {
-                Some(Share::Link(link)) => html! { <p role="status" class="lab" data-link={link.clone()}>{ t.f("world.shared", &[("n", num(link.len() as u64))]) }</p> },
+                Some(Share::Link(link)) => html! {
+                    <p role="status" class="lab" data-link={link.clone()}>
+                        { t.f("world.shared", &[("n", num(link.len() as u64))]) }
+                    </p>
+                },
                 Some(Share::Unavailable) => html! { <p role="status" class="lab">{ t.s("world.unlinked") }</p> },
                 None => Html::default(),
             } }

@@ -61,14 +61,25 @@ pub fn tab_list(props: &Props) -> Html {
             { for props.items.iter().map(|item| {
                 let selected = item.tab == props.selected;
                 html! {
-                    <button type="button" class="tab" role="tab" key={name(item.tab)} data-tab={name(item.tab)} aria-selected={selected.to_string()}
-                        tabindex={if selected { "0" } else { "-1" }} onclick={props.ui.on_frame(FrameAction::Show(item.tab))}>
+                    <button
+                        type="button"
+                        class="tab"
+                        role="tab"
+                        key={name(item.tab)}
+                        data-tab={name(item.tab)}
+                        aria-selected={selected.to_string()}
+                        tabindex={if selected { "0" } else { "-1" }}
+                        onclick={props.ui.on_frame(FrameAction::Show(item.tab))}
+                    >
                         if let Some(abbreviation) = &item.abbreviation {
-                            <span aria-hidden="true">{ abbreviation }</span><span class="vh">{ &item.title }</span>
+                            <span aria-hidden="true">{ abbreviation }</span>
+                            <span class="vh">{ &item.title }</span>
                         } else {
                             <span class="cut">{ &item.title }</span>
                         }
-                        if let Some(badge) = item.badge { <span class="badge" role="img" aria-label={badge} title={badge} /> }
+                        if let Some(badge) = item.badge {
+                            <span class="badge" role="img" aria-label={badge} title={badge} />
+                        }
                     </button>
                 }
             }) }

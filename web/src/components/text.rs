@@ -123,7 +123,15 @@ pub fn text<W: 'static>(props: &Props<W>) -> Html {
         >
             { for lines.iter().take(if *all || has { LINES } else { FIRST.0 }).enumerate().map(|(n, pieces)| {
                 let highlight = highlight.among(pieces.iter().flat_map(|p| &p.field).map(|(path, _)| &**path));
-                html! { <Line ui={props.ui.clone()} pieces={pieces.clone()} {highlight} number={props.numbers.then_some(n + 1)} alone={lines.len() == 1} /> }
+                html! {
+                    <Line
+                        ui={props.ui.clone()}
+                        pieces={pieces.clone()}
+                        {highlight}
+                        number={props.numbers.then_some(n + 1)}
+                        alone={lines.len() == 1}
+                    />
+                }
             }) }
             if more > 0 {
                 <div class="lab">{ props.ui.t.f("text.more", &[("n", i18n::num(more as u64))]) }</div>
@@ -176,9 +184,15 @@ fn piece(props: &LineProps, highlight: &FieldHighlight, piece: &Piece) -> Html {
     // A certificate or a token is one word of a thousand letters: it begins where its name ends.
     let long = piece.text.len() > 64 && !piece.text.contains(' ');
     let origin = (hue == 0).then(|| super::tree::origin_class(*origin));
+    let class = classes!(
+        if hue > 0 { "u" } else { "u0" },
+        origin,
+        long.then_some("long"),
+        highlight.is(field).then_some("hot")
+    );
     html! {
         <span
-            class={classes!(if hue > 0 { "u" } else { "u0" }, origin, long.then_some("long"), highlight.is(field).then_some("hot"))}
+            {class}
             data-f={field.clone()}
             data-h={(hue > 0).then(|| hue.to_string())}
             data-p={(hue > 0).then(|| pattern.to_string())}

@@ -101,16 +101,28 @@ fn views(props: &Props) -> Html {
             { for ViewKind::ALL.into_iter().map(|kind| {
                 let view = props.ui.view.clone();
                 html! {
-                    <button type="button" class="tab" aria-current={(Some(kind) == props.view_kind).then_some("page")} data-view={kind.id()}
-                        onclick={move |_| view.dispatch(ViewAction::Open(kind))}>{ t.s(kind.key()) }</button>
+                    <button
+                        type="button"
+                        class="tab"
+                        aria-current={(Some(kind) == props.view_kind).then_some("page")}
+                        data-view={kind.id()}
+                        onclick={move |_| view.dispatch(ViewAction::Open(kind))}
+                    >
+                        { t.s(kind.key()) }
+                    </button>
                 }
             }) }
             <select class="view-select" aria-label={t.s("views.label")} {onchange}>
                 if props.view_kind.is_none() { <option selected=true>{ t.s("teach.title") }</option> }
-                // A browser ignores the `selected` attribute of an option that the user has picked, so the key replaces the element.
+                // A browser ignores the `selected` attribute of an option that the user has picked, so the key replaces
+                // the element.
                 { for ViewKind::ALL.into_iter().map(|kind| {
                     let selected = Some(kind) == props.view_kind;
-                    html! { <option key={format!("{}-{selected}", kind.id())} value={kind.id()} {selected}>{ t.s(kind.key()) }</option> }
+                    html! {
+                        <option key={format!("{}-{selected}", kind.id())} value={kind.id()} {selected}>
+                            { t.s(kind.key()) }
+                        </option>
+                    }
                 }) }
             </select>
         </nav>

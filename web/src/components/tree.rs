@@ -227,10 +227,19 @@ pub fn tree(props: &Props) -> Html {
                     role="presentation"
                     style={format!("height:{}px;padding-top:{}px", visible.len() as i32 * ROW, first as i32 * ROW)}
                 >
-                    { for drawn.iter().map(|&i| html! {
-                    <Row key={i} ui={props.ui.clone()} value={props.value.clone()} highlight={highlight.among([&*fields[i].path].into_iter())} {i}
-                        shut={shut.contains(&id(&fields[i]))} at_cursor={*cursor == Some(i)} toggle={toggle.clone()} cursor={cursor.setter()} />
-                }) }
+                    for &i in drawn.iter() {
+                        <Row
+                            key={i}
+                            ui={props.ui.clone()}
+                            value={props.value.clone()}
+                            highlight={highlight.among([&*fields[i].path].into_iter())}
+                            {i}
+                            shut={shut.contains(&id(&fields[i]))}
+                            at_cursor={*cursor == Some(i)}
+                            toggle={toggle.clone()}
+                            cursor={cursor.setter()}
+                        />
+                    }
                 </div>
             </div>
         </>

@@ -16,7 +16,8 @@ use crate::state::view::{View, ViewAction, ViewKind};
 use crate::ui::Ui;
 use crate::{host, receive};
 
-/// Receives the worker's messages. While `save_terminals` is set, the terminals' text is saved when the page or cluster is left.
+/// Receives the worker's messages. While `save_terminals` is set, the terminals' text is saved when the page or cluster
+/// is left.
 #[hook]
 pub fn use_worker(ui: &Ui, save_terminals: bool) {
     let save = use_mut_ref(|| false);

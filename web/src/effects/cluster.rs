@@ -12,7 +12,8 @@ use crate::ui::Ui;
 
 #[hook]
 pub fn use_lifecycle(ui: &Ui, session: &Session, view: &View) {
-    // A cluster runs from the start, unless it is a replay. Only the first one keeps the selection, which came from the URL.
+    // A cluster runs from the start, unless it is a replay. Only the first one keeps the selection, which came from the
+    // URL.
     let (target, replay) = (ui.clone(), view.replay(session.cluster_number).is_some());
     use_effect_with(session.cluster_number, move |number| {
         if *number > 0 && !replay {

@@ -1,4 +1,5 @@
-//! Hooks that keep the browser, the engine and the page's state consistent with each other. The root component calls each once.
+//! Hooks that keep the browser, the engine and the page's state consistent with each other. The root component calls
+//! each once.
 
 pub mod browser;
 pub mod cluster;

@@ -1,5 +1,5 @@
-//! Reads the initial state from the URL and writes the current state back to it, as in `?embed=raft&lang=ko&theme=dark` or
-//! `#view=keys&key=%2Fregistry…`. Invalid values are ignored.
+//! Reads the initial state from the URL and writes the current state back to it, as in `?embed=raft&lang=ko&theme=dark`
+//! or `#view=keys&key=%2Fregistry…`. Invalid values are ignored.
 
 use std::rc::Rc;
 

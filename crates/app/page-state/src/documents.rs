@@ -1,4 +1,5 @@
-//! The editor's documents: the open one, unsaved drafts, and those that commands such as `kubectl edit` are waiting for.
+//! The editor's documents: the open one, unsaved drafts, and those that commands such as `kubectl edit` are waiting
+//! for.
 
 use std::collections::BTreeMap;
 use std::mem;

@@ -55,7 +55,8 @@ pub fn assign_slots(fields: &[Field]) -> Slots {
     }
 }
 
-/// Returns the offsets at which a path's parts end: `spec.containers[0].image` has four. Quoted keys in brackets are one part.
+/// Returns the offsets at which a path's parts end: `spec.containers[0].image` has four. Quoted keys in brackets are
+/// one part.
 fn ends(path: &str) -> Vec<usize> {
     let mut ends = Vec::new();
     let mut inside = false;

@@ -52,7 +52,8 @@ impl Form {
         form
     }
 
-    /// Returns the parameters of a URL for the accepted values. Those that [`Form::from_params`] would choose are left out.
+    /// Returns the parameters of a URL for the accepted values. Those that [`Form::from_params`] would choose are left
+    /// out.
     pub fn params(&self) -> Vec<(&'static str, String)> {
         let p = self.parameters;
         let tier =

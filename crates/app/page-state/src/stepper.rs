@@ -128,7 +128,8 @@ impl Stepper {
         }
     }
 
-    /// Returns the first step that Next passes. From a stage in the middle of a completed phase, it is in the next phase.
+    /// Returns the first step that Next passes. From a stage in the middle of a completed phase, it is in the next
+    /// phase.
     pub fn next_step(&self, path: &Path) -> Option<usize> {
         let step = self.cursor(path).step?;
         Some(path.steps.landing(step, self.stride).unwrap_or(step) + 1)

@@ -1,4 +1,5 @@
-//! What is open and selected. Each concern has its own module; this one combines them and applies the effects of one on another.
+//! What is open and selected. Each concern has its own module; this one combines them and applies the effects of one on
+//! another.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -230,7 +231,10 @@ impl View {
     fn edit(&mut self, action: DocumentAction) {
         let (terminal, version) = (self.editor.doc.terminal(), self.editor.doc.version);
         // A requested file has shown the editor already.
-        let opens = matches!(&action, DocumentAction::Open(.., effect) if effect.is_some() || self.editor.opening.is_none());
+        let opens = match &action {
+            DocumentAction::Open(.., effect) => effect.is_some() || self.editor.opening.is_none(),
+            _ => false,
+        };
         let shows = matches!(action, DocumentAction::ShowQueued(_));
         let closes = matches!(action, DocumentAction::EffectDone | DocumentAction::Idle(_));
         self.editor.apply(action);

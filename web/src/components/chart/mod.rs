@@ -111,13 +111,14 @@ fn table(Props { t, label, data, .. }: &Props) -> Html {
             data.visible_marks().filter(|m| m.kind == kind).map(|m| format_time(m.time)).collect();
         (!times.is_empty()).then(|| html! { <li>{ kind.name(*t) }{ ": " }{ times.join(", ") }</li> })
     });
+    let headings = [t.s("chart.latest"), t.s("chart.lowest"), t.s("chart.highest"), t.s("chart.highest-at")];
     html! {
         <div class="chart">
             <table class="tbl" aria-label={label}>
                 <thead>
                     <tr>
                         <th>{ t.s("chart.series") }</th>
-                        for heading in [t.s("chart.latest"), t.s("chart.lowest"), t.s("chart.highest"), t.s("chart.highest-at")] { <th class="r">{ heading }</th> }
+                        for heading in headings { <th class="r">{ heading }</th> }
                     </tr>
                 </thead>
                 <tbody>{ for data.series.iter().map(row) }</tbody>

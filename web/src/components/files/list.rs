@@ -102,12 +102,18 @@ fn row(props: &Props, entry: &FileEntry) -> Html {
             </button>
         }
     };
+    let rename = tool("rename", "files.rename.label", |ui, _, path| {
+        files::prompt(ui, Prompt::Rename { path: path.into() })
+    });
+    let delete = tool("delete", "files.delete.label", |ui, _, path| {
+        files::prompt(ui, Prompt::Delete { path: path.into() })
+    });
     html! {
         <li key={name}>
             { open_button(props, &path, description) }
-            { tool("rename", "files.rename.label", |ui, _, path| files::prompt(ui, Prompt::Rename { path: path.into() })) }
+            { rename }
             { tool("download", "files.download.label", files::download) }
-            { tool("delete", "files.delete.label", |ui, _, path| files::prompt(ui, Prompt::Delete { path: path.into() })) }
+            { delete }
         </li>
     }
 }
@@ -136,7 +142,9 @@ fn missing_samples(props: &Props, entries: &[FileEntry]) -> Html {
         if !missing.is_empty() {
             <h3>{ t.s("files.samples") }</h3>
             <ul class="plain">
-                { for missing.into_iter().map(|(name, description)| html! { <li>{ open_button(props, &join(HOME, name), t.f(description, &[])) }</li> }) }
+                for (name, description) in missing {
+                    <li>{ open_button(props, &join(HOME, name), t.f(description, &[])) }</li>
+                }
             </ul>
         }
     }

@@ -50,9 +50,12 @@ pub fn summary(t: T, render: Render, lesson: &Lesson, recorded: &[FirstTry]) -> 
     html! {
         <>
             <dl class="lesson-summary">
-                { for rows.into_iter().filter(|(.., all)| *all > 0).map(|(name, n, all)| html! {
-            <div><dt>{ t.f(&format!("lesson.summary.{name}"), &[]) }</dt><dd data-summary={name}>{ format!("{n} / {all}") }</dd></div>
-        }) }
+                for (name, n, all) in rows.into_iter().filter(|(.., all)| *all > 0) {
+                    <div>
+                        <dt>{ t.f(&format!("lesson.summary.{name}"), &[]) }</dt>
+                        <dd data-summary={name}>{ format!("{n} / {all}") }</dd>
+                    </div>
+                }
             </dl>
             if right < questions().count() {
                 <details class="missed">
@@ -105,6 +108,11 @@ pub fn save(ui: &Ui, course: &Course) -> Html {
         e.prevent_default();
         lesson::export_result(&learner, if several { &assignment[..] } else { &[] });
     };
+    let description = if several {
+        t.f("assignment.save.text", &[("n", all.to_string())])
+    } else {
+        t.s("lesson.result.text").into()
+    };
     html! {
         <div class="hand-in">
             <form class="row wrap" {onsubmit}>
@@ -113,9 +121,7 @@ pub fn save(ui: &Ui, course: &Course) -> Html {
                     { t.s(if several { "assignment.save" } else { "lesson.result" }) }
                 </button>
             </form>
-            <p class="lab">
-                { if several { t.f("assignment.save.text", &[("n", all.to_string())]) } else { t.s("lesson.result.text").into() } }
-            </p>
+            <p class="lab">{ description }</p>
             if course.running.as_ref().is_some_and(|running| running.behind) {
                 <p class="lab" data-cell="earlier-result">{ t.s("lesson.result.earlier") }</p>
             }

@@ -44,8 +44,8 @@ impl Entry<'_> {
     }
 }
 
-/// Returns the entries of `files` once all have a summary, so that buttons do not move under the pointer. Their requests are
-/// numbered from `first`, and `skipped` files precede them in the progress.
+/// Returns the entries of `files` once all have a summary, so that buttons do not move under the pointer. Their
+/// requests are numbered from `first`, and `skipped` files precede them in the progress.
 fn entries<'a>(
     props: &'a Props,
     files: &Ptr<Vec<String>>,

@@ -1,4 +1,5 @@
-//! The running lesson: a step's text, prediction, goals and hints. The engine checks the goals; this module displays them.
+//! The running lesson: a step's text, prediction, goals and hints. The engine checks the goals; this module displays
+//! them.
 
 mod finish;
 mod list;
@@ -190,7 +191,9 @@ fn progress(t: T, number: u16, steps: u16) -> Html {
             aria-valuemax={steps.to_string()}
             aria-valuenow={number.to_string()}
         >
-            { for (1..=steps).map(|n| html! { <i class={classes!((n < number).then_some("passed"), (n == number).then_some("current"))} /> }) }
+            for n in 1..=steps {
+                <i class={classes!((n < number).then_some("passed"), (n == number).then_some("current"))} />
+            }
         </div>
     }
 }

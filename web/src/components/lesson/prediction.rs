@@ -22,10 +22,21 @@ pub fn prediction(t: T, render: Render, p: &Predict, step: u16, ran: bool) -> Ht
                     _ => None,
                 };
                 html! {
-                    <button type="button" class={classes!("opt", chosen.then_some("on"), verdict.map(|v| v.1))} aria-pressed={chosen.to_string()}
-                        disabled={p.answer.is_some()} data-option={n.to_string()} onclick={send(LessonAction::Answer { step, option: n })}>
+                    <button
+                        type="button"
+                        class={classes!("opt", chosen.then_some("on"), verdict.map(|v| v.1))}
+                        aria-pressed={chosen.to_string()}
+                        disabled={p.answer.is_some()}
+                        data-option={n.to_string()}
+                        onclick={send(LessonAction::Answer { step, option: n })}
+                    >
                         <span>{ render(option) }</span>
-                        if let Some((word, class)) = verdict { <span class={classes!("lab", class)}>{ icon(if class == "ok" { "check" } else { "cross" }) }{ word }</span> }
+                        if let Some((word, class)) = verdict {
+                            <span class={classes!("lab", class)}>
+                                { icon(if class == "ok" { "check" } else { "cross" }) }
+                                { word }
+                            </span>
+                        }
                     </button>
                 }
             }) }

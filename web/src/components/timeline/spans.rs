@@ -54,10 +54,16 @@ pub fn span_table(props: &Props) -> Html {
                     let (event, ui) = (s.event, props.ui.clone());
                     let name = s.label.clone();
                     let now = props.current == Some(s.span);
+                    let onclick = Callback::from(move |_: MouseEvent| step::to(&ui, event));
+                    let elapsed = s.end.map(|end| duration(end.saturating_sub(s.start)));
                     html! {
-                        <tr key={s.span.to_string()} aria-current={now.then_some("step")}><td lang="en">{ &s.process }</td>
-                            <td lang="en"><button class="l" onclick={Callback::from(move |_: MouseEvent| step::to(&ui, event))}>{ name }</button></td>
-                            <td class="r">{ begins(s) }</td><td class="r">{ s.end.map_or_else(|| t.s("strip.lasts").into(), |end| duration(end.saturating_sub(s.start))) }</td><td /></tr>
+                        <tr key={s.span.to_string()} aria-current={now.then_some("step")}>
+                            <td lang="en">{ &s.process }</td>
+                            <td lang="en"><button class="l" {onclick}>{ name }</button></td>
+                            <td class="r">{ begins(s) }</td>
+                            <td class="r">{ elapsed.unwrap_or_else(|| t.s("strip.lasts").into()) }</td>
+                            <td />
+                        </tr>
                     }
                 }) }
                 </tbody>

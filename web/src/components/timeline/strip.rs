@@ -1,5 +1,6 @@
-//! Draws spans over virtual time, with lanes for the clients, the API server and each etcd member. The future is hatched. Clicking a
-//! span goes to its stage. While no request is followed the spans scroll, so those of one colour are merged into a single path.
+//! Draws spans over virtual time, with lanes for the clients, the API server and each etcd member. The future is
+//! hatched. Clicking a span goes to its stage. While no request is followed the spans scroll, so those of one colour
+//! are merged into a single path.
 
 use core::fmt::Write as _;
 

@@ -61,8 +61,16 @@ pub fn breakpoints(props: &Props) -> Html {
                 { for props.list.iter().enumerate().map(|(i, b)| {
                     let mut rest = props.list.clone();
                     rest.remove(i);
-                    html! { <li class="row wrap"><b lang="en">{ b.stage.name() }</b><span class="mono" lang="en">{ requests(b, t.s("break.any")) }</span><span class="sp" />
-                        <button class="tool sm" aria-label={t.s("break.remove")} onclick={set(rest)}>{ icon("cross") }</button></li> }
+                    html! {
+                        <li class="row wrap">
+                            <b lang="en">{ b.stage.name() }</b>
+                            <span class="mono" lang="en">{ requests(b, t.s("break.any")) }</span>
+                            <span class="sp" />
+                            <button class="tool sm" aria-label={t.s("break.remove")} onclick={set(rest)}>
+                                { icon("cross") }
+                            </button>
+                        </li>
+                    }
             }) }
             </ul>
             <div class="row wrap">
@@ -71,14 +79,20 @@ pub fn breakpoints(props: &Props) -> Html {
                     aria-label={t.s("break.stage")}
                     onchange={Callback::from(move |e: Event| stage(select(&e)))}
                 >
-                    { for Stage::ALL.iter().map(|s| html! { <option value={s.id()} selected={next.stage == *s}>{ s.name() }</option> }) }
+                    for s in Stage::ALL.iter() {
+                        <option value={s.id()} selected={next.stage == *s}>{ s.name() }</option>
+                    }
                 </select>
                 <select
                     class="sm"
                     aria-label={t.s("break.verb")}
                     onchange={Callback::from(move |e: Event| verb(select(&e)))}
                 >
-                    { for VERBS.iter().map(|v| html! { <option value={*v} selected={next.verb == *v}>{ if v.is_empty() { t.s("break.any") } else { *v } }</option> }) }
+                    for v in VERBS.iter() {
+                        <option value={*v} selected={next.verb == *v}>
+                            { if v.is_empty() { t.s("break.any") } else { *v } }
+                        </option>
+                    }
                 </select>
                 <input
                     class="find sm mono"

@@ -189,7 +189,9 @@ fn options(props: &Props) -> Html {
                             type="checkbox"
                             data-do="step-commands"
                             checked={v.stepper.step_commands}
-                            onclick={props.on_click(|ui, _, v| ui.stepper(StepperAction::StepCommands(!v.stepper.step_commands)))}
+                            onclick={props.on_click(|ui, _, v| {
+                                ui.stepper(StepperAction::StepCommands(!v.stepper.step_commands))
+                            })}
                         />
                         { t.s("stride.commands") }
                     </label>
@@ -197,7 +199,11 @@ fn options(props: &Props) -> Html {
                         <span>{ t.s("clock.speed") }</span>
                         <span class="sp" />
                         <select class="speed" onchange={set_speed}>
-                            { for step::SPEEDS.iter().map(|(speed, name)| html! { <option value={speed.to_string()} selected={*speed == v.speed}>{ *name }</option> }) }
+                            for (speed, name) in step::SPEEDS.iter() {
+                                <option value={speed.to_string()} selected={*speed == v.speed}>
+                                    { *name }
+                                </option>
+                            }
                         </select>
                     </label>
                     <div class="row">

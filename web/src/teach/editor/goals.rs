@@ -116,8 +116,12 @@ pub fn render(form: &Form, step: usize, evaluated: &[Goal]) -> Html {
                 </div>
                 { form.text(t.s("exercise.parameter.cel"), &cel, Kind::Code) }
                 { match live {
-                    Some(goal) if goal.met => html! { <p class="row ok">{ icon("check") }{ t.s("exercise.goal.met") }</p> },
-                    Some(goal) => html! { <p class="ink2">{ t.s("exercise.goal.unmet") }{ " " }<code lang="en">{ &goal.error }</code></p> },
+                    Some(goal) if goal.met => html! {
+                        <p class="row ok">{ icon("check") }{ t.s("exercise.goal.met") }</p>
+                    },
+                    Some(goal) => html! {
+                        <p class="ink2">{ t.s("exercise.goal.unmet") }{ " " }<code lang="en">{ &goal.error }</code></p>
+                    },
                     None => html! { <p class="ink2">{ t.s("exercise.goal.waiting") }</p> },
                 } }
             </li>

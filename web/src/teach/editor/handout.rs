@@ -178,6 +178,9 @@ pub(super) fn handout(Props { t, drafts, resources, failed_check, onclose }: &Pr
     };
     let dialog = node.clone();
     let close = move |_| dialog.cast::<HtmlDialogElement>().iter().for_each(HtmlDialogElement::close);
+    let toggled_hints = Choice { hints: !choice.hints, ..(*choice).clone() };
+    let toggled_solutions = Choice { solutions: !choice.solutions, ..(*choice).clone() };
+    let solutions_label = t.s("handout.solutions").into();
     html! {
         <dialog
             class="file-dialog handout"
@@ -197,8 +200,8 @@ pub(super) fn handout(Props { t, drafts, resources, failed_check, onclose }: &Pr
                     { group("exercise.drafts", true) }
                     { group("exercise.built-in", false) }
                 </div>
-                { checkbox("with-hints".into(), t.s("handout.hints").into(), choice.hints, Choice { hints: !choice.hints, ..(*choice).clone() }) }
-                { checkbox("with-solutions".into(), t.s("handout.solutions").into(), choice.solutions, Choice { solutions: !choice.solutions, ..(*choice).clone() }) }
+                { checkbox("with-hints".into(), t.s("handout.hints").into(), choice.hints, toggled_hints) }
+                { checkbox("with-solutions".into(), solutions_label, choice.solutions, toggled_solutions) }
                 if let Some(Some(Err((sentence, reason)))) = outcome {
                     <p class="err" role="alert">{ sentence }{ " " }<code lang="en">{ reason }</code></p>
                 }

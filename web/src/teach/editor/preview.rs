@@ -1,7 +1,7 @@
 //! Runs the draft as a guest cluster that is never saved.
 //!
-//! Changed steps are sent to the running cluster, so that goals are evaluated against what the teacher has done so far. The
-//! cluster restarts only when its initial state changes, or on request.
+//! Changed steps are sent to the running cluster, so that goals are evaluated against what the teacher has done so far.
+//! The cluster restarts only when its initial state changes, or on request.
 
 use protocol::View;
 use protocol::host::Boot;

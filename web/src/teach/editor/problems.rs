@@ -117,7 +117,9 @@ impl Problems {
                         None => english,
                         Some(Warning::MetByDoingNothing) => t.s("exercise.warning.idle").into(),
                         Some(Warning::NoSolution) => t.s("exercise.warning.solution").into(),
-                        Some(Warning::SetupFailed) => html! { <>{ t.s("exercise.warning.setup") }{ " " }{ english }</> },
+                        Some(Warning::SetupFailed) => html! {
+                            <>{ t.s("exercise.warning.setup") }{ " " }{ english }</>
+                        },
                     } }
                 </li>
             }

@@ -105,13 +105,12 @@ pub fn learner(props: &Props, class: &Class, entry: &Entry) -> Html {
         .filter(|html| *html != Html::default());
     let actions: Vec<Html> = actions.collect();
     let last_step = steps_reached(entry).saturating_sub(1);
+    let counts = [("met", met.to_string()), ("all", all.to_string()), ("n", grade.hints().to_string())];
     html! {
         <section class="learner">
             <div class="ph">
                 <h2 class="sp cut"><bdi>{ entry.name() }</bdi></h2>
-                <span class="ink2">
-                    { t.f("results.summary", &[("met", met.to_string()), ("all", all.to_string()), ("n", grade.hints().to_string())]) }
-                </span>
+                <span class="ink2">{ t.f("results.summary", &counts) }</span>
             </div>
             <div class="pad">
                 if let Some(reason) = &grade.unverified {
@@ -126,8 +125,16 @@ pub fn learner(props: &Props, class: &Class, entry: &Entry) -> Html {
                 }
                 if props.narrow {
                     <ul class="plain">
-                        { for goals.iter().map(|&(step, goal, text)| html! { <li>{ table::goal_state(t, entry, step, goal) }{ " " }{ line(props, text) }</li> }) }
-                        { for class.questions().into_iter().enumerate().map(|(n, step)| html! { <li>{ numbered("results.question", n) }{ " " }{ table::answer(t, class, entry, step) }</li> }) }
+                        for &(step, goal, text) in goals.iter() {
+                            <li>{ table::goal_state(t, entry, step, goal) }{ " " }{ line(props, text) }</li>
+                        }
+                        for (n, step) in class.questions().into_iter().enumerate() {
+                            <li>
+                                { numbered("results.question", n) }
+                                { " " }
+                                { table::answer(t, class, entry, step) }
+                            </li>
+                        }
                     </ul>
                 }
                 if let Some(n) = stuck {

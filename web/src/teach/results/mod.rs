@@ -110,7 +110,9 @@ pub fn class_results(props: &Props) -> Html {
                     if !refused.is_empty() { { table::refused(t, &refused) } }
                     if all == 0 {
                         <ol class="teach-steps">
-                            { for ["results.how.write", "results.how.solve", "results.how.drop"].map(|key| html! { <li>{ t.s(key) }</li> }) }
+                            for key in ["results.how.write", "results.how.solve", "results.how.drop"] {
+                                <li>{ t.s(key) }</li>
+                            }
                         </ol>
                     }
                     if let Some(class) = class.filter(|_| props.narrow) {

@@ -99,14 +99,25 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
     let met = |step: usize, goal: usize| {
         class.entries.iter().filter(|entry| entry.grade.steps[step].goals[goal]).count()
     };
+    let correct = |step| class.count(step, |answer| Some(answer) == class.right(step));
     html! {
         <table class="grades">
             <thead>
                 <tr>
                     <th scope="col">{ t.s("results.learner") }</th>
-                    { for goals.iter().enumerate().map(|(n, (.., text))| html! { <th scope="col" class="goal" title={plain(text)}>{ numbered("results.goal", n) }<span>{ plain(text) }</span></th> }) }
+                    for (n, (.., text)) in goals.iter().enumerate() {
+                        <th scope="col" class="goal" title={plain(text)}>
+                            { numbered("results.goal", n) }
+                            <span>{ plain(text) }</span>
+                        </th>
+                    }
                     <th scope="col" class="total">{ t.s("results.goals") }</th>
-                    { for questions.iter().enumerate().map(|(n, &step)| html! { <th scope="col" title={plain(&class.outline.steps[step].question)}>{ numbered("results.question", n) }<span>{ t.s("results.first") }</span></th> }) }
+                    for (n, &step) in questions.iter().enumerate() {
+                        <th scope="col" title={plain(&class.outline.steps[step].question)}>
+                            { numbered("results.question", n) }
+                            <span>{ t.s("results.first") }</span>
+                        </th>
+                    }
                     <th scope="col"><span class="vh">{ t.s("table.actions") }</span></th>
                 </tr>
             </thead>
@@ -114,9 +125,11 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
             <tfoot>
                 <tr>
                     <th scope="row">{ counted("results.class", class.entries.len()) }</th>
-                    { for goals.iter().map(|&(step, goal, _)| html! { <td>{ counted("results.met", met(step, goal)) }</td> }) }
+                    for &(step, goal, _) in goals.iter() {
+                        <td>{ counted("results.met", met(step, goal)) }</td>
+                    }
                     <td class="total" />
-                    { for questions.iter().map(|&step| html! { <td>{ counted("results.correct", class.count(step, |answer| Some(answer) == class.right(step))) }</td> }) }
+                    for &step in questions.iter() { <td>{ counted("results.correct", correct(step)) }</td> }
                     <td />
                 </tr>
             </tfoot>

@@ -1,5 +1,5 @@
-//! A hex grid with the ciphertext beside its plaintext. With 16 bytes per row, a row is one AES-CBC block. The arrow keys move a
-//! cursor over the plaintext, and Enter pins the field under it.
+//! A hex grid with the ciphertext beside its plaintext. With 16 bytes per row, a row is one AES-CBC block. The arrow
+//! keys move a cursor over the plaintext, and Enter pins the field under it.
 
 use protocol::query::{Form, Layer, Value};
 use yew::prelude::*;
@@ -15,7 +15,8 @@ const ROW: i32 = 20;
 /// The number of bytes shown of a part outside the ciphertext.
 const PART_BYTES: usize = 16;
 
-/// Returns the width in characters that rows of `row_bytes` bytes need, including the margins. It mirrors `.blocks` in the style sheet.
+/// Returns the width in characters that rows of `row_bytes` bytes need, including the margins. It mirrors `.blocks` in
+/// the style sheet.
 pub fn columns(row_bytes: usize, encrypted: bool) -> i32 {
     match (row_bytes, encrypted) {
         (16, true) => 111,
@@ -162,6 +163,7 @@ pub fn blocks(props: &Props) -> Html {
     });
     let active = cursor.map(|byte| AttrValue::from(format!("x{byte}")));
     let t = props.ui.t;
+    let is_listed = |name: &str| !matches!(name, "ciphertext" | "framing" | "opaque");
     html! {
         <div
             class={classes!("blocks", (encrypted.is_some() && row_bytes == 16).then_some("paired"))}
@@ -186,7 +188,9 @@ pub fn blocks(props: &Props) -> Html {
             </div>
             if let Some(l) = encrypted.or(Some(layer).filter(|l| l.form == Form::Stored)) {
                 <div class="parts">
-                    { for l.parts.iter().filter(|p| !matches!(&*p.name, "ciphertext" | "framing" | "opaque")).map(|p| part(l, &p.name, p.start as usize, p.end as usize)) }
+                    for p in l.parts.iter().filter(|p| is_listed(&p.name)) {
+                        { part(l, &p.name, p.start as usize, p.end as usize) }
+                    }
                 </div>
             }
             <div
@@ -211,15 +215,36 @@ pub fn blocks(props: &Props) -> Html {
                     { for (first..last).map(|row| {
                         // Padding may fill a last row of its own.
                         let from = row * row_bytes;
-                        let plain_row = row_cells(&plain_cells, from - first * row_bytes, row_bytes);
+                        let offset = from - first * row_bytes;
+                        let plain_row = row_cells(&plain_cells, offset, row_bytes);
+                        let cursor = cursor.filter(|at| at / row_bytes == row).zip(active.clone());
                         html! {
                             <div class="hx" role="row" aria-rowindex={(row + 1).to_string()} key={row}>
                                 if let (Some(l), Some(cells)) = (encrypted, &hidden) {
-                                    <span class="off" role="gridcell">{ if l.block > 0 { (from / usize::from(l.block)).to_string() } else { format!("{:04x}", shift + from) } }</span>
-                                    <span class="half" role="presentation"><Cells looks={row_cells(cells, from - first * row_bytes, row_bytes).to_vec()} from={shift + from} encrypted=true /></span>
+                                    <span class="off" role="gridcell">
+                                        if l.block > 0 {
+                                            { (from / usize::from(l.block)).to_string() }
+                                        } else {
+                                            { format!("{:04x}", shift + from) }
+                                        }
+                                    </span>
+                                    <span class="half" role="presentation">
+                                        <Cells
+                                            looks={row_cells(cells, offset, row_bytes).to_vec()}
+                                            from={shift + from}
+                                            encrypted=true
+                                        />
+                                    </span>
                                 }
-                                <span class="off" role="rowheader">{ format!("{from:04x}") }</span>
-                                <span class="half" role="presentation"><Cells looks={plain_row.to_vec()} {from} cursor={cursor.filter(|at| at / row_bytes == row).zip(active.clone())} /></span>
+                                <span
+                                    class="off"
+                                    role="rowheader"
+                                >
+                                    { format!("{from:04x}") }
+                                </span>
+                                <span class="half" role="presentation">
+                                    <Cells looks={plain_row.to_vec()} {from} {cursor} />
+                                </span>
                                 { letters(plain_row) }
                             </div>
                         }

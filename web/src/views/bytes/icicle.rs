@@ -137,13 +137,33 @@ pub fn icicle(props: &Props) -> Html {
     let visible = |b: &&Block| f64::from(b.end - b.start) * scale >= 1.5;
     html! {
         <div class="icicle" aria-hidden="true">
-            { for rows.iter().map(|row| html! {
-                <div class="ir"><span class="lab cut" lang="en" title={row.name.clone()} style={format!("width:{label_width}px")}>{ &row.name }</span>
-                    <span class="ib" style={format!("width:{width}px")}>{ for row.blocks.iter().filter(visible).map(|b| {
+            for row in rows.iter() {
+                <div class="ir">
+                    <span
+                        class="lab cut"
+                        lang="en"
+                        title={row.name.clone()}
+                        style={format!("width:{label_width}px")}
+                    >
+                        { &row.name }
+                    </span>
+                    <span class="ib" style={format!("width:{width}px")}>
+                        { for row.blocks.iter().filter(visible).map(|b| {
                         let highlight = highlight.among(b.field.iter().map(|i| &*value.fields[*i as usize].path));
-                        html! { <BlockView ui={ui.clone()} {highlight} value={value.clone()} block={b.clone()} {scale} font={size.font} /> }
-                    }) }</span></div>
-            }) }
+                        html! {
+                            <BlockView
+                                ui={ui.clone()}
+                                {highlight}
+                                value={value.clone()}
+                                block={b.clone()}
+                                {scale}
+                                font={size.font}
+                            />
+                        }
+                    }) }
+                    </span>
+                </div>
+            }
         </div>
     }
 }

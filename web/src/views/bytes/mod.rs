@@ -1,4 +1,5 @@
-//! Bytes: a stored value, a request's payload or pasted bytes, shown as decoding steps, as layers on one scale and as hex.
+//! Bytes: a stored value, a request's payload or pasted bytes, shown as decoding steps, as layers on one scale and as
+//! hex.
 
 mod blocks;
 pub mod icicle;
@@ -66,7 +67,8 @@ pub fn bytes_view(props: &Props) -> Html {
     let history = use_query(key.map(query::key_history)).found();
     let suggestions =
         use_query(props.typing.as_deref().map(|search| query::key_suggestions(search, props.at)));
-    // If no request is followed, select the user's latest write, or else a component's. Later writes do not change the selection.
+    // If no request is followed, select the user's latest write, or else a component's. Later writes do not change the
+    // selection.
     let shown = props.path.request.trace;
     let nothing = props.subject == Subject::Request
         && props.value.is_none()
@@ -179,8 +181,14 @@ fn empty_state(props: &Props) -> Html {
             <div class="row gap wrap">
                 { for written.map(|key| {
                     let (view, chosen) = (props.ui.view.clone(), Rc::<[u8]>::from(key.as_bytes()));
-                    let choose = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Keys(KeysAction::Select(Some(chosen.clone())))));
-                    html! { <button class="btn sm mono" lang="en" data-do="written" onclick={choose}>{ key.to_string() }</button> }
+                    let choose = Callback::from(move |_: MouseEvent| {
+                        view.dispatch(ViewAction::Keys(KeysAction::Select(Some(chosen.clone()))))
+                    });
+                    html! {
+                        <button class="btn sm mono" lang="en" data-do="written" onclick={choose}>
+                            { key.to_string() }
+                        </button>
+                    }
                 }) }
                 <button class="btn sm" onclick={open}>{ t.s("view.keys") }</button>
             </div>
@@ -252,9 +260,11 @@ fn request(props: &Props, requests: &[Request]) -> Html {
                 data-do="request"
                 onchange={other}
             >
-                { for older.into_iter().chain(requests.iter()).map(|r| html! {
-                    <option value={r.trace.to_string()} selected={r.trace == shown.trace}>{ format!("{} {} · {}", r.verb, r.target, r.client.name()) }</option>
-                }) }
+                for r in older.into_iter().chain(requests.iter()) {
+                    <option value={r.trace.to_string()} selected={r.trace == shown.trace}>
+                        { format!("{} {} · {}", r.verb, r.target, r.client.name()) }
+                    </option>
+                }
             </select>
             <label class="lab">
                 { t.s("bytes.stage") }
@@ -263,7 +273,15 @@ fn request(props: &Props, requests: &[Request]) -> Html {
                     <option value="" selected={props.carried.span.is_none()}>
                         { t.s("bytes.stage.last") }
                     </option>
-                    { for stages(&props.path).into_iter().map(|(name, s)| html! { <option lang="en" value={s.span.to_string()} selected={props.carried.span == Some(s.span)}>{ name }</option> }) }
+                    for (name, s) in stages(&props.path) {
+                        <option
+                            lang="en"
+                            value={s.span.to_string()}
+                            selected={props.carried.span == Some(s.span)}
+                        >
+                            { name }
+                        </option>
+                    }
                 </select>
             </label>
             { for newer }
@@ -319,7 +337,9 @@ fn stored(props: &Props, history: Option<&Key>, suggestions: &Keys) -> Html {
                     { t.s("bytes.revision") }
                     { " " }
                     <select class="pick mono" onchange={at}>
-                        { for revisions.iter().map(|r| html! { <option value={r.to_string()} selected={Some(*r) == shown}>{ *r }</option> }) }
+                        for r in revisions.iter() {
+                            <option value={r.to_string()} selected={Some(*r) == shown}>{ *r }</option>
+                        }
                     </select>
                 </label>
             }
@@ -369,7 +389,8 @@ fn steps(props: &Props, value: &Value) -> Html {
     }
 }
 
-/// Returns the locale keys of the ciphertext and plaintext headings. A request's bytes are on disk only once it has been applied.
+/// Returns the locale keys of the ciphertext and plaintext headings. A request's bytes are on disk only once it has
+/// been applied.
 fn headings(props: &Props) -> [&'static str; 2] {
     let passed = |stage| props.path.spans.iter().any(|s| s.passed && s.stage == stage);
     let applied = passed(Stage::Apply) && props.path.request.outcome.as_ref().is_none_or(|o| o.code < 400);

@@ -1,4 +1,5 @@
-//! The form for decoding bytes from elsewhere: paste, drop or choose a file, with the key and configuration to decrypt it.
+//! The form for decoding bytes from elsewhere: paste, drop or choose a file, with the key and configuration to decrypt
+//! it.
 
 use std::rc::Rc;
 
@@ -49,13 +50,15 @@ pub fn decoder_form(props: &Props) -> Html {
         .unwrap_or_default()
         .to_string();
     let file = text.is_empty() && !props.own.data.is_empty();
+    let file_note = if file {
+        format!(" · {}", t.f("own.file", &[("n", num(props.own.data.len() as u64))]))
+    } else {
+        String::new()
+    };
     html! {
         <div class={classes!("own", props.small.then_some("small"))}>
             <label>
-                <span class="lab">
-                    { t.s("own.bytes") }
-                    { if file { format!(" · {}", t.f("own.file", &[("n", num(props.own.data.len() as u64))])) } else { String::new() } }
-                </span>
+                <span class="lab">{ t.s("own.bytes") }{ file_note }</span>
                 <textarea
                     class="mono area"
                     data-do="paste"

@@ -126,7 +126,8 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
     }
 }
 
-/// Returns, for each line, the value prefixes of the keys that it names (empty for `identity`), and whether each is used for writing.
+/// Returns, for each line, the value prefixes of the keys that it names (empty for `identity`), and whether each is
+/// used for writing.
 fn prefixes(text: &str) -> Vec<Vec<(String, bool)>> {
     let (mut provider, mut first) = (None, true);
     let mut entry = |entry: &str| {

@@ -163,6 +163,7 @@ fn kek(t: T, kms: &Kms, key: &Kek, paused: bool) -> Html {
         KekState::Old => "kms.old",
         KekState::Destroyed => "kms.destroyed",
     };
+    let destroy = format!("kms-plugin destroy {}", key.id);
     html! {
         <tr key={key.id.clone()} data-kek={key.id.clone()}>
             <td lang="en"><code>{ &key.id }</code></td>
@@ -171,7 +172,7 @@ fn kek(t: T, kms: &Kms, key: &Kek, paused: bool) -> Html {
                 <div class="row wrap">
                     { t.s(state) }
                     if key.state == KekState::Old {
-                        { command("kms-destroy", t.s("kms.destroy").into(), format!("kms-plugin destroy {}", key.id), paused) }
+                        { command("kms-destroy", t.s("kms.destroy").into(), destroy, paused) }
                     }
                 </div>
                 if let Some(warning) = warning { <p class="lab bad">{ warning }</p> }

@@ -62,7 +62,10 @@ fn rule(t: T, r: &EncryptionRule) -> Html {
             <td lang="en"><b>{ &r.resource }</b></td>
             <td>{ prefix_text(t, r.prefixes.first().map_or("", String::as_str)) }</td>
             <td class="wrap">
-                { for r.prefixes.iter().enumerate().map(|(i, p)| html! { <>{ if i > 0 { ", " } else { "" } }{ prefix_text(t, p) }</> }) }
+                for (i, p) in r.prefixes.iter().enumerate() {
+                    { if i > 0 { ", " } else { "" } }
+                    { prefix_text(t, p) }
+                }
             </td>
         </tr>
     }

@@ -39,7 +39,10 @@ pub fn table(ui: &Ui, e: &Encryption) -> Html {
                 if let Some(prefixes) = prefixes {
                     <td>{ for prefixes.first().map(|prefix| key(prefix)) }</td>
                     <td class="wrap">
-                        { for prefixes.iter().enumerate().map(|(i, prefix)| html! { <>{ if i > 0 { ", " } else { "" } }{ key(prefix) }</> }) }
+                        for (i, prefix) in prefixes.iter().enumerate() {
+                            { if i > 0 { ", " } else { "" } }
+                            { key(prefix) }
+                        }
                     </td>
                 } else {
                     <td colspan="2">{ t.s("process.stopped") }</td>

@@ -1,5 +1,5 @@
-//! The revision axis: writes by key prefix, the generations of the selected key, the compacted range, and a slider for reading
-//! at an earlier revision.
+//! The revision axis: writes by key prefix, the generations of the selected key, the compacted range, and a slider for
+//! reading at an earlier revision.
 
 use protocol::query::axis::{Axis, AxisRow};
 use protocol::query::{Key, KeyRow};
@@ -118,12 +118,20 @@ pub fn axis_view(props: &Props) -> Html {
                     <span class="ax">
                         { for generations(&key.history).iter().map(|g| {
                         let end = g.ended.unwrap_or(a.last);
-                        let title = t.f("axis.generation", &[("from", num(g.created.unsigned_abs())), ("n", num(g.revisions.len() as u64))]);
-                        html! { <>
-                            <i class={classes!("life", g.ended.is_some().then_some("ended"))} style={format!("left:{};width:{:.2}%", x(g.created), (end - g.created.max(first)).max(0) as f64 / span as f64 * 100.0)} title={title} />
-                            { marks("mine", &g.revisions, first, span) }
-                            { for g.ended.iter().map(|r| html! { <i class="tomb" style={format!("left:{}", x(*r))}>{ "✕" }</i> }) }
-                        </> }
+                        let (from, n) = (num(g.created.unsigned_abs()), num(g.revisions.len() as u64));
+                        let title = t.f("axis.generation", &[("from", from), ("n", n)]);
+                        let width = (end - g.created.max(first)).max(0) as f64 / span as f64 * 100.0;
+                        html! {
+                            <>
+                                <i
+                                    class={classes!("life", g.ended.is_some().then_some("ended"))}
+                                    style={format!("left:{};width:{width:.2}%", x(g.created))}
+                                    {title}
+                                />
+                                { marks("mine", &g.revisions, first, span) }
+                                for r in &g.ended { <i class="tomb" style={format!("left:{}", x(*r))}>{ "✕" }</i> }
+                            </>
+                        }
                     }) }
                     </span>
                 </div>
@@ -178,9 +186,14 @@ fn table(props: &Props) -> Html {
                     </tr>
                 </thead>
                 <tbody>
-                    { for props.axis.rows.iter().map(|r| html! {
-                    <tr><td class="mono" lang="en">{ key_text(r.prefix.as_bytes()) }</td><td class="r">{ num(r.keys) }</td><td class="wrap mono">{ ranges(t, &r.puts) }</td><td class="wrap mono">{ ranges(t, &r.deletes) }</td></tr>
-                }) }
+                    for r in &props.axis.rows {
+                        <tr>
+                            <td class="mono" lang="en">{ key_text(r.prefix.as_bytes()) }</td>
+                            <td class="r">{ num(r.keys) }</td>
+                            <td class="wrap mono">{ ranges(t, &r.puts) }</td>
+                            <td class="wrap mono">{ ranges(t, &r.deletes) }</td>
+                        </tr>
+                    }
                 </tbody>
             </table>
             if props.axis.more > 0 { <p class="lab">{ t.f("cache.more", &[("n", num(props.axis.more))]) }</p> }

@@ -1,4 +1,5 @@
-//! Keys: a tree of all keys or the matches of a search, and the history of the selected key. Only the visible rows are requested.
+//! Keys: a tree of all keys or the matches of a search, and the history of the selected key. Only the visible rows are
+//! requested.
 
 mod axis;
 
@@ -186,7 +187,8 @@ fn key_grid(props: &GridProps) -> Html {
         let top = (element.scroll_top() / ROW).max(0) as u32;
         let step = top / STEP * STEP;
         first_visible.set(step);
-        // The visible rows start in the second quarter of the requested page, so the next page arrives before they run out.
+        // The visible rows start in the second quarter of the requested page, so the next page arrives before they run
+        // out.
         let quarter = u32::from(COUNT) / 4;
         view.dispatch(ViewAction::KeyList(KeyListAction::Scroll(
             (top / quarter).saturating_sub(1) * quarter,
@@ -395,17 +397,40 @@ fn history(props: &Props, key: Option<&Key>, highlight: &FieldHighlight, pane: N
                     </thead>
                     <tbody>
                         { for key.history.iter().enumerate().map(|(n, row)| {
-                            let write = key.writes.get(key.history.len() - 1 - n).filter(|w| w.client.len() + w.fields.len() > 0);
+                            let write = key.writes.get(key.history.len() - 1 - n);
+                            let write = write.filter(|w| w.client.len() + w.fields.len() > 0);
                             let on = at == Some(row.mod_revision);
                             let tomb = row.version == 0;
                             let (view, revision) = (props.ui.view.clone(), row.mod_revision);
-                            let click = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Keys(KeysAction::Revision(Some(revision)))));
+                            let click = Callback::from(move |_: MouseEvent| {
+                                view.dispatch(ViewAction::Keys(KeysAction::Revision(Some(revision))))
+                            });
                             html! {
                                 <tr class={classes!(on.then_some("selr"), tomb.then_some("tomb"))}>
-                                    <td class="r"><button class="l mono" aria-pressed={on.to_string()} onclick={click} disabled={tomb}>{ row.mod_revision }</button></td>
-                                    <td class="r">{ row.create_revision }</td><td class="r">{ row.version }</td>
-                                    <td class="wrap" lang="en"><code>{ if tomb { format!("◇ {}", t.s("history.tombstone")) } else { row.prefix.clone() } }</code>
-                                        if let Some(write) = write { <p class="lab"><b>{ &write.client }</b>{ " " }{ &write.fields }</p> }</td>
+                                    <td class="r">
+                                        <button
+                                            class="l mono"
+                                            aria-pressed={on.to_string()}
+                                            onclick={click}
+                                            disabled={tomb}
+                                        >
+                                            { row.mod_revision }
+                                        </button>
+                                    </td>
+                                    <td class="r">{ row.create_revision }</td>
+                                    <td class="r">{ row.version }</td>
+                                    <td class="wrap" lang="en">
+                                        <code>
+                                            if tomb {
+                                                { format!("◇ {}", t.s("history.tombstone")) }
+                                            } else {
+                                                { &row.prefix }
+                                            }
+                                        </code>
+                                        if let Some(write) = write {
+                                            <p class="lab"><b>{ &write.client }</b>{ " " }{ &write.fields }</p>
+                                        }
+                                    </td>
                                     <td class="r">{ num(row.size) }</td>
                                 </tr>
                             }
@@ -413,14 +438,35 @@ fn history(props: &Props, key: Option<&Key>, highlight: &FieldHighlight, pane: N
                     </tbody>
                 </table>
                 <dl class="facts padx">
-                    { for entry.map(|row| html! {
+                    for row in entry {
                         <>
-                            <div><dt lang="en">{ "create_revision" }</dt><dd>{ row.create_revision }{ " " }<span class="dimtext">{ t.s("history.create") }</span></dd></div>
-                            <div><dt lang="en">{ "mod_revision" }</dt><dd>{ row.mod_revision }{ " " }<span class="dimtext">{ t.s("history.mod") }</span></dd></div>
-                            <div><dt lang="en">{ "version" }</dt><dd>{ row.version }{ " " }<span class="dimtext">{ t.s("history.version") }</span></dd></div>
+                            <div>
+                                <dt lang="en">{ "create_revision" }</dt>
+                                <dd>
+                                    { row.create_revision }
+                                    { " " }
+                                    <span class="dimtext">{ t.s("history.create") }</span>
+                                </dd>
+                            </div>
+                            <div>
+                                <dt lang="en">{ "mod_revision" }</dt>
+                                <dd>
+                                    { row.mod_revision }
+                                    { " " }
+                                    <span class="dimtext">{ t.s("history.mod") }</span>
+                                </dd>
+                            </div>
+                            <div>
+                                <dt lang="en">{ "version" }</dt>
+                                <dd>
+                                    { row.version }
+                                    { " " }
+                                    <span class="dimtext">{ t.s("history.version") }</span>
+                                </dd>
+                            </div>
                             <div><dt lang="en">{ "lease" }</dt><dd>{ format!("{:x}", row.lease) }</dd></div>
                         </>
-                    }) }
+                    }
                 </dl>
                 if !changed.is_empty() { { changes(&props.ui, highlight, &changed) } }
             </div>

@@ -44,13 +44,14 @@ pub fn metrics_view(props: &Props) -> Html {
     let tabs = TABS.map(|(tab, key)| (tab, t.s(key).to_owned()));
     let ranges = RANGES.map(|(range, key)| (range, t.s(key).to_owned()));
     let percentiles = PERCENTILES.map(|percentile| (percentile, format!("p{percentile}")));
+    let percentile_label = t.s("metrics.percentile");
     html! {
         <div class="metrics">
             <div class="ph">
                 { choice(&props.ui, t.s("view.section"), &tabs, selection.tab(), Select::MetricsTab) }
                 <span class="sp" />
                 if selection.tab().metrics().any(|(_, metric)| charts::shows_one_percentile(metric)) {
-                    { choice(&props.ui, t.s("metrics.percentile"), &percentiles, selection.percentile, Select::Percentile) }
+                    { choice(&props.ui, percentile_label, &percentiles, selection.percentile, Select::Percentile) }
                 }
                 { choice(&props.ui, t.s("metrics.range"), &ranges, selection.range, Select::TimeRange) }
                 <TableToggle

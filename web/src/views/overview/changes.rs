@@ -32,13 +32,24 @@ pub fn changes(ui: &Ui, highlight: &FieldHighlight, changes: &[Change]) -> Html 
                 <tbody>
                     { for changes.iter().map(|c| {
                         let (link, path) = (ui.highlight.clone(), c.path.clone());
-                        let click = Callback::from(move |_: MouseEvent| link.dispatch(HighlightAction::Toggle(path.as_str().into())));
+                        let click = Callback::from(move |_: MouseEvent| {
+                            link.dispatch(HighlightAction::Toggle(path.as_str().into()))
+                        });
                         html! {
                             <tr class={classes!(highlight.is(&c.path).then_some("selr"))} onclick={click}>
-                                <td>if c.path.is_empty() { { t.s("inspector.value") } } else { <code lang="en">{ &c.path }</code> }</td>
+                                <td>
+                                    if c.path.is_empty() {
+                                        { t.s("inspector.value") }
+                                    } else {
+                                        <code lang="en">{ &c.path }</code>
+                                    }
+                                </td>
                                 if before { <td class="v" lang="en">{ c.before.as_deref().unwrap_or("–") }</td> }
                                 <td class="v" lang="en">{ c.after.as_deref().unwrap_or("–") }</td>
-                                <td><span class={classes!("swatch", origin_class(c.origin))} aria-hidden="true" />{ t.s(origin_key(c.origin)) }</td>
+                                <td>
+                                    <span class={classes!("swatch", origin_class(c.origin))} aria-hidden="true" />
+                                    { t.s(origin_key(c.origin)) }
+                                </td>
                             </tr>
                         }
                     }) }

@@ -33,11 +33,20 @@ pub fn cluster_events(t: T, path: &Path) -> Html {
         <div class="sec story" data-cell="story">
             <h3>{ t.s("story.title") }</h3>
             <ol class="plain">
-                { for path.cluster_events.iter().map(|h| html! {
-                    <li><span class="mono when">{ "+" }{ duration(h.time.saturating_sub(path.request.start)) }</span>
-                        <span>{ sentence(t, h) }
-                            if !h.log_line.is_empty() { <code class="dimtext" lang="en">{ &h.log_line }</code> }</span></li>
-                }) }
+                for h in &path.cluster_events {
+                    <li>
+                        <span class="mono when">
+                            { "+" }
+                            { duration(h.time.saturating_sub(path.request.start)) }
+                        </span>
+                        <span>
+                            { sentence(t, h) }
+                            if !h.log_line.is_empty() {
+                                <code class="dimtext" lang="en">{ &h.log_line }</code>
+                            }
+                        </span>
+                    </li>
+                }
             </ol>
             if path.acknowledged_writes > 0 {
                 <p class={if lost == 0 { "good" } else { "bad" }} data-cell="kept">

@@ -1,4 +1,5 @@
-//! The diagram: the client, the API server, the etcd members and their disks, with the phases and the arrows between them.
+//! The diagram: the client, the API server, the etcd members and their disks, with the phases and the arrows between
+//! them.
 
 use protocol::query::{Member, RaftRole};
 use trace::{Attribute, Client, Phase, Safeguard, Stage, find};
@@ -110,6 +111,10 @@ pub fn diagram(props: &Props) -> Html {
         Some(p) if p.paused => Some(t.s("process.paused")),
         _ => (direct || api_server.is_none()).then(|| t.s("state.unused")),
     };
+    let pointer = |x: f64, y: f64| {
+        path_data(&[(x + 30.0, y + BOX.1), (x + 58.0, y + BOX.1), (x + 74.0, HEIGHT), (x + 14.0, HEIGHT)])
+            + "z"
+    };
     html! {
         <div
             class="diagram"
@@ -131,10 +136,7 @@ pub fn diagram(props: &Props) -> Html {
             { members(scene, layout.write) }
             <svg width={WIDTH.to_string()} height={HEIGHT.to_string()} aria-hidden="true">
                 if let Some((x, y)) = current.filter(|_| props.pointer).map(|phase| layout.position(phase)) {
-                    <path
-                        class="pointer"
-                        d={path_data(&[(x + 30.0, y + BOX.1), (x + 58.0, y + BOX.1), (x + 74.0, HEIGHT), (x + 14.0, HEIGHT)]) + "z"}
-                    />
+                    <path class="pointer" d={pointer(x, y)} />
                 }
                 { for arrows.iter().map(|a| arrow(&a.points, travelled(a), a.watch)) }
                 { member_arrows(scene, layout.write) }
@@ -156,7 +158,8 @@ pub fn diagram(props: &Props) -> Html {
     }
 }
 
-/// Returns the KMS plugin's box and the arrow to it, if a KMS provider is in use. The arrow is thick if the request called it.
+/// Returns the KMS plugin's box and the arrow to it, if a KMS provider is in use. The arrow is thick if the request
+/// called it.
 fn kms_plugin(scene: &Scene, layout: Arrangement, boxes: &[Phase]) -> Option<(Html, Html)> {
     let phase = if layout.write { Phase::Encrypt } else { Phase::Decrypt };
     let calls = phases::nearest(&scene.path, scene.cursor().step).find_map(|(of, span)| {
@@ -282,7 +285,16 @@ fn members(scene: &Scene, write: bool) -> Html {
                         </span>
                         { host(scene, &m.name, false) }
                     } else {
-                        { for row.iter().map(|m| html! { <><b lang="en" class={(m.role == RaftRole::Stopped).then_some("down")} title={t.s(role_key(m.role))}>{ &m.name }</b>if row.len() == 2 { { host(scene, &m.name, false) } }</> }) }
+                        for m in row.iter() {
+                            <b
+                                lang="en"
+                                class={(m.role == RaftRole::Stopped).then_some("down")}
+                                title={t.s(role_key(m.role))}
+                            >
+                                { &m.name }
+                            </b>
+                            if row.len() == 2 { { host(scene, &m.name, false) } }
+                        }
                     }
                 </div>
                 <div class="disk" style={place(884.0, y - 1.0, 56.0, 28.0)}>{ t.s("overview.disk") }</div>
@@ -363,6 +375,8 @@ fn notes(scene: &Scene, layout: Arrangement) -> Html {
         .find(|(phase, _)| *phase == Phase::Route)
         .map(|(_, span)| span);
     let read = path.steps.passed.iter().rposition(|step| step.phase == Phase::Route);
+    let shown_route =
+        route.filter(|_| !layout.write && passed(scene, Stage::Route) && scene.expanded().is_none());
     html! {
         <>
             if scene.cluster.members.len() > 1 {
@@ -381,7 +395,9 @@ fn notes(scene: &Scene, layout: Arrangement) -> Html {
                     </button>
                 }
             }
-            if let Some(route) = route.filter(|_| !layout.write && passed(scene, Stage::Route) && scene.expanded().is_none()) { <p class="note reason">{ i18n::explain::sentence(t, path, route) }</p> }
+            if let Some(route) = shown_route {
+                <p class="note reason">{ i18n::explain::sentence(t, path, route) }</p>
+            }
         </>
     }
 }

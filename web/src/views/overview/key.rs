@@ -42,15 +42,12 @@ pub fn key(ui: &Ui, highlight: &FieldHighlight, key: &str, parts: KeyParts<'_>, 
         })
     };
     let prefix = parts.path_prefix;
+    let length_key = if parts.name.is_some() { "parts.length" } else { "parts.range" };
     html! {
         <div class="key-parts" data-key={key.to_owned()}>
             <ol>{ for all.into_iter().filter_map(part) }</ol>
             <div class="key-notes">
-                <p>
-                    { t.f(if parts.name.is_some() { "parts.length" } else { "parts.range" }, &[("n", key.len().to_string())]) }
-                    { " " }
-                    { t.s("parts.others") }
-                </p>
+                <p>{ t.f(length_key, &[("n", key.len().to_string())]) }{ " " }{ t.s("parts.others") }</p>
                 <dl lang="en">
                     <dt lang="en">{ "Service" }</dt>
                     <dd><code>{ format!("{prefix}/services/specs/NAMESPACE/NAME") }</code></dd>

@@ -99,12 +99,13 @@ pub fn layers(ui: &Ui, highlight: &FieldHighlight, detail: &Ptr<StageDetail>, si
         }
     };
     let bytes = shown.len() == 2 && shown.iter().all(|(_, layer)| !is_text(layer));
+    let ruler_width = f64::from(size.width.clamp(200, 640) - 16);
     html! {
         <>
             { for shown.iter().map(pane) }
             if bytes {
                 <div class="full">
-                    { ruler(t, highlight, &detail.fields, detail.before.as_ref(), detail.after.as_ref(), f64::from(size.width.clamp(200, 640) - 16)) }
+                    { ruler(t, highlight, &detail.fields, detail.before.as_ref(), detail.after.as_ref(), ruler_width) }
                 </div>
             }
         </>
@@ -128,12 +129,19 @@ pub fn size_breakdown(t: T, span: &StageSpan, output: Option<&Layer>) -> Html {
         if parts().next().is_some() {
             <div class="size-breakdown">
                 <div class="size-bar" aria-hidden="true">
-                    { for parts().map(|(origin, n)| html! { <i class={origin_class(*origin)} style={format!("flex-grow:{n}")} /> }) }
+                    for (origin, n) in parts() {
+                        <i class={origin_class(*origin)} style={format!("flex-grow:{n}")} />
+                    }
                 </div>
                 <ul aria-label={t.s("payload.sizes")}>
-                    { for parts().map(|(origin, n)| html! {
-                <li><span class={classes!("swatch", origin_class(*origin))} aria-hidden="true" />{ t.s(origin_key(*origin)) }{ " " }<span class="dimtext">{ t.f("bytes", &[("n", num(*n))]) }</span></li>
-            }) }
+                    for (origin, n) in parts() {
+                        <li>
+                            <span class={classes!("swatch", origin_class(*origin))} aria-hidden="true" />
+                            { t.s(origin_key(*origin)) }
+                            { " " }
+                            <span class="dimtext">{ t.f("bytes", &[("n", num(*n))]) }</span>
+                        </li>
+                    }
                 </ul>
                 if output.is_some_and(|layer| layer.form == Form::Yaml) {
                     <p class="lab">{ t.s("payload.sizes.json") }</p>

@@ -41,10 +41,14 @@ pub fn members(t: T, path: &Path, cluster: &Cluster) -> Html {
                     </tr>
                 </thead>
                 <tbody>
-                    { for cluster.members.iter().map(|m| html! {
-                        <tr><td lang="en"><b>{ &m.name }</b></td><td>{ t.s(role_key(m.role)) }</td>
-                            { time(passed(path, &m.name, &[Stage::Append]), m.last_index) }{ time(passed(path, &m.name, &[Stage::Apply, Stage::Mvcc]), m.applied) }</tr>
-                    }) }
+                    for m in &cluster.members {
+                        <tr>
+                            <td lang="en"><b>{ &m.name }</b></td>
+                            <td>{ t.s(role_key(m.role)) }</td>
+                            { time(passed(path, &m.name, &[Stage::Append]), m.last_index) }
+                            { time(passed(path, &m.name, &[Stage::Apply, Stage::Mvcc]), m.applied) }
+                        </tr>
+                    }
                 </tbody>
             </table>
         </div>

@@ -44,7 +44,8 @@ pub struct Props {
 pub fn payload(props: &Props) -> Html {
     let scene = &props.scene;
     let (t, path, cursor, highlight) = (scene.ui.t, &scene.path, scene.cursor(), use_highlight());
-    // Ciphertext is only interesting for what it hides, so the object's data is highlighted unless the user has pinned a field.
+    // Ciphertext is only interesting for what it hides, so the object's data is highlighted unless the user has pinned
+    // a field.
     let hidden = props.detail.as_ref().and_then(|detail| layers::encrypted_data(detail));
     let (link, unpinned) = (scene.ui.highlight.clone(), highlight.state.pinned.is_none());
     use_effect_with(hidden, move |field| {
@@ -90,6 +91,8 @@ pub fn payload(props: &Props) -> Html {
         matches!(span.stage, Stage::Propose | Stage::Append | Stage::Quorum | Stage::Commit | Stage::Apply);
     // Faults and elections explain what happens in etcd. Elsewhere the payload matters more.
     let events_first = in_raft || span.stage == Stage::ReadIndex || error.is_some();
+    let routing_rules =
+        find!(span.attributes, Attribute::Route(reason) => read::routing_rules(t, *reason)).flatten();
     html! {
         <section
             class={classes!("payload", failed.then_some("failed"))}
@@ -149,7 +152,7 @@ pub fn payload(props: &Props) -> Html {
                         if !detail.changes.is_empty() { { changes(&scene.ui, &highlight, &detail.changes) } }
                         { layers::layers(&scene.ui, &highlight, detail, size) }
                     }
-                    if let Some(rules) = find!(span.attributes, Attribute::Route(reason) => read::routing_rules(t, *reason)).flatten() {
+                    if let Some(rules) = routing_rules {
                         { rules }
                     } else if span.before.is_none() && span.after.is_none() && span.stage != Stage::DbPage {
                         <p class="full ink2">
@@ -220,7 +223,9 @@ fn attributes(scene: &Scene, span: &StageSpan) -> Html {
     let took = span.end.map(|end| duration(end.saturating_sub(span.start)));
     html! {
         <dl class="message">
-            { for explain::details(span).into_iter().map(|(name, value)| html! { <div lang="en"><dt>{ name }</dt><dd>{ value }</dd></div> }) }
+            for (name, value) in explain::details(span) {
+                <div lang="en"><dt>{ name }</dt><dd>{ value }</dd></div>
+            }
             if let Some(took) = took {
                 <div><dt>{ scene.ui.t.s("payload.duration") }</dt><dd>{ took }</dd></div>
             }

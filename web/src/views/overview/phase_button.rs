@@ -104,10 +104,17 @@ pub fn stage_buttons(scene: &Scene, phase: Phase) -> Html {
             { for phases::stages(&scene.path, &scene.phases(), phase).into_iter().map(|stage| {
                 let step = own.iter().map(|(_, step)| step).rfind(|step| step.stage == stage);
                 let state = step.map_or(State::Ahead, |step| if step.failed { State::Failed } else { State::Done });
+                let position = step.map_or(Position::Stage(stage), |step| Position::Span(step.span));
                 html! {
-                    <button class={state.id()} data-stage={stage.id()} aria-current={(shown == Some(stage)).then_some("step")}
-                        onclick={scene.go(step.map_or(Position::Stage(stage), |step| Position::Span(step.span)))}>
-                        <span lang="en">{ stage.name() }</span><span class="vh">{ t.f(&format!("state.{}", state.id()), &[]) }</span></button>
+                    <button
+                        class={state.id()}
+                        data-stage={stage.id()}
+                        aria-current={(shown == Some(stage)).then_some("step")}
+                        onclick={scene.go(position)}
+                    >
+                        <span lang="en">{ stage.name() }</span>
+                        <span class="vh">{ t.f(&format!("state.{}", state.id()), &[]) }</span>
+                    </button>
                 }
             }) }
         </div>

@@ -58,8 +58,8 @@ pub fn spans(path: &Path, phase: Phase) -> impl DoubleEndedIterator<Item = &Stag
     path.steps.passed.iter().filter(move |step| step.phase == phase).filter_map(|step| path.span(step.span))
 }
 
-/// Returns the spans of the steps backwards from `step`, then those after it. A request can repeat a phase, and this finds the
-/// repetition that `step` belongs to first.
+/// Returns the spans of the steps backwards from `step`, then those after it. A request can repeat a phase, and this
+/// finds the repetition that `step` belongs to first.
 pub fn nearest(path: &Path, step: Option<usize>) -> impl Iterator<Item = (Phase, &StageSpan)> {
     let (before, after) = path.steps.passed.split_at(step.map_or(0, |step| step + 1));
     before.iter().rev().chain(after).filter_map(|step| Some((step.phase, path.span(step.span)?)))

@@ -1,4 +1,5 @@
-//! The details of the read stages: the routing rules, the key index, the providers that were tried, and a watch's events.
+//! The details of the read stages: the routing rules, the key index, the providers that were tried, and a watch's
+//! events.
 
 use protocol::query::WatchEvent;
 use trace::{KeyHistory, ProviderAttempt, ProviderResult, RouteReason};
@@ -54,15 +55,26 @@ pub fn key_index(t: T, index: &KeyHistory) -> Html {
             <h3>{ t.s("index.title") }</h3>
             <code lang="en">{ &index.key }</code>
             { omitted(index.omitted.0) }
-            { for index.revisions.chunk_by(|a, b| a.generation == b.generation).map(|generation| html! {
-                <div class="row wrap"><span class="lab">{ t.f("index.generation", &[("n", generation[0].generation.to_string())]) }</span>
+            for generation in index.revisions.chunk_by(|a, b| a.generation == b.generation) {
+                <div class="row wrap">
+                    <span class="lab">
+                        { t.f("index.generation", &[("n", generation[0].generation.to_string())]) }
+                    </span>
                     { for generation.iter().map(|r| {
                         let chosen = index.chosen == Some(r.revision) && !r.tombstone;
-                        let note = if chosen { Some("index.chosen") } else { r.tombstone.then_some("index.tombstone") };
-                        html! { <span class={classes!("revision", chosen.then_some("chosen"), r.tombstone.then_some("tombstone"))}>{ r.revision }if let Some(note) = note { { " " }<small>{ t.s(note) }</small> }</span> }
+                        let note =
+                            if chosen { Some("index.chosen") } else { r.tombstone.then_some("index.tombstone") };
+                        let class =
+                            classes!("revision", chosen.then_some("chosen"), r.tombstone.then_some("tombstone"));
+                        html! {
+                            <span {class}>
+                                { r.revision }
+                                if let Some(note) = note { { " " }<small>{ t.s(note) }</small> }
+                            </span>
+                        }
                     }) }
                 </div>
-            }) }
+            }
             { omitted(index.omitted.1) }
         </div>
     }

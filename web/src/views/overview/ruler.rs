@@ -96,11 +96,27 @@ pub fn ruler(
             if let Some(d) = join { <path {d} fill={fill.clone()} fill-opacity="0.16" /> }
             { for [(before, a, 0.0), (after, b, 54.0)].into_iter().filter_map(|(layer, range, y)| range.map(|r| {
                 let (from, to) = span(layer, r.0, r.1, longest, width);
-                html! { <rect x={from.to_string()} y={y.to_string()} width={(to - from).max(2.0).to_string()} height="18" fill={fill.clone()} /> }
+                html! {
+                    <rect
+                        x={from.to_string()}
+                        y={y.to_string()}
+                        width={(to - from).max(2.0).to_string()}
+                        height="18"
+                        fill={fill.clone()}
+                    />
+                }
             })) }
             if let Some((from, to)) = chain {
                 { { let (from, to) = span(after, from, to, longest, width);
-                    html! { <rect x={from.to_string()} y="54" width={(to - from).max(1.0).to_string()} height="18" fill="url(#chain)" /> } } }
+                    html! {
+                        <rect
+                            x={from.to_string()}
+                            y="54"
+                            width={(to - from).max(1.0).to_string()}
+                            height="18"
+                            fill="url(#chain)"
+                        />
+                    } } }
             }
             <text
                 x={at.to_string()}
@@ -139,8 +155,18 @@ fn bar(layer: &Layer, y: f64, longest: u32, width: f64, highlight: Option<(u32, 
                 let room = !covered && to - from > 8.0 + part.name.len() as f64 * 6.2;
                 html! {
                     <>
-                        <line x1={from.to_string()} x2={from.to_string()} y1={y.to_string()} y2={(y + 18.0).to_string()} stroke="var(--line3)" />
-                        if room { <text x={(from + 5.0).to_string()} y={(y + 13.0).to_string()} lang="en">{ &part.name }</text> }
+                        <line
+                            x1={from.to_string()}
+                            x2={from.to_string()}
+                            y1={y.to_string()}
+                            y2={(y + 18.0).to_string()}
+                            stroke="var(--line3)"
+                        />
+                        if room {
+                            <text x={(from + 5.0).to_string()} y={(y + 13.0).to_string()} lang="en">
+                                { &part.name }
+                            </text>
+                        }
                     </>
                 }
             }) }

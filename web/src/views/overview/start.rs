@@ -1,6 +1,6 @@
 //! The introduction and the list of processes, shown until a request is followed.
 
-use protocol::query::{Cluster, RaftRole};
+use protocol::query::{Cluster, Member, RaftRole};
 use yew::prelude::*;
 
 use crate::actions::open;
@@ -33,6 +33,16 @@ pub fn start(props: &Props) -> Html {
     let view = props.ui.view.clone();
     let configure =
         Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Show(ViewKind::Encryption)));
+    let term = |m: &Member| match m.role {
+        RaftRole::Leader => t.f("start.term", &[("n", m.term.to_string())]),
+        _ => String::new(),
+    };
+    let is_member = |name: &str| props.cluster.members.iter().any(|m| m.name == name);
+    let unencrypted = if props.cluster.encryption.is_empty() {
+        t.s("encryption.everything")
+    } else {
+        t.s("encryption.rest")
+    };
     html! {
         <div class="start scroll" tabindex="0" role="group" aria-label={t.s("start.label")}>
             <div class="intro">
@@ -51,19 +61,31 @@ pub fn start(props: &Props) -> Html {
                         </tr>
                     </thead>
                     <tbody>
-                        { for props.cluster.processes.iter().filter(|p| !props.cluster.members.iter().any(|m| m.name == p.name)).map(|p| html! {
-                            <tr><td lang="en"><b>{ &p.name }</b></td><td>{ t.f(&format!("process.{}", p.state), &[]) }</td><td /><td /></tr>
-                        }) }
-                        { for props.cluster.members.iter().map(|m| html! {
+                        for p in props.cluster.processes.iter().filter(|p| !is_member(&p.name)) {
                             <tr>
-                                <td lang="en"><b>{ format!("etcd {}", m.name) }</b>{ " " }<span class="mono dimtext member-id">{ format!("{:x}", m.id) }</span></td>
-                                <td>{ t.s(role_key(m.role)) }{ if m.role == RaftRole::Leader { t.f("start.term", &[("n", m.term.to_string())]) } else { String::new() } }</td>
-                                if m.role == RaftRole::Stopped { <td /><td /> } else {
+                                <td lang="en"><b>{ &p.name }</b></td>
+                                <td>{ t.f(&format!("process.{}", p.state), &[]) }</td>
+                                <td />
+                                <td />
+                            </tr>
+                        }
+                        for m in &props.cluster.members {
+                            <tr>
+                                <td lang="en">
+                                    <b>{ format!("etcd {}", m.name) }</b>
+                                    { " " }
+                                    <span class="mono dimtext member-id">{ format!("{:x}", m.id) }</span>
+                                </td>
+                                <td>{ t.s(role_key(m.role)) }{ term(m) }</td>
+                                if m.role == RaftRole::Stopped {
+                                    <td />
+                                    <td />
+                                } else {
                                     <td class="r">{ num(m.revision) }</td>
                                     <td class="r">{ t.f("kilobytes", &[("n", num(m.db_size / 1000))]) }</td>
                                 }
                             </tr>
-                        }) }
+                        }
                     </tbody>
                 </table>
             </div>
@@ -73,12 +95,7 @@ pub fn start(props: &Props) -> Html {
                     { for props.cluster.encryption.iter().map(|(resource, provider)| html! {
                         <div><dt lang="en">{ resource }</dt><dd lang="en">{ provider }</dd></div>
                     }) }
-                    <div>
-                        <dt>
-                            { if props.cluster.encryption.is_empty() { t.s("encryption.everything") } else { t.s("encryption.rest") } }
-                        </dt>
-                        <dd>{ t.s("encryption.plain") }</dd>
-                    </div>
+                    <div><dt>{ unencrypted }</dt><dd>{ t.s("encryption.plain") }</dd></div>
                 </dl>
                 <button class="l" onclick={configure}>
                     { t.s(if props.cluster.encryption.is_empty() { "encryption.open" } else { "encryption.config" }) }
@@ -89,8 +106,9 @@ pub fn start(props: &Props) -> Html {
                 <ul class="plain">
                     { for open::samples().map(|(name, key)| {
                         let ui = props.ui.clone();
+                        let onclick = Callback::from(move |_| open::open(&ui, name));
                         html! {
-                            <li class="row"><button class="l" lang="en" onclick={Callback::from(move |_| open::open(&ui, name))}>{ name }</button>
+                            <li class="row"><button class="l" lang="en" {onclick}>{ name }</button>
                                 <span class="sp" /><span class="lab">{ t.f(key, &[]) }</span></li>
                         }
                     }) }

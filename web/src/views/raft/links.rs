@@ -65,16 +65,18 @@ fn row(t: T, c: &Cluster, l: &Link, messages: &Messages) -> Html {
     let held = rules.first().map(|r| r.kind.as_str());
     let share = |n: u64| if n == 0 { "–".to_string() } else { format!("{}%", n / 10) };
     let more = |n: u64| if n == 0 { "–".to_string() } else { format!("+{}", duration(n)) };
+    let set_delay = change(l, |delay, l| (delay, l.loss));
+    let set_loss = change(l, |loss, l| (l.delay, loss as u16));
+    let consequence = match held.filter(|_| !l.cut) {
+        Some(kind) => consequences::of_hold(t, l, kind),
+        None => consequences::of_link(t, Network { cluster: c, holds: &messages.rules }, &turn),
+    };
     html! {
         <tr>
             <td lang="en" class="nowrap">{ format!("{} → {}", l.from, l.to) }</td>
             <td class="r">{ duration(l.latency) }</td>
-            <td>
-                { choice(t.f("links.slower.label", &ends(l)), &SLOWER, l.delay, more, change(l, |delay, l| (delay, l.loss))) }
-            </td>
-            <td>
-                { choice(t.f("links.loss.label", &ends(l)), &LOSS, u64::from(l.loss), share, change(l, |loss, l| (l.delay, loss as u16))) }
-            </td>
+            <td>{ choice(t.f("links.slower.label", &ends(l)), &SLOWER, l.delay, more, set_delay) }</td>
+            <td>{ choice(t.f("links.loss.label", &ends(l)), &LOSS, u64::from(l.loss), share, set_loss) }</td>
             <td>{ hold(t, l, &rules) }</td>
             <td class="wrap lab">
                 if l.cut {
@@ -84,7 +86,7 @@ fn row(t: T, c: &Cluster, l: &Link, messages: &Messages) -> Html {
                     <span class="tag">{ "❙❙ " }{ t.s("net.held") }</span>
                     { " " }
                 }
-                { match held.filter(|_| !l.cut) { Some(kind) => consequences::of_hold(t, l, kind), None => consequences::of_link(t, Network { cluster: c, holds: &messages.rules }, &turn) } }
+                { consequence }
             </td>
             <td class="r">
                 <button class="btn sm" onclick={faults::on_click([turn.clone()])} data-do="link">
@@ -123,7 +125,7 @@ fn choice(label: String, values: &[u64], now: u64, text: fn(u64) -> String, choo
     });
     html! {
         <select class="sm" aria-label={label} {onchange}>
-            { for values.iter().map(|n| html! { <option value={n.to_string()} selected={*n == now}>{ text(*n) }</option> }) }
+            for n in values.iter() { <option value={n.to_string()} selected={*n == now}>{ text(*n) }</option> }
         </select>
     }
 }
@@ -149,9 +151,11 @@ fn hold(t: T, l: &Link, rules: &[HoldRule]) -> Html {
             {onchange}
         >
             <option value="-" selected={rules.is_empty()}>{ "–" }</option>
-            { for KINDS.iter().map(|(kind, what)| html! {
-                <option value={if kind.is_empty() { "*" } else { *kind }} selected={held(kind)}>{ [*kind, &t.f(what, &[])].join(" ").trim().to_string() }</option>
-            }) }
+            for (kind, what) in KINDS.iter() {
+                <option value={if kind.is_empty() { "*" } else { *kind }} selected={held(kind)}>
+                    { [*kind, &t.f(what, &[])].join(" ").trim().to_string() }
+                </option>
+            }
         </select>
     }
 }

@@ -130,7 +130,7 @@ pub fn logs(t: T, network: Network, replication: &Replication, limit: usize) -> 
                         { for columns.iter().map(heading) }
                     </tr>
                 </thead>
-                { for network.groups().iter().map(|group| html! { <tbody>{ for group.iter().filter_map(row) }</tbody> }) }
+                for group in network.groups().iter() { <tbody>{ for group.iter().filter_map(row) }</tbody> }
             </table>
             <p class="raft-legend lab" aria-hidden="true">
                 <i class="le" />

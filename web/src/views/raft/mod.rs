@@ -1,4 +1,5 @@
-//! The Raft view: the topology beside the members' logs, with the sequence diagram, tables and guarantees as further tabs.
+//! The Raft view: the topology beside the members' logs, with the sequence diagram, tables and guarantees as further
+//! tabs.
 
 mod consequences;
 mod faults;
@@ -195,12 +196,11 @@ fn raft_view(props: &Props) -> Html {
             </>
         },
     };
+    let counts = [("n", props.cluster.members.len().to_string()), ("quorum", network.quorum().to_string())];
     html! {
         <div class="raft">
             <div class="ph">
-                <h2>
-                    { t.f("raft.title", &[("n", props.cluster.members.len().to_string()), ("quorum", network.quorum().to_string())]) }
-                </h2>
+                <h2>{ t.f("raft.title", &counts) }</h2>
                 <span class="sp" />
                 if chosen != 3 && props.workload.as_ref().is_some_and(|run| run.phase.is_active()) {
                     <span class="tag">{ t.s("workload.active") }</span>
@@ -245,11 +245,14 @@ fn topology_and_logs(props: &Props, size: Size) -> Html {
     };
     let dense = !stacked && size.height < 300 + 48 * members;
     let columns = (logs_width - 72) / (size.font * 5 + 2);
+    let class = classes!(
+        "raft-panes",
+        stacked.then_some("stacked"),
+        three_panes.then_some("three"),
+        dense.then_some("dense")
+    );
     html! {
-        <div
-            class={classes!("raft-panes", stacked.then_some("stacked"), three_panes.then_some("three"), dense.then_some("dense"))}
-            style={format!("--logs:{logs_width}px")}
-        >
+        <div {class} style={format!("--logs:{logs_width}px")}>
             <div style={format!("width:{width}px")}>
                 { topology::topology(props, width.into(), height.into()) }
                 if footer {

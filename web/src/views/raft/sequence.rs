@@ -85,6 +85,8 @@ pub fn sequence_diagram(props: &Props) -> Html {
     let description = at
         .and_then(|i| m.list.get(i))
         .map(|x| format!("{} → {} · {} · {}", x.from, x.to, describe(t, x), fate(t, x, m.now)));
+    let value_text =
+        description.clone().unwrap_or_else(|| t.f("net.count", &[("n", num(m.list.len() as u64))]));
     html! {
         <section class="sec wide" aria-label={t.s("net.title")}>
             <div class="row under">
@@ -119,7 +121,7 @@ pub fn sequence_diagram(props: &Props) -> Html {
                     aria-valuemin="0"
                     aria-valuemax={last.to_string()}
                     aria-valuenow={at.unwrap_or(last).to_string()}
-                    aria-valuetext={description.clone().unwrap_or_else(|| t.f("net.count", &[("n", num(m.list.len() as u64))]))}
+                    aria-valuetext={value_text}
                     {onkeydown}
                 >
                     { drawing(props, *chosen, &chosen) }
@@ -237,10 +239,25 @@ fn drawing(props: &Props, on: Option<u64>, chosen: &UseStateHandle<Option<u64>>)
     }).collect();
     html! {
         <svg class="st1" width={props.width.to_string()} height={high.to_string()} aria-hidden="true">
-            { for names.iter().map(|n| html! { <><text class="ink" x="0" y={(lane(n) + 4.0).to_string()}>{ n.to_string() }</text><line class="lane" x1={LEFT.to_string()} x2={props.width.to_string()} y1={lane(n).to_string()} y2={lane(n).to_string()} /></> }) }
-            { for times.iter().enumerate().step_by(every).map(|(i, time)| html! {
-                <text x={(LEFT + step * (i as f64 + 0.5)).to_string()} y={(high - 4.0).to_string()} text-anchor="middle">{ format!("{:.4}", *time as f64 / 1e9) }</text>
-            }) }
+            for n in names.iter() {
+                <text class="ink" x="0" y={(lane(n) + 4.0).to_string()}>{ n.to_string() }</text>
+                <line
+                    class="lane"
+                    x1={LEFT.to_string()}
+                    x2={props.width.to_string()}
+                    y1={lane(n).to_string()}
+                    y2={lane(n).to_string()}
+                />
+            }
+            for (i, time) in times.iter().enumerate().step_by(every) {
+                <text
+                    x={(LEFT + step * (i as f64 + 0.5)).to_string()}
+                    y={(high - 4.0).to_string()}
+                    text-anchor="middle"
+                >
+                    { format!("{:.4}", *time as f64 / 1e9) }
+                </text>
+            }
             { for lines }
             <g class="names">{ for labels }</g>
         </svg>
@@ -289,9 +306,16 @@ fn table(t: T, m: &Messages) -> Html {
                 </tr>
             </thead>
             <tbody>
-                { for m.list.iter().rev().map(|x| html! {
-                <tr><td class="mono">{ format!("{:.6}", x.sent as f64 / 1e9) }</td><td lang="en">{ &x.from }</td><td lang="en">{ &x.to }</td><td>{ describe(t, x) }</td><td class="r">{ num(x.size) }</td><td>{ fate(t, x, m.now) }</td></tr>
-            }) }
+                for x in m.list.iter().rev() {
+                    <tr>
+                        <td class="mono">{ format!("{:.6}", x.sent as f64 / 1e9) }</td>
+                        <td lang="en">{ &x.from }</td>
+                        <td lang="en">{ &x.to }</td>
+                        <td>{ describe(t, x) }</td>
+                        <td class="r">{ num(x.size) }</td>
+                        <td>{ fate(t, x, m.now) }</td>
+                    </tr>
+                }
             </tbody>
         </table>
     }

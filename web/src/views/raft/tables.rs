@@ -98,9 +98,14 @@ pub fn entries(props: &Props) -> Html {
                     </tr>
                 </thead>
                 <tbody>
-                    { for entries.values().rev().take(ENTRIES).map(|entry| html! {
-                    <tr><td class="r">{ entry.index }</td><td class="r">{ entry.term }</td><td class="wrap" lang="en">{ &entry.summary }</td>{ for members.iter().map(|m| html! { <td>{ state(m, entry) }</td> }) }</tr>
-                }) }
+                    for entry in entries.values().rev().take(ENTRIES) {
+                        <tr>
+                            <td class="r">{ entry.index }</td>
+                            <td class="r">{ entry.term }</td>
+                            <td class="wrap" lang="en">{ &entry.summary }</td>
+                            for m in members.iter() { <td>{ state(m, entry) }</td> }
+                        </tr>
+                    }
                 </tbody>
             </table>
         </section>
@@ -125,17 +130,26 @@ pub fn processes(props: &Props) -> Html {
                 <tbody>
                     { for list.into_iter().map(|p| {
                 let name = || p.name.clone();
+                let button = |fault, key| html! {
+                    <button class="btn sm" onclick={faults::on_click([fault])}>{ t.s(key) }</button>
+                };
                 html! {
-                    <tr><td lang="en"><b>{ &p.name }</b></td>
-                        <td>{ t.f(&format!("process.{}", p.state), &[]) }</td><td class="wrap lab">{ consequences::of_process(t, &props.cluster, &p.name) }</td>
+                    <tr>
+                        <td lang="en"><b>{ &p.name }</b></td>
+                        <td>{ t.f(&format!("process.{}", p.state), &[]) }</td>
+                        <td class="wrap lab">{ consequences::of_process(t, &props.cluster, &p.name) }</td>
                         <td class="r">
-                            if !p.alive { <button class="btn sm" onclick={faults::on_click([Fault::Restart { process: name() }])}>{ t.s("fault.restart") }</button> }
-                            else if p.paused { <button class="btn sm" onclick={faults::on_click([Fault::Resume { process: name() }])}>{ t.s("fault.resume") }</button> }
-                            else {
-                                <button class="btn sm" onclick={faults::on_click([Fault::Pause { process: name() }])}>{ t.s("fault.pause") }</button>{ " " }
-                                <button class="btn sm" onclick={faults::on_click([Fault::Crash { process: name() }])}>{ t.s("fault.crash") }</button>
+                            if !p.alive {
+                                { button(Fault::Restart { process: name() }, "fault.restart") }
+                            } else if p.paused {
+                                { button(Fault::Resume { process: name() }, "fault.resume") }
+                            } else {
+                                { button(Fault::Pause { process: name() }, "fault.pause") }
+                                { " " }
+                                { button(Fault::Crash { process: name() }, "fault.crash") }
                             }
-                        </td></tr>
+                        </td>
+                    </tr>
                 }
             }) }
                 </tbody>

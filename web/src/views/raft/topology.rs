@@ -54,7 +54,11 @@ pub fn topology(props: &Props, width: f64, height: f64) -> Html {
         >
             if groups.len() > 1 { <div>{ for sides }</div> }
             <div>
-                { for walls.iter().map(|x| html! { <div class="wall" style={format!("left:{x:.0}px")}>if wall_label { <b>{ t.s("raft.partition") }</b> }</div> }) }
+                for x in walls.iter() {
+                    <div class="wall" style={format!("left:{x:.0}px")}>
+                        if wall_label { <b>{ t.s("raft.partition") }</b> }
+                    </div>
+                }
             </div>
             <svg width={width.to_string()} height={height.to_string()} aria-hidden="true">{ for lines }</svg>
             <div aria-hidden="true">{ traffic(props, &centres, space) }</div>

@@ -22,7 +22,8 @@ fn label(message: &Message) -> String {
     }
 }
 
-/// Renders one message per link. A label without room shrinks to its arrow or is omitted. While paused, the selected or newest has priority.
+/// Renders one message per link. A label without room shrinks to its arrow or is omitted. While paused, the selected or
+/// newest has priority.
 pub fn traffic(props: &Props, members: &[(&Member, Point)], mut space: Space) -> Html {
     let (now, paused, font) = (props.messages.now, props.paused, f64::from(props.size.font));
     let find = |name: &str| members.iter().find(|(m, _)| m.name == name);
@@ -58,10 +59,11 @@ pub fn traffic(props: &Props, members: &[(&Member, Point)], mut space: Space) ->
         });
         links.push((from, to));
         let (dx, dy) = (to.0 - from.0, to.1 - from.1);
+        let is_current = paused && current.iter().any(|m| m.id == message.id);
         Some(html! {
             <div
                 key={format!("{}-{}", message.from, message.to)}
-                class={classes!("packet", state, (paused && current.iter().any(|m| m.id == message.id)).then_some("current"))}
+                class={classes!("packet", state, is_current.then_some("current"))}
                 style={term_color(message.term)}
             >
                 if !paused && state.is_empty() {

@@ -73,7 +73,8 @@ pub fn period(t: T, seconds: u64) -> String {
     t.f(key, &[("n", decimal((seconds as f64 / unit as f64 * 10.0).round() / 10.0))])
 }
 
-/// Renders a table whose first column names the rows and whose others are numbers. `current` is the index of a row to mark.
+/// Renders a table whose first column names the rows and whose others are numbers. `current` is the index of a row to
+/// mark.
 pub fn table(label: &str, head: &[&str], rows: Vec<Vec<String>>, current: Option<usize>) -> Html {
     html! {
         <div class="sz-table" tabindex="0" role="group" aria-label={label.to_owned()}>

@@ -39,6 +39,17 @@ pub fn fields(Props { ui, form }: &Props) -> Html {
             dispatch(&ui, SizingAction::WatchCache(e.target_unchecked_into::<HtmlInputElement>().checked()))
         }
     };
+    let load_fields = [
+        Nodes,
+        Pods,
+        PodChurnPercent,
+        ConfigMapUpdates,
+        SecretUpdates,
+        Watchers,
+        CustomResources,
+        CustomResourceBytes,
+        DurationMinutes,
+    ];
     html! {
         <>
             if !form.ignored.is_empty() {
@@ -48,7 +59,7 @@ pub fn fields(Props { ui, form }: &Props) -> Html {
             }
             <fieldset>
                 <legend>{ t.s("sizing.group.load") }</legend>
-                { fields(&[Nodes, Pods, PodChurnPercent, ConfigMapUpdates, SecretUpdates, Watchers, CustomResources, CustomResourceBytes, DurationMinutes]) }
+                { fields(&load_fields) }
             </fieldset>
             <fieldset>
                 <legend>{ t.s("sizing.group.control-plane") }</legend>

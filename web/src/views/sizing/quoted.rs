@@ -32,10 +32,8 @@ pub fn render(t: T, quoted: &Quoted) -> Html {
         Some(tier) => t.f("sizing.quoted.tier", &[("tier", tier_name(t, tier).into())]),
         None => t.s("sizing.quoted.beyond").into(),
     };
+    let rows = quoted.rows.iter().map(row).collect();
     html! {
-        <>
-            { figures::table(t.s("sizing.quoted"), &head.map(|key| t.s(key)), quoted.rows.iter().map(row).collect(), current) }
-            <p>{ fit }</p>
-        </>
+        <>{ figures::table(t.s("sizing.quoted"), &head.map(|key| t.s(key)), rows, current) }<p>{ fit }</p></>
     }
 }

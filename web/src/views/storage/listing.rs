@@ -63,7 +63,11 @@ pub fn panel(ui: &Ui, database: &Database, listing: Listing) -> Html {
         <section class="listing">
             <div class="section-head">
                 <select data-do="listing" aria-label={t.s("storage.by")} {onchange}>
-                    { for LISTINGS.map(|(option, title)| html! { <option key={format!("{title}{}", option == listing)} selected={option == listing}>{ t.s(title) }</option> }) }
+                    for (option, title) in LISTINGS {
+                        <option key={format!("{title}{}", option == listing)} selected={option == listing}>
+                            { t.s(title) }
+                        </option>
+                    }
                 </select>
                 if !items.is_empty() && listing != Listing::LargestKeys {
                     <span class="lab">{ t.s("storage.by.note") }</span>

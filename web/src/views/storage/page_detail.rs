@@ -53,12 +53,20 @@ pub fn page_detail(Props { ui, selection }: &Props) -> Html {
     let fact =
         |name: &'static str, value: Html| html! { <div><dt>{ t.s(name) }</dt><dd>{ value }</dd></div> };
     let capacity = u64::from(page.page_size) * (1 + u64::from(page.overflow));
-    let is_selected = |row: &Row| matches!(selected, Some(PageRef::Row { key, revision }) if *key == row.key && revision.map_or(row.state == RowState::Current, |r| r == row.revision));
+    let is_selected = |row: &Row| match selected {
+        Some(PageRef::Row { key, revision }) => {
+            *key == row.key && revision.map_or(row.state == RowState::Current, |r| r == row.revision)
+        }
+        _ => false,
+    };
     // One row comes before the page's other facts, so that a key is visible without scrolling.
     let mut rows: Vec<_> = page.rows.iter().collect();
     rows.sort_by_key(|row| !is_selected(row));
     let (first, rest) = rows.split_at(rows.len().min(1));
     let other_keys: Vec<_> = page.other_keys.iter().map(|key| key_text(key)).collect();
+    let offset = page.id * u64::from(page.page_size);
+    let fill = [("used", num(page.used_bytes)), ("capacity", num(capacity))];
+    let children = page.children.iter().copied().map(link);
     html! {
         <div
             class="page-detail scroll"
@@ -70,12 +78,12 @@ pub fn page_detail(Props { ui, selection }: &Props) -> Html {
             <h3>{ title(t, page) }</h3>
             <ul class="page-rows">{ for first.iter().map(|r| row(ui, r, is_selected(r))) }</ul>
             <dl class="facts">
-                { fact("storage.page.offset", html! { <code>{ format!("{:#x}", page.id * u64::from(page.page_size)) }</code> }) }
+                { fact("storage.page.offset", html! { <code>{ format!("{offset:#x}") }</code> }) }
                 if page.overflow > 0 {
                     { fact("storage.page.overflow", t.f("storage.page.pages", &[("n", num(page.overflow))]).into()) }
                 }
                 if !matches!(page.usage, PageUse::Free | PageUse::Pending) {
-                    { fact("storage.page.used", t.f("storage.page.fill", &[("used", num(page.used_bytes)), ("capacity", num(capacity))]).into()) }
+                    { fact("storage.page.used", t.f("storage.page.fill", &fill).into()) }
                 }
                 if !page.bucket.is_empty() {
                     { fact("storage.page.bucket", html! { <code lang="en">{ &page.bucket }</code> }) }
@@ -85,7 +93,7 @@ pub fn page_detail(Props { ui, selection }: &Props) -> Html {
                     { fact("storage.page.root", link(root)) }
                 }
                 if !page.children.is_empty() {
-                    { fact("storage.page.children", html! { <span class="children">{ for page.children.iter().copied().map(link) }</span> }) }
+                    { fact("storage.page.children", html! { <span class="children">{ for children }</span> }) }
                 }
                 if !other_keys.is_empty() {
                     { fact("storage.keys", html! { <code lang="en">{ other_keys.join(" ") }</code> }) }

@@ -1,7 +1,7 @@
 //! The pages of a file as a grid of cells, in file order.
 //!
-//! The grid is one slider for keyboards and screen readers. Each use of a page is drawn as one SVG path, so the number of elements
-//! does not grow with the file.
+//! The grid is one slider for keyboards and screen readers. Each use of a page is drawn as one SVG path, so the number
+//! of elements does not grow with the file.
 
 use std::fmt::Write;
 

@@ -41,17 +41,21 @@ pub fn panels(ui: &Ui, database: &Database, paused: bool) -> Html {
         true => t.f("storage.defragment.alone", &[("size", size(alone))]),
         false => t.s("storage.defragment.effect").into(),
     };
+    let compact_command = format!("compaction {} --physical", database.revision);
+    let effect_key = if database.after_compaction.size > file.size {
+        "storage.compact.grows"
+    } else {
+        "storage.compact.effect"
+    };
     html! {
         <div class="previews">
             <section data-cell="after-compaction">
                 <div class="section-head">
                     <h4>{ t.f("storage.compact.title", &revision) }</h4>
-                    { button("compact", t.s("storage.compact"), &format!("compaction {} --physical", database.revision), compactable) }
+                    { button("compact", t.s("storage.compact"), &compact_command, compactable) }
                 </div>
                 { outcome(t, file, &database.after_compaction) }
-                <p class="ink2">
-                    { t.s(if database.after_compaction.size > file.size { "storage.compact.grows" } else { "storage.compact.effect" }) }
-                </p>
+                <p class="ink2">{ t.s(effect_key) }</p>
             </section>
             <section data-cell="after-both">
                 <div class="section-head">

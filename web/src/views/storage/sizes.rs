@@ -44,9 +44,12 @@ pub fn file(ui: &Ui, database: &Database) -> Html {
                 { for parts.map(|(class, _, bytes)| segment(class, bytes, file.size)) }
             </div>
             <ul class="space-legend lab">
-                { for parts.map(|(class, text, bytes)| html! {
-                <li title={(class == "overhead").then(|| t.s("storage.overhead"))}><i {class} />{ t.f(text, &[("size", size(bytes))]) }</li>
-            }) }
+                for (class, text, bytes) in parts {
+                    <li title={(class == "overhead").then(|| t.s("storage.overhead"))}>
+                        <i {class} />
+                        { t.f(text, &[("size", size(bytes))]) }
+                    </li>
+                }
             </ul>
         </section>
     }
@@ -119,7 +122,7 @@ fn alarms(t: T, database: &Database, members: &[Member], paused: bool) -> Html {
             if !database.alarms.is_empty() {
                 <p class="alarm" data-cell="alarm">
                     <span>
-                        { for active.map(|(kind, text)| html! { <b>{ t.f(text, &[("members", raised_by(kind))]) }</b> }) }
+                        for (kind, text) in active { <b>{ t.f(text, &[("members", raised_by(kind))]) }</b> }
                     </span>
                     if let Some(command) = disarm {
                         <button

@@ -79,9 +79,11 @@ pub fn cache_view(props: &Props) -> Html {
         <div class="wc">
             <div class="ph">
                 <select class="pick mono" lang="en" aria-label={t.s("cache.resource")} onchange={pick}>
-                    { for c.all.iter().map(|r| html! {
-                        <option value={r.name.clone()} selected={r.name == c.name}>{ format!("{} ({})", r.name, r.objects) }</option>
-                    }) }
+                    for r in &c.all {
+                        <option value={r.name.clone()} selected={r.name == c.name}>
+                            { format!("{} ({})", r.name, r.objects) }
+                        </option>
+                    }
                 </select>
                 <span class="summary">{ window_text(props, c) }</span>
                 <button
@@ -171,9 +173,12 @@ fn diagram(props: &Props, c: &Ptr<Cache>, at: Option<usize>, choose: &Callback<u
                 { ring::ring(t, c, at, choose) }
                 <div class="storetext">
                     <b>{ t.f("cache.store", &[("n", num(c.objects))]) }</b>
-                    { for shown.map(|(key, revision)| html! {
-                        <span class="so mono" lang="en" title={key.clone()}><span class="cut">{ key.rsplit('/').next().unwrap_or(key).to_string() }</span>{ *revision }</span>
-                    }) }
+                    for (key, revision) in shown {
+                        <span class="so mono" lang="en" title={key.clone()}>
+                            <span class="cut">{ key.rsplit('/').next().unwrap_or(key).to_string() }</span>
+                            { *revision }
+                        </span>
+                    }
                     if c.objects > 3 {
                         <span class="lab">{ t.f("cache.more", &[("n", num(c.objects - 3))]) }</span>
                     }
@@ -212,10 +217,22 @@ fn replicas(props: &Props, c: &Cache) -> Html {
                     </tr>
                 </thead>
                 <tbody>
-                    { for c.replicas.iter().map(|replica| html! {
-                <tr><td lang="en">if *replica.server == *props.ui.server.name { <b>{ &replica.server }</b> } else { { &replica.server } }</td><td class="r">{ num(replica.objects) }</td>
-                    <td class={classes!("r", replica.lags.then_some("warn"))}>if replica.lags { { t.s("servers.behind") }{ " · " } }{ replica.revision }</td></tr>
-            }) }
+                    for replica in &c.replicas {
+                        <tr>
+                            <td lang="en">
+                                if *replica.server == *props.ui.server.name {
+                                    <b>{ &replica.server }</b>
+                                } else {
+                                    { &replica.server }
+                                }
+                            </td>
+                            <td class="r">{ num(replica.objects) }</td>
+                            <td class={classes!("r", replica.lags.then_some("warn"))}>
+                                if replica.lags { { t.s("servers.behind") }{ " · " } }
+                                { replica.revision }
+                            </td>
+                        </tr>
+                    }
                 </tbody>
             </table>
             if c.replicas.iter().any(|replica| replica.lags) {
@@ -271,7 +288,9 @@ fn watcher(props: &Props, c: &Cache, w: &CacheWatcher) -> Html {
                 <span class="lab">{ watcher_status(props, c, w) }</span>
                 if !gone {
                     <span class="queue" aria-hidden="true">
-                        { for (0..w.capacity.min(10)).map(|n| html! { <i class={((n as usize) < w.queue.len()).then_some("full")} /> }) }
+                        for n in 0..w.capacity.min(10) {
+                            <i class={((n as usize) < w.queue.len()).then_some("full")} />
+                        }
                     </span>
                 }
             </span>
@@ -297,10 +316,24 @@ fn table(props: &Props, c: &Cache) -> Html {
                         </tr>
                     </thead>
                     <tbody>
-                        { for c.watchers.iter().chain(&c.gone).map(|w| html! {
-                        <tr><td lang="en"><b>{ &w.client }</b>if w.closed.is_some() { <br /><span class="lab" lang={t.0.tag()}>{ watcher_status(props, c, w) }</span> }</td><td lang="en">{ &w.agent }</td><td class="mono" lang="en">{ format!("{} {}", w.key, w.selectors) }</td>
-                            <td class="r">{ w.read }</td><td class="r">{ format!("{}/{}", w.queue.len(), w.capacity) }</td><td class="r">{ num(w.sent) }</td></tr>
-                    }) }
+                        for w in c.watchers.iter().chain(&c.gone) {
+                            <tr>
+                                <td lang="en">
+                                    <b>{ &w.client }</b>
+                                    if w.closed.is_some() {
+                                        <br />
+                                        <span class="lab" lang={t.0.tag()}>
+                                            { watcher_status(props, c, w) }
+                                        </span>
+                                    }
+                                </td>
+                                <td lang="en">{ &w.agent }</td>
+                                <td class="mono" lang="en">{ format!("{} {}", w.key, w.selectors) }</td>
+                                <td class="r">{ w.read }</td>
+                                <td class="r">{ format!("{}/{}", w.queue.len(), w.capacity) }</td>
+                                <td class="r">{ num(w.sent) }</td>
+                            </tr>
+                        }
                     </tbody>
                 </table>
             </div>
@@ -316,9 +349,14 @@ fn table(props: &Props, c: &Cache) -> Html {
                         </tr>
                     </thead>
                     <tbody>
-                        { for c.events.iter().rev().map(|e| html! {
-                        <tr><td class="r">{ e.revision }</td><td lang="en">{ ring::change(e) }</td><td class="mono" lang="en">{ &e.key }</td><td class="r">{ duration(props.now.saturating_sub(e.time)) }</td></tr>
-                    }) }
+                        for e in c.events.iter().rev() {
+                            <tr>
+                                <td class="r">{ e.revision }</td>
+                                <td lang="en">{ ring::change(e) }</td>
+                                <td class="mono" lang="en">{ &e.key }</td>
+                                <td class="r">{ duration(props.now.saturating_sub(e.time)) }</td>
+                            </tr>
+                        }
                     </tbody>
                 </table>
             </div>
@@ -332,7 +370,9 @@ fn table(props: &Props, c: &Cache) -> Html {
                         </tr>
                     </thead>
                     <tbody>
-                        { for c.store.iter().map(|(key, revision)| html! { <tr><td class="mono" lang="en">{ key }</td><td class="r">{ *revision }</td></tr> }) }
+                        for (key, revision) in &c.store {
+                            <tr><td class="mono" lang="en">{ key }</td><td class="r">{ *revision }</td></tr>
+                        }
                     </tbody>
                 </table>
                 if c.objects as usize > c.store.len() {

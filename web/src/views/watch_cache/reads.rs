@@ -58,10 +58,17 @@ fn recent(ui: &Ui, cache: &Cache, selected: u64) -> Html {
             <ul class="plain">
                 { for cache.reads.iter().map(|r| {
                 let (view, trace, on) = (ui.view.clone(), r.trace, r.trace == selected);
+                let onclick = move |_| view.dispatch(ViewAction::Select(Select::Read(Some(trace))));
+                let source = r.source.map(|source| source.to_string()).unwrap_or_default();
+                let outcome = if r.code >= 400 { r.code.to_string() } else { source };
                 html! {
-                    <li><button class={classes!("rdrow", on.then_some("on"))} aria-pressed={on.to_string()} onclick={move |_| view.dispatch(ViewAction::Select(Select::Read(Some(trace))))}>
-                        <code lang="en">{ format!("{} {}", r.verb, r.target) }</code><span class="lab cut" lang="en">{ &r.client }</span>
-                        <span class="lab" lang="en">{ if r.code >= 400 { r.code.to_string() } else { r.source.map(|source| source.to_string()).unwrap_or_default() } }</span></button></li>
+                    <li>
+                        <button class={classes!("rdrow", on.then_some("on"))} aria-pressed={on.to_string()} {onclick}>
+                            <code lang="en">{ format!("{} {}", r.verb, r.target) }</code>
+                            <span class="lab cut" lang="en">{ &r.client }</span>
+                            <span class="lab" lang="en">{ outcome }</span>
+                        </button>
+                    </li>
                 }
             }) }
             </ul>
@@ -158,7 +165,11 @@ fn response(t: T, cache: &Cache, r: &Read) -> Html {
                 <p class="err"><code lang="en">{ &r.error }</code></p>
                 if matches!(r.code, 410 | 504) {
                     <p>
-                        { if r.code == 410 { t.f("refused.410", &[("oldest", num(cache.oldest))]) } else { t.s("refused.504").to_string() } }
+                        if r.code == 410 {
+                            { t.f("refused.410", &[("oldest", num(cache.oldest))]) }
+                        } else {
+                            { t.s("refused.504") }
+                        }
                     </p>
                 }
             }
@@ -179,8 +190,8 @@ fn response(t: T, cache: &Cache, r: &Read) -> Html {
     }
 }
 
-/// Lists requests that differ only in their `resourceVersion`, each with a button that sends it from terminal 1. `exact` is a
-/// recent revision.
+/// Lists requests that differ only in their `resourceVersion`, each with a button that sends it from terminal 1.
+/// `exact` is a recent revision.
 fn variants(props: &Props, exact: u64) -> Html {
     let t = props.ui.t;
     let c = &props.cache;
@@ -224,10 +235,26 @@ fn variants(props: &Props, exact: u64) -> Html {
                         view.dispatch(ViewAction::Select(Select::Read(None)));
                         command::raw(&server, &target, paused);
                     });
+                    let outcome = response.map(|r| match r.code {
+                        400.. => format!("✕ {}", r.code),
+                        _ => r.revision.map(num).unwrap_or_default(),
+                    });
                     html! {
-                        <tr><td class="mono" lang="en">{ name.clone() }</td><td class="wrap">{ t.f(rule, &[]) }</td>
-                            <td class="r">{ response.map(|r| if r.code >= 400 { format!("✕ {}", r.code) } else { r.revision.map(num).unwrap_or_default() }).unwrap_or_default() }</td>
-                            <td class="r"><button class="btn sm" disabled={off} aria-label={t.f("reads.ask.label", &[("version", name.clone())])} onclick={click}>{ t.s("reads.ask") }</button></td></tr>
+                        <tr>
+                            <td class="mono" lang="en">{ name.clone() }</td>
+                            <td class="wrap">{ t.f(rule, &[]) }</td>
+                            <td class="r">{ outcome.unwrap_or_default() }</td>
+                            <td class="r">
+                                <button
+                                    class="btn sm"
+                                    disabled={off}
+                                    aria-label={t.f("reads.ask.label", &[("version", name.clone())])}
+                                    onclick={click}
+                                >
+                                    { t.s("reads.ask") }
+                                </button>
+                            </td>
+                        </tr>
                     }
                 }) }
                 </tbody>

@@ -1,5 +1,5 @@
-//! Draws the ring buffer of a watch cache. The oldest event is at nine o'clock and time runs clockwise. Each watcher has a
-//! track outside the ring that ends at the last event it has read.
+//! Draws the ring buffer of a watch cache. The oldest event is at nine o'clock and time runs clockwise. Each watcher
+//! has a track outside the ring that ends at the last event it has read.
 
 use protocol::query::cache::{Cache, CacheEvent, CacheWatcher, Change};
 use trace::Client;
@@ -85,6 +85,8 @@ pub fn ring(t: T, c: &Cache, chosen: Option<usize>, choose: &Callback<usize>) ->
     };
     let (ex, ey) = point(INNER - 16.0, end.clamp(0.035, 0.965));
     let anchor = if (0.3..0.7).contains(&end) { "end" } else { "start" };
+    let start_label = t.f("cache.start", &[("n", c.start.to_string())]);
+    let end_label = t.f("cache.end", &[("n", (c.start + u64::from(c.count)).to_string())]);
     html! {
         <svg
             class="ring"
@@ -112,7 +114,8 @@ pub fn ring(t: T, c: &Cache, chosen: Option<usize>, choose: &Callback<usize>) ->
                     let choose = choose.clone();
                     let click = Callback::from(move |_: MouseEvent| choose.emit(at));
                     let same = key == Some(event.key.as_str());
-                    html! { <path class={classes!("slot", class, same.then_some("same"), (chosen == Some(at)).then_some("on"))} d={d} onclick={click} /> }
+                    let class = classes!("slot", class, same.then_some("same"), (chosen == Some(at)).then_some("on"));
+                    html! { <path {class} {d} onclick={click} /> }
                 }) }
             }
             { for tracked(c).enumerate().map(|(i, w)| {
@@ -123,15 +126,20 @@ pub fn ring(t: T, c: &Cache, chosen: Option<usize>, choose: &Callback<usize>) ->
                 html! {
                     <>
                         <path class={classes!("track", late.then_some("late"))} d={arc(radius, to)} />
-                        <circle class={classes!("pin", late.then_some("late"))} cx={x.to_string()} cy={y.to_string()} r="3.5" />
+                        <circle
+                            class={classes!("pin", late.then_some("late"))}
+                            cx={x.to_string()}
+                            cy={y.to_string()}
+                            r="3.5"
+                        />
                     </>
                 }
             }) }
             <circle class="store" cx={CENTER.to_string()} cy={CENTER.to_string()} r={STORE.to_string()} />
             { mark(0.0, "mk") }
             { mark(end, "mk now") }
-            { label("", t.f("cache.start", &[("n", c.start.to_string())]), (CENTER - INNER + 5.0, CENTER + 26.0), "start") }
-            { label("now", t.f("cache.end", &[("n", (c.start + u64::from(c.count)).to_string())]), (ex, ey - 18.0), anchor) }
+            { label("", start_label, (CENTER - INNER + 5.0, CENTER + 26.0), "start") }
+            { label("now", end_label, (ex, ey - 18.0), anchor) }
         </svg>
     }
 }

@@ -55,7 +55,10 @@ pub fn panel(props: &Props) -> Html {
                     if let Some(note) = note { <p class="lab">{ note }</p> }
                     if let Some(run) = run.filter(|run| !matches!(run.phase, RunPhase::Failed(_))) {
                         <p class="lab">
-                            { t.f("workload.counts", &[("succeeded", num(run.succeeded)), ("failed", num(run.failed))]) }
+                            { t.f("workload.counts", &[
+                                ("succeeded", num(run.succeeded)),
+                                ("failed", num(run.failed)),
+                            ]) }
                         </p>
                         { for props.cluster.members.iter().map(|member| member_row(props, run, member)) }
                         { fault_strip::legend(t, run) }

@@ -150,9 +150,14 @@ fn lanes(props: &Props, operations: &[Operation]) -> Html {
         let servers = (!operation.servers.is_empty()).then(|| operation.servers.join(" › "));
         let details = [Some(format!("#{}", operation.number)), revision, servers, condition];
         let onclick = open(&props.ui, operation);
+        let class = classes!(
+            "gt-operation",
+            operation.marked.then_some("marked"),
+            (operation.response == Response::Failed).then_some("failed")
+        );
         html! {
             <button
-                class={classes!("gt-operation", operation.marked.then_some("marked"), (operation.response == Response::Failed).then_some("failed"))}
+                {class}
                 style={format!("grid-area:{row}/{}/auto/{}", start + 2, end + 2)}
                 disabled={onclick.is_none()}
                 {onclick}
