@@ -1,7 +1,7 @@
-//! Bytes as cells, for every grid of them: which field a byte belongs to, how it looks, which one is pointed at.
+//! The byte cells that all hex grids share: each byte's field and style, and hit testing.
 //!
-//! A screen holds a thousand. Neighbours that look alike are one element, a row is drawn again only when its looks
-//! change, and the grid listens for all of them.
+//! A screen shows about a thousand bytes, so adjacent bytes of one style share an element, a row is rendered again only
+//! when its styles change, and the grid handles the events of all cells.
 
 use std::rc::Rc;
 
@@ -11,10 +11,10 @@ use yew::prelude::*;
 use super::tree::origin_class;
 use crate::state::highlight::{FieldHighlight, related};
 
-/// What one byte belongs to.
+/// The field and highlight state of one byte.
 #[derive(Clone, Copy, Default)]
 struct Cell<'a> {
-    /// The innermost field whose value or tag it is.
+    /// The innermost field whose value or tag contains the byte.
     field: Option<&'a Field>,
     tag: bool,
     highlight: bool,
@@ -22,7 +22,7 @@ struct Cell<'a> {
     copy: bool,
 }
 
-/// Looks every byte of a stretch up once.
+/// Returns the cell of each byte in `from..to`.
 fn cells<'a>(
     layer: &Layer,
     fields: &'a [Field],
@@ -37,20 +37,20 @@ fn cells<'a>(
             continue;
         }
         let Some(field) = fields.get(mark.field as usize) else { continue };
-        let is_hot = highlight.is(&field.path);
+        let highlighted = highlight.is(&field.path);
         for cell in &mut cells[start.max(from) - from..end.min(to) - from] {
             match mark.role {
                 Role::Value | Role::Tag | Role::Covers => {
-                    // Inner fields come after the ones that hold them.
-                    // The field that is looked at wins where several share a cipher block.
-                    if (field.leaf && !cell.highlight) || cell.field.is_none() || (is_hot && field.leaf) {
+                    // Inner fields follow their parents. Among fields that share a cipher block, the highlighted wins.
+                    if (field.leaf && !cell.highlight) || cell.field.is_none() || (highlighted && field.leaf)
+                    {
                         cell.field = Some(field);
                         cell.tag = mark.role == Role::Tag;
                     }
-                    cell.highlight |= is_hot;
+                    cell.highlight |= highlighted;
                 }
-                Role::Chain => cell.chain |= is_hot,
-                Role::Copy => cell.copy |= is_hot,
+                Role::Chain => cell.chain |= highlighted,
+                Role::Copy => cell.copy |= highlighted,
             }
         }
     }
@@ -68,7 +68,7 @@ pub fn first_byte(layer: &Layer, fields: &[Field], path: &str) -> Option<usize> 
         .min()
 }
 
-/// The path of the innermost field that a byte belongs to.
+/// Returns the path of the innermost field that contains a byte.
 pub fn field_at(layer: &Layer, fields: &[Field], byte: usize) -> Option<Rc<str>> {
     layer
         .marks
@@ -80,29 +80,29 @@ pub fn field_at(layer: &Layer, fields: &[Field], byte: usize) -> Option<Rc<str>>
         .map(|f| f.path.as_str().into())
 }
 
-/// All that is drawn of a byte.
+/// A byte and its style.
 #[derive(Clone, Copy, PartialEq)]
-pub struct Look {
+pub struct StyledByte {
     byte: u8,
-    /// Hue and pattern; 0 for what the person did not write.
+    /// Hue and pattern; 0 for fields that the user did not write.
     slot: (u8, u8),
-    /// The texture of who else did; ciphertext has none.
+    /// The CSS class of the field's origin otherwise. Ciphertext has none.
     pub origin: Option<&'static str>,
     kind: Option<&'static str>,
     link: Option<&'static str>,
 }
 
-/// The looks of the bytes `from..to` of a layer's data, as far as it goes.
-pub fn looks(
+/// Returns the styled bytes `from..to` of a layer, truncated to its data.
+pub fn styled_bytes(
     layer: &Layer,
     fields: &[Field],
     highlight: &FieldHighlight,
     from: usize,
     to: usize,
-) -> Vec<Look> {
+) -> Vec<StyledByte> {
     let cells = cells(layer, fields, highlight, layer.at as usize + from, layer.at as usize + to);
     let mut bytes = layer.data.iter().skip(from);
-    let mut looks = Vec::with_capacity(cells.len());
+    let mut styled = Vec::with_capacity(cells.len());
     for run in cells.chunk_by(|a, b| a.field.map(core::ptr::from_ref) == b.field.map(core::ptr::from_ref)) {
         let field = run[0].field;
         let slot = field.map_or((0, 0), |f| highlight.style(&f.path));
@@ -114,62 +114,62 @@ pub fn looks(
                 .then_some("hot")
                 .or(cell.chain.then_some("chain"))
                 .or(cell.copy.then_some("copy"));
-            looks.push(Look { byte, slot, origin, kind, link });
+            styled.push(StyledByte { byte, slot, origin, kind, link });
         }
     }
-    looks
+    styled
 }
 
-/// A hue or a pattern as an attribute.
+/// Formats a hue or a pattern as an attribute value.
 fn digit(n: u8) -> Option<&'static str> {
     "012345678".get(usize::from(n)..=usize::from(n)).filter(|_| n > 0)
 }
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub looks: Vec<Look>,
-    /// Where the first one is in its layer's data, and its column.
+    pub styled: Vec<StyledByte>,
+    /// The offset of the first byte in its layer's data.
     pub from: usize,
     #[prop_or_default]
     pub column: usize,
-    /// The byte that has the cursor, if it is one of these, and its element's id.
+    /// The offset and element ID of the cursor, if it is in this row.
     #[prop_or_default]
     pub cursor: Option<(usize, AttrValue)>,
-    /// Ciphertext beside the grid's own bytes: one cell for who hears the page.
+    /// The row is ciphertext beside the plaintext. Screen readers treat it as one cell.
     #[prop_or_default]
     pub encrypted: bool,
 }
 
-/// The bytes of a row, in hex.
+/// Renders a row of bytes in hex.
 #[component(Cells)]
 pub fn row_cells(props: &Props) -> Html {
     let cursor = |n: usize| props.cursor.as_ref().filter(|(at, _)| *at == props.from + n).map(|(_, id)| id);
-    let numbered: Vec<(usize, &Look)> = props.looks.iter().enumerate().collect();
+    let numbered: Vec<(usize, &StyledByte)> = props.styled.iter().enumerate().collect();
     let runs = numbered.chunk_by(|(m, a), (n, b)| {
-        Look { byte: b.byte, ..**a } == **b && props.column + n != 8 && cursor(*m) == cursor(*n)
+        StyledByte { byte: b.byte, ..**a } == **b && props.column + n != 8 && cursor(*m) == cursor(*n)
     });
-    let one = |run: &[(usize, &Look)]| {
-        let (n, look) = run[0];
+    let one = |run: &[(usize, &StyledByte)]| {
+        let (n, cell) = run[0];
         let class = classes!(
             "b",
             (props.column + n == 8).then_some("mid"),
-            look.kind,
-            look.link,
-            look.origin,
+            cell.kind,
+            cell.link,
+            cell.origin,
             cursor(n).map(|_| "cur")
         );
         let digits =
             |byte: u8| [byte >> 4, byte & 15].map(|d| char::from(b"0123456789abcdef"[usize::from(d)]));
         let text: String =
-            run.iter().map(|(_, look)| digits(look.byte)).flat_map(|[a, b]| [' ', a, b]).skip(1).collect();
+            run.iter().map(|(_, cell)| digits(cell.byte)).flat_map(|[a, b]| [' ', a, b]).skip(1).collect();
         html! {
             <span
                 {class}
                 id={cursor(n).cloned()}
                 role={(!props.encrypted).then_some("gridcell")}
                 data-at={(props.from + n).to_string()}
-                data-h={digit(look.slot.0)}
-                data-p={digit(look.slot.1)}
+                data-h={digit(cell.slot.0)}
+                data-p={digit(cell.slot.1)}
             >
                 { text }
             </span>
@@ -182,13 +182,14 @@ pub fn row_cells(props: &Props) -> Html {
     }
 }
 
-/// The same bytes as text.
-pub fn letters(looks: &[Look]) -> Html {
-    let lit = |look: &Look| (look.link == Some("hot")).then_some(look.slot.0);
-    let letter = |look: &Look| if (0x20..0x7f).contains(&look.byte) { char::from(look.byte) } else { '·' };
+/// Renders a row of bytes as ASCII.
+pub fn letters(styled: &[StyledByte]) -> Html {
+    let lit = |cell: &StyledByte| (cell.link == Some("hot")).then_some(cell.slot.0);
+    let letter =
+        |cell: &StyledByte| if (0x20..0x7f).contains(&cell.byte) { char::from(cell.byte) } else { '·' };
     html! {
         <span class="asc" role="gridcell">
-            for run in looks.chunk_by(|a, b| lit(a) == lit(b)) {
+            for run in styled.chunk_by(|a, b| lit(a) == lit(b)) {
                 <i class={lit(&run[0]).map(|_| "hot")} data-h={lit(&run[0]).and_then(digit)}>
                     { run.iter().map(letter).collect::<String>() }
                 </i>
@@ -197,8 +198,8 @@ pub fn letters(looks: &[Look]) -> Html {
     }
 }
 
-/// The byte under the pointer: where it is in its layer's data, and whether it is one of [`Props::encrypted`].
-pub fn pointed(e: &MouseEvent) -> Option<(usize, bool)> {
+/// Returns the offset of the byte under the pointer, and whether its row is [`Props::encrypted`].
+pub fn byte_under_pointer(e: &MouseEvent) -> Option<(usize, bool)> {
     let run = e.target_dyn_into::<web_sys::Element>()?;
     let first: usize = run.get_attribute("data-at")?.parse().ok()?;
     let (place, count) = (run.get_bounding_client_rect(), run.text_content()?.len().div_ceil(3));
@@ -243,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn tag_bytes_are_told_from_the_value() {
+    fn tag_bytes_are_distinguished_from_the_value() {
         let (fields, layer) = layer();
         let highlight = FieldHighlight { state: Default::default(), slots: Ptr::default() };
         let cells = cells(&layer, &fields, &highlight, 0, 10);

@@ -1,5 +1,4 @@
-//! Describes the highlighted field: its path, type, byte range and origin. Its buttons step through the fields on a
-//! touch screen.
+//! Describes the highlighted field's path, type, byte range and origin, with buttons that step through the fields.
 
 use protocol::query::{Field, Role, Value};
 use yew::prelude::*;

@@ -1,5 +1,4 @@
-//! The glossary (static/glossary), and prose in which its terms can be looked up where they are. It arrives after the
-//! first screen; until then prose is plain.
+//! The glossary (`static/glossary`), and prose that links to its terms once it has loaded.
 
 use std::rc::Rc;
 
@@ -10,11 +9,11 @@ use crate::keys::reveal;
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Ui, typed};
 
-/// What every part may look up; empty until it has arrived.
+/// The terms, provided as a context. Empty until they have loaded.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Glossary(pub Rc<Vec<Term>>);
 
-/// Loads the glossary of a language and keeps it while the language is the same.
+/// Loads the glossary, and reloads it when the language changes.
 #[hook]
 pub fn use_glossary(lang: &'static str) -> Glossary {
     let terms = use_state(Glossary::default);
@@ -27,7 +26,7 @@ pub fn use_glossary(lang: &'static str) -> Glossary {
     (*terms).clone()
 }
 
-/// Letters that make one word when they are side by side.
+/// A writing system. Adjacent characters of one script belong to the same word.
 #[derive(PartialEq)]
 enum Script {
     Latin,
@@ -46,7 +45,7 @@ fn script(c: char) -> Option<Script> {
     }
 }
 
-/// Whether a match is a word of its own: with a plural s at most, and in Korean with a particle.
+/// Reports whether a match is a whole word, allowing a plural s or a Korean particle.
 fn whole(text: &str, start: usize, end: usize) -> bool {
     let joined = |a: Option<char>, b: Option<char>| {
         let (a, b) = (a.and_then(script), b.and_then(script));
@@ -59,8 +58,7 @@ fn whole(text: &str, start: usize, end: usize) -> bool {
         && (last.and_then(script) == Some(Script::Hangul) || !joined(last, rest.chars().next()))
 }
 
-/// The next term in a text that has not been linked yet: its range, and which it is. The earliest wins, then the
-/// longest.
+/// Returns the range and index of the first term that is not yet linked, preferring the longest match.
 pub fn next_term(text: &str, terms: &[Term], linked: &[usize]) -> Option<(usize, usize, usize)> {
     let mut from = 0;
     loop {
@@ -83,7 +81,7 @@ pub struct ProseProps {
     pub text: AttrValue,
 }
 
-/// A sentence or more whose terms open the glossary, each at its first use.
+/// Renders text in which the first use of each term opens the glossary.
 #[component(Prose)]
 pub fn prose(props: &ProseProps) -> Html {
     let glossary = use_context::<Glossary>().unwrap_or_default();
@@ -115,9 +113,9 @@ pub struct Props {
     pub word: Option<String>,
 }
 
-/// All terms, in the panel.
-#[component(Words)]
-pub fn words(props: &Props) -> Html {
+/// Renders the searchable list of terms.
+#[component(GlossaryPanel)]
+pub fn glossary_panel(props: &Props) -> Html {
     let t = props.ui.t;
     let glossary = use_context::<Glossary>().unwrap_or_default();
     let wanted = use_state(String::new);

@@ -1,4 +1,4 @@
-//! All keys, beside the page.
+//! The Help panel: the keyboard shortcuts.
 
 use yew::prelude::*;
 
@@ -6,7 +6,7 @@ use crate::components::glossary::Prose;
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::Ui;
 
-/// Keys and the locale key of what they do, as crate::keys handles them.
+/// The shortcuts that [`crate::keys`] handles, with the locale keys of their descriptions.
 pub const KEYS: [(&str, &str); 29] = [
     ("→", "key.next"),
     ("←", "key.previous"),
@@ -39,7 +39,7 @@ pub const KEYS: [(&str, &str); 29] = [
     ("?", "key.help"),
 ];
 
-/// The panel's content.
+/// Renders the list of shortcuts.
 pub fn help(ui: &Ui) -> Html {
     let t = ui.t;
     let view = ui.view.clone();

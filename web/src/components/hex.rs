@@ -1,21 +1,20 @@
-//! Bytes as rows of sixteen, linked to their fields. One tab stop: arrows move a byte cursor, Enter pins the field
-//! under it. Only the rows in sight are drawn, whatever the length.
+//! A virtualized hex grid linked to fields. The arrow keys move a byte cursor, and Enter pins the field under it.
 
 use protocol::query::{Field, Layer};
 use yew::prelude::*;
 
-use super::cells::{Cells, field_at, first_byte, letters, looks, pointed};
+use super::cells::{Cells, byte_under_pointer, field_at, first_byte, letters, styled_bytes};
 use super::scroll_to_field::use_scroll_to_field;
 use crate::state::Ptr;
 use crate::state::highlight::{HighlightAction, use_highlight};
 use crate::ui::Ui;
 
-/// Height of a row, px: larger where fingers are and eight bytes make a row.
+/// Returns the row height in px. Rows of eight bytes are used on touch screens, so they are taller.
 pub fn row_height(wide: usize) -> i32 {
     if wide == 8 { 24 } else { 20 }
 }
 
-/// Cells left free before the first byte, so that a row is one cipher block.
+/// Returns the number of blank cells before the first byte that aligns rows with cipher blocks.
 fn shift(layer: &Layer, wide: usize) -> usize {
     if layer.block == 0 {
         0
@@ -24,9 +23,9 @@ fn shift(layer: &Layer, wide: usize) -> usize {
     }
 }
 
-/// Where the layer of a window is: the component holds the window and looks into it, so that nothing is copied.
+/// Refers to a layer of a query result without copying it.
 pub struct LayerRef<W: 'static> {
-    pub window: Ptr<W>,
+    pub result: Ptr<W>,
     pub fields: fn(&W) -> &[Field],
     pub layer: fn(&W, usize) -> Option<&Layer>,
     pub index: usize,
@@ -34,13 +33,13 @@ pub struct LayerRef<W: 'static> {
 
 impl<W> Clone for LayerRef<W> {
     fn clone(&self) -> Self {
-        LayerRef { window: self.window.clone(), fields: self.fields, layer: self.layer, index: self.index }
+        LayerRef { result: self.result.clone(), fields: self.fields, layer: self.layer, index: self.index }
     }
 }
 
 impl<W> PartialEq for LayerRef<W> {
     fn eq(&self, other: &Self) -> bool {
-        self.window == other.window && self.index == other.index
+        self.result == other.result && self.index == other.index
     }
 }
 
@@ -49,15 +48,15 @@ pub struct Props<W: 'static> {
     pub ui: Ui,
     pub at: LayerRef<W>,
     pub label: AttrValue,
-    /// Rows to show at most; the rest is scrolled.
+    /// The maximum number of visible rows.
     pub rows: usize,
-    /// Bytes in a row.
+    /// Bytes per row.
     #[prop_or(16)]
     pub wide: usize,
-    /// The bytes as text beside them, where there is room.
+    /// Shows an ASCII column.
     #[prop_or(true)]
     pub text: bool,
-    /// The offset to scroll to at first.
+    /// The initial scroll position, as a byte offset.
     #[prop_or_default]
     pub open_at: Option<usize>,
 }
@@ -79,9 +78,9 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
     let top = use_state_eq(|| 0usize);
     let cursor = use_state(|| None::<usize>);
     let highlight = use_highlight();
-    let window = &props.at.window;
-    let fields = (props.at.fields)(window);
-    let layer = (props.at.layer)(window, props.at.index);
+    let result = &props.at.result;
+    let fields = (props.at.fields)(result);
+    let layer = (props.at.layer)(result, props.at.index);
     let wide = props.wide;
     let high = row_height(wide);
 
@@ -96,8 +95,8 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
     {
         let (at, rows) = (props.at.clone(), props.rows);
         use_scroll_to_field(&node, props.at.clone(), move |element, path| {
-            let fields = (at.fields)(&at.window);
-            if let Some(layer) = (at.layer)(&at.window, at.index)
+            let fields = (at.fields)(&at.result);
+            if let Some(layer) = (at.layer)(&at.result, at.index)
                 && let Some(byte) = first_byte(layer, fields, path)
             {
                 let row = ((byte - (layer.at as usize).min(byte) + shift(layer, wide)) / wide) as i32;
@@ -114,13 +113,13 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
     let len = layer.data.len();
     let free = shift(layer, wide);
     let total_rows = (len + free).div_ceil(wide);
-    // The bytes of a row.
     let bytes = move |row: usize| ((row * wide).saturating_sub(free), ((row + 1) * wide - free).min(len));
     let shown = props.rows.min(total_rows.max(1));
     let first = (*top).min(total_rows.saturating_sub(1));
     let last = (first + shown + 2).min(total_rows);
     let start = bytes(first).0;
-    let looks = looks(layer, fields, &highlight, start, if last == 0 { 0 } else { bytes(last - 1).1 });
+    let styled =
+        styled_bytes(layer, fields, &highlight, start, if last == 0 { 0 } else { bytes(last - 1).1 });
 
     let onscroll = {
         let top = top.clone();
@@ -136,8 +135,8 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
         let rows = props.rows as i32;
         move |byte: usize| {
             cursor.set(Some(byte));
-            let fields = (at.fields)(&at.window);
-            if let Some(layer) = (at.layer)(&at.window, at.index) {
+            let fields = (at.fields)(&at.result);
+            if let Some(layer) = (at.layer)(&at.result, at.index) {
                 link.dispatch(HighlightAction::Hover(field_at(layer, fields, base + byte)));
             }
             if let Some(element) = node.cast::<web_sys::Element>() {
@@ -171,8 +170,8 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
                 "Home" => 0,
                 "End" => end,
                 "Enter" => {
-                    let fields = (at.fields)(&at.window);
-                    let layer = (at.layer)(&at.window, at.index);
+                    let fields = (at.fields)(&at.result);
+                    let layer = (at.layer)(&at.result, at.index);
                     if let Some(path) = layer.and_then(|l| field_at(l, fields, base + here)) {
                         link.dispatch(HighlightAction::Toggle(path));
                     }
@@ -188,8 +187,8 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
     let under = {
         let at = props.at.clone();
         move |e: &MouseEvent| {
-            let ((byte, _), layer) = (pointed(e)?, (at.layer)(&at.window, at.index)?);
-            Some((byte, field_at(layer, (at.fields)(&at.window), base + byte)))
+            let ((byte, _), layer) = (byte_under_pointer(e)?, (at.layer)(&at.result, at.index)?);
+            Some((byte, field_at(layer, (at.fields)(&at.result), base + byte)))
         }
     };
     let (link, over) = (props.ui.highlight.clone(), under.clone());
@@ -225,7 +224,7 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
             >
                 { for (first..last).map(|row| {
                     let (from, to) = bytes(row);
-                    let slice = &looks[from - start..to - start];
+                    let slice = &styled[from - start..to - start];
                     let blank = |column: usize| html! {
                         <span class={classes!("b", (column == 8).then_some("mid"))} role="gridcell" />
                     };
@@ -234,7 +233,7 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
                         <div class="hx" role="row" aria-rowindex={(row + 1).to_string()} key={row}>
                             <span class="off" role="rowheader">{ format!("{:04x}", base + from) }</span>
                             { for (0..if row == 0 { free } else { 0 }).map(blank) }
-                            <Cells looks={slice.to_vec()} {from} column={(from + free) % wide} {cursor} />
+                            <Cells styled={slice.to_vec()} {from} column={(from + free) % wide} {cursor} />
                             { for (to + free - row * wide..wide).map(blank) }
                             if props.text { { letters(slice) } }
                         </div>

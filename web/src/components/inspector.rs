@@ -22,10 +22,12 @@ pub struct Props {
     pub selected: Option<ValueFormat>,
 }
 
+/// Returns a value's fields, as the accessor of a [`LayerRef`].
 pub fn fields(value: &Value) -> &[Field] {
     &value.fields
 }
 
+/// Returns a value's layer, as the accessor of a [`LayerRef`].
 pub fn layer(value: &Value, index: usize) -> Option<&Layer> {
     value.layers.get(index)
 }
@@ -64,7 +66,7 @@ pub fn inspector(props: &Props) -> Html {
     let choose = Callback::from(move |i: usize| view.dispatch(ViewAction::ValueFormat(formats[i])));
     let binary = value.layers.iter().position(|l| matches!(l.form, Form::Protobuf | Form::Cbor));
     let index = selected_layer.filter(|i| *i < value.layers.len()).or(binary).unwrap_or(0);
-    let at = |index| LayerRef { window: value.clone(), fields, layer, index };
+    let at = |index| LayerRef { result: value.clone(), fields, layer, index };
     let (yours, added) = count(value);
     html! {
         <div class="inspector">
@@ -132,7 +134,7 @@ fn layer_select(t: T, value: &Value, selected: usize, select: UseStateSetter<Opt
 
 fn bytes(ui: &Ui, at: LayerRef<Value>, size: Size) -> Html {
     let t = ui.t;
-    let value = at.window.clone();
+    let value = at.result.clone();
     let layer = &value.layers[at.index];
     let label = format!("{}, {}", t.s(layer_key(layer.form)), layer.name);
     let (wide, row_height) = if size.columns() >= 76 { (16, 20) } else { (8, 24) };

@@ -1,5 +1,4 @@
-//! The command palette (Ctrl K): every action by its name, with its key. What is chosen is done, and the palette is
-//! gone.
+//! The command palette (Ctrl K): a searchable list of all actions and their shortcuts.
 
 use protocol::Fault;
 use protocol::query::RaftRole;
@@ -27,8 +26,8 @@ pub struct Props {
     pub keys: Keys,
 }
 
-/// Keys as they are written and as they are pressed, with Shift or without, and what they do.
-const PRESSED: [(&str, &str, bool, &str); 19] = [
+/// Shortcuts: the label, the `KeyboardEvent.key`, whether Shift is held, and the locale key of the action.
+const SHORTCUTS: [(&str, &str, bool, &str); 19] = [
     ("→", "ArrowRight", false, "key.next"),
     ("←", "ArrowLeft", false, "key.previous"),
     (".", ".", false, "key.event"),
@@ -50,14 +49,14 @@ const PRESSED: [(&str, &str, bool, &str); 19] = [
     ("P", "p", false, "present.start"),
 ];
 
-/// The keys of buttons.
+/// The shortcuts of buttons, by `data-do` attribute.
 const BUTTONS: [(&str, &str); 5] =
     [("save", "Ctrl S"), ("deliver", "D"), ("drop", "X"), ("duplicate", "U"), ("link", "K")];
 
-/// One thing that can be done.
+/// An entry of the palette.
 struct Action {
     name: String,
-    /// Other words that find it.
+    /// Additional search keywords.
     find: String,
     key: &'static str,
     act: Box<dyn Fn()>,
@@ -84,9 +83,9 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
         let name = t.f("palette.view", &[("view", t.s(view_kind.key()).to_string())]);
         add(name, key, Box::new(move || view.dispatch(ViewAction::Open(view_kind))));
     }
-    // A field is copied and has neighbours when there is one.
+    // Copying a field and moving to its neighbours require a highlighted field.
     let about_field = |name: &str| name.starts_with("palette.");
-    for (shown, key, shift, name) in PRESSED.into_iter().filter(|(.., name)| field || !about_field(name)) {
+    for (shown, key, shift, name) in SHORTCUTS.into_iter().filter(|(.., name)| field || !about_field(name)) {
         let keys = props.keys.clone();
         add(t.f(name, &[]), shown, Box::new(move || _ = keys.press(key, shift)));
     }
@@ -155,12 +154,12 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
         let name = t.f("theme.label", &[("name", t.f(&format!("theme.{}", theme.name()), &[]))]);
         add(name, "", Box::new(move || prefs.dispatch(PrefsAction::Theme(theme))));
     }
-    all.extend(named_otherwise(props));
+    all.extend(keyword_actions(props));
     all
 }
 
-/// What people call by other names than the page does, in their language or in English.
-fn named_otherwise(props: &Props) -> Vec<Action> {
+/// Returns the actions that have search keywords, in both the current language and English.
+fn keyword_actions(props: &Props) -> Vec<Action> {
     let t = props.ui.t;
     let mut all = Vec::new();
     let words = |find: &str| [t, T(Lang::En)].map(|t| t.f(find, &[])).join(" ");
@@ -189,7 +188,7 @@ fn named_otherwise(props: &Props) -> Vec<Action> {
         t.s("world.import").to_string(),
         Box::new(move || upload::choose(&ui, Target::Cluster)),
     );
-    // What forgets this world is pressed where it says so.
+    // Resetting deletes the cluster, so this only opens the panel that has the warning and the button.
     add("find.reset", t.s("world.reset").to_string(), panel(|| {}));
     let embedded = props.view.view_kind;
     add("find.embed", t.s("palette.embed").to_string(), Box::new(move || page::copy_embed_code(embedded)));
@@ -232,7 +231,7 @@ fn named_otherwise(props: &Props) -> Vec<Action> {
         let name = format!("{}: {}", t.s("fault.lead"), m.name);
         add("find.lead", name, Box::new(move || cluster::inject(fault.clone())));
     }
-    // Both directions of a link at once; one alone is cut in the Raft view.
+    // These act on both directions of a link. The Raft view can cut a single direction.
     for l in cluster.links.iter().filter(|l| l.from < l.to) {
         let (from, to, both) = (l.from.clone(), l.to.clone(), true);
         let back = cluster.links.iter().any(|b| b.from == l.to && b.to == l.from && b.cut);
@@ -250,7 +249,7 @@ fn named_otherwise(props: &Props) -> Vec<Action> {
     all
 }
 
-/// A button in sight: its words, what they are about, and the button itself.
+/// A visible button, with its label and the label of its region.
 #[derive(Clone, PartialEq)]
 struct Button {
     name: String,
@@ -259,26 +258,27 @@ struct Button {
     element: web_sys::HtmlElement,
 }
 
-/// What can be pressed on the screen. Of several with the same words none is taken: nobody could tell them apart here.
+/// Returns the visible, enabled buttons. Those that share a label are ambiguous and are omitted.
 fn buttons() -> Vec<Button> {
     let document = web_sys::window().and_then(|w| w.document());
     let all = document.and_then(|d| d.query_selector_all("button.btn:enabled,button[data-do]:enabled").ok());
-    let said = |e: &web_sys::Element| e.get_attribute("aria-label");
+    let aria_label = |e: &web_sys::Element| e.get_attribute("aria-label");
     let read = |at| {
         let element: web_sys::HtmlElement = all.as_ref()?.item(at)?.dyn_into().ok()?;
-        let apart = element.closest("#region-transport,.top").ok()?.is_some() || element.offset_width() == 0;
+        let excluded =
+            element.closest("#region-transport,.top").ok()?.is_some() || element.offset_width() == 0;
         let place = element.parent_element().and_then(|e| e.closest("[aria-label]").ok()?);
-        let name = said(&element).or_else(|| element.text_content())?;
+        let name = aria_label(&element).or_else(|| element.text_content())?;
         let what = element.get_attribute("data-do");
         let key = BUTTONS.iter().find(|(it, _)| what.as_deref() == Some(it)).map_or("", |(_, key)| key);
-        let place = place.and_then(|e| said(&e)).unwrap_or_default();
-        (!apart).then_some(Button { name, place, key, element })
+        let place = place.and_then(|e| aria_label(&e)).unwrap_or_default();
+        (!excluded).then_some(Button { name, place, key, element })
     };
     let found: Vec<Button> = (0..all.as_ref().map_or(0, |all| all.length())).filter_map(read).collect();
     found.iter().filter(|a| found.iter().filter(|b| a.name == b.name).count() == 1).cloned().collect()
 }
 
-/// Whether every word typed is in the name.
+/// Reports whether the name contains every typed word.
 fn fits(name: &str, typed: &str) -> bool {
     let name = name.to_lowercase();
     typed.to_lowercase().split_whitespace().all(|word| name.contains(word))
@@ -291,7 +291,7 @@ pub fn palette(props: &Props) -> Html {
     let text = use_state(String::new);
     let chosen = use_state(|| 0usize);
     let field = use_node_ref();
-    // The focus comes here and goes back to where it was.
+    // The palette takes the focus, and restores it on closing.
     {
         let field = field.clone();
         use_effect_with((), move |_| {
@@ -300,7 +300,7 @@ pub fn palette(props: &Props) -> Html {
                 let _ = field.focus();
             }
             move || {
-                // An action may have taken it elsewhere.
+                // An action may have moved the focus.
                 let here = web_sys::window().and_then(|w| w.document()).and_then(|d| d.active_element());
                 let free = here
                     .is_none_or(|e| e.tag_name() == "BODY" || e.closest(".palette").ok().flatten().is_some());
@@ -384,7 +384,7 @@ pub fn palette(props: &Props) -> Html {
             <ul id="do" role="listbox" aria-label={t.s("palette.title")}>
                 { for names.into_iter().enumerate().map(|(i, (name, key))| {
                     let act = act.clone();
-                    // The field keeps the focus, so that leaving it closes the palette.
+                    // Keep the focus in the input, because losing it closes the palette.
                     let pick = Callback::from(move |e: MouseEvent| { e.prevent_default(); act.emit(i); });
                     html! {
                         <li

@@ -6,7 +6,7 @@ use protocol::{Config, Profile, Topology};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use super::glossary::{Prose, Words};
+use super::glossary::{GlossaryPanel, Prose};
 use super::{help, hosts};
 use crate::actions::{cluster, upload};
 use crate::state::Ptr;
@@ -32,6 +32,7 @@ pub struct Props {
     pub lessons: Html,
 }
 
+/// Renders the open panel.
 #[component(Sheet)]
 pub fn sheet(props: &Props) -> Html {
     // The panel takes the focus, and returns it on closing unless it has moved elsewhere.
@@ -60,7 +61,7 @@ pub fn sheet(props: &Props) -> Html {
         }
         Panel::Help => (t.s("help.title"), help::help(&props.ui)),
         Panel::Glossary => {
-            (t.s("words.title"), html! { <Words ui={props.ui.clone()} word={props.word.clone()} /> })
+            (t.s("words.title"), html! { <GlossaryPanel ui={props.ui.clone()} word={props.word.clone()} /> })
         }
     };
     let target = match props.panel {
@@ -97,7 +98,7 @@ struct ClusterPanelProps {
 }
 
 #[component(ClusterPanel)]
-fn world_panel(props: &ClusterPanelProps) -> Html {
+fn cluster_panel(props: &ClusterPanelProps) -> Html {
     let t = props.ui.t;
     let config = use_state(Config::page);
     let number = |f: fn(&mut Config, u64)| {

@@ -27,8 +27,7 @@ impl Size {
     }
 }
 
-/// Tracks the size of an element, which must exist for as long as the component does. It is `None` during the first
-/// render.
+/// Tracks the size of an element that exists for as long as the component. Returns `None` on the first render.
 #[hook]
 pub fn use_size(node: &NodeRef) -> Option<Size> {
     let size = use_state_eq(|| None);

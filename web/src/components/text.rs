@@ -1,4 +1,4 @@
-//! A layer that is text (YAML, JSON, an HTTP message), with its fields underlined. Lines are those of the text.
+//! Shows a text layer (YAML, JSON or an HTTP message) line by line, with its fields underlined.
 
 use std::rc::Rc;
 
@@ -11,10 +11,10 @@ use crate::state::Ptr;
 use crate::state::highlight::{FieldHighlight, HighlightAction, use_highlight};
 use crate::ui::Ui;
 
-/// Longer texts are shown up to here and say so.
+/// Longer texts are truncated, with a note.
 const LINES: usize = 400;
 const BYTES: usize = 32 * 1024;
-/// Lines that are drawn at once, and the milliseconds after which those below them follow.
+/// The number of lines in the first render, and the delay in ms before the rest.
 const FIRST: (usize, u32) = (32, 200);
 
 #[derive(Properties)]
@@ -34,20 +34,20 @@ impl<W> PartialEq for Props<W> {
     }
 }
 
-/// A stretch of a line: its text and the field it belongs to.
+/// A segment of a line, and the field that it belongs to.
 struct Piece {
     text: AttrValue,
     field: Option<(Rc<str>, Origin)>,
     tag: bool,
 }
 
-/// How many bytes of a text are shown.
+/// Returns the length of a text after truncation.
 fn shown(data: &[u8]) -> usize {
     let mut ends = data.iter().enumerate().filter(|(_, b)| **b == b'\n');
     ends.nth(LINES - 1).map_or(data.len(), |(i, _)| i + 1).min(BYTES)
 }
 
-/// Cuts a layer's text into lines of pieces. Marks of inner fields win over those around them.
+/// Splits a layer's text into lines of segments. Inner fields take precedence over their parents.
 fn lines(layer: &Layer, fields: &[Field]) -> Vec<Ptr<Vec<Piece>>> {
     let base = layer.at as usize;
     let data = &layer.data[..shown(&layer.data)];
@@ -85,7 +85,7 @@ fn lines(layer: &Layer, fields: &[Field]) -> Vec<Ptr<Vec<Piece>>> {
     lines.into_iter().map(Ptr::new).collect()
 }
 
-/// Scrolls a pane to its first highlighted line; what the pane is in stays where it is.
+/// Scrolls a pane to its first highlighted line, without scrolling its ancestors.
 fn reveal(pane: &web_sys::Element) {
     let Some(element) = pane.query_selector(".yl.hot").ok().flatten() else { return };
     let (outer, inner) = (pane.get_bounding_client_rect(), element.get_bounding_client_rect());
@@ -96,9 +96,9 @@ fn reveal(pane: &web_sys::Element) {
 #[component(Text)]
 pub fn text<W: 'static>(props: &Props<W>) -> Html {
     let highlight = use_highlight();
-    // The text with the field may come later.
+    // The text that contains the highlighted field may arrive after the highlight.
     let node = use_node_ref();
-    let has = (props.at.fields)(&props.at.window).iter().any(|f| highlight.is(&f.path));
+    let has = (props.at.fields)(&props.at.result).iter().any(|f| highlight.is(&f.path));
     use_scroll_to_field(&node, has, |pane, _| reveal(pane));
     let all = use_state_eq(|| has);
     let rest = all.setter();
@@ -106,11 +106,11 @@ pub fn text<W: 'static>(props: &Props<W>) -> Html {
         let later = crate::host::timeout(FIRST.1, move || rest.set(true));
         move || drop(later)
     });
-    let window = &props.at.window;
+    let result = &props.at.result;
     let lines = use_memo(props.at.clone(), |at| {
-        (at.layer)(&at.window, at.index).map_or_else(Vec::new, |layer| lines(layer, (at.fields)(&at.window)))
+        (at.layer)(&at.result, at.index).map_or_else(Vec::new, |layer| lines(layer, (at.fields)(&at.result)))
     });
-    let Some(layer) = (props.at.layer)(window, props.at.index) else { return Html::default() };
+    let Some(layer) = (props.at.layer)(result, props.at.index) else { return Html::default() };
     let more = layer.data.len() - shown(&layer.data);
     html! {
         <div
@@ -152,7 +152,7 @@ struct LineProps {
 #[component(Line)]
 fn line(props: &LineProps) -> Html {
     let LineProps { pieces, highlight, .. } = props;
-    // A line that holds everything says nothing by being hot.
+    // A text's only line contains every field, so it is not highlighted.
     let lit = pieces.iter().flat_map(|p| &p.field).find(|(path, _)| !props.alone && highlight.is(path));
     let hue = lit.map_or(0, |(path, _)| highlight.style(path).0);
     let indent = pieces.first().map_or(0, |p| p.text.len() - p.text.trim_start_matches([' ', '-']).len()) + 2;
@@ -181,7 +181,7 @@ fn piece(props: &LineProps, highlight: &FieldHighlight, piece: &Piece) -> Html {
     let leave = Callback::from(move |_: MouseEvent| link.dispatch(HighlightAction::Hover(None)));
     let link = props.ui.highlight.clone();
     let click = Callback::from(move |_: MouseEvent| link.dispatch(HighlightAction::Toggle(path.clone())));
-    // A certificate or a token is one word of a thousand letters: it begins where its name ends.
+    // A certificate or a token is one very long word. It starts on the line of its name and wraps anywhere.
     let long = piece.text.len() > 64 && !piece.text.contains(' ');
     let origin = (hue == 0).then(|| super::tree::origin_class(*origin));
     let class = classes!(

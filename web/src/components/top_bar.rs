@@ -114,8 +114,7 @@ fn views(props: &Props) -> Html {
             }) }
             <select class="view-select" aria-label={t.s("views.label")} {onchange}>
                 if props.view_kind.is_none() { <option selected=true>{ t.s("teach.title") }</option> }
-                // A browser ignores the `selected` attribute of an option that the user has picked, so the key replaces
-                // the element.
+                // A browser ignores `selected` on an option that the user has picked, so the key replaces the element.
                 { for ViewKind::ALL.into_iter().map(|kind| {
                     let selected = Some(kind) == props.view_kind;
                     html! {

@@ -1,5 +1,4 @@
-//! The object as it is encoded: its fields in byte order, with number, wire type, range and length; who put each there.
-//! Only the rows in sight are drawn.
+//! A virtualized tree of an object's fields in byte order, with their number, wire type, range, length and origin.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -13,7 +12,7 @@ use crate::state::highlight::{FieldHighlight, HighlightAction, use_highlight};
 use crate::ui::Ui;
 use crate::views::bytes::icicle::label;
 
-/// The class that carries an origin's muted tint and texture.
+/// Returns the CSS class of an origin's tint and texture.
 pub fn origin_class(origin: Origin) -> &'static str {
     match origin {
         Origin::User => "o-you",
@@ -28,7 +27,7 @@ pub fn origin_class(origin: Origin) -> &'static str {
     }
 }
 
-/// The locale key of an origin's name.
+/// Returns the locale key of an origin's name.
 pub fn origin_key(origin: Origin) -> &'static str {
     match origin {
         Origin::User => "origin.you",
@@ -43,7 +42,7 @@ pub fn origin_key(origin: Origin) -> &'static str {
     }
 }
 
-/// Protobuf's wire types by their usual short names.
+/// Returns the short name of a protobuf wire type.
 fn wire(wire: u8) -> &'static str {
     match wire {
         0 => "varint",
@@ -58,22 +57,22 @@ fn wire(wire: u8) -> &'static str {
 pub struct Props {
     pub ui: Ui,
     pub value: Ptr<Value>,
-    /// Rows that are in sight, about.
+    /// The approximate number of visible rows.
     pub rows: usize,
 }
 
 /// Height of a row, px.
 const ROW: i32 = 20;
-/// Rows that are drawn beyond those.
+/// The number of rows rendered beyond the visible ones.
 const SPARE: usize = 6;
 
-/// Scrolls no further than it takes to see a row.
+/// Scrolls by the least distance that makes a row visible.
 fn show(pane: &web_sys::Element, row: usize) {
     let y = row as i32 * ROW;
     pane.set_scroll_top(pane.scroll_top().max(y + ROW + 8 - pane.client_height()).min(y));
 }
 
-/// A field's range in the encoded layer.
+/// Returns a field's byte range in the encoded layer.
 fn range(value: &Value, index: usize) -> Option<(u32, u32)> {
     let layer = encoded(value)?;
     let mine = || {
@@ -82,18 +81,18 @@ fn range(value: &Value, index: usize) -> Option<(u32, u32)> {
     Some((mine().map(|m| m.start).min()?, mine().map(|m| m.end).max()?))
 }
 
-/// The layer whose bytes the tree is about.
+/// Returns the layer that the tree's byte ranges refer to.
 pub fn encoded(value: &Value) -> Option<&protocol::query::Layer> {
     [Form::Protobuf, Form::Cbor, Form::Json, Form::Yaml]
         .into_iter()
         .find_map(|form| value.layers.iter().find(|l| l.form == form))
 }
 
-/// How many leaves are the person's and how many were added.
+/// Counts the leaves that the user wrote, and those that were added.
 pub fn count(value: &Value) -> (u64, u64) {
     let leaves = || value.fields.iter().filter(|f| f.leaf);
-    let yours = leaves().filter(|f| f.origin == Origin::User).count();
-    (yours as u64, (leaves().count() - yours) as u64)
+    let by_user = leaves().filter(|f| f.origin == Origin::User).count();
+    (by_user as u64, (leaves().count() - by_user) as u64)
 }
 
 /// Distinguishes a row from the others of its value: the parts of an envelope have no path, only a name.
@@ -104,29 +103,29 @@ fn id(field: &Field) -> Id {
     (field.path.clone(), name)
 }
 
-/// Where the fields that are in a field end; they follow it.
+/// Returns the index after the last descendant of field `i`.
 fn end(fields: &[Field], i: usize) -> usize {
     let inside = fields[i + 1..].iter().take_while(|f| f.depth > fields[i].depth).count();
     i + 1 + inside
 }
 
-/// What is closed at first: branches of the object without a leaf of the person's.
-fn closed_at_first(fields: &[Field]) -> BTreeSet<Id> {
-    let yours = |f: &Field| f.leaf && f.origin == Origin::User;
+/// Returns the initially collapsed branches: those without a leaf that the user wrote.
+fn initially_collapsed(fields: &[Field]) -> BTreeSet<Id> {
+    let by_user = |f: &Field| f.leaf && f.origin == Origin::User;
     let closed = |i: &usize| {
         let f = &fields[*i];
-        !f.leaf && !f.path.is_empty() && !fields[*i..end(fields, *i)].iter().any(yours)
+        !f.leaf && !f.path.is_empty() && !fields[*i..end(fields, *i)].iter().any(by_user)
     };
     (0..fields.len()).filter(closed).map(|i| id(&fields[i])).collect()
 }
 
-/// The rows that nothing closed hides.
-fn visible(fields: &[Field], shut: &BTreeSet<Id>) -> Vec<usize> {
+/// Returns the indexes of the fields that are not inside a collapsed branch.
+fn visible(fields: &[Field], collapsed: &BTreeSet<Id>) -> Vec<usize> {
     let mut rows = Vec::new();
     let mut i = 0;
     while i < fields.len() {
         rows.push(i);
-        i = if shut.contains(&id(&fields[i])) { end(fields, i) } else { i + 1 };
+        i = if collapsed.contains(&id(&fields[i])) { end(fields, i) } else { i + 1 };
     }
     rows
 }
@@ -139,32 +138,31 @@ pub fn tree(props: &Props) -> Html {
     let highlight = use_highlight();
     let t = props.ui.t;
     let fields = &props.value.fields;
-    let at_first = use_memo(props.value.clone(), |value| closed_at_first(&value.fields));
-    let mut shut = closed.as_ref().unwrap_or(&at_first).clone();
+    let initial = use_memo(props.value.clone(), |value| initially_collapsed(&value.fields));
+    let mut collapsed = closed.as_ref().unwrap_or(&initial).clone();
     // A pinned field is never hidden.
     if let Some(at) =
         highlight.state.pinned.as_ref().and_then(|path| fields.iter().position(|f| f.path == **path))
     {
         for i in (0..at).filter(|&i| end(fields, i) > at) {
-            shut.remove(&id(&fields[i]));
+            collapsed.remove(&id(&fields[i]));
         }
     }
-    let visible = visible(fields, &shut);
+    let visible = visible(fields, &collapsed);
     let lit = visible.iter().position(|i| highlight.is(&fields[*i].path));
     use_scroll_to_field(&node, lit.is_some(), move |pane, _| lit.into_iter().for_each(|row| show(pane, row)));
-    // The first row in sight and how many are, as of the last scrolling.
-    let scroll_to_field = use_state_eq(|| (0, 0));
-    let first = usize::min(scroll_to_field.0, visible.len()).saturating_sub(2);
-    let drawn = &visible[first..visible.len().min(first + props.rows.max(scroll_to_field.1) + SPARE)];
+    // The first visible row and the number of visible rows, as of the last scroll event.
+    let viewport = use_state_eq(|| (0, 0));
+    let first = usize::min(viewport.0, visible.len()).saturating_sub(2);
+    let drawn = &visible[first..visible.len().min(first + props.rows.max(viewport.1) + SPARE)];
     let onscroll = Callback::from(move |e: Event| {
         if let Some(pane) = e.target_dyn_into::<web_sys::Element>() {
-            scroll_to_field
-                .set(((pane.scroll_top() / ROW).max(0) as usize, (pane.client_height() / ROW) as usize));
+            viewport.set(((pane.scroll_top() / ROW).max(0) as usize, (pane.client_height() / ROW) as usize));
         }
     });
 
-    let toggle = use_callback(shut.clone(), move |(id, open): (Id, Option<bool>), shut| {
-        let mut next = shut.clone();
+    let toggle = use_callback(collapsed.clone(), move |(id, open): (Id, Option<bool>), collapsed| {
+        let mut next = collapsed.clone();
         if open.unwrap_or(next.contains(&id)) {
             next.remove(&id);
         } else {
@@ -234,7 +232,7 @@ pub fn tree(props: &Props) -> Html {
                             value={props.value.clone()}
                             highlight={highlight.among([&*fields[i].path].into_iter())}
                             {i}
-                            shut={shut.contains(&id(&fields[i]))}
+                            collapsed={collapsed.contains(&id(&fields[i]))}
                             at_cursor={*cursor == Some(i)}
                             toggle={toggle.clone()}
                             cursor={cursor.setter()}
@@ -246,7 +244,7 @@ pub fn tree(props: &Props) -> Html {
     }
 }
 
-/// What links a field with its bytes elsewhere, if anything does.
+/// Returns the path by which a field is highlighted, if it has one.
 fn path(field: &Field) -> Option<Rc<str>> {
     (!field.path.is_empty()).then(|| field.path.as_str().into())
 }
@@ -257,16 +255,16 @@ struct RowProps {
     value: Ptr<Value>,
     highlight: FieldHighlight,
     i: usize,
-    shut: bool,
+    collapsed: bool,
     at_cursor: bool,
     cursor: UseStateSetter<Option<usize>>,
-    /// Opens or closes a branch; `None`: whichever it is not.
+    /// Expands or collapses a branch. `None` toggles it.
     toggle: Callback<(Id, Option<bool>)>,
 }
 
 #[component(Row)]
 fn row(props: &RowProps) -> Html {
-    let RowProps { ref highlight, i, shut, at_cursor, ref toggle, .. } = *props;
+    let RowProps { ref highlight, i, collapsed, at_cursor, ref toggle, .. } = *props;
     let t = props.ui.t;
     let field: &Field = &props.value.fields[i];
     let (hue, pattern) = highlight.style(&field.path);
@@ -284,18 +282,18 @@ fn row(props: &RowProps) -> Html {
         }
     });
     let range = range(&props.value, i);
-    let is_hot = highlight.is(&field.path);
+    let highlighted = highlight.is(&field.path);
     let note = (field.leaf && field.origin != Origin::User && field.origin != Origin::Unknown)
         .then(|| t.s(origin_key(field.origin)));
     let has_wire = field.number > 0;
     html! {
         <div
-            class={classes!("tr", is_hot.then_some("hot"), at_cursor.then_some("cur"))}
+            class={classes!("tr", highlighted.then_some("hot"), at_cursor.then_some("cur"))}
             role="treeitem"
             id={format!("f{i}")}
             aria-level={(field.depth + 1).to_string()}
             aria-selected={(highlight.state.pinned.as_deref() == Some(&*field.path)).to_string()}
-            aria-expanded={(!field.leaf).then(|| (!shut).to_string())}
+            aria-expanded={(!field.leaf).then(|| (!collapsed).to_string())}
             data-h={(hue > 0).then(|| hue.to_string())}
             data-f={field.path.clone()}
             onmouseenter={enter}
@@ -304,7 +302,7 @@ fn row(props: &RowProps) -> Html {
         >
             <span class="nm" style={format!("padding-left:{}px", u32::from(field.depth) * 12)}>
                 <span class="tw" aria-hidden="true">
-                    { if field.leaf { "" } else if shut { "▸" } else { "▾" } }
+                    { if field.leaf { "" } else if collapsed { "▸" } else { "▾" } }
                 </span>
                 <span
                     class={if hue > 0 { "u" } else { "" }}
@@ -345,7 +343,7 @@ mod tests {
     }
 
     #[test]
-    fn each_row_closes_what_lies_in_it() {
+    fn collapsing_a_row_hides_its_descendants() {
         let field = |path: &str, name: &str, depth, leaf| Field {
             path: path.into(),
             name: name.into(),
@@ -364,6 +362,6 @@ mod tests {
         let shown = |closed: &[usize]| visible(&fields, &closed.iter().map(|i| id(&fields[*i])).collect());
         assert_eq!(shown(&[1]), [0, 1, 3, 4, 5]);
         assert_eq!(shown(&[3]), [0, 1, 2, 3]);
-        assert_eq!(closed_at_first(&fields), [id(&fields[4])].into());
+        assert_eq!(initially_collapsed(&fields), [id(&fields[4])].into());
     }
 }

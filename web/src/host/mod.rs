@@ -65,8 +65,10 @@ extern "C" {
     /// Returns `count` cryptographically random bytes, in base64.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn random(count: u32) -> String;
+    /// Writes text to the clipboard.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn copy(text: &str) -> Promise;
+    /// Reads a preference from browser storage.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn pref(key: &str) -> Option<String>;
     #[wasm_bindgen(js_namespace = etcdscope, js_name = setPref)]
@@ -99,6 +101,7 @@ extern "C" {
     pub fn focus_term(this: &Term);
     #[wasm_bindgen(method)]
     pub fn theme(this: &Term);
+    /// Serializes the screen for [`Term::recall`].
     #[wasm_bindgen(method)]
     pub fn kept(this: &Term, running: &Array) -> String;
     #[wasm_bindgen(method)]

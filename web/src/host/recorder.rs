@@ -113,7 +113,7 @@ impl Recording {
             _ => return self.skipped += 1,
         };
         self.end_command(false);
-        // A person waits for an election or a restart before going on.
+        // A user would wait for an election or a restart before continuing.
         let disrupts = matches!(
             next,
             Move::Process { .. }

@@ -1,4 +1,4 @@
-//! File management: the editor's buttons, the file list, and the dialog for operations that need an answer.
+//! File management: the editor's buttons, the file list, and the dialog for operations that need user input.
 
 mod buttons;
 mod dialog;

@@ -232,8 +232,8 @@ struct StartOverProps {
 #[component(StartOver)]
 fn start_over(props: &StartOverProps) -> Html {
     let (t, ui) = (props.ui.t, props.ui.clone());
-    let asking = use_state(|| false);
-    let (toggle, done) = (asking.clone(), asking.clone());
+    let confirming = use_state(|| false);
+    let (toggle, done) = (confirming.clone(), confirming.clone());
     let confirm = move |_| {
         done.set(false);
         lesson::start_over(&ui);
@@ -243,9 +243,9 @@ fn start_over(props: &StartOverProps) -> Html {
             <p>{ t.s("course.reset.text") }</p>
             <div class="row wrap">
                 <button class="btn sm" data-do="start-over" onclick={move |_| toggle.set(!*toggle)}>
-                    { t.s(if *asking { "course.reset.cancel" } else { "course.reset" }) }
+                    { t.s(if *confirming { "course.reset.cancel" } else { "course.reset" }) }
                 </button>
-                if *asking {
+                if *confirming {
                     <button class="btn sm strong" data-do="start-over-confirm" onclick={confirm}>
                         { t.s("course.reset.confirm") }
                     </button>

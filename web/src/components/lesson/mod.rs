@@ -1,5 +1,4 @@
-//! The running lesson: a step's text, prediction, goals and hints. The engine checks the goals; this module displays
-//! them.
+//! Displays the running lesson: a step's text, prediction, goals and hints. The engine checks the goals.
 
 mod finish;
 mod list;

@@ -31,8 +31,7 @@ const MAX_EVENTS: usize = 4000;
 /// An action that waits for a prompt.
 type PendingAction = Box<dyn FnOnce(&Term)>;
 
-/// A terminal and its events. Each event has the sequence number of its response, so that a rewind can redraw the
-/// screen.
+/// A terminal and its events, each with its response's sequence number so that a rewind can redraw the screen.
 #[derive(Default)]
 struct Slot {
     term: Option<Term>,
@@ -122,8 +121,7 @@ pub fn on_command(listener: impl Fn(TermId) + 'static) {
     ON_COMMAND.set(listener.into());
 }
 
-/// Sets the function to call with a terminal and a line before the line is entered. It may return a run to start after
-/// it.
+/// Sets the function to call before a line is entered in a terminal. It may return a run to start afterwards.
 pub fn before_command(listener: impl Fn((TermId, String)) -> Option<Run> + 'static) {
     BEFORE_COMMAND.set(Some(listener.into()));
 }

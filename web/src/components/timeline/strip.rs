@@ -25,15 +25,15 @@ pub struct Props {
     pub past: bool,
     pub even: bool,
     pub following: bool,
-    /// How many members the cluster has.
+    /// The number of etcd members.
     pub members: usize,
     /// The span of the current stage.
     pub current: Option<u64>,
-    /// Virtual time of the furthest event drawn; when looking back it is right of now.
+    /// The index of the current event.
     pub event: u64,
 }
 
-/// Top and height of a span's lane.
+/// Returns the top and the height of a process's lane.
 fn lane(process: &str, members: &[&str]) -> (f64, f64) {
     match process {
         p if p.starts_with(api_server::FIRST) => (18.0, 12.0),
@@ -44,7 +44,7 @@ fn lane(process: &str, members: &[&str]) -> (f64, f64) {
     }
 }
 
-/// A step of the axis that gives at most about ten labels: 1, 2 or 5 times a power of ten.
+/// Returns a tick interval that gives at most about ten labels: 1, 2 or 5 times a power of ten.
 fn tick(range: u64) -> u64 {
     let mut step = 1;
     for factor in [2u64, 5, 2].into_iter().map(|f| if f == 5 { (5, 2) } else { (2, 1) }).cycle() {
@@ -64,7 +64,7 @@ pub fn trace_strip(props: &Props) -> Html {
     let now_x = LEFT + (width - LEFT) * if props.following { 0.62 } else { 0.82 };
     let still = props.following || props.even;
     let elapsed = if still { strip.now.saturating_sub(strip.start).max(1) } else { STRIP };
-    // Equal steps: every span's edge is one step from the last.
+    // With even spacing, consecutive span boundaries are the same distance apart.
     let mut edges: Vec<u64> = Vec::new();
     if props.even {
         edges = strip
@@ -88,7 +88,7 @@ pub fn trace_strip(props: &Props) -> Html {
     let members: Vec<&str> = names.iter().map(String::as_str).collect();
     // A narrow timeline has room for fewer labels.
     let step = tick(elapsed * 2 * (700.0 / (width - LEFT)).ceil() as u64);
-    // Counted from the request's start, or at round times when none is followed.
+    // Ticks count from the request's start, or are at round times if no request is followed.
     let first = if props.following { 0 } else { step - strip.start % step };
     let ticks: Vec<u64> = (0..24u64)
         .map(|i| strip.start + first + i * step)
@@ -100,14 +100,14 @@ pub fn trace_strip(props: &Props) -> Html {
         let span = e.target_dyn_into::<web_sys::Element>().and_then(|at| at.closest("[data-past]").ok()?);
         let event = span.and_then(|span| span.get_attribute("data-past")?.parse().ok());
         let ago = (now_x - pointer_x(&e)) / (now_x - LEFT) * elapsed as f64;
-        if let Some(event) = event.or_else(|| under(&shown, shown.now.saturating_sub(ago as u64))) {
+        if let Some(event) = event.or_else(|| event_at(&shown, shown.now.saturating_sub(ago as u64))) {
             step::to(&ui, event);
         }
     });
     let since = if props.following { format!("+{}", duration(elapsed)) } else { duration(strip.now) };
     let starts = starts(strip, &members);
-    // Room for the sentence right of now, px.
-    let said = if props.past { 360.0 } else { 220.0 };
+    // The width of the caption to the right of the current time, in px.
+    let caption_width = if props.past { 360.0 } else { 220.0 };
     html! {
         <svg
             width={width.to_string()}
@@ -152,7 +152,7 @@ pub fn trace_strip(props: &Props) -> Html {
                 }) }
                     </g>
                     if still { { for strip.spans.iter().map(|s| span(props, s, &members, &starts, &x)) } }
-                    if !still { { passing(strip, &members, &starts, &x) } }
+                    if !still { { request_spans(strip, &members, &starts, &x) } }
                 </g>
             </svg>
             <path
@@ -174,7 +174,7 @@ pub fn trace_strip(props: &Props) -> Html {
             >
                 { since }
             </text>
-            if width - now_x > said {
+            if width - now_x > caption_width {
                 <text x={(now_x + 8.0).to_string()} y="30">
                     { if props.past { t.s("strip.past") } else { t.s("strip.future") } }
                 </text>
@@ -192,7 +192,7 @@ fn pointer_x(e: &MouseEvent) -> f64 {
     })
 }
 
-/// When spans begin, by lane: a label ends where the next span covers it.
+/// Returns the lane and start time of each span, sorted. A label must end before the next span starts.
 fn starts(strip: &Strip, members: &[&str]) -> Vec<(u32, u64)> {
     let key = |s: &StripSpan| (lane(&s.process, members).0 as u32, s.start);
     let mut all: Vec<(u32, u64)> = strip.spans.iter().filter(|s| !s.waiting).map(key).collect();
@@ -200,13 +200,13 @@ fn starts(strip: &Strip, members: &[&str]) -> Vec<(u32, u64)> {
     all
 }
 
-/// The event of the span that a moment is in: the last that had begun.
-fn under(strip: &Strip, time: u64) -> Option<u64> {
+/// Returns the event of the last span that started by `time`.
+fn event_at(strip: &Strip, time: u64) -> Option<u64> {
     strip.spans.iter().filter(|s| s.start <= time).max_by_key(|s| s.start).map(|s| s.event)
 }
 
-/// Whole requests, as they pass by.
-fn passing(strip: &Strip, members: &[&str], starts: &[(u32, u64)], x: &impl Fn(u64) -> f64) -> Html {
+/// Renders the scrolling spans of whole requests.
+fn request_spans(strip: &Strip, members: &[&str], starts: &[(u32, u64)], x: &impl Fn(u64) -> f64) -> Html {
     let mut paths =
         [("var(--line2)", String::new()), ("var(--ink2)", String::new()), ("var(--ink)", String::new())];
     let mut names = Vec::new();
@@ -239,7 +239,7 @@ fn passing(strip: &Strip, members: &[&str], starts: &[(u32, u64)], x: &impl Fn(u
     }
 }
 
-/// Whether a name has room in its span, before the next one of its lane.
+/// Reports whether a label fits in its span, before the next span of its lane.
 fn fits(
     s: &StripSpan,
     (top, high): (f64, f64),
@@ -264,7 +264,6 @@ fn span(
     let (top, high) = lane(&s.process, members);
     let (left, right) = (x(s.start), x(s.end.unwrap_or(now)));
     let wide = (right - left - 1.0).max(1.5);
-    // A stage of the followed request, or a request as a whole.
     let name = s.label.clone();
     let room = fits(s, (top, high), (left, wide), &name, starts, x);
     let current = props.current == Some(s.span) && !props.past;

@@ -42,6 +42,7 @@ pub enum Primary {
 }
 
 impl Primary {
+    /// Determines the button's action from the current state.
     pub fn of(s: &Session, v: &View) -> Primary {
         let steps = &s.path.steps;
         let next = v.stepper.next_step(&s.path);
@@ -83,12 +84,12 @@ impl Primary {
         })
     }
 
-    /// Whether the button moves forward by a step, which the right arrow key also does.
+    /// Reports whether the button moves forward by a step, which the right arrow key also does.
     pub fn is_step(&self) -> bool {
         matches!(self, Primary::Next(_) | Primary::NextMessage | Primary::ScenarioStep(_))
     }
 
-    /// Whether the button is disabled only until a step ends.
+    /// Reports whether the button is disabled only until a step ends.
     pub fn is_waiting(&self) -> bool {
         matches!(self, Primary::Busy | Primary::ScenarioRunning)
     }
@@ -98,6 +99,7 @@ impl Primary {
     }
 }
 
+/// Performs the button's current action.
 pub fn press(ui: &Ui, s: &Session, v: &View) {
     match Primary::of(s, v) {
         Primary::Next(_) | Primary::NextMessage => step::next(ui, s, v),

@@ -39,6 +39,7 @@ impl Status {
     }
 }
 
+/// Returns the contents of the status line.
 pub fn status(t: T, s: &Session, v: &View) -> Status {
     let plain = |text: String| Status { label: String::new(), text, tone: Tone::Present };
     if s.download.error.is_some() {

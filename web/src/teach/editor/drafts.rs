@@ -41,8 +41,7 @@ fn stored() -> Vec<Draft> {
     value.and_then(|value| serde_wasm_bindgen::from_value(value).ok()).unwrap_or_default()
 }
 
-/// Stores one draft, or deletes it, without undoing another tab's changes to the others. Returns whether that
-/// succeeded.
+/// Stores or deletes one draft, preserving another tab's changes to the others. Returns whether that succeeded.
 fn store(draft: &Draft, keep: bool) -> bool {
     let mut list = stored();
     match list.iter_mut().find(|other| other.key == draft.key) {

@@ -33,6 +33,7 @@ pub fn found(outcome: Result<JobResult, JobError>) -> Vec<Problem> {
     vec![Problem { line: 0, path: String::new(), message, warning: None }]
 }
 
+/// Validates `text` in the background whenever it changes.
 #[hook]
 pub fn use_problems(text: &str) -> Problems {
     let (parsed, checked) = (use_state(Report::default), use_state(Report::default));

@@ -90,6 +90,7 @@ pub fn most_missed(props: &Props, class: &Class) -> Html {
     }
 }
 
+/// Renders one learner's goals, answers and actions.
 pub fn learner(props: &Props, class: &Class, entry: &Entry) -> Html {
     let (t, grade) = (props.ui.t, &entry.grade);
     let Some((replay, _)) = &entry.replay else { return Html::default() };

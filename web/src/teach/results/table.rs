@@ -35,6 +35,7 @@ pub fn goal_state(t: T, entry: &Entry, step: usize, goal: usize) -> Html {
     }
 }
 
+/// Renders a learner's first answer to a step's question.
 pub fn answer(t: T, class: &Class, entry: &Entry, step: usize) -> Html {
     match entry.grade.steps[step].answer {
         None => {
@@ -137,6 +138,7 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
     }
 }
 
+/// Lists the files that were not graded.
 pub fn refused(t: T, entries: &[&Entry]) -> Html {
     let row = |entry: &&Entry| {
         html! {

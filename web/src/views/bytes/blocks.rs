@@ -5,7 +5,9 @@ use protocol::query::{Form, Layer, Value};
 use yew::prelude::*;
 
 use super::icicle::inner;
-use crate::components::cells::{Cells, Look, field_at, first_byte, letters, looks, pointed};
+use crate::components::cells::{
+    Cells, StyledByte, byte_under_pointer, field_at, first_byte, letters, styled_bytes,
+};
 use crate::components::scroll_to_field::use_scroll_to_field;
 use crate::state::Ptr;
 use crate::state::highlight::{HighlightAction, use_highlight};
@@ -15,8 +17,7 @@ const ROW: i32 = 20;
 /// The number of bytes shown of a part outside the ciphertext.
 const PART_BYTES: usize = 16;
 
-/// Returns the width in characters that rows of `row_bytes` bytes need, including the margins. It mirrors `.blocks` in
-/// the style sheet.
+/// Returns the width in characters of rows of `row_bytes` bytes, with margins. It mirrors `.blocks` in the CSS.
 pub fn columns(row_bytes: usize, encrypted: bool) -> i32 {
     match (row_bytes, encrypted) {
         (16, true) => 111,
@@ -87,17 +88,17 @@ pub fn blocks(props: &Props) -> Html {
     let first = (*top).min(total.saturating_sub(1));
     let last = (first + props.rows + 2).min(total);
     let plain_cells =
-        looks(layer, &v.fields, &highlight, (first * row_bytes).min(len), (last * row_bytes).min(len));
+        styled_bytes(layer, &v.fields, &highlight, (first * row_bytes).min(len), (last * row_bytes).min(len));
     let hidden = encrypted.map(|l| {
-        let mut looks = looks(
+        let mut styled = styled_bytes(
             l,
             &v.fields,
             &highlight,
             shift + first * row_bytes,
             (shift + last * row_bytes).min(shift + cipher_len),
         );
-        looks.iter_mut().for_each(|look| look.origin = None);
-        looks
+        styled.iter_mut().for_each(|cell| cell.origin = None);
+        styled
     });
     let onscroll = {
         let top = top.clone();
@@ -144,7 +145,7 @@ pub fn blocks(props: &Props) -> Html {
     let under = {
         let (value, plain, encrypted) = (v.clone(), props.plain, props.encrypted);
         move |e: &MouseEvent| {
-            let (byte, hidden) = pointed(e)?;
+            let (byte, hidden) = byte_under_pointer(e)?;
             let layer = value.layers.get(encrypted.filter(|_| hidden).unwrap_or(plain))?;
             Some(field_at(layer, &value.fields, byte))
         }
@@ -156,7 +157,7 @@ pub fn blocks(props: &Props) -> Html {
     let link = props.ui.highlight.clone();
     let place = cursor.setter();
     let onclick = Callback::from(move |e| {
-        if let Some((byte, hidden)) = pointed(&e) {
+        if let Some((byte, hidden)) = byte_under_pointer(&e) {
             place.set(Some((byte - if hidden { shift } else { 0 }).min(len.saturating_sub(1))));
         }
         under(&e).flatten().into_iter().for_each(|path| link.dispatch(HighlightAction::Toggle(path)));
@@ -230,7 +231,7 @@ pub fn blocks(props: &Props) -> Html {
                                     </span>
                                     <span class="half" role="presentation">
                                         <Cells
-                                            looks={row_cells(cells, offset, row_bytes).to_vec()}
+                                            styled={row_cells(cells, offset, row_bytes).to_vec()}
                                             from={shift + from}
                                             encrypted=true
                                         />
@@ -243,7 +244,7 @@ pub fn blocks(props: &Props) -> Html {
                                     { format!("{from:04x}") }
                                 </span>
                                 <span class="half" role="presentation">
-                                    <Cells looks={plain_row.to_vec()} {from} {cursor} />
+                                    <Cells styled={plain_row.to_vec()} {from} {cursor} />
                                 </span>
                                 { letters(plain_row) }
                             </div>
@@ -259,7 +260,7 @@ pub fn blocks(props: &Props) -> Html {
 }
 
 /// Returns the cells of the row that starts at `from`.
-fn row_cells(cells: &[Look], from: usize, row_bytes: usize) -> &[Look] {
+fn row_cells(cells: &[StyledByte], from: usize, row_bytes: usize) -> &[StyledByte] {
     &cells[from.min(cells.len())..(from + row_bytes).min(cells.len())]
 }
 

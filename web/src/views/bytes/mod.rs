@@ -1,5 +1,4 @@
-//! Bytes: a stored value, a request's payload or pasted bytes, shown as decoding steps, as layers on one scale and as
-//! hex.
+//! Bytes: a stored value, a request's payload or pasted bytes, as decoding steps, layers on one scale and hex.
 
 mod blocks;
 pub mod icicle;
@@ -67,8 +66,7 @@ pub fn bytes_view(props: &Props) -> Html {
     let history = use_query(key.map(query::key_history)).found();
     let suggestions =
         use_query(props.typing.as_deref().map(|search| query::key_suggestions(search, props.at)));
-    // If no request is followed, select the user's latest write, or else a component's. Later writes do not change the
-    // selection.
+    // If no request is followed, select the user's latest write, or else a component's. Later writes are ignored.
     let shown = props.path.request.trace;
     let nothing = props.subject == Subject::Request
         && props.value.is_none()
@@ -389,8 +387,7 @@ fn steps(props: &Props, value: &Value) -> Html {
     }
 }
 
-/// Returns the locale keys of the ciphertext and plaintext headings. A request's bytes are on disk only once it has
-/// been applied.
+/// Returns the locale keys of the ciphertext and plaintext headings. A request is on disk only once it is applied.
 fn headings(props: &Props) -> [&'static str; 2] {
     let passed = |stage| props.path.spans.iter().any(|s| s.passed && s.stage == stage);
     let applied = passed(Stage::Apply) && props.path.request.outcome.as_ref().is_none_or(|o| o.code < 400);
@@ -424,7 +421,7 @@ fn hex(props: &Props, value: &Ptr<Value>) -> Html {
                 <p class="lab">{ t.s(head) }</p>
                 <Hex<Value>
                     ui={props.ui.clone()}
-                    at={LayerRef { window: value.clone(), fields, layer, index }}
+                    at={LayerRef { result: value.clone(), fields, layer, index }}
                     label={t.s(head)}
                     rows={if encrypted.is_some() { 5 } else { 10 }}
                     wide=8

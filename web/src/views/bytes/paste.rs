@@ -1,5 +1,4 @@
-//! The form for decoding bytes from elsewhere: paste, drop or choose a file, with the key and configuration to decrypt
-//! it.
+//! The form for decoding pasted, dropped or chosen bytes, with the key and configuration to decrypt them.
 
 use std::rc::Rc;
 

@@ -1,5 +1,4 @@
-//! Keys: a tree of all keys or the matches of a search, and the history of the selected key. Only the visible rows are
-//! requested.
+//! Keys: a virtualized tree of all keys or the matches of a search, and the history of the selected key.
 
 mod axis;
 
@@ -187,8 +186,7 @@ fn key_grid(props: &GridProps) -> Html {
         let top = (element.scroll_top() / ROW).max(0) as u32;
         let step = top / STEP * STEP;
         first_visible.set(step);
-        // The visible rows start in the second quarter of the requested page, so the next page arrives before they run
-        // out.
+        // The visible rows start in the second quarter of the requested page, so the next page arrives in time.
         let quarter = u32::from(COUNT) / 4;
         view.dispatch(ViewAction::KeyList(KeyListAction::Scroll(
             (top / quarter).saturating_sub(1) * quarter,

@@ -8,7 +8,7 @@ use crate::components::chart::{ChartData, Mark, MarkKind, Series, Stroke, Thresh
 /// Processes often have equal values, and these keep a line visible under the next.
 const STROKES: [Stroke; 3] = [Stroke::Solid, Stroke::Dashed, Stroke::Dotted];
 
-/// Whether the chart compares the members at the selected percentile, instead of showing all percentiles.
+/// Reports whether the chart compares the members at the selected percentile, instead of showing all percentiles.
 pub fn shows_one_percentile(metric: &Metric) -> bool {
     metric.aggregation == Aggregation::Percentiles && metric.program == Program::Etcd
 }

@@ -1,4 +1,4 @@
-//! What a stage did to the object, field by field.
+//! The fields that a stage changed.
 
 use protocol::query::Change;
 use yew::prelude::*;
@@ -8,10 +8,10 @@ use crate::state::highlight::{FieldHighlight, HighlightAction};
 use crate::ui::Ui;
 use i18n::num;
 
-/// A table of the changes; a click on one follows its field.
+/// Renders a table of the changes. A click on a row pins its field.
 pub fn changes(ui: &Ui, highlight: &FieldHighlight, changes: &[Change]) -> Html {
     let t = ui.t;
-    // Most stages only add; a column of dashes would say nothing.
+    // Most stages only add fields, so the column of previous values is omitted when it is empty.
     let before = changes.iter().any(|c| c.before.is_some());
     html! {
         <div class="sec">

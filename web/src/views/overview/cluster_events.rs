@@ -65,7 +65,7 @@ mod tests {
     use i18n::Lang;
 
     #[test]
-    fn who_leads_is_said_with_the_term() {
+    fn an_election_names_the_leader_and_the_term() {
         let h = ClusterEvent {
             time: 0,
             process: "m2".into(),

@@ -1,5 +1,4 @@
-//! The diagram: the client, the API server, the etcd members and their disks, with the phases and the arrows between
-//! them.
+//! The diagram of the client, the API server, the etcd members and their disks, with the phases and arrows.
 
 use protocol::query::{Member, RaftRole};
 use trace::{Attribute, Client, Phase, Safeguard, Stage, find};
@@ -158,8 +157,7 @@ pub fn diagram(props: &Props) -> Html {
     }
 }
 
-/// Returns the KMS plugin's box and the arrow to it, if a KMS provider is in use. The arrow is thick if the request
-/// called it.
+/// Returns the KMS plugin's box and arrow, if a KMS provider is in use. The arrow is thick if the request called it.
 fn kms_plugin(scene: &Scene, layout: Arrangement, boxes: &[Phase]) -> Option<(Html, Html)> {
     let phase = if layout.write { Phase::Encrypt } else { Phase::Decrypt };
     let calls = phases::nearest(&scene.path, scene.cursor().step).find_map(|(of, span)| {

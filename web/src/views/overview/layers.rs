@@ -69,7 +69,7 @@ pub fn layers(ui: &Ui, highlight: &FieldHighlight, detail: &Ptr<StageDetail>, si
         } else {
             "payload.after"
         });
-        let at = LayerRef { window: detail.clone(), fields: |detail| &detail.fields, layer: side, index };
+        let at = LayerRef { result: detail.clone(), fields: |detail| &detail.fields, layer: side, index };
         let label = format!("{title}, {}", layer.name);
         let rows = ((size.height - 24) / crate::components::hex::row_height(wide)).clamp(4, 40) as usize;
         html! {

@@ -1,4 +1,4 @@
-//! Which member has the followed request's log entry: when it reached each WAL, and when each applied it.
+//! The replication of the followed request's log entry: when each member appended it to its WAL and applied it.
 
 use protocol::query::{Cluster, Path, StageSpan};
 use trace::Stage;
@@ -7,21 +7,21 @@ use yew::prelude::*;
 use super::start::role_key;
 use i18n::{T, duration};
 
-/// When a member had passed one of some stages, ns after the request began.
+/// Returns when a member last completed one of `stages`, in ns since the request began.
 fn passed(path: &Path, member: &str, stages: &[Stage]) -> Option<u64> {
     let mine = |s: &&StageSpan| s.process == member && s.passed && stages.contains(&s.stage);
     path.spans.iter().rev().find(mine).map(|s| s.end.unwrap_or(s.start).saturating_sub(path.request.start))
 }
 
-/// The log entry's index, once a member has given it one.
+/// Returns the log entry's index, once it has been assigned.
 fn index(path: &Path) -> Option<u64> {
     path.spans.iter().find_map(i18n::explain::entry_index)
 }
 
-/// A row a member; members that have not got it yet say so.
+/// Renders one row per member.
 pub fn members(t: T, path: &Path, cluster: &Cluster) -> Html {
     let index = index(path);
-    // Of a transaction that changes nothing only one member's work is in the trace; how far each is, it says itself.
+    // A no-op transaction is traced on only one member, so the others are judged by their reported indexes.
     let time = |at: Option<u64>, reached: u64| match at {
         Some(ns) => html! { <td class="r">{ "+" }{ duration(ns) }</td> },
         None if index.is_some_and(|index| index <= reached) => {
@@ -62,7 +62,7 @@ mod tests {
 
     #[test]
     fn times_count_from_the_request() {
-        let stop = |stage: Stage, process: &str, end, passed| StageSpan {
+        let span = |stage: Stage, process: &str, end, passed| StageSpan {
             stage,
             process: process.into(),
             end,
@@ -71,7 +71,7 @@ mod tests {
         };
         let path = Path {
             request: Request { start: 100, ..Request::default() },
-            spans: vec![stop(Stage::Append, "m1", Some(350), true), stop(Stage::Append, "m2", None, false)],
+            spans: vec![span(Stage::Append, "m1", Some(350), true), span(Stage::Append, "m2", None, false)],
             ..Path::default()
         };
         assert_eq!(passed(&path, "m1", &[Stage::Append]), Some(250));

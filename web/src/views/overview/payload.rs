@@ -44,8 +44,7 @@ pub struct Props {
 pub fn payload(props: &Props) -> Html {
     let scene = &props.scene;
     let (t, path, cursor, highlight) = (scene.ui.t, &scene.path, scene.cursor(), use_highlight());
-    // Ciphertext is only interesting for what it hides, so the object's data is highlighted unless the user has pinned
-    // a field.
+    // To show what the ciphertext hides, the object's data is highlighted unless the user has pinned a field.
     let hidden = props.detail.as_ref().and_then(|detail| layers::encrypted_data(detail));
     let (link, unpinned) = (scene.ui.highlight.clone(), highlight.state.pinned.is_none());
     use_effect_with(hidden, move |field| {

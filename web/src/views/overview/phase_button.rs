@@ -30,13 +30,14 @@ impl State {
     }
 }
 
-/// Returns the steps that a box stands for, with their indexes.
+/// Returns the steps that a box represents, with their indexes.
 fn steps_in(scene: &Scene, phase: Phase) -> Vec<(usize, RequestStep)> {
     let boxes = scene.phases();
     let steps = scene.path.steps.passed.iter().copied().enumerate();
     steps.filter(|(_, step)| phases::box_of(&boxes, step.phase) == phase).collect()
 }
 
+/// Returns how far the request has progressed through a phase.
 pub fn state(scene: &Scene, phase: Phase) -> State {
     let (steps, own, boxes) = (&scene.path.steps, steps_in(scene, phase), scene.phases());
     let Some(at) = scene.cursor().step else { return State::Ahead };
@@ -69,7 +70,7 @@ pub fn phase_button(scene: &Scene, phase: Phase, at: Option<(f64, f64)>) -> Html
         State::Failed => t.s("state.failed").to_owned(),
         _ => phases::summary(t, &scene.path, &scene.cluster, phase, scene.cursor().step),
     };
-    // A write that changed nothing has a response, but nobody to notify.
+    // A write that changed nothing has a response, but no watch event.
     let named = own.first().map_or(phase, |(_, step)| step.phase);
     let count = phases::stages(&scene.path, &boxes, phase).len();
     html! {

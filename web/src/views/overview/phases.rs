@@ -35,7 +35,7 @@ pub fn of(path: &Path, current: Phase) -> Vec<Phase> {
     }
 }
 
-/// Returns the phase whose box stands in for `phase`: the write path has one box for all responses.
+/// Returns the phase whose box represents `phase`: the write path has one box for all responses.
 pub fn box_of(boxes: &[Phase], phase: Phase) -> Phase {
     if phase == Phase::Respond && !boxes.contains(&phase) { Phase::Notify } else { phase }
 }

@@ -1,5 +1,4 @@
-//! The details of the read stages: the routing rules, the key index, the providers that were tried, and a watch's
-//! events.
+//! The details of the read stages: routing rules, the key index, the providers tried, and a watch's events.
 
 use protocol::query::WatchEvent;
 use trace::{KeyHistory, ProviderAttempt, ProviderResult, RouteReason};

@@ -1,4 +1,4 @@
-//! Before and after on one scale of bytes: what the parts are, and where the highlighted field is in both.
+//! A stage's input and output on one byte scale, with their parts and the highlighted field.
 
 use protocol::query::{Field, Layer, Part, Role};
 use yew::prelude::*;
@@ -6,15 +6,15 @@ use yew::prelude::*;
 use crate::state::highlight::FieldHighlight;
 use i18n::T;
 
-/// Left and right edge of a stretch, px.
+/// Returns the left and right edge of a byte range, in px.
 fn span(layer: &Layer, start: u32, end: u32, longest: u32, width: f64) -> (f64, f64) {
     let scale = width / f64::from(longest.max(1));
     let total = layer.total.max(1);
     (f64::from(start.min(total)) * scale, f64::from(end.min(total)) * scale)
 }
 
-/// The smallest stretch that holds the highlighted field, of some roles.
-fn stretch(
+/// Returns the smallest byte range that covers the highlighted field's marks of the given roles.
+fn highlighted_range(
     layer: &Layer,
     fields: &[Field],
     highlight: &FieldHighlight,
@@ -32,7 +32,7 @@ fn stretch(
 
 const OWN: [Role; 3] = [Role::Value, Role::Tag, Role::Covers];
 
-/// Draws nothing when a side is missing.
+/// Renders the ruler, or nothing if the input or the output is missing.
 pub fn ruler(
     t: T,
     highlight: &FieldHighlight,
@@ -43,9 +43,9 @@ pub fn ruler(
 ) -> Html {
     let (Some(before), Some(after)) = (before, after) else { return Html::default() };
     let longest = before.total.max(after.total);
-    let a = stretch(before, fields, highlight, &OWN);
-    let b = stretch(after, fields, highlight, &OWN);
-    let chain = stretch(after, fields, highlight, &[Role::Chain]);
+    let a = highlighted_range(before, fields, highlight, &OWN);
+    let b = highlighted_range(after, fields, highlight, &OWN);
+    let chain = highlighted_range(after, fields, highlight, &[Role::Chain]);
     let hue = highlight.state.active().map_or(0, |path| highlight.style(path).0);
     let fill = if hue > 0 { format!("var(--f{hue})") } else { "var(--ink2)".to_string() };
     let join = a.zip(b).map(|(a, b)| {
@@ -68,7 +68,7 @@ pub fn ruler(
             ],
         )
     });
-    // The label is where there is room: left of the field when that is far right.
+    // The label goes to the left of a field that is in the right half.
     let x = a.map_or(0.0, |a| span(before, a.0, a.1, longest, width).0);
     let (anchor, at) = if x > width / 2.0 { ("end", x - 4.0) } else { ("start", x + 12.0) };
     html! {

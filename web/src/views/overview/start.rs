@@ -16,7 +16,7 @@ pub struct Props {
     pub cluster: Ptr<Cluster>,
 }
 
-/// The locale key of a role's name.
+/// Returns the locale key of a role's name.
 pub fn role_key(role: RaftRole) -> &'static str {
     match role {
         RaftRole::Follower => "role.follower",

@@ -89,6 +89,7 @@ impl Action {
         format!("fault.{}", self.name())
     }
 
+    /// Returns the faults that apply this action to a member.
     pub fn faults(self, network: Network, m: &Member) -> Vec<Fault> {
         let process = m.name.clone();
         match self {

@@ -21,7 +21,7 @@ pub fn describe(t: T, m: &Message) -> String {
 }
 
 /// Describes whether a message has arrived by `now`.
-pub fn fate(t: T, m: &Message, now: u64) -> String {
+pub fn delivery_text(t: T, m: &Message, now: u64) -> String {
     match m.fate {
         Delivery::Arrives(at) if at > now => t.s("net.flying").to_string(),
         Delivery::Arrives(at) => t.f("net.arrived", &[("time", duration(at - m.sent))]),
@@ -91,8 +91,8 @@ pub fn status(t: T, log: &[Message], now: u64) -> Option<(String, String)> {
     };
     let message = copies.last()?;
     let mut text = sentence(t, message, receivers(|_| true));
-    let lost = receivers(|fate| matches!(fate, Delivery::Lost | Delivery::Dropped));
-    for (key, to) in [("raft.msg.lost", lost), ("raft.msg.held", receivers(|fate| fate == Delivery::Held))] {
+    let lost = receivers(|d| matches!(d, Delivery::Lost | Delivery::Dropped));
+    for (key, to) in [("raft.msg.lost", lost), ("raft.msg.held", receivers(|d| d == Delivery::Held))] {
         if to == receivers(|_| true) {
             text = format!("{text} {}", t.f(&format!("{key}.all"), &[]));
         } else if !to.is_empty() {

@@ -1,5 +1,4 @@
-//! The Raft view: the topology beside the members' logs, with the sequence diagram, tables and guarantees as further
-//! tabs.
+//! The Raft view: the topology and the members' logs, with tabs for the sequence diagram, tables and guarantees.
 
 mod consequences;
 mod faults;
@@ -46,7 +45,7 @@ use crate::views::overview::start::role_key;
 
 /// Below this width, in px, the logs are placed under the topology.
 const STACKED_BELOW: i32 = 720;
-/// From this width, a low view has the fate of the write beside the logs.
+/// From this width, a short view shows the outcome of the write beside the logs.
 const THREE_PANES_FROM: i32 = 900;
 /// The height of the topology's footer, in px. It is omitted if the view is lower than `FOOTER_FROM`.
 const FOOTER: i32 = 44;
@@ -88,6 +87,7 @@ impl Props {
     }
 }
 
+/// Returns the members and the network between them.
 pub fn network(session: &Session) -> Network<'_> {
     Network { cluster: &session.cluster, holds: &session.messages.rules }
 }

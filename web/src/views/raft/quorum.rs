@@ -1,4 +1,4 @@
-//! Works out from reachability whether the cluster can commit, now or after a fault.
+//! Determines from reachability whether the cluster can commit, now or after a fault.
 
 use protocol::Fault;
 use protocol::query::net::HoldRule;
@@ -49,7 +49,7 @@ impl<'a> Network<'a> {
         self.cluster.links.iter().any(|link| link.cut && link.from == from.name && link.to == to.name)
     }
 
-    /// Whether every link of the member is cut in both directions.
+    /// Reports whether every link of the member is cut in both directions.
     pub fn is_isolated(self, m: &'a Member) -> bool {
         self.others(m).count() > 0 && self.others(m).all(|peer| self.is_cut(m, peer) && self.is_cut(peer, m))
     }
@@ -63,14 +63,14 @@ impl<'a> Network<'a> {
         self.holds.iter().any(|rule| rule.from == from.name && rule.to == to.name && matches(rule))
     }
 
-    /// Whether a request of this type gets to `to`, and its response gets back.
+    /// Reports whether a request of this type gets to `to`, and its response gets back.
     fn round_trip(self, from: &Member, to: &Member, request: &str) -> bool {
         let passes =
             |from, to, kind| self.is_running(from) && !self.is_cut(from, to) && !self.is_held(from, to, kind);
         passes(from, to, request) && passes(to, from, &format!("{request}Resp"))
     }
 
-    /// Whether two members can exchange heartbeats or entries. Raft does not relay through a third member.
+    /// Reports whether two members can exchange heartbeats or entries. Raft does not relay through a third member.
     pub fn reaches(self, from: &Member, to: &Member) -> bool {
         self.round_trip(from, to, "MsgHeartbeat") || self.round_trip(from, to, "MsgApp")
     }
@@ -80,7 +80,7 @@ impl<'a> Network<'a> {
         1 + self.others(m).filter(|peer| is_voter(peer) && supports(peer)).count()
     }
 
-    /// Whether a member is a leader that will stay one: it reaches a quorum, and no member with a higher term.
+    /// Reports whether a member is a leader that will stay one: it reaches a quorum, and no member with a higher term.
     pub fn keeps_leadership(self, m: &'a Member) -> bool {
         m.role == RaftRole::Leader
             && self.is_running(m)
@@ -88,7 +88,7 @@ impl<'a> Network<'a> {
             && !self.others(m).any(|peer| peer.term > m.term && self.reaches(m, peer))
     }
 
-    /// Whether a quorum would vote for the member. A member rejects a candidate whose log is behind its own.
+    /// Reports whether a quorum would vote for the member. A member rejects a candidate whose log is behind its own.
     fn can_win(self, m: &'a Member) -> bool {
         let position = |m: &Member| (m.log.last().map(|entry| entry.term), m.last_index);
         let votes = |peer: &Member| {
@@ -98,6 +98,7 @@ impl<'a> Network<'a> {
         is_voter(m) && self.is_running(m) && self.support(m, votes) >= self.quorum()
     }
 
+    /// Predicts what the cluster does if nothing else changes.
     pub fn outlook(self) -> Outlook {
         let members = &self.cluster.members;
         match members.iter().find(|m| self.keeps_leadership(m)) {
@@ -126,7 +127,7 @@ impl<'a> Network<'a> {
         Network { cluster: &cluster, holds: self.holds }.outlook()
     }
 
-    /// Whether the outlook after `faults` depends on links with added delay or loss, which makes it uncertain.
+    /// Reports whether the outlook after `faults` depends on links with added delay or loss, which makes it uncertain.
     pub fn depends_on_degraded_links(self, faults: &[Fault]) -> bool {
         let degraded = self.cluster.links.iter().filter(|link| is_degraded(link));
         let cut = |link: &Link| Fault::Cut { from: link.from.clone(), to: link.to.clone(), both: false };
@@ -162,7 +163,7 @@ pub fn is_voter(m: &Member) -> bool {
     m.role != RaftRole::Learner
 }
 
-/// Whether a link has added delay or loses messages.
+/// Reports whether a link has added delay or loses messages.
 pub fn is_degraded(link: &Link) -> bool {
     link.delay > 0 || link.loss > 0
 }

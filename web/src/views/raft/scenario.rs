@@ -1,4 +1,4 @@
-//! Scripted failures. Each step injects real faults or types a real command, and ends when the cluster's state says so.
+//! Scripted failures. Each step injects faults or types a command, and ends when the cluster reaches its goal state.
 
 use protocol::Fault;
 use protocol::query::replication::Replication;
@@ -27,7 +27,7 @@ pub fn step_faults(step: Step, network: Network, leader: &Member) -> Vec<Fault> 
     }
 }
 
-/// Whether the step has had its effect. `command_running` refers to the scenario's command.
+/// Reports whether the step has had its effect. `command_running` refers to the scenario's command.
 pub fn is_done(
     step: Step,
     network: Network,

@@ -5,7 +5,7 @@ use protocol::query::Cluster;
 use protocol::query::net::{Delivery, Message, Messages};
 use yew::prelude::*;
 
-use super::message_text::{describe, fate};
+use super::message_text::{delivery_text, describe};
 use super::messages::held_actions;
 use crate::actions::step;
 use crate::state::Ptr;
@@ -84,7 +84,7 @@ pub fn sequence_diagram(props: &Props) -> Html {
     };
     let description = at
         .and_then(|i| m.list.get(i))
-        .map(|x| format!("{} → {} · {} · {}", x.from, x.to, describe(t, x), fate(t, x, m.now)));
+        .map(|x| format!("{} → {} · {} · {}", x.from, x.to, describe(t, x), delivery_text(t, x, m.now)));
     let value_text =
         description.clone().unwrap_or_else(|| t.f("net.count", &[("n", num(m.list.len() as u64))]));
     html! {
@@ -313,7 +313,7 @@ fn table(t: T, m: &Messages) -> Html {
                         <td lang="en">{ &x.to }</td>
                         <td>{ describe(t, x) }</td>
                         <td class="r">{ num(x.size) }</td>
-                        <td>{ fate(t, x, m.now) }</td>
+                        <td>{ delivery_text(t, x, m.now) }</td>
                     </tr>
                 }
             </tbody>

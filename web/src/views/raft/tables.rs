@@ -112,6 +112,7 @@ pub fn entries(props: &Props) -> Html {
     }
 }
 
+/// Lists the processes other than etcd members, with their faults.
 pub fn processes(props: &Props) -> Html {
     let t = props.ui.t;
     let list: Vec<_> = props

@@ -9,6 +9,7 @@ use super::traffic::traffic;
 use super::{Props, consequences, faults, node};
 use i18n::T;
 
+/// Returns the style that positions an element at a point.
 pub fn at((x, y): Point) -> String {
     format!("left:{x:.0}px;top:{y:.0}px;")
 }
@@ -67,7 +68,7 @@ pub fn topology(props: &Props, width: f64, height: f64) -> Html {
     }
 }
 
-/// Whether the label of the wall at `x` fits beside the heading of the minority, which is the narrower side.
+/// Reports whether the label of the wall at `x` fits beside the heading of the minority, which is the narrower side.
 fn wall_label_fits(t: T, x: f64, font: f64) -> bool {
     let heading = t.f("raft.side.minority", &[("n", "2".into()), ("all", "5".into())]);
     text_width(&heading, font) + text_width(t.s("raft.partition"), font) / 2.0 + 21.0 <= x

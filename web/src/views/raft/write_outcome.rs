@@ -1,4 +1,4 @@
-//! Determines from the members' logs what has become of the user's latest write.
+//! Determines the outcome of the user's latest write from the members' logs.
 
 use protocol::query::Cluster;
 use protocol::query::replication::{Replica, Replication, UserWrite};
@@ -29,6 +29,7 @@ pub fn holders(replication: &Replication) -> Vec<&str> {
     replication.members.iter().filter(has).map(|replica| replica.name.as_str()).collect()
 }
 
+/// Determines the outcome of a write.
 pub fn of(cluster: &Cluster, replication: &Replication) -> Option<WriteOutcome> {
     let entry = &replication.write.as_ref()?.entry;
     if entry.index == 0 {
@@ -55,7 +56,7 @@ pub fn of(cluster: &Cluster, replication: &Replication) -> Option<WriteOutcome> 
     Some(commits.zip(&replication.members).find_map(verdict).unwrap_or(undecided))
 }
 
-/// Renders the fate of the write, and what its client knows.
+/// Renders the outcome of the write, and what its client knows.
 pub fn summary(t: T, network: Network, replication: &Replication) -> Html {
     let Some((write, outcome)) = replication.write.as_ref().zip(of(network.cluster, replication)) else {
         return html! {
@@ -121,7 +122,7 @@ mod tests {
 
     use super::*;
 
-    /// Returns the fate of entry 3 of term 2. Each member has a commit index and a term per entry; 0 is compacted.
+    /// Returns the outcome of entry 3 of term 2. Members have a commit index and a term per entry; 0 is compacted.
     fn outcome(members: &[(u64, &[u64])]) -> WriteOutcome {
         let range =
             |(index, &term): (u64, &u64)| (term > 0).then_some(TermRange { term, first: index, last: index });

@@ -26,6 +26,7 @@ pub fn definition(t: T, kind: SizingTab) -> Html {
     html! { <p class="sz-definition">{ tag(t, kind) }<span>{ t.s(text) }</span></p> }
 }
 
+/// Renders the label of a kind of figure.
 pub fn tag(t: T, kind: SizingTab) -> Html {
     html! {
         <span class={classes!("sz-tag", class(kind))}>
@@ -47,6 +48,7 @@ pub fn run_name(t: T, number: u32) -> String {
     t.f("sizing.run.name", &[("n", number.to_string())])
 }
 
+/// Describes a cluster's size.
 pub fn cluster(t: T, nodes: u32, pods: u32) -> String {
     t.f("sizing.cluster", &[("nodes", num(nodes)), ("pods", num(pods))])
 }
@@ -73,8 +75,7 @@ pub fn period(t: T, seconds: u64) -> String {
     t.f(key, &[("n", decimal((seconds as f64 / unit as f64 * 10.0).round() / 10.0))])
 }
 
-/// Renders a table whose first column names the rows and whose others are numbers. `current` is the index of a row to
-/// mark.
+/// Renders a table of row names and numbers. `current` is the index of a row to mark.
 pub fn table(label: &str, head: &[&str], rows: Vec<Vec<String>>, current: Option<usize>) -> Html {
     html! {
         <div class="sz-table" tabindex="0" role="group" aria-label={label.to_owned()}>

@@ -118,8 +118,7 @@ fn mark(mark: &sizing::Mark) -> Option<Mark> {
     Some(Mark { time: mark.seconds.into(), kind })
 }
 
-/// Returns the top of a vertical axis for all of these charts. It includes the quota unless that would flatten the
-/// lines.
+/// Returns the top of a vertical axis for all these charts. It includes the quota unless that flattens the lines.
 fn common_top(charts: &[ChartData]) -> f64 {
     let values = charts.iter().flat_map(|chart| &chart.series).flat_map(|series| &series.values);
     let top = values.copied().fold(0.0, f64::max);

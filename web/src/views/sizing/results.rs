@@ -66,8 +66,7 @@ pub fn results(props: &Props) -> Html {
 /// Renders the choice of the run to show, and of the one to compare it with.
 fn selectors(Props { ui, runs, shown, compared, .. }: &Props) -> Html {
     let t = ui.t;
-    // A browser ignores the `selected` attribute of an option that the user has picked, so the key replaces the
-    // element.
+    // A browser ignores `selected` on an option that the user has picked, so the key replaces the element.
     let option = |value: String, text: String, selected: bool| {
         html! {
             <option key={format!("{value}-{selected}")} value={value.clone()} {selected}>{ text }</option>

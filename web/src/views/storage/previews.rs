@@ -12,6 +12,7 @@ use i18n::{T, num, size};
 /// The size of a miniature page map, in px.
 const MINIATURE: (usize, usize) = (160, 56);
 
+/// Renders the previews of compaction and defragmentation.
 pub fn panels(ui: &Ui, database: &Database, paused: bool) -> Html {
     let (t, owner) = (ui.t, database.owner.as_ref());
     let button = |name: &'static str, title, arguments: &str, enabled: bool| {

@@ -12,6 +12,7 @@ pub fn condition_name(t: T, condition: Condition) -> String {
     t.f(&format!("condition.{}", condition.name()), &[])
 }
 
+/// Renders a member's faults over the time of a run.
 pub fn strip(t: T, run: &WorkloadRun, member: &str) -> Html {
     let elapsed = (run.end - run.start).max(1);
     let span = if run.phase.is_active() { elapsed.max(MIN_SPAN) } else { elapsed };
