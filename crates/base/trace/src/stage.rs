@@ -101,14 +101,9 @@ stages! {
 }
 
 impl Stage {
-    /// Returns the identifier that older lessons and saved files use.
-    pub fn legacy_id(self) -> &'static str {
-        if self == Stage::Response { "answer" } else { self.id() }
-    }
-
-    /// Looks a stage up by its current or legacy identifier.
+    /// Looks a stage up by its identifier.
     pub fn from_id(id: &str) -> Option<Stage> {
-        Stage::ALL.iter().copied().find(|stage| stage.id() == id || stage.legacy_id() == id)
+        Stage::ALL.iter().copied().find(|stage| stage.id() == id)
     }
 }
 
