@@ -4,8 +4,6 @@
 //! keeps or loses a whole commit, as bbolt's two meta pages guarantee. A commit contains both the applied rows and
 //! the matching `consistent_index`.
 
-mod records;
-
 use bytes::Bytes;
 use mvcc::backend::OpenError;
 use mvcc::bolt::{self, Commit};
@@ -44,7 +42,6 @@ impl DiskBackend {
     /// # Errors
     /// The file is not a valid etcd database.
     pub fn open(disk: &Disk) -> Result<DiskBackend, OpenError> {
-        migrate(disk)?;
         let image = disk.image(FILE).and_then(|image| (image as Rc<dyn Any>).downcast::<Image>().ok());
         let rows = match image {
             // Equivalent to parsing the file, but keeps the values shared between the members.
@@ -107,16 +104,6 @@ pub fn locate<V: bolt::Value>(
         value: narrow(at.value),
         used: at.used as u32,
     })
-}
-
-/// Converts the database of a cluster saved by an earlier version.
-fn migrate(disk: &Disk) -> Result<(), OpenError> {
-    if disk.len(records::FILE) > 0 {
-        let rows = records::read(disk.read(records::FILE)).ok_or(bolt::read::Error::Invalid)?;
-        disk.replace_image(FILE, Rc::new(Image(rows)));
-        disk.remove(records::FILE);
-    }
-    Ok(())
 }
 
 #[cfg(test)]

@@ -25,7 +25,7 @@ fn a_removed_version_is_reported_by_name() {
     );
 }
 
-/// Saved clusters may have CRDs in which a field stays in each version although all versions agree on it.
+/// v1beta1 allows a field in each version even if all versions agree on it.
 #[test]
 fn a_crd_is_read_with_its_schema_in_either_place() {
     let schema = || json!({"openAPIV3Schema": {"type": "object"}});
