@@ -89,10 +89,15 @@ pub fn page_strings(files: &[File], report: &mut Report) {
         if file.name.ends_with("tests.rs") {
             continue;
         }
-        for (number, line) in file.text.lines().enumerate() {
-            if line.trim_start().starts_with("mod tests") {
-                break;
-            }
+        let lines: Vec<&str> = file.text.lines().take_while(|line| line.trim() != "mod tests {").collect();
+        // Upstream's names are not translated. Their element is marked as English, and can span several lines.
+        let elements =
+            lines.chunk_by(|line, next| !line.ends_with("/>") && !next.trim_start().starts_with('<'));
+        let marked = elements.flat_map(|element| {
+            let is_english = element.iter().any(|line| line.contains("lang=\"en\""));
+            element.iter().map(move |line| (line, is_english))
+        });
+        for (number, (line, _)) in marked.enumerate().filter(|(_, (_, is_english))| !is_english) {
             let code = line.split("//").next().unwrap_or("");
             if let Some(text) = braced(code)
                 && text.chars().filter(|c| c.is_alphabetic()).count() > 2
@@ -129,10 +134,6 @@ pub fn page_strings(files: &[File], report: &mut Report) {
 
 /// Returns a literal child of `html!`: `{ "…" }` or `{"…"}`.
 fn braced(code: &str) -> Option<&str> {
-    // Upstream's names are not translated, and are marked as English.
-    if code.contains("lang=\"en\"") {
-        return None;
-    }
     let open = code.find("{ \"").or_else(|| code.find("{\""))?;
     if !matches!(code[..open].trim_end().chars().last(), None | Some('>' | '}')) {
         return None;
@@ -177,8 +178,15 @@ mod tests {
     fn a_sentence_in_the_page_is_found() {
         assert_eq!(braced("<p>{ \"Hello there\" }</p>"), Some("Hello there"));
         assert_eq!(braced("format!(\"{x}\")"), None);
-        assert_eq!(braced("<h1 lang=\"en\">{ \"etcdscope\" }</h1>"), None);
         assert_eq!(braced("<div class={ \"le gone\" }>"), None);
         assert_eq!(keys("t.s(\"now.label\") + t.f(\"a.b\", &[])"), ["now.label", "a.b"]);
+    }
+
+    #[test]
+    fn only_the_element_marked_as_english_is_exempt() {
+        let text = "<b\n lang=\"en\"\n>\n { \"etcd\" }\n</b>\n<i>{ \"Hello\" }</i>".into();
+        let mut report = Report::default();
+        page_strings(&[File { name: "web/src/a.rs".into(), text }], &mut report);
+        assert_eq!(report.errors, ["web/src/a.rs:6: \"Hello\" belongs in the locale files"]);
     }
 }

@@ -38,7 +38,8 @@ pub fn determinism(files: &[File], report: &mut Report) {
     }
 }
 
-/// Limits a file to 900 lines (with a warning above 600) and a crate to 25,000.
+/// Limits a file to 900 lines (with a warning above 600) and a crate to 25,000. The page may have 30,000, because
+/// formatted `html!` has a line for each attribute.
 pub fn sizes(files: &[File], report: &mut Report) {
     let mut crates: BTreeMap<&str, usize> = files
         .iter()
@@ -57,8 +58,11 @@ pub fn sizes(files: &[File], report: &mut Report) {
             report.warn(&file.name, lines, format!("{lines} lines; consider splitting the file"));
         }
     }
-    for (dir, lines) in crates.into_iter().filter(|(_, lines)| *lines > 25_000) {
-        report.error(dir, 1, format!("{lines} lines; the limit for a crate is 25,000"));
+    for (dir, lines) in crates {
+        let limit = if dir == "web/" { 30_000 } else { 25_000 };
+        if lines > limit {
+            report.error(dir, 1, format!("{lines} lines; the limit for this crate is {limit}"));
+        }
     }
 }
 
