@@ -1,4 +1,5 @@
-//! Turns static/locales/*.json into sorted tables, so that the page needs no JSON parser and a missing key stops the build.
+//! Turns static/locales/*.json into sorted tables, so that the page needs no JSON parser and a missing key stops
+//! the build.
 
 use std::collections::BTreeMap;
 use std::path::Path;

@@ -17,7 +17,8 @@ use std::rc::Rc;
 
 /// Virtual time after which a script is abandoned.
 const SCRIPT_TIMEOUT: Duration = Duration::from_secs(3 * 24 * 3600);
-/// With several API servers, controllers and kubelets connect to this address, which leads to the first that is running.
+/// With several API servers, controllers and kubelets connect to this address, which leads to the first that is
+/// running.
 const VIRTUAL_ADDRESS: &str = "192.168.0.100:6443";
 const STARTUP_TIMEOUT: Duration = Duration::from_secs(60);
 const READINESS_INTERVAL: Duration = Duration::from_millis(1);

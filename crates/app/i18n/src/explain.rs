@@ -85,7 +85,9 @@ impl Sentences<'_> {
             }
             A::Authz { allowed, .. } => say(if *allowed { "say.authz" } else { "say.authz.no" }, &[]),
             A::Decode { content_type, .. } => {
-                let kind = find!(attributes, A::Decoded { group, version, kind } => format!("{group}/{version} {kind}"))?;
+                let kind = find!(attributes, A::Decoded { group, version, kind } => {
+                    format!("{group}/{version} {kind}")
+                })?;
                 say(
                     "say.decode",
                     &[("media", &media_name(content_type)), ("kind", &kind.trim_start_matches('/'))],

@@ -76,7 +76,7 @@ fn pair(two: &[u8]) -> Option<u8> {
 
 /// Parses the output of `etcdctl get KEY`: the key and the value, each followed by a newline.
 fn etcdctl_output(data: &[u8]) -> Option<ParsedInput> {
-    let end = data.iter().position(|b| *b == b'\n').filter(|_| data[0] == b'/')?; // there is a first byte where there is a newline
+    let end = data.iter().position(|b| *b == b'\n').filter(|_| data.starts_with(b"/"))?;
     let rest = &data[end + 1..];
     if !is_value(rest) && rest.first() != Some(&b'{') {
         return None;

@@ -94,8 +94,8 @@ impl Attempt {
         Some((&self.lesson.steps[self.steps.len() - 1], state))
     }
 
-    /// Replaces the lesson with its author's `draft`, and evaluates the step with this index again, in the cluster as it is.
-    /// If that step has started, it keeps its start, its answer and the values that it remembered.
+    /// Replaces the lesson with its author's `draft`, and evaluates the step with this index again, in the cluster
+    /// as it is. If that step has started, it keeps its start, its answer and the values that it remembered.
     pub fn revise(&mut self, draft: Lesson, index: usize, session: &Session) {
         let index = index.min(draft.steps.len() - 1);
         let before = self.steps.get(index).cloned();

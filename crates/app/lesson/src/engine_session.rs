@@ -32,7 +32,8 @@ fn parse(text: &str) -> Result<Lesson, String> {
 }
 
 impl EngineSession {
-    /// Starts the cluster, and plays the set-up of the lesson, if any. The lesson is ignored when a saved cluster is restored.
+    /// Starts the cluster, and plays the set-up of the lesson, if any. The lesson is ignored when a saved cluster
+    /// is restored.
     ///
     /// # Errors
     /// Returns a message for the user if the configuration, saved cluster or lesson is invalid.

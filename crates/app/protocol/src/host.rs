@@ -53,7 +53,8 @@ pub enum Op {
     /// Runs a script in a separate cluster, like `etcdscope run --trace`. Body: postcard ([`Config`],
     /// script). Returns a u32 length, the output and the traces.
     Script = 7,
-    /// Runs a job without a cluster of its own. Body: postcard [`crate::teach::Job`]. Returns a [`crate::teach::JobResult`].
+    /// Runs a job without a cluster of its own. Body: postcard [`crate::teach::Job`]. Returns a
+    /// [`crate::teach::JobResult`].
     Job = 8,
     /// Starts to read a database file, in an instance without a cluster. Body: the file's size, u64. This and the
     /// next two operations return a [`crate::snapshot::Step`].

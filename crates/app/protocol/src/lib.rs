@@ -200,7 +200,8 @@ impl WorkloadAction {
     }
 }
 
-/// A change that someone with write access to etcd, but without the encryption keys, can make. It is one etcd transaction.
+/// A change that someone with write access to etcd, but without the encryption keys, can make. It is one etcd
+/// transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Tamper {
     /// Inverts the lowest bit of the byte at `offset` in the stored value.

@@ -30,8 +30,8 @@ pub enum View {
     Complete { request_id: u32, term: TermId, line: String, at: u32 },
     /// Requests the summary of a lesson file, as [`crate::Event::Lesson`].
     Lesson { request_id: u32, text: String, lang: Lang },
-    /// Replaces the steps of the running lesson with those of a draft, and makes the step with this index current. An invalid
-    /// draft is ignored. Only for previews: the inputs no longer reproduce the result.
+    /// Replaces the steps of the running lesson with those of a draft, and makes the step with this index current.
+    /// An invalid draft is ignored. Only for previews: the inputs no longer reproduce the result.
     Draft { text: String, step: usize },
 }
 

@@ -116,8 +116,9 @@ fn has_failed(span: &SpanRecord) -> bool {
     !span.passed || !complete || attributes.error().is_some()
 }
 
-/// Reports whether a stage failed in a way that the request can survive: the client retries a ReadIndex, and the next leader can
-/// commit an entry. Such a stage becomes a step together with the one after it, which cannot be predicted.
+/// Reports whether a stage failed in a way that the request can survive: the client retries a ReadIndex, and the
+/// next leader can commit an entry. Such a stage becomes a step together with the one after it, which cannot be
+/// predicted.
 fn may_recover(span: &SpanRecord) -> bool {
     matches!(span.stage, Some(Stage::ReadIndex | Stage::Quorum)) && has_failed(span)
 }
@@ -283,7 +284,8 @@ fn after_response(t: &TraceRecord, proposal: Option<SpanId>, now: Time) -> (Vec<
     let caused =
         |stage| t.spans_of(stage).filter(move |span| proposal.is_some() && proposal_of(t, span) == proposal);
     let wrote = |span: &SpanRecord| {
-        find!(span.attributes, Attribute::Mvcc { result: MvccResult::Txn { .. } | MvccResult::Written, .. } => ()).is_some()
+        find!(span.attributes, Attribute::Mvcc { result: MvccResult::Txn { .. } | MvccResult::Written, .. } => ())
+            .is_some()
     };
     if !caused(Stage::Mvcc).any(wrote) {
         return (Vec::new(), None);
@@ -305,7 +307,11 @@ fn watch_event<'a>(
     spans: Vec<&'a SpanRecord>,
     now: Time,
 ) -> (Vec<&'a SpanRecord>, Option<Stage>) {
-    let to_api_server = |span: &SpanRecord| find!(span.attributes, Attribute::EtcdWatchSent { watch_trace, .. } => watch_trace.is_none());
+    let to_api_server = |span: &SpanRecord| {
+        find!(span.attributes, Attribute::EtcdWatchSent { watch_trace, .. } => {
+            watch_trace.is_none()
+        })
+    };
     // Whether another server has received the event; `None` while it is in transit.
     let elsewhere = |sent: &SpanRecord| {
         let received = t.spans.iter().find(|span| span.parent == Some(sent.id))?;

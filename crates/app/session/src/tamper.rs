@@ -46,7 +46,8 @@ impl Tamperer {
         self.record_of(kv).map(|tampered| tampered.tampering)
     }
 
-    /// Sends the transaction. A missing key, an offset outside the value and a failed transaction are reported to `outbox`.
+    /// Sends the transaction. A missing key, an offset outside the value and a failed transaction are reported to
+    /// `outbox`.
     pub fn apply(&mut self, tamper: &Tamper, world: &World, outbox: &Rc<Outbox>) {
         let writes = match self.plan(tamper, world) {
             Ok(writes) => writes,

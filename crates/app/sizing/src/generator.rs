@@ -12,7 +12,8 @@ use wire::http::{Request, Response};
 
 /// Concurrent clients that create the objects.
 const CLIENTS: u32 = 64;
-/// Limits the clients together to 10 MB/s. etcd checks the quota against its last commit, so a burst would overshoot it.
+/// Limits the clients together to 10 MB/s. etcd checks the quota against its last commit, so a burst would
+/// overshoot it.
 const NANOS_PER_BYTE: u64 = 100 * CLIENTS as u64;
 /// The time allowed for a CustomResourceDefinition to be established, and for watches to start.
 const SETTLING_TIME: Duration = Duration::from_secs(1);

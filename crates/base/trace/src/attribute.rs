@@ -232,7 +232,8 @@ pub enum Attribute {
         watchers: usize,
         receivers: usize,
     },
-    /// `event_type` is as on the wire: `ADDED`, `MODIFIED`, `DELETED` or `BOOKMARK`. `watch_trace` is the trace of the watch request.
+    /// `event_type` is as on the wire: `ADDED`, `MODIFIED`, `DELETED` or `BOOKMARK`. `watch_trace` is the trace of
+    /// the watch request.
     Watcher {
         event_type: Name,
         client: String,

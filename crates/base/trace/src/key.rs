@@ -18,7 +18,9 @@ pub struct KeyParts<'a> {
 impl Attributes {
     /// Returns the parts of the key of a storage or route stage.
     pub fn key_parts(&self) -> Option<KeyParts<'_>> {
-        let (path, resource) = find!(self, Attribute::KeyLayout { path_prefix, resource_prefix } => (*path_prefix, *resource_prefix))?;
+        let (path, resource) = find!(self, Attribute::KeyLayout { path_prefix, resource_prefix } => {
+            (*path_prefix, *resource_prefix)
+        })?;
         let (path_prefix, rest) = self.key()?.split_at_checked(path)?;
         let (resource_prefix, rest) = rest.split_at_checked(resource)?;
         let (namespace, name) = rest.rsplit_once('/')?;

@@ -6,8 +6,8 @@
 //!
 //! Consumers match on these types. Text is produced on demand by [`Attributes::rows`] and is never parsed back.
 //!
-//! To add a stage, add a line to the table in `stage.rs` and a variant of [`Attribute`]. The compiler then points to the
-//! matches that need its latency, its text and its sentence on the page.
+//! To add a stage, add a line to the table in `stage.rs` and a variant of [`Attribute`]. The compiler then points
+//! to the matches that need its latency, its text and its sentence on the page.
 
 #![warn(missing_docs)]
 

@@ -70,8 +70,9 @@ mod platform {
         #[allow(unsafe_code)]
         fn spawn(at: usize, work: impl FnOnce(PipeWriter)) -> std::io::Result<Child> {
             let (pipe, writer) = std::io::pipe()?;
-            // SAFETY: the child has this thread only. It uses memory, which the C library makes usable again after a fork, and its
-            // pipe; it waits for no other thread, and ends without the clean-up that belongs to this process.
+            // SAFETY: the child has this thread only. It uses memory, which the C library makes usable again after
+            // a fork, and its pipe; it waits for no other thread, and ends without the clean-up that belongs to
+            // this process.
             match unsafe { libc::fork() } {
                 -1 => Err(std::io::Error::last_os_error()),
                 0 => {

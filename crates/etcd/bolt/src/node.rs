@@ -1,6 +1,7 @@
 //! The nodes of a B+ tree, and the operations that do not change its shape (bbolt `node.go`, `cursor.go`).
 //!
-//! Within a transaction a node may have any size. [`crate::rebalance`] and [`crate::spill`] restore the shape at commit.
+//! Within a transaction a node may have any size. [`crate::rebalance`] and [`crate::spill`] restore the shape at
+//! commit.
 
 use crate::format::{BUCKET_HEADER, Extent, PAGE_HEADER};
 use crate::row::{Row, Value};

@@ -95,8 +95,8 @@ fn sizes_agree_with_bbolt() {
         let (seed, steps) = replay(sequence);
         let last_commit = steps.len() - 2;
         for (i, Step { defragmented, errors: [size, in_use], .. }) in steps.into_iter().enumerate() {
-            // Only defragmentation is deterministic in bbolt. After a commit, one choice of free pages or merge order can
-            // make a large difference, which later commits even out.
+            // Only defragmentation is deterministic in bbolt. After a commit, one choice of free pages or merge
+            // order can make a large difference, which later commits even out.
             let limits = match i {
                 _ if defragmented => [0.0, 0.0],
                 _ if i == last_commit => [10.0, 5.0],

@@ -65,7 +65,8 @@ impl Default for Options {
     }
 }
 
-/// A client of an etcd cluster. Clones are cheap and share their connections; the connections close with the last clone.
+/// A client of an etcd cluster. Clones are cheap and share their connections; the connections close with the last
+/// clone.
 #[derive(Clone)]
 pub struct Client {
     pub(crate) endpoints: Rc<Endpoints>,

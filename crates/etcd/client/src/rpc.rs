@@ -18,6 +18,7 @@ macro_rules! calls {
     };
 }
 
+#[rustfmt::skip]
 calls! {
     range "KV/Range" Repeatable RangeRequest RangeResponse;
     put "KV/Put" NonRepeatable PutRequest PutResponse;

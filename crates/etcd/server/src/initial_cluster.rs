@@ -93,7 +93,8 @@ impl fmt::Display for InitialCluster {
     }
 }
 
-/// Compares two lists of URLs after resolving their hosts, except `localhost`. The error describes the first difference.
+/// Compares two lists of URLs after resolving their hosts, except `localhost`. The error describes the first
+/// difference.
 pub(crate) fn compare_urls(net: &Net, a: &[String], b: &[String]) -> Result<(), String> {
     if a.len() != b.len() {
         let quoted = |urls: &[String]| format!("{urls:?}").replace("\", \"", "\" \"");

@@ -8,9 +8,9 @@
 //! ```
 //!
 //! [`Cluster`] starts and controls the members, each with its own [`MemberConfig`]. A member recovers its state in
-//! `member/bootstrap.rs` and reaches its peers through `transport.rs`. A write passes through `api/kv.rs`, `member/propose.rs`,
-//! `member/raft_loop.rs`, `member/apply.rs` and `member/backend_loop.rs`. A linearizable read waits in
-//! `member/read_index.rs`. Time, randomness, network and disks come from [`sim`].
+//! `member/bootstrap.rs` and reaches its peers through `transport.rs`. A write passes through `api/kv.rs`,
+//! `member/propose.rs`, `member/raft_loop.rs`, `member/apply.rs` and `member/backend_loop.rs`. A linearizable read
+//! waits in `member/read_index.rs`. Time, randomness, network and disks come from [`sim`].
 
 #![warn(missing_docs)]
 

@@ -1,7 +1,7 @@
 //! The active EncryptionConfiguration, its health checks and its automatic reload (`server/options/encryptionconfig`).
 //!
-//! A reload replaces all transformers at once, and only after the new KMS providers are healthy. The watch caches hold decrypted
-//! objects and are not affected.
+//! A reload replaces all transformers at once, and only after the new KMS providers are healthy. The watch caches
+//! hold decrypted objects and are not affected.
 
 use crate::options::{Files, Flags, StartError};
 use apimachinery::errors::aggregate;

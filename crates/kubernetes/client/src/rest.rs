@@ -145,7 +145,8 @@ impl Client {
         let mut token = self.0.token.lock().await;
         if token.is_none() {
             let path = resources::service_accounts().path("kube-system", name, "token");
-            let mut request = apimachinery::json!({"kind": "TokenRequest", "apiVersion": "authentication.k8s.io/v1", "spec": {"expirationSeconds": 3600}});
+            let mut request = apimachinery::json!({"kind": "TokenRequest", "apiVersion": "authentication.k8s.io/v1",
+                "spec": {"expirationSeconds": 3600}});
             request.set_at("metadata.name", name);
             request.set_at("metadata.namespace", "kube-system");
             self.ensure_account().await?;

@@ -32,8 +32,8 @@
 //! let new = "{name: new, secret: ZmVkY2JhOTg3NjU0MzIxMA==}";
 //! let etcd_key = b"/registry/secrets/default/s1";
 //!
-//! let stored = with_keys(old).transform_to_storage(b"hello", etcd_key, &mut |nonce| nonce.fill(7)).await.result.unwrap();
-//! assert!(stored.starts_with(b"k8s:enc:aesgcm:v1:old:"));
+//! let stored = with_keys(old).transform_to_storage(b"hello", etcd_key, &mut |nonce|
+//! nonce.fill(7)).await.result.unwrap(); assert!(stored.starts_with(b"k8s:enc:aesgcm:v1:old:"));
 //!
 //! // With a new first key, the value is still readable, but stale.
 //! let rotated = with_keys(&format!("{new}, {old}"));

@@ -109,8 +109,8 @@ impl Transformer {
         decrypt::try_providers(&self.providers, data, aad, Access::Request).await
     }
 
-    /// Returns what [`Transformer::transform_from_storage`] would. It sends no request and changes no cache or metric, so
-    /// views can use it without affecting the cluster.
+    /// Returns what [`Transformer::transform_from_storage`] would. It sends no request and changes no cache or
+    /// metric, so views can use it without affecting the cluster.
     pub fn decrypt_locally(&self, data: &[u8], aad: &[u8]) -> DecryptOutput {
         decrypt::try_providers(&self.providers, data, aad, Access::Preview)
             .now_or_never()

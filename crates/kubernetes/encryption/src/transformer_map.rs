@@ -61,7 +61,8 @@ impl TransformerMap {
         TransformerMap { env: Some(env), ..TransformerMap::default() }
     }
 
-    /// Builds the transformers of a configuration, for the same API server as `self`. Its KMS providers are not started.
+    /// Builds the transformers of a configuration, for the same API server as `self`. Its KMS providers are not
+    /// started.
     ///
     /// # Errors
     /// The message begins with `error while building transformers: `.
@@ -137,7 +138,8 @@ fn build_provider(provider: &ProviderConfiguration, env: Option<&KmsEnv>) -> Res
             keys: ciphers(keys, |k| SecretBox::new(k).map(Cipher::SecretBox))?,
             family: "Secretbox",
         }),
-        Some(ProviderChoice::Kms(c)) if c.api_version == "v1" && env.is_some_and(|env| !env.v1_enabled) => Err("KMSv1 is deprecated and will only receive security \
+        Some(ProviderChoice::Kms(c)) if c.api_version == "v1" && env.is_some_and(|env| !env.v1_enabled) => Err(
+            "KMSv1 is deprecated and will only receive security \
             updates going forward. Use KMSv2 instead.  Set --feature-gates=KMSv1=true to use the deprecated KMSv1 \
             feature."
             .to_owned()),

@@ -1,7 +1,7 @@
 //! Unary gRPC calls to a plugin.
 //!
-//! Like upstream's, a call waits for the socket to appear until its timeout. Each call has its own connection, so gRPC's
-//! reconnection backoff is not modelled.
+//! Like upstream's, a call waits for the socket to appear until its timeout. Each call has its own connection, so
+//! gRPC's reconnection backoff is not modelled.
 
 use crate::{ENDPOINT, Plugin, Request, server};
 use bytes::Bytes;

@@ -1,7 +1,7 @@
 //! The interface between the API server and a key management service (KMS), after `k8s.io/kms`.
 //!
-//! A KMS plugin is a gRPC server on a Unix socket. It holds key encryption keys (KEKs), which never leave it, and uses them to
-//! encrypt and decrypt the API server's own keys. It never sees an object.
+//! A KMS plugin is a gRPC server on a Unix socket. It holds key encryption keys (KEKs), which never leave it, and
+//! uses them to encrypt and decrypt the API server's own keys. It never sees an object.
 //!
 //! ```text
 //!   kube-apiserver                           kms-plugin

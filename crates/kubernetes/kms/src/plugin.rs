@@ -1,6 +1,7 @@
 //! A simulated KMS plugin, which stands in for both a real plugin and the remote service behind it.
 //!
-//! Its disk has one file for each KEK, `key-1`, `key-2` and so on, and its settings. The KEK with the highest number encrypts:
+//! Its disk has one file for each KEK, `key-1`, `key-2` and so on, and its settings. The KEK with the highest
+//! number encrypts:
 //!
 //! ```text
 //!   ciphertext = nonce (12) ‖ AES-256-GCM(KEK, plaintext) ‖ tag (16)

@@ -7,8 +7,8 @@
 //! | 3 | Rewrite every Secret | Rewrite every Secret |
 //! | 4 | Remove the old key | Destroy the old KEK |
 //!
-//! A fault can delay a create that was encrypted with the old key until after step 3. Step 4 therefore waits for the end
-//! of the run, and follows a second rewrite.
+//! A fault can delay a create that was encrypted with the old key until after step 3. Step 4 therefore waits for
+//! the end of the run, and follows a second rewrite.
 
 use crate::history::History;
 use crate::patience::{Patience, require_service};

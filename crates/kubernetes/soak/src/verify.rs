@@ -11,7 +11,8 @@ use etcd_soak::Guarantee::{Linearizability, RaftSafety};
 use etcd_soak::Violation::WriteLost;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Checks that every acknowledged write is in the log. The response to a deletion has no revision, so those are counted.
+/// Checks that every acknowledged write is in the log. The response to a deletion has no revision, so those are
+/// counted.
 pub(crate) fn durability(history: &[Operation], changes: &[Change]) -> Result<(), Violation> {
     let mut deletions: BTreeMap<&str, usize> = BTreeMap::new();
     for (operation, Operation { name, request, outcome, .. }) in history.iter().enumerate() {

@@ -1,7 +1,7 @@
 //! `etcdctl` 3.6: the commands, their flags, outputs, messages and exit codes.
 //!
-//! Exit codes (pkg/cobrautl): 0 done, 1 an error of the server or of cobra, 2 connection, 3 invalid input, 4 an unsupported
-//! format or option value, 5 interrupted, 128 bad arguments.
+//! Exit codes (pkg/cobrautl): 0 done, 1 an error of the server or of cobra, 2 connection, 3 invalid input, 4 an
+//! unsupported format or option value, 5 interrupted, 128 bad arguments.
 
 mod cmd;
 mod connect;

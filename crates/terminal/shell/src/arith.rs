@@ -16,7 +16,8 @@ struct Eval<'a> {
 
 type Value = Result<i64, String>;
 
-/// Evaluates `text`; names are looked up in `vars`, and assignments are put there. Arrays in `named` have texts as keys.
+/// Evaluates `text`; names are looked up in `vars`, and assignments are put there. Arrays in `named` have texts as
+/// keys.
 ///
 /// # Errors
 /// bash's message, which begins with the expression.

@@ -35,8 +35,8 @@ pub struct Param {
     pub length: bool,
     /// `${!name}`: the variable that it names, or the indices of an array.
     pub indirect: bool,
-    /// `:-`, `-`, `:=`, `:+`, `+`, `:?`, `%`, `%%`, `#`, `##`, `/`, `//`, `/#`, `/%`, `:`, `^`, `^^`, `,`, `,,`, `@Q` and
-    /// its like; empty for none.
+    /// `:-`, `-`, `:=`, `:+`, `+`, `:?`, `%`, `%%`, `#`, `##`, `/`, `//`, `/#`, `/%`, `:`, `^`, `^^`, `,`, `,,`,
+    /// `@Q` and its like; empty for none.
     pub op: String,
     /// The operator's word.
     pub word: Word,

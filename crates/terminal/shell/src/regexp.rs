@@ -1,4 +1,5 @@
-//! POSIX basic and extended regular expressions, as `grep`, `sed`, `awk` and `[[ =~ ]]` take them, on the `regex` crate.
+//! POSIX basic and extended regular expressions, as `grep`, `sed`, `awk` and `[[ =~ ]]` take them, on the `regex`
+//! crate.
 //!
 //! The crate prefers the first alternative where POSIX wants the longest match: `grep -o 'a|ab'` finds `a` here.
 

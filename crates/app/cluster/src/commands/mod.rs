@@ -1,4 +1,5 @@
-//! The programs installed in a terminal. `etcd`, `etcdutl` and `kms-plugin` are defined here because they need server code.
+//! The programs installed in a terminal. `etcd`, `etcdutl` and `kms-plugin` are defined here because they need
+//! server code.
 
 mod etcd;
 mod etcdutl;

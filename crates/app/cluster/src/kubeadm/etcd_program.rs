@@ -41,8 +41,8 @@ impl EtcdProgram {
         }
     }
 
-    /// Reports the flags of the started member that are not modelled. A data directory outside the volumes is one: a real
-    /// container would find it empty.
+    /// Reports the flags of the started member that are not modelled. A data directory outside the volumes is one:
+    /// a real container would find it empty.
     fn report_not_modelled(&self, pod: &StaticPod, container: &Container) {
         let Some(config) = self.etcd.config(self.index) else { return };
         let setting =

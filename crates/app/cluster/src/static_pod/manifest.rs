@@ -74,7 +74,8 @@ impl Container {
         Ok(())
     }
 
-    /// Returns the path on the host that the container sees as `path`, if a volume provides it. The innermost mount wins.
+    /// Returns the path on the host that the container sees as `path`, if a volume provides it. The innermost mount
+    /// wins.
     pub fn volume_path(&self, path: &str) -> Option<String> {
         let path = Some(path).filter(|path| !path.is_empty()).map(|path| Fs::resolve("/", path))?;
         let below = |mount: &Mount| {

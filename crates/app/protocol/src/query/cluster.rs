@@ -15,7 +15,8 @@ pub struct Cluster {
     pub apiservers: Vec<ApiServer>,
     /// Both directions between any two members.
     pub links: Vec<Link>,
-    /// Each resource that the selected API server configures, with the provider that encrypts its writes, in matching order.
+    /// Each resource that the selected API server configures, with the provider that encrypts its writes, in
+    /// matching order.
     pub encryption: Vec<(String, String)>,
     /// The settings in the static Pod manifests that have no effect in the simulation.
     pub not_modelled: Vec<Setting>,

@@ -191,7 +191,8 @@ pub struct Page {
     pub meta: Option<(u64, u64)>,
     /// For a branch page, the IDs of its children in key order.
     pub children: Vec<u64>,
-    /// The rows of the `key` bucket in this page, in revision order. They are in the root page while the bucket is inline.
+    /// The rows of the `key` bucket in this page, in revision order. They are in the root page while the bucket is
+    /// inline.
     pub rows: Vec<Row>,
     /// The keys of a leaf of another bucket, or the names of the buckets in the root bucket.
     pub other_keys: Vec<Vec<u8>>,

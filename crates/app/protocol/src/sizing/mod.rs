@@ -2,7 +2,8 @@
 //!
 //! A run has an engine instance of its own, without checkpoints. The worker sends a [`Plan`] with
 //! [`Op::SizingStart`](crate::host::Op::SizingStart), then repeats
-//! [`Op::SizingAdvance`](crate::host::Op::SizingAdvance) until the [`Update`] is `Done`. To cancel, it discards the instance.
+//! [`Op::SizingAdvance`](crate::host::Op::SizingAdvance) until the [`Update`] is `Done`. To cancel, it discards the
+//! instance.
 
 mod parameters;
 mod plan;

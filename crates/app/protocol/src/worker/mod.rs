@@ -53,7 +53,8 @@ pub enum Request<'a> {
     },
     /// Returns to the user's own cluster.
     LeaveGuest,
-    /// Requests the results of an assignment, given as boot messages, as a [`Message::File`]. Without any, it has the running lesson's.
+    /// Requests the results of an assignment, given as boot messages, as a [`Message::File`]. Without any,
+    /// it has the running lesson's.
     ExportResult { learner: &'a str, assignment: Vec<ByteBuf> },
     /// Requests a [`Message::Progress`] for these exercises, now and after every change.
     LoadProgress { boots: Vec<ByteBuf> },

@@ -22,7 +22,8 @@ enum Episode {
     MessageLoss,
     /// Every member crashes while its disk is busy.
     PowerFailure,
-    /// A member that has missed writes is reconnected while the others restart, and their requests for votes are delayed.
+    /// A member that has missed writes is reconnected while the others restart, and their requests for votes are
+    /// delayed.
     StaleCandidate,
 }
 

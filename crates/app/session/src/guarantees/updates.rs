@@ -1,7 +1,8 @@
-//! Two clients that update one ConfigMap at the same moment, so that the API server's `mod_revision` comparison is needed.
+//! Two clients that update one ConfigMap at the same moment, so that the API server's `mod_revision` comparison is
+//! needed.
 //!
-//! Each reads the object and replaces it with the `resourceVersion` that it read, which is a compare-and-swap. The value
-//! is stored in a data key that only this run uses.
+//! Each reads the object and replaces it with the `resourceVersion` that it read, which is a compare-and-swap. The
+//! value is stored in a data key that only this run uses.
 
 use apimachinery::json::Json;
 use bytes::Bytes;

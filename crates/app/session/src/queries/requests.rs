@@ -46,7 +46,8 @@ pub struct RequestQueries<'a> {
 }
 
 impl RequestQueries<'_> {
-    /// Lists requests, newest first. Lease renewals and discovery are omitted because they would crowd out everything else.
+    /// Lists requests, newest first. Lease renewals and discovery are omitted because they would crowd out
+    /// everything else.
     pub fn requests(&self, count: u16, writes_only: bool, clients: ClientFilter) -> Vec<Request> {
         let recorder = self.world.sim().trace();
         let waiting = recorder.waiting();
@@ -124,12 +125,16 @@ impl RequestQueries<'_> {
 
     /// Returns the latest events that were sent to a watch.
     fn watch_events(&self, watch: &TraceRecord) -> Vec<WatchEvent> {
-        let watches = |span: &SpanRecord| find!(span.attributes, Attribute::Storage(StorageOp::Watch { .. }) | Attribute::EtcdWatchCreated { .. } => ());
+        let watches = |span: &SpanRecord| {
+            find!(span.attributes,
+                Attribute::Storage(StorageOp::Watch { .. }) | Attribute::EtcdWatchCreated { .. } => ())
+        };
         if watch.spans.iter().find_map(watches).is_none() {
             return Vec::new();
         }
         let sent_here = |span: &&SpanRecord| {
-            let to = find!(span.attributes, Attribute::Watcher { watch_trace, .. } | Attribute::EtcdWatchSent { watch_trace, .. } => *watch_trace);
+            let to = find!(span.attributes,
+                Attribute::Watcher { watch_trace, .. } | Attribute::EtcdWatchSent { watch_trace, .. } => *watch_trace);
             to == Some(Some(watch.id.0))
         };
         let event = |t: &TraceRecord| {

@@ -29,8 +29,8 @@ pub(super) fn axis(s: &Store, prefix: &str) -> Axis {
     of_keys(keys, prefix, s.revision(), s.compact_revision().max(0))
 }
 
-/// Returns where the axis starts. A long compacted range, as in a production cluster or after `--bump-revision`, is cut to a fifth
-/// of the axis.
+/// Returns where the axis starts. A long compacted range, as in a production cluster or after `--bump-revision`, is
+/// cut to a fifth of the axis.
 fn first_revision(last: i64, compacted: i64) -> i64 {
     if compacted < 10_000 { 1 } else { (compacted - (last - compacted).max(40) / 4).max(1) }
 }

@@ -9,7 +9,8 @@ use sim::{Duration, Time};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// While the cluster runs, an analysis is kept for this long for each row, so that its cost stays a small share of the time.
+/// While the cluster runs, an analysis is kept for this long for each row, so that its cost stays a small share of
+/// the time.
 const LIFETIME_PER_ROW: Duration = Duration::from_micros(40);
 
 /// Identifies the contents of a database file. Defragmentation and restores start the transaction IDs again.
@@ -33,7 +34,8 @@ pub struct Analysis {
 pub struct AnalysisCache(RefCell<Option<Rc<Analysis>>>);
 
 impl AnalysisCache {
-    /// Returns the analysis of the file of the member at `position` in the Cluster query, or `None` if the member is not running. It is up to date if `paused`.
+    /// Returns the analysis of the file of the member at `position` in the Cluster query, or `None` if the member
+    /// is not running. It is up to date if `paused`.
     pub fn get(&self, world: &World, position: usize, paused: bool) -> Option<Rc<Analysis>> {
         let (etcd, now) = (world.etcd(), world.sim().now());
         let member = *world.member_indexes().get(position)?;

@@ -88,7 +88,6 @@ fn a_changed_file_that_is_not_in_force_is_reported() {
     page.enter(1, "sed -i '/--allow-privileged/a\\    - --encryption-provider-config-automatic-reload' /etc/kubernetes/manifests/*; sleep 5; echo 'x: 1' >> $F");
     assert_eq!(encryption(&mut page).outdated, Some(Outdated::ReloadPending));
     page.pass(60);
-    assert!(
-        matches!(encryption(&mut page).outdated, Some(Outdated::ReloadFailed(error)) if error.ends_with("unknown field \"x\""))
-    );
+    let Some(Outdated::ReloadFailed(error)) = encryption(&mut page).outdated else { panic!("reloaded") };
+    assert!(error.ends_with("unknown field \"x\""));
 }

@@ -140,8 +140,8 @@ impl Net {
         self.0.0.net.borrow().streams.listeners.contains_key(&self.resolve_host(addr))
     }
 
-    /// Makes new connections to `addr` reach the first of `targets` that a process listens on, like a virtual IP address
-    /// that fails over.
+    /// Makes new connections to `addr` reach the first of `targets` that a process listens on, like a virtual IP
+    /// address that fails over.
     pub fn add_virtual_address(&self, addr: &str, targets: Vec<String>) {
         self.0.0.net.borrow_mut().streams.virtual_addresses.insert(addr.to_owned(), targets);
     }

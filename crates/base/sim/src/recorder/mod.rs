@@ -3,8 +3,8 @@
 //! Memory is bounded. Over budget, the recorder evicts the payloads of the oldest traces and then the traces
 //! themselves, so the most recent requests stay complete during a bulk load.
 //!
-//! Stepping and breakpoints stop when a stage is *passed*, normally at the end of its span. At that point its attributes
-//! and output are recorded and the next stage has not run.
+//! Stepping and breakpoints stop when a stage is *passed*, normally at the end of its span. At that point its
+//! attributes and output are recorded and the next stage has not run.
 
 mod breakpoint;
 mod payload;

@@ -3,9 +3,13 @@
 use super::{Field, Kind, Message};
 
 macro_rules! table {
-    (enums { $($e:ident = $($num:literal $label:literal)+;)* } messages { $($id:ident $full:literal : $($n:literal $name:literal $kind:expr;)*)* }) => {
+    (
+        enums { $($e:ident = $($num:literal $label:literal)+;)* }
+        messages { $($id:ident $full:literal : $($n:literal $name:literal $kind:expr;)*)* }
+    ) => {
         $(static $e: &[(i32, &str)] = &[$(($num, $label)),+];)*
-        $(static $id: Message = Message { name: $full, fields: &[$(Field { number: $n, name: $name, kind: $kind }),*] };)*
+        $(static $id: Message =
+            Message { name: $full, fields: &[$(Field { number: $n, name: $name, kind: $kind }),*] };)*
         /// Every message, in the order of the .proto files.
         pub static MESSAGES: &[&Message] = &[$(&$id),*];
     };
@@ -14,6 +18,7 @@ macro_rules! table {
 #[rustfmt::skip]
 use Kind::{Bool, Bytes, Enum, Int64, Message as Msg, String as Str, Uint32, Uint64};
 
+#[rustfmt::skip]
 table! {
     enums {
         ETCDSERVERPB_RANGE_REQUEST_SORT_ORDER = 0 "NONE" 1 "ASCEND" 2 "DESCEND";

@@ -20,7 +20,8 @@ const RESTRICTED: [(&str, &[&str]); 6] = [
     ("kubernetes/apiserver", &["kubernetes/soak"]),
 ];
 
-/// The page, its state, its text, and the crates of plain types that it shares with the engine. They depend only on each other.
+/// The page, its state, its text, and the crates of plain types that it shares with the engine. They depend only on
+/// each other.
 const PAGE: [&str; 5] = ["web", "app/page-state", "app/i18n", "app/protocol", "base/trace"];
 
 /// Third-party crates that need a browser. Only `web` may use them, except that its state implements Yew's `Reducible`.

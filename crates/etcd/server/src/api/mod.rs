@@ -82,9 +82,9 @@ pub(crate) fn listen(slot: &Slot, config: &MemberConfig) -> Result<Vec<(Port, Li
     Ok(listeners)
 }
 
-/// Reports whether a port serves only once the member has published itself, which takes a leader (etcd `embed/serve.go`).
-/// Otherwise a watch that reconnects to a restarted member would end with "no leader". The members of
-/// [`crate::Cluster::start`] serve at once, because recorded inputs depend on their timing.
+/// Reports whether a port serves only once the member has published itself, which takes a leader (etcd
+/// `embed/serve.go`). Otherwise a watch that reconnects to a restarted member would end with "no leader". The
+/// members of [`crate::Cluster::start`] serve at once, because recorded inputs depend on their timing.
 fn waits_until_ready(port: Port, config: &MemberConfig) -> bool {
     port == Port::Client && !config.accepts_both_schemes
 }

@@ -91,8 +91,9 @@ fn drop_fields(new: &mut Struct, old: &Struct) {
     }
 }
 
-/// `dropDisabledFields` with the feature gates of 1.36: what belongs to a feature that is off (ClusterTrustBundleProjection,
-/// PodCertificateRequest, GenericWorkload, ContainerStopSignals), unless the old object has it already.
+/// `dropDisabledFields` with the feature gates of 1.36: what belongs to a feature that is off
+/// (ClusterTrustBundleProjection, PodCertificateRequest, GenericWorkload, ContainerStopSignals), unless the old
+/// object has it already.
 pub(super) fn drop_disabled(spec: &mut Struct, old: Option<&Struct>) {
     for source in ["clusterTrustBundle", "podCertificate"] {
         let used = |s: &Struct| {

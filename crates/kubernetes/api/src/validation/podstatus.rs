@@ -1,5 +1,5 @@
-//! `ValidatePodStatusUpdate`. Not validated here: `nodeAllocatableResourceClaimStatuses` and digests of image volumes, whose
-//! features are off.
+//! `ValidatePodStatusUpdate`. Not validated here: `nodeAllocatableResourceClaimStatuses` and digests of image
+//! volumes, whose features are off.
 
 use super::options::Options;
 use super::util::{

@@ -1,5 +1,5 @@
-//! Patch strategy and merge key of a field, looked up as `strategicpatch.LookupPatchMeta` does, from Go's structs or from the
-//! published OpenAPI.
+//! Patch strategy and merge key of a field, looked up as `strategicpatch.LookupPatchMeta` does, from Go's structs
+//! or from the published OpenAPI.
 
 use super::PatchError;
 use crate::catalog::Gvk;

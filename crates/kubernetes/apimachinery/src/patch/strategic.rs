@@ -1,4 +1,5 @@
-//! Applying a strategic merge patch (`strategicpatch.mergeMap`), to an object or, when making a three-way patch, to another patch.
+//! Applying a strategic merge patch (`strategicpatch.mergeMap`), to an object or, when making a three-way patch, to
+//! another patch.
 
 use super::lists::{
     R, dedup, elements_are_maps, err, find_map, hashable, in_order, is_delete, map_of, partition, same,

@@ -163,7 +163,8 @@ async fn cleanup(client: &LoopbackClient, obj: &Rc<Object>) {
         for item in listed.map(|list| list.items).unwrap_or_default() {
             let a = super::loopback::attributes(&registry, &item, Verb::Delete, "");
             let options = DeleteOptions::default();
-            let _ = registry.delete(&client.hooks, None, &a, item.namespace(), item.name(), &options).await; // counted below
+            // Failures are counted below.
+            let _ = registry.delete(&client.hooks, None, &a, item.namespace(), item.name(), &options).await;
         }
         if registry.storage.store.count().await.unwrap_or(1) == 0 {
             break;

@@ -82,7 +82,8 @@ pub async fn reconcile_endpoints(
     let endpoints = json!({
         "apiVersion": "v1",
         "kind": "Endpoints",
-        "metadata": {"name": "kubernetes", "namespace": "default", "labels": {"endpointslice.kubernetes.io/skip-mirror": "true"}},
+        "metadata": {"name": "kubernetes", "namespace": "default",
+            "labels": {"endpointslice.kubernetes.io/skip-mirror": "true"}},
         "subsets": [{"addresses": addresses, "ports": (ports.clone())}]
     });
     client.reconcile("", "endpoints", &endpoints, "subsets[0].addresses").await?;
@@ -90,7 +91,8 @@ pub async fn reconcile_endpoints(
     let slice = json!({
         "apiVersion": "discovery.k8s.io/v1",
         "kind": "EndpointSlice",
-        "metadata": {"name": "kubernetes", "namespace": "default", "labels": {"kubernetes.io/service-name": "kubernetes"}},
+        "metadata": {"name": "kubernetes", "namespace": "default",
+            "labels": {"kubernetes.io/service-name": "kubernetes"}},
         "addressType": "IPv4",
         "endpoints": (Json::Arr(ips.iter().map(endpoint).collect())),
         "ports": ports

@@ -1,4 +1,5 @@
-//! ClusterRoles with an `aggregationRule` get the rules of the roles it selects (`pkg/controller/clusterroleaggregation`).
+//! ClusterRoles with an `aggregationRule` get the rules of the roles it selects
+//! (`pkg/controller/clusterroleaggregation`).
 
 use super::{Context, spawn};
 use apimachinery::json::Json;

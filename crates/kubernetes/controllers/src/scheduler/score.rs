@@ -11,8 +11,8 @@ const AFFINITY_WEIGHT: i64 = 2;
 /// Weight of PodTopologySpread in the default profile.
 const SPREAD_WEIGHT: i64 = 2;
 
-/// The sum of the scores, each 0 to 100 times its weight. The soft taints and preferences of one node are not normalized
-/// against the other nodes' as upstream does, only against the Pod's own.
+/// The sum of the scores, each 0 to 100 times its weight. The soft taints and preferences of one node are not
+/// normalized against the other nodes' as upstream does, only against the Pod's own.
 pub fn score(pod: &PodInfo, node: &NodeInfo) -> i64 {
     least_allocated(pod, node)
         + TAINT_WEIGHT * soft_taints(&pod.pod, node)

@@ -70,7 +70,8 @@ impl KmsProvider {
     }
 }
 
-/// Upstream does not poll a KMS v1 plugin. Here its failed check is repeated, in place of the kubelet's readiness probe.
+/// Upstream does not poll a KMS v1 plugin. Here its failed check is repeated, in place of the kubelet's readiness
+/// probe.
 async fn poll(provider: Weak<KmsProvider>, sim: sim::Sim) {
     while let Some(provider) = provider.upgrade() {
         let start = sim.now();

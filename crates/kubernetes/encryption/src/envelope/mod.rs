@@ -1,7 +1,7 @@
 //! Envelope encryption with a KMS plugin, after `storage/value/encrypt/envelope`.
 //!
-//! Each value is encrypted with its own data encryption key (DEK). What is needed to recover the DEK is stored with the value,
-//! encrypted with a key encryption key (KEK) that only the plugin has.
+//! Each value is encrypted with its own data encryption key (DEK). What is needed to recover the DEK is stored with
+//! the value, encrypted with a key encryption key (KEK) that only the plugin has.
 //!
 //! | | KMS v1 | KMS v2 |
 //! |---|---|---|
@@ -148,7 +148,8 @@ impl KmsProvider {
         Ok([self.prefix.as_bytes(), &payload?].concat())
     }
 
-    /// Decrypts a value without its prefix. Returns the plaintext and whether it is stale, and records the keys in `keys`.
+    /// Decrypts a value without its prefix. Returns the plaintext and whether it is stale, and records the keys in
+    /// `keys`.
     pub(crate) async fn decrypt(
         &self,
         data: &[u8],

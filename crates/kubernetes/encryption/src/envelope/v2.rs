@@ -197,7 +197,8 @@ impl Envelope {
         Err(CheckError { context: String::new(), cause })
     }
 
-    /// Extends the seed's validity if it belongs to `key_id`, and otherwise generates one. A failure keeps the old seed.
+    /// Extends the seed's validity if it belongs to `key_id`, and otherwise generates one. A failure keeps the old
+    /// seed.
     async fn renew_seed(&self, key_id: &str) -> Result<(), String> {
         let (old, expires) = (self.current.borrow().clone(), self.env.sim().now() + WRITE_TTL);
         if let Some((seed, _)) = old.clone().filter(|(seed, _)| seed.envelope.key_id == key_id) {

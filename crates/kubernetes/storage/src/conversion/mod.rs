@@ -31,7 +31,8 @@ pub enum ConversionError {
     #[error("conversion webhook for {} failed: not modelled here: conversion webhooks", .0.from)]
     Webhook(Box<Versions>),
     /// There is no conversion function for the two versions.
-    #[error("not modelled here: conversion of {} from {} to {}", .0.from.kind, .0.from.api_version(), .0.to.api_version())]
+    #[error("not modelled here: conversion of {} from {} to {}",
+        .0.from.kind, .0.from.api_version(), .0.to.api_version())]
     NotModelled(Box<Versions>),
 }
 

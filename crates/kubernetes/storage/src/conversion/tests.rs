@@ -30,7 +30,8 @@ fn a_removed_version_is_reported_by_name() {
 fn a_crd_is_read_with_its_schema_in_either_place() {
     let schema = || json!({"openAPIV3Schema": {"type": "object"}});
     let read = |spec: Json| {
-        let crd = json!({"apiVersion": "apiextensions.k8s.io/v1beta1", "kind": "CustomResourceDefinition", "spec": spec});
+        let crd = json!({"apiVersion": "apiextensions.k8s.io/v1beta1", "kind": "CustomResourceDefinition",
+            "spec": spec});
         to_version(typed(&crd), &Gvk::new("apiextensions.k8s.io", "v1", "CustomResourceDefinition")).unwrap()
     };
     let shared = read(json!({"validation": (schema()), "versions": [{"name": "v1"}, {"name": "v2"}]}));

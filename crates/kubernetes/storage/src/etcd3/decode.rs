@@ -1,6 +1,7 @@
 //! Turns stored values into objects: decryption, then deserialization.
 //!
-//! Each stage has one span for all values of a response. Its payload is a sample: the value that failed, or else the first.
+//! Each stage has one span for all values of a response. Its payload is a sample: the value that failed, or else
+//! the first.
 
 use super::encode::media_type;
 use super::{ObjectState, Store};

@@ -202,7 +202,8 @@ impl Store {
         Ok(out)
     }
 
-    /// Passes the objects of one response to `consume`. Corrupt objects are collected, so that the error names them all.
+    /// Passes the objects of one response to `consume`. Corrupt objects are collected, so that the error names them
+    /// all.
     async fn read_page(
         &self,
         ctx: Option<Ctx>,

@@ -1,4 +1,5 @@
-//! `kubectl proxy`: an HTTP server on this machine that passes requests on to the API server with the user's credentials.
+//! `kubectl proxy`: an HTTP server on this machine that passes requests on to the API server with the user's
+//! credentials.
 //!
 //! ```text
 //!   curl ── HTTP ──▶ 127.0.0.1:8001 ─ filter(path, host, method) ─ + Authorization ──▶ 127.0.0.1:6443

@@ -1,4 +1,5 @@
-//! `declare`, `export`, `local`, `readonly`, `unset`, `read`, `mapfile`, `getopts`, `shopt`, `pushd`: variables and directories.
+//! `declare`, `export`, `local`, `readonly`, `unset`, `read`, `mapfile`, `getopts`, `shopt`, `pushd`: variables and
+//! directories.
 
 use crate::exec::{Flow, Shell};
 use crate::fs::Fs;

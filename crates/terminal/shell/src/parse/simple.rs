@@ -102,5 +102,6 @@ impl Parser {
 
 /// Whether a word is a builtin whose arguments are assignments.
 pub(crate) fn declares(w: &Word) -> bool {
-    matches!(w.0.as_slice(), [Part::Text(t)] if ["declare", "typeset", "local", "readonly", "export"].contains(&t.as_str()))
+    let builtins = ["declare", "typeset", "local", "readonly", "export"];
+    matches!(w.0.as_slice(), [Part::Text(t)] if builtins.contains(&t.as_str()))
 }

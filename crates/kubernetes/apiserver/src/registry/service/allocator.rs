@@ -284,8 +284,9 @@ impl Allocator {
     async fn release_ip(&self, ctx: Option<Ctx>, ip: &str) {
         let Some(registry) = self.registries.get("networking.k8s.io", "ipaddresses") else { return };
         let Ok(key) = registry.key("", ip) else { return };
+        // It may already be deleted.
         let _ =
-            registry.storage.store.delete(ctx, &key, &Preconditions::default(), None, async |_| Ok(())).await; // it may already be deleted
+            registry.storage.store.delete(ctx, &key, &Preconditions::default(), None, async |_| Ok(())).await;
     }
 
     /// Releases ports, with one write each.

@@ -306,7 +306,8 @@ impl Collector {
         self.references(api, node, uid, patch, |refs| refs.iter_mut().for_each(|r| *r = freed(r))).await
     }
 
-    /// Changes owner references: by a strategic merge patch, or for custom resources, which have none, by a merge patch.
+    /// Changes owner references: by a strategic merge patch, or for custom resources, which have none, by a merge
+    /// patch.
     async fn references(
         &self,
         api: &Client,
