@@ -4,6 +4,7 @@ mod contrast;
 mod cycles;
 mod i18n;
 mod layout;
+mod line_width;
 mod references;
 mod source;
 
@@ -43,6 +44,7 @@ pub fn tidy() -> Result {
     cycles::check(&files, &mut report);
     source::determinism(&files, &mut report);
     source::sizes(&files, &mut report);
+    line_width::check(&files, &mut report);
     references::outside(&files, &mut report);
     references::links(&files, &mut report);
     i18n::locales(&files, &mut report);
