@@ -27,7 +27,7 @@ for (const id of ["apply", "revisions", "cache", "encryption", "leader", "one-se
       await expect(app.locator(".lesson .done")).toHaveCount(1);
       await learner.leave();
 
-      // The first step has no earlier state to return to, but a finished lesson starts anew.
+      // The first step has no earlier state to return to, but a finished lesson restarts.
       for (const wrong of wrongAnswers(1)) {
         await learner.begin();
         await learner.fail(wrong);

@@ -59,7 +59,7 @@ export class App {
     });
   }
 
-  /** Loads the page anew, even if only the URL's fragment differs. */
+  /** Loads the page again, even if only the URL's fragment differs. */
   async goto(url: string) {
     if (this.page.url() !== "about:blank") await this.page.goto("about:blank");
     await this.act(this.page.goto(url || "./"));
