@@ -19,7 +19,7 @@ img-src 'self' data:; connect-src 'self'; worker-src 'self'; manifest-src 'self'
 pub struct Options {
     /// Build incrementally; the modules are larger and slower
     #[arg(long)]
-    quick: bool,
+    pub quick: bool,
 }
 
 impl Options {

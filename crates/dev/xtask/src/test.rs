@@ -56,6 +56,13 @@ pub fn test(options: &Options) -> Result {
         [] => Part::value_variants(),
         parts => parts,
     };
+    let needs_site = [Wasm, Worker, E2e].iter().any(|part| parts.contains(part));
+    if options.full && !parts.contains(&E2e) {
+        return Err("--full applies only to the part e2e".into());
+    }
+    if options.build.quick && !needs_site {
+        return Err("--quick applies only to the parts wasm, worker and e2e".into());
+    }
     let run_group = |group: &[Part]| -> Vec<Row> {
         let selected = group.iter().filter(|part| parts.contains(part));
         selected
@@ -68,7 +75,6 @@ pub fn test(options: &Options) -> Result {
     if passed(&rows) {
         // Neither group keeps all cores busy on its own.
         thread::scope(|scope| {
-            let needs_site = [Wasm, Worker, E2e].iter().any(|part| parts.contains(part));
             let page = needs_site.then(|| {
                 scope.spawn(browser::chromium);
                 scope.spawn(|| {
