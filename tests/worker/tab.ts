@@ -29,7 +29,7 @@ export const answer = (option: number) => command(0, 12, 0, 1, option);
 export const pause = () => command(2, 0);
 export const go = (speed = 1000) => command(2, 1, ...varint(speed));
 export const untilIdle = () => command(2, 6, ...varint(2e9));
-export const breakAtEtcdctl = () => command(1, 5, 1, ...string("etcdctl"), 0, 0, 0);
+export const breakAtEtcdctl = () => command(1, 6, 1, ...string("etcdctl"), 0, 0, 0);
 
 // A wall clock that the test moves.
 export class FakeClock implements Clock {

@@ -122,8 +122,12 @@ impl EngineSession {
                 self.changed = true;
             }
             command => {
-                if let Command::View(View::Subscribe { id, .. } | View::Unsubscribe { id }) = &command {
-                    self.subscriptions.remove(id);
+                match &command {
+                    Command::View(View::Subscribe { id, .. } | View::Unsubscribe { id }) => {
+                        self.subscriptions.remove(id);
+                    }
+                    Command::View(View::UnsubscribeAll) => self.subscriptions.clear(),
+                    _ => {}
                 }
                 self.session.handle(command);
             }

@@ -14,6 +14,8 @@ pub enum View {
     Subscribe { id: SubscriptionId, query: Query },
     /// Cancels a subscription.
     Unsubscribe { id: SubscriptionId },
+    /// Cancels every subscription. A rewind restores those of its checkpoint, which the page does not know.
+    UnsubscribeAll,
     /// Sets the user-supplied input for [`crate::query::Source::DecoderInput`]. Its format is detected.
     SetDecoderInput { data: Vec<u8> },
     /// Selects the request to step through.

@@ -203,6 +203,7 @@ impl Session {
         match view {
             View::Subscribe { id, query } => self.subscriptions.subscribe(id, query),
             View::Unsubscribe { id } => self.subscriptions.unsubscribe(id),
+            View::UnsubscribeAll => self.subscriptions = Subscriptions::default(),
             View::SetDecoderInput { data } => self.decoder_input = data,
             View::Follow(follow) => {
                 self.stepper.follow(follow, self.world.sim());

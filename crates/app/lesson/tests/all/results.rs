@@ -190,6 +190,20 @@ fn each_result_of_a_progress_file_is_graded() {
 }
 
 #[test]
+fn unsubscribe_all_cancels_the_subscriptions_to_the_lesson_and_the_cluster() {
+    let mut p = played(&[]);
+    let mut results_after = |last: View| {
+        for (id, query) in [(1, Query::Lesson { lang: Lang::En }), (2, Query::Path { trace: None })] {
+            p.engine.handle(Command::View(View::Subscribe { id: SubscriptionId(id), query }));
+        }
+        p.engine.handle(Command::View(last));
+        p.engine.take_events().iter().filter(|event| matches!(event, Event::QueryResult { .. })).count()
+    };
+    assert_eq!(results_after(View::Unsubscribe { id: SubscriptionId(3) }), 2);
+    assert_eq!(results_after(View::UnsubscribeAll), 0);
+}
+
+#[test]
 fn answers_and_hints_are_hidden_until_requested() {
     let mut p = played(&[]);
     let mut query_lesson = |act: Option<LessonAction>| {

@@ -158,6 +158,9 @@ impl Registry {
     pub fn set_context(&mut self, new: QueryContext) {
         let old = mem::replace(&mut self.context, new.clone());
         let (restored, configured) = (new.restores != old.restores, new.file_config != old.file_config);
+        if restored && new.has_cluster {
+            self.outbox.push(Outgoing::Cluster(Command::UnsubscribeAll));
+        }
         let input = &new.decoder_input;
         if input.number > 0 && (restored || input.number != old.decoder_input.number) {
             self.outbox.push(Outgoing::Cluster(Command::SetDecoderInput { data: input.data.to_vec() }));
@@ -190,10 +193,6 @@ impl Registry {
     pub fn receive(&mut self, origin: Origin, id: SubscriptionId, result: QueryResult) {
         self.file_query.take_if(|pending| *pending == id);
         let Some(subscription) = self.subscriptions.get_mut(&id).filter(|s| s.origin == origin) else {
-            // A rewind can bring back a subscription that ended after the checkpoint.
-            if origin == Origin::Cluster {
-                self.outbox.push(Outgoing::Cluster(Command::Unsubscribe { id }));
-            }
             return;
         };
         subscription.result = Erased::new(result);

@@ -128,7 +128,7 @@ pub struct Response {
     pub replayed_at: Option<u64>,
 }
 
-/// Why the engine responded. After any cause but `Update` it has no subscriptions.
+/// Why the engine responded. After any cause but `Update`, the page must replace its subscriptions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
