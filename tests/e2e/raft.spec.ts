@@ -20,7 +20,7 @@ async function playScenario(app: App, name: string, outcomes: RegExp[]) {
   for (const [i, next] of [/Step 2 of 3/, /Step 3 of 3/, /Finished/].entries()) {
     if (i > 0) await app.click(PRIMARY);
     await app.advanceTo(".scenario-bar", next, 500);
-    await expect(app.element(".fate")).toHaveText(outcomes[i]);
+    await expect(app.element(".write-outcome")).toHaveText(outcomes[i]);
   }
 }
 

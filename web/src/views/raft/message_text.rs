@@ -22,7 +22,7 @@ pub fn describe(t: T, m: &Message) -> String {
 
 /// Describes whether a message has arrived by `now`.
 pub fn delivery_text(t: T, m: &Message, now: u64) -> String {
-    match m.fate {
+    match m.delivery {
         Delivery::Arrives(at) if at > now => t.s("net.flying").to_string(),
         Delivery::Arrives(at) => t.f("net.arrived", &[("time", duration(at - m.sent))]),
         Delivery::Lost => t.s("net.lost").to_string(),
@@ -85,7 +85,8 @@ pub fn just_sent(log: &[Message], now: u64) -> Vec<&Message> {
 pub fn status(t: T, log: &[Message], now: u64) -> Option<(String, String)> {
     let copies = just_sent(log, now);
     let receivers = |matches: fn(Delivery) -> bool| {
-        let mut names: Vec<&str> = copies.iter().filter(|m| matches(m.fate)).map(|m| m.to.as_str()).collect();
+        let mut names: Vec<&str> =
+            copies.iter().filter(|m| matches(m.delivery)).map(|m| m.to.as_str()).collect();
         names.sort_unstable();
         names.join(", ")
     };
@@ -122,7 +123,7 @@ mod tests {
             sent,
             term: 3,
             index: 273,
-            fate: Delivery::Arrives(sent + 5),
+            delivery: Delivery::Arrives(sent + 5),
             ..Message::default()
         }
     }
@@ -141,7 +142,8 @@ mod tests {
     #[test]
     fn a_broadcast_is_one_sentence() {
         let append = |to, sent| Message { entries: 1, ..message("MsgApp", "m1", to, sent) };
-        let log = [append("m4", 9), Message { fate: Delivery::Lost, ..append("m3", 10) }, append("m2", 10)];
+        let log =
+            [append("m4", 9), Message { delivery: Delivery::Lost, ..append("m3", 10) }, append("m2", 10)];
         assert_eq!(line(&log, 10).unwrap(), "Term 3: m1 sends entry 274 to m2, m3. It does not reach m3.");
         assert_eq!(line(&log[..2], 10).unwrap(), "Term 3: m1 sends entry 274 to m3. It is lost.");
     }

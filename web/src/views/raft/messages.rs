@@ -28,7 +28,7 @@ pub fn use_recent(session: &Session, view: &View) -> Ptr<Messages> {
 /// Returns the messages that have not arrived, newest first. While time runs, only held ones last long enough to list.
 pub fn pending<'a>(session: &'a Session, recent: &'a [Message]) -> Vec<&'a Message> {
     let now = session.progress.now;
-    let in_flight = |m: &&Message| matches!(m.fate, Delivery::Arrives(at) if (m.sent..at).contains(&now));
+    let in_flight = |m: &&Message| matches!(m.delivery, Delivery::Arrives(at) if (m.sent..at).contains(&now));
     let recent = recent.iter().filter(|_| !session.in_real_time());
     let mut list: Vec<&Message> = recent.filter(in_flight).chain(&session.messages.held).collect();
     list.sort_by_key(|m| std::cmp::Reverse(m.id));
@@ -55,7 +55,7 @@ pub fn panel(ui: &Ui, session: &Session, recent: &[Message], selected: Option<u6
     let expanded = list.iter().find(|m| Some(m.id) == selected).or(list.first()).map(|m| m.id);
     let item = |m: &&Message| {
         let (view, id, open) = (ui.view.clone(), m.id, expanded == Some(m.id));
-        let state = match m.fate {
+        let state = match m.delivery {
             Delivery::Arrives(at) => {
                 t.f("raft.messages.arrives", &[("time", duration(at - session.progress.now))])
             }
@@ -96,7 +96,7 @@ fn details(t: T, m: &Message) -> Html {
         <div class="message-details">
             <p>{ sentence(t, m, m.to.clone()) }</p>
             <p class="lab">{ describe(t, m) }{ " · " }{ t.f("bytes", &[("n", num(m.size))]) }</p>
-            if m.fate == Delivery::Held { <div class="row wrap">{ held_actions(t, m) }</div> }
+            if m.delivery == Delivery::Held { <div class="row wrap">{ held_actions(t, m) }</div> }
         </div>
     }
 }
@@ -139,7 +139,7 @@ mod tests {
 
     #[test]
     fn messages_are_pending_until_they_arrive() {
-        let message = |id, sent, fate| Message { id, sent, fate, ..Message::default() };
+        let message = |id, sent, delivery| Message { id, sent, delivery, ..Message::default() };
         let held = message(2, 4, Delivery::Held);
         let recent = vec![
             message(1, 3, Delivery::Arrives(10)),

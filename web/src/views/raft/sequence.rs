@@ -43,7 +43,7 @@ pub struct Props {
 
 /// Returns the distinct send and arrival times, in order.
 pub fn moments(m: &Messages) -> Vec<u64> {
-    let arrived = |x: &Message| match x.fate {
+    let arrived = |x: &Message| match x.delivery {
         Delivery::Arrives(at) => Some(at),
         _ => None,
     };
@@ -192,7 +192,7 @@ fn drawing(props: &Props, on: Option<u64>, chosen: &UseStateHandle<Option<u64>>)
         let from = (x(msg.sent), lane(&msg.from));
         let mut waits = short(from, lane(&msg.to), step);
         waits.to.0 = waits.to.0.min(props.width - 8.0);
-        let (class, mark, line) = match msg.fate {
+        let (class, mark, line) = match msg.delivery {
             Delivery::Arrives(at) if at <= m.now => ("msg", "", Line { from, to: (x(at), lane(&msg.to)) }),
             Delivery::Arrives(_) => ("msg fly", "›", waits),
             Delivery::Held => ("msg held", "‖", waits),
@@ -302,7 +302,7 @@ fn table(t: T, m: &Messages) -> Html {
                     <th>{ t.s("links.to") }</th>
                     <th>{ t.s("net.message") }</th>
                     <th class="r">{ t.s("tree.bytes") }</th>
-                    <th>{ t.s("net.fate") }</th>
+                    <th>{ t.s("net.delivery") }</th>
                 </tr>
             </thead>
             <tbody>
@@ -327,7 +327,7 @@ mod tests {
 
     #[test]
     fn each_moment_has_one_column() {
-        let message = |sent, fate| Message { sent, fate, ..Message::default() };
+        let message = |sent, delivery| Message { sent, delivery, ..Message::default() };
         let list = vec![
             message(5, Delivery::Arrives(9)),
             message(5, Delivery::Arrives(8)),

@@ -34,7 +34,7 @@ pub fn traffic(props: &Props, members: &[(&Member, Point)], mut space: Space) ->
         let (&(sender, from), &(receiver, to)) = find(&message.from).zip(find(&message.to))?;
         // A response follows within microseconds, so while time runs it would hide every request.
         let readable = !paused && !message.kind.ends_with("Resp");
-        let (state, mark) = match message.fate {
+        let (state, mark) = match message.delivery {
             Delivery::Arrives(at) if at > now && paused => ("in-flight", ""),
             Delivery::Arrives(at)
                 if at + RECENT > now && readable && !props.network().is_cut(sender, receiver) =>

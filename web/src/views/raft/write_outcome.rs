@@ -60,9 +60,9 @@ pub fn of(cluster: &Cluster, replication: &Replication) -> Option<WriteOutcome> 
 pub fn summary(t: T, network: Network, replication: &Replication) -> Html {
     let Some((write, outcome)) = replication.write.as_ref().zip(of(network.cluster, replication)) else {
         return html! {
-            <section class="fate">
-                <h3>{ t.s("raft.fate.none") }</h3>
-                <p class="ink2">{ t.s("raft.fate.none.text") }</p>
+            <section class="write-outcome">
+                <h3>{ t.s("raft.outcome.none") }</h3>
+                <p class="ink2">{ t.s("raft.outcome.none.text") }</p>
             </section>
         };
     };
@@ -100,13 +100,13 @@ pub fn summary(t: T, network: Network, replication: &Replication) -> Html {
         None => "raft.client.waiting",
     };
     html! {
-        <section class="fate" data-outcome={name}>
+        <section class="write-outcome" data-outcome={name}>
             <h3 {class} aria-live="polite">
                 <span aria-hidden="true">{ mark }</span>
-                { t.f(&format!("raft.fate.{name}"), &args) }
+                { t.f(&format!("raft.outcome.{name}"), &args) }
             </h3>
             <p class="lab mono cut" lang="en" title={write.entry.summary.clone()}>{ &write.entry.summary }</p>
-            <p>{ t.f(&format!("raft.fate.{name}.text"), &args) }</p>
+            <p>{ t.f(&format!("raft.outcome.{name}.text"), &args) }</p>
             <p class="ink2">
                 { t.f(client, &args) }
                 if let Some(error) = error { { " " }<code class="lab" lang="en">{ &error.message }</code> }

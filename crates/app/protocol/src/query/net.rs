@@ -52,7 +52,8 @@ pub struct Message {
     pub kind: String,
     /// Virtual nanoseconds.
     pub sent: u64,
-    pub fate: Delivery,
+    /// When it arrives, or why it does not.
+    pub delivery: Delivery,
     /// The sender's term.
     pub term: u64,
     /// For `MsgApp`, the index that precedes the entries.

@@ -12,7 +12,7 @@ fn message(
     to: &str,
     kind: &str,
     sent: Time,
-    fate: DeliveryStatus,
+    status: DeliveryStatus,
     body: &Bytes,
 ) -> Message {
     let m = wire::raftpb::Message::decode(body.clone()).unwrap_or_default();
@@ -22,7 +22,7 @@ fn message(
         to: to.to_owned(),
         kind: kind.to_owned(),
         sent: sent.0,
-        fate: match fate {
+        delivery: match status {
             DeliveryStatus::Arrives(at) => Delivery::Arrives(at.0),
             DeliveryStatus::Lost => Delivery::Lost,
             DeliveryStatus::Held => Delivery::Held,
