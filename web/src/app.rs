@@ -99,7 +99,7 @@ fn frame(props: &Props) -> Html {
     // Only the user's own cluster is saved: not that of an embedded view, a lesson or a second tab.
     let preview = session.owner == Owner::Preview;
     let own = !embedded && session.lesson.is_none() && !preview && !session.persistence.locked;
-    let live = session.is_usable() && session.owner != Owner::Guest && !session.looking_back();
+    let live = session.is_usable() && session.owner != Owner::Guest && !session.is_rewound();
     effects::browser::use_worker(&ui, own && live);
     effects::browser::use_theme(&prefs);
     effects::browser::use_shortcuts(&keys);
@@ -133,7 +133,7 @@ fn frame(props: &Props) -> Html {
     let class = classes!(
         "app",
         layout.classes(),
-        session.looking_back().then_some("past"),
+        session.is_rewound().then_some("past"),
         session.paused().then_some("paused"),
         view.teach.map(|tab| format!("teach-{}", tab.id()))
     );

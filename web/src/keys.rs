@@ -115,7 +115,7 @@ impl Keys {
             Position::Span(_) | Position::Stage(_)
         ) {
             step::show(&self.ui, &self.session, Position::Latest);
-        } else if self.session.looking_back() {
+        } else if self.session.is_rewound() {
             step::return_to_now(&self.ui, &self.session);
         } else if stored && (self.view.keys.at.is_some() || self.view.keys.revision.is_some()) {
             self.ui.view.dispatch(ViewAction::Keys(KeysAction::At(None)));

@@ -18,7 +18,7 @@ pub fn use_documents(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRed
     // Open the document of a command such as `kubectl edit`.
     {
         let (ui, session) = (ui.clone(), session.clone());
-        let request = session.terminals.edit.clone().filter(|_| !session.looking_back());
+        let request = session.terminals.edit.clone().filter(|_| !session.is_rewound());
         use_effect_with(request, move |request| {
             let Some(request) = request else { return };
             if session.busy(request.term) {
@@ -36,14 +36,11 @@ pub fn use_documents(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRed
         let waiting = view.editor.effects();
         let idle: Vec<u32> = waiting.map(|(_, term)| term).filter(|term| !session.busy(*term)).collect();
         let view = view.dispatcher();
-        use_effect_with(
-            Some(idle).filter(|_| !session.looking_back() && session.has_cluster()),
-            move |idle| {
-                if let Some(idle) = idle.clone().filter(|idle| !idle.is_empty()) {
-                    view.dispatch(ViewAction::Editor(DocumentAction::Idle(idle)));
-                }
-            },
-        );
+        use_effect_with(Some(idle).filter(|_| !session.is_rewound() && session.has_cluster()), move |idle| {
+            if let Some(idle) = idle.clone().filter(|idle| !idle.is_empty()) {
+                view.dispatch(ViewAction::Editor(DocumentAction::Idle(idle)));
+            }
+        });
     }
     // Open the requested file, and show what commands write to the open one.
     let Documents { doc, opening, .. } = &view.editor;

@@ -48,7 +48,7 @@ pub fn use_following(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRed
 fn use_typed_commands(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>) {
     let in_progress = session.trace().is_some() && !session.path.steps.finished;
     let occupied = session.stepping()
-        || session.looking_back()
+        || session.is_rewound()
         || session.at_breakpoint()
         || in_progress && (session.paused() || hold::held(&session.now).is_some());
     // A lesson step that names a write's stage is about the write of an earlier step, whatever has been read since.

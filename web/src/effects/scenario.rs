@@ -39,7 +39,7 @@ pub fn use_scenario(ui: &Ui, session: &Session, view: &View) {
 
 fn step_is_done(session: &Session, progress: &Progress) -> bool {
     // After a rewind the cluster is paused, and the query results may still be those of another time.
-    let live = session.in_real_time() && !session.looking_back();
+    let live = session.in_real_time() && !session.is_rewound();
     let written = session.replication.write.as_ref().map(|write| write.trace) != progress.previous_write;
     let step = progress.step().filter(|_| live && written && progress.is_running());
     step.is_some_and(|step| {

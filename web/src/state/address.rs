@@ -89,7 +89,7 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     if let Some(key) = v.keys.key.as_ref().filter(|key| stored && key_text(key).as_bytes() == &***key) {
         out.push(("key", key_text(key)));
     }
-    let past = s.looking_back().then_some(s.progress.revision as i64);
+    let past = s.is_rewound().then_some(s.progress.revision as i64);
     if let Some(at) = v.keys.at.or(past).filter(|_| stored) {
         out.push(("at", at.to_string()));
     }

@@ -45,7 +45,7 @@ pub fn bar(ui: &Ui, session: &Session, Replaying { learner, replay, .. }: &Repla
     };
     // An input of the teacher's own discards the rest of the learner's work.
     let next = after_next_action(replay, session.progress.event)
-        .filter(|_| session.looking_back() && session.timeline.fork.is_none());
+        .filter(|_| session.is_rewound() && session.timeline.fork.is_none());
     let view = ui.view.clone();
     let back = move |_| {
         cluster::leave_guest();

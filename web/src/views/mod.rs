@@ -48,7 +48,7 @@ pub fn main(
         if let QueryState::NotFound(reason) = &inspected.value { Some(reason.clone()) } else { None };
     match view.view_kind {
         ViewKind::Overview => {
-            let live = session.trace().is_some() && !session.path.steps.finished && !session.looking_back();
+            let live = session.trace().is_some() && !session.path.steps.finished && !session.is_rewound();
             let scene = Scene {
                 ui,
                 path: session.path.clone(),
@@ -91,7 +91,7 @@ pub fn main(
                     value={inspected.value.found()}
                     read_only={file}
                     latest={if file { 0 } else { session.timeline.newest_revision as i64 }}
-                    now={(session.looking_back() && !file).then_some(session.timeline.newest)}
+                    now={(session.is_rewound() && !file).then_some(session.timeline.newest)}
                     {table}
                     rows={(size.height / 24).max(8) as u32}
                 />

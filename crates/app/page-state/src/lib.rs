@@ -7,6 +7,7 @@
 
 pub mod api_server;
 pub mod bytes;
+pub mod cluster_changes;
 pub mod course;
 pub mod documents;
 pub mod file_rules;
@@ -19,7 +20,6 @@ pub mod inspected;
 pub mod key_list;
 mod key_material;
 pub mod keys;
-pub mod news;
 pub mod notice;
 pub mod query;
 pub mod scenario;

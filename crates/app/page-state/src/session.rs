@@ -12,8 +12,8 @@ use protocol::{Diagnostic, Event, Mode, RunProgress, TermId, TraceId};
 use yew::Reducible;
 
 use crate::Ptr;
+use crate::cluster_changes::ClusterChanges;
 use crate::course::{Course, CourseAction};
-use crate::news::News;
 use crate::notice::{Notices, Topic};
 use crate::terminals::{EditRequest, Terminals};
 
@@ -134,7 +134,7 @@ pub struct Session {
     /// The notices above the view.
     pub notices: Notices,
     /// The latest fault or election.
-    pub news: News,
+    pub changes: ClusterChanges,
     /// Saving and sharing.
     pub persistence: Persistence,
     /// The lessons and the learner's progress.
@@ -249,7 +249,7 @@ impl Session {
     }
 
     /// Whether the cluster is rewound to before its furthest event.
-    pub fn looking_back(&self) -> bool {
+    pub fn is_rewound(&self) -> bool {
         self.progress.event < self.timeline.newest
     }
 
@@ -291,7 +291,7 @@ impl Session {
     /// Returns a command that was entered while the cluster was paused and has not begun, with its terminal.
     pub fn pending_command(&self) -> Option<(TermId, &str)> {
         let pending = self.terminals.running.iter().find(|(_, (_, since))| *since == self.progress.event);
-        let (term, (command, _)) = pending.filter(|_| self.paused() && !self.looking_back())?;
+        let (term, (command, _)) = pending.filter(|_| self.paused() && !self.is_rewound())?;
         Some((*term, command))
     }
 
@@ -320,12 +320,12 @@ impl Session {
         if cause != Cause::Update {
             self.timeline.restores += 1;
             if progress.event != self.progress.event {
-                self.news.rewind();
+                self.changes.rewind();
             }
         }
         self.progress = progress;
         self.timeline.newest = newest.max(progress.event);
-        if !self.looking_back() {
+        if !self.is_rewound() {
             self.timeline.newest_revision = progress.revision;
         }
         // A rewind that ends after the event requested last is an earlier request's.
@@ -422,7 +422,7 @@ impl Reducible for Session {
             }
             SessionAction::Cluster(cluster) => {
                 s.cluster = cluster.unwrap_or_default();
-                s.news.update(&self.cluster, &s.cluster, s.progress.now);
+                s.changes.update(&self.cluster, &s.cluster, s.progress.now);
                 s.notices.cluster_changed(&self.cluster, &s.cluster);
             }
             SessionAction::Path(path) => s.path = path.unwrap_or_default(),

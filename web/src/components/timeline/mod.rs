@@ -46,7 +46,7 @@ pub fn timeline(Props { ui, session, table, even }: &Props) -> Html {
                     ui={ui.clone()}
                     {strip}
                     width={size.width}
-                    past={session.looking_back()}
+                    past={session.is_rewound()}
                     {even}
                     {following}
                     event={session.progress.event}

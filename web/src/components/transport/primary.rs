@@ -59,13 +59,13 @@ impl Primary {
             _ if s.stepping() => Primary::Busy,
             _ if let Some(action) = Primary::in_scenario(s, v) => action,
             _ if at_newest && hold::held(&s.now).is_some() => Primary::Release,
-            _ if by_message && (!s.looking_back() || v.message_stops.contains(&s.progress.event)) => {
+            _ if by_message && (!s.is_rewound() || v.message_stops.contains(&s.progress.event)) => {
                 Primary::NextMessage
             }
             _ if by_message => Primary::ReturnToNow,
             (_, step) if in_progress => Primary::Next(step),
             (Some((term, _)), _) => Primary::Follow(term),
-            _ if s.looking_back() => Primary::ReturnToNow,
+            _ if s.is_rewound() => Primary::ReturnToNow,
             (_, Some(step)) => Primary::Next(Some(step)),
             _ if v.editor.doc.edited => apply,
             _ if let Some(command) = s.path.read_back.clone() => Primary::ReadBack(command),
@@ -77,7 +77,7 @@ impl Primary {
     fn in_scenario(s: &Session, v: &View) -> Option<Primary> {
         let progress = v.active_scenario()?;
         Some(match progress.is_running() {
-            _ if s.looking_back() => Primary::ReturnToNow,
+            _ if s.is_rewound() => Primary::ReturnToNow,
             true if s.paused() => Primary::ScenarioResume,
             true => Primary::ScenarioRunning,
             false => Primary::ScenarioStep(progress.step()?),

@@ -3,7 +3,7 @@
 use trace::Stage;
 
 use crate::actions::hold;
-use crate::state::news;
+use crate::state::cluster_changes;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::view::{View, ViewKind};
 use crate::views::overview::{cluster_events, phases};
@@ -59,9 +59,9 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
         .map(|(label, text)| Status { label, ..plain(text) });
     // The Raft view does not show the steps of the followed request.
     let step = if in_raft { message } else { step(t, s, v) };
-    if s.looking_back() {
-        let election =
-            news::leadership(&s.cluster, s.progress.now).filter(|_| s.election() == Some(s.progress.event));
+    if s.is_rewound() {
+        let election = cluster_changes::leadership(&s.cluster, s.progress.now)
+            .filter(|_| s.election() == Some(s.progress.event));
         let text = election.map(|event| cluster_events::sentence(t, &event)).or(step.map(|step| step.text));
         return Status {
             label: t.s("now.past").into(),
@@ -123,10 +123,10 @@ fn step(t: T, s: &Session, v: &View) -> Option<Status> {
 fn fault(t: T, s: &Session) -> Option<String> {
     let request_start = s.path.request.start;
     let recent =
-        s.news.latest.as_ref().filter(|event| {
+        s.changes.latest.as_ref().filter(|event| {
             event.time >= request_start && s.progress.now.saturating_sub(event.time) < RECENT
         });
-    let election = news::election(t, &s.cluster).map(|(state, _)| state);
+    let election = cluster_changes::election(t, &s.cluster).map(|(state, _)| state);
     let parts: Vec<_> =
         recent.map(|event| cluster_events::sentence(t, event)).into_iter().chain(election).collect();
     (!parts.is_empty()).then(|| parts.join(" · "))

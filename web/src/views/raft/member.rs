@@ -8,7 +8,7 @@ use super::faults::{self, Action};
 use super::quorum::Network;
 use super::{consequences, role_key};
 use crate::state::Ptr;
-use crate::state::news::newest_leader;
+use crate::state::cluster_changes::newest_leader;
 use crate::ui::Ui;
 use i18n::num;
 

@@ -77,7 +77,7 @@ pub struct Props {
     /// The scenario as of `event`.
     pub scenario: Option<Progress>,
     pub event: u64,
-    pub looking_back: bool,
+    pub is_rewound: bool,
     pub size: Size,
 }
 
@@ -142,7 +142,7 @@ pub fn raft(RaftProps { ui, session, view, size }: &RaftProps) -> Html {
         busy_terminals: session.terminals.running.keys().copied().collect(),
         scenario: view.scenario.as_ref().and_then(|progress| progress.at(session.progress.event)),
         event: session.progress.event,
-        looking_back: session.looking_back(),
+        is_rewound: session.is_rewound(),
         size: *size,
     };
     html! { <RaftView ..props /> }

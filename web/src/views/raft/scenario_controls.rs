@@ -18,7 +18,7 @@ pub fn scenario_menu(props: &Props) -> Html {
     let start = healthy_leader(network).zip([1, 2].into_iter().find(|id| !props.busy_terminals.contains(id)));
     let recovery = faults::recover(network);
     let obstacle = match &start {
-        _ if props.looking_back => Some(t.s("raft.scenarios.past")),
+        _ if props.is_rewound => Some(t.s("raft.scenarios.past")),
         Some(_) => None,
         None if network.voters() < 3 => Some(t.s("raft.scenarios.too_small")),
         None if healthy_leader(network).is_none() => Some(t.s("raft.scenarios.unhealthy")),

@@ -96,7 +96,7 @@ pub struct Registry {
 
 /// Whether the result of `old` can stay on screen until that of `new` arrives, so that typing and scrolling do not
 /// flicker. It cannot if it would pass for another value or file.
-fn can_stand_in(old: &Query, new: &Query) -> bool {
+fn can_keep_result(old: &Query, new: &Query) -> bool {
     match (old, new) {
         (Query::Value { source: old, .. }, Query::Value { source: new, .. }) => {
             old == new || matches!((old, new), (Source::Text { .. }, Source::Text { .. }))
@@ -132,7 +132,7 @@ impl Registry {
         let previous = mem::replace(&mut observer.subscription, subscription);
         let [old, new] = [previous, subscription].map(|id| self.subscriptions.get(&id?));
         let related =
-            old.zip(new).is_some_and(|(a, b)| a.origin == b.origin && can_stand_in(&a.query, &b.query));
+            old.zip(new).is_some_and(|(a, b)| a.origin == b.origin && can_keep_result(&a.query, &b.query));
         let result = new.map_or(QueryState::Loading, |new| new.result.clone());
         if !related || !matches!(result, QueryState::Loading) {
             observer.shown = result;

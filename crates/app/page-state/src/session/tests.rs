@@ -42,22 +42,22 @@ fn the_lifecycle_follows_the_worker() {
 }
 
 #[test]
-fn looking_back_is_before_the_newest_event() {
-    assert!(!running().looking_back());
-    assert!(running().reduce(response(Cause::Rewound, 5, vec![])).looking_back());
+fn a_cluster_is_rewound_before_its_newest_event() {
+    assert!(!running().is_rewound());
+    assert!(running().reduce(response(Cause::Rewound, 5, vec![])).is_rewound());
 }
 
 #[test]
-fn a_change_across_a_rewind_is_not_news() {
+fn a_change_across_a_rewind_is_not_reported() {
     let cluster = |alive| {
         let processes = vec![Process { name: "m1".into(), alive, ..Process::default() }];
         SessionAction::Cluster(Some(Ptr::new(Cluster { processes, ..Cluster::default() })))
     };
-    let has_news = |event| {
+    let is_reported = |event| {
         let rewound = running().reduce(cluster(true)).reduce(response(Cause::Rewound, event, vec![]));
-        rewound.reduce(cluster(false)).news.latest.is_some()
+        rewound.reduce(cluster(false)).changes.latest.is_some()
     };
-    assert_eq!([9, 5].map(has_news), [true, false]);
+    assert_eq!([9, 5].map(is_reported), [true, false]);
 }
 
 #[test]

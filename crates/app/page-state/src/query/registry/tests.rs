@@ -61,7 +61,7 @@ fn a_changed_search_keeps_its_rows_and_ignores_late_results() {
 }
 
 #[test]
-fn a_result_never_stands_in_for_another_value() {
+fn a_result_is_never_shown_for_another_value() {
     let mut registry = Registry::default();
     let observer = registry.add_observer::<Value>(|_| {});
     let value = |key: &str| Some(query::value(Source::Stored { key: key.into(), revision: None }, EXCERPT));

@@ -7,16 +7,16 @@ use i18n::T;
 
 /// The latest change to the cluster's processes or leader.
 #[derive(Clone, Debug, Default)]
-pub struct News {
+pub struct ClusterChanges {
     /// `None` until there is one, and after a rewind.
     pub latest: Option<ClusterEvent>,
     /// The next result is from another point in the timeline, so its differences are not changes.
     rewound: bool,
 }
 
-impl News {
+impl ClusterChanges {
     pub(crate) fn rewind(&mut self) {
-        *self = News { latest: None, rewound: true };
+        *self = ClusterChanges { latest: None, rewound: true };
     }
 
     pub(crate) fn update(&mut self, before: &Cluster, now: &Cluster, time: u64) {
