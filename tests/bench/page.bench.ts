@@ -111,7 +111,7 @@ test("interaction", async ({ app, page }) => {
       const place = await middle(field);
       await page.waitForTimeout(100);
       // On the second hover the bytes are already scrolled into view.
-      for (const wanted of [[".foot .hot"], [".foot .hot", beside, ".b.hot"]]) {
+      for (const wanted of [[".foot .highlighted"], [".foot .highlighted", beside, ".b.highlighted"]]) {
         times.push(await shown(page, "mouseover", wanted, () => page.mouse.move(...place)));
         await page.waitForTimeout(300);
         await page.mouse.move(0, 0);
@@ -122,11 +122,11 @@ test("interaction", async ({ app, page }) => {
     row(`  ${view}: the slowest of ${times.length}, ms`, Math.max(...times));
   }
   await app.showTab("editor");
-  await point("Overview", ".cm-content .u", ".cm-content .hot");
+  await point("Overview", ".cm-content .u", ".cm-content .highlighted");
   await page.click("[data-view=bytes]");
   await page.locator(".by > .ph .seg button").nth(1).click();
   await page.waitForSelector('.inspector [data-f$="containerPort"]');
-  await point("Bytes", ".inspector .yl .u", ".yl.hot");
+  await point("Bytes", ".inspector .yl .u", ".yl.highlighted");
 
   await page.click("[data-view=overview]");
   const times = [];

@@ -87,7 +87,7 @@ test("the fields of a stored key and its bytes lead to each other", async ({ app
   await app.hover('.inspector [data-f="spec.containers[0].image"]');
   expect((await highlighted(app, ".blocks")).text).toBe("agnhost");
   // From the last of its bytes back to the field.
-  const { x, y, width } = await app.box(app.locator(".blocks .b.hot").last());
+  const { x, y, width } = await app.box(app.locator(".blocks .b.highlighted").last());
   await app.act(app.page.mouse.click(x + width - 5, y + 10));
   await app.expectText(".inspector .foot", "spec.containers[0].image");
   // Arrow keys continue from there.

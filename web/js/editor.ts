@@ -43,7 +43,7 @@ export interface Editor {
   setLabel(label: string): void;
   // [line, column, endLine, endColumn, message] …, counted from 1.
   diagnose(list: [number, number, number, number, string][]): void;
-  // [start, end, field, hue, pattern, hot] …, in UTF-8 bytes.
+  // [start, end, field, hue, pattern, highlight] …, in UTF-8 bytes.
   mark(list: [number, number, number, number, number, number][]): void;
   suggestions(from: number, words: [string, string][]): void;
   show(byte: number): void;
@@ -89,7 +89,7 @@ const marks = StateField.define<DecorationSet>({
         e.value.flatMap((m) => [m[0], m[1]]),
       );
       const out: Range<Decoration>[] = [];
-      for (const [start, end, field, hue, pattern, hot] of e.value) {
+      for (const [start, end, field, hue, pattern, highlight] of e.value) {
         const from = at.get(start)!;
         const to = at.get(end)!;
         if (to <= from) continue;
@@ -98,10 +98,12 @@ const marks = StateField.define<DecorationSet>({
           attributes["data-h"] = String(hue);
           attributes["data-p"] = String(pattern);
         }
-        out.push(Decoration.mark({ class: (hue > 0 ? "u" : "u0") + (hot ? " hot" : ""), attributes }).range(from, to));
-        if (hot === 2) {
+        const classes = (hue > 0 ? "u" : "u0") + (highlight ? " highlighted" : "");
+        out.push(Decoration.mark({ class: classes, attributes }).range(from, to));
+        if (highlight === 2) {
           const line = tr.state.doc.lineAt(from);
-          out.push(Decoration.line({ class: "yl hot", attributes: { "data-h": String(hue) } }).range(line.from));
+          const decoration = Decoration.line({ class: "yl highlighted", attributes: { "data-h": String(hue) } });
+          out.push(decoration.range(line.from));
         }
       }
       out.sort((a, b) => a.from - b.from || a.value.startSide - b.value.startSide);

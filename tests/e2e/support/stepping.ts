@@ -69,7 +69,8 @@ export async function follow(app: App, line: string, n = 1) {
 export async function highlighted(app: App, selector: string) {
   const bytes = async (runs: string) =>
     Buffer.from((await app.locator(`${selector} ${runs}`).allTextContents()).join("").replaceAll(" ", ""), "hex");
-  return { text: (await bytes(".b.hot:not(.t)")).toString("latin1"), count: (await bytes(".b.hot")).length };
+  const text = (await bytes(".b.highlighted:not(.t)")).toString("latin1");
+  return { text, count: (await bytes(".b.highlighted")).length };
 }
 
 /** The hex grids of a stage's input and output. */

@@ -111,7 +111,7 @@ pub fn styled_bytes(
             let kind = cell.tag.then_some("t").or((byte == 0 && field.is_none()).then_some("zero"));
             let link = cell
                 .highlight
-                .then_some("hot")
+                .then_some("highlighted")
                 .or(cell.chain.then_some("chain"))
                 .or(cell.copy.then_some("copy"));
             styled.push(StyledByte { byte, slot, origin, kind, link });
@@ -184,13 +184,13 @@ pub fn row_cells(props: &Props) -> Html {
 
 /// Renders a row of bytes as ASCII.
 pub fn letters(styled: &[StyledByte]) -> Html {
-    let lit = |cell: &StyledByte| (cell.link == Some("hot")).then_some(cell.slot.0);
+    let active_hue = |cell: &StyledByte| (cell.link == Some("highlighted")).then_some(cell.slot.0);
     let letter =
         |cell: &StyledByte| if (0x20..0x7f).contains(&cell.byte) { char::from(cell.byte) } else { '·' };
     html! {
         <span class="asc" role="gridcell">
-            for run in styled.chunk_by(|a, b| lit(a) == lit(b)) {
-                <i class={lit(&run[0]).map(|_| "hot")} data-h={lit(&run[0]).and_then(digit)}>
+            for run in styled.chunk_by(|a, b| active_hue(a) == active_hue(b)) {
+                <i class={active_hue(&run[0]).map(|_| "highlighted")} data-h={active_hue(&run[0]).and_then(digit)}>
                     { run.iter().map(letter).collect::<String>() }
                 </i>
             }

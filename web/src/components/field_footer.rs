@@ -35,7 +35,7 @@ pub fn field_footer(props: &Props) -> Html {
             <div class="row">
                 if let Some(path) = &path {
                     <span
-                        class={classes!("mono", "cut", "strong", "u", "hot")}
+                        class={classes!("mono", "cut", "strong", "u", "highlighted")}
                         data-h={(hue > 0).then(|| hue.to_string())}
                         data-p={(hue > 0).then(|| pattern.to_string())}
                         lang="en"

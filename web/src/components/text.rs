@@ -87,7 +87,7 @@ fn lines(layer: &Layer, fields: &[Field]) -> Vec<Ptr<Vec<Piece>>> {
 
 /// Scrolls a pane to its first highlighted line, without scrolling its ancestors.
 fn reveal(pane: &web_sys::Element) {
-    let Some(element) = pane.query_selector(".yl.hot").ok().flatten() else { return };
+    let Some(element) = pane.query_selector(".yl.highlighted").ok().flatten() else { return };
     let (outer, inner) = (pane.get_bounding_client_rect(), element.get_bounding_client_rect());
     let by = (inner.top() - outer.top()).min((inner.bottom() - outer.bottom()).max(0.0));
     pane.set_scroll_top(pane.scroll_top() + by as i32);
@@ -153,12 +153,13 @@ struct LineProps {
 fn line(props: &LineProps) -> Html {
     let LineProps { pieces, highlight, .. } = props;
     // A text's only line contains every field, so it is not highlighted.
-    let lit = pieces.iter().flat_map(|p| &p.field).find(|(path, _)| !props.alone && highlight.is(path));
-    let hue = lit.map_or(0, |(path, _)| highlight.style(path).0);
+    let highlighted =
+        pieces.iter().flat_map(|p| &p.field).find(|(path, _)| !props.alone && highlight.is(path));
+    let hue = highlighted.map_or(0, |(path, _)| highlight.style(path).0);
     let indent = pieces.first().map_or(0, |p| p.text.len() - p.text.trim_start_matches([' ', '-']).len()) + 2;
     html! {
         <div
-            class={classes!("yl", lit.is_some().then_some("hot"))}
+            class={classes!("yl", highlighted.is_some().then_some("highlighted"))}
             data-h={(hue > 0).then(|| hue.to_string())}
             style={format!("--in:{indent}ch")}
         >
@@ -188,7 +189,7 @@ fn piece(props: &LineProps, highlight: &FieldHighlight, piece: &Piece) -> Html {
         if hue > 0 { "u" } else { "u0" },
         origin,
         long.then_some("long"),
-        highlight.is(field).then_some("hot")
+        highlight.is(field).then_some("highlighted")
     );
     html! {
         <span

@@ -149,8 +149,10 @@ pub fn tree(props: &Props) -> Html {
         }
     }
     let visible = visible(fields, &collapsed);
-    let lit = visible.iter().position(|i| highlight.is(&fields[*i].path));
-    use_scroll_to_field(&node, lit.is_some(), move |pane, _| lit.into_iter().for_each(|row| show(pane, row)));
+    let highlighted_row = visible.iter().position(|i| highlight.is(&fields[*i].path));
+    use_scroll_to_field(&node, highlighted_row.is_some(), move |pane, _| {
+        highlighted_row.into_iter().for_each(|row| show(pane, row))
+    });
     // The first visible row and the number of visible rows, as of the last scroll event.
     let viewport = use_state_eq(|| (0, 0));
     let first = usize::min(viewport.0, visible.len()).saturating_sub(2);
@@ -288,7 +290,7 @@ fn row(props: &RowProps) -> Html {
     let has_wire = field.number > 0;
     html! {
         <div
-            class={classes!("tr", highlighted.then_some("hot"), at_cursor.then_some("cur"))}
+            class={classes!("tr", highlighted.then_some("highlighted"), at_cursor.then_some("cur"))}
             role="treeitem"
             id={format!("f{i}")}
             aria-level={(field.depth + 1).to_string()}

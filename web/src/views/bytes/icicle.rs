@@ -202,7 +202,7 @@ fn block_view(BlockProps { ui, highlight, value, block: b, scale, font }: &Block
     let origin = (hue == 0 && field.leaf).then(|| origin_class(field.origin));
     html! {
         <i
-            class={classes!("f", origin, highlight.is(&field.path).then_some("hot"))}
+            class={classes!("f", origin, highlight.is(&field.path).then_some("highlighted"))}
             style={style}
             title={title}
             data-h={(hue > 0).then(|| hue.to_string())}

@@ -135,7 +135,7 @@ pub fn overview(props: &Props) -> Html {
             if vertical {
                 crate::keys::reveal(".payload .key-parts, .payload .panes");
             }
-            crate::keys::reveal(".payload .err, .payload .yaml .hot, .payload .diffs .selr");
+            crate::keys::reveal(".payload .err, .payload .yaml .highlighted, .payload .diffs .selr");
         }
     });
 
