@@ -94,8 +94,8 @@ const api = {
     void track(nextFrame()).then(() => {
       // Only a change of view adds a history entry.
       const from = new URLSearchParams(location.hash.slice(1)).get("view");
-      const another = from !== null && from !== params.get("view");
-      history[another ? "pushState" : "replaceState"](null, "", "#" + params);
+      const viewChanged = from !== null && from !== params.get("view");
+      history[viewChanged ? "pushState" : "replaceState"](null, "", "#" + params);
     });
   },
   glossary(lang: string): Promise<unknown> {

@@ -129,7 +129,7 @@ const hang = EditorView.decorations.compute(["doc"], (state) => {
 
 export function open(host: HTMLElement, text: string, hooks: EditorHooks): Editor {
   let { label } = hooks;
-  let answer: ((r: CompletionResult | null) => void) | undefined;
+  let respond: ((r: CompletionResult | null) => void) | undefined;
   const fieldAt = (target: EventTarget | null): number => {
     const el = (target as HTMLElement | null)?.closest?.("[data-f]") as HTMLElement | null;
     return el ? Number(el.dataset.f) : -1;
@@ -139,9 +139,9 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
     if (!word && !context.explicit) return null;
     const all = context.state.doc.toString();
     const at = utf8.encode(all.slice(0, context.pos)).length;
-    answer?.(null);
+    respond?.(null);
     return new Promise((resolve) => {
-      answer = resolve;
+      respond = resolve;
       hooks.suggest(all, at);
       setTimeout(() => resolve(null), 2000);
     });
@@ -233,8 +233,8 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
     suggestions(from, words) {
       const all = view.state.doc.toString();
       const at = toUtf16(all, [from]).get(from) ?? 0;
-      answer?.({ from: at, options: words.map(([label, detail]) => ({ label, detail })), validFor: /^[A-Za-z0-9]*$/ });
-      answer = undefined;
+      respond?.({ from: at, options: words.map(([label, detail]) => ({ label, detail })), validFor: /^[A-Za-z0-9]*$/ });
+      respond = undefined;
     },
     show(byte) {
       const at = toUtf16(view.state.doc.toString(), [byte]).get(byte) ?? 0;

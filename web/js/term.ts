@@ -41,13 +41,13 @@ export interface Term {
   theme(): void;
   text(): string;
   // Save and restore the screen (without the line being edited), the history and the list of running commands.
-  kept(running: string[]): string;
-  recall(kept: string): void;
+  serialize(running: string[]): string;
+  restore(saved: string): void;
   dispose(): void;
 }
 
 // Limits on the saved screen and history, in characters and commands.
-const KEPT = 1 << 16;
+const SAVED_CHARACTERS = 1 << 16;
 const COMMANDS = 500;
 // Scrollback length, in lines.
 const LINES = 20_000;
@@ -123,12 +123,12 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
   let cursor = 0;
   const history: string[] = [];
   let at = 0;
-  let kept = "";
+  let draft = "";
   let rest = ""; // Typed-ahead text for the next prompt.
-  let awake = false; // Whether the shell has started and can read input.
+  let shellReady = false; // Whether the shell has started and can read input.
   let held = false; // Whether the cluster is being replaced.
   let early = ""; // Complete lines buffered until the shell is ready.
-  let said = 0; // Lines of an incomplete command that are already on screen.
+  let echoedLines = 0; // Lines of an incomplete command that are already on screen.
   let search: string | undefined; // The Ctrl-R search term.
   let column = 0; // Where the program's output left the cursor, so that a prompt begins a line.
 
@@ -136,7 +136,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
   const status = Object.assign(document.createElement("div"), { className: "vh", role: "status" });
   let entered = false;
   let printed = { lines: 0, end: "" };
-  function say() {
+  function announce() {
     const text = printed.end.replace(/\x1b\[[0-9;]*[A-Za-z]/g, "").trim();
     const last = text.slice(text.lastIndexOf("\n") + 1);
     status.textContent =
@@ -188,7 +188,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     column = 0;
   }
   const send = (text: string) => {
-    if (awake && !held) hooks.line(text);
+    if (shellReady && !held) hooks.line(text);
     else early += `${text}\n`;
   };
   function enter() {
@@ -197,7 +197,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     below();
     if (editing) {
       remember(text);
-      said++;
+      echoedLines++;
       entered = true;
       printed = { lines: 0, end: "" };
     }
@@ -284,7 +284,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
         editing = false;
         rest = "";
         early = "";
-        said = 0;
+        echoedLines = 0;
         at = history.length;
         return hooks.interrupt();
       case "\x04":
@@ -343,13 +343,13 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       case "\x1bOA":
       case "\x10":
         if (!editing || at === 0) return;
-        if (at === history.length) kept = line.join("");
+        if (at === history.length) draft = line.join("");
         return set(history[--at]);
       case "\x1b[B":
       case "\x1bOB":
       case "\x0e":
         if (!editing || at >= history.length) return;
-        return set(++at === history.length ? kept : history[at]);
+        return set(++at === history.length ? draft : history[at]);
       case "\t":
         if (editing) hooks.complete(line.join(""), utf8.encode(line.slice(0, cursor).join("")).length);
         else insert("\t");
@@ -394,11 +394,11 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       editing = true;
       drawnRows = 0;
       if (!more) {
-        said = 0;
-        if (entered) say();
+        echoedLines = 0;
+        if (entered) announce();
         entered = false;
       }
-      awake = true;
+      shellReady = true;
       // Send buffered lines before the partial line that followed them.
       const typed = (early ? early + line.splice(0).join("") : "") + rest;
       if (early) cursor = 0;
@@ -411,15 +411,15 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       if (editing) {
         // Carry the partial line over to the next prompt.
         rest = line.join("");
-        const lines = command.split("\n").slice(said);
+        const lines = command.split("\n").slice(echoedLines);
         for (const text of lines) if (!history.includes(text)) remember(text);
         line = [...lines.join("\n> ")];
         cursor = line.length;
         redraw();
         below();
       }
-      awake = true;
-      said = 0;
+      shellReady = true;
+      echoedLines = 0;
       column = 0;
       editing = false;
       prompt = "";
@@ -437,10 +437,10 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       drawnRows = 0;
       column = 0;
       rest = "";
-      awake = false;
+      shellReady = false;
       held = false;
       early = "";
-      said = 0;
+      echoedLines = 0;
       search = undefined;
       prompt = "";
       editing = false;
@@ -448,7 +448,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     },
     hold(on) {
       held = on;
-      if (on || !awake || !early) return;
+      if (on || !shellReady || !early) return;
       const lines = early.split("\n").slice(0, -1);
       early = "";
       lines.forEach(hooks.line);
@@ -510,13 +510,13 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       }
       return lines.join("\n").trimEnd();
     },
-    kept(running) {
+    serialize(running) {
       const lines = api.text().split("\n");
-      const text = (editing ? lines.slice(0, -1) : lines).join("\n").slice(-KEPT);
+      const text = (editing ? lines.slice(0, -1) : lines).join("\n").slice(-SAVED_CHARACTERS);
       return JSON.stringify([text, history.slice(-COMMANDS), running]);
     },
-    recall(kept) {
-      const [text, commands, running] = JSON.parse(kept) as [string, string[], string[]];
+    restore(saved) {
+      const [text, commands, running] = JSON.parse(saved) as [string, string[], string[]];
       // The edited line is redrawn with the prompt.
       if (line.length > 0) put("\r\x1b[J");
       if (text) put(text + "\r\n");

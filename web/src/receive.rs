@@ -23,7 +23,7 @@ pub fn listen(session: Dispatcher, shows_own_cluster: impl Fn() -> bool + 'stati
             Message::Switching | Message::Response(Response { cause: Cause::Rewound, .. })
         );
         if replaces_terminals && shows_own_cluster() {
-            terminals::keep();
+            terminals::save_screens();
         }
         receive(&session, message);
     });
@@ -47,7 +47,7 @@ fn receive(session: &Dispatcher, message: Message) {
         Message::Preview => session.dispatch(SessionAction::Owner(Owner::Preview)),
         Message::Saved { revision } => session.dispatch(SessionAction::Saved(revision)),
         Message::Loaded { revision } => {
-            terminals::recall();
+            terminals::restore_screens();
             session.dispatch(SessionAction::Loaded(revision));
         }
         Message::Forked { end, first_line } => {

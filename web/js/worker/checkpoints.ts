@@ -66,12 +66,12 @@ export class Checkpoints {
     const budget = Math.max(BUDGET, this.newest.byteLength / 4);
     while (list.reduce((held, c) => held + c.difference.byteLength, 0) > budget) {
       const now = list.at(-1)!.event;
-      const worth = list
+      const scores = list
         .slice(0, -1)
         .map((c, i) => Number(list[i + 1].event - (list[i - 1]?.event ?? 0n)) / Number(now - c.event + 1n));
-      const least = worth.indexOf(Math.min(...worth));
-      const [gone] = list.splice(least, 1);
-      if (least > 0) list[least - 1].difference = joined(list[least - 1].difference, gone.difference);
+      const least = scores.indexOf(Math.min(...scores));
+      const [removed] = list.splice(least, 1);
+      if (least > 0) list[least - 1].difference = joined(list[least - 1].difference, removed.difference);
     }
   }
 }

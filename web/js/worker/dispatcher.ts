@@ -21,7 +21,7 @@ export class Dispatcher {
   }
 
   // Handles a batch. One that arrives before the first cluster runs waits for it. Under the manual clock, a batch also
-  // waits until the previous one has been answered, so that the time of its arrival makes no difference.
+  // waits until the previous one has its responses, so that the time of its arrival makes no difference.
   receive(calls: Call[]) {
     for (const { request } of calls) {
       if (request.type === "start") this.startup.start(request);

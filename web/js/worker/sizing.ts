@@ -32,7 +32,7 @@ export async function runSizing({ module, plan, memoryLimit }: SizingRequest, po
   }
 }
 
-// A failed allocation traps without a message, so ask the browser whether it would provide another 64 MiB.
+// A failed allocation traps without a message, so check whether the browser would provide another 64 MiB.
 function canGrow(memory: WebAssembly.Memory): boolean {
   try {
     memory.grow(1024);

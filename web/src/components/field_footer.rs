@@ -75,10 +75,10 @@ pub fn field_footer(props: &Props) -> Html {
 
 /// Returns the next or previous leaf among those the user wrote, or among all leaves if there are none.
 pub fn neighbour(value: &Value, path: Option<&str>, by: i32) -> Option<String> {
-    let yours: Vec<&Field> =
+    let user_fields: Vec<&Field> =
         value.fields.iter().filter(|f| f.leaf && f.origin == protocol::query::Origin::User).collect();
     let list: Vec<&Field> =
-        if yours.is_empty() { value.fields.iter().filter(|f| f.leaf).collect() } else { yours };
+        if user_fields.is_empty() { value.fields.iter().filter(|f| f.leaf).collect() } else { user_fields };
     let count = i32::try_from(list.len()).ok().filter(|n| *n > 0)?;
     let at = path.and_then(|p| list.iter().position(|f| f.path == p));
     let next = match at {
@@ -104,19 +104,24 @@ fn describe(props: &Props, value: &Value, index: usize) -> String {
         parts.push(field.kind.clone());
     }
     if let Some(layer) = encoded(value) {
-        let mine = || {
+        let marks_of_field = || {
             layer
                 .marks
                 .iter()
                 .filter(|m| m.field as usize == index && matches!(m.role, Role::Value | Role::Tag))
         };
-        if let (Some(a), Some(b)) = (mine().map(|m| m.start).min(), mine().map(|m| m.end).max()) {
+        if let (Some(a), Some(b)) =
+            (marks_of_field().map(|m| m.start).min(), marks_of_field().map(|m| m.end).max())
+        {
             parts.push(t.f("footer.range", &[("n", (b - a).to_string()), ("from", format!("{a:x}"))]));
         }
     }
     if let Some(stored) = value.layers.iter().find(|l| l.block > 0) {
-        let mine = || stored.marks.iter().filter(|m| m.field as usize == index && m.role == Role::Covers);
-        if let (Some(a), Some(b)) = (mine().map(|m| m.start).min(), mine().map(|m| m.end).max()) {
+        let marks_of_field =
+            || stored.marks.iter().filter(|m| m.field as usize == index && m.role == Role::Covers);
+        if let (Some(a), Some(b)) =
+            (marks_of_field().map(|m| m.start).min(), marks_of_field().map(|m| m.end).max())
+        {
             let block =
                 |byte: u32| (byte.saturating_sub(stored.block_start) / u32::from(stored.block)).to_string();
             parts.push(t.f("footer.blocks", &[("from", block(a)), ("to", block(b.saturating_sub(1)))]));

@@ -49,8 +49,8 @@ pub fn help(ui: &Ui) -> Html {
             <p><Prose ui={ui.clone()} text={t.s("help.text")} /></p>
             <p><button class="l" onclick={words}>{ t.s("words.title") }</button></p>
             <dl class="keys">
-                { for KEYS.iter().map(|(key, what)| html! {
-                    <div><dt><kbd>{ *key }</kbd></dt><dd>{ t.f(what, &[]) }</dd></div>
+                { for KEYS.iter().map(|(key, description_key)| html! {
+                    <div><dt><kbd>{ *key }</kbd></dt><dd>{ t.f(description_key, &[]) }</dd></div>
                 }) }
             </dl>
             <p class="lab">{ t.s("help.scope") }</p>

@@ -67,7 +67,7 @@ pub fn inspector(props: &Props) -> Html {
     let binary = value.layers.iter().position(|l| matches!(l.form, Form::Protobuf | Form::Cbor));
     let index = selected_layer.filter(|i| *i < value.layers.len()).or(binary).unwrap_or(0);
     let at = |index| LayerRef { result: value.clone(), fields, layer, index };
-    let (yours, added) = count(value);
+    let (user_fields, added) = count(value);
     html! {
         <div class="inspector">
             <div class="toolbar">
@@ -81,7 +81,7 @@ pub fn inspector(props: &Props) -> Html {
                     </span>
                 } else {
                     <span class="lab cut">
-                        { t.f("tree.count", &[("yours", num(yours)), ("added", num(added))]) }
+                        { t.f("tree.count", &[("yours", num(user_fields)), ("added", num(added))]) }
                     </span>
                 }
             </div>

@@ -148,7 +148,7 @@ fn export_button(props: &Props) -> Html {
 
 /// Renders the form for the EncryptionConfiguration.
 fn configuration(Props { ui, view, .. }: &Props) -> Html {
-    let (t, typist) = (ui.t, ui.clone());
+    let (t, input_ui) = (ui.t, ui.clone());
     html! {
         <div class="snapshot-config">
             <label>
@@ -162,7 +162,7 @@ fn configuration(Props { ui, view, .. }: &Props) -> Html {
                     autocomplete="off"
                     placeholder="kind: EncryptionConfiguration"
                     value={view.snapshot.config.to_string()}
-                    oninput={move |e| dispatch(&typist, SnapshotAction::Config(typed(&e).into()))}
+                    oninput={move |e| dispatch(&input_ui, SnapshotAction::Config(typed(&e).into()))}
                 />
             </label>
             <button class="btn sm" onclick={upload::on_click(ui, Target::SnapshotConfig)}>

@@ -129,7 +129,7 @@ pub fn text<W: 'static>(props: &Props<W>) -> Html {
                         pieces={pieces.clone()}
                         {highlight}
                         number={props.numbers.then_some(n + 1)}
-                        alone={lines.len() == 1}
+                        only_line={lines.len() == 1}
                     />
                 }
             }) }
@@ -146,7 +146,7 @@ struct LineProps {
     pieces: Ptr<Vec<Piece>>,
     highlight: FieldHighlight,
     number: Option<usize>,
-    alone: bool,
+    only_line: bool,
 }
 
 #[component(Line)]
@@ -154,7 +154,7 @@ fn line(props: &LineProps) -> Html {
     let LineProps { pieces, highlight, .. } = props;
     // A text's only line contains every field, so it is not highlighted.
     let highlighted =
-        pieces.iter().flat_map(|p| &p.field).find(|(path, _)| !props.alone && highlight.is(path));
+        pieces.iter().flat_map(|p| &p.field).find(|(path, _)| !props.only_line && highlight.is(path));
     let hue = highlighted.map_or(0, |(path, _)| highlight.style(path).0);
     let indent = pieces.first().map_or(0, |p| p.text.len() - p.text.trim_start_matches([' ', '-']).len()) + 2;
     html! {

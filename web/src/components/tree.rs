@@ -75,10 +75,10 @@ fn show(pane: &web_sys::Element, row: usize) {
 /// Returns a field's byte range in the encoded layer.
 fn range(value: &Value, index: usize) -> Option<(u32, u32)> {
     let layer = encoded(value)?;
-    let mine = || {
+    let marks_of_field = || {
         layer.marks.iter().filter(|m| m.field as usize == index && matches!(m.role, Role::Value | Role::Tag))
     };
-    Some((mine().map(|m| m.start).min()?, mine().map(|m| m.end).max()?))
+    Some((marks_of_field().map(|m| m.start).min()?, marks_of_field().map(|m| m.end).max()?))
 }
 
 /// Returns the layer that the tree's byte ranges refer to.

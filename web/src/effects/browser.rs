@@ -28,7 +28,7 @@ pub fn use_worker(ui: &Ui, save_terminals: bool) {
         receive::listen(session, save.clone());
         let listener = EventListener::new(&window(), "pagehide", move |_| {
             if save() {
-                terminals::keep();
+                terminals::save_screens();
             }
         });
         move || drop(listener)

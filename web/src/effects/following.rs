@@ -95,7 +95,7 @@ fn use_breakpoints(ui: &Ui, session: &UseReducerHandle<Session>) {
 /// Selects the API server of each request that Overview starts to show.
 #[hook]
 fn use_request_server(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>) {
-    // The path of a request can still arrive after the user has turned away from it.
+    // The path of a request can still arrive after the user has stopped following it.
     let name = session.path.request.server.as_ref().filter(|_| session.trace() == session.following.trace);
     let index = session.cluster.apiservers.iter().position(|server| Some(&server.process.name) == name);
     let (dispatcher, shown) = (ui.view.clone(), view.view_kind == ViewKind::Overview);

@@ -101,11 +101,11 @@ extern "C" {
     pub fn focus_term(this: &Term);
     #[wasm_bindgen(method)]
     pub fn theme(this: &Term);
-    /// Serializes the screen for [`Term::recall`].
+    /// Serializes the screen for [`Term::restore`].
     #[wasm_bindgen(method)]
-    pub fn kept(this: &Term, running: &Array) -> String;
+    pub fn serialize(this: &Term, running: &Array) -> String;
     #[wasm_bindgen(method)]
-    pub fn recall(this: &Term, kept: &str);
+    pub fn restore(this: &Term, saved: &str);
     #[wasm_bindgen(method, js_name = dispose)]
     pub fn dispose_term(this: &Term);
 

@@ -72,7 +72,7 @@ pub fn main(
                 value={inspected.value.found()}
                 {not_found}
                 path={session.path.clone()}
-                carried={view.bytes.request}
+                selection={view.bytes.request}
                 read_only={file}
                 {paused}
                 stride={view.stepper.stride}

@@ -47,7 +47,7 @@ fn drawing(Props { t, label, data, group, .. }: &Props) -> Html {
     let value = |series: &Series| data.unit.format(t, series.at(index));
     let values = data.series.iter().map(|series| format!("{} {}", series.label, value(series)));
     let marks = data.marks_at(index).map(|mark| mark.kind.name(t).to_owned());
-    let spoken = format!("{time}: {}", values.chain(marks).collect::<Vec<_>>().join(", "));
+    let value_text = format!("{time}: {}", values.chain(marks).collect::<Vec<_>>().join(", "));
     let kinds = MarkKind::ALL.into_iter().filter(|kind| data.visible_marks().any(|mark| mark.kind == *kind));
     html! {
         <div class="chart">
@@ -60,7 +60,7 @@ fn drawing(Props { t, label, data, group, .. }: &Props) -> Html {
                 aria-valuemin="0"
                 aria-valuemax={last.to_string()}
                 aria-valuenow={index.to_string()}
-                aria-valuetext={spoken}
+                aria-valuetext={value_text}
             />
             <ul class="chart-legend">
                 <li class="chart-time">{ t.f("chart.at", &[("time", time)]) }</li>

@@ -231,7 +231,7 @@ fn redraw(seq: u64, past: bool, keep: bool) {
     for (term, before, events) in all {
         term.reset(keep);
         if !before.is_empty() {
-            term.recall(&before);
+            term.restore(&before);
         }
         for event in &events {
             show(&term, event);
@@ -246,32 +246,32 @@ pub fn hold(on: bool) {
 }
 
 /// Saves the screens for the next visit.
-pub fn keep() {
+pub fn save_screens() {
     let rows: Array = TERMS.with(|terms| {
         let terms = terms.borrow();
-        let kept = terms.iter().filter_map(|(id, slot)| {
+        let saved = terms.iter().filter_map(|(id, slot)| {
             let running: Array = slot.running.iter().map(|command| JsValue::from_str(command)).collect();
-            Some((*id, slot.term.as_ref()?.kept(&running)))
+            Some((*id, slot.term.as_ref()?.serialize(&running)))
         });
-        kept.map(|(id, kept)| Array::of2(&id.into(), &kept.into())).collect()
+        saved.map(|(id, saved)| Array::of2(&id.into(), &saved.into())).collect()
     });
     if let Ok(rows) = JSON::stringify(&rows) {
         host::set_pref("terminals", &String::from(rows));
     }
 }
 
-/// Restores the screens saved by [`keep`].
-pub fn recall() {
+/// Restores the screens saved by [`save_screens`].
+pub fn restore_screens() {
     let rows = host::pref("terminals").and_then(|rows| JSON::parse(&rows).ok()?.dyn_into::<Array>().ok());
     for row in rows.unwrap_or_default().iter().filter_map(|row| row.dyn_into::<Array>().ok()) {
-        let (Some(id), Some(kept)) = (row.get(0).as_f64(), row.get(1).as_string()) else { continue };
+        let (Some(id), Some(saved)) = (row.get(0).as_f64(), row.get(1).as_string()) else { continue };
         TERMS.with(|terms| {
             let mut terms = terms.borrow_mut();
             let slot = terms.entry(id as TermId).or_default();
             if let Some(term) = &slot.term {
-                term.recall(&kept);
+                term.restore(&saved);
             }
-            slot.before = kept;
+            slot.before = saved;
         });
     }
 }

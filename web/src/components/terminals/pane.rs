@@ -122,7 +122,7 @@ fn screen(props: &ScreenProps) -> Html {
                         let mut terms = terms.borrow_mut();
                         let slot = terms.entry(id).or_default();
                         if !slot.before.is_empty() {
-                            term.recall(&slot.before);
+                            term.restore(&slot.before);
                         }
                         slot.term = Some(term);
                     });

@@ -45,7 +45,7 @@ pub struct Props {
     pub not_found: Option<String>,
     /// The stages of the selected request.
     pub path: Ptr<Path>,
-    pub carried: RequestSelection,
+    pub selection: RequestSelection,
     /// Whether stored values come from a database file.
     pub read_only: bool,
     pub paused: bool,
@@ -209,11 +209,11 @@ fn stage(path: &Path, span: &StageSpan) -> String {
 
 /// Returns the spans that have a payload, one for each name.
 fn stages(path: &Path) -> Vec<(String, &StageSpan)> {
-    let carried = |s: &&StageSpan| {
+    let has_payload = |s: &&StageSpan| {
         s.passed && (s.stage == Stage::DbPage || s.before.or(s.after).is_some_and(|n| n > 0))
     };
     let mut out: Vec<(String, &StageSpan)> = Vec::new();
-    for span in path.spans.iter().filter(carried) {
+    for span in path.spans.iter().filter(has_payload) {
         let name = stage(path, span);
         if out.iter().all(|(known, _)| *known != name) {
             out.push((name, span));
@@ -226,11 +226,11 @@ fn stages(path: &Path) -> Vec<(String, &StageSpan)> {
 fn request(props: &Props, requests: &[Request]) -> Html {
     let t = props.ui.t;
     let shown = &props.path.request;
-    let choose = |carried: fn(u64, Option<u64>) -> RequestSelection| {
+    let choose = |selection: fn(u64, Option<u64>) -> RequestSelection| {
         let (view, now) = (props.ui.view.clone(), shown.trace);
         Callback::from(move |e: Event| {
             if let Some(select) = e.target_dyn_into::<web_sys::HtmlSelectElement>() {
-                view.dispatch(ViewAction::Request(carried(now, select.value().parse().ok())));
+                view.dispatch(ViewAction::Request(selection(now, select.value().parse().ok())));
             }
         })
     };
@@ -268,14 +268,14 @@ fn request(props: &Props, requests: &[Request]) -> Html {
                 { t.s("bytes.stage") }
                 { " " }
                 <select class="pick mono" data-do="stage" onchange={at}>
-                    <option value="" selected={props.carried.span.is_none()}>
+                    <option value="" selected={props.selection.span.is_none()}>
                         { t.s("bytes.stage.last") }
                     </option>
                     for (name, s) in stages(&props.path) {
                         <option
                             lang="en"
                             value={s.span.to_string()}
-                            selected={props.carried.span == Some(s.span)}
+                            selected={props.selection.span == Some(s.span)}
                         >
                             { name }
                         </option>
@@ -392,7 +392,7 @@ fn headings(props: &Props) -> [&'static str; 2] {
     let passed = |stage| props.path.spans.iter().any(|s| s.passed && s.stage == stage);
     let applied = passed(Stage::Apply) && props.path.request.outcome.as_ref().is_none_or(|o| o.code < 400);
     match props.subject {
-        Subject::Request if props.carried.span.is_some() => ["bytes.encrypted.then", "inspector.bytes"],
+        Subject::Request if props.selection.span.is_some() => ["bytes.encrypted.then", "inspector.bytes"],
         Subject::Request if applied => ["bytes.encrypted", "bytes.stored"],
         Subject::Request if passed(Stage::Transformer) => ["bytes.encrypted.then", "bytes.stored.then"],
         Subject::Request => ["bytes.encrypted.then", "inspector.bytes"],
@@ -415,7 +415,7 @@ fn hex(props: &Props, value: &Ptr<Value>) -> Html {
         },
     };
     let [cipher_heading, plain_heading] = headings(props);
-    let alone = |index, head| {
+    let single_layer = |index, head| {
         html! {
             <div class="padx">
                 <p class="lab">{ t.s(head) }</p>
@@ -445,8 +445,8 @@ fn hex(props: &Props, value: &Ptr<Value>) -> Html {
         None => {
             html! {
                 <>
-                    { for encrypted.map(|index| alone(index, cipher_heading)) }
-                    { alone(plain, if encrypted.is_some() { "bytes.plain" } else { plain_heading }) }
+                    { for encrypted.map(|index| single_layer(index, cipher_heading)) }
+                    { single_layer(plain, if encrypted.is_some() { "bytes.plain" } else { plain_heading }) }
                 </>
             }
         }

@@ -151,9 +151,9 @@ fn hold(t: T, l: &Link, rules: &[HoldRule]) -> Html {
             {onchange}
         >
             <option value="-" selected={rules.is_empty()}>{ "–" }</option>
-            for (kind, what) in KINDS.iter() {
+            for (kind, description_key) in KINDS.iter() {
                 <option value={if kind.is_empty() { "*" } else { *kind }} selected={held(kind)}>
-                    { [*kind, &t.f(what, &[])].join(" ").trim().to_string() }
+                    { [*kind, &t.f(description_key, &[])].join(" ").trim().to_string() }
                 </option>
             }
         </select>

@@ -67,10 +67,10 @@ fn cell(
     let (from, to) = (oldest.first.max(first), newest.last.min(last));
     let write = replication.write.as_ref().map(|write| &write.entry);
     let is_this = |entry: &&Entry| first == last && (entry.index, entry.term) == (first, newest.term);
-    let yours = write.filter(is_this);
-    let entry = yours.or_else(|| m.log.iter().chain(&replica.entry_at_write).find(is_this));
+    let user_entry = write.filter(is_this);
+    let entry = user_entry.or_else(|| m.log.iter().chain(&replica.entry_at_write).find(is_this));
     let text = match entry {
-        _ if yours.is_some() => t.s("raft.log.yours").to_string(),
+        _ if user_entry.is_some() => t.s("raft.log.yours").to_string(),
         Some(entry) if entry.size == 0 => t.s("raft.log.no_op").to_string(),
         Some(entry) => label(entry).to_string(),
         None => t.f("raft.log.entries", &[("n", num(to - from + 1))]),

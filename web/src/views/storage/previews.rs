@@ -37,9 +37,9 @@ pub fn panels(ui: &Ui, database: &Database, paused: bool) -> Html {
         None => t.s("storage.defragment.file").into(),
     };
     // The two previews differ noticeably only while there are old revisions to drop.
-    let alone = database.after_defragmentation.size;
-    let defragment_note = match alone > database.after_both.size + database.after_both.size / 20 {
-        true => t.f("storage.defragment.alone", &[("size", size(alone))]),
+    let defragmented = database.after_defragmentation.size;
+    let defragment_note = match defragmented > database.after_both.size + database.after_both.size / 20 {
+        true => t.f("storage.defragment.alone", &[("size", size(defragmented))]),
         false => t.s("storage.defragment.effect").into(),
     };
     let compact_command = format!("compaction {} --physical", database.revision);
