@@ -19,7 +19,7 @@ test("lists with different resourceVersions, and a 410", JOURNEY, async ({ open 
   await app.advanceTo(".storetext", /aaa/);
 
   const send = async (row: number) => {
-    await app.click(app.locator(".ask .btn").nth(row));
+    await app.click(app.locator(".read-variants .btn").nth(row));
     await app.finish();
   };
   // Without resourceVersion, the cache first gets the current revision from etcd. With 0, it responds immediately.

@@ -64,7 +64,7 @@ pub fn menu(props: &Props) -> Html {
                     { item("files", t.s("panel.files"), None, || ViewAction::Panel(Some(Panel::Files))) }
                     if props.narrow {
                         { item("teach", t.s("teach.title"), None, || ViewAction::Teach(Some(TeachTab::Results))) }
-                        { item("cluster", t.s("world.title"), None, || ViewAction::Panel(Some(Panel::Cluster))) }
+                        { item("cluster", t.s("cluster.title"), None, || ViewAction::Panel(Some(Panel::Cluster))) }
                         { item("present", t.s("present.start"), None, present) }
                     }
                     { item("glossary", t.s("words.title"), None, || ViewAction::Panel(Some(Panel::Glossary))) }

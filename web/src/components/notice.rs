@@ -131,14 +131,14 @@ fn not_modelled(ui: &Ui, session: &Session) -> Html {
 fn guest(ui: &Ui) -> Html {
     html! {
         <div class="notice left" data-cell="guest">
-            <span>{ ui.t.s("world.guest") }</span>
+            <span>{ ui.t.s("cluster.guest") }</span>
             <span class="sp" />
             <button
                 class="btn sm"
                 data-do="own"
                 onclick={Callback::from(|_: MouseEvent| cluster::leave_guest())}
             >
-                { ui.t.s("world.own") }
+                { ui.t.s("cluster.own") }
             </button>
         </div>
     }
@@ -149,9 +149,11 @@ fn notice(ui: &Ui, topic: Topic, detail: &str) -> Html {
     let (dispatch, key) = (ui.session.clone(), topic.key());
     let close = Callback::from(move |_: MouseEvent| dispatch.dispatch(SessionAction::Dismiss(topic)));
     let help: Option<(_, fn())> = match topic {
-        Topic::Worker(NoticeKind::SaveFailed) => Some(("world.export", cluster::export)),
+        Topic::Worker(NoticeKind::SaveFailed) => Some(("cluster.export", cluster::export)),
         Topic::Worker(NoticeKind::ScriptUnavailable) => Some(("do.reload", page::reload)),
-        Topic::Worker(NoticeKind::ClusterReplaced) => Some(("world.before", cluster::restore_backup)),
+        Topic::Worker(NoticeKind::ClusterReplaced) => {
+            Some(("cluster.restore_backup", cluster::restore_backup))
+        }
         Topic::Worker(NoticeKind::SavedClusterDamaged | NoticeKind::SavedProgressDamaged) => {
             Some(("notice.damaged.download", cluster::export_unreadable))
         }

@@ -103,7 +103,7 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     });
     let panels = [
         (Panel::Files, "panel.files", ""),
-        (Panel::Cluster, "world.title", ""),
+        (Panel::Cluster, "cluster.title", ""),
         (Panel::Glossary, "words.title", ""),
         (Panel::Help, "help.title", "?"),
     ];
@@ -143,7 +143,7 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     if props.session.lesson.is_some() {
         add(t.s("lesson.leave").to_string(), "", Box::new(cluster::leave_guest));
     } else if props.session.owner == Owner::Guest {
-        add(t.s("world.own").to_string(), "", Box::new(cluster::leave_guest));
+        add(t.s("cluster.own").to_string(), "", Box::new(cluster::leave_guest));
     }
     for lang in Lang::ALL.into_iter().filter(|l| *l != props.prefs.lang) {
         let prefs = props.prefs.dispatcher();
@@ -180,16 +180,16 @@ fn keyword_actions(props: &Props) -> Vec<Action> {
             then();
         })
     };
-    add("find.share", t.s("world.share").to_string(), panel(cluster::share));
-    add("find.export", t.s("world.export").to_string(), Box::new(cluster::export));
+    add("find.share", t.s("cluster.share").to_string(), panel(cluster::share));
+    add("find.export", t.s("cluster.export").to_string(), Box::new(cluster::export));
     let ui = props.ui.clone();
     add(
         "find.import",
-        t.s("world.import").to_string(),
+        t.s("cluster.import").to_string(),
         Box::new(move || upload::choose(&ui, Target::Cluster)),
     );
     // Resetting deletes the cluster, so this only opens the panel that has the warning and the button.
-    add("find.reset", t.s("world.reset").to_string(), panel(|| {}));
+    add("find.reset", t.s("cluster.reset").to_string(), panel(|| {}));
     let embedded = props.view.view_kind;
     add("find.embed", t.s("palette.embed").to_string(), Box::new(move || page::copy_embed_code(embedded)));
     let (cluster, paused) = (&props.session.cluster, props.session.paused());

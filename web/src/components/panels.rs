@@ -55,7 +55,7 @@ pub fn sheet(props: &Props) -> Html {
         Panel::Cluster => {
             let hosts = hosts::hosts(t, &props.cluster, &props.messages);
             (
-                t.s("world.title"),
+                t.s("cluster.title"),
                 html! { <ClusterPanel ui={props.ui.clone()} share={props.share.clone()} {hosts} /> },
             )
         }
@@ -150,14 +150,14 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
     let set_topology: fn(&mut Config, &str) = |c, name| c.topology = Topology::from_name(name);
     html! {
         <>
-            <p><Prose ui={props.ui.clone()} text={t.s("world.text")} /></p>
+            <p><Prose ui={props.ui.clone()} text={t.s("cluster.text")} /></p>
             <div class="form">
                 { choice("profile", Profile::NAMES, config.profile as usize, set_profile) }
                 if let Some(topology) = config.effective_topology() {
                     { choice("topology", Topology::NAMES, topology as usize, set_topology) }
                 }
                 <label>
-                    { t.s("world.seed") }
+                    { t.s("cluster.seed") }
                     <input
                         type="number"
                         min="0"
@@ -166,7 +166,7 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
                     />
                 </label>
                 <label>
-                    { t.s("world.size") }
+                    { t.s("cluster.size") }
                     <select onchange={number(|c, n| c.members = n as u8)}>
                         for n in [1u8, 3, 5] {
                             <option value={n.to_string()} selected={config.members == n}>{ n }</option>
@@ -182,7 +182,7 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
                     </select>
                 </label>
                 <label>
-                    { t.s("world.nodes") }
+                    { t.s("cluster.nodes") }
                     <input
                         type="number"
                         min="0"
@@ -193,38 +193,38 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
                 </label>
                 <label class="check">
                     <input type="checkbox" checked={config.controllers} onchange={check} />
-                    { t.s("world.controllers") }
+                    { t.s("cluster.controllers") }
                 </label>
             </div>
             <div class="row gap wrap">
-                <button class="btn" onclick={begin} data-do="reset">{ t.s("world.reset") }</button>
+                <button class="btn" onclick={begin} data-do="reset">{ t.s("cluster.reset") }</button>
             </div>
-            <p class="lab">{ t.s("world.reset.text") }</p>
+            <p class="lab">{ t.s("cluster.reset.text") }</p>
             { props.hosts.clone() }
-            <h3>{ t.s("world.link") }</h3>
-            <p>{ t.s("world.link.text") }</p>
+            <h3>{ t.s("cluster.link") }</h3>
+            <p>{ t.s("cluster.link.text") }</p>
             <div class="row gap wrap">
                 <button class="btn" onclick={Callback::from(|_| cluster::share())} data-do="share">
-                    { t.s("world.share") }
+                    { t.s("cluster.share") }
                 </button>
             </div>
             { match &props.share {
                 Some(Share::Link(link)) => html! {
                     <p role="status" class="lab" data-link={link.clone()}>
-                        { t.f("world.shared", &[("n", num(link.len() as u64))]) }
+                        { t.f("cluster.shared", &[("n", num(link.len() as u64))]) }
                     </p>
                 },
-                Some(Share::Unavailable) => html! { <p role="status" class="lab">{ t.s("world.unlinked") }</p> },
+                Some(Share::Unavailable) => html! { <p role="status" class="lab">{ t.s("cluster.unlinked") }</p> },
                 None => Html::default(),
             } }
-            <h3>{ t.s("world.file") }</h3>
-            <p>{ t.s("world.file.text") }</p>
+            <h3>{ t.s("cluster.file") }</h3>
+            <p>{ t.s("cluster.file.text") }</p>
             <div class="row gap wrap">
                 <button class="btn" onclick={Callback::from(|_| cluster::export())} data-do="export">
-                    { t.s("world.export") }
+                    { t.s("cluster.export") }
                 </button>
                 <button class="btn" onclick={upload::on_click(&props.ui, Target::Cluster)} data-do="import">
-                    { t.s("world.import") }
+                    { t.s("cluster.import") }
                 </button>
             </div>
         </>

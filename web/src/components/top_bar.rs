@@ -45,11 +45,12 @@ pub fn top_bar(props: &Props) -> Html {
     };
     let view = ui.view.clone();
     let teach = move |_| view.dispatch(ViewAction::Teach(Some(TeachTab::Results)));
-    let members = (props.members > 0).then(|| t.f("world.members", &[("n", props.members.to_string())]));
+    let members =
+        (props.members > 0).then(|| t.f("cluster.member_count", &[("n", props.members.to_string())]));
     let cluster = html! {
         <>
             <span>
-                { t.s("world.title") }
+                { t.s("cluster.title") }
                 if let Some(members) = members { <span class="member-count">{ ": " }{ members }</span> }
             </span>
             { icon("down") }

@@ -87,7 +87,7 @@ pub fn lesson_list(props: &Props) -> Html {
                     { t.s("lesson.file") }
                 </button>
             </div>
-            <p class="lab">{ t.s("lesson.world") }</p>
+            <p class="lab">{ t.s("lesson.cluster") }</p>
             <h3>{ t.s("lesson.progress") }</h3>
             <p>{ t.s("lesson.progress.text") }</p>
             <div

@@ -42,9 +42,11 @@ pub fn input(t: T, input: &Input) -> Html {
                 Fault::Resume { process } => fault(leader(process), "fault.resume"),
                 Fault::Cut { from, to, .. } => fault(format!("{from} → {to}"), "fault.cut"),
                 Fault::Heal { from, to, .. } => fault(format!("{from} → {to}"), "fault.heal"),
-                Fault::StopHost { host } => format!("{} › {host} › {}", t.s("world.title"), t.s("host.stop")),
+                Fault::StopHost { host } => {
+                    format!("{} › {host} › {}", t.s("cluster.title"), t.s("host.stop"))
+                }
                 Fault::StartHost { host } => {
-                    format!("{} › {host} › {}", t.s("world.title"), t.s("host.start"))
+                    format!("{} › {host} › {}", t.s("cluster.title"), t.s("host.start"))
                 }
                 _ => return Html::default(),
             };

@@ -48,7 +48,7 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
     if !s.is_usable() {
         let key = match s.lifecycle {
             Lifecycle::Restoring => "now.restoring",
-            Lifecycle::Switching => "now.another",
+            Lifecycle::Switching => "now.switching",
             _ => "now.loading",
         };
         return plain(t.s(key).into());

@@ -179,7 +179,7 @@ pub fn bar(ui: &Ui) -> Html {
                 { t.s("exercise.back") }
             </button>
             <button class="btn sm" data-do="own" onclick={|_| cluster::leave_guest()}>
-                { t.s("world.own") }
+                { t.s("cluster.own") }
             </button>
         </div>
     }

@@ -23,7 +23,7 @@ pub fn describe(t: T, m: &Message) -> String {
 /// Describes whether a message has arrived by `now`.
 pub fn delivery_text(t: T, m: &Message, now: u64) -> String {
     match m.delivery {
-        Delivery::Arrives(at) if at > now => t.s("net.flying").to_string(),
+        Delivery::Arrives(at) if at > now => t.s("net.in_flight").to_string(),
         Delivery::Arrives(at) => t.f("net.arrived", &[("time", duration(at - m.sent))]),
         Delivery::Lost => t.s("net.lost").to_string(),
         Delivery::Held => t.s("net.held").to_string(),

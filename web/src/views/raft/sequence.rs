@@ -102,7 +102,7 @@ pub fn sequence_diagram(props: &Props) -> Html {
                     aria-pressed={props.heartbeats.to_string()}
                     onclick={heartbeats}
                 >
-                    { t.s("net.beats") }
+                    { t.s("net.heartbeats") }
                 </button>
             </div>
             { for m.held.iter().take(HELD).map(|x| held(t, x)) }

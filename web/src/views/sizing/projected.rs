@@ -125,7 +125,7 @@ fn growth(t: T, p: &Projection) -> ChartData {
 
 fn larger(t: T, projections: &[Projection]) -> Html {
     let head = [
-        "world.title",
+        "cluster.title",
         "sizing.larger.initial",
         "sizing.larger.growth",
         "sizing.larger.time",

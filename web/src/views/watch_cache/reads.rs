@@ -213,7 +213,7 @@ fn variants(props: &Props, exact: u64) -> Html {
     html! {
         <div class="sec wide">
             <h3>{ t.s("reads.other") }</h3>
-            <table class="tbl ask">
+            <table class="tbl read-variants">
                 <thead>
                     <tr>
                         <th lang="en">{ "resourceVersion" }</th>
@@ -248,10 +248,10 @@ fn variants(props: &Props, exact: u64) -> Html {
                                 <button
                                     class="btn sm"
                                     disabled={off}
-                                    aria-label={t.f("reads.ask.label", &[("version", name.clone())])}
+                                    aria-label={t.f("reads.send.label", &[("version", name.clone())])}
                                     onclick={click}
                                 >
-                                    { t.s("reads.ask") }
+                                    { t.s("reads.send") }
                                 </button>
                             </td>
                         </tr>
