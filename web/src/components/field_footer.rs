@@ -3,7 +3,7 @@
 use protocol::query::{Field, Role, Value};
 use yew::prelude::*;
 
-use super::tree::{encoded, origin_key};
+use super::tree::{origin_key, range};
 use crate::state::Ptr;
 use crate::state::highlight::{HighlightAction, use_highlight};
 use crate::ui::{Ui, icon};
@@ -103,25 +103,12 @@ fn describe(props: &Props, value: &Value, index: usize) -> String {
     } else if !field.kind.is_empty() {
         parts.push(field.kind.clone());
     }
-    if let Some(layer) = encoded(value) {
-        let marks_of_field = || {
-            layer
-                .marks
-                .iter()
-                .filter(|m| m.field as usize == index && matches!(m.role, Role::Value | Role::Tag))
-        };
-        if let (Some(a), Some(b)) =
-            (marks_of_field().map(|m| m.start).min(), marks_of_field().map(|m| m.end).max())
-        {
-            parts.push(t.f("footer.range", &[("n", (b - a).to_string()), ("from", format!("{a:x}"))]));
-        }
+    if let Some((a, b)) = range(value, index) {
+        parts.push(t.f("footer.range", &[("n", (b - a).to_string()), ("from", format!("{a:x}"))]));
     }
     if let Some(stored) = value.layers.iter().find(|l| l.block > 0) {
-        let marks_of_field =
-            || stored.marks.iter().filter(|m| m.field as usize == index && m.role == Role::Covers);
-        if let (Some(a), Some(b)) =
-            (marks_of_field().map(|m| m.start).min(), marks_of_field().map(|m| m.end).max())
-        {
+        let covering = || stored.marks.iter().filter(|m| m.field as usize == index && m.role == Role::Covers);
+        if let (Some(a), Some(b)) = (covering().map(|m| m.start).min(), covering().map(|m| m.end).max()) {
             let block =
                 |byte: u32| (byte.saturating_sub(stored.block_start) / u32::from(stored.block)).to_string();
             parts.push(t.f("footer.blocks", &[("from", block(a)), ("to", block(b.saturating_sub(1)))]));

@@ -73,7 +73,7 @@ fn show(pane: &web_sys::Element, row: usize) {
 }
 
 /// Returns a field's byte range in the encoded layer.
-fn range(value: &Value, index: usize) -> Option<(u32, u32)> {
+pub fn range(value: &Value, index: usize) -> Option<(u32, u32)> {
     let layer = encoded(value)?;
     let marks_of_field = || {
         layer.marks.iter().filter(|m| m.field as usize == index && matches!(m.role, Role::Value | Role::Tag))
@@ -82,7 +82,7 @@ fn range(value: &Value, index: usize) -> Option<(u32, u32)> {
 }
 
 /// Returns the layer that the tree's byte ranges refer to.
-pub fn encoded(value: &Value) -> Option<&protocol::query::Layer> {
+fn encoded(value: &Value) -> Option<&protocol::query::Layer> {
     [Form::Protobuf, Form::Cbor, Form::Json, Form::Yaml]
         .into_iter()
         .find_map(|form| value.layers.iter().find(|l| l.form == form))
