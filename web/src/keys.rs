@@ -216,6 +216,7 @@ fn find(selector: &str) -> Option<HtmlElement> {
     document()?.query_selector(selector).ok().flatten()?.dyn_into().ok()
 }
 
+/// Reports whether any element matches `selector`.
 pub fn exists(selector: &str) -> bool {
     find(selector).is_some()
 }

@@ -26,6 +26,7 @@ const BAR: i32 = 37;
 /// The main area and transport that presenter mode scales to the screen.
 const SLIDE: (f64, f64) = (950.0, 635.0);
 
+/// What the frame is used for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mode {
     Normal,
@@ -36,6 +37,7 @@ pub enum Mode {
     Embed,
 }
 
+/// The arrangement and sizes of the frame's regions.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Layout {
     /// The dock is a side column, not a drawer.
@@ -103,6 +105,7 @@ impl Layout {
         self.mode == Mode::Embed || !(self.side_column || self.narrow || self.presenting)
     }
 
+    /// Returns the CSS classes that select the grid.
     pub fn classes(&self) -> Classes {
         classes!(
             if self.side_column { "with-column" } else { "with-drawer" },

@@ -21,10 +21,12 @@ pub struct Ui {
 }
 
 impl Ui {
+    /// Changes the frame.
     pub fn frame(&self, action: FrameAction) {
         self.view.dispatch(ViewAction::Frame(action));
     }
 
+    /// Changes the position in the followed request, or the stepping options.
     pub fn stepper(&self, action: StepperAction) {
         self.view.dispatch(ViewAction::Stepper(action));
     }

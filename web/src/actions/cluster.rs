@@ -48,6 +48,7 @@ pub fn run(speed: u32) {
     host::run(Run::Go { speed });
 }
 
+/// Stops virtual time.
 pub fn pause() {
     host::run(Run::Pause);
 }

@@ -28,14 +28,17 @@ pub fn take_focus(ui: &Ui, selector: &str) {
     dispatch(ui, FilesAction::Focus(None));
 }
 
+/// Lists a folder in the file list.
 pub fn browse(ui: &Ui, folder: &str) {
     dispatch(ui, FilesAction::Browse(folder.into()));
 }
 
+/// Opens the dialog of a file operation.
 pub fn prompt(ui: &Ui, prompt: Prompt) {
     dispatch(ui, FilesAction::Prompt(Some(prompt)));
 }
 
+/// Closes the dialog.
 pub fn close_prompt(ui: &Ui) {
     dispatch(ui, FilesAction::Prompt(None));
 }
@@ -55,12 +58,14 @@ pub fn create(ui: &Ui, path: &str, text: &str) {
     finish_prompt(ui, ".cm-content");
 }
 
+/// Renames a file, and closes the dialog. The file keeps its unsaved changes.
 pub fn rename(ui: &Ui, from: &str, to: &str) {
     host::input(Input::RenameFile { from: from.into(), to: to.into() });
     dispatch(ui, FilesAction::Renamed { from: from.into(), to: to.into() });
     finish_prompt(ui, ".file-list");
 }
 
+/// Deletes a file and its draft, and closes the dialog.
 pub fn delete(ui: &Ui, path: &str) {
     host::input(Input::RemoveFile { path: path.into() });
     dispatch(ui, FilesAction::Discard(path.into()));

@@ -183,11 +183,13 @@ pub fn learner() -> String {
     host::pref("name").unwrap_or_default()
 }
 
+/// Sets the name that goes into results, and stores it for the next visit.
 pub fn set_learner(ui: &Ui, name: String) {
     host::set_pref("name", &name);
     ui.session.dispatch(SessionAction::Course(CourseAction::Learner(name)));
 }
 
+/// Sends an action to the running lesson, as an input.
 pub fn act(action: LessonAction) {
     host::input(protocol::Input::Lesson(action));
 }

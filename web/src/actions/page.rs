@@ -3,6 +3,7 @@
 use crate::host::{self, messages::Request};
 use crate::state::view::ViewKind;
 
+/// Reloads the page.
 pub fn reload() {
     host::reload();
 }

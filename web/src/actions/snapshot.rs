@@ -7,6 +7,7 @@ use crate::state::snapshot::SnapshotAction;
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
 
+/// Changes the database file's state.
 pub fn dispatch(ui: &Ui, action: SnapshotAction) {
     ui.view.dispatch(ViewAction::Snapshot(action));
 }

@@ -45,6 +45,7 @@ pub fn next(ui: &Ui, session: &Session, view: &View) {
     }
 }
 
+/// Reports whether Back has an earlier step or Raft message to move to.
 pub fn can_go_back(session: &Session, view: &View) -> bool {
     if message_step::applies(session, view) {
         message_step::previous(session, view).is_some()
@@ -130,11 +131,13 @@ pub fn speed(ui: &Ui, session: &Session, speed: u32) {
     }
 }
 
+/// Runs one simulation event.
 pub fn next_event(ui: &Ui) {
     show_latest(ui);
     host::run(Run::StepEvent);
 }
 
+/// Rewinds by one simulation event, counted from the target of a pending rewind.
 pub fn previous_event(ui: &Ui, session: &Session) {
     to(ui, session.target_event().saturating_sub(1));
 }

@@ -88,6 +88,7 @@ pub fn menu(props: &Props) -> Html {
     }
 }
 
+/// Renders the language selector.
 pub fn language_select(t: T, prefs: &UseReducerHandle<Prefs>) -> Html {
     let dispatcher = prefs.dispatcher();
     let onchange = move |e: Event| {

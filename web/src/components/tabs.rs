@@ -6,6 +6,7 @@ use yew::prelude::*;
 use crate::state::frame::{FrameAction, Tab};
 use crate::ui::Ui;
 
+/// A tab and its label.
 #[derive(Clone, PartialEq)]
 pub struct TabItem {
     pub tab: Tab,

@@ -10,6 +10,7 @@ use crate::state::session::Session;
 use crate::state::view::{KeysAction, View, ViewAction};
 use crate::ui::Ui;
 
+/// Runs each new cluster, and updates the selections after a start, a write or a rewind.
 #[hook]
 pub fn use_lifecycle(ui: &Ui, session: &Session, view: &View) {
     // A cluster runs from the start, unless it is a replay. Only the first one keeps the selection, which came from the

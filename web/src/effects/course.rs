@@ -13,6 +13,7 @@ use crate::ui::Ui;
 /// The most results that the grader reads from one file.
 const MAX_EXERCISES: usize = 50;
 
+/// Loads the lessons, their summaries and the progress once a lesson or the Lessons panel needs them.
 #[hook]
 pub fn use_course(ui: &Ui, session: &Session, view: &View) {
     let (course, dispatcher) = (&session.course, ui.session.clone());

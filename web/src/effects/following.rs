@@ -34,6 +34,7 @@ const READ_STAGES: [Stage; 7] = [
 /// The programs whose commands "Step commands" pauses.
 const CLIENTS: [&str; 3] = ["kubectl", "etcdctl", "curl"];
 
+/// Follows typed commands and breakpoints, and steps while Play is on.
 #[hook]
 pub fn use_following(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>) {
     use_typed_commands(ui, session, view);

@@ -7,6 +7,7 @@ use crate::state::session::{Owner, Session};
 use crate::state::view::{View, ViewAction};
 use crate::ui::Ui;
 
+/// Starts the linked lesson, and closes the panel and the teacher's tools when a lesson starts.
 #[hook]
 pub fn use_lifecycle(ui: &Ui, session: &Session, view: &View) {
     let (linked, starter) = (use_memo((), |()| lesson::linked()), ui.clone());

@@ -9,6 +9,7 @@ use crate::state::view::{View, ViewAction};
 use crate::ui::Ui;
 use crate::views::raft;
 
+/// Ends a step once it has had its effect, and drops the progress that an input in the past discards.
 #[hook]
 pub fn use_scenario(ui: &Ui, session: &Session, view: &View) {
     // The cluster pauses between steps, and keeps running after the last.

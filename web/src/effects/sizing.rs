@@ -7,6 +7,7 @@ use crate::state::sizing::{Interruption, SizingAction};
 use crate::state::view::{View, ViewAction};
 use crate::ui::Ui;
 
+/// Starts the worker of the run in progress, and terminates it when the run ends.
 #[hook]
 pub fn use_run(ui: &Ui, view: &View) {
     let ui = ui.clone();

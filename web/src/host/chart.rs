@@ -15,6 +15,7 @@ extern "C" {
     #[wasm_bindgen(method)]
     pub fn open(this: &Plotter, host: &web_sys::HtmlElement, hooks: &JsValue) -> Plot;
 
+    /// A uPlot instance.
     pub type Plot;
     #[wasm_bindgen(method, js_name = update)]
     fn update_values(this: &Plot, style: JsValue, times: &[f64], values: &[f64]);
@@ -35,6 +36,7 @@ pub struct Style {
     pub whole: bool,
 }
 
+/// The colour and pattern of a line.
 #[derive(Serialize)]
 pub struct LineStyle {
     /// The name of a CSS variable.
@@ -43,6 +45,7 @@ pub struct LineStyle {
     pub dash: &'static [u8],
 }
 
+/// A vertical line at a virtual time in seconds, with its symbol.
 #[derive(Serialize)]
 pub struct MarkStyle {
     pub time: f64,

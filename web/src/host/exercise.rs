@@ -11,6 +11,7 @@ extern "C" {
     #[wasm_bindgen(js_namespace = etcdscope, js_name = exerciseTools)]
     fn exercise_tools() -> Promise;
 
+    /// The loaded module.
     #[derive(Clone, PartialEq)]
     pub type Tools;
     /// Returns `None` unless the text is one YAML mapping. `lang` selects the translation that is read and edited.
@@ -29,8 +30,10 @@ extern "C" {
     /// Returns a scalar as text, a collection as YAML, and an empty string for a missing value.
     #[wasm_bindgen(method)]
     pub fn get(this: &Exercise, path: &str) -> String;
+    /// Reports whether the value exists and is not a collection.
     #[wasm_bindgen(method, js_name = isScalar)]
     pub fn is_scalar(this: &Exercise, path: &str) -> bool;
+    /// Reports whether the value is a mapping of languages to texts.
     #[wasm_bindgen(method, js_name = isTranslated)]
     pub fn is_translated(this: &Exercise, path: &str) -> bool;
     /// Returns the length of a list, or 0 for anything else.

@@ -42,10 +42,13 @@ extern "C" {
     /// Loads a language's glossary, as objects with `id`, `term` and `text`.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn glossary(lang: &str) -> Promise;
+    /// Creates a [`Term`] in `host`. `hooks` is a `TermHooks`.
     #[wasm_bindgen(js_namespace = etcdscope, js_name = term)]
     pub fn open_term(host: &web_sys::HtmlElement, hooks: &JsValue) -> Promise;
+    /// Creates an [`Editor`] in `host`. `hooks` is an `EditorHooks`.
     #[wasm_bindgen(js_namespace = etcdscope, js_name = editor)]
     pub fn open_editor(host: &web_sys::HtmlElement, text: &str, hooks: &JsValue) -> Promise;
+    /// Saves a file to the user's computer.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn download(name: &str, bytes: &[u8]);
     /// Returns the text of a paste event.
@@ -60,6 +63,7 @@ extern "C" {
     /// Reverses [`pack`]. Resolves to null if the input is damaged.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn unpack(packed: &str) -> Promise;
+    /// Reloads the page.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn reload();
     /// Returns `count` cryptographically random bytes, in base64.
@@ -71,39 +75,49 @@ extern "C" {
     /// Reads a preference from browser storage.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn pref(key: &str) -> Option<String>;
+    /// Writes a preference to browser storage.
     #[wasm_bindgen(js_namespace = etcdscope, js_name = setPref)]
     pub fn set_pref(key: &str, value: &str);
 
     /// One terminal (term.ts).
     #[derive(Clone)]
     pub type Term;
+    /// Prints a command's output.
     #[wasm_bindgen(method)]
     pub fn write(this: &Term, text: &str);
+    /// Shows a prompt. With `more`, it continues an incomplete command.
     #[wasm_bindgen(method)]
     pub fn prompt(this: &Term, text: &str, more: bool);
+    /// Marks a command as running, and echoes it if it was not typed here.
     #[wasm_bindgen(method)]
     pub fn busy(this: &Term, command: &str);
     #[wasm_bindgen(method)]
     pub fn clear(this: &Term);
+    /// Clears the screen. With `keep`, the line being edited is preserved.
     #[wasm_bindgen(method)]
     pub fn reset(this: &Term, keep: bool);
+    /// Turns input buffering on or off.
     #[wasm_bindgen(method)]
     pub fn hold(this: &Term, on: bool);
     #[wasm_bindgen(method)]
     pub fn cols(this: &Term) -> u16;
     #[wasm_bindgen(method)]
     pub fn rows(this: &Term) -> u16;
+    /// Completes the word that starts at byte `from`, or lists the candidates.
     #[wasm_bindgen(method)]
     pub fn completions(this: &Term, from: u32, words: &Array);
+    /// Enters text as if it were typed.
     #[wasm_bindgen(method, js_name = type)]
     pub fn type_text(this: &Term, text: &str);
     #[wasm_bindgen(method, js_name = focus)]
     pub fn focus_term(this: &Term);
+    /// Applies the page's current colours.
     #[wasm_bindgen(method)]
     pub fn theme(this: &Term);
     /// Serializes the screen for [`Term::restore`].
     #[wasm_bindgen(method)]
     pub fn serialize(this: &Term, running: &Array) -> String;
+    /// Restores the result of [`Term::serialize`].
     #[wasm_bindgen(method)]
     pub fn restore(this: &Term, saved: &str);
     #[wasm_bindgen(method, js_name = dispose)]
@@ -114,18 +128,25 @@ extern "C" {
     pub type Editor;
     #[wasm_bindgen(method)]
     pub fn text(this: &Editor) -> String;
+    /// Replaces the text and resets the undo history, unless the text is unchanged.
     #[wasm_bindgen(method)]
     pub fn set(this: &Editor, text: &str);
+    /// Sets the accessible name.
     #[wasm_bindgen(method, js_name = setLabel)]
     pub fn set_label(this: &Editor, label: &str);
+    /// Replaces the diagnostics: `[line, column, end line, end column, message]`, counted from 1.
     #[wasm_bindgen(method)]
     pub fn diagnose(this: &Editor, list: &Array);
+    /// Replaces the field marks: `[start, end, field, hue, pattern, highlight]`, in UTF-8 bytes.
     #[wasm_bindgen(method)]
     pub fn mark(this: &Editor, list: &Array);
+    /// Responds to the pending request for completions with `[label, detail]` pairs that start at byte `from`.
     #[wasm_bindgen(method)]
     pub fn suggestions(this: &Editor, from: u32, words: &Array);
+    /// Scrolls a byte offset into view.
     #[wasm_bindgen(method)]
     pub fn show(this: &Editor, byte: u32);
+    /// Moves the focus to the start of a line, counted from 1.
     #[wasm_bindgen(method, js_name = goToLine)]
     pub fn go_to_line(this: &Editor, line: u32);
     #[wasm_bindgen(method, js_name = dispose)]
@@ -153,15 +174,18 @@ pub fn send(command: Command) {
     post(Request::Command { bytes: Bytes::new(&protocol::encode(&command)) });
 }
 
+/// Sends an input to the engine, and records it if a recording is active.
 pub fn input(input: Input) {
     recorder::input(&input);
     send(Command::Input(input));
 }
 
+/// Sends a [`Command::View`], which is not logged as an input.
 pub fn view(view: View) {
     send(Command::View(view));
 }
 
+/// Runs, steps or pauses the cluster.
 pub fn run(run: Run) {
     send(Command::Run(run));
 }
@@ -174,15 +198,18 @@ impl Hooks {
         Hooks(Object::new())
     }
 
+    /// Sets a property.
     pub fn value(self, name: &str, value: impl Into<JsValue>) -> Self {
         Reflect::set(&self.0, &name.into(), &value.into()).expect("a plain object takes any property");
         self
     }
 
+    /// Sets a callback.
     pub fn function(self, name: &str, function: &Function) -> Self {
         self.value(name, function.clone())
     }
 
+    /// Returns the finished object.
     pub fn js(self) -> JsValue {
         self.0.into()
     }

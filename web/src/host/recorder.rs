@@ -163,6 +163,7 @@ pub fn stop() -> Recording {
     recording
 }
 
+/// Reports whether inputs are being recorded.
 pub fn is_active() -> bool {
     ACTIVE.with_borrow(Option::is_some)
 }

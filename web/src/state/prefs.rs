@@ -23,6 +23,7 @@ pub enum Theme {
 impl Theme {
     pub const ALL: [Theme; 3] = [Theme::Auto, Theme::Light, Theme::Dark];
 
+    /// Returns the name used in URLs and in storage.
     pub fn name(self) -> &'static str {
         match self {
             Theme::Auto => "auto",
@@ -32,6 +33,7 @@ impl Theme {
     }
 }
 
+/// The language and the colour scheme.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Prefs {
     pub lang: Lang,
@@ -74,6 +76,7 @@ fn system() -> Theme {
     if dark.is_some_and(|m| m.matches()) { Theme::Dark } else { Theme::Light }
 }
 
+/// A change to the [`Prefs`].
 pub enum PrefsAction {
     Lang(Lang),
     Theme(Theme),

@@ -108,6 +108,7 @@ pub struct Mark {
     pub kind: MarkKind,
 }
 
+/// The event that a [`Mark`] represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkKind {
     Election,

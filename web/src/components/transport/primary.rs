@@ -12,6 +12,7 @@ use crate::ui::Ui;
 use i18n::T;
 use i18n::explain;
 
+/// The primary button's action, or the reason that it is disabled.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Primary {
     /// Moves to the next step, which is unknown while a response is in transit.
@@ -94,6 +95,7 @@ impl Primary {
         matches!(self, Primary::Busy | Primary::ScenarioRunning)
     }
 
+    /// Reports whether the button has no action, even if only until a step ends.
     pub fn is_disabled(&self) -> bool {
         self.is_waiting() || matches!(self, Primary::NoApiServer | Primary::Loading)
     }
@@ -143,6 +145,7 @@ pub fn step_forward(ui: &Ui, s: &Session, v: &View) {
     }
 }
 
+/// Returns the label of the button's current action.
 pub fn label(t: T, s: &Session, v: &View) -> String {
     let key = match Primary::of(s, v) {
         Primary::Next(Some((stage, phase))) => {

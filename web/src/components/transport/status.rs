@@ -17,6 +17,7 @@ const RECENT: u64 = 10_000_000_000;
 /// The number of Latin characters that fit in two lines on a laptop.
 const LONG: usize = 88;
 
+/// Whether the status line reports the present, the past or a failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {
     Present,
@@ -24,6 +25,7 @@ pub enum Tone {
     Failure,
 }
 
+/// The contents of the status line.
 pub struct Status {
     /// Empty if the text needs none.
     pub label: String,

@@ -11,6 +11,7 @@ use crate::host;
 const KEY: &str = "teach.drafts";
 const OPEN_KEY: &str = "teach.draft";
 
+/// The YAML of an exercise that is being written.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Draft {
     /// Identifies the draft while its `id` field is edited.
@@ -18,6 +19,7 @@ pub struct Draft {
     pub text: String,
 }
 
+/// All drafts, and which one is open.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Drafts {
     pub list: Vec<Draft>,
@@ -27,6 +29,7 @@ pub struct Drafts {
     pub unsaved: bool,
 }
 
+/// A change to the [`Drafts`].
 pub enum Action {
     Add(String),
     Open(usize),
@@ -56,6 +59,7 @@ fn store(draft: &Draft, keep: bool) -> bool {
 }
 
 impl Drafts {
+    /// Reads the stored drafts, and opens the one that was open last, or else the first.
     pub fn load() -> Drafts {
         let (list, key) = (stored(), host::pref(OPEN_KEY));
         let open = list.iter().position(|draft| Some(&draft.key) == key.as_ref()).unwrap_or(0);

@@ -34,6 +34,7 @@ pub struct Cluster {
 }
 
 impl Cluster {
+    /// Copies from the session what the editor needs.
     pub fn of(session: &Session) -> Cluster {
         let (number, restores) = (session.cluster_number, session.timeline.restores);
         Cluster { number, restores, preview: session.owner == Owner::Preview, lesson: session.lesson.clone() }
@@ -51,12 +52,14 @@ pub struct Target {
 }
 
 impl Target {
+    /// Describes the draft with this `key`. `exercise` is its `text`, parsed.
     pub fn new(key: &str, text: &str, exercise: &Exercise, step: usize) -> Target {
         let initial = [key.into(), exercise.get("world"), exercise.get("files"), exercise.get("setup")];
         Target { text: text.into(), id: exercise.get("id"), step, initial }
     }
 }
 
+/// The state of the preview; see [`use_preview`].
 pub struct Preview {
     /// Restarts the cluster, and plays the solution up to the step with this index.
     pub restart: Callback<usize>,
@@ -68,6 +71,7 @@ pub struct Preview {
 }
 
 impl Preview {
+    /// Returns `running` or `starting`.
     pub fn state(&self) -> &'static str {
         if self.running { "running" } else { "starting" }
     }

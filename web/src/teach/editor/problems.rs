@@ -13,6 +13,7 @@ const DELAY: u32 = 200;
 /// The problems of a text. They are `None` while its job runs.
 type Report = Option<(String, Option<Vec<Problem>>)>;
 
+/// The errors and warnings of a draft; see [`use_problems`].
 pub struct Problems {
     /// Plays the draft's solution.
     pub check: Callback<()>,
@@ -89,10 +90,12 @@ impl Problems {
         self.state == "failed" && self.list.iter().any(|problem| problem.warning.is_none())
     }
 
+    /// Returns the errors that have a line number, without the warnings.
     pub fn errors(&self) -> Vec<Problem> {
         self.list.iter().filter(|problem| problem.warning.is_none() && problem.line > 0).cloned().collect()
     }
 
+    /// Renders the problems. A click on a line number calls `go_to_line`.
     pub fn render(&self, t: T, go_to_line: &Callback<u32>) -> Html {
         let item = |problem: &Problem| {
             let line = problem.line;

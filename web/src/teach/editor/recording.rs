@@ -17,6 +17,7 @@ pub enum Part {
 }
 
 impl Part {
+    /// Returns the list's path in the exercise.
     pub fn path(self) -> String {
         match self {
             Part::Setup => "setup".into(),
@@ -33,6 +34,7 @@ enum State {
     Incomplete(Part, usize),
 }
 
+/// The state and controls of a recording; see [`use_recorder`].
 pub struct Recorder {
     state: State,
     /// The preview has restarted, so inputs are recorded.

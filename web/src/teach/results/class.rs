@@ -5,6 +5,7 @@ use protocol::teach::{Outline, StepOutline};
 
 use super::state::Entry;
 
+/// The graded results of one version of an exercise.
 pub struct Class<'a> {
     pub outline: &'a Outline,
     /// Sorted by name.
@@ -32,6 +33,7 @@ pub fn classes(entries: &[Entry]) -> Vec<Class<'_>> {
 }
 
 impl<'a> Class<'a> {
+    /// Reports whether these are the results of this version of an exercise.
     pub fn is(&self, id: &str, digest: &str) -> bool {
         self.outline.about.id == id && self.outline.digest == digest
     }

@@ -34,12 +34,14 @@ fn steps_reached(entry: &Entry) -> usize {
     entry.replay.as_ref().map_or(0, |(replay, _)| replay.starts.len())
 }
 
+/// Renders a button that replays a learner's work from a step.
 pub fn replay_button(props: &Props, entry: &Entry, step: usize, label: String) -> Html {
     html! {
         <button class="btn sm" data-do="replay" onclick={open(props, entry, step, true)}>{ label }</button>
     }
 }
 
+/// Renders the question with the most wrong first answers, and how often each option was chosen.
 pub fn most_missed(props: &Props, class: &Class) -> Html {
     let t = props.ui.t;
     let Some((step, missed)) = class.most_missed() else {

@@ -28,6 +28,7 @@ impl Entry {
     }
 }
 
+/// A result file, and its grades once it has them.
 #[derive(Clone, Debug, PartialEq)]
 pub struct File {
     pub id: u32,
@@ -39,6 +40,7 @@ pub struct File {
     queued: bool,
 }
 
+/// The added files, and what is selected among them.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Results {
     /// Sorted by name, as `etcdscope grade` does.
@@ -53,6 +55,7 @@ pub struct Results {
     pub selected: Option<(u32, usize)>,
 }
 
+/// A change to the [`Results`].
 pub enum Action {
     Add(Vec<ClassFile>),
     Queued(Vec<u32>),
@@ -146,6 +149,7 @@ impl File {
     }
 }
 
+/// Returns the file name and the grade of each entry.
 pub fn rows(entries: &[Entry]) -> Vec<Row> {
     entries.iter().map(|entry| (entry.file.clone(), entry.grade.clone())).collect()
 }

@@ -16,6 +16,7 @@ pub fn state_key(state: StoredState) -> &'static str {
     }
 }
 
+/// Renders one row for each resource and prefix.
 pub fn table(ui: &Ui, e: &Encryption) -> Html {
     let t = ui.t;
     html! {

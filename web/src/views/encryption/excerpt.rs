@@ -34,6 +34,7 @@ pub enum Note {
     Field(String),
 }
 
+/// A labelled row of an excerpt, or a gap between rows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Line {
     Row {
@@ -44,6 +45,7 @@ pub enum Line {
     Hidden(usize),
 }
 
+/// The chosen rows of a stored value, and the byte ranges to mark.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Excerpt {
     /// The bytes that identify the encoding, or the provider and key.

@@ -26,6 +26,7 @@ fn command(name: &'static str, label: String, command: String, paused: bool) -> 
     }
 }
 
+/// Renders the plugin's state and controls, or a note if there is no plugin.
 pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
     let (t, server, target) = (ui.t, ui.server.clone(), ui.server.encryption_target());
     let Some(kms) = &e.kms else { return html! { <p class="sec ink2">{ t.s("kms.none") }</p> } };

@@ -23,6 +23,7 @@ pub fn tables(t: T, e: &Encryption, draft: Option<&str>) -> Html {
     }
 }
 
+/// Renders a value prefix, or the word for plaintext if it is empty.
 pub fn prefix_text(t: T, prefix: &str) -> Html {
     if prefix.is_empty() {
         t.s("encryption.plain").into()

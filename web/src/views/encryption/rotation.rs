@@ -9,6 +9,7 @@ use crate::actions::{command, encrypt};
 use crate::ui::{Ui, icon};
 use i18n::num;
 
+/// Renders the steps, or the reason that no key can be rotated.
 pub fn steps(ui: &Ui, e: &Encryption, paused: bool) -> Html {
     if e.rotation.is_empty() {
         let reason = if ui.server.encryption_differs {

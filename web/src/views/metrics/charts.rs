@@ -13,6 +13,7 @@ pub fn shows_one_percentile(metric: &Metric) -> bool {
     metric.aggregation == Aggregation::Percentiles && metric.program == Program::Etcd
 }
 
+/// Converts a metric's samples to a chart. `percentile` applies where members are compared.
 pub fn chart(t: T, all: &Metrics, series: &metrics::Series, percentile: u8) -> ChartData {
     let metric = &METRICS[series.metric];
     let seconds = |nanos: u64| nanos as f64 / 1e9;

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::quorum::{Network, is_degraded};
 use crate::actions::cluster;
 
+/// Injects faults in order.
 pub fn inject(faults: &[Fault]) {
     faults.iter().for_each(|fault| cluster::inject(fault.clone()));
 }
@@ -85,6 +86,7 @@ impl Action {
         }
     }
 
+    /// Returns the locale key of the action's label.
     pub fn label_key(self) -> String {
         format!("fault.{}", self.name())
     }

@@ -5,6 +5,7 @@ use std::f64::consts::TAU;
 /// A position in px.
 pub type Point = (f64, f64);
 
+/// The positions of the members and their columns, in px.
 pub struct Layout {
     /// The radius of a member.
     pub radius: f64,
@@ -68,6 +69,7 @@ pub fn between(a: Point, b: Point, fraction: f64) -> Point {
     (a.0 + (b.0 - a.0) * fraction, a.1 + (b.1 - a.1) * fraction)
 }
 
+/// An axis-aligned rectangle, in px.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Rect {
     pub centre: Point,
@@ -76,6 +78,7 @@ pub struct Rect {
 }
 
 impl Rect {
+    /// Reports whether the rectangles overlap. Touching edges do not count.
     pub fn intersects(&self, other: &Rect) -> bool {
         2.0 * (self.centre.0 - other.centre.0).abs() < self.width + other.width
             && 2.0 * (self.centre.1 - other.centre.1).abs() < self.height + other.height

@@ -30,6 +30,7 @@ const KINDS: [(&str, &str); 10] = [
     ("", "hold.all"),
 ];
 
+/// Renders one row for each direction of a link, or nothing if there are no links.
 pub fn links(ui: &Ui, c: &Cluster, messages: &Messages) -> Html {
     let t = ui.t;
     if c.links.is_empty() {

@@ -29,22 +29,27 @@ pub struct Network<'a> {
 }
 
 impl<'a> Network<'a> {
+    /// Counts the members that are not learners, running or not.
     pub fn voters(self) -> usize {
         self.cluster.members.iter().filter(|m| is_voter(m)).count()
     }
 
+    /// Returns the smallest majority of the voters.
     pub fn quorum(self) -> usize {
         self.voters() / 2 + 1
     }
 
+    /// Reports whether the member's process is paused and has not crashed.
     pub fn is_paused(self, m: &Member) -> bool {
         m.role != RaftRole::Stopped && self.cluster.processes.iter().any(|p| p.name == m.name && p.paused)
     }
 
+    /// Reports whether the member is neither stopped nor paused.
     pub fn is_running(self, m: &Member) -> bool {
         m.role != RaftRole::Stopped && !self.is_paused(m)
     }
 
+    /// Reports whether the link is cut in this direction.
     pub fn is_cut(self, from: &Member, to: &Member) -> bool {
         self.cluster.links.iter().any(|link| link.cut && link.from == from.name && link.to == to.name)
     }
@@ -54,6 +59,7 @@ impl<'a> Network<'a> {
         self.others(m).count() > 0 && self.others(m).all(|peer| self.is_cut(m, peer) && self.is_cut(peer, m))
     }
 
+    /// Returns every member except `m`.
     pub fn others(self, m: &'a Member) -> impl Iterator<Item = &'a Member> {
         self.cluster.members.iter().filter(move |peer| peer.name != m.name)
     }
@@ -159,6 +165,7 @@ impl<'a> Network<'a> {
     }
 }
 
+/// Reports whether a member counts in a quorum, which a learner does not.
 pub fn is_voter(m: &Member) -> bool {
     m.role != RaftRole::Learner
 }

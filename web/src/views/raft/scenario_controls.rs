@@ -95,6 +95,7 @@ pub fn describe(t: T, progress: &Progress) -> (String, String) {
     (t.f(&format!("raft.scenario.{}", progress.scenario.name()), &[]), text)
 }
 
+/// Renders the description of the current step, and the button that exits the scenario.
 pub fn scenario_bar(ui: &Ui, progress: &Progress) -> Html {
     let (t, ui) = (ui.t, ui.clone());
     let (title, text) = describe(t, progress);

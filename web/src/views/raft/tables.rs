@@ -13,6 +13,7 @@ use i18n::num;
 /// The number of log entries listed.
 const ENTRIES: usize = 8;
 
+/// Lists the members, with their state and the faults on offer.
 pub fn members(props: &Props) -> Html {
     let (t, network) = (props.ui.t, props.network());
     let row = |m: &Member| {

@@ -14,6 +14,7 @@ pub fn at((x, y): Point) -> String {
     format!("left:{x:.0}px;top:{y:.0}px;")
 }
 
+/// Draws the topology in an area of this size, in px.
 pub fn topology(props: &Props, width: f64, height: f64) -> Html {
     let (t, network) = (props.ui.t, props.network());
     let groups = network.groups();

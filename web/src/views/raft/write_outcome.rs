@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::quorum::{Network, Outlook};
 use i18n::{T, num};
 
+/// The state of a write's log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WriteOutcome {
     /// No leader has appended the entry.

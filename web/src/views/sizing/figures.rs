@@ -16,6 +16,7 @@ pub fn class(kind: SizingTab) -> &'static str {
     ["sz-measured", "sz-projected", "sz-quoted"][kind as usize]
 }
 
+/// Returns the translated name of a kind of figure.
 pub fn name(t: T, kind: SizingTab) -> &'static str {
     t.s(["sizing.measured", "sizing.projected", "sizing.quoted"][kind as usize])
 }
@@ -36,14 +37,17 @@ pub fn tag(t: T, kind: SizingTab) -> Html {
     }
 }
 
+/// Renders the definitions of all three kinds.
 pub fn legend(t: T) -> Html {
     html! { <div class="sz-legend">{ for KINDS.map(|kind| definition(t, kind)) }</div> }
 }
 
+/// Returns the translated name of a tier.
 pub fn tier_name(t: T, tier: Tier) -> &'static str {
     t.s(["sizing.tier.small", "sizing.tier.medium", "sizing.tier.large"][tier as usize])
 }
 
+/// Returns the label of the run with this number.
 pub fn run_name(t: T, number: u32) -> String {
     t.f("sizing.run.name", &[("n", number.to_string())])
 }
@@ -63,6 +67,7 @@ pub fn size(bytes: u64) -> String {
     Unit::Bytes.format(T::default(), bytes as f64)
 }
 
+/// Formats a data rate as the charts do.
 pub fn bytes_per_second(t: T, value: f64) -> String {
     Unit::BytesPerSecond.format(t, value)
 }

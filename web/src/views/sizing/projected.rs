@@ -12,6 +12,7 @@ use crate::components::chart::{Chart, ChartData, Series, Stroke, Threshold, Unit
 /// The number of intervals on the chart's time axis.
 const STEPS: u32 = 50;
 
+/// Renders a run's projections. With `table`, a table replaces the chart.
 pub fn render(t: T, report: &Report, table: bool) -> Html {
     let projection = &report.projected.requested;
     let label = t.s("sizing.chart.growth");

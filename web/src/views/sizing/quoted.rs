@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use super::figures::{self, tier_name};
 
+/// Renders the recommendations, and marks the tier that the cluster fits.
 pub fn render(t: T, quoted: &Quoted) -> Html {
     let head = [
         "sizing.tier",

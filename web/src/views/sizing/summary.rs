@@ -11,6 +11,7 @@ use crate::host;
 use crate::state::sizing::{Interruption, Run, Status};
 use crate::ui::Ui;
 
+/// Renders the summary, with a CSV download once the run has finished.
 pub fn render(ui: &Ui, run: &Run) -> Html {
     let (t, requested) = (ui.t, run.plan.parameters);
     let export = match &run.status {

@@ -28,6 +28,7 @@ pub fn open_key(ui: &Ui, key: &[u8], revision: Option<i64>, view: ViewKind) {
     ui.view.dispatch(ViewAction::Show(view));
 }
 
+/// Renders the selected list, and the selector for the others.
 pub fn panel(ui: &Ui, database: &Database, listing: Listing) -> Html {
     let t = ui.t;
     let onchange = {

@@ -43,6 +43,7 @@ fn source(r: &Read) -> &'static str {
     }
 }
 
+/// Renders list requests that differ only in their `resourceVersion`.
 #[component(Experiments)]
 pub fn experiments(props: &Props) -> Html {
     let c = &props.cache;

@@ -8,6 +8,7 @@ use i18n::T;
 /// The shortest axis of a run in progress, in nanoseconds.
 const MIN_SPAN: u64 = 30_000_000_000;
 
+/// Returns the translated name of a condition.
 pub fn condition_name(t: T, condition: Condition) -> String {
     t.f(&format!("condition.{}", condition.name()), &[])
 }

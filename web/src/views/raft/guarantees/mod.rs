@@ -17,6 +17,7 @@ use crate::keys;
 use crate::ui::{Ui, icon};
 use i18n::{T, num};
 
+/// Renders the panel. A violation of durability is listed first.
 pub fn panel(props: &Props) -> Html {
     let (t, run) = (props.ui.t, props.workload.as_deref());
     let checks = run.map_or(&[][..], |run| &run.checks);
