@@ -3,6 +3,9 @@
 /// The providers of an EncryptionConfiguration that hold their keys in a `secret` field.
 const PROVIDERS: [&str; 3] = ["aescbc:", "aesgcm:", "secretbox:"];
 
+/// The length in base64, without padding, of the shortest key: 16 bytes.
+const MIN_KEY_LENGTH: usize = 22;
+
 /// The end of a PEM private key's header, without its space.
 const PEM: &str = "PRIVATEKEY-----";
 
@@ -19,8 +22,17 @@ const BASE64: [[&str; 3]; 2] = [
 pub fn contains_keys(text: &str) -> bool {
     // Without spacing and quoting, YAML, JSON and escaped JSON spell a field alike.
     let text = text.replace(|c: char| c.is_whitespace() || matches!(c, '"' | '\'' | '\\'), "");
-    let has = |marker: &&str| text.contains(marker);
-    (has(&"secret:") && PROVIDERS.iter().any(has)) || has(&PEM) || BASE64.as_flattened().iter().any(has)
+    has_secret_field(&text.to_ascii_lowercase().replace('=', ":"))
+        || text.contains(PEM)
+        || BASE64.as_flattened().iter().any(|marker| text.contains(marker))
+}
+
+/// Reports whether a `secret` field occurs together with a provider, or has a value that could be a key.
+fn has_secret_field(text: &str) -> bool {
+    let has_provider = PROVIDERS.iter().any(|provider| text.contains(provider));
+    let is_base64 = |byte: &u8| byte.is_ascii_alphanumeric() || b"+/".contains(byte);
+    let is_key = |value: &str| value.bytes().take_while(is_base64).count() >= MIN_KEY_LENGTH;
+    text.split("secret:").skip(1).any(|value| has_provider || is_key(value))
 }
 
 #[cfg(test)]
@@ -34,6 +46,9 @@ mod tests {
             "kind: Pod\n---\nproviders:\n- secretbox:\n    keys:\n    - 'secret' : eA==",
             r#"{"providers": [{"aesgcm": {"keys": [{"name": "k", "secret": "eA=="}]}}]}"#,
             r#"{"data": {"config": "{\"aescbc\":{\"keys\":[{\"secret\":\"eA==\"}]}}"}}"#,
+            r#"{"AESCBC": {"Keys": [{"Secret": "eA=="}]}}"#,
+            r#"aescbc = { keys = [{ secret = "eA==" }] }"#,
+            "- name: key1\n  secret: MTIzNDU2Nzg5MDEyMzQ1Ng==",
             "-----BEGIN EC PRIVATE KEY-----\nMHcCAQEE",
             // The headers of PKCS #8, RSA and OpenSSH keys.
             "tls.key: LS0tLS1CRUdJTiBQUklWQVRFIEtFWS0tLS0t",
