@@ -48,7 +48,7 @@ fn receive(session: &Dispatcher, message: Message) {
         Message::Saved { revision } => session.dispatch(SessionAction::Saved(revision)),
         Message::Loaded { revision } => {
             terminals::restore_screens();
-            session.dispatch(SessionAction::Loaded(revision));
+            session.dispatch(SessionAction::Saved(revision));
         }
         Message::Forked { end, first_line } => {
             session.dispatch(SessionAction::Forked(Some(Fork { end, first_line })))

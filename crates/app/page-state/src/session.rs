@@ -190,10 +190,8 @@ pub enum SessionAction {
     Rewinding(Option<u64>),
     /// Sets the owner of the cluster that has just started.
     Owner(Owner),
-    /// The cluster was saved at this revision.
+    /// The cluster was saved, or has just been loaded, at this revision.
     Saved(u64),
-    /// The cluster that has just started was loaded at this revision.
-    Loaded(u64),
     /// Records an abandoned branch, or closes its notice.
     Forked(Option<Fork>),
     /// A request for a link has completed.
@@ -303,6 +301,8 @@ impl Session {
     /// Returns the state for a cluster that starts at event `first`, with only what outlasts a cluster.
     fn next_cluster(&mut self, first: u64) -> Session {
         self.course.forget_cluster();
+        // Its offer to return to the previous cluster would now mean another one.
+        self.notices.dismiss(Topic::Worker(NoticeKind::ClusterReplaced));
         Session {
             cluster_number: self.cluster_number + 1,
             timeline: Timeline { first, restores: self.timeline.restores, ..Timeline::default() },
@@ -391,10 +391,6 @@ impl Reducible for Session {
             SessionAction::Rewinding(_) => {}
             SessionAction::Owner(owner) => s.owner = owner,
             SessionAction::Saved(revision) => s.persistence.saved_revision = Some(revision),
-            SessionAction::Loaded(revision) => {
-                s.notices.dismiss(Topic::Worker(NoticeKind::ClusterReplaced));
-                s.persistence.saved_revision = Some(revision);
-            }
             SessionAction::Forked(fork) => s.timeline.fork = fork,
             SessionAction::Shared(share) => s.persistence.share = Some(share),
             SessionAction::Notify(topic, detail) => {

@@ -42,6 +42,14 @@ fn the_lifecycle_follows_the_worker() {
 }
 
 #[test]
+fn the_offer_of_the_previous_cluster_ends_when_another_starts() {
+    let session =
+        running().reduce(notify(NoticeKind::StorageLocked)).reduce(notify(NoticeKind::ClusterReplaced));
+    let session = session.reduce(response(Cause::Started, 0, vec![]));
+    assert_eq!(session.notices.list, [(Topic::Worker(NoticeKind::StorageLocked), String::new())]);
+}
+
+#[test]
 fn a_cluster_is_rewound_before_its_newest_event() {
     assert!(!running().is_rewound());
     assert!(running().reduce(response(Cause::Rewound, 5, vec![])).is_rewound());
