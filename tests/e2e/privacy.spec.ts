@@ -133,7 +133,7 @@ const WAYS: Record<string, Way> = {
   "the file chooser": {
     ...asText(paste),
     snapshotConfig: (app) => app.upload(".snapshot-config button", "keys.yaml", CONFIGURATION),
-    value: (app) => app.upload(".own .more button", "value.hex", VALUE),
+    value: (app) => app.upload(".own .input button", "value.hex", VALUE),
   },
   dropping,
   "a drop that misses its control": {

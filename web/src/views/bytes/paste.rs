@@ -56,24 +56,26 @@ pub fn decoder_form(props: &Props) -> Html {
     };
     html! {
         <div class={classes!("own", props.small.then_some("small"))}>
-            <label>
-                <span class="lab">{ t.s("own.bytes") }{ file_note }</span>
-                <textarea
-                    class="mono area"
-                    data-do="paste"
-                    lang="en"
-                    spellcheck="false"
-                    autocomplete="off"
-                    value={text}
-                    oninput={write}
-                    onpaste={paste}
-                    placeholder="00000000  6b 38 73 00 …  |k8s.…|"
-                />
-            </label>
-            <div class="more">
+            <div class="input">
+                <label>
+                    <span class="lab">{ t.s("own.bytes") }{ file_note }</span>
+                    <textarea
+                        class="mono area"
+                        data-do="paste"
+                        lang="en"
+                        spellcheck="false"
+                        autocomplete="off"
+                        value={text}
+                        oninput={write}
+                        onpaste={paste}
+                        placeholder="00000000  6b 38 73 00 …  |k8s.…|"
+                    />
+                </label>
                 <button class="btn sm" onclick={upload::on_click(ui, Target::DecoderValue)}>
                     { t.s("own.open") }
                 </button>
+            </div>
+            <div class="more">
                 <label>
                     <span class="lab">{ t.s("own.key") }</span>
                     <input
