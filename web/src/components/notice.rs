@@ -31,7 +31,7 @@ pub fn notices(ui: &Ui, session: &Session, extra: Html) -> Html {
 fn download_error(ui: &Ui, session: &Session) -> Html {
     let Some(error) = &session.download.error else { return Html::default() };
     html! {
-        <div class="notice err download" role="alert">
+        <div class="notice err" role="alert">
             <span>{ ui.t.s("notice.download") }{ " " }<code lang="en">{ error }</code></span>
             <button class="btn strong" data-do="retry" onclick={|_| page::retry_download()}>
                 { ui.t.s("do.retry") }
