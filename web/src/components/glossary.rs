@@ -140,8 +140,8 @@ pub fn glossary_panel(props: &Props) -> Html {
             <input
                 type="search"
                 class="find"
-                aria-label={t.s("words.find")}
-                placeholder={t.s("words.find")}
+                aria-label={t.s("glossary.find")}
+                placeholder={t.s("glossary.find")}
                 value={(*wanted).clone()}
                 oninput={find}
             />

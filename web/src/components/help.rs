@@ -47,7 +47,7 @@ pub fn help(ui: &Ui) -> Html {
     html! {
         <>
             <p><Prose ui={ui.clone()} text={t.s("help.text")} /></p>
-            <p><button class="l" onclick={words}>{ t.s("words.title") }</button></p>
+            <p><button class="l" onclick={words}>{ t.s("glossary.title") }</button></p>
             <dl class="keys">
                 { for KEYS.iter().map(|(key, description_key)| html! {
                     <div><dt><kbd>{ *key }</kbd></dt><dd>{ t.f(description_key, &[]) }</dd></div>

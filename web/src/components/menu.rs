@@ -67,7 +67,7 @@ pub fn menu(props: &Props) -> Html {
                         { item("cluster", t.s("cluster.title"), None, || ViewAction::Panel(Some(Panel::Cluster))) }
                         { item("present", t.s("present.start"), None, present) }
                     }
-                    { item("glossary", t.s("words.title"), None, || ViewAction::Panel(Some(Panel::Glossary))) }
+                    { item("glossary", t.s("glossary.title"), None, || ViewAction::Panel(Some(Panel::Glossary))) }
                     { item("help", t.s("help.title"), Some("?"), || ViewAction::Panel(Some(Panel::Help))) }
                     <li>
                         <button

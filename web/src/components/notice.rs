@@ -195,9 +195,9 @@ fn fork(ui: &Ui, session: &Session) -> Html {
     let close = Callback::from(move |_: MouseEvent| dispatch.dispatch(SessionAction::Forked(None)));
     html! {
         <div class="notice left">
-            <span>{ ui.t.f("left.text", &[("event", num(*end))]) }</span>
+            <span>{ ui.t.f("fork.text", &[("event", num(*end))]) }</span>
             if !first_line.is_empty() {
-                <span class="lab">{ ui.t.s("left.typed") }</span>
+                <span class="lab">{ ui.t.s("fork.first-input") }</span>
                 <code lang="en">{ first_line }</code>
             }
             <span
@@ -208,7 +208,7 @@ fn fork(ui: &Ui, session: &Session) -> Html {
                 data-do="reopen"
                 onclick={Callback::from(|_: MouseEvent| cluster::switch_timeline())}
             >
-                { ui.t.s("left.reopen") }
+                { ui.t.s("fork.restore") }
             </button>
             <button class="tool sm" aria-label={ui.t.s("panel.close")} onclick={close}>
                 { icon("cross") }

@@ -104,7 +104,7 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     let panels = [
         (Panel::Files, "panel.files", ""),
         (Panel::Cluster, "cluster.title", ""),
-        (Panel::Glossary, "words.title", ""),
+        (Panel::Glossary, "glossary.title", ""),
         (Panel::Help, "help.title", "?"),
     ];
     for (panel, name, key) in panels {

@@ -60,9 +60,10 @@ pub fn sheet(props: &Props) -> Html {
             )
         }
         Panel::Help => (t.s("help.title"), help::help(&props.ui)),
-        Panel::Glossary => {
-            (t.s("words.title"), html! { <GlossaryPanel ui={props.ui.clone()} word={props.word.clone()} /> })
-        }
+        Panel::Glossary => (
+            t.s("glossary.title"),
+            html! { <GlossaryPanel ui={props.ui.clone()} word={props.word.clone()} /> },
+        ),
     };
     let target = match props.panel {
         Panel::Lessons => Some(Target::Exercise),

@@ -81,8 +81,11 @@ async fn prepare(t: T, tools: Tools, items: Vec<Item>, choice: &Choice) -> Resul
     let learners_copy = learners.join("---\n");
     let packed = wasm_bindgen_futures::JsFuture::from(host::pack(&learners_copy)).await;
     let packed = packed.ok().and_then(|packed| packed.as_string());
-    let link =
-        format!("{}#pack={}", host::place(), packed.ok_or((t.s("notice.outdated").into(), String::new()))?);
+    let link = format!(
+        "{}#pack={}",
+        host::place(),
+        packed.ok_or((t.s("notice.script-unavailable").into(), String::new()))?
+    );
     let name = if let [item] = &items[..] { item.id.clone() } else { "assignment".into() };
     Ok(Assignment {
         name,
