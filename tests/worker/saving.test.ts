@@ -82,3 +82,13 @@ test("unreadable data is reported on every visit until it has been downloaded", 
   );
   assert.deepEqual((await new Tab().load()).notices, []);
 });
+
+test("a download deletes only what that tab has downloaded", async () => {
+  await storage.update("saved", () => ({ blob: Uint8Array.of(1, 2) }));
+  await new Tab().load();
+  await storage.update("lessons", () => ({ old: true }));
+  const second = await new Tab({ hasLock: false }).load();
+  await second.send({ type: "load-progress", boots: [] });
+  await second.send({ type: "export-unreadable" });
+  assert.deepEqual([second.all("file").length, (await new Tab().load()).notices], [1, ["saved-cluster-damaged"]]);
+});

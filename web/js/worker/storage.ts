@@ -91,7 +91,7 @@ function run<T>(
 }
 
 // Reads and writes in one transaction, so that no tab undoes what another has just written.
-export async function update<T>(key: Key, change: (old?: T) => T): Promise<T> {
+export async function update<T>(key: Key | "unreadable", change: (old?: T) => T): Promise<T> {
   let next: T;
   await run(
     "readwrite",
@@ -129,15 +129,12 @@ export const forget = (key: Key): Promise<unknown> => run("readwrite", (s) => s.
 
 // A record that this version cannot read.
 export interface SetAside {
+  id: number;
   key: Key;
   value: unknown;
   reason: string;
 }
 export const loadSetAside = (): Promise<SetAside[] | undefined> => run("readonly", (s) => s.get("unreadable"));
-export const setAside = (record: SetAside): Promise<unknown> =>
-  run(
-    "readwrite",
-    (s) => s.get("unreadable"),
-    (s, old = []) => s.put([...old, record], "unreadable"),
-  );
-export const forgetSetAside = (): Promise<unknown> => run("readwrite", (s) => s.delete("unreadable"));
+export const setAside = (record: SetAside) => update<SetAside[]>("unreadable", (old = []) => [...old, record]);
+export const forgetSetAside = (records: SetAside[]) =>
+  update<SetAside[]>("unreadable", (old = []) => old.filter(({ id }) => !records.some((record) => record.id === id)));

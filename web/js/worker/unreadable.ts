@@ -22,12 +22,12 @@ export class Unreadable {
 
   // Stores a copy of the `value` found under `key`, and reports it. The caller may then replace the value.
   async setAside(key: storage.Key, value: unknown, error: unknown) {
-    const record = { key, value, reason: errorMessage(error) };
+    const record = { id: Math.random(), key, value, reason: errorMessage(error) };
     this.report(record);
     await storage.setAside(record).catch(storage.ignore);
   }
 
-  // Sends a file for each record, and deletes the stored copies.
+  // Sends a file for each record, and deletes their stored copies. Another tab may have set aside more.
   async download() {
     for (const { key, value } of this.records) {
       const blob = (value as Partial<storage.Saved> | null)?.blob;
@@ -35,7 +35,7 @@ export class Unreadable {
       const bytes = isCluster ? blob.slice() : new TextEncoder().encode(JSON.stringify(value, toJson));
       this.outbox.post({ type: "file", name: isCluster ? "unreadable.etcdscope" : `unreadable-${key}.json`, bytes });
     }
-    if (this.records.length > 0) await storage.forgetSetAside().catch(storage.ignore);
+    await storage.forgetSetAside(this.records).catch(storage.ignore);
   }
 
   private report(record: storage.SetAside) {
