@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Result, parse, serialize } from "../../web/js/worker/progress";
+import { type Progress, type Result, parse, serialize } from "../../web/js/worker/progress";
+import * as storage from "../../web/js/worker/storage";
 import { Tab, answer, boot, clearStorage, go, line, openTerminal } from "./tab";
 
 const lesson = (id: string) =>
@@ -65,6 +66,7 @@ test("imported progress resumes, and an older, damaged or newer file changes not
   ];
   for (const bytes of files) await tab.send({ type: "import-progress", bytes });
   assert.deepEqual(tab.notices, ["progress-unreadable", "progress-unreadable"]);
+  assert.match(tab.last("notice").detail, /^format version 99: this program reads \d+$/);
   assert.deepEqual([tab.last("progress").lessons, await (await start(tab)).keys()], [HALF_DONE, "/a"]);
 });
 
@@ -76,6 +78,15 @@ test("a result of another replay version is kept while the lesson restarts", asy
   await (await start(tab)).send({ type: "export-progress", learner: "" });
   assert.deepEqual([tab.notices, tab.last("progress").running?.behind], [["lesson-restarted"], true]);
   assert.equal(parse(tab.last("file").bytes).lessons[0].replay_version, 0);
+});
+
+test("a stored result of another format is set aside as a progress file, and the others stay", async () => {
+  const old = { ...(await halfDone()), version: 0 };
+  await storage.update<Progress>("lessons", (all) => ({ ...all!, entries: [...all!.entries, { result: old }] }));
+  const tab = await listed();
+  await tab.send({ type: "export-unreadable" });
+  assert.deepEqual([tab.notices, tab.last("progress").lessons], [["saved-progress-damaged"], HALF_DONE]);
+  assert.deepEqual(parse(tab.last("file").bytes), { format: "etcdscope progress", version: 1, lessons: [old] });
 });
 
 test("an assignment's file has every exercise, and the first answer even if it was undone", async () => {

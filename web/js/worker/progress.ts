@@ -69,8 +69,15 @@ const isValid = (r?: Result) =>
   r.claims.every((c) => typeof c?.done === "boolean" && Array.isArray(c.goals) && isTry(c)) &&
   Array.isArray(r.first_tries) &&
   r.first_tries.every(isTry);
-const isReadable = (all: Progress) =>
-  all?.versions instanceof Object && Array.isArray(all.entries) && all.entries.every((entry) => isValid(entry?.result));
+
+// Separates what this version cannot read. Results become a progress file, which their own version can import.
+function separate(stored: Progress = { entries: [], versions: {} }): { readable: Progress; unreadable?: unknown } {
+  if (!(stored?.versions instanceof Object && Array.isArray(stored.entries)))
+    return { readable: { entries: [], versions: {} }, unreadable: stored };
+  const others = stored.entries.map((entry) => entry?.result).filter((result) => !isValid(result));
+  const readable = { ...stored, entries: stored.entries.filter((entry) => isValid(entry?.result)) };
+  return { readable, unreadable: others.length > 0 ? { blob: toFile(others) } : undefined };
+}
 
 // The stored progress. If storage is disabled or full, it lasts until the page is closed.
 export class Store {
@@ -88,8 +95,9 @@ export class Store {
     let edited = false;
     let setAside: Promise<void> | undefined;
     const apply = (stored?: Progress) => {
-      if (stored !== undefined && !isReadable(stored)) setAside = this.unreadable.setAside("lessons", stored, "");
-      else if (!this.unsaved) this.memory = stored ?? { entries: [], versions: {} };
+      const { readable, unreadable } = separate(stored);
+      if (unreadable !== undefined) setAside = this.unreadable.setAside("lessons", unreadable, "");
+      if (!this.unsaved) this.memory = readable;
       edit(this.memory);
       edited = true;
       return this.memory;
@@ -116,6 +124,7 @@ export const toFile = (lessons: Result[]) => serialize({ format: FORMAT, version
 export function fromFile(bytes: Uint8Array): Result[] {
   const file = parse(bytes);
   const lessons: Result[] = file?.format === FORMAT && file.version === VERSION ? file.lessons : [file];
-  if (!Array.isArray(lessons) || !lessons.every(isValid)) throw new Error(String(file?.format ?? ""));
-  return lessons;
+  if (Array.isArray(lessons) && lessons.every(isValid)) return lessons;
+  const other = [lessons].flat().find((r) => r?.format === RESULT_FORMAT && r.version !== RESULT_VERSION);
+  throw new Error(other ? `format version ${other.version}: this program reads ${RESULT_VERSION}` : "");
 }

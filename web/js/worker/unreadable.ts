@@ -31,8 +31,9 @@ export class Unreadable {
   async download() {
     for (const { key, value } of this.records) {
       const blob = (value as Partial<storage.Saved> | null)?.blob;
-      const isCluster = blob instanceof Uint8Array;
-      const bytes = isCluster ? blob.slice() : new TextEncoder().encode(JSON.stringify(value, toJson));
+      const isFile = blob instanceof Uint8Array;
+      const isCluster = isFile && key !== "lessons";
+      const bytes = isFile ? blob.slice() : new TextEncoder().encode(JSON.stringify(value, toJson));
       this.outbox.post({ type: "file", name: isCluster ? "unreadable.etcdscope" : `unreadable-${key}.json`, bytes });
     }
     await storage.forgetSetAside(this.records).catch(storage.ignore);
