@@ -80,6 +80,13 @@ test("a result of another replay version is kept while the lesson restarts", asy
   assert.equal(parse(tab.last("file").bytes).lessons[0].replay_version, 0);
 });
 
+test("a running lesson of another replay version is not reported as an unreadable cluster", async () => {
+  await halfDone();
+  await storage.saveGuest({ ...(await storage.loadGuest())!, replayVersion: 0 });
+  const tab = await listed();
+  assert.deepEqual([tab.notices, tab.last("progress").lessons, await tab.keys()], [[], HALF_DONE, ""]);
+});
+
 test("a stored result of another format is set aside as a progress file, and the others stay", async () => {
   const old = { ...(await halfDone()), version: 0 };
   await storage.update<Progress>("lessons", (all) => ({ ...all!, entries: [...all!.entries, { result: old }] }));

@@ -66,7 +66,8 @@ export class Startup {
         supervisor.startGuest(guest);
         return supervisor;
       } catch (error) {
-        await supervisor.unreadable.setAside("guest", guest, error);
+        // A lesson's inputs are also in its result, which is kept.
+        if (guest.kind !== "lesson") await supervisor.unreadable.setAside("guest", guest, error);
         await storage.forget("guest").catch(ignore);
       }
     }
