@@ -106,9 +106,9 @@ steps:
       ja: "`big`の古いリビジョンを削除する"
     cel: compacted >= was.last_update && members[0].db_size_in_use < 500000
     unmet:
-      en: Compact to revision {was.last_update} or later.
-      ko: 리비전 {was.last_update} 이상까지 컴팩션하세요.
-      ja: リビジョン{was.last_update}以降までコンパクションしてください。
+      en: Compact to revision {was.last_update} or later, then wait a few seconds. The pages are pending until etcd's next write.
+      ko: 리비전 {was.last_update} 이상까지 컴팩션한 뒤 몇 초 기다리세요. 페이지는 etcd의 다음 쓰기까지 해제 대기 상태입니다.
+      ja: リビジョン{was.last_update}以降までコンパクションし、数秒待ってください。ページはetcdの次の書き込みまで解放待ちになります。
   after:
     en: >-
       m1 now uses {members[0].db_size_in_use / 1000} kB of a file of {members[0].db_size / 1000} kB.
