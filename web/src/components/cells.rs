@@ -190,7 +190,10 @@ pub fn letters(styled: &[StyledByte]) -> Html {
     html! {
         <span class="asc" role="gridcell">
             for run in styled.chunk_by(|a, b| active_hue(a) == active_hue(b)) {
-                <i class={active_hue(&run[0]).map(|_| "highlighted")} data-h={active_hue(&run[0]).and_then(digit)}>
+                <i
+                    class={active_hue(&run[0]).map(|_| "highlighted")}
+                    data-h={active_hue(&run[0]).and_then(digit)}
+                >
                     { run.iter().map(letter).collect::<String>() }
                 </i>
             }
