@@ -31,7 +31,10 @@ pub fn contains_keys(text: &str) -> bool {
 fn has_secret_field(text: &str) -> bool {
     let has_provider = PROVIDERS.iter().any(|provider| text.contains(provider));
     let is_base64 = |byte: &u8| byte.is_ascii_alphanumeric() || b"+/".contains(byte);
-    let is_key = |value: &str| value.bytes().take_while(is_base64).count() >= MIN_KEY_LENGTH;
+    let is_key = |value: &str| {
+        let after_block_indicator = value.trim_start_matches(['|', '>', '-']);
+        after_block_indicator.bytes().take_while(is_base64).count() >= MIN_KEY_LENGTH
+    };
     text.split("secret:").skip(1).any(|value| has_provider || is_key(value))
 }
 
@@ -49,6 +52,7 @@ mod tests {
             r#"{"AESCBC": {"Keys": [{"Secret": "eA=="}]}}"#,
             r#"aescbc = { keys = [{ secret = "eA==" }] }"#,
             "- name: key1\n  secret: MTIzNDU2Nzg5MDEyMzQ1Ng==",
+            "- name: key1\n  secret: >-\n    MTIzNDU2Nzg5MDEyMzQ1Ng==",
             "-----BEGIN EC PRIVATE KEY-----\nMHcCAQEE",
             // The headers of PKCS #8, RSA and OpenSSH keys.
             "tls.key: LS0tLS1CRUdJTiBQUklWQVRFIEtFWS0tLS0t",
