@@ -65,6 +65,7 @@ fn receive(session: &Dispatcher, message: Message) {
             session.dispatch(SessionAction::Course(CourseAction::Progress(lessons, running)))
         }
         Message::ProgressImported { count } => {
+            session.dispatch(SessionAction::Dismiss(Topic::Worker(NoticeKind::ProgressUnreadable)));
             session.dispatch(SessionAction::Course(CourseAction::Imported(count)))
         }
         Message::Notice { kind, detail } => notify(session, kind, detail),
