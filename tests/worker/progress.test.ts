@@ -67,6 +67,8 @@ test("imported progress resumes, and an older, damaged or newer file changes not
   for (const bytes of files) await tab.send({ type: "import-progress", bytes });
   assert.deepEqual(tab.notices, ["progress-unreadable", "progress-unreadable"]);
   assert.match(tab.last("notice").detail, /^format version 99: this program reads \d+$/);
+  await tab.send({ type: "import-progress", bytes: serialize({ format: "etcdscope progress", version: 7 }) });
+  assert.equal(tab.last("notice").detail, "format version 7: this program reads 1");
   assert.deepEqual([tab.last("progress").lessons, await (await start(tab)).keys()], [HALF_DONE, "/a"]);
 });
 

@@ -123,8 +123,10 @@ export const toFile = (lessons: Result[]) => serialize({ format: FORMAT, version
 // Parses a progress file or a single result. Throws if it is malformed or of another version.
 export function fromFile(bytes: Uint8Array): Result[] {
   const file = parse(bytes);
-  const lessons: Result[] = file?.format === FORMAT && file.version === VERSION ? file.lessons : [file];
+  const otherVersion = (found: number, own: number) => `format version ${found}: this program reads ${own}`;
+  if (file?.format === FORMAT && file.version !== VERSION) throw new Error(otherVersion(file.version, VERSION));
+  const lessons: Result[] = file?.format === FORMAT ? file.lessons : [file];
   if (Array.isArray(lessons) && lessons.every(isValid)) return lessons;
   const other = [lessons].flat().find((r) => r?.format === RESULT_FORMAT && r.version !== RESULT_VERSION);
-  throw new Error(other ? `format version ${other.version}: this program reads ${RESULT_VERSION}` : "");
+  throw new Error(other ? otherVersion(other.version, RESULT_VERSION) : "");
 }
