@@ -241,7 +241,7 @@ impl Sentences<'_> {
             | A::TxnResult { .. }
             | A::WalWritten { .. }
             | A::QuorumReached { .. } => None,
-            A::DbRow(_) | A::ResponseSize(_) => None,
+            A::DbRow(_) | A::ResponseSize(_) | A::Handled(_) | A::Leader { .. } | A::Acknowledged { .. } => None,
         }
     }
 

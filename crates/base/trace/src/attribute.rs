@@ -32,6 +32,8 @@ pub enum Attribute {
         method: Name,
     },
     Http(Box<RequestInfo>),
+    /// The HTTP stage: the handler returned this status code. Endpoints without objects have no response stage.
+    Handled(u16),
     Authn {
         method: AuthMethod,
         user: String,
@@ -117,7 +119,7 @@ pub enum Attribute {
         media_type: Name,
         mod_revision: i64,
     },
-    /// A watch could not start. `code` is an HTTP status code, or 0 for an etcd watch.
+    /// A watch could not start or continue. `code` is an HTTP status code, or 0 for an etcd watch.
     WatchFailed {
         code: u16,
         message: String,
@@ -161,6 +163,17 @@ pub enum Attribute {
     },
     QuorumReached {
         index: u64,
+    },
+    /// The leader that the member knew of when it proposed, appended or read, and that leader's term.
+    Leader {
+        name: String,
+        term: u64,
+    },
+    /// The `members` that had acknowledged an entry or a heartbeat when the leader found a quorum of its `voters`.
+    /// Both lists can include the leader.
+    Acknowledged {
+        members: Vec<String>,
+        voters: Vec<String>,
     },
     /// The leader stepped down before a quorum had appended the entry.
     LeadershipLost,

@@ -21,9 +21,7 @@ pub enum Phase {
     Decrypt,
     /// The API server decodes the values that it read.
     Decode,
-    /// The client gets the response to a read, or to a write that stored nothing.
-    Respond,
-    /// The API server patches, mutates and validates the object.
+    /// The API server reads the current object if it needs it, then patches, mutates and validates the new one.
     Admission,
     /// The API server builds the key of a write.
     Key,
@@ -35,7 +33,9 @@ pub enum Phase {
     Replicate,
     /// etcd applies the request and, later, commits it to the database file.
     Store,
-    /// The client and the watchers learn of the write.
+    /// The client gets the response.
+    Respond,
+    /// The watchers learn of the write.
     Notify,
 }
 
@@ -50,13 +50,13 @@ impl Phase {
             Phase::Range => "range",
             Phase::Decrypt => "decrypt",
             Phase::Decode => "decode",
-            Phase::Respond => "respond",
             Phase::Admission => "admission",
             Phase::Key => "key",
             Phase::Encode => "encode",
             Phase::Encrypt => "encrypt",
             Phase::Replicate => "replicate",
             Phase::Store => "store",
+            Phase::Respond => "respond",
             Phase::Notify => "notify",
         }
     }

@@ -139,6 +139,7 @@ impl Rows {
                 .add("revision", revision)
                 .add("examined", examined)
                 .add("returned", returned),
+            A::Handled(code) => self.export("handled", code),
             A::ReadIndex { leader, quorum } => {
                 self.add("role", &if *leader { "leader" } else { "follower" }).add("quorum", quorum)
             }
@@ -179,6 +180,8 @@ impl Rows {
             A::WalWritten { file } => self.add("file", file),
             A::Quorum { size } => self.add("needs", size),
             A::QuorumReached { index } | A::Apply { index } => self.add("index", index),
+            A::Leader { name, term } => self.add("leader", name).add("leader term", term),
+            A::Acknowledged { members, .. } => self.add("acknowledged by", &members.join(", ")),
             A::LeadershipLost => self.export("error", &"leadership lost"),
             A::Commit { index } => self.add("commit", index),
             A::Mvcc { revision, result } => self.mvcc(revision, result),

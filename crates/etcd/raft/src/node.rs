@@ -2,7 +2,7 @@
 
 use crate::raft::Raft;
 use crate::storage::payload_size;
-use crate::{ConfChangeV2, Config, ENTRY_CONF_CHANGE_V2, Error, NONE, Progress, ReadState, SoftState};
+use crate::{ConfChangeV2, Config, ENTRY_CONF_CHANGE_V2, Error, NONE, Progress, ReadQuorum, ReadState, SoftState};
 use bytes::Bytes;
 use prost::Message as _;
 use std::collections::BTreeMap;
@@ -19,6 +19,8 @@ pub struct Ready {
     pub hard_state: Option<HardState>,
     /// Linearizable reads that can be served once their index is applied.
     pub read_states: Vec<ReadState>,
+    /// The reads of any node that this leader has confirmed. They need no processing.
+    pub read_quorums: Vec<ReadQuorum>,
     /// Entries to persist before sending `messages`.
     pub entries: Vec<Entry>,
     /// A snapshot to persist and restore before sending `messages`.
@@ -246,6 +248,7 @@ impl RawNode {
             soft_state: (soft != self.prev_soft).then_some(soft),
             hard_state: (hard != self.prev_hard).then_some(hard),
             read_states: core::mem::take(&mut r.read_states),
+            read_quorums: core::mem::take(&mut r.read_quorums),
             must_sync,
             messages,
             entries,
@@ -297,6 +300,16 @@ impl RawNode {
             lead_transferee: r.lead_transferee,
             progress: if is_leader { r.tracker.progress.clone() } else { BTreeMap::new() },
         }
+    }
+
+    /// Returns the ID and term of the leader, if this node knows of one.
+    pub fn leader(&self) -> Option<(u64, u64)> {
+        (self.raft.lead != NONE).then_some((self.raft.lead, self.raft.term))
+    }
+
+    /// Returns the last index that the node `id` has acknowledged to this leader.
+    pub fn matched(&self, id: u64) -> u64 {
+        self.raft.tracker.progress.get(&id).map_or(0, |progress| progress.matched)
     }
 
     /// Returns the active configuration.

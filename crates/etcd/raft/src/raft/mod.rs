@@ -60,6 +60,19 @@ pub struct ReadState {
     pub context: Bytes,
 }
 
+/// The nodes whose heartbeat responses confirmed a read. Upstream does not report this; it is only for tracing.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ReadQuorum {
+    /// The ID of the node that requested the read.
+    pub requester: u64,
+    /// The context given to `read_index`.
+    pub context: Bytes,
+    /// The leader's term.
+    pub term: u64,
+    /// The IDs of the nodes, including the leader.
+    pub acks: Vec<u64>,
+}
+
 /// Marks the vote requests of a leadership transfer, which override the leader lease.
 pub(crate) const CAMPAIGN_TRANSFER: &[u8] = b"CampaignTransfer";
 
@@ -79,6 +92,7 @@ pub(crate) struct Raft {
     pub(crate) log: RaftLog,
     pub(crate) tracker: Tracker,
     pub(crate) read_states: Vec<ReadState>,
+    pub(crate) read_quorums: Vec<ReadQuorum>,
     /// Messages that can be sent immediately.
     pub(crate) msgs: Vec<Message>,
     /// Messages that must wait until the next `Ready` is durable.
@@ -131,6 +145,7 @@ impl Raft {
             log,
             tracker,
             read_states: Vec::new(),
+            read_quorums: Vec::new(),
             msgs: Vec::new(),
             msgs_after_append: Vec::new(),
             lead_transferee: NONE,

@@ -6,7 +6,7 @@
 //! 3. Responses from a quorum prove that no newer leader existed when the request arrived.
 //! 4. The requester gets a [`ReadState`], and serves the read once it has applied that index.
 
-use super::{Raft, ReadState};
+use super::{Raft, ReadQuorum, ReadState};
 use crate::quorum::{self, VoteResult};
 use crate::{NONE, ReadOnlyOption};
 use bytes::Bytes;
@@ -18,7 +18,7 @@ impl Raft {
     pub(super) fn read_index(&mut self, m: Message) {
         if self.tracker.is_singleton() {
             let committed = self.log.committed;
-            return self.respond_to_read(m, committed);
+            return self.respond_to_read(m, committed, vec![self.id]);
         }
         if !self.committed_in_current_term() {
             // A new leader's commit index may be stale until it commits an entry of its own term.
@@ -37,7 +37,7 @@ impl Raft {
                 self.read_only.ack(self.id, &ctx);
                 self.broadcast_heartbeat(Some(ctx));
             }
-            ReadOnlyOption::LeaseBased => self.respond_to_read(m, committed),
+            ReadOnlyOption::LeaseBased => self.respond_to_read(m, committed, vec![self.id]),
         }
     }
 
@@ -53,7 +53,7 @@ impl Raft {
             return;
         }
         for read in self.read_only.advance(&ctx) {
-            self.respond_to_read(read.request, read.index);
+            self.respond_to_read(read.request, read.index, votes.keys().copied().collect());
         }
     }
 
@@ -68,8 +68,10 @@ impl Raft {
         }
     }
 
-    fn respond_to_read(&mut self, request: Message, index: u64) {
-        if request.from == NONE || request.from == self.id {
+    fn respond_to_read(&mut self, request: Message, index: u64, acks: Vec<u64>) {
+        let requester = if request.from == NONE { self.id } else { request.from };
+        self.read_quorums.push(ReadQuorum { requester, context: context(&request), term: self.term, acks });
+        if requester == self.id {
             self.read_states.push(ReadState { index, context: context(&request) });
             return;
         }

@@ -79,9 +79,13 @@ async fn begin_read(m: &Member, ctx: Option<Ctx>, serializable: bool) -> Result<
     if !serializable {
         let span = m.sim.stage(&ctx, Stage::ReadIndex, m.name()).await;
         span.record(|| Attribute::ReadIndex { leader: m.is_leader(), quorum: m.quorum_size() });
+        m.known_leader().into_iter().for_each(|leader| span.record(|| leader));
         let result = m.linearizable_read().await;
+        if let Some(round) = result.as_ref().ok().and_then(|read| read.as_ref()?.round.as_ref()) {
+            m.record_read_round(&span, round);
+        }
         span.record(|| match &result {
-            Ok(Some(index)) => Attribute::ReadIndexConfirmed { index: *index },
+            Ok(Some(read)) => Attribute::ReadIndexConfirmed { index: read.index },
             Ok(None) => Attribute::SafeguardDisabled(Safeguard::ReadIndex),
             Err(status) => Attribute::Failed(status.message.clone()),
         });

@@ -27,6 +27,7 @@ mod shared;
 mod slot;
 mod slow_requests;
 mod status;
+mod trace_attributes;
 
 pub use event::MemberEvent;
 pub(crate) use propose::{ApplyResponse, ApplyResult, LEASE_COST, put_cost, txn_cost};

@@ -122,8 +122,9 @@ impl Member {
                 .shared
                 .slot_of(self.cluster_id, lead)
                 .map_or_else(|| self.process.clone(), |slot| slot.process.clone());
+            self.known_leader().into_iter().for_each(|leader| self.sim.trace().record(ctx, leader));
             let span = self.sim.stage(&ctx, Stage::Append, leader.name()).await;
-            self.shared.append_spans.borrow_mut().insert(id, span);
+            self.shared.append_spans.borrow_mut().insert(id, (lead, span));
         }
         if let Err(e) = self.node.borrow_mut().propose(data) {
             self.metrics.proposals_failed.inc();

@@ -9,6 +9,7 @@
 //! 6. On a follower, send messages, which acknowledge durable entries only.
 //! 7. Advance the node.
 
+use super::trace_attributes::ReadRound;
 use super::{Apply, Member, MemberEvent, Shared};
 use crate::metrics::WAL_FSYNC;
 use crate::transport::READ_TIMEOUT;
@@ -148,6 +149,10 @@ async fn handle_ready(
         }
         m.raft.soft.notify();
     }
+    for quorum in rd.read_quorums {
+        let round = ReadRound { leader: m.id, voters: m.conf_state.borrow().voters.clone(), quorum };
+        m.shared.read_rounds.borrow_mut().insert(round.quorum.requester, round);
+    }
     if let Some(rs) = rd.read_states.into_iter().last() {
         m.read.push(rs);
     }
@@ -156,6 +161,7 @@ async fn handle_ready(
         let waiting = quorum.split_off(&(last.index + 1));
         for (index, span) in core::mem::replace(quorum, waiting) {
             span.record(|| Attribute::QuorumReached { index });
+            span.record(|| m.acknowledged_entry(index));
             let ctx = span.ctx();
             span.end();
             let commit = m.sim.trace().stage_span(&ctx, Stage::Commit, m.name());
@@ -270,9 +276,13 @@ fn begin_append(m: &Member, entries: &[Entry], is_leader: bool) -> Vec<(usize, S
     for (i, e) in entries.iter().enumerate() {
         let Some((id, ctx)) = m.shared.traced(e) else { continue };
         let waiting = if is_leader { m.shared.append_spans.borrow_mut().remove(&id) } else { None };
-        let span = waiting.unwrap_or_else(|| m.sim.trace().stage_span(&ctx, Stage::Append, m.name()));
+        let own = waiting.and_then(|(leader, span)| (leader == m.id).then_some(span));
+        let span = own.unwrap_or_else(|| m.sim.trace().stage_span(&ctx, Stage::Append, m.name()));
         span.record_input(|| e.data.clone().unwrap_or_default());
         span.record(|| Attribute::Append { leader: is_leader, term: e.term, index: e.index });
+        if !is_leader && let Some(leader) = m.known_leader() {
+            span.record(|| leader);
+        }
         out.push((i, span));
     }
     out
@@ -284,6 +294,7 @@ fn begin_quorum(m: &Member, entries: &[Entry], quorum: &mut BTreeMap<u64, Span>)
         if let Some((_, ctx)) = m.shared.traced(e) {
             let span = m.sim.trace().stage_span(&ctx, Stage::Quorum, m.name());
             span.record(|| Attribute::Quorum { size: m.quorum_size() });
+            m.known_leader().into_iter().for_each(|leader| span.record(|| leader));
             quorum.insert(e.index, span);
         }
     }

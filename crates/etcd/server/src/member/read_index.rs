@@ -6,6 +6,7 @@
 //! reads share one round.
 
 use super::Member;
+use super::trace_attributes::ReadRound;
 use crate::notify::Notify;
 use bytes::Bytes;
 use core::cell::RefCell;
@@ -20,7 +21,14 @@ use wire::rpc::{Status, errors};
 /// Delay before a ReadIndex request without a response is resent.
 const RETRY_INTERVAL: Duration = Duration::from_millis(500);
 
-type Waiter = oneshot::Sender<Result<u64, Status>>;
+type Waiter = oneshot::Sender<Result<ConfirmedRead, Status>>;
+
+/// The leader's commit index, and how the leader confirmed it.
+#[derive(Clone)]
+pub(crate) struct ConfirmedRead {
+    pub index: u64,
+    pub round: Option<Rc<ReadRound>>,
+}
 
 /// Reads waiting for the next round, and the read indexes confirmed by the leader.
 #[derive(Default)]
@@ -44,7 +52,7 @@ impl Member {
     ///
     /// # Errors
     /// The leader changed or the request timed out.
-    pub(crate) async fn linearizable_read(&self) -> Result<Option<u64>, Status> {
+    pub(crate) async fn linearizable_read(&self) -> Result<Option<ConfirmedRead>, Status> {
         if !self.sim.has_safeguard(Safeguard::ReadIndex) {
             return Ok(None);
         }
@@ -64,9 +72,9 @@ pub(super) async fn read_loop(m: Rc<Member>) {
             continue;
         }
         let result = match current_index(&m).await {
-            Ok(index) => {
-                m.raft.apply.until(|| m.raft.applied.get() >= index).await;
-                Ok(index)
+            Ok(read) => {
+                m.raft.apply.until(|| m.raft.applied.get() >= read.index).await;
+                Ok(read)
             }
             Err(s) => Err(s),
         };
@@ -76,7 +84,7 @@ pub(super) async fn read_loop(m: Rc<Member>) {
     }
 }
 
-async fn current_index(m: &Member) -> Result<u64, Status> {
+async fn current_index(m: &Member) -> Result<ConfirmedRead, Status> {
     let id = m.ids.next_id();
     let context = Bytes::copy_from_slice(&id.to_be_bytes());
     let leader_changed = m.raft.leader_changed.count();
@@ -95,7 +103,9 @@ async fn current_index(m: &Member) -> Result<u64, Status> {
         let arrivals = m.read.arrived.count();
         while let Some(rs) = m.read.confirmed.borrow_mut().pop_front() {
             if rs.context == context {
-                return Ok(rs.index);
+                let round = m.shared.read_rounds.borrow_mut().remove(&m.id);
+                let round = round.filter(|round| round.quorum.context == context).map(Rc::new);
+                return Ok(ConfirmedRead { index: rs.index, round });
             }
             m.metrics.slow_read_indexes.inc();
         }

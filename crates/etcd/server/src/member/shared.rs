@@ -4,6 +4,7 @@
 
 use super::Slot;
 use super::event::MemberObserver;
+use super::trace_attributes::ReadRound;
 use bytes::Bytes;
 use core::cell::RefCell;
 use sim::{Ctx, Sim, Span};
@@ -21,8 +22,10 @@ pub(crate) struct Shared {
     pub slots: RefCell<Vec<Rc<Slot>>>,
     payloads: RefCell<BTreeMap<(u64, u64), Bytes>>,
     revisions: RefCell<BTreeMap<i64, Ctx>>,
-    /// Append spans of pending proposals, by request ID.
-    pub append_spans: RefCell<BTreeMap<u64, Span>>,
+    /// Append spans of pending proposals, by request ID, each with the ID of the leader that is expected to append.
+    pub append_spans: RefCell<BTreeMap<u64, (u64, Span)>>,
+    /// The latest confirmed read of each member, by its ID.
+    pub read_rounds: RefCell<BTreeMap<u64, ReadRound>>,
     pub observer: RefCell<Option<MemberObserver>>,
 }
 
@@ -30,8 +33,8 @@ impl Shared {
     pub(crate) fn new(sim: &Sim) -> Shared {
         // Raft tolerates any duplicate except a forwarded proposal, which etcd's transport delivers at most once.
         sim.net().never_duplicate(MessageType::MsgProp.name());
-        let (slots, payloads, revisions, append_spans, observer) = Default::default();
-        Shared { sim: sim.clone(), slots, payloads, revisions, append_spans, observer }
+        let (slots, payloads, revisions, append_spans, read_rounds, observer) = Default::default();
+        Shared { sim: sim.clone(), slots, payloads, revisions, append_spans, read_rounds, observer }
     }
 
     pub(crate) fn slot(&self, index: usize) -> Rc<Slot> {

@@ -63,6 +63,8 @@ impl Chain {
             if before.as_ref().is_some_and(|b| b != obj) {
                 before = Some(obj.clone());
                 record_plugin(&span, name, AdmissionResult::Mutated);
+                // The plugin's own output tells its changes from those of the others.
+                ctx.map(|ctx| env.sim.trace().span(&ctx, name, env.name())).record_output_object(obj);
             } else {
                 record_plugin(&span, name, AdmissionResult::Passed);
             }

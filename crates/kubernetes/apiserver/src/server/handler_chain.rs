@@ -68,6 +68,7 @@ pub(super) async fn handle(server: &Rc<ApiServer>, ctx: Ctx, req: Request, conn:
             skipped_filters: SKIPPED_FILTERS.as_str().into(),
         }))
     });
+    let http = span.inside(None);
     drop(span);
 
     let mut call = Call {
@@ -122,6 +123,7 @@ pub(super) async fn handle(server: &Rc<ApiServer>, ctx: Ctx, req: Request, conn:
         Reply::Complete(r) => r.status,
         Reply::Streamed => 200,
     };
+    http.into_iter().for_each(|http| env.sim.trace().record(http, Attribute::Handled(code)));
     server.count_request(&call, code, env.sim.now().since(started));
     if let Reply::Complete(resp) = &mut reply {
         response::common_headers(&call, resp);

@@ -64,12 +64,21 @@ pub async fn watch(call: &Call, scope: &Scope, conn: &Conn) -> Result<Reply, Api
     let head = head.encode_chunked_head();
     span.record(|| Attribute::Response { code: 200, content_type: Some(media.into()) });
     span.record_output(|| head.clone());
+    let response = span.inside(None);
     drop(span);
     let sent = conn.send(head, call.ctx).await;
-    let result = match (sent, started) {
-        (Err(_), _) => Ok(()),
-        (Ok(()), Err(e)) => send_error(call, conn, output, &e).await,
+    let ended = match (sent, started) {
+        (Err(_), _) => Ok(None),
+        (Ok(()), Err(e)) => Ok(Some(e)),
         (Ok(()), Ok(source)) => stream_events(call, scope, conn, output, source).await,
+    };
+    let result = match ended {
+        Ok(Some(e)) => {
+            let failure = Attribute::WatchFailed { code: e.code, message: e.message.clone() };
+            response.into_iter().for_each(|response| env.sim.trace().record(response, failure.clone()));
+            conn.send(chunk(&response::watch_error(output, &e)), call.ctx).await.map_err(|_| ())
+        }
+        other => other.map(drop),
     };
     env.metrics.add("apiserver_longrunning_requests", long_running_labels(call), -1.0);
     if result.is_ok() {
@@ -87,13 +96,14 @@ fn long_running_labels(call: &Call) -> Labels {
     ]
 }
 
+/// Sends events until the watch ends, and returns the error that ended it. Fails if the client has disconnected.
 async fn stream_events(
     call: &Call,
     scope: &Scope,
     conn: &Conn,
     output: Output,
     mut source: Watch,
-) -> Result<(), ()> {
+) -> Result<Option<ApiError>, ()> {
     let labels = vec![
         ("group", call.info.group.clone()),
         ("version", call.info.version.clone()),
@@ -112,15 +122,15 @@ async fn stream_events(
             }
         };
         let event = match next {
-            None => return Ok(()),
-            Some(Err(e)) => return send_error(call, conn, output, &e).await,
+            None => return Ok(None),
+            Some(Err(e)) => return Ok(Some(e)),
             Some(Ok(e)) => e,
         };
         let span = call.deps.env.stage(event.ctx, Stage::Watcher).await;
         let encode = || response::watch_event(call, scope, output, &event, first);
         let body = match call.deps.events.get_or_encode(&event, &scope.gvk, output, encode) {
             Ok(body) => body,
-            Err(e) => return send_error(call, conn, output, &e).await,
+            Err(e) => return Ok(Some(e)),
         };
         first = first && event.kind == EventType::Bookmark;
         span.record(|| Attribute::Watcher {
@@ -138,9 +148,4 @@ async fn stream_events(
             return Err(());
         }
     }
-}
-
-async fn send_error(call: &Call, conn: &Conn, output: Output, e: &ApiError) -> Result<(), ()> {
-    let body = response::watch_error(output, e);
-    conn.send(chunk(&body), call.ctx).await.map_err(|_| ())
 }
