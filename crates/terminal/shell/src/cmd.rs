@@ -57,6 +57,12 @@ pub struct Cmd {
 }
 
 impl Cmd {
+    /// Returns the name and the arguments, quoted as by `set -x`.
+    pub fn line(&self) -> std::rc::Rc<str> {
+        let words = std::iter::once(&self.name).chain(&self.args).map(|word| crate::exec::quoted(word));
+        words.collect::<Vec<_>>().join(" ").into()
+    }
+
     /// Returns the simulator.
     pub fn sim(&self) -> &Sim {
         &self.shell.shared.sim

@@ -18,6 +18,7 @@ pub use span::Span;
 
 use crate::Sim;
 use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
 use trace::{Attribute, Attributes, Client, ClusterEvent, ClusterEventKind, Request, Stage};
 
 /// The memory budget for records and payloads, in bytes.
@@ -107,14 +108,28 @@ impl Trace {
             let id = TraceId(t.last_trace_id);
             if t.detail != Detail::Off {
                 let (cost, spans) = (RECORD_COST + request.target().len(), Vec::new());
-                let record =
-                    TraceRecord { id, request, client, start, spans, open_spans: 0, last_end: start, cost };
+                let record = TraceRecord {
+                    id,
+                    request,
+                    client,
+                    command: None,
+                    start,
+                    spans,
+                    open_spans: 0,
+                    last_end: start,
+                    cost,
+                };
                 t.traces.push_back(record);
                 t.cost += cost;
                 t.enforce_budget();
             }
             Ctx { trace: id, span: SpanId(0) }
         })
+    }
+
+    /// Records the command line of the program that sent a request.
+    pub fn set_command(&self, id: TraceId, command: Rc<str>) {
+        self.with(|t| t.get_mut(id).into_iter().for_each(|record| record.command = Some(command.clone())));
     }
 
     /// Opens a span for an operation that is not a stage.

@@ -63,6 +63,11 @@ impl SpanRecord {
         self.output.as_deref()
     }
 
+    /// Reports whether the span has an input or an output, without encoding either.
+    pub fn has_payload(&self) -> bool {
+        self.input.is_some() || self.output.is_some()
+    }
+
     /// Marks the stage as passed in `event`. Returns false if it had been passed before.
     pub(super) fn pass(&mut self, event: u64) -> bool {
         if self.passed {
@@ -82,6 +87,8 @@ pub struct TraceRecord {
     pub request: Request,
     /// The request's sender.
     pub client: Client,
+    /// The command line of the program that sent it, if one in a terminal did.
+    pub command: Option<Rc<str>>,
     /// The start time.
     pub start: Time,
     /// The spans in start order.

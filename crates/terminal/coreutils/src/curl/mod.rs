@@ -344,7 +344,10 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
     }
     let meter = Meter::begin(cmd, o).await?;
     let sent = request.body.len() as u64;
+    let (method, target) = (request.method.clone(), request.target.clone());
+    let earlier = cmd.sim().trace().newest();
     let response = client.stream(None, request).await;
+    claim_trace(cmd, earlier, (&method, &target));
     if response.is_err() {
         meter.end(cmd, 0, None, 0).await?;
     }
@@ -483,4 +486,17 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
         cmd.out(write_out(format, &facts)).await?;
     }
     Ok(status)
+}
+
+/// Records the command line in the trace that an API server began for this request, which is newer than `earlier`.
+fn claim_trace(cmd: &Cmd, earlier: sim::TraceId, request: (&str, &str)) {
+    let recorder = cmd.sim().trace();
+    let is_own = |t: &&sim::TraceRecord| {
+        t.command.is_none()
+            && t.client.name() == cmd.process().name()
+            && (t.request.verb(), t.request.target()) == request
+    };
+    if let Some(id) = recorder.scan(earlier, |newer| newer.filter(is_own).map(|t| t.id).next()) {
+        recorder.set_command(id, cmd.line());
+    }
 }

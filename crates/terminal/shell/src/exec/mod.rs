@@ -19,6 +19,7 @@ pub use invoke::program_path;
 pub use process::ProcessInfo;
 pub(crate) use shell::Job;
 pub use shell::Shell;
+pub(crate) use simple::quoted;
 use std::cell::Cell;
 use std::rc::Rc;
 

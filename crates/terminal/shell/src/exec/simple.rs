@@ -99,7 +99,7 @@ impl Shell {
 }
 
 /// Quotes a word for `set -x`.
-fn quoted(word: &str) -> String {
+pub(crate) fn quoted(word: &str) -> String {
     let plain = |c: char| c.is_alphanumeric() || "_-+=:,./@%^~#".contains(c);
     if !word.is_empty() && !word.starts_with(['~', '#']) && word.chars().all(plain) {
         word.to_owned()
