@@ -1,5 +1,6 @@
 //! `etcdscope`: runs the simulated cluster from the command line.
 
+mod explain;
 mod grade;
 mod inspect;
 mod lessons;

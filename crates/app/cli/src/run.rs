@@ -45,6 +45,9 @@ pub struct Options {
     /// Write the trace of every request, in the OTLP file format
     #[arg(long, value_name = "FILE", allow_hyphen_values = true)]
     trace: Option<String>,
+    /// Write the outcome and phases of each request of the script's commands, as one JSON object per line
+    #[arg(long, value_name = "FILE", allow_hyphen_values = true)]
+    explain: Option<String>,
     /// The script; standard input if omitted or -
     file: Option<String>,
 }
@@ -96,9 +99,13 @@ pub fn run(options: Options) -> Result<i32, String> {
         // Ignore a closed pipe.
         let _ = writeln!(std::io::stderr(), "etcdscope: warning: not modelled here: {server} {setting}");
     };
-    let (outcome, traces) = session::run_script(config, &text, options.trace.is_some(), print, warn)?;
+    let traced = options.trace.is_some() || options.explain.is_some();
+    let (outcome, world) = session::run_script(config, &text, traced, print, warn)?;
     if let Some(f) = options.trace {
-        std::fs::write(&f, traces).map_err(|e| format!("{f}: {e}"))?;
+        std::fs::write(&f, session::traces_data(world.sim())).map_err(|e| format!("{f}: {e}"))?;
+    }
+    if let Some(f) = options.explain {
+        std::fs::write(&f, crate::explain::lines(&world)).map_err(|e| format!("{f}: {e}"))?;
     }
     match outcome {
         ScriptStatus::Exited(s) => Ok(s),

@@ -93,14 +93,14 @@ fn run_script(body: &[u8]) -> Result<Vec<u8>, String> {
     let (config, script) = protocol::decode::<(Config, String)>(body)?;
     let output = Rc::new(RefCell::new(Vec::new()));
     let sink = output.clone();
-    let (_, traces) = session::run_script(
+    let (_, world) = session::run_script(
         config,
         &script,
         true,
         move |d| sink.borrow_mut().extend_from_slice(d),
         |_, _| (),
     )?;
-    let output = output.take();
+    let (output, traces) = (output.take(), session::traces_data(world.sim()));
     Ok([&(output.len() as u32).to_le_bytes()[..], &output, traces.as_bytes()].concat())
 }
 

@@ -111,7 +111,7 @@ impl Sentences<'_> {
             A::StorageResult(StorageResult::Conflict) => say("say.storage.conflict", &[]),
             A::StorageResult(StorageResult::Unchanged) => say("say.storage.same", &[]),
             A::StorageResult(StorageResult::KeyExists) => say("say.storage.exists", &[]),
-            A::Route(reason) => self.route(*reason),
+            A::Route(reason) => Some(route(self.t, *reason)),
             A::CacheWait { revision, required } => {
                 match find!(attributes, A::CacheWaited(waited) => waited.as_nanos() as u64) {
                     Some(waited) => say(
@@ -241,31 +241,14 @@ impl Sentences<'_> {
             | A::TxnResult { .. }
             | A::WalWritten { .. }
             | A::QuorumReached { .. } => None,
-            A::DbRow(_) | A::ResponseSize(_) | A::Handled(_) | A::Leader { .. } | A::Acknowledged { .. } => None,
+            A::DbRow(_) | A::ResponseSize(_) | A::Handled(_) | A::Leader { .. } | A::Acknowledged { .. } => {
+                None
+            }
         }
     }
 
     fn failed(&self) -> bool {
         self.path.steps.passed.iter().any(|step| step.span == self.span.span && step.failed)
-    }
-
-    fn route(&self, reason: RouteReason) -> Option<String> {
-        let (key, revision) = match reason {
-            RouteReason::AnyVersion => ("say.route.any", 0),
-            RouteReason::NotOlderThan(revision) => ("say.route.not-older", revision),
-            RouteReason::ConsistentList => ("say.route.list", 0),
-            RouteReason::Snapshot(revision) => ("say.route.snapshot", revision),
-            RouteReason::Watch => ("say.route.watch", 0),
-            RouteReason::CachedObject => ("say.route.cached", 0),
-            RouteReason::ConsistentGet => ("say.route.get", 0),
-            RouteReason::NoCache => ("say.route.no-cache", 0),
-            RouteReason::CacheNotReady => ("say.route.not-ready", 0),
-            RouteReason::CacheTimeout => ("say.route.timeout", 0),
-            RouteReason::NoSnapshot(revision) => ("say.route.no-snapshot", revision),
-            RouteReason::CurrentObject => ("say.route.current", 0),
-            RouteReason::ConfirmCached => ("say.route.confirm", 0),
-        };
-        self.say(key, &[("revision", &revision)])
     }
 
     fn range(&self, range: &RangeRead) -> Option<String> {
@@ -288,8 +271,28 @@ impl Sentences<'_> {
     }
 }
 
+/// Explains why a read goes where it does.
+pub fn route(t: T, reason: RouteReason) -> String {
+    let (key, revision) = match reason {
+        RouteReason::AnyVersion => ("say.route.any", 0),
+        RouteReason::NotOlderThan(revision) => ("say.route.not-older", revision),
+        RouteReason::ConsistentList => ("say.route.list", 0),
+        RouteReason::Snapshot(revision) => ("say.route.snapshot", revision),
+        RouteReason::Watch => ("say.route.watch", 0),
+        RouteReason::CachedObject => ("say.route.cached", 0),
+        RouteReason::ConsistentGet => ("say.route.get", 0),
+        RouteReason::NoCache => ("say.route.no-cache", 0),
+        RouteReason::CacheNotReady => ("say.route.not-ready", 0),
+        RouteReason::CacheTimeout => ("say.route.timeout", 0),
+        RouteReason::NoSnapshot(revision) => ("say.route.no-snapshot", revision),
+        RouteReason::CurrentObject => ("say.route.current", 0),
+        RouteReason::ConfirmCached => ("say.route.confirm", 0),
+    };
+    t.say(key, &[("revision", &revision)])
+}
+
 /// Reports whether a range request only fetched etcd's revision, for a read that the watch cache serves.
-pub fn is_revision_probe(path: &Path, range: &StageSpan) -> bool {
+fn is_revision_probe(path: &Path, range: &StageSpan) -> bool {
     let mut earlier = path.spans.iter().rev().filter(|span| span.span < range.span);
     let source = earlier.find_map(|span| find!(span.attributes, A::Route(reason) => reason.source()));
     source == Some(trace::ReadSource::WatchCache)

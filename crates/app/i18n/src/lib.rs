@@ -3,7 +3,9 @@
 //! `{name}` is replaced by a value; `{n|key|keys}` chooses by whether the value `n` is "1". Texts that the upstream
 //! programs print never come through here: they are shown as they are.
 
+pub mod answer;
 pub mod explain;
+pub mod outcome;
 
 use std::sync::LazyLock;
 
@@ -79,6 +81,28 @@ impl T {
             None => key.to_string(),
         }
     }
+
+    /// Like [`T::f`], for values of any printable type.
+    pub fn say(self, key: &str, args: &[(&str, &dyn ToString)]) -> String {
+        self.f(key, &args.iter().map(|(name, value)| (*name, value.to_string())).collect::<Vec<_>>())
+    }
+
+    /// Joins sentences, leaving out empty ones. Japanese has no space between them.
+    pub fn join(self, sentences: &[&str]) -> String {
+        let sentences: Vec<_> = sentences.iter().copied().filter(|sentence| !sentence.is_empty()).collect();
+        sentences.join(if self.0 == Lang::Ja { "" } else { " " })
+    }
+
+    /// Lists the first few names, and counts the rest.
+    pub fn list(self, names: &[impl AsRef<str>]) -> String {
+        const SHOWN: usize = 3;
+        let first: Vec<_> = names.iter().take(SHOWN).map(AsRef::as_ref).collect();
+        let first = first.join(if self.0 == Lang::Ja { "、" } else { ", " });
+        match names.len().saturating_sub(SHOWN) {
+            0 => first,
+            more => self.say("list.more", &[("names", &first), ("n", &num(more as u64))]),
+        }
+    }
 }
 
 fn fill(text: &str, args: &[(&str, String)]) -> String {
@@ -90,10 +114,12 @@ fn fill(text: &str, args: &[(&str, String)]) -> String {
         let inner = &rest[open + 1..close];
         let mut parts = inner.split('|');
         let name = parts.next().unwrap_or("");
-        let value = args.iter().find(|(n, _)| *n == name).map_or("", |(_, v)| v.as_str());
-        match (parts.next(), parts.next()) {
-            (Some(one), Some(many)) => out.push_str(if value == "1" { one } else { many }),
-            _ => out.push_str(value),
+        let value = args.iter().find(|(n, _)| *n == name).map(|(_, v)| v.as_str());
+        match (value, parts.next(), parts.next()) {
+            // A variable without a value stays visible, so that tests find it.
+            (None, ..) => out.push_str(&rest[open..=close]),
+            (Some(value), Some(one), Some(many)) => out.push_str(if value == "1" { one } else { many }),
+            (Some(value), ..) => out.push_str(value),
         }
         rest = &rest[close + 1..];
     }
@@ -151,6 +177,7 @@ mod tests {
         let args = |n: &str| vec![("n", n.to_string())];
         assert_eq!(fill("{n} {n|key|keys}", &args("1")), "1 key");
         assert_eq!(fill("{n} {n|key|keys}", &args("1,773")), "1,773 keys");
+        assert_eq!(fill("{n} of {all}", &args("1")), "1 of {all}");
         assert_eq!(fill("no end {n", &args("1")), "no end {n");
     }
 

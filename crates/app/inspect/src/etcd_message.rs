@@ -12,7 +12,7 @@ const MAX_VALUE_BYTES: usize = 96;
 const FRAME: usize = 8;
 
 /// Returns the fields and values of the protobuf message type `name`, or nothing if `b` is invalid.
-pub(super) fn rows(name: &str, b: &[u8]) -> Vec<(String, String)> {
+pub fn rows(name: &str, b: &[u8]) -> Vec<(String, String)> {
     match name {
         "etcdserverpb.TxnRequest" => TxnRequest::decode(b).map(|t| txn(&t)).unwrap_or_default(),
         "etcdserverpb.InternalRaftRequest" => match InternalRaftRequest::decode(b) {
@@ -55,7 +55,8 @@ fn record(b: &[u8]) -> Vec<(String, String)> {
     rows
 }
 
-fn text(b: &[u8]) -> String {
+/// Formats a key or value as text, or as its size if it is long or binary.
+pub fn text(b: &[u8]) -> String {
     match std::str::from_utf8(b) {
         Ok(s) if s.len() <= MAX_VALUE_BYTES && !s.chars().any(char::is_control) => s.to_owned(),
         _ => format!("{} B", b.len()),

@@ -230,7 +230,7 @@ pub fn layer(
 }
 
 /// Returns the version and body offset of an HTTP message.
-fn find_head(b: &[u8]) -> Option<(Version, usize)> {
+pub fn find_head(b: &[u8]) -> Option<(Version, usize)> {
     let first = &b[..b.len().min(2048)];
     let line = &first[..first.iter().position(|c| *c == b'\r')?];
     let is = |v: &Version| {

@@ -13,7 +13,7 @@
 pub mod database;
 pub mod decode;
 pub mod encodings;
-mod etcd_message;
+pub mod etcd_message;
 mod input_format;
 pub mod layers;
 pub mod provenance;

@@ -3,24 +3,25 @@
 //! Origins are marked from a request's trace, or recovered from the last-applied annotation. Unmarked fields are
 //! classified by their path, or reported as [`Origin::Unknown`].
 
+use crate::layers::display_text;
 use apimachinery::codec::spans::{FieldSpan, json_spans};
 use apimachinery::json::Json;
 use protocol::query::{Change, Origin};
 use std::collections::BTreeMap;
 
-const LAST_APPLIED: &str = "metadata.annotations[\"kubectl.kubernetes.io/last-applied-configuration\"]";
+/// The path of the annotation in which `kubectl apply` keeps the manifest.
+pub const LAST_APPLIED: &str = "metadata.annotations[\"kubectl.kubernetes.io/last-applied-configuration\"]";
 
 /// Origins of leaves by path.
 #[derive(Clone, Debug, Default)]
 pub struct Provenance(BTreeMap<String, Origin>);
 
-/// Returns the display text of each leaf in a JSON document, by path.
-fn leaves(json: &[u8]) -> BTreeMap<String, String> {
+/// Returns the JSON text of each leaf in a document, by path.
+pub fn leaves(json: &[u8]) -> BTreeMap<String, &[u8]> {
     let spans = json_spans(json).unwrap_or_default();
     let leaf = |(i, s): (usize, &FieldSpan)| {
         let leaf = spans.get(i + 1).is_none_or(|n| n.depth <= s.depth);
-        (leaf && !s.path.is_empty())
-            .then(|| (s.path.clone(), crate::layers::display_text(&json[s.value.clone()])))
+        (leaf && !s.path.is_empty()).then(|| (s.path.clone(), &json[s.value.clone()]))
     };
     spans.iter().enumerate().filter_map(leaf).collect()
 }
@@ -35,8 +36,8 @@ pub fn differences(before: &[u8], after: &[u8], from: &Provenance) -> Vec<Change
         let (a, b) = (old.get(p), new.get(p));
         (a != b).then(|| Change {
             path: p.clone(),
-            before: a.cloned(),
-            after: b.cloned(),
+            before: a.map(|text| display_text(text)),
+            after: b.map(|text| display_text(text)),
             origin: from.of(p, ""),
         })
     };

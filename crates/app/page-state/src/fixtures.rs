@@ -1,6 +1,6 @@
 //! Values for the tests of this crate and of the page.
 
-use protocol::query::{Path, Request, RequestStep, StageSpan, Steps};
+use protocol::query::{Path, Pipeline, Request, RequestStep, StageSpan, Steps};
 use trace::{Phase, Stage};
 
 use crate::scenario::{Progress, Scenario};
@@ -29,7 +29,7 @@ pub fn path(steps: &[(Stage, Phase)], next: Option<(Stage, Phase)>) -> Path {
     Path {
         request: Request { trace: 7, ..Request::default() },
         spans: passed.iter().map(span).collect(),
-        steps: Steps { passed, next, finished: next.is_none(), failure: None },
+        steps: Steps { pipeline: Pipeline::Read, passed, next, finished: next.is_none(), failure: None },
         ..Path::default()
     }
 }

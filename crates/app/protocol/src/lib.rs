@@ -12,6 +12,7 @@
 //! of those formats. Other types are only exchanged within one build. [`host`] describes the framing.
 
 mod deployment;
+pub mod explanation;
 pub mod host;
 pub mod lesson;
 pub mod query;

@@ -20,7 +20,7 @@ pub use cluster::{
 };
 pub use keys::{Key, KeyRow, Keys, Write};
 pub use path::{Held, Now, Outcome, Path, Request, StageDetail, StageSpan, Strip, StripSpan, WatchEvent};
-pub use steps::{RequestStep, Steps, Stride};
+pub use steps::{Pipeline, RequestStep, Steps, Stride};
 pub use value::{
     Change, DecodeStage, Encoding, Field, Form, Layer, Mark, Origin, Part, Placement, Role, Step,
     StorageSupport, TamperEffect, Value,

@@ -3,12 +3,12 @@
 
 use crate::queries::storage;
 use crate::queries::watch_cache::qualified;
-use crate::request_trace::{full_target, info, outcome, server};
 use crate::store;
 use apimachinery::json::Json;
 use bytes::Bytes;
 use cluster::{ApiServerSupervisor, World, home_path};
 use etcd_server::{MemberInfo, backend};
+use explain::request_trace::{full_target, info, outcome, server};
 use mvcc::{Backend, Bucket, BucketKey, Store};
 use prost::Message;
 use raft::StateRole;

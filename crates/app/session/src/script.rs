@@ -4,7 +4,7 @@ use cluster::{ScriptStatus, UnmodelledSetting, World};
 use protocol::Config;
 use std::rc::Rc;
 
-/// Runs `script` in a new cluster. If `traced`, also returns all traces as [`crate::traces_data`].
+/// Runs `script` in a new cluster, and returns the cluster as the script left it. If `traced`, that has every trace.
 ///
 /// `print` receives the script's output, and `warn` the name of a process and each of its settings that is not
 /// modelled, including those that the script adds to the manifest.
@@ -17,7 +17,7 @@ pub fn run_script(
     traced: bool,
     print: impl Fn(&[u8]) + 'static,
     warn: impl Fn(&str, &UnmodelledSetting) + 'static,
-) -> Result<(ScriptStatus, String), String> {
+) -> Result<(ScriptStatus, World), String> {
     let world = World::boot(config, None)?;
     let warn = Rc::new(warn);
     for pod in world.static_pods() {
@@ -29,5 +29,5 @@ pub fn run_script(
     }
     world.run_until_ready();
     let status = world.run_script(script, print);
-    Ok((status, if traced { crate::traces_data(world.sim()) } else { String::new() }))
+    Ok((status, world))
 }

@@ -3,7 +3,7 @@
 use crate::faults::FaultInjector;
 use crate::guarantees::WorkloadRunner;
 use crate::outbox::Outbox;
-use crate::queries::requests::{RequestQueries, SpanCache};
+use crate::queries::requests::{RequestCache, RequestQueries};
 use crate::queries::{QueryContext, diagnostics, manifest_completion, metrics, shell_completion, storage};
 use crate::saver::Saver;
 use crate::stepper::Stepper;
@@ -34,7 +34,7 @@ pub struct Session {
     saver: Saver,
     evictor: TraceEvictor,
     metrics: metrics::History,
-    span_cache: SpanCache,
+    request_cache: RequestCache,
     analyses: storage::AnalysisCache,
     /// The newest trace when the last command was entered.
     before_last_command: Option<TraceId>,
@@ -65,7 +65,7 @@ impl Session {
             saver: Saver::default(),
             evictor: TraceEvictor::default(),
             metrics: metrics::History::default(),
-            span_cache: SpanCache::default(),
+            request_cache: RequestCache::default(),
             analyses: storage::AnalysisCache::default(),
             before_last_command: None,
             decoder_input: Vec::new(),
@@ -306,7 +306,7 @@ impl Session {
                 followed: self.stepper.followed(),
                 mode: self.stepper.mode(),
                 before_last_command: self.before_last_command,
-                span_cache: &self.span_cache,
+                cache: &self.request_cache,
             },
             crashed_members: &self.faults.crashed_members,
             crashed_terms: &self.faults.crashed_terms,

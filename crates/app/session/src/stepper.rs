@@ -1,7 +1,7 @@
 //! Decides where a step ends and which request it follows.
 
 use crate::terminals::Terminals;
-use crate::{request_trace, steps};
+use explain::{request_trace, steps};
 use protocol::query::{Steps, Stride};
 use protocol::view::Follow;
 use protocol::{Mode, Run, TermId};

@@ -1,6 +1,6 @@
 //! Evicts the traces of background requests, which would otherwise fill the recorder of an idle cluster.
 
-use crate::request_trace::renews_lease;
+use explain::request_trace::renews_lease;
 use sim::{Duration, Sim, Time, TraceId, TraceRecord};
 
 /// A background trace is kept for one to two of these intervals after it ends.

@@ -2,7 +2,9 @@
 
 use crate::raft::Raft;
 use crate::storage::payload_size;
-use crate::{ConfChangeV2, Config, ENTRY_CONF_CHANGE_V2, Error, NONE, Progress, ReadQuorum, ReadState, SoftState};
+use crate::{
+    ConfChangeV2, Config, ENTRY_CONF_CHANGE_V2, Error, NONE, Progress, ReadQuorum, ReadState, SoftState,
+};
 use bytes::Bytes;
 use prost::Message as _;
 use std::collections::BTreeMap;

@@ -1,6 +1,6 @@
 //! A stage's input and output, as text or as bytes.
 
-use protocol::query::{Field, Form, Layer, Origin, Role, StageDetail, StageSpan};
+use protocol::query::{Field, Form, Layer, Origin, Role, StageDetail};
 use trace::Stage;
 use yew::prelude::*;
 
@@ -123,8 +123,9 @@ pub fn message_fields(detail: &StageDetail) -> Html {
 }
 
 /// Renders the output's size by the origin of its bytes, as a bar and a list. An object in memory is measured as JSON.
-pub fn size_breakdown(t: T, span: &StageSpan, output: Option<&Layer>) -> Html {
-    let parts = || span.size_breakdown.iter().filter(|(_, n)| *n > 0);
+pub fn size_breakdown(t: T, detail: &StageDetail) -> Html {
+    let output = detail.after.as_ref();
+    let parts = || detail.size_breakdown.iter().filter(|(_, n)| *n > 0);
     html! {
         if parts().next().is_some() {
             <div class="size-breakdown">

@@ -136,7 +136,7 @@ pub fn payload(props: &Props) -> Html {
                     if latest && (scene.expanded().is_some() || scene.stage_selected()) {
                         { interventions(scene) }
                     }
-                    { layers::size_breakdown(t, span, detail.and_then(|detail| detail.after.as_ref())) }
+                    { detail.map(|detail| layers::size_breakdown(t, detail)) }
                     { detail.map(|detail| layers::message_fields(detail)) }
                     { attributes(scene, span) }
                 </div>

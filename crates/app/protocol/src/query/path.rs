@@ -5,6 +5,7 @@ use trace::{Attributes, Client, ClusterEvent, Stage};
 
 use super::Steps;
 use super::value::{Change, Encoding, Field, Layer, Origin};
+use crate::explanation::Explanation;
 use crate::{SpanId, TraceId};
 
 /// The previous, current and next stage of the followed request.
@@ -72,8 +73,6 @@ pub struct StageSpan {
     pub after: Option<u32>,
     /// The number of leaf fields that the stage changed; 0 unless input and output are objects.
     pub changed_fields: u32,
-    /// The output's bytes by origin; empty if unknown, as for ciphertext.
-    pub size_breakdown: Vec<(Origin, u32)>,
 }
 
 /// The status of a response.
@@ -157,6 +156,8 @@ pub struct Path {
     pub spans: Vec<StageSpan>,
     /// The spans to step through.
     pub steps: Steps,
+    /// The outcome, and what each phase did.
+    pub explanation: Explanation,
     /// For a watch: the latest events that it received, oldest first.
     pub watch_events: Vec<WatchEvent>,
     /// The key that the request wrote, and the revision.
@@ -202,4 +203,6 @@ pub struct StageDetail {
     pub changes: Vec<Change>,
     /// The object in each storage format; empty except in the codec stage.
     pub encodings: Vec<Encoding>,
+    /// The output's bytes by origin; empty if unknown, as for ciphertext.
+    pub size_breakdown: Vec<(Origin, u32)>,
 }

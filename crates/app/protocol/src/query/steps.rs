@@ -8,17 +8,65 @@ use crate::SpanId;
 /// The stages of a request in reading order: up to the response, then one watch event, then the backend commit.
 /// Followers' repetitions of a stage are left out.
 ///
-/// The list grows at its end while the request runs, so an index identifies a step.
+/// The list grows at its end while the request runs, so an index identifies a step. When a request starts another
+/// attempt, the steps of the earlier ones move into the phase in which it does.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Steps {
+    /// The phases that the request can pass.
+    pub pipeline: Pipeline,
     /// The steps so far.
     pub passed: Vec<RequestStep>,
     /// The step that follows them unless a fault intervenes; `None` at the end, or while a response is in transit.
     pub next: Option<(Stage, Phase)>,
     /// Whether no further step is expected.
     pub finished: bool,
-    /// The index of the step that made the request fail.
+    /// The index of the step that made the request fail. A request can also fail for lack of a response.
     pub failure: Option<usize>,
+}
+
+/// The fixed sequence of phases of a type of request.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Pipeline {
+    /// A POST, PUT, PATCH or DELETE to an API server.
+    #[default]
+    Write,
+    /// A get, list or watch on an API server.
+    Read,
+    /// A request from etcdctl that becomes a log entry.
+    EtcdWrite,
+    /// A request from etcdctl that does not.
+    EtcdRead,
+    /// etcdctl's request for a watcher.
+    EtcdWatch,
+}
+
+impl Pipeline {
+    /// Returns the phases in order.
+    pub fn phases(self) -> &'static [Phase] {
+        use Phase::*;
+        match self {
+            Pipeline::Write => &[Request, Admission, Key, Encode, Encrypt, Replicate, Store, Respond, Notify],
+            Pipeline::Read => &[Request, Route, ReadIndex, Range, Decrypt, Decode, Cache, Respond],
+            Pipeline::EtcdWrite => &[Request, Replicate, Store, Respond, Notify],
+            Pipeline::EtcdRead => &[Request, ReadIndex, Range, Respond],
+            Pipeline::EtcdWatch => &[Request, Notify, Respond],
+        }
+    }
+
+    /// Returns the position of a phase, from 0.
+    pub fn position(self, phase: Phase) -> Option<usize> {
+        self.phases().iter().position(|other| *other == phase)
+    }
+
+    /// Reports whether the client talks to etcd without an API server.
+    pub fn is_direct(self) -> bool {
+        !matches!(self, Pipeline::Write | Pipeline::Read)
+    }
+
+    /// Reports whether the request can create a revision.
+    pub fn is_write(self) -> bool {
+        matches!(self, Pipeline::Write | Pipeline::EtcdWrite)
+    }
 }
 
 /// One stage of a request.
@@ -54,11 +102,10 @@ impl Steps {
     }
 
     /// Returns the step on which a move that includes step `index` ends, or `None` if the simulation has to run first.
-    /// A move by phase ends early at a failed step.
     pub fn landing(&self, index: usize, stride: Stride) -> Option<usize> {
         let phase = self.passed.get(index)?.phase;
         let ends_move = |i: &usize| match self.at(i + 1) {
-            Some((_, next)) => stride == Stride::Stage || next != phase || self.passed[*i].failed,
+            Some((_, next)) => stride == Stride::Stage || next != phase,
             None => self.finished,
         };
         (index..self.passed.len()).find(ends_move)
@@ -67,9 +114,7 @@ impl Steps {
     /// Returns the step that Back moves to from step `index`.
     pub fn previous(&self, index: usize, stride: Stride) -> Option<usize> {
         let phase = self.passed.get(index)?.phase;
-        self.passed[..index]
-            .iter()
-            .rposition(|step| stride == Stride::Stage || step.phase != phase || step.failed)
+        self.passed[..index].iter().rposition(|step| stride == Stride::Stage || step.phase != phase)
     }
 }
 
@@ -105,9 +150,9 @@ mod tests {
     }
 
     #[test]
-    fn a_failed_step_ends_a_move() {
+    fn a_failed_step_does_not_end_its_phase() {
         let mut s = steps(&[Admission, Admission, Admission], Some(Key));
         s.passed[1].failed = true;
-        assert_eq!(s.landing(0, Stride::Phase), Some(1));
+        assert_eq!(s.landing(0, Stride::Phase), Some(2));
     }
 }

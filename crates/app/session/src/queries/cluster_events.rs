@@ -1,7 +1,7 @@
 //! The faults and elections during a request, and a check that they lost no acknowledged write.
 
-use crate::request_trace::{outcome, written};
 use cluster::World;
+use explain::request_trace::{outcome, written};
 use mvcc::{Revision, Store};
 use sim::TraceRecord;
 use trace::ClusterEvent;

@@ -11,8 +11,6 @@ mod kms;
 pub mod manifest_completion;
 pub mod members;
 pub mod metrics;
-mod payload;
-mod provenance;
 mod raft_messages;
 pub mod replication;
 pub mod requests;

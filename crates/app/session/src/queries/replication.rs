@@ -1,9 +1,9 @@
 //! The terms in each member's log, and the log entry of the user's latest write.
 
 use super::{members, raft_messages};
-use crate::request_trace::outcome;
 use cluster::World;
 use etcd_server::{Cluster, EntryView, MemberStatus};
+use explain::request_trace::outcome;
 use protocol::query::replication::{Replica, Replication, TermRange, UserWrite};
 use sim::{TraceId, TraceRecord};
 use std::collections::BTreeMap;

@@ -1,23 +1,23 @@
 //! Queries about requests and their stages.
 
-use super::payload::{self, Format};
-use super::{cluster_events, provenance, trace_strip};
-use crate::request_trace::{
+use super::{cluster_events, trace_strip};
+use cluster::World;
+use explain::payload::{self, Format};
+use explain::request_trace::{
     full_target, is_auxiliary, is_continuation, is_discovery, outcome, read_back, renews_lease, server,
     written_row,
 };
-use crate::steps;
-use cluster::World;
+use explain::{provenance, steps};
 use inspect::encodings;
 use inspect::layers::{self, Fields};
 use inspect::provenance::Provenance;
+use protocol::explanation::Explanation;
 use protocol::query::{
-    ClientFilter, Held, Now, Origin, Path, Request, RequestStep, StageDetail, StageSpan, Strip, WatchEvent,
+    ClientFilter, Held, Now, Path, Request, RequestStep, StageDetail, StageSpan, Steps, Strip, WatchEvent,
 };
 use sim::{Duration, SpanId, SpanRecord, TraceId, TraceRecord};
 use std::cell::{LazyCell, RefCell};
 use std::collections::BTreeMap;
-use std::ops::Deref;
 use trace::{Attribute, Stage, StorageOp, find};
 
 const MAX_CACHED_SPANS: usize = 2000;
@@ -26,14 +26,13 @@ const MAX_WATCH_EVENTS: usize = 8;
 /// While the simulation runs, a followed request is shown for this long after it ends.
 const FOLLOW_TIMEOUT: Duration = Duration::from_secs(30);
 
-#[derive(Clone)]
-pub struct PayloadStats {
-    size_breakdown: Vec<(Origin, u32)>,
-    changed_fields: u32,
+/// Results that take parsing a request's payloads.
+#[derive(Default)]
+pub struct RequestCache {
+    /// The number of fields that each finished span changed.
+    changed_fields: RefCell<BTreeMap<SpanId, u32>>,
+    explanation: RefCell<Option<(TraceId, explain::Progress, Explanation)>>,
 }
-
-/// Caches the payload statistics of finished spans.
-pub type SpanCache = RefCell<BTreeMap<SpanId, PayloadStats>>;
 
 /// The state that queries about requests read.
 pub struct RequestQueries<'a> {
@@ -42,7 +41,7 @@ pub struct RequestQueries<'a> {
     pub mode: protocol::Mode,
     /// The newest trace when the last command was entered.
     pub before_last_command: Option<TraceId>,
-    pub span_cache: &'a SpanCache,
+    pub cache: &'a RequestCache,
 }
 
 impl RequestQueries<'_> {
@@ -70,8 +69,8 @@ impl RequestQueries<'_> {
 
     pub fn path(&self, trace: Option<u64>) -> Option<Path> {
         let t = self.trace_or_followed(trace)?;
-        let origins = LazyCell::new(|| provenance::of_trace(&t));
-        let spans = t.spans.iter().filter_map(|span| self.stage_span(&t, span, &origins)).collect();
+        let spans = t.spans.iter().filter_map(|span| self.stage_span(&t, span)).collect();
+        let steps = steps::of(&t, self.world.sim().now());
         let cluster_events = cluster_events::during(self.world, &t);
         let (acknowledged_writes, retained_writes) =
             if cluster_events.is_empty() { (0, 0) } else { cluster_events::count_writes(self.world) };
@@ -81,7 +80,8 @@ impl RequestQueries<'_> {
         Some(Path {
             request,
             spans,
-            steps: steps::of(&t, self.world.sim().now()),
+            explanation: self.explanation(&t, &steps),
+            steps,
             watch_events: self.watch_events(&t),
             written,
             read_back: read_back(&t),
@@ -91,16 +91,22 @@ impl RequestQueries<'_> {
         })
     }
 
+    fn explanation(&self, t: &TraceRecord, steps: &Steps) -> Explanation {
+        let progress = explain::Progress::of(self.world, t, steps);
+        let mut cached = self.cache.explanation.borrow_mut();
+        cached.take_if(|(id, at, _)| *id != t.id || *at != progress);
+        cached.get_or_insert_with(|| (t.id, progress, explain::request(self.world, t))).2.clone()
+    }
+
     pub fn now(&self) -> Now {
         let mut now = Now { revision: self.world.revision(), holds: self.holds(), ..Now::default() };
         self.world.sim().trace().for_each(|t| now.open += u32::from(t.is_open()));
         now.typed = self.typed_request().map(|trace| trace.0);
         let Some(t) = self.still_followed() else { return now };
         let steps = steps::of(&t, self.world.sim().now());
-        let origins = LazyCell::new(|| provenance::of_trace(&t));
         let mut latest = steps.passed.iter().rev();
         let (current, previous) = (latest.next(), latest.next());
-        let span = |step: &RequestStep| self.stage_span(&t, t.span(SpanId(step.span))?, &origins);
+        let span = |step: &RequestStep| self.stage_span(&t, t.span(SpanId(step.span))?);
         now.trace = Some(t.id.0);
         now.now = current.and_then(span);
         now.last = previous.and_then(span);
@@ -176,7 +182,8 @@ impl RequestQueries<'_> {
             encodings: encoded.map(|(object, stored)| encodings::compare(object, stored)).unwrap_or_default(),
             after: layer(source.output(), true),
             before: layer(source.input(), false),
-            span: self.stage_span(&t, span, &origins)?,
+            span: self.stage_span(&t, span)?,
+            size_breakdown: span.output().map(|b| layers::size_breakdown(b, &origins)).unwrap_or_default(),
             changes: provenance::changes(span, &origins),
             fields: fields.into_list(),
         })
@@ -204,27 +211,19 @@ impl RequestQueries<'_> {
         recorder.holds().into_iter().filter_map(held).collect()
     }
 
-    /// Converts the span of a stage for the page. `origins` is expensive and is not evaluated on a cache hit.
-    fn stage_span(
-        &self,
-        t: &TraceRecord,
-        span: &SpanRecord,
-        origins: &dyn Deref<Target = Provenance>,
-    ) -> Option<StageSpan> {
+    /// Converts the span of a stage for the page.
+    fn stage_span(&self, t: &TraceRecord, span: &SpanRecord) -> Option<StageSpan> {
         let stage = span.stage?;
-        let mut cache = self.span_cache.borrow_mut();
-        let stats = cache.get(&span.id).cloned().unwrap_or_else(|| {
-            let stats = PayloadStats {
-                size_breakdown: span.output().map(|b| layers::size_breakdown(b, origins)).unwrap_or_default(),
-                changed_fields: span.output().map_or(0, |_| provenance::changes(span, origins).len() as u32),
-            };
+        let mut cache = self.cache.changed_fields.borrow_mut();
+        let changed_fields = cache.get(&span.id).copied().unwrap_or_else(|| {
+            let count = provenance::changes(span, &Provenance::default()).len() as u32;
             if span.end.is_some() {
                 if cache.len() >= MAX_CACHED_SPANS {
                     cache.clear();
                 }
-                cache.insert(span.id, stats.clone());
+                cache.insert(span.id, count);
             }
-            stats
+            count
         });
         Some(StageSpan {
             span: span.id.0,
@@ -238,8 +237,7 @@ impl RequestQueries<'_> {
             request: matches!(stage, Stage::Kubectl | Stage::Etcdctl).then(|| t.request.clone()),
             before: span.input().map(|bytes| bytes.len() as u32),
             after: span.output().map(|bytes| bytes.len() as u32),
-            changed_fields: stats.changed_fields,
-            size_breakdown: stats.size_breakdown,
+            changed_fields,
         })
     }
 }

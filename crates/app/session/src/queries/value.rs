@@ -1,11 +1,11 @@
 //! Shows a stored value, or the payload of a request, in all its forms.
 
-use super::{payload, provenance};
-use crate::request_trace::kubectl_get;
 use crate::store;
 use crate::tamper::Tampering;
 use bytes::Bytes;
 use cluster::{ApiServerSupervisor, World};
+use explain::request_trace::kubectl_get;
+use explain::{payload, provenance};
 use inspect::decode::{self, add_layers, object_json};
 use inspect::layers::{self, ValueBytes};
 use inspect::provenance::{Provenance, differences};
@@ -172,7 +172,7 @@ pub(super) fn request_value(
 
 /// Returns the key that a request wrote and its latest revision, if it has been overwritten.
 fn newer(world: &World, t: &TraceRecord) -> Option<(Vec<u8>, i64)> {
-    let (key, revision) = crate::request_trace::written(t)?;
+    let (key, revision) = explain::request_trace::written(t)?;
     let key = key.as_bytes();
     let newest = world.with_store(|s| Some(s.key_index(key)?.modified().main)).flatten()?;
     (newest > revision).then(|| (key.to_vec(), newest))

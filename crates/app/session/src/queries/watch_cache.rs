@@ -1,7 +1,7 @@
 //! Describes a watch cache, and how recent reads of its resource were served.
 
-use crate::request_trace::{self, full_target, info, outcome};
 use cluster::{ApiServerSupervisor, World};
+use explain::request_trace::{self, full_target, info, outcome};
 use protocol::query::cache::{Cache, CacheEvent, CacheRow, CacheWatcher, Change, Closed, EVENTS, Read, Rule};
 use sim::{TraceId, TraceRecord};
 use storage::EventType;

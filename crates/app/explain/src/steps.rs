@@ -12,11 +12,13 @@
 //! A stage's span opens in the event in which the previous stage of its process passes, so the next step is usually an
 //! open span. It has to be predicted only while a request crosses the network. While a response does, it is unknown.
 
-use crate::request_trace::{outcome, server};
-use protocol::query::{RequestStep, Steps};
+use crate::request_trace::server;
+use crate::{ending, phases};
+use protocol::explanation::Failure;
+use protocol::query::{Pipeline, RequestStep, Steps};
 use sim::{Duration, SpanId, SpanRecord, Time, TraceRecord};
 use std::collections::BTreeMap;
-use trace::{Attribute, MvccResult, Phase, Stage, find};
+use trace::{Attribute, Client, MvccResult, Phase, Stage, find};
 use wire::Message;
 use wire::etcdserverpb::{RangeRequest, TxnRequest};
 
@@ -30,15 +32,25 @@ const PROPOSAL: [Stage; 6] =
 /// Returns the steps of a request at the virtual time `now`.
 pub fn of(t: &TraceRecord, now: Time) -> Steps {
     let mut line = main_line(t);
-    let open = t.spans.iter().any(|span| is_main(t, span) && span.end.is_none());
+    let open = is_open(t);
     let undecided = line.pop_if(|span| open && may_recover(span));
     let last = line.last().copied();
-    let mut next = undecided.map(stage_of).or_else(|| next_on_main_line(t, last, open, now));
     let responded = last.is_some_and(|span| span.stage == Some(Stage::Response));
+    let mut next = match responded {
+        true => None,
+        false => undecided.map(stage_of).or_else(|| next_on_main_line(t, last, open, now)),
+    };
+    // Only an error response says why the request failed, so it becomes known together with the step before it.
+    next.take_if(|stage| *stage == Stage::Response && t.client != Client::Etcdctl && !has_result(t, &line));
     let over = next.is_none() && last.is_some() && (responded || !open);
+    if over && !responded && last.is_some_and(|last| !has_failed(last) || is_caller(last)) {
+        line.extend(abandoned(t, None, last));
+    }
 
-    let mut steps = Steps::default();
-    for (i, span) in line.iter().enumerate() {
+    let pipeline = pipeline(t);
+    let phases = phases::assign(pipeline, &line, over);
+    let mut steps = Steps { pipeline, ..Steps::default() };
+    for (i, (span, phase)) in line.iter().zip(&phases).enumerate() {
         let stage = stage_of(span);
         // A step that ends with a response to the API server includes its arrival, so that the next one is known.
         let arrival =
@@ -49,14 +61,19 @@ pub fn of(t: &TraceRecord, now: Time) -> Steps {
             Stage::Range | Stage::TxnResponse => arrival().map_or(span.end_event, |s| s.start_event),
             _ => span.end_event,
         };
-        let phase = phase(stage, &line[..i], steps.passed.last().map(|step| step.phase));
-        steps.passed.push(RequestStep { span: span.id.0, stage, phase, event, failed: has_failed(span) });
+        // A caller records the error of what it called.
+        let relays = is_caller(span) && line.get(i + 1).is_some_and(|s| s.stage != Some(Stage::Response));
+        let failed = has_failed(span) && !relays;
+        steps.passed.push(RequestStep { span: span.id.0, stage, phase: *phase, event, failed });
     }
-    steps.failure = failure(t, &line);
-    steps.next = next.map(|stage| (stage, phase(stage, &line, steps.passed.last().map(|step| step.phase))));
+    steps.failure = failing_step(t, &line, &steps.passed);
+    steps.next = next.map(|stage| (stage, phases::of_stage(pipeline, stage, phases.last().copied())));
     if over {
-        let proposal = line.iter().rev().find(|span| span.stage == Some(Stage::Propose)).map(|span| span.id);
-        (line, next) = after_response(t, proposal, now);
+        let proposal = line
+            .iter()
+            .zip(&phases)
+            .rfind(|(span, phase)| span.stage == Some(Stage::Propose) && **phase == Phase::Replicate);
+        (line, next) = after_response(t, proposal.map(|(span, _)| span.id), now);
         let phase = |stage| if stage == Stage::DbPage { Phase::Store } else { Phase::Notify };
         steps.passed.extend(line.iter().map(|span| {
             let stage = stage_of(span);
@@ -74,7 +91,39 @@ pub fn of(t: &TraceRecord, now: Time) -> Steps {
     steps
 }
 
-fn stage_of(span: &SpanRecord) -> Stage {
+/// Reports whether the main line ends with what the client asked for: a written revision, or objects.
+fn has_result(t: &TraceRecord, line: &[&SpanRecord]) -> bool {
+    match line {
+        [.., mvcc, last] if last.stage == Some(Stage::TxnResponse) => wrote(mvcc),
+        [.., last] if !has_failed(last) && !t.request.is_write() => {
+            find!(last.attributes, Attribute::Deserialize { .. } | Attribute::CacheRead { returned: 1.., .. } => ())
+                .is_some()
+        }
+        _ => false,
+    }
+}
+
+/// Returns the pipeline of a request. Of etcdctl's calls, it is that of the last.
+fn pipeline(t: &TraceRecord) -> Pipeline {
+    if t.client != Client::Etcdctl {
+        return if t.request.is_write() { Pipeline::Write } else { Pipeline::Read };
+    }
+    let call = t.spans_of(Stage::Etcdctl).next_back();
+    match call.and_then(first_etcd_stage) {
+        _ if t.spans_of(Stage::Propose).any(|span| is_main(t, span)) => Pipeline::EtcdWrite,
+        Some(Stage::Propose) => Pipeline::EtcdWrite,
+        Some(Stage::EtcdWatch) => Pipeline::EtcdWatch,
+        None if t.request.is_write() => Pipeline::EtcdWrite,
+        _ => Pipeline::EtcdRead,
+    }
+}
+
+/// Reports whether any stage on the way to the response is still running or waiting.
+pub(crate) fn is_open(t: &TraceRecord) -> bool {
+    t.spans.iter().any(|span| span.end.is_none() && is_main(t, span))
+}
+
+pub(crate) fn stage_of(span: &SpanRecord) -> Stage {
     span.stage.expect("steps are stages")
 }
 
@@ -83,21 +132,36 @@ fn parent<'a>(t: &'a TraceRecord, span: &SpanRecord) -> Option<&'a SpanRecord> {
 }
 
 /// Returns the propose span that a span descends from, or the span itself if it is one.
-fn proposal_of(t: &TraceRecord, span: &SpanRecord) -> Option<SpanId> {
+pub(crate) fn proposal_of(t: &TraceRecord, span: &SpanRecord) -> Option<SpanId> {
     let mut ancestors = std::iter::successors(Some(span), |span| parent(t, span));
     ancestors.find(|span| span.stage == Some(Stage::Propose)).map(|span| span.id)
 }
 
-/// Reports whether a span is a stage on the way to the response. That excludes the later effects of a write, and the
-/// reads and writes of other keys that admission makes, such as allocating a Service's IP address.
+/// Reports whether a span is a stage on the way to the response. That excludes the later effects of a write, etcdctl's
+/// earlier calls, the grant of an Event's lease, and the reads and writes of other keys that admission makes, such as
+/// allocating a Service's IP address.
 fn is_main(t: &TraceRecord, span: &SpanRecord) -> bool {
     let Some(stage) = span.stage else { return false };
-    let mut ancestors = std::iter::successors(parent(t, span), |span| parent(t, span));
-    !ancestors.any(|ancestor| match ancestor.stage {
-        Some(Stage::Mutate | Stage::Strategy | Stage::Admit) => true,
-        Some(Stage::Propose) => !PROPOSAL.contains(&stage),
+    let is_side_call = |span: &SpanRecord| match span.stage {
+        Some(Stage::Etcdctl) => t.spans_of(Stage::Etcdctl).next_back().is_some_and(|last| last.id != span.id),
+        Some(Stage::Propose | Stage::TxnResponse) => {
+            parent(t, span).is_some_and(|parent| parent.stage == Some(Stage::Storage))
+        }
         _ => false,
-    })
+    };
+    let mut ancestors = std::iter::successors(parent(t, span), |span| parent(t, span));
+    !is_side_call(span)
+        && !ancestors.any(|ancestor| match ancestor.stage {
+            Some(Stage::Mutate | Stage::Strategy | Stage::Admit) => true,
+            Some(Stage::Propose) if !PROPOSAL.contains(&stage) => true,
+            _ => is_side_call(ancestor),
+        })
+}
+
+/// Reports whether an MVCC stage created a revision.
+pub(crate) fn wrote(span: &SpanRecord) -> bool {
+    find!(span.attributes, Attribute::Mvcc { result: MvccResult::Txn { .. } | MvccResult::Written, .. } => ())
+        .is_some()
 }
 
 /// Reports whether a stage recorded an error, or ended without its result.
@@ -108,6 +172,8 @@ fn has_failed(span: &SpanRecord) -> bool {
             find!(attributes, Attribute::ReadIndexConfirmed { .. } | Attribute::SafeguardDisabled(_) => ())
                 .is_some()
         }
+        // The span ends without an entry if the proposal never reaches the leader.
+        Some(Stage::Append) => find!(attributes, Attribute::Append { .. } => ()).is_some(),
         Some(Stage::Quorum) => find!(attributes, Attribute::QuorumReached { .. } => ()).is_some(),
         Some(Stage::Validate) => find!(attributes, Attribute::Validate { errors: 1.. } => ()).is_none(),
         Some(Stage::Authz) => find!(attributes, Attribute::Authz { allowed: false, .. } => ()).is_none(),
@@ -123,10 +189,15 @@ fn may_recover(span: &SpanRecord) -> bool {
     matches!(span.stage, Some(Stage::ReadIndex | Stage::Quorum)) && has_failed(span)
 }
 
-/// Returns the passed stages up to the response, in the order in which they passed.
+/// Returns the passed stages up to the response, in the order in which they passed. An entry that is committed after
+/// the client has given up still comes before the response.
 fn main_line(t: &TraceRecord) -> Vec<&SpanRecord> {
     let mut passed: Vec<_> = t.spans.iter().filter(|span| span.passed && is_main(t, span)).collect();
-    passed.sort_by_key(|span| span.end_event);
+    let response = passed.iter().rfind(|span| span.stage == Some(Stage::Response)).copied();
+    if let Some(response) = response {
+        passed.retain(|span| span.end_event <= response.end_event || PROPOSAL.contains(&stage_of(span)));
+    }
+    passed.sort_by_key(|span| (response.is_some_and(|response| response.id == span.id), span.end_event));
     let mut line: Vec<&SpanRecord> = Vec::new();
     // The furthest stage of each proposal. Whichever member gets further first provides the step.
     let mut progress: BTreeMap<Option<SpanId>, Stage> = BTreeMap::new();
@@ -148,32 +219,36 @@ fn main_line(t: &TraceRecord) -> Vec<&SpanRecord> {
         if stage == Stage::Response
             && previous.is_some_and(|previous| !has_failed(previous) || is_caller(previous))
         {
-            line.extend(abandoned(t, span, previous));
+            line.extend(abandoned(t, Some(span), previous));
         }
         line.push(span);
     }
     line
 }
 
-/// Reports whether a span stays open while it waits for etcd.
+/// Reports whether a span stays open while it waits for another process.
 fn is_caller(span: &SpanRecord) -> bool {
-    matches!(span.stage, Some(Stage::Etcdctl | Stage::ClientTxn | Stage::Route))
+    matches!(span.stage, Some(Stage::Kubectl | Stage::Etcdctl | Stage::ClientTxn | Stage::Route))
 }
 
-/// Returns the stage after `last` that was still waiting, or had been interrupted, when the server gave up.
+/// Returns the stage after `last` that was still waiting, or had been interrupted, when the server gave up or
+/// stopped.
 fn abandoned<'a>(
     t: &'a TraceRecord,
-    response: &SpanRecord,
+    response: Option<&SpanRecord>,
     last: Option<&SpanRecord>,
 ) -> Option<&'a SpanRecord> {
-    find!(response.attributes, Attribute::ErrorResponse { .. } => (), Attribute::EtcdResponse { .. } => ())?;
+    if let Some(response) = response {
+        find!(response.attributes, Attribute::ErrorResponse { .. } => (), Attribute::EtcdResponse { .. } => ())?;
+    }
     let last = last?;
     let expected = PROPOSAL.iter().skip_while(|stage| Some(**stage) != last.stage).nth(1);
     let follows = |span: &SpanRecord| match expected {
         Some(stage) => span.stage == Some(*stage) && proposal_of(t, span) == proposal_of(t, last),
         None => span.id > last.id && !PROPOSAL.contains(&stage_of(span)),
     };
-    t.spans.iter().find(|span| !span.passed && span.id < response.id && is_main(t, span) && follows(span))
+    let earlier = t.spans.iter().take_while(|span| response.is_none_or(|response| span.id < response.id));
+    earlier.filter(|span| !span.passed && is_main(t, span)).find(|span| follows(span))
 }
 
 /// Predicts the stage after `last`. `open` is whether any stage of the main line is still open.
@@ -228,65 +303,48 @@ fn first_etcd_stage(etcdctl: &SpanRecord) -> Option<Stage> {
     })
 }
 
-/// Returns the phase of a stage on the main line, given the steps before it.
-fn phase(stage: Stage, earlier: &[&SpanRecord], previous: Option<Phase>) -> Phase {
-    let result =
-        |span: &&SpanRecord| find!(span.attributes, Attribute::Mvcc { result, .. } => result.clone());
-    let wrote = || {
-        matches!(earlier.iter().rev().find_map(result), Some(MvccResult::Txn { .. } | MvccResult::Written))
-    };
-    match stage {
-        Stage::Kubectl | Stage::Etcdctl | Stage::Http | Stage::Authn | Stage::Authz => Phase::Request,
-        // A patch is applied after the read, once per attempt.
-        Stage::Decode | Stage::Default if previous == Some(Phase::Request) => Phase::Request,
-        Stage::Decode | Stage::Default | Stage::Mutate | Stage::Strategy | Stage::Validate | Stage::Admit => {
-            Phase::Admission
-        }
-        Stage::Route => Phase::Route,
-        Stage::CacheWait | Stage::CacheRead => Phase::Cache,
-        Stage::ReadIndex => Phase::ReadIndex,
-        Stage::Range => Phase::Range,
-        Stage::Decrypt => Phase::Decrypt,
-        Stage::Deserialize => Phase::Decode,
-        Stage::Storage => Phase::Key,
-        Stage::Convert | Stage::Codec => Phase::Encode,
-        Stage::Transformer => Phase::Encrypt,
-        Stage::ClientTxn | Stage::Propose | Stage::Append | Stage::Quorum | Stage::Commit => Phase::Replicate,
-        Stage::Apply | Stage::Mvcc | Stage::DbPage => Phase::Store,
-        Stage::TxnResponse if previous == Some(Phase::Store) && !wrote() => Phase::Store,
-        Stage::TxnResponse | Stage::Response if wrote() => Phase::Notify,
-        Stage::TxnResponse | Stage::Response => Phase::Respond,
-        Stage::EtcdWatch | Stage::Reflector | Stage::WatchCache | Stage::Watcher => Phase::Notify,
-    }
-}
-
 /// Returns the position of the step that explains why a request failed.
-fn failure(t: &TraceRecord, line: &[&SpanRecord]) -> Option<usize> {
-    let Some(outcome) = outcome(t).filter(|outcome| outcome.failed) else {
+fn failing_step(t: &TraceRecord, line: &[&SpanRecord], steps: &[RequestStep]) -> Option<usize> {
+    let Some(failure) = ending::failure(t) else {
         // A watch reports its failure in the stream, after a successful response.
         return line
             .iter()
             .position(|span| find!(span.attributes, Attribute::WatchFailed { .. } => ()).is_some());
     };
-    let explains = |span: &&SpanRecord| {
-        let by_code = find!(span.attributes,
-            Attribute::Range(range) => range.returned == 0 && outcome.code == 404,
-            Attribute::CacheRead { returned, .. } => *returned == 0 && outcome.code == 404,
-            Attribute::Mvcc { result, .. } => *result == MvccResult::Unchanged && outcome.reason == "AlreadyExists",
-        );
-        has_failed(span) || by_code == Some(true)
+    let response = steps.iter().rposition(|step| step.stage == Stage::Response);
+    let stored = |i: usize| steps[i].phase == Phase::Store && wrote(line[i]);
+    if (0..line.len()).any(stored) {
+        return response;
+    }
+    let (code, reason) = match &failure {
+        Failure::Status { code, reason, .. } => (*code, reason.as_str()),
+        _ => (0, ""),
     };
-    line.iter().rposition(explains).or(line.len().checked_sub(1))
+    // The last step before the response. Only if that is in the same phase does an earlier failure still count.
+    let last = steps.iter().rposition(|step| step.stage != Stage::Response)?;
+    let explains = |i: &usize| {
+        let by_code = find!(line[*i].attributes,
+            Attribute::Range(range) => range.returned == 0 && code == 404,
+            Attribute::CacheRead { returned, .. } => *returned == 0 && code == 404,
+            Attribute::Mvcc { result, .. } => {
+                *result == MvccResult::Unchanged && (reason == "AlreadyExists" || code == 404 || code == 409)
+            },
+        );
+        steps[*i].phase == steps[last].phase && (steps[*i].failed || by_code == Some(true))
+    };
+    // Between its stages, the server also rejects options, preconditions and unknown resources.
+    let decides = match steps[last].phase {
+        Phase::Request | Phase::Admission | Phase::Route => !matches!(failure, Failure::Cancelled),
+        Phase::Replicate => true,
+        _ => false,
+    };
+    (0..=last).rfind(explains).or(decides.then_some(last)).or(response)
 }
 
 /// Returns the steps that follow the response to a proposal, and the stage that is still expected.
 fn after_response(t: &TraceRecord, proposal: Option<SpanId>, now: Time) -> (Vec<&SpanRecord>, Option<Stage>) {
     let caused =
         |stage| t.spans_of(stage).filter(move |span| proposal.is_some() && proposal_of(t, span) == proposal);
-    let wrote = |span: &SpanRecord| {
-        find!(span.attributes, Attribute::Mvcc { result: MvccResult::Txn { .. } | MvccResult::Written, .. } => ())
-            .is_some()
-    };
     if !caused(Stage::Mvcc).any(wrote) {
         return (Vec::new(), None);
     }
@@ -300,7 +358,7 @@ fn after_response(t: &TraceRecord, proposal: Option<SpanId>, now: Time) -> (Vec<
     (line, pending.then_some(Stage::DbPage))
 }
 
-/// Follows a write's event from etcd to the first client, through an API server if one watches the key: by
+/// Follows a write's event from etcd to its clients, through an API server if one watches the key: by
 /// preference the one that received the write.
 fn watch_event<'a>(
     t: &'a TraceRecord,
@@ -331,11 +389,15 @@ fn watch_event<'a>(
     for stage in [Stage::Decrypt, Stage::Deserialize, Stage::Reflector, Stage::WatchCache, Stage::Watcher] {
         let mut spans = t.spans_of(stage).filter(|span| span.parent == Some(sent.id)).peekable();
         let pending = spans.peek().is_some_and(|span| span.end.is_none());
-        if let Some(span) = spans.filter(|span| span.passed).min_by_key(|span| span.end_event) {
+        let passed: Vec<_> = spans.filter(|span| span.passed).collect();
+        let last = line[line.len() - 1];
+        // The step is the delivery to the last watcher, so that all of them are known.
+        let receivers = find!(last.attributes, Attribute::WatchCache { receivers, .. } => *receivers);
+        let complete = receivers.is_none_or(|receivers| passed.len() >= receivers) || !is_recent(last, now);
+        if let Some(span) = passed.into_iter().max_by_key(|span| span.end_event).filter(|_| complete) {
             line.push(span);
             continue;
         }
-        let last = line[line.len() - 1];
         let in_transit = match stage {
             Stage::Decrypt => to_api_server(sent) == Some(true),
             Stage::Watcher => {

@@ -7,8 +7,9 @@ use trace::{Attribute, Stage, find};
 use wire::Message as _;
 use wire::mvccpb::KeyValue;
 
+/// How to read a payload.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Format {
+pub enum Format {
     /// The text of a manifest.
     Manifest,
     /// An in-memory object, recorded as JSON.
@@ -72,13 +73,13 @@ fn rpc_message(method: &str, suffix: &str) -> Option<&'static str> {
 }
 
 /// Returns the span whose payloads are shown for `span`. A backend commit shows the row that it writes.
-pub(super) fn source<'a>(t: &'a TraceRecord, span: &'a SpanRecord) -> &'a SpanRecord {
+pub fn source<'a>(t: &'a TraceRecord, span: &'a SpanRecord) -> &'a SpanRecord {
     span.parent.filter(|_| span.stage == Some(Stage::DbPage)).and_then(|mvcc| t.span(mvcc)).unwrap_or(span)
 }
 
 /// Returns the payload that represents a span, its message type, and whether it is the value itself rather than a
 /// message that contains it. A transaction is represented by its request, since the response has its own stage.
-pub(super) fn primary(span: &SpanRecord) -> Option<(Bytes, &'static str, bool)> {
+pub fn primary(span: &SpanRecord) -> Option<(Bytes, &'static str, bool)> {
     let output = span.output().filter(|bytes| !bytes.is_empty() && span.stage != Some(Stage::ClientTxn));
     let bytes = output.or(span.input()).filter(|bytes| !bytes.is_empty())?;
     let format = Format::of(span, output.is_some());
@@ -89,13 +90,13 @@ pub(super) fn primary(span: &SpanRecord) -> Option<(Bytes, &'static str, bool)> 
 
 /// Returns the encoded and stored value that a span's messages may contain: the last one that was written or read up to
 /// `span`, else the first.
-pub(super) fn value_at(t: &TraceRecord, span: &SpanRecord) -> ValueBytes {
+pub fn value_at(t: &TraceRecord, span: &SpanRecord) -> ValueBytes {
     let earlier = t.spans.iter().rev().filter(|s| s.id <= span.id);
     earlier.chain(&t.spans).find_map(|s| value_of(t, s)).unwrap_or_default()
 }
 
 /// Returns the value that a span encrypts, decrypts, reads or stores.
-pub(super) fn value_of(t: &TraceRecord, span: &SpanRecord) -> Option<ValueBytes> {
+pub fn value_of(t: &TraceRecord, span: &SpanRecord) -> Option<ValueBytes> {
     let (input, output) = (span.input().cloned(), span.output().cloned());
     match span.stage? {
         Stage::Codec => Some(ValueBytes { plain: Some(output?), stored: None }),

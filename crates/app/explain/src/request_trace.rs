@@ -84,7 +84,7 @@ pub fn read_back(t: &TraceRecord) -> Option<String> {
         return Some(format!("etcdctl get {}", quote(std::str::from_utf8(&row.key).ok()?)));
     };
     let key = t.spans_of(Stage::Storage).next_back()?.attributes.key_parts()?;
-    let resource = crate::queries::watch_cache::qualified(&info.group, &info.resource);
+    let resource = apimachinery::errors::qualified(&info.group, &info.resource);
     Some(kubectl_get(&resource, key.namespace.unwrap_or("default"), key.name?))
 }
 

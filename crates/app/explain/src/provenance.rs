@@ -17,7 +17,7 @@ fn origin_of(stage: Stage) -> Option<Origin> {
 }
 
 /// Returns the fields that a stage changed; none unless its input and output are objects.
-pub(super) fn changes(s: &SpanRecord, from: &Provenance) -> Vec<Change> {
+pub fn changes(s: &SpanRecord, from: &Provenance) -> Vec<Change> {
     let (Some(before), Some(after)) = (s.input(), s.output()) else { return Vec::new() };
     if s.stage == Some(Stage::Deserialize) {
         return changes_on_read(before, after, from);
@@ -40,13 +40,13 @@ fn changes_on_read(stored: &[u8], object: &[u8], from: &Provenance) -> Vec<Chang
 }
 
 /// Attributes each field to the manifest or to the first stage that set it.
-pub(super) fn of_trace(t: &TraceRecord) -> Provenance {
+pub fn of_trace(t: &TraceRecord) -> Provenance {
     let mut out = Provenance::default();
     let mut last = None;
-    // `kubectl create secret` and similar commands build the object from their arguments.
+    // `kubectl create secret` and similar commands build the object from their arguments, and curl has no manifest.
     let generated = t.client.is_user()
         && t.request.verb() == "POST"
-        && t.spans.first().is_some_and(|s| s.input().is_none_or(|b| b.is_empty()));
+        && t.spans_of(Stage::Kubectl).all(|s| s.input().is_none_or(|b| b.is_empty()));
     for s in &t.spans {
         let Some(stage) = s.stage else { continue };
         if stage == Stage::Kubectl

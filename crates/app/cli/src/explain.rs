@@ -1,0 +1,56 @@
+//! `etcdscope run --explain`: what Overview says about each request, as JSON lines in English.
+
+use cluster::World;
+use i18n::{Lang, T};
+use serde::Serialize;
+
+#[derive(Serialize)]
+struct Line {
+    /// The command line that sent the request, after expansion.
+    command: String,
+    /// The method and target, or etcdctl's command and operands.
+    request: String,
+    outcome: String,
+    /// The revision that holds the request's write.
+    revision: Option<i64>,
+    phases: Vec<Phase>,
+}
+
+#[derive(Serialize)]
+struct Phase {
+    name: String,
+    state: &'static str,
+    /// The words in the phase's box.
+    label: String,
+    summary: String,
+    /// The message with which the request failed here.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    error: Option<String>,
+}
+
+/// Lets the cluster finish its requests, and returns one line for each that a command sent.
+pub fn lines(world: &World) -> String {
+    let t = T(Lang::En);
+    explain::settle(world);
+    let mut out = String::new();
+    for trace in explain::user_requests(world) {
+        let e = explain::request(world, &trace);
+        let phases = e.phases.iter().map(|report| Phase {
+            name: t.f(&format!("phase.{}", report.phase.id()), &[]),
+            state: report.state.id(),
+            label: i18n::answer::label(t, report),
+            summary: i18n::answer::phase(t, &e, report).text(t),
+            error: report.failure.as_ref().and_then(|failure| failure.message()).map(str::to_owned),
+        });
+        let line = Line {
+            command: trace.command.as_deref().unwrap_or(&e.client).to_owned(),
+            request: format!("{} {}", trace.request.verb(), explain::request_trace::full_target(&trace)),
+            outcome: i18n::outcome::sentence(t, &e),
+            revision: e.outcome.stored_at(),
+            phases: phases.collect(),
+        };
+        out += &serde_json::to_string(&line).expect("strings and numbers are serializable");
+        out.push('\n');
+    }
+    out
+}

@@ -1,0 +1,57 @@
+//! How a request ended for its client.
+
+use crate::steps;
+use protocol::explanation::Failure;
+use sim::{SpanRecord, TraceRecord};
+use trace::{Attribute, Stage, find};
+use wire::rpc::errors::NO_SPACE;
+
+/// Returns the span in which kubectl, or etcdctl's last call, waits for the response. Other clients have none.
+fn client(t: &TraceRecord) -> Option<&SpanRecord> {
+    t.spans.iter().rfind(|span| matches!(span.stage, Some(Stage::Kubectl | Stage::Etcdctl)))
+}
+
+/// Returns the response stage, once it has passed.
+pub(crate) fn response(t: &TraceRecord) -> Option<&SpanRecord> {
+    let call = client(t).filter(|span| span.stage == Some(Stage::Etcdctl)).map(|span| span.id);
+    t.spans_of(Stage::Response).rfind(|span| span.passed && (call.is_none() || span.parent == call))
+}
+
+/// Returns the status code with which the API server's handler returned.
+pub(crate) fn handled(t: &TraceRecord) -> Option<u16> {
+    find!(t.spans_of(Stage::Http).next()?.attributes, Attribute::Handled(code) => *code)
+}
+
+/// Returns how a request failed; `None` if it succeeded or is in progress.
+pub(crate) fn failure(t: &TraceRecord) -> Option<Failure> {
+    let (client, response) = (client(t), response(t));
+    if let Some(error) = client.and_then(|span| span.attributes.error()) {
+        return Some(Failure::Connection(error.to_owned()));
+    }
+    let left = client.and_then(|span| span.end);
+    let status = |code, reason: &str, message: &str| match message.contains(NO_SPACE.text) {
+        true => Failure::NoSpace(message.to_owned()),
+        false => Failure::Status { code, reason: reason.to_owned(), message: message.to_owned() },
+    };
+    let by_code = |code: u16| (code >= 400).then(|| status(code, wire::http::reason(code), ""));
+    match (response, handled(t)) {
+        (Some(response), _) if left.is_some_and(|left| Some(left) < response.end) => Some(Failure::Cancelled),
+        (Some(response), _) => find!(response.attributes,
+            Attribute::Response { code, .. } => by_code(*code),
+            Attribute::ErrorResponse { code, reason, message } => Some(status(*code, reason, message)),
+            Attribute::EtcdResponse { code, message, .. } => (code != "OK").then(|| status(0, code, message)),
+        )?,
+        (None, Some(code)) => by_code(code),
+        (None, None) if left.is_some() => Some(Failure::Cancelled),
+        (None, None) => (!t.spans.is_empty() && !steps::is_open(t)).then_some(Failure::ServerLost),
+    }
+}
+
+/// Returns the error that a watch sent after its successful response.
+pub(crate) fn watch_failure(t: &TraceRecord) -> Option<Failure> {
+    t.spans.iter().find_map(|span| {
+        find!(span.attributes, Attribute::WatchFailed { code, message } => {
+            Failure::Status { code: *code, reason: String::new(), message: message.clone() }
+        })
+    })
+}

@@ -1,0 +1,102 @@
+//! Derives what the page says about a request from its trace, on demand.
+//!
+//! ```text
+//!   TraceRecord ─▶ steps ─▶ Walk ─┬─▶ outcome
+//!                                 ├─▶ one summary for each phase ─▶ Explanation ─▶ i18n ─▶ page, `run --explain`
+//!                                 └─▶ messages
+//! ```
+//!
+//! Nothing here changes the cluster. The replay of the recorded scripts checks every [`Explanation`] against the
+//! response, the store and the Raft logs.
+
+#![warn(missing_docs)]
+
+mod diff;
+mod ending;
+mod messages;
+mod outcome;
+pub mod payload;
+mod phases;
+pub mod provenance;
+pub mod request_trace;
+pub mod steps;
+mod subject;
+mod summary;
+mod walk;
+
+use cluster::World;
+use protocol::explanation::{DiskSummary, Explanation, Outcome, PhaseReport, PhaseState};
+use protocol::query::Steps;
+use sim::TraceRecord;
+use trace::{Attribute, Client, Phase, Stage, find};
+use walk::Walk;
+
+/// Explains a request as far as it has run in `world`.
+pub fn request(world: &World, t: &TraceRecord) -> Explanation {
+    let walk = Walk::new(world, t);
+    let failing = walk.failing_phase();
+    let report = |phase: &Phase| {
+        let failure =
+            ending::failure(t).or_else(|| ending::watch_failure(t)).filter(|_| failing == Some(*phase));
+        PhaseReport { phase: *phase, state: PhaseState::Failed, summary: summary::of(&walk, *phase), failure }
+    };
+    let disk = walk.last(Phase::Store, Stage::DbPage).and_then(|span| {
+        let row = find!(span.attributes, Attribute::DbRow(row) => trace::RowLocation::clone(row))?;
+        Some(DiskSummary { member: span.process.to_string(), row })
+    });
+    let mut explanation = Explanation {
+        client: if let Client::Terminal(_) = t.client { "curl" } else { t.client.name() }.to_owned(),
+        subject: subject::of(&walk),
+        phases: walk.steps.pipeline.phases().iter().map(report).collect(),
+        disk,
+        ..Explanation::default()
+    };
+    explanation.outcome = outcome::of(&walk, &explanation);
+    let undecided = matches!(explanation.outcome, Outcome::Unknown { .. });
+    for report in explanation.phases.iter_mut().filter(|report| Some(report.phase) != failing) {
+        report.state = phases::state(&walk, report.phase, undecided);
+    }
+    explanation.messages = messages::of(&walk, &explanation);
+    explanation.members = messages::members(&walk, &explanation);
+    explanation
+}
+
+/// Runs the cluster for a second of virtual time, so that the watch events and the backend commit that follow a
+/// response have happened.
+pub fn settle(world: &World) {
+    let sim = world.sim();
+    let deadline = sim.now() + sim::Duration::from_secs(1);
+    while sim.next_event_at().is_some_and(|next| next <= deadline) {
+        sim.step();
+    }
+}
+
+/// Returns the traces of the requests that commands in a terminal have sent, oldest first.
+pub fn user_requests(world: &World) -> Vec<TraceRecord> {
+    let is_own = |t: &&TraceRecord| t.client.is_user() && !t.spans.is_empty();
+    world.sim().trace().scan(sim::TraceId(0), |all| all.filter(is_own).cloned().collect())
+}
+
+/// Everything on which the explanation of one request depends. While it stays equal, so does the explanation.
+#[derive(PartialEq)]
+pub struct Progress {
+    steps: Steps,
+    /// The numbers of attributes, of payloads and of ended spans.
+    recorded: [usize; 3],
+    overwritten: bool,
+}
+
+impl Progress {
+    /// Measures a request whose steps are `steps`.
+    pub fn of(world: &World, t: &TraceRecord, steps: &Steps) -> Progress {
+        let count = |f: fn(&sim::SpanRecord) -> usize| t.spans.iter().map(f).sum();
+        let recorded = [
+            count(|span| span.attributes.0.len()),
+            count(|span| usize::from(span.has_payload())),
+            count(|span| usize::from(span.end.is_some())),
+        ];
+        let entry = t.spans_of(Stage::Append).rev().find_map(summary::entry_index);
+        let overwritten = entry.is_some_and(|index| outcome::is_decided(world, index));
+        Progress { steps: steps.clone(), recorded, overwritten }
+    }
+}

@@ -1,0 +1,226 @@
+//! Decides what came of a request. The store comes first, and then the response: they can disagree.
+
+use crate::request_trace::info;
+use crate::steps::{is_open, wrote};
+use crate::walk::Walk;
+use crate::{ending, summary};
+use apimachinery::json::Json;
+use cluster::World;
+use protocol::explanation::{
+    Action, AdmissionSummary, Change, Explanation, Failure, NoWrite, Outcome, Source, Subject, Summary,
+    Verdict, WriteKind,
+};
+use protocol::query::Pipeline;
+use trace::{Attribute, Phase, Stage, StorageOp, StorageResult, find};
+use wire::Message;
+use wire::etcdserverpb::DeleteRangeResponse;
+
+/// Returns the outcome, given the subject and the summaries in `e`.
+pub(crate) fn of(walk: &Walk, e: &Explanation) -> Outcome {
+    let t = walk.t;
+    let applied = walk.last(Phase::Store, Stage::Mvcc).filter(|span| span.passed);
+    let revision = applied
+        .filter(|span| wrote(span))
+        .and_then(|span| find!(span.attributes, Attribute::Mvcc { revision, .. } => *revision));
+    let admission = match e.summary(Phase::Admission) {
+        Some(Summary::Admission(admission)) => Some(&**admission),
+        _ => None,
+    };
+    match (ending::failure(t), revision) {
+        (Some(failure), Some(revision)) => Outcome::StoredDespiteFailure { revision, failure },
+        (Some(failure), None) if applied.is_none() && may_be_applied(walk, &failure) => undecided(walk, e),
+        (Some(failure), None) => rejected(failure, admission, walk),
+        (None, _) if ending::response(t).is_none() && ending::handled(t).is_none() => Outcome::InProgress,
+        (None, Some(revision)) => {
+            let conflicts = admission.map_or(0, |admission| admission.earlier.conflicts);
+            Outcome::Stored { change: change(walk, e, admission), revision, conflicts }
+        }
+        (None, None) => without_revision(walk, e),
+    }
+}
+
+/// Reports whether a write that has failed for its client is still on its way through the API server or etcd.
+fn may_be_applied(walk: &Walk, failure: &Failure) -> bool {
+    let sent = walk.last(Phase::Replicate, Stage::ClientTxn);
+    let timed_out = match failure {
+        Failure::Status { code, reason, .. } => *code == 504 || reason == "DeadlineExceeded",
+        Failure::NoSpace(_) => false,
+        Failure::Connection(_) | Failure::Cancelled | Failure::ServerLost => true,
+    };
+    match walk.steps.pipeline {
+        Pipeline::Write | Pipeline::EtcdWrite if walk.last(Phase::Replicate, Stage::Propose).is_some() => {
+            true
+        }
+        Pipeline::Write if ending::response(walk.t).is_none() && is_open(walk.t) => true,
+        Pipeline::Write => {
+            sent.is_some_and(|sent| sent.passed && (timed_out || sent.attributes.error().is_none()))
+        }
+        Pipeline::EtcdWrite => timed_out,
+        _ => false,
+    }
+}
+
+/// Reports whether some member has applied the entry at `index`, whichever request that holds.
+pub(crate) fn is_decided(world: &World, index: u64) -> bool {
+    (0..world.etcd().len()).any(|member| world.etcd().applied(member).is_some_and(|applied| applied >= index))
+}
+
+fn undecided(walk: &Walk, e: &Explanation) -> Outcome {
+    let Some(Summary::Replicate(replicate)) = e.summary(Phase::Replicate) else {
+        return Outcome::Unknown { holders: Vec::new() };
+    };
+    let own = replicate.receiver.as_ref().is_some_and(|member| walk.world.member_index(member).is_some());
+    let applying = walk.caused(Stage::Apply).next().is_some();
+    match replicate.index {
+        Some(index) if own && !applying && is_decided(walk.world, index) => Outcome::Overwritten(index),
+        _ => Outcome::Unknown { holders: replicate.holders.clone() },
+    }
+}
+
+fn rejected(failure: Failure, admission: Option<&AdmissionSummary>, walk: &Walk) -> Outcome {
+    if let Some(Verdict::Conflict { given, current }) = admission.map(|admission| &admission.verdict) {
+        return Outcome::Conflict { given: *given, current: *current };
+    }
+    let mut fields: Vec<String> = Vec::new();
+    for error in summary::field_errors(walk).into_iter().filter(|error| !error.field.is_empty()) {
+        if !fields.contains(&error.field) {
+            fields.push(error.field);
+        }
+    }
+    if fields.is_empty() { Outcome::Failed(failure) } else { Outcome::Invalid(fields) }
+}
+
+fn change(walk: &Walk, e: &Explanation, admission: Option<&AdmissionSummary>) -> Change {
+    let Subject::Object(action, _) = &e.subject else { return etcd_change(walk, e) };
+    let node = || {
+        let pod = Json::parse(walk.last(Phase::Encode, Stage::Convert)?.input()?).ok()?;
+        Some(pod.str_at("spec.nodeName").to_owned())
+    };
+    match (action, admission.map(|admission| &admission.kind)) {
+        (Action::DeleteCollection, _) => collection_deleted(walk),
+        (Action::Bind, _) if let Some(node) = node() => Change::Bound(node),
+        (_, Some(WriteKind::Create)) => Change::Created,
+        (_, Some(WriteKind::Delete)) => Change::Deleted,
+        (_, Some(WriteKind::MarkForDeletion { finalizers, grace_seconds }))
+            if admission.is_some_and(marks) =>
+        {
+            Change::Terminating { finalizers: finalizers.clone(), grace_seconds: *grace_seconds }
+        }
+        (_, Some(WriteKind::Update | WriteKind::MarkForDeletion { .. })) => {
+            Change::Updated(admission.and_then(AdmissionSummary::changed_fields))
+        }
+        (_, Some(WriteKind::Nothing) | None) => Change::Other,
+    }
+}
+
+/// Reports whether a delete set the deletionTimestamp. Repeating it with another policy only changes finalizers.
+fn marks(admission: &AdmissionSummary) -> bool {
+    let Some(steps) = &admission.steps else { return true };
+    steps.iter().flat_map(|step| &step.diff.lines).any(|line| line.path == "metadata.deletionTimestamp")
+}
+
+fn collection_deleted(walk: &Walk) -> Change {
+    // An object without a grace period can be marked and then deleted; its last write counts.
+    let mut keys = std::collections::BTreeMap::new();
+    let phases = [Phase::Admission, Phase::Key].into_iter();
+    for span in phases.flat_map(|phase| walk.spans(phase)) {
+        if find!(span.attributes, Attribute::StorageResult(StorageResult::Written { .. }) => ()).is_some() {
+            let deletes =
+                find!(span.attributes, Attribute::Storage(StorageOp::Delete { .. }) => ()).is_some();
+            keys.insert(span.attributes.key(), deletes);
+        }
+    }
+    let deleted = keys.values().filter(|deleted| **deleted).count();
+    Change::CollectionDeleted { deleted, marked: keys.len() - deleted }
+}
+
+/// Returns the gRPC method of etcdctl's request.
+fn method(e: &Explanation) -> &str {
+    match e.summary(Phase::Request) {
+        Some(Summary::Rpc(rpc)) => &rpc.method,
+        _ => "",
+    }
+}
+
+/// Returns whether the comparisons of etcdctl's transaction held.
+fn succeeded(walk: &Walk, e: &Explanation) -> Option<bool> {
+    match e.summary(Phase::Store) {
+        Some(Summary::Store(store)) => store.transaction.succeeded,
+        _ => find!(walk.last(Phase::Range, Stage::Range)?.attributes,
+            Attribute::TxnResult { succeeded, .. } => *succeeded),
+    }
+}
+
+fn etcd_change(walk: &Walk, e: &Explanation) -> Change {
+    let deleted = || DeleteRangeResponse::decode(ending::response(walk.t)?.output()?.clone()).ok();
+    match method(e) {
+        "Put" => Change::Put,
+        "DeleteRange" if let Some(response) = deleted() => Change::KeysDeleted(response.deleted),
+        "Txn" if let Some(succeeded) = succeeded(walk, e) => Change::Txn(succeeded),
+        _ => Change::Other,
+    }
+}
+
+/// Returns the outcome of a request that succeeded and created no revision.
+fn without_revision(walk: &Walk, e: &Explanation) -> Outcome {
+    if let Some(Failure::Status { code, .. }) = ending::watch_failure(walk.t) {
+        return Outcome::WatchFailed(code);
+    }
+    let code = match e.summary(Phase::Respond) {
+        Some(Summary::Respond(respond)) => respond.code,
+        _ => 0,
+    };
+    let outcome = match &e.subject {
+        Subject::Object(Action::Watch, _) => Some(Outcome::WatchOpened),
+        Subject::Object(Action::Get | Action::List, _) => read(walk, e),
+        Subject::Object(action, _) => not_written(walk, *action).map(Outcome::NotWritten),
+        Subject::Etcd { .. } => etcd_without_revision(walk, e),
+        Subject::Url(_) => None,
+    };
+    outcome.unwrap_or(Outcome::Responded(code))
+}
+
+fn not_written(walk: &Walk, action: Action) -> Option<NoWrite> {
+    let storage = walk.last(Phase::Key, Stage::Storage).map(|span| &span.attributes.0);
+    let unchanged =
+        storage.is_some_and(|all| all.contains(&Attribute::StorageResult(StorageResult::Unchanged)));
+    let admitted = walk.spans(Phase::Admission).next().is_some();
+    // A delete has its options in the body.
+    let body = summary::request_body(walk.t).and_then(|body| inspect::decode::object_json(&body).ok()?);
+    let dry_run = info(walk.t)?.query.split('&').any(|pair| pair.starts_with("dryRun="))
+        || body.is_some_and(|body| ["dryRun", "deleteOptions.dryRun"].iter().any(|at| body.at(at).is_some()));
+    match action {
+        _ if dry_run => Some(NoWrite::DryRun),
+        Action::Delete | Action::Evict if admitted => Some(NoWrite::AlreadyTerminating),
+        Action::DeleteCollection => Some(NoWrite::NoMatch),
+        _ => unchanged.then_some(NoWrite::Unchanged),
+    }
+}
+
+fn read(walk: &Walk, e: &Explanation) -> Option<Outcome> {
+    let route = walk.last(Phase::Route, Stage::Route)?;
+    let (count, version) = find!(route.attributes, Attribute::Served { items, resource_version, .. } => (*items, *resource_version))?;
+    let (source, revision) = match (e.summary(Phase::Cache), e.summary(Phase::Range)) {
+        (Some(Summary::Cache(cache)), _) => (Source::WatchCache, cache.read?.1 as i64),
+        (_, Some(Summary::Range(range))) => (Source::Etcd(range.member.clone()), range.revision),
+        _ => return None,
+    };
+    // One object's resourceVersion is that of its last change, and a list's is that of the state.
+    let revision = version.filter(|_| count.is_some()).map_or(revision, |version| version as i64);
+    Some(Outcome::Read { count, source, revision })
+}
+
+fn etcd_without_revision(walk: &Walk, e: &Explanation) -> Option<Outcome> {
+    Some(match (method(e), e.summary(Phase::Range), e.summary(Phase::Replicate)) {
+        ("Watch", ..) => Outcome::WatchOpened,
+        ("Txn", ..) => Outcome::NotWritten(NoWrite::Txn(succeeded(walk, e)?)),
+        ("DeleteRange", ..) => Outcome::NotWritten(NoWrite::NoMatch),
+        (_, Some(Summary::Range(range)), _) => Outcome::Read {
+            count: Some(range.read.as_ref()?.count as usize),
+            source: Source::Etcd(range.member.clone()),
+            revision: range.revision,
+        },
+        (.., Some(Summary::Replicate(replicate))) => Outcome::NotWritten(NoWrite::NoKeys(replicate.index?)),
+        _ => return None,
+    })
+}

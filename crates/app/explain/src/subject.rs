@@ -1,0 +1,87 @@
+//! What a request asks for, in the terms of its user.
+
+use crate::request_trace::info;
+use crate::walk::Walk;
+use apimachinery::catalog::{self, Gvr};
+use apimachinery::json::Json;
+use protocol::explanation::{Action, Object, Subject};
+use trace::{Phase, Request, RequestInfo, Stage};
+
+/// The number of characters of a key that a sentence includes.
+const MAX_KEY: usize = 80;
+
+pub(crate) fn of(walk: &Walk) -> Subject {
+    let request = &walk.t.request;
+    if let Request::Etcdctl { command, operands } = request {
+        let first = operands.split(' ').next().unwrap_or_default();
+        return match command.as_str() {
+            "put" | "get" | "del" | "watch" => {
+                Subject::Etcd { command: command.clone(), key: crate::diff::shorten(first, MAX_KEY) }
+            }
+            _ => {
+                let command = format!("{command} {}", crate::diff::shorten(first, MAX_KEY));
+                Subject::Etcd { command: command.trim_end().to_owned(), key: String::new() }
+            }
+        };
+    }
+    match info(walk.t).and_then(|info| Some((info, action(info)?))) {
+        Some((info, action)) => Subject::Object(action, object(walk, info, action)),
+        None => Subject::Url(format!("{} {}", request.verb(), request.path())),
+    }
+}
+
+pub(crate) fn action(info: &RequestInfo) -> Option<Action> {
+    Some(match (info.verb.as_str(), info.resource.as_str(), info.subresource.as_str()) {
+        (_, "", _) => return None,
+        ("create", "bindings", "") | ("create", "pods", "binding") => Action::Bind,
+        ("create", "pods", "eviction") => Action::Evict,
+        ("create", _, "") => Action::Create,
+        ("create", ..) => Action::Invoke,
+        ("update" | "patch", ..) => Action::Update,
+        ("delete", ..) => Action::Delete,
+        ("deletecollection", ..) => Action::DeleteCollection,
+        ("get", ..) => Action::Get,
+        ("list", ..) => Action::List,
+        ("watch", ..) => Action::Watch,
+        _ => return None,
+    })
+}
+
+fn object(walk: &Walk, info: &RequestInfo, action: Action) -> Object {
+    let resource = if action == Action::Bind { "pods" } else { &info.resource };
+    let known = catalog::by_gvr(&Gvr::new(&info.group, &info.version, resource));
+    // A subresource's body, such as a Scale, has another kind than its object.
+    let stages = [Stage::CacheRead, Stage::Deserialize, Stage::Strategy, Stage::Decode];
+    let payload = || {
+        let usable = |stage: &&Stage| **stage != Stage::Decode || info.subresource.is_empty();
+        let phases = [Phase::Request, Phase::Admission, Phase::Decode, Phase::Cache];
+        let span =
+            stages.iter().filter(usable).flat_map(|stage| phases.map(|phase| walk.last(phase, *stage)));
+        span.flatten().find_map(|span| Json::parse(span.output()?).ok())
+    };
+    let unnamed = info.name.is_empty() && matches!(action, Action::Create | Action::Bind);
+    let payload = (known.is_none() || unnamed).then(payload).flatten().unwrap_or_default();
+    let kind = known.map_or(payload.str_at("kind"), |known| &known.kind);
+    let kind = if kind.is_empty() { resource } else { kind };
+    let is_namespace = info.group.is_empty() && resource == "namespaces";
+    Object {
+        kind: kind.to_owned(),
+        plural: plural(kind, resource),
+        namespace: if is_namespace { String::new() } else { info.namespace.clone() },
+        name: if unnamed { payload.str_at("metadata.name") } else { &info.name }.to_owned(),
+        subresource: info.subresource.clone(),
+    }
+}
+
+/// Spells a resource with the capitals of its kind: `NetworkPolicy` and `networkpolicies` give `NetworkPolicies`.
+fn plural(kind: &str, resource: &str) -> String {
+    let shared = kind.chars().zip(resource.chars()).take_while(|(k, r)| k.eq_ignore_ascii_case(r)).count();
+    kind.chars().take(shared).chain(resource.chars().skip(shared)).collect()
+}
+
+#[test]
+fn a_plural_keeps_the_capitals_of_its_kind() {
+    assert_eq!(plural("NetworkPolicy", "networkpolicies"), "NetworkPolicies");
+    assert_eq!(plural("Endpoints", "endpoints"), "Endpoints");
+    assert_eq!(plural("Mouse", "mice"), "Mice");
+}

@@ -1,0 +1,206 @@
+//! Admission: what changed between the request and the object that is stored, and whether it was accepted.
+
+use crate::request_trace::info;
+use crate::steps::wrote;
+use crate::walk::Walk;
+use crate::{diff, ending, subject};
+use apimachinery::json::Json;
+use bytes::Bytes;
+use inspect::provenance::{LAST_APPLIED, leaves};
+use protocol::explanation::{
+    Action, Actor, AdmissionStep, AdmissionSummary, Earlier, Failure, FieldError, Verdict, WriteKind,
+};
+use sim::SpanRecord;
+use std::collections::BTreeSet;
+use trace::{AdmissionResult, Attribute, Phase, ReadSource, Stage, StorageOp, StrategyStep, find};
+
+const MAX_ERRORS: usize = 8;
+
+fn parse(payload: Option<&Bytes>) -> Option<Json> {
+    Json::parse(payload?).ok()
+}
+
+/// Returns the last run of a stage in Request or Admission.
+fn last<'a>(walk: &Walk<'a>, stage: Stage) -> Option<&'a SpanRecord> {
+    walk.last(Phase::Admission, stage).or_else(|| walk.last(Phase::Request, stage))
+}
+
+pub(super) fn of(walk: &Walk) -> Option<AdmissionSummary> {
+    walk.last_step(Phase::Admission)?;
+    let kind = kind(walk);
+    let read = walk.spans(Phase::Admission).rfind(|span| {
+        matches!(span.stage, Some(Stage::CacheRead | Stage::Deserialize)) && span.output().is_some()
+    });
+    let current = read.and_then(|span| parse(span.output()));
+    let evicted = !walk.spans(Phase::Request).any(SpanRecord::has_payload);
+    let steps = match kind {
+        _ if evicted => None,
+        WriteKind::Create => Some(creation(walk)),
+        WriteKind::Update | WriteKind::MarkForDeletion { .. } => {
+            let step = current.as_ref().zip(result(walk)).map(|(old, new)| {
+                let (diff, changed) = diff::between(old, &new);
+                AdmissionStep { actor: Actor::Request, fields: changed.len() as u32, diff }
+            });
+            Some(step.into_iter().collect())
+        }
+        WriteKind::Delete | WriteKind::Nothing => Some(Vec::new()),
+    };
+    let source = |span: &SpanRecord| match span.stage {
+        Some(Stage::CacheRead) => ReadSource::WatchCache,
+        _ => ReadSource::Etcd,
+    };
+    let version = current.and_then(|object| object.str_at("metadata.resourceVersion").parse().ok());
+    let applied = || walk.spans(Phase::Admission).filter(|span| span.stage == Some(Stage::Mvcc));
+    let writes = applied().filter(|span| wrote(span)).count() as u32;
+    let mutated = last(walk, Stage::Mutate).into_iter().flat_map(|span| plugin_outputs(walk, span));
+    Some(AdmissionSummary {
+        sent_fields: if kind == WriteKind::Create { sent_fields(walk) } else { 0 },
+        kind,
+        steps,
+        plugins: mutated.map(|span| span.name.to_owned()).collect(),
+        verdict: verdict(walk),
+        earlier: Earlier {
+            read: read.map(source).zip(version),
+            conflicts: applied().count() as u32 - writes,
+            writes,
+        },
+    })
+}
+
+/// Returns what the write does. The storage operation decides, because removing the last finalizer is a deletion, and
+/// an apply can be a creation.
+fn kind(walk: &Walk) -> WriteKind {
+    let storage = walk.last(Phase::Key, Stage::Storage);
+    let operation = storage.and_then(|span| find!(span.attributes, Attribute::Storage(op) => op));
+    let strategy =
+        last(walk, Stage::Strategy).and_then(|span| find!(span.attributes, Attribute::Strategy(s) => s));
+    match (operation, strategy, info(walk.t).and_then(subject::action)) {
+        (Some(StorageOp::Delete { .. }), ..) => WriteKind::Delete,
+        (Some(StorageOp::Create { .. } | StorageOp::GuaranteedUpdate { expected_revision: 0, .. }), ..) => {
+            WriteKind::Create
+        }
+        (_, Some(StrategyStep::Delete { finalizers, grace_seconds }), _) => {
+            // A Namespace has finalizers in its spec too.
+            let object = result(walk).unwrap_or_default();
+            let own = object.items_at("spec.finalizers").iter().filter_map(Json::as_str).map(str::to_owned);
+            let finalizers = finalizers.iter().cloned().chain(own).collect();
+            WriteKind::MarkForDeletion { finalizers, grace_seconds: grace_seconds.unwrap_or(0) }
+        }
+        (Some(_), ..) => WriteKind::Update,
+        (_, Some(StrategyStep::Create { .. }), _) | (.., Some(Action::Create)) => WriteKind::Create,
+        (.., Some(Action::Update | Action::Bind)) => WriteKind::Update,
+        // While a live request is paused here, its storage stage has begun but has recorded nothing.
+        (.., Some(Action::Delete | Action::DeleteCollection | Action::Evict)) if !walk.steps.finished => {
+            WriteKind::Delete
+        }
+        _ => WriteKind::Nothing,
+    }
+}
+
+/// Returns the object as it leaves the phase.
+fn result(walk: &Walk) -> Option<Json> {
+    let validated = last(walk, Stage::Validate).and_then(SpanRecord::input);
+    let prepared = || last(walk, Stage::Strategy)?.output();
+    parse(validated.or_else(prepared))
+}
+
+/// Returns the spans that hold the object after each plugin that changed it.
+fn plugin_outputs<'a>(
+    walk: &Walk<'a>,
+    mutate: &'a SpanRecord,
+) -> impl Iterator<Item = &'a SpanRecord> + use<'a> {
+    walk.t.spans.iter().filter(|span| span.parent == Some(mutate.id) && span.stage.is_none())
+}
+
+/// Counts the fields of a new object that have a value, without kubectl's copy of them.
+fn sent_fields(walk: &Walk) -> u32 {
+    let body = super::request_body(walk.t).and_then(|body| {
+        inspect::decode::object_json(&body).ok().flatten().or_else(|| apimachinery::yaml::to_json(&body).ok())
+    });
+    let text = body.unwrap_or_default().to_vec();
+    let counts = |(path, value): &(String, &[u8])| path != LAST_APPLIED && !matches!(*value, b"{}" | b"null");
+    leaves(&text).into_iter().filter(counts).count() as u32
+}
+
+/// Returns the changes to a new object, by who made them. A field counts for the first actor that sets it.
+fn creation(walk: &Walk) -> Vec<AdmissionStep> {
+    let Some(mut object) = last(walk, Stage::Decode).and_then(|span| parse(span.output())) else {
+        return Vec::new();
+    };
+    let defaulted = last(walk, Stage::Default).map(|span| (Actor::Defaults, parse(span.output())));
+    let plugins = last(walk, Stage::Mutate).into_iter().flat_map(|span| plugin_outputs(walk, span));
+    let plugins = plugins.map(|span| (Actor::Plugin(span.name.to_owned()), parse(span.output())));
+    let (mut steps, mut counted) = (Vec::new(), BTreeSet::new());
+    object.remove_at("metadata.managedFields");
+    for (actor, next) in defaulted.into_iter().chain(plugins).chain([(Actor::Server, result(walk))]) {
+        let Some(mut next) = next else { continue };
+        // The field manager runs before the plugins, but its work is the server's.
+        if actor != Actor::Server {
+            next.remove_at("metadata.managedFields");
+        }
+        let (diff, changed) = diff::between(&object, &next);
+        let fields = changed.into_iter().filter(|path| counted.insert(path.clone())).count() as u32;
+        if !diff.lines.is_empty() {
+            steps.push(AdmissionStep { actor, fields, diff });
+        }
+        object = next;
+    }
+    steps
+}
+
+/// Returns the causes of a 422 response.
+pub(crate) fn field_errors(walk: &Walk) -> Vec<FieldError> {
+    let invalid = matches!(ending::failure(walk.t), Some(Failure::Status { code: 422, .. }));
+    let body = ending::response(walk.t).and_then(SpanRecord::output).filter(|_| invalid);
+    let status = body.and_then(|body| inspect::decode::object_json(body).ok()?).unwrap_or_default();
+    let error = |cause: &Json| FieldError {
+        field: Some(cause.str_at("field")).filter(|field| *field != "<nil>").unwrap_or_default().to_owned(),
+        message: diff::shorten(cause.str_at("message"), 400),
+    };
+    status.items_at("details.causes").iter().map(error).collect()
+}
+
+fn verdict(walk: &Walk) -> Verdict {
+    let validated = last(walk, Stage::Validate);
+    // A breakpoint can pause the request before its response exists, so the stages decide as well.
+    let rejecting = walk.spans(Phase::Admission).rfind(|span| {
+        matches!(
+            span.stage,
+            Some(Stage::Decode | Stage::Mutate | Stage::Strategy | Stage::Validate | Stage::Admit)
+        )
+    });
+    let responding = walk.steps.next.is_none() && ending::response(walk.t).is_none();
+    let objected = rejecting.is_some_and(|span| {
+        let denied =
+            find!(span.attributes, Attribute::Admission { result: AdmissionResult::Denied(_), .. } => ());
+        span.attributes.error().is_some() || denied.is_some()
+    });
+    if walk.failing_phase() != Some(Phase::Admission) && !(responding && objected) {
+        let valid =
+            validated.and_then(|span| find!(span.attributes, Attribute::Validate { errors: 0 } => ()));
+        return if valid.is_some() { Verdict::Valid } else { Verdict::Unvalidated };
+    }
+    let mut errors = field_errors(walk);
+    let stated = rejecting.and_then(|span| {
+        find!(span.attributes,
+            Attribute::Admission { plugin, result: AdmissionResult::Denied(_) } => Verdict::Denied(plugin.to_string()),
+            Attribute::Strategy(StrategyStep::Conflict { given, current }) => {
+                Verdict::Conflict { given: *given, current: *current }
+            },
+        )
+    });
+    // After a conflict with the cached object, the read from etcd can fail in its own way.
+    let is_conflict = matches!(ending::failure(walk.t), None | Some(Failure::Status { code: 409, .. }));
+    match stated {
+        Some(Verdict::Conflict { .. }) if !is_conflict => Verdict::Rejected,
+        Some(verdict) => verdict,
+        None if errors.is_empty() => Verdict::Rejected,
+        None => {
+            let count = errors.len();
+            errors.truncate(MAX_ERRORS);
+            let fields: Vec<_> = errors.iter().map(|error| error.field.as_str()).collect();
+            let excerpt = result(walk).map(|object| diff::excerpt(&object, &fields)).unwrap_or_default();
+            Verdict::Invalid { errors, count, excerpt }
+        }
+    }
+}

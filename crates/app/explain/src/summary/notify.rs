@@ -1,0 +1,44 @@
+//! Notify: the watch events that a write caused.
+
+use crate::walk::Walk;
+use protocol::explanation::{NotifySummary, Receiver, WatchCreated};
+use trace::{Attribute, Phase, Stage, TxnKind, find};
+
+pub(super) fn of(walk: &Walk) -> Option<NotifySummary> {
+    let sent = walk.last(Phase::Notify, Stage::EtcdWatch)?;
+    let row = super::store::row(walk.last(Phase::Store, Stage::Mvcc)?.output());
+    let txn = walk.last(Phase::Replicate, Stage::ClientTxn);
+    let mut notify = NotifySummary {
+        revision: find!(sent.attributes, Attribute::EtcdWatchSent { revision, .. } => *revision)?,
+        deleted: row.is_some_and(|row| row.version == 0)
+            || txn.is_some_and(|span| span.attributes.0.contains(&Attribute::ClientTxn(TxnKind::Delete))),
+        ..NotifySummary::default()
+    };
+    let stages = [Stage::EtcdWatch, Stage::WatchCache, Stage::Watcher].into_iter();
+    for span in stages.flat_map(|stage| walk.caused(stage)).filter(|span| span.passed) {
+        for attribute in &span.attributes.0 {
+            match attribute {
+                Attribute::EtcdWatchSent { watch_trace: Some(_), .. } => notify.direct += 1,
+                Attribute::WatchCache { watchers, receivers, .. } => {
+                    notify.caches += 1;
+                    notify.filtered += watchers - receivers;
+                }
+                Attribute::Watcher { event_type, client, .. } => {
+                    let receiver = Receiver { client: client.clone(), event_type: event_type.to_string() };
+                    if !notify.receivers.contains(&receiver) {
+                        notify.receivers.push(receiver);
+                    }
+                }
+                _ => {}
+            }
+        }
+    }
+    Some(notify)
+}
+
+pub(super) fn created(walk: &Walk) -> Option<WatchCreated> {
+    let span = walk.last(Phase::Notify, Stage::EtcdWatch)?;
+    find!(span.attributes, Attribute::EtcdWatchCreated { start_revision, .. } => {
+        WatchCreated { member: span.process.to_string(), start_revision: *start_revision }
+    })
+}

@@ -1,0 +1,40 @@
+//! Route, Range and Cache: where a read goes, and what it finds there.
+
+use crate::walk::Walk;
+use protocol::explanation::{CacheSummary, RangeSummary, RouteSummary};
+use trace::{Attribute, Phase, RangeRead, ReadSource, Stage, find};
+
+pub(super) fn route(walk: &Walk) -> Option<RouteSummary> {
+    let span = walk.last(Phase::Route, Stage::Route)?;
+    let reason = find!(span.attributes, Attribute::Route(reason) => *reason)?;
+    Some(RouteSummary { reason, key: super::request::key(walk, span) })
+}
+
+pub(super) fn range(walk: &Walk) -> Option<RangeSummary> {
+    let span = walk.last(Phase::Range, Stage::Range)?;
+    let read = find!(span.attributes, Attribute::Range(read) => RangeRead::clone(read));
+    let of_txn = find!(span.attributes, Attribute::TxnResult { revision, .. } => *revision);
+    Some(RangeSummary {
+        member: span.process.to_string(),
+        revision: read.as_ref().map(|read| read.read_revision).or(of_txn)?,
+        read,
+        row: super::store::row(span.output()),
+        probe: route(walk).is_some_and(|route| route.reason.source() == ReadSource::WatchCache),
+    })
+}
+
+pub(super) fn cache(walk: &Walk) -> Option<CacheSummary> {
+    let mut cache = CacheSummary::default();
+    for attribute in walk.spans(Phase::Cache).flat_map(|span| &span.attributes.0) {
+        match attribute {
+            Attribute::CacheWait { revision, required } => cache.wait = Some((*revision, *required)),
+            Attribute::CacheWaited(waited) => cache.waited = Some(waited.as_nanos() as u64),
+            Attribute::CacheRead { part, revision, examined, returned } => {
+                (cache.read, cache.examined, cache.returned) =
+                    (Some((*part, *revision)), *examined, *returned);
+            }
+            _ => {}
+        }
+    }
+    Some(cache).filter(|cache| *cache != CacheSummary::default())
+}

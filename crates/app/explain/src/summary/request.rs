@@ -1,0 +1,110 @@
+//! Request and Key: what the client sends, and where the object belongs.
+
+use crate::diff::shorten;
+use crate::payload::Format;
+use crate::request_trace::{info, is_auxiliary};
+use crate::walk::Walk;
+use bytes::Bytes;
+use inspect::provenance::{LAST_APPLIED, leaves};
+use inspect::{etcd_message, layers};
+use protocol::explanation::{Body, KeySummary, RequestSummary, RpcSummary};
+use protocol::query::Form;
+use sim::{SpanRecord, TraceId, TraceRecord};
+use trace::{Attribute, Phase, Stage, find};
+
+const MAX_RPC_FIELDS: usize = 6;
+const MAX_BODY_CHARS: usize = 160;
+
+/// Returns the body of an HTTP request, if it has one.
+pub(crate) fn request_body(t: &TraceRecord) -> Option<Bytes> {
+    let received = t.spans_of(Stage::Http).next().and_then(SpanRecord::input);
+    let message = received.or_else(|| t.spans_of(Stage::Kubectl).next()?.output())?;
+    Some(message.slice(layers::find_head(message)?.1..)).filter(|body| !body.is_empty())
+}
+
+pub(super) fn http(walk: &Walk) -> Option<RequestSummary> {
+    let t = walk.t;
+    walk.last_step(Phase::Request)?;
+    let attributes = |stage| walk.last(Phase::Request, stage).map(|span| &span.attributes);
+    let authn = attributes(Stage::Authn)
+        .and_then(|all| find!(all, Attribute::Authn { method, user, groups } => (method, user, groups)));
+    Some(RequestSummary {
+        method: t.request.verb().to_owned(),
+        path: t.request.path().to_owned(),
+        info: info(t).cloned(),
+        user: authn.map(|(method, user, _)| (user.clone(), *method)),
+        privileged: authn.is_some_and(|(.., groups)| groups.iter().any(|group| group == "system:masters")),
+        authorized: attributes(Stage::Authz)
+            .and_then(|all| find!(all, Attribute::Authz { allowed, reason } => (*allowed, reason.clone()))),
+        body: request_body(t).map(|bytes| body(&bytes)),
+        found_first: found_first(walk),
+    })
+}
+
+fn body(bytes: &[u8]) -> Body {
+    // A JSON patch is a list.
+    let form =
+        layers::object_form(bytes).unwrap_or(if bytes.starts_with(b"[") { Form::Json } else { Form::Yaml });
+    let is_text = matches!(form, Form::Json | Form::Yaml);
+    let head = String::from_utf8_lossy(&bytes[..bytes.len().min(4 * MAX_BODY_CHARS)]);
+    Body {
+        form,
+        bytes: bytes.len(),
+        annotation_bytes: leaves(bytes).get(LAST_APPLIED).map_or(0, |text| text.len()),
+        head: if is_text { shorten(head.trim_end(), MAX_BODY_CHARS) } else { String::new() },
+    }
+}
+
+/// Returns whether kubectl found the object, if the same command's previous request was a GET of it.
+fn found_first(walk: &Walk) -> Option<bool> {
+    let t = walk.t;
+    let (command, own) = (t.command.as_ref().filter(|_| t.request.is_write())?, info(t)?);
+    // The requests of one run of a program share their command line.
+    let same_run =
+        |other: &&TraceRecord| other.command.as_ref().is_some_and(|c| std::rc::Rc::ptr_eq(c, command));
+    let found = |get: &TraceRecord| {
+        let read = info(get).filter(|read| read.verb == "get" && is_auxiliary(get))?;
+        let same = (&read.resource, &read.namespace) == (&own.resource, &own.namespace)
+            && (own.name.is_empty() || own.name == read.name);
+        match crate::ending::handled(get).filter(|_| same)? {
+            200 => Some(true),
+            404 => Some(false),
+            _ => None,
+        }
+    };
+    // Other clients' requests can lie in between, but not many: kubectl sends both within milliseconds.
+    let recent = TraceId(t.id.0.saturating_sub(64));
+    walk.world.sim().trace().scan(recent, |all| {
+        let earlier: Vec<_> = all.take_while(|other| other.id < t.id).filter(same_run).collect();
+        earlier.into_iter().rev().take_while(|other| !other.request.is_write()).find_map(found)
+    })
+}
+
+pub(super) fn rpc(walk: &Walk) -> Option<RpcSummary> {
+    let span = walk.last(Phase::Request, Stage::Etcdctl)?;
+    let method = find!(span.attributes, Attribute::Etcdctl { method } => method.rsplit('/').next())??;
+    Some(RpcSummary { method: method.to_owned(), fields: message_fields(span) })
+}
+
+/// Returns the first fields of the gRPC message that a span sent or received.
+pub(super) fn message_fields(span: &SpanRecord) -> Vec<(String, String)> {
+    let name = Format::of(span, true).message_type();
+    let mut fields = span.output().map(|bytes| etcd_message::rows(name, bytes)).unwrap_or_default();
+    // Every response names its cluster, member and term.
+    fields.retain(|(path, _)| !path.contains("header.") || path == "header.revision");
+    fields.truncate(MAX_RPC_FIELDS);
+    fields
+}
+
+/// Splits the key of a storage or route stage.
+pub(super) fn key(walk: &Walk, span: &SpanRecord) -> Option<KeySummary> {
+    let (key, parts) = span.attributes.key().zip(span.attributes.key_parts())?;
+    Some(KeySummary {
+        key: key.to_owned(),
+        path_prefix: parts.path_prefix.to_owned(),
+        resource_prefix: parts.resource_prefix.to_owned(),
+        resource: info(walk.t).map(|info| info.resource.clone()).unwrap_or_default(),
+        namespace: parts.namespace.map(str::to_owned),
+        name: parts.name.map(str::to_owned),
+    })
+}

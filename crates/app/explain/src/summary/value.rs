@@ -1,0 +1,210 @@
+//! Encode, Encrypt, Decrypt and Decode: one value on its way between an object and its stored bytes.
+
+use crate::diff::shorten;
+use crate::request_trace::info;
+use crate::walk::Walk;
+use apimachinery::codec::spans::{self, FieldSpan};
+use apimachinery::json::Json;
+use bytes::Bytes;
+use inspect::layers::{self, display_text};
+use inspect::provenance::{LAST_APPLIED, leaves};
+use protocol::explanation::{
+    CipherField, CipherPart, CipherSummary, CodecSummary, EncodedField, PartKind, Share,
+};
+use protocol::query::{Form, Origin};
+use sim::SpanRecord;
+use std::collections::BTreeMap;
+use trace::{Attribute, Phase, ProviderResult, Stage, StorageResult, find};
+
+const MAX_FIELDS: usize = 200;
+/// The number of bytes shown of a value or a part.
+const HEAD: usize = 16;
+const MAX_TEXT_CHARS: usize = 40;
+
+fn head(bytes: &[u8]) -> Vec<u8> {
+    bytes[..bytes.len().min(HEAD)].to_vec()
+}
+
+pub(super) fn form(media_type: &str) -> Form {
+    match media_type {
+        "application/json" => Form::Json,
+        "application/yaml" => Form::Yaml,
+        "application/cbor" => Form::Cbor,
+        _ => Form::Protobuf,
+    }
+}
+
+pub(super) fn encoded(walk: &Walk) -> Option<CodecSummary> {
+    let span = walk.last(Phase::Encode, Stage::Codec)?;
+    let (media_type, bytes) =
+        find!(span.attributes, Attribute::Codec { media_type, bytes } => (media_type, *bytes))?;
+    let storage = walk.last(Phase::Key, Stage::Storage)?;
+    Some(CodecSummary {
+        bytes: Some(bytes),
+        unchanged: storage.attributes.0.contains(&Attribute::StorageResult(StorageResult::Unchanged)),
+        ..codec(walk, form(media_type), span.output())
+    })
+}
+
+pub(super) fn decoded(walk: &Walk) -> Option<CodecSummary> {
+    let span =
+        walk.last(Phase::Decode, Stage::Deserialize).filter(|span| span.attributes.error().is_none())?;
+    find!(span.attributes, Attribute::Deserialize { values, media_type, mod_revision } => {
+        CodecSummary { values: *values, mod_revision: Some(*mod_revision), ..codec(walk, form(media_type), span.input()) }
+    })
+}
+
+fn codec(walk: &Walk, form: Form, encoded: Option<&Bytes>) -> CodecSummary {
+    let Some(encoded) = encoded else { return CodecSummary { form, values: 1, ..CodecSummary::default() } };
+    let object = inspect::decode::object_json(encoded).ok().flatten().unwrap_or_default();
+    let json = object.to_vec();
+    let mut shares = BTreeMap::new();
+    for (origin, bytes) in layers::size_breakdown(encoded, walk.origins()) {
+        let share = match origin {
+            Origin::User => Share::Yours,
+            Origin::Annotation => Share::Annotation,
+            Origin::ManagedFields => Share::ManagedFields,
+            Origin::Defaults | Origin::Admission | Origin::System | Origin::Status => Share::Added,
+            Origin::Envelope => Share::Framing,
+            Origin::Unknown => Share::Other,
+        };
+        *shares.entry(share).or_default() += bytes as usize;
+    }
+    let texts = leaves(&json);
+    let field = |span: FieldSpan| EncodedField {
+        name: last_part(&span.path).to_owned(),
+        text: texts
+            .get(&span.path)
+            .map(|text| shorten(&display_text(text), MAX_TEXT_CHARS))
+            .unwrap_or_default(),
+        offset: span.tag.start,
+        number: span.number,
+        tag: encoded[span.tag.start..if span.len.is_empty() { span.value.start } else { span.len.start }]
+            .to_vec(),
+        length: encoded[span.len].to_vec(),
+        value_bytes: span.value.len(),
+        value: head(&encoded[span.value]),
+        path: span.path,
+    };
+    CodecSummary {
+        form,
+        bytes: Some(encoded.len()),
+        // The JSON encoder ends with a newline.
+        json_bytes: (form != Form::Json).then_some(json.len() + 1),
+        type_name: format!("{} {}", object.str_at("apiVersion"), object.str_at("kind")),
+        shares: shares.into_iter().collect(),
+        fields: leaf_spans(encoded, &object, |path| path == "metadata.name").into_iter().map(field).collect(),
+        values: 1,
+        ..CodecSummary::default()
+    }
+}
+
+/// Returns the name of a field: the last part of its path, or its key in a map.
+fn last_part(path: &str) -> &str {
+    match path.strip_suffix("\"]").and_then(|path| path.rsplit_once("[\"")) {
+        Some((_, key)) => key,
+        None => path.rsplit('.').next().unwrap_or(path),
+    }
+}
+
+/// Returns the bytes of the leaf fields that a learner may point at, starting with the first that is `featured`.
+fn leaf_spans(encoded: &[u8], object: &Json, featured: impl Fn(&str) -> bool) -> Vec<FieldSpan> {
+    let json = object.to_vec();
+    let (known, all) = (leaves(&json), spans::spans(encoded).unwrap_or_default());
+    let is_leaf = |(i, span): &(usize, &FieldSpan)| {
+        // A map entry's key and value share its path.
+        let is_key = span.label == "key" && all.get(i + 1).is_some_and(|next| next.path == span.path);
+        all.get(i + 1).is_none_or(|next| next.depth <= span.depth)
+            && !is_key
+            && known.contains_key(&span.path)
+            && !span.path.starts_with("metadata.managedFields")
+            && span.path != LAST_APPLIED
+    };
+    let mut found: Vec<_> = all.iter().enumerate().filter(is_leaf).map(|(_, span)| span).collect();
+    let first = found.iter().position(|span| featured(&span.path));
+    let first = first.or_else(|| found.iter().position(|span| span.path == "metadata.name"));
+    if let Some(first) = first {
+        found[..=first].rotate_right(1);
+    }
+    found.into_iter().take(MAX_FIELDS).cloned().collect()
+}
+
+pub(super) fn encrypted(walk: &Walk) -> Option<CipherSummary> {
+    let span = walk.last(Phase::Encrypt, Stage::Transformer)?;
+    let prefix = find!(span.attributes, Attribute::Transformer { prefix, .. } => prefix)?;
+    Some(cipher(walk, span, prefix, span.input(), span.output()))
+}
+
+pub(super) fn decrypted(walk: &Walk) -> Option<CipherSummary> {
+    let span = walk.last(Phase::Decrypt, Stage::Decrypt)?;
+    let attempts = find!(span.attributes, Attribute::Decrypt { providers, .. } => providers)?;
+    let result = |result| attempts.iter().find(|attempt| attempt.result == result);
+    let used = result(ProviderResult::Succeeded).or(result(ProviderResult::Failed));
+    let prefix = used.map_or("", |attempt| &attempt.prefix);
+    Some(CipherSummary {
+        attempts: attempts.clone(),
+        ..cipher(walk, span, prefix, span.output(), span.input())
+    })
+}
+
+fn cipher(
+    walk: &Walk,
+    span: &SpanRecord,
+    prefix: &str,
+    plain: Option<&Bytes>,
+    stored: Option<&Bytes>,
+) -> CipherSummary {
+    let named = encryption::layout(prefix.as_bytes());
+    let mut summary = CipherSummary {
+        provider: (!prefix.is_empty()).then(|| (named.provider, named.key_name.unwrap_or_default())),
+        plain_bytes: plain.map(Bytes::len),
+        stored_bytes: stored.map(Bytes::len),
+        keys: find!(span.attributes, Attribute::Envelope(keys) => trace::EnvelopeKeys::clone(keys)),
+        resource: info(walk.t)
+            .map_or_else(String::new, |i| apimachinery::errors::qualified(&i.group, &i.resource)),
+        ..CipherSummary::default()
+    };
+    let Some(stored) = stored else { return summary };
+    let layout = encryption::layout(stored);
+    for part in &layout.parts {
+        let Some(kind) = part_kind(part.kind) else { continue };
+        let bytes = &stored[part.range.clone()];
+        match summary.parts.last_mut().filter(|last| last.kind == kind) {
+            Some(last) => {
+                last.bytes += bytes.len();
+                last.head.extend(bytes.iter().take(if kind == PartKind::Prefix { 64 } else { 0 }));
+            }
+            None => {
+                let head = if kind == PartKind::Prefix { bytes.to_vec() } else { head(bytes) };
+                summary.parts.push(CipherPart { kind, bytes: bytes.len(), head });
+            }
+        }
+    }
+    let Some(plain) = plain else { return summary };
+    let object = inspect::decode::object_json(plain).ok().flatten().unwrap_or_default();
+    // Every provider keeps the position of the bytes within its ciphertext.
+    let body = layout.range_of(encryption::PartKind::Ciphertext).map_or(0, |body| body.start);
+    let field = |span: FieldSpan| CipherField {
+        plain: head(&plain[span.value.clone()]),
+        stored: stored.get(body + span.value.start..body + span.value.end).map(head).unwrap_or_default(),
+        path: span.path,
+    };
+    let is_data = |path: &str| path.starts_with("data.") || path.starts_with("data[");
+    summary.fields = leaf_spans(plain, &object, is_data).into_iter().map(field).collect();
+    summary
+}
+
+fn part_kind(kind: encryption::PartKind) -> Option<PartKind> {
+    use encryption::PartKind as K;
+    Some(match kind {
+        K::Prefix | K::KeyName => PartKind::Prefix,
+        K::Iv => PartKind::Iv,
+        K::Nonce => PartKind::Nonce,
+        K::Ciphertext | K::Opaque => PartKind::Ciphertext,
+        K::Tag => PartKind::Tag,
+        K::Framing | K::Info | K::KeyId | K::EncryptedDekSource | K::Annotation | K::DekSourceType => {
+            PartKind::Envelope
+        }
+        K::Plain => return None,
+    })
+}

@@ -1,0 +1,127 @@
+//! Words each phase of a request: the answer to its question, and the few words in its box. Both come from the same
+//! summary, so they agree.
+
+mod etcd;
+mod label;
+mod server;
+
+pub use label::label;
+pub use server::earlier;
+
+use protocol::explanation::{DiskSummary, Explanation, PhaseReport, PhaseState, Summary};
+use protocol::query::Form;
+use trace::Phase;
+
+use crate::{T, outcome};
+
+/// The answer to a phase's question.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Answer {
+    /// The sentence that answers it.
+    pub lead: String,
+    /// What follows from it; can be empty.
+    pub rest: String,
+}
+
+impl Answer {
+    fn new(lead: impl Into<String>, rest: impl Into<String>) -> Answer {
+        Answer { lead: lead.into(), rest: rest.into() }
+    }
+
+    /// Returns the whole answer.
+    pub fn text(&self, t: T) -> String {
+        t.join(&[&self.lead, &self.rest])
+    }
+}
+
+/// Returns the name of an encoding.
+pub fn format_name(form: Form) -> &'static str {
+    match form {
+        Form::Protobuf => "protobuf",
+        Form::Cbor => "CBOR",
+        Form::Yaml => "YAML",
+        _ => "JSON",
+    }
+}
+
+/// Answers the question of one of `e`'s phases.
+pub fn phase(t: T, e: &Explanation, report: &PhaseReport) -> Answer {
+    let failure = report.failure.as_ref();
+    // These phases can explain their own failure.
+    let own = match (&report.summary, failure) {
+        (Some(Summary::Admission(admission)), _) => server::admission(t, e, admission, failure.is_some()),
+        (Some(Summary::Replicate(replicate)), _) => etcd::replicate(t, e, report, replicate),
+        (Some(Summary::Store(store)), _) => Some(etcd::store(t, store, failure)),
+        (Some(Summary::ReadIndex(read)), _) => Some(etcd::read_index(t, read)),
+        (Some(Summary::Range(range)), _) => etcd::range(t, range, failure),
+        (Some(Summary::Decrypt(cipher)), _) => server::decrypt(t, cipher, failure.is_some()),
+        (Some(Summary::Respond(respond)), _) => server::respond(t, e, respond, failure),
+        (Some(Summary::Cache(cache)), _) if cache.read.is_some() || cache.wait.is_some() => {
+            server::cache(t, e, cache, failure.is_some())
+        }
+        (None, _) | (_, Some(_)) => None,
+        (Some(Summary::Request(request)), None) => Some(server::request(t, e, request)),
+        (Some(Summary::Rpc(rpc)), None) => {
+            Some(Answer::new(t.say("answer.rpc", &[("method", &rpc.method)]), t.s("answer.rpc.rest")))
+        }
+        (Some(Summary::Key(key)), None) => Some(server::key(t, e, key)),
+        (Some(Summary::Encode(codec)), None) => Some(server::encode(t, codec)),
+        (Some(Summary::Encrypt(cipher)), None) => Some(server::encrypt(t, cipher)),
+        (Some(Summary::Decode(codec)), None) => Some(server::decode(t, codec)),
+        (Some(Summary::Notify(notify)), None) => Some(server::notify(t, notify)),
+        (Some(Summary::WatchCreated(watch)), None) => Some(etcd::watch(t, watch)),
+        (Some(Summary::Route(route)), None) => Some(server::route(t, route)),
+        (Some(Summary::Cache(_)), None) => None,
+    };
+    own.unwrap_or_else(|| general(t, e, report))
+}
+
+/// Answers for a phase whose summary does not.
+fn general(t: T, e: &Explanation, report: &PhaseReport) -> Answer {
+    use protocol::explanation::Outcome::WatchFailed;
+    let mut earlier = e.phases.iter().take_while(|other| other.phase != report.phase);
+    let key = match (&report.failure, report.state, &e.outcome) {
+        (Some(_), _, WatchFailed(code)) if report.phase == Phase::Cache => {
+            return Answer::new(
+                t.say("answer.cache.expired", &[("code", code)]),
+                t.s("answer.cache.expired.rest"),
+            );
+        }
+        (Some(_), _, WatchFailed(_)) => return Answer::new(outcome::sentence(t, e), ""),
+        (Some(failure), ..) => {
+            let stored = e
+                .outcome
+                .stored_at()
+                .map(|revision| t.say("answer.respond.stored", &[("revision", &revision)]));
+            let rest = stored.unwrap_or_else(|| outcome::not_stored(t, e).into());
+            return Answer::new(outcome::failure(t, failure, false), rest);
+        }
+        (_, PhaseState::Pending, _) => "answer.pending",
+        (_, PhaseState::Done | PhaseState::Failed, _) => "answer.done",
+        _ if report.phase == Phase::Notify && e.outcome.stored_at().is_some() => "answer.unwatched",
+        _ if earlier.any(|other| other.state == PhaseState::Failed) => "answer.unreached",
+        _ => "answer.unused",
+    };
+    Answer::new(t.s(key), "")
+}
+
+/// Answers which bytes are on disk.
+pub fn disk(t: T, disk: &DiskSummary) -> Answer {
+    Answer::new(
+        t.say("answer.disk", &[("page", &disk.row.page), ("member", &disk.member)]),
+        t.s("answer.disk.rest"),
+    )
+}
+
+#[test]
+fn every_sentence_has_its_text() {
+    let sources = [include_str!("mod.rs"), include_str!("etcd.rs"), include_str!("server.rs")];
+    let sources = sources.into_iter().chain([include_str!("label.rs"), include_str!("../outcome.rs")]);
+    let is_key = |text: &&str| {
+        let (group, rest) = text.split_once('.').unwrap_or_default();
+        ["answer", "label", "outcome", "progress"].contains(&group) && !rest.is_empty() && rest != "rs"
+    };
+    for key in sources.flat_map(|source| source.split('"')).filter(is_key) {
+        assert!(T(crate::Lang::En).get(key).is_some(), "{key}");
+    }
+}

@@ -1,0 +1,180 @@
+//! Words the outcome of a request as one line.
+
+use protocol::explanation::{Action, Change, Explanation, Failure, NoWrite, Outcome, Source, Subject};
+
+use crate::{T, num};
+
+/// The number of characters of an error message that the line includes.
+const MAX_MESSAGE: usize = 160;
+
+/// Names what a request is about: an object, a collection, a key, a command or a URL.
+pub fn subject(subject: &Subject) -> String {
+    match subject {
+        Subject::Object(Action::List | Action::Watch | Action::DeleteCollection, object)
+            if object.name.is_empty() =>
+        {
+            object.plural.clone()
+        }
+        Subject::Object(Action::Update | Action::Get | Action::Invoke, object)
+            if !object.subresource.is_empty() =>
+        {
+            format!("{} ({})", object.title(), object.subresource)
+        }
+        Subject::Object(_, object) => object.title(),
+        Subject::Etcd { command, key } => if key.is_empty() { command } else { key }.clone(),
+        Subject::Url(url) => url.clone(),
+    }
+}
+
+/// Formats a status, such as `404 NotFound`, or `Unavailable` for gRPC.
+pub fn status(code: u16, reason: &str) -> String {
+    if code == 0 { reason.to_owned() } else { format!("{code} {reason}").trim_end().to_owned() }
+}
+
+/// Names the error that a client got; `None` if it got no response.
+pub fn error_name(failure: &Failure) -> Option<String> {
+    match failure {
+        Failure::Status { code, reason, .. } => Some(status(*code, reason)),
+        Failure::NoSpace(_) => Some("NOSPACE".to_owned()),
+        Failure::Connection(_) | Failure::Cancelled | Failure::ServerLost => None,
+    }
+}
+
+/// States a failure, with the start of its message if `with_message`.
+pub fn failure(t: T, failure: &Failure, with_message: bool) -> String {
+    let name = match failure {
+        Failure::NoSpace(_) => return t.s("outcome.no-space").into(),
+        Failure::Cancelled => return t.s("outcome.cancelled").into(),
+        Failure::ServerLost => return t.s("outcome.lost").into(),
+        _ => error_name(failure).unwrap_or_else(|| t.s("outcome.no-response").into()),
+    };
+    let line = failure.message().and_then(|message| message.lines().next()).filter(|_| with_message);
+    let text = match line.map(|line| (line, line.char_indices().nth(MAX_MESSAGE))) {
+        Some((line, Some((end, _)))) => return format!("{name}: {}…", &line[..end]),
+        Some((line, None)) => format!("{name}: {}", line.trim_end_matches('.')),
+        None => name,
+    };
+    t.say("sentence", &[("text", &text)])
+}
+
+/// Says that a failed create or update stored nothing; empty for other requests.
+pub(crate) fn not_stored(t: T, e: &Explanation) -> &'static str {
+    match (&e.subject, &e.outcome) {
+        (_, Outcome::Failed(Failure::NoSpace(_))) => "",
+        (Subject::Object(Action::Create | Action::Update, _), Outcome::Failed(_) | Outcome::Invalid(_)) => {
+            t.s("outcome.not-stored")
+        }
+        _ => "",
+    }
+}
+
+/// Returns what came of a request, or what it is doing.
+pub fn sentence(t: T, e: &Explanation) -> String {
+    let object = subject(&e.subject);
+    match &e.outcome {
+        Outcome::InProgress => t.say(progress(&e.subject), &[("client", &e.client), ("object", &object)]),
+        Outcome::Stored { change, revision, conflicts } => stored(t, &object, change, *revision, *conflicts),
+        Outcome::StoredDespiteFailure { revision, failure } => match error_name(failure) {
+            Some(status) => t.say("outcome.despite", &[("revision", revision), ("status", &status)]),
+            None => t.say("outcome.despite.silent", &[("revision", revision)]),
+        },
+        Outcome::NotWritten(reason) => match reason {
+            NoWrite::Unchanged => t.s("outcome.unchanged").into(),
+            NoWrite::DryRun => t.s("outcome.dry-run").into(),
+            NoWrite::AlreadyTerminating => t.say("outcome.already", &[("object", &object)]),
+            NoWrite::NoMatch => t.s("outcome.no-match").into(),
+            NoWrite::Txn(succeeded) => t.join(&[branch(t, *succeeded), t.s("outcome.no-change")]),
+            NoWrite::NoKeys(index) => t.say("outcome.no-keys", &[("object", &object), ("index", index)]),
+        },
+        Outcome::Unknown { holders } => match holders.len() {
+            0 => t.s("outcome.unknown").into(),
+            1 => t.say("outcome.unknown.one", &[("names", &holders[0])]),
+            _ => t.say("outcome.unknown.many", &[("names", &t.list(holders))]),
+        },
+        Outcome::Overwritten(index) => t.say("outcome.overwritten", &[("index", index)]),
+        Outcome::Conflict { given, current } => {
+            t.say("outcome.conflict", &[("given", given), ("current", current)])
+        }
+        Outcome::Invalid(fields) => {
+            t.join(&[&t.say("outcome.invalid", &[("names", &t.list(fields))]), not_stored(t, e)])
+        }
+        Outcome::Failed(cause) => t.join(&[&failure(t, cause, true), not_stored(t, e)]),
+        Outcome::Read { count, source, revision } => {
+            let source = match source {
+                Source::Etcd(member) => format!("etcd ({member})"),
+                Source::WatchCache => t.s("outcome.cache").into(),
+            };
+            let (key, object) = match (&e.subject, count) {
+                (Subject::Object(_, object), Some(1)) => ("outcome.listed", &object.kind),
+                (Subject::Object(_, object), Some(_)) => ("outcome.listed", &object.plural),
+                (_, Some(_)) => ("outcome.found", &object),
+                (_, None) => ("outcome.read", &object),
+            };
+            let n = num(count.unwrap_or(1) as u64);
+            t.say(key, &[("n", &n), ("object", object), ("source", &source), ("revision", revision)])
+        }
+        Outcome::WatchOpened => t.say("outcome.watch", &[("object", &object)]),
+        Outcome::WatchFailed(0) => t.s("outcome.watch.cancelled").into(),
+        Outcome::WatchFailed(code) => t.say("outcome.watch.failed", &[("code", code)]),
+        Outcome::Responded(0) => t.say("outcome.responded", &[("object", &object), ("status", &"OK")]),
+        Outcome::Responded(code) => t.say("outcome.responded", &[("object", &object), ("status", code)]),
+    }
+}
+
+fn progress(subject: &Subject) -> &'static str {
+    match subject {
+        Subject::Object(Action::Create, _) => "progress.create",
+        Subject::Object(Action::Update, _) => "progress.update",
+        Subject::Object(Action::Delete | Action::DeleteCollection | Action::Evict, _) => "progress.delete",
+        Subject::Object(Action::Bind, _) => "progress.bind",
+        Subject::Object(Action::Get | Action::List, _) => "progress.read",
+        Subject::Object(Action::Watch, _) => "progress.watch",
+        Subject::Etcd { command, key } if !key.is_empty() => match command.as_str() {
+            "put" => "progress.put",
+            "del" => "progress.del",
+            "get" => "progress.get",
+            _ => "progress.watch",
+        },
+        Subject::Object(Action::Invoke, _) | Subject::Etcd { .. } | Subject::Url(_) => "progress.other",
+    }
+}
+
+fn branch(t: T, succeeded: bool) -> &'static str {
+    t.s(if succeeded { "outcome.txn.success" } else { "outcome.txn.failure" })
+}
+
+fn stored(t: T, object: &str, change: &Change, revision: i64, conflicts: u32) -> String {
+    let say = |key, more: &[(&str, &dyn ToString)]| {
+        t.say(key, &[&[("object", &object as &dyn ToString), ("revision", &revision)], more].concat())
+    };
+    match change {
+        Change::Created => say("outcome.created", &[]),
+        Change::Updated(_) if conflicts == 1 => say("outcome.second", &[]),
+        Change::Updated(_) if conflicts > 1 => say("outcome.retried", &[("n", &(conflicts + 1))]),
+        Change::Updated(Some(fields @ 1..)) => say("outcome.updated", &[("n", &num(*fields))]),
+        Change::Updated(Some(0)) => say("outcome.rewritten", &[]),
+        Change::Updated(None) => say("outcome.updated.plain", &[]),
+        Change::Bound(node) => say("outcome.bound", &[("node", node)]),
+        Change::Deleted => say("outcome.deleted", &[]),
+        Change::Terminating { finalizers, grace_seconds } => {
+            let key = match (finalizers.len(), grace_seconds) {
+                (0, 0) => "outcome.terminating",
+                (0, _) => "outcome.grace",
+                (1, _) => "outcome.finalizer",
+                _ => "outcome.finalizers",
+            };
+            t.join(&[
+                &say(key, &[("names", &t.list(finalizers)), ("n", grace_seconds)]),
+                &say("outcome.marked", &[]),
+            ])
+        }
+        Change::CollectionDeleted { deleted, marked } => say(
+            if *marked == 0 { "outcome.collection.all" } else { "outcome.collection" },
+            &[("n", &num(*deleted as u64)), ("marked", &num(*marked as u64))],
+        ),
+        Change::Put => say("outcome.put", &[]),
+        Change::KeysDeleted(count) => say("outcome.keys", &[("n", &num(count.unsigned_abs()))]),
+        Change::Txn(succeeded) => t.join(&[branch(t, *succeeded), &say("outcome.stored", &[])]),
+        Change::Other => say("outcome.stored", &[]),
+    }
+}

@@ -1,0 +1,38 @@
+//! The difference between two objects, as lines of YAML.
+
+use serde::{Deserialize, Serialize};
+
+/// The changed lines of an object, each below the lines of the fields that contain it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Diff {
+    /// The first lines, in document order. Folded fields come last.
+    pub lines: Vec<DiffLine>,
+    /// The number of further lines.
+    pub omitted: usize,
+}
+
+/// One line of a [`Diff`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DiffLine {
+    /// Why it is shown.
+    pub kind: LineKind,
+    /// The YAML text with its indentation, shortened if it is long.
+    pub text: String,
+    /// The path of its field, as in [`crate::query::Field::path`].
+    pub path: String,
+}
+
+/// The role of a [`DiffLine`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum LineKind {
+    /// It is unchanged, and contains a line that follows.
+    Context,
+    /// Only the new object has it.
+    Added,
+    /// Only the old object has it.
+    Removed,
+    /// It stands for `managedFields` or kubectl's annotation, which changed.
+    Folded,
+    /// Its field failed validation.
+    Invalid,
+}

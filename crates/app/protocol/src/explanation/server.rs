@@ -1,0 +1,292 @@
+//! Summaries of the phases in which the API server decides.
+
+use serde::{Deserialize, Serialize};
+use trace::{AuthMethod, CachePart, ReadSource, RequestInfo, RouteReason};
+
+use super::Diff;
+use crate::query::Form;
+
+/// An HTTP request, and who sent it.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct RequestSummary {
+    /// The HTTP method.
+    pub method: String,
+    /// The URL's path.
+    pub path: String,
+    /// The parsed URL, once a server has received the request.
+    pub info: Option<RequestInfo>,
+    /// The user and their credential, once authenticated.
+    pub user: Option<(String, AuthMethod)>,
+    /// Whether the user may make the request, and the authorizer's reason, which can be empty.
+    pub authorized: Option<(bool, String)>,
+    /// Whether the user is in `system:masters`, which is allowed everything.
+    pub privileged: bool,
+    /// The body, if there is one.
+    pub body: Option<Body>,
+    /// Whether kubectl found the object with the GET that it sent first, if it sent one.
+    pub found_first: Option<bool>,
+}
+
+/// A request's body.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Body {
+    /// Its format.
+    pub form: Form,
+    /// Its size.
+    pub bytes: usize,
+    /// The part of it that is kubectl's last-applied annotation.
+    pub annotation_bytes: usize,
+    /// Its first characters, if it is text.
+    pub head: String,
+}
+
+/// What the API server did between the request and the storage layer.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AdmissionSummary {
+    /// What the request does to the object.
+    pub kind: WriteKind,
+    /// For a create: the number of fields that the client sent.
+    pub sent_fields: u32,
+    /// The changes, by who made them. An update or delete has one, from the current object to the new one.
+    /// `None` if the payloads have been evicted.
+    pub steps: Option<Vec<AdmissionStep>>,
+    /// The plugins that changed the object.
+    pub plugins: Vec<String>,
+    /// The decision.
+    pub verdict: Verdict,
+    /// What is folded into this phase.
+    pub earlier: Earlier,
+}
+
+impl AdmissionSummary {
+    /// Returns the number of fields that were set or changed.
+    pub fn changed_fields(&self) -> Option<u32> {
+        Some(self.steps.as_ref()?.iter().map(|step| step.fields).sum())
+    }
+}
+
+/// What a write does to its object.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum WriteKind {
+    /// Creates it.
+    Create,
+    /// Changes it.
+    Update,
+    /// Deletes its key.
+    Delete,
+    /// Sets its deletionTimestamp, because finalizers or a grace period delay the deletion.
+    MarkForDeletion {
+        /// The finalizers that remain.
+        finalizers: Vec<String>,
+        /// The grace period.
+        grace_seconds: i64,
+    },
+    /// Changes nothing, as a token request or the deletion of a terminating object does.
+    Nothing,
+}
+
+/// The changes that one actor made.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AdmissionStep {
+    /// Who made them.
+    pub actor: Actor,
+    /// The number of leaf fields. `managedFields` and kubectl's annotation count as one each, if nothing else changed.
+    pub fields: u32,
+    /// The changed lines.
+    pub diff: Diff,
+}
+
+/// Who changed an object.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Actor {
+    /// The request, with everything that the server did for it.
+    Request,
+    /// Defaulting.
+    Defaults,
+    /// The named mutating admission plugin.
+    Plugin(String),
+    /// The resource's strategy and the field manager.
+    Server,
+}
+
+/// The decision of admission and validation.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Verdict {
+    /// The object passed validation.
+    Valid,
+    /// Nothing has objected, but the object was not validated.
+    Unvalidated,
+    /// The object failed validation.
+    Invalid {
+        /// The first errors.
+        errors: Vec<FieldError>,
+        /// The number of errors.
+        count: usize,
+        /// The lines of their fields.
+        excerpt: Diff,
+    },
+    /// The named plugin denied the request.
+    Denied(String),
+    /// The request's resourceVersion is not the object's.
+    Conflict {
+        /// The request's.
+        given: u64,
+        /// The object's.
+        current: u64,
+    },
+    /// The request failed in this phase for another reason.
+    Rejected,
+}
+
+/// One cause of a 422 response.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FieldError {
+    /// The field's path.
+    pub field: String,
+    /// The server's message.
+    pub message: String,
+}
+
+/// The reads and earlier transactions of a write, which are folded into Admission.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Earlier {
+    /// Where the current object was last read from, and its resourceVersion.
+    pub read: Option<(ReadSource, i64)>,
+    /// The number of transactions that lost to another write.
+    pub conflicts: u32,
+    /// The number of earlier transactions that created a revision.
+    pub writes: u32,
+}
+
+/// A registry key or key prefix. See [`trace::KeyParts`].
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct KeySummary {
+    /// The whole key.
+    pub key: String,
+    /// `--etcd-prefix`.
+    pub path_prefix: String,
+    /// The resource's prefix.
+    pub resource_prefix: String,
+    /// The resource's name in the URL.
+    pub resource: String,
+    /// The namespace, if the key has one.
+    pub namespace: Option<String>,
+    /// The name; `None` for a range.
+    pub name: Option<String>,
+}
+
+/// The choice between the watch cache and etcd.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RouteSummary {
+    /// The rule that applied.
+    pub reason: RouteReason,
+    /// The key or prefix that is read.
+    pub key: Option<KeySummary>,
+}
+
+/// A read of the watch cache.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CacheSummary {
+    /// The cache's revision when the read arrived, and the one that it had to reach.
+    pub wait: Option<(u64, u64)>,
+    /// How long that took.
+    pub waited: Option<u64>,
+    /// The part that was read, and its revision; `None` until it has been read.
+    pub read: Option<(CachePart, u64)>,
+    /// The number of objects or events that were tested against the selectors.
+    pub examined: usize,
+    /// The number that matched.
+    pub returned: usize,
+}
+
+/// The response, beside the stored value.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RespondSummary {
+    /// The HTTP status code; 0 for gRPC.
+    pub code: u16,
+    /// The reason phrase, the `Status` reason, or the name of the gRPC code.
+    pub reason: String,
+    /// What the body holds.
+    pub body: ResponseBody,
+    /// The body's size, if it is known.
+    pub bytes: Option<usize>,
+}
+
+/// The content of a response.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ResponseBody {
+    /// One object.
+    Object {
+        /// As the client gets it.
+        sent: Representation,
+        /// Its resourceVersion; empty if it has none.
+        resource_version: String,
+        /// As etcd holds it, if this request wrote or read those bytes.
+        stored: Option<Representation>,
+    },
+    /// This many objects.
+    List(usize),
+    /// This many rows of the columns that kubectl prints.
+    Table(usize),
+    /// The start of a stream of events.
+    Stream,
+    /// An error, with its message.
+    Error(String),
+    /// The first fields of a gRPC response, with their values as text.
+    Rpc(Vec<(String, String)>),
+    /// Anything else, such as a success `Status`.
+    #[default]
+    Other,
+}
+
+/// One form of an object.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Representation {
+    /// Its encoding.
+    pub form: Form,
+    /// Its apiVersion.
+    pub api_version: String,
+    /// Its size.
+    pub bytes: usize,
+    /// Whether it is encrypted.
+    pub encrypted: bool,
+}
+
+/// The watch events of a write.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NotifySummary {
+    /// The revision that etcd sent.
+    pub revision: i64,
+    /// Whether it deleted the key.
+    pub deleted: bool,
+    /// The number of watch caches that have added the event: one for each API server.
+    pub caches: usize,
+    /// The clients that an API server has sent it to, in order of arrival.
+    pub receivers: Vec<Receiver>,
+    /// The number of the caches' watchers whose namespace or selectors do not match.
+    pub filtered: usize,
+    /// The number of watchers that got it directly from etcd, such as `etcdctl watch`.
+    pub direct: usize,
+}
+
+impl NotifySummary {
+    /// Returns the names of the receivers, once each.
+    pub fn clients(&self) -> Vec<&str> {
+        let mut names = Vec::new();
+        for receiver in &self.receivers {
+            if !names.contains(&receiver.client.as_str()) {
+                names.push(receiver.client.as_str());
+            }
+        }
+        names
+    }
+}
+
+/// A client that received a watch event.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Receiver {
+    /// Its name.
+    pub client: String,
+    /// `ADDED`, `MODIFIED` or `DELETED`.
+    pub event_type: String,
+}
