@@ -478,7 +478,12 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       cursor = shown;
       redraw();
     },
-    type: feed,
+    type(text) {
+      // A partial line is not joined to a complete command, and returns at the next prompt.
+      const partial = editing && text.endsWith("\n") ? line.join("") : "";
+      if (partial) set("");
+      feed(text + partial);
+    },
     focus() {
       // A hidden terminal cannot take the focus, and a busy page can need several frames to show it.
       const attempt = (frames: number) => {
