@@ -1,11 +1,13 @@
 //! Changes the EncryptionConfiguration. kube-apiserver reads it only at startup, so each change restarts the server.
 
+use protocol::query::encryption::{Encryption, SECRET};
 use protocol::{Input, Run, Tamper};
 
 use crate::host;
-
-/// The suggested configuration: aescbc for Secrets, ConfigMaps and Pods, with identity to read existing plaintext.
-pub const EXAMPLE: &str = include_str!("../../../static/manifests/encryption.yaml");
+pub use crate::state::encryption::EXAMPLE;
+use crate::state::encryption::TurnOn;
+use crate::state::view::{ViewAction, ViewKind};
+use crate::ui::Ui;
 
 /// Returns a random 256-bit key in base64, like `head -c 32 /dev/urandom | base64`.
 pub fn secret() -> String {
@@ -17,6 +19,21 @@ pub fn configure(config: Option<String>, server: Option<usize>, paused: bool) {
     host::input(Input::Encryption { config, server });
     if paused {
         host::run(Run::Go { speed: 1000 });
+    }
+}
+
+/// Encrypts the new writes of a resource such as `secrets` or `deployments.apps`. Opens the Encryption view instead if
+/// the `current` configuration has to be edited by hand; see [`TurnOn`].
+pub fn turn_on(ui: &Ui, current: &Encryption, resource: &str, paused: bool) {
+    match TurnOn::plan(current, resource) {
+        TurnOn::Done => {}
+        TurnOn::Configure(config) => {
+            configure(Some(config.replace(SECRET, &secret())), ui.server.encryption_target(), paused)
+        }
+        TurnOn::Edit => {
+            ui.view.dispatch(ViewAction::Panel(None));
+            ui.view.dispatch(ViewAction::Open(ViewKind::Encryption));
+        }
     }
 }
 

@@ -34,3 +34,4 @@ pub mod timeline;
 pub mod top_bar;
 pub mod transport;
 pub mod tree;
+pub mod turn_on_encryption;

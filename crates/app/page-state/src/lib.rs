@@ -10,6 +10,7 @@ pub mod bytes;
 pub mod cluster_changes;
 pub mod course;
 pub mod documents;
+pub mod encryption;
 pub mod file_rules;
 pub mod files;
 #[doc(hidden)]

@@ -1,0 +1,31 @@
+//! The button that turns encryption on for a resource.
+
+use yew::prelude::*;
+
+use crate::actions::encrypt;
+use crate::query::{self, use_query};
+use crate::state::encryption::TurnOn;
+use crate::ui::Ui;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    /// For example `secrets` or `deployments.apps`.
+    pub resource: AttrValue,
+    /// The cluster has to be resumed for the API server to restart.
+    pub paused: bool,
+}
+
+/// Renders nothing if the resource's new writes are encrypted already.
+#[component(TurnOnEncryption)]
+pub fn turn_on_encryption(props: &Props) -> Html {
+    let Some(current) = use_query(Some(query::encryption(None))).found() else { return Html::default() };
+    let (ui, resource, paused) = (props.ui.clone(), props.resource.clone(), props.paused);
+    let label = match TurnOn::plan(&current, &resource) {
+        TurnOn::Done => return Html::default(),
+        TurnOn::Configure(_) => ui.t.s("encryption.open"),
+        TurnOn::Edit => ui.t.s("encryption.configure"),
+    };
+    let onclick = move |_| encrypt::turn_on(&ui, &current, &resource, paused);
+    html! { <button class="btn" data-do="turn-on-encryption" {onclick}>{ label }</button> }
+}
