@@ -150,9 +150,13 @@ export class App {
     await this.act(drop.evaluate(({ received }) => received));
   }
 
-  showView(name: string) {
-    const narrow = this.page.viewportSize()!.width < 860;
-    return narrow ? this.select(".view-select", name) : this.click(`[data-view=${name}]`);
+  /** Shows a view through its tab, the More menu or the select, whichever the window's width offers. */
+  async showView(name: string) {
+    if (this.page.viewportSize()!.width < 860) return this.select(".view-select", name);
+    const tab = `[data-view=${name}]`;
+    if (await this.locator(tab).isVisible()) return this.click(tab);
+    await this.do("more-views");
+    await this.click(`[data-menu=${name}]`);
   }
 
   /** Shows a tab of the dock, such as "editor", "detail" or "terminal-1". */

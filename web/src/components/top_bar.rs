@@ -4,11 +4,15 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::menu::{Menu, language_select};
+use super::popover::{MenuHandle, use_menu};
 use crate::state::frame::FrameAction;
 use crate::state::prefs::Prefs;
 use crate::state::teach::TeachTab;
 use crate::state::view::{Panel, ViewAction, ViewKind};
 use crate::ui::{Ui, icon, logo};
+
+/// The views that are under More where the bar is too narrow for all.
+const MORE: [ViewKind; 2] = [ViewKind::Metrics, ViewKind::Sizing];
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -89,7 +93,7 @@ pub fn top_bar(props: &Props) -> Html {
     }
 }
 
-/// The views as tabs and as a select. The style sheet shows the one that fits.
+/// The views as tabs, in a menu and as a select. The style sheet shows what fits.
 fn views(props: &Props) -> Html {
     let (t, view) = (props.ui.t, props.ui.view.clone());
     let onchange = move |e: Event| {
@@ -104,7 +108,7 @@ fn views(props: &Props) -> Html {
                 html! {
                     <button
                         type="button"
-                        class="tab"
+                        class={classes!("tab", MORE.contains(&kind).then_some("secondary"))}
                         aria-current={(Some(kind) == props.view_kind).then_some("page")}
                         data-view={kind.id()}
                         onclick={move |_| view.dispatch(ViewAction::Open(kind))}
@@ -113,6 +117,7 @@ fn views(props: &Props) -> Html {
                     </button>
                 }
             }) }
+            <MoreViews ui={props.ui.clone()} current={props.view_kind.filter(|kind| MORE.contains(kind))} />
             <select class="view-select" aria-label={t.s("views.label")} {onchange}>
                 if props.view_kind.is_none() { <option selected=true>{ t.s("teach.title") }</option> }
                 // A browser ignores `selected` on an option that the user has picked, so the key replaces the element.
@@ -126,5 +131,42 @@ fn views(props: &Props) -> Html {
                 }) }
             </select>
         </nav>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct MoreProps {
+    ui: Ui,
+    /// The current view, if it is in the menu. Its name then replaces the menu's.
+    current: Option<ViewKind>,
+}
+
+#[component(MoreViews)]
+fn more_views(MoreProps { ui, current }: &MoreProps) -> Html {
+    let MenuHandle { root, button, open, close, onkeydown } = use_menu(".more-views button");
+    let (t, toggle) = (ui.t, open.clone());
+    let item = |kind: ViewKind| {
+        let (view, close) = (ui.view.clone(), close.clone());
+        let onclick = move |_| {
+            close.emit(());
+            view.dispatch(ViewAction::Open(kind));
+        };
+        html! { <li><button data-menu={kind.id()} {onclick}>{ t.s(kind.key()) }</button></li> }
+    };
+    html! {
+        <div class="menu more-views" ref={root} {onkeydown}>
+            <button
+                class="tab"
+                ref={button}
+                data-do="more-views"
+                aria-current={current.map(|_| "page")}
+                aria-expanded={open.to_string()}
+                onclick={move |_| toggle.set(!*toggle)}
+            >
+                { t.s(current.map_or("views.more", ViewKind::key)) }
+                { icon("down") }
+            </button>
+            if *open { <ul class="menu-items">{ for MORE.map(item) }</ul> }
+        </div>
     }
 }
