@@ -9,7 +9,7 @@ for (const dark of [false, true]) {
     // The two themes share their markup.
     const scan = (name: string, selector?: string) =>
       test.step(name, () => app.expectAccessible(selector, { contrastOnly: dark }));
-    await app.expectVisible(".kr, .tbl td");
+    await app.expectVisible(".kr, .start-cards");
     await scan("first visit");
     await stepTo(app, "storage");
     await scan("key", ".main");

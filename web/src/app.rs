@@ -110,6 +110,7 @@ fn frame(props: &Props) -> Html {
     effects::highlight::use_pin(&ui, &session, &view, &inspected);
     effects::following::use_following(&ui, &session, &view);
     effects::scenario::use_scenario(&ui, &session, &view);
+    effects::example::use_example(&ui, &session, &view);
     effects::sizing::use_run(&ui, &view);
     effects::editor::use_documents(&ui, &session, &view, own);
     effects::course::use_course(&ui, &session, &view);
@@ -173,6 +174,7 @@ fn frame(props: &Props) -> Html {
                             share={session.persistence.share.clone()}
                             cluster={session.cluster.clone()}
                             messages={session.messages.clone()}
+                            paused={!session.in_real_time()}
                             files={html! { <FileList ui={ui.clone()} view={view.clone()} /> }}
                             lessons={html! { <LessonList ui={ui.clone()} course={session.course.clone()} /> }}
                         />

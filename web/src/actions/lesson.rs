@@ -11,7 +11,7 @@ use serde_bytes::{ByteBuf, Bytes};
 use yew::UseReducerDispatcher;
 
 use crate::host::{self, messages::Request};
-use crate::state::course::{CourseAction, split};
+use crate::state::course::{CourseAction, NextLesson, split};
 use crate::state::frame::{FrameAction, Tab};
 use crate::state::highlight::HighlightAction;
 use crate::state::notice::Topic;
@@ -26,6 +26,8 @@ use i18n::Lang;
 /// The preferences that hold the assignment, and the index in it of the exercise started last.
 const ASSIGNMENT: &str = "assignment";
 const EXERCISE: &str = "assignment.exercise";
+/// The preference that lets the start screen name the next lesson without downloading the course.
+const NEXT_LESSON: &str = "lesson.next";
 
 /// Converts the page's language to the engine's.
 pub fn language(lang: Lang) -> Language {
@@ -53,6 +55,21 @@ pub fn request_summaries(first: u32, texts: &[String], lang: Lang) {
 /// Starts a lesson in a separate cluster. The user's cluster is kept.
 pub fn begin(text: &str) {
     start(text, false);
+}
+
+/// Starts the built-in lesson with this index, or the last if the course has become shorter.
+pub fn begin_built_in(index: usize) {
+    load(move |all| all.get(index).or(all.last()).into_iter().for_each(|text| begin(text)));
+}
+
+/// Returns the lesson that the start screen offered at the end of the last visit.
+pub fn stored_next() -> NextLesson {
+    NextLesson::from_pref(&host::pref(NEXT_LESSON).unwrap_or_default())
+}
+
+/// Stores the lesson to offer at the next visit.
+pub fn store_next(next: NextLesson) {
+    host::set_pref(NEXT_LESSON, &next.to_pref());
 }
 
 fn boot(text: &str) -> ByteBuf {

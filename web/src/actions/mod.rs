@@ -5,6 +5,7 @@ pub mod cluster;
 pub mod command;
 pub mod edit;
 pub mod encrypt;
+pub mod example;
 pub mod files;
 pub mod glossary;
 pub mod hold;

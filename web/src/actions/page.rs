@@ -1,11 +1,21 @@
 //! Actions on the page itself.
 
+use super::step;
 use crate::host::{self, messages::Request};
-use crate::state::view::ViewKind;
+use crate::state::stepper::{Position, StepperAction};
+use crate::state::view::{ViewAction, ViewKind};
+use crate::ui::Ui;
 
 /// Reloads the page.
 pub fn reload() {
     host::reload();
+}
+
+/// Shows the start screen, by following no request in Overview. The cluster is not changed.
+pub fn show_start(ui: &Ui) {
+    step::unfollow(ui);
+    ui.stepper(StepperAction::Go(None, Position::Latest));
+    ui.view.dispatch(ViewAction::Open(ViewKind::Overview));
 }
 
 /// Restarts a failed download of the engine.

@@ -23,6 +23,7 @@ pub mod panels;
 pub mod placement;
 pub mod popover;
 pub mod presenter;
+pub mod processes;
 pub mod scroll_to_field;
 pub mod size;
 pub mod snapshot_bar;

@@ -83,6 +83,8 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
         let name = t.f("palette.view", &[("view", t.s(view_kind.key()).to_string())]);
         add(name, key, Box::new(move || view.dispatch(ViewAction::Open(view_kind))));
     }
+    let ui = props.ui.clone();
+    add(t.s("start.show").to_string(), "", Box::new(move || page::show_start(&ui)));
     // Copying a field and moving to its neighbours require a highlighted field.
     let about_field = |name: &str| name.starts_with("palette.");
     for (shown, key, shift, name) in SHORTCUTS.into_iter().filter(|(.., name)| field || !about_field(name)) {

@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use super::glossary::{GlossaryPanel, Prose};
-use super::{help, hosts};
+use super::{help, hosts, processes};
 use crate::actions::{cluster, upload};
 use crate::state::Ptr;
 use crate::state::session::Share;
@@ -28,6 +28,8 @@ pub struct Props {
     pub share: Option<Share>,
     pub cluster: Ptr<Cluster>,
     pub messages: Ptr<Messages>,
+    /// The cluster is not running in real time.
+    pub paused: bool,
     /// The list of lessons.
     pub lessons: Html,
 }
@@ -54,9 +56,10 @@ pub fn sheet(props: &Props) -> Html {
         Panel::Files => (t.s("panel.files"), props.files.clone()),
         Panel::Cluster => {
             let hosts = hosts::hosts(t, &props.cluster, &props.messages);
+            let processes = processes::processes(&props.ui, &props.cluster, props.paused);
             (
                 t.s("cluster.title"),
-                html! { <ClusterPanel ui={props.ui.clone()} share={props.share.clone()} {hosts} /> },
+                html! { <ClusterPanel ui={props.ui.clone()} share={props.share.clone()} {processes} {hosts} /> },
             )
         }
         Panel::Help => (t.s("help.title"), help::help(&props.ui)),
@@ -95,6 +98,7 @@ pub fn sheet(props: &Props) -> Html {
 struct ClusterPanelProps {
     ui: Ui,
     share: Option<Share>,
+    processes: Html,
     hosts: Html,
 }
 
@@ -201,6 +205,7 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
                 <button class="btn" onclick={begin} data-do="reset">{ t.s("cluster.reset") }</button>
             </div>
             <p class="lab">{ t.s("cluster.reset.text") }</p>
+            { props.processes.clone() }
             { props.hosts.clone() }
             <h3>{ t.s("cluster.link") }</h3>
             <p>{ t.s("cluster.link.text") }</p>

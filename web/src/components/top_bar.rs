@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use super::menu::{Menu, language_select};
 use super::popover::{MenuHandle, use_menu};
+use crate::actions::page;
 use crate::state::frame::FrameAction;
 use crate::state::prefs::Prefs;
 use crate::state::teach::TeachTab;
@@ -47,7 +48,7 @@ pub fn top_bar(props: &Props) -> Html {
             </button>
         }
     };
-    let view = ui.view.clone();
+    let (home, view) = (ui.clone(), ui.view.clone());
     let teach = move |_| view.dispatch(ViewAction::Teach(Some(TeachTab::Results)));
     let members =
         (props.members > 0).then(|| t.f("cluster.member_count", &[("n", props.members.to_string())]));
@@ -62,7 +63,12 @@ pub fn top_bar(props: &Props) -> Html {
     };
     html! {
         <header class="top" id="region-top">
-            <h1 class="brand">{ logo() }<span lang="en">{ "etcdscope" }</span></h1>
+            <h1 class="brand">
+                <button data-do="home" title={t.s("start.show")} onclick={move |_| page::show_start(&home)}>
+                    { logo() }
+                    <span lang="en">{ "etcdscope" }</span>
+                </button>
+            </h1>
             { views(props) }
             <div class="tools">
                 { panel_button(Panel::Lessons, "lessons", t.s("lesson.title").into()) }

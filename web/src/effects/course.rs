@@ -20,6 +20,10 @@ pub fn use_course(ui: &Ui, session: &Session, view: &View) {
     use_effect_with((), move |()| {
         dispatcher.dispatch(SessionAction::Course(CourseAction::Learner(lesson::learner())));
         dispatcher.dispatch(SessionAction::Course(CourseAction::Assign(lesson::stored_assignment())));
+        dispatcher.dispatch(SessionAction::Course(CourseAction::NextLesson(lesson::stored_next())));
+    });
+    use_effect_with((!course.progress.is_empty()).then_some(course.next_lesson), |next| {
+        next.iter().copied().for_each(lesson::store_next);
     });
     let listing = view.panel == Some(Panel::Lessons);
     let (needed, dispatcher) = (listing || session.lesson.is_some(), ui.session.clone());

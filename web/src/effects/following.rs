@@ -44,12 +44,14 @@ pub fn use_following(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRed
     use_play(ui, session, view);
 }
 
-/// Follows the request of each typed command, unless another request is being stepped or held.
+/// Follows the request of each typed command, unless another request is being stepped or held, or the command only
+/// prepares an example.
 #[hook]
 fn use_typed_commands(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>) {
     let in_progress = session.trace().is_some() && !session.path.steps.finished;
     let occupied = session.stepping()
         || session.is_rewound()
+        || view.example.is_some()
         || session.at_breakpoint()
         || in_progress && (session.paused() || hold::held(&session.now).is_some());
     // A lesson step that names a write's stage is about the write of an earlier step, whatever has been read since.

@@ -6,6 +6,7 @@ pub mod cluster;
 pub mod course;
 pub mod editor;
 pub mod engine;
+pub mod example;
 pub mod following;
 pub mod highlight;
 pub mod lesson;

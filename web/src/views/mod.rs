@@ -18,6 +18,7 @@ use self::bytes::BytesView;
 use self::encryption::{Configuration, EncryptionView};
 use self::keys::KeysView;
 use self::metrics::{Definition, MetricsView};
+use self::overview::start::StartContext;
 use self::overview::{Overview, Scene};
 use self::raft::{MemberDetail, Raft};
 use self::sizing::SizingView;
@@ -57,7 +58,12 @@ pub fn main(
                 live,
                 speed: view.speed,
             };
-            html! { <Overview {scene} holds={session.now.holds.clone()} {size} /> }
+            let context = StartContext { session: session.clone(), view: view.clone() };
+            html! {
+                <ContextProvider<StartContext> {context}>
+                    <Overview {scene} holds={session.now.holds.clone()} {size} />
+                </ContextProvider<StartContext>>
+            }
         }
         ViewKind::Bytes => html! {
             <BytesView

@@ -19,6 +19,49 @@ pub mod request {
     pub const OPENED: u32 = 2000;
 }
 
+/// The built-in lesson that the start screen offers.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum NextLesson {
+    /// The first: no step of any lesson is done.
+    #[default]
+    First,
+    /// The lesson with this index.
+    Continue(usize),
+    /// None: all are finished.
+    Finished,
+}
+
+impl NextLesson {
+    /// Returns the furthest lesson that has been started. If that is finished, returns the next one that is not.
+    fn of(progress: &[Option<LessonProgress>]) -> NextLesson {
+        let Some(furthest) = progress.iter().rposition(|p| p.as_ref().is_some_and(|p| p.done > 0)) else {
+            return NextLesson::First;
+        };
+        let is_open = |index: &usize| progress[*index].as_ref().is_none_or(|p| p.done < p.steps);
+        (furthest..progress.len())
+            .chain(0..furthest)
+            .find(is_open)
+            .map_or(NextLesson::Finished, NextLesson::Continue)
+    }
+
+    /// Returns the value's form in the browser's preferences.
+    pub fn to_pref(self) -> String {
+        match self {
+            NextLesson::First => String::new(),
+            NextLesson::Continue(index) => index.to_string(),
+            NextLesson::Finished => "finished".into(),
+        }
+    }
+
+    /// Parses the result of [`NextLesson::to_pref`].
+    pub fn from_pref(text: &str) -> NextLesson {
+        match text {
+            "finished" => NextLesson::Finished,
+            _ => text.parse().map_or(NextLesson::First, NextLesson::Continue),
+        }
+    }
+}
+
 /// The lesson files, and the learner's progress in them.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Course {
@@ -32,6 +75,8 @@ pub struct Course {
     pub opened: Option<Ptr<String>>,
     /// The progress of each of [`Course::files`].
     pub progress: Ptr<Vec<Option<LessonProgress>>>,
+    /// Derived from the progress. Until that is loaded, it is the value of the last visit.
+    pub next_lesson: NextLesson,
     /// The lesson that the learner is taking.
     pub running: Option<RunningLesson>,
     /// The summary or the errors of each lesson file, by the ID of its [`request`].
@@ -52,6 +97,8 @@ pub enum CourseAction {
     Opened(Option<String>),
     /// The worker has reported the stored progress.
     Progress(Vec<Option<LessonProgress>>, Option<RunningLesson>),
+    /// Restores [`Course::next_lesson`] from the last visit.
+    NextLesson(NextLesson),
     /// Sets [`Course::imported`].
     Imported(u32),
 }
@@ -76,7 +123,14 @@ impl Course {
                 self.opened = text.map(Ptr::new);
             }
             CourseAction::Imported(count) => self.imported = Some(count),
-            CourseAction::Progress(all, running) => (self.progress, self.running) = (Ptr::new(all), running),
+            CourseAction::NextLesson(next) => self.next_lesson = next,
+            CourseAction::Progress(all, running) => {
+                // A report can be for an earlier list of files.
+                if !self.built_in.is_empty() && all.len() == self.files().count() {
+                    self.next_lesson = NextLesson::of(&all[self.assignment.len()..]);
+                }
+                (self.progress, self.running) = (Ptr::new(all), running);
+            }
         }
     }
 
@@ -113,6 +167,27 @@ impl Course {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_course_continues_at_the_furthest_lesson() {
+        let next = |done: &[u16]| {
+            let mut course = Course {
+                assignment: Ptr::new(vec![String::new()]),
+                built_in: Ptr::new(vec![String::new(); 3]),
+                next_lesson: NextLesson::Continue(9),
+                ..Course::default()
+            };
+            let progress = done.iter().map(|&done| Some(LessonProgress { done, steps: 5 }));
+            course.apply(CourseAction::Progress(progress.collect(), None));
+            NextLesson::from_pref(&course.next_lesson.to_pref())
+        };
+        assert_eq!(next(&[3, 0, 0, 0]), NextLesson::First, "the assignment does not count");
+        assert_eq!(next(&[0, 2, 1, 0]), NextLesson::Continue(1));
+        assert_eq!(next(&[0, 2, 5, 0]), NextLesson::Continue(2));
+        assert_eq!(next(&[0, 5, 0, 5]), NextLesson::Continue(1));
+        assert_eq!(next(&[0, 5, 5, 5]), NextLesson::Finished);
+        assert_eq!(next(&[0]), NextLesson::Continue(9), "the lessons are not in the report");
+    }
 
     #[test]
     fn an_assignment_does_not_continue_into_the_course() {

@@ -11,6 +11,7 @@ pub mod cluster_changes;
 pub mod course;
 pub mod documents;
 pub mod encryption;
+pub mod example;
 pub mod file_rules;
 pub mod files;
 #[doc(hidden)]

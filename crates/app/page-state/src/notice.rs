@@ -20,6 +20,10 @@ pub enum Topic {
     TooManyExercises,
     /// A value of the database file cannot be exported.
     ExportFailed,
+    /// An example of the start screen was abandoned.
+    ExampleFailed,
+    /// An example needs a terminal, and all are running a command.
+    TerminalsBusy,
 }
 
 impl Topic {
@@ -46,6 +50,8 @@ impl Topic {
             Topic::InvalidExercise => "notice.invalid-exercise",
             Topic::TooManyExercises => "notice.too-many-exercises",
             Topic::ExportFailed => "snapshot.export.failed",
+            Topic::ExampleFailed => "notice.example-failed",
+            Topic::TerminalsBusy => "notice.terminals-busy",
         }
     }
 

@@ -136,6 +136,10 @@ queries! {
     fn key_suggestions(search: &str, at: Option<i64>) -> results::Keys {
         Query::Keys { search: search.into(), first: 0, count: 50, at, find: None, open: None }
     }
+    /// Requests up to 1,000 current keys that contain `search`.
+    fn keys_containing(search: &str) -> results::Keys {
+        Query::Keys { search: search.into(), first: 0, count: 1000, at: None, find: None, open: None }
+    }
     /// Requests the history of a key.
     fn key_history(key: &[u8]) -> results::Key { Query::Key { key: key.to_vec() } }
     /// Requests the revisions that changed the keys under a prefix.

@@ -342,7 +342,7 @@ impl Session {
     /// Applies something that happened at the event with index `at`.
     fn handle(&mut self, event: Event, at: u64) {
         match event {
-            Event::Prompt { term, .. } => _ = self.terminals.running.remove(&term),
+            Event::Prompt { term, .. } => self.terminals.prompt(term),
             Event::Busy { term, command } => {
                 if let Some((awaited, entered)) = &mut self.following.awaited {
                     *entered |= *awaited == term;

@@ -11,6 +11,7 @@ use super::bytes::{BytesSource, DecoderAction};
 pub use super::bytes::{DecoderInput, RequestSelection, Subject};
 use super::documents::Documents;
 pub use super::documents::{Doc, DocumentAction};
+use super::example;
 use super::files::{Files, FilesAction};
 pub use super::frame::Panel;
 use super::frame::{Frame, FrameAction, Tab};
@@ -61,6 +62,8 @@ pub struct View {
     pub message_stops: BTreeSet<u64>,
     /// The Raft scenario, until the user exits it.
     pub scenario: Option<Progress>,
+    /// The example of the start screen, until its last command is typed.
+    pub example: Option<example::Progress>,
     /// The speed of virtual time, in thousandths of real time.
     pub speed: u32,
     /// The stages at which the cluster pauses.
@@ -119,6 +122,8 @@ pub enum ViewAction {
     MessageStop(Option<u64>),
     /// Starts, advances or ends the Raft scenario.
     Scenario(Option<Progress>),
+    /// Starts, advances or ends an example.
+    Example(Option<example::Progress>),
     /// Sets [`View::speed`].
     Speed(u32),
     /// Replaces the breakpoints.
@@ -156,6 +161,7 @@ impl View {
             stepper: Stepper::default(),
             message_stops: BTreeSet::new(),
             scenario: None,
+            example: None,
             speed: 1000,
             breakpoints: Vec::new(),
             lesson_step: None,
@@ -320,6 +326,7 @@ impl Reducible for View {
             ViewAction::MessageStop(Some(event)) => _ = v.message_stops.insert(event),
             ViewAction::MessageStop(None) => v.message_stops.clear(),
             ViewAction::Scenario(progress) => v.scenario = progress,
+            ViewAction::Example(progress) => v.example = progress,
             ViewAction::Speed(speed) => v.speed = speed,
             ViewAction::Breakpoints(list) => v.breakpoints = list,
             ViewAction::LessonStep(step) => v.lesson_step = step,

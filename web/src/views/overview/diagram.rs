@@ -6,8 +6,8 @@ use yew::prelude::*;
 
 use super::geometry::{Arrangement, BOX, HEIGHT, WIDTH, arrow_data, path_data};
 use super::phase_button::{State, phase_button, stage_buttons, state};
-use super::start::role_key;
 use super::{Scene, phases};
+use crate::components::processes::role_key;
 use crate::state::cluster_changes::newest_leader;
 use crate::state::stepper::Position;
 use i18n::explain::provider;

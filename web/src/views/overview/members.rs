@@ -4,7 +4,7 @@ use protocol::query::{Cluster, Path, StageSpan};
 use trace::Stage;
 use yew::prelude::*;
 
-use super::start::role_key;
+use crate::components::processes::role_key;
 use i18n::{T, duration};
 
 /// Returns when a member last completed one of `stages`, in ns since the request began.

@@ -143,7 +143,7 @@ pub fn overview(props: &Props) -> Html {
     let payload = if cursor.step.is_some() || cursor.missing.is_some() {
         html! { <Payload scene={scene.clone()} {detail} size={Size { height: payload_height, ..size }} /> }
     } else {
-        html! { <Start ui={scene.ui.clone()} cluster={scene.cluster.clone()} /> }
+        html! { <Start ui={scene.ui.clone()} /> }
     };
     let following = html! {
         <Following

@@ -1,120 +1,193 @@
-//! The introduction and the list of processes, shown until a request is followed.
+//! The start screen, shown until a request is followed: what etcd is, three ways in, and the examples.
 
-use protocol::query::{Cluster, Member, RaftRole};
 use yew::prelude::*;
 
-use crate::actions::open;
-use crate::components::glossary::Prose;
-use crate::state::Ptr;
-use crate::state::view::{ViewAction, ViewKind};
-use crate::ui::Ui;
-use i18n::num;
+use crate::actions::{apply, example, lesson, upload};
+use crate::components::popover::{MenuHandle, use_menu};
+use crate::components::transport::primary::{self, Primary};
+use crate::state::address;
+use crate::state::course::NextLesson;
+use crate::state::example::Example;
+use crate::state::session::Session;
+use crate::state::upload::Target;
+use crate::state::view::{Panel, Subject, View, ViewAction, ViewKind};
+use crate::ui::{Ui, icon};
+
+/// The command that the heading names.
+const APPLY: &str = "kubectl apply";
+/// The command that is followed in a cluster without an API server.
+const PUT: &str = "etcdctl put /demo/greeting hello";
+
+/// The state that the start screen acts on. It is a context, so that Overview is not rendered whenever it changes.
+#[derive(Clone, PartialEq)]
+pub struct StartContext {
+    pub session: UseReducerHandle<Session>,
+    pub view: UseReducerHandle<View>,
+}
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub cluster: Ptr<Cluster>,
-}
-
-/// Returns the locale key of a role's name.
-pub fn role_key(role: RaftRole) -> &'static str {
-    match role {
-        RaftRole::Follower => "role.follower",
-        RaftRole::Leader => "role.leader",
-        RaftRole::Candidate | RaftRole::PreCandidate => "role.candidate",
-        RaftRole::Learner => "role.learner",
-        RaftRole::Stopped => "role.stopped",
-    }
 }
 
 #[component(Start)]
-pub fn start(props: &Props) -> Html {
-    let t = props.ui.t;
-    let view = props.ui.view.clone();
-    let configure =
-        Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Show(ViewKind::Encryption)));
-    let term = |m: &Member| match m.role {
-        RaftRole::Leader => t.f("start.term", &[("n", m.term.to_string())]),
-        _ => String::new(),
+pub fn start(Props { ui }: &Props) -> Html {
+    let state = use_context::<StartContext>().expect("the main area provides it");
+    let embedded = use_memo((), |()| address::embedded());
+    let t = ui.t;
+    // A lesson, or the page that embeds the view, has its own instructions.
+    let guided = state.session.lesson.is_some() || *embedded;
+    html! {
+        <div class="start scroll" tabindex="0" role="group" aria-labelledby="start-title">
+            <div class="start-content">
+                <h2 id="start-title">
+                    { marked(t.s("start.title"), APPLY, html! { <code lang="en">{ APPLY }</code> }) }
+                </h2>
+                <p class="start-text">
+                    { marked(t.s("start.text"), "etcd", html! { <b lang="en">{ "etcd" }</b> }) }
+                </p>
+                if !guided {
+                    <div class="start-cards">
+                        { learn(ui, &state.session) }
+                        { explore(ui, &state) }
+                        { card(t.s("start.own"), t.s("start.own.text"), html! { <OpenMenu ui={ui.clone()} /> }) }
+                    </div>
+                    { examples(ui, &state) }
+                }
+            </div>
+        </div>
+    }
+}
+
+/// Renders a text with `markup` in place of the first occurrence of a word.
+fn marked(text: &str, word: &str, markup: Html) -> Html {
+    match text.split_once(word) {
+        Some((before, after)) => html! { <>{ before }{ markup }{ after }</> },
+        None => text.into(),
+    }
+}
+
+fn card(title: &str, text: &str, button: Html) -> Html {
+    html! { <div class="start-card"><h3>{ title }</h3><p>{ text }</p>{ button }</div> }
+}
+
+/// Renders the card that starts or continues the course.
+fn learn(ui: &Ui, session: &Session) -> Html {
+    let (t, view, next) = (ui.t, ui.view.clone(), session.course.next_lesson);
+    let (title, text, label) = match next {
+        NextLesson::First => {
+            (t.s("start.learn"), t.s("start.learn.text"), t.s("start.learn.first").to_owned())
+        }
+        NextLesson::Continue(index) => (
+            t.s("start.back"),
+            t.s("start.back.text"),
+            t.f("start.back.continue", &[("n", (index + 1).to_string())]),
+        ),
+        NextLesson::Finished => {
+            (t.s("start.back"), t.s("start.finished.text"), t.s("start.finished.list").to_owned())
+        }
     };
-    let is_member = |name: &str| props.cluster.members.iter().any(|m| m.name == name);
-    let unencrypted = if props.cluster.encryption.is_empty() {
-        t.s("encryption.everything")
-    } else {
-        t.s("encryption.rest")
+    let onclick = move |_| match next {
+        NextLesson::First => lesson::begin_built_in(0),
+        NextLesson::Continue(index) => lesson::begin_built_in(index),
+        NextLesson::Finished => view.dispatch(ViewAction::Panel(Some(Panel::Lessons))),
+    };
+    let disabled = !session.is_usable();
+    card(
+        title,
+        text,
+        html! { <button class="btn primary" data-do="start-lesson" {disabled} {onclick}>{ label }</button> },
+    )
+}
+
+/// Renders the card that repeats the transport's primary button, or writes a key if no manifest can be applied.
+fn explore(ui: &Ui, state: &StartContext) -> Html {
+    let (t, ui, StartContext { session, view }) = (ui.t, ui.clone(), state.clone());
+    let action = Primary::of(&session, &view);
+    let put = action == Primary::NoApiServer;
+    let text = if session.has_api_server() { t.s("start.explore.text") } else { t.s("start.explore.etcd") };
+    let label = if put { t.s("start.explore.put").to_owned() } else { primary::label(t, &session, &view) };
+    let disabled = action.is_disabled() && !put;
+    let onclick = move |_| match put {
+        true => apply::run_and_follow(&ui, &session, &view, PUT),
+        false => primary::press(&ui, &session, &view),
+    };
+    let button =
+        html! { <button class="btn" data-do="start-explore" {disabled} {onclick}>{ label }</button> };
+    card(t.s("start.explore"), text, button)
+}
+
+/// The choice between the snapshot viewer and the value decoder.
+#[component(OpenMenu)]
+fn open_menu(Props { ui }: &Props) -> Html {
+    let MenuHandle { root, button, open, close, onkeydown } = use_menu(".start .menu button");
+    let snapshot = upload::on_click(ui, Target::Snapshot).reform(move |_: MouseEvent| close.emit(()));
+    let (t, view, toggle) = (ui.t, ui.view.clone(), open.clone());
+    let decode = move |_| {
+        view.dispatch(ViewAction::Subject(Subject::Pasted));
+        view.dispatch(ViewAction::Show(ViewKind::Bytes));
+        crate::keys::focus("#region-main");
     };
     html! {
-        <div class="start scroll" tabindex="0" role="group" aria-label={t.s("start.label")}>
-            <div class="intro">
-                <h2>{ t.s("start.title") }</h2>
-                <p><Prose ui={props.ui.clone()} text={t.s("start.text")} /></p>
-            </div>
-            <div class="sec wide">
-                <h3>{ t.s("start.running") }</h3>
-                <table class="tbl">
-                    <thead>
-                        <tr>
-                            <th>{ t.s("start.process") }</th>
-                            <th>{ t.s("start.state") }</th>
-                            <th class="r">{ t.s("start.revision") }</th>
-                            <th class="r">{ t.s("start.data") }</th>
-                        </tr>
-                    </thead>
-                    <tbody>
-                        for p in props.cluster.processes.iter().filter(|p| !is_member(&p.name)) {
-                            <tr>
-                                <td lang="en"><b>{ &p.name }</b></td>
-                                <td>{ t.f(&format!("process.{}", p.state), &[]) }</td>
-                                <td />
-                                <td />
-                            </tr>
-                        }
-                        for m in &props.cluster.members {
-                            <tr>
-                                <td lang="en">
-                                    <b>{ format!("etcd {}", m.name) }</b>
-                                    { " " }
-                                    <span class="mono dimtext member-id">{ format!("{:x}", m.id) }</span>
-                                </td>
-                                <td>{ t.s(role_key(m.role)) }{ term(m) }</td>
-                                if m.role == RaftRole::Stopped {
-                                    <td />
-                                    <td />
-                                } else {
-                                    <td class="r">{ num(m.revision) }</td>
-                                    <td class="r">{ t.f("kilobytes", &[("n", num(m.db_size / 1000))]) }</td>
-                                }
-                            </tr>
-                        }
-                    </tbody>
-                </table>
-            </div>
-            <div class="sec wide">
-                <h3>{ t.s("encryption.title") }</h3>
-                <dl class="facts">
-                    { for props.cluster.encryption.iter().map(|(resource, provider)| html! {
-                        <div><dt lang="en">{ resource }</dt><dd lang="en">{ provider }</dd></div>
-                    }) }
-                    <div><dt>{ unencrypted }</dt><dd>{ t.s("encryption.plain") }</dd></div>
-                </dl>
-                <button class="l" onclick={configure}>
-                    { t.s(if props.cluster.encryption.is_empty() { "encryption.open" } else { "encryption.config" }) }
-                </button>
-            </div>
-            <div class="sec wide">
-                <h3>{ t.s("start.other") }</h3>
-                <ul class="plain">
-                    { for open::samples().map(|(name, key)| {
-                        let ui = props.ui.clone();
-                        let onclick = Callback::from(move |_| open::open(&ui, name));
-                        html! {
-                            <li class="row"><button class="l" lang="en" {onclick}>{ name }</button>
-                                <span class="sp" /><span class="lab">{ t.f(key, &[]) }</span></li>
-                        }
-                    }) }
+        <div class="menu" ref={root} {onkeydown}>
+            <button
+                class="btn"
+                ref={button}
+                data-do="start-open"
+                aria-expanded={open.to_string()}
+                onclick={move |_| toggle.set(!*toggle)}
+            >
+                { t.s("start.own.open") }
+                { icon("up") }
+            </button>
+            if *open {
+                <ul class="menu-items">
+                    <li>
+                        <button data-do="start-snapshot" onclick={snapshot}>{ t.s("snapshot.open") }</button>
+                    </li>
+                    <li>
+                        <button data-do="start-value" onclick={decode}>{ t.s("start.own.value") }</button>
+                    </li>
                 </ul>
-            </div>
-            <p class="lab pad">{ t.s("start.honest") }</p>
+            }
         </div>
+    }
+}
+
+/// Renders the examples that the cluster can run, and what the running one is waiting for.
+fn examples(ui: &Ui, StartContext { session, view }: &StartContext) -> Html {
+    let (t, running) = (ui.t, view.example.as_ref());
+    let available: Vec<Example> = Example::ALL.into_iter().filter(|e| e.is_available(session)).collect();
+    let button = |example: Example| {
+        let (ui, handle, name) = (ui.clone(), session.clone(), example.name());
+        // Not `disabled` while one runs, which would take the keyboard focus away.
+        let idle = running.is_none();
+        let onclick = move |_| {
+            if idle {
+                example::start(&ui, &handle, example);
+            }
+        };
+        html! {
+            <button
+                class="l"
+                data-example={name}
+                title={t.f(&format!("example.{name}.text"), &[])}
+                disabled={!session.is_usable()}
+                aria-disabled={(!idle).then_some("true")}
+                aria-current={running.is_some_and(|progress| progress.example == example).then_some("true")}
+                {onclick}
+            >
+                { t.f(&format!("example.{name}"), &[]) }
+            </button>
+        }
+    };
+    html! {
+        if !available.is_empty() {
+            <div class="start-examples" role="group" aria-labelledby="start-examples">
+                <span id="start-examples">{ t.s("start.examples") }</span>
+                { for available.into_iter().map(button) }
+                <span role="status">{ running.map(|progress| t.s(progress.status())) }</span>
+            </div>
+        }
     }
 }

@@ -28,12 +28,14 @@ use protocol::query::replication::Replication;
 use yew::prelude::*;
 
 pub use self::consequences::of_host as describe_host_failure;
+pub use self::faults::recover;
 pub use self::member::MemberDetail;
 pub use self::quorum::Network;
 pub use self::scenario_controls::describe as describe_scenario;
 use self::scenario_controls::{ScenarioMenu, scenario_bar};
 use self::sequence::SequenceDiagram;
 use crate::actions;
+use crate::components::processes::role_key;
 use crate::components::size::{Size, use_size};
 use crate::query::{self, use_query};
 use crate::state::Ptr;
@@ -41,7 +43,6 @@ use crate::state::scenario::{Progress, Step};
 use crate::state::session::Session;
 use crate::state::view::{Select, View, ViewAction};
 use crate::ui::{Seg, Ui};
-use crate::views::overview::start::role_key;
 
 /// Below this width, in px, the logs are placed under the topology.
 const STACKED_BELOW: i32 = 720;

@@ -1,0 +1,147 @@
+use protocol::query::encryption::EncryptionRule;
+use protocol::query::replication::Replica;
+use protocol::query::{ApiServer, KeyRow, Process};
+
+use super::*;
+use crate::Ptr;
+use crate::session::Lifecycle;
+use RaftRole::{Follower, Leader, Stopped};
+
+const NAMES: [&str; 3] = ["m1", "m2", "m3"];
+
+/// A cluster in which an example runs.
+struct Fixture {
+    session: Session,
+    encryption: Encryption,
+    keys: Keys,
+    progress: Option<Progress>,
+}
+
+impl Fixture {
+    fn new(example: Example) -> Fixture {
+        let session = Session { lifecycle: Lifecycle::Ready, ..Session::default() };
+        let progress = Some(Progress::new(example, 1));
+        let mut fixture =
+            Fixture { session, encryption: Encryption::default(), keys: Keys::default(), progress };
+        fixture.set_cluster([Leader, Follower, Follower], "ready");
+        fixture
+    }
+
+    fn set_cluster(&mut self, roles: [RaftRole; 3], server: &str) {
+        let all = || NAMES.map(String::from).into_iter().zip(roles);
+        let process = Process { state: server.into(), ..Process::default() };
+        self.session.cluster = Ptr::new(Cluster {
+            members: all().map(|(name, role)| Member { name, role, ..Member::default() }).collect(),
+            processes: all()
+                .map(|(name, role)| Process { name, alive: role != Stopped, ..Process::default() })
+                .collect(),
+            apiservers: vec![ApiServer { process, ..ApiServer::default() }],
+            ..Cluster::default()
+        });
+    }
+
+    fn next(&self) -> Next {
+        let replica = |name: &str| Replica {
+            name: name.into(),
+            client_url: format!("http://{name}"),
+            ..Replica::default()
+        };
+        let replication = &Replication { members: NAMES.map(replica).into(), ..Replication::default() };
+        let Fixture { session, encryption, keys, progress } = self;
+        progress.as_ref().expect("it is running").next(Observed {
+            session,
+            server: 0,
+            encryption,
+            replication,
+            keys,
+        })
+    }
+
+    fn perform(&mut self) -> Action {
+        let Next::Perform(action, after) = self.next() else { panic!("{:?}", self.next()) };
+        self.progress = after;
+        action
+    }
+}
+
+fn typed(line: &str) -> Action {
+    Action::Type(line.into())
+}
+
+#[test]
+fn the_leader_crashes_only_if_a_quorum_remains() {
+    let mut f = Fixture::new(Example::LeaderCrash);
+    f.set_cluster([Leader, Follower, Stopped], "stopped");
+    assert_eq!((f.perform(), f.next()), (Action::Recover, Next::Wait));
+    f.set_cluster([Leader, Follower, Follower], "stopped");
+    assert_eq!(f.perform(), typed("etcdctl --endpoints=http://m1 put /demo/message before"));
+    assert_eq!(f.next(), Next::Wait, "the command has not ended");
+    f.session.terminals.ended.insert(1, 1);
+    assert_eq!((f.perform(), f.next()), (Action::Crash("m1".into()), Next::Wait));
+    f.set_cluster([Stopped, Follower, Leader], "stopped");
+    assert_eq!(f.perform(), typed("etcdctl --endpoints=http://m3 put /demo/message after --prev-kv"));
+    assert_eq!(f.progress, None);
+}
+
+#[test]
+fn the_secret_waits_until_the_restarted_server_encrypts() {
+    let mut f = Fixture::new(Example::EncryptedSecret);
+    assert_eq!(
+        (f.perform(), f.perform(), f.next()),
+        (Action::Recover, Action::Encrypt("secrets"), Next::Wait)
+    );
+    f.encryption.rules =
+        vec![EncryptionRule { resource: "secrets".into(), prefixes: vec!["k8s:enc:".into()] }];
+    f.set_cluster([Leader, Follower, Follower], "starting");
+    assert_eq!(f.next(), Next::Wait);
+    f.set_cluster([Leader, Follower, Follower], "ready");
+    assert_eq!(f.perform(), typed("kubectl create secret generic login --from-literal=password=hunter2"));
+}
+
+#[test]
+fn a_later_run_keeps_to_an_object_of_its_own() {
+    let mut f = Fixture::new(Example::Conflict);
+    let row =
+        |name| KeyRow { key: format!("/registry/configmaps/default/{name}").into(), ..KeyRow::default() };
+    f.keys.rows = vec![row("settings"), row("my-settings-2")];
+    f.perform();
+    assert_eq!(f.perform(), typed("kubectl create configmap settings-2 --from-literal=color=teal"));
+    f.keys.rows.push(row("settings-2"));
+    f.session.terminals.ended.insert(1, 1);
+    assert_eq!(f.perform(), typed("kubectl get configmap settings-2 -o yaml > /tmp/settings-2.yaml"));
+}
+
+#[test]
+fn an_example_does_not_wait_forever() {
+    let mut f = Fixture::new(Example::Deployment);
+    f.set_cluster([Leader, Follower, Follower], "stopped");
+    f.perform();
+    f.session.progress.now = TIMEOUT;
+    assert_eq!(f.next(), Next::Wait);
+    f.session.progress.now += 1;
+    assert_eq!(f.next(), Next::Fail);
+}
+
+#[test]
+fn an_example_starts_in_the_present_and_a_rewind_ends_it() {
+    let mut f = Fixture::new(Example::Deployment);
+    f.session.timeline.newest = 9;
+    assert_eq!(f.next(), Next::Wait);
+    f.session.progress.event = 9;
+    f.perform();
+    f.session.progress.event = 8;
+    assert_eq!(f.next(), Next::Cancel);
+}
+
+#[test]
+fn etcd_alone_has_only_the_leader_crash() {
+    let mut f = Fixture::new(Example::Deployment);
+    let available =
+        |f: &Fixture| Example::ALL.into_iter().filter(|e| e.is_available(&f.session)).collect::<Vec<_>>();
+    assert_eq!(available(&f), Example::ALL);
+    f.session.cluster = Ptr::new(Cluster { apiservers: Vec::new(), ..(*f.session.cluster).clone() });
+    assert_eq!(available(&f), [Example::LeaderCrash]);
+    let members = f.session.cluster.members[..1].to_vec();
+    f.session.cluster = Ptr::new(Cluster { members, ..(*f.session.cluster).clone() });
+    assert_eq!(available(&f), []);
+}

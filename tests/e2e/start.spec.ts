@@ -1,0 +1,110 @@
+// The start screen: its three cards and its examples.
+
+import { type App, PRIMARY } from "./support/app";
+import { LAPTOP, expect, test } from "./support/fixtures";
+import { Learner, expectStep } from "./support/lessons";
+
+/** The request that Overview follows. */
+const followed = (app: App) => app.locator(".following option:checked");
+
+/** Returns to the start screen and runs an example to its end. Returns the output of its last command. */
+async function runExample(app: App, name: string, terminal = 1) {
+  await app.do("home");
+  await app.click(`[data-example="${name}"]`);
+  await app.advanceUntil(async () => !(await app.has(".start")));
+  return app.finish(terminal);
+}
+
+test("each example ends on its request, also a second time and after another", async ({ open }) => {
+  const app = await open(LAPTOP);
+  for (const suffix of ["", "-2"]) {
+    expect(await runExample(app, "crash")).toBe(`OK\n/demo/message${suffix}\nbefore`);
+    await expect(followed(app)).toContainText(`/demo/message${suffix}`);
+    expect(await app.run("etcdctl endpoint health --cluster")).toMatch(/is unhealthy|context deadline exceeded/);
+
+    expect(await runExample(app, "deployment")).toBe(`deployment.apps/nginx${suffix} created`);
+    await expect(followed(app)).toContainText(/POST.*deployments/);
+
+    expect(await runExample(app, "secret")).toBe(`secret/login${suffix} created`);
+    await expect(followed(app)).toContainText(/POST.*secrets/);
+    const stored = `etcdctl get /registry/secrets/default/login${suffix} --print-value-only | head -c 23`;
+    expect(await app.run(stored)).toBe("k8s:enc:aescbc:v1:key1:");
+
+    expect(await runExample(app, "conflict")).toContain("Error from server (Conflict)");
+    await expect(followed(app)).toContainText(new RegExp(`PUT.*settings${suffix}`));
+
+    expect(await runExample(app, "finalizer")).toContain(`configmap "protected${suffix}" deleted`);
+    await expect(followed(app)).toContainText(new RegExp(`DELETE.*protected${suffix}`));
+    expect(await app.run(`kubectl get configmap protected${suffix} -o yaml`)).toContain("deletionTimestamp:");
+  }
+});
+
+test("an example runs in a paused cluster with a stopped host, a busy terminal and a partial line", async ({
+  open,
+}) => {
+  const app = await open(LAPTOP);
+  await app.showPanel("cluster");
+  await app.click('[data-host="cp1"] button');
+  await app.do("close-panel");
+  await app.enter("sleep 3600");
+  await app.paste("echo unfinished", 2);
+  await app.pause();
+  await app.click('[data-example="deployment"]');
+  await app.advanceUntil(async () => !(await app.has(".start")));
+  expect(await app.terminal(2)).toMatch(/deployment.apps\/nginx created\n\S+ \$ echo unfinished$/);
+});
+
+test("the Cluster panel lists the processes, and turns encryption on", async ({ open }) => {
+  const app = await open(LAPTOP);
+  await app.showPanel("cluster");
+  await app.expectText(".processes tr", /kube-apiserver\s+ready/);
+  await app.do("turn-on-encryption");
+  await app.advanceTo(".sheet .facts", /secrets\s+k8s:enc:aescbc:v1:key1:/);
+  await app.expectAbsent('[data-do="turn-on-encryption"]');
+});
+
+test("the cards start a lesson, continue it, apply the manifest and open the decoder", async ({ open }) => {
+  const app = await open(LAPTOP);
+  await app.expectText('[data-do="start-lesson"]', "Start lesson 1");
+  await app.do("start-lesson");
+  await app.expectAbsent(".start-cards");
+  const learner = new Learner(app, "apply");
+  await learner.solve(1);
+  await learner.leave();
+  await app.reload();
+  await app.expectText('[data-do="start-lesson"]', "Continue lesson 1");
+  await app.goto("");
+  await app.do("start-open");
+  await app.do("start-value");
+  await app.expectVisible('[data-do="paste"]');
+  await app.showView("overview");
+  await app.do("start-explore");
+  await app.expectText(PRIMARY, "Next: Admission");
+  await app.goto("");
+  await app.do("start-lesson");
+  await expectStep(app, 2);
+});
+
+for (const locale of ["en-US", "ko-KR", "ja-JP"]) {
+  test(`the start screen fits a laptop and has one filled button, ${locale}`, async ({ open }) => {
+    const app = await open({ ...LAPTOP, locale });
+    const overflow = () => app.element(".start").evaluate((e) => e.scrollHeight - e.clientHeight);
+    const background = (selector: string) => app.element(selector).evaluate((e) => getComputedStyle(e).backgroundColor);
+    expect(await overflow()).toBe(0);
+    expect(await background(PRIMARY)).toBe(await background('[data-do="start-explore"]'));
+    await app.expectAccessible();
+    await app.click('[data-example="secret"]');
+    await app.expectText('.start [role="status"]', "kube-apiserver");
+    expect(await overflow()).toBe(0);
+  });
+}
+
+test("Metrics and Sizing are under More on a laptop", async ({ open }) => {
+  const app = await open(LAPTOP);
+  await app.expectHidden('.tab[data-view="metrics"]');
+  await app.showView("metrics");
+  await app.expectText('[data-do="more-views"][aria-current]', "Metrics");
+  await app.act(app.page.setViewportSize({ width: 1920, height: 1080 }));
+  await app.expectVisible('.tab[data-view="metrics"][aria-current]');
+  await app.expectHidden('[data-do="more-views"]');
+});

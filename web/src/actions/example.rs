@@ -1,0 +1,51 @@
+//! Runs the examples of the start screen.
+
+use protocol::query::net::Messages;
+use protocol::{Fault, Run, TermId};
+
+use super::{cluster, encrypt, hold, scenario, step};
+use crate::components::terminals;
+use crate::state::example::{Action, Example, Observed, Progress};
+use crate::state::frame::MAX_TERMINALS;
+use crate::state::notice::Topic;
+use crate::state::session::{Session, SessionAction};
+use crate::state::view::ViewAction;
+use crate::ui::Ui;
+use crate::views::raft::{self, Network};
+
+/// Starts an example in the present. [`crate::effects::example`] takes its steps.
+pub fn start(ui: &Ui, session: &Session, example: Example) {
+    if session.terminals.running.len() >= MAX_TERMINALS {
+        return ui.session.dispatch(SessionAction::Notify(Topic::TerminalsBusy, String::new()));
+    }
+    if session.is_rewound() {
+        step::return_to_now(ui, session);
+    }
+    ui.view.dispatch(ViewAction::Example(Some(Progress::new(example, terminals::free(ui)))));
+}
+
+/// Performs the action of a step. `messages` has the rules that hold Raft messages.
+pub fn perform(ui: &Ui, action: &Action, terminal: TermId, observed: Observed, messages: &Messages) {
+    match action {
+        Action::Recover => recover(ui, observed.session, messages),
+        Action::Encrypt(resource) => encrypt::turn_on(ui, observed.encryption, resource, false),
+        Action::Crash(member) => hold::crash(member),
+        // The run overrides "Step commands", which would pause at each command.
+        Action::Type(line) => {
+            terminals::run_line(terminal, &ui.server.address(line), Some(Run::Go { speed: 1000 }))
+        }
+    }
+}
+
+/// Restores every process and link, removes the holds, and runs the cluster.
+fn recover(ui: &Ui, session: &Session, messages: &Messages) {
+    let network = Network { cluster: &session.cluster, holds: &messages.rules };
+    let is_member = |name: &str| session.cluster.members.iter().any(|member| member.name == name);
+    let others = session.cluster.processes.iter().filter(|p| !is_member(&p.name)).filter_map(|p| {
+        let process = p.name.clone();
+        if p.alive { p.paused.then_some(Fault::Resume { process }) } else { Some(Fault::Restart { process }) }
+    });
+    raft::recover(network).into_iter().chain(others).for_each(cluster::inject);
+    session.now.holds.iter().for_each(hold::release);
+    scenario::exit(ui);
+}

@@ -1,0 +1,48 @@
+//! Takes the steps of the running example, whichever view is shown.
+
+use yew::prelude::*;
+
+use crate::actions::example;
+use crate::query::{self, use_query};
+use crate::state::example::{Next, Observed};
+use crate::state::notice::Topic;
+use crate::state::session::{Session, SessionAction};
+use crate::state::view::{View, ViewAction};
+use crate::ui::Ui;
+
+/// Performs each step of the example as soon as the cluster is ready for it.
+#[hook]
+pub fn use_example(ui: &Ui, session: &UseReducerHandle<Session>, view: &View) {
+    let running = view.example.as_ref();
+    let encryption = use_query(running.map(|_| query::encryption(None))).found();
+    let replication = use_query(running.map(|_| query::replication())).found();
+    let messages = use_query(running.map(|_| query::messages(0, false))).found();
+    let keys = use_query(running.map(|progress| query::keys_containing(progress.example.object().0))).found();
+    let results = encryption.zip(replication).zip(keys.zip(messages));
+    let (ui, session) = (ui.clone(), session.clone());
+    let next = running.zip(results.as_ref()).map(|(progress, ((encryption, replication), (keys, _)))| {
+        progress.next(Observed { session: &session, server: ui.server.index, encryption, replication, keys })
+    });
+    // The progress alone identifies a step. Its successor contains the time, which changes with every update.
+    let due = running.cloned().filter(|_| next.as_ref().is_some_and(|next| *next != Next::Wait));
+    use_effect_with(due, move |due| {
+        let (Some(progress), Some(next), Some(((encryption, replication), (keys, messages)))) =
+            (due, next, &results)
+        else {
+            return;
+        };
+        let observed = Observed { session: &session, server: ui.server.index, encryption, replication, keys };
+        let after = match next {
+            Next::Perform(action, after) => {
+                example::perform(&ui, &action, progress.terminal, observed, messages);
+                after
+            }
+            Next::Fail => {
+                ui.session.dispatch(SessionAction::Notify(Topic::ExampleFailed, String::new()));
+                None
+            }
+            Next::Wait | Next::Cancel => None,
+        };
+        ui.view.dispatch(ViewAction::Example(after));
+    });
+}
