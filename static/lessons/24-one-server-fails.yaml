@@ -93,7 +93,7 @@ steps:
 
 
       復旧の確認として、サーバー1でSecret`check`を作成し、サーバー2で読んでください。
-  stage: {view: overview, server: 2}
+  stage: {view: overview}
   goals:
   - text:
       en: Make both servers able to read `db` and `payments`

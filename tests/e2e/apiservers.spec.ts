@@ -18,6 +18,11 @@ test("Overview shows the server that a request went to", async ({ app }) => {
   await app.run(`${SECOND} create configmap a`);
   await app.expectText(".diagram .api-server", "kube-apiserver-2");
   await app.expectText(".api-servers code", "127.0.0.2");
+  // A selection made in another view does not stay above this request.
+  await app.showView("encryption");
+  await selectServer(app, 1);
+  await app.showView("overview");
+  await app.expectText(".api-servers code", "127.0.0.2");
   await selectServer(app, 1);
   await app.expectText(".diagram .api-server", /^kube-apiserver\s+Host cp1$/);
   await app.click('.api-servers [data-fault="crash"]');

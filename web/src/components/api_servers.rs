@@ -7,13 +7,14 @@ use yew::prelude::*;
 
 use crate::actions::{cluster, step};
 use crate::state::Ptr;
+use crate::state::api_server;
 use crate::state::session::Session;
-use crate::state::view::{Select, ViewAction, ViewKind};
+use crate::state::view::{Select, View, ViewAction, ViewKind};
 use crate::ui::{Seg, Ui};
 
 /// Renders the bar, if the cluster has several API servers and the view depends on which is selected.
-pub fn bar(ui: &Ui, session: &Session, kind: ViewKind, requests: Ptr<Vec<Request>>) -> Html {
-    let (t, all) = (ui.t, &session.cluster.apiservers);
+pub fn bar(ui: &Ui, session: &Session, view: &View, requests: Ptr<Vec<Request>>) -> Html {
+    let (t, kind, all) = (ui.t, view.view_kind, &session.cluster.apiservers);
     let applies = ui.server.several
         && !matches!(kind, ViewKind::Raft | ViewKind::Storage | ViewKind::Sizing | ViewKind::Metrics);
     let Some(selected) = all.get(ui.server.index).filter(|_| applies) else { return Html::default() };
@@ -47,7 +48,7 @@ pub fn bar(ui: &Ui, session: &Session, kind: ViewKind, requests: Ptr<Vec<Request
                 label={t.s("servers.one")}
                 {options}
                 chosen={ui.server.index}
-                choose={choose(ui, session, kind, requests)}
+                choose={choose(ui, session, view, requests)}
             />
             <code class="lab" lang="en">{ &selected.url }</code>
             if !selected.process.alive {
@@ -67,14 +68,14 @@ pub fn bar(ui: &Ui, session: &Session, kind: ViewKind, requests: Ptr<Vec<Request
     }
 }
 
-/// Returns the handler that selects a server. Overview then shows the user's latest request to it, or none.
-fn choose(ui: &Ui, session: &Session, kind: ViewKind, requests: Ptr<Vec<Request>>) -> Callback<usize> {
+/// Returns the handler that selects a server. A view of a request then shows the user's latest to it, or none.
+fn choose(ui: &Ui, session: &Session, view: &View, requests: Ptr<Vec<Request>>) -> Callback<usize> {
     let (ui, cluster) = (ui.clone(), session.cluster.clone());
-    let shown = session.path.request.server.clone();
+    let (shows_request, shown) = (api_server::shows_request(view), session.path.request.server.clone());
     Callback::from(move |index: usize| {
         ui.view.dispatch(ViewAction::Select(Select::ApiServer(index)));
         let name = cluster.apiservers.get(index).map(|server| &server.process.name);
-        if kind == ViewKind::Overview && shown.as_ref() != name {
+        if shows_request && shown.as_ref() != name {
             match requests.iter().find(|request| request.server.as_ref() == name) {
                 Some(request) => step::follow(&ui, request.trace),
                 None => step::unfollow(&ui),

@@ -7,10 +7,11 @@ use super::size::use_size;
 use super::snapshot_bar::SnapshotBar;
 use crate::actions::upload;
 use crate::query::{self, use_query};
+use crate::state::api_server;
 use crate::state::inspected::Inspected;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::upload::Target;
-use crate::state::view::{View, ViewKind};
+use crate::state::view::View;
 use crate::ui::Ui;
 use crate::views;
 
@@ -30,7 +31,7 @@ pub fn main_area(Props { ui, session, view, inspected, detail }: &Props) -> Html
     let size = use_size(&node);
     let (t, kind) = (ui.t, view.view_kind);
     let requests =
-        use_query((kind == ViewKind::Overview).then(query::user_requests)).found().unwrap_or_default();
+        use_query(api_server::shows_request(view).then(query::user_requests)).found().unwrap_or_default();
     let target = Target::of_view(view);
     html! {
         <main
@@ -41,7 +42,7 @@ pub fn main_area(Props { ui, session, view, inspected, detail }: &Props) -> Html
         >
             <div class="view-column">
                 <SnapshotBar ui={ui.clone()} view={view.clone()} value={inspected.value.found()} />
-                if view.shown_file().is_none() { { api_servers::bar(ui, session, kind, requests) } }
+                if view.shown_file().is_none() { { api_servers::bar(ui, session, view, requests) } }
                 <section class="view" id="region-main" ref={node} tabindex="-1" aria-label={t.s(kind.key())}>
                     <h2 class="vh">{ t.s(kind.key()) }</h2>
                     if let Some(size) = size { { views::main(ui, session, view, inspected, size) } }

@@ -10,9 +10,10 @@ use crate::actions::{apply, hold, message_step, step};
 use crate::components::terminals;
 use crate::host;
 use crate::query::{self, use_query};
+use crate::state::api_server;
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
-use crate::state::view::{Select, View, ViewAction, ViewKind};
+use crate::state::view::{Select, View, ViewAction};
 use crate::ui::Ui;
 
 /// A command's request is followed once no other has replaced it for this long, in ms.
@@ -95,16 +96,12 @@ fn use_breakpoints(ui: &Ui, session: &UseReducerHandle<Session>) {
     });
 }
 
-/// Selects the API server of each request that Overview starts to show.
+/// Keeps the API server of the request on screen selected.
 #[hook]
 fn use_request_server(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>) {
-    // The path of a request can still arrive after the user has stopped following it.
-    let name = session.path.request.server.as_ref().filter(|_| session.trace() == session.following.trace);
-    let index = session.cluster.apiservers.iter().position(|server| Some(&server.process.name) == name);
-    let (dispatcher, shown) = (ui.view.clone(), view.view_kind == ViewKind::Overview);
-    let selected = view.selection.api_server;
-    use_effect_with((session.trace(), index), move |(_, index)| {
-        if let Some(index) = index.filter(|index| shown && *index != selected) {
+    let dispatcher = ui.view.clone();
+    use_effect_with(api_server::correction(session, view), move |index| {
+        if let Some(index) = *index {
             dispatcher.dispatch(ViewAction::Select(Select::ApiServer(index)));
         }
     });
