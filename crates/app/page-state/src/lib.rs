@@ -17,6 +17,7 @@ pub mod files;
 #[doc(hidden)]
 pub mod fixtures;
 pub mod frame;
+pub mod freshness;
 pub mod highlight;
 pub mod inspected;
 pub mod key_list;

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::actions::command;
 use crate::query::{self, use_query};
 use crate::state::Ptr;
+use crate::state::freshness;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::Ui;
 use i18n::{T, num};
@@ -120,22 +121,6 @@ pub fn read_detail(DetailProps { ui, name, selected }: &DetailProps) -> Html {
     }
 }
 
-fn freshness(t: T, r: &Read) -> String {
-    let n = |n: Option<u64>| n.map(num).unwrap_or_default();
-    match (r.rule, r.etcd, r.cache_revision) {
-        (Rule::Latest, Some(_), Some(_)) if !r.waited.is_empty() => t.f(
-            "fresh.waited",
-            &[("etcd", n(r.etcd)), ("stood", n(r.cache_revision)), ("waited", r.waited.clone())],
-        ),
-        (Rule::Latest, Some(_), _) => t.f("fresh.there", &[("etcd", n(r.etcd))]),
-        (Rule::Any, ..) => t.f("fresh.any", &[("revision", n(r.revision))]),
-        (Rule::AtLeast, ..) => t.f("fresh.at-least", &[("revision", n(r.revision))]),
-        (Rule::Exact | Rule::Continue, ..) => t.f("fresh.exact", &[("revision", n(r.revision))]),
-        (Rule::State | Rule::Events, ..) => t.s("fresh.watch").to_string(),
-        _ => t.f("fresh.latest", &[("revision", n(r.revision))]),
-    }
-}
-
 fn response(t: T, cache: &Cache, r: &Read) -> Html {
     let failed = r.code >= 400;
     let by = match r.source {
@@ -180,7 +165,9 @@ fn response(t: T, cache: &Cache, r: &Read) -> Html {
                 if !failed || r.source.is_some() { <div><dt>{ t.s("reads.by") }</dt><dd>{ by }</dd></div> }
                 if !failed && r.source.is_some() {
                     <div><dt>{ t.s("reads.from") }</dt><dd>{ t.f(source(r), &[]) }</dd></div>
-                    <div><dt>{ t.s("reads.fresh") }</dt><dd>{ freshness(t, r) }</dd></div>
+                    if let Some(text) = freshness::describe(t, r) {
+                        <div><dt>{ t.s("reads.fresh") }</dt><dd>{ text }</dd></div>
+                    }
                 }
                 <div>
                     <dt>{ t.s("reads.why") }</dt>

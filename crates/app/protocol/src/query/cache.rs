@@ -149,7 +149,7 @@ pub struct Read {
     pub source: Option<trace::ReadSource>,
     /// Number of objects returned, if the storage layer counted them.
     pub items: Option<u32>,
-    /// The resourceVersion of the response.
+    /// The revision at which the data was read, once it has been. An object may have an older resourceVersion.
     pub revision: Option<u64>,
     /// etcd's current revision, if the cache requested it.
     pub etcd: Option<u64>,

@@ -58,18 +58,28 @@ fn read(t: &TraceRecord, group: &str, resource: &str) -> Option<Read> {
     if let Some(outcome) = outcome(t) {
         (out.code, out.error) = (outcome.code, outcome.message);
     }
+    let mut read_at = None;
     for attribute in t.spans.iter().flat_map(|span| &span.attributes.0) {
         match attribute {
             Attribute::Route(reason) => out.source = Some(reason.source()),
             Attribute::Served { items, resource_version, .. } => {
                 (out.items, out.revision) = (items.map(|items| items as u32), *resource_version);
             }
+            // A range that returns nothing only requests etcd's current revision.
+            Attribute::Range(range) if range.returned > 0 => {
+                read_at = Some(range.read_revision.unsigned_abs())
+            }
+            Attribute::CacheRead { revision, .. } => read_at = Some(*revision),
             Attribute::EtcdRevision(revision) => out.etcd = Some(*revision),
             Attribute::CacheWait { revision, .. } => out.cache_revision = Some(*revision),
             Attribute::CacheWaited(wait) => out.waited = format!("{wait:?}"),
             Attribute::WatchFailed { code, message } => (out.code, out.error) = (*code, message.clone()),
             _ => {}
         }
+    }
+    // A list's resourceVersion is the revision that was read, but an object's is that of its last change.
+    if verb == "get" {
+        out.revision = out.revision.and(read_at);
     }
     Some(out)
 }

@@ -198,6 +198,29 @@ fn enabling_encryption_affects_later_writes() {
 }
 
 #[test]
+fn a_get_reports_the_revision_that_was_read_and_not_the_objects() {
+    let mut page = page_with_configmap(None);
+    let version = |page: &mut Page, name: &str| -> u64 {
+        let command = format!("kubectl get configmap {name} -o jsonpath={{.metadata.resourceVersion}}");
+        page.enter(1, &command).trim().parse().unwrap()
+    };
+    page.enter(1, "kubectl create configmap later");
+    let (color, later) = (version(&mut page, "color"), version(&mut page, "later"));
+    assert!(color < later);
+    for (query, source) in
+        [("", trace::ReadSource::Etcd), ("?resourceVersion=0", trace::ReadSource::WatchCache)]
+    {
+        page.enter(1, &format!("kubectl get --raw '/api/v1/namespaces/default/configmaps/color{query}'"));
+        let QueryResult::Cache(cache) = page.query(Query::Cache { name: "configmaps".into() }) else {
+            panic!()
+        };
+        let read = &cache.reads[0];
+        assert_eq!(read.source, Some(source));
+        assert!((later..=cache.etcd).contains(&read.revision.unwrap()), "{read:?}");
+    }
+}
+
+#[test]
 fn reads_report_their_source_and_revision() {
     use protocol::query::cache::{Closed, Rule};
     let mut page = page_with_configmap(None);
