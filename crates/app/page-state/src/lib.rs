@@ -25,6 +25,7 @@ mod key_material;
 pub mod keys;
 pub mod notice;
 pub mod query;
+pub mod raft_log;
 pub mod scenario;
 pub mod selection;
 pub mod session;

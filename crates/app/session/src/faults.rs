@@ -1,7 +1,8 @@
 //! Fault injection: crashes and pauses processes, degrades links and disks, and holds Raft messages.
 
 use crate::outbox::Outbox;
-use crate::queries::{members, replication};
+use crate::queries::members;
+use crate::queries::replication::{self, EntryId};
 use cluster::World;
 use protocol::query::Member;
 use protocol::query::replication::TermRange;
@@ -18,6 +19,8 @@ pub struct FaultInjector {
     pub crashed_members: BTreeMap<usize, Member>,
     /// The terms in each member's WAL when it last stopped, by member index.
     pub crashed_terms: BTreeMap<usize, Vec<TermRange>>,
+    /// The last entry that each member had committed before a fault, by member index.
+    pub committed: BTreeMap<usize, EntryId>,
     /// How often each member had started when those were read.
     starts_read: BTreeMap<usize, u32>,
     /// The target of the leadership transfer in progress.
@@ -59,6 +62,9 @@ impl FaultInjector {
             && let Some(host) = world.hosts().iter().find(|h| !h.running && h.processes.contains(process))
         {
             return self.set_host_running(&host.name, true, world, outbox);
+        }
+        if matches!(fault, Fault::Crash { .. } | Fault::StopHost { .. }) {
+            self.record_commits(world.etcd());
         }
         if let Some((process, kind)) = cluster_event(&fault) {
             world.sim().trace().record_cluster_event(process, kind, "");
@@ -115,6 +121,18 @@ impl FaultInjector {
             },
             Fault::StopHost { host } => self.set_host_running(&host, false, world, outbox),
             Fault::StartHost { host } => self.set_host_running(&host, true, world, outbox),
+        }
+    }
+
+    /// Records the commit index of each running member, which a crash can lose.
+    fn record_commits(&mut self, etcd: &etcd_server::Cluster) {
+        for i in 0..etcd.len() {
+            let Some(status) = etcd.status(i, 0) else { continue };
+            let entry = |index| etcd.log_entry(i, index).map(|entry| EntryId { index, term: entry.term });
+            // A member that has restarted may not have caught up with its earlier commit index.
+            let earlier = self.committed.get(&i).filter(|earlier| entry(earlier.index) == Some(**earlier));
+            let index = earlier.map_or(0, |earlier| earlier.index).max(status.commit);
+            self.committed.extend(entry(index).map(|entry| (i, entry)));
         }
     }
 

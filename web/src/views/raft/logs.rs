@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::quorum::Network;
 use super::term_color;
+use crate::state::raft_log::EntryState;
 use i18n::{T, num};
 
 /// An inclusive range of indexes.
@@ -41,6 +42,14 @@ fn label(entry: &Entry) -> &str {
     match key.strip_prefix("/registry/") {
         Some(rest) => rest.split('/').find(|part| !part.contains('.')).unwrap_or(rest),
         None => key,
+    }
+}
+
+fn entry_class(state: EntryState) -> &'static str {
+    match state {
+        EntryState::Committed => "le",
+        EntryState::CommitPending => "le commit-pending",
+        EntryState::Uncommitted => "le uncommitted",
     }
 }
 
@@ -80,17 +89,17 @@ fn cell(
     } else {
         format!("{}–{}", oldest.term, newest.term)
     };
-    let uncommitted = to > m.commit;
+    let state = EntryState::of(replication, m, to, newest.term);
     html! {
         <td {class}>
             <div
-                class={classes!("le", uncommitted.then_some("uncommitted"))}
+                class={entry_class(state)}
                 style={(oldest.term == newest.term).then(|| term_color(newest.term))}
                 title={entry.map(|entry| entry.summary.clone())}
             >
                 <b>{ t.f("raft.term", &[("n", terms)]) }</b>
                 <span class="cut">{ text }</span>
-                if uncommitted { <span class="vh">{ t.s("cluster.uncommitted") }</span> }
+                if state != EntryState::Committed { <span class="vh">{ t.s(state.key()) }</span> }
             </div>
         </td>
     }
@@ -133,10 +142,9 @@ pub fn logs(t: T, network: Network, replication: &Replication, limit: usize) -> 
                 for group in network.groups().iter() { <tbody>{ for group.iter().filter_map(row) }</tbody> }
             </table>
             <p class="raft-legend lab" aria-hidden="true">
-                <i class="le" />
-                { t.s("cluster.committed") }
-                <i class="le uncommitted" />
-                { t.s("cluster.uncommitted") }
+                for state in [EntryState::Committed, EntryState::Uncommitted, EntryState::CommitPending] {
+                    <span><i class={entry_class(state)} />{ t.s(state.key()) }</span>
+                }
             </p>
         </section>
     }

@@ -36,7 +36,7 @@ pub fn is_done(
     command_running: bool,
 ) -> bool {
     let members = &network.cluster.members;
-    let outcome = write_outcome::of(network.cluster, replication);
+    let outcome = write_outcome::of(replication);
     let decided = !matches!(outcome, Some(WriteOutcome::Uncommitted));
     // A new leader is established once it has committed an entry of its own term.
     let established = members.iter().find(|m| {

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::faults::{self, Action};
 use super::{Props, consequences, node};
+use crate::state::raft_log::EntryState;
 use i18n::num;
 
 /// The number of log entries listed.
@@ -82,8 +83,7 @@ pub fn entries(props: &Props) -> Html {
         let replica = props.replication.members.iter().find(|replica| replica.name == m.name);
         match replica.and_then(|replica| replica.term_at(entry.index)) {
             term if term != Some(entry.term) => t.s("cluster.absent"),
-            _ if entry.index > m.commit => t.s("cluster.uncommitted"),
-            _ => t.s("cluster.committed"),
+            _ => t.s(EntryState::of(&props.replication, m, entry.index, entry.term).key()),
         }
     };
     html! {

@@ -1,6 +1,5 @@
 //! Determines the outcome of the user's latest write from the members' logs.
 
-use protocol::query::Cluster;
 use protocol::query::replication::{Replica, Replication, UserWrite};
 use yew::prelude::*;
 
@@ -31,12 +30,13 @@ pub fn holders(replication: &Replication) -> Vec<&str> {
 }
 
 /// Determines the outcome of a write.
-pub fn of(cluster: &Cluster, replication: &Replication) -> Option<WriteOutcome> {
+pub fn of(replication: &Replication) -> Option<WriteOutcome> {
     let entry = &replication.write.as_ref()?.entry;
     if entry.index == 0 {
         return Some(WriteOutcome::NotAppended);
     }
-    let verdict = |(commit, replica): (u64, &Replica)| {
+    let verdict = |replica: &Replica| {
+        let commit = replica.highest_commit;
         let term = replica.term_at(commit.min(entry.index))?;
         if commit >= entry.index && term == entry.term {
             Some(WriteOutcome::Committed)
@@ -51,15 +51,14 @@ pub fn of(cluster: &Cluster, replication: &Replication) -> Option<WriteOutcome> 
             None
         }
     };
-    let commits = cluster.members.iter().map(|m| m.commit);
-    let compacted = commits.clone().any(|commit| commit >= entry.index);
+    let compacted = replication.members.iter().any(|replica| replica.highest_commit >= entry.index);
     let undecided = if compacted { WriteOutcome::Compacted } else { WriteOutcome::Uncommitted };
-    Some(commits.zip(&replication.members).find_map(verdict).unwrap_or(undecided))
+    Some(replication.members.iter().find_map(verdict).unwrap_or(undecided))
 }
 
 /// Renders the outcome of the write, and what its client knows.
 pub fn summary(t: T, network: Network, replication: &Replication) -> Html {
-    let Some((write, outcome)) = replication.write.as_ref().zip(of(network.cluster, replication)) else {
+    let Some((write, outcome)) = replication.write.as_ref().zip(of(replication)) else {
         return html! {
             <section class="write-outcome">
                 <h3>{ t.s("raft.outcome.none") }</h3>
@@ -118,8 +117,8 @@ pub fn summary(t: T, network: Network, replication: &Replication) -> Html {
 
 #[cfg(test)]
 mod tests {
+    use protocol::query::Entry;
     use protocol::query::replication::TermRange;
-    use protocol::query::{Entry, Member};
 
     use super::*;
 
@@ -127,16 +126,18 @@ mod tests {
     fn outcome(members: &[(u64, &[u64])]) -> WriteOutcome {
         let range =
             |(index, &term): (u64, &u64)| (term > 0).then_some(TermRange { term, first: index, last: index });
-        let replica =
-            |log: &[u64]| Replica { terms: (1..).zip(log).filter_map(range).collect(), ..Replica::default() };
+        let replica = |&(highest_commit, log): &(u64, &[u64])| Replica {
+            terms: (1..).zip(log).filter_map(range).collect(),
+            highest_commit,
+            ..Replica::default()
+        };
         let entry = Entry { index: 3, term: 2, ..Entry::default() };
         let replication = Replication {
-            members: members.iter().map(|(_, log)| replica(log)).collect(),
+            members: members.iter().map(replica).collect(),
             write: Some(UserWrite { entry, ..UserWrite::default() }),
             ..Replication::default()
         };
-        let members = members.iter().map(|&(commit, _)| Member { commit, ..Member::default() }).collect();
-        of(&Cluster { members, ..Cluster::default() }, &replication).unwrap()
+        of(&replication).unwrap()
     }
 
     #[test]

@@ -27,6 +27,9 @@ pub struct Replica {
     pub client_url: String,
     /// The whole log except compacted entries, oldest first.
     pub terms: Vec<TermRange>,
+    /// The highest commit index that the member has had. A crash can leave it with a lower one, because a change of
+    /// the commit index alone is not synced to the WAL.
+    pub highest_commit: u64,
     /// Its entry at the index of [`Replication::write`]. Not available for a stopped member.
     pub entry_at_write: Option<Entry>,
     /// For a leader, the nanoseconds until CheckQuorum makes it step down if no majority responds from now on.

@@ -22,17 +22,16 @@ mod trace_strip;
 pub(crate) mod value;
 pub mod watch_cache;
 
+use crate::faults::FaultInjector;
 use crate::guarantees::WorkloadRunner;
 use crate::store;
 use crate::tamper::Tamperer;
 use cluster::{ApiServerSupervisor, World, home_path};
 use inspect::decode::{decode_input, decode_manifest};
 use protocol::Mode;
-use protocol::query::replication::TermRange;
-use protocol::query::{File, Member, Query, QueryResult, Source};
+use protocol::query::{File, Query, QueryResult, Source};
 use requests::RequestQueries;
 use sim::{Time, TraceId};
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// Everything that queries can read. Each query is given only the part it needs.
@@ -41,8 +40,7 @@ pub struct QueryContext<'a> {
     /// The selected API server; `None` if only etcd runs.
     pub server: Option<&'a ApiServerSupervisor>,
     pub requests: RequestQueries<'a>,
-    pub crashed_members: &'a BTreeMap<usize, Member>,
-    pub crashed_terms: &'a BTreeMap<usize, Vec<TermRange>>,
+    pub faults: &'a FaultInjector,
     pub tamperer: &'a Tamperer,
     pub workload: &'a WorkloadRunner,
     pub metrics: &'a metrics::History,
@@ -146,9 +144,11 @@ impl QueryContext<'_> {
             }
             Query::Key { key } => QueryResult::Key(keys::key(world, server, key)),
             Query::Value { source, at, len } => self.value(source, (*at, *len)),
-            Query::Cluster => QueryResult::Cluster(members::cluster(world, server, self.crashed_members)),
+            Query::Cluster => {
+                QueryResult::Cluster(members::cluster(world, server, &self.faults.crashed_members))
+            }
             Query::Replication => {
-                QueryResult::Replication(Box::new(replication::replication(world, self.crashed_terms)))
+                QueryResult::Replication(Box::new(replication::replication(world, self.faults)))
             }
             Query::Cache { name } => server
                 .and_then(|server| watch_cache::cache(world, server, name))

@@ -1,21 +1,27 @@
 //! The terms in each member's log, and the log entry of the user's latest write.
 
 use super::{members, raft_messages};
+use crate::faults::FaultInjector;
 use cluster::World;
 use etcd_server::{Cluster, EntryView, MemberStatus};
 use explain::request_trace::outcome;
 use protocol::query::replication::{Replica, Replication, TermRange, UserWrite};
 use sim::{TraceId, TraceRecord};
-use std::collections::BTreeMap;
 use trace::{Attribute, Stage, find};
 
-pub(super) fn replication(world: &World, crashed_terms: &BTreeMap<usize, Vec<TermRange>>) -> Replication {
+/// Identifies a log entry in all members.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct EntryId {
+    pub index: u64,
+    pub term: u64,
+}
+
+pub(super) fn replication(world: &World, faults: &FaultInjector) -> Replication {
     let write = world.sim().trace().scan(TraceId(0), |all| all.rev().find_map(user_write));
-    let replica = |etcd: &Cluster, i: usize, crashed_terms: Option<&Vec<TermRange>>| {
+    let replica = |etcd: &Cluster, i: usize| {
         let (name, client_url) = (etcd.process(i).name().to_owned(), etcd.client_urls().swap_remove(i));
         let Some(status) = etcd.status(i, 0) else {
-            let terms = crashed_terms.cloned().unwrap_or_default();
-            return Replica { name, client_url, terms, ..Replica::default() };
+            return Replica { name, client_url, ..Replica::default() };
         };
         let term_at = |index| etcd.log_entry(i, index).map_or(0, |entry| entry.term);
         let entry = write.as_ref().and_then(|write| etcd.log_entry(i, write.entry.index));
@@ -23,13 +29,25 @@ pub(super) fn replication(world: &World, crashed_terms: &BTreeMap<usize, Vec<Ter
             name,
             client_url,
             terms: term_ranges(status.first_index, status.last_index, term_at),
+            highest_commit: status.commit,
             entry_at_write: entry.map(|entry| members::entry(&EntryView::new(&entry))),
             steps_down_in: steps_down_in(etcd, i, &status),
         }
     };
-    let own = world.member_indexes().into_iter().map(|i| replica(world.etcd(), i, crashed_terms.get(&i)));
+    let own = world.member_indexes().into_iter().map(|i| {
+        let mut replica = replica(world.etcd(), i);
+        if world.etcd().status(i, 0).is_none() {
+            replica.terms = faults.crashed_terms.get(&i).cloned().unwrap_or_default();
+            replica.highest_commit = faults.crashed_members.get(&i).map_or(0, |member| member.commit);
+        }
+        // The data directory may have been replaced since.
+        let earlier =
+            faults.committed.get(&i).filter(|entry| replica.term_at(entry.index) == Some(entry.term));
+        replica.highest_commit = earlier.map_or(0, |entry| entry.index).max(replica.highest_commit);
+        replica
+    });
     let guests = world.guests().into_iter().map(|guest| match guest.etcd {
-        Some(etcd) => replica(&etcd, 0, None),
+        Some(etcd) => replica(&etcd, 0),
         None => Replica { name: guest.name, ..Replica::default() },
     });
     let members = own.chain(guests).collect();

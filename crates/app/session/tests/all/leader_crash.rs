@@ -1,7 +1,8 @@
 //! The leader is killed in the middle of an apply, at each stage from the transaction to its application.
 
 use crate::common::Page;
-use protocol::{Fault, Run};
+use protocol::query::{Query, QueryResult};
+use protocol::{Config, Fault, Run};
 use trace::ClusterEventKind::{BecameCandidate, BecameLeader, Crashed};
 use trace::Stage;
 
@@ -89,5 +90,19 @@ fn leader_crash_at_each_stage_loses_no_acknowledged_write() {
         for seed in 1..=2 {
             kill_at(stage, seed);
         }
+    }
+}
+
+#[test]
+fn an_acknowledged_entry_stays_committed_when_every_member_crashes() {
+    for members in [1, 3] {
+        let mut page = Page::new(Config { kube: false, members, ..Config::default() }, 1);
+        assert_eq!(page.enter(1, "etcdctl put k v").trim(), "OK");
+        for n in 1..=members {
+            page.fault(Fault::Crash { process: format!("m{n}") });
+        }
+        let QueryResult::Replication(replication) = page.query(Query::Replication) else { panic!() };
+        let highest = replication.members.iter().map(|replica| replica.highest_commit).max();
+        assert_eq!(highest, Some(replication.write.unwrap().entry.index), "{members} members");
     }
 }
