@@ -43,7 +43,7 @@ test("lists with different resourceVersions, and a 410", JOURNEY, async ({ open 
 
   // The table has an event for each filled slot of the ring.
   await app.select(".wc select.pick", "configmaps");
-  await app.expectText(".storetext", "kube-root-ca");
+  await app.expectText(".storetext", /defaul.*ca\.crt/);
   const slots = await app.locator(".ring .slot:not(.free)").count();
   await app.press("Escape");
   await app.click(app.locator(".wc .seg button").nth(1));

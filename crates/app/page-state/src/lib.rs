@@ -29,6 +29,7 @@ pub mod raft_log;
 pub mod scenario;
 pub mod selection;
 pub mod session;
+pub mod short_names;
 pub mod sizing;
 pub mod snapshot;
 pub mod stepper;

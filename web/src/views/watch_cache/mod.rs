@@ -15,6 +15,7 @@ use crate::actions::{self, command};
 use crate::components::glossary::Prose;
 use crate::query::{self, QueryState, use_query};
 use crate::state::Ptr;
+use crate::state::short_names::short_names;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::{TableToggle, Ui};
 use i18n::{duration, num};
@@ -31,6 +32,9 @@ pub struct Props {
     pub held: Option<Held>,
     pub paused: bool,
 }
+
+/// How many characters of a name and a revision fit on a line in the middle of the ring.
+const STORE_COLUMNS: usize = 16;
 
 /// The stage at which a cache receives etcd's watch events.
 const REFLECTOR: Stage = Stage::Reflector;
@@ -156,7 +160,9 @@ fn diagram(props: &Props, c: &Ptr<Cache>, at: Option<usize>, choose: &Callback<u
         ),
         None => t.f("cache.events", &[("n", num(c.count)), ("capacity", num(c.capacity))]),
     };
-    let shown = c.store.iter().take(3);
+    let shown = &c.store[..c.store.len().min(3)];
+    let keys: Vec<&str> = shown.iter().map(|(key, _)| key.as_str()).collect();
+    let names = short_names(&keys, STORE_COLUMNS.saturating_sub(c.revision.to_string().len()));
     html! {
         <section class="scroll ringside" aria-label={t.s("cache.drawing")}>
             <div
@@ -173,9 +179,9 @@ fn diagram(props: &Props, c: &Ptr<Cache>, at: Option<usize>, choose: &Callback<u
                 { ring::ring(t, c, at, choose) }
                 <div class="storetext">
                     <b>{ t.f("cache.store", &[("n", num(c.objects))]) }</b>
-                    for (key, revision) in shown {
+                    for ((key, revision), name) in shown.iter().zip(names) {
                         <span class="so mono" lang="en" title={key.clone()}>
-                            <span class="cut">{ key.rsplit('/').next().unwrap_or(key).to_string() }</span>
+                            <span class="cut">{ name }</span>
                             { *revision }
                         </span>
                     }
