@@ -292,13 +292,6 @@ fn watcher(props: &Props, c: &Cache, w: &CacheWatcher) -> Html {
                 <b lang="en">{ &w.client }</b>
                 <span class="lab" lang="en">{ [w.agent.as_str(), w.selectors.as_str()].join(" ") }</span>
                 <span class="lab">{ watcher_status(props, c, w) }</span>
-                if !gone {
-                    <span class="queue" aria-hidden="true">
-                        for n in 0..w.capacity.min(10) {
-                            <i class={((n as usize) < w.queue.len()).then_some("full")} />
-                        }
-                    </span>
-                }
             </span>
         </li>
     }
