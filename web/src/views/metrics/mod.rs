@@ -5,6 +5,7 @@ mod definition;
 
 use std::rc::Rc;
 
+use i18n::{T, num};
 use protocol::query::metrics::{Aggregation, METRICS, MetricsTab, PERCENTILES, TimeRange};
 use yew::prelude::*;
 
@@ -44,6 +45,7 @@ pub fn metrics_view(props: &Props) -> Html {
     let tabs = TABS.map(|(tab, key)| (tab, t.s(key).to_owned()));
     let ranges = RANGES.map(|(range, key)| (range, t.s(key).to_owned()));
     let percentiles = PERCENTILES.map(|percentile| (percentile, format!("p{percentile}")));
+    let uncounted = metrics.as_ref().and_then(|metrics| metrics.uncounted.as_deref());
     let percentile_label = t.s("metrics.percentile");
     html! {
         <div class="metrics">
@@ -72,7 +74,7 @@ pub fn metrics_view(props: &Props) -> Html {
                 <div
                     class={classes!("metrics-grid", props.table.then_some("metrics-tables"))}
                 >
-                    { for charts.iter().map(|(metric, data)| figure(props, *metric, data)) }
+                    { for charts.iter().map(|(metric, data)| figure(props, *metric, data, uncounted)) }
                 </div>
             </div>
         </div>
@@ -94,14 +96,13 @@ fn choice<V: Copy + PartialEq + 'static>(
     html! { <Seg {label} {options} {chosen} {choose} /> }
 }
 
-fn figure(props: &Props, index: usize, data: &Rc<ChartData>) -> Html {
+fn figure(props: &Props, index: usize, data: &Rc<ChartData>, uncounted: Option<&[(String, u32)]>) -> Html {
     let (t, view, name) = (props.ui.t, props.ui.view.clone(), METRICS[index].name);
     let mut title = t.f(&format!("metric.{name}"), &[]);
     if charts::shows_one_percentile(&METRICS[index]) {
         title += &format!(" (p{})", props.selection.percentile);
     }
-    // Without a resource that has objects, there is only the line of the others.
-    let is_uncounted = METRICS[index].aggregation == Aggregation::ByResource && data.series.len() == 1;
+    let uncounted = uncounted.filter(|_| METRICS[index].aggregation == Aggregation::ByResource);
     let onclick = move |_| view.dispatch(ViewAction::Select(Select::Metric(index)));
     html! {
         <figure key={name} class="metric" data-metric={name}>
@@ -115,8 +116,31 @@ fn figure(props: &Props, index: usize, data: &Rc<ChartData>) -> Html {
                 </button>
                 <code class="lab" lang="en">{ name }</code>
             </figcaption>
-            <Chart {t} label={title} data={data.clone()} group="metrics" table={props.table} />
-            if is_uncounted { <p class="lab">{ t.s("metrics.uncounted") }</p> }
+            if let Some(objects) = uncounted {
+                { current_objects(t, objects) }
+            } else {
+                <Chart {t} label={title} data={data.clone()} group="metrics" table={props.table} />
+            }
         </figure>
+    }
+}
+
+/// Renders the present number of objects, in place of a chart that would show none.
+fn current_objects(t: T, objects: &[(String, u32)]) -> Html {
+    html! {
+        <>
+            <dl class="current-objects">
+                for (resource, count) in objects {
+                    <div>
+                        <dt class="cut" lang="en" title={resource.clone()}>{ resource }</dt>
+                        <dd>{ num(*count) }</dd>
+                    </div>
+                }
+            </dl>
+            <p class="lab">
+                if !objects.is_empty() { { t.s("metrics.cached") }{ " " } }
+                { t.s("metrics.uncounted") }
+            </p>
+        </>
     }
 }

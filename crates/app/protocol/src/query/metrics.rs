@@ -123,6 +123,9 @@ pub struct Metrics {
     pub marks: Vec<Mark>,
     /// The lowest quota of the running members, in bytes.
     pub quota: Option<u64>,
+    /// Set while the tab's metric of objects by resource has not counted any: kube-apiserver's first count precedes
+    /// the first object. It lists the largest resources in the watch caches, which the next count reads.
+    pub uncounted: Option<Vec<(String, u32)>>,
 }
 
 /// The lines of one metric.

@@ -68,6 +68,17 @@ fn values_agree_with_a_scrape() {
 }
 
 #[test]
+fn the_objects_are_listed_until_the_metric_has_counted_them() {
+    let mut page = Page::bare(1, 1);
+    page.enter(1, "for i in $(seq 90); do kubectl create configmap c$i; done");
+    let stored = page.enter(1, "kubectl get configmaps -A -o name | wc -l").trim().parse().unwrap();
+    let uncounted = |page: &mut Page| query(page, MetricsTab::Overview, TimeRange::Recent).uncounted;
+    assert_eq!(uncounted(&mut page).unwrap()[0], ("configmaps".to_owned(), stored));
+    page.pass(65);
+    assert_eq!(uncounted(&mut page), None);
+}
+
+#[test]
 fn a_slow_disk_shows_in_its_members_percentiles_until_the_window_has_passed() {
     let mut page = Page::new(Config { kube: false, ..Config::default() }, 1);
     page.fault(Fault::SlowDisk { process: "m2".into(), fsync: 100_000_000 });

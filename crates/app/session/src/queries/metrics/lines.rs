@@ -7,7 +7,7 @@ use sim::Duration;
 use std::collections::BTreeMap;
 
 /// How many resources have a line of their own.
-const RESOURCES: usize = 5;
+pub const RESOURCES: usize = 5;
 
 /// Returns the lines of the metric with an index in [`METRICS`]. `names` are those of its program's processes.
 pub fn lines(metric: usize, samples: &[&Sample], window: Duration, names: &[String]) -> Vec<Line> {

@@ -7,11 +7,12 @@ mod lines;
 mod sample;
 
 use crate::queries::storage;
+use crate::queries::watch_cache::qualified;
 use apiserver::ApiServer;
 use cluster::World;
 use metrics::Kind;
 use protocol::query::metrics::{
-    METRICS, Mark, MarkKind, Metrics, MetricsTab, Program, STORAGE_SIZE, Series, TimeRange,
+    METRICS, Mark, MarkKind, Metrics, MetricsTab, Program, STORAGE_SIZE, Series, Subject, TimeRange,
 };
 use sample::{Sample, Value};
 use sim::{Duration, Time};
@@ -127,15 +128,30 @@ impl History {
             (!names.is_empty())
                 .then(|| Series { metric: index, lines: lines::lines(index, &samples, window, names) })
         });
+        let series: Vec<Series> = series.collect();
+        let lacks_resources = |series: &Series| {
+            series.lines.first().is_some_and(|line| line.subject == Subject::OtherResources)
+        };
         let running = (0..etcd.len()).filter(|index| present.reading(Program::Etcd, *index).is_some());
         Metrics {
             times: samples.iter().map(|sample| sample.time.0).collect(),
             window: window.as_secs() as u32,
-            series: series.collect(),
+            uncounted: series.iter().any(lacks_resources).then(|| cached_objects(world)),
+            series,
             marks: self.marks.iter().filter(|mark| mark.time >= samples[0].time.0).copied().collect(),
             quota: running.filter_map(|index| storage::quota(world, index)).min(),
         }
     }
+}
+
+/// Returns the resources with the most objects in the watch caches of the first running API server.
+fn cached_objects(world: &World) -> Vec<(String, u32)> {
+    let caches = world.apiservers().iter().find_map(|server| server.with_server(ApiServer::watch_caches));
+    let mut caches = caches.unwrap_or_default();
+    caches.retain(|cache| cache.objects > 0);
+    caches.sort_by_key(|cache| core::cmp::Reverse(cache.objects));
+    let largest = caches.iter().take(lines::RESOURCES);
+    largest.map(|cache| (qualified(&cache.group, &cache.resource), cache.objects as u32)).collect()
 }
 
 /// Returns how many defragmentations a member has finished since it started.
