@@ -19,7 +19,7 @@ test("memory that changes and grows is restored exactly", () => {
     if (event % 7 === 0) memory.grow(1);
     const bytes = new Uint8Array(memory.buffer);
     for (let at = event; at < bytes.length; at += 61 + event) bytes[at] += event;
-    points.take(memory, BigInt(event), 0, 0);
+    points.take(memory, { event: BigInt(event), now: 0n }, 0, 0);
     was.push(digest(memory));
   }
   const kept = points.list.map((point) => point.event);

@@ -3,6 +3,8 @@
 // minutes most of them change slightly.) Checkpoints are thinned to a memory budget, and recent ones are kept more
 // densely.
 
+import type { Head } from "./engine";
+
 // 32-bit words per line.
 const LINE = 8;
 // Words per delta record: the line's offset, then its contents.
@@ -14,6 +16,8 @@ const TOO_LARGE = 96 << 20;
 
 export interface Checkpoint {
   event: bigint;
+  // Virtual time, in ns.
+  time: bigint;
   // Number of logged inputs applied.
   inputs: number;
   // Sequence number of the last response sent to the page.
@@ -27,7 +31,7 @@ export class Checkpoints {
   list: Checkpoint[] = [];
   private newest = new Int32Array();
 
-  take(memory: WebAssembly.Memory, event: bigint, inputs: number, seq: number) {
+  take(memory: WebAssembly.Memory, { event, now: time }: Head, inputs: number, seq: number) {
     if (memory.buffer.byteLength > TOO_LARGE) return;
     const last = this.list.at(-1);
     if (last && last.event === event && last.inputs === inputs) return;
@@ -35,7 +39,7 @@ export class Checkpoints {
     if (last) last.difference = difference(this.newest.subarray(0, last.words), now);
     if (this.newest.length < now.length) this.newest = new Int32Array(now.length);
     this.newest.set(now);
-    this.list.push({ event, inputs, seq, words: now.length, difference: new Int32Array() });
+    this.list.push({ event, time, inputs, seq, words: now.length, difference: new Int32Array() });
     this.thin();
   }
 

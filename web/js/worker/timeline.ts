@@ -43,7 +43,7 @@ export class Timeline {
   private revisions: (Position & { revision: bigint })[] = [];
   private abandoned: Run | undefined;
   // The last command that selected a request to follow. It is not an input, so a rewind has to repeat it.
-  private lastFollow: (Position & { command: Bytes }) | undefined;
+  private lastFollow: (Position & { time: bigint; command: Bytes }) | undefined;
 
   // Boots a cluster, and sends its first response if there is a `cause`. Throws if the engine rejects the boot message.
   constructor(
@@ -106,7 +106,7 @@ export class Timeline {
     }
     const response = this.engine.call(Op.Command, command);
     if (this.is(CommandKind.Follow, command))
-      this.lastFollow = { command, event: this.head.event, inputs: this.applied };
+      this.lastFollow = { command, time: this.head.now, event: this.head.event, inputs: this.applied };
     return response;
   }
 
@@ -128,7 +128,7 @@ export class Timeline {
   }
 
   checkpoint() {
-    this.checkpoints.take(this.engine.memory, this.head.event, this.applied, this.outbox.sequence);
+    this.checkpoints.take(this.engine.memory, this.head, this.applied, this.outbox.sequence);
   }
 
   // Moves to an event, after the inputs that entered at it, and pauses.
@@ -148,6 +148,14 @@ export class Timeline {
     const position = next < 0 ? this.revisions.at(-1) : this.revisions[next - 1];
     if (position) this.moveTo(position, { revision });
     else this.outbox.notice("revision-unavailable");
+  }
+
+  // Moves to the last event at or before a virtual time, but not past the furthest one, and pauses.
+  rewindToTime(time: bigint) {
+    // Only replaying finds that event, so start from the latest one that is known to precede it.
+    const known = [...this.checkpoints.list, this.lastFollow, { event: this.head.event, time: this.head.now }];
+    const event = known.reduce((last, at) => (at && at.time <= time && at.event > last ? at.event : last), 0n);
+    this.moveTo({ event, inputs: ALL_INPUTS }, { time });
   }
 
   // Moves to a position and discards what followed.
@@ -241,9 +249,9 @@ export class Timeline {
     });
   }
 
-  // Moves to a position, then on until `revision` exists, and pauses. Sends the new state, followed by the replayed
-  // responses.
-  private moveTo(target: Position, { newInstance = false, revision = 0n } = {}) {
+  // Moves to a position, then on until `revision` exists or up to `time`, and pauses. Sends the new state, followed by
+  // the replayed responses.
+  private moveTo(target: Position, { newInstance = false, revision = 0n, time = 0n } = {}) {
     const responses: Bytes[] = [];
     const backwards = newInstance || target.event < this.head.event || target.inputs < this.applied;
     const sequence = backwards ? this.restoreBefore(target, newInstance, responses) : this.outbox.sequence;
@@ -262,6 +270,11 @@ export class Timeline {
       const applied = this.applied;
       const response = this.advance(1n, FOREVER, { passStops: true, keepEvents: true });
       if (this.applied > applied) responses.push(response);
+    }
+    while (time > 0n && (this.inPast || this.applied < this.log.length)) {
+      const [event, applied] = [this.head.event, this.applied];
+      responses.push(this.advance(SHORT_REPLAY, time, { passStops: true }));
+      if (this.head.event === event && this.applied === applied) break;
     }
     responses.push(this.engine.setSpeed(0));
     const state = this.engine.run(0n, 0n, { passStops: true });
@@ -296,7 +309,7 @@ export class Timeline {
   private replayWithCheckpoint(target: Position, responses: Bytes[]) {
     if (target.event - this.head.event > 4n * SHORT_REPLAY) {
       this.replay({ event: target.event - SHORT_REPLAY, inputs: target.inputs }, responses);
-      this.checkpoints.take(this.engine.memory, this.head.event, this.applied, this.outbox.sequence + responses.length);
+      this.checkpoints.take(this.engine.memory, this.head, this.applied, this.outbox.sequence + responses.length);
     }
     this.replay(target, responses);
   }

@@ -150,6 +150,14 @@ pub fn to_revision(ui: &Ui, revision: i64) {
     host::post(Request::RewindToRevision { revision });
 }
 
+/// Moves the cluster to a virtual time in ns, or as far towards it as it has run.
+pub fn to_time(ui: &Ui, time: u64) {
+    show_latest(ui);
+    ui.view.dispatch(ViewAction::Keys(KeysAction::At(None)));
+    ui.session.dispatch(SessionAction::Rewinding(None));
+    host::post(Request::RewindToTime { time });
+}
+
 /// Moves to the furthest event that has run.
 pub fn return_to_now(ui: &Ui, session: &Session) {
     to(ui, session.timeline.newest);

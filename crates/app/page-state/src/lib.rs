@@ -36,6 +36,7 @@ pub mod stepper;
 pub mod storage;
 pub mod teach;
 pub mod terminals;
+pub mod time_scale;
 pub mod upload;
 pub mod view;
 pub mod view_kind;

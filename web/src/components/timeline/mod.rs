@@ -1,5 +1,6 @@
 //! The timeline that opens above the transport, as a drawing or as a table.
 
+mod playhead;
 mod spans;
 mod strip;
 

@@ -1,6 +1,6 @@
 //! Draws spans over virtual time, with lanes for the clients, the API server and each etcd member. The future is
-//! hatched. Clicking a span goes to its stage. While no request is followed the spans scroll, so those of one colour
-//! are merged into a single path.
+//! hatched. Clicking a span goes to its stage, and dragging the playhead to a time. While no request is followed the
+//! spans scroll, so those of one colour are merged into a single path.
 
 use core::fmt::Write as _;
 
@@ -8,9 +8,11 @@ use protocol::query::{Strip, StripSpan};
 use yew::prelude::*;
 
 use super::STRIP;
+use super::playhead::{Playhead, pointer_x};
 use crate::actions::step;
 use crate::state::Ptr;
 use crate::state::api_server;
+use crate::state::time_scale::TimeScale;
 use crate::ui::Ui;
 use i18n::duration;
 
@@ -59,31 +61,18 @@ fn tick(range: u64) -> u64 {
 #[component(TraceStrip)]
 pub fn trace_strip(props: &Props) -> Html {
     let t = props.ui.t;
-    let strip = &props.strip;
+    // The drawing does not scroll while the playhead is dragged over it.
+    let frozen = use_state(|| None::<Ptr<Strip>>);
+    let strip = frozen.as_ref().unwrap_or(&props.strip);
     let width = f64::from(props.width.max(320));
     let now_x = LEFT + (width - LEFT) * if props.following { 0.62 } else { 0.82 };
     let still = props.following || props.even;
     let elapsed = if still { strip.now.saturating_sub(strip.start).max(1) } else { STRIP };
-    // With even spacing, consecutive span boundaries are the same distance apart.
-    let mut edges: Vec<u64> = Vec::new();
-    if props.even {
-        edges = strip
-            .spans
-            .iter()
-            .flat_map(|s| [s.start, s.end.unwrap_or(strip.now)])
-            .chain([strip.start, strip.now])
-            .collect();
-        edges.sort_unstable();
-        edges.dedup();
-    }
-    let x = |at: u64| -> f64 {
-        let part = if props.even {
-            edges.partition_point(|e| *e < at) as f64 / (edges.len().max(2) - 1) as f64
-        } else {
-            1.0 + (at as f64 - strip.now as f64) / elapsed as f64
-        };
-        ((now_x - LEFT) * part).round()
+    let scale = match props.even {
+        true => TimeScale::even(strip),
+        false => TimeScale::Linear { now: strip.now, duration: elapsed },
     };
+    let x = |at: u64| ((now_x - LEFT) * scale.position(at)).round();
     let names: Vec<String> = (1..=props.members.max(1)).map(|n| format!("m{n}")).collect();
     let members: Vec<&str> = names.iter().map(String::as_str).collect();
     // A narrow timeline has room for fewer labels.
@@ -95,16 +84,17 @@ pub fn trace_strip(props: &Props) -> Html {
         .take_while(|at| !props.even && x(*at) < width - LEFT - 40.0)
         .collect();
     let lines: String = ticks.iter().map(|at| format!("M{} 0v64", x(*at))).collect();
-    let (ui, shown) = (props.ui.clone(), strip.clone());
+    let (ui, shown, clicked) = (props.ui.clone(), strip.clone(), scale.clone());
     let open = Callback::from(move |e: MouseEvent| {
         let span = e.target_dyn_into::<web_sys::Element>().and_then(|at| at.closest("[data-past]").ok()?);
         let event = span.and_then(|span| span.get_attribute("data-past")?.parse().ok());
-        let ago = (now_x - pointer_x(&e)) / (now_x - LEFT) * elapsed as f64;
-        if let Some(event) = event.or_else(|| event_at(&shown, shown.now.saturating_sub(ago as u64))) {
+        let time = clicked.time_at((pointer_x(&e) - LEFT) / (now_x - LEFT));
+        if let Some(event) = event.or_else(|| event_at(&shown, time)) {
             step::to(&ui, event);
         }
     });
-    let since = if props.following { format!("+{}", duration(elapsed)) } else { duration(strip.now) };
+    let (freeze, current) = (frozen.setter(), strip.clone());
+    let ondrag = Callback::from(move |dragging: bool| freeze.set(dragging.then(|| current.clone())));
     let starts = starts(strip, &members);
     // The width of the caption to the right of the current time, in px.
     let caption_width = if props.past { 360.0 } else { 220.0 };
@@ -151,45 +141,31 @@ pub fn trace_strip(props: &Props) -> Html {
                     html! { <text key={at.to_string()} x={(x(at) + 4.0).to_string()} y="61">{ label }</text> }
                 }) }
                     </g>
-                    if still { { for strip.spans.iter().map(|s| span(props, s, &members, &starts, &x)) } }
-                    if !still { { request_spans(strip, &members, &starts, &x) } }
+                    if still {
+                        { for strip.spans.iter().map(|s| span(props, strip.now, s, &members, &starts, &x)) }
+                    }
+                    if !still {
+                        { request_spans(strip, &members, &starts, &x) }
+                    }
                 </g>
             </svg>
-            <path
-                d={format!("M{} 0h10l-5 6z", now_x - 5.0)}
-                fill={if props.past { "var(--ink)" } else { "var(--now)" }}
+            <Playhead
+                ui={props.ui.clone()}
+                scale={scale.clone()}
+                left={LEFT}
+                x={now_x}
+                right={width}
+                past={props.past}
+                origin={props.following.then_some(strip.start)}
+                {ondrag}
             />
-            <line
-                x1={now_x.to_string()}
-                x2={now_x.to_string()}
-                y1="0"
-                y2="64"
-                stroke={if props.past { "var(--ink)" } else { "var(--now)" }}
-                stroke-width="1.5"
-            />
-            <text
-                class={if props.past { "strong ink" } else { "strong now" }}
-                x={(now_x + 8.0).to_string()}
-                y="14"
-            >
-                { since }
-            </text>
-            if width - now_x > caption_width {
+            if width - now_x > caption_width && frozen.is_none() {
                 <text x={(now_x + 8.0).to_string()} y="30">
                     { if props.past { t.s("strip.past") } else { t.s("strip.future") } }
                 </text>
             }
         </svg>
     }
-}
-
-/// Returns the pointer's distance from the left edge of the timeline, in the drawing's pixels.
-fn pointer_x(e: &MouseEvent) -> f64 {
-    let timeline = e.target_dyn_into::<web_sys::Element>().and_then(|at| at.closest(".timeline").ok()?);
-    timeline.map_or(0.0, |timeline| {
-        let rect = timeline.get_bounding_client_rect();
-        (f64::from(e.client_x()) - rect.left()) * f64::from(timeline.client_width()) / rect.width()
-    })
 }
 
 /// Returns the lane and start time of each span, sorted. A label must end before the next span starts.
@@ -255,12 +231,12 @@ fn fits(
 
 fn span(
     props: &Props,
+    now: u64,
     s: &StripSpan,
     members: &[&str],
     starts: &[(u32, u64)],
     x: &impl Fn(u64) -> f64,
 ) -> Html {
-    let now = props.strip.now;
     let (top, high) = lane(&s.process, members);
     let (left, right) = (x(s.start), x(s.end.unwrap_or(now)));
     let wide = (right - left - 1.0).max(1.5);
