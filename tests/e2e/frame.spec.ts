@@ -16,16 +16,21 @@ async function expectInside(app: App, inner: string, outer: string) {
   expect(a.x >= b.x && a.y >= b.y && fits, `${inner} is inside ${outer}`).toBe(true);
 }
 
-test("on a laptop the terminal has 12 rows and 80 columns, and the splitters are remembered", async ({ open }) => {
+test("on a laptop the terminal wraps until it is widened, and the splitters are remembered", async ({ open }) => {
   const app = await open(LAPTOP);
   expect(await app.box(".main")).toEqual({ x: 0, y: 40, width: 950, height: 562 });
   await app.run("printf '%080d\\n' 7");
-  await expect(app.locator(ROWS, /^0{79}7\s*$/)).toHaveCount(1);
+  await expect(app.locator(ROWS, /^0{79}7\s*$/)).toHaveCount(0);
+  expect(await scrollsSideways(app, ".terminal-scroll")).toBe(false);
   expect(await app.locator(ROWS).count()).toBeGreaterThanOrEqual(12);
-  expect(await scrollsSideways(app, ".terminal-scroll")).toBe(true);
+  // Both the output and a line that is being typed are wrapped again.
+  await app.paste(`echo ${"x".repeat(60)}`);
   await app.do("widen");
+  await expect(app.locator(ROWS, /^0{79}7\s*$/)).toHaveCount(1);
+  await expect(app.locator(ROWS, /echo x{60}/)).toHaveCount(1);
   expect(await scrollsSideways(app, ".terminal-scroll")).toBe(false);
   await app.do("widen");
+  expect(await app.terminal()).toMatch(/\n0{79}7\n~ \$ echo x{60}$/);
 
   const { mouse } = app.page;
   await mouse.move(951, 200);

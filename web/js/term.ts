@@ -498,7 +498,10 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       // Stay scrolled to the bottom.
       const { viewportY, baseY } = term.buffer.active;
       term.options.fontSize = fontSize();
+      const { cols } = term;
       fitter.fit();
+      // xterm.js wraps every line again except the cursor's.
+      if (term.cols !== cols && line.length > 0) redraw();
       if (viewportY >= baseY) term.scrollToBottom();
     },
     theme() {
@@ -534,7 +537,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       setPending(term, false);
     },
   };
-  // The screen is at least 80 columns wide, so a narrower pane scrolls sideways to follow the cursor.
+  // A widened screen has at least 80 columns, so a narrower pane scrolls sideways to follow the cursor.
   term.onCursorMove(() => {
     const { cursorX, cursorY } = term.buffer.active;
     // A note covers the half of the screen that the cursor is not in.

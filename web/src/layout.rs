@@ -21,6 +21,8 @@ const FULL_TOP_BAR: i32 = 1160;
 const NARROW: i32 = 950;
 /// The top bar, a lesson's subject and the transport.
 const LESSON_HEIGHT: i32 = 40 + 288 + 48;
+/// The width of a dock that shows 80 terminal columns.
+const WIDE_TERMINAL: i32 = 724;
 /// The height of a bar above the view.
 const BAR: i32 = 37;
 /// The main area and transport that presenter mode scales to the screen.
@@ -45,6 +47,8 @@ pub struct Layout {
     pub narrow: bool,
     /// The top bar's tools are in its menu.
     pub tools_in_menu: bool,
+    /// Whether the terminals are widened to 80 columns; `None` in a drawer that has as many anyway.
+    pub widened: Option<bool>,
     pub presenting: bool,
     pub mode: Mode,
     /// Sizes in px, with the ranges of their splitters.
@@ -70,7 +74,7 @@ impl Layout {
         let side_range = 330..=(width - lesson_width - 480).max(330);
         let side_width = match (frame.widened, large) {
             (true, true) => 820,
-            (true, false) => 724,
+            (true, false) => WIDE_TERMINAL,
             (false, true) => frame.side_width.unwrap_or(560),
             (false, false) => frame.side_width.unwrap_or(column),
         };
@@ -89,6 +93,7 @@ impl Layout {
             side_column,
             narrow,
             tools_in_menu: width < FULL_TOP_BAR,
+            widened: (side_column || width - lesson_width < WIDE_TERMINAL).then_some(frame.widened),
             presenting: frame.presenting,
             mode,
             side_width: clamp(side_width, &side_range),
@@ -110,6 +115,7 @@ impl Layout {
         classes!(
             if self.side_column { "with-column" } else { "with-drawer" },
             self.narrow.then_some("narrow"),
+            (self.widened == Some(true)).then_some("widened"),
             self.presenting.then_some("presenting"),
             (self.mode == Mode::Embed).then_some("embed"),
         )
@@ -148,6 +154,13 @@ mod tests {
             |height, bars| Layout::new((1366, height), Mode::Lesson, &Frame::default(), bars).terminal_height;
         assert_eq!([0, 1, 2].map(|bars| terminal(650, bars)), [274, 237, 200]);
         assert_eq!([terminal(768, 2), terminal(500, 1)], [274, 237]);
+    }
+
+    #[test]
+    fn a_terminal_that_may_lack_80_columns_can_be_widened() {
+        let offered = |width, mode| Layout::new((width, 800), mode, &Frame::default(), 0).widened.is_some();
+        assert_eq!([1366, 1000, 390].map(|width| offered(width, Mode::Normal)), [true, false, true]);
+        assert_eq!([1366, 1000, 390].map(|width| offered(width, Mode::Lesson)), [false, true, true]);
     }
 
     #[test]

@@ -49,6 +49,7 @@ pub fn icon(name: &str) -> Html {
         "clock-pause" => "M1 8a7 7 0 1 0 14 0A7 7 0 1 0 1 8M6.5 5.5v5M9.5 5.5v5",
         "forward" => "M5 3l6 5-6 5z",
         "last" => "M13 3v10M3 3l6 5-6 5z",
+        "widen" => "M2 8h12M5 5 2 8l3 3M11 5l3 3-3 3",
         "left" => "M10 3.5 5.5 8l4.5 4.5",
         "right" => "M6 3.5 10.5 8 6 12.5",
         "down" => "M4.5 6.5 8 10l3.5-3.5",

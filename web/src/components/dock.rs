@@ -230,16 +230,18 @@ fn buttons(Props { ui, view, layout, .. }: &Props, terminal_visible: bool) -> Ht
                 </button>
             }
             <span class="sp" />
-            if layout.side_column {
+            if let Some(widened) = layout.widened.filter(|_| terminal_visible) {
                 <button
                     class="tool"
                     data-do="widen"
-                    aria-pressed={frame.widened.to_string()}
+                    aria-label={t.s("terminal.widen")}
+                    aria-pressed={widened.to_string()}
                     onclick={ui.on_frame(FrameAction::ToggleWiden)}
                 >
-                    { t.s("terminal.widen") }
+                    if layout.narrow { { icon("widen") } } else { { t.s("terminal.widen") } }
                 </button>
-            } else {
+            }
+            if !layout.side_column {
                 <button
                     class="tool"
                     data-do="drawer"

@@ -63,7 +63,7 @@ pub struct Frame {
     pub side_width: Option<i32>,
     /// The height set with the splitter, in px.
     pub terminal_height: Option<i32>,
-    /// The side column is widened to show 80 terminal columns.
+    /// The terminals have at least 80 columns. The side column grows for them, and a drawer scrolls sideways.
     pub widened: bool,
     /// The timeline is shown.
     pub timeline: bool,
