@@ -76,7 +76,7 @@ test("the decoder in Bytes gives the same messages, and keeps its input", async 
   await expect(paste).toHaveValue("6b387300");
   await app.expectVisible(".own.small");
   await app.drop(paste, largeFile("snapshot.db"));
-  await dismiss(app, /snapshot.db is larger than the limit of 16.MiB/);
+  await dismiss(app, /snapshot.db is larger than the limit of 17.MB/);
   await app.drop(paste, folder("member"));
   await dismiss(app, /member is a folder/);
   await expect(paste).toHaveValue("6b387300");
@@ -87,7 +87,7 @@ test("bad input gives a message and leaves the editor unchanged", async ({ app }
   const cases: [string[], RegExp][] = [
     [localFiles({ "logo.png": Buffer.from("89504e4700", "hex") }), /logo.png is not a UTF-8 text file/],
     [localFiles({ "empty.yaml": "" }), /empty.yaml is empty/],
-    [largeFile("large.yaml"), /large.yaml is larger than the limit of 2.MiB/],
+    [largeFile("large.yaml"), /large.yaml is larger than the limit of 2\.1.MB/],
     [folder("charts"), /charts is a folder/],
     [localFiles({ "a.yaml": "a: 1", "b.yaml": "b: 1" }), /one file at a time/],
     [localFiles({ "dnsutils.yaml": configMap("other") }), /A file named dnsutils.yaml already exists/],

@@ -19,7 +19,7 @@ test("a run is measured, projected, compared and exported", JOURNEY, async ({ op
   await app.expectAbsent(".sz-refusal");
   await app.press("Enter");
   await finished(app, 1);
-  const verdict = /Without compaction, reaches the 2.15\sGB quota in about [\d.]+ days.*leases cause \d+%/s;
+  const verdict = /Without compaction, reaches the 2.1\sGB quota in about [\d.]+ days.*leases cause \d+%/s;
   await app.expectText('[data-cell="verdict"]', verdict);
   const keys = (await app.cells('[data-cell="resources"] tbody tr')).map(([name, count]) => `${name} ${count}`);
   expect(keys).toEqual(["nodes 10", "leases 10", "pods 20", "configmaps 1"]);

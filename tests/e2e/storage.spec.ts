@@ -45,7 +45,7 @@ test("the buttons recover from NOSPACE", async ({ open }) => {
     "sed -i 's#^    - etcd$#&\\n    - --quota-backend-bytes=2000000#' /etc/kubernetes/manifests/etcd*.yaml",
   );
   // The members are healthy until the kubelet restarts them with the new quota.
-  await app.advanceTo(".limits", /2,000\skB/);
+  await app.advanceTo(".limits", /Quota\s+2\.0\sMB/);
   await app.run("until etcdctl endpoint health --cluster; do sleep 1; done");
   await app.run('while etcdctl put /junk "$(seq 20000)" 2>/dev/null; do :; done | tail -1; sleep 1');
   await app.expectText('[data-cell="alarm"]', /NOSPACE on m\d/);

@@ -140,16 +140,15 @@ pub fn num(n: impl Into<u64>) -> String {
     out
 }
 
-/// Formats a number of bytes with a decimal unit, as etcdctl does: `512 B`, `1,413 kB`, `45.2 MB`, `2.1 GB`.
+/// Formats a number of bytes exactly as etcdctl does (`humanize.Bytes`): `512 B`, `1.4 MB`, `45 MB`, `2.1 GB`.
+///
+/// Every rounded size in the page and in lessons comes from here, so it matches the terminal beside it.
 pub fn size(bytes: u64) -> String {
-    let tenths = |unit: u64| (bytes + unit / 20) / (unit / 10);
-    match bytes {
-        0..1_000 => format!("{bytes}\u{a0}B"),
-        1_000..9_950 => format!("{}.{}\u{a0}kB", tenths(1_000) / 10, tenths(1_000) % 10),
-        9_950..9_999_500 => format!("{}\u{a0}kB", num((bytes + 500) / 1_000)),
-        9_999_500..999_950_000 => format!("{}.{}\u{a0}MB", tenths(1_000_000) / 10, tenths(1_000_000) % 10),
-        _ => format!("{}.{}\u{a0}GB", tenths(1_000_000_000) / 10, tenths(1_000_000_000) % 10),
-    }
+    const UNITS: [&str; 7] = ["B", "kB", "MB", "GB", "TB", "PB", "EB"];
+    let exponent = bytes.max(1).ilog(1000);
+    let value = (bytes as f64 / 1000u64.pow(exponent) as f64 * 10.0 + 0.5).floor() / 10.0;
+    let decimals = usize::from(exponent > 0 && value < 10.0);
+    format!("{value:.decimals$}\u{a0}{}", UNITS[exponent as usize])
 }
 
 /// Formats a ratio as a percentage without the sign. Below 1 it has two decimals.
@@ -183,10 +182,26 @@ mod tests {
 
     #[test]
     fn sizes_and_percentages() {
-        let sizes =
-            [999, 9_216, 9_960, 1_413_120, 45_150_000, 2_147_483_648].map(|n| size(n).replace('\u{a0}', " "));
-        assert_eq!(sizes, ["999 B", "9.2 kB", "10 kB", "1,413 kB", "45.2 MB", "2.1 GB"]);
+        let sizes = [0, 999, 9_216, 9_960, 1_413_120, 45_150_000, 2_147_483_648]
+            .map(|n| size(n).replace('\u{a0}', " "));
+        assert_eq!(sizes, ["0 B", "999 B", "9.2 kB", "10 kB", "1.4 MB", "45 MB", "2.1 GB"]);
         assert_eq!([percent(876_544, 1_413_120), percent(1_413_120, 1 << 31)], ["62", "0.07"]);
+    }
+
+    #[test]
+    fn texts_have_only_the_units_of_size() {
+        let [keys, texts @ ..] = &*TABLES;
+        let has_other_unit = |text: &str| ["KB", "KiB", "MiB", "GiB"].iter().any(|unit| text.contains(unit));
+        for texts in texts {
+            let found: Vec<_> = keys
+                .iter()
+                .zip(texts)
+                .filter(|(_, text)| has_other_unit(text))
+                .map(|(key, _)| *key)
+                .collect();
+            // This field takes the value of `--quota-mib`, and shows it as a size too.
+            assert_eq!(found, ["sizing.parameter.quota-mib"]);
+        }
     }
 
     #[test]

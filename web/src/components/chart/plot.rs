@@ -54,6 +54,6 @@ fn style(data: &ChartData) -> Style {
         marks: data.visible_marks().map(|m| MarkStyle { time: m.time, symbol: m.kind.symbol() }).collect(),
         threshold: data.threshold.as_ref().map(|threshold| threshold.value),
         min_top: data.min_top,
-        whole: matches!(data.unit, Unit::Count | Unit::Bytes),
+        whole: matches!(data.unit, Unit::Count | Unit::Bytes | Unit::BytesPerSecond),
     }
 }

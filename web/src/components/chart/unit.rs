@@ -1,6 +1,6 @@
 //! Formats the values and times of a chart.
 
-use i18n::{T, num};
+use i18n::{T, num, size};
 
 /// The unit of a chart's y axis.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -14,18 +14,17 @@ pub enum Unit {
 }
 
 impl Unit {
-    /// Formats a value with three significant digits, or all digits of a whole number. Bytes have decimal prefixes,
-    /// as in etcdctl. NaN is a dash.
+    /// Formats a size as everywhere in the page, and another value with three significant digits or all digits of a
+    /// whole number. NaN is a dash.
     pub fn format(self, t: T, value: f64) -> String {
-        const BYTES: &[(f64, &str)] = &[(1e12, "TB"), (1e9, "GB"), (1e6, "MB"), (1e3, "kB"), (1.0, "B")];
         match self {
             _ if !value.is_finite() => "–".to_owned(),
             _ if value == 0.0 => "0".to_owned(),
             Unit::Count => rounded(value),
-            Unit::Bytes => scaled(value, BYTES),
+            Unit::Bytes => size(value.round() as u64),
             Unit::Seconds => scaled(value, &[(1.0, "s"), (1e-3, "ms"), (1e-6, "µs")]),
             Unit::PerSecond => t.f("chart.rate", &[("n", rounded(value))]),
-            Unit::BytesPerSecond => t.f("chart.rate", &[("n", scaled(value, BYTES))]),
+            Unit::BytesPerSecond => t.f("chart.rate", &[("n", size(value.round() as u64))]),
         }
     }
 }
@@ -64,11 +63,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn values_have_three_digits_and_a_unit() {
+    fn values_are_rounded_and_have_a_unit() {
         for (unit, value, text) in [
-            (Unit::Bytes, 1_413_120.0, "1.41 MB"),
-            (Unit::Bytes, 999_900.0, "1 MB"),
-            (Unit::Bytes, 2_147_483_648.0, "2.15 GB"),
+            (Unit::Bytes, 1_413_120.0, "1.4 MB"),
+            (Unit::Bytes, 2_147_483_648.0, "2.1 GB"),
             (Unit::Seconds, 0.00099, "990 µs"),
             (Unit::Seconds, 0.25472, "255 ms"),
             (Unit::PerSecond, 0.0333, "0.0333/s"),

@@ -10,7 +10,7 @@ use crate::state::file_rules::{HOME, OpenError, Taken, check_name, file_name, jo
 use crate::state::files::Prompt;
 use crate::state::view::View;
 use crate::ui::Ui;
-use i18n::T;
+use i18n::{T, size};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -194,7 +194,7 @@ fn error_message(t: T, name: String, error: OpenError) -> String {
         OpenError::Binary => "files.error.binary",
         OpenError::Empty => "files.error.empty",
         OpenError::TooLarge { limit_mib } => {
-            return t.f("files.error.large", &[("name", name), ("limit", limit_mib.to_string())]);
+            return t.f("files.error.large", &[("name", name), ("limit", size((limit_mib as u64) << 20))]);
         }
         OpenError::Folder => "files.error.folder",
         OpenError::Unreadable => "files.error.unreadable",

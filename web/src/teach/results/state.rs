@@ -112,9 +112,11 @@ impl Results {
             queued: error.is_some(),
         };
         match error {
-            Some(ReadError::TooLarge) => file.refuse(
-                "too large: the limits are 64 MB per file, and 256 MB and 2,000 files at a time".into(),
-            ),
+            Some(ReadError::TooLarge) => file.refuse(format!(
+                "too large: the limits are {} per file, and {} and 2,000 files at a time",
+                i18n::size(64 << 20),
+                i18n::size(256 << 20),
+            )),
             Some(ReadError::Unreadable) => file.refuse("the file or archive could not be read".into()),
             None => {}
         }

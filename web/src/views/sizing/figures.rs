@@ -62,11 +62,6 @@ pub fn decimal(value: f64) -> String {
     Unit::Count.format(T::default(), value)
 }
 
-/// Formats a number of bytes as the charts do.
-pub fn size(bytes: u64) -> String {
-    Unit::Bytes.format(T::default(), bytes as f64)
-}
-
 /// Formats a data rate as the charts do.
 pub fn bytes_per_second(t: T, value: f64) -> String {
     Unit::BytesPerSecond.format(t, value)

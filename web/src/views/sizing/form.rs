@@ -1,6 +1,6 @@
 //! The fields of the parameters.
 
-use i18n::{T, num};
+use i18n::{T, num, size};
 use protocol::sizing::{Limit, Parameter, Parameters};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -19,10 +19,19 @@ fn label(t: T, parameter: Parameter) -> String {
     t.f(&format!("sizing.parameter.{}", parameter.name()), &[])
 }
 
+/// Returns the quota, which is entered in MiB, as the results show it.
+fn as_size(parameters: Parameters, parameter: Parameter) -> Option<String> {
+    (parameter == Parameter::QuotaMib).then(|| size(parameters.quota_bytes()))
+}
+
 /// Returns the label and both values of each parameter that differs.
 pub fn differences(t: T, a: Parameters, b: Parameters) -> Vec<Vec<String>> {
     let on = |on| if on { t.s("sizing.on") } else { t.s("sizing.off") }.to_owned();
-    let numbers = Parameter::ALL.map(|p| vec![label(t, p), num(a.get(p)), num(b.get(p))]);
+    let value = |parameters: Parameters, parameter| match as_size(parameters, parameter) {
+        Some(size) => format!("{} ({size})", num(parameters.get(parameter))),
+        None => num(parameters.get(parameter)),
+    };
+    let numbers = Parameter::ALL.map(|p| vec![label(t, p), value(a, p), value(b, p)]);
     let cache = vec![t.s("view.cache").to_owned(), on(a.watch_cache), on(b.watch_cache)];
     numbers.into_iter().chain([cache]).filter(|row| row[1] != row[2]).collect()
 }
@@ -103,7 +112,11 @@ fn field(ui: &Ui, form: &Form, parameter: Parameter) -> Html {
                     {oninput}
                 />
             </label>
-            if refused { <p class="sz-refusal" {id} role="alert">{ limit }</p> }
+            if refused {
+                <p class="sz-refusal" {id} role="alert">{ limit }</p>
+            } else if let Some(size) = as_size(form.parameters, parameter) {
+                <p class="sz-size lab">{ "= " }{ size }</p>
+            }
         </div>
     }
 }

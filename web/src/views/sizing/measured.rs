@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use i18n::{T, num};
+use i18n::{T, num, size};
 use protocol::sizing::{self, Latency, Resource, SAMPLE_SECONDS, Sample};
 use yew::prelude::*;
 
-use super::figures::{self, bytes_per_second, run_name, size};
+use super::figures::{self, bytes_per_second, run_name};
 use super::summary::no_report;
 use crate::components::chart::{Chart, ChartData, Mark, MarkKind, Series, Stroke, Threshold, Unit};
 use crate::state::sizing::Run;

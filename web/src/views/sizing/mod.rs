@@ -8,11 +8,10 @@ mod quoted;
 mod results;
 mod summary;
 
-use i18n::{T, num};
+use i18n::{T, num, size};
 use protocol::sizing::{MEMORY_LIMIT, Parameters, Phase, Plan, Progress, Tier};
 use yew::prelude::*;
 
-use self::figures::size;
 use self::form::Fields;
 use self::results::Results;
 use crate::keys::focus;
@@ -179,9 +178,9 @@ fn introduction(ui: &Ui) -> Html {
     let t = ui.t;
     let [small, medium, _] = Tier::ALL.map(Tier::parameters);
     let examples = [
-        ("quota", t.s("sizing.example.quota"), Parameters { compaction_minutes: 0, ..medium }),
-        ("disk", t.s("sizing.example.disk"), Parameters { disk_latency_ms: 50, ..small }),
-        ("watchers", t.s("sizing.example.watchers"), Parameters { watchers: 100, ..small }),
+        ("quota", t.f("sizing.example.quota", &[("quota", size(medium.quota_bytes()))]), Parameters { compaction_minutes: 0, ..medium }),
+        ("disk", t.s("sizing.example.disk").into(), Parameters { disk_latency_ms: 50, ..small }),
+        ("watchers", t.s("sizing.example.watchers").into(), Parameters { watchers: 100, ..small }),
     ];
     html! {
         <div class="sz-introduction">

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use i18n::{T, num};
+use i18n::{T, num, size};
 use protocol::sizing::{Projection, Report, Term};
 use yew::prelude::*;
 
-use super::figures::{self, bytes_per_second, decimal, period, size};
+use super::figures::{self, bytes_per_second, decimal, period};
 use crate::components::chart::{Chart, ChartData, Series, Stroke, Threshold, Unit};
 
 /// The number of intervals on the chart's time axis.
@@ -77,7 +77,7 @@ fn formulas(t: T, p: &Projection) -> Html {
         ("sizing.formula.growth", format!("{} × ({changes})", decimal(p.growth_overhead)), growth.clone()),
         (
             "sizing.formula.time",
-            format!("({} − {initial}) ÷ {growth}", bytes(p.quota_bytes as f64)),
+            format!("({} − {initial}) ÷ {growth}", size(p.quota_bytes)),
             period(t, p.seconds_to_quota),
         ),
     ];
@@ -100,7 +100,7 @@ fn formulas(t: T, p: &Projection) -> Html {
     }
 }
 
-/// Formats a size without rounding it to a larger unit.
+/// Formats the exact size of one object or change.
 fn bytes(value: f64) -> String {
     format!("{}\u{a0}B", num(value.round() as u64))
 }

@@ -1,11 +1,11 @@
 //! A run's outcome in brief: its size against the quota, when it would reach the quota, and which resource causes that.
 
-use i18n::{T, num, percent};
+use i18n::{T, num, percent, size};
 use protocol::lesson::SizingTab;
 use protocol::sizing::{MarkKind, Measured, Projection};
 use yew::prelude::*;
 
-use super::figures::{self, period, run_name, size};
+use super::figures::{self, period, run_name};
 use super::start;
 use crate::host;
 use crate::state::sizing::{Interruption, Run, Status};

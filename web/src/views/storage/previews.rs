@@ -83,7 +83,7 @@ fn outcome(t: T, before: &Layout, after: &Layout) -> Html {
             <div>
                 <dt>{ title }</dt>
                 <dd data-bytes={to.to_string()}>
-                    if size(from) == size(to) {
+                    if from == to {
                         { t.f("storage.unchanged", &[("size", size(to))]) }
                     } else {
                         { size(from) }
