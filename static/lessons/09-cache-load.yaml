@@ -42,10 +42,10 @@ steps:
       ja: Watchキャッシュが応答したリストは、まだ20件未満です。名前で1個を取得するリクエストはリストではありません。
   after:
     en: >-
-      etcd sent {int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent_1) / 1000} kB during this step.
+      etcd sent {format_size(int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent_1))} during this step.
       For each list it only confirmed its current revision. The watch cache evaluated the selector in memory.
-    ko: 이 단계에서 etcd가 보낸 양은 {int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent_1) / 1000} kB입니다. etcd는 목록마다 현재 리비전만 확인해 주었고, 셀렉터는 워치 캐시가 메모리에서 평가했습니다.
-    ja: このステップでetcdが送信したのは{int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent_1) / 1000} kBです。etcdはリストごとに現在のリビジョンを確認しただけで、セレクターはWatchキャッシュがメモリ上で評価しました。
+    ko: 이 단계에서 etcd가 보낸 양은 {format_size(int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent_1))}입니다. etcd는 목록마다 현재 리비전만 확인해 주었고, 셀렉터는 워치 캐시가 메모리에서 평가했습니다.
+    ja: このステップでetcdが送信したのは{format_size(int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent_1))}です。etcdはリストごとに現在のリビジョンを確認しただけで、セレクターはWatchキャッシュがメモリ上で評価しました。
   hints:
   - en: "`kubectl get` takes a label selector with `-l`."
     ko: "`kubectl get` 명령에 `-l` 플래그로 레이블 셀렉터를 지정합니다."
@@ -180,10 +180,10 @@ steps:
       ja: このステップでetcdが応答したリストは、まだ20件未満です。
   after:
     en: >-
-      etcd sent {int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent_4) / 1000} kB, compared with {int(was.sent_2 - was.sent_1) / 1000} kB with the cache.
+      etcd sent {format_size(int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent_4))}, compared with {format_size(int(was.sent_2 - was.sent_1))} with the cache.
       Without it, the cost of a list depends on what is stored, not on what is returned.
-    ko: etcd가 보낸 양은 {int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent_4) / 1000} kB이고, 캐시가 있을 때는 {int(was.sent_2 - was.sent_1) / 1000} kB였습니다. 캐시가 없으면 목록의 비용은 반환하는 양이 아니라 저장된 양에 비례합니다.
-    ja: etcdが送信したのは{int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent_4) / 1000} kBで、キャッシュがあるときは{int(was.sent_2 - was.sent_1) / 1000} kBでした。キャッシュがないと、リストのコストは返す量ではなく保存されている量で決まります。
+    ko: etcd가 보낸 양은 {format_size(int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent_4))}이고, 캐시가 있을 때는 {format_size(int(was.sent_2 - was.sent_1))}였습니다. 캐시가 없으면 목록의 비용은 반환하는 양이 아니라 저장된 양에 비례합니다.
+    ja: etcdが送信したのは{format_size(int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent_4))}で、キャッシュがあるときは{format_size(int(was.sent_2 - was.sent_1))}でした。キャッシュがないと、リストのコストは返す量ではなく保存されている量で決まります。
   hints:
   - en: Use the same loop as in the first step.
     ko: 첫 단계와 같은 루프를 사용하세요.

@@ -111,12 +111,12 @@ steps:
       ja: リビジョン{was.last_update}以降までコンパクションし、数秒待ってください。ページはetcdの次の書き込みまで解放待ちになります。
   after:
     en: >-
-      m1 now uses {members[0].db_size_in_use / 1000} kB of a file of {members[0].db_size / 1000} kB.
+      m1 now uses {format_size(members[0].db_size_in_use)} of a file of {format_size(members[0].db_size)}.
       Free pages are harmless until the file nears the quota, which counts them too.
     ko: >-
-      m1 멤버는 {members[0].db_size / 1000} kB 파일 중 {members[0].db_size_in_use / 1000} kB만 사용합니다.
+      m1 멤버는 {format_size(members[0].db_size)} 파일 중 {format_size(members[0].db_size_in_use)}만 사용합니다.
       빈 페이지도 쿼터에 포함되므로 파일이 쿼터에 가까워지면 문제가 됩니다.
-    ja: m1は、{members[0].db_size / 1000} kBのファイルのうち{members[0].db_size_in_use / 1000} kBを使っています。空きページもクォータの対象になるため、ファイルがクォータに近づくと問題になります。
+    ja: m1は、{format_size(members[0].db_size)}のファイルのうち{format_size(members[0].db_size_in_use)}を使っています。空きページもクォータの対象になるため、ファイルがクォータに近づくと問題になります。
   hints:
   - en: Any revision from the last update on will do.
     ko: 마지막 업데이트 이후의 리비전이면 됩니다.
@@ -162,12 +162,12 @@ steps:
     cel: members[0].role != "stopped" && members[0].db_size < 500000
   after:
     en: >-
-      The files have {members[0].db_size / 1000}, {members[1].db_size / 1000} and {members[2].db_size / 1000} kB.
+      The files have {format_size(members[0].db_size)}, {format_size(members[1].db_size)} and {format_size(members[2].db_size)}.
       They hold the same keys and revisions.
     ko: >-
-      세 파일의 크기는 {members[0].db_size / 1000} kB, {members[1].db_size / 1000} kB, {members[2].db_size / 1000} kB입니다.
+      세 파일의 크기는 {format_size(members[0].db_size)}, {format_size(members[1].db_size)}, {format_size(members[2].db_size)}입니다.
       담고 있는 키와 리비전은 같습니다.
-    ja: ファイルのサイズは{members[0].db_size / 1000} kB、{members[1].db_size / 1000} kB、{members[2].db_size / 1000} kBです。キーとリビジョンはどれも同じです。
+    ja: ファイルのサイズは{format_size(members[0].db_size)}、{format_size(members[1].db_size)}、{format_size(members[2].db_size)}です。キーとリビジョンはどれも同じです。
   hints:
   - en: The second preview shows the result.
     ko: 두 번째 미리 보기에 결과가 나와 있습니다.
@@ -194,9 +194,9 @@ steps:
       ja: すべてのメンバーのファイルを500 kB未満にする
     cel: members.all(m, m.role != "stopped" && m.db_size < 500000)
     unmet:
-      en: m2 has {members[1].db_size / 1000} kB, and m3 has {members[2].db_size / 1000} kB.
-      ko: "m2: {members[1].db_size / 1000} kB, m3: {members[2].db_size / 1000} kB."
-      ja: m2は{members[1].db_size / 1000} kB、m3は{members[2].db_size / 1000} kBです。
+      en: m2 has {format_size(members[1].db_size)}, and m3 has {format_size(members[2].db_size)}.
+      ko: "m2: {format_size(members[1].db_size)}, m3: {format_size(members[2].db_size)}."
+      ja: m2は{format_size(members[1].db_size)}、m3は{format_size(members[2].db_size)}です。
   after:
     en: A member serves no reads or writes while it is defragmented. Do one at a time, and only when much of the file is free.
     ko: 조각 모음 중인 멤버는 읽기와 쓰기를 처리하지 못합니다. 파일에 빈 공간이 많을 때만, 한 번에 하나씩 실행하세요.

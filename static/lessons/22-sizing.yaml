@@ -7,9 +7,9 @@ title:
 track: operations
 minutes: 12
 question:
-  en: Which objects write the most to etcd, and how long does the 2 GiB quota last?
-  ko: etcd에 가장 많이 쓰는 오브젝트는 무엇이고, 2 GiB 쿼터는 얼마나 버틸까요?
-  ja: etcdに最も多く書き込むオブジェクトはどれで、2 GiBのクォータはどのくらい持つでしょうか。
+  en: Which objects write the most to etcd, and how long does the 2.1 GB quota last?
+  ko: etcd에 가장 많이 쓰는 오브젝트는 무엇이고, 2.1 GB 쿼터는 얼마나 버틸까요?
+  ja: etcdに最も多く書き込むオブジェクトはどれで、2.1 GBのクォータはどのくらい持つでしょうか。
 world: {profile: kubeadm, nodes: 1, apiserver_flags: --etcd-compaction-interval=0}
 setup:
 - sleep: 25s
@@ -129,10 +129,10 @@ steps:
       ja: オブジェクト自体はクォータの約1%です。残りは古いリビジョンが埋め、その中ではLeaseが最大です。
   after:
     en: >-
-      A quota of 8 GiB would only last four times as long. With compaction the size levels off; set the interval to 5 minutes and
+      A quota of 8.6 GB would only last four times as long. With compaction the size levels off; set the interval to 5 minutes and
       run again to compare.
-    ko: 쿼터를 8 GiB로 늘려도 네 배 더 버틸 뿐입니다. 컴팩션을 하면 크기가 일정해집니다. 주기를 5분으로 바꿔 다시 실행하면 비교할 수 있습니다.
-    ja: クォータを8 GiBにしても、4倍の時間しか持ちません。コンパクションがあればサイズは頭打ちになります。間隔を5分にして再実行すると比較できます。
+    ko: 쿼터를 8.6 GB로 늘려도 네 배 더 버틸 뿐입니다. 컴팩션을 하면 크기가 일정해집니다. 주기를 5분으로 바꿔 다시 실행하면 비교할 수 있습니다.
+    ja: クォータを8.6 GBにしても、4倍の時間しか持ちません。コンパクションがあればサイズは頭打ちになります。間隔を5分にして再実行すると比較できます。
 # 4: what the lab cannot measure
 - text:
     en: Sizing guides also recommend hardware. Look up the row for 200 nodes.

@@ -63,9 +63,9 @@ steps:
       ja: すべてのメンバーをクォータの80%未満にする
     cel: members.all(m, m.role != "stopped" && (m.quota == 0 || m.db_size * 5 < m.quota * 4))
     unmet:
-      en: The files have {members[0].db_size / 1000}, {members[1].db_size / 1000} and {members[2].db_size / 1000} kB.
-      ko: 파일 크기는 {members[0].db_size / 1000} kB, {members[1].db_size / 1000} kB, {members[2].db_size / 1000} kB입니다.
-      ja: ファイルのサイズは{members[0].db_size / 1000} kB、{members[1].db_size / 1000} kB、{members[2].db_size / 1000} kBです。
+      en: The files have {format_size(members[0].db_size)}, {format_size(members[1].db_size)} and {format_size(members[2].db_size)}.
+      ko: 파일 크기는 {format_size(members[0].db_size)}, {format_size(members[1].db_size)}, {format_size(members[2].db_size)}입니다.
+      ja: ファイルのサイズは{format_size(members[0].db_size)}、{format_size(members[1].db_size)}、{format_size(members[2].db_size)}です。
   - text:
       en: Create `check`, with `orders` intact
       ko: "`orders` 컨피그맵을 유지한 채 `check` 컨피그맵 생성"

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use trace::{Client, ReadSource};
 
 /// All valid names. Functions end in `()`.
-const NAMES: [&str; 35] = [
+const NAMES: [&str; 36] = [
     "revision",
     "compacted",
     "members",
@@ -28,6 +28,7 @@ const NAMES: [&str; 35] = [
     "page()",
     "file()",
     "metric()",
+    "format_size()",
     "object()",
     "objects()",
     "size()",
@@ -301,6 +302,10 @@ impl Scope for GoalScope<'_> {
             ("metric", [Value::Text(process), Value::Text(name)]) => {
                 session.probe().metric(process, name).map(Value::Double)
             }
+            ("format_size", [Value::Int(bytes)]) => match u64::try_from(*bytes) {
+                Ok(bytes) => Ok(i18n::size(bytes).as_str().into()),
+                Err(_) => Err(format!("format_size: {bytes} is negative")),
+            },
             ("object", [Value::Text(resource), Value::Text(namespace), Value::Text(name), rest @ ..]) => {
                 let server = match rest {
                     [] => None,

@@ -143,7 +143,7 @@ impl ResultFile {
             version: u32,
         }
         if bytes.len() > MAX_FILE_SIZE {
-            return Err(format!("longer than {} MB", MAX_FILE_SIZE >> 20));
+            return Err(format!("longer than {}", i18n::size(MAX_FILE_SIZE as u64)));
         }
         let head: Head = serde_json::from_slice(bytes).map_err(|e| format!("not a result file: {e}"))?;
         if head.format != FORMAT {

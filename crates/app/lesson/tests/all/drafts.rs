@@ -36,6 +36,7 @@ fn a_changed_goal_is_evaluated_in_the_running_cluster() {
     };
     assert!(is_met(r#"leader != "" && leader != was.leader"#));
     assert!(!is_met("revision < 0"));
+    assert!(is_met(r#"format_size(2147483648).matches("^2[.]1.GB$")"#));
     assert!(is_met(r#"requests.exists(r, r.resource == "pods")"#));
 }
 
