@@ -29,6 +29,7 @@ test("the keyboard selects pages, and the buttons compact, defragment and save",
   expect(await bytes(app, "size")).toBeGreaterThan(1_080_000);
   await maintain(app, '[data-do="defragment"]');
   expect(await bytes(app, "size")).toBeLessThan(1_000_000);
+  await app.expectText('[data-cell="earlier-size"]', /earlier size: \d\.\d\sMB/);
 
   const snapshot = await app.download('[data-do="save-snapshot"]');
   expect(snapshot.name).toMatch(/^m1-revision-\d+\.db$/);

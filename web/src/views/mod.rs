@@ -127,6 +127,7 @@ pub fn main(
                 read_only={file}
                 cluster={session.cluster.clone()}
                 selection={view.storage.clone()}
+                restores={session.timeline.restores}
                 {paused}
                 {size}
             />

@@ -24,6 +24,7 @@ pub mod key_list;
 mod key_material;
 pub mod keys;
 pub mod notice;
+pub mod page_scale;
 pub mod query;
 pub mod raft_log;
 pub mod scenario;

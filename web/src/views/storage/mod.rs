@@ -6,6 +6,8 @@ mod page_map;
 mod previews;
 mod sizes;
 
+use std::cell::RefCell;
+
 use protocol::lesson::StorageTab;
 use protocol::query::storage::Owner;
 use protocol::query::{Cluster, RaftRole};
@@ -18,6 +20,7 @@ use crate::components::size::Size;
 use crate::query::{self, use_query};
 use crate::state::Ptr;
 use crate::state::files::{Download, FilesAction};
+use crate::state::page_scale::PeakSizes;
 use crate::state::storage::{StorageAction, StorageSelection};
 use crate::state::upload::Target;
 use crate::state::view::ViewAction;
@@ -38,6 +41,8 @@ pub struct Props {
     pub selection: StorageSelection,
     /// Whether the database is that of a file which the user opened, and not a member's.
     pub read_only: bool,
+    /// Changes with each rewind and new cluster, after which earlier file sizes no longer apply.
+    pub restores: u32,
     pub paused: bool,
     pub size: Size,
 }
@@ -60,6 +65,10 @@ pub fn storage_view(props: &Props) -> Html {
     let zoomed =
         page.as_ref().filter(|_| selection.zoomed).map(|page| query::page_map(selection.member, page.id));
     let zoomed_map = use_query(zoomed).found();
+    let peaks = use_memo(props.restores, |_| RefCell::new(PeakSizes::default()));
+    let extent = database.as_ref().and_then(|database| {
+        Some(peaks.borrow_mut().record(&database.owner.as_ref()?.name, database.file.map.pages))
+    });
     let tabbed = size.height < MIN_FULL_HEIGHT;
     let shows = |tab| !tabbed || selection.tab == tab;
     let stopped = props
@@ -76,7 +85,13 @@ pub fn storage_view(props: &Props) -> Html {
                     { sizes::file(ui, database) }
                     { sizes::limits(ui, database, &props.cluster.members, props.paused) }
                     if shows(StorageTab::Pages) {
-                        <PageMapPanel ui={ui.clone()} database={database.clone()} {page} {zoomed_map} />
+                        <PageMapPanel
+                            ui={ui.clone()}
+                            database={database.clone()}
+                            extent={extent.unwrap_or_default()}
+                            {page}
+                            {zoomed_map}
+                        />
                     }
                     if shows(StorageTab::Space) {
                         { listing::panel(ui, database, selection.listing) }

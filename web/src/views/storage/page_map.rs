@@ -5,12 +5,13 @@
 
 use std::fmt::Write;
 
-use protocol::query::storage::{Database, Page, PageMap, PageRef, PageUse};
+use protocol::query::storage::{Database, MAX_CELLS, Page, PageMap, PageRef, PageUse};
 use yew::prelude::*;
 
 use super::select;
 use crate::components::size::use_size;
 use crate::state::Ptr;
+use crate::state::page_scale::{Extent, ScaledMap};
 use crate::state::storage::StorageAction;
 use crate::ui::Ui;
 use i18n::num;
@@ -79,13 +80,22 @@ impl Grid {
         })
     }
 
-    /// Draws cells. The patterns that fill them are in [`patterns`].
-    pub fn draw(self, cells: &[PageUse]) -> Html {
+    /// Returns the path of one outline around the first `count` cells.
+    fn boundary(self, count: usize) -> String {
+        let (x, y) = self.corner(count.saturating_sub(1));
+        let (end, width) = (x + self.pitch - 2, count.min(self.columns) * self.pitch - 2);
+        format!("M0.5 0.5H{width}.5V{y}.5H{end}.5v{}H0.5z", self.pitch - 1)
+    }
+
+    /// Draws the cells of a map, inside an outline of its earlier size. Their patterns are in [`patterns`].
+    pub fn draw(self, map: &ScaledMap) -> Html {
+        let cells = &map.cells;
         let of = |usage| (0..cells.len()).filter(move |cell| cells[*cell] == usage);
         let letters =
             USES.into_iter().filter(|(.., letter)| !letter.is_empty() && self.pitch >= LETTER_PITCH);
         html! {
             <>
+                if let Some(count) = map.earlier_cells { <path class="released" d={self.boundary(count)} /> }
                 { for USES.map(|(usage, class, _)| html! { <path {class} d={self.squares(of(usage), false)} /> }) }
                 <path class="current" d={self.squares(of(PageUse::Mixed), true)} />
                 { for letters.flat_map(|(usage, class, letter)| of(usage).map(move |cell| {
@@ -136,18 +146,22 @@ fn moved(key: &str, page: Option<&Page>, step: u64, columns: u64, pages: u64) ->
 pub struct Props {
     pub ui: Ui,
     pub database: Ptr<Database>,
+    pub extent: Extent,
     pub zoomed_map: Option<Ptr<PageMap>>,
     pub page: Option<Ptr<Page>>,
 }
 
 #[component(PageMapPanel)]
-pub fn page_map_panel(Props { ui, database, zoomed_map, page }: &Props) -> Html {
+pub fn page_map_panel(Props { ui, database, extent, zoomed_map, page }: &Props) -> Html {
     let (t, node) = (ui.t, use_node_ref());
     let size = use_size(&node).unwrap_or_default();
-    let (map, pages) = (zoomed_map.as_deref().unwrap_or(&database.file.map), database.file.map.pages);
-    let grid =
-        Grid::fit(map.cells.len(), (size.width as usize, size.height as usize), size.font as usize * 2);
-    let (first, step, count) = (map.first, map.pages_per_cell.max(1), map.cells.len());
+    let (pages, first) = (database.file.map.pages, zoomed_map.as_ref().map_or(0, |map| map.first));
+    let map = match zoomed_map {
+        Some(map) => ScaledMap::new(map, Extent::default(), MAX_CELLS),
+        None => ScaledMap::new(&database.file.map, *extent, MAX_CELLS),
+    };
+    let grid = Grid::fit(map.capacity, (size.width as usize, size.height as usize), size.font as usize * 2);
+    let (step, count) = (map.pages_per_cell, map.cells.len());
     let onclick = {
         let (ui, node) = (ui.clone(), node.clone());
         move |e: MouseEvent| {
@@ -187,6 +201,7 @@ pub fn page_map_panel(Props { ui, database, zoomed_map, page }: &Props) -> Html 
         None if step > 1 => t.f("storage.map.grouped", &counts),
         None => t.f("storage.map.pages", &counts),
     };
+    let earlier_size = i18n::size(extent.earlier * u64::from(database.page_size));
     let (zoomed, zoom_ui) = (zoomed_map.is_some(), ui.clone());
     let value = page
         .as_ref()
@@ -220,7 +235,7 @@ pub fn page_map_panel(Props { ui, database, zoomed_map, page }: &Props) -> Html 
                 {onkeydown}
             >
                 <svg class="page-cells" aria-hidden="true">
-                    { grid.draw(&map.cells) }
+                    { grid.draw(&map) }
                     <path class="selected" d={outline} />
                 </svg>
             </div>
@@ -228,6 +243,12 @@ pub fn page_map_panel(Props { ui, database, zoomed_map, page }: &Props) -> Html 
                 { for USES.iter().filter(|(usage, ..)| map.cells.contains(usage)).map(|(_, name, letter)| html! {
                 <li><i class={*name} aria-hidden="true">{ *letter }</i>{ t.f(&format!("storage.use.{name}"), &[]) }</li>
             }) }
+                if map.earlier_cells.is_some() {
+                    <li data-cell="earlier-size">
+                        <i class="released" aria-hidden="true" />
+                        { t.f("storage.map.earlier", &[("size", earlier_size)]) }
+                    </li>
+                }
             </ul>
         </section>
     }

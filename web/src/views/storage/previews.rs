@@ -1,16 +1,18 @@
 //! The file as compaction and defragmentation would leave it, with the buttons that run them.
 
-use protocol::query::storage::{Database, Layout, PageUse};
+use protocol::query::storage::{Database, Layout};
 use yew::prelude::*;
 
 use super::etcdctl;
 use super::page_map::Grid;
 use crate::actions::command;
+use crate::state::page_scale::{Extent, ScaledMap};
 use crate::ui::Ui;
 use i18n::{T, num, size};
 
 /// The size of a miniature page map, in px.
 const MINIATURE: (usize, usize) = (160, 56);
+const MINIATURE_CELLS: usize = 560;
 
 /// Renders the previews of compaction and defragmentation.
 pub fn panels(ui: &Ui, database: &Database, paused: bool) -> Html {
@@ -31,6 +33,7 @@ pub fn panels(ui: &Ui, database: &Database, paused: bool) -> Html {
         })
     };
     let (file, compactable) = (&database.file, database.compacted < database.revision);
+    let largest = file.map.pages.max(database.after_compaction.map.pages);
     let revision = [("revision", num(database.revision.unsigned_abs()))];
     let defragment = match owner {
         Some(owner) => t.f("storage.defragment.member", &[("name", owner.name.clone())]),
@@ -55,7 +58,7 @@ pub fn panels(ui: &Ui, database: &Database, paused: bool) -> Html {
                     <h4>{ t.f("storage.compact.title", &revision) }</h4>
                     { button("compact", t.s("storage.compact"), &compact_command, compactable) }
                 </div>
-                { outcome(t, file, &database.after_compaction) }
+                { outcome(t, file, &database.after_compaction, largest) }
                 <p class="ink2">{ t.s(effect_key) }</p>
             </section>
             <section data-cell="after-both">
@@ -63,21 +66,17 @@ pub fn panels(ui: &Ui, database: &Database, paused: bool) -> Html {
                     <h4>{ defragment }</h4>
                     { button("defragment", t.s("storage.defragment"), "defrag", true) }
                 </div>
-                { outcome(t, &database.after_compaction, &database.after_both) }
+                { outcome(t, &database.after_compaction, &database.after_both, largest) }
                 <p class="ink2">{ defragment_note }</p>
             </section>
         </div>
     }
 }
 
-/// Renders the pages and sizes after an operation. The miniature has the scale of the file before it.
-fn outcome(t: T, before: &Layout, after: &Layout) -> Html {
-    let pages = before.map.pages.max(after.map.pages);
-    let pages_per_cell = pages.div_ceil(560).max(1);
-    let grid = Grid::fit(pages.div_ceil(pages_per_cell) as usize, MINIATURE, 8);
-    let sample = |page: u64| after.map.cells.get((page / after.map.pages_per_cell.max(1)) as usize).copied();
-    let cells: Vec<PageUse> =
-        (0..after.map.pages).step_by(pages_per_cell as usize).filter_map(sample).collect();
+/// Renders the pages and sizes after an operation. The miniature has the scale of a file of `largest` pages.
+fn outcome(t: T, before: &Layout, after: &Layout, largest: u64) -> Html {
+    let map = ScaledMap::new(&after.map, Extent { earlier: before.map.pages, largest }, MINIATURE_CELLS);
+    let grid = Grid::fit(map.capacity, MINIATURE, 8);
     let change = |title: &'static str, from: u64, to: u64| {
         html! {
             <div>
@@ -102,16 +101,7 @@ fn outcome(t: T, before: &Layout, after: &Layout) -> Html {
                 height={MINIATURE.1.to_string()}
                 aria-hidden="true"
             >
-                if after.size < before.size {
-                    <rect
-                        class="released"
-                        x="0.5"
-                        y="0.5"
-                        width={(grid.columns * grid.pitch - 1).to_string()}
-                        height={(grid.rows * grid.pitch - 1).to_string()}
-                    />
-                }
-                { grid.draw(&cells) }
+                { grid.draw(&map) }
             </svg>
             <dl class="facts">
                 { change(t.s("storage.in-use"), before.size_in_use, after.size_in_use) }
