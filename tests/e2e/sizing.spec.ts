@@ -83,3 +83,15 @@ test("a run that is too large, cancelled or out of memory leaves the user's clus
   expect(await app.text('[data-cell="scaled"]')).toBe("Measured on a smaller cluster: 13 nodes, 5 Pods.");
   expect(await app.run("etcdctl get /mine --print-value-only; kubectl get ns | grep -c load-")).toBe("kept\n0");
 });
+
+test("a question about latency is answered first", async ({ open }) => {
+  const app = await open({ view: "sizing" });
+  await app.click('[data-example="disk"]');
+  await app.do("sizing-cancel");
+  await app.fill(field("pods"), "20");
+  await app.fill(field("duration-minutes"), "1");
+  await app.do("sizing-run");
+  await finished(app, 2);
+  await expect(app.locator(".sz-headline")).toHaveText([/^A typical write takes \d{2,3}\.\d\sms$/]);
+  expect(await app.text(".sz-charts figcaption")).toBe("Commit latency");
+});

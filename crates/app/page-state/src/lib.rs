@@ -32,6 +32,7 @@ pub mod selection;
 pub mod session;
 pub mod short_names;
 pub mod sizing;
+pub mod sizing_answer;
 pub mod snapshot;
 pub mod stepper;
 pub mod storage;

@@ -4,6 +4,7 @@ use protocol::lesson::SizingTab;
 use protocol::sizing::{MEMORY_LIMIT, Parameter, Parameters, Plan, Progress, Report, Sample, Tier, Update};
 
 use super::Ptr;
+use crate::sizing_answer::Question;
 
 /// The number of runs that are kept for comparison.
 const MAX_RUNS: usize = 8;
@@ -147,6 +148,8 @@ pub struct Run {
     pub number: u32,
     /// What it measures.
     pub plan: Plan,
+    /// What it is to answer.
+    pub question: Question,
     /// How far it has got.
     pub status: Status,
 }
@@ -179,6 +182,8 @@ impl Run {
 pub struct Sizing {
     /// The parameters of the next run.
     pub form: Form,
+    /// What the next run is to answer. It lasts while the parameters are edited.
+    pub question: Question,
     /// The tab of the results.
     pub tab: SizingTab,
     /// Oldest first. All but the last have a report.
@@ -192,6 +197,8 @@ pub struct Sizing {
 pub enum SizingAction {
     /// Replaces the whole form.
     Set(Form),
+    /// Replaces the form with the parameters of a question.
+    Ask(Question, Parameters),
     /// Keeps the values, but no longer as a tier's.
     Customize,
     /// Sets the text of a field.
@@ -216,7 +223,10 @@ impl Sizing {
     /// Applies an action.
     pub fn apply(&mut self, action: SizingAction) {
         match action {
-            SizingAction::Set(form) => self.form = form,
+            SizingAction::Set(form) => (self.form, self.question) = (form, Question::Size),
+            SizingAction::Ask(question, parameters) => {
+                (self.form, self.question) = (Form::new(parameters), question)
+            }
             SizingAction::Customize => self.form.tier = None,
             SizingAction::Edit(parameter, text) => self.form.edit(parameter, text),
             SizingAction::WatchCache(on) => (self.form.parameters.watch_cache, self.form.tier) = (on, None),
@@ -228,7 +238,7 @@ impl Sizing {
                     self.runs.remove(usize::from(self.compared == Some(self.runs[0].number)));
                 }
                 let status = Status::Running(Progress::default());
-                self.runs.push(Ptr::new(Run { number: self.shown, plan, status }));
+                self.runs.push(Ptr::new(Run { number: self.shown, plan, question: self.question, status }));
             }
             SizingAction::Update(number, update) => self.advance(number, |samples| match update {
                 Update::Running(progress) => {
@@ -270,7 +280,8 @@ impl Sizing {
 
     fn advance(&mut self, number: u32, status: impl FnOnce(Vec<Sample>) -> Status) {
         let Some((run, progress)) = self.running().filter(|(run, _)| run.number == number) else { return };
-        let run = Run { number, plan: run.plan, status: status(progress.samples.clone()) };
+        let run =
+            Run { number, plan: run.plan, question: run.question, status: status(progress.samples.clone()) };
         self.runs.pop();
         self.runs.push(Ptr::new(run));
     }
@@ -321,6 +332,25 @@ mod tests {
     fn unknown_choices_in_a_url_are_reported() {
         let form = Form::from_params(|name| ["tier", "watch-cache"].contains(&name).then(|| "off".into()));
         assert_eq!(form.ignored, ["tier=off", "watch-cache=off"]);
+    }
+
+    #[test]
+    fn a_question_lasts_until_the_form_is_replaced() {
+        let mut sizing = Sizing::default();
+        let mut question_after = |action| {
+            sizing.apply(action);
+            sizing.apply(SizingAction::Start(sizing.form.plan().unwrap()));
+            sizing.shown().unwrap().question
+        };
+        assert_eq!(
+            question_after(SizingAction::Ask(Question::Latency, Tier::Small.parameters())),
+            Question::Latency
+        );
+        assert_eq!(
+            question_after(SizingAction::Edit(Parameter::DiskLatencyMs, "5".into())),
+            Question::Latency
+        );
+        assert_eq!(question_after(SizingAction::Set(Form::default())), Question::Size);
     }
 
     #[test]

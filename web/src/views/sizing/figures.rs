@@ -67,14 +67,6 @@ pub fn bytes_per_second(t: T, value: f64) -> String {
     Unit::BytesPerSecond.format(t, value)
 }
 
-/// Formats a time in the largest unit of which it has at least two.
-pub fn period(t: T, seconds: u64) -> String {
-    let units = [(86_400, "sizing.days"), (3_600, "sizing.hours"), (60, "sizing.minutes")];
-    let (unit, key) =
-        units.into_iter().find(|(unit, _)| seconds >= 2 * unit).unwrap_or((1, "sizing.seconds"));
-    t.f(key, &[("n", decimal((seconds as f64 / unit as f64 * 10.0).round() / 10.0))])
-}
-
 /// Renders a table of row names and numbers. `current` is the index of a row to mark.
 pub fn table(label: &str, head: &[&str], rows: Vec<Vec<String>>, current: Option<usize>) -> Html {
     html! {
@@ -92,16 +84,5 @@ pub fn table(label: &str, head: &[&str], rows: Vec<Vec<String>>, current: Option
                 </tbody>
             </table>
         </div>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_period_has_the_largest_unit_that_fits_twice() {
-        let periods = [1, 600, 100_000, 259_200].map(|seconds| period(T(i18n::Lang::En), seconds));
-        assert_eq!(periods, ["1 second", "10 minutes", "27.8 hours", "3 days"]);
     }
 }

@@ -10,6 +10,7 @@ use super::figures::{self, bytes_per_second, run_name};
 use super::summary::no_report;
 use crate::components::chart::{Chart, ChartData, Mark, MarkKind, Series, Stroke, Threshold, Unit};
 use crate::state::sizing::Run;
+use crate::state::sizing_answer::Question;
 
 #[derive(Clone, Copy, PartialEq)]
 enum Plot {
@@ -126,14 +127,21 @@ fn common_top(charts: &[ChartData]) -> f64 {
     quotas.filter(|quota| *quota <= 5.0 * top).fold(top, f64::max)
 }
 
-/// Renders each chart for each run, on the same axes.
-pub fn render(t: T, runs: &[&Run], table: bool) -> Html {
+/// Renders each chart for each run, on the same axes. The question's chart is first.
+pub fn render(t: T, runs: &[&Run], question: Question, table: bool) -> Html {
     let end = runs.iter().map(|run| run.plan.parameters.duration_minutes * 60).max().unwrap_or(0);
     let caption = |title: &str, run: &Run| match runs.len() {
         1 => title.to_owned(),
         _ => format!("{title} · {}", run_name(t, run.number)),
     };
-    let charts = Plot::ALL.into_iter().flat_map(|plot| {
+    let first = match question {
+        Question::Size => Plot::Size,
+        Question::Latency => Plot::Latency,
+        Question::FanOut => Plot::FanOut,
+    };
+    let mut plots = Plot::ALL;
+    plots.sort_by_key(|plot| *plot != first);
+    let charts = plots.into_iter().flat_map(|plot| {
         let all: Vec<ChartData> = runs.iter().map(|run| plot.data(t, run, end)).collect();
         let min_top = common_top(&all);
         runs.iter().zip(all).map(move |(run, data)| {

@@ -16,6 +16,7 @@ use self::form::Fields;
 use self::results::Results;
 use crate::keys::focus;
 use crate::state::sizing::{Form, Interruption, Sizing, SizingAction, Status};
+use crate::state::sizing_answer::Question;
 use crate::state::view::ViewAction;
 use crate::ui::{Seg, Ui};
 
@@ -178,22 +179,37 @@ fn introduction(ui: &Ui) -> Html {
     let t = ui.t;
     let [small, medium, _] = Tier::ALL.map(Tier::parameters);
     let examples = [
-        ("quota", t.f("sizing.example.quota", &[("quota", size(medium.quota_bytes()))]), Parameters { compaction_minutes: 0, ..medium }),
-        ("disk", t.s("sizing.example.disk").into(), Parameters { disk_latency_ms: 50, ..small }),
-        ("watchers", t.s("sizing.example.watchers").into(), Parameters { watchers: 100, ..small }),
+        (
+            "quota",
+            Question::Size,
+            t.f("sizing.example.quota", &[("quota", size(medium.quota_bytes()))]),
+            Parameters { compaction_minutes: 0, ..medium },
+        ),
+        (
+            "disk",
+            Question::Latency,
+            t.s("sizing.example.disk").into(),
+            Parameters { disk_latency_ms: 50, ..small },
+        ),
+        (
+            "watchers",
+            Question::FanOut,
+            t.s("sizing.example.watchers").into(),
+            Parameters { watchers: 100, ..small },
+        ),
     ];
     html! {
         <div class="sz-introduction">
             <p>{ t.s("sizing.introduction") }</p>
             <h4>{ t.s("sizing.examples") }</h4>
             <ul>
-                { for examples.map(|(name, question, parameters)| {
+                { for examples.map(|(name, question, text, parameters)| {
                 let ui = ui.clone();
                 let onclick = move |_| {
-                    dispatch(&ui, SizingAction::Set(Form::new(parameters)));
+                    dispatch(&ui, SizingAction::Ask(question, parameters));
                     start(&ui, Plan::new(parameters, MEMORY_LIMIT));
                 };
-                html! { <li><button class="btn" data-example={name} {onclick}>{ question }</button></li> }
+                html! { <li><button class="btn" data-example={name} {onclick}>{ text }</button></li> }
             }) }
             </ul>
             { figures::legend(t) }

@@ -6,8 +6,9 @@ use i18n::{T, num, size};
 use protocol::sizing::{Projection, Report, Term};
 use yew::prelude::*;
 
-use super::figures::{self, bytes_per_second, decimal, period};
+use super::figures::{self, bytes_per_second, decimal};
 use crate::components::chart::{Chart, ChartData, Series, Stroke, Threshold, Unit};
+use crate::state::sizing_answer::period;
 
 /// The number of intervals on the chart's time axis.
 const STEPS: u32 = 50;

@@ -47,7 +47,9 @@ pub fn results(props: &Props) -> Html {
         <div class={classes!("sz-runs", compared.is_some().then_some("sz-pair"))}>
             if props.runs.len() > 1 { { selectors(props) } }
             if let [a, b] = runs[..] { { differences(t, a, b) } }
-            <div class="sz-columns">{ for runs.iter().map(|run| summary::render(ui, run)) }</div>
+            <div class="sz-columns">
+                { for runs.iter().map(|run| summary::render(ui, run, shown.question)) }
+            </div>
             <div class="sz-tools">
                 <Seg label={t.s("sizing.kind")} {options} chosen={*tab as usize} {choose} />
                 <span class="sp" />
@@ -55,7 +57,7 @@ pub fn results(props: &Props) -> Html {
             </div>
             { figures::definition(t, *tab) }
             { match tab {
-                SizingTab::Measured => measured::render(t, &runs, *table),
+                SizingTab::Measured => measured::render(t, &runs, shown.question, *table),
                 SizingTab::Projected => per_report(&|report| projected::render(t, report, *table)),
                 SizingTab::Quoted => per_report(&|report| quoted::render(t, &report.quoted)),
             } }

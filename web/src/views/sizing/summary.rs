@@ -1,18 +1,19 @@
-//! A run's outcome in brief: its size against the quota, when it would reach the quota, and which resource causes that.
+//! A run's outcome in brief: the answer to its question, and what went wrong.
 
 use i18n::{T, num, percent, size};
 use protocol::lesson::SizingTab;
-use protocol::sizing::{MarkKind, Measured, Projection};
+use protocol::sizing::{MarkKind, Measured, Report};
 use yew::prelude::*;
 
-use super::figures::{self, period, run_name};
+use super::figures::{self, run_name};
 use super::start;
 use crate::host;
 use crate::state::sizing::{Interruption, Run, Status};
+use crate::state::sizing_answer::{self, Answer, Question, period};
 use crate::ui::Ui;
 
 /// Renders the summary, with a CSV download once the run has finished.
-pub fn render(ui: &Ui, run: &Run) -> Html {
+pub fn render(ui: &Ui, run: &Run, question: Question) -> Html {
     let (t, requested) = (ui.t, run.plan.parameters);
     let export = match &run.status {
         Status::Done { csv, .. } => {
@@ -42,16 +43,38 @@ pub fn render(ui: &Ui, run: &Run) -> Html {
             </div>
             if let Status::Interrupted(why, _) = &run.status { { interruption(ui, run, why) } }
             if let Some(report) = run.report() { { failures(t, &report.measured) } }
-            <div class="sz-cards">
-                <div class="sz-box sz-measured">
-                    { figures::tag(t, SizingTab::Measured) }
-                    { database(t, run) }
-                </div>
+            { cards(t, run, question) }
+        </div>
+    }
+}
+
+/// Renders the measured answer and, for the size, the projected one.
+fn cards(t: T, run: &Run, question: Question) -> Html {
+    let measured = run.plan.measured();
+    let growth = |report: &Report| {
+        sizing_answer::growth(t, &report.projected.requested, 60 * measured.duration_minutes)
+    };
+    html! {
+        <div class="sz-cards">
+            <div class="sz-box sz-measured" data-cell="measured">
+                { figures::tag(t, SizingTab::Measured) }
+                { match question {
+                    Question::Size => database(t, run),
+                    Question::Latency => answer(t, run, |report| sizing_answer::latency(t, &report.measured.summary)),
+                    Question::FanOut => answer(t, run, |report| sizing_answer::fan_out(t, &report.measured.summary)),
+                } }
+                if run.plan.divisor > 1 {
+                    <p class="strong" data-cell="scaled">
+                        { t.f("sizing.scaled", &[("cluster", figures::cluster(t, measured.nodes, measured.pods))]) }
+                    </p>
+                }
+            </div>
+            if question == Question::Size {
                 <div class="sz-box sz-projected" data-cell="verdict">
                     { figures::tag(t, SizingTab::Projected) }
-                    { run.report().map_or_else(|| no_report(t, run), |report| verdict(t, &report.projected.requested)) }
+                    { answer(t, run, growth) }
                 </div>
-            </div>
+            }
         </div>
     }
 }
@@ -82,41 +105,14 @@ fn database(t: T, run: &Run) -> Html {
                 { t.f("sizing.size", &[("size", size(bytes)), ("time", period(t, last.seconds.into()))]) }
             </p>
             <p>{ t.f("sizing.size.share", &values) }</p>
-            if run.plan.divisor > 1 {
-                <p class="strong" data-cell="scaled">
-                    { t.f("sizing.scaled", &[("cluster", figures::cluster(t, measured.nodes, measured.pods))]) }
-                </p>
-            }
         </>
     }
 }
 
-fn verdict(t: T, projection: &Projection) -> Html {
-    let values = [
-        ("quota", size(projection.quota_bytes)),
-        ("time", period(t, projection.seconds_to_quota)),
-        ("size", size(projection.steady_bytes.unwrap_or_default())),
-    ];
-    let full = projection.seconds_to_quota == 0;
-    let headline = match (projection.steady_bytes, projection.reaches_quota) {
-        _ if full => t.f("sizing.verdict.full", &values),
-        (None, _) => t.f("sizing.verdict.reaches", &values),
-        (Some(_), true) => t.f("sizing.verdict.despite", &values),
-        (Some(_), false) => t.f("sizing.verdict.steady", &values),
-    };
-    let fastest = projection.terms.first().filter(|_| !full);
-    let mut sentences = Vec::new();
-    if !projection.reaches_quota {
-        sentences.push(t.f("sizing.verdict.otherwise", &values));
-    }
-    sentences.extend(fastest.map(|term| {
-        let share = format!("{:.0}", 100.0 * term.growth_share);
-        t.f("sizing.verdict.growth", &[("resource", term.resource.name().into()), ("percent", share)])
-    }));
-    if projection.reaches_quota && fastest.is_none_or(|term| term.resource != projection.largest) {
-        sentences.push(t.f("sizing.verdict.largest", &[("resource", projection.largest.name().into())]));
-    }
-    html! { <><p class="sz-headline">{ headline }</p><p>{ sentences.join(" ") }</p></> }
+/// Renders an answer that needs the run's report.
+fn answer(t: T, run: &Run, answer: impl Fn(&Report) -> Answer) -> Html {
+    let Some(Answer { headline, details }) = run.report().map(answer) else { return no_report(t, run) };
+    html! { <><p class="sz-headline">{ headline }</p><p>{ details.join(" ") }</p></> }
 }
 
 /// Reports the requests that failed, because the figures then describe less load than was requested.

@@ -1,0 +1,155 @@
+//! The question that a sizing run was started with, and the sentences that answer it.
+
+use i18n::{T, duration, num, size};
+use protocol::sizing::{Projection, Sample};
+
+/// What the user wants to know from a run. Its answer and its chart come first.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Question {
+    /// How large does the database get?
+    #[default]
+    Size,
+    /// How long do writes take?
+    Latency,
+    /// How many watch events are sent?
+    FanOut,
+}
+
+/// A headline, and the sentences below it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Answer {
+    /// The answer itself.
+    pub headline: String,
+    /// What qualifies or explains it.
+    pub details: Vec<String>,
+}
+
+/// Answers [`Question::Latency`] from the summary of a whole run.
+pub fn latency(t: T, summary: &Sample) -> Answer {
+    let Some(latency) = summary.commit_latency else {
+        return Answer { headline: t.s("sizing.answer.no-writes").into(), details: Vec::new() };
+    };
+    let time = |ms: f64| [("time", duration((ms * 1e6) as u64))];
+    Answer {
+        headline: t.f("sizing.answer.latency", &time(latency.p50_ms)),
+        details: vec![t.f("sizing.answer.latency.tail", &time(latency.p99_ms))],
+    }
+}
+
+/// Answers [`Question::FanOut`] from the summary of a whole run.
+pub fn fan_out(t: T, summary: &Sample) -> Answer {
+    let rate = |events: f64| {
+        [("n", if events < 10.0 { format!("{events:.1}") } else { num(events.round() as u64) })]
+    };
+    Answer {
+        headline: t.f("sizing.answer.fan-out", &rate(summary.watch_events)),
+        details: vec![t.f("sizing.answer.fan-out.etcd", &rate(summary.etcd_watch_events))],
+    }
+}
+
+/// Answers [`Question::Size`] from the projection of a run that measured `measured_seconds`.
+pub fn growth(t: T, projection: &Projection, measured_seconds: u32) -> Answer {
+    let history = projection.history_seconds.unwrap_or_default();
+    let values = [
+        ("quota", size(projection.quota_bytes)),
+        ("time", period(t, projection.seconds_to_quota)),
+        ("size", size(projection.steady_bytes.unwrap_or_default())),
+        ("history", period(t, history.into())),
+    ];
+    let full = projection.seconds_to_quota == 0;
+    let headline = match (projection.steady_bytes, projection.reaches_quota) {
+        _ if full => t.f("sizing.verdict.full", &values),
+        (None, _) => t.f("sizing.verdict.reaches", &values),
+        (Some(_), true) => t.f("sizing.verdict.despite", &values),
+        (Some(_), false) => t.f("sizing.verdict.steady", &values),
+    };
+    let fastest = projection.terms.first().filter(|_| !full);
+    let mut details = Vec::new();
+    if !projection.reaches_quota {
+        if measured_seconds <= history {
+            details.push(t.s("sizing.verdict.still-growing").into());
+        }
+        details.push(t.f("sizing.verdict.otherwise", &values));
+    }
+    details.extend(fastest.map(|term| {
+        let share = format!("{:.0}", 100.0 * term.growth_share);
+        t.f("sizing.verdict.growth", &[("resource", term.resource.name().into()), ("percent", share)])
+    }));
+    if projection.reaches_quota && fastest.is_none_or(|term| term.resource != projection.largest) {
+        details.push(t.f("sizing.verdict.largest", &[("resource", projection.largest.name().into())]));
+    }
+    Answer { headline, details }
+}
+
+/// Formats a time in the largest unit of which it has at least two.
+pub fn period(t: T, seconds: u64) -> String {
+    let units = [(86_400, "sizing.days"), (3_600, "sizing.hours"), (60, "sizing.minutes")];
+    let (unit, key) =
+        units.into_iter().find(|(unit, _)| seconds >= 2 * unit).unwrap_or((1, "sizing.seconds"));
+    let count = seconds as f64 / unit as f64;
+    let count =
+        if count < 100.0 { ((count * 10.0).round() / 10.0).to_string() } else { num(count.round() as u64) };
+    t.f(key, &[("n", count)])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use protocol::sizing::{Latency, Resource};
+
+    fn text(answer: Answer) -> String {
+        format!("{} | {}", answer.headline, answer.details.join(" ")).replace('\u{a0}', " ")
+    }
+
+    #[test]
+    fn each_question_is_answered_in_its_own_terms() {
+        let summary = Sample {
+            commit_latency: Some(Latency { p50_ms: 52.5, p90_ms: 90.0, p99_ms: 104.0 }),
+            watch_events: 1250.4,
+            etcd_watch_events: 5.62,
+            ..Sample::default()
+        };
+        assert_eq!(
+            text(latency(T::default(), &summary)),
+            "A typical write takes 52.5 ms | That is the median. 99% of the writes take at most 104.0 ms."
+        );
+        assert_eq!(text(latency(T::default(), &Sample::default())), "No write was acknowledged | ");
+        assert_eq!(
+            text(fan_out(T::default(), &summary)),
+            "Clients receive 1,250 watch events per second | etcd sends kube-apiserver 5.6 per second, for all resources."
+        );
+    }
+
+    #[test]
+    fn a_run_that_ends_before_the_size_levels_off_says_so() {
+        let projection = Projection {
+            nodes: 50,
+            pods: 1000,
+            terms: Vec::new(),
+            empty_bytes: 0,
+            initial_overhead: 1.0,
+            growth_overhead: 1.0,
+            initial_bytes: 4_000_000,
+            growth_bytes_per_second: 7000.0,
+            quota_bytes: 2 << 30,
+            seconds_to_quota: 306_000,
+            history_seconds: Some(600),
+            steady_bytes: Some(8_200_000),
+            reaches_quota: false,
+            largest: Resource::Pods,
+        };
+        let headline = "With compaction, grows for 10 minutes and then stays at about 8.2 MB";
+        let otherwise = "Without compaction, the database would reach the 2.1 GB quota in about 3.5 days.";
+        assert_eq!(
+            text(growth(T::default(), &projection, 600)),
+            format!("{headline} | This run ends by then, so its chart shows only the growth. {otherwise}")
+        );
+        assert_eq!(text(growth(T::default(), &projection, 1200)), format!("{headline} | {otherwise}"));
+    }
+
+    #[test]
+    fn a_period_has_the_largest_unit_that_fits_twice() {
+        let periods = [1, 600, 100_000, 259_200].map(|seconds| period(T::default(), seconds));
+        assert_eq!(periods, ["1 second", "10 minutes", "27.8 hours", "3 days"]);
+    }
+}
