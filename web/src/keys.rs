@@ -110,10 +110,7 @@ impl Keys {
             self.ui.frame(FrameAction::Present(false));
         } else if self.active().is_some() {
             self.ui.highlight.dispatch(HighlightAction::Pin(None));
-        } else if matches!(
-            self.view.stepper.position(&self.session.path),
-            Position::Span(_) | Position::Stage(_)
-        ) {
+        } else if self.view.stepper.stage_selected(&self.session.path) {
             step::show(&self.ui, &self.session, Position::Latest);
         } else if self.session.is_rewound() {
             step::return_to_now(&self.ui, &self.session);

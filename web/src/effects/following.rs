@@ -91,6 +91,7 @@ fn use_breakpoints(ui: &Ui, session: &UseReducerHandle<Session>) {
             // A command to follow an earlier request may still be on its way to the engine.
             step::follow(&ui, trace);
             ui.stepper(StepperAction::Go(None, Position::Latest));
+            ui.stepper(StepperAction::ShowStages(true));
             ui.stepper(StepperAction::Play(false));
         }
     });
@@ -153,10 +154,8 @@ fn use_play(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandl
                 let Some((session, view)) = latest.borrow().clone() else { return };
                 let steps = &session.path.steps;
                 let next = view.stepper.next_step(&session.path).unwrap_or(0);
-                if message.is_none()
-                    && steps.failure.is_some()
-                    && steps.landing(next, stride) == steps.failure
-                {
+                let move_to = steps.landing(next, stride).map(|last| next..=last);
+                if message.is_none() && move_to.zip(steps.failure).is_some_and(|(all, step)| all.contains(&step)) {
                     ui.stepper(StepperAction::Play(false));
                 }
                 step::next(&ui, &session, &view);

@@ -56,6 +56,8 @@ pub fn main(
                 cluster: session.cluster.clone(),
                 stepper: view.stepper.clone(),
                 live,
+                paused: session.paused(),
+                lost: session.following.trace.filter(|_| session.trace().is_none()),
                 speed: view.speed,
             };
             let context = StartContext { session: session.clone(), view: view.clone() };

@@ -9,6 +9,7 @@ pub mod api_server;
 pub mod bytes;
 pub mod cluster_changes;
 pub mod course;
+pub mod diagram;
 pub mod documents;
 pub mod encryption;
 pub mod example;

@@ -12,6 +12,8 @@ pub enum Position {
     Latest,
     /// The end of a move that includes this step; see [`protocol::query::Steps::landing`].
     Move(usize, Stride),
+    /// The end of this phase, or its place in the pipeline if it has no step.
+    Phase(Phase),
     /// A specific span, which need not be a step.
     Span(SpanId),
     /// The last step of this stage, or a description of the stage until there is one.
@@ -30,8 +32,8 @@ pub struct Stepper {
     pub playing: bool,
     /// Typed commands pause at their first step.
     pub step_commands: bool,
-    /// The phase whose stages the diagram lists.
-    pub expanded: Option<Phase>,
+    /// The panel shows Stages instead of Summary.
+    stages: bool,
 }
 
 /// A change to the [`Stepper`].
@@ -47,8 +49,20 @@ pub enum StepperAction {
     Play(bool),
     /// Sets [`Stepper::step_commands`].
     StepCommands(bool),
-    /// Lists the stages of a phase, or of none.
-    Expand(Option<Phase>),
+    /// Switches the panel between Summary and Stages.
+    ShowStages(bool),
+}
+
+/// What the panel below the diagram is about.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Screen {
+    /// No request has passed a step.
+    #[default]
+    Start,
+    /// One phase.
+    Phase(Phase),
+    /// The backend commit, which belongs to Store but follows Notify.
+    Disk,
 }
 
 /// A [`Position`] resolved in a request.
@@ -60,32 +74,32 @@ pub struct Cursor {
     pub span: Option<SpanId>,
     /// A selected stage that the request has not passed.
     pub missing: Option<Stage>,
+    /// What the panel is about.
+    pub screen: Screen,
 }
 
 impl Stepper {
     /// Applies an action.
     pub fn apply(&mut self, action: StepperAction) {
         match action {
-            StepperAction::Go(trace, position) => {
-                (self.trace, self.position) = (trace, position);
-                self.expanded.take_if(|_| matches!(position, Position::Move(..)));
-            }
+            StepperAction::Go(trace, position) => (self.trace, self.position) = (trace, position),
             StepperAction::Begin(_)
                 if self.trace.is_none() && matches!(self.position, Position::Stage(_)) => {}
             StepperAction::Begin(trace) => {
                 (self.trace, self.position) = (trace, Position::Move(0, self.stride));
-                (self.playing, self.expanded) = (false, None);
+                (self.playing, self.stages) = (false, self.stride == Stride::Stage);
             }
-            StepperAction::Stride(stride) => self.stride = stride,
+            StepperAction::Stride(stride) => (self.stride, self.stages) = (stride, stride == Stride::Stage),
             StepperAction::Play(playing) => self.playing = playing,
             StepperAction::StepCommands(on) => self.step_commands = on,
-            StepperAction::Expand(phase) => self.expanded = phase,
+            StepperAction::ShowStages(stages) => self.stages = stages,
         }
     }
 
     /// Keeps only the options.
     pub(crate) fn forget_cluster(&mut self) {
-        *self = Stepper { stride: self.stride, step_commands: self.step_commands, ..Stepper::default() };
+        let (stride, step_commands) = (self.stride, self.step_commands);
+        *self = Stepper { stride, step_commands, stages: stride == Stride::Stage, ..Stepper::default() };
     }
 
     /// Returns the position in a request. A breakpoint can switch to a request that has none.
@@ -97,32 +111,56 @@ impl Stepper {
         }
     }
 
+    /// Reports whether a stage was selected by a click, a link or a lesson, not by stepping.
+    pub fn stage_selected(&self, path: &Path) -> bool {
+        matches!(self.position(path), Position::Stage(_) | Position::Span(_))
+    }
+
+    /// Reports whether the panel shows Stages instead of Summary.
+    pub fn shows_stages(&self, path: &Path) -> bool {
+        self.stages || self.stage_selected(path)
+    }
+
     /// Resolves the position in a request.
     pub fn cursor(&self, path: &Path) -> Cursor {
         let steps = &path.steps;
         let newest = steps.passed.len().checked_sub(1);
-        let at =
-            |step: Option<usize>| Cursor { step, span: step.map(|i| steps.passed[i].span), missing: None };
+        let screen = |step: &RequestStep| match step.stage {
+            Stage::DbPage => Screen::Disk,
+            _ => Screen::Phase(step.phase),
+        };
+        let at = |step: Option<usize>| {
+            let passed = step.map(|i| &steps.passed[i]);
+            Cursor { step, span: passed.map(|s| s.span), missing: None, screen: passed.map(screen).unwrap_or_default() }
+        };
+        let landing = |index| {
+            let step = steps.landing(index, Stride::Phase).or(newest);
+            Cursor { span: step.map(|i| featured(path, i).span), ..at(step) }
+        };
         match self.position(path) {
             Position::Latest => at(steps.failure.or(newest)),
             Position::Move(index, Stride::Stage) => at(newest.map(|newest| newest.min(index))),
-            Position::Move(index, Stride::Phase) => {
-                let step = steps.landing(index, Stride::Phase).or(newest);
-                Cursor { step, span: step.map(|i| featured(path, i).span), missing: None }
-            }
+            Position::Move(index, Stride::Phase) => landing(index),
+            Position::Phase(phase) => match steps.passed.iter().position(|s| screen(s) == Screen::Phase(phase)) {
+                Some(index) => landing(index),
+                None if newest.is_none() => at(None),
+                None => {
+                    let earlier = |step: &RequestStep| {
+                        step.stage != Stage::DbPage
+                            && steps.pipeline.position(step.phase) < steps.pipeline.position(phase)
+                    };
+                    Cursor { span: None, screen: Screen::Phase(phase), ..at(steps.passed.iter().rposition(earlier)) }
+                }
+            },
             Position::Span(span) => {
                 // A follower's span counts as the step of the same stage.
-                let stage = path.span(span).map(|span| span.stage);
-                let same_stage = || steps.passed.iter().rposition(|step| Some(step.stage) == stage);
+                let Some(stage) = path.span(span).map(|span| span.stage) else { return at(newest) };
+                let same_stage = || steps.passed.iter().rposition(|step| step.stage == stage);
                 let step = steps.passed.iter().position(|step| step.span == span).or_else(same_stage);
-                if stage.is_some() {
-                    Cursor { step: step.or(newest), span: Some(span), missing: None }
-                } else {
-                    at(newest)
-                }
+                Cursor { span: Some(span), ..at(step.or(newest)) }
             }
             Position::Stage(stage) => match steps.passed.iter().rposition(|step| step.stage == stage) {
-                None => Cursor { step: newest, span: None, missing: Some(stage) },
+                None => Cursor { span: None, missing: Some(stage), ..at(newest) },
                 step => at(step),
             },
         }
@@ -140,21 +178,60 @@ impl Stepper {
 fn featured(path: &Path, last: usize) -> &RequestStep {
     let steps = &path.steps;
     let landing = &steps.passed[last];
-    if landing.failed || steps.failure == Some(last) {
-        return landing;
-    }
     let first = steps.previous(last, Stride::Phase).map_or(0, |previous| previous + 1);
+    if let Some(failure) = steps.failure.filter(|failure| (first..=last).contains(failure)) {
+        return &steps.passed[failure];
+    }
     let mut phase = steps.passed[first..=last].iter();
     let changed =
         |step: &&RequestStep| path.span(step.span).map_or(0, |span: &StageSpan| span.changed_fields);
     let found = match landing.phase {
         Phase::Request => phase.find(|step| step.stage == Stage::Http),
         Phase::Admission => phase.max_by_key(changed),
-        Phase::Notify => phase.find(|step| step.stage == Stage::Response),
         Phase::Store => phase.rfind(|step| step.stage != Stage::TxnResponse),
         _ => None,
     };
     found.unwrap_or(landing)
+}
+
+/// Returns the stages of a phase: those that ran and, until the request has moved on, those that usually do.
+pub fn stages(path: &Path, phase: Phase) -> Vec<Stage> {
+    use Stage::*;
+    let steps = &path.steps;
+    let direct = steps.pipeline.is_direct();
+    let usual: &[Stage] = match phase {
+        Phase::Request if direct => &[Etcdctl],
+        Phase::Request if steps.pipeline.is_write() => &[Kubectl, Http, Authn, Authz, Decode, Default],
+        Phase::Request => &[Kubectl, Http, Authn, Authz],
+        Phase::Route => &[Route],
+        Phase::Cache => &[CacheRead],
+        Phase::ReadIndex => &[ReadIndex],
+        Phase::Range => &[Range],
+        Phase::Decrypt => &[Decrypt],
+        Phase::Decode => &[Deserialize],
+        Phase::Respond => &[Response],
+        Phase::Admission => &[Mutate, Strategy, Validate, Admit],
+        Phase::Key => &[Storage],
+        Phase::Encode => &[Convert, Codec],
+        Phase::Encrypt => &[Transformer],
+        Phase::Replicate if direct => &[Propose, Append, Quorum, Commit],
+        Phase::Replicate => &[ClientTxn, Propose, Append, Quorum, Commit],
+        Phase::Store => &[Apply, Mvcc, TxnResponse, DbPage],
+        Phase::Notify if direct => &[EtcdWatch],
+        Phase::Notify => &[EtcdWatch, Decrypt, Deserialize, Reflector, WatchCache, Watcher],
+    };
+    let mut stages = Vec::new();
+    for step in steps.passed.iter().filter(|step| step.phase == phase) {
+        if !stages.contains(&step.stage) {
+            stages.push(step.stage);
+        }
+    }
+    let continues = steps.next.is_some_and(|next| next.1 == phase) || phase == Phase::Store && !steps.finished;
+    if stages.is_empty() || continues {
+        let passed = usual.iter().rposition(|stage| stages.contains(stage)).map_or(0, |i| i + 1);
+        stages.extend(&usual[passed..]);
+    }
+    stages
 }
 
 #[cfg(test)]
@@ -172,8 +249,23 @@ mod tests {
     fn a_phase_is_shown_by_its_featured_stage() {
         assert_eq!(
             cursor(&[StepperAction::Begin(Some(7))]),
-            Cursor { step: Some(2), span: Some(20), missing: None }
+            Cursor { step: Some(2), span: Some(20), missing: None, screen: Screen::Phase(Phase::Request) }
         );
+    }
+
+    #[test]
+    fn a_phase_without_steps_is_shown_after_the_steps_before_it() {
+        assert_eq!(
+            cursor(&[StepperAction::Go(None, Position::Phase(Phase::Decrypt))]),
+            Cursor { step: Some(3), span: None, missing: None, screen: Screen::Phase(Phase::Decrypt) }
+        );
+    }
+
+    #[test]
+    fn a_phase_lists_its_usual_stages_until_it_is_over() {
+        let started = path(&GET[..2], Some((Stage::Authn, Phase::Request)));
+        assert_eq!(stages(&started, Phase::Request), [Stage::Kubectl, Stage::Http, Stage::Authn, Stage::Authz]);
+        assert_eq!(stages(&path(&GET, None), Phase::Request), [Stage::Kubectl, Stage::Http, Stage::Authz]);
     }
 
     #[test]

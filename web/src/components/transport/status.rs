@@ -1,12 +1,11 @@
 //! The status line: the current step, or else the state of the cluster.
 
-use trace::Stage;
-
 use crate::actions::hold;
 use crate::state::cluster_changes;
 use crate::state::session::{Lifecycle, Session};
+use crate::state::stepper::Screen;
 use crate::state::view::{View, ViewKind};
-use crate::views::overview::{cluster_events, phases};
+use crate::views::overview::cluster_events;
 use crate::views::raft;
 use i18n::explain;
 use i18n::{T, num};
@@ -64,7 +63,7 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
     if s.is_rewound() {
         let election = cluster_changes::leadership(&s.cluster, s.progress.now)
             .filter(|_| s.election() == Some(s.progress.event));
-        let text = election.map(|event| cluster_events::sentence(t, &event)).or(step.map(|step| step.text));
+        let text = election.map(|event| cluster_events::sentence(t, &event)).or(step.map(|step| t.join(&[&step.label, &step.text])));
         return Status {
             label: t.s("now.past").into(),
             text: text.unwrap_or_else(|| idle(t, s)),
@@ -83,7 +82,9 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
     let stepping = s.paused() && (v.view_kind == ViewKind::Overview || !s.path.steps.finished);
     match (step, fault(t, s)) {
         (Some(step), _) if s.paused() && s.progress.at_breakpoint => {
-            Status { label: t.s("now.breakpoint").into(), ..step }
+            let span = s.now.now.as_ref().filter(|_| step.text.is_empty());
+            let text = span.map_or(step.text, |span| span.stage.name().into());
+            Status { label: t.s("now.breakpoint").into(), text, ..step }
         }
         (Some(step), _) if in_raft || stepping => step,
         (_, Some(fault)) => plain(fault),
@@ -92,33 +93,25 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
     }
 }
 
+/// Gives the position in the followed request. Overview's panel says the rest; other views get the stage's sentence.
 fn step(t: T, s: &Session, v: &View) -> Option<Status> {
     let (path, cursor) = (&s.path, v.stepper.cursor(&s.path));
-    let (index, span) = (cursor.step?, path.span(cursor.span?)?);
-    let step = path.steps.passed[index];
-    let text = explain::sentence(t, path, span);
-    if step.failed || path.steps.failure == Some(index) {
-        // An error message can be long, and the payload shows it in full.
-        let outcome = path
-            .request
-            .outcome
-            .as_ref()
-            .filter(|o| o.failed && span.attributes.error().is_some_and(|error| text.ends_with(error)));
-        let text = outcome
-            .filter(|o| o.code != 0)
-            .map_or(text, |o| format!("{}: {} {}", span.stage.name(), o.code, o.reason));
-        return Some(Status { label: t.s("now.failed").into(), text, tone: Tone::Failure });
-    }
-    let all = phases::of(path, step.phase);
-    let place = all.iter().position(|phase| *phase == phases::box_of(&all, step.phase));
-    let label = match place {
-        _ if step.stage == Stage::DbPage => Some(t.s("now.later").into()),
-        _ if path.request.write && !phases::is_write(path, step.phase) => Some(t.s("now.reading").into()),
-        place => {
-            place.map(|i| t.f("now.place", &[("n", (i + 1).to_string()), ("of", all.len().to_string())]))
+    let (label, failed) = match cursor.screen {
+        Screen::Start => return None,
+        Screen::Disk => (t.s("now.later").into(), false),
+        Screen::Phase(phase) => {
+            let pipeline = path.steps.pipeline;
+            let place = t.say("now.place", &[("n", &(pipeline.position(phase)? + 1)), ("of", &pipeline.phases().len())]);
+            (place, path.explanation.phase(phase).is_some_and(|report| report.failure.is_some()))
         }
     };
-    Some(Status { label: label.unwrap_or_default(), text, tone: Tone::Present })
+    let span = cursor.span.and_then(|span| path.span(span)).filter(|_| v.view_kind != ViewKind::Overview);
+    let text = match span {
+        Some(_) if failed => i18n::outcome::sentence(t, &path.explanation),
+        Some(span) => explain::sentence(t, path, span),
+        None => String::new(),
+    };
+    Some(Status { label, text, tone: if failed { Tone::Failure } else { Tone::Present } })
 }
 
 /// Describes a recent fault or election, and an election in progress.

@@ -44,3 +44,18 @@ pub fn key_chain(t: T, stage: Stage, keys: &EnvelopeKeys) -> Html {
         </ol>
     }
 }
+
+/// Renders the same keys in short, with whether the plugin was called.
+pub fn key_list(t: T, keys: &EnvelopeKeys) -> Html {
+    let row = |title: &'static str, value: String| {
+        html! { <div><dt>{ t.s(title) }</dt><dd lang="en" class="cut">{ value }</dd></div> }
+    };
+    html! {
+        <dl class="fields">
+            if !keys.key_id.is_empty() { { row("envelope.kek", keys.key_id.clone()) } }
+            if !keys.seed.is_empty() { { row("envelope.seed", abbreviated(&keys.seed)) } }
+            if !keys.dek.is_empty() { { row("envelope.dek", abbreviated(&keys.dek)) } }
+            { row("envelope.calls", keys.plugin_calls.to_string()) }
+        </dl>
+    }
+}

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::actions::step;
 use crate::state::Ptr;
-use crate::ui::Ui;
+use crate::ui::{Ui, icon};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -43,8 +43,7 @@ pub fn following(props: &Props) -> Html {
     let listed = lists.iter().any(|list| list.iter().any(|r| r.trace == shown.trace));
     html! {
         <label class="following">
-            <span class="lab">{ t.s("following.label") }</span>
-            <b aria-hidden="true">{ t.s(kind(shown)) }</b>
+            <span class="btn sm">{ t.s("following.label") }{ icon("down") }</span>
             <select
                 title={(shown.trace != 0).then(|| title(shown))}
                 {onchange}
@@ -61,16 +60,6 @@ pub fn following(props: &Props) -> Html {
                 }) }
             </select>
         </label>
-    }
-}
-
-/// Returns the locale key of a request's kind. In the diagram the closed selector has space for only that.
-fn kind(r: &Request) -> &'static str {
-    match r.trace {
-        0 => "following.none",
-        _ if r.write => "following.write",
-        _ if r.verb == "watch" || has_parameter(r, "watch=") => "following.watch",
-        _ => "following.read",
     }
 }
 

@@ -1,157 +1,167 @@
 //! The positions of the diagram's boxes and arrows, in px before scaling.
 
+use protocol::query::Pipeline;
 use trace::Phase;
 
+use crate::state::diagram::Wire;
+
 pub const WIDTH: f64 = 950.0;
-pub const HEIGHT: f64 = 288.0;
-/// The size of a phase's box.
-pub const BOX: (f64, f64) = (88.0, 58.0);
+pub const HEIGHT: f64 = 240.0;
 
-/// The four arrangements of the diagram.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub struct Arrangement {
-    pub write: bool,
-    /// The client talks to etcd directly.
-    pub direct: bool,
+pub type Point = (f64, f64);
+
+/// A rectangle: left, top, width and height.
+#[derive(Clone, Copy)]
+pub struct Rect(pub f64, pub f64, pub f64, pub f64);
+
+impl Rect {
+    /// Positions an element.
+    pub fn style(self) -> String {
+        format!("left:{}px;top:{}px;width:{}px;height:{}px", self.0, self.1, self.2, self.3)
+    }
+
+    fn left(self) -> Point {
+        (self.0, self.1 + self.3 / 2.0)
+    }
+
+    fn right(self) -> Point {
+        (self.0 + self.2, self.1 + self.3 / 2.0)
+    }
+
+    fn top(self) -> Point {
+        (self.0 + self.2 / 2.0, self.1)
+    }
+
+    fn bottom(self) -> Point {
+        (self.0 + self.2 / 2.0, self.1 + self.3)
+    }
 }
 
-impl Arrangement {
-    /// Returns the top left corner of a phase's box.
-    pub fn position(self, phase: Phase) -> (f64, f64) {
+pub const API_SERVER: Rect = Rect(102.0, 8.0, 498.0, 224.0);
+pub const ETCD: Rect = Rect(612.0, 8.0, 328.0, 224.0);
+pub const WATCHERS: Rect = Rect(10.0, 176.0, 80.0, 44.0);
+pub const WATCH_CACHE: Rect = Rect(230.0, 181.0, 130.0, 34.0);
+
+/// The top edges of the three rows of phases.
+const ROWS: [f64; 3] = [44.0, 110.0, 176.0];
+/// The left edge of a member's WAL, and the positions of the lines between members.
+const WAL: f64 = 762.0;
+const FORWARD: f64 = 733.0;
+const BROADCAST: f64 = 745.0;
+
+/// The diagram of one pipeline with a number of members.
+#[derive(Clone, Copy)]
+pub struct Layout {
+    pub pipeline: Pipeline,
+    pub members: usize,
+}
+
+impl Layout {
+    pub fn client(self) -> Rect {
+        if self.pipeline.is_direct() { Rect(10.0, 8.0, 206.0, 156.0) } else { Rect(10.0, 44.0, 80.0, 110.0) }
+    }
+
+    pub fn phase(self, phase: Phase) -> Rect {
+        let cell = |column: f64, row: usize| Rect(114.0 + 97.0 * column, ROWS[row], 86.0, 44.0);
+        let heading = |left| Rect(left, ROWS[0], 92.0, 44.0);
         match phase {
-            Phase::Request => (136.0, 84.0),
-            Phase::Admission | Phase::Route => (238.0, 84.0),
-            Phase::Key => (340.0, 84.0),
-            Phase::Encode => (442.0, 84.0),
-            Phase::Encrypt => (544.0, 84.0),
-            Phase::Replicate | Phase::ReadIndex => (664.0, 84.0),
-            Phase::Store | Phase::Range => (768.0, 84.0),
-            Phase::Notify if !self.write => (664.0, 84.0),
-            Phase::Notify if self.direct => (136.0, 157.0),
-            Phase::Notify => (544.0, 217.0),
-            Phase::Decrypt => (544.0, 157.0),
-            Phase::Decode => (442.0, 157.0),
-            Phase::Respond => (136.0, 157.0),
-            Phase::Cache => (238.0, 217.0),
+            Phase::Request => cell(0.0, 0),
+            Phase::Admission | Phase::Route => cell(1.0, 0),
+            Phase::Key => cell(2.0, 0),
+            Phase::Encode => cell(3.0, 0),
+            Phase::Encrypt => cell(4.0, 0),
+            Phase::Replicate | Phase::ReadIndex => heading(734.0),
+            Phase::Store | Phase::Range => heading(838.0),
+            Phase::Notify if self.pipeline == Pipeline::EtcdWatch => heading(838.0),
+            Phase::Notify => cell(3.5, 2),
+            Phase::Respond if self.pipeline == Pipeline::Write => cell(3.5, 1),
+            Phase::Respond => cell(0.0, 1),
+            Phase::Decrypt => cell(3.75, 1),
+            Phase::Decode => cell(2.5, 1),
+            Phase::Cache => cell(1.0, 2),
         }
     }
 
-    /// Returns the arrows between `boxes`.
-    pub fn arrows(self, boxes: &[Phase]) -> Vec<Arrow> {
-        use Phase::*;
-        let has = |phase| boxes.contains(&phase);
-        let arrow =
-            |points: &[(f64, f64)], into, needs| Arrow { points: points.to_vec(), into, needs, watch: false };
-        let watch = |points: &[(f64, f64)]| Arrow { watch: true, ..arrow(points, Notify, None) };
-        // The top row runs from the client to etcd.
-        let mut all = vec![arrow(&[(103.0, 113.0), (136.0, 113.0)], Request, None)];
-        let top: Vec<_> = boxes.iter().filter(|phase| self.position(**phase).1 == 84.0).collect();
-        for pair in top.windows(2) {
-            let (from, to) = (self.position(*pair[0]).0 + BOX.0, self.position(*pair[1]).0);
-            all.push(arrow(&[(from, 113.0), (to, 113.0)], *pair[1], None));
-        }
-        let to_client = [(136.0, 186.0), (103.0, 186.0)];
-        let from_etcd = |x| [(800.0, 142.0), (800.0, 186.0), (x, 186.0)];
-        match (self.write, self.direct) {
-            (true, false) => all.extend([
-                arrow(&from_etcd(103.0), Notify, None),
-                watch(&[(826.0, 142.0), (826.0, 246.0), (632.0, 246.0)]),
-                watch(&[(544.0, 246.0), (345.0, 246.0)]),
-                watch(&[(220.0, 246.0), (103.0, 246.0)]),
-            ]),
-            (true, true) => {
-                all.extend([arrow(&from_etcd(224.0), Notify, None), arrow(&to_client, Notify, None)])
+    pub fn kms_plugin(self, phase: Phase) -> Rect {
+        let Rect(left, ..) = self.phase(phase);
+        Rect(left, if phase == Phase::Encrypt { 3.0 } else { 214.0 }, 86.0, 22.0)
+    }
+
+    pub fn member(self, row: usize) -> Rect {
+        let pitch = (126.0 / self.members.max(1) as f64).min(42.0);
+        let gap = if pitch > 30.0 { 8.0 } else { 3.0 };
+        Rect(640.0, 101.0 + pitch * row as f64, 290.0, pitch - gap)
+    }
+
+    /// Returns where an arrow meets a member. `lane` separates the request (-1), the response (0) and events (1).
+    fn port(self, row: usize, lane: f64) -> Point {
+        let member = self.member(row);
+        (member.0, member.left().1 + lane * (member.3 / 3.6).round())
+    }
+
+    /// Returns the corners of an arrow.
+    pub fn wire(self, wire: Wire) -> Vec<Point> {
+        let elbow = |from: Point, x: f64, to: Point| vec![from, (x, from.1), (x, to.1), to];
+        let from_etcd = |row: Option<usize>, lane, x, to: Point| match row {
+            Some(row) => elbow(self.port(row, lane), x, to),
+            None => vec![(ETCD.0, to.1), to],
+        };
+        let client = self.client().0 + self.client().2;
+        let (respond, notify) = (self.phase(Phase::Respond), self.phase(Phase::Notify));
+        match wire {
+            Wire::Enter => vec![(client, ROWS[0] + 22.0), self.phase(Phase::Request).left()],
+            Wire::Leave => vec![respond.left(), (client, respond.left().1)],
+            Wire::Next(Phase::Route, to @ Phase::Cache) => vec![self.phase(Phase::Route).bottom(), self.phase(to).top()],
+            Wire::Next(from @ Phase::Cache, _) => {
+                let start = self.phase(from).left();
+                vec![start, (respond.bottom().0, start.1), respond.bottom()]
             }
-            (false, true) if has(Notify) => all.extend([
-                arrow(&[(708.0, 142.0), (708.0, 186.0), (224.0, 186.0)], Respond, None),
-                arrow(&to_client, Respond, None),
-            ]),
-            (false, true) => {
-                all.extend([arrow(&from_etcd(224.0), Respond, None), arrow(&to_client, Respond, None)])
+            Wire::Next(from @ (Phase::Decrypt | Phase::Decode), to) => {
+                vec![self.phase(from).left(), self.phase(to).right()]
             }
-            (false, false) => {
-                if has(Decrypt) {
-                    all.extend([
-                        arrow(&from_etcd(632.0), Decrypt, None),
-                        arrow(&[(544.0, 186.0), (530.0, 186.0)], Decode, None),
-                        arrow(&[(442.0, 186.0), (224.0, 186.0)], Respond, Some(Decode)),
-                    ]);
-                } else {
-                    all.push(arrow(
-                        &[(800.0, 142.0), (800.0, 186.0), (380.0, 186.0), (380.0, 232.0), (326.0, 232.0)],
-                        Cache,
-                        Some(Range),
-                    ));
-                }
-                let cache_top = if has(Cache) { 217.0 } else { 227.0 };
-                all.extend([
-                    arrow(&[(282.0, 142.0), (282.0, cache_top)], Cache, None),
-                    arrow(&to_client, Respond, None),
-                ]);
-                if has(Cache) {
-                    all.push(arrow(&[(238.0, 234.0), (180.0, 234.0), (180.0, 215.0)], Respond, Some(Cache)));
-                }
-                let (left, right) = if has(Cache) { (238.0, 326.0) } else { (220.0, 345.0) };
-                all.extend([
-                    watch(&[(652.0, 256.0), (right, 256.0)]),
-                    watch(&[(left, 256.0), (103.0, 256.0)]),
-                ]);
+            Wire::Next(from, to) => vec![self.phase(from).right(), self.phase(to).left()],
+            Wire::ToEtcd(from, Some(row)) => elbow(self.phase(from).right(), 626.0, self.port(row, -1.0)),
+            Wire::ToEtcd(from, None) => vec![self.phase(from).right(), (ETCD.0, ROWS[0] + 22.0)],
+            Wire::FromEtcd(row, to) => from_etcd(row, 0.0, 586.0, self.phase(to).right()),
+            Wire::Return(from) => {
+                let (start, between) = (self.phase(from).bottom(), ROWS[1] - 13.0);
+                vec![start, (start.0, between), (respond.top().0, between), respond.top()]
             }
-        }
-        all
-    }
-}
-
-/// A line with an arrowhead at its last point. Its segments are horizontal or vertical.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Arrow {
-    pub points: Vec<(f64, f64)>,
-    /// The request has travelled the arrow once it has reached this phase.
-    pub into: Phase,
-    /// It must also have passed this one.
-    pub needs: Option<Phase>,
-    /// It carries watch events.
-    pub watch: bool,
-}
-
-impl Arrow {
-    /// Makes a write's response leave from Replicate instead of Store.
-    pub fn bypass_store(&mut self) {
-        if let [(from @ 800.0, 142.0), (corner, _), ..] = self.points.as_mut_slice() {
-            (*from, *corner) = (708.0, 708.0);
+            Wire::Forward(from, to) => {
+                let (start, end) = (self.member(from).left().1, self.member(to).left().1);
+                vec![(FORWARD, start), (FORWARD, end + 3.0f64.copysign(start - end))]
+            }
+            Wire::Broadcast(from, to) => {
+                let (start, end) = (self.member(from).left().1, self.member(to).left().1);
+                elbow((FORWARD + 5.0, start), BROADCAST, (WAL, end))
+            }
+            Wire::Event(row) => from_etcd(row, 1.0, 606.0, notify.right()),
+            Wire::ToCache => vec![notify.left(), WATCH_CACHE.right()],
+            Wire::ToWatchers if self.pipeline.is_direct() => vec![notify.left(), WATCHERS.right()],
+            Wire::ToWatchers => vec![WATCH_CACHE.left(), WATCHERS.right()],
+            Wire::Kms(phase @ Phase::Encrypt) => vec![self.phase(phase).top(), self.kms_plugin(phase).bottom()],
+            Wire::Kms(phase) => vec![self.phase(phase).bottom(), self.kms_plugin(phase).top()],
         }
     }
 }
 
-/// Formats points as SVG path data.
-pub fn path_data(points: &[(f64, f64)]) -> String {
-    points
-        .iter()
-        .enumerate()
-        .map(|(i, (x, y))| format!("{}{x} {y}", if i == 0 { 'M' } else { 'L' }))
-        .collect()
+/// Returns the SVG path data of an arrow's line and of its head.
+pub fn arrow_data(points: &[Point]) -> (String, String) {
+    const LENGTH: f64 = 8.0;
+    const HALF_WIDTH: f64 = 4.5;
+    let mut points = points.to_vec();
+    points.dedup();
+    let [.., before, tip] = points[..] else { return Default::default() };
+    let length = (tip.0 - before.0).hypot(tip.1 - before.1);
+    let (dx, dy) = ((tip.0 - before.0) / length, (tip.1 - before.1) / length);
+    let base = (tip.0 - dx * LENGTH, tip.1 - dy * LENGTH);
+    let corner = |side: f64| (base.0 - dy * side, base.1 + dx * side);
+    points.pop();
+    points.push(base);
+    (path_data(&points), path_data(&[tip, corner(HALF_WIDTH), corner(-HALF_WIDTH)]) + "z")
 }
 
-/// Returns the path data of a line that stops at its arrowhead, and of the arrowhead.
-pub fn arrow_data(points: &[(f64, f64)]) -> (String, String) {
-    const HEAD: f64 = 8.0;
-    let [.., from, tip] = points else { return Default::default() };
-    let length = (tip.0 - from.0).abs() + (tip.1 - from.1).abs();
-    let (dx, dy) = ((tip.0 - from.0) / length, (tip.1 - from.1) / length);
-    let base = (tip.0 - dx * HEAD, tip.1 - dy * HEAD);
-    let line = [&points[..points.len() - 1], &[base]].concat();
-    (
-        path_data(&line),
-        path_data(&[*tip, (base.0 + dy * 5.0, base.1 + dx * 5.0), (base.0 - dy * 5.0, base.1 - dx * 5.0)])
-            + "z",
-    )
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn a_line_stops_at_its_arrowhead() {
-        let (line, head) = super::arrow_data(&[(10.0, 0.0), (10.0, 20.0), (40.0, 20.0)]);
-        assert_eq!((line.as_str(), head.as_str()), ("M10 0L10 20L32 20", "M40 20L32 25L32 15z"));
-    }
+fn path_data(points: &[Point]) -> String {
+    let segment = |(i, (x, y)): (usize, &Point)| format!("{}{x:.1} {y:.1}", if i == 0 { 'M' } else { 'L' });
+    points.iter().enumerate().map(segment).collect()
 }

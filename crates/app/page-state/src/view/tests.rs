@@ -92,7 +92,7 @@ fn a_new_cluster_clears_the_selections_but_not_the_users_work() {
         ViewAction::Table(true),
         ViewAction::Subject(Subject::Request),
         ViewAction::Files(FilesAction::Browse("/etc".into())),
-        ViewAction::Stepper(StepperAction::Expand(Some(trace::Phase::Store))),
+        ViewAction::Stepper(StepperAction::ShowStages(true)),
         ViewAction::Speed(10),
         ViewAction::NewCluster,
     ];

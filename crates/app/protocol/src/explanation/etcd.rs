@@ -209,6 +209,16 @@ pub enum Effect {
     Failed,
 }
 
+impl Effect {
+    /// Returns the first row that the entry wrote.
+    pub fn row(&self) -> Option<&Row> {
+        match self {
+            Effect::Revision { row, .. } => row.as_ref(),
+            Effect::Unchanged(_) | Effect::Failed => None,
+        }
+    }
+}
+
 /// A new watcher in etcd.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WatchCreated {

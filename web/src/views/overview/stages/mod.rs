@@ -1,4 +1,10 @@
-//! The payload of the current step: a question, the stage's result, and its input and output.
+//! The Stages tab: the stages of a phase, and one stage's result, attributes, input and output.
+
+mod encodings;
+pub(super) mod layers;
+mod members;
+pub(super) mod read;
+mod ruler;
 
 use std::collections::BTreeMap;
 
@@ -6,11 +12,11 @@ use protocol::query::{Path, StageDetail, StageSpan};
 use trace::{Attribute, Phase, Stage, find};
 use yew::prelude::*;
 
+use self::encodings::encodings;
+use self::members::members;
 use super::changes::changes;
 use super::cluster_events::cluster_events;
-use super::encodings::encodings;
-use super::members::members;
-use super::{Scene, envelope, key, layers, phases, read};
+use super::{Scene, envelope};
 use crate::actions::{hold, step};
 use crate::components::glossary::Prose;
 use crate::components::placement::placement;
@@ -18,14 +24,13 @@ use crate::components::size::Size;
 use crate::state::Ptr;
 use crate::state::cluster_changes::newest_leader;
 use crate::state::highlight::{HighlightAction, use_highlight};
-use crate::state::stepper::{Position, StepperAction};
-use crate::state::view::{KeysAction, RequestSelection, Subject, ViewAction, ViewKind};
+use crate::state::stepper::{self, Position, Screen, StepperAction};
 use crate::ui::Seg;
 use i18n::explain;
 use i18n::{T, duration};
 
-/// The height of the header and the body's padding, and the width of the column of results, in px.
-const HEADER: i32 = 56;
+/// The height of the row of stages and the body's padding, and the width of the column of results, in px.
+const HEADER: i32 = 50;
 const ASIDE: i32 = 280;
 /// The height of a KMS provider's keys, in px.
 const KEY_CHAIN: i32 = 68;
@@ -40,8 +45,62 @@ pub struct Props {
     pub size: Size,
 }
 
+#[component(Stages)]
+pub fn stages(props: &Props) -> Html {
+    let scene = &props.scene;
+    let (t, cursor) = (scene.ui.t, scene.cursor());
+    let phase = match cursor.screen {
+        Screen::Phase(phase) => Some(phase),
+        Screen::Disk => Some(Phase::Store),
+        Screen::Start => None,
+    };
+    let span = cursor.span.and_then(|span| scene.path.span(span));
+    html! {
+        <>
+            <div class="stage-bar">
+                { phase.map(|phase| stage_buttons(scene, phase, cursor.missing.or(span.map(|span| span.stage)))) }
+                <span class="sp" />
+                { span.map(|span| repetitions(scene, span)) }
+            </div>
+            if let Some(stage) = cursor.missing {
+                { missing(scene, stage) }
+            } else if span.is_some() {
+                <Payload scene={scene.clone()} detail={props.detail.clone()} size={props.size} />
+            } else {
+                <p class="pad ink2">{ t.s("payload.none") }</p>
+            }
+        </>
+    }
+}
+
+/// Renders the stages of a phase. A click shows the stage's payload, or its description if it has not run.
+fn stage_buttons(scene: &Scene, phase: Phase, shown: Option<Stage>) -> Html {
+    let t = scene.ui.t;
+    let label = t.f("overview.stages.of", &[("phase", t.f(&format!("phase.{}", phase.id()), &[]))]);
+    let button = |stage: Stage| {
+        let step = scene.path.steps.passed.iter().rfind(|step| step.phase == phase && step.stage == stage);
+        let state = step.map_or("pending", |step| if step.failed { "failed" } else { "done" });
+        html! {
+            <button
+                class={state}
+                data-stage={stage.id()}
+                aria-current={(shown == Some(stage)).then_some("step")}
+                onclick={scene.go(step.map_or(Position::Stage(stage), |step| Position::Span(step.span)))}
+            >
+                <span lang="en">{ stage.name() }</span>
+                <span class="vh">{ t.f(&format!("state.{state}"), &[]) }</span>
+            </button>
+        }
+    };
+    html! {
+        <div class="stages" role="group" aria-label={label}>
+            { for stepper::stages(&scene.path, phase).into_iter().map(button) }
+        </div>
+    }
+}
+
 #[component(Payload)]
-pub fn payload(props: &Props) -> Html {
+fn payload(props: &Props) -> Html {
     let scene = &props.scene;
     let (t, path, cursor, highlight) = (scene.ui.t, &scene.path, scene.cursor(), use_highlight());
     // To show what the ciphertext hides, the object's data is highlighted unless the user has pinned a field.
@@ -52,19 +111,11 @@ pub fn payload(props: &Props) -> Html {
             link.dispatch(HighlightAction::Pin(Some(field.into())));
         }
     });
-    if let Some(stage) = cursor.missing {
-        return missing(scene, stage);
-    }
     let Some((span, index)) = cursor.span.and_then(|span| path.span(span)).zip(cursor.step) else {
         return Html::default();
     };
     let phase = path.steps.passed[index].phase;
     let detail = props.detail.as_ref().filter(|detail| detail.span.span == span.span);
-    let boxes = scene.phases();
-    let number =
-        boxes.iter().position(|other| *other == phases::box_of(&boxes, phase)).map(|i| format!("{} ", i + 1));
-    let number = number.filter(|_| span.stage != Stage::DbPage);
-    let question = if span.stage == Stage::DbPage { "disk" } else { phase.id() };
     let failed = path.steps.failure == Some(index);
     let response_error = path
         .request
@@ -72,11 +123,7 @@ pub fn payload(props: &Props) -> Html {
         .as_ref()
         .filter(|outcome| outcome.failed && (failed || span.stage == Stage::Response));
     let error = response_error.map(|outcome| outcome.message.as_str()).or(span.attributes.error());
-    let resource =
-        path.spans.iter().find_map(|span| find!(span.attributes, Attribute::Http(info) => &*info.resource));
-    let key = span.attributes.key().zip(span.attributes.key_parts());
-    let key =
-        key.map(|(text, parts)| key::key(&scene.ui, &highlight, text, parts, resource.unwrap_or_default()));
+    let key = span.attributes.key().map(|key| html! { <p><code class="full-key" lang="en">{ key }</code></p> });
     let sentence = explain::sentence(t, path, span);
     let latest = scene.live && index + 1 == path.steps.passed.len();
     let key_chain = find!(span.attributes, Attribute::Envelope(_) => KEY_CHAIN).unwrap_or(0);
@@ -90,41 +137,20 @@ pub fn payload(props: &Props) -> Html {
         matches!(span.stage, Stage::Propose | Stage::Append | Stage::Quorum | Stage::Commit | Stage::Apply);
     // Faults and elections explain what happens in etcd. Elsewhere the payload matters more.
     let events_first = in_raft || span.stage == Stage::ReadIndex || error.is_some();
-    let routing_rules =
-        find!(span.attributes, Attribute::Route(reason) => read::routing_rules(t, *reason)).flatten();
     html! {
-        <section
-            class={classes!("payload", failed.then_some("failed"))}
-            aria-labelledby="payload-title"
-            data-stage={detail.map(|detail| detail.span.stage.id())}
-        >
-            <header>
-                <h2 id="payload-title">
-                    <span class="phase-name">{ number }{ explain::phase_name(t, span.stage, phase) }</span>
-                    { " " }
-                    { t.f(&format!("question.{question}"), &[]) }
-                </h2>
-                <span class="sp" />
-                { repetitions(scene, span) }
-                <span class="lab nowrap">
-                    { t.s("payload.stage") }
-                    { " " }
-                    <span lang="en" data-cell="stage">{ span.stage.name() }</span>
-                </span>
-                { open_button(scene, span) }
-            </header>
             <div
                 class="payload-body scroll"
                 key={span.span}
+                data-stage={detail.map(|detail| detail.span.stage.id())}
                 tabindex="0"
                 role="group"
                 aria-label={t.s("overview.payload")}
             >
-                if phase == Phase::Key { { key.clone() } }
                 <div class="results">
                     if error.is_none_or(|error| !sentence.ends_with(error)) {
                         <p class="result"><Prose ui={scene.ui.clone()} text={sentence} /></p>
                     }
+                    { key }
                     if let Some(error) = error {
                         <div class="err" role="alert"><code lang="en">{ error }</code></div>
                     }
@@ -133,7 +159,7 @@ pub fn payload(props: &Props) -> Html {
                         Attribute::Range(range) => range.index.as_ref().map(|index| read::key_index(t, index)),
                     ).flatten() }
                     if span.stage == Stage::Response { { read::watch_events(&scene.ui, &path.watch_events) } }
-                    if latest && (scene.expanded().is_some() || scene.stage_selected()) {
+                    if latest {
                         { interventions(scene) }
                     }
                     { detail.map(|detail| layers::size_breakdown(t, detail)) }
@@ -151,9 +177,7 @@ pub fn payload(props: &Props) -> Html {
                         if !detail.changes.is_empty() { { changes(&scene.ui, &highlight, &detail.changes) } }
                         { layers::layers(&scene.ui, &highlight, detail, size) }
                     }
-                    if let Some(rules) = routing_rules {
-                        { rules }
-                    } else if span.before.is_none() && span.after.is_none() && span.stage != Stage::DbPage {
+                    if span.before.is_none() && span.after.is_none() && span.stage != Stage::DbPage {
                         <p class="full ink2">
                             <Prose ui={scene.ui.clone()} text={explain::about(t, span.stage)} />
                         </p>
@@ -162,9 +186,7 @@ pub fn payload(props: &Props) -> Html {
                         { cluster_events(t, path) }
                     }
                 </div>
-                if phase != Phase::Key { { key } }
             </div>
-        </section>
     }
 }
 
@@ -194,15 +216,8 @@ fn watchers(t: T, path: &Path) -> Html {
 fn missing(scene: &Scene, stage: Stage) -> Html {
     let (t, steps) = (scene.ui.t, &scene.path.steps);
     html! {
-        <section class="payload" aria-labelledby="payload-title">
-            <header>
-                <h2 id="payload-title">
-                    { t.s("payload.stage") }
-                    { " " }
-                    <span lang="en" data-cell="stage">{ stage.name() }</span>
-                </h2>
-            </header>
             <div class="pad scroll">
+                <h3>{ t.s("payload.stage") }{ " " }<span lang="en" data-cell="stage">{ stage.name() }</span></h3>
                 <p><Prose ui={scene.ui.clone()} text={explain::about(t, stage)} /></p>
                 if steps.finished {
                     <p class="ink2">{ t.s("payload.unused") }</p>
@@ -214,7 +229,6 @@ fn missing(scene: &Scene, stage: Stage) -> Html {
                     </div>
                 }
             </div>
-        </section>
     }
 }
 
@@ -264,31 +278,6 @@ fn repetitions(scene: &Scene, shown: &StageSpan) -> Html {
             {chosen}
             choose={move |i: usize| ui.stepper(StepperAction::Go(Some(trace), Position::Span(spans[i])))}
         />
-    }
-}
-
-/// Opens a key in Keys, or a payload in Bytes.
-fn open_button(scene: &Scene, span: &StageSpan) -> Html {
-    let (t, view) = (scene.ui.t, scene.ui.view.clone());
-    if let Some(key) = span.attributes.key().filter(|key| !key.ends_with('/')) {
-        let key = key.as_bytes().to_vec();
-        let onclick = move |_| {
-            view.dispatch(ViewAction::Show(ViewKind::Keys));
-            view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
-        };
-        return html! { <button class="btn sm" data-do="open-keys" {onclick}>{ t.s("payload.keys") }</button> };
-    }
-    let carried = RequestSelection { trace: None, span: Some(span.span) };
-    let onclick = move |_| {
-        view.dispatch(ViewAction::Show(ViewKind::Bytes));
-        view.dispatch(ViewAction::Subject(Subject::Request));
-        view.dispatch(ViewAction::Request(carried));
-    };
-    let has_bytes = span.before.is_some() || span.after.is_some() || span.stage == Stage::DbPage;
-    html! {
-        if has_bytes {
-            <button class="btn sm" data-do="open-bytes" {onclick}>{ t.s("payload.bytes") }</button>
-        }
     }
 }
 

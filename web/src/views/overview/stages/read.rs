@@ -1,48 +1,15 @@
-//! The details of the read stages: routing rules, the key index, the providers tried, and a watch's events.
+//! The details of the read stages: the key index, the providers tried, and a watch's events.
 
 use protocol::query::WatchEvent;
-use trace::{KeyHistory, ProviderAttempt, ProviderResult, RouteReason};
+use trace::{KeyHistory, ProviderAttempt, ProviderResult};
 use yew::prelude::*;
 
-use super::following::title;
+use super::super::following::title;
 use crate::actions::step;
 use crate::state::stepper::{Position, StepperAction};
 use crate::ui::Ui;
 use i18n::explain::provider;
 use i18n::{T, num};
-
-/// Renders the rules for gets and lists, marking the one that applied. Returns `None` if none of them did.
-pub fn routing_rules(t: T, reason: RouteReason) -> Option<Html> {
-    const RULES: [(&str, &str); 5] = [
-        ("routing.get", "routing.get.source"),
-        ("routing.list", "rule.latest"),
-        ("routing.any", "rule.any"),
-        ("routing.not-older", "rule.at-least"),
-        ("routing.exact", "rule.exact"),
-    ];
-    let applied = match reason {
-        RouteReason::ConsistentGet => 0,
-        RouteReason::ConsistentList => 1,
-        RouteReason::AnyVersion => 2,
-        RouteReason::NotOlderThan(_) => 3,
-        RouteReason::Snapshot(_) | RouteReason::NoSnapshot(_) => 4,
-        _ => return None,
-    };
-    let row = |(i, (request, source)): (usize, (&'static str, &'static str))| {
-        html! {
-            <tr class={(i == applied).then_some("selr")} aria-current={(i == applied).then_some("true")}>
-                <td>{ t.s(request) }</td>
-                <td>{ t.s(source) }</td>
-            </tr>
-        }
-    };
-    Some(html! {
-        <table class="tbl full routing">
-            <thead><tr><th>{ t.s("routing.request") }</th><th>{ t.s("routing.source") }</th></tr></thead>
-            <tbody>{ for RULES.into_iter().enumerate().map(row) }</tbody>
-        </table>
-    })
-}
 
 /// Renders a key's revisions by generation, marking the one that the read chose.
 pub fn key_index(t: T, index: &KeyHistory) -> Html {

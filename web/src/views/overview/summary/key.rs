@@ -1,20 +1,20 @@
 //! Assembles a registry key from its parts.
 
-use trace::KeyParts;
+use protocol::explanation::KeySummary;
 use yew::prelude::*;
 
 use crate::state::highlight::{FieldHighlight, HighlightAction};
 use crate::ui::Ui;
 
-/// Renders each part with its source and its bytes. `resource` is the name in the request's URL.
-pub fn key(ui: &Ui, highlight: &FieldHighlight, key: &str, parts: KeyParts<'_>, resource: &str) -> Html {
+/// Renders each part with its source and its bytes.
+pub fn key(ui: &Ui, highlight: &FieldHighlight, key: &KeySummary) -> Html {
     let t = ui.t;
-    let path_prefix = Some(parts.path_prefix).filter(|prefix| !prefix.is_empty());
+    let path_prefix = Some(key.path_prefix.as_str()).filter(|prefix| !prefix.is_empty());
     let all = [
         ("parts.etcd", "--etcd-prefix".to_owned(), path_prefix, ""),
-        ("parts.resource", resource.to_owned(), Some(parts.resource_prefix), "kind"),
-        ("parts.namespace", "metadata.namespace".to_owned(), parts.namespace, "metadata.namespace"),
-        ("parts.name", "metadata.name".to_owned(), parts.name, "metadata.name"),
+        ("parts.resource", key.resource.clone(), Some(key.resource_prefix.as_str()), "kind"),
+        ("parts.namespace", "metadata.namespace".to_owned(), key.namespace.as_deref(), "metadata.namespace"),
+        ("parts.name", "metadata.name".to_owned(), key.name.as_deref(), "metadata.name"),
     ];
     let part = |(title, source, text, field): (&'static str, String, Option<&str>, &'static str)| {
         let text = text?;
@@ -41,20 +41,9 @@ pub fn key(ui: &Ui, highlight: &FieldHighlight, key: &str, parts: KeyParts<'_>, 
             </li>
         })
     };
-    let prefix = parts.path_prefix;
-    let length_key = if parts.name.is_some() { "parts.length" } else { "parts.range" };
     html! {
-        <div class="key-parts" data-key={key.to_owned()}>
+        <div class="key-parts" data-key={key.key.clone()}>
             <ol>{ for all.into_iter().filter_map(part) }</ol>
-            <div class="key-notes">
-                <p>{ t.f(length_key, &[("n", key.len().to_string())]) }{ " " }{ t.s("parts.others") }</p>
-                <dl lang="en">
-                    <dt lang="en">{ "Service" }</dt>
-                    <dd><code>{ format!("{prefix}/services/specs/NAMESPACE/NAME") }</code></dd>
-                    <dt lang="en">{ "Node" }</dt>
-                    <dd><code>{ format!("{prefix}/minions/NAME") }</code></dd>
-                </dl>
-            </div>
         </div>
     }
 }

@@ -1,0 +1,103 @@
+use protocol::explanation::{MemberReport, Message};
+use protocol::query::Member;
+
+use super::*;
+use crate::fixtures::path;
+use crate::stepper::{Position, Stepper, StepperAction};
+
+const WRITE: [(Stage, Phase); 6] = [
+    (Stage::Http, Phase::Request),
+    (Stage::Storage, Phase::Key),
+    (Stage::Propose, Phase::Replicate),
+    (Stage::Commit, Phase::Replicate),
+    (Stage::Mvcc, Phase::Store),
+    (Stage::Response, Phase::Respond),
+];
+
+/// A finished write that m2 forwarded to m1, and that m1 sent to both followers.
+fn forwarded_write() -> Path {
+    let mut path = path(&WRITE, None);
+    path.steps.pipeline = Pipeline::Write;
+    let member = |name: &str| Endpoint::Member(name.into());
+    let message = |kind, from, to, step| Message { kind, from, to, step };
+    let append = MessageKind::Append { term: 2 };
+    path.explanation.messages = vec![
+        message(MessageKind::Request, Endpoint::ApiServer("a".into()), member("m2"), 2),
+        message(MessageKind::Proposal, member("m2"), member("m1"), 2),
+        message(append, member("m1"), member("m2"), 3),
+        message(append, member("m1"), member("m3"), 3),
+    ];
+    let report = |name: &str| MemberReport {
+        name: name.into(),
+        leads_from: (name == "m1").then_some(0),
+        appended: Some(3),
+        revision: Some((4, 258)),
+    };
+    path.explanation.members = ["m1", "m2", "m3"].map(report).into();
+    path
+}
+
+fn cluster(roles: [RaftRole; 3]) -> Cluster {
+    let member = |(role, n): (RaftRole, u8)| Member { name: format!("m{n}"), role, ..Member::default() };
+    Cluster { members: roles.into_iter().zip(1..).map(member).collect(), ..Cluster::default() }
+}
+
+fn at(path: &Path, cluster: &Cluster, phase: Phase) -> Diagram {
+    let mut stepper = Stepper::default();
+    stepper.apply(StepperAction::Go(None, Position::Phase(phase)));
+    Diagram::of(path, cluster, stepper.cursor(path), false)
+}
+
+fn between_members(diagram: &Diagram) -> Vec<Wire> {
+    let wires = diagram.wires.iter().map(|(wire, _)| *wire);
+    wires.filter(|wire| matches!(wire, Wire::Forward(..) | Wire::Broadcast(..))).collect()
+}
+
+const STEADY: [RaftRole; 3] = [RaftRole::Leader, RaftRole::Follower, RaftRole::Follower];
+const AFTER_ELECTION: [RaftRole; 3] = [RaftRole::Stopped, RaftRole::Follower, RaftRole::Leader];
+
+#[test]
+fn a_follower_forwards_and_only_the_leader_sends_entries() {
+    let diagram = at(&forwarded_write(), &cluster(STEADY), Phase::Replicate);
+    assert!(diagram.wires.contains(&(Wire::ToEtcd(Phase::Encrypt, Some(1)), true)));
+    let expected = [Wire::Forward(1, 0), Wire::Broadcast(0, 1), Wire::Broadcast(0, 2), Wire::Broadcast(0, 0)];
+    assert_eq!(between_members(&diagram), expected);
+}
+
+#[test]
+fn rows_show_only_what_has_happened_by_the_current_step() {
+    let marks = |phase| {
+        let diagram = at(&forwarded_write(), &cluster(STEADY), phase);
+        (diagram.rows[1].appended, diagram.rows[1].revision, between_members(&diagram).len())
+    };
+    assert_eq!(marks(Phase::Key), (false, None, 0));
+    assert_eq!(marks(Phase::Replicate), (true, None, 4));
+    assert_eq!(marks(Phase::Store), (true, Some(258), 4));
+}
+
+#[test]
+fn a_finished_request_keeps_the_leader_of_its_time() {
+    let diagram = at(&forwarded_write(), &cluster(AFTER_ELECTION), Phase::Replicate);
+    assert_eq!(Vec::from_iter(diagram.rows.iter().map(|row| row.role)), STEADY);
+}
+
+#[test]
+fn in_a_running_request_the_label_moves_and_the_old_leaders_arrows_go() {
+    let mut path = forwarded_write();
+    path.steps.finished = false;
+    let diagram = at(&path, &cluster(AFTER_ELECTION), Phase::Replicate);
+    assert_eq!(Vec::from_iter(diagram.rows.iter().map(|row| row.role)), AFTER_ELECTION);
+    assert_eq!(between_members(&diagram), [Wire::Broadcast(2, 2)]);
+}
+
+#[test]
+fn a_rejected_request_returns_without_reaching_etcd() {
+    let mut path = path(&[WRITE[0], (Stage::Validate, Phase::Admission), WRITE[5]], None);
+    path.steps.pipeline = Pipeline::Write;
+    let failed = PhaseReport { phase: Phase::Admission, state: PhaseState::Failed, summary: None, failure: None };
+    path.explanation.phases = vec![failed];
+    assert_eq!(at(&path, &cluster(STEADY), Phase::Request).boxes[1].state, PhaseState::Failed);
+    let wires = at(&path, &cluster(STEADY), Phase::Respond).wires;
+    let travelled: Vec<_> = wires.into_iter().filter_map(|(wire, travelled)| travelled.then_some(wire)).collect();
+    assert_eq!(travelled, [Wire::Enter, Wire::Next(Phase::Request, Phase::Admission), Wire::Return(Phase::Admission)]);
+}

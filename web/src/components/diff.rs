@@ -1,0 +1,59 @@
+//! The difference between two objects, as lines of YAML that are linked to their fields.
+
+use protocol::explanation::{Diff, DiffLine, LineKind};
+use yew::prelude::*;
+
+use crate::state::highlight::{HighlightAction, use_highlight};
+use crate::ui::Ui;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub diff: Diff,
+    /// The number of lines shown until the user asks for all.
+    pub rows: usize,
+}
+
+#[component(DiffView)]
+pub fn diff_view(props: &Props) -> Html {
+    let (t, highlight, expanded) = (props.ui.t, use_highlight(), use_state(|| false));
+    let lines = &props.diff.lines;
+    // The button takes the place of one line.
+    let shown = if *expanded || lines.len() <= props.rows + 1 { lines.len() } else { props.rows };
+    let line = |line: &DiffLine| {
+        let (class, mark, name) = match line.kind {
+            LineKind::Context => ("context", "", None),
+            LineKind::Added => ("added", "+", Some("diff.added")),
+            LineKind::Removed => ("removed", "−", Some("diff.removed")),
+            LineKind::Folded => ("folded", "…", Some("diff.folded")),
+            LineKind::Invalid => ("invalid", "✕", Some("diff.invalid")),
+        };
+        let (link, path) = (props.ui.highlight.clone(), std::rc::Rc::<str>::from(line.path.as_str()));
+        let linked = line.kind != LineKind::Context && highlight.is(&line.path);
+        html! {
+            <li
+                class={classes!(class, linked.then_some("linked"))}
+                title={line.path.clone()}
+                onmouseenter={move |_| link.dispatch(HighlightAction::Hover(Some(path.clone())))}
+            >
+                <span class="sign" aria-hidden="true">{ mark }</span>
+                { name.map(|name| html! { <span class="vh">{ t.s(name) }</span> }) }
+                <code lang="en">{ &line.text }</code>
+            </li>
+        }
+    };
+    let (link, expand) = (props.ui.highlight.clone(), expanded.setter());
+    let more = |n: usize| t.say("diff.more", &[("n", &i18n::num(n as u64))]);
+    html! {
+        <div class="yaml-diff" onmouseleave={move |_| link.dispatch(HighlightAction::Hover(None))}>
+            <ol>{ for lines[..shown].iter().map(line) }</ol>
+            if shown < lines.len() {
+                <button class="l" data-do="expand-diff" onclick={move |_| expand.set(true)}>
+                    { more(lines.len() - shown + props.diff.omitted) }
+                </button>
+            } else if props.diff.omitted > 0 {
+                <p class="lab">{ more(props.diff.omitted) }</p>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,48 @@
+//! The line above the diagram: what came of the request, or what it is doing.
+
+use protocol::explanation::Outcome;
+use protocol::query::ClientFilter;
+use yew::prelude::*;
+
+use super::Scene;
+use super::following::Following;
+use crate::query::{self, QueryState, use_query};
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub scene: Scene,
+}
+
+#[component(OutcomeLine)]
+pub fn outcome_line(props: &Props) -> Html {
+    let scene = &props.scene;
+    let (t, explanation) = (scene.ui.t, &scene.path.explanation);
+    let user_requests = use_query(Some(query::user_requests())).found().unwrap_or_default();
+    let component_writes = use_query(Some(query::writes(8, ClientFilter::Components))).found().unwrap_or_default();
+    let lost = use_query(scene.lost.map(|trace| query::path(Some(trace))));
+    let evicted = matches!(lost, QueryState::NotFound(_));
+    let clock = if scene.paused { ("paused", "overview.paused") } else { ("running", "overview.running") };
+    let (state, text) = match &explanation.outcome {
+        _ if evicted => (None, t.s("outcome.evicted").into()),
+        _ if scene.cluster.members.is_empty() => (None, t.s("overview.idle").into()),
+        _ if scene.path.steps.passed.is_empty() => (Some(clock), t.s("overview.idle").into()),
+        Outcome::InProgress => (Some(clock), i18n::outcome::sentence(t, explanation)),
+        _ => (None, i18n::outcome::sentence(t, explanation)),
+    };
+    let (tone, mark) = match &explanation.outcome {
+        Outcome::InProgress => (None, ""),
+        Outcome::Unknown { .. } | Outcome::StoredDespiteFailure { .. } => (Some("uncertain"), "? "),
+        outcome if outcome.is_failure() => (Some("failed"), "✕ "),
+        _ => (Some("succeeded"), "✓ "),
+    };
+    html! {
+        <div class={classes!("outcome-line", tone)}>
+            <p data-cell="outcome" title={text.clone()} aria-live="polite">
+                if let Some((class, key)) = state { <b {class}>{ t.s(key) }</b>{ " " } }
+                <b class="sign" aria-hidden="true">{ mark }</b>
+                <span>{ text }</span>
+            </p>
+            <Following ui={scene.ui.clone()} shown={scene.path.request.clone()} {user_requests} {component_writes} />
+        </div>
+    }
+}

@@ -1,0 +1,140 @@
+//! The panel below the diagram: a phase's question, and its Summary or its Stages.
+
+use protocol::explanation::{Explanation, Summary};
+use protocol::query::Stride;
+use trace::Phase;
+use yew::prelude::*;
+
+use super::Scene;
+use super::stages::Stages;
+use super::summary::SummaryView;
+use crate::components::size::Size;
+use crate::query::{self, use_query};
+use crate::state::stepper::{Position, Screen, StepperAction};
+use crate::state::view::{KeysAction, RequestSelection, Subject, ViewAction, ViewKind};
+use crate::ui::Seg;
+
+/// The height of the header, in px.
+const HEADER: i32 = 40;
+/// Below this height most of a payload is out of view, in px.
+const CRAMPED_HEIGHT: i32 = 400;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub scene: Scene,
+    pub size: Size,
+    pub vertical: bool,
+    /// The diagram's scale, which a summary shares.
+    pub scale: f64,
+}
+
+#[component(Panel)]
+pub fn panel(props: &Props) -> Html {
+    let scene = &props.scene;
+    let (t, path, cursor) = (scene.ui.t, &scene.path, scene.cursor());
+    let stages = scene.stepper.shows_stages(path);
+    let payloads = cursor.span.filter(|_| stages || cursor.screen == Screen::Disk);
+    let detail = use_query(payloads.map(|span| query::stage(path.request.trace, span))).found();
+
+    // A lesson selects a stage and a field. In its small subject area they have to be scrolled into view.
+    let cramped = scene.stepper.stage_selected(path) && (props.vertical || props.size.height < CRAMPED_HEIGHT);
+    let loaded = detail.as_ref().map(|detail| detail.span.span).filter(|_| cramped);
+    use_effect_with((loaded, props.vertical), |(loaded, vertical)| {
+        if loaded.is_some() {
+            if *vertical {
+                crate::keys::reveal(".phase-panel .panes");
+            }
+            crate::keys::reveal(".phase-panel .err, .phase-panel .yaml .highlighted, .phase-panel .diffs .selr");
+        }
+    });
+
+    let (id, number, failed) = match cursor.screen {
+        Screen::Phase(phase) => {
+            let failed = path.explanation.phase(phase).is_some_and(|report| report.failure.is_some());
+            let number = path.steps.pipeline.position(phase).map(|index| format!("{} ", index + 1));
+            (Some(phase.id()), if failed { Some("✕ ".into()) } else { number }, failed)
+        }
+        Screen::Disk => (Some("disk"), None, false),
+        Screen::Start => (None, None, false),
+    };
+    let rejected = failed && matches!(cursor.screen, Screen::Phase(Phase::Request | Phase::Admission));
+    let choose = {
+        let (ui, trace, selected) = (scene.ui.clone(), path.request.trace, scene.stepper.stage_selected(path));
+        move |tab: usize| {
+            ui.stepper(StepperAction::ShowStages(tab == 1));
+            if selected && tab == 0 {
+                let position = cursor.step.map_or(Position::Latest, |step| Position::Move(step, Stride::Phase));
+                ui.stepper(StepperAction::Go(Some(trace), position));
+            }
+        }
+    };
+    let size = Size { height: props.size.height - HEADER, ..props.size };
+    html! {
+        <section class={classes!("phase-panel", failed.then_some("failed"))} aria-labelledby="panel-title" data-screen={id}>
+            <header>
+                <h2 id="panel-title">
+                    if let Some(id) = id {
+                        <span class="phase-name">{ number }{ t.f(&format!("phase.{id}"), &[]) }</span>
+                        { " " }
+                        { t.f(&format!("question.{}", if rejected { "rejected" } else { id }), &[]) }
+                    } else {
+                        { t.s("panel.stages") }
+                    }
+                </h2>
+                <span class="sp" />
+                <Seg
+                    label={t.s("panel.label")}
+                    options={vec![AttrValue::from(t.s("panel.summary")), t.s("panel.stages").into()]}
+                    chosen={usize::from(stages)}
+                    {choose}
+                />
+                { open_button(scene, stages) }
+            </header>
+            if stages {
+                <Stages scene={scene.clone()} {detail} {size} />
+            } else {
+                <SummaryView scene={scene.clone()} {detail} {size} vertical={props.vertical} scale={props.scale} />
+            }
+        </section>
+    }
+}
+
+/// Returns the one key that a request writes or reads.
+fn key_of(e: &Explanation) -> Option<&str> {
+    e.phases.iter().find_map(|report| match report.summary.as_ref()? {
+        Summary::Key(key) => Some(key.key.as_str()),
+        Summary::Store(store) => Some(store.effect.row()?.key.as_str()),
+        Summary::Range(range) if !range.probe => Some(range.row.as_ref()?.key.as_str()),
+        _ => None,
+    })
+}
+
+/// Opens the view that has more on the phase: Raft, Keys, Watch cache, or Bytes for a payload.
+fn open_button(scene: &Scene, stages: bool) -> Html {
+    let (t, cursor, explanation) = (scene.ui.t, scene.cursor(), &scene.path.explanation);
+    let Some(span) = cursor.span.and_then(|span| scene.path.span(span)) else { return Html::default() };
+    let show = ViewAction::Show;
+    let phase = if let Screen::Phase(phase) = cursor.screen { Some(phase) } else { None };
+    let has_bytes = span.before.is_some() || span.after.is_some() || phase.is_none();
+    let (name, label, actions): (_, _, Callback<(), Vec<ViewAction>>) = match (phase, key_of(explanation)) {
+        (Some(Phase::Replicate | Phase::ReadIndex), _) if !(stages && has_bytes) => {
+            ("open-raft", "payload.raft", Callback::from(move |()| vec![show(ViewKind::Raft)]))
+        }
+        (Some(Phase::Key | Phase::Store | Phase::Range), Some(key)) if !(stages && has_bytes) => {
+            let key: std::rc::Rc<[u8]> = key.as_bytes().into();
+            let select = move |()| vec![show(ViewKind::Keys), ViewAction::Keys(KeysAction::Select(Some(key.clone())))];
+            ("open-keys", "payload.keys", Callback::from(select))
+        }
+        _ if has_bytes => {
+            let carried = RequestSelection { trace: None, span: Some(span.span) };
+            let select = move |()| {
+                vec![show(ViewKind::Bytes), ViewAction::Subject(Subject::Request), ViewAction::Request(carried)]
+            };
+            ("open-bytes", "payload.bytes", Callback::from(select))
+        }
+        _ => return Html::default(),
+    };
+    let view = scene.ui.view.clone();
+    let onclick = move |_| actions.emit(()).into_iter().for_each(|action| view.dispatch(action));
+    html! { <button class="btn sm" data-do={name} {onclick}>{ t.s(label) }</button> }
+}

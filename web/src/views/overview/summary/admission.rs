@@ -1,0 +1,113 @@
+//! Admission: who changed which fields, or why the object was rejected.
+
+use protocol::explanation::{Actor, AdmissionSummary, Diff, FieldError, Verdict, WriteKind};
+use yew::prelude::*;
+
+use super::parts::{card, error};
+use crate::components::diff::DiffView;
+use crate::components::glossary::Prose;
+use crate::state::stepper::StepperAction;
+use crate::ui::Ui;
+use i18n::{T, num};
+
+/// The lines of a diff that fit on a laptop, with and without the row of actors.
+const ROWS: [usize; 2] = [5, 8];
+const MAX_ERRORS: usize = 2;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub summary: AdmissionSummary,
+}
+
+/// Returns the name of an actor, and what it does in general.
+fn describe(t: T, actor: &Actor) -> (String, &'static str) {
+    match actor {
+        Actor::Request => (String::new(), ""),
+        Actor::Defaults => (t.s("admission.defaults").into(), t.s("admission.defaults.text")),
+        Actor::Plugin(name) => (name.clone(), t.get(&format!("plugin.{name}")).unwrap_or(t.s("admission.plugin.text"))),
+        Actor::Server => (t.s("admission.server").into(), t.s("admission.server.text")),
+    }
+}
+
+#[component(Changes)]
+pub fn changes(props: &Props) -> Html {
+    let (ui, t, summary) = (&props.ui, props.ui.t, &props.summary);
+    let steps = summary.steps.as_deref().unwrap_or_default();
+    let chosen = use_state(|| 0);
+    let shown = steps.get(*chosen).or(steps.first());
+    let creates = summary.kind == WriteKind::Create;
+    let earlier = i18n::answer::earlier(t, &summary.earlier);
+    let show_stages = {
+        let ui = ui.clone();
+        move |_| ui.stepper(StepperAction::ShowStages(true))
+    };
+    let actor = |(index, step): (usize, &protocol::explanation::AdmissionStep)| {
+        let chosen = chosen.clone();
+        html! {
+            <li>
+                <button aria-pressed={(Some(step) == shown).to_string()} onclick={move |_| chosen.set(index)}>
+                    <b>{ describe(t, &step.actor).0 }</b>
+                    <span class="lab">{ t.say("label.added", &[("n", &num(step.fields))]) }</span>
+                </button>
+            </li>
+        }
+    };
+    html! {
+        <>
+            if creates && !steps.is_empty() {
+                <ol class="actors" aria-label={t.s("admission.actors")}>
+                    { for steps.iter().enumerate().map(actor) }
+                    if summary.verdict == Verdict::Valid {
+                        <li>
+                            <div>
+                                <b><span class="good">{ "✓ " }</span>{ t.s("admission.validation") }</b>
+                                <span class="lab">{ t.s("admission.no-errors") }</span>
+                            </div>
+                        </li>
+                    }
+                </ol>
+            }
+            <div class="columns">
+                if let Some(step) = shown.filter(|step| !step.diff.lines.is_empty()) {
+                    <DiffView key={*chosen} ui={ui.clone()} diff={step.diff.clone()} rows={ROWS[usize::from(!creates)]} />
+                }
+                <div class="side-notes">
+                    if let Some(step) = shown.filter(|_| creates) {
+                        <p><Prose ui={ui.clone()} text={describe(t, &step.actor).1} /></p>
+                    } else if !summary.plugins.is_empty() {
+                        <p>{ t.say("admission.plugins", &[("names", &t.list(&summary.plugins))]) }</p>
+                    }
+                    if !earlier.is_empty() {
+                        <p><button class="l" data-do="earlier" onclick={show_stages}>{ earlier }</button></p>
+                    }
+                </div>
+            </div>
+        </>
+    }
+}
+
+/// Renders the invalid fields beside the first errors.
+pub fn invalid(ui: &Ui, excerpt: &Diff, errors: &[FieldError]) -> Html {
+    let text = |e: &FieldError| if e.field.is_empty() { e.message.clone() } else { format!("{}: {}", e.field, e.message) };
+    html! {
+        <div class="columns">
+            if !excerpt.lines.is_empty() { <DiffView ui={ui.clone()} diff={excerpt.clone()} rows={ROWS[1]} /> }
+            <div class="side-notes">
+                { for errors.iter().take(MAX_ERRORS).map(|cause| error(&text(cause))) }
+                if errors.len() > MAX_ERRORS { <p>{ ui.t.s("admission.more-errors") }</p> }
+            </div>
+        </div>
+    }
+}
+
+/// Renders the two resourceVersions of a conflict.
+pub fn conflict(t: T, given: u64, current: u64) -> Html {
+    let version = |n: u64| html! { <code class="large" lang="en">{ format!("resourceVersion: {n}") }</code> };
+    html! {
+        <div class="cards unequal">
+            { card(t.s("admission.given"), version(given)) }
+            { card(t.s("admission.current"), version(current)) }
+        </div>
+    }
+}

@@ -1,0 +1,112 @@
+//! The Summary tab: the answer to a phase's question, and one picture made for it.
+
+mod admission;
+mod key;
+mod notify;
+mod parts;
+mod read;
+mod request;
+mod sequence;
+mod store;
+mod value;
+
+use protocol::explanation::{PhaseReport, Summary, Verdict};
+use protocol::query::StageDetail;
+use yew::prelude::*;
+
+use super::Scene;
+use super::stages::layers::layers;
+use super::stages::read::watch_events;
+use crate::components::glossary::Prose;
+use crate::components::placement::placement;
+use crate::components::size::Size;
+use crate::state::Ptr;
+use crate::state::highlight::{FieldHighlight, use_highlight};
+use crate::state::stepper::Screen;
+use i18n::answer::{self, Answer};
+
+/// The height that the answer and the page's picture take above the bytes on disk, in px.
+const ABOVE_BYTES: i32 = 130;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub scene: Scene,
+    /// The payloads of the backend commit.
+    pub detail: Option<Ptr<StageDetail>>,
+    pub size: Size,
+    pub vertical: bool,
+    pub scale: f64,
+}
+
+#[component(SummaryView)]
+pub fn summary_view(props: &Props) -> Html {
+    let (scene, highlight) = (&props.scene, use_highlight());
+    let (t, e, cursor) = (scene.ui.t, &scene.path.explanation, scene.cursor());
+    let (answer, picture) = match (cursor.screen, &e.disk) {
+        (Screen::Phase(phase), _) if let Some(report) = e.phase(phase) => {
+            (answer::phase(t, e, report), picture(props, &highlight, report))
+        }
+        (Screen::Disk, Some(disk)) => {
+            let detail = props.detail.as_ref().filter(|detail| Some(detail.span.span) == cursor.span);
+            let size = Size { height: props.size.height - ABOVE_BYTES, ..props.size };
+            let picture = html! {
+                <>
+                    { placement(&scene.ui, Some(&disk.member), &disk.row) }
+                    <div class="panes">{ detail.map(|detail| layers(&scene.ui, &highlight, detail, size)) }</div>
+                </>
+            };
+            (answer::disk(t, disk), picture)
+        }
+        _ => (Answer { lead: t.s("answer.done").into(), rest: String::new() }, Html::default()),
+    };
+    // The bytes on disk lay themselves out in real pixels.
+    let zoom = if props.vertical || cursor.screen == Screen::Disk { 1.0 } else { props.scale };
+    html! {
+        <div class="summary-body scroll" tabindex="0" role="group" aria-label={t.s("panel.summary")}>
+            <div class="summary-content" style={format!("zoom:{zoom:.3}")}>
+                <p class="answer" aria-live="polite" data-cell="answer">
+                    <b>{ answer.lead }</b>
+                    { " " }
+                    <span><Prose ui={scene.ui.clone()} text={answer.rest} /></span>
+                </p>
+                { picture }
+            </div>
+        </div>
+    }
+}
+
+fn picture(props: &Props, highlight: &FieldHighlight, report: &PhaseReport) -> Html {
+    let scene = &props.scene;
+    let (ui, t) = (&scene.ui, scene.ui.t);
+    let message = report.failure.as_ref().and_then(|failure| failure.message());
+    let error = message.map(|message| parts::error(message));
+    let Some(summary) = &report.summary else { return error.unwrap_or_default() };
+    match summary {
+        Summary::Request(request) => request::http(t, request, message),
+        Summary::Rpc(rpc) => html! { <>{ request::rpc(t, rpc) }{ error }</> },
+        Summary::Admission(admission) => match &admission.verdict {
+            Verdict::Invalid { errors, excerpt, .. } => admission::invalid(ui, excerpt, errors),
+            Verdict::Conflict { given, current } => html! { <>{ admission::conflict(t, *given, *current) }{ error }</> },
+            Verdict::Denied(_) | Verdict::Rejected => error.unwrap_or_default(),
+            Verdict::Valid | Verdict::Unvalidated => html! {
+                <admission::Changes key={scene.path.request.trace} ui={ui.clone()} summary={(**admission).clone()} />
+            },
+        },
+        Summary::Key(key) => html! { <>{ key::key(ui, highlight, key) }{ error }</> },
+        Summary::Encode(codec) | Summary::Decode(codec) => html! { <>{ value::codec(ui, highlight, codec) }{ error }</> },
+        Summary::Encrypt(cipher) | Summary::Decrypt(cipher) => value::cipher(scene, highlight, cipher, message),
+        Summary::Replicate(replicate) if replicate.receiver.is_some() => {
+            sequence::sequence(t, &replicate.sequence, props.vertical)
+        }
+        Summary::ReadIndex(read) => sequence::sequence(t, &read.sequence, props.vertical),
+        Summary::Store(store) => store::store(t, store, scene.path.explanation.disk.as_ref(), message),
+        Summary::Respond(respond) => html! {
+            <>{ request::response(t, respond, message) }{ watch_events(ui, &scene.path.watch_events) }</>
+        },
+        Summary::Notify(notify) => notify::notify(t, notify),
+        Summary::Route(route) => error.unwrap_or_else(|| read::route(ui, highlight, route)),
+        Summary::Range(range) => read::range(t, range, error),
+        Summary::Cache(cache) => html! { <>{ read::cache(t, cache) }{ error }</> },
+        Summary::Replicate(_) | Summary::WatchCreated(_) => error.unwrap_or_default(),
+    }
+}

@@ -1,0 +1,46 @@
+//! Notify: one event from etcd, and the clients that receive it.
+
+use protocol::explanation::NotifySummary;
+use yew::prelude::*;
+
+use i18n::T;
+
+/// The receivers that are named.
+const MAX_RECEIVERS: usize = 3;
+
+pub fn notify(t: T, notify: &NotifySummary) -> Html {
+    let event = format!("etcd: {} {}", if notify.deleted { "DELETE" } else { "PUT" }, notify.revision);
+    let count = |key, n: usize| t.say(key, &[("n", &i18n::num(n as u64))]);
+    let more = notify.receivers.len().saturating_sub(MAX_RECEIVERS);
+    html! {
+        <div class="fan-out">
+            <span class="node" lang="en">{ event }</span>
+            if notify.caches > 0 {
+                <span class="node leads">
+                    { if notify.caches == 1 { t.s("view.cache").into() } else { count("notify.caches", notify.caches) } }
+                </span>
+            }
+            if !notify.receivers.is_empty() || notify.filtered + notify.direct > 0 {
+                <ul>
+                    for receiver in notify.receivers.iter().take(MAX_RECEIVERS) {
+                        <li>
+                            <span class="node receives" lang="en">
+                                { &receiver.client }{ ": " }<b>{ &receiver.event_type }</b>
+                            </span>
+                        </li>
+                    }
+                    if more > 0 { <li><span class="node receives">{ count("notify.more", more) }</span></li> }
+                    if notify.caches == 0 && notify.direct > 0 {
+                        <li><span class="node receives">{ count("notify.direct", notify.direct) }</span></li>
+                    }
+                    if notify.filtered > 0 {
+                        <li>
+                            <span class="node missing">{ count("notify.filtered", notify.filtered) }</span>
+                            <span class="reason">{ t.s("notify.filtered.text") }</span>
+                        </li>
+                    }
+                </ul>
+            }
+        </div>
+    }
+}

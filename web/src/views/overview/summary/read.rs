@@ -1,0 +1,123 @@
+//! Route, Range and Cache: where a read goes, and what it finds.
+
+use protocol::explanation::{CacheSummary, RangeSummary, RouteSummary};
+use trace::{KeyHistory, RouteReason};
+use yew::prelude::*;
+
+use super::key::key;
+use super::parts::{card, fields};
+use crate::state::highlight::FieldHighlight;
+use crate::ui::Ui;
+use i18n::{T, duration, num};
+
+/// The revisions of a key that are drawn.
+const MAX_REVISIONS: usize = 7;
+
+pub fn route(ui: &Ui, highlight: &FieldHighlight, route: &RouteSummary) -> Html {
+    let range = || route.key.as_ref().map(|parts| key(ui, highlight, parts));
+    routing_rules(ui.t, route.reason).or_else(range).unwrap_or_default()
+}
+
+/// Renders the rules for gets and lists, marking the one that applied. Returns `None` if none of them did.
+fn routing_rules(t: T, reason: RouteReason) -> Option<Html> {
+    const RULES: [(&str, &str); 5] = [
+        ("routing.get", "routing.get.source"),
+        ("routing.list", "rule.latest"),
+        ("routing.any", "rule.any"),
+        ("routing.not-older", "rule.at-least"),
+        ("routing.exact", "rule.exact"),
+    ];
+    let applied = match reason {
+        RouteReason::ConsistentGet => 0,
+        RouteReason::ConsistentList => 1,
+        RouteReason::AnyVersion => 2,
+        RouteReason::NotOlderThan(_) => 3,
+        RouteReason::Snapshot(_) | RouteReason::NoSnapshot(_) => 4,
+        _ => return None,
+    };
+    let row = |(i, (request, source)): (usize, (&'static str, &'static str))| {
+        html! {
+            <tr class={(i == applied).then_some("selr")} aria-current={(i == applied).then_some("true")}>
+                <td>{ t.s(request) }</td>
+                <td>{ t.s(source) }</td>
+            </tr>
+        }
+    };
+    Some(html! {
+        <table class="tbl routing">
+            <thead><tr><th>{ t.s("routing.request") }</th><th>{ t.s("routing.source") }</th></tr></thead>
+            <tbody>{ for RULES.into_iter().enumerate().map(row) }</tbody>
+        </table>
+    })
+}
+
+/// Renders a key's revisions on a line, with the one that was read marked.
+fn history(t: T, history: &KeyHistory) -> Html {
+    let all = &history.revisions;
+    let chosen = all.iter().position(|r| Some(r.revision) == history.chosen && !r.tombstone);
+    let end = chosen.map_or(all.len(), |chosen| (chosen + 3).min(all.len()));
+    let start = end.saturating_sub(MAX_REVISIONS);
+    let omitted = |n: usize| (n > 0).then(|| html! { <li class="lab omitted">{ format!("+{}", num(n as u64)) }</li> });
+    let revision = |index: usize| {
+        let (revision, read) = (all[index], chosen == Some(index));
+        let note = if read { Some("index.chosen") } else { revision.tombstone.then_some("index.tombstone") };
+        html! {
+            <li>
+                <span class={classes!("revision", read.then_some("chosen"), revision.tombstone.then_some("tombstone"))}>
+                    { revision.revision }
+                </span>
+                <span class="lab">{ note.map(|note| t.s(note)) }</span>
+            </li>
+        }
+    };
+    html! {
+        <section class="key-history">
+            <h3>{ t.s("index.title") }{ " " }<code lang="en">{ &history.key }</code></h3>
+            <ol>
+                { omitted(history.omitted.0 + start) }
+                { for (start..end).map(revision) }
+                { omitted(history.omitted.1 + all.len() - end) }
+            </ol>
+        </section>
+    }
+}
+
+pub fn range(t: T, range: &RangeSummary, error: Option<Html>) -> Html {
+    let read = range.read.as_ref().filter(|_| !range.probe);
+    let row = range.row.as_ref().filter(|_| read.is_some()).map(|row| {
+        let rows = [
+            ("create_revision", row.create_revision.to_string()),
+            ("mod_revision", row.mod_revision.to_string()),
+            ("version", row.version.to_string()),
+            ("value", t.say("bytes", &[("n", &num(row.value_bytes as u64))])),
+        ];
+        let first = read.is_some_and(|read| read.returned > 1);
+        card(t.say(if first { "range.first" } else { "range.row" }, &[("revision", &row.mod_revision)]), fields(rows))
+    });
+    html! {
+        <>
+            <div class="cards range">{ read.and_then(|read| read.index.as_ref()).map(|index| history(t, index)) }{ row }</div>
+            { error }
+        </>
+    }
+}
+
+pub fn cache(t: T, cache: &CacheSummary) -> Html {
+    let large = |text: String| html! { <b class="large">{ text }</b> };
+    let wait = cache.wait.map(|(revision, required)| {
+        let note = match cache.waited {
+            _ if revision >= required => t.s("cached.fresh").into(),
+            Some(waited) => t.say("cached.waited", &[("time", &duration(waited))]),
+            None => t.s("cached.behind").into(),
+        };
+        let relation = if revision >= required { "≥" } else { "<" };
+        card(t.s("cached.revisions"), html! { <>{ large(format!("{revision} {relation} {required}")) }<p>{ note }</p></> })
+    });
+    let read = cache.read.map(|_| {
+        let counts = t.say("now.place", &[("n", &num(cache.returned as u64)), ("of", &num(cache.examined as u64))]);
+        let matches = html! { <>{ large(counts) }<p>{ t.s("cached.matched") }</p></> };
+        let sent = html! { <>{ large(t.say("bytes", &[("n", &0)])) }<p>{ t.s("cached.sent.text") }</p></> };
+        html! { <>{ card(t.s("cached.items"), matches) }{ card(t.s("cached.sent"), sent) }</> }
+    });
+    html! { <div class="cards">{ wait }{ read }</div> }
+}

@@ -1,0 +1,89 @@
+//! Store: the transaction, the key index and the new row.
+
+use protocol::explanation::{DiskSummary, Row, StoreSummary, Transaction};
+use trace::TxnKind;
+use yew::prelude::*;
+
+use super::parts::{card, error};
+use i18n::T;
+
+fn transaction(txn: &Transaction) -> Html {
+    let lines = |word: &'static str, parts: &[String], class: Option<&'static str>, mark: &'static str| {
+        let text = if parts.is_empty() { "–".to_owned() } else { parts.join(", ") };
+        html! { <li {class} title={text.clone()}><b>{ word }</b><span class="cut">{ text }</span><i>{ mark }</i></li> }
+    };
+    let taken = |branch| Some(if txn.succeeded == Some(branch) { "taken" } else { "skipped" });
+    let (class, mark) = match txn.succeeded {
+        Some(true) => (Some("holds"), "✓"),
+        Some(false) => (Some("broken"), "✕"),
+        None => (None, ""),
+    };
+    html! {
+        <ol class="txn mono" lang="en">
+            if txn.compares.is_empty() {
+                { lines("", &txn.success, None, "") }
+            } else {
+                { lines("if", &txn.compares, class, mark) }
+                { lines("then", &txn.success, taken(true), "") }
+                { lines("else", &txn.failure, taken(false), "") }
+            }
+        </ol>
+    }
+}
+
+pub fn store(t: T, store: &StoreSummary, disk: Option<&DiskSummary>, failure: Option<&str>) -> Html {
+    let txn = &store.transaction;
+    let reason = match store.guard.filter(|_| !txn.compares.is_empty()) {
+        Some((TxnKind::Create, _) | (_, 0)) => Some(t.s("store.create")),
+        Some(_) => Some(t.s("store.update")),
+        None => None,
+    };
+    let request = html! { <>{ transaction(txn) }{ reason.map(|reason| html! { <p>{ reason }</p> }) }</> };
+    let title = t.s(if txn.compares.is_empty() { "store.request" } else { "store.txn" });
+    let previous = store.guard.map(|(_, revision)| revision).filter(|n| *n > 0 && !txn.compares.is_empty());
+    html! {
+        <div class={classes!("cards", "store-cards", failure.is_none().then_some("flow"))}>
+            if *txn != Transaction::default() { { card(title, request) } }
+            if let Some(row) = store.effect.row() {
+                { card(t.s("store.index"), key_index(t, row, previous)) }
+                { card(t.s("store.database"), database(t, row, disk)) }
+            }
+            { failure.map(error) }
+        </div>
+    }
+}
+
+fn key_index(t: T, row: &Row, previous: Option<i64>) -> Html {
+    html! {
+        <>
+            <code class="key cut" title={row.key.clone()}><bdi lang="en">{ &row.key }</bdi></code>
+            <div class="row">
+                if let Some(previous) = previous { <span class="revision">{ previous }</span> }
+                <span class={classes!("revision", "chosen", (row.version == 0).then_some("tombstone"))}>
+                    { row.mod_revision }
+                </span>
+            </div>
+            <p>{ t.s("store.index.text") }</p>
+        </>
+    }
+}
+
+fn database(t: T, row: &Row, disk: Option<&DiskSummary>) -> Html {
+    let content = match row.version {
+        0 => t.s("index.tombstone").into(),
+        version => t.say("store.row", &[("version", &version), ("n", &i18n::num(row.value_bytes as u64))]),
+    };
+    html! {
+        <>
+            <ol class="db-rows">
+                <li><span>{ "…" }</span>{ t.s("store.earlier") }</li>
+                <li class="new"><b>{ row.mod_revision }</b>{ content }</li>
+            </ol>
+            <p>
+                { disk.map_or(t.s("store.batch").into(), |disk| {
+                    t.say("store.page", &[("page", &disk.row.page), ("member", &disk.member)])
+                }) }
+            </p>
+        </>
+    }
+}

@@ -1,0 +1,158 @@
+//! Encode, Decode, Encrypt and Decrypt: the bytes of a value, and of one field in it.
+
+use protocol::explanation::{CipherSummary, CodecSummary, EncodedField, PartKind, Share};
+use protocol::query::Form;
+use trace::ProviderResult;
+use yew::prelude::*;
+
+use super::super::{Scene, envelope};
+use super::parts::{Part, bar, card, error, hex, parts, printable};
+use crate::components::turn_on_encryption::TurnOnEncryption;
+use crate::state::highlight::{FieldHighlight, HighlightAction};
+use crate::ui::Ui;
+use i18n::explain::provider;
+use i18n::{T, num};
+
+/// The bytes shown of each random part of an encrypted value.
+const RANDOM_BYTES: usize = 4;
+
+fn size(t: T, bytes: usize) -> String {
+    t.say("bytes", &[("n", &num(bytes as u64))])
+}
+
+pub fn codec(ui: &Ui, highlight: &FieldHighlight, codec: &CodecSummary) -> Html {
+    let t = ui.t;
+    let share = |(share, bytes): &(Share, usize)| {
+        let (class, key) = match share {
+            Share::Framing => ("framing", "share.framing"),
+            Share::Yours => ("yours", "share.yours"),
+            Share::Annotation => ("added", "origin.annotation"),
+            Share::ManagedFields => ("added", "origin.managed"),
+            Share::Added => ("added", "share.added"),
+            Share::Other => ("framing", "share.other"),
+        };
+        (class, t.s(key), *bytes)
+    };
+    let field = codec.fields.iter().find(|field| highlight.is(&field.path)).or(codec.fields.first());
+    html! {
+        <>
+            { bar(codec.shares.iter().map(share)) }
+            { field.map(|field| encoded_field(ui, highlight, codec.form, field)) }
+        </>
+    }
+}
+
+fn encoded_field(ui: &Ui, highlight: &FieldHighlight, form: Form, field: &EncodedField) -> Html {
+    let t = ui.t;
+    let (hue, _) = highlight.style(&field.path);
+    let hue = if hue == 0 { 4 } else { hue };
+    let cut = if field.value_bytes > field.value.len() { "…" } else { "" };
+    let value = Part::new(hex(&field.value, field.value_bytes), t.s("codec.value"), hue).note(match field.length.len() {
+        0 if form == Form::Protobuf => field.text.clone(),
+        _ => printable(&field.value) + cut,
+    });
+    let all = match form {
+        Form::Protobuf => vec![
+            Part::new(hex(&field.tag, 0), t.s("codec.tag"), 0).note(t.say("codec.number", &[("n", &field.number)])),
+            Part::new(hex(&field.length, 0), t.s("codec.length"), 0).note(size(t, field.value_bytes)),
+            value,
+        ],
+        Form::Json => vec![
+            Part::new(printable(&field.tag), t.s("codec.name"), 0).note(size(t, field.tag.len())),
+            Part::new(printable(&field.value) + cut, t.s("codec.value"), hue).note(size(t, field.value_bytes)),
+        ],
+        _ => vec![
+            Part::new(hex(&field.tag, 0), t.s("codec.name"), 0).note(printable(&field.tag)),
+            Part::new(hex(&field.length, 0), t.s("codec.length"), 0).note(size(t, field.value_bytes)),
+            value,
+        ],
+    };
+    let (link, path) = (ui.highlight.clone(), std::rc::Rc::<str>::from(field.path.as_str()));
+    html! {
+        <div class="encoded-field" data-field={field.path.clone()}>
+            <div>
+                <button
+                    class="mono"
+                    lang="en"
+                    title={field.path.clone()}
+                    onclick={move |_| link.dispatch(HighlightAction::Toggle(path.clone()))}
+                >
+                    { &field.name }{ ": " }
+                    <span class="u" data-h={hue.to_string()}>{ &field.text }</span>
+                </button>
+                <p class="lab">{ t.say("codec.offset", &[("n", &num(field.offset as u64))]) }</p>
+                <p class="lab">{ t.s("codec.hint") }</p>
+            </div>
+            { parts(all) }
+        </div>
+    }
+}
+
+pub fn cipher(scene: &Scene, highlight: &FieldHighlight, cipher: &CipherSummary, failure: Option<&str>) -> Html {
+    let t = scene.ui.t;
+    let part = |part: &protocol::explanation::CipherPart| {
+        let (key, hue, shown) = match part.kind {
+            PartKind::Prefix => ("cipher.prefix", 1, 0),
+            PartKind::Iv => ("cipher.iv", 0, RANDOM_BYTES),
+            PartKind::Nonce => ("cipher.nonce", 0, RANDOM_BYTES),
+            PartKind::Ciphertext => ("cipher.text", 4, 2 * RANDOM_BYTES),
+            PartKind::Tag => ("cipher.tag", 0, RANDOM_BYTES),
+            PartKind::Envelope => ("cipher.envelope", 6, 2),
+        };
+        let text = match part.kind {
+            PartKind::Prefix => printable(&part.head),
+            _ => hex(&part.head[..shown.min(part.head.len())], part.bytes),
+        };
+        Part::new(text, format!("{} · {}", t.s(key), num(part.bytes as u64)), hue)
+    };
+    let field = cipher.fields.iter().find(|field| highlight.is(&field.path)).or(cipher.fields.first());
+    let field = field.map(|field| {
+        let row = |key, bytes: &[u8], class: Option<&'static str>| {
+            let shown = &bytes[..bytes.len().min(if cipher.keys.is_some() { 6 } else { 12 })];
+            html! {
+                <div>
+                    <dt>{ t.s(key) }</dt>
+                    <dd lang="en" class="cut">{ hex(shown, bytes.len()) }</dd>
+                    <dd lang="en" {class}>{ printable(bytes) }</dd>
+                </div>
+            }
+        };
+        let rows = html! {
+            <dl class="fields bytes">
+                if cipher.provider.is_some() { { row("cipher.plain", &field.plain, Some("readable")) } }
+                { row("cipher.stored", &field.stored, cipher.provider.is_none().then_some("readable")) }
+            </dl>
+        };
+        card(field.path.clone(), rows)
+    });
+    let attempts = (cipher.attempts.len() > 1 || failure.is_some() && !cipher.attempts.is_empty()).then(|| {
+        let attempt = |attempt: &trace::ProviderAttempt| {
+            let (class, key) = match attempt.result {
+                ProviderResult::NoMatch => (None, "providers.no-match"),
+                ProviderResult::Failed => (Some("bad"), "providers.failed"),
+                ProviderResult::Succeeded => (Some("good"), "providers.match"),
+                ProviderResult::NotTried => (None, "providers.not-tried"),
+            };
+            let name = provider(&attempt.prefix).map_or("identity".into(), |(name, key)| format!("{name} {key}"));
+            html! { <div {class}><dt lang="en">{ name }</dt><dd>{ t.s(key) }</dd></div> }
+        };
+        card(t.s("cipher.providers"), html! { <dl class="fields">{ for cipher.attempts.iter().map(attempt) }</dl> })
+    });
+    let keys = cipher.keys.as_ref().filter(|_| failure.is_none());
+    html! {
+        <>
+            { parts(cipher.parts.iter().map(part)) }
+            <div class="cards cipher">
+                { field }
+                { keys.map(|keys| card(t.s("envelope.title"), envelope::key_list(t, keys))) }
+                { attempts }
+                { failure.map(error) }
+            </div>
+            if cipher.provider.is_none() && cipher.attempts.is_empty() {
+                <div>
+                    <TurnOnEncryption ui={scene.ui.clone()} resource={cipher.resource.clone()} paused={scene.paused} />
+                </div>
+            }
+        </>
+    }
+}
