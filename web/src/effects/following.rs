@@ -155,7 +155,9 @@ fn use_play(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandl
                 let steps = &session.path.steps;
                 let next = view.stepper.next_step(&session.path).unwrap_or(0);
                 let move_to = steps.landing(next, stride).map(|last| next..=last);
-                if message.is_none() && move_to.zip(steps.failure).is_some_and(|(all, step)| all.contains(&step)) {
+                if message.is_none()
+                    && move_to.zip(steps.failure).is_some_and(|(all, step)| all.contains(&step))
+                {
                     ui.stepper(StepperAction::Play(false));
                 }
                 step::next(&ui, &session, &view);

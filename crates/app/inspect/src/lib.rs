@@ -14,6 +14,7 @@ pub mod database;
 pub mod decode;
 pub mod encodings;
 pub mod etcd_message;
+pub mod indent;
 mod input_format;
 pub mod layers;
 pub mod provenance;

@@ -88,11 +88,14 @@ impl Diagram {
     pub fn of(path: &Path, cluster: &Cluster, cursor: Cursor, kms: bool) -> Diagram {
         let b = Builder { path, e: &path.explanation, count: cursor.step.map_or(0, |step| step + 1) };
         let pipeline = match cursor.screen {
-            Screen::Start if cluster.apiservers.is_empty() && !cluster.members.is_empty() => Pipeline::EtcdWrite,
+            Screen::Start if cluster.apiservers.is_empty() && !cluster.members.is_empty() => {
+                Pipeline::EtcdWrite
+            }
             _ => path.steps.pipeline,
         };
         let phase_box = |phase: &Phase| {
-            let idle = PhaseReport { phase: *phase, state: PhaseState::Pending, summary: None, failure: None };
+            let idle =
+                PhaseReport { phase: *phase, state: PhaseState::Pending, summary: None, failure: None };
             let report = b.e.phase(*phase).cloned().unwrap_or(idle);
             let ahead = report.state == PhaseState::Done && !b.reached(*phase);
             let state = if ahead { PhaseState::Pending } else { report.state };
@@ -128,8 +131,12 @@ impl Builder<'_> {
                 name: member.name.clone(),
                 role,
                 appended: report.and_then(|report| report.appended).is_some_and(|step| shown(&step)),
-                revision: report.and_then(|report| report.revision).filter(|(step, _)| shown(step)).map(|(_, n)| n),
-                on_disk: screen == Screen::Disk && self.e.disk.as_ref().is_some_and(|d| d.member == member.name),
+                revision: report
+                    .and_then(|report| report.revision)
+                    .filter(|(step, _)| shown(step))
+                    .map(|(_, n)| n),
+                on_disk: screen == Screen::Disk
+                    && self.e.disk.as_ref().is_some_and(|d| d.member == member.name),
             }
         };
         cluster.members.iter().map(row).collect()
@@ -142,7 +149,11 @@ impl Builder<'_> {
         kind: MessageKind,
         matches: fn(&Endpoint, &Endpoint) -> bool,
     ) -> (Option<usize>, bool) {
-        let found = self.e.messages.iter().find(|message| message.kind == kind && matches(&message.from, &message.to));
+        let found = self
+            .e
+            .messages
+            .iter()
+            .find(|message| message.kind == kind && matches(&message.from, &message.to));
         found.map_or((None, false), |m| (row_of(rows, &m.from).or(row_of(rows, &m.to)), m.step < self.count))
     }
 
@@ -170,7 +181,9 @@ impl Builder<'_> {
         wires.extend((1..outward.len()).map(|i| (Wire::Next(outward[i - 1], outward[i]), passed(i))));
         wires.push((Wire::ToEtcd(outward[outward.len() - 1], entrance), in_etcd));
         match pipeline {
-            Pipeline::Write | Pipeline::EtcdWrite => wires.push((Wire::Next(Replicate, Store), self.reached(Store))),
+            Pipeline::Write | Pipeline::EtcdWrite => {
+                wires.push((Wire::Next(Replicate, Store), self.reached(Store)))
+            }
             Pipeline::Read | Pipeline::EtcdRead => {
                 wires.push((Wire::Next(ReadIndex, Range), self.reached(ReadIndex) && self.reached(Range)));
             }
@@ -194,7 +207,9 @@ impl Builder<'_> {
         }
         if !pipeline.is_direct() {
             let last = outward.iter().rfind(|phase| self.reached(**phase));
-            wires.extend(last.filter(|_| responded && !in_etcd && !cached).map(|last| (Wire::Return(*last), true)));
+            wires.extend(
+                last.filter(|_| responded && !in_etcd && !cached).map(|last| (Wire::Return(*last), true)),
+            );
             wires.push((Wire::Leave, delivered));
         }
 
@@ -206,8 +221,7 @@ impl Builder<'_> {
             wires.extend((pipeline == Pipeline::Write).then_some((Wire::ToCache, stage(Stage::WatchCache))));
         }
         let cipher = if pipeline == Pipeline::Write { Encrypt } else { Decrypt };
-        let enveloped =
-            matches!(self.e.summary(cipher), Some(Summary::Encrypt(c) | Summary::Decrypt(c)) if c.keys.is_some());
+        let enveloped = matches!(self.e.summary(cipher), Some(Summary::Encrypt(c) | Summary::Decrypt(c)) if c.keys.is_some());
         if !pipeline.is_direct() && (kms || enveloped) {
             let (_, called) = self.message(rows, MessageKind::Request, |_, to| *to == Endpoint::KmsPlugin);
             wires.push((Wire::Kms(cipher), called));
@@ -221,7 +235,9 @@ impl Builder<'_> {
         let leads = |row: usize| rows[row].role == RaftRole::Leader;
         let mut wires = Vec::new();
         for message in self.e.messages.iter().filter(|message| message.step < self.count) {
-            let Some((from, to)) = row_of(rows, &message.from).zip(row_of(rows, &message.to)) else { continue };
+            let Some((from, to)) = row_of(rows, &message.from).zip(row_of(rows, &message.to)) else {
+                continue;
+            };
             match message.kind {
                 MessageKind::Proposal | MessageKind::ReadIndexRequest if leads(to) => {
                     wires.push((Wire::Forward(from, to), true));

@@ -131,7 +131,12 @@ impl Stepper {
         };
         let at = |step: Option<usize>| {
             let passed = step.map(|i| &steps.passed[i]);
-            Cursor { step, span: passed.map(|s| s.span), missing: None, screen: passed.map(screen).unwrap_or_default() }
+            Cursor {
+                step,
+                span: passed.map(|s| s.span),
+                missing: None,
+                screen: passed.map(screen).unwrap_or_default(),
+            }
         };
         let landing = |index| {
             let step = steps.landing(index, Stride::Phase).or(newest);
@@ -141,17 +146,23 @@ impl Stepper {
             Position::Latest => at(steps.failure.or(newest)),
             Position::Move(index, Stride::Stage) => at(newest.map(|newest| newest.min(index))),
             Position::Move(index, Stride::Phase) => landing(index),
-            Position::Phase(phase) => match steps.passed.iter().position(|s| screen(s) == Screen::Phase(phase)) {
-                Some(index) => landing(index),
-                None if newest.is_none() => at(None),
-                None => {
-                    let earlier = |step: &RequestStep| {
-                        step.stage != Stage::DbPage
-                            && steps.pipeline.position(step.phase) < steps.pipeline.position(phase)
-                    };
-                    Cursor { span: None, screen: Screen::Phase(phase), ..at(steps.passed.iter().rposition(earlier)) }
+            Position::Phase(phase) => {
+                match steps.passed.iter().position(|s| screen(s) == Screen::Phase(phase)) {
+                    Some(index) => landing(index),
+                    None if newest.is_none() => at(None),
+                    None => {
+                        let earlier = |step: &RequestStep| {
+                            step.stage != Stage::DbPage
+                                && steps.pipeline.position(step.phase) < steps.pipeline.position(phase)
+                        };
+                        Cursor {
+                            span: None,
+                            screen: Screen::Phase(phase),
+                            ..at(steps.passed.iter().rposition(earlier))
+                        }
+                    }
                 }
-            },
+            }
             Position::Span(span) => {
                 // A follower's span counts as the step of the same stage.
                 let Some(stage) = path.span(span).map(|span| span.stage) else { return at(newest) };
@@ -226,7 +237,8 @@ pub fn stages(path: &Path, phase: Phase) -> Vec<Stage> {
             stages.push(step.stage);
         }
     }
-    let continues = steps.next.is_some_and(|next| next.1 == phase) || phase == Phase::Store && !steps.finished;
+    let continues =
+        steps.next.is_some_and(|next| next.1 == phase) || phase == Phase::Store && !steps.finished;
     if stages.is_empty() || continues {
         let passed = usual.iter().rposition(|stage| stages.contains(stage)).map_or(0, |i| i + 1);
         stages.extend(&usual[passed..]);
@@ -264,7 +276,10 @@ mod tests {
     #[test]
     fn a_phase_lists_its_usual_stages_until_it_is_over() {
         let started = path(&GET[..2], Some((Stage::Authn, Phase::Request)));
-        assert_eq!(stages(&started, Phase::Request), [Stage::Kubectl, Stage::Http, Stage::Authn, Stage::Authz]);
+        assert_eq!(
+            stages(&started, Phase::Request),
+            [Stage::Kubectl, Stage::Http, Stage::Authn, Stage::Authz]
+        );
         assert_eq!(stages(&path(&GET, None), Phase::Request), [Stage::Kubectl, Stage::Http, Stage::Authz]);
     }
 

@@ -63,7 +63,9 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
     if s.is_rewound() {
         let election = cluster_changes::leadership(&s.cluster, s.progress.now)
             .filter(|_| s.election() == Some(s.progress.event));
-        let text = election.map(|event| cluster_events::sentence(t, &event)).or(step.map(|step| t.join(&[&step.label, &step.text])));
+        let text = election
+            .map(|event| cluster_events::sentence(t, &event))
+            .or(step.map(|step| t.join(&[&step.label, &step.text])));
         return Status {
             label: t.s("now.past").into(),
             text: text.unwrap_or_else(|| idle(t, s)),
@@ -101,7 +103,10 @@ fn step(t: T, s: &Session, v: &View) -> Option<Status> {
         Screen::Disk => (t.s("now.later").into(), false),
         Screen::Phase(phase) => {
             let pipeline = path.steps.pipeline;
-            let place = t.say("now.place", &[("n", &(pipeline.position(phase)? + 1)), ("of", &pipeline.phases().len())]);
+            let place = t.say(
+                "now.place",
+                &[("n", &(pipeline.position(phase)? + 1)), ("of", &pipeline.phases().len())],
+            );
             (place, path.explanation.phase(phase).is_some_and(|report| report.failure.is_some()))
         }
     };

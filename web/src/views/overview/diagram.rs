@@ -38,9 +38,12 @@ pub fn diagram_view(props: &Props) -> Html {
     let server = scene.path.request.server.as_deref().unwrap_or(&scene.ui.server.name);
     // A finished request is shown as it was.
     let present = cluster.processes.iter().find(|p| p.name == server).filter(|_| {
-        !scene.path.steps.finished || !explanation.messages.iter().any(|m| matches!(m.from, Endpoint::ApiServer(_)))
+        !scene.path.steps.finished
+            || !explanation.messages.iter().any(|m| matches!(m.from, Endpoint::ApiServer(_)))
     });
-    let down = present.filter(|p| !p.alive || p.paused).map(|p| if p.alive { "process.paused" } else { "process.stopped" });
+    let down = present
+        .filter(|p| !p.alive || p.paused)
+        .map(|p| if p.alive { "process.paused" } else { "process.stopped" });
     let voters = diagram.rows.iter().filter(|row| row.role != RaftRole::Learner).count();
     let mut wires = diagram.wires.clone();
     wires.sort_by_key(|(_, travelled)| *travelled);
@@ -150,7 +153,8 @@ fn member(scene: &Scene, pipeline: Pipeline, row: &MemberRow, at: Rect, show_hos
         RaftRole::Stopped => Some("stopped"),
         _ => None,
     };
-    let database = row.revision.map_or(t.s("overview.database").into(), |n| t.say("label.revision", &[("n", &n)]));
+    let database =
+        row.revision.map_or(t.s("overview.database").into(), |n| t.say("label.revision", &[("n", &n)]));
     html! {
         <div class={classes!("member", role)} style={at.style()} data-member={row.name.clone()}>
             <span class="name">

@@ -111,7 +111,9 @@ impl Layout {
         match wire {
             Wire::Enter => vec![(client, ROWS[0] + 22.0), self.phase(Phase::Request).left()],
             Wire::Leave => vec![respond.left(), (client, respond.left().1)],
-            Wire::Next(Phase::Route, to @ Phase::Cache) => vec![self.phase(Phase::Route).bottom(), self.phase(to).top()],
+            Wire::Next(Phase::Route, to @ Phase::Cache) => {
+                vec![self.phase(Phase::Route).bottom(), self.phase(to).top()]
+            }
             Wire::Next(from @ Phase::Cache, _) => {
                 let start = self.phase(from).left();
                 vec![start, (respond.bottom().0, start.1), respond.bottom()]
@@ -139,7 +141,9 @@ impl Layout {
             Wire::ToCache => vec![notify.left(), WATCH_CACHE.right()],
             Wire::ToWatchers if self.pipeline.is_direct() => vec![notify.left(), WATCHERS.right()],
             Wire::ToWatchers => vec![WATCH_CACHE.left(), WATCHERS.right()],
-            Wire::Kms(phase @ Phase::Encrypt) => vec![self.phase(phase).top(), self.kms_plugin(phase).bottom()],
+            Wire::Kms(phase @ Phase::Encrypt) => {
+                vec![self.phase(phase).top(), self.kms_plugin(phase).bottom()]
+            }
             Wire::Kms(phase) => vec![self.phase(phase).bottom(), self.kms_plugin(phase).top()],
         }
     }

@@ -18,7 +18,8 @@ pub fn outcome_line(props: &Props) -> Html {
     let scene = &props.scene;
     let (t, explanation) = (scene.ui.t, &scene.path.explanation);
     let user_requests = use_query(Some(query::user_requests())).found().unwrap_or_default();
-    let component_writes = use_query(Some(query::writes(8, ClientFilter::Components))).found().unwrap_or_default();
+    let component_writes =
+        use_query(Some(query::writes(8, ClientFilter::Components))).found().unwrap_or_default();
     let lost = use_query(scene.lost.map(|trace| query::path(Some(trace))));
     let evicted = matches!(lost, QueryState::NotFound(_));
     let clock = if scene.paused { ("paused", "overview.paused") } else { ("running", "overview.running") };

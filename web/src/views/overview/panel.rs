@@ -37,14 +37,17 @@ pub fn panel(props: &Props) -> Html {
     let detail = use_query(payloads.map(|span| query::stage(path.request.trace, span))).found();
 
     // A lesson selects a stage and a field. In its small subject area they have to be scrolled into view.
-    let cramped = scene.stepper.stage_selected(path) && (props.vertical || props.size.height < CRAMPED_HEIGHT);
+    let cramped =
+        scene.stepper.stage_selected(path) && (props.vertical || props.size.height < CRAMPED_HEIGHT);
     let loaded = detail.as_ref().map(|detail| detail.span.span).filter(|_| cramped);
     use_effect_with((loaded, props.vertical), |(loaded, vertical)| {
         if loaded.is_some() {
             if *vertical {
                 crate::keys::reveal(".phase-panel .panes");
             }
-            crate::keys::reveal(".phase-panel .err, .phase-panel .yaml .highlighted, .phase-panel .diffs .selr");
+            crate::keys::reveal(
+                ".phase-panel .err, .phase-panel .yaml .highlighted, .phase-panel .diffs .selr",
+            );
         }
     });
 
@@ -59,11 +62,13 @@ pub fn panel(props: &Props) -> Html {
     };
     let rejected = failed && matches!(cursor.screen, Screen::Phase(Phase::Request | Phase::Admission));
     let choose = {
-        let (ui, trace, selected) = (scene.ui.clone(), path.request.trace, scene.stepper.stage_selected(path));
+        let (ui, trace, selected) =
+            (scene.ui.clone(), path.request.trace, scene.stepper.stage_selected(path));
         move |tab: usize| {
             ui.stepper(StepperAction::ShowStages(tab == 1));
             if selected && tab == 0 {
-                let position = cursor.step.map_or(Position::Latest, |step| Position::Move(step, Stride::Phase));
+                let position =
+                    cursor.step.map_or(Position::Latest, |step| Position::Move(step, Stride::Phase));
                 ui.stepper(StepperAction::Go(Some(trace), position));
             }
         }
@@ -122,13 +127,18 @@ fn open_button(scene: &Scene, stages: bool) -> Html {
         }
         (Some(Phase::Key | Phase::Store | Phase::Range), Some(key)) if !(stages && has_bytes) => {
             let key: std::rc::Rc<[u8]> = key.as_bytes().into();
-            let select = move |()| vec![show(ViewKind::Keys), ViewAction::Keys(KeysAction::Select(Some(key.clone())))];
+            let select =
+                move |()| vec![show(ViewKind::Keys), ViewAction::Keys(KeysAction::Select(Some(key.clone())))];
             ("open-keys", "payload.keys", Callback::from(select))
         }
         _ if has_bytes => {
             let carried = RequestSelection { trace: None, span: Some(span.span) };
             let select = move |()| {
-                vec![show(ViewKind::Bytes), ViewAction::Subject(Subject::Request), ViewAction::Request(carried)]
+                vec![
+                    show(ViewKind::Bytes),
+                    ViewAction::Subject(Subject::Request),
+                    ViewAction::Request(carried),
+                ]
             };
             ("open-bytes", "payload.bytes", Callback::from(select))
         }

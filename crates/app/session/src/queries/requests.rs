@@ -8,9 +8,9 @@ use explain::request_trace::{
     written_row,
 };
 use explain::{provenance, steps};
-use inspect::encodings;
 use inspect::layers::{self, Fields};
 use inspect::provenance::Provenance;
+use inspect::{encodings, indent};
 use protocol::explanation::Explanation;
 use protocol::query::{
     ClientFilter, Held, Now, Path, Request, RequestStep, StageDetail, StageSpan, Steps, Strip, WatchEvent,
@@ -172,9 +172,14 @@ impl RequestQueries<'_> {
                     layers::text_layer(bytes, &mut fields, &origins)
                 }
                 Format::Object => layers::object_layer(bytes, &mut fields, &origins),
-                format => {
-                    layers::layer(bytes, format.message_type(), &value, &mut fields, &origins, (at, len))
-                }
+                format => indent::json(layers::layer(
+                    bytes,
+                    format.message_type(),
+                    &value,
+                    &mut fields,
+                    &origins,
+                    (at, len),
+                )),
             })
         };
         let encoded = span.input().zip(span.output()).filter(|_| span.stage == Some(Stage::Codec));

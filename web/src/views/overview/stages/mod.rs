@@ -123,7 +123,8 @@ fn payload(props: &Props) -> Html {
         .as_ref()
         .filter(|outcome| outcome.failed && (failed || span.stage == Stage::Response));
     let error = response_error.map(|outcome| outcome.message.as_str()).or(span.attributes.error());
-    let key = span.attributes.key().map(|key| html! { <p><code class="full-key" lang="en">{ key }</code></p> });
+    let key =
+        span.attributes.key().map(|key| html! { <p><code class="full-key" lang="en">{ key }</code></p> });
     let sentence = explain::sentence(t, path, span);
     let latest = scene.live && index + 1 == path.steps.passed.len();
     let key_chain = find!(span.attributes, Attribute::Envelope(_) => KEY_CHAIN).unwrap_or(0);

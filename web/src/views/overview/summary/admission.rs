@@ -25,7 +25,9 @@ fn describe(t: T, actor: &Actor) -> (String, &'static str) {
     match actor {
         Actor::Request => (String::new(), ""),
         Actor::Defaults => (t.s("admission.defaults").into(), t.s("admission.defaults.text")),
-        Actor::Plugin(name) => (name.clone(), t.get(&format!("plugin.{name}")).unwrap_or(t.s("admission.plugin.text"))),
+        Actor::Plugin(name) => {
+            (name.clone(), t.get(&format!("plugin.{name}")).unwrap_or(t.s("admission.plugin.text")))
+        }
         Actor::Server => (t.s("admission.server").into(), t.s("admission.server.text")),
     }
 }
@@ -89,7 +91,9 @@ pub fn changes(props: &Props) -> Html {
 
 /// Renders the invalid fields beside the first errors.
 pub fn invalid(ui: &Ui, excerpt: &Diff, errors: &[FieldError]) -> Html {
-    let text = |e: &FieldError| if e.field.is_empty() { e.message.clone() } else { format!("{}: {}", e.field, e.message) };
+    let text = |e: &FieldError| {
+        if e.field.is_empty() { e.message.clone() } else { format!("{}: {}", e.field, e.message) }
+    };
     html! {
         <div class="columns">
             if !excerpt.lines.is_empty() { <DiffView ui={ui.clone()} diff={excerpt.clone()} rows={ROWS[1]} /> }

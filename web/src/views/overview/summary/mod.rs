@@ -86,15 +86,21 @@ fn picture(props: &Props, highlight: &FieldHighlight, report: &PhaseReport) -> H
         Summary::Rpc(rpc) => html! { <>{ request::rpc(t, rpc) }{ error }</> },
         Summary::Admission(admission) => match &admission.verdict {
             Verdict::Invalid { errors, excerpt, .. } => admission::invalid(ui, excerpt, errors),
-            Verdict::Conflict { given, current } => html! { <>{ admission::conflict(t, *given, *current) }{ error }</> },
+            Verdict::Conflict { given, current } => {
+                html! { <>{ admission::conflict(t, *given, *current) }{ error }</> }
+            }
             Verdict::Denied(_) | Verdict::Rejected => error.unwrap_or_default(),
             Verdict::Valid | Verdict::Unvalidated => html! {
                 <admission::Changes key={scene.path.request.trace} ui={ui.clone()} summary={(**admission).clone()} />
             },
         },
         Summary::Key(key) => html! { <>{ key::key(ui, highlight, key) }{ error }</> },
-        Summary::Encode(codec) | Summary::Decode(codec) => html! { <>{ value::codec(ui, highlight, codec) }{ error }</> },
-        Summary::Encrypt(cipher) | Summary::Decrypt(cipher) => value::cipher(scene, highlight, cipher, message),
+        Summary::Encode(codec) | Summary::Decode(codec) => {
+            html! { <>{ value::codec(ui, highlight, codec) }{ error }</> }
+        }
+        Summary::Encrypt(cipher) | Summary::Decrypt(cipher) => {
+            value::cipher(scene, highlight, cipher, message)
+        }
         Summary::Replicate(replicate) if replicate.receiver.is_some() => {
             sequence::sequence(t, &replicate.sequence, props.vertical)
         }

@@ -48,7 +48,8 @@ pub fn error(message: &str) -> Html {
 
 /// Renders names and values in two columns.
 pub fn fields<'a>(rows: impl IntoIterator<Item = (&'a str, String)>) -> Html {
-    let row = |(name, value): (&str, String)| html! { <div><dt>{ name.to_owned() }</dt><dd>{ value }</dd></div> };
+    let row =
+        |(name, value): (&str, String)| html! { <div><dt>{ name.to_owned() }</dt><dd>{ value }</dd></div> };
     html! { <dl class="fields" lang="en">{ for rows.into_iter().map(row) }</dl> }
 }
 
@@ -74,5 +75,8 @@ pub fn hex(bytes: &[u8], total: usize) -> String {
 
 /// Formats bytes as hexdump's right column does.
 pub fn printable(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| if byte.is_ascii_graphic() || *byte == b' ' { *byte as char } else { '.' }).collect()
+    bytes
+        .iter()
+        .map(|byte| if byte.is_ascii_graphic() || *byte == b' ' { *byte as char } else { '.' })
+        .collect()
 }

@@ -57,7 +57,8 @@ fn history(t: T, history: &KeyHistory) -> Html {
     let chosen = all.iter().position(|r| Some(r.revision) == history.chosen && !r.tombstone);
     let end = chosen.map_or(all.len(), |chosen| (chosen + 3).min(all.len()));
     let start = end.saturating_sub(MAX_REVISIONS);
-    let omitted = |n: usize| (n > 0).then(|| html! { <li class="lab omitted">{ format!("+{}", num(n as u64)) }</li> });
+    let omitted =
+        |n: usize| (n > 0).then(|| html! { <li class="lab omitted">{ format!("+{}", num(n as u64)) }</li> });
     let revision = |index: usize| {
         let (revision, read) = (all[index], chosen == Some(index));
         let note = if read { Some("index.chosen") } else { revision.tombstone.then_some("index.tombstone") };
@@ -92,7 +93,10 @@ pub fn range(t: T, range: &RangeSummary, error: Option<Html>) -> Html {
             ("value", t.say("bytes", &[("n", &num(row.value_bytes as u64))])),
         ];
         let first = read.is_some_and(|read| read.returned > 1);
-        card(t.say(if first { "range.first" } else { "range.row" }, &[("revision", &row.mod_revision)]), fields(rows))
+        card(
+            t.say(if first { "range.first" } else { "range.row" }, &[("revision", &row.mod_revision)]),
+            fields(rows),
+        )
     });
     html! {
         <>
@@ -111,10 +115,14 @@ pub fn cache(t: T, cache: &CacheSummary) -> Html {
             None => t.s("cached.behind").into(),
         };
         let relation = if revision >= required { "≥" } else { "<" };
-        card(t.s("cached.revisions"), html! { <>{ large(format!("{revision} {relation} {required}")) }<p>{ note }</p></> })
+        card(
+            t.s("cached.revisions"),
+            html! { <>{ large(format!("{revision} {relation} {required}")) }<p>{ note }</p></> },
+        )
     });
     let read = cache.read.map(|_| {
-        let counts = t.say("now.place", &[("n", &num(cache.returned as u64)), ("of", &num(cache.examined as u64))]);
+        let counts =
+            t.say("now.place", &[("n", &num(cache.returned as u64)), ("of", &num(cache.examined as u64))]);
         let matches = html! { <>{ large(counts) }<p>{ t.s("cached.matched") }</p></> };
         let sent = html! { <>{ large(t.say("bytes", &[("n", &0)])) }<p>{ t.s("cached.sent.text") }</p></> };
         html! { <>{ card(t.s("cached.items"), matches) }{ card(t.s("cached.sent"), sent) }</> }

@@ -10,9 +10,13 @@ use i18n::{T, num};
 
 fn url(t: T, request: &RequestSummary) -> Vec<Part> {
     let Some(info) = request.info.as_ref().filter(|info| !info.resource.is_empty()) else {
-        return vec![Part::new(&request.method, t.s("url.method"), 0), Part::new(&request.path, t.s("url.path"), 1)];
+        return vec![
+            Part::new(&request.method, t.s("url.method"), 0),
+            Part::new(&request.path, t.s("url.path"), 1),
+        ];
     };
-    let segment = |prefix: &str, text: &str| if text.is_empty() { String::new() } else { format!("{prefix}/{text}") };
+    let segment =
+        |prefix: &str, text: &str| if text.is_empty() { String::new() } else { format!("{prefix}/{text}") };
     let (root, group) = match info.group.as_str() {
         "" => (format!("/api/{}", info.version), t.s("url.core")),
         group => (format!("/apis/{group}/{}", info.version), t.s("url.group")),
@@ -24,7 +28,11 @@ fn url(t: T, request: &RequestSummary) -> Vec<Part> {
     vec![
         Part::new(&request.method, t.say("url.verb", &[("verb", &info.verb)]), 0),
         Part::new(root, group, 1),
-        Part::new(segment("/namespaces", if namespaced { &info.namespace } else { "" }), t.s("parts.namespace"), 5),
+        Part::new(
+            segment("/namespaces", if namespaced { &info.namespace } else { "" }),
+            t.s("parts.namespace"),
+            5,
+        ),
         Part::new(segment("", &info.resource), t.s("url.resource"), 2),
         Part::new(segment("", if named { &info.name } else { "" }), t.s("parts.name"), 4),
         Part::new(segment("", &info.subresource), t.s("url.subresource"), 6),
@@ -53,12 +61,15 @@ pub fn http(t: T, request: &RequestSummary, failure: Option<&str>) -> Html {
         card(t.s("request.may"), verdict(*allowed, t.s(key).into()))
     });
     let body = request.body.as_ref().filter(|_| failure.is_none()).map(|body| {
-        let title = t.say("request.body", &[("n", &num(body.bytes as u64)), ("format", &format_name(body.form))]);
+        let title =
+            t.say("request.body", &[("n", &num(body.bytes as u64)), ("format", &format_name(body.form))]);
         let own = ("yours", t.s("share.fields"), body.bytes - body.annotation_bytes);
         card(
             title,
             match body.annotation_bytes {
-                0 if !body.head.is_empty() => html! { <code class="body-text" lang="en">{ &body.head }</code> },
+                0 if !body.head.is_empty() => {
+                    html! { <code class="body-text" lang="en">{ &body.head }</code> }
+                }
                 copy => bar([own, ("added", t.s("share.copy"), copy)]),
             },
         )

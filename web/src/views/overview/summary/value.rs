@@ -47,19 +47,23 @@ fn encoded_field(ui: &Ui, highlight: &FieldHighlight, form: Form, field: &Encode
     let (hue, _) = highlight.style(&field.path);
     let hue = if hue == 0 { 4 } else { hue };
     let cut = if field.value_bytes > field.value.len() { "…" } else { "" };
-    let value = Part::new(hex(&field.value, field.value_bytes), t.s("codec.value"), hue).note(match field.length.len() {
-        0 if form == Form::Protobuf => field.text.clone(),
-        _ => printable(&field.value) + cut,
-    });
+    let value = Part::new(hex(&field.value, field.value_bytes), t.s("codec.value"), hue).note(
+        match field.length.len() {
+            0 if form == Form::Protobuf => field.text.clone(),
+            _ => printable(&field.value) + cut,
+        },
+    );
     let all = match form {
         Form::Protobuf => vec![
-            Part::new(hex(&field.tag, 0), t.s("codec.tag"), 0).note(t.say("codec.number", &[("n", &field.number)])),
+            Part::new(hex(&field.tag, 0), t.s("codec.tag"), 0)
+                .note(t.say("codec.number", &[("n", &field.number)])),
             Part::new(hex(&field.length, 0), t.s("codec.length"), 0).note(size(t, field.value_bytes)),
             value,
         ],
         Form::Json => vec![
             Part::new(printable(&field.tag), t.s("codec.name"), 0).note(size(t, field.tag.len())),
-            Part::new(printable(&field.value) + cut, t.s("codec.value"), hue).note(size(t, field.value_bytes)),
+            Part::new(printable(&field.value) + cut, t.s("codec.value"), hue)
+                .note(size(t, field.value_bytes)),
         ],
         _ => vec![
             Part::new(hex(&field.tag, 0), t.s("codec.name"), 0).note(printable(&field.tag)),
@@ -88,7 +92,12 @@ fn encoded_field(ui: &Ui, highlight: &FieldHighlight, form: Form, field: &Encode
     }
 }
 
-pub fn cipher(scene: &Scene, highlight: &FieldHighlight, cipher: &CipherSummary, failure: Option<&str>) -> Html {
+pub fn cipher(
+    scene: &Scene,
+    highlight: &FieldHighlight,
+    cipher: &CipherSummary,
+    failure: Option<&str>,
+) -> Html {
     let t = scene.ui.t;
     let part = |part: &protocol::explanation::CipherPart| {
         let (key, hue, shown) = match part.kind {
@@ -125,19 +134,24 @@ pub fn cipher(scene: &Scene, highlight: &FieldHighlight, cipher: &CipherSummary,
         };
         card(field.path.clone(), rows)
     });
-    let attempts = (cipher.attempts.len() > 1 || failure.is_some() && !cipher.attempts.is_empty()).then(|| {
-        let attempt = |attempt: &trace::ProviderAttempt| {
-            let (class, key) = match attempt.result {
-                ProviderResult::NoMatch => (None, "providers.no-match"),
-                ProviderResult::Failed => (Some("bad"), "providers.failed"),
-                ProviderResult::Succeeded => (Some("good"), "providers.match"),
-                ProviderResult::NotTried => (None, "providers.not-tried"),
+    let attempts =
+        (cipher.attempts.len() > 1 || failure.is_some() && !cipher.attempts.is_empty()).then(|| {
+            let attempt = |attempt: &trace::ProviderAttempt| {
+                let (class, key) = match attempt.result {
+                    ProviderResult::NoMatch => (None, "providers.no-match"),
+                    ProviderResult::Failed => (Some("bad"), "providers.failed"),
+                    ProviderResult::Succeeded => (Some("good"), "providers.match"),
+                    ProviderResult::NotTried => (None, "providers.not-tried"),
+                };
+                let name = provider(&attempt.prefix)
+                    .map_or("identity".into(), |(name, key)| format!("{name} {key}"));
+                html! { <div {class}><dt lang="en">{ name }</dt><dd>{ t.s(key) }</dd></div> }
             };
-            let name = provider(&attempt.prefix).map_or("identity".into(), |(name, key)| format!("{name} {key}"));
-            html! { <div {class}><dt lang="en">{ name }</dt><dd>{ t.s(key) }</dd></div> }
-        };
-        card(t.s("cipher.providers"), html! { <dl class="fields">{ for cipher.attempts.iter().map(attempt) }</dl> })
-    });
+            card(
+                t.s("cipher.providers"),
+                html! { <dl class="fields">{ for cipher.attempts.iter().map(attempt) }</dl> },
+            )
+        });
     let keys = cipher.keys.as_ref().filter(|_| failure.is_none());
     html! {
         <>
