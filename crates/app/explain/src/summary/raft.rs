@@ -169,6 +169,10 @@ pub(super) fn read_index(walk: &Walk) -> Option<ReadIndexSummary> {
             let followers = members.iter().filter(|member| *member != leader);
             let responses: Vec<_> =
                 followers.map(|member| b.node(member, 2, NodeKind::Acknowledges)).collect();
+            for voter in voters.iter().filter(|voter| !members.contains(voter)) {
+                let uncounted = b.node(voter, 2, NodeKind::Uncounted);
+                b.send(MessageKind::Heartbeat { term }, notes, uncounted);
+            }
             let confirms = b.node(leader, 3, NodeKind::Confirms(members.len(), voters.len()));
             for response in responses {
                 b.send(MessageKind::Heartbeat { term }, notes, response);

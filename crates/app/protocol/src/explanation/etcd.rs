@@ -66,6 +66,8 @@ pub enum NodeKind {
     NotesIndex(u64),
     /// It responded to the leader's heartbeat.
     Acknowledges,
+    /// The leader sent it a heartbeat, but had a quorum without its response.
+    Uncounted,
     /// It counted this many heartbeat responses of this many voters.
     Confirms(usize, usize),
     /// It has applied this index, and may read.

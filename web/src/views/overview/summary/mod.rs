@@ -17,7 +17,6 @@ use yew::prelude::*;
 use super::Scene;
 use super::stages::layers::layers;
 use super::stages::read::watch_events;
-use crate::components::glossary::Prose;
 use crate::components::placement::placement;
 use crate::components::size::Size;
 use crate::state::Ptr;
@@ -67,7 +66,7 @@ pub fn summary_view(props: &Props) -> Html {
                 <p class="answer" aria-live="polite" data-cell="answer">
                     <b>{ answer.lead }</b>
                     { " " }
-                    <span><Prose ui={scene.ui.clone()} text={answer.rest} /></span>
+                    <span>{ answer.rest }</span>
                 </p>
                 { picture }
             </div>

@@ -26,6 +26,7 @@ fn text(t: T, kind: &NodeKind) -> (String, Option<&'static str>) {
         NodeKind::NoQuorum => (t.s("node.no-quorum").into(), Some("failed")),
         NodeKind::NotesIndex(index) => (number("node.notes", index), Some("leads")),
         NodeKind::Acknowledges => (t.s("node.acknowledges").into(), None),
+        NodeKind::Uncounted => (t.s("node.uncounted").into(), Some("missing")),
         NodeKind::Confirms(n, all) => (share("node.confirms", n, all), Some("decided")),
         NodeKind::Applied(index) => (number("node.applied", index), Some("decided")),
         NodeKind::Unconfirmed => (t.s("node.unconfirmed").into(), Some("failed")),
@@ -74,7 +75,8 @@ pub fn sequence(t: T, sequence: &Sequence, vertical: bool) -> Html {
         let gap = (pitch - NODE) / 2.0 / (to.1 - from.1).abs();
         let share = if to.1 < from.1 { 1.0 - gap } else { gap };
         let (x, y) = (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share);
-        html! { <text x={format!("{:.0}", x + 20.0)} y={format!("{:.0}", y + 5.0)}>{ label(t, exchange.kind) }</text> }
+        let clearance = 8.0 + 10.0 * (to.0 - from.0) / (to.1 - from.1).abs();
+        html! { <text x={format!("{:.0}", x + clearance)} y={format!("{:.0}", y + 5.0)}>{ label(t, exchange.kind) }</text> }
     };
     let member = |node: usize| &sequence.lanes[sequence.nodes[node].lane].member;
     let item = |(index, node): (usize, &Node)| {

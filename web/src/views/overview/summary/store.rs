@@ -14,7 +14,7 @@ fn transaction(txn: &Transaction) -> Html {
     };
     let taken = |branch| Some(if txn.succeeded == Some(branch) { "taken" } else { "skipped" });
     let (class, mark) = match txn.succeeded {
-        Some(true) => (Some("holds"), "✓"),
+        Some(true) => (Some("met"), "✓"),
         Some(false) => (Some("broken"), "✕"),
         None => (None, ""),
     };
@@ -56,7 +56,9 @@ pub fn store(t: T, store: &StoreSummary, disk: Option<&DiskSummary>, failure: Op
 fn key_index(t: T, row: &Row, previous: Option<i64>) -> Html {
     html! {
         <>
-            <code class="key cut" title={row.key.clone()}><bdi lang="en">{ &row.key }</bdi></code>
+            <code class="key" lang="en" title={row.key.clone()}>
+                { for row.key.split_inclusive('/').map(|part| html! { <>{ part }<wbr /></> }) }
+            </code>
             <div class="row">
                 if let Some(previous) = previous { <span class="revision">{ previous }</span> }
                 <span class={classes!("revision", "chosen", (row.version == 0).then_some("tombstone"))}>

@@ -15,6 +15,8 @@ use i18n::{T, num};
 
 /// The bytes shown of each random part of an encrypted value.
 const RANDOM_BYTES: usize = 4;
+/// The bytes of a field that are shown in hexadecimal before and after encryption.
+const FIELD_BYTES: usize = 7;
 
 fn size(t: T, bytes: usize) -> String {
     t.say("bytes", &[("n", &num(bytes as u64))])
@@ -116,23 +118,22 @@ pub fn cipher(
     };
     let field = cipher.fields.iter().find(|field| highlight.is(&field.path)).or(cipher.fields.first());
     let field = field.map(|field| {
-        let row = |key, bytes: &[u8], class: Option<&'static str>| {
-            let shown = &bytes[..bytes.len().min(if cipher.keys.is_some() { 6 } else { 12 })];
+        let form = |key, bytes: &[u8], readable: bool| {
             html! {
-                <div>
+                <div class={readable.then_some("readable")}>
                     <dt>{ t.s(key) }</dt>
-                    <dd lang="en" class="cut">{ hex(shown, bytes.len()) }</dd>
-                    <dd lang="en" {class}>{ printable(bytes) }</dd>
+                    <dd lang="en"><code>{ printable(bytes) }</code></dd>
+                    <dd lang="en" class="lab mono">{ hex(&bytes[..bytes.len().min(FIELD_BYTES)], bytes.len()) }</dd>
                 </div>
             }
         };
-        let rows = html! {
-            <dl class="fields bytes">
-                if cipher.provider.is_some() { { row("cipher.plain", &field.plain, Some("readable")) } }
-                { row("cipher.stored", &field.stored, cipher.provider.is_none().then_some("readable")) }
+        let forms = html! {
+            <dl class="before-after">
+                { form("cipher.plain", &field.plain, true) }
+                { form("cipher.stored", &field.stored, cipher.provider.is_none()) }
             </dl>
         };
-        card(field.path.clone(), rows)
+        card(field.path.clone(), forms)
     });
     let attempts =
         (cipher.attempts.len() > 1 || failure.is_some() && !cipher.attempts.is_empty()).then(|| {
