@@ -81,12 +81,17 @@ pub fn overview(props: &Props) -> Html {
     let scale = (f64::from(size.height) / 2.0 / top).clamp(1.0, MAX_SCALE).min(fitting);
     let top_height = (geometry::HEIGHT * scale + OUTCOME_HEIGHT) as i32;
     let compact = !vertical && size.height - top_height < MIN_PANEL_HEIGHT;
-    // With space for only one of them, a selected stage is shown by its payload.
-    let stage_selected = scene.stepper.stage_selected(&scene.path);
-    let show_panel = use_state_eq(|| stage_selected);
-    use_effect_with(stage_selected, {
+    // With space for only one of them, selecting a stage or a phase shows the panel. Stepping keeps what is shown.
+    let position = Some(scene.stepper.position(&scene.path)).filter(|at| !matches!(at, Position::Move(..)));
+    let selected = position.is_some_and(|at| at != Position::Latest);
+    let (show_panel, shown) = (use_state_eq(|| selected), use_mut_ref(|| 0));
+    use_effect_with((scene.path.request.trace, position), {
         let show_panel = show_panel.setter();
-        move |selected| show_panel.set(*selected)
+        move |(trace, position)| {
+            if shown.replace(*trace) != *trace || position.is_some() {
+                show_panel.set(selected);
+            }
+        }
     });
     use_effect_with((vertical, cursor.screen), |(vertical, _)| {
         if *vertical {

@@ -1,6 +1,6 @@
 //! The panel below the diagram: a phase's question, and its Summary or its Stages.
 
-use protocol::explanation::{Explanation, Summary};
+use protocol::explanation::{Explanation, Failure, Summary};
 use protocol::query::Stride;
 use trace::Phase;
 use yew::prelude::*;
@@ -60,7 +60,8 @@ pub fn panel(props: &Props) -> Html {
         Screen::Disk => (Some("disk"), None, false),
         Screen::Start => (None, None, false),
     };
-    let rejected = failed && matches!(cursor.screen, Screen::Phase(Phase::Request | Phase::Admission));
+    let rejected = matches!(cursor.screen, Screen::Phase(phase @ (Phase::Request | Phase::Admission))
+        if path.explanation.phase(phase).and_then(|report| report.failure.as_ref()).is_some_and(Failure::is_rejection));
     let choose = {
         let (ui, trace, selected) =
             (scene.ui.clone(), path.request.trace, scene.stepper.stage_selected(path));

@@ -185,6 +185,7 @@ fn cipher(
     // Every provider keeps the position of the bytes within its ciphertext.
     let body = layout.range_of(encryption::PartKind::Ciphertext).map_or(0, |body| body.start);
     let field = |span: FieldSpan| CipherField {
+        bytes: span.value.len(),
         plain: head(&plain[span.value.clone()]),
         stored: stored.get(body + span.value.start..body + span.value.end).map(head).unwrap_or_default(),
         path: span.path,

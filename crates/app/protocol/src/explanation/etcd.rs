@@ -25,6 +25,32 @@ pub struct Sequence {
     pub exchanges: Vec<Exchange>,
 }
 
+impl Sequence {
+    /// Returns the role that a lane's member has in the sequence; `None` if the sequence does not show one.
+    pub fn role(&self, lane: usize) -> Option<LaneRole> {
+        let mut own = self.nodes.iter().filter(|node| node.lane == lane).peekable();
+        let follows = own.peek().is_some() && self.lanes.iter().any(|other| other.leader);
+        if self.lanes[lane].leader {
+            Some(LaneRole::Leader)
+        } else if own.any(|node| matches!(node.kind, NodeKind::Orders(_) | NodeKind::Elected(_))) {
+            Some(LaneRole::FormerLeader)
+        } else {
+            follows.then_some(LaneRole::Follower)
+        }
+    }
+}
+
+/// The role of a member in a [`Sequence`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LaneRole {
+    /// It leads at the end.
+    Leader,
+    /// It led until an election.
+    FormerLeader,
+    /// It never leads.
+    Follower,
+}
+
 /// One member in a [`Sequence`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Lane {
@@ -228,4 +254,19 @@ pub struct WatchCreated {
     pub member: String,
     /// The first revision that it receives.
     pub start_revision: i64,
+}
+
+#[test]
+fn a_member_that_sent_the_entry_is_not_called_a_follower() {
+    let lane = |(member, leader): (&str, bool)| Lane { member: member.into(), leader };
+    let node = |(lane, kind)| Node { lane, column: 0, kind };
+    let sequence = Sequence {
+        lanes: [("m1", false), ("m2", false), ("m3", true), ("m4", false)].map(lane).into(),
+        nodes: [(1, NodeKind::Receives), (0, NodeKind::Orders(7)), (2, NodeKind::Elected(3))]
+            .map(node)
+            .into(),
+        exchanges: Vec::new(),
+    };
+    let expected = [Some(LaneRole::FormerLeader), Some(LaneRole::Follower), Some(LaneRole::Leader), None];
+    assert_eq!([0, 1, 2, 3].map(|lane| sequence.role(lane)), expected);
 }

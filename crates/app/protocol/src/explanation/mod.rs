@@ -11,8 +11,8 @@ mod value;
 
 pub use diff::{Diff, DiffLine, LineKind};
 pub use etcd::{
-    CommitResult, Effect, Exchange, Lane, Node, NodeKind, RangeSummary, ReadIndexResult, ReadIndexSummary,
-    ReplicateSummary, Row, RpcSummary, Sequence, StoreSummary, Transaction, WatchCreated,
+    CommitResult, Effect, Exchange, Lane, LaneRole, Node, NodeKind, RangeSummary, ReadIndexResult,
+    ReadIndexSummary, ReplicateSummary, Row, RpcSummary, Sequence, StoreSummary, Transaction, WatchCreated,
 };
 pub use outcome::{Action, Change, Failure, NoWrite, Object, Outcome, Source, Subject};
 pub use server::{

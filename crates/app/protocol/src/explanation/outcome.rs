@@ -236,6 +236,11 @@ pub enum Failure {
 }
 
 impl Failure {
+    /// Reports whether the API server refused the request itself, with a 4xx status.
+    pub fn is_rejection(&self) -> bool {
+        matches!(self, Failure::Status { code: 400..500, .. })
+    }
+
     /// Returns the error message, if there is one.
     pub fn message(&self) -> Option<&str> {
         match self {

@@ -122,7 +122,9 @@ pub enum PartKind {
 pub struct CipherField {
     /// As in [`crate::query::Field::path`].
     pub path: String,
-    /// The first bytes of its encoded value.
+    /// The length of its encoded value.
+    pub bytes: usize,
+    /// The first bytes of that value.
     pub plain: Vec<u8>,
     /// The stored bytes at the corresponding position.
     pub stored: Vec<u8>,

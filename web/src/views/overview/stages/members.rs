@@ -4,29 +4,23 @@ use protocol::query::{Cluster, Path, StageSpan};
 use trace::Stage;
 use yew::prelude::*;
 
-use crate::components::processes::role_key;
 use i18n::{T, duration};
+
+/// Reports whether an append stage ended without an entry, because the proposal never reached the member.
+fn is_unused(span: &StageSpan) -> bool {
+    span.stage == Stage::Append && i18n::explain::entry_index(span).is_none()
+}
 
 /// Returns when a member last completed one of `stages`, in ns since the request began.
 fn passed(path: &Path, member: &str, stages: &[Stage]) -> Option<u64> {
-    let mine = |s: &&StageSpan| s.process == member && s.passed && stages.contains(&s.stage);
+    let mine = |s: &&StageSpan| s.process == member && s.passed && stages.contains(&s.stage) && !is_unused(s);
     path.spans.iter().rev().find(mine).map(|s| s.end.unwrap_or(s.start).saturating_sub(path.request.start))
-}
-
-/// Returns the log entry's index, once it has been assigned.
-fn index(path: &Path) -> Option<u64> {
-    path.spans.iter().find_map(i18n::explain::entry_index)
 }
 
 /// Renders one row per member.
 pub fn members(t: T, path: &Path, cluster: &Cluster) -> Html {
-    let index = index(path);
-    // A no-op transaction is traced on only one member, so the others are judged by their reported indexes.
-    let time = |at: Option<u64>, reached: u64| match at {
+    let time = |at: Option<u64>| match at {
         Some(ns) => html! { <td class="r">{ "+" }{ duration(ns) }</td> },
-        None if index.is_some_and(|index| index <= reached) => {
-            html! { <td class="r">{ t.s("members.yes") }</td> }
-        }
         None => html! { <td class="r dimtext">{ t.s("members.not") }</td> },
     };
     html! {
@@ -35,7 +29,6 @@ pub fn members(t: T, path: &Path, cluster: &Cluster) -> Html {
                 <thead>
                     <tr>
                         <th>{ t.s("members.member") }</th>
-                        <th>{ t.s("start.state") }</th>
                         <th class="r">{ t.s("members.wal") }</th>
                         <th class="r">{ t.s("members.applied") }</th>
                     </tr>
@@ -44,9 +37,8 @@ pub fn members(t: T, path: &Path, cluster: &Cluster) -> Html {
                     for m in &cluster.members {
                         <tr>
                             <td lang="en"><b>{ &m.name }</b></td>
-                            <td>{ t.s(role_key(m.role)) }</td>
-                            { time(passed(path, &m.name, &[Stage::Append]), m.last_index) }
-                            { time(passed(path, &m.name, &[Stage::Apply, Stage::Mvcc]), m.applied) }
+                            { time(passed(path, &m.name, &[Stage::Append])) }
+                            { time(passed(path, &m.name, &[Stage::Apply, Stage::Mvcc])) }
                         </tr>
                     }
                 </tbody>
@@ -67,6 +59,7 @@ mod tests {
             process: process.into(),
             end,
             passed,
+            attributes: trace::Attributes(vec![trace::Attribute::Append { leader: true, term: 2, index: 7 }]),
             ..StageSpan::default()
         };
         let path = Path {

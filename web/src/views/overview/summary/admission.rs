@@ -37,7 +37,8 @@ pub fn changes(props: &Props) -> Html {
     let (ui, t, summary) = (&props.ui, props.ui.t, &props.summary);
     let steps = summary.steps.as_deref().unwrap_or_default();
     // The first change that can be shown whole is the easiest to understand.
-    let chosen = use_state(|| steps.iter().position(|step| step.diff.lines.len() <= ROWS[0] + 1).unwrap_or(0));
+    let chosen =
+        use_state(|| steps.iter().position(|step| step.diff.lines.len() <= ROWS[0] + 1).unwrap_or(0));
     let shown = steps.get(*chosen).or(steps.first());
     let creates = summary.kind == WriteKind::Create;
     let earlier = i18n::answer::earlier(t, &summary.earlier);

@@ -1,6 +1,6 @@
 //! Replicate and ReadIndex: a sequence diagram with one lane for each member.
 
-use protocol::explanation::{Exchange, MessageKind, Node, NodeKind, Sequence};
+use protocol::explanation::{Exchange, LaneRole, MessageKind, Node, NodeKind, Sequence};
 use yew::prelude::*;
 
 use super::super::diagram::arrow;
@@ -33,6 +33,14 @@ fn text(t: T, kind: &NodeKind) -> (String, Option<&'static str>) {
     }
 }
 
+fn role_key(role: LaneRole) -> &'static str {
+    match role {
+        LaneRole::Leader => "role.leader",
+        LaneRole::FormerLeader => "role.former",
+        LaneRole::Follower => "role.follower",
+    }
+}
+
 fn label(t: T, kind: MessageKind) -> &'static str {
     t.s(match kind {
         MessageKind::Proposal => "exchange.forwards",
@@ -51,11 +59,19 @@ pub fn sequence(t: T, sequence: &Sequence, vertical: bool) -> Html {
     let width = (step - 14.0).min(164.0);
     let middle = |lane: usize| pitch * (lane as f64 + 0.5);
     let centre = |node: &Node| (NAMES + step * (node.column as f64 + 0.5), middle(node.lane));
-    // An arrow leaves one node's edge and meets the facing edge of the next.
+    // An arrow meets the facing edge of a node or, so as not to cross others in the same column, its side.
+    let stacked = |node: &Node| sequence.nodes.iter().filter(|other| other.column == node.column).count() > 1;
     let ends = |exchange: &Exchange| {
-        let (from, to) = (centre(&sequence.nodes[exchange.from]), centre(&sequence.nodes[exchange.to]));
-        let down = (NODE / 2.0).copysign(to.1 - from.1);
-        [(from.0 + width * 0.36, from.1 + down), (to.0 - width * 0.4, to.1 - down)]
+        let (from, to) = (&sequence.nodes[exchange.from], &sequence.nodes[exchange.to]);
+        let down = (NODE / 2.0).copysign(middle(to.lane) - middle(from.lane));
+        [(from, 1.0), (to, -1.0)].map(|(node, side)| {
+            let (x, y) = centre(node);
+            if stacked(node) {
+                (x + side * width / 2.0, y)
+            } else {
+                (x + side * width * 0.3, y + side * down)
+            }
+        })
     };
     let to_leader = |kind| {
         matches!(kind, MessageKind::Proposal | MessageKind::ReadIndexRequest | MessageKind::ReadIndexResponse)
@@ -72,9 +88,9 @@ pub fn sequence(t: T, sequence: &Sequence, vertical: bool) -> Html {
     let name = |exchange: &Exchange| {
         let [from, to] = ends(exchange);
         // The name goes in the gap below the upper node's lane.
-        let gap = (pitch - NODE) / 2.0 / (to.1 - from.1).abs();
-        let share = if to.1 < from.1 { 1.0 - gap } else { gap };
-        let (x, y) = (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share);
+        let y =
+            middle(sequence.nodes[exchange.from].lane.min(sequence.nodes[exchange.to].lane)) + pitch / 2.0;
+        let x = from.0 + (to.0 - from.0) * (y - from.1) / (to.1 - from.1);
         let clearance = 8.0 + 10.0 * (to.0 - from.0) / (to.1 - from.1).abs();
         html! { <text x={format!("{:.0}", x + clearance)} y={format!("{:.0}", y + 5.0)}>{ label(t, exchange.kind) }</text> }
     };
@@ -95,36 +111,32 @@ pub fn sequence(t: T, sequence: &Sequence, vertical: bool) -> Html {
     };
     let height = pitch * sequence.lanes.len() as f64;
     html! {
-        <>
-            if !vertical {
-                <div class="sequence" style={format!("width:{WIDTH}px;height:{height:.0}px")} aria-hidden="true">
-                    for (index, lane) in sequence.lanes.iter().enumerate() {
-                        <div class="member-lane" style={format!("top:{:.0}px", middle(index))}>
-                            <span>
-                                <b lang="en">{ &lane.member }</b>
-                                { " " }
-                                if lane.leader {
-                                    { t.s("role.leader") }
-                                } else if sequence.lanes.iter().any(|other| other.leader) {
-                                    { t.s("role.follower") }
-                                }
-                            </span>
-                        </div>
-                    }
-                    for node in &sequence.nodes {
-                        { {
-                            let ((x, y), (text, class)) = (centre(node), text(t, &node.kind));
-                            let style = format!("left:{x:.0}px;top:{y:.0}px;min-width:{width:.0}px");
-                            html! { <span class={classes!("node", class)} {style}>{ text }</span> }
-                        } }
-                    }
-                    <svg width={WIDTH.to_string()} height={format!("{height:.0}")}>
-                        { for sequence.exchanges.iter().map(line) }
-                        { for named.filter(|_| pitch > 40.0).map(name) }
-                    </svg>
-                </div>
-            }
-            <ol class={if vertical { "sequence-list" } else { "vh" }}>{ for sequence.nodes.iter().enumerate().map(item) }</ol>
-        </>
-    }
+            <>
+                if !vertical {
+                    <div class="sequence" style={format!("width:{WIDTH}px;height:{height:.0}px")} aria-hidden="true">
+                        for (index, lane) in sequence.lanes.iter().enumerate() {
+                            <div class="member-lane" style={format!("top:{:.0}px", middle(index))}>
+                                <span>
+                                    <b lang="en">{ &lane.member }</b>
+                                    { " " }
+                                    { sequence.role(index).map(|role| t.s(role_key(role))) }
+    </span>
+                            </div>
+                        }
+                        for node in &sequence.nodes {
+                            { {
+                                let ((x, y), (text, class)) = (centre(node), text(t, &node.kind));
+                                let style = format!("left:{x:.0}px;top:{y:.0}px;min-width:{width:.0}px");
+                                html! { <span class={classes!("node", class)} {style}>{ text }</span> }
+                            } }
+                        }
+                        <svg width={WIDTH.to_string()} height={format!("{height:.0}")}>
+                            { for sequence.exchanges.iter().map(line) }
+                            { for named.filter(|_| pitch > 40.0).map(name) }
+                        </svg>
+                    </div>
+                }
+                <ol class={if vertical { "sequence-list" } else { "vh" }}>{ for sequence.nodes.iter().enumerate().map(item) }</ol>
+            </>
+        }
 }

@@ -108,8 +108,10 @@ pub fn cipher(
             PartKind::Nonce => ("cipher.nonce", 0, RANDOM_BYTES),
             PartKind::Ciphertext => ("cipher.text", 4, 2 * RANDOM_BYTES),
             PartKind::Tag => ("cipher.tag", 0, RANDOM_BYTES),
-            PartKind::Envelope => ("cipher.envelope", 6, 2),
+            PartKind::Envelope => ("cipher.envelope", 6, RANDOM_BYTES),
         };
+        // A KMS value has twice as many parts.
+        let shown = if cipher.parts.len() > 4 { shown / 2 } else { shown };
         let text = match part.kind {
             PartKind::Prefix => printable(&part.head),
             _ => hex(&part.head[..shown.min(part.head.len())], part.bytes),
@@ -122,8 +124,8 @@ pub fn cipher(
             html! {
                 <div class={readable.then_some("readable")}>
                     <dt>{ t.s(key) }</dt>
-                    <dd lang="en"><code>{ printable(bytes) }</code></dd>
-                    <dd lang="en" class="lab mono">{ hex(&bytes[..bytes.len().min(FIELD_BYTES)], bytes.len()) }</dd>
+                    <dd lang="en"><code>{ printable(bytes) }{ (field.bytes > bytes.len()).then_some("…") }</code></dd>
+                    <dd lang="en" class="lab mono">{ hex(&bytes[..bytes.len().min(FIELD_BYTES)], field.bytes) }</dd>
                 </div>
             }
         };
