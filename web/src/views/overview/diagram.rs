@@ -67,8 +67,13 @@ pub fn diagram_view(props: &Props) -> Html {
             role="group"
             aria-label={t.s("overview.diagram")}
         >
-            <div class={classes!("process", "client", direct.then_some("direct"))} style={layout.client().style()}>
-                <b lang="en">{ for client.split_inclusive(['@', '-']).map(|part| html! { <>{ part }<wbr /></> }) }</b>
+            <div
+                class={classes!("process", "client", direct.then_some("direct"))}
+                style={layout.client().style()}
+            >
+                <b lang="en">
+                    { for client.split_inclusive(['@', '-']).map(|part| html! { <>{ part }<wbr /></> }) }
+                </b>
             </div>
             if !direct {
                 <div
@@ -80,7 +85,10 @@ pub fn diagram_view(props: &Props) -> Html {
                     { host(scene, server, *show_hosts) }
                 </div>
             }
-            <div class="process etcd" style={geometry::ETCD.style()}>
+            <div
+                class="process etcd"
+                style={geometry::ETCD.style()}
+            >
                 <b lang="en">{ "etcd" }</b>
                 if !cluster.hosts.is_empty() {
                     <button
@@ -92,9 +100,13 @@ pub fn diagram_view(props: &Props) -> Html {
                         { t.s("overview.hosts") }
                     </button>
                 }
-                <span class="sp" />
+                <span
+                    class="sp"
+                />
                 if voters > 0 {
-                    <span class="lab">{ t.say("overview.quorum", &[("all", &voters), ("n", &(voters / 2 + 1))]) }</span>
+                    <span class="lab">
+                        { t.say("overview.quorum", &[("all", &voters), ("n", &(voters / 2 + 1))]) }
+                    </span>
                 }
             </div>
             if diagram.pipeline.is_write() {
@@ -107,7 +119,9 @@ pub fn diagram_view(props: &Props) -> Html {
             }
             if let Some((phase, plugin)) = plugin {
                 <div class="process kms-plugin" style={layout.kms_plugin(phase).style()}>
-                    <b lang="en" class={(!plugin.alive || plugin.paused).then_some("down")}>{ &plugin.name }</b>
+                    <b lang="en" class={(!plugin.alive || plugin.paused).then_some("down")}>
+                        { &plugin.name }
+                    </b>
                     <span class="vh">{ t.f(&format!("process.{}", plugin.state), &[]) }</span>
                 </div>
             }
@@ -170,7 +184,9 @@ fn member(scene: &Scene, pipeline: Pipeline, row: &MemberRow, at: Rect, show_hos
             } else {
                 <span class="wal" lang="en">{ "Raft" }</span>
             }
-            <span class={classes!("database", row.revision.map(|_| "done"), row.on_disk.then_some("current"))}>
+            <span
+                class={classes!("database", row.revision.map(|_| "done"), row.on_disk.then_some("current"))}
+            >
                 { database }
             </span>
         </div>
@@ -184,7 +200,10 @@ fn host(scene: &Scene, process: &str, requested: bool) -> Html {
     };
     let args = [("host", host.name.clone()), ("processes", host.processes.join(", "))];
     html! {
-        <span class={classes!("host", (!host.running).then_some("down"))} title={scene.ui.t.f("host.runs", &args)}>
+        <span
+            class={classes!("host", (!host.running).then_some("down"))}
+            title={scene.ui.t.f("host.runs", &args)}
+        >
             <span class="vh">{ scene.ui.t.s("host.one") }{ " " }</span>
             { &host.name }
         </span>

@@ -43,7 +43,12 @@ pub fn outcome_line(props: &Props) -> Html {
                 <b class="sign" aria-hidden="true">{ mark }</b>
                 <span>{ text }</span>
             </p>
-            <Following ui={scene.ui.clone()} shown={scene.path.request.clone()} {user_requests} {component_writes} />
+            <Following
+                ui={scene.ui.clone()}
+                shown={scene.path.request.clone()}
+                {user_requests}
+                {component_writes}
+            />
         </div>
     }
 }

@@ -76,7 +76,11 @@ pub fn panel(props: &Props) -> Html {
     };
     let size = Size { height: props.size.height - HEADER, ..props.size };
     html! {
-        <section class={classes!("phase-panel", failed.then_some("failed"))} aria-labelledby="panel-title" data-screen={id}>
+        <section
+            class={classes!("phase-panel", failed.then_some("failed"))}
+            aria-labelledby="panel-title"
+            data-screen={id}
+        >
             <header>
                 <h2 id="panel-title">
                     if let Some(id) = id {
@@ -99,7 +103,13 @@ pub fn panel(props: &Props) -> Html {
             if stages {
                 <Stages scene={scene.clone()} {detail} {size} />
             } else {
-                <SummaryView scene={scene.clone()} {detail} {size} vertical={props.vertical} scale={props.scale} />
+                <SummaryView
+                    scene={scene.clone()}
+                    {detail}
+                    {size}
+                    vertical={props.vertical}
+                    scale={props.scale}
+                />
             }
         </section>
     }

@@ -139,55 +139,51 @@ fn payload(props: &Props) -> Html {
     // Faults and elections explain what happens in etcd. Elsewhere the payload matters more.
     let events_first = in_raft || span.stage == Stage::ReadIndex || error.is_some();
     html! {
-            <div
-                class="payload-body scroll"
-                key={span.span}
-                data-stage={detail.map(|detail| detail.span.stage.id())}
-                tabindex="0"
-                role="group"
-                aria-label={t.s("overview.payload")}
-            >
-                <div class="results">
-                    if error.is_none_or(|error| !sentence.ends_with(error)) {
-                        <p class="result"><Prose ui={scene.ui.clone()} text={sentence} /></p>
-                    }
-                    { key }
-                    if let Some(error) = error {
-                        <div class="err" role="alert"><code lang="en">{ error }</code></div>
-                    }
-                    { find!(span.attributes,
+        <div
+            class="payload-body scroll"
+            key={span.span}
+            data-stage={detail.map(|detail| detail.span.stage.id())}
+            tabindex="0"
+            role="group"
+            aria-label={t.s("overview.payload")}
+        >
+            <div class="results">
+                if error.is_none_or(|error| !sentence.ends_with(error)) {
+                    <p class="result"><Prose ui={scene.ui.clone()} text={sentence} /></p>
+                }
+                { key }
+                if let Some(error) = error {
+                    <div class="err" role="alert"><code lang="en">{ error }</code></div>
+                }
+                { find!(span.attributes,
                         Attribute::Decrypt { providers, .. } => Some(read::providers(t, providers)),
                         Attribute::Range(range) => range.index.as_ref().map(|index| read::key_index(t, index)),
                     ).flatten() }
-                    if span.stage == Stage::Response { { read::watch_events(&scene.ui, &path.watch_events) } }
-                    if latest {
-                        { interventions(scene) }
-                    }
-                    { detail.map(|detail| layers::size_breakdown(t, detail)) }
-                    { detail.map(|detail| layers::message_fields(detail)) }
-                    { attributes(scene, span) }
-                </div>
-                <div class="panes">
-                    if events_first { { cluster_events(t, path) } }
-                    { find!(span.attributes, Attribute::Envelope(keys) => envelope::key_chain(t, span.stage, keys)) }
-                    if phase == Phase::Notify && span.stage != Stage::DbPage { { watchers(t, path) } }
-                    { find!(span.attributes, Attribute::DbRow(row) => placement(&scene.ui, Some(&span.process), row)) }
-                    if in_raft { { members(t, path, &scene.cluster) } }
-                    if let Some(detail) = detail {
-                        { encodings(t, &detail.encodings) }
-                        if !detail.changes.is_empty() { { changes(&scene.ui, &highlight, &detail.changes) } }
-                        { layers::layers(&scene.ui, &highlight, detail, size) }
-                    }
-                    if span.before.is_none() && span.after.is_none() && span.stage != Stage::DbPage {
-                        <p class="full ink2">
-                            <Prose ui={scene.ui.clone()} text={explain::about(t, span.stage)} />
-                        </p>
-                    }
-                    if !events_first {
-                        { cluster_events(t, path) }
-                    }
-                </div>
+                if span.stage == Stage::Response { { read::watch_events(&scene.ui, &path.watch_events) } }
+                if latest { { interventions(scene) } }
+                { detail.map(|detail| layers::size_breakdown(t, detail)) }
+                { detail.map(|detail| layers::message_fields(detail)) }
+                { attributes(scene, span) }
             </div>
+            <div class="panes">
+                if events_first { { cluster_events(t, path) } }
+                { find!(span.attributes, Attribute::Envelope(keys) => envelope::key_chain(t, span.stage, keys)) }
+                if phase == Phase::Notify && span.stage != Stage::DbPage { { watchers(t, path) } }
+                { find!(span.attributes, Attribute::DbRow(row) => placement(&scene.ui, Some(&span.process), row)) }
+                if in_raft { { members(t, path, &scene.cluster) } }
+                if let Some(detail) = detail {
+                    { encodings(t, &detail.encodings) }
+                    if !detail.changes.is_empty() { { changes(&scene.ui, &highlight, &detail.changes) } }
+                    { layers::layers(&scene.ui, &highlight, detail, size) }
+                }
+                if span.before.is_none() && span.after.is_none() && span.stage != Stage::DbPage {
+                    <p class="full ink2">
+                        <Prose ui={scene.ui.clone()} text={explain::about(t, span.stage)} />
+                    </p>
+                }
+                if !events_first { { cluster_events(t, path) } }
+            </div>
+        </div>
     }
 }
 
@@ -217,19 +213,19 @@ fn watchers(t: T, path: &Path) -> Html {
 fn missing(scene: &Scene, stage: Stage) -> Html {
     let (t, steps) = (scene.ui.t, &scene.path.steps);
     html! {
-            <div class="pad scroll">
-                <h3>{ t.s("payload.stage") }{ " " }<span lang="en" data-cell="stage">{ stage.name() }</span></h3>
-                <p><Prose ui={scene.ui.clone()} text={explain::about(t, stage)} /></p>
-                if steps.finished {
-                    <p class="ink2">{ t.s("payload.unused") }</p>
-                } else if !steps.passed.is_empty() {
-                    <div class="row gap">
-                        <button class="btn" data-do="until" onclick={move |_| step::until(stage)}>
-                            { t.f("payload.until", &[("stage", stage.name().into())]) }
-                        </button>
-                    </div>
-                }
-            </div>
+        <div class="pad scroll">
+            <h3>{ t.s("payload.stage") }{ " " }<span lang="en" data-cell="stage">{ stage.name() }</span></h3>
+            <p><Prose ui={scene.ui.clone()} text={explain::about(t, stage)} /></p>
+            if steps.finished {
+                <p class="ink2">{ t.s("payload.unused") }</p>
+            } else if !steps.passed.is_empty() {
+                <div class="row gap">
+                    <button class="btn" data-do="until" onclick={move |_| step::until(stage)}>
+                        { t.f("payload.until", &[("stage", stage.name().into())]) }
+                    </button>
+                </div>
+            }
+        </div>
     }
 }
 

@@ -10,14 +10,16 @@ use crate::state::stepper::StepperAction;
 use crate::ui::Ui;
 use i18n::{T, num};
 
-/// The lines of a diff that fit on a laptop, with and without the row of actors.
-const ROWS: [usize; 2] = [5, 8];
+/// The lines of a diff whose place the row of actors takes.
+const ACTOR_ROWS: usize = 3;
 const MAX_ERRORS: usize = 2;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
     pub summary: AdmissionSummary,
+    /// The lines of a diff that fit below the answer.
+    pub rows: usize,
 }
 
 /// Returns the name of an actor, and what it does in general.
@@ -36,11 +38,11 @@ fn describe(t: T, actor: &Actor) -> (String, &'static str) {
 pub fn changes(props: &Props) -> Html {
     let (ui, t, summary) = (&props.ui, props.ui.t, &props.summary);
     let steps = summary.steps.as_deref().unwrap_or_default();
-    // The first change that can be shown whole is the easiest to understand.
-    let chosen =
-        use_state(|| steps.iter().position(|step| step.diff.lines.len() <= ROWS[0] + 1).unwrap_or(0));
-    let shown = steps.get(*chosen).or(steps.first());
     let creates = summary.kind == WriteKind::Create;
+    let rows = props.rows - if creates { ACTOR_ROWS } else { 0 };
+    // The first change that can be shown whole is the easiest to understand.
+    let chosen = use_state(|| steps.iter().position(|step| step.diff.lines.len() <= rows + 1).unwrap_or(0));
+    let shown = steps.get(*chosen).or(steps.first());
     let earlier = i18n::answer::earlier(t, &summary.earlier);
     let show_stages = {
         let ui = ui.clone();
@@ -50,7 +52,10 @@ pub fn changes(props: &Props) -> Html {
         let chosen = chosen.clone();
         html! {
             <li>
-                <button aria-pressed={(Some(step) == shown).to_string()} onclick={move |_| chosen.set(index)}>
+                <button
+                    aria-pressed={(Some(step) == shown).to_string()}
+                    onclick={move |_| chosen.set(index)}
+                >
                     <b>{ describe(t, &step.actor).0 }</b>
                     <span class="lab">{ t.say("label.added", &[("n", &num(step.fields))]) }</span>
                 </button>
@@ -72,11 +77,15 @@ pub fn changes(props: &Props) -> Html {
                     }
                 </ol>
             }
-            <div class="columns">
+            <div
+                class="columns"
+            >
                 if let Some(step) = shown.filter(|step| !step.diff.lines.is_empty()) {
-                    <DiffView key={*chosen} ui={ui.clone()} diff={step.diff.clone()} rows={ROWS[usize::from(!creates)]} />
+                    <DiffView key={*chosen} ui={ui.clone()} diff={step.diff.clone()} {rows} />
                 }
-                <div class="side-notes">
+                <div
+                    class="side-notes"
+                >
                     if let Some(step) = shown.filter(|_| creates) {
                         <p><Prose ui={ui.clone()} text={describe(t, &step.actor).1} /></p>
                     } else if !summary.plugins.is_empty() {
@@ -92,13 +101,13 @@ pub fn changes(props: &Props) -> Html {
 }
 
 /// Renders the invalid fields beside the first errors.
-pub fn invalid(ui: &Ui, excerpt: &Diff, errors: &[FieldError]) -> Html {
+pub fn invalid(ui: &Ui, excerpt: &Diff, errors: &[FieldError], rows: usize) -> Html {
     let text = |e: &FieldError| {
         if e.field.is_empty() { e.message.clone() } else { format!("{}: {}", e.field, e.message) }
     };
     html! {
         <div class="columns">
-            if !excerpt.lines.is_empty() { <DiffView ui={ui.clone()} diff={excerpt.clone()} rows={ROWS[1]} /> }
+            if !excerpt.lines.is_empty() { <DiffView ui={ui.clone()} diff={excerpt.clone()} {rows} /> }
             <div class="side-notes">
                 { for errors.iter().take(MAX_ERRORS).map(|cause| error(&text(cause))) }
                 if errors.len() > MAX_ERRORS { <p>{ ui.t.s("admission.more-errors") }</p> }

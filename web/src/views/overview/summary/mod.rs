@@ -24,8 +24,12 @@ use crate::state::highlight::{FieldHighlight, use_highlight};
 use crate::state::stepper::Screen;
 use i18n::answer::{self, Answer};
 
-/// The height that the answer and the page's picture take above the bytes on disk, in px.
-const ABOVE_BYTES: i32 = 130;
+/// The height that the answer and the page's picture take above the bytes on disk, in px before scaling.
+const ABOVE_BYTES: f64 = 130.0;
+/// The height of a two-line answer with a diff's last line, and of one line of a diff, in px before scaling.
+const AROUND_DIFF: f64 = 88.0;
+const DIFF_LINE: f64 = 19.0;
+const MIN_DIFF_ROWS: usize = 8;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -47,22 +51,26 @@ pub fn summary_view(props: &Props) -> Html {
         }
         (Screen::Disk, Some(disk)) => {
             let detail = props.detail.as_ref().filter(|detail| Some(detail.span.span) == cursor.span);
-            let size = Size { height: props.size.height - ABOVE_BYTES, ..props.size };
+            let size = Size {
+                height: props.size.height - (ABOVE_BYTES * props.scale.max(1.0)) as i32,
+                ..props.size
+            };
             let picture = html! {
                 <>
                     { placement(&scene.ui, Some(&disk.member), &disk.row) }
-                    <div class="panes">{ detail.map(|detail| layers(&scene.ui, &highlight, detail, size)) }</div>
+                    <div class="panes">
+                        { detail.map(|detail| layers(&scene.ui, &highlight, detail, size)) }
+                    </div>
                 </>
             };
             (answer::disk(t, disk), picture)
         }
         _ => (Answer { lead: t.s("answer.done").into(), rest: String::new() }, Html::default()),
     };
-    // The bytes on disk lay themselves out in real pixels.
-    let zoom = if props.vertical || cursor.screen == Screen::Disk { 1.0 } else { props.scale };
+    let zoom = if props.vertical { 1.0 } else { props.scale };
     html! {
         <div class="summary-body scroll" tabindex="0" role="group" aria-label={t.s("panel.summary")}>
-            <div class="summary-content" style={format!("zoom:{zoom:.3}")}>
+            <div class="summary-content" style={format!("--zoom:{zoom:.3}")}>
                 <p class="answer" aria-live="polite" data-cell="answer">
                     <b>{ answer.lead }</b>
                     { " " }
@@ -80,17 +88,24 @@ fn picture(props: &Props, highlight: &FieldHighlight, report: &PhaseReport) -> H
     let message = report.failure.as_ref().and_then(|failure| failure.message());
     let error = message.map(|message| parts::error(message));
     let Some(summary) = &report.summary else { return error.unwrap_or_default() };
+    let rows = ((f64::from(props.size.height) / props.scale - AROUND_DIFF) / DIFF_LINE) as usize;
+    let rows = if props.vertical { MIN_DIFF_ROWS } else { rows.max(MIN_DIFF_ROWS) };
     match summary {
         Summary::Request(request) => request::http(t, request, message),
         Summary::Rpc(rpc) => html! { <>{ request::rpc(t, rpc) }{ error }</> },
         Summary::Admission(admission) => match &admission.verdict {
-            Verdict::Invalid { errors, excerpt, .. } => admission::invalid(ui, excerpt, errors),
+            Verdict::Invalid { errors, excerpt, .. } => admission::invalid(ui, excerpt, errors, rows),
             Verdict::Conflict { given, current } => {
                 html! { <>{ admission::conflict(t, *given, *current) }{ error }</> }
             }
             Verdict::Denied(_) | Verdict::Rejected => error.unwrap_or_default(),
             Verdict::Valid | Verdict::Unvalidated => html! {
-                <admission::Changes key={scene.path.request.trace} ui={ui.clone()} summary={(**admission).clone()} />
+                <admission::Changes
+                    key={scene.path.request.trace}
+                    ui={ui.clone()}
+                    summary={(**admission).clone()}
+                    {rows}
+                />
             },
         },
         Summary::Key(key) => html! { <>{ key::key(ui, highlight, key) }{ error }</> },

@@ -25,7 +25,9 @@ pub fn notify(t: T, notify: &NotifySummary) -> Html {
                     for receiver in notify.receivers.iter().take(MAX_RECEIVERS) {
                         <li>
                             <span class="node receives" lang="en">
-                                { &receiver.client }{ ": " }<b>{ &receiver.event_type }</b>
+                                { &receiver.client }
+                                { ": " }
+                                <b>{ &receiver.event_type }</b>
                             </span>
                         </li>
                     }

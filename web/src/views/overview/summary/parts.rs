@@ -33,7 +33,9 @@ pub fn parts(parts: impl IntoIterator<Item = Part>) -> Html {
             </li>
         }
     };
-    html! { <ol class="value-parts">{ for parts.into_iter().filter(|part| !part.text.is_empty()).map(part) }</ol> }
+    html! {
+        <ol class="value-parts">{ for parts.into_iter().filter(|part| !part.text.is_empty()).map(part) }</ol>
+    }
 }
 
 /// Renders a box with a small title.

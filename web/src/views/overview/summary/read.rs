@@ -64,7 +64,9 @@ fn history(t: T, history: &KeyHistory) -> Html {
         let note = if read { Some("index.chosen") } else { revision.tombstone.then_some("index.tombstone") };
         html! {
             <li>
-                <span class={classes!("revision", read.then_some("chosen"), revision.tombstone.then_some("tombstone"))}>
+                <span
+                    class={classes!("revision", read.then_some("chosen"), revision.tombstone.then_some("tombstone"))}
+                >
                     { revision.revision }
                 </span>
                 <span class="lab">{ note.map(|note| t.s(note)) }</span>
@@ -100,7 +102,10 @@ pub fn range(t: T, range: &RangeSummary, error: Option<Html>) -> Html {
     });
     html! {
         <>
-            <div class="cards range">{ read.and_then(|read| read.index.as_ref()).map(|index| history(t, index)) }{ row }</div>
+            <div class="cards range">
+                { read.and_then(|read| read.index.as_ref()).map(|index| history(t, index)) }
+                { row }
+            </div>
             { error }
         </>
     }

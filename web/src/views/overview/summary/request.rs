@@ -40,7 +40,9 @@ fn url(t: T, request: &RequestSummary) -> Vec<Part> {
 }
 
 fn verdict(ok: bool, text: String) -> Html {
-    html! { <p><b class={if ok { "good" } else { "bad" }}>{ if ok { "✓ " } else { "✕ " } }</b>{ text }</p> }
+    html! {
+        <p><b class={if ok { "good" } else { "bad" }}>{ if ok { "✓ " } else { "✕ " } }</b>{ text }</p>
+    }
 }
 
 pub fn http(t: T, request: &RequestSummary, failure: Option<&str>) -> Html {
@@ -105,7 +107,10 @@ pub fn response(t: T, respond: &RespondSummary, failure: Option<&str>) -> Html {
         let rows = html! {
             <dl class="fields">
                 <div><dt>{ t.s("respond.format") }</dt><dd>{ format }</dd></div>
-                <div><dt>{ t.s("respond.size") }</dt><dd>{ t.say("bytes", &[("n", &num(form.bytes as u64))]) }</dd></div>
+                <div>
+                    <dt>{ t.s("respond.size") }</dt>
+                    <dd>{ t.say("bytes", &[("n", &num(form.bytes as u64))]) }</dd>
+                </div>
                 <div><dt lang="en">{ "apiVersion" }</dt><dd lang="en">{ &form.api_version }</dd></div>
                 <div><dt lang="en">{ "resourceVersion" }</dt><dd>{ version }</dd></div>
             </dl>

@@ -92,7 +92,11 @@ pub fn sequence(t: T, sequence: &Sequence, vertical: bool) -> Html {
             middle(sequence.nodes[exchange.from].lane.min(sequence.nodes[exchange.to].lane)) + pitch / 2.0;
         let x = from.0 + (to.0 - from.0) * (y - from.1) / (to.1 - from.1);
         let clearance = 8.0 + 10.0 * (to.0 - from.0) / (to.1 - from.1).abs();
-        html! { <text x={format!("{:.0}", x + clearance)} y={format!("{:.0}", y + 5.0)}>{ label(t, exchange.kind) }</text> }
+        html! {
+            <text x={format!("{:.0}", x + clearance)} y={format!("{:.0}", y + 5.0)}>
+                { label(t, exchange.kind) }
+            </text>
+        }
     };
     let member = |node: usize| &sequence.lanes[sequence.nodes[node].lane].member;
     let item = |(index, node): (usize, &Node)| {
@@ -111,32 +115,40 @@ pub fn sequence(t: T, sequence: &Sequence, vertical: bool) -> Html {
     };
     let height = pitch * sequence.lanes.len() as f64;
     html! {
-            <>
-                if !vertical {
-                    <div class="sequence" style={format!("width:{WIDTH}px;height:{height:.0}px")} aria-hidden="true">
-                        for (index, lane) in sequence.lanes.iter().enumerate() {
-                            <div class="member-lane" style={format!("top:{:.0}px", middle(index))}>
-                                <span>
-                                    <b lang="en">{ &lane.member }</b>
-                                    { " " }
-                                    { sequence.role(index).map(|role| t.s(role_key(role))) }
-    </span>
-                            </div>
-                        }
-                        for node in &sequence.nodes {
-                            { {
+        <>
+            if !vertical {
+                <div
+                    class="sequence"
+                    style={format!("width:{WIDTH}px;height:{height:.0}px")}
+                    aria-hidden="true"
+                >
+                    for (index, lane) in sequence.lanes.iter().enumerate() {
+                        <div class="member-lane" style={format!("top:{:.0}px", middle(index))}>
+                            <span>
+                                <b lang="en">{ &lane.member }</b>
+                                { " " }
+                                { sequence.role(index).map(|role| t.s(role_key(role))) }
+                            </span>
+                        </div>
+                    }
+                    for node in &sequence.nodes {
+                        { {
                                 let ((x, y), (text, class)) = (centre(node), text(t, &node.kind));
                                 let style = format!("left:{x:.0}px;top:{y:.0}px;min-width:{width:.0}px");
                                 html! { <span class={classes!("node", class)} {style}>{ text }</span> }
                             } }
-                        }
-                        <svg width={WIDTH.to_string()} height={format!("{height:.0}")}>
-                            { for sequence.exchanges.iter().map(line) }
-                            { for named.filter(|_| pitch > 40.0).map(name) }
-                        </svg>
-                    </div>
-                }
-                <ol class={if vertical { "sequence-list" } else { "vh" }}>{ for sequence.nodes.iter().enumerate().map(item) }</ol>
-            </>
-        }
+                    }
+                    <svg width={WIDTH.to_string()} height={format!("{height:.0}")}>
+                        { for sequence.exchanges.iter().map(line) }
+                        { for named.filter(|_| pitch > 40.0).map(name) }
+                    </svg>
+                </div>
+            }
+            <ol
+                class={if vertical { "sequence-list" } else { "vh" }}
+            >
+                { for sequence.nodes.iter().enumerate().map(item) }
+            </ol>
+        </>
+    }
 }

@@ -10,7 +10,13 @@ use i18n::T;
 fn transaction(txn: &Transaction) -> Html {
     let lines = |word: &'static str, parts: &[String], class: Option<&'static str>, mark: &'static str| {
         let text = if parts.is_empty() { "–".to_owned() } else { parts.join(", ") };
-        html! { <li {class} title={text.clone()}><b>{ word }</b><span class="cut">{ text }</span><i>{ mark }</i></li> }
+        html! {
+            <li {class} title={text.clone()}>
+                <b>{ word }</b>
+                <span class="cut">{ text }</span>
+                <i>{ mark }</i>
+            </li>
+        }
     };
     let taken = |branch| Some(if txn.succeeded == Some(branch) { "taken" } else { "skipped" });
     let (class, mark) = match txn.succeeded {

@@ -83,7 +83,8 @@ fn encoded_field(ui: &Ui, highlight: &FieldHighlight, form: Form, field: &Encode
                     title={field.path.clone()}
                     onclick={move |_| link.dispatch(HighlightAction::Toggle(path.clone()))}
                 >
-                    { &field.name }{ ": " }
+                    { &field.name }
+                    { ": " }
                     <span class="u" data-h={hue.to_string()}>{ &field.text }</span>
                 </button>
                 <p class="lab">{ t.say("codec.offset", &[("n", &num(field.offset as u64))]) }</p>
@@ -124,8 +125,12 @@ pub fn cipher(
             html! {
                 <div class={readable.then_some("readable")}>
                     <dt>{ t.s(key) }</dt>
-                    <dd lang="en"><code>{ printable(bytes) }{ (field.bytes > bytes.len()).then_some("…") }</code></dd>
-                    <dd lang="en" class="lab mono">{ hex(&bytes[..bytes.len().min(FIELD_BYTES)], field.bytes) }</dd>
+                    <dd lang="en">
+                        <code>{ printable(bytes) }{ (field.bytes > bytes.len()).then_some("…") }</code>
+                    </dd>
+                    <dd lang="en" class="lab mono">
+                        { hex(&bytes[..bytes.len().min(FIELD_BYTES)], field.bytes) }
+                    </dd>
                 </div>
             }
         };
@@ -167,7 +172,11 @@ pub fn cipher(
             </div>
             if cipher.provider.is_none() && cipher.attempts.is_empty() {
                 <div>
-                    <TurnOnEncryption ui={scene.ui.clone()} resource={cipher.resource.clone()} paused={scene.paused} />
+                    <TurnOnEncryption
+                        ui={scene.ui.clone()}
+                        resource={cipher.resource.clone()}
+                        paused={scene.paused}
+                    />
                 </div>
             }
         </>
