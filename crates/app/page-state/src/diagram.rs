@@ -221,7 +221,10 @@ impl Builder<'_> {
             wires.extend((pipeline == Pipeline::Write).then_some((Wire::ToCache, stage(Stage::WatchCache))));
         }
         let cipher = if pipeline == Pipeline::Write { Encrypt } else { Decrypt };
-        let enveloped = matches!(self.e.summary(cipher), Some(Summary::Encrypt(c) | Summary::Decrypt(c)) if c.keys.is_some());
+        let enveloped = match self.e.summary(cipher) {
+            Some(Summary::Encrypt(value) | Summary::Decrypt(value)) => value.keys.is_some(),
+            _ => false,
+        };
         if !pipeline.is_direct() && (kms || enveloped) {
             let (_, called) = self.message(rows, MessageKind::Request, |_, to| *to == Endpoint::KmsPlugin);
             wires.push((Wire::Kms(cipher), called));

@@ -11,15 +11,13 @@ const MAX_RECEIVERS: usize = 3;
 pub fn notify(t: T, notify: &NotifySummary) -> Html {
     let event = format!("etcd: {} {}", if notify.deleted { "DELETE" } else { "PUT" }, notify.revision);
     let count = |key, n: usize| t.say(key, &[("n", &i18n::num(n as u64))]);
+    let caches =
+        if notify.caches == 1 { t.s("view.cache").into() } else { count("notify.caches", notify.caches) };
     let more = notify.receivers.len().saturating_sub(MAX_RECEIVERS);
     html! {
         <div class="fan-out">
             <span class="node" lang="en">{ event }</span>
-            if notify.caches > 0 {
-                <span class="node leads">
-                    { if notify.caches == 1 { t.s("view.cache").into() } else { count("notify.caches", notify.caches) } }
-                </span>
-            }
+            if notify.caches > 0 { <span class="node leads">{ caches }</span> }
             if !notify.receivers.is_empty() || notify.filtered + notify.direct > 0 {
                 <ul>
                     for receiver in notify.receivers.iter().take(MAX_RECEIVERS) {
