@@ -226,8 +226,14 @@ pub fn show(ui: &Ui, step: &Step) {
         resource: s.resource.clone(),
     });
     ui.view.dispatch(ViewAction::Breakpoints(stop.collect()));
-    let stage = step.view.as_ref().and_then(|view| view.stage);
-    ui.stepper(StepperAction::Go(None, stage.map_or(Position::Latest, Position::Stage)));
+    let position = step
+        .view
+        .as_ref()
+        .and_then(|view| view.phase.map(Position::Phase).or(view.stage.map(Position::Stage)));
+    ui.stepper(StepperAction::Go(None, position.unwrap_or_default()));
+    if let Some(Position::Phase(_)) = position {
+        ui.stepper(StepperAction::ShowStages(false));
+    }
     if let Some(selection) = &step.view {
         select(ui, selection);
     }

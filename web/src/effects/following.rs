@@ -2,7 +2,7 @@
 
 use gloo::timers::callback::Timeout;
 use protocol::Run;
-use protocol::query::Stride;
+use protocol::query::{Pipeline, Stride};
 use trace::Stage;
 use yew::prelude::*;
 
@@ -55,9 +55,13 @@ fn use_typed_commands(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRe
         || view.example.is_some()
         || session.at_breakpoint()
         || in_progress && (session.paused() || hold::held(&session.now).is_some());
-    // A lesson step that names a write's stage is about the write of an earlier step, whatever has been read since.
+    // A lesson step that names a write's phase or stage is about the last write, whatever has been read since.
     let about_write = session.lesson.is_some()
-        && matches!(view.stepper.position(&session.path), Position::Stage(stage) if !READ_STAGES.contains(&stage));
+        && match view.stepper.preselected() {
+            Some(Position::Stage(stage)) => !READ_STAGES.contains(&stage),
+            Some(Position::Phase(phase)) => Pipeline::Read.position(phase).is_none(),
+            _ => false,
+        };
     let requests = use_query(about_write.then(query::user_requests)).found().unwrap_or_default();
     let last_write = requests.iter().find(|r| r.write && r.client.is_user()).map(|r| r.trace);
     let wanted = if about_write { last_write } else { session.now.typed };

@@ -302,6 +302,7 @@ fn render_step(
         view: s.view.clone(),
         key: s.key.clone(),
         revision: s.revision.as_ref().and_then(|p| first(p).parse().ok()),
+        phase: s.phase,
         stage: s.stage,
         field: s.field.clone(),
         cache: s.cache.clone(),

@@ -13,7 +13,7 @@ use protocol::teach::Problem;
 use protocol::{Config, Profile, Topology};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
-use trace::Stage;
+use trace::{Phase, Stage};
 
 /// Maximum size of a lesson file, in bytes.
 pub const MAX_FILE_SIZE: usize = 1 << 20;
@@ -86,6 +86,8 @@ pub struct ViewSelection {
     pub key: String,
     /// The revision to select.
     pub revision: Option<Program>,
+    /// The phase whose summary to open.
+    pub phase: Option<Phase>,
     /// The stage to open.
     pub stage: Option<Stage>,
     /// The field to highlight, such as `spec.containers[0].image`.
@@ -411,10 +413,14 @@ fn view(node: &Node) -> Option<ViewSelection> {
         return None;
     }
     node.allow_fields(&[
-        "view", "key", "revision", "stage", "field", "cache", "open", "tab", "server", "sizing",
+        "view", "key", "revision", "phase", "stage", "field", "cache", "open", "tab", "server", "sizing",
     ]);
 
     let (view, revision) = (node.get("view").one_of(&VIEWS), node.get("revision"));
+    let (phase, stage) = (node.get("phase").phase(), node.get("stage").stage());
+    if phase.is_some() && stage.is_some() {
+        node.get("phase").report("a step opens either a phase or a stage");
+    }
     Some(ViewSelection {
         tab: tab(&node.get("tab"), &view),
         sizing: sizing(&node.get("sizing")),
@@ -427,7 +433,8 @@ fn view(node: &Node) -> Option<ViewSelection> {
             None if revision.is_missing() => None,
             None => revision.program(),
         },
-        stage: node.get("stage").stage(),
+        phase,
+        stage,
         field: node.get("field").string(),
         cache: node.get("cache").string(),
         open: node.get("open").string(),

@@ -4,9 +4,10 @@
 use crate::markup::{CommandTemplate, Markup, Text};
 use apimachinery::json::Json;
 use cel::Program;
+use protocol::query::Pipeline;
 use protocol::teach::{Problem, Warning};
 use std::cell::RefCell;
-use trace::Stage;
+use trace::{Phase, Stage};
 
 /// The requirements that a lesson file must meet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -198,6 +199,18 @@ impl<'a> Node<'a> {
             self.report(format!("{word:?} is not one of {}", words.join(", ")));
         }
         word
+    }
+
+    /// Reads an optional phase identifier.
+    pub fn phase(&self) -> Option<Phase> {
+        let mut phases = [Pipeline::Write.phases(), Pipeline::Read.phases()].concat();
+        phases.sort();
+        phases.dedup();
+        phases.iter().copied().find(|phase| self.json.as_str() == Some(phase.id())).or_else(|| {
+            // Reports anything but a missing value.
+            self.one_of(&phases.iter().map(|phase| phase.id()).collect::<Vec<_>>());
+            None
+        })
     }
 
     /// Reads an optional stage identifier.

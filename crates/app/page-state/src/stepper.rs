@@ -41,7 +41,7 @@ pub struct Stepper {
 pub enum StepperAction {
     /// Moves within a request, or within whichever is followed.
     Go(Option<TraceId>, Position),
-    /// Starts at the first step of a request, unless a lesson or link has selected a stage.
+    /// Starts at the first step of a request, unless a lesson or link has selected a phase or a stage.
     Begin(Option<TraceId>),
     /// Moves by phase or by stage from now on.
     Stride(Stride),
@@ -83,8 +83,7 @@ impl Stepper {
     pub fn apply(&mut self, action: StepperAction) {
         match action {
             StepperAction::Go(trace, position) => (self.trace, self.position) = (trace, position),
-            StepperAction::Begin(_)
-                if self.trace.is_none() && matches!(self.position, Position::Stage(_)) => {}
+            StepperAction::Begin(_) if self.preselected().is_some() => {}
             StepperAction::Begin(trace) => {
                 (self.trace, self.position) = (trace, Position::Move(0, self.stride));
                 (self.playing, self.stages) = (false, self.stride == Stride::Stage);
@@ -109,6 +108,12 @@ impl Stepper {
         } else {
             Position::Latest
         }
+    }
+
+    /// Returns the phase or stage that a lesson or link has selected in whichever request is followed.
+    pub fn preselected(&self) -> Option<Position> {
+        let named = matches!(self.position, Position::Phase(_) | Position::Stage(_));
+        (named && self.trace.is_none()).then_some(self.position)
     }
 
     /// Reports whether a stage was selected by a click, a link or a lesson, not by stepping.
@@ -149,7 +154,9 @@ impl Stepper {
             Position::Phase(phase) => {
                 match steps.passed.iter().position(|s| screen(s) == Screen::Phase(phase)) {
                     Some(index) => landing(index),
-                    None if newest.is_none() => at(None),
+                    None if newest.is_none() || steps.pipeline.position(phase).is_none() => {
+                        at(steps.failure.or(newest))
+                    }
                     None => {
                         let earlier = |step: &RequestStep| {
                             step.stage != Stage::DbPage
@@ -286,6 +293,17 @@ mod tests {
     #[test]
     fn a_position_in_another_request_is_ignored() {
         assert_eq!(cursor(&[StepperAction::Begin(Some(8))]).step, Some(4));
+    }
+
+    #[test]
+    fn a_lessons_phase_applies_to_the_next_request_that_has_it() {
+        let select = |trace, phase| {
+            cursor(&[StepperAction::Go(trace, Position::Phase(phase)), StepperAction::Begin(Some(7))]).screen
+        };
+        assert_eq!(select(None, Phase::Route), Screen::Phase(Phase::Route));
+        assert_eq!(select(None, Phase::Encode), Screen::Phase(Phase::Respond));
+        // A click selects a phase in one request only.
+        assert_eq!(select(Some(6), Phase::Route), Screen::Phase(Phase::Request));
     }
 
     #[test]

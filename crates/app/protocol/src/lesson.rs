@@ -4,7 +4,7 @@
 
 use crate::Input;
 use serde::{Deserialize, Serialize};
-use trace::Stage;
+use trace::{Phase, Stage};
 
 /// The language of a lesson's text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -156,6 +156,9 @@ pub struct ViewSelection {
     pub key: String,
     /// The revision to show; `None` for the latest.
     pub revision: Option<i64>,
+    /// The phase whose summary Overview shows.
+    pub phase: Option<Phase>,
+    /// The stage that Overview shows in the Stages tab.
     pub stage: Option<Stage>,
     /// `spec.containers[0].image`
     pub field: String,

@@ -34,6 +34,7 @@ fn the_schema_has_the_fields_and_values_of_the_format() {
         ("", "bogus: 1"),
         ("/stage/properties", "stage: {bogus: 1}"),
         ("/stage/properties/view/enum", "stage: {view: bogus}"),
+        ("/stage/properties/phase/enum", "stage: {phase: bogus}"),
         ("/stage/properties/sizing/properties", "stage: {sizing: {bogus: 1}}"),
         ("/stage/properties/sizing/properties/tier/enum", "stage: {sizing: {tier: bogus}}"),
         ("/stop/properties", "stop: {bogus: 1}"),
