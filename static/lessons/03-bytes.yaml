@@ -65,7 +65,7 @@ steps:
       ‘키’ 구간에서는 `/registry`, 리소스, 네임스페이스, 이름을 이어 *키*(key)를 만듭니다.
       `etcdctl` 명령으로 파드의 키에 저장된 바이트를 출력해 보세요.
     ja: 「キー」フェーズでは、`/registry`、リソース、名前空間、名前をつないで*キー*(key)を作ります。`etcdctl`で、Podのキーに保存されたバイト列を出力してください。
-  stage: {view: overview, stage: storage}
+  stage: {view: overview, phase: key}
   predict:
     question:
       en: Much of the output will be unreadable. Is the value encrypted?

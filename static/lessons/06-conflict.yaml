@@ -154,17 +154,17 @@ steps:
       그다음 `kubectl replace -f a.yaml`, `kubectl replace -f b.yaml`
     ja: >-
       `sed -i 's/color: teal/color: plum/' a.yaml`、`sed -i 's/size: "3"/size: "5"/' b.yaml`、続けて`kubectl replace -f a.yaml`、`kubectl replace -f b.yaml`
-# 3: the stage that rejected it
+# 3: the phase that rejected it
 - text:
     en: >-
-      B's request failed at the `strategy` stage, because its `resourceVersion` differs from the current one.
+      B's request failed in the Admission phase, because its `resourceVersion` differs from the current one.
       kube-apiserver read the object from etcd to rule out a stale cache, then responded with 409. It took no lock and sent no write to etcd.
     ko: >-
-      B의 요청은 `resourceVersion` 값이 현재 값과 달라 `strategy` 단계에서 실패했습니다.
+      B의 요청은 `resourceVersion` 값이 현재 값과 달라 ‘어드미션’ 구간에서 실패했습니다.
       kube-apiserver는 캐시가 오래된 것이 아닌지 etcd에서 오브젝트를 읽어 확인한 뒤 409 응답을 보냈습니다.
       잠금은 사용하지 않았고, etcd에 쓰기 요청도 보내지 않았습니다.
-    ja: Bさんのリクエストは、`resourceVersion`が現在の値と異なるため、`strategy`ステージで失敗しました。kube-apiserverは、キャッシュが古い可能性を除くためにetcdからオブジェクトを読み込み、そのうえで409を返しました。ロックは取得せず、etcdへの書き込みも行っていません。
-  stage: {view: overview, stage: strategy}
+    ja: Bさんのリクエストは、`resourceVersion`が現在の値と異なるため、「アドミッション」フェーズで失敗しました。kube-apiserverは、キャッシュが古い可能性を除くためにetcdからオブジェクトを読み込み、そのうえで409を返しました。ロックは取得せず、etcdへの書き込みも行っていません。
+  stage: {view: overview, phase: admission}
 # 4: read again and retry
 - text:
     en: Store B's change without losing A's.

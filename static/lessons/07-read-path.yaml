@@ -79,24 +79,24 @@ steps:
 # 2: ReadIndex
 - text:
     en: |-
-      Select *ReadIndex* in the diagram. Payload shows the details of a phase, and Diagram returns to the path.
+      The Overview shows the *ReadIndex* phase. If the diagram is hidden, Diagram shows the path and Details returns to the phase.
 
       The leader notes its commit index, and confirms with a majority that it is still the leader. The member that serves the read then waits until it has applied that index.
     ko: |-
-      그림에서 *ReadIndex*를 선택해 보세요. ‘페이로드’를 누르면 자세한 내용이, ‘그림’을 누르면 다시 경로가 표시됩니다.
+      ‘개요’ 보기에 *ReadIndex* 구간이 표시됩니다. 그림이 보이지 않으면 ‘그림’을 눌러 경로를 보고, ‘세부 내용’을 눌러 돌아올 수 있습니다.
 
       리더는 현재 커밋 인덱스를 기억해 두고, 자신이 아직 리더인지 과반수 멤버에게 확인합니다. 읽기를 처리하는 멤버는 그 인덱스까지 반영한 뒤에 값을 읽습니다.
     ja: |-
-      図で*ReadIndex*を選んでください。「ペイロード」で詳細を表示し、「図」で経路に戻れます。
+      「概要」ビューに*ReadIndex*フェーズが表示されています。図が隠れている場合は、「図」で経路を表示し、「詳細」でフェーズに戻れます。
 
       リーダーは現在のコミットインデックスを控え、自分がまだリーダーであることを過半数に確認します。読み込みを処理するメンバーは、そのインデックスまで反映してから値を読みます。
-  stage: {view: overview}
+  stage: {view: overview, phase: read-index}
 # 3: Range
 - text:
-    en: In the *Range* phase, etcd looks up the key in an index in memory, chooses a revision, and fetches that value. Add a label to `db`, read it again, and select Range in the diagram to see which revision was chosen.
-    ko: "*Range* 단계에서 etcd는 메모리의 인덱스에서 키를 찾아 리비전을 고르고 그 값을 가져옵니다. `db` 시크릿에 레이블을 붙인 다음 다시 읽고, 그림에서 Range를 선택해 어느 리비전이 선택되는지 확인해 보세요."
-    ja: "*Range*では、etcdがメモリー上のインデックスでキーを探し、リビジョンを選んで値を取り出します。`db`にラベルを付けてからもう一度読み込み、図でRangeを選んで、どのリビジョンが選ばれるか確認してください。"
-  stage: {view: overview}
+    en: In the *Range* phase, etcd looks up the key in an index in memory, chooses a revision, and fetches that value. Add a label to `db`, read it again, and see which revision was chosen.
+    ko: "*Range* 구간에서 etcd는 메모리의 인덱스에서 키를 찾아 리비전을 고르고 그 값을 가져옵니다. `db` 시크릿에 레이블을 붙인 다음 다시 읽고, 어느 리비전이 선택되는지 확인해 보세요."
+    ja: "*Range*では、etcdがメモリー上のインデックスでキーを探し、リビジョンを選んで値を取り出します。`db`にラベルを付けてからもう一度読み込み、どのリビジョンが選ばれるか確認してください。"
+  stage: {view: overview, phase: range}
   type: kubectl label secret db app=web
   remember:
     revision: key("/registry/secrets/default/db").mod_revision
@@ -126,10 +126,10 @@ steps:
     ja: "`kubectl label secret db app=web`、続けて`kubectl get secret db`"
 # 4: Decrypt
 - text:
-    en: 'etcd returns ciphertext, because it has no encryption key. Select Decrypt in the diagram: kube-apiserver finds the provider that matches the value''s prefix, and decrypts the value. The result is still bytes, not an object.'
-    ko: etcd에는 암호화 키가 없으므로 암호문을 그대로 반환합니다. 그림에서 ‘복호화’를 선택해 보세요. kube-apiserver는 값 접두사와 일치하는 공급자를 골라 복호화합니다. 그 결과는 아직 오브젝트가 아니라 바이트입니다.
-    ja: etcdは暗号鍵を持たないため、暗号文をそのまま返します。図で「復号」を選んでください。kube-apiserverが値のプレフィックスに合うプロバイダーを選んで復号します。その結果はまだバイト列で、オブジェクトではありません。
-  stage: {view: overview}
+    en: 'etcd returns ciphertext, because it has no encryption key. In the Decrypt phase, kube-apiserver finds the provider that matches the value''s prefix, and decrypts the value. The result is still bytes, not an object.'
+    ko: etcd에는 암호화 키가 없으므로 암호문을 그대로 반환합니다. ‘복호화’ 구간에서 kube-apiserver는 값 접두사와 일치하는 공급자를 골라 복호화합니다. 그 결과는 아직 오브젝트가 아니라 바이트입니다.
+    ja: etcdは暗号鍵を持たないため、暗号文をそのまま返します。「復号」フェーズでは、kube-apiserverが値のプレフィックスに合うプロバイダーを選んで復号します。その結果はまだバイト列で、オブジェクトではありません。
+  stage: {view: overview, phase: decrypt}
 # 5: defaults on read
 - text:
     en: The Decode phase turns bytes into an object. The Secret `legacy` was written directly to etcd, without a `type` field. Read it as YAML.

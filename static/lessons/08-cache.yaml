@@ -114,7 +114,7 @@ steps:
       ‘경로 선택’ 구간에서 워치 캐시와 etcd 중 어느 쪽이 왜 처리하는지 알 수 있습니다.
       etcd에서 파드를 읽는 kubectl 명령을 찾아보세요.
     ja: 「概要」ビューには、実行した読み込みも表示されます。「経路選択」フェーズで、Watchキャッシュとetcdのどちらが処理するかと、その理由が分かります。etcdからPodを読み込むkubectlのコマンドを見つけてください。
-  stage: {view: overview}
+  stage: {view: overview, phase: route}
   remember:
     reads: requests.filter(r, r.verb == "GET" && r.resource == "pods" && r.code == 200 && r.served_by == "etcd").size()
   goals:

@@ -44,7 +44,7 @@ steps:
     en: "`web.yaml` is a Deployment with one replica. A *controller* will act on it. Apply the file, and see who is notified."
     ko: "`web.yaml` 파일은 레플리카가 1개인 디플로이먼트이며, *컨트롤러*가 이를 처리합니다. 파일을 적용하고 누가 알림을 받는지 살펴보세요."
     ja: "`web.yaml`はレプリカが1個のDeploymentで、*コントローラー*がこれを処理します。ファイルを適用し、通知がどこに届くか確認してください。"
-  stage: {view: overview, stage: watcher, open: ~/web.yaml}
+  stage: {view: overview, phase: notify, open: ~/web.yaml}
   predict:
     question:
       en: How does the Deployment controller learn about `web`?

@@ -31,7 +31,7 @@ steps:
     en: This cluster encrypts Secrets with a key management service (KMS). The *key encryption key* (KEK) stays in the KMS, which kube-apiserver reaches through a plugin. Create a Secret `s1`.
     ko: 이 클러스터는 키 관리 서비스(KMS)로 시크릿을 암호화합니다. *키 암호화 키*(KEK)는 KMS 밖으로 나오지 않으며, kube-apiserver는 플러그인을 통해 KMS를 사용합니다. `s1` 시크릿을 생성해 보세요.
     ja: このクラスターは、鍵管理サービス(KMS)でSecretを暗号化します。*鍵暗号化鍵*(KEK)はKMSの外に出ず、kube-apiserverはプラグイン経由でKMSを使います。Secretの`s1`を作成してください。
-  stage: {view: overview, stage: transformer}
+  stage: {view: overview, phase: encrypt}
   predict:
     question:
       en: What does kube-apiserver send to the plugin for this write?
