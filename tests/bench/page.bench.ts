@@ -5,7 +5,7 @@ import type { Locator, Page } from "@playwright/test";
 import type { App } from "../e2e/support/app";
 import { test as base } from "../e2e/support/fixtures";
 import { readExercises } from "../e2e/support/lessons";
-import { follow, setSpeed, step } from "../e2e/support/stepping";
+import { follow, panelTab, setSpeed, showStages, step } from "../e2e/support/stepping";
 import { grade, solve } from "../e2e/support/teaching";
 import { median, row, seconds } from "./report";
 
@@ -81,7 +81,7 @@ const VIEWS = {
   cache: ".wc svg",
   encryption: ".enc table",
   metrics: ".metric canvas",
-  overview: ".hexbox .b",
+  overview: ".summary-body .value-parts",
 };
 
 // Switches views and hovers over fields in the most expensive case, an encrypted Pod.
@@ -93,25 +93,24 @@ test("interaction", async ({ app, page }) => {
   await page.click("[data-view=overview]");
   await follow(app, "kubectl apply -f dnsutils.yaml");
   const steps = [];
-  for (const stage of ["admit", "storage", "codec", "transformer"]) {
+  const pictures = { admission: ".yaml-diff", key: ".key-parts", encode: ".encoded-field", encrypt: ".cipher" };
+  for (const [phase, picture] of Object.entries(pictures)) {
     const place = await middle(page.locator("#primary"));
     await page.waitForTimeout(300);
     steps.push(
-      await shown(page, "click", [`.overview[data-stage=${stage}] .payload[data-stage]`], () =>
-        page.mouse.click(...place),
-      ),
+      await shown(page, "click", [`.phase-panel[data-screen=${phase}] ${picture}`], () => page.mouse.click(...place)),
     );
   }
   row("Overview: one phase forward, median, ms", median(steps), 100);
 
-  async function point(view: string, fields: string, beside: string) {
+  async function point(view: string, fields: string, linked: string[]) {
     const times = [];
     for (const field of await page.locator(fields).all()) {
       await page.mouse.move(0, 0);
       const place = await middle(field);
       await page.waitForTimeout(100);
       // On the second hover the bytes are already scrolled into view.
-      for (const wanted of [[".foot .highlighted"], [".foot .highlighted", beside, ".b.highlighted"]]) {
+      for (const wanted of [[".foot .highlighted"], [".foot .highlighted", ...linked]]) {
         times.push(await shown(page, "mouseover", wanted, () => page.mouse.move(...place)));
         await page.waitForTimeout(300);
         await page.mouse.move(0, 0);
@@ -122,11 +121,14 @@ test("interaction", async ({ app, page }) => {
     row(`  ${view}: the slowest of ${times.length}, ms`, Math.max(...times));
   }
   await app.showTab("editor");
-  await point("Overview", ".cm-content .u", ".cm-content .highlighted");
+  await point("Summary", ".cm-content .u", [".cm-content .highlighted"]);
+  await showStages(app);
+  await point("Stages", ".cm-content .u", [".cm-content .highlighted", ".b.highlighted"]);
+  await app.click(panelTab("summary"));
   await page.click("[data-view=bytes]");
   await page.locator(".by > .ph .seg button").nth(1).click();
   await page.waitForSelector('.inspector [data-f$="containerPort"]');
-  await point("Bytes", ".inspector .yl .u", ".yl.highlighted");
+  await point("Bytes", ".inspector .yl .u", [".yl.highlighted", ".b.highlighted"]);
 
   await page.click("[data-view=overview]");
   const times = [];

@@ -1,7 +1,7 @@
 // Every view, in both themes on desktop and phone, has no axe violations.
 
 import { PHONE, expect, test } from "./support/fixtures";
-import { stepTo, withOptions } from "./support/stepping";
+import { showStages, stepTo, withOptions } from "./support/stepping";
 
 for (const dark of [false, true]) {
   test(`desktop, ${dark ? "dark" : "light"}`, async ({ open }) => {
@@ -14,7 +14,7 @@ for (const dark of [false, true]) {
     await stepTo(app, "storage");
     await scan("key", ".main");
     await stepTo(app, "mvcc");
-    await app.click('.phase[data-phase="store"]');
+    await showStages(app);
     await withOptions(app, () => scan("options", ".transport"));
     await app.press("f");
     await scan("stage");

@@ -24,6 +24,8 @@ test("Overview shows the server that a request went to", async ({ app }) => {
   await app.showView("overview");
   await app.expectText(".api-servers code", "127.0.0.2");
   await selectServer(app, 1);
+  await app.expectText(".diagram .api-server", /^kube-apiserver$/);
+  await app.do("hosts");
   await app.expectText(".diagram .api-server", /^kube-apiserver\s+Host cp1$/);
   await app.click('.api-servers [data-fault="crash"]');
   await app.expectText(".diagram .api-server", "stopped");

@@ -3,7 +3,7 @@
 
 import { type App, PRIMARY, STATUS } from "./support/app";
 import { expect, test } from "./support/fixtures";
-import { expectStage, follow, repeatUntil, step, stepTo } from "./support/stepping";
+import { OUTCOME, expectStage, follow, repeatUntil, selectPhase, showStages, step, stepTo } from "./support/stepping";
 
 const CONFLICT =
   'Error from server (Conflict): error when replacing "q.yaml": Operation cannot be fulfilled on configmaps "cm": ' +
@@ -18,7 +18,7 @@ test.beforeEach(async ({ app }) => {
 async function hold(app: App, line: string) {
   await follow(app, line);
   await stepTo(app, "transformer");
-  await app.click(".phase[data-phase=encrypt]");
+  await showStages(app);
   await app.do("hold");
   await app.expectText(STATUS, "Held");
 }
@@ -41,27 +41,27 @@ test("a replace conflicts and a patch is retried", async ({ app }) => {
   await app.expectText('[data-cell="held"]', /PUT .*\/configmaps\/cm/);
   // Once released, it fails.
   await stepUntil(".status.bad");
-  await app.expectText(STATUS, /Conflict: the request has resourceVersion \d+, but the object is at \d+/);
+  await app.expectVisible('.phase.failed[data-phase="admission"]');
   await step(app);
-  await app.expectText(STATUS, "409 Conflict");
+  await app.expectText(`.failed > ${OUTCOME}`, "409");
   await app.click(`${PRIMARY}:has-text("Resume")`);
   expect(await app.finish()).toBe(CONFLICT);
 
   // The finished request can still be inspected later.
   await app.advance(120_000);
   for (const [phase, stage] of Object.entries({ request: "decode", admission: "strategy" })) {
-    await app.click(`.phase[data-phase=${phase}]`);
+    await selectPhase(app, phase);
     await app.click(`.stages [data-stage=${stage}]`);
-    await app.expectVisible(`.payload[data-stage=${stage}]`);
+    await app.expectVisible(`.payload-body[data-stage=${stage}]`);
   }
 
   // A patch held at the same stage is retried on top of the other write.
   await hold(app, "kubectl annotate cm cm note=mine");
   expect(await app.run("kubectl label cm cm tier=two --overwrite", 2)).toBe("configmap/cm labeled");
   await stepUntil('.overview[data-phase="notify"]');
-  await app.click(".phase[data-phase=key]");
-  await app.click('.payload .seg button:text-is("Attempt 1")');
-  await app.expectText(".payload .result", "Attempt 1 failed: the key was modified");
+  await selectPhase(app, "admission");
+  await app.click('.stages [data-stage="storage"]');
+  await app.expectText(".payload-body .result", "Attempt 1 failed");
   await app.resume();
   expect(await app.finish()).toBe("configmap/cm annotated");
   const both = "{.metadata.labels.tier} {.metadata.annotations.note}";
@@ -90,7 +90,7 @@ test("kubectl edit opens the page's editor", async ({ app }) => {
   await appendToColor(app, "dish");
   await app.do("save-follow");
   await expectStage(app, "kubectl");
-  await app.expectText(".payload .result", /^kubectl sends PATCH .*\/configmaps\/cm$/);
+  await expect(app.locator(".following option:checked")).toContainText("PATCH configmaps/cm");
   await app.resume();
   expect(await app.finish()).toContain("configmap/cm edited");
   expect(await app.run("kubectl get cm cm -o jsonpath='{.data.color}'")).toBe("reddish");

@@ -1,6 +1,5 @@
 // The editor: diagnostics, schema completion, and commands that open it.
 
-import { STATUS } from "./support/app";
 import { JOURNEY, PHONE, expect, test } from "./support/fixtures";
 
 test("diagnostics appear at their line and fields are completed", JOURNEY, async ({ app }) => {
@@ -46,7 +45,7 @@ test("the simulation keeps running after invalid YAML and after a plain apply", 
   await app.do("apply");
   expect(await app.finish()).toBe("configmap/color created");
   await app.expectVisible('.clock[data-do="pause"]');
-  await app.expectText(STATUS, "request to create configmaps");
+  await expect(app.locator(".following option:checked")).toContainText("POST configmaps");
 });
 
 for (const size of [{ width: 1440 }, PHONE]) {

@@ -1,8 +1,8 @@
 // The Guarantees panel. The native tests cover each safeguard and the verdicts.
 
-import { PRIMARY, STATUS } from "./support/app";
+import { PRIMARY } from "./support/app";
 import { JOURNEY, expect, test } from "./support/fixtures";
-import { stepTo } from "./support/stepping";
+import { ANSWER, stepTo } from "./support/stepping";
 
 test("a stale read is drawn and links to its request, and every view names the cause", JOURNEY, async ({ open }) => {
   // The lesson opens the panel on a cluster without an API server, so the read is that of an etcd client.
@@ -25,7 +25,7 @@ test("a stale read is drawn and links to its request, and every view names the c
   await app.do("open-request");
   await app.expectText(PRIMARY, "Next: ReadIndex");
   await stepTo(app, "read-index");
-  await app.expectText(STATUS, "ReadIndex is switched off");
+  await app.expectText(ANSWER, "switched off");
 
   await app.showView("keys");
   await app.expectText('[data-cell="safeguards"]', "Safeguards switched off: ReadIndex.");

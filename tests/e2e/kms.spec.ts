@@ -2,7 +2,7 @@
 
 import { PRIMARY } from "./support/app";
 import { expect, test } from "./support/fixtures";
-import { expectStage, stepTo } from "./support/stepping";
+import { expectStage, showStages, stepTo } from "./support/stepping";
 
 const SEED = '[data-cell="kms-seed"]';
 
@@ -37,14 +37,18 @@ test("a key is rotated, and writes outlast the plugin by at most three minutes",
   await app.expectText(SEED, "has expired");
   expect(await app.run("kubectl get secret db -o jsonpath={.data.password}")).toBe("cGl5bw==");
   await app.showView("overview");
-  await app.expectText(".payload .result", "to get secrets");
+  await expect(app.locator(".following option:checked")).toContainText("GET secrets/db");
   expect(await app.run("kubectl create secret generic late")).toContain("encryptedDEKSource");
 
   // The error contains a hash that is wider than its column.
-  await app.expectText(".payload .result", "to create secrets");
+  await expect(app.locator(".following option:checked")).toContainText("POST secrets");
   await stepTo(app, "transformer");
-  await app.expectText(".payload .result", "sha256");
-  expect(await app.element(".payload .result").evaluate((p) => p.scrollWidth - p.clientWidth)).toBe(0);
+  const overflow = (selector: string) => app.element(selector).evaluate((e) => e.scrollWidth - e.clientWidth);
+  await app.expectText(".summary-body .err", "sha256");
+  expect(await overflow(".summary-body .err")).toBe(0);
+  await showStages(app);
+  await app.expectText(".payload-body .results", "sha256");
+  expect(await overflow(".payload-body .results")).toBe(0);
 });
 
 test("a tampered value fails at Decrypt until it is restored", async ({ app }) => {
@@ -66,7 +70,8 @@ test("a tampered value fails at Decrypt until it is restored", async ({ app }) =
   await app.do("tamper-read");
   await expectStage(app, "authz");
   await stepTo(app, "decrypt");
-  expect(await app.text(".payload .err")).toBe("cipher: message authentication failed");
+  await app.expectText(".summary-body .err", "cipher: message authentication failed");
+  await showStages(app);
   await expect(app.element(".key-chain")).toHaveText(/KEK key-1.*Seed [0-9a-f]{12}…Cache hit/);
   await app.expectAccessible();
 

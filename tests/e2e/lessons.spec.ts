@@ -1,7 +1,7 @@
 // Plays a sample of the lessons in the page, in every language; the native tests play them all. Each listed wrong
 // answer is tried in one of the languages, refused and undone.
 
-import { JOURNEY, expect, test } from "./support/fixtures";
+import { JOURNEY, LAPTOP, expect, test } from "./support/fixtures";
 import { CONTINUE, Learner, expectStep } from "./support/lessons";
 
 const LANGUAGES = ["en", "ko", "ja"];
@@ -41,9 +41,16 @@ test("a step without goals opens its stage and continues with one click", JOURNE
   const app = await open({ path: "#lesson=apply" });
   await new Learner(app, "apply").solve(1);
   await expectStep(app, 2);
-  await app.expectVisible('.payload[data-stage="http"]');
+  await app.expectVisible('.payload-body[data-stage="http"]');
   await app.click(CONTINUE);
   await expectStep(app, 3);
+});
+
+test("a step that names a write's phase opens its summary, whatever has been read since", async ({ open }) => {
+  const app = await open({ ...LAPTOP, path: "#lesson=bytes" });
+  await new Learner(app, "bytes").solve(1);
+  await expect(app.locator(".key-parts .part")).toHaveText(["/registry", "pods", "default", "dnsutils"]);
+  await expect(app.element(".key-parts .part")).toBeInViewport();
 });
 
 test("Run it fills in the placeholders of the offered command", async ({ open }) => {

@@ -2,7 +2,18 @@
 
 import { type App, PRIMARY } from "./support/app";
 import { JOURNEY, LAPTOP, PHONE, expect, test } from "./support/fixtures";
-import { AFTER, BEFORE, expectStage, highlighted, step, stepBack, stepTo, withOptions } from "./support/stepping";
+import {
+  AFTER,
+  BEFORE,
+  OUTCOME,
+  expectStage,
+  highlighted,
+  showStages,
+  step,
+  stepBack,
+  stepTo,
+  withOptions,
+} from "./support/stepping";
 
 /** Presses the primary button until it no longer says Next, and returns the phases that it named. */
 async function walk(app: App) {
@@ -29,12 +40,14 @@ test("a first visit reaches the stored bytes and reads them back", JOURNEY, asyn
   await step(app);
   expect(await app.state("event")).toBe(atKey);
 
-  expect(await walk(app)).toEqual(["Encode", "Encrypt", "Replicate", "Store", "Notify", "Disk"]);
-  await app.expectVisible('.payload[data-stage="db-page"] .hexbox');
-  await app.expectText(".payload .placement", /Page \d+\s+[\d,]+\sbytes at offset [\d,]+ of the page/);
+  expect(await walk(app)).toEqual(["Encode", "Encrypt", "Replicate", "Store", "Respond", "Notify", "Disk"]);
+  await app.expectVisible('.phase-panel[data-screen="disk"] .hexbox');
+  await app.expectText(".phase-panel .placement", /Page \d+/);
+  const [revision] = /revision \d+/.exec(await app.text(OUTCOME))!;
+  await expect(app.locator(".member .database")).toHaveText([revision, revision, revision], { ignoreCase: true });
   expect(await app.text(PRIMARY)).toBe("Read it back");
   await stepTo(app, "range");
-  const rangeResult = '.overview button:has-text("1 key found")';
+  const rangeResult = '.phase.done[data-phase="range"]';
   await app.expectVisible(rangeResult);
   await stepBack(app);
   await expectStage(app, "read-index");
@@ -53,6 +66,8 @@ test("a typed read of an encrypted Secret is replayed without pausing the cluste
   await app.expectText(PRIMARY, "Next: Route");
   await app.expectText(".inspector", "kind: Secret");
   await stepTo(app, "range");
+  await app.expectVisible(".key-history .chosen");
+  await showStages(app);
   await app.expectVisible(".key-index .chosen");
   await app.expectAccessible();
   await step(app);
@@ -70,6 +85,7 @@ test("a typed read of an encrypted Secret is replayed without pausing the cluste
 test("Encode compares the formats without scrolling", async ({ open }) => {
   const app = await open(LAPTOP);
   await stepTo(app, "codec");
+  await showStages(app);
   const summary = app.locator(".encodings summary");
   await expect(summary).toHaveText(/^Compare formats protobuf [\d,]+ bytes · JSON [\d,]+ bytes · CBOR [\d,]+ bytes$/i);
   const [line, body] = [await app.box(summary), await app.box(".payload-body")];

@@ -40,7 +40,7 @@ test("Play stops at the stage that fails, and in the Raft view moves on from an 
   await app.run("etcdctl get /none --rev=99999");
   await app.expectText(PRIMARY, "Next: ReadIndex");
   await app.do("play");
-  await app.expectText('.payload.failed[data-stage="range"] .err', "future revision");
+  await app.expectText('.phase-panel.failed[data-screen="range"] .err', "future revision");
   await app.expectText('[data-do="play"]', "Play");
 
   await app.showView("raft");

@@ -6,7 +6,7 @@ import gifenc from "gifenc";
 import { PNG } from "pngjs";
 import { type App, PRIMARY } from "./support/app";
 import { LAPTOP, PHONE, test } from "./support/fixtures";
-import { currentStage, step, stepTo } from "./support/stepping";
+import { currentStage, panelTab, showStages, step, stepTo } from "./support/stepping";
 
 const DIR = process.env.SHOTS ?? "target/shots";
 const SIZES = [LAPTOP, { width: 1920, height: 1080 }, PHONE];
@@ -49,8 +49,16 @@ async function run(app: App, line: string, output: string) {
 // The states, in the order in which one cluster reaches them.
 const STATES = Object.entries<(app: App) => Promise<void>>({
   first: async () => {},
+  request: (app) => step(app),
+  admission: (app) => stepTo(app, "admit"),
   key: (app) => stepTo(app, "storage"),
   encode: (app) => stepTo(app, "codec"),
+  stages: showStages,
+  replicate: async (app) => {
+    await app.click(panelTab("summary"));
+    await stepTo(app, "commit");
+  },
+  store: (app) => step(app),
   disk: (app) => stepTo(app, "db-page"),
   range: (app) => stepTo(app, "range"),
   keys: async (app) => {

@@ -5,6 +5,21 @@ import { type App, PRIMARY } from "./app";
 
 type Action = () => Promise<void>;
 
+/** Overview's outcome line, and the answer that opens a summary. */
+export const OUTCOME = '[data-cell="outcome"]';
+export const ANSWER = '[data-cell="answer"]';
+
+/** A tab of Overview's panel. */
+export const panelTab = (name: "summary" | "stages") =>
+  `.phase-panel > header .seg button:nth-child(${name === "summary" ? 1 : 2})`;
+
+export const showStages = (app: App) => app.click(panelTab("stages"));
+
+export const selectPhase = (app: App, phase: string) => app.click(`.phase[data-phase="${phase}"]`);
+
+/** Returns what the panel is about: a phase, or "disk". */
+export const currentScreen = (app: App) => app.attribute(".phase-panel", "data-screen");
+
 export const currentStage = (app: App) => app.locator(".overview").getAttribute("data-stage");
 
 export const expectStage = async (app: App, stage: string) => expect(await currentStage(app)).toBe(stage);
@@ -74,5 +89,5 @@ export async function highlighted(app: App, selector: string) {
 }
 
 /** The hex grids of a stage's input and output. */
-export const BEFORE = '.payload .hexbox[aria-label^="Before"]';
-export const AFTER = '.payload .hexbox[aria-label^="After"]';
+export const BEFORE = '.payload-body .hexbox[aria-label^="Before"]';
+export const AFTER = '.payload-body .hexbox[aria-label^="After"]';

@@ -1,0 +1,209 @@
+// Overview's summaries: they fit a laptop in every language, link fields, and work with a keyboard and a screen reader.
+
+import type { App } from "./support/app";
+import { LAPTOP, expect, test } from "./support/fixtures";
+import { ANSWER, OUTCOME, currentScreen, panelTab, selectPhase, step, stepTo } from "./support/stepping";
+
+const CREATE = "kubectl create configmap settings --from-literal=color=teal";
+
+interface Scenario {
+  /** Runs commands, of which the last makes the request. */
+  run(app: App): Promise<unknown>;
+  /** Matches the request's name in Recent requests. */
+  request: RegExp;
+  /** Whether the request reaches the database file. */
+  stored?: boolean;
+}
+
+async function runAll(app: App, ...lines: string[]) {
+  for (const line of lines) await app.run(line);
+}
+
+const SCENARIOS: Record<string, Scenario> = {
+  "creating the sample Pod": {
+    run: (app) => app.run("kubectl apply -f dnsutils.yaml"),
+    request: /^POST pods .* 201$/,
+    stored: true,
+  },
+  "reading an encrypted Secret": {
+    async run(app) {
+      await app.showView("encryption");
+      await app.enableEncryption();
+      await app.showView("overview");
+      await runAll(
+        app,
+        "kubectl create secret generic db --from-literal=password=hunter2",
+        "kubectl get secret db -o yaml",
+      );
+    },
+    request: /^GET secrets\/db .* 200$/,
+  },
+  "labelling a ConfigMap": {
+    run: (app) => runAll(app, CREATE, "kubectl label configmap settings owner=alice"),
+    request: /^PATCH configmaps\/settings .* 200$/,
+    stored: true,
+  },
+  "a delete with a finalizer": {
+    run: (app) =>
+      runAll(
+        app,
+        CREATE,
+        `kubectl patch configmap settings -p '{"metadata":{"finalizers":["example.com/backup"]}}'`,
+        "kubectl delete configmap settings --wait=false",
+      ),
+    request: /^DELETE configmaps\/settings .* 200$/,
+    stored: true,
+  },
+  "a conflict": {
+    run: (app) =>
+      runAll(
+        app,
+        `${CREATE}; kubectl get configmap settings -o yaml > old.yaml; kubectl label configmap settings owner=alice`,
+        "kubectl replace -f old.yaml",
+      ),
+    request: /^PUT configmaps\/settings .* 409$/,
+  },
+  "an invalid Deployment": {
+    run: (app) =>
+      runAll(
+        app,
+        "kubectl create deployment web --image=nginx --dry-run=client -o yaml | sed 's/^      app: web/      app: db/' > web.yaml",
+        "kubectl apply -f web.yaml",
+      ),
+    request: /^POST deployments .* 422$/,
+  },
+  NOSPACE: {
+    async run(app) {
+      await app.run(
+        "sed -i 's/^    - etcd$/&\\n    - --quota-backend-bytes=4096/' /etc/kubernetes/manifests/etcd*.yaml",
+      );
+      await app.run("until etcdctl put /a b 2>&1 | grep 'space exceeded'; do sleep 1; done; sleep 5");
+      expect(await app.run(CREATE)).toContain("database space exceeded");
+    },
+    request: /^POST configmaps .* 500$/,
+  },
+  "a write without quorum": {
+    async run(app) {
+      await app.showPanel("cluster");
+      for (const host of ["cp2", "cp3"]) await app.click(`[data-host="${host}"] button`);
+      await app.do("close-panel");
+      await app.run(CREATE);
+    },
+    request: /^POST configmaps .* 50\d$/,
+  },
+  "etcdctl put": { run: (app) => app.run("etcdctl put /color teal"), request: /^put \/color/i, stored: true },
+  "etcdctl get": {
+    run: (app) => runAll(app, "etcdctl put /color teal", "etcdctl get /color"),
+    request: /^(range|get) \/color/i,
+  },
+};
+
+/** Describes everything in Overview that scrolls, is cut off or reaches out of its box. */
+function misfits(app: App) {
+  return app.element(".overview").evaluate((overview) => {
+    // These abbreviate a value of any length on purpose: the bytes of a key's part, and the grid of a whole row.
+    const abbreviated = ".key-parts .bytes, .hexbox, .hexbox *";
+    const boxes = ".phase, .member, .member > *, .process, .cache-box, .card, .node, .phase-panel > header";
+    const frame = overview.getBoundingClientRect();
+    return Array.from(overview.querySelectorAll<HTMLElement>("*")).flatMap((e) => {
+      if (!e.offsetParent || e.matches(`${abbreviated}, select, select *`) || e.closest(".vh")) return [];
+      const { right, bottom } = e.getBoundingClientRect();
+      const bounded = e.matches(boxes) || getComputedStyle(e).overflow !== "visible";
+      const excess = bounded ? [e.scrollWidth - e.clientWidth, e.scrollHeight - e.clientHeight] : [0, 0];
+      if (e.matches(".diagram, .phase-panel")) excess.push(right - frame.right, bottom - frame.bottom);
+      // Sizes are rounded to whole pixels.
+      if (excess.every((px) => px <= 1)) return [];
+      return `${e.localName}.${e.className} by ${excess.map(Math.round).join(", ")} px: ${e.innerText.slice(0, 60)}`;
+    });
+  });
+}
+
+/** Shows each phase's summary and then, if the request has one, the Disk screen. */
+async function eachScreen(app: App, stored: boolean | undefined, check: (screen: string) => Promise<void>) {
+  const phases = await app.locator(".phase").evaluateAll((all: HTMLElement[]) => all.map((e) => e.dataset.phase!));
+  for (const screen of stored ? [...phases, "disk"] : phases) {
+    await (screen === "disk" ? step(app) : selectPhase(app, screen));
+    expect(await currentScreen(app)).toBe(screen);
+    await check(screen);
+  }
+}
+
+for (const [name, scenario] of Object.entries(SCENARIOS)) {
+  test(`the summaries of ${name} fit a laptop`, async ({ open }) => {
+    const app = await open(LAPTOP);
+    await scenario.run(app);
+    await expect(app.locator(".following option:checked")).toHaveText(scenario.request);
+    // Each problem, with the screens on which it occurs.
+    const problems: Record<string, string[]> = {};
+    for (const language of ["en", "ko", "ja"]) {
+      await app.select("select.lang", language);
+      await eachScreen(app, scenario.stored, async (screen) => {
+        for (const text of [OUTCOME, ANSWER]) expect(await app.text(text)).toMatch(/\p{L}/u);
+        for (const misfit of await misfits(app)) (problems[`${language}: ${misfit}`] ??= []).push(screen);
+      });
+    }
+    expect(Object.entries(problems).map(([problem, screens]) => `${problem} (${screens})`)).toEqual([]);
+  });
+}
+
+// Between them, these show every kind of picture.
+for (const name of ["creating the sample Pod", "reading an encrypted Secret", "a conflict", "an invalid Deployment"]) {
+  test(`the summaries of ${name} are accessible in both themes`, async ({ open }) => {
+    const app = await open(LAPTOP);
+    await SCENARIOS[name].run(app);
+    for (const colorScheme of ["light", "dark"] as const) {
+      await app.act(app.page.emulateMedia({ colorScheme }));
+      await eachScreen(app, SCENARIOS[name].stored, (screen) =>
+        // The two themes share their markup.
+        test.step(`${screen}, ${colorScheme}`, () =>
+          app.expectAccessible(".overview", { contrastOnly: colorScheme === "dark" })),
+      );
+    }
+  });
+}
+
+test("pointing at a field in the editor finds it in the summaries", async ({ open }) => {
+  const app = await open(LAPTOP);
+  const field = (text: string) => app.locator(".cm-content [data-h]", text).first();
+  await stepTo(app, "codec");
+  await expect(app.locator(".encoded-field")).toHaveAttribute("data-field", "metadata.name");
+  await app.expectText(".encoded-field code", "64 6e 73 75 74 69 6c 73");
+  await app.hover(field("agnhost"));
+  await expect(app.locator(".encoded-field")).toHaveAttribute("data-field", "spec.containers[0].image");
+  await app.expectText(".encoded-field code", /^72 65 67 69 73 74 72 79/);
+  await app.resume();
+  await app.finish();
+
+  // The diff of an update contains a field of the manifest.
+  await app.run("sed s/2.39/2.40/ dnsutils.yaml | kubectl apply -f -");
+  await selectPhase(app, "admission");
+  await app.expectAbsent(".yaml-diff .linked");
+  await app.hover(field("agnhost"));
+  await app.expectText(".yaml-diff .added.linked", "agnhost:2.40");
+});
+
+test("the phases and the panel's tabs work by keyboard", async ({ open }) => {
+  const app = await open(LAPTOP);
+  const expectFocus = (selector: string) => expect(app.locator(selector)).toBeFocused();
+  await app.run(CREATE);
+  await app.press("Enter", '.phase[data-phase="admission"]');
+  await app.press("Tab");
+  await app.press("Space");
+  await expectFocus('.phase[data-phase="key"][aria-current="step"]');
+  await app.expectVisible(".key-parts");
+
+  // After the six remaining phases come the tabs. In them, the arrows switch the tab and do not step.
+  for (let i = 0; i < 7; i++) await app.press("Tab");
+  await expectFocus(`${panelTab("summary")}[aria-pressed="true"]`);
+  await app.press("ArrowRight");
+  await expectFocus(`${panelTab("stages")}[aria-pressed="true"]`);
+  await app.expectVisible('.payload-body[data-stage="storage"]');
+  await app.press("ArrowLeft");
+  await expectFocus(`${panelTab("summary")}[aria-pressed="true"]`);
+  await app.expectVisible(".key-parts");
+
+  // Elsewhere they step.
+  await app.press("ArrowRight", ".summary-body");
+  expect(await currentScreen(app)).toBe("encode");
+  await expectFocus(".summary-body");
+});
