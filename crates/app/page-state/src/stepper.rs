@@ -149,6 +149,10 @@ impl Stepper {
         };
         match self.position(path) {
             Position::Latest => at(steps.failure.or(newest)),
+            // A lesson's phase stays selected while the learner makes another kind of request.
+            Position::Phase(phase) if steps.pipeline.position(phase).is_none() => {
+                at(steps.failure.or(newest))
+            }
             Position::Move(index, Stride::Stage) => at(newest.map(|newest| newest.min(index))),
             Position::Move(index, Stride::Phase) => landing(index),
             Position::Phase(phase) => {

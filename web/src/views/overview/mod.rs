@@ -83,13 +83,14 @@ pub fn overview(props: &Props) -> Html {
     let compact = !vertical && size.height - top_height < MIN_PANEL_HEIGHT;
     // With space for only one of them, selecting a stage or a phase shows the panel. Stepping keeps what is shown.
     let position = Some(scene.stepper.position(&scene.path)).filter(|at| !matches!(at, Position::Move(..)));
-    let selected = position.is_some_and(|at| at != Position::Latest);
+    let has_panel = cursor.screen != Screen::Start || cursor.missing.is_some();
+    let selected = has_panel && position.is_some_and(|at| at != Position::Latest);
     let (show_panel, shown) = (use_state_eq(|| selected), use_mut_ref(|| 0));
-    use_effect_with((scene.path.request.trace, position), {
+    use_effect_with((scene.path.request.trace, position, selected), {
         let show_panel = show_panel.setter();
-        move |(trace, position)| {
+        move |(trace, position, selected)| {
             if shown.replace(*trace) != *trace || position.is_some() {
-                show_panel.set(selected);
+                show_panel.set(*selected);
             }
         }
     });

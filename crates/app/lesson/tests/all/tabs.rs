@@ -1,4 +1,4 @@
-//! A step can choose a tab of the Encryption, Storage, Metrics or Sizing view, and the parameters of Sizing.
+//! A step can choose a phase of Overview, a tab of another view, and the parameters of Sizing.
 
 use protocol::lesson::{EncryptionTab, RaftTab, SizingTab, StorageTab, ViewTab};
 use protocol::sizing::{Parameters, Tier};
@@ -32,6 +32,17 @@ fn the_tab_is_optional_and_validated() {
     assert_eq!(
         tab("{view: keys, tab: values}"),
         Err("requires view: raft, encryption, storage, metrics or sizing".into())
+    );
+}
+
+#[test]
+fn a_step_opens_a_phase_or_a_stage() {
+    let phase = |stage| parse(stage).map(|lesson| lesson.steps[0].view.as_ref().and_then(|view| view.phase));
+    assert_eq!(phase("{view: overview, phase: read-index}"), Ok(Some(trace::Phase::ReadIndex)));
+    assert_eq!(phase("{view: overview, stage: read-index}"), Ok(None));
+    assert_eq!(
+        phase("{view: overview, phase: key, stage: storage}"),
+        Err("a step opens either a phase or a stage".into())
     );
 }
 
