@@ -1,7 +1,7 @@
 // Every view, in both themes on desktop and phone, has no axe violations.
 
 import { PHONE, expect, test } from "./support/fixtures";
-import { showStages, stepTo, withOptions } from "./support/stepping";
+import { showStages, stepTo, stepToScreen, withOptions } from "./support/stepping";
 
 for (const dark of [false, true]) {
   test(`desktop, ${dark ? "dark" : "light"}`, async ({ open }) => {
@@ -13,7 +13,7 @@ for (const dark of [false, true]) {
     await scan("first visit");
     await stepTo(app, "storage");
     await scan("key", ".main");
-    await stepTo(app, "mvcc");
+    await stepToScreen(app, "store");
     await showStages(app);
     await withOptions(app, () => scan("options", ".transport"));
     await app.press("f");

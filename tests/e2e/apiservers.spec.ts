@@ -26,7 +26,7 @@ test("Overview shows the server that a request went to", async ({ app }) => {
   await selectServer(app, 1);
   await app.expectText(".diagram .api-server", /^kube-apiserver$/);
   await app.do("hosts");
-  await app.expectText(".diagram .api-server", /^kube-apiserver\s+Host cp1$/);
+  await app.expectText(".diagram .api-server", /^kube-apiserver\s+Host\s+cp1$/);
   await app.click('.api-servers [data-fault="crash"]');
   await app.expectText(".diagram .api-server", "stopped");
   expect(await app.run(`kubectl get cm a; ${SECOND} get cm a -o name`)).toMatch(/was refused.*configmap\/a$/s);

@@ -6,7 +6,7 @@ import gifenc from "gifenc";
 import { PNG } from "pngjs";
 import { type App, PRIMARY } from "./support/app";
 import { LAPTOP, PHONE, test } from "./support/fixtures";
-import { currentStage, panelTab, showStages, step, stepTo } from "./support/stepping";
+import { currentScreen, panelTab, showStages, step, stepToScreen } from "./support/stepping";
 
 const DIR = process.env.SHOTS ?? "target/shots";
 const SIZES = [LAPTOP, { width: 1920, height: 1080 }, PHONE];
@@ -21,7 +21,7 @@ test("walkthrough", async ({ open }) => {
   const app = await open({ ...LAPTOP, realTime: true });
   const gif = gifenc.GIFEncoder();
   let previous: Buffer | undefined;
-  for (const last of ["db-page", "response"]) {
+  for (const last of ["disk", "respond"]) {
     do {
       await step(app);
       const { data, width, height } = PNG.sync.read(await app.page.screenshot());
@@ -34,7 +34,7 @@ test("walkthrough", async ({ open }) => {
       const palette = [...colours, [0, 0, 0]];
       gif.writeFrame(pixels, width, height, { palette, transparent: true, transparentIndex, dispose: 1, delay: 2000 });
       previous = data;
-    } while ((await currentStage(app)) !== last);
+    } while ((await currentScreen(app)) !== last);
   }
   gif.finish();
   await writeFile(`${DIR}/walkthrough.gif`, gif.bytes());
@@ -49,20 +49,20 @@ async function run(app: App, line: string, output: string) {
 // The states, in the order in which one cluster reaches them.
 const STATES = Object.entries<(app: App) => Promise<void>>({
   first: async () => {},
-  request: (app) => step(app),
-  admission: (app) => stepTo(app, "admit"),
-  key: (app) => stepTo(app, "storage"),
-  encode: (app) => stepTo(app, "codec"),
+  request: (app) => stepToScreen(app, "request"),
+  admission: (app) => stepToScreen(app, "admission"),
+  key: (app) => stepToScreen(app, "key"),
+  encode: (app) => stepToScreen(app, "encode"),
   stages: showStages,
   replicate: async (app) => {
     await app.click(panelTab("summary"));
-    await stepTo(app, "commit");
+    await stepToScreen(app, "replicate");
   },
-  store: (app) => step(app),
-  disk: (app) => stepTo(app, "db-page"),
-  range: (app) => stepTo(app, "range"),
+  store: (app) => stepToScreen(app, "store"),
+  disk: (app) => stepToScreen(app, "disk"),
+  range: (app) => stepToScreen(app, "range"),
   keys: async (app) => {
-    await stepTo(app, "response");
+    await stepToScreen(app, "respond");
     await app.click(PRIMARY);
     await app.showView("keys");
   },
@@ -92,7 +92,7 @@ const STATES = Object.entries<(app: App) => Promise<void>>({
       "db created",
     );
     await run(app, "kubectl get secret db", "Opaque");
-    await stepTo(app, "decrypt");
+    await stepToScreen(app, "decrypt");
   },
   failure: async (app) => {
     await run(app, "kubectl create ns Bad_Name", "Invalid value");

@@ -103,7 +103,8 @@ function misfits(app: App) {
   return app.element(".overview").evaluate((overview) => {
     // These abbreviate a value of any length on purpose: the bytes of a key's part, and the grid of a whole row.
     const abbreviated = ".key-parts .bytes, .hexbox, .hexbox *";
-    const boxes = ".phase, .member, .member > *, .process, .cache-box, .card, .node, .phase-panel > header";
+    const boxes =
+      ".phase, .member, .member .wal, .member .database, .process, .cache-box, .card, .node, .phase-panel > header";
     const frame = overview.getBoundingClientRect();
     return Array.from(overview.querySelectorAll<HTMLElement>("*")).flatMap((e) => {
       if (!e.offsetParent || e.matches(`${abbreviated}, select, select *`) || e.closest(".vh")) return [];

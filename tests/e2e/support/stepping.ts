@@ -72,6 +72,14 @@ export function stepTo(app: App, stage: string, action?: Action) {
   );
 }
 
+/** Steps until the panel is about a phase, or about "disk". */
+export function stepToScreen(app: App, screen: string) {
+  return repeatUntil(
+    () => app.has(`.phase-panel[data-screen="${screen}"]`),
+    () => step(app),
+  );
+}
+
 /** Pauses the cluster, enters a command and follows it to its first step. */
 export async function follow(app: App, line: string, n = 1) {
   await app.pause();
