@@ -158,9 +158,7 @@ impl Stepper {
             Position::Phase(phase) => {
                 match steps.passed.iter().position(|s| screen(s) == Screen::Phase(phase)) {
                     Some(index) => landing(index),
-                    None if newest.is_none() || steps.pipeline.position(phase).is_none() => {
-                        at(steps.failure.or(newest))
-                    }
+                    None if newest.is_none() => at(None),
                     None => {
                         let earlier = |step: &RequestStep| {
                             step.stage != Stage::DbPage
