@@ -27,6 +27,7 @@ pub(super) async fn endpoints(
     let mut out = Vec::new();
     for name in names {
         let client = call.connector.connect(&call.cmd, &call.log, logger, vec![name.clone()]).await?;
+        let client = client.with_client_stages();
         out.push((name, client.with_timeout(timeout)));
     }
     Ok(out)

@@ -41,7 +41,10 @@ pub(crate) async fn make(call: &Call) -> RunResult {
     let start = call.flags.int("rev") - 1;
     let mirror = Mirror {
         call,
-        to: connector.connect(&call.cmd, &call.log, LIBRARY, vec![destination.clone()]).await?,
+        to: connector
+            .connect(&call.cmd, &call.log, LIBRARY, vec![destination.clone()])
+            .await?
+            .with_client_stages(),
         prefix,
         dest_prefix: if start <= 0 && !nowhere && dest_prefix.is_empty() { prefix } else { dest_prefix },
         total: Cell::new(0),
