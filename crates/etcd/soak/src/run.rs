@@ -65,6 +65,11 @@ impl Run {
     pub fn sim(&self) -> &Sim {
         &self.monitor.sim
     }
+
+    /// Returns the etcd cluster.
+    pub fn cluster(&self) -> &Cluster {
+        &self.monitor.cluster
+    }
 }
 
 impl Drop for Run {

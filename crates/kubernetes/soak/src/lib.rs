@@ -33,6 +33,6 @@ mod workload;
 
 pub use coverage::Reached;
 pub use report::{Guarantee, Operation, Outcome, Report, Request, Verdict, Violation};
-pub use run::run;
+pub use run::{run, run_observed};
 pub use scenario::{Fault, FaultKind, Provider, Scenario};
 pub use secret::{Data, Secret};

@@ -24,15 +24,34 @@ const LAST: &str = "last";
 /// # Errors
 /// The scenario is invalid.
 pub fn run(scenario: &Scenario) -> Result<Report, ScenarioError> {
+    run_observed(scenario, |_, _| {})
+}
+
+/// Like [`run`], and calls `observe` after every event.
+///
+/// # Errors
+/// The scenario is invalid.
+pub fn run_observed(
+    scenario: &Scenario,
+    mut observe: impl FnMut(&Sim, &Cluster),
+) -> Result<Report, ScenarioError> {
     let config = scenario.validate()?;
     let sim = Sim::new(scenario.seed);
     sim.set_safeguards(scenario.safeguards.clone());
     sim.trace().set_detail(if scenario.workload.traced { Detail::Full } else { Detail::Off });
     let cluster = Cluster::start(&sim, config.clone());
-    let report = sim.block_on(Driver::new(&sim, scenario, &cluster, config).run());
+    let mut task = sim.process("host").spawn(Driver::new(&sim, scenario, &cluster, config).run());
+    let report = loop {
+        if let Some(report) = (&mut task).now_or_never() {
+            break report;
+        }
+        assert!(sim.next_event_at().is_some(), "the monitor's timer keeps the simulation running");
+        sim.step();
+        observe(&sim, &cluster);
+    };
     (0..cluster.len()).for_each(|slot| cluster.crash(slot));
     sim.shut_down();
-    Ok(report.expect("the monitor's timer keeps the simulation running"))
+    Ok(report.expect("no fault stops the driver"))
 }
 
 struct Driver {
