@@ -22,6 +22,11 @@ pub(crate) fn handled(t: &TraceRecord) -> Option<u16> {
     find!(t.spans_of(Stage::Http).next()?.attributes, Attribute::Handled(code) => *code)
 }
 
+/// Returns a `Status` reason, or the code's reason phrase if it has none, as an error from etcd does.
+pub(crate) fn reason_or_phrase(code: u16, reason: &str) -> String {
+    if reason.is_empty() { wire::http::reason(code) } else { reason }.to_owned()
+}
+
 /// Returns how a request failed; `None` if it succeeded or is in progress.
 pub(crate) fn failure(t: &TraceRecord) -> Option<Failure> {
     let (client, response) = (client(t), response(t));
@@ -31,9 +36,11 @@ pub(crate) fn failure(t: &TraceRecord) -> Option<Failure> {
     let left = client.and_then(|span| span.end);
     let status = |code, reason: &str, message: &str| match message.contains(NO_SPACE.text) {
         true => Failure::NoSpace(message.to_owned()),
-        false => Failure::Status { code, reason: reason.to_owned(), message: message.to_owned() },
+        false => {
+            Failure::Status { code, reason: reason_or_phrase(code, reason), message: message.to_owned() }
+        }
     };
-    let by_code = |code: u16| (code >= 400).then(|| status(code, wire::http::reason(code), ""));
+    let by_code = |code: u16| (code >= 400).then(|| status(code, "", ""));
     match (response, handled(t)) {
         (Some(response), _) if left.is_some_and(|left| Some(left) < response.end) => Some(Failure::Cancelled),
         (Some(response), _) => find!(response.attributes,
@@ -42,9 +49,17 @@ pub(crate) fn failure(t: &TraceRecord) -> Option<Failure> {
             Attribute::EtcdResponse { code, message, .. } => (code != "OK").then(|| status(0, code, message)),
         )?,
         (None, Some(code)) => by_code(code),
+        (None, None) if left.is_some() && t.spans.iter().all(|span| span.stage == Some(Stage::Kubectl)) => {
+            Some(Failure::Unhandled)
+        }
         (None, None) if left.is_some() => Some(Failure::Cancelled),
         (None, None) => (!t.spans.is_empty() && !steps::is_open(t)).then_some(Failure::ServerLost),
     }
+}
+
+/// Reports whether a response has reached the client, or still can.
+pub(crate) fn is_delivered(t: &TraceRecord) -> bool {
+    matches!(failure(t), None | Some(Failure::Status { .. } | Failure::NoSpace(_)))
 }
 
 /// Returns the error that a watch sent after its successful response.

@@ -11,6 +11,7 @@
 
 #![warn(missing_docs)]
 
+mod context;
 mod diff;
 mod ending;
 mod messages;
@@ -24,6 +25,8 @@ mod subject;
 mod summary;
 mod walk;
 
+pub use context::Context;
+
 use cluster::World;
 use protocol::explanation::{DiskSummary, Explanation, Outcome, PhaseReport, PhaseState};
 use protocol::query::Steps;
@@ -31,9 +34,9 @@ use sim::TraceRecord;
 use trace::{Attribute, Client, Phase, Stage, find};
 use walk::Walk;
 
-/// Explains a request as far as it has run in `world`.
-pub fn request(world: &World, t: &TraceRecord) -> Explanation {
-    let walk = Walk::new(world, t);
+/// Explains a request as far as it has run in a cluster, such as a [`World`].
+pub fn request<'a>(cluster: impl Into<Context<'a>>, t: &TraceRecord) -> Explanation {
+    let walk = Walk::new(cluster.into(), t);
     let failing = walk.failing_phase();
     let report = |phase: &Phase| {
         let failure =
@@ -83,7 +86,8 @@ pub struct Progress {
     steps: Steps,
     /// The numbers of attributes, of payloads and of ended spans.
     recorded: [usize; 3],
-    overwritten: bool,
+    /// What has become of its last log entry, unless that was applied.
+    fate: Option<context::Fate>,
 }
 
 impl Progress {
@@ -95,8 +99,11 @@ impl Progress {
             count(|span| usize::from(span.has_payload())),
             count(|span| usize::from(span.end.is_some())),
         ];
-        let entry = t.spans_of(Stage::Append).rev().find_map(summary::entry_index);
-        let overwritten = entry.is_some_and(|index| outcome::is_decided(world, index));
-        Progress { steps: steps.clone(), recorded, overwritten }
+        let context = Context::from(world);
+        let unapplied = |span: &&sim::SpanRecord| t.spans_of(Stage::Apply).all(|apply| apply.id < span.id);
+        let unapplied = t.spans_of(Stage::Propose).next_back().filter(unapplied);
+        let fate =
+            unapplied.and_then(|_| t.spans_of(Stage::Append).rev().find_map(|span| context.fate(span)));
+        Progress { steps: steps.clone(), recorded, fate }
     }
 }

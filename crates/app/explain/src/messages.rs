@@ -5,7 +5,7 @@ use crate::request_trace::server;
 use crate::steps::wrote;
 use crate::walk::Walk;
 use protocol::explanation::{
-    Endpoint, Explanation, Failure, MemberReport, Message, MessageKind, NodeKind, Sequence, Summary,
+    Endpoint, Explanation, MemberReport, Message, MessageKind, NodeKind, Sequence, Summary,
 };
 use sim::SpanRecord;
 use trace::{Attribute, Phase, Stage, find};
@@ -31,11 +31,12 @@ pub(crate) fn of(walk: &Walk, e: &Explanation) -> Vec<Message> {
     };
     let api_server = server(walk.t).map(|name| Endpoint::ApiServer(name.to_owned()));
     let caller = api_server.as_ref().unwrap_or(&Endpoint::Client);
-    let delivered = !matches!(ending::failure(walk.t), Some(Failure::Cancelled | Failure::Connection(_)));
-    let response = walk.step(Phase::Respond, Stage::Response).filter(|_| delivered);
+    let response = walk.step(Phase::Respond, Stage::Response);
+    // An endpoint without objects responds without a stage for that.
+    let handled = || ending::handled(walk.t).and(walk.steps.passed.len().checked_sub(1));
+    let response = response.or_else(handled).filter(|_| ending::is_delivered(walk.t));
     if let Some(api_server) = &api_server {
         send(MessageKind::Request, &Endpoint::Client, api_server, walk.step(Phase::Request, Stage::Http));
-        send(MessageKind::Response, api_server, &Endpoint::Client, response);
     }
 
     let entrances = [
@@ -84,6 +85,10 @@ pub(crate) fn of(walk: &Walk, e: &Explanation) -> Vec<Message> {
         {
             send(MessageKind::Request, caller, &Endpoint::KmsPlugin, walk.last_step(phase));
         }
+    }
+
+    if let Some(api_server) = &api_server {
+        send(MessageKind::Response, api_server, &Endpoint::Client, response);
     }
 
     if let Some(sent) = walk.last(Phase::Notify, Stage::EtcdWatch).filter(|_| !watches) {

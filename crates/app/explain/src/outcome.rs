@@ -1,11 +1,11 @@
 //! Decides what came of a request. The store comes first, and then the response: they can disagree.
 
+use crate::context::Fate;
 use crate::request_trace::info;
 use crate::steps::{is_open, wrote};
 use crate::walk::Walk;
 use crate::{ending, summary};
 use apimachinery::json::Json;
-use cluster::World;
 use protocol::explanation::{
     Action, AdmissionSummary, Change, Explanation, Failure, NoWrite, Outcome, Source, Subject, Summary,
     Verdict, WriteKind,
@@ -28,7 +28,7 @@ pub(crate) fn of(walk: &Walk, e: &Explanation) -> Outcome {
     };
     match (ending::failure(t), revision) {
         (Some(failure), Some(revision)) => Outcome::StoredDespiteFailure { revision, failure },
-        (Some(failure), None) if applied.is_none() && may_be_applied(walk, &failure) => undecided(walk, e),
+        (Some(failure), None) if applied.is_none() && may_be_applied(walk, &failure) => undecided(walk),
         (Some(failure), None) => rejected(failure, admission, walk),
         (None, _) if ending::response(t).is_none() && ending::handled(t).is_none() => Outcome::InProgress,
         (None, Some(revision)) => {
@@ -44,7 +44,7 @@ fn may_be_applied(walk: &Walk, failure: &Failure) -> bool {
     let sent = walk.last(Phase::Replicate, Stage::ClientTxn);
     let timed_out = match failure {
         Failure::Status { code, reason, .. } => *code == 504 || reason == "DeadlineExceeded",
-        Failure::NoSpace(_) => false,
+        Failure::NoSpace(_) | Failure::Unhandled => false,
         Failure::Connection(_) | Failure::Cancelled | Failure::ServerLost => true,
     };
     match walk.steps.pipeline {
@@ -60,25 +60,19 @@ fn may_be_applied(walk: &Walk, failure: &Failure) -> bool {
     }
 }
 
-/// Reports whether some member has applied the entry at `index`, whichever request that holds.
-pub(crate) fn is_decided(world: &World, index: u64) -> bool {
-    (0..world.etcd().len()).any(|member| world.etcd().applied(member).is_some_and(|applied| applied >= index))
-}
-
-fn undecided(walk: &Walk, e: &Explanation) -> Outcome {
-    let Some(Summary::Replicate(replicate)) = e.summary(Phase::Replicate) else {
-        return Outcome::Unknown { holders: Vec::new() };
-    };
-    let own = replicate.receiver.as_ref().is_some_and(|member| walk.world.member_index(member).is_some());
+/// Returns the outcome of a write that no member has applied, from the members' logs as they are now.
+fn undecided(walk: &Walk) -> Outcome {
     let applying = walk.caused(Stage::Apply).next().is_some();
-    match replicate.index {
-        Some(index) if own && !applying && is_decided(walk.world, index) => Outcome::Overwritten(index),
-        _ => Outcome::Unknown { holders: replicate.holders.clone() },
+    match walk.caused(Stage::Append).find_map(|span| walk.context.fate(span)) {
+        Some(Fate::Replaced(index)) if !applying => Outcome::Overwritten(index),
+        Some(Fate::Held(holders)) => Outcome::Unknown { holders },
+        _ => Outcome::Unknown { holders: summary::holders(walk) },
     }
 }
 
 fn rejected(failure: Failure, admission: Option<&AdmissionSummary>, walk: &Walk) -> Outcome {
-    if let Some(Verdict::Conflict { given, current }) = admission.map(|admission| &admission.verdict) {
+    let verdict = admission.map(|admission| &admission.verdict);
+    if let (Some(Verdict::Conflict { given, current }), Failure::Status { .. }) = (verdict, &failure) {
         return Outcome::Conflict { given: *given, current: *current };
     }
     let mut fields: Vec<String> = Vec::new();
@@ -115,7 +109,7 @@ fn change(walk: &Walk, e: &Explanation, admission: Option<&AdmissionSummary>) ->
 
 /// Reports whether a delete set the deletionTimestamp. Repeating it with another policy only changes finalizers.
 fn marks(admission: &AdmissionSummary) -> bool {
-    let Some(steps) = &admission.steps else { return true };
+    let Some(steps) = admission.steps.as_ref().filter(|steps| !steps.is_empty()) else { return true };
     steps.iter().flat_map(|step| &step.diff.lines).any(|line| line.path == "metadata.deletionTimestamp")
 }
 
@@ -154,7 +148,7 @@ fn succeeded(walk: &Walk, e: &Explanation) -> Option<bool> {
 fn etcd_change(walk: &Walk, e: &Explanation) -> Change {
     let deleted = || DeleteRangeResponse::decode(ending::response(walk.t)?.output()?.clone()).ok();
     match method(e) {
-        "Put" => Change::Put,
+        "Put" if walk.t.request.verb() == "put" => Change::Put,
         "DeleteRange" if let Some(response) = deleted() => Change::KeysDeleted(response.deleted),
         "Txn" if let Some(succeeded) = succeeded(walk, e) => Change::Txn(succeeded),
         _ => Change::Other,
@@ -186,11 +180,13 @@ fn not_written(walk: &Walk, action: Action) -> Option<NoWrite> {
         storage.is_some_and(|all| all.contains(&Attribute::StorageResult(StorageResult::Unchanged)));
     let admitted = walk.spans(Phase::Admission).next().is_some();
     // A delete has its options in the body.
+    let evicted = !walk.t.spans.iter().any(sim::SpanRecord::has_payload);
     let body = summary::request_body(walk.t).and_then(|body| inspect::decode::object_json(&body).ok()?);
     let dry_run = info(walk.t)?.query.split('&').any(|pair| pair.starts_with("dryRun="))
         || body.is_some_and(|body| ["dryRun", "deleteOptions.dryRun"].iter().any(|at| body.at(at).is_some()));
     match action {
         _ if dry_run => Some(NoWrite::DryRun),
+        Action::Delete | Action::Evict | Action::DeleteCollection if evicted => None,
         Action::Delete | Action::Evict if admitted => Some(NoWrite::AlreadyTerminating),
         Action::DeleteCollection => Some(NoWrite::NoMatch),
         _ => unchanged.then_some(NoWrite::Unchanged),
@@ -199,7 +195,8 @@ fn not_written(walk: &Walk, action: Action) -> Option<NoWrite> {
 
 fn read(walk: &Walk, e: &Explanation) -> Option<Outcome> {
     let route = walk.last(Phase::Route, Stage::Route)?;
-    let (count, version) = find!(route.attributes, Attribute::Served { items, resource_version, .. } => (*items, *resource_version))?;
+    let (count, version) = find!(route.attributes,
+        Attribute::Served { items, resource_version, .. } => (*items, *resource_version))?;
     let (source, revision) = match (e.summary(Phase::Cache), e.summary(Phase::Range)) {
         (Some(Summary::Cache(cache)), _) => (Source::WatchCache, cache.read?.1 as i64),
         (_, Some(Summary::Range(range))) => (Source::Etcd(range.member.clone()), range.revision),

@@ -10,6 +10,7 @@
 //! A write's reads belong to the phase that needs them. When a stage returns to an earlier phase, a new attempt has
 //! begun, and the previous one becomes part of that phase.
 
+use crate::ending;
 use crate::steps::{stage_of, wrote};
 use crate::walk::Walk;
 use protocol::explanation::PhaseState;
@@ -92,9 +93,12 @@ pub(crate) fn state(walk: &Walk, phase: Phase, undecided: bool) -> PhaseState {
         _ => walk.last_step(phase).is_some_and(|step| !steps.passed[step].failed),
     };
     match phase {
+        Phase::Respond if !ending::is_delivered(walk.t) => PhaseState::Unused,
         _ if complete && left => PhaseState::Done,
         // The response ends its phase even while the next step is unknown.
         Phase::Respond if walk.last(phase, Stage::Response).is_some() => PhaseState::Done,
+        // An endpoint without objects, such as `/version`, has no response stage.
+        Phase::Respond if left && ending::handled(walk.t).is_some() => PhaseState::Done,
         Phase::Replicate | Phase::Store | Phase::Notify if undecided => PhaseState::Pending,
         _ if left => PhaseState::Unused,
         _ => PhaseState::Pending,

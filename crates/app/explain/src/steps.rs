@@ -12,13 +12,13 @@
 //! A stage's span opens in the event in which the previous stage of its process passes, so the next step is usually an
 //! open span. It has to be predicted only while a request crosses the network. While a response does, it is unknown.
 
-use crate::request_trace::server;
+use crate::request_trace::{info, server};
 use crate::{ending, phases};
 use protocol::explanation::Failure;
 use protocol::query::{Pipeline, RequestStep, Steps};
 use sim::{Duration, SpanId, SpanRecord, Time, TraceRecord};
 use std::collections::BTreeMap;
-use trace::{Attribute, Client, MvccResult, Phase, Stage, find};
+use trace::{Attribute, MvccResult, Phase, Request, Stage, StorageResult, find};
 use wire::Message;
 use wire::etcdserverpb::{RangeRequest, TxnRequest};
 
@@ -41,7 +41,7 @@ pub fn of(t: &TraceRecord, now: Time) -> Steps {
         false => undecided.map(stage_of).or_else(|| next_on_main_line(t, last, open, now)),
     };
     // Only an error response says why the request failed, so it becomes known together with the step before it.
-    next.take_if(|stage| *stage == Stage::Response && t.client != Client::Etcdctl && !has_result(t, &line));
+    next.take_if(|stage| *stage == Stage::Response && !is_direct(t) && !has_result(t, &line));
     let over = next.is_none() && last.is_some() && (responded || !open);
     if over && !responded && last.is_some_and(|last| !has_failed(last) || is_caller(last)) {
         line.extend(abandoned(t, None, last));
@@ -103,9 +103,14 @@ fn has_result(t: &TraceRecord, line: &[&SpanRecord]) -> bool {
     }
 }
 
+/// Reports whether the client calls etcd itself, as etcdctl and the soak workload do.
+fn is_direct(t: &TraceRecord) -> bool {
+    matches!(t.request, Request::Etcdctl { .. })
+}
+
 /// Returns the pipeline of a request. Of etcdctl's calls, it is that of the last.
 fn pipeline(t: &TraceRecord) -> Pipeline {
-    if t.client != Client::Etcdctl {
+    if !is_direct(t) {
         return if t.request.is_write() { Pipeline::Write } else { Pipeline::Read };
     }
     let call = t.spans_of(Stage::Etcdctl).next_back();
@@ -138,8 +143,8 @@ pub(crate) fn proposal_of(t: &TraceRecord, span: &SpanRecord) -> Option<SpanId> 
 }
 
 /// Reports whether a span is a stage on the way to the response. That excludes the later effects of a write, etcdctl's
-/// earlier calls, the grant of an Event's lease, and the reads and writes of other keys that admission makes, such as
-/// allocating a Service's IP address.
+/// other calls, the grant of an Event's lease, and the reads and writes of other keys, such as allocating and releasing
+/// a Service's IP address.
 fn is_main(t: &TraceRecord, span: &SpanRecord) -> bool {
     let Some(stage) = span.stage else { return false };
     let is_side_call = |span: &SpanRecord| match span.stage {
@@ -147,6 +152,12 @@ fn is_main(t: &TraceRecord, span: &SpanRecord) -> bool {
         Some(Stage::Propose | Stage::TxnResponse) => {
             parent(t, span).is_some_and(|parent| parent.stage == Some(Stage::Storage))
         }
+        Some(Stage::Route | Stage::Storage) => releases_for_service(t, span),
+        // A watcher is not a child of the call that creates it.
+        Some(Stage::EtcdWatch) if span.parent.is_none() => t
+            .spans_of(Stage::Etcdctl)
+            .next_back()
+            .is_none_or(|call| span.id < call.id || first_etcd_stage(call) != Some(Stage::EtcdWatch)),
         _ => false,
     };
     let mut ancestors = std::iter::successors(parent(t, span), |span| parent(t, span));
@@ -156,6 +167,23 @@ fn is_main(t: &TraceRecord, span: &SpanRecord) -> bool {
             Some(Stage::Propose) if !PROPOSAL.contains(&stage) => true,
             _ => is_side_call(ancestor),
         })
+}
+
+/// Reports whether a storage operation follows the write of a Service, to release its addresses, ports or Endpoints.
+fn releases_for_service(t: &TraceRecord, span: &SpanRecord) -> bool {
+    let Some(info) = info(t).filter(|info| info.resource == "services") else { return false };
+    let is_service =
+        |span: &SpanRecord| Some(span.attributes.key_parts()?.resource_prefix == "services/specs");
+    // A stage records its key only when it is passed.
+    let is_final = |earlier: &SpanRecord| {
+        let result = find!(earlier.attributes,
+            Attribute::StorageResult(StorageResult::Written { .. } | StorageResult::KeyExists) => ());
+        earlier.id < span.id && result.is_some() && is_service(earlier) == Some(true)
+    };
+    match is_service(span) {
+        Some(is_service) => !is_service,
+        None => info.verb != "deletecollection" && t.spans_of(Stage::Storage).any(is_final),
+    }
 }
 
 /// Reports whether an MVCC stage created a revision.
@@ -248,7 +276,13 @@ fn abandoned<'a>(
         None => span.id > last.id && !PROPOSAL.contains(&stage_of(span)),
     };
     let earlier = t.spans.iter().take_while(|span| response.is_none_or(|response| span.id < response.id));
-    earlier.filter(|span| !span.passed && is_main(t, span)).find(|span| follows(span))
+    // A member ends its wait for ReadIndex only after the client has given up.
+    let outlasts = |span: &SpanRecord| {
+        span.stage == Some(Stage::ReadIndex)
+            && has_failed(span)
+            && response.is_some_and(|response| span.end_event > response.end_event)
+    };
+    earlier.filter(|span| (!span.passed || outlasts(span)) && is_main(t, span)).find(|span| follows(span))
 }
 
 /// Predicts the stage after `last`. `open` is whether any stage of the main line is still open.

@@ -5,7 +5,9 @@ use crate::walk::Walk;
 use apimachinery::catalog::{self, Gvr};
 use apimachinery::json::Json;
 use protocol::explanation::{Action, Object, Subject};
-use trace::{Phase, Request, RequestInfo, Stage};
+use trace::{Attribute, Phase, Request, RequestInfo, Stage, find};
+use wire::Message;
+use wire::etcdserverpb::{DeleteRangeRequest, PutRequest, RangeRequest, WatchCreateRequest};
 
 /// The number of characters of a key that a sentence includes.
 const MAX_KEY: usize = 80;
@@ -16,7 +18,8 @@ pub(crate) fn of(walk: &Walk) -> Subject {
         let first = operands.split(' ').next().unwrap_or_default();
         return match command.as_str() {
             "put" | "get" | "del" | "watch" => {
-                Subject::Etcd { command: command.clone(), key: crate::diff::shorten(first, MAX_KEY) }
+                let key = sent_key(walk).unwrap_or_else(|| first.to_owned());
+                Subject::Etcd { command: command.clone(), key: crate::diff::shorten(&key, MAX_KEY) }
             }
             _ => {
                 let command = format!("{command} {}", crate::diff::shorten(first, MAX_KEY));
@@ -28,6 +31,21 @@ pub(crate) fn of(walk: &Walk) -> Subject {
         Some((info, action)) => Subject::Object(action, object(walk, info, action)),
         None => Subject::Url(format!("{} {}", request.verb(), request.path())),
     }
+}
+
+/// Returns the key in etcdctl's request message. The operands do not show where a key with a space ends.
+fn sent_key(walk: &Walk) -> Option<String> {
+    let call = walk.last(Phase::Request, Stage::Etcdctl)?;
+    let message = call.output()?.clone();
+    let key = match find!(call.attributes, Attribute::Etcdctl { method } => method.rsplit('/').next())?? {
+        "Put" => PutRequest::decode(message).ok()?.key,
+        "Range" => RangeRequest::decode(message).ok()?.key,
+        "DeleteRange" => DeleteRangeRequest::decode(message).ok()?.key,
+        "Watch" => WatchCreateRequest::decode(message).ok()?.key,
+        _ => return None,
+    };
+    // A range from the key `\0` stands for all keys.
+    (key != [0][..]).then(|| String::from_utf8_lossy(&key).into_owned())
 }
 
 pub(crate) fn action(info: &RequestInfo) -> Option<Action> {

@@ -1,7 +1,6 @@
 //! A trace together with its steps, which is what every part of an explanation reads.
 
-use crate::{ending, provenance, steps};
-use cluster::World;
+use crate::{Context, ending, provenance, steps};
 use inspect::provenance::Provenance;
 use protocol::query::Steps;
 use sim::{SpanId, SpanRecord, TraceRecord};
@@ -9,15 +8,15 @@ use std::cell::OnceCell;
 use trace::{Phase, Stage};
 
 pub(crate) struct Walk<'a> {
-    pub world: &'a World,
+    pub context: Context<'a>,
     pub t: &'a TraceRecord,
     pub steps: Steps,
     origins: OnceCell<Provenance>,
 }
 
 impl<'a> Walk<'a> {
-    pub fn new(world: &'a World, t: &'a TraceRecord) -> Walk<'a> {
-        Walk { world, t, steps: steps::of(t, world.sim().now()), origins: OnceCell::new() }
+    pub fn new(context: Context<'a>, t: &'a TraceRecord) -> Walk<'a> {
+        Walk { context, t, steps: steps::of(t, context.sim.now()), origins: OnceCell::new() }
     }
 
     /// Returns the spans of a phase's steps, in order.
@@ -51,7 +50,9 @@ impl<'a> Walk<'a> {
     /// Returns the phase that made the request fail. Without a failing step, the response is what is missing.
     pub fn failing_phase(&self) -> Option<Phase> {
         let step = self.steps.failure.map(|step| self.steps.passed[step].phase);
-        step.or_else(|| ending::failure(self.t).map(|_| Phase::Respond))
+        step.or_else(|| {
+            ending::failure(self.t).or_else(|| ending::watch_failure(self.t)).map(|_| Phase::Respond)
+        })
     }
 
     /// Returns the origin of each field of the request's object.

@@ -36,7 +36,7 @@ pub fn error_name(failure: &Failure) -> Option<String> {
     match failure {
         Failure::Status { code, reason, .. } => Some(status(*code, reason)),
         Failure::NoSpace(_) => Some("NOSPACE".to_owned()),
-        Failure::Connection(_) | Failure::Cancelled | Failure::ServerLost => None,
+        Failure::Connection(_) | Failure::Cancelled | Failure::Unhandled | Failure::ServerLost => None,
     }
 }
 
@@ -45,6 +45,7 @@ pub fn failure(t: T, failure: &Failure, with_message: bool) -> String {
     let name = match failure {
         Failure::NoSpace(_) => return t.s("outcome.no-space").into(),
         Failure::Cancelled => return t.s("outcome.cancelled").into(),
+        Failure::Unhandled => return t.s("outcome.unhandled").into(),
         Failure::ServerLost => return t.s("outcome.lost").into(),
         _ => error_name(failure).unwrap_or_else(|| t.s("outcome.no-response").into()),
     };
@@ -60,7 +61,7 @@ pub fn failure(t: T, failure: &Failure, with_message: bool) -> String {
 /// Says that a failed create or update stored nothing; empty for other requests.
 pub(crate) fn not_stored(t: T, e: &Explanation) -> &'static str {
     match (&e.subject, &e.outcome) {
-        (_, Outcome::Failed(Failure::NoSpace(_))) => "",
+        (_, Outcome::Failed(Failure::NoSpace(_) | Failure::Unhandled)) => "",
         (Subject::Object(Action::Create | Action::Update, _), Outcome::Failed(_) | Outcome::Invalid(_)) => {
             t.s("outcome.not-stored")
         }

@@ -37,9 +37,9 @@ pub(super) fn of(walk: &Walk) -> Option<AdmissionSummary> {
         _ if evicted => None,
         WriteKind::Create => Some(creation(walk)),
         WriteKind::Update | WriteKind::MarkForDeletion { .. } => {
-            let step = current.as_ref().zip(result(walk)).map(|(old, new)| {
-                let (diff, changed) = diff::between(old, &new);
-                AdmissionStep { actor: Actor::Request, fields: changed.len() as u32, diff }
+            let step = current.as_ref().zip(result(walk)).and_then(|(old, new)| {
+                let (diff, changed) = diff::between(old, &comparable(walk, old, new)?);
+                Some(AdmissionStep { actor: Actor::Request, fields: changed.len() as u32, diff })
             });
             Some(step.into_iter().collect())
         }
@@ -101,7 +101,17 @@ fn kind(walk: &Walk) -> WriteKind {
 fn result(walk: &Walk) -> Option<Json> {
     let validated = last(walk, Stage::Validate).and_then(SpanRecord::input);
     let prepared = || last(walk, Stage::Strategy)?.output();
-    parse(validated.or_else(prepared))
+    // A Binding, and an apply that creates its object, record neither stage.
+    let stored = || walk.last(Phase::Encode, Stage::Convert)?.input();
+    let admitted = || last(walk, Stage::Admit).filter(|_| last(walk, Stage::Strategy).is_none())?.input();
+    parse(validated.or_else(prepared).or_else(stored).or_else(admitted))
+}
+
+/// Returns the new object in the version of `old`, which is the stored version if they differ.
+fn comparable(walk: &Walk, old: &Json, new: Json) -> Option<Json> {
+    let has_version = |object: &Json| object.at("apiVersion") == old.at("apiVersion");
+    let converted = || parse(walk.last(Phase::Encode, Stage::Convert)?.output());
+    Some(new).filter(has_version).or_else(|| converted().filter(has_version))
 }
 
 /// Returns the spans that hold the object after each plugin that changed it.
@@ -190,7 +200,7 @@ fn verdict(walk: &Walk) -> Verdict {
         )
     });
     // After a conflict with the cached object, the read from etcd can fail in its own way.
-    let is_conflict = matches!(ending::failure(walk.t), None | Some(Failure::Status { code: 409, .. }));
+    let is_conflict = !matches!(ending::failure(walk.t), Some(Failure::Status { code, .. }) if code != 409);
     match stated {
         Some(Verdict::Conflict { .. }) if !is_conflict => Verdict::Rejected,
         Some(verdict) => verdict,

@@ -10,7 +10,7 @@ mod store;
 mod value;
 
 pub(crate) use admission::field_errors;
-pub(crate) use raft::entry_index;
+pub(crate) use raft::{entry_index, holders};
 pub(crate) use request::request_body;
 
 use crate::walk::Walk;

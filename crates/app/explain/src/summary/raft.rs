@@ -14,6 +14,12 @@ pub(crate) fn entry_index(span: &SpanRecord) -> Option<u64> {
     find!(span.attributes, Attribute::Append { index, .. } => *index)
 }
 
+/// Returns the members that have written the described entry to their WAL.
+pub(crate) fn holders(walk: &Walk) -> Vec<String> {
+    let written = walk.caused(Stage::Append).filter(|span| span.passed && entry_index(span).is_some());
+    written.map(|span| span.process.to_string()).collect::<BTreeSet<_>>().into_iter().collect()
+}
+
 /// Returns the leader that a span's member knew of, and its term.
 fn leader(span: &SpanRecord) -> Option<(&str, u64)> {
     find!(span.attributes, Attribute::Leader { name, term } => (name.as_str(), *term))
@@ -46,16 +52,12 @@ impl<'a> Builder<'a> {
 
     /// Gives each voter a lane. If no quorum has named them, they are the cluster's present members.
     fn finish(self, walk: &Walk, voters: Option<&[String]>, leader: Option<&str>) -> Sequence {
-        let world = walk.world;
+        let members = walk.context.members();
         let mut names: BTreeSet<_> = self.nodes.iter().map(|(member, ..)| (*member).to_owned()).collect();
         names.extend(leader.map(str::to_owned));
         match voters {
             Some(voters) => names.extend(voters.iter().cloned()),
-            None if names.iter().any(|name| world.member_index(name).is_some()) => {
-                names.extend(
-                    world.member_indexes().into_iter().map(|i| world.etcd().process(i).name().to_owned()),
-                );
-            }
+            None if members.iter().any(|member| names.contains(member)) => names.extend(members),
             None => {}
         }
         let columns: BTreeSet<_> = self.nodes.iter().map(|(_, column, _)| *column).collect();
@@ -118,6 +120,11 @@ pub(super) fn replicate(walk: &Walk) -> Option<ReplicateSummary> {
         if let Some((members, voters)) = quorum {
             let commits = b.node(&wait.process, column + 2, NodeKind::Commits(members.len(), voters.len()));
             for member in members {
+                // A member that a script has started knows its peers only by their IDs.
+                if !b.nodes.iter().any(|(name, _, kind)| name == member && *kind != NodeKind::Receives) {
+                    let node = b.node(member, column + 1, NodeKind::Appends);
+                    b.send(MessageKind::Append { term }, source, node);
+                }
                 let holds = |(name, _, kind): &(&str, usize, NodeKind)| {
                     name == member && matches!(kind, NodeKind::Appends | NodeKind::Orders(_))
                 };
@@ -134,14 +141,12 @@ pub(super) fn replicate(walk: &Walk) -> Option<ReplicateSummary> {
 
     let commit = committed.map(|i| waits[i]);
     let voters = commit.and_then(acknowledged).map(|(_, voters)| voters);
-    let holders: BTreeSet<_> =
-        appends.iter().filter(|span| span.passed).map(|s| s.process.to_string()).collect();
     let unsynced = Attribute::SafeguardDisabled(Safeguard::WalFsync);
     Some(ReplicateSummary {
         receiver: Some(propose.process.to_string()),
         index,
         quorum: last.and_then(|i| find!(waits[i].attributes, Attribute::Quorum { size } => *size)),
-        holders: holders.into_iter().collect(),
+        holders: holders(walk),
         unsynced: appends.iter().any(|span| span.attributes.0.contains(&unsynced)),
         commit: commit.map(|span| CommitResult {
             leader: span.process.to_string(),

@@ -74,7 +74,7 @@ fn found_first(walk: &Walk) -> Option<bool> {
     };
     // Other clients' requests can lie in between, but not many: kubectl sends both within milliseconds.
     let recent = TraceId(t.id.0.saturating_sub(64));
-    walk.world.sim().trace().scan(recent, |all| {
+    walk.context.sim.trace().scan(recent, |all| {
         let earlier: Vec<_> = all.take_while(|other| other.id < t.id).filter(same_run).collect();
         earlier.into_iter().rev().take_while(|other| !other.request.is_write()).find_map(found)
     })
@@ -83,7 +83,8 @@ fn found_first(walk: &Walk) -> Option<bool> {
 pub(super) fn rpc(walk: &Walk) -> Option<RpcSummary> {
     let span = walk.last(Phase::Request, Stage::Etcdctl)?;
     let method = find!(span.attributes, Attribute::Etcdctl { method } => method.rsplit('/').next())??;
-    Some(RpcSummary { method: method.to_owned(), fields: message_fields(span) })
+    let calls = walk.t.spans_of(Stage::Etcdctl).count();
+    Some(RpcSummary { method: method.to_owned(), fields: message_fields(span), calls })
 }
 
 /// Returns the first fields of the gRPC message that a span sent or received.

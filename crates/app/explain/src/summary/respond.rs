@@ -22,14 +22,15 @@ pub(super) fn of(walk: &Walk) -> Option<RespondSummary> {
         },
         Attribute::ErrorResponse { code, reason, message } => (*code, &**reason, error(message)),
         Attribute::EtcdResponse { code, message, .. } => {
-            (0, &**code, if code == "OK" { ResponseBody::Rpc(super::request::message_fields(span)) } else { error(message) })
+            let fields = || ResponseBody::Rpc(super::request::message_fields(span));
+            (0, &**code, if code == "OK" { fields() } else { error(message) })
         },
     )?;
     let bytes =
         find!(span.attributes, Attribute::ResponseSize(bytes) => *bytes).or(span.output().map(Bytes::len));
     Some(RespondSummary {
         code,
-        reason: reason.to_owned(),
+        reason: ending::reason_or_phrase(code, reason),
         bytes: bytes.filter(|_| body != ResponseBody::Stream),
         body,
     })
@@ -43,7 +44,8 @@ fn body(walk: &Walk, span: &SpanRecord, content_type: &str) -> ResponseBody {
     let items = route.and_then(|span| find!(span.attributes, Attribute::Served { items, .. } => *items)?);
     let start = span.output().map_or(&[][..], |body| &body[..body.len().min(24)]);
     if start.windows(7).any(|word| word == b"\"Table\"") {
-        return ResponseBody::Table(items.unwrap_or(1));
+        let rows = || Some(object_json(span.output()?).ok()??.items_at("rows").len());
+        return ResponseBody::Table(items.or_else(rows).unwrap_or(1));
     }
     if let Some(items) = items {
         return ResponseBody::List(items);

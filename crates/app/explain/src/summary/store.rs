@@ -55,7 +55,9 @@ pub(super) fn of(walk: &Walk) -> Option<StoreSummary> {
         guard: kind.map(|kind| (kind, expected.unwrap_or(0))),
         effect: match result {
             MvccResult::Txn { .. } | MvccResult::Written => {
-                Effect::Revision { revision, row: row(span.output()) }
+                // A tombstone stores only its key.
+                let row = row(span.output()).map(|row| Row { mod_revision: revision, ..row });
+                Effect::Revision { revision, row }
             }
             MvccResult::Unchanged => Effect::Unchanged(revision),
             MvccResult::Failed(_) => Effect::Failed,

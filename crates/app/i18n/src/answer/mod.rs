@@ -62,7 +62,11 @@ pub fn phase(t: T, e: &Explanation, report: &PhaseReport) -> Answer {
         (None, _) | (_, Some(_)) => None,
         (Some(Summary::Request(request)), None) => Some(server::request(t, e, request)),
         (Some(Summary::Rpc(rpc)), None) => {
-            Some(Answer::new(t.say("answer.rpc", &[("method", &rpc.method)]), t.s("answer.rpc.rest")))
+            let rest = if rpc.calls > 1 { "answer.rpc.last" } else { "answer.rpc.rest" };
+            Some(Answer::new(
+                t.say("answer.rpc", &[("method", &rpc.method)]),
+                t.say(rest, &[("n", &rpc.calls)]),
+            ))
         }
         (Some(Summary::Key(key)), None) => Some(server::key(t, e, key)),
         (Some(Summary::Encode(codec)), None) => Some(server::encode(t, codec)),
@@ -83,7 +87,10 @@ fn general(t: T, e: &Explanation, report: &PhaseReport) -> Answer {
     let key = match (&report.failure, report.state, &e.outcome) {
         (Some(_), _, WatchFailed(code)) if report.phase == Phase::Cache => {
             return Answer::new(
-                t.say("answer.cache.expired", &[("code", code)]),
+                t.say(
+                    if *code == 410 { "answer.cache.expired" } else { "answer.cache.refused" },
+                    &[("code", code)],
+                ),
                 t.s("answer.cache.expired.rest"),
             );
         }

@@ -6,17 +6,20 @@ use protocol::explanation::{
     Summary, Verdict, WriteKind,
 };
 use protocol::query::Form;
-use trace::{CachePart, Phase, ProviderResult, ReadSource};
+use trace::{CachePart, Phase, ProviderResult, ReadSource, RouteReason};
 
 use super::{Answer, format_name};
-use crate::{T, explain, num, outcome};
+use crate::{T, num, outcome};
 
 fn count(n: usize) -> String {
     num(n as u64)
 }
 
 pub(super) fn request(t: T, e: &Explanation, request: &RequestSummary) -> Answer {
+    let creates =
+        matches!(e.summary(Phase::Admission), Some(Summary::Admission(a)) if a.kind == WriteKind::Create);
     let key = match &e.subject {
+        Subject::Object(Action::Update, _) if creates => "answer.request.apply",
         Subject::Object(Action::Create, _) => "answer.request.create",
         Subject::Object(Action::Update, _) => "answer.request.update",
         Subject::Object(Action::Delete | Action::DeleteCollection, _) => "answer.request.delete",
@@ -54,7 +57,15 @@ pub(super) fn admission(t: T, e: &Explanation, admission: &AdmissionSummary, fai
         Verdict::Valid => t.s("answer.admission.valid"),
         Verdict::Unvalidated => "",
     };
+    let action = if let Subject::Object(action, _) = e.subject { Some(action) } else { None };
     Some(match (&admission.kind, admission.changed_fields()) {
+        (WriteKind::Delete, _) if action == Some(Action::Update) => {
+            Answer::new(t.s("answer.admission.last"), t.s("answer.admission.last.rest"))
+        }
+        (WriteKind::Update, n) if action == Some(Action::Bind) => {
+            let count = n.map(|n| t.say("answer.admission.update", &[("n", &num(n))]));
+            Answer::new(t.s("answer.admission.bind"), count.unwrap_or_default())
+        }
         (WriteKind::Delete, _) => {
             Answer::new(t.s("answer.admission.delete"), t.s("answer.admission.delete.rest"))
         }
@@ -70,7 +81,10 @@ pub(super) fn admission(t: T, e: &Explanation, admission: &AdmissionSummary, fai
             t.say("answer.admission.grace", &[("n", grace_seconds)]),
             t.s("answer.admission.grace.rest"),
         ),
-        (_, None) => Answer::new(t.s("answer.admission.accepted"), t.s("answer.evicted")),
+        (_, None) => {
+            let rest = if admission.steps.is_none() { t.s("answer.evicted") } else { valid };
+            Answer::new(t.s("answer.admission.accepted"), rest)
+        }
         (WriteKind::Create, Some(n)) => {
             let sent = num(admission.sent_fields);
             let values: [(_, &dyn ToString); 3] = [("client", &e.client), ("sent", &sent), ("n", &num(n))];
@@ -100,7 +114,7 @@ pub(super) fn key(t: T, e: &Explanation, key: &KeySummary) -> Answer {
         matches!(e.summary(Phase::Admission), Some(Summary::Admission(a)) if a.kind == WriteKind::Delete);
     Answer::new(
         t.say(if deletes { "answer.key.delete" } else { "answer.key" }, &[("key", &key.key)]),
-        t.say("parts.length", &[("n", &key.key.len())]),
+        t.say("answer.key.rest", &[("n", &key.key.len())]),
     )
 }
 
@@ -181,11 +195,13 @@ pub(super) fn respond(
                 Outcome::Unknown { .. } | Outcome::Overwritten(_) => t.s("answer.respond.unknown").into(),
                 _ => String::new(),
             };
-            Answer::new(say("answer.respond.error", 0), rest)
+            let full = e.phases.iter().any(|report| matches!(report.failure, Some(Failure::NoSpace(_))));
+            Answer::new(say(if full { "answer.respond.no-space" } else { "answer.respond.error" }, 0), rest)
         }
-        _ if failure.is_some() || matches!(e.outcome, Outcome::WatchFailed(1..)) => {
-            Answer::new(outcome::sentence(t, e), "")
+        _ if let Outcome::WatchFailed(code @ 1..) = e.outcome => {
+            Answer::new(t.say("answer.respond.expired", &[("status", &status), ("code", &code)]), "")
         }
+        _ if failure.is_some() => Answer::new(outcome::sentence(t, e), ""),
         ResponseBody::Object { sent, stored, .. } => Answer::new(
             t.say("answer.respond.object", &[("status", &status), ("format", &format_name(sent.form))]),
             if stored.is_some() { t.s("answer.respond.object.rest") } else { "" },
@@ -215,7 +231,22 @@ pub(super) fn notify(t: T, notify: &NotifySummary) -> Answer {
 pub(super) fn route(t: T, route: &RouteSummary) -> Answer {
     let lead =
         if route.reason.source() == ReadSource::Etcd { "answer.route.etcd" } else { "answer.route.cache" };
-    Answer::new(t.s(lead), t.say("sentence", &[("text", &explain::route(t, route.reason))]))
+    let (rest, revision) = match route.reason {
+        RouteReason::AnyVersion => ("answer.route.any", 0),
+        RouteReason::NotOlderThan(revision) => ("answer.route.not-older", revision),
+        RouteReason::ConsistentList => ("answer.route.list", 0),
+        RouteReason::Snapshot(revision) => ("answer.route.snapshot", revision),
+        RouteReason::Watch => ("answer.route.watch", 0),
+        RouteReason::ConsistentGet => ("answer.route.get", 0),
+        RouteReason::NoCache => ("answer.route.no-cache", 0),
+        RouteReason::CacheNotReady => ("answer.route.not-ready", 0),
+        RouteReason::CacheTimeout => ("answer.route.timeout", 0),
+        RouteReason::NoSnapshot(revision) => ("answer.route.no-snapshot", revision),
+        RouteReason::CachedObject | RouteReason::CurrentObject | RouteReason::ConfirmCached => {
+            return Answer::new(t.s(lead), "");
+        }
+    };
+    Answer::new(t.s(lead), t.say(rest, &[("revision", &revision)]))
 }
 
 pub(super) fn cache(t: T, e: &Explanation, cache: &CacheSummary, failed: bool) -> Option<Answer> {
@@ -230,7 +261,7 @@ pub(super) fn cache(t: T, e: &Explanation, cache: &CacheSummary, failed: bool) -
         (Some((CachePart::RingBuffer, revision)), _) => Answer::new(say("answer.cache.events", revision), ""),
         (Some((_, revision)), _) => Answer::new(
             say("answer.cache", revision),
-            if cache.returned > 0 { t.s("answer.cache.rest") } else { "" },
+            if cache.returned > 0 { say("answer.cache.rest", revision) } else { String::new() },
         ),
         (None, Some((revision, required))) if revision < required => {
             Answer::new(t.say("answer.cache.behind", &[("revision", &revision), ("required", &required)]), "")

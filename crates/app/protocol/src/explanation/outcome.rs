@@ -231,6 +231,8 @@ pub enum Failure {
     Connection(String),
     /// The client stopped waiting.
     Cancelled,
+    /// The client is done, but no API server has parsed the request. It may have sent plain HTTP to a TLS port.
+    Unhandled,
     /// The server stopped before it responded.
     ServerLost,
 }
@@ -247,7 +249,7 @@ impl Failure {
             Failure::Status { message, .. } | Failure::NoSpace(message) | Failure::Connection(message) => {
                 Some(message.as_str()).filter(|message| !message.is_empty())
             }
-            Failure::Cancelled | Failure::ServerLost => None,
+            Failure::Cancelled | Failure::Unhandled | Failure::ServerLost => None,
         }
     }
 }

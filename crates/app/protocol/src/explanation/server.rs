@@ -59,9 +59,9 @@ pub struct AdmissionSummary {
 }
 
 impl AdmissionSummary {
-    /// Returns the number of fields that were set or changed.
+    /// Returns the number of fields that were set or changed; `None` if the trace does not show the new object.
     pub fn changed_fields(&self) -> Option<u32> {
-        Some(self.steps.as_ref()?.iter().map(|step| step.fields).sum())
+        Some(self.steps.as_ref().filter(|steps| !steps.is_empty())?.iter().map(|step| step.fields).sum())
     }
 }
 
