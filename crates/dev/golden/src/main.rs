@@ -24,6 +24,9 @@ struct Options {
 
 fn show(name: &str, replay: &Replay, o: &Options) {
     let (agree, all) = (replay.agreeing(), replay.commands);
+    for violation in &replay.explanations.violations {
+        println!("FALSE EXPLANATION {violation} | {name}");
+    }
     if o.quiet {
         if replay.agrees() {
             println!("{name:<52} {agree:>3}/{all:<3} agrees");
@@ -65,6 +68,7 @@ fn run(o: &Options) -> Result<bool, String> {
     run_all(&chosen, |name, replay| {
         show(name, replay, o);
         score.add(name, replay);
+        good &= replay.explanations.violations.is_empty();
         let t = totals.entry(if name.starts_with("etcd/") { "etcd" } else { "kube" }).or_default();
         t[0] += usize::from(replay.agrees());
         t[1] += 1;

@@ -5,6 +5,7 @@ use crate::mask::Rules;
 use crate::paths;
 use crate::script::Script;
 use cluster::World;
+use explain_check::{Checker, Report, Scope};
 use protocol::Config;
 use serde::{Deserialize, Serialize};
 use shell::{Input, Io, NoHost, Output, Session};
@@ -67,6 +68,8 @@ pub struct Replay {
     pub stopped: Option<String>,
     /// How many commands the script has.
     pub commands: usize,
+    /// The result of checking the explanation of each request.
+    pub explanations: Report,
 }
 
 impl Replay {
@@ -134,6 +137,7 @@ pub(crate) struct Runner {
     session: Rc<Session>,
     /// Output since the last step ended, including that of background jobs.
     printed: Rc<RefCell<Vec<u8>>>,
+    checker: RefCell<Checker>,
 }
 
 impl Runner {
@@ -161,7 +165,8 @@ impl Runner {
             shell.export("ETCDCTL_ENDPOINTS", "127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379");
         }
         shell.alias("k", "kubectl");
-        Ok(Runner { world, session, printed: Rc::default() })
+        let checker = RefCell::new(Checker::start(&world, Scope::from_environment()));
+        Ok(Runner { world, session, printed: Rc::default(), checker })
     }
 
     fn command(&self, text: &str) -> (String, Result<i32, Stuck>) {
@@ -186,6 +191,7 @@ impl Runner {
                 Some(_) if events == EVENTS => break Err(Stuck::Events),
                 Some(_) => sim.step(),
             };
+            self.checker.borrow_mut().observe(&self.world);
             events += 1;
         };
         let text = String::from_utf8_lossy(&self.printed.take()).into_owned();
@@ -261,5 +267,9 @@ pub(crate) fn replay(runner: &Runner, script: &Script, rules: &Rules) -> Replay 
         }
     }
     replay.stopped = paths::check(&apimachinery::path_check::finish()).err();
+    match catch_unwind(AssertUnwindSafe(|| runner.checker.borrow_mut().finish(&runner.world))) {
+        Ok(report) => replay.explanations = report,
+        Err(p) => replay.explanations.violations.push(panic_text(&*p)),
+    }
     replay
 }

@@ -1,6 +1,11 @@
-//! Replays every recorded script and checks that the generated documents are up to date.
+//! Replays every recorded script, checks the explanations of its requests, and checks that the generated documents are
+//! up to date.
 
+use explain_check::Report;
 use golden::{expected, names, run_all, scorecard::Scorecard};
+
+/// Fewer requests than this mean that the checker has missed many.
+const MIN_REQUESTS: usize = 20_000;
 
 #[test]
 fn every_script_agrees_or_is_known_to_differ() {
@@ -12,7 +17,9 @@ fn every_script_agrees_or_is_known_to_differ() {
         wrong.push(format!("{name} is named in expected-differences.txt but there is no such script"));
     }
     let mut score = Scorecard::default();
+    let mut explanations = Report::default();
     run_all(&all, |name, replay| {
+        explanations.add(name, &replay.explanations);
         score.add(name, replay);
         match (replay.agrees(), known.get(name)) {
             (true, Some(reason)) => {
@@ -30,6 +37,7 @@ fn every_script_agrees_or_is_known_to_differ() {
     })
     .expect("the scripts can be read");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    explanations.conclude("the recorded scripts", MIN_REQUESTS);
     for (path, text) in score.documents().unwrap() {
         if std::fs::read_to_string(&path).ok() != Some(text) {
             wrong.push(format!("{} is out of date; run golden --bless", path.display()));

@@ -17,7 +17,8 @@ use summary::{Counts, Row};
 #[derive(clap::Args)]
 pub struct Options {
     parts: Vec<Part>,
-    /// Add the browser tests beyond the main journeys, with languages, viewports and accessibility scans
+    /// Add the browser tests beyond the main journeys, with languages, viewports and accessibility scans, and check the
+    /// explanations of background requests and of soak runs
     #[arg(long)]
     full: bool,
     /// Run only the browser tests, of either tier, whose file or title matches
@@ -57,8 +58,8 @@ pub fn test(options: &Options) -> Result {
         parts => parts,
     };
     let needs_site = [Wasm, Worker, E2e].iter().any(|part| parts.contains(part));
-    if options.full && !parts.contains(&E2e) {
-        return Err("--full applies only to the part e2e".into());
+    if options.full && !parts.contains(&Native) && !parts.contains(&E2e) {
+        return Err("--full applies only to the parts native and e2e".into());
     }
     if options.build.quick && !needs_site {
         return Err("--quick applies only to the parts wasm, worker and e2e".into());
@@ -119,7 +120,14 @@ fn run_part(part: Part, options: &Options, counts: &mut Counts) -> Result {
             run(&mut cargo(&["clippy", "--workspace", "--all-targets", "-q", "--", "-Dwarnings"]))
         }
         Part::Native => {
-            let workspace = counts.run(cargo(&["test", "--quiet", "--no-fail-fast"]).args(ALL_BUT_XTASK));
+            let mut command = cargo(&["test", "--quiet", "--no-fail-fast"]);
+            command.args(ALL_BUT_XTASK).envs(options.full.then_some(("ETCDSCOPE_FULL", "1")));
+            let mut workspace = counts.run(&mut command);
+            if options.full {
+                let soak = ["--test", "soak", "--", "--ignored"];
+                workspace =
+                    workspace.and(counts.run(cargo(&["test", "--quiet"]).args(ALL_BUT_XTASK).args(soak)));
+            }
             workspace.and(counts.run(&mut cargo(&["test", "--quiet", "--profile", "dev", "-p", "xtask"])))
         }
         Part::Wasm => counts.run(

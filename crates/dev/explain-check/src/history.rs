@@ -1,0 +1,79 @@
+//! A copy of every revision and applied log entry, which outlasts compactions, crashes and restores.
+
+use bytes::Bytes;
+use explain::Context;
+use mvcc::{Revision, Row};
+use sim::Ctx;
+use std::collections::BTreeMap;
+
+/// One revision in one member's store.
+pub struct Write {
+    pub member: String,
+    pub revision: i64,
+    pub rows: Vec<Row>,
+    /// The span that the members attributed it to.
+    pub cause: Option<Ctx>,
+}
+
+#[derive(Default)]
+pub struct History {
+    /// In the order in which they appeared. After a restore, a revision can appear again with other rows.
+    pub writes: Vec<Write>,
+    /// The data of the entries that members have applied, by index.
+    pub entries: BTreeMap<u64, Vec<Bytes>>,
+    /// Each member's revision and applied index.
+    copied: Vec<(i64, u64)>,
+    /// The number of stages that all requests had passed at the last observation.
+    completions: u64,
+}
+
+impl History {
+    pub fn start(context: Context) -> History {
+        let mut history = History::default();
+        history.copy(context);
+        history
+    }
+
+    pub fn observe(&mut self, context: Context) {
+        // Most events are timers and heartbeats.
+        let completions = context.sim.trace().completions();
+        if std::mem::replace(&mut self.completions, completions) != completions {
+            self.copy(context);
+        }
+    }
+
+    /// Copies what is new, including the entries that no traced request proposed.
+    pub fn copy(&mut self, Context { etcd, .. }: Context) {
+        self.copied.resize(etcd.len(), (0, 0));
+        for (slot, (revision, index)) in self.copied.iter_mut().enumerate() {
+            let Some(applied) = etcd.applied(slot) else {
+                // It may restart from other data.
+                (*revision, *index) = (0, 0);
+                continue;
+            };
+            for entry in (*index + 1..=applied).filter_map(|index| etcd.log_entry(slot, index)) {
+                self.entries.entry(entry.index).or_default().push(entry.data.unwrap_or_default());
+            }
+            *index = applied;
+            etcd.with_store(slot, |store| {
+                if store.revision() > *revision {
+                    let rows: Vec<_> = store.rows_from(Revision::new(*revision + 1, 0)).collect();
+                    self.writes.extend(rows.chunk_by(|a, b| a.0.main == b.0.main).map(|rows| Write {
+                        member: etcd.process(slot).name().to_owned(),
+                        revision: rows[0].0.main,
+                        rows: rows.iter().map(|(_, row)| (*row).clone()).collect(),
+                        cause: etcd.request_of_revision(rows[0].0.main),
+                    }));
+                }
+                *revision = store.revision();
+            });
+        }
+    }
+
+    /// Returns the row of `key` that was the newest before a write.
+    pub fn previous(&self, before: &Write, key: &[u8]) -> Option<&Row> {
+        let earlier = self.writes.iter().take_while(|write| !std::ptr::eq(*write, before));
+        let rows = earlier.filter(|write| write.member == before.member).flat_map(|write| &write.rows);
+        rows.filter(|row| row.kv.key == key).last()
+    }
+}

@@ -1,0 +1,112 @@
+//! Checks what the page says about each request against evidence that the explanation was not derived from.
+//!
+//! ```text
+//!   after every event:  the members' stores and logs ─▶ History ─┐
+//!   afterwards:         trace ─▶ Explanation, and its sentences ─┼─▶ outcome, phases, raft, summaries, wording
+//!                       the response's bytes, the elections ─────┘
+//! ```
+//!
+//! The replay of the recorded scripts, the session's tests and some soak runs use it.
+
+#![warn(missing_docs)]
+
+/// Returns the formatted violation unless the condition holds.
+macro_rules! ensure {
+    ($condition:expr, $($violation:tt)+) => {
+        if !$condition {
+            return Err(format!($($violation)+));
+        }
+    };
+}
+
+mod case;
+mod history;
+mod outcome;
+mod phases;
+mod raft;
+mod report;
+mod summaries;
+mod wording;
+
+pub use report::Report;
+
+use case::Case;
+use explain::Context;
+use history::History;
+use protocol::explanation::Explanation;
+use sim::{Duration, TraceId, TraceRecord};
+
+/// The result of a check. The error describes the violation.
+type Verdict = Result<(), String>;
+
+/// The requests to check.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Scope {
+    /// Those of commands in a terminal.
+    Commands,
+    /// Those of the cluster's components too.
+    All,
+}
+
+impl Scope {
+    /// Returns [`Scope::All`] if `ETCDSCOPE_FULL` is set, as it is by `cargo xtask test --full`.
+    pub fn from_environment() -> Scope {
+        if std::env::var_os("ETCDSCOPE_FULL").is_some() { Scope::All } else { Scope::Commands }
+    }
+}
+
+/// Collects evidence while a cluster runs, and checks the requests that start after it.
+pub struct Checker {
+    scope: Scope,
+    after: TraceId,
+    history: History,
+}
+
+impl Checker {
+    /// Starts with the cluster's present state.
+    pub fn start<'a>(cluster: impl Into<Context<'a>>, scope: Scope) -> Checker {
+        let context = cluster.into();
+        Checker { scope, after: context.sim.trace().newest(), history: History::start(context) }
+    }
+
+    /// Copies what is new in the stores and logs. Call it before a compaction or a restore can remove that.
+    pub fn observe<'a>(&mut self, cluster: impl Into<Context<'a>>) {
+        self.history.observe(cluster.into());
+    }
+
+    /// Checks one explanation of a request, which may still be in progress, and returns the violations.
+    pub fn check<'a>(
+        &mut self,
+        cluster: impl Into<Context<'a>>,
+        t: &TraceRecord,
+        e: &Explanation,
+    ) -> Vec<String> {
+        let context = cluster.into();
+        self.history.copy(context);
+        let case = Case::new(context, &self.history, t, e);
+        let describe = |violation| {
+            let sender = t.command.as_deref().unwrap_or(t.client.name());
+            let request = format!("{} {}", t.request.verb(), t.request.target());
+            let outcome = i18n::outcome::sentence(i18n::T::default(), e);
+            format!("{violation:.400} | {sender:.100} | {request:.100} | {outcome:.150}").replace('\n', " ")
+        };
+        let checks = [outcome::check, phases::check, raft::check, summaries::check, wording::check];
+        checks.iter().filter_map(|check| check(&case).err()).map(describe).collect()
+    }
+
+    /// Runs the cluster until the latest writes have had their effects, and checks all requests in the scope.
+    pub fn finish<'a>(&mut self, cluster: impl Into<Context<'a>>) -> Report {
+        let context = cluster.into();
+        let deadline = context.sim.now() + Duration::from_millis(300);
+        while context.sim.next_event_at().is_some_and(|next| next <= deadline) {
+            context.sim.step();
+            self.observe(context);
+        }
+        let in_scope =
+            |t: &&TraceRecord| !t.spans.is_empty() && (self.scope == Scope::All || t.client.is_user());
+        let traces: Vec<_> =
+            context.sim.trace().scan(self.after, |all| all.filter(in_scope).cloned().collect());
+        let violations = traces.iter().flat_map(|t| self.check(context, t, &explain::request(context, t)));
+        Report { requests: traces.len(), violations: violations.collect() }
+    }
+}

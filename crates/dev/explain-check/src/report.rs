@@ -1,0 +1,33 @@
+//! The result of checking many requests.
+
+use serde::{Deserialize, Serialize};
+use std::io::Write;
+
+/// The number of requests that were checked, and what was false about them.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Report {
+    /// The number of requests.
+    pub requests: usize,
+    /// One line for each violation, with its request.
+    pub violations: Vec<String>,
+}
+
+impl Report {
+    /// Adds the report of the script or seed called `name`.
+    pub fn add(&mut self, name: &str, other: &Report) {
+        self.requests += other.requests;
+        self.violations.extend(other.violations.iter().map(|violation| format!("{violation} | {name}")));
+    }
+
+    /// Prints the number of requests in `source`.
+    ///
+    /// # Panics
+    /// If there is a violation, or there are fewer than `minimum` requests.
+    pub fn conclude(&self, source: &str, minimum: usize) {
+        // Unlike `println!`, this is not captured by the test harness.
+        writeln!(std::io::stdout(), "\nchecked the explanations of {} requests in {source}", self.requests)
+            .expect("standard output is open");
+        assert!(self.violations.is_empty(), "false explanations:\n{}", self.violations.join("\n"));
+        assert!(self.requests >= minimum, "expected at least {minimum} requests");
+    }
+}
