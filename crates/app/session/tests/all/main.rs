@@ -3,6 +3,7 @@
 mod apiservers;
 mod common;
 mod database;
+mod explanations;
 mod guarantees;
 mod guests;
 mod hosts;

@@ -1,6 +1,7 @@
 //! Query results after commands, steps and faults.
 
 use crate::common::Page;
+use protocol::explanation::{Share, Summary};
 use protocol::query::{Form, Origin, Query, QueryResult, Role, Source, StageDetail, Value};
 use protocol::{Command, Config, Event, Fault, Input, Mode, Run, View};
 use trace::Stage;
@@ -168,9 +169,12 @@ fn stages_report_changes_and_origins() {
     let s = page.stage(Stage::Codec);
     let after = s.after.expect("bytes");
     assert_eq!((after.form, &after.data[..4]), (Form::Protobuf, b"k8s\0".as_slice()));
-    let total: u32 = s.span.size_breakdown.iter().map(|(_, n)| n).sum();
-    assert_eq!(total, after.total);
-    assert!(s.span.size_breakdown.iter().any(|(o, n)| *o == Origin::Annotation && *n > 100));
+    let explanation = page.path(None).explanation;
+    let Some(Summary::Encode(codec)) = explanation.summary(trace::Phase::Encode) else {
+        panic!("not encoded")
+    };
+    assert_eq!(codec.shares.iter().map(|(_, n)| n).sum::<usize>(), after.total as usize);
+    assert!(codec.shares.iter().any(|(share, n)| *share == Share::Annotation && *n > 100));
 
     for (stage, side) in [(Stage::ClientTxn, 0), (Stage::Propose, 1), (Stage::Append, 1), (Stage::Mvcc, 1)] {
         let s = page.stage(stage);

@@ -181,7 +181,7 @@ fn a_write_and_its_read_back_take_few_moves_by_phase() {
         (stops.iter().map(|i| path.steps.passed[*i].phase).collect::<Vec<_>>(), path)
     };
     let (write, path) = phases(&mut page, "kubectl apply -f dnsutils.yaml");
-    assert_eq!(write, [Request, Admission, Key, Encode, Encrypt, Replicate, Store, Notify, Store]);
+    assert_eq!(write, [Request, Admission, Key, Encode, Encrypt, Replicate, Store, Respond, Notify, Store]);
     assert!(names(&path.steps).ends_with("watch-cache watcher db-page"));
     assert_eq!(page.detail(&path, Stage::DbPage).after.expect("the row").name, "mvccpb.KeyValue");
     let row = find!(attributes(&path, Stage::DbPage), Attribute::DbRow(row) => row.clone()).unwrap();

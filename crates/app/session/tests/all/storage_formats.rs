@@ -74,7 +74,6 @@ fn cbor_fields_are_linked_to_their_bytes() {
     let mut page = page_with_jars(true);
     let codec = stage_of(&mut page, CREATE, Stage::Codec);
     let output = codec.after.expect("the encoded object");
-    assert_eq!(codec.span.size_breakdown.iter().map(|(_, n)| n).sum::<u32>(), output.total);
     let used = codec.encodings.iter().find(|encoding| encoding.used).expect("the format in use");
     assert_eq!((output.form, used.form, used.size), (Form::Cbor, Form::Cbor, Some(output.total)));
 

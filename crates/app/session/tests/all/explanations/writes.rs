@@ -1,0 +1,186 @@
+//! Writes through the API server, in a healthy cluster.
+
+use super::{AESCBC, FINALIZER, OUTDATED, Scene, assert_explains, bare, encryption};
+use protocol::explanation::{Action, Subject};
+use protocol::{Config, Input};
+use trace::Stage;
+
+const CRD: &str = r#"echo '{"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition","metadata":{"name":"jars.t.io"},"spec":{"group":"t.io","scope":"Namespaced","names":{"plural":"jars","kind":"Jar"},"versions":[{"name":"v1","served":true,"storage":true,"schema":{"openAPIV3Schema":{"type":"object","x-kubernetes-preserve-unknown-fields":true}}}]}}' | kubectl apply -f -; sleep 3"#;
+const JAR: &str = r#"echo '{"apiVersion":"t.io/v1","kind":"Jar","metadata":{"name":"a"},"spec":{"color":"teal"}}' | kubectl create -f -"#;
+const SECRET: &str = "kubectl create secret generic db --from-literal=password=hunter2";
+const QUOTA: &str = "seq 12000 > report; kubectl create configmap report --from-file=report; \
+    i=0; while kubectl label configmap report run=$((i += 1)) --overwrite; do sleep 0.2; done";
+
+#[test]
+fn create() {
+    assert_explains!(Scene::new(Config::page()).show("kubectl apply -f dnsutils.yaml"));
+}
+
+#[test]
+fn create_through_a_follower() {
+    assert_explains!(Scene::led_by("m2").show("kubectl create configmap a"));
+}
+
+#[test]
+fn create_of_an_existing_object() {
+    assert_explains!(Scene::with_configmap().show("kubectl create configmap a"));
+}
+
+#[test]
+fn update() {
+    assert_explains!(Scene::with_configmap().show("kubectl label configmap a tier=web"));
+}
+
+#[test]
+fn update_without_a_change() {
+    assert_explains!(Scene::with_configmap().show("kubectl patch configmap a -p {}"));
+}
+
+#[test]
+fn server_side_apply() {
+    let manifest = "kubectl create configmap b --from-literal=x=1 --dry-run=client -o yaml > b.yaml";
+    assert_explains!(Scene::new(bare()).after(manifest).show("kubectl apply --server-side -f b.yaml"));
+}
+
+#[test]
+fn dry_run() {
+    assert_explains!(Scene::new(bare()).show("kubectl create configmap a --dry-run=server"));
+}
+
+#[test]
+fn delete() {
+    assert_explains!(Scene::with_configmap().show("kubectl delete configmap a --wait=false"));
+}
+
+#[test]
+fn delete_with_a_finalizer() {
+    assert_explains!(
+        Scene::with_configmap().after(FINALIZER).show("kubectl delete configmap a --wait=false")
+    );
+}
+
+#[test]
+fn removal_of_the_last_finalizer() {
+    let mut scene = Scene::with_configmap().after(FINALIZER).after("kubectl delete configmap a --wait=false");
+    assert_explains!(scene.show(r#"kubectl patch configmap a -p '{"metadata":{"finalizers":null}}'"#));
+}
+
+#[test]
+fn delete_of_a_collection() {
+    let mut scene = Scene::with_configmap().after(FINALIZER).after("kubectl create configmap b");
+    assert_explains!(scene.show("kubectl delete --raw /api/v1/namespaces/default/configmaps"));
+}
+
+#[test]
+fn binding() {
+    let mut scene = Scene::new(Config::default()).after("kubectl run web --image=nginx; sleep 1");
+    let binding = scene.newest(|t| t.request.path().ends_with("/web/binding"));
+    assert!(matches!(scene.explanation(binding).subject, Subject::Object(Action::Bind, _)));
+    assert_explains!(scene.describe(binding));
+}
+
+#[test]
+fn conflict_that_is_retried() {
+    let mut scene = Scene::with_configmap();
+    let id = scene.run_until("kubectl label configmap a mine=1", Stage::Transformer);
+    let (trace, stage) = (Some(id.0), Stage::ClientTxn);
+    scene.page.input(Input::Hold { trace, stage, process: None });
+    scene.page.type_line(2, "kubectl label configmap a yours=1");
+    scene.page.pass(1);
+    scene.page.input(Input::Release { trace, stage, process: None });
+    scene.page.pass(1);
+    assert_explains!(scene.describe(id));
+}
+
+#[test]
+fn conflict_that_is_returned() {
+    assert_explains!(Scene::with_configmap().after(OUTDATED).show("kubectl replace -f old.yaml"));
+}
+
+#[test]
+fn invalid() {
+    assert_explains!(Scene::new(bare()).show("kubectl create deployment web --image=nginx --replicas=-1"));
+}
+
+#[test]
+fn forbidden() {
+    assert_explains!(Scene::new(bare()).show("kubectl create configmap a --as nobody"));
+}
+
+#[test]
+fn denied_by_a_plugin() {
+    assert_explains!(Scene::new(bare()).show("kubectl create configmap a -n missing"));
+}
+
+fn full_database() -> Scene {
+    Scene::new(Config { etcd_flags: "--quota-backend-bytes=2000000".into(), ..bare() }).after(QUOTA)
+}
+
+#[test]
+fn quota_exceeded() {
+    assert_explains!(full_database().show("kubectl create configmap check"));
+}
+
+/// A refused large write has raised the alarm. A small one still becomes an entry, and is refused when that is applied.
+#[test]
+fn quota_alarm() {
+    let mut scene = Scene::new(Config { etcd_flags: "--quota-backend-bytes=2000000".into(), ..bare() })
+        .after("seq 160000 > big; etcdctl put /filler < big; sleep 1; etcdctl put /filler < big");
+    assert_explains!(scene.show("kubectl create configmap check"));
+}
+
+/// The write passes the check before the proposal, and then another write fills the database.
+#[test]
+fn quota_reached_while_applying() {
+    let mut scene = Scene::new(Config { etcd_flags: "--quota-backend-bytes=2000000".into(), ..bare() })
+        .after("seq 130000 > big; etcdctl put /filler < big; sleep 1; seq 80000 > medium");
+    let id = scene.run_until("kubectl create configmap late --from-file=medium", Stage::Transformer);
+    let (trace, stage) = (Some(id.0), Stage::Propose);
+    scene.page.input(Input::Hold { trace, stage, process: None });
+    scene.page.type_line(2, "etcdctl put /filler < medium");
+    scene.page.pass(1);
+    scene.page.input(Input::Release { trace, stage, process: None });
+    scene.page.pass(1);
+    assert_explains!(scene.describe(id));
+}
+
+#[test]
+fn custom_resource_as_json() {
+    assert_explains!(Scene::new(bare()).after(CRD).show(JAR));
+}
+
+#[test]
+fn custom_resource_as_cbor() {
+    let config = Config { apiserver_flags: "--feature-gates=CBORServingAndStorage=true".into(), ..bare() };
+    assert_explains!(Scene::new(config).after(CRD).show(JAR));
+}
+
+#[test]
+fn write_with_aescbc() {
+    assert_explains!(Scene::new(Config { encryption: encryption(AESCBC), ..bare() }).show(SECRET));
+}
+
+#[test]
+fn write_with_kms() {
+    assert_explains!(Scene::with_kms("").show(SECRET));
+}
+
+#[test]
+fn object_of_a_megabyte() {
+    let mut scene = Scene::new(bare()).after("seq 160000 > big");
+    let id = scene.run("kubectl create configmap big --from-file=big");
+    assert!(protocol::encode(&scene.explanation(id)).len() < 8_000);
+    assert_explains!(scene.describe(id));
+    let update = scene.run("seq 2 160000 > big; kubectl create configmap big --from-file=big --dry-run=client -o yaml | kubectl replace -f -");
+    assert!(protocol::encode(&scene.explanation(update)).len() < 16_000);
+}
+
+#[test]
+fn evicted_payloads() {
+    let mut scene = Scene::with_configmap();
+    let id = scene.run("kubectl label configmap a tier=web");
+    let mut scene = scene.after("seq 50000 > big; for i in $(seq 60); do etcdctl put /big < big; done");
+    let trace = scene.page.session.world().sim().trace().get(id).expect("the trace is kept");
+    assert!(!trace.spans.iter().any(sim::SpanRecord::has_payload));
+    assert_explains!(scene.describe(id));
+}
