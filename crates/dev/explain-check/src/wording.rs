@@ -109,7 +109,7 @@ fn is_supported(case: &Case, before: &str, word: &str, after: &str) -> bool {
         ("revision" | "mod_revision" | "resourceversion", _) => {
             has(revisions) || is_stored(case, n) || in_message()
         }
-        ("entry" | "index", _) => has(indexes),
+        ("entry" | "index", _) => has(indexes) || in_message(),
         (_, "byte" | "bytes") => {
             is_size()
                 || spans().any(|s| s.attributes.key().is_some_and(|k| k.len() as u64 == n))

@@ -4,6 +4,7 @@ use crate::request_trace::info;
 use crate::steps::wrote;
 use crate::walk::Walk;
 use crate::{diff, ending, subject};
+use apimachinery::catalog::{self, Gvr};
 use apimachinery::json::Json;
 use bytes::Bytes;
 use inspect::provenance::{LAST_APPLIED, leaves};
@@ -107,10 +108,17 @@ fn result(walk: &Walk) -> Option<Json> {
     parse(validated.or_else(prepared).or_else(stored).or_else(admitted))
 }
 
-/// Returns the new object in the version of `old`, which is the stored version if they differ.
+/// Returns the new object in a version that can be compared with `old`.
 fn comparable(walk: &Walk, old: &Json, new: Json) -> Option<Json> {
     let has_version = |object: &Json| object.at("apiVersion") == old.at("apiVersion");
     let converted = || parse(walk.last(Phase::Encode, Stage::Convert)?.output());
+    // A custom resource is read as it is stored, and converting it to the storage version can prune fields.
+    let info = info(walk.t)?;
+    if catalog::by_gvr(&Gvr::new(&info.group, &info.version, &info.resource)).is_none()
+        && let Some(stored) = converted().filter(|stored| stored.at("apiVersion") != new.at("apiVersion"))
+    {
+        return Some(stored);
+    }
     Some(new).filter(has_version).or_else(|| converted().filter(has_version))
 }
 
