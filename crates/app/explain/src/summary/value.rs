@@ -50,7 +50,8 @@ pub(super) fn decoded(walk: &Walk) -> Option<CodecSummary> {
     let span =
         walk.last(Phase::Decode, Stage::Deserialize).filter(|span| span.attributes.error().is_none())?;
     find!(span.attributes, Attribute::Deserialize { values, media_type, mod_revision } => {
-        CodecSummary { values: *values, mod_revision: Some(*mod_revision), ..codec(walk, form(media_type), span.input()) }
+        let first = codec(walk, form(media_type), span.input());
+        CodecSummary { values: *values, mod_revision: Some(*mod_revision), ..first }
     })
 }
 

@@ -71,7 +71,14 @@ pub(super) fn admission(t: T, e: &Explanation, admission: &AdmissionSummary, fai
         }
         (WriteKind::Nothing, _) => Answer::new(t.s("answer.admission.nothing"), ""),
         (WriteKind::MarkForDeletion { finalizers, .. }, _) if !finalizers.is_empty() => Answer::new(
-            t.say("answer.admission.finalizer", &[("n", &finalizers.len()), ("names", &t.list(finalizers))]),
+            t.say(
+                if finalizers.len() == 1 {
+                    "answer.admission.finalizer"
+                } else {
+                    "answer.admission.finalizers"
+                },
+                &[("names", &t.list(finalizers))],
+            ),
             t.s("answer.admission.finalizer.rest"),
         ),
         (WriteKind::MarkForDeletion { grace_seconds: 0, .. }, _) => {
@@ -261,7 +268,11 @@ pub(super) fn cache(t: T, e: &Explanation, cache: &CacheSummary, failed: bool) -
         (Some((CachePart::RingBuffer, revision)), _) => Answer::new(say("answer.cache.events", revision), ""),
         (Some((_, revision)), _) => Answer::new(
             say("answer.cache", revision),
-            if cache.returned > 0 { say("answer.cache.rest", revision) } else { String::new() },
+            match cache.returned {
+                0 => "",
+                1 => t.s("answer.cache.rest"),
+                _ => t.s("answer.cache.rest.many"),
+            },
         ),
         (None, Some((revision, required))) if revision < required => {
             Answer::new(t.say("answer.cache.behind", &[("revision", &revision), ("required", &required)]), "")
