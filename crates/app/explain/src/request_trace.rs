@@ -1,6 +1,6 @@
 //! Properties of a request that are derived from its trace.
 
-use protocol::query::Outcome;
+use protocol::query::ResponseStatus;
 use sim::TraceRecord;
 use trace::{Attribute, RequestInfo, Stage, StorageResult, find};
 use wire::Message;
@@ -42,7 +42,7 @@ pub fn is_discovery(t: &TraceRecord) -> bool {
 }
 
 /// Returns the status of the response, or the error with which the client gave up.
-pub fn outcome(t: &TraceRecord) -> Option<Outcome> {
+pub fn outcome(t: &TraceRecord) -> Option<ResponseStatus> {
     let reason_phrase = |code| match code {
         200 => "OK",
         201 => "Created",
@@ -58,7 +58,7 @@ pub fn outcome(t: &TraceRecord) -> Option<Outcome> {
     });
     let connection_error = || Some((0, "", t.spans_of(Stage::Kubectl).next()?.attributes.error()?, true));
     let (code, reason, message, failed) = response.or_else(connection_error)?;
-    Some(Outcome { code, reason: reason.to_owned(), message: message.to_owned(), failed })
+    Some(ResponseStatus { code, reason: reason.to_owned(), message: message.to_owned(), failed })
 }
 
 /// Returns the key and revision that the request's last storage operation wrote.

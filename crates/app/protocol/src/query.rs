@@ -19,7 +19,9 @@ pub use cluster::{
     ApiServer, Cluster, Entry, Host, Link, Member, Outage, OutageCause, Process, RaftRole, Setting,
 };
 pub use keys::{Key, KeyRow, Keys, Write};
-pub use path::{Held, Now, Outcome, Path, Request, StageDetail, StageSpan, Strip, StripSpan, WatchEvent};
+pub use path::{
+    Held, Now, Path, Request, ResponseStatus, StageDetail, StageSpan, Strip, StripSpan, WatchEvent,
+};
 pub use steps::{Pipeline, RequestStep, Steps, Stride};
 pub use value::{
     Change, DecodeStage, Encoding, Field, Form, Layer, Mark, Origin, Part, Placement, Role, Step,

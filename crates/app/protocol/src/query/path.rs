@@ -22,7 +22,7 @@ pub struct Now {
     /// The event index that stepping back returns to.
     pub back: Option<u64>,
     /// The response, once all stages have ended.
-    pub ended: Option<Outcome>,
+    pub ended: Option<ResponseStatus>,
     /// The main request of the command that was entered last, once it has been sent.
     pub typed: Option<TraceId>,
     /// The number of requests in flight.
@@ -77,7 +77,7 @@ pub struct StageSpan {
 
 /// The status of a response.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Outcome {
+pub struct ResponseStatus {
     /// The HTTP status code; 0 for a gRPC response, or if the connection failed.
     pub code: u16,
     /// The reason of a failure `Status`, the HTTP reason phrase on success, or the name of the gRPC status code.
@@ -142,7 +142,7 @@ pub struct Request {
     /// Whether a hold blocks the request.
     pub held: bool,
     /// `None` until there is a response.
-    pub outcome: Option<Outcome>,
+    pub outcome: Option<ResponseStatus>,
     /// See [`trace::Request::is_write`].
     pub write: bool,
 }

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use trace::Client;
 
 use super::net::Message;
-use super::{Entry, Outcome};
+use super::{Entry, ResponseStatus};
 use crate::TraceId;
 
 /// What the Raft view needs in addition to [`super::Cluster`].
@@ -63,5 +63,5 @@ pub struct UserWrite {
     /// The entry. Its index and term are 0 until a leader appends it.
     pub entry: Entry,
     /// The response, or the error with which the client gave up.
-    pub outcome: Option<Outcome>,
+    pub outcome: Option<ResponseStatus>,
 }
