@@ -47,6 +47,23 @@ fn without_folded(object: &Json) -> Json {
     object
 }
 
+/// Removes the fields that two objects share, which most of the work would go to. Lists stay whole, to keep their
+/// indexes, and no map is emptied, which would change its line.
+fn remove_equal(old: &mut Json, new: &mut Json) {
+    let (Some(old), Some(new)) = (old.as_obj_mut(), new.as_obj_mut()) else { return };
+    let mut spare = old.len().min(new.len()).saturating_sub(1);
+    old.retain(|key, before| {
+        let Some(after) = new.get_mut(key) else { return true };
+        if before != after || spare == 0 {
+            remove_equal(before, after);
+            return true;
+        }
+        spare -= 1;
+        new.remove(key);
+        false
+    });
+}
+
 fn lines(object: &Json) -> Vec<Line> {
     let text = yaml::from_json(object);
     let positions = yaml::positions(text.as_bytes()).unwrap_or_default();
@@ -107,7 +124,8 @@ pub(crate) fn between(old: &Json, new: &Json) -> (Diff, BTreeSet<String>) {
     let folded: Vec<_> = folded
         .map(|(path, text)| DiffLine { kind: LineKind::Folded, text: text.into(), path: path.into() })
         .collect();
-    let (old, new) = (without_folded(old), without_folded(new));
+    let (mut old, mut new) = (without_folded(old), without_folded(new));
+    remove_equal(&mut old, &mut new);
     let mut changed = changed_leaves(&old, &new);
     if changed.is_empty() {
         changed.extend(folded.iter().map(|line| line.path.clone()));
