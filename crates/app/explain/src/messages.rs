@@ -47,9 +47,8 @@ pub(crate) fn of(walk: &Walk, e: &Explanation) -> Vec<Message> {
         (Phase::Notify, Stage::EtcdWatch),
     ];
     let watches = matches!(e.summary(Phase::Notify), Some(Summary::WatchCreated(_)));
-    let entrances = entrances.into_iter().filter(|(phase, _)| *phase != Phase::Notify || watches);
-    if let Some((span, step)) = entrances.map(|(p, s)| walk.last(p, s).zip(walk.step(p, s))).flatten().next()
-    {
+    let mut entrances = entrances.into_iter().filter(|(phase, _)| *phase != Phase::Notify || watches);
+    if let Some((span, step)) = entrances.find_map(|(p, s)| walk.last(p, s).zip(walk.step(p, s))) {
         send(MessageKind::Request, caller, &member(span), Some(step));
         let range = walk.last(Phase::Range, Stage::Range).filter(|span| span.passed);
         let returned = match range {

@@ -86,8 +86,8 @@ mod tests {
         let mut path = fixtures::path(&fixtures::GET, None);
         path.request.server = Some(FIRST.into());
         let apiservers = vec![server(FIRST), server("kube-apiserver-2")];
-        let mut session = Session::default();
-        session.cluster = Ptr::new(Cluster { apiservers, ..Cluster::default() });
+        let cluster = Ptr::new(Cluster { apiservers, ..Cluster::default() });
+        let mut session = Session { cluster, ..Session::default() };
         (session.following.trace, session.path) = (Some(path.request.trace), Ptr::new(path));
         let corrected = |session: &Session, kind, subject, selected| {
             let mut view = View::new("a.yaml", "");

@@ -86,7 +86,7 @@ fn picture(props: &Props, highlight: &FieldHighlight, report: &PhaseReport) -> H
     let scene = &props.scene;
     let (ui, t) = (&scene.ui, scene.ui.t);
     let message = report.failure.as_ref().and_then(|failure| failure.message());
-    let error = message.map(|message| parts::error(message));
+    let error = message.map(parts::error);
     let Some(summary) = &report.summary else { return error.unwrap_or_default() };
     let rows = ((f64::from(props.size.height) / props.scale - AROUND_DIFF) / DIFF_LINE) as usize;
     let rows = if props.vertical { MIN_DIFF_ROWS } else { rows.max(MIN_DIFF_ROWS) };
