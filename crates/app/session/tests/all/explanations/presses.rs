@@ -1,6 +1,7 @@
 //! Steps through live requests by phase, and checks the explanation at every press.
 
 use super::{FINALIZER, OUTDATED, Scene};
+use explain_check::Scope;
 use protocol::explanation::{Explanation, Outcome, PhaseState, Summary, Verdict};
 use protocol::query::Stride;
 use protocol::{Fault, Input, Run};
@@ -56,9 +57,13 @@ fn no_write_takes_more_presses_than_a_create() {
     }
 }
 
-/// Injects a fault after each press of each write in turn.
+/// Injects a fault after each press of a delete in turn, and in the full tier after each press of every write.
 fn assert_never_sticks(inject: fn(&mut Scene), repair: fn(&mut Scene)) {
-    for (setup, command) in WRITES {
+    let writes = match Scope::from_environment() {
+        Scope::Commands => &WRITES[1..2],
+        Scope::All => &WRITES,
+    };
+    for &(setup, command) in writes {
         let mut scene = Scene::led_by("m1");
         for at in 1..10 {
             let reset = "etcdctl del /registry/configmaps/default/ --prefix; kubectl create configmap a";
