@@ -65,7 +65,7 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
             .filter(|_| s.election() == Some(s.progress.event));
         let text = election
             .map(|event| cluster_events::sentence(t, &event))
-            .or(step.map(|step| t.join(&[&step.label, &step.text])));
+            .or(step.map(|step| if step.text.is_empty() { step.label } else { step.text }));
         return Status {
             label: t.s("now.past").into(),
             text: text.unwrap_or_else(|| idle(t, s)),
