@@ -27,14 +27,13 @@ pub fn use_lifecycle(ui: &Ui, session: &Session, view: &View) {
     });
     // Keys opens on the user's latest write.
     let dispatcher = ui.view.clone();
-    use_effect_with(
-        session.path.written.clone().filter(|_| session.path.request.client.is_user()),
-        move |written| {
-            if let Some((key, _)) = written {
-                dispatcher.dispatch(ViewAction::KeyList(KeyListAction::Written(key.clone().into_bytes())));
-            }
-        },
-    );
+    let request = &session.path.request;
+    let written = session.path.written.clone().filter(|_| request.client.is_user());
+    use_effect_with((request.trace, written), move |(_, written)| {
+        if let Some(key) = written {
+            dispatcher.dispatch(ViewAction::KeyList(KeyListAction::Written(key.clone().into_bytes())));
+        }
+    });
     // Once the whole cluster is rewound to the revision being read, that revision is the latest.
     let (dispatcher, reached) = (ui.view.clone(), view.keys.at == Some(session.progress.revision as i64));
     use_effect_with(session.timeline.restores, move |_| {

@@ -160,8 +160,8 @@ pub struct Path {
     pub explanation: Explanation,
     /// For a watch: the latest events that it received, oldest first.
     pub watch_events: Vec<WatchEvent>,
-    /// The key that the request wrote, and the revision.
-    pub written: Option<(String, i64)>,
+    /// The key that the request wrote or deleted.
+    pub written: Option<String>,
     /// A command that reads back what the request wrote.
     pub read_back: Option<String>,
     /// The faults and elections during the request, oldest first.

@@ -75,8 +75,7 @@ impl RequestQueries<'_> {
         let (acknowledged_writes, retained_writes) =
             if cluster_events.is_empty() { (0, 0) } else { cluster_events::count_writes(self.world) };
         let request = request_row(&t, &self.world.sim().trace().waiting());
-        let written =
-            written_row(&t).map(|row| (String::from_utf8_lossy(&row.key).into_owned(), row.mod_revision));
+        let written = written_row(&t).map(|row| String::from_utf8_lossy(&row.key).into_owned());
         Some(Path {
             request,
             spans,
