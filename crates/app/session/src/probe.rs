@@ -2,8 +2,8 @@
 //! metrics.
 
 use crate::queries::storage;
-use crate::queries::watch_cache::qualified;
 use crate::store;
+use apimachinery::errors::qualified;
 use apimachinery::json::Json;
 use bytes::Bytes;
 use cluster::{ApiServerSupervisor, World, home_path};

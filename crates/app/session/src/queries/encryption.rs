@@ -88,7 +88,7 @@ pub(super) fn encryption(
             .registries()
             .iter()
             .map(|r| Resource {
-                name: super::watch_cache::qualified(&r.info.group, &r.info.resource),
+                name: apimachinery::errors::qualified(&r.info.group, &r.info.resource),
                 prefix: r.storage.store.etcd_prefix().into(),
                 transformer: transformers.lookup(&r.info.group, &r.info.resource),
                 next: next.map(|d| d.lookup(&r.info.group, &r.info.resource)),

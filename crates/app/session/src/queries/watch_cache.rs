@@ -1,5 +1,6 @@
 //! Describes a watch cache, and how recent reads of its resource were served.
 
+use apimachinery::errors::qualified;
 use cluster::{ApiServerSupervisor, World};
 use explain::request_trace::{self, full_target, info, outcome};
 use protocol::query::cache::{Cache, CacheEvent, CacheRow, CacheWatcher, Change, Closed, EVENTS, Read, Rule};
@@ -10,11 +11,6 @@ use trace::Attribute;
 
 const MAX_OBJECTS: usize = 12;
 const MAX_READS: usize = 12;
-
-/// Returns a group-qualified resource name, such as `deployments.apps`.
-pub fn qualified(group: &str, resource: &str) -> String {
-    if group.is_empty() { resource.to_owned() } else { format!("{resource}.{group}") }
-}
 
 fn parameter<'a>(target: &'a str, name: &str) -> Option<&'a str> {
     let (_, query) = target.split_once('?')?;

@@ -7,7 +7,7 @@ mod lines;
 mod sample;
 
 use crate::queries::storage;
-use crate::queries::watch_cache::qualified;
+use apimachinery::errors::qualified;
 use apiserver::ApiServer;
 use cluster::World;
 use metrics::Kind;

@@ -1,6 +1,6 @@
 //! Reads the charted metrics of every process, from the registries that `/metrics` renders.
 
-use crate::queries::watch_cache::qualified;
+use apimachinery::errors::qualified;
 use apiserver::ApiServer;
 use cluster::World;
 use metrics::{Buckets, Registry};
