@@ -127,6 +127,7 @@ test("interaction", async ({ app, page }) => {
   await app.click(panelTab("summary"));
   await page.click("[data-view=bytes]");
   await page.locator(".by > .ph .seg button").nth(1).click();
+  await page.click('.inspector .seg button:text("Text")');
   await page.waitForSelector('.inspector [data-f$="containerPort"]');
   await point("Bytes", ".inspector .yl .u", [".yl.highlighted", ".b.highlighted"]);
 

@@ -6,7 +6,7 @@ use std::process::Command;
 use std::time::Instant;
 
 use crate::sh::{self, Result, cargo, cmd, root, step, target};
-use crate::{browser, dist};
+use crate::{browser, dist, test};
 
 /// Number of result files in the grading benchmark.
 const CLASS_SIZE: usize = 200;
@@ -47,8 +47,7 @@ fn measure(part: Part, table: &mut Table) -> Result {
         }
         Part::Page => {
             dist::build(options)?;
-            sh::run(&mut cargo(&["build", "--quiet", "--profile", "test", "-p", "etcdscope-cli"]))?;
-            let program = target().join("debug/etcdscope");
+            let program = test::native_program()?;
             table.collect(browser::playwright("bench")?.arg("page.bench").env("ETCDSCOPE", program))
         }
         Part::Engine => {
@@ -137,10 +136,16 @@ impl Table {
         sh::write(&target().join("bench.tsv"), rows)
     }
 
-    /// Runs a benchmark and adds its rows as it prints them.
+    /// Runs a benchmark and adds its rows as it prints them. Its other output is shown only if it fails.
     fn collect(&mut self, command: &mut Command) -> Result {
-        sh::for_each_line(command, |line| {
-            parse_row(line).map_or(Ok(()), |(name, value, target)| self.add(name, value, target))
-        })
+        let mut other = String::new();
+        let result = sh::for_each_line(command, |line| match parse_row(line) {
+            Some((name, value, target)) => self.add(name, value, target),
+            None => {
+                other.extend([line, "\n"]);
+                Ok(())
+            }
+        });
+        result.map_err(|error| other + &error)
     }
 }

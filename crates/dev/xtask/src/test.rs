@@ -158,7 +158,7 @@ fn run_part(part: Part, options: &Options, counts: &mut Counts) -> Result {
 }
 
 /// Builds the native program, once, and returns its path.
-fn native_program() -> Result<PathBuf> {
+pub fn native_program() -> Result<PathBuf> {
     static BUILT: OnceLock<Result> = OnceLock::new();
     // Building it for its own tests resolves the same features as the other tests, which then reuse its crates.
     BUILT.get_or_init(|| step("building the native program", || build_tests(&["--test", "cli"]))).clone()?;
