@@ -254,3 +254,18 @@ fn timeout_drops_the_future() {
     assert_eq!(out, Some((Err(Elapsed), Time(5_000_000))));
     assert_eq!(sim.next_event_at(), None, "no timer is left behind");
 }
+
+#[test]
+fn a_request_that_gives_up_at_a_hold_has_not_passed_the_stage() {
+    let sim = Sim::new(1);
+    let ctx = sim.trace().begin(trace::Request::http("GET", "/"), trace::Client::Kubectl);
+    sim.trace().hold(Hold { stage: Some(Stage::Codec), ..Hold::default() });
+    let s = sim.clone();
+    let held = async move {
+        s.timeout(Duration::from_secs(1), s.stage(&ctx, Stage::Codec, "server")).await.is_err()
+    };
+    assert_eq!(sim.block_on(held), Some(true));
+    let span = &sim.trace().get(ctx.trace).unwrap().spans[0];
+    assert_eq!((span.passed, span.end), (false, Some(Time::ZERO + Duration::from_secs(1))));
+    assert_eq!(sim.trace().waiting(), []);
+}

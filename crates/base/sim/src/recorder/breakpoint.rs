@@ -1,6 +1,6 @@
 //! Breakpoints, which stop the simulation after a stage, and holds, which block requests before one.
 
-use super::{Ctx, Span, Trace, TraceId};
+use super::{Ctx, Span, SpanId, Trace, TraceId};
 use crate::{Sim, latency};
 use core::task::{Poll, Waker};
 use trace::{Request, Stage};
@@ -29,6 +29,7 @@ impl Hold {
 /// A request that a hold blocks.
 pub(super) struct Waiter {
     trace: TraceId,
+    pub span: SpanId,
     stage: Stage,
     process: String,
     waker: Waker,
@@ -95,12 +96,14 @@ impl Sim {
     /// Enters a stage: opens its span, sleeps for its latency, then waits while a hold matches.
     pub async fn stage(&self, ctx: &Ctx, stage: Stage, process: &str) -> Span {
         let trace = self.trace();
-        let span = trace.stage_span(ctx, stage, process);
+        let mut span = trace.stage_span(ctx, stage, process);
+        span.entered = false;
         self.sleep(latency::of_stage(stage)).await;
         core::future::poll_fn(|cx| {
             trace.with(|t| {
                 let waiter = || Waiter {
                     trace: ctx.trace,
+                    span: span.ctx.span,
                     stage,
                     process: process.to_owned(),
                     waker: cx.waker().clone(),
@@ -114,6 +117,7 @@ impl Sim {
             })
         })
         .await;
+        span.entered = true;
         span
     }
 }

@@ -172,7 +172,7 @@ impl Trace {
             }
             id
         });
-        Span { trace: self.clone(), ctx: Ctx { trace: ctx.trace, span: id }, stage }
+        Span { trace: self.clone(), ctx: Ctx { trace: ctx.trace, span: id }, stage, entered: true }
     }
 
     /// Records an attribute on the span of `ctx`, if that span is retained.

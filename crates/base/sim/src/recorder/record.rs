@@ -44,7 +44,7 @@ pub struct SpanRecord {
     pub start_event: u64,
     /// The index of the simulation event in which the stage was passed; 0 until then.
     pub end_event: u64,
-    /// Set by [`super::Span::pass`], or when the span ends other than by a crash.
+    /// Set by [`super::Span::pass`], or when the span ends, unless by a crash or before its work has begun.
     pub passed: bool,
     /// The stage's decisions and results.
     pub attributes: Attributes,

@@ -8,6 +8,8 @@ pub struct Span {
     pub(super) trace: Trace,
     pub(super) ctx: Ctx,
     pub(super) stage: Option<Stage>,
+    /// False while [`crate::Sim::stage`] waits. A span that ends then has not passed its stage.
+    pub(super) entered: bool,
 }
 
 impl Span {
@@ -79,13 +81,16 @@ impl Drop for Span {
     fn drop(&mut self) {
         let (now, event) = (self.trace.0.now(), self.trace.0.event());
         let newly_passed = self.trace.with(|t| {
+            if !self.entered {
+                t.waiting.retain(|waiter| waiter.span != self.ctx.span);
+            }
             let crashing = t.crashing.clone();
             let Some(trace) = t.get_mut(self.ctx.trace) else { return true };
             trace.open_spans -= 1;
             trace.last_end = now;
             let Some(span) = trace.span_mut(self.ctx.span) else { return true };
             span.end = Some(now);
-            crashing.as_deref() != Some(&*span.process) && span.pass(event)
+            self.entered && crashing.as_deref() != Some(&*span.process) && span.pass(event)
         });
         if newly_passed {
             self.complete();
