@@ -269,3 +269,11 @@ fn a_request_that_gives_up_at_a_hold_has_not_passed_the_stage() {
     assert_eq!((span.passed, span.end), (false, Some(Time::ZERO + Duration::from_secs(1))));
     assert_eq!(sim.trace().waiting(), []);
 }
+
+#[test]
+fn the_oldest_link_is_evicted_whatever_its_id() {
+    let trace = Sim::new(1).trace();
+    let ctx = trace.begin(trace::Request::http("GET", "/"), trace::Client::Kubectl);
+    (1..=5000).rev().for_each(|id| trace.link(id, ctx));
+    assert_eq!([trace.linked(1), trace.linked(5000)], [Some(ctx), None]);
+}

@@ -73,6 +73,8 @@ pub(crate) struct TraceState {
     holds: Vec<Hold>,
     waiting: Vec<breakpoint::Waiter>,
     links: BTreeMap<u64, Ctx>,
+    /// The keys of `links`, oldest first. An ID's value says nothing about its age: it starts with the member's.
+    link_order: VecDeque<u64>,
     cluster_events: VecDeque<ClusterEvent>,
 }
 
@@ -207,9 +209,13 @@ impl Trace {
     /// Associates a protocol-level ID, such as the request ID in a Raft entry, with a trace context.
     pub fn link(&self, id: u64, ctx: Ctx) {
         self.with(|t| {
-            t.links.insert(id, ctx);
-            if t.links.len() > MAX_LINKS {
-                t.links.pop_first();
+            if t.links.insert(id, ctx).is_none() {
+                t.link_order.push_back(id);
+            }
+            if t.links.len() > MAX_LINKS
+                && let Some(oldest) = t.link_order.pop_front()
+            {
+                t.links.remove(&oldest);
             }
         });
     }
