@@ -473,3 +473,12 @@ fn keys_are_listed_as_they_were_at_a_revision() {
     });
     assert_eq!(listed, ["", "a2b3", "b3", "a5b3", "a5"]);
 }
+
+#[test]
+fn the_items_of_a_list_do_not_each_keep_its_text() {
+    let list = r#"{"apiVersion":"v1","kind":"List","items":[{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"}}]}"#;
+    let mut page = Page::bare(1, 1);
+    page.enter(1, &format!("echo '{list}' | kubectl create -f -"));
+    let trace = page.writes().iter().find(|request| request.client.is_user()).expect("the create").trace;
+    assert_eq!(page.path(Some(trace)).spans[0].before, Some(0));
+}

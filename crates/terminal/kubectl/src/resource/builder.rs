@@ -266,7 +266,8 @@ impl Builder {
             i += 1;
         }
         for object in items {
-            let one = Document { object, source: d.source.clone(), text: d.text.clone() };
+            // The text is that of the whole list, and a copy for each item would take quadratic memory.
+            let one = Document { object, source: d.source.clone(), text: String::new() };
             infos.push(self.info(call, one, false).await);
         }
     }
