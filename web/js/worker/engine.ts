@@ -86,7 +86,8 @@ export class Engine {
   call(op: Op, body: Uint8Array = new Uint8Array()): Bytes {
     let response: Bytes;
     try {
-      const ptr = this.x.alloc(body.length + 1);
+      // JavaScript reads a 32-bit result as signed.
+      const ptr = this.x.alloc(body.length + 1) >>> 0;
       const into = new Uint8Array(this.memory.buffer, ptr, body.length + 1);
       into[0] = op;
       into.set(body, 1);
@@ -152,7 +153,7 @@ export class Engine {
   private panic(): string {
     try {
       const len = this.x.panic_len();
-      return new TextDecoder().decode(new Uint8Array(this.memory.buffer, this.x.panic_ptr(), len).slice());
+      return new TextDecoder().decode(new Uint8Array(this.memory.buffer, this.x.panic_ptr() >>> 0, len).slice());
     } catch {
       return "";
     }
