@@ -244,3 +244,8 @@ fn the_api_server_needs_the_right_certificates() {
     }
     run(&mut page, &format!("cp good {APISERVER}; sleep 5; kubectl get namespace default"));
 }
+
+#[test]
+fn jq_without_input_does_not_wait_for_the_terminal() {
+    assert_eq!(Page::bare(1, 1).enter(1, "jq -n 1").trim(), "1");
+}

@@ -243,6 +243,9 @@ pub(crate) async fn jq(mut cmd: Cmd) -> CommandResult {
         let (data, ended) = stream::arrived(&cmd, mode.raw).await;
         return program(&cmd, &args, vec![("-".to_owned(), data)], !ended).await;
     }
+    if args.files.is_empty() && mode.null_input && !args.program.contains("input") {
+        return program(&cmd, &args, Vec::new(), false).await;
+    }
     let mut files = Vec::new();
     let mut status = 0;
     let names: Vec<String> = if args.files.is_empty() { vec!["-".to_owned()] } else { args.files.clone() };
