@@ -90,6 +90,9 @@ fn read_script(file: Option<&str>) -> Result<String, String> {
 /// Runs the script and returns its exit status.
 pub fn run(options: Options) -> Result<i32, String> {
     let config = options.config()?;
+    if options.explain.is_some() && options.explain == options.trace {
+        return Err("--explain and --trace need different files".to_owned());
+    }
     let text = read_script(options.file.as_deref())?;
     let print = |d: &[u8]| {
         let mut out = std::io::stdout();
