@@ -301,8 +301,9 @@ fn custom(
         json.set_at("metadata", Json::obj());
     }
     if let Some(crd) = &scope.registry.crd {
+        // This only checks. The default stage changes the object, so that its trace shows how.
         let texts = crd
-            .coerce_request(&expected.version, &mut json)
+            .coerce_request(&expected.version, &mut json.clone())
             .map_err(|e| decode_error(Some(&actual), expected, &e.to_string(), body))?;
         match validation {
             FieldValidation::Strict if !texts.is_empty() => {
