@@ -7,7 +7,7 @@ use super::field_footer::FieldFooter;
 use super::hex::{Hex, LayerRef};
 use super::size::{Size, use_size};
 use super::text::Text;
-use super::tree::{Tree, count};
+use super::tree::Tree;
 use crate::state::Ptr;
 use crate::state::view::{ValueFormat, ViewAction};
 use crate::ui::{Seg, Ui};
@@ -67,7 +67,6 @@ pub fn inspector(props: &Props) -> Html {
     let binary = value.layers.iter().position(|l| matches!(l.form, Form::Protobuf | Form::Cbor));
     let index = selected_layer.filter(|i| *i < value.layers.len()).or(binary).unwrap_or(0);
     let at = |index| LayerRef { result: value.clone(), fields, layer, index };
-    let (user_fields, added) = count(value);
     html! {
         <div class="inspector">
             <div class="toolbar">
@@ -78,10 +77,6 @@ pub fn inspector(props: &Props) -> Html {
                 } else if let Some(revision) = value.revision {
                     <span class="lab cut">
                         { t.f("inspector.revision", &[("n", num(revision.unsigned_abs()))]) }
-                    </span>
-                } else {
-                    <span class="lab cut">
-                        { t.f("tree.count", &[("yours", num(user_fields)), ("added", num(added))]) }
                     </span>
                 }
             </div>

@@ -88,13 +88,6 @@ fn encoded(value: &Value) -> Option<&protocol::query::Layer> {
         .find_map(|form| value.layers.iter().find(|l| l.form == form))
 }
 
-/// Counts the leaves that the user wrote, and those that were added.
-pub fn count(value: &Value) -> (u64, u64) {
-    let leaves = || value.fields.iter().filter(|f| f.leaf);
-    let by_user = leaves().filter(|f| f.origin == Origin::User).count();
-    (by_user as u64, (leaves().count() - by_user) as u64)
-}
-
 /// Distinguishes a row from the others of its value: the parts of an envelope have no path, only a name.
 type Id = (String, String);
 
