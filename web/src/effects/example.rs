@@ -7,6 +7,7 @@ use crate::query::{self, use_query};
 use crate::state::example::{Next, Observed};
 use crate::state::notice::Topic;
 use crate::state::session::{Session, SessionAction};
+use crate::state::stepper::StepperAction;
 use crate::state::view::{View, ViewAction};
 use crate::ui::Ui;
 
@@ -35,6 +36,9 @@ pub fn use_example(ui: &Ui, session: &UseReducerHandle<Session>, view: &View) {
         let after = match next {
             Next::Perform(action, after) => {
                 example::perform(&ui, &action, progress.terminal, observed, messages);
+                if after.is_none() {
+                    ui.stepper(StepperAction::BeginAt(progress.example.phase()));
+                }
                 after
             }
             Next::Fail => {

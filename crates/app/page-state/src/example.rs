@@ -7,6 +7,7 @@ use protocol::TermId;
 use protocol::query::encryption::Encryption;
 use protocol::query::replication::Replication;
 use protocol::query::{Cluster, Keys, Member, RaftRole};
+use trace::Phase;
 
 use crate::cluster_changes::newest_leader;
 use crate::encryption::TurnOn;
@@ -97,6 +98,16 @@ impl Example {
                 CrashLeader,
                 Command("etcdctl --endpoints={leader} put /demo/{name} after --prev-kv"),
             ],
+        }
+    }
+
+    /// Returns the phase of the last command that shows the example's point.
+    pub fn phase(self) -> Phase {
+        match self {
+            Example::Deployment => Phase::Request,
+            Example::EncryptedSecret => Phase::Encrypt,
+            Example::Conflict | Example::Finalizer => Phase::Admission,
+            Example::LeaderCrash => Phase::Replicate,
         }
     }
 

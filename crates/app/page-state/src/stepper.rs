@@ -34,6 +34,8 @@ pub struct Stepper {
     pub step_commands: bool,
     /// The panel shows Stages instead of Summary.
     stages: bool,
+    /// The phase at which the next request begins, instead of its first step.
+    opening: Option<Phase>,
 }
 
 /// A change to the [`Stepper`].
@@ -43,6 +45,8 @@ pub enum StepperAction {
     Go(Option<TraceId>, Position),
     /// Starts at the first step of a request, unless a lesson or link has selected a phase or a stage.
     Begin(Option<TraceId>),
+    /// Makes the next [`StepperAction::Begin`] start at this phase.
+    BeginAt(Phase),
     /// Moves by phase or by stage from now on.
     Stride(Stride),
     /// Starts or stops Play.
@@ -83,9 +87,12 @@ impl Stepper {
     pub fn apply(&mut self, action: StepperAction) {
         match action {
             StepperAction::Go(trace, position) => (self.trace, self.position) = (trace, position),
-            StepperAction::Begin(_) if self.preselected().is_some() => {}
+            StepperAction::BeginAt(phase) => self.opening = Some(phase),
+            StepperAction::Begin(_) if self.preselected().is_some() => self.opening = None,
             StepperAction::Begin(trace) => {
-                (self.trace, self.position) = (trace, Position::Move(0, self.stride));
+                let opening = self.opening.take().filter(|_| trace.is_some());
+                (self.trace, self.position) =
+                    (trace, opening.map_or(Position::Move(0, self.stride), Position::Phase));
                 (self.playing, self.stages) = (false, self.stride == Stride::Stage);
             }
             StepperAction::Stride(stride) => (self.stride, self.stages) = (stride, stride == Stride::Stage),
@@ -290,6 +297,13 @@ mod tests {
             [Stage::Kubectl, Stage::Http, Stage::Authn, Stage::Authz]
         );
         assert_eq!(stages(&path(&GET, None), Phase::Request), [Stage::Kubectl, Stage::Http, Stage::Authz]);
+    }
+
+    #[test]
+    fn only_the_next_request_begins_at_an_examples_phase() {
+        let (at, begin) = (StepperAction::BeginAt(Phase::Route), StepperAction::Begin(Some(7)));
+        assert_eq!(cursor(&[at, begin]).screen, Screen::Phase(Phase::Route));
+        assert_eq!(cursor(&[at, begin, begin]).screen, Screen::Phase(Phase::Request));
     }
 
     #[test]
