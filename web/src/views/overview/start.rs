@@ -100,6 +100,11 @@ fn learn(ui: &Ui, session: &Session) -> Html {
     )
 }
 
+/// Moves the keyboard focus to the transport, because the first request replaces the start screen.
+fn keep_focus() {
+    crate::keys::focus("#primary");
+}
+
 /// Renders the card that repeats the transport's primary button, or writes a key if no manifest can be applied.
 fn explore(ui: &Ui, state: &StartContext) -> Html {
     let (t, ui, StartContext { session, view }) = (ui.t, ui.clone(), state.clone());
@@ -108,9 +113,12 @@ fn explore(ui: &Ui, state: &StartContext) -> Html {
     let text = if session.has_api_server() { t.s("start.explore.text") } else { t.s("start.explore.etcd") };
     let label = if put { t.s("start.explore.put").to_owned() } else { primary::label(t, &session, &view) };
     let disabled = action.is_disabled() && !put;
-    let onclick = move |_| match put {
-        true => apply::run_and_follow(&ui, &session, &view, PUT),
-        false => primary::press(&ui, &session, &view),
+    let onclick = move |_| {
+        keep_focus();
+        match put {
+            true => apply::run_and_follow(&ui, &session, &view, PUT),
+            false => primary::press(&ui, &session, &view),
+        }
     };
     let button =
         html! { <button class="btn" data-do="start-explore" {disabled} {onclick}>{ label }</button> };
@@ -160,10 +168,10 @@ fn examples(ui: &Ui, StartContext { session, view }: &StartContext) -> Html {
     let available: Vec<Example> = Example::ALL.into_iter().filter(|e| e.is_available(session)).collect();
     let button = |example: Example| {
         let (ui, handle, name) = (ui.clone(), session.clone(), example.name());
-        // Not `disabled` while one runs, which would take the keyboard focus away.
         let idle = running.is_none();
         let onclick = move |_| {
             if idle {
+                keep_focus();
                 example::start(&ui, &handle, example);
             }
         };
