@@ -122,8 +122,8 @@ impl Builder<'_> {
             let took_part = report.is_some_and(|r| r.appended.is_some() || r.revision.is_some())
                 || self.e.messages.iter().any(|message| is_member(&message.from, &member.name));
             let role = match (leader, member.role) {
-                (Some(leader), _) if *leader == member.name => RaftRole::Leader,
                 (Some(_), RaftRole::Stopped) if !took_part => RaftRole::Stopped,
+                (Some(leader), _) if *leader == member.name => RaftRole::Leader,
                 (Some(_), role) if role != RaftRole::Learner && report.is_some() => RaftRole::Follower,
                 (_, role) => role,
             };
@@ -236,13 +236,15 @@ impl Builder<'_> {
     /// Returns the arrows between members. Those of an earlier leader are left out, because its label has moved.
     fn raft_wires(&self, rows: &[MemberRow]) -> Vec<(Wire, bool)> {
         let leads = |row: usize| rows[row].role == RaftRole::Leader;
+        let is_lost = |row: usize| rows[row].role == RaftRole::Stopped && !rows[row].appended;
         let mut wires = Vec::new();
         for message in self.e.messages.iter().filter(|message| message.step < self.count) {
             let Some((from, to)) = row_of(rows, &message.from).zip(row_of(rows, &message.to)) else {
                 continue;
             };
             match message.kind {
-                MessageKind::Proposal | MessageKind::ReadIndexRequest if leads(to) => {
+                // A follower goes on forwarding to a leader that has stopped, until an election.
+                MessageKind::Proposal | MessageKind::ReadIndexRequest if leads(to) || is_lost(to) => {
                     wires.push((Wire::Forward(from, to), true));
                 }
                 MessageKind::Append { .. } | MessageKind::Heartbeat { .. } if leads(from) => {

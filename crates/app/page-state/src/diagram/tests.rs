@@ -106,3 +106,13 @@ fn a_rejected_request_returns_without_reaching_etcd() {
         [Wire::Enter, Wire::Next(Phase::Request, Phase::Admission), Wire::Return(Phase::Admission)]
     );
 }
+
+#[test]
+fn a_leader_that_stopped_before_the_proposal_arrived_is_drawn_as_stopped() {
+    let mut path = forwarded_write();
+    path.explanation.messages.truncate(2);
+    path.explanation.members.iter_mut().for_each(|member| (member.appended, member.revision) = (None, None));
+    let diagram = at(&path, &cluster(AFTER_ELECTION), Phase::Replicate);
+    assert_eq!(diagram.rows[0].role, RaftRole::Stopped);
+    assert_eq!(between_members(&diagram), [Wire::Forward(1, 0)]);
+}
