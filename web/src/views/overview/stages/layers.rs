@@ -25,13 +25,13 @@ fn is_text(layer: &Layer) -> bool {
     matches!(layer.form, Form::Yaml | Form::Json | Form::Http | Form::Text)
 }
 
-/// Returns the offset of the bytes that a learner is likely to recognize: data, or else their longest value.
+/// Returns the offset of the bytes that a learner is likely to recognize: data, or else the object's name.
 fn recognizable(layer: &Layer, fields: &[Field]) -> Option<usize> {
     let rank = |field: &Field| {
         (
             field.path.starts_with("data."),
+            field.path == "metadata.name",
             field.origin == Origin::User,
-            field.path == "metadata.name" || field.origin == Origin::User,
             field.value.len(),
         )
     };
@@ -39,7 +39,7 @@ fn recognizable(layer: &Layer, fields: &[Field]) -> Option<usize> {
     let leaves =
         values.filter_map(|mark| Some((mark, fields.get(mark.field as usize).filter(|field| field.leaf)?)));
     let (mark, field) = leaves.max_by_key(|(_, field)| rank(field))?;
-    (rank(field).0 || rank(field).2).then_some(mark.start as usize)
+    (rank(field) >= (false, false, true, 0)).then_some(mark.start as usize)
 }
 
 /// Returns the path of the first data field, if the stage encrypts or decrypts the object.
