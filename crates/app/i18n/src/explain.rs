@@ -70,7 +70,8 @@ impl Sentences<'_> {
             A::Http(info) if info.resource.is_empty() => say("say.http.path", &[]),
             A::Http(info) => {
                 let key = if info.namespace.is_empty() { "say.http" } else { "say.http.namespaced" };
-                let object = format!("{} {}", info.resource, info.name);
+                let slash = if info.subresource.is_empty() { "" } else { "/" };
+                let object = format!("{}{slash}{} {}", info.resource, info.subresource, info.name);
                 say(
                     key,
                     &[("verb", &info.verb), ("object", &object.trim_end()), ("namespace", &info.namespace)],
@@ -241,9 +242,15 @@ impl Sentences<'_> {
             | A::TxnResult { .. }
             | A::WalWritten { .. }
             | A::QuorumReached { .. } => None,
-            A::DbRow(_) | A::ResponseSize(_) | A::Handled(_) | A::Leader { .. } | A::Acknowledged { .. } => {
-                None
-            }
+            A::Impersonated { .. }
+            | A::MorePages
+            | A::Rows(_)
+            | A::DbRow(_)
+            | A::ResponseSize(_)
+            | A::Handled(_)
+            | A::Disconnected
+            | A::Leader { .. }
+            | A::Acknowledged { .. } => None,
         }
     }
 

@@ -34,8 +34,15 @@ pub enum Attribute {
     Http(Box<RequestInfo>),
     /// The HTTP stage: the handler returned this status code. Endpoints without objects have no response stage.
     Handled(u16),
+    /// The HTTP stage: the client closed the connection before the handler returned.
+    Disconnected,
     Authn {
         method: AuthMethod,
+        user: String,
+        groups: Vec<String>,
+    },
+    /// The authz stage: the request acts as this user, instead of the one who was authenticated.
+    Impersonated {
         user: String,
         groups: Vec<String>,
     },
@@ -82,6 +89,8 @@ pub enum Attribute {
     },
     /// The revision that etcd reported for a consistent read from the watch cache.
     EtcdRevision(u64),
+    /// The route stage: the list has a continue token.
+    MorePages,
     /// The cache was at `revision` when the read started to wait for `required`.
     CacheWait {
         revision: u64,
@@ -189,6 +198,8 @@ pub enum Attribute {
         revision: i64,
         result: MvccResult,
     },
+    /// The MVCC stage: the revision has this many rows. It is recorded only for more than one.
+    Rows(usize),
     DbPage {
         file: Name,
         consistent_index: u64,

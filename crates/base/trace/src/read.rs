@@ -76,6 +76,8 @@ pub struct RangeRead {
     pub range_end: String,
     /// Whether the member read its local state without ReadIndex.
     pub serializable: bool,
+    /// Whether the response leaves out the values.
+    pub keys_only: bool,
     /// The revision that was read: the requested one, or else the store's.
     pub read_revision: i64,
     /// The store's current revision.

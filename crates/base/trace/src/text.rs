@@ -97,6 +97,7 @@ impl Rows {
             A::Authn { method, user, groups } => {
                 self.add("by", method).add("user", user).add("groups", &groups.join(","))
             }
+            A::Impersonated { user, groups } => self.add("as", user).add("as groups", &groups.join(", ")),
             A::Authz { allowed, reason } => self.export("allowed", allowed).non_empty("reason", reason),
             A::Decode { content_type, field_validation } => self
                 .add("content type", content_type)
@@ -129,6 +130,7 @@ impl Rows {
                 .add("served by", source)
                 .optional("items", *items)
                 .optional("resourceVersion", *resource_version),
+            A::MorePages => self.add("continue", &true),
             A::EtcdRevision(revision) => self.add("etcd revision", revision),
             A::CacheWait { revision, required } => {
                 self.add("cache revision", revision).add("required revision", required)
@@ -140,6 +142,7 @@ impl Rows {
                 .add("examined", examined)
                 .add("returned", returned),
             A::Handled(code) => self.export("handled", code),
+            A::Disconnected => self.export("disconnected", &true),
             A::ReadIndex { leader, quorum } => {
                 self.add("role", &if *leader { "leader" } else { "follower" }).add("quorum", quorum)
             }
@@ -185,6 +188,7 @@ impl Rows {
             A::LeadershipLost => self.export("error", &"leadership lost"),
             A::Commit { index } => self.add("commit", index),
             A::Mvcc { revision, result } => self.mvcc(revision, result),
+            A::Rows(rows) => self.add("rows", rows),
             A::DbPage { file, consistent_index, commit } => self
                 .add("file", file)
                 .add("consistent index", consistent_index)

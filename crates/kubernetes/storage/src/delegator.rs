@@ -152,6 +152,9 @@ impl CacheDelegator {
             };
             if let Some(list) = list {
                 record_served(&span, reason, Some(list.items.len()), Some(list.revision.unsigned_abs()));
+                if !list.continue_token.is_empty() {
+                    span.record(|| Attribute::MorePages);
+                }
                 return Ok(list);
             }
             fallback = Some(match reason {

@@ -109,6 +109,7 @@ fn describe(store: &Store, r: &RangeRequest, response: Option<&RangeResponse>) -
         key: text(&r.key),
         range_end: text(&r.range_end),
         serializable: r.serializable,
+        keys_only: r.keys_only,
         read_revision,
         store_revision: store.revision(),
         count: response.map_or(0, |response| response.count),

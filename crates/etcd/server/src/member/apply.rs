@@ -173,6 +173,10 @@ fn record_outcome(m: &Member, span: &sim::Span, before: i64, outcome: &super::Ap
     };
     span.record(|| Attribute::Mvcc { revision: after, result });
     if after > before {
+        let rows = m.store.borrow().rows_from(mvcc::Revision::new(after, 0)).count();
+        if rows > 1 {
+            span.record(|| Attribute::Rows(rows));
+        }
         span.record_output(|| {
             let store = m.store.borrow();
             let rows = store.rows_from(mvcc::Revision::new(after, 0));

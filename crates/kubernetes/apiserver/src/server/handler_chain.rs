@@ -178,6 +178,12 @@ async fn authorize_and_route(server: &ApiServer, call: &mut Call, conn: &Conn) -
     call.flow = server.flow_schemas.classify(&server.deps.registries, &call.user, &call.info);
 
     let span = env.stage(call.ctx, Stage::Authz).await;
+    if call.req.header("impersonate-user").is_some() {
+        span.record(|| Attribute::Impersonated {
+            user: call.user.name.clone(),
+            groups: call.user.groups.clone(),
+        });
+    }
     let action = Action::of(&call.info);
     let decision = server.deps.authorizer.authorize(&call.user, &action).await;
     span.record(|| Attribute::Authz { allowed: decision.allowed, reason: decision.reason.clone() });
