@@ -155,7 +155,7 @@ export enum Op {
   Describe = 16,
   Seed = 17,
 }
-export const REPLAY_VERSION = 1;
+export const REPLAY_VERSION = 2;
 export const HEAD = 40;
 export const PASS_STOPS = 1;
 export const KEEP_EVENTS = 2;

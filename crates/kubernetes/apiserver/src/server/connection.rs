@@ -23,22 +23,23 @@ async fn serve(server: Rc<ApiServer>, conn: Conn) {
     let limits = Limits { body: 64 << 20, ..Limits::default() };
     let mut parser = Parser::requests(limits);
     let mut partial: Option<Request> = None;
-    let mut ctx: Option<Ctx> = None;
+    let mut next_ctx: Option<Ctx> = None;
     loop {
         match parser.next_request(&mut partial) {
             Ok(Some(_)) if !uses_tls => {
-                let _ = conn.send(Bytes::from_static(PLAIN_HTTP_ERROR), ctx).await;
+                let _ = conn.send(Bytes::from_static(PLAIN_HTTP_ERROR), next_ctx).await;
                 conn.close();
                 return;
             }
             Ok(Some(req)) => {
-                let ctx = ctx.take().unwrap_or_else(|| {
+                let ctx = next_ctx.take().unwrap_or_else(|| {
                     let request = trace::Request::http(&req.method, &req.target);
                     server.deps.env.sim.trace().begin(request, trace::Client::from_process(conn.peer()))
                 });
                 let close = req.header("connection").is_some_and(|c| c.eq_ignore_ascii_case("close"));
                 let (head, version) = (req.method == "HEAD", req.version);
-                match handler_chain::handle(&server, ctx, req, &conn).await {
+                let disconnected = async { while receive(&conn, &mut parser, &mut next_ctx).await {} };
+                match handler_chain::handle(&server, ctx, req, &conn, disconnected).await {
                     Reply::Complete(mut resp) => {
                         resp.version = version;
                         let bytes = if head { head_only(&resp) } else { resp.encode() };
@@ -56,24 +57,30 @@ async fn serve(server: Rc<ApiServer>, conn: Conn) {
                     return;
                 }
             }
-            Ok(None) => match conn.recv().await {
-                Some(frame) => {
-                    ctx = frame.ctx.or(ctx);
-                    parser.push(&frame.body);
+            Ok(None) => {
+                if !receive(&conn, &mut parser, &mut next_ctx).await {
+                    return;
                 }
-                None => return,
-            },
+            }
             Err(e) => {
                 let resp = Response::new(400)
                     .with_header("Content-Type", "text/plain; charset=utf-8")
                     .with_header("Connection", "close")
                     .with_body(format!("400 Bad Request: {e}"));
-                let _ = conn.send(resp.encode(), ctx).await;
+                let _ = conn.send(resp.encode(), next_ctx).await;
                 conn.close();
                 return;
             }
         }
     }
+}
+
+/// Waits for the next part of a request, and notes its trace in `ctx`. Returns false if the client has disconnected.
+async fn receive(conn: &Conn, parser: &mut Parser, ctx: &mut Option<Ctx>) -> bool {
+    let Some(frame) = conn.recv().await else { return false };
+    *ctx = frame.ctx.or(*ctx);
+    parser.push(&frame.body);
+    true
 }
 
 /// Encodes a response without its body.

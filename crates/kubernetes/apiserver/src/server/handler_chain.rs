@@ -7,9 +7,10 @@ use crate::authorization::{self, Action};
 use crate::endpoints::{Call, Reply, discovery, handlers, negotiation, response};
 use crate::request::{Query, RequestInfo};
 use apimachinery::errors::ApiError;
-
+use futures::future::{Either, select};
 use sim::{Conn, Ctx};
 use std::cell::{Cell, RefCell};
+use std::pin::pin;
 use std::rc::Rc;
 use std::time::Duration;
 use storage::OptionalSpan;
@@ -47,8 +48,14 @@ static SKIPPED_FILTERS: std::sync::LazyLock<String> = std::sync::LazyLock::new(|
 /// Upstream's `requestTimeoutUpperBound`.
 const WRITE_DEADLINE: Duration = Duration::from_secs(34);
 
-/// Runs a request through the chain and turns any error into a response.
-pub(super) async fn handle(server: &Rc<ApiServer>, ctx: Ctx, req: Request, conn: &Conn) -> Reply {
+/// Runs a request through the chain and turns any error into a response. `disconnected` ends when the client has gone.
+pub(super) async fn handle(
+    server: &Rc<ApiServer>,
+    ctx: Ctx,
+    req: Request,
+    conn: &Conn,
+    disconnected: impl Future<Output = ()>,
+) -> Reply {
     let env = &server.deps.env;
     let started = env.sim.now();
     let span = env.stage(Some(ctx), Stage::Http).await;
@@ -90,14 +97,22 @@ pub(super) async fn handle(server: &Rc<ApiServer>, ctx: Ctx, req: Request, conn:
         // The handlers' state is large. Boxing it keeps it from being copied with each enclosing future.
         Ok(_) if long_running => Box::pin(authorize_and_route(server, &mut call, conn)).await,
         Ok(limit) => {
-            let result = env.sim.timeout(limit, Box::pin(authorize_and_route(server, &mut call, conn))).await;
-            result.unwrap_or_else(|_| {
-                Err(ApiError::timeout(if limit >= server.deps.flags.request_timeout {
+            // A disconnect cancels the request's context, as its deadline does. What etcd has received still runs.
+            let handler = Box::pin(authorize_and_route(server, &mut call, conn));
+            match env.sim.timeout(limit, select(handler, pin!(disconnected))).await {
+                Ok(Either::Left((reply, _))) => reply,
+                Ok(Either::Right(_)) => {
+                    http.into_iter().for_each(|http| env.sim.trace().record(http, Attribute::Disconnected));
+                    Err(ApiError::timeout(
+                        "request did not complete within requested timeout - context canceled",
+                    ))
+                }
+                Err(_) => Err(ApiError::timeout(if limit >= server.deps.flags.request_timeout {
                     "request did not complete within the allotted timeout"
                 } else {
                     "request did not complete within requested timeout - context deadline exceeded"
-                }))
-            })
+                })),
+            }
         }
     };
     server.count_inflight(mutating, long_running, -1);
