@@ -164,9 +164,13 @@ impl Client {
         req: Req,
     ) -> Result<Resp, Status> {
         let traced = self.trace_call(ctx, path, &req).await;
+        let attempt = retry::Attempt::new(path);
         let result =
-            self.call_with_timeout(traced.as_ref().map(TracedCall::ctx).or(ctx), path, policy, req).await;
+            self.call_with_timeout(traced.as_ref().map(TracedCall::ctx).or(ctx), &attempt, policy, req).await;
         if let Some(traced) = traced {
+            if let Some(error) = self.endpoints.error().filter(|_| attempt.never_connected()) {
+                traced.record_unsent(error);
+            }
             traced.finish(result.as_ref()).await;
         }
         result
@@ -175,13 +179,12 @@ impl Client {
     async fn call_with_timeout<Req: prost::Message, Resp: prost::Message + Default>(
         &self,
         ctx: Option<Ctx>,
-        path: &'static str,
+        attempt: &retry::Attempt,
         policy: RetryPolicy,
         req: Req,
     ) -> Result<Resp, Status> {
         let deadline = self.timeout.map(|t| self.sim().now() + t);
-        let attempt = retry::Attempt::new(path);
-        let call = retry::unary(self, ctx, &attempt, policy, &req, deadline);
+        let call = retry::unary(self, ctx, attempt, policy, &req, deadline);
         let Some(timeout) = self.timeout else { return call.await };
         self.sim().timeout(timeout, call).await.unwrap_or_else(|_| {
             let reason = self.endpoints.error().map(|e| format!("latest balancer error: {e}"));

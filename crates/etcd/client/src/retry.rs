@@ -51,6 +51,11 @@ impl Attempt {
         Attempt { method, number: Cell::new(0), peer: RefCell::default() }
     }
 
+    /// Returns whether the first attempt is still waiting for a connection.
+    pub(crate) fn never_connected(&self) -> bool {
+        self.number.get() == 0 && self.peer.borrow().is_none()
+    }
+
     /// Reports the failure to the client's callback, if any.
     pub(crate) fn report_failure(&self, client: &Client, status: &Status) {
         if let Some(callback) = &client.on_failure {

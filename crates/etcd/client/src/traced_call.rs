@@ -41,6 +41,11 @@ impl TracedCall {
         self.span.ctx()
     }
 
+    /// Records that the request has not left the client, because connecting failed with `error`.
+    pub(crate) fn record_unsent(&self, error: String) {
+        self.span.record(|| Attribute::Failed(error));
+    }
+
     /// Records the response stage.
     pub async fn finish(self, result: Result<&impl Message, &Status>) {
         let span = self.client.sim().stage(&self.ctx(), Stage::Response, "etcdctl").await;

@@ -152,7 +152,7 @@ const REQUESTS: &[(&str, &str)] = &[
     ("printf '\\nput /t 1\\n\\n\\n' | etcdctl txn", "etcdctl RAFT response db-page"),
     ("printf '\\nget /t\\n\\n\\n' | etcdctl txn", "etcdctl read-index range txn-response response"),
     ("etcdctl watch /k", "etcdctl etcd-watch response"),
-    ("etcdctl member list", "etcdctl txn-response response"),
+    ("etcdctl member list", "etcdctl read-index txn-response response"),
 ];
 
 #[test]

@@ -5,6 +5,7 @@ use crate::auth::AuthInfo;
 use crate::id;
 use crate::member::Member;
 use crate::membership::MemberInfo;
+use sim::Ctx;
 use std::rc::Rc;
 use wire::etcdserverpb::*;
 use wire::raftpb::{
@@ -16,10 +17,11 @@ use wire::rpc::{Status, errors};
 pub(super) async fn member_list(
     m: &Rc<Member>,
     caller: &AuthInfo,
+    ctx: Option<Ctx>,
     r: MemberListRequest,
 ) -> Result<MemberListResponse, Status> {
     if r.linearizable {
-        m.linearizable_read().await?;
+        super::range::read_index(m, ctx).await?;
     }
     m.require_user(caller)?;
     // Headers of this service have no revision.
@@ -29,6 +31,7 @@ pub(super) async fn member_list(
 pub(super) async fn member_add(
     m: &Rc<Member>,
     credentials: &Credentials,
+    ctx: Option<Ctx>,
     r: MemberAddRequest,
 ) -> Result<MemberAddResponse, Status> {
     let peer_urls = etcd_client::parse_urls(&r.peer_urls).map_err(|_| errors::MEMBER_BAD_URLS)?;
@@ -38,7 +41,7 @@ pub(super) async fn member_add(
     let id = id::joining_id(&peer_urls, m.sim.unix_nanos().div_euclid(1_000_000_000));
     let info = MemberInfo { id, peer_urls, is_learner: r.is_learner, ..MemberInfo::default() };
     let kind = if r.is_learner { CONF_CHANGE_ADD_LEARNER_NODE } else { CONF_CHANGE_ADD_NODE };
-    let members = m.configure(change(kind, id, Some(&info))).await?;
+    let members = m.configure(ctx, change(kind, id, Some(&info))).await?;
     Ok(MemberAddResponse { header: Some(m.member_header()), member: Some(info.to_member()), members })
 }
 
@@ -49,22 +52,24 @@ fn change(r#type: i32, node_id: u64, info: Option<&MemberInfo>) -> ConfChange {
 pub(super) async fn member_remove(
     m: &Rc<Member>,
     caller: &AuthInfo,
+    ctx: Option<Ctx>,
     r: MemberRemoveRequest,
 ) -> Result<MemberRemoveResponse, Status> {
     m.auth.borrow().check_admin(caller)?;
     m.may_remove(r.id)?;
-    let members = m.configure(change(CONF_CHANGE_REMOVE_NODE, r.id, None)).await?;
+    let members = m.configure(ctx, change(CONF_CHANGE_REMOVE_NODE, r.id, None)).await?;
     Ok(MemberRemoveResponse { header: Some(m.member_header()), members })
 }
 
 pub(super) async fn member_update(
     m: &Rc<Member>,
     caller: &AuthInfo,
+    ctx: Option<Ctx>,
     r: MemberUpdateRequest,
 ) -> Result<MemberUpdateResponse, Status> {
     m.auth.borrow().check_admin(caller)?;
     let info = MemberInfo { id: r.id, peer_urls: r.peer_urls, ..MemberInfo::default() };
-    let members = m.configure(change(CONF_CHANGE_UPDATE_NODE, r.id, Some(&info))).await?;
+    let members = m.configure(ctx, change(CONF_CHANGE_UPDATE_NODE, r.id, Some(&info))).await?;
     Ok(MemberUpdateResponse { header: Some(m.member_header()), members })
 }
 
@@ -72,9 +77,10 @@ pub(super) async fn member_promote(
     m: &Rc<Member>,
     credentials: &Credentials,
     caller: &AuthInfo,
+    ctx: Option<Ctx>,
     r: MemberPromoteRequest,
 ) -> Result<MemberPromoteResponse, Status> {
-    let members = match promote_local(m, caller, r.id).await {
+    let members = match promote_local(m, caller, ctx, r.id).await {
         // Only the leader knows the learner's progress.
         Err(s) if s.is(errors::NOT_LEADER) => http::promote_at_leader(m, credentials, r.id).await?,
         result => result?,
@@ -85,10 +91,11 @@ pub(super) async fn member_promote(
 pub(super) async fn promote_local(
     m: &Rc<Member>,
     caller: &AuthInfo,
+    ctx: Option<Ctx>,
     id: u64,
 ) -> Result<Vec<wire::etcdserverpb::Member>, Status> {
     m.auth.borrow().check_admin(caller)?;
     m.may_promote(id)?;
     let info = MemberInfo { id, is_promote: true, ..MemberInfo::default() };
-    m.configure(change(CONF_CHANGE_ADD_NODE, id, Some(&info))).await
+    m.configure(ctx, change(CONF_CHANGE_ADD_NODE, id, Some(&info))).await
 }

@@ -241,7 +241,8 @@ async fn handle_peer(m: &Rc<Member>, req: &Request, conn: &Conn) -> Response {
             let id = path[PROMOTE.len()..].parse().unwrap_or(0);
             let token = req.header("authorization").filter(|token| !token.is_empty()).map(str::to_owned);
             let credentials = Credentials { token, common_name: None };
-            let promotion = async { cluster::promote_local(m, &m.auth_info(&credentials).await?, id).await };
+            let promotion =
+                async { cluster::promote_local(m, &m.auth_info(&credentials).await?, None, id).await };
             match promotion.await {
                 Ok(_) => json(200, "[]\n"),
                 Err(s) if s.is(errors::MEMBER_NOT_FOUND) => text(404, "membership: ID not found\n"),

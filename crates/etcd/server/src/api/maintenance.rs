@@ -48,6 +48,7 @@ pub(super) async fn status(
 pub(super) async fn alarm(
     m: &Rc<Member>,
     caller: &AuthInfo,
+    ctx: Option<sim::Ctx>,
     r: AlarmRequest,
 ) -> Result<AlarmResponse, Status> {
     if r.action == alarm_request::AlarmAction::Get as i32 {
@@ -56,7 +57,7 @@ pub(super) async fn alarm(
         m.auth.borrow().check_admin(caller)?;
     }
     let req = InternalRaftRequest { alarm: Some(r), ..Default::default() };
-    let ApplyResponse::Alarm(mut resp) = m.raft_request_as(caller, None, req).await? else {
+    let ApplyResponse::Alarm(mut resp) = m.raft_request_as(caller, ctx, req).await? else {
         return Err(unexpected_result());
     };
     resp.header = Some(m.header(0));

@@ -251,7 +251,9 @@ async fn dispatch(call: &mut Call) -> Result<(), Status> {
             call.unary(|ctx, r| kv::delete_range(&m, credentials, ctx, r)).await
         }
         "/etcdserverpb.KV/Txn" => call.unary(|ctx, r| kv::txn(&m, credentials, ctx, r)).await,
-        "/etcdserverpb.Cluster/MemberAdd" => call.unary(|_, r| cluster::member_add(&m, credentials, r)).await,
+        "/etcdserverpb.Cluster/MemberAdd" => {
+            call.unary(|ctx, r| cluster::member_add(&m, credentials, ctx, r)).await
+        }
         "/etcdserverpb.Watch/Watch" => {
             let lost = leader_lost(&m, call.requires_leader);
             futures::pin_mut!(lost);
@@ -279,18 +281,22 @@ async fn dispatch_as(call: &mut Call, credentials: &Credentials, caller: &AuthIn
         "/etcdserverpb.Lease/LeaseRevoke" => call.unary(|ctx, r| lease::revoke(&m, caller, ctx, r)).await,
         "/etcdserverpb.Lease/LeaseTimeToLive" => call.unary(|_, r| lease::time_to_live(&m, caller, r)).await,
         "/etcdserverpb.Lease/LeaseLeases" => call.unary(|_, r| lease::leases(&m, caller, r)).await,
-        "/etcdserverpb.Cluster/MemberList" => call.unary(|_, r| cluster::member_list(&m, caller, r)).await,
+        "/etcdserverpb.Cluster/MemberList" => {
+            call.unary(|ctx, r| cluster::member_list(&m, caller, ctx, r)).await
+        }
         "/etcdserverpb.Cluster/MemberRemove" => {
-            call.unary(|_, r| cluster::member_remove(&m, caller, r)).await
+            call.unary(|ctx, r| cluster::member_remove(&m, caller, ctx, r)).await
         }
         "/etcdserverpb.Cluster/MemberUpdate" => {
-            call.unary(|_, r| cluster::member_update(&m, caller, r)).await
+            call.unary(|ctx, r| cluster::member_update(&m, caller, ctx, r)).await
         }
         "/etcdserverpb.Cluster/MemberPromote" => {
-            call.unary(|_, r| cluster::member_promote(&m, credentials, caller, r)).await
+            call.unary(|ctx, r| cluster::member_promote(&m, credentials, caller, ctx, r)).await
         }
         "/etcdserverpb.Maintenance/Status" => call.unary(|_, r| maintenance::status(&m, caller, r)).await,
-        "/etcdserverpb.Maintenance/Alarm" => call.unary(|_, r| maintenance::alarm(&m, caller, r)).await,
+        "/etcdserverpb.Maintenance/Alarm" => {
+            call.unary(|ctx, r| maintenance::alarm(&m, caller, ctx, r)).await
+        }
         "/etcdserverpb.Maintenance/HashKV" => call.unary(|_, r| maintenance::hash_kv(&m, caller, r)).await,
         "/etcdserverpb.Maintenance/Hash" => call.unary(|_, r| maintenance::hash(&m, caller, r)).await,
         "/etcdserverpb.Maintenance/Defragment" => {

@@ -69,30 +69,33 @@ pub(super) async fn read_only_txn(
 
 /// Runs ReadIndex unless the read is `serializable`, then enters the range stage.
 async fn begin_read(m: &Member, ctx: Option<Ctx>, serializable: bool) -> Result<Option<Span>, Status> {
-    let Some(ctx) = ctx else {
-        if !serializable {
-            m.linearizable_read().await?;
-        }
-        m.backend_available().await;
-        return Ok(None);
-    };
     if !serializable {
-        let span = m.sim.stage(&ctx, Stage::ReadIndex, m.name()).await;
-        span.record(|| Attribute::ReadIndex { leader: m.is_leader(), quorum: m.quorum_size() });
-        m.known_leader().into_iter().for_each(|leader| span.record(|| leader));
-        let result = m.linearizable_read().await;
-        if let Some(round) = result.as_ref().ok().and_then(|read| read.as_ref()?.round.as_ref()) {
-            m.record_read_round(&span, round);
-        }
-        span.record(|| match &result {
-            Ok(Some(read)) => Attribute::ReadIndexConfirmed { index: read.index },
-            Ok(None) => Attribute::SafeguardDisabled(Safeguard::ReadIndex),
-            Err(status) => Attribute::Failed(status.message.clone()),
-        });
-        result?;
+        read_index(m, ctx).await?;
     }
     m.backend_available().await;
+    let Some(ctx) = ctx else { return Ok(None) };
     Ok(Some(m.sim.stage(&ctx, Stage::Range, m.name()).await))
+}
+
+/// Waits until the member has applied everything that was committed when the request arrived.
+///
+/// # Errors
+/// No leader with a quorum confirms its commit index in time.
+pub(super) async fn read_index(m: &Member, ctx: Option<Ctx>) -> Result<(), Status> {
+    let Some(ctx) = ctx else { return m.linearizable_read().await.map(drop) };
+    let span = m.sim.stage(&ctx, Stage::ReadIndex, m.name()).await;
+    span.record(|| Attribute::ReadIndex { leader: m.is_leader(), quorum: m.quorum_size() });
+    m.known_leader().into_iter().for_each(|leader| span.record(|| leader));
+    let result = m.linearizable_read().await;
+    if let Some(round) = result.as_ref().ok().and_then(|read| read.as_ref()?.round.as_ref()) {
+        m.record_read_round(&span, round);
+    }
+    span.record(|| match &result {
+        Ok(Some(read)) => Attribute::ReadIndexConfirmed { index: read.index },
+        Ok(None) => Attribute::SafeguardDisabled(Safeguard::ReadIndex),
+        Err(status) => Attribute::Failed(status.message.clone()),
+    });
+    result.map(drop)
 }
 
 /// Describes a request for the trace. `response` is `None` if it failed.

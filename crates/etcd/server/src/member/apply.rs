@@ -77,7 +77,10 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
     }
     if e.r#type == ENTRY_CONF_CHANGE {
         if let Ok(change) = ConfChange::decode(e.data.clone().unwrap_or_default()) {
-            let outcome = conf_change::apply(m, &change, should_apply);
+            let (traced, has_waiter) = (m.shared.traced(&e), m.wait.borrow().contains_key(&change.id));
+            let traced = traced.filter(|_| should_apply).map(|(_, ctx)| ctx);
+            let outcome =
+                in_stages(m, &e, traced, has_waiter, || conf_change::apply(m, &change, should_apply)).await;
             if let Ok(ApplyResponse::Members(members)) = &outcome {
                 m.emit(MemberEvent::MembershipChanged { index: e.index, members });
             }
@@ -109,27 +112,7 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
     }
     let has_waiter = m.wait.borrow().contains_key(&id);
     let cost = quota_cost(&req);
-    let outcome = match traced {
-        Some(ctx) => {
-            let span = enter(m, &ctx, Stage::Apply, has_waiter).await;
-            span.record_input(|| e.data.clone().unwrap_or_default());
-            span.record(|| Attribute::Apply { index: e.index });
-            let ctx = span.ctx();
-            span.end();
-            let span = enter(m, &ctx, Stage::Mvcc, has_waiter).await;
-            let before = m.store.borrow().revision();
-            let outcome = execute(m, req, e.index, has_waiter);
-            record_outcome(m, &span, before, &outcome);
-            let ctx = span.ctx();
-            m.shared.link_revision(m.store.borrow().revision(), before, ctx);
-            span.end();
-            let created = Some(m.store.borrow().revision()).filter(|after| *after > before);
-            let span = m.sim.trace().stage_span(&ctx, Stage::DbPage, m.name());
-            m.backend_state.spans.borrow_mut().push((span, created));
-            outcome
-        }
-        None => execute(m, req, e.index, has_waiter),
-    };
+    let outcome = in_stages(m, &e, traced, has_waiter, || execute(m, req, e.index, has_waiter)).await;
     mark_applied(m, &e);
     m.report_if_slow(start, "", || super::EntryView::new(&e).summary);
     if outcome.is_ok() && !m.has_space(cost) {
@@ -138,6 +121,33 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
         notify_waiter(m, id, outcome);
     }
     m.wake_watchers();
+}
+
+/// Applies an entry with `apply`. If the entry has a trace, that happens in its apply and MVCC stages.
+async fn in_stages(
+    m: &Rc<Member>,
+    e: &Entry,
+    ctx: Option<sim::Ctx>,
+    has_waiter: bool,
+    apply: impl FnOnce() -> super::ApplyResult,
+) -> super::ApplyResult {
+    let Some(ctx) = ctx else { return apply() };
+    let span = enter(m, &ctx, Stage::Apply, has_waiter).await;
+    span.record_input(|| e.data.clone().unwrap_or_default());
+    span.record(|| Attribute::Apply { index: e.index });
+    let ctx = span.ctx();
+    span.end();
+    let span = enter(m, &ctx, Stage::Mvcc, has_waiter).await;
+    let before = m.store.borrow().revision();
+    let outcome = apply();
+    record_outcome(m, &span, before, &outcome);
+    let ctx = span.ctx();
+    m.shared.link_revision(m.store.borrow().revision(), before, ctx);
+    span.end();
+    let created = Some(m.store.borrow().revision()).filter(|after| *after > before);
+    let span = m.sim.trace().stage_span(&ctx, Stage::DbPage, m.name());
+    m.backend_state.spans.borrow_mut().push((span, created));
+    outcome
 }
 
 fn quota_cost(req: &InternalRaftRequest) -> u64 {

@@ -7,9 +7,9 @@ use crate::membership::{MemberInfo, Membership};
 use crate::transport::PeerState;
 use bytes::Bytes;
 use core::time::Duration;
-use futures::channel::oneshot;
 use mvcc::Bucket;
-use sim::Time;
+use prost::Message as _;
+use sim::{Ctx, Time};
 use wire::raftpb::*;
 use wire::rpc::{Code, Status, errors};
 
@@ -25,13 +25,14 @@ impl Member {
     /// The change is invalid, or Raft dropped the proposal.
     pub(crate) async fn configure(
         &self,
+        ctx: Option<Ctx>,
         mut change: ConfChange,
     ) -> Result<Vec<wire::etcdserverpb::Member>, Status> {
         change.id = self.ids.next_id();
-        let (tx, rx) = oneshot::channel();
-        self.wait.borrow_mut().insert(change.id, tx);
+        let (waiting, rx) = self.register_proposal(change.id);
+        waiting.trace_proposal(ctx, || change.encode_to_vec().into()).await;
+        waiting.trace_append(ctx).await;
         if let Err(e) = self.node.borrow_mut().propose_conf_change(&change) {
-            self.wait.borrow_mut().remove(&change.id);
             return Err(Status::new(Code::Unknown, e.to_string()));
         }
         self.raft.wake.notify();

@@ -37,10 +37,37 @@ pub(crate) enum ApplyResponse {
 }
 
 /// Unregisters a proposal's waiter and span when the request completes or is canceled.
-struct ProposalGuard<'a> {
+pub(super) struct ProposalGuard<'a> {
     m: &'a Member,
     id: u64,
     pending: bool,
+}
+
+impl ProposalGuard<'_> {
+    /// Passes the propose stage of a traced request, and links its ID to the trace.
+    pub(super) async fn trace_proposal(&self, ctx: Option<Ctx>, data: impl FnOnce() -> Bytes) {
+        let (m, Some(ctx)) = (self.m, ctx) else { return };
+        let span = m.sim.stage(&ctx, Stage::Propose, m.name()).await;
+        span.record_output(data);
+        span.record(|| Attribute::Propose { request_id: self.id, leader: m.is_leader() });
+        let next = span.ctx();
+        span.end();
+        m.sim.trace().link(self.id, next);
+    }
+
+    /// Enters the leader's append stage of a traced request, so that a hold can keep it from the log.
+    pub(super) async fn trace_append(&self, ctx: Option<Ctx>) {
+        let m = self.m;
+        let Some(ctx) = ctx.and_then(|_| m.sim.trace().linked(self.id)) else { return };
+        let lead = m.raft.lead.get();
+        let leader = m
+            .shared
+            .slot_of(m.cluster_id, lead)
+            .map_or_else(|| m.process.clone(), |slot| slot.process.clone());
+        m.known_leader().into_iter().for_each(|leader| m.sim.trace().record(ctx, leader));
+        let span = m.sim.stage(&ctx, Stage::Append, leader.name()).await;
+        m.shared.append_spans.borrow_mut().insert(self.id, (lead, span));
+    }
 }
 
 impl Drop for ProposalGuard<'_> {
@@ -55,6 +82,13 @@ impl Drop for ProposalGuard<'_> {
 }
 
 impl Member {
+    /// Registers a waiter for the result of applying the proposal `id`.
+    pub(super) fn register_proposal(&self, id: u64) -> (ProposalGuard<'_>, oneshot::Receiver<ApplyResult>) {
+        let (tx, rx) = oneshot::channel();
+        self.wait.borrow_mut().insert(id, tx);
+        (ProposalGuard { m: self, id, pending: false }, rx)
+    }
+
     /// Proposes a request without a user identity.
     pub(crate) async fn raft_request(&self, ctx: Option<Ctx>, req: InternalRaftRequest) -> ApplyResult {
         self.raft_request_as(&AuthInfo::default(), ctx, req).await
@@ -98,34 +132,16 @@ impl Member {
         if data.len() as u64 > self.config.max_request_bytes {
             return Err(errors::REQUEST_TOO_LARGE.into());
         }
-        let (tx, mut rx) = oneshot::channel();
-        self.wait.borrow_mut().insert(id, tx);
-        let mut waiting = ProposalGuard { m: self, id, pending: false };
+        let (mut waiting, mut rx) = self.register_proposal(id);
         let start = self.sim.now();
-        if let Some(ctx) = &ctx {
-            let span = self.sim.stage(ctx, Stage::Propose, self.name()).await;
-            span.record_output(|| data.clone());
-            span.record(|| Attribute::Propose { request_id: id, leader: self.is_leader() });
-            let next = span.ctx();
-            span.end();
-            self.sim.trace().link(id, next);
-        }
+        waiting.trace_proposal(ctx, || data.clone()).await;
         let left = |m: &Member| (start + m.config.request_timeout()).since(m.sim.now());
         let known = self.raft.soft.until(|| self.raft.lead.get() != raft::NONE);
         if self.sim.timeout(left(self), known).await.is_err() {
             self.metrics.proposals_failed.inc();
             return Err(Status::new(Code::DeadlineExceeded, "context deadline exceeded"));
         }
-        if let Some(ctx) = ctx.and_then(|_| self.sim.trace().linked(id)) {
-            let lead = self.raft.lead.get();
-            let leader = self
-                .shared
-                .slot_of(self.cluster_id, lead)
-                .map_or_else(|| self.process.clone(), |slot| slot.process.clone());
-            self.known_leader().into_iter().for_each(|leader| self.sim.trace().record(ctx, leader));
-            let span = self.sim.stage(&ctx, Stage::Append, leader.name()).await;
-            self.shared.append_spans.borrow_mut().insert(id, (lead, span));
-        }
+        waiting.trace_append(ctx).await;
         if let Err(e) = self.node.borrow_mut().propose(data) {
             self.metrics.proposals_failed.inc();
             return Err(Status::new(Code::Unknown, e.to_string()));

@@ -367,7 +367,10 @@ impl Shared {
         if trace.detail() == sim::Detail::Off {
             return None;
         }
-        let id = request_id(e.payload())?;
+        let id = match e.r#type {
+            wire::raftpb::ENTRY_CONF_CHANGE => wire::raftpb::ConfChange::decode(e.payload()).ok()?.id,
+            _ => request_id(e.payload())?,
+        };
         trace.linked(id).map(|ctx| (id, ctx))
     }
 }
