@@ -14,15 +14,18 @@ pub struct Props {
     pub resource: AttrValue,
     /// The cluster has to be resumed for the API server to restart.
     pub paused: bool,
+    /// What to say once the resource's new writes are encrypted.
+    #[prop_or_default]
+    pub done: Option<AttrValue>,
 }
 
-/// Renders nothing if the resource's new writes are encrypted already.
+/// Renders no button if the resource's new writes are encrypted already.
 #[component(TurnOnEncryption)]
 pub fn turn_on_encryption(props: &Props) -> Html {
     let Some(current) = use_query(Some(query::encryption(None))).found() else { return Html::default() };
     let (ui, resource, paused) = (props.ui.clone(), props.resource.clone(), props.paused);
     let label = match TurnOn::plan(&current, &resource) {
-        TurnOn::Done => return Html::default(),
+        TurnOn::Done => return html! { if let Some(text) = &props.done { <p role="status">{ text }</p> } },
         TurnOn::Configure(_) => ui.t.s("encryption.open"),
         TurnOn::Edit => ui.t.s("encryption.configure"),
     };

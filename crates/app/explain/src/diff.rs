@@ -117,8 +117,7 @@ fn changed_leaves(old: &Json, new: &Json) -> BTreeSet<String> {
     before.keys().chain(after.keys()).filter(differs).cloned().collect()
 }
 
-/// Returns the difference between two objects, and the paths of the changed fields. The folded fields are among those
-/// only if nothing else changed.
+/// Returns the difference between two objects, and the paths of the changed fields other than the folded ones.
 pub(crate) fn between(old: &Json, new: &Json) -> (Diff, BTreeSet<String>) {
     let folded = FOLDED.into_iter().filter(|(path, _)| old.at(path) != new.at(path));
     let folded: Vec<_> = folded
@@ -126,9 +125,8 @@ pub(crate) fn between(old: &Json, new: &Json) -> (Diff, BTreeSet<String>) {
         .collect();
     let (mut old, mut new) = (without_folded(old), without_folded(new));
     remove_equal(&mut old, &mut new);
-    let mut changed = changed_leaves(&old, &new);
+    let changed = changed_leaves(&old, &new);
     if changed.is_empty() {
-        changed.extend(folded.iter().map(|line| line.path.clone()));
         return (Diff { lines: folded, omitted: 0 }, changed);
     }
     let (before, after) = (lines(&old), lines(&new));
@@ -204,7 +202,7 @@ mod tests {
         );
         let (diff, changed) =
             between(&json(r#"{"metadata":{}}"#), &json(r#"{"metadata":{"managedFields":[1]}}"#));
-        assert_eq!((text(&diff), changed.len()), (vec!["~metadata.managedFields".to_owned()], 1));
+        assert_eq!((text(&diff), changed.len()), (vec!["~metadata.managedFields".to_owned()], 0));
         let (diff, changed) = between(&old, &new);
         let expected = [
             "+metadata: {}",

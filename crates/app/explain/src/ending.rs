@@ -22,6 +22,11 @@ pub(crate) fn handled(t: &TraceRecord) -> Option<u16> {
     find!(t.spans_of(Stage::Http).next()?.attributes, Attribute::Handled(code) => *code)
 }
 
+/// Reports whether the API server gave up because the client had gone.
+pub(crate) fn is_disconnected(t: &TraceRecord) -> bool {
+    t.spans_of(Stage::Http).any(|span| span.attributes.0.contains(&Attribute::Disconnected))
+}
+
 /// Returns a `Status` reason, or the code's reason phrase if it has none, as an error from etcd does.
 pub(crate) fn reason_or_phrase(code: u16, reason: &str) -> String {
     if reason.is_empty() { wire::http::reason(code) } else { reason }.to_owned()
@@ -31,7 +36,11 @@ pub(crate) fn reason_or_phrase(code: u16, reason: &str) -> String {
 pub(crate) fn failure(t: &TraceRecord) -> Option<Failure> {
     let (client, response) = (client(t), response(t));
     if let Some(error) = client.and_then(|span| span.attributes.error()) {
-        return Some(Failure::Connection(error.to_owned()));
+        let lost = t.spans_of(Stage::Http).next().is_some() && handled(t).is_none();
+        return Some(if lost { Failure::ServerLost } else { Failure::Connection(error.to_owned()) });
+    }
+    if is_disconnected(t) {
+        return Some(Failure::Cancelled);
     }
     let left = client.and_then(|span| span.end);
     let status = |code, reason: &str, message: &str| match message.contains(NO_SPACE.text) {

@@ -7,8 +7,8 @@ use crate::walk::Walk;
 use crate::{ending, summary};
 use apimachinery::json::Json;
 use protocol::explanation::{
-    Action, AdmissionSummary, Change, Explanation, Failure, NoWrite, Outcome, Source, Subject, Summary,
-    Verdict, WriteKind,
+    Action, AdmissionSummary, Change, Effect, Explanation, Failure, NoWrite, Outcome, Source, Subject,
+    Summary, Verdict, WriteKind,
 };
 use protocol::query::Pipeline;
 use trace::{Attribute, Phase, Stage, StorageOp, StorageResult, find};
@@ -45,6 +45,8 @@ fn may_be_applied(walk: &Walk, failure: &Failure) -> bool {
     let timed_out = match failure {
         Failure::Status { code, reason, .. } => *code == 504 || reason == "DeadlineExceeded",
         Failure::NoSpace(_) | Failure::Unhandled => false,
+        // etcdctl records only the errors that keep it from sending.
+        Failure::Connection(_) if walk.steps.pipeline.is_direct() => false,
         Failure::Connection(_) | Failure::Cancelled | Failure::ServerLost => true,
     };
     match walk.steps.pipeline {
@@ -150,6 +152,7 @@ fn etcd_change(walk: &Walk, e: &Explanation) -> Change {
     match method(e) {
         "Put" if walk.t.request.verb() == "put" => Change::Put,
         "DeleteRange" if let Some(response) = deleted() => Change::KeysDeleted(response.deleted),
+        "LeaseRevoke" => Change::LeaseRevoked,
         "Txn" if let Some(succeeded) = succeeded(walk, e) => Change::Txn(succeeded),
         _ => Change::Other,
     }
@@ -179,6 +182,9 @@ fn not_written(walk: &Walk, action: Action) -> Option<NoWrite> {
     let unchanged =
         storage.is_some_and(|all| all.contains(&Attribute::StorageResult(StorageResult::Unchanged)));
     let admitted = walk.spans(Phase::Admission).next().is_some();
+    let listed =
+        |span: &sim::SpanRecord| find!(span.attributes, Attribute::Served { items: Some(1..), .. } => ());
+    let matched = walk.spans(Phase::Admission).find_map(listed).is_some();
     // A delete has its options in the body.
     let evicted = !walk.t.spans.iter().any(sim::SpanRecord::has_payload);
     let body = summary::request_body(walk.t).and_then(|body| inspect::decode::object_json(&body).ok()?);
@@ -188,6 +194,7 @@ fn not_written(walk: &Walk, action: Action) -> Option<NoWrite> {
         _ if dry_run => Some(NoWrite::DryRun),
         Action::Delete | Action::Evict | Action::DeleteCollection if evicted => None,
         Action::Delete | Action::Evict if admitted => Some(NoWrite::AlreadyTerminating),
+        Action::DeleteCollection if matched => Some(NoWrite::AlreadyTerminating),
         Action::DeleteCollection => Some(NoWrite::NoMatch),
         _ => unchanged.then_some(NoWrite::Unchanged),
     }
@@ -208,6 +215,11 @@ fn read(walk: &Walk, e: &Explanation) -> Option<Outcome> {
 }
 
 fn etcd_without_revision(walk: &Walk, e: &Explanation) -> Option<Outcome> {
+    if let Some(Summary::Store(store)) = e.summary(Phase::Store)
+        && let Effect::Compacted(revision) = store.effect
+    {
+        return Some(Outcome::NotWritten(NoWrite::Compacted(revision)));
+    }
     Some(match (method(e), e.summary(Phase::Range), e.summary(Phase::Replicate)) {
         ("Watch", ..) => Outcome::WatchOpened,
         ("Txn", ..) => Outcome::NotWritten(NoWrite::Txn(succeeded(walk, e)?)),

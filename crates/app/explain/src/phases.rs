@@ -90,6 +90,8 @@ pub(crate) fn state(walk: &Walk, phase: Phase, undecided: bool) -> PhaseState {
             walk.caused(Stage::Commit).chain(walk.caused(Stage::Apply)).any(|span| span.passed)
         }
         Phase::Store => walk.last(phase, Stage::Mvcc).is_some_and(|span| span.passed),
+        // What an API server makes of the event does not concern the request that caused it.
+        Phase::Notify => walk.step(phase, Stage::EtcdWatch).is_some_and(|step| !steps.passed[step].failed),
         _ => walk.last_step(phase).is_some_and(|step| !steps.passed[step].failed),
     };
     match phase {

@@ -20,7 +20,7 @@ use sim::{Duration, SpanId, SpanRecord, Time, TraceRecord};
 use std::collections::BTreeMap;
 use trace::{Attribute, MvccResult, Phase, Request, Stage, StorageResult, find};
 use wire::Message;
-use wire::etcdserverpb::{RangeRequest, TxnRequest};
+use wire::etcdserverpb::{MemberListRequest, RangeRequest, TxnRequest};
 
 /// A message that has not arrived after this long is no longer expected.
 const IN_TRANSIT: Duration = Duration::from_millis(100);
@@ -193,7 +193,7 @@ pub(crate) fn wrote(span: &SpanRecord) -> bool {
 }
 
 /// Reports whether a stage recorded an error, or ended without its result.
-fn has_failed(span: &SpanRecord) -> bool {
+pub(crate) fn has_failed(span: &SpanRecord) -> bool {
     let attributes = &span.attributes;
     let complete = match span.stage {
         Some(Stage::ReadIndex) => {
@@ -331,7 +331,9 @@ fn first_etcd_stage(etcdctl: &SpanRecord) -> Option<Stage> {
             txn if mvcc::txn::is_readonly(&txn) => read(mvcc::txn::is_serializable(&txn)),
             _ => Stage::Propose,
         },
-        "Put" | "DeleteRange" | "Compact" | "LeaseGrant" | "LeaseRevoke" => Stage::Propose,
+        "Put" | "DeleteRange" | "Compact" | "LeaseGrant" | "LeaseRevoke" | "Alarm" => Stage::Propose,
+        "MemberAdd" | "MemberRemove" | "MemberUpdate" | "MemberPromote" => Stage::Propose,
+        "MemberList" if MemberListRequest::decode(request).ok()?.linearizable => Stage::ReadIndex,
         "Watch" => Stage::EtcdWatch,
         _ => Stage::TxnResponse,
     })
@@ -356,6 +358,12 @@ fn failing_step(t: &TraceRecord, line: &[&SpanRecord], steps: &[RequestStep]) ->
     };
     // The last step before the response. Only if that is in the same phase does an earlier failure still count.
     let last = steps.iter().rposition(|step| step.stage != Stage::Response)?;
+    // Raft carries on without the client, so only the response is missing.
+    if failure.is_interruption()
+        && steps[..=last].iter().any(|step| step.stage == Stage::Propose && step.phase == Phase::Replicate)
+    {
+        return response;
+    }
     let explains = |i: &usize| {
         let by_code = find!(line[*i].attributes,
             Attribute::Range(range) => range.returned == 0 && code == 404,
@@ -368,7 +376,11 @@ fn failing_step(t: &TraceRecord, line: &[&SpanRecord], steps: &[RequestStep]) ->
     };
     // Between its stages, the server also rejects options, preconditions and unknown resources.
     let decides = match steps[last].phase {
-        Phase::Request | Phase::Admission | Phase::Route => !matches!(failure, Failure::Cancelled),
+        // The server stops its work when it notices the disconnect.
+        _ if failure == Failure::Cancelled => {
+            ending::is_disconnected(t) && line.iter().all(|span| span.passed)
+        }
+        Phase::Request | Phase::Admission | Phase::Route => true,
         Phase::Replicate => true,
         _ => false,
     };

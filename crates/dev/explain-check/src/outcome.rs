@@ -79,10 +79,10 @@ fn response(case: &Case) -> Verdict {
     let full = message.is_some_and(|message| message.contains("database space exceeded"));
     ensure!(!full || matches!(failure, Some(Failure::NoSpace(_))), "the quota is not mentioned");
     if let (Outcome::NotWritten(NoWrite::AlreadyTerminating), Some(body)) = (outcome, &case.body) {
-        ensure!(
-            body.str_at("kind") == "Status" || body.at("metadata.deletionTimestamp").is_some(),
-            "not terminating"
-        );
+        let objects =
+            if body.at("items").is_some() { body.items_at("items") } else { std::slice::from_ref(body) };
+        let is_marked = |object: &Json| object.at("metadata.deletionTimestamp").is_some();
+        ensure!(body.str_at("kind") == "Status" || objects.iter().all(is_marked), "not terminating");
     }
     Ok(())
 }
@@ -115,6 +115,7 @@ fn stored(case: &Case, change: &Change, write: &Write) -> Verdict {
         }
         Change::Put => !row.tombstone && write.rows.len() == 1,
         Change::KeysDeleted(n) => write.rows.len() as i64 == *n && write.rows.iter().all(|row| row.tombstone),
+        Change::LeaseRevoked => write.rows.iter().all(|row| row.tombstone),
         Change::Txn(_) | Change::Other => true,
     };
     ensure!(

@@ -83,6 +83,14 @@ fn written(case: &Case, summary: &Summary, write: &Write) -> Verdict {
     let row = &write.rows[0];
     let (value, encrypted) = (&row.kv.value, row.kv.value.starts_with(b"k8s:enc:"));
     match summary {
+        Summary::Store(store) => {
+            ensure!(store.more_rows + 1 == write.rows.len(), "the revision has {} rows", write.rows.len());
+            let previous = case.history.previous(write, &row.kv.key).map(|row| row.kv.mod_revision);
+            let shown = store.history.iter().rev().nth(1).copied().flatten();
+            // The history lacks what was compacted before the check began, and a tombstone has no revision.
+            let is_comparable = shown.is_some() && previous.is_some_and(|n| n > 0);
+            ensure!(!is_comparable || shown == previous, "the key's previous revision is {previous:?}");
+        }
         Summary::Key(key) => ensure!(row.kv.key == key.key, "the row is not at {}", key.key),
         Summary::Encode(codec) => {
             ensure!(!codec.unchanged, "the bytes are said to be unchanged");
@@ -125,10 +133,7 @@ fn written(case: &Case, summary: &Summary, write: &Write) -> Verdict {
                 && changed_leaves(&old, &read) == 0
             {
                 let changed = changed_leaves(&old, &new);
-                ensure!(
-                    changed == n as usize || changed == 0 && n <= 2,
-                    "{changed} fields of the row changed"
-                );
+                ensure!(changed == n as usize, "{changed} fields of the row changed");
             }
         }
         _ => {}

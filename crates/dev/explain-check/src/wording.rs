@@ -5,6 +5,8 @@ use i18n::{Lang, T, answer};
 use protocol::explanation::{PhaseState, Summary};
 use std::collections::BTreeSet;
 use trace::{Attribute, StorageOp, StrategyStep};
+use wire::Message;
+use wire::etcdserverpb::InternalRaftRequest;
 
 pub fn check(case: &Case) -> Verdict {
     let [en, ko, ja] = Lang::ALL.map(|lang| texts(T(lang), case));
@@ -107,7 +109,7 @@ fn is_supported(case: &Case, before: &str, word: &str, after: &str) -> bool {
     };
     match (before.to_lowercase().as_str(), after) {
         ("revision" | "mod_revision" | "resourceversion", _) => {
-            has(revisions) || is_stored(case, n) || in_message()
+            has(revisions) || is_stored(case, n) || in_message() || is_compaction_to(case, word)
         }
         ("entry" | "index", _) => has(indexes) || in_message(),
         (_, "byte" | "bytes") => {
@@ -118,12 +120,22 @@ fn is_supported(case: &Case, before: &str, word: &str, after: &str) -> bool {
         // These are derived, and are compared with the store and the response where they are summarized.
         (
             _,
-            "field" | "fields" | "more" | "client" | "clients" | "attempts" | "earlier" | "ns" | "s" | "of"
-            | "and",
+            "field" | "fields" | "changed" | "more" | "client" | "clients" | "watcher" | "watchers"
+            | "attempts" | "earlier" | "ns" | "s" | "of" | "and",
         ) => true,
-        ("take" | "attempt" | "deleted" | "marked", _) | (_, "calls") => true,
+        ("take" | "attempt" | "deleted" | "marked", _) | (_, "calls" | "Range") => true,
+        (_, "keys") if case.t.spans_of(trace::Stage::Range).count() > 1 => true,
+        (_, "objects") if case.t.spans_of(trace::Stage::Deserialize).count() > 1 => true,
         _ => is_size() || is_quoted(case, &n.to_string()),
     }
+}
+
+fn is_compaction_to(case: &Case, revision: &str) -> bool {
+    let requests =
+        case.proposals().into_iter().filter_map(|entry| InternalRaftRequest::decode(entry.clone()).ok());
+    requests
+        .filter_map(|request| request.compaction)
+        .any(|compaction| compaction.revision.to_string() == revision)
 }
 
 /// Reports whether a cached object that the request read can have this resourceVersion.

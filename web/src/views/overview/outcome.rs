@@ -1,6 +1,6 @@
 //! The line above the diagram: what came of the request, or what it is doing.
 
-use protocol::explanation::Outcome;
+use protocol::explanation::{Change, Outcome};
 use protocol::query::ClientFilter;
 use yew::prelude::*;
 
@@ -33,6 +33,7 @@ pub fn outcome_line(props: &Props) -> Html {
     let (tone, mark) = match &explanation.outcome {
         Outcome::InProgress => (None, ""),
         Outcome::Unknown { .. } | Outcome::StoredDespiteFailure { .. } => (Some("uncertain"), "? "),
+        Outcome::Stored { change: Change::Terminating { .. }, .. } => (None, ""),
         outcome if outcome.is_failure() => (Some("failed"), "✕ "),
         _ => (Some("succeeded"), "✓ "),
     };

@@ -1,7 +1,7 @@
 //! Admission: what changed between the request and the object that is stored, and whether it was accepted.
 
 use crate::request_trace::info;
-use crate::steps::wrote;
+use crate::steps::{has_failed, wrote};
 use crate::walk::Walk;
 use crate::{diff, ending, subject};
 use apimachinery::catalog::{self, Gvr};
@@ -112,10 +112,10 @@ fn result(walk: &Walk) -> Option<Json> {
 fn comparable(walk: &Walk, old: &Json, new: Json) -> Option<Json> {
     let has_version = |object: &Json| object.at("apiVersion") == old.at("apiVersion");
     let converted = || parse(walk.last(Phase::Encode, Stage::Convert)?.output());
-    // A custom resource is read as it is stored, and converting it to the storage version can prune fields.
+    // A custom resource is read as it is stored, and converting it to the storage version can change it.
     let info = info(walk.t)?;
     if catalog::by_gvr(&Gvr::new(&info.group, &info.version, &info.resource)).is_none()
-        && let Some(stored) = converted().filter(|stored| stored.at("apiVersion") != new.at("apiVersion"))
+        && let Some(stored) = converted().filter(|stored| !has_version(stored) || !has_version(&new))
     {
         return Some(stored);
     }
@@ -157,7 +157,9 @@ fn creation(walk: &Walk) -> Vec<AdmissionStep> {
             next.remove_at("metadata.managedFields");
         }
         let (diff, changed) = diff::between(&object, &next);
-        let fields = changed.into_iter().filter(|path| counted.insert(path.clone())).count() as u32;
+        // A pruned field has changed, but is not set.
+        let set = changed.into_iter().filter(|path| next.at(path).is_some());
+        let fields = set.filter(|path| counted.insert(path.clone())).count() as u32;
         if !diff.lines.is_empty() {
             steps.push(AdmissionStep { actor, fields, diff });
         }
@@ -166,16 +168,37 @@ fn creation(walk: &Walk) -> Vec<AdmissionStep> {
     steps
 }
 
+/// Returns the `Status` of an error response with `code`; null for any other response.
+fn error_status(walk: &Walk, code: u16) -> Json {
+    let matches = matches!(ending::failure(walk.t), Some(Failure::Status { code: sent, .. }) if sent == code);
+    let body = ending::response(walk.t).and_then(SpanRecord::output).filter(|_| matches);
+    body.and_then(|body| inspect::decode::object_json(body).ok()?).unwrap_or_default()
+}
+
 /// Returns the causes of a 422 response.
 pub(crate) fn field_errors(walk: &Walk) -> Vec<FieldError> {
-    let invalid = matches!(ending::failure(walk.t), Some(Failure::Status { code: 422, .. }));
-    let body = ending::response(walk.t).and_then(SpanRecord::output).filter(|_| invalid);
-    let status = body.and_then(|body| inspect::decode::object_json(body).ok()?).unwrap_or_default();
+    let status = error_status(walk, 422);
+    // Upstream prints a missing path as `<nil>`, and an empty one as `[]`.
+    let is_path = |field: &&str| !["<nil>", "[]"].contains(field);
     let error = |cause: &Json| FieldError {
-        field: Some(cause.str_at("field")).filter(|field| *field != "<nil>").unwrap_or_default().to_owned(),
+        field: Some(cause.str_at("field")).filter(is_path).unwrap_or_default().to_owned(),
         message: diff::shorten(cause.str_at("message"), 400),
     };
     status.items_at("details.causes").iter().map(error).collect()
+}
+
+fn has_field_conflict(walk: &Walk) -> bool {
+    let status = error_status(walk, 409);
+    status.items_at("details.causes").iter().any(|cause| cause.str_at("reason") == "FieldManagerConflict")
+}
+
+/// Reports whether the server's error follows from a failed read, of the object or of one that a plugin needs.
+fn could_not_read(walk: &Walk) -> bool {
+    let reads = |span: &&SpanRecord| {
+        matches!(span.stage, Some(Stage::ReadIndex | Stage::Range | Stage::Decrypt | Stage::Deserialize))
+    };
+    matches!(ending::failure(walk.t), Some(Failure::Status { code: 500.., .. }))
+        && walk.t.spans.iter().rfind(reads).is_some_and(has_failed)
 }
 
 fn verdict(walk: &Walk) -> Verdict {
@@ -210,8 +233,11 @@ fn verdict(walk: &Walk) -> Verdict {
     // After a conflict with the cached object, the read from etcd can fail in its own way.
     let is_conflict = !matches!(ending::failure(walk.t), Some(Failure::Status { code, .. }) if code != 409);
     match stated {
+        Some(Verdict::Conflict { .. }) if !is_conflict && could_not_read(walk) => Verdict::ReadFailed,
         Some(Verdict::Conflict { .. }) if !is_conflict => Verdict::Rejected,
         Some(verdict) => verdict,
+        None if has_field_conflict(walk) => Verdict::FieldConflict,
+        None if errors.is_empty() && could_not_read(walk) => Verdict::ReadFailed,
         None if errors.is_empty() => Verdict::Rejected,
         None => {
             let count = errors.len();

@@ -12,6 +12,7 @@ pub(super) fn of(walk: &Walk) -> Option<NotifySummary> {
         revision: find!(sent.attributes, Attribute::EtcdWatchSent { revision, .. } => *revision)?,
         deleted: row.is_some_and(|row| row.version == 0)
             || txn.is_some_and(|span| span.attributes.0.contains(&Attribute::ClientTxn(TxnKind::Delete))),
+        unreadable: walk.spans(Phase::Notify).any(|span| span.attributes.error().is_some()),
         ..NotifySummary::default()
     };
     let stages = [Stage::EtcdWatch, Stage::WatchCache, Stage::Watcher].into_iter();
@@ -24,9 +25,15 @@ pub(super) fn of(walk: &Walk) -> Option<NotifySummary> {
                     notify.filtered += watchers - receivers;
                 }
                 Attribute::Watcher { event_type, client, .. } => {
-                    let receiver = Receiver { client: client.clone(), event_type: event_type.to_string() };
-                    if !notify.receivers.contains(&receiver) {
-                        notify.receivers.push(receiver);
+                    let is_same =
+                        |known: &&mut Receiver| known.client == *client && known.event_type == *event_type;
+                    match notify.receivers.iter_mut().find(is_same) {
+                        Some(known) => known.watches += 1,
+                        None => notify.receivers.push(Receiver {
+                            client: client.clone(),
+                            event_type: event_type.to_string(),
+                            watches: 1,
+                        }),
                     }
                 }
                 _ => {}

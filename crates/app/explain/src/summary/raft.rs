@@ -113,7 +113,10 @@ pub(super) fn replicate(walk: &Walk) -> Option<ReplicateSummary> {
         for span in appends.iter().filter(|span| span.passed && leader(span) == Some((name, term))) {
             if followers.insert(&span.process) {
                 let late = quorum.is_some() && span.start_event > wait.end_event;
-                let node = b.node(&span.process, column + 1 + usize::from(late), NodeKind::Appends);
+                let counts =
+                    quorum.is_none_or(|(members, _)| members.iter().any(|member| *member == *span.process));
+                let kind = if counts { NodeKind::Appends } else { NodeKind::AppendsUncounted };
+                let node = b.node(&span.process, column + 1 + usize::from(late), kind);
                 b.send(MessageKind::Append { term }, source, node);
             }
         }
@@ -134,7 +137,7 @@ pub(super) fn replicate(walk: &Walk) -> Option<ReplicateSummary> {
                     .into_iter()
                     .for_each(|n| b.send(MessageKind::AppendAck, n, commits));
             }
-        } else if Some(i) == last && (wait.end.is_some() || walk.failing_phase().is_some()) {
+        } else if Some(i) == last && (wait.end.is_some() || walk.failing_phase() == Some(Phase::Replicate)) {
             b.node(&wait.process, column + 2, NodeKind::NoQuorum);
         }
     }

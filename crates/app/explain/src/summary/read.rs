@@ -7,14 +7,26 @@ use trace::{Attribute, Phase, RangeRead, ReadSource, Stage, find};
 pub(super) fn route(walk: &Walk) -> Option<RouteSummary> {
     let span = walk.last(Phase::Route, Stage::Route)?;
     let reason = find!(span.attributes, Attribute::Route(reason) => *reason)?;
-    Some(RouteSummary { reason, key: super::request::key(walk, span) })
+    Some(RouteSummary {
+        reason,
+        more_pages: span.attributes.0.contains(&Attribute::MorePages),
+        key: super::request::key(walk, span),
+    })
 }
 
 pub(super) fn range(walk: &Walk) -> Option<RangeSummary> {
     let span = walk.last(Phase::Range, Stage::Range)?;
     let read = find!(span.attributes, Attribute::Range(read) => RangeRead::clone(read));
     let of_txn = find!(span.attributes, Attribute::TxnResult { revision, .. } => *revision);
+    // The steps of a list's earlier requests are folded into Route, where a single key can also have been read.
+    let ranges = [Phase::Route, Phase::Range].into_iter().flat_map(|phase| walk.spans(phase));
+    let ranges = ranges.filter_map(|span| find!(span.attributes, Attribute::Range(read) => read));
+    let returned: Vec<_> =
+        ranges.filter(|read| !read.range_end.is_empty()).map(|read| read.returned).collect();
+    let pages = (returned.len() > 1).then(|| (returned.len(), returned.iter().sum()));
     Some(RangeSummary {
+        pages,
+        compacted: span.attributes.error() == Some(wire::rpc::errors::COMPACTED.text),
         member: span.process.to_string(),
         revision: read.as_ref().map(|read| read.read_revision).or(of_txn)?,
         read,

@@ -28,12 +28,16 @@ pub(super) fn http(walk: &Walk) -> Option<RequestSummary> {
     let attributes = |stage| walk.last(Phase::Request, stage).map(|span| &span.attributes);
     let authn = attributes(Stage::Authn)
         .and_then(|all| find!(all, Attribute::Authn { method, user, groups } => (method, user, groups)));
+    let impersonated = attributes(Stage::Authz)
+        .and_then(|all| find!(all, Attribute::Impersonated { user, groups } => (user, groups)));
+    let groups = impersonated.map(|(_, groups)| groups).or(authn.map(|(.., groups)| groups));
     Some(RequestSummary {
+        impersonated: impersonated.map(|(user, _)| user.clone()),
         method: t.request.verb().to_owned(),
         path: t.request.path().to_owned(),
         info: info(t).cloned(),
         user: authn.map(|(method, user, _)| (user.clone(), *method)),
-        privileged: authn.is_some_and(|(.., groups)| groups.iter().any(|group| group == "system:masters")),
+        privileged: groups.is_some_and(|groups| groups.iter().any(|group| group == "system:masters")),
         authorized: attributes(Stage::Authz)
             .and_then(|all| find!(all, Attribute::Authz { allowed, reason } => (*allowed, reason.clone()))),
         body: request_body(t).map(|bytes| body(&bytes)),

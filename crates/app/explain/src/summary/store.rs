@@ -50,19 +50,34 @@ pub(super) fn of(walk: &Walk) -> Option<StoreSummary> {
         MvccResult::Unchanged if request.txn.is_some() => reported().map(|response| response.succeeded),
         _ => None,
     };
+    let compacted = request.compaction.as_ref().map(|compaction| Effect::Compacted(compaction.revision));
+    // A tombstone stores only its key.
+    let row = row(span.output()).map(|row| Row { mod_revision: revision, ..row });
     Some(StoreSummary {
+        history: row.as_ref().map(|row| history(row, expected.filter(|n| *n > 0))).unwrap_or_default(),
+        more_rows: find!(span.attributes, Attribute::Rows(rows) => rows - 1).unwrap_or(0),
         transaction: Transaction { succeeded, ..transaction(request, kind.is_some()) },
         guard: kind.map(|kind| (kind, expected.unwrap_or(0))),
         effect: match result {
-            MvccResult::Txn { .. } | MvccResult::Written => {
-                // A tombstone stores only its key.
-                let row = row(span.output()).map(|row| Row { mod_revision: revision, ..row });
-                Effect::Revision { revision, row }
-            }
-            MvccResult::Unchanged => Effect::Unchanged(revision),
+            MvccResult::Txn { .. } | MvccResult::Written => Effect::Revision { revision, row },
+            MvccResult::Unchanged => compacted.unwrap_or(Effect::Unchanged(revision)),
             MvccResult::Failed(_) => Effect::Failed,
         },
     })
+}
+
+/// Returns what a row, and the revision that it replaced, show of its key's revisions since the key was created.
+fn history(row: &Row, previous: Option<i64>) -> Vec<Option<i64>> {
+    let (created, own) = (Some(row.create_revision), Some(row.mod_revision));
+    match (row.version, previous) {
+        (0, None) => vec![None, own],
+        (0, _) => vec![None, previous, own],
+        (1, _) => vec![own],
+        (2, _) => vec![created, own],
+        (_, None) => vec![created, None, own],
+        (3, _) => vec![created, previous, own],
+        _ => vec![created, None, previous, own],
+    }
 }
 
 /// Writes a request as pseudocode. With `one_key`, the key that Key has already shown is only called `key`.
@@ -130,4 +145,15 @@ fn comparison(compare: &Compare, key: &str) -> String {
         None => "0".to_owned(),
     };
     format!("{target}({key}) {operator} {value}")
+}
+
+#[test]
+fn a_history_marks_the_revisions_that_it_leaves_out() {
+    let of = |version, previous| {
+        let row = Row { key: "k".into(), create_revision: 2, mod_revision: 9, version, value_bytes: 0 };
+        let names = history(&row, previous).into_iter().map(|n| n.map_or("…".into(), |n| n.to_string()));
+        names.collect::<Vec<_>>().join(" ")
+    };
+    assert_eq!([of(2, None), of(3, Some(7)), of(3, None)], ["2 9", "2 7 9", "2 … 9"]);
+    assert_eq!([of(4, Some(7)), of(0, Some(7))], ["2 … 7 9", "… 7 9"]);
 }

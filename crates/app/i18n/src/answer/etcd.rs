@@ -58,8 +58,10 @@ pub(super) fn store(t: T, store: &StoreSummary, failure: Option<&Failure>) -> An
     // Of a range, or of several operations, only the first row is known.
     let txn = &store.transaction;
     let single = if txn.succeeded == Some(false) { &txn.failure } else { &txn.success }.len() == 1;
+    // Only the revocation of a lease creates a revision without naming keys.
+    let revokes = *txn == Default::default();
     match (&store.effect, store.guard) {
-        (Effect::Revision { revision, row: Some(row) }, guard) if single && row.version == 0 => {
+        (Effect::Revision { revision, row: Some(row) }, guard) if (single || revokes) && row.version == 0 => {
             let lead = if guard.is_some() { "answer.store.tombstone" } else { "answer.store.tombstones" };
             Answer::new(at(lead, *revision), t.s("answer.store.kept"))
         }
@@ -78,6 +80,9 @@ pub(super) fn store(t: T, store: &StoreSummary, failure: Option<&Failure>) -> An
             Answer::new(t.s("answer.store.compare"), at("answer.store.modified", expected))
         }
         (Effect::Unchanged(revision), None) => Answer::new(at("answer.store.unchanged", *revision), ""),
+        (Effect::Compacted(revision), _) => {
+            Answer::new(at("answer.store.compacted", *revision), t.s("answer.store.compacted.rest"))
+        }
         (Effect::Failed, _) => {
             let no_space = matches!(failure, Some(Failure::NoSpace(_)));
             let lead = if no_space { "answer.store.no-space" } else { "answer.store.refused" };
@@ -97,6 +102,13 @@ pub(super) fn read_index(t: T, read: &ReadIndexSummary) -> Answer {
 
 pub(super) fn range(t: T, range: &RangeSummary, failure: Option<&Failure>) -> Option<Answer> {
     let at = |key, revision: i64| t.say(key, &[("revision", &revision)]);
+    if range.compacted {
+        return Some(Answer::new(at("answer.range.compacted", range.revision), ""));
+    }
+    if let Some(read) = range.read.as_ref().filter(|read| read.read_revision > read.store_revision) {
+        let rest = at("answer.range.store", read.store_revision);
+        return Some(Answer::new(at("answer.range.future", range.revision), rest));
+    }
     if failure.is_some_and(|failure| !matches!(failure, Failure::Status { code: 404, .. })) {
         return None;
     }
@@ -104,9 +116,13 @@ pub(super) fn range(t: T, range: &RangeSummary, failure: Option<&Failure>) -> Op
         return Some(Answer::new(at("answer.range.txn", range.revision), t.s("answer.range.txn.rest")));
     };
     let stale = if read.serializable { t.s("answer.range.serializable") } else { "" };
-    let history = read.index.as_ref().filter(|_| read.range_end.is_empty() && read.count == 1);
+    let history = read.index.as_ref().filter(|_| read.range_end.is_empty() && read.returned == 1);
     let (lead, rest) = match history.and_then(|history| Some((history, history.chosen?))) {
         _ if range.probe => (at("answer.range.probe", range.revision), t.s("answer.range.probe.rest").into()),
+        _ if let Some((calls, keys)) = range.pages => {
+            let rest = t.say("answer.range.pages", &[("n", &num(keys as u64)), ("calls", &calls)]);
+            (at("answer.range.many", range.revision), rest)
+        }
         Some((history, chosen)) => {
             let newest =
                 history.omitted.1 == 0 && history.revisions.last().is_some_and(|r| r.revision == chosen);

@@ -13,6 +13,7 @@ pub fn label(t: T, report: &PhaseReport) -> String {
     let result = match (report.state, &report.failure, &report.summary) {
         (PhaseState::Unused, ..) => Some(t.s("state.unused").into()),
         (_, Some(Failure::NoSpace(_)), _) => Some("NOSPACE".into()),
+        (_, Some(failure), _) if failure.is_interruption() => Some(t.s("label.interrupted").into()),
         (_, Some(_), Some(Summary::Replicate(replicate))) if replicate.index.is_some() => {
             Some(t.s("label.no-quorum").into())
         }
@@ -34,6 +35,7 @@ fn result(t: T, summary: &Summary) -> Option<String> {
         Summary::Rpc(rpc) => rpc.method.clone(),
         Summary::Admission(admission) => match (&admission.kind, admission.changed_fields()) {
             (WriteKind::Create, Some(n)) => count("label.added", n as usize),
+            (WriteKind::Update, Some(0)) if !admission.folded_changes().is_empty() => "metadata".into(),
             (WriteKind::Update, Some(0)) => t.s("label.unchanged").into(),
             (WriteKind::Update, Some(n)) => count("label.changed", n as usize),
             (WriteKind::MarkForDeletion { finalizers, .. }, _) if !finalizers.is_empty() => {
@@ -51,17 +53,21 @@ fn result(t: T, summary: &Summary) -> Option<String> {
         Summary::Replicate(replicate) => number("label.entry", &replicate.index?),
         Summary::Store(store) => match store.effect {
             Effect::Revision { revision, .. } => number("label.revision", &revision),
+            Effect::Compacted(_) => t.s("label.compaction").into(),
             Effect::Unchanged(_) | Effect::Failed => t.s("label.unchanged").into(),
         },
         Summary::Respond(respond) if respond.code == 0 => {
             if respond.reason == "OK" { "OK" } else { t.s("label.failure") }.into()
         }
         Summary::Respond(respond) => format!("HTTP {}", respond.code),
-        Summary::Notify(notify) => match notify.clients().len() + notify.direct {
-            0 if notify.caches > 0 => t.s("label.cache").into(),
-            0 => return None,
-            n => count("label.clients", n),
-        },
+        Summary::Notify(notify) => {
+            match notify.receivers.iter().map(|r| r.watches).sum::<usize>() + notify.direct {
+                0 if notify.unreadable => t.s("label.failure").into(),
+                0 if notify.caches > 0 => t.s("label.cache").into(),
+                0 => return None,
+                n => count("label.watchers", n),
+            }
+        }
         Summary::WatchCreated(watch) => number("label.revision", &watch.start_revision),
         Summary::Route(route) if route.reason.source() == ReadSource::Etcd => "etcd".into(),
         Summary::Route(_) => t.s("label.cache").into(),
@@ -73,7 +79,7 @@ fn result(t: T, summary: &Summary) -> Option<String> {
             _ => return None,
         },
         Summary::Range(range) => match range.read.as_ref().filter(|_| !range.probe) {
-            Some(read) => count("label.keys", read.count as usize),
+            Some(read) => count("label.keys", range.pages.map_or(read.returned, |(_, keys)| keys)),
             None => number("label.revision", &range.revision),
         },
         Summary::Cache(cache) if cache.read?.0 == CachePart::RingBuffer => {

@@ -8,7 +8,7 @@ mod server;
 pub use label::label;
 pub use server::earlier;
 
-use protocol::explanation::{DiskSummary, Explanation, PhaseReport, PhaseState, Summary};
+use protocol::explanation::{DiskSummary, Explanation, Failure, PhaseReport, PhaseState, Subject, Summary};
 use protocol::query::Form;
 use trace::Phase;
 
@@ -49,6 +49,7 @@ pub fn phase(t: T, e: &Explanation, report: &PhaseReport) -> Answer {
     let failure = report.failure.as_ref();
     // These phases can explain their own failure.
     let own = match (&report.summary, failure) {
+        (_, Some(failure)) if failure.is_interruption() => None,
         (Some(Summary::Admission(admission)), _) => server::admission(t, e, admission, failure.is_some()),
         (Some(Summary::Replicate(replicate)), _) => etcd::replicate(t, e, report, replicate),
         (Some(Summary::Store(store)), _) => Some(etcd::store(t, store, failure)),
@@ -82,7 +83,7 @@ pub fn phase(t: T, e: &Explanation, report: &PhaseReport) -> Answer {
 
 /// Answers for a phase whose summary does not.
 fn general(t: T, e: &Explanation, report: &PhaseReport) -> Answer {
-    use protocol::explanation::Outcome::WatchFailed;
+    use protocol::explanation::Outcome::{Responded, WatchFailed};
     let mut earlier = e.phases.iter().take_while(|other| other.phase != report.phase);
     let key = match (&report.failure, report.state, &e.outcome) {
         (Some(_), _, WatchFailed(code)) if report.phase == Phase::Cache => {
@@ -94,7 +95,15 @@ fn general(t: T, e: &Explanation, report: &PhaseReport) -> Answer {
                 t.s("answer.cache.expired.rest"),
             );
         }
-        (Some(_), _, WatchFailed(_)) => return Answer::new(outcome::sentence(t, e), ""),
+        (Some(Failure::Connection(_)), ..) if matches!(e.subject, Subject::Etcd { .. }) => {
+            return Answer::new(outcome::sentence(t, e), "");
+        }
+        (Some(_), _, WatchFailed(_)) => {
+            return Answer::new(outcome::sentence(t, e), "");
+        }
+        (Some(failure), ..) if failure.is_interruption() && report.phase != Phase::Respond => {
+            return Answer::new(t.s("answer.interrupted"), outcome::failure(t, failure, false));
+        }
         (Some(failure), ..) => {
             let stored = e
                 .outcome
@@ -106,6 +115,8 @@ fn general(t: T, e: &Explanation, report: &PhaseReport) -> Answer {
         (_, PhaseState::Pending, _) => "answer.pending",
         (_, PhaseState::Done | PhaseState::Failed, _) => "answer.done",
         _ if report.phase == Phase::Notify && e.outcome.stored_at().is_some() => "answer.unwatched",
+        // A follower passes the promotion of a learner to the leader in a request of its own.
+        (.., Responded(0)) if matches!(report.phase, Phase::Replicate | Phase::Store) => "answer.untraced",
         _ if earlier.any(|other| other.state == PhaseState::Failed) => "answer.unreached",
         _ => "answer.unused",
     };

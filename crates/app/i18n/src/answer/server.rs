@@ -2,8 +2,8 @@
 
 use protocol::explanation::{
     Action, AdmissionSummary, CacheSummary, CipherSummary, CodecSummary, Earlier, Explanation, Failure,
-    KeySummary, NotifySummary, Outcome, RequestSummary, RespondSummary, ResponseBody, RouteSummary, Subject,
-    Summary, Verdict, WriteKind,
+    KeySummary, NoWrite, NotifySummary, Outcome, RequestSummary, RespondSummary, ResponseBody, RouteSummary,
+    Subject, Summary, Verdict, WriteKind,
 };
 use protocol::query::Form;
 use trace::{CachePart, Phase, ProviderResult, ReadSource, RouteReason};
@@ -48,10 +48,16 @@ pub(super) fn admission(t: T, e: &Explanation, admission: &AdmissionSummary, fai
             return rejected(t.say("answer.admission.invalid", &[("n", count)]));
         }
         Verdict::Denied(plugin) => return rejected(t.say("answer.admission.denied", &[("plugin", plugin)])),
-        Verdict::Conflict { given, current } => {
-            let lead = t.say("outcome.conflict", &[("given", given), ("current", current)]);
-            return Some(Answer::new(lead, t.s("answer.admission.conflict.rest")));
+        Verdict::Conflict { .. } => {
+            return Some(Answer::new(
+                t.s("answer.admission.conflict"),
+                t.s("answer.admission.conflict.rest"),
+            ));
         }
+        Verdict::FieldConflict => {
+            return Some(Answer::new(t.s("answer.admission.owned"), t.s("answer.admission.owned.rest")));
+        }
+        Verdict::ReadFailed => return rejected(t.s("answer.admission.unread").into()),
         Verdict::Rejected if failed => return None,
         Verdict::Rejected => return rejected(t.s("answer.admission.rejected").into()),
         Verdict::Valid => t.s("answer.admission.valid"),
@@ -68,6 +74,9 @@ pub(super) fn admission(t: T, e: &Explanation, admission: &AdmissionSummary, fai
         }
         (WriteKind::Delete, _) => {
             Answer::new(t.s("answer.admission.delete"), t.s("answer.admission.delete.rest"))
+        }
+        (WriteKind::Nothing, _) if e.outcome == Outcome::NotWritten(NoWrite::DryRun) => {
+            Answer::new(t.s("answer.admission.accepted"), t.s("outcome.dry-run"))
         }
         (WriteKind::Nothing, _) => Answer::new(t.s("answer.admission.nothing"), ""),
         (WriteKind::MarkForDeletion { finalizers, .. }, _) if !finalizers.is_empty() => Answer::new(
@@ -97,6 +106,9 @@ pub(super) fn admission(t: T, e: &Explanation, admission: &AdmissionSummary, fai
             let values: [(_, &dyn ToString); 3] = [("client", &e.client), ("sent", &sent), ("n", &num(n))];
             Answer::new(t.say("answer.admission.create", &values), valid)
         }
+        (WriteKind::Update, Some(0)) if let names @ [_, ..] = &admission.folded_changes()[..] => {
+            Answer::new(t.say("answer.admission.folded", &[("names", &t.list(names))]), valid)
+        }
         (WriteKind::Update, Some(0)) => Answer::new(t.s("answer.admission.same"), valid),
         (WriteKind::Update, Some(n)) => {
             Answer::new(t.say("answer.admission.update", &[("n", &num(n))]), valid)
@@ -120,7 +132,10 @@ pub(super) fn key(t: T, e: &Explanation, key: &KeySummary) -> Answer {
     let deletes =
         matches!(e.summary(Phase::Admission), Some(Summary::Admission(a)) if a.kind == WriteKind::Delete);
     Answer::new(
-        t.say(if deletes { "answer.key.delete" } else { "answer.key" }, &[("key", &key.key)]),
+        t.say(
+            if deletes { "answer.key.delete" } else { "answer.key" },
+            &[("key", &outcome::shorten(&key.key))],
+        ),
         t.say("answer.key.rest", &[("n", &key.key.len())]),
     )
 }
@@ -203,7 +218,13 @@ pub(super) fn respond(
                 _ => String::new(),
             };
             let full = e.phases.iter().any(|report| matches!(report.failure, Some(Failure::NoSpace(_))));
-            Answer::new(say(if full { "answer.respond.no-space" } else { "answer.respond.error" }, 0), rest)
+            let lead = match respond.reason.as_str() {
+                _ if full => "answer.respond.no-space",
+                // etcdctl reports this itself.
+                "DeadlineExceeded" => "answer.respond.deadline",
+                _ => "answer.respond.error",
+            };
+            Answer::new(say(lead, 0), rest)
         }
         _ if let Outcome::WatchFailed(code @ 1..) = e.outcome => {
             Answer::new(t.say("answer.respond.expired", &[("status", &status), ("code", &code)]), "")
@@ -213,7 +234,7 @@ pub(super) fn respond(
             t.say("answer.respond.object", &[("status", &status), ("format", &format_name(sent.form))]),
             if stored.is_some() { t.s("answer.respond.object.rest") } else { "" },
         ),
-        ResponseBody::List(n) => Answer::new(say("answer.respond.list", *n), ""),
+        ResponseBody::List(n) => Answer::new(say("answer.respond.list", *n), outcome::more_pages(t, e)),
         ResponseBody::Table(n) => {
             Answer::new(say("answer.respond.table", *n), t.s("answer.respond.table.rest"))
         }
@@ -225,12 +246,15 @@ pub(super) fn respond(
 pub(super) fn notify(t: T, notify: &NotifySummary) -> Answer {
     let direct = t.say("answer.notify.direct", &[("n", &notify.direct)]);
     match (notify.clients().as_slice(), notify.caches, notify.direct) {
-        ([], 0, 0) => Answer::new(t.say("answer.notify.sent", &[("revision", &notify.revision)]), ""),
+        ([], 0, 0) => Answer::new(
+            t.say("answer.notify.sent", &[("revision", &notify.revision)]),
+            if notify.unreadable { t.s("answer.notify.unreadable") } else { "" },
+        ),
         ([], _, 0) => Answer::new(t.s("answer.notify.cache"), t.s("answer.notify.cache.rest")),
         ([], ..) => Answer::new(direct, ""),
-        (clients, ..) => Answer::new(
+        (clients, caches, _) => Answer::new(
             t.say("answer.notify.clients", &[("names", &t.list(clients))]),
-            t.s("answer.notify.rest"),
+            t.s(if caches == 0 { "answer.notify.uncached" } else { "answer.notify.rest" }),
         ),
     }
 }
@@ -265,14 +289,20 @@ pub(super) fn cache(t: T, e: &Explanation, cache: &CacheSummary, failed: bool) -
         {
             return None;
         }
+        (Some((CachePart::RingBuffer, _)), _) if cache.returned == 0 => {
+            Answer::new(say("answer.cache.no-events", 0), "")
+        }
         (Some((CachePart::RingBuffer, revision)), _) => Answer::new(say("answer.cache.events", revision), ""),
         (Some((_, revision)), _) => Answer::new(
             say("answer.cache", revision),
-            match cache.returned {
-                0 => "",
-                1 => t.s("answer.cache.rest"),
-                _ => t.s("answer.cache.rest.many"),
-            },
+            t.join(&[
+                match cache.returned {
+                    0 => "",
+                    1 => t.s("answer.cache.rest"),
+                    _ => t.s("answer.cache.rest.many"),
+                },
+                outcome::more_pages(t, e),
+            ]),
         ),
         (None, Some((revision, required))) if revision < required => {
             Answer::new(t.say("answer.cache.behind", &[("revision", &revision), ("required", &required)]), "")

@@ -31,11 +31,16 @@ impl Sequence {
     /// Returns the role that a lane's member has in the sequence; `None` if the sequence does not show one.
     pub fn role(&self, lane: usize) -> Option<LaneRole> {
         let mut own = self.nodes.iter().filter(|node| node.lane == lane).peekable();
-        let follows = own.peek().is_some() && self.lanes.iter().any(|other| other.leader);
+        let took_part = own.peek().is_some();
+        let follows = took_part && self.lanes.iter().any(|other| other.leader);
         if self.lanes[lane].leader {
             Some(LaneRole::Leader)
         } else if own.any(|node| matches!(node.kind, NodeKind::Orders(_) | NodeKind::Elected(_))) {
             Some(LaneRole::FormerLeader)
+        } else if !took_part
+            && self.nodes.iter().any(|node| matches!(node.kind, NodeKind::Commits(..) | NodeKind::NoQuorum))
+        {
+            Some(LaneRole::Silent)
         } else {
             follows.then_some(LaneRole::Follower)
         }
@@ -51,6 +56,8 @@ pub enum LaneRole {
     FormerLeader,
     /// It never leads.
     Follower,
+    /// The leader counted its followers' responses, and it had taken no part.
+    Silent,
 }
 
 /// One member in a [`Sequence`].
@@ -84,6 +91,8 @@ pub enum NodeKind {
     Orders(u64),
     /// As a follower, it wrote the entry to its WAL.
     Appends,
+    /// It did so too, but the leader had a quorum without it.
+    AppendsUncounted,
     /// It won the election for this term, with the entry in its log.
     Elected(u64),
     /// It counted this many acknowledgements of this many voters, and committed the entry.
@@ -176,10 +185,14 @@ pub struct RangeSummary {
     pub member: String,
     /// The revision that was read.
     pub revision: i64,
-    /// The range and its result; `None` for a read-only transaction.
+    /// The last request's range and result; `None` for a read-only transaction.
     pub read: Option<RangeRead>,
     /// The first row returned.
     pub row: Option<Row>,
+    /// For a list that took several requests: their number, and that of the keys that they returned together.
+    pub pages: Option<(usize, usize)>,
+    /// Whether the revision had been compacted.
+    pub compacted: bool,
     /// Whether the API server wanted only the current revision, to wait for it in the watch cache.
     pub probe: bool,
 }
@@ -208,6 +221,10 @@ pub struct StoreSummary {
     pub guard: Option<(TxnKind, i64)>,
     /// The result.
     pub effect: Effect,
+    /// The revisions of the first row's key, up to that row's. `None` stands for any that the trace does not show.
+    pub history: Vec<Option<i64>>,
+    /// The number of rows after the first.
+    pub more_rows: usize,
 }
 
 /// A request in the form of a transaction. Its parts are pseudocode, and are limited in number.
@@ -235,6 +252,8 @@ pub enum Effect {
     },
     /// It changed no key, so the store stayed at this revision.
     Unchanged(i64),
+    /// It compacted the history before this revision.
+    Compacted(i64),
     /// It was refused.
     Failed,
 }
@@ -244,7 +263,7 @@ impl Effect {
     pub fn row(&self) -> Option<&Row> {
         match self {
             Effect::Revision { row, .. } => row.as_ref(),
-            Effect::Unchanged(_) | Effect::Failed => None,
+            Effect::Unchanged(_) | Effect::Compacted(_) | Effect::Failed => None,
         }
     }
 }

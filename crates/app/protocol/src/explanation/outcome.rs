@@ -183,7 +183,9 @@ pub enum Change {
     KeysDeleted(i64),
     /// etcd ran a transaction's success branch, or else its failure branch.
     Txn(bool),
-    /// Another request created a revision, such as revoking a lease with keys.
+    /// etcd revoked a lease, and deleted the keys that were attached to it.
+    LeaseRevoked,
+    /// The request created a revision, and its trace no longer shows how.
     Other,
 }
 
@@ -194,13 +196,15 @@ pub enum NoWrite {
     Unchanged,
     /// The request was a dry run.
     DryRun,
-    /// The object was already marked for deletion.
+    /// The object, or each that matched, was already marked for deletion.
     AlreadyTerminating,
     /// No key or object matched.
     NoMatch,
     /// The transaction's success branch, or else its failure branch, changed no key.
     Txn(bool),
-    /// The entry at this index changed other state than keys, such as a lease or the compaction point.
+    /// The history before this revision was compacted.
+    Compacted(i64),
+    /// The entry at this index concerns other state than keys, such as a lease, an alarm or the members.
     NoKeys(u64),
 }
 
@@ -241,6 +245,11 @@ impl Failure {
     /// Reports whether the API server refused the request itself, with a 4xx status.
     pub fn is_rejection(&self) -> bool {
         matches!(self, Failure::Status { code: 400..500, .. })
+    }
+
+    /// Reports whether the request was cut short, by its client or by the loss of its server.
+    pub fn is_interruption(&self) -> bool {
+        matches!(self, Failure::Cancelled | Failure::ServerLost)
     }
 
     /// Returns the error message, if there is one.

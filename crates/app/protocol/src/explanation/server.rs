@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use trace::{AuthMethod, CachePart, ReadSource, RequestInfo, RouteReason};
 
-use super::Diff;
+use super::{Diff, LineKind};
 use crate::query::Form;
 
 /// An HTTP request, and who sent it.
@@ -17,6 +17,8 @@ pub struct RequestSummary {
     pub info: Option<RequestInfo>,
     /// The user and their credential, once authenticated.
     pub user: Option<(String, AuthMethod)>,
+    /// The user that they act as, with `--as`.
+    pub impersonated: Option<String>,
     /// Whether the user may make the request, and the authorizer's reason, which can be empty.
     pub authorized: Option<(bool, String)>,
     /// Whether the user is in `system:masters`, which is allowed everything.
@@ -63,6 +65,13 @@ impl AdmissionSummary {
     pub fn changed_fields(&self) -> Option<u32> {
         Some(self.steps.as_ref().filter(|steps| !steps.is_empty())?.iter().map(|step| step.fields).sum())
     }
+
+    /// Returns the names of the folded fields that changed, such as `managedFields`.
+    pub fn folded_changes(&self) -> Vec<&str> {
+        let lines = self.steps.iter().flatten().flat_map(|step| &step.diff.lines);
+        let folded = lines.filter(|line| line.kind == LineKind::Folded);
+        folded.filter_map(|line| line.text.rsplit(['.', '/']).next()).collect()
+    }
 }
 
 /// What a write does to its object.
@@ -90,7 +99,7 @@ pub enum WriteKind {
 pub struct AdmissionStep {
     /// Who made them.
     pub actor: Actor,
-    /// The number of leaf fields. `managedFields` and kubectl's annotation count as one each, if nothing else changed.
+    /// The number of leaf fields, without `managedFields` and kubectl's annotation.
     pub fields: u32,
     /// The changed lines.
     pub diff: Diff,
@@ -134,6 +143,10 @@ pub enum Verdict {
         /// The object's.
         current: u64,
     },
+    /// A server-side apply sets a field that another field manager owns.
+    FieldConflict,
+    /// The server needed an object from etcd, and could not read it.
+    ReadFailed,
     /// The request failed in this phase for another reason.
     Rejected,
 }
@@ -180,6 +193,8 @@ pub struct KeySummary {
 pub struct RouteSummary {
     /// The rule that applied.
     pub reason: RouteReason,
+    /// Whether the result is one page of a list, and more follow.
+    pub more_pages: bool,
     /// The key or prefix that is read.
     pub key: Option<KeySummary>,
 }
@@ -267,6 +282,8 @@ pub struct NotifySummary {
     pub filtered: usize,
     /// The number of watchers that got it directly from etcd, such as `etcdctl watch`.
     pub direct: usize,
+    /// Whether the API server could not decrypt or decode the value.
+    pub unreadable: bool,
 }
 
 impl NotifySummary {
@@ -289,4 +306,6 @@ pub struct Receiver {
     pub client: String,
     /// `ADDED`, `MODIFIED` or `DELETED`.
     pub event_type: String,
+    /// The number of its watches that got the event.
+    pub watches: usize,
 }

@@ -5,7 +5,7 @@ use trace::{EnvelopeKeys, ProviderAttempt};
 
 use crate::query::Form;
 
-/// An encoded object. Of several, it is the first.
+/// An encoded object. Of several, it is the first that etcd's last response has.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CodecSummary {
     /// Protobuf, JSON or CBOR.

@@ -88,6 +88,8 @@ pub fn changes(props: &Props) -> Html {
                 >
                     if let Some(step) = shown.filter(|_| creates) {
                         <p><Prose ui={ui.clone()} text={describe(t, &step.actor).1} /></p>
+                    } else if matches!(&summary.kind, WriteKind::MarkForDeletion { finalizers, .. } if !finalizers.is_empty()) {
+                        <p><Prose ui={ui.clone()} text={t.s("admission.finalizer.text")} /></p>
                     } else if !summary.plugins.is_empty() {
                         <p>{ t.say("admission.plugins", &[("names", &t.list(&summary.plugins))]) }</p>
                     }

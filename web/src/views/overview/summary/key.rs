@@ -6,6 +6,9 @@ use yew::prelude::*;
 use crate::state::highlight::{FieldHighlight, HighlightAction};
 use crate::ui::Ui;
 
+/// A key with more bytes than this is drawn in a smaller font.
+const LONG_KEY: usize = 54;
+
 /// Renders each part with its source and its bytes.
 pub fn key(ui: &Ui, highlight: &FieldHighlight, key: &KeySummary) -> Html {
     let t = ui.t;
@@ -30,7 +33,7 @@ pub fn key(ui: &Ui, highlight: &FieldHighlight, key: &KeySummary) -> Html {
             <li
                 data-h={hue.to_string()}
                 data-p={pattern.to_string()}
-                style={format!("flex-grow:{}", text.len().max(8))}
+                style={format!("flex-grow:{}", text.len().clamp(10, 60))}
                 onmouseenter={hover(Some(field))}
                 onmouseleave={hover(None)}
             >
@@ -42,7 +45,7 @@ pub fn key(ui: &Ui, highlight: &FieldHighlight, key: &KeySummary) -> Html {
         })
     };
     html! {
-        <div class="key-parts" data-key={key.key.clone()}>
+        <div class={classes!("key-parts", (key.key.len() > LONG_KEY).then_some("long"))} data-key={key.key.clone()}>
             <ol>{ for all.into_iter().filter_map(part) }</ol>
         </div>
     }

@@ -95,10 +95,10 @@ fn picture(props: &Props, highlight: &FieldHighlight, report: &PhaseReport) -> H
         Summary::Rpc(rpc) => html! { <>{ request::rpc(t, rpc) }{ error }</> },
         Summary::Admission(admission) => match &admission.verdict {
             Verdict::Invalid { errors, excerpt, .. } => admission::invalid(ui, excerpt, errors, rows),
-            Verdict::Conflict { given, current } => {
-                html! { <>{ admission::conflict(t, *given, *current) }{ error }</> }
+            Verdict::Conflict { given, current } => admission::conflict(t, *given, *current),
+            Verdict::Denied(_) | Verdict::FieldConflict | Verdict::ReadFailed | Verdict::Rejected => {
+                error.unwrap_or_default()
             }
-            Verdict::Denied(_) | Verdict::Rejected => error.unwrap_or_default(),
             Verdict::Valid | Verdict::Unvalidated => html! {
                 <admission::Changes
                     key={scene.path.request.trace}

@@ -24,6 +24,7 @@ pub fn notify(t: T, notify: &NotifySummary) -> Html {
                         <li>
                             <span class="node receives" lang="en">
                                 { &receiver.client }
+                                if receiver.watches > 1 { { format!(" × {}", receiver.watches) } }
                                 { ": " }
                                 <b>{ &receiver.event_type }</b>
                             </span>

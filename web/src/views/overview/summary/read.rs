@@ -86,13 +86,17 @@ fn history(t: T, history: &KeyHistory) -> Html {
 }
 
 pub fn range(t: T, range: &RangeSummary, error: Option<Html>) -> Html {
-    let read = range.read.as_ref().filter(|_| !range.probe);
+    let read = range.read.as_ref().filter(|_| !range.probe && range.pages.is_none());
     let row = range.row.as_ref().filter(|_| read.is_some()).map(|row| {
+        let value = match read.is_some_and(|read| read.keys_only) {
+            true => t.s("range.no-value").into(),
+            false => t.say("bytes", &[("n", &num(row.value_bytes as u64))]),
+        };
         let rows = [
             ("create_revision", row.create_revision.to_string()),
             ("mod_revision", row.mod_revision.to_string()),
             ("version", row.version.to_string()),
-            ("value", t.say("bytes", &[("n", &num(row.value_bytes as u64))])),
+            ("value", value),
         ];
         let first = read.is_some_and(|read| read.returned > 1);
         card(

@@ -52,7 +52,8 @@ pub fn http(t: T, request: &RequestSummary, failure: Option<&str>) -> Html {
             AuthMethod::ClientCertificate => "request.certificate",
             AuthMethod::Anonymous => "request.anonymous",
         };
-        card(t.s("request.who"), verdict(true, t.say(key, &[("user", user)])))
+        let acts_as = request.impersonated.as_ref().map(|user| t.say("request.as", &[("user", user)]));
+        card(t.s("request.who"), html! { <>{ verdict(true, t.say(key, &[("user", user)])) }if let Some(text) = acts_as { <p>{ text }</p> }</> })
     });
     let authorized = request.authorized.as_ref().map(|(allowed, _)| {
         let key = match allowed {

@@ -21,6 +21,7 @@ fn text(t: T, kind: &NodeKind) -> (String, Option<&'static str>) {
         NodeKind::Unreached => (t.s("node.unreached").into(), Some("missing")),
         NodeKind::Orders(index) => (number("node.orders", index), Some("leads")),
         NodeKind::Appends => (t.s("node.appends").into(), None),
+        NodeKind::AppendsUncounted => (t.s("node.appends.uncounted").into(), None),
         NodeKind::Elected(term) => (number("node.elected", term), Some("leads")),
         NodeKind::Commits(n, all) => (share("node.commits", n, all), Some("decided")),
         NodeKind::NoQuorum => (t.s("node.no-quorum").into(), Some("failed")),
@@ -38,6 +39,7 @@ fn role_key(role: LaneRole) -> &'static str {
         LaneRole::Leader => "role.leader",
         LaneRole::FormerLeader => "role.former",
         LaneRole::Follower => "role.follower",
+        LaneRole::Silent => "role.silent",
     }
 }
 
@@ -106,7 +108,7 @@ pub fn sequence(t: T, sequence: &Sequence, vertical: bool) -> Html {
             <li>
                 for exchange in received {
                     <span class="lab">
-                        { format!("{} → {}: {}", member(exchange.from), member(index), label(t, exchange.kind)) }
+                        { format!("{} → {}: {}. ", member(exchange.from), member(index), label(t, exchange.kind)) }
                     </span>
                 }
                 <span class={classes!("node", class)}><b lang="en">{ member(index) }</b>{ " " }{ text }</span>

@@ -46,37 +46,38 @@ pub fn store(t: T, store: &StoreSummary, disk: Option<&DiskSummary>, failure: Op
     };
     let request = html! { <>{ transaction(txn) }{ reason.map(|reason| html! { <p>{ reason }</p> }) }</> };
     let title = t.s(if txn.compares.is_empty() { "store.request" } else { "store.txn" });
-    let previous = store.guard.map(|(_, revision)| revision).filter(|n| *n > 0 && !txn.compares.is_empty());
     html! {
         <div class={classes!("cards", "store-cards", failure.is_none().then_some("flow"))}>
             if *txn != Transaction::default() { { card(title, request) } }
             if let Some(row) = store.effect.row() {
-                { card(t.s("store.index"), key_index(t, row, previous)) }
-                { card(t.s("store.database"), database(t, row, disk)) }
+                { card(t.s("store.index"), key_index(t, row, &store.history)) }
+                { card(t.s("store.database"), database(t, row, store.more_rows, disk)) }
             }
             { failure.map(error) }
         </div>
     }
 }
 
-fn key_index(t: T, row: &Row, previous: Option<i64>) -> Html {
+fn key_index(t: T, row: &Row, history: &[Option<i64>]) -> Html {
+    let revision = |revision: &Option<i64>| match *revision {
+        None => html! { <span>{ "…" }</span> },
+        Some(n) if n != row.mod_revision => html! { <span class="revision">{ n }</span> },
+        Some(n) => {
+            html! { <span class={classes!("revision", "chosen", (row.version == 0).then_some("tombstone"))}>{ n }</span> }
+        }
+    };
     html! {
         <>
             <code class="key" lang="en" title={row.key.clone()}>
                 { for row.key.split_inclusive('/').map(|part| html! { <>{ part }<wbr /></> }) }
             </code>
-            <div class="row">
-                if let Some(previous) = previous { <span class="revision">{ previous }</span> }
-                <span class={classes!("revision", "chosen", (row.version == 0).then_some("tombstone"))}>
-                    { row.mod_revision }
-                </span>
-            </div>
+            <div class="row">{ for history.iter().map(revision) }</div>
             <p>{ t.s("store.index.text") }</p>
         </>
     }
 }
 
-fn database(t: T, row: &Row, disk: Option<&DiskSummary>) -> Html {
+fn database(t: T, row: &Row, more: usize, disk: Option<&DiskSummary>) -> Html {
     let content = match row.version {
         0 => t.s("index.tombstone").into(),
         version => t.say("store.row", &[("version", &version), ("n", &i18n::num(row.value_bytes as u64))]),
@@ -86,6 +87,9 @@ fn database(t: T, row: &Row, disk: Option<&DiskSummary>) -> Html {
             <ol class="db-rows">
                 <li><span>{ "…" }</span>{ t.s("store.earlier") }</li>
                 <li class="new"><b>{ row.mod_revision }</b>{ content }</li>
+                if more > 0 {
+                    <li class="new"><b>{ row.mod_revision }</b>{ t.say("store.more", &[("n", &i18n::num(more as u64))]) }</li>
+                }
             </ol>
             <p>
                 { disk.map_or(t.s("store.batch").into(), |disk| {

@@ -101,7 +101,7 @@ pub fn cipher(
     cipher: &CipherSummary,
     failure: Option<&str>,
 ) -> Html {
-    let t = scene.ui.t;
+    let (t, decrypts) = (scene.ui.t, !cipher.attempts.is_empty());
     let part = |part: &protocol::explanation::CipherPart| {
         let (key, hue, shown) = match part.kind {
             PartKind::Prefix => ("cipher.prefix", 1, 0),
@@ -134,13 +134,10 @@ pub fn cipher(
                 </div>
             }
         };
-        let forms = html! {
-            <dl class="before-after">
-                { form("cipher.plain", &field.plain, true) }
-                { form("cipher.stored", &field.stored, cipher.provider.is_none()) }
-            </dl>
-        };
-        card(field.path.clone(), forms)
+        let plain = form("cipher.plain", &field.plain, true);
+        let stored = |key| form(key, &field.stored, cipher.provider.is_none());
+        let forms = if decrypts { [stored("cipher.stored"), plain] } else { [plain, stored("cipher.sent")] };
+        card(field.path.clone(), html! { <dl class="before-after">{ for forms }</dl> })
     });
     let attempts =
         (cipher.attempts.len() > 1 || failure.is_some() && !cipher.attempts.is_empty()).then(|| {
@@ -170,12 +167,13 @@ pub fn cipher(
                 { attempts }
                 { failure.map(error) }
             </div>
-            if cipher.provider.is_none() && cipher.attempts.is_empty() {
+            if cipher.provider.is_none() && !decrypts {
                 <div>
                     <TurnOnEncryption
                         ui={scene.ui.clone()}
                         resource={cipher.resource.clone()}
                         paused={scene.paused}
+                        done={t.s("cipher.turned-on")}
                     />
                 </div>
             }

@@ -62,7 +62,7 @@ fn read_without_a_quorum() {
 #[test]
 fn cancelled_write() {
     let mut scene = Scene::led_by("m1");
-    let id = scene.run_until(CREATE, Stage::Validate);
+    let id = scene.run_until(CREATE, Stage::Decode);
     scene.page.input(Input::TermInterrupt { term: 1 });
     scene.page.pass(1);
     assert_explains!(scene.describe(id));
@@ -93,4 +93,28 @@ fn api_server_crash_after_the_proposal() {
     scene.crash("kube-apiserver");
     scene.page.pass(15);
     assert_explains!(scene.describe(id));
+}
+
+/// What etcd has received is not taken back.
+#[test]
+fn write_that_is_cancelled_after_its_proposal() {
+    let mut scene = Scene::led_by("m1");
+    let id = scene.run_until(CREATE, Stage::Quorum);
+    scene.page.input(Input::TermInterrupt { term: 1 });
+    scene.page.pass(1);
+    assert_explains!(scene.describe(id));
+}
+
+#[test]
+fn curl_that_gives_up() {
+    let url = "https://127.0.0.1:6443/api/v1/namespaces?resourceVersion=9999";
+    let command = format!("curl -m 1 -sk -H 'Authorization: Bearer etcdscope-admin' '{url}'");
+    assert_explains!(Scene::led_by("m1").show(&command));
+}
+
+#[test]
+fn delete_that_cannot_read_its_object() {
+    let mut scene = Scene::led_by("m1").after("kubectl create configmap a");
+    ["m2", "m3"].into_iter().for_each(|peer| scene.crash(peer));
+    assert_explains!(scene.show("kubectl delete configmap a --wait=false"));
 }

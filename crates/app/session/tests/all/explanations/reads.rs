@@ -75,3 +75,12 @@ fn expired_watch() {
     restart_api_server(&mut scene);
     assert_explains!(scene.show(&format!("kubectl get --raw '{CONFIGMAPS}?watch=1&resourceVersion=1'")));
 }
+
+/// The first two Events do not match, so the API server asks etcd for more until it has one.
+#[test]
+fn filtered_list_that_takes_several_ranges() {
+    let event = r#"{"apiVersion":"v1","kind":"Event","metadata":{"name":"e%s"},"involvedObject":{"namespace":"default"}}"#;
+    let mut scene = Scene::new(bare()).after(&format!("printf '{event}' 1 2 3 4 5 | kubectl create -f -"));
+    let url = "/api/v1/namespaces/default/events?limit=1&fieldSelector=metadata.name!=e1,metadata.name!=e2";
+    assert_explains!(scene.show(&format!("kubectl get --raw '{url}'")));
+}

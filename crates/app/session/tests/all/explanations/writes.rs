@@ -1,9 +1,9 @@
 //! Writes through the API server, in a healthy cluster.
 
 use super::{AESCBC, FINALIZER, OUTDATED, Scene, assert_explains, bare, encryption};
-use protocol::explanation::{Action, Subject};
+use protocol::explanation::{Action, Actor, LineKind, Subject, Summary};
 use protocol::{Config, Input};
-use trace::Stage;
+use trace::{Phase, Stage};
 
 const CRD: &str = r#"echo '{"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition","metadata":{"name":"jars.t.io"},"spec":{"group":"t.io","scope":"Namespaced","names":{"plural":"jars","kind":"Jar"},"versions":[{"name":"v1","served":true,"storage":true,"schema":{"openAPIV3Schema":{"type":"object","x-kubernetes-preserve-unknown-fields":true}}}]}}' | kubectl apply -f -; sleep 3"#;
 const JAR: &str = r#"echo '{"apiVersion":"t.io/v1","kind":"Jar","metadata":{"name":"a"},"spec":{"color":"teal"}}' | kubectl create -f -"#;
@@ -183,4 +183,71 @@ fn evicted_payloads() {
     let trace = scene.page.session.world().sim().trace().get(id).expect("the trace is kept");
     assert!(!trace.spans.iter().any(sim::SpanRecord::has_payload));
     assert_explains!(scene.describe(id));
+}
+
+#[test]
+fn update_of_folded_fields_only() {
+    let mut scene = Scene::with_configmap().after("kubectl get configmap a -o yaml > a.yaml");
+    assert_explains!(scene.show("kubectl apply --server-side -f a.yaml"));
+}
+
+#[test]
+fn conflict_between_field_managers() {
+    let manifest = "kubectl create configmap a --from-literal=color=red --dry-run=client -o yaml > a.yaml";
+    assert_explains!(Scene::with_configmap().after(manifest).show("kubectl apply --server-side -f a.yaml"));
+}
+
+#[test]
+fn dry_run_of_a_delete() {
+    assert_explains!(Scene::with_configmap().show("kubectl delete configmap a --dry-run=server"));
+}
+
+#[test]
+fn delete_of_a_collection_that_is_terminating() {
+    let mut scene = Scene::with_configmap().after(FINALIZER).after("kubectl delete configmap a --wait=false");
+    assert_explains!(scene.show("kubectl delete --raw /api/v1/namespaces/default/configmaps"));
+}
+
+#[test]
+fn object_that_is_too_large() {
+    assert_explains!(
+        Scene::new(bare()).after("seq 170000 > big").show("kubectl create configmap a --from-file=big")
+    );
+}
+
+#[test]
+fn event_with_two_watches_and_no_watch_cache() {
+    let event = r#"{"apiVersion":"v1","kind":"Event","metadata":{"name":"e"},"involvedObject":{"namespace":"default"}}"#;
+    let mut scene = Scene::new(bare());
+    scene.page.type_line(2, "kubectl get events -w & kubectl get events -w");
+    scene.page.pass(1);
+    scene.page.type_line(1, &format!("echo '{event}' | kubectl create -f -"));
+    scene.page.pass(1);
+    assert_explains!(scene.describe(scene.newest(|t| t.client.is_user() && t.request.is_write())));
+}
+
+#[test]
+fn defaults_and_pruning_of_a_custom_resource() {
+    let schema =
+        r#""properties":{"spec":{"type":"object","properties":{"size":{"type":"integer","default":3}}}}"#;
+    let crd = CRD.replace(r#""x-kubernetes-preserve-unknown-fields":true"#, schema);
+    let mut scene = Scene::new(bare()).after(&crd);
+    let id = scene.run(&format!("{JAR} --validate=false"));
+    let e = scene.explanation(id);
+    let Some(Summary::Admission(admission)) = e.summary(Phase::Admission) else { panic!("no summary") };
+    let defaults = &admission.steps.as_ref().unwrap()[0];
+    let lines: Vec<_> = defaults.diff.lines.iter().map(|line| (line.kind, line.text.trim())).collect();
+    let expected =
+        [(LineKind::Context, "spec:"), (LineKind::Removed, "color: teal"), (LineKind::Added, "size: 3")];
+    assert_eq!((&defaults.actor, defaults.fields, lines), (&Actor::Defaults, 1, expected.into()));
+}
+
+#[test]
+fn impersonation_names_both_users() {
+    let mut scene = Scene::new(bare());
+    let id = scene.run("kubectl create configmap a --as bob");
+    let e = scene.explanation(id);
+    let Some(Summary::Request(request)) = e.summary(Phase::Request) else { panic!("no summary") };
+    assert_eq!(request.user.as_ref().unwrap().0, "admin");
+    assert_eq!((request.impersonated.as_deref(), request.privileged), (Some("bob"), false));
 }
