@@ -208,6 +208,10 @@ impl Registry {
         let finalizers = self.deletion_finalizers(obj, options);
         let grace = self.grace(obj, options);
         if obj.deletion_timestamp().is_some() {
+            // Only the namespace controller may end this wait, or the contents would be left behind.
+            if self.has_namespace_finalizers(obj) {
+                return Plan { unchanged: true, ..Plan::default() };
+            }
             let current = obj.deletion_grace().unwrap_or(0);
             if let Some(g) = grace {
                 let shorter = options.grace_period_seconds.is_some() && g < current;

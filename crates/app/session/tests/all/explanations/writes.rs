@@ -251,3 +251,9 @@ fn impersonation_names_both_users() {
     assert_eq!(request.user.as_ref().unwrap().0, "admin");
     assert_eq!((request.impersonated.as_deref(), request.privileged), (Some("bob"), false));
 }
+
+#[test]
+fn second_delete_of_a_namespace() {
+    let delete = "kubectl delete namespace n --wait=false";
+    assert_explains!(Scene::new(bare()).after("kubectl create namespace n").after(delete).show(delete));
+}
