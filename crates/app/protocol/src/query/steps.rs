@@ -103,9 +103,9 @@ impl Steps {
 
     /// Returns the step on which a move that includes step `index` ends, or `None` if the simulation has to run first.
     pub fn landing(&self, index: usize, stride: Stride) -> Option<usize> {
-        let phase = self.passed.get(index)?.phase;
+        let first = self.passed.get(index)?;
         let ends_move = |i: &usize| match self.at(i + 1) {
-            Some((_, next)) => stride == Stride::Stage || next != phase,
+            Some(next) => stride == Stride::Stage || !first.shares_move(next),
             None => self.finished,
         };
         (index..self.passed.len()).find(ends_move)
@@ -113,8 +113,18 @@ impl Steps {
 
     /// Returns the step that Back moves to from step `index`.
     pub fn previous(&self, index: usize, stride: Stride) -> Option<usize> {
-        let phase = self.passed.get(index)?.phase;
-        self.passed[..index].iter().rposition(|step| stride == Stride::Stage || step.phase != phase)
+        let current = self.passed.get(index)?;
+        let is_earlier =
+            |step: &RequestStep| stride == Stride::Stage || !current.shares_move((step.stage, step.phase));
+        self.passed[..index].iter().rposition(is_earlier)
+    }
+}
+
+impl RequestStep {
+    /// Reports whether one move by phase passes this step and another. The backend commit is a move of its own, also
+    /// if no response comes between it and the rest of Store.
+    fn shares_move(&self, (stage, phase): (Stage, Phase)) -> bool {
+        self.phase == phase && (self.stage == Stage::DbPage) == (stage == Stage::DbPage)
     }
 }
 
@@ -127,6 +137,13 @@ mod tests {
         let passed =
             phases.iter().map(|phase| RequestStep { phase: *phase, ..RequestStep::default() }).collect();
         Steps { passed, next: next.map(|phase| (Stage::Admit, phase)), ..Steps::default() }
+    }
+
+    #[test]
+    fn the_backend_commit_is_a_move_of_its_own() {
+        let mut s = steps(&[Phase::Store, Phase::Store], None);
+        (s.passed[1].stage, s.finished) = (Stage::DbPage, true);
+        assert_eq!((s.landing(0, Stride::Phase), s.previous(1, Stride::Phase)), (Some(0), Some(0)));
     }
 
     #[test]
