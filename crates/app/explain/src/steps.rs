@@ -304,7 +304,8 @@ fn next_on_main_line(t: &TraceRecord, last: Option<&SpanRecord>, open: bool, now
         Stage::Kubectl if waiting => Some(Stage::Http),
         Stage::Etcdctl if waiting => first_etcd_stage(last),
         Stage::Route if waiting => Some(Stage::ReadIndex),
-        Stage::ClientTxn if waiting => Some(Stage::Propose),
+        // The transaction is on its way, even if the server has given up since.
+        Stage::ClientTxn if is_recent(last, now) => Some(Stage::Propose),
         _ if may_recover(last) => None,
         Stage::Mvcc => {
             let caller = t.span(proposal_of(t, last)?).and_then(|propose| parent(t, propose));
@@ -358,9 +359,9 @@ fn failing_step(t: &TraceRecord, line: &[&SpanRecord], steps: &[RequestStep]) ->
     };
     // The last step before the response. Only if that is in the same phase does an earlier failure still count.
     let last = steps.iter().rposition(|step| step.stage != Stage::Response)?;
-    // Raft carries on without the client, so only the response is missing.
+    // etcd carries on without the client, so only the response is missing.
     if failure.is_interruption()
-        && steps[..=last].iter().any(|step| step.stage == Stage::Propose && step.phase == Phase::Replicate)
+        && steps[..=last].iter().any(|step| step.phase == Phase::Replicate && !step.failed)
     {
         return response;
     }
@@ -398,7 +399,10 @@ fn after_response(t: &TraceRecord, proposal: Option<SpanId>, now: Time) -> (Vec<
     if next.is_some() {
         return (line, next);
     }
-    let committed = caused(Stage::DbPage).filter(|span| span.passed).min_by_key(|span| span.end_event);
+    // The span of a member that stops before its commit ends without a result.
+    let has_commit =
+        |span: &&SpanRecord| span.passed && find!(span.attributes, Attribute::DbPage { .. } => ()).is_some();
+    let committed = caused(Stage::DbPage).filter(has_commit).min_by_key(|span| span.end_event);
     line.extend(committed);
     let pending = committed.is_none() && caused(Stage::DbPage).any(|span| span.end.is_none());
     (line, pending.then_some(Stage::DbPage))

@@ -93,29 +93,30 @@ pub(super) async fn handle(
     let long_running = call.info.long_running();
     server.count_inflight(mutating, long_running, 1);
     let reply = match deadline(&call) {
-        Err(e) => Err(e),
+        Err(e) => Some(Err(e)),
         // The handlers' state is large. Boxing it keeps it from being copied with each enclosing future.
-        Ok(_) if long_running => Box::pin(authorize_and_route(server, &mut call, conn)).await,
+        Ok(_) if long_running => Some(Box::pin(authorize_and_route(server, &mut call, conn)).await),
         Ok(limit) => {
             // A disconnect cancels the request's context, as its deadline does. What etcd has received still runs.
             let handler = Box::pin(authorize_and_route(server, &mut call, conn));
             match env.sim.timeout(limit, select(handler, pin!(disconnected))).await {
-                Ok(Either::Left((reply, _))) => reply,
-                Ok(Either::Right(_)) => {
-                    http.into_iter().for_each(|http| env.sim.trace().record(http, Attribute::Disconnected));
-                    Err(ApiError::timeout(
-                        "request did not complete within requested timeout - context canceled",
-                    ))
-                }
-                Err(_) => Err(ApiError::timeout(if limit >= server.deps.flags.request_timeout {
+                Ok(Either::Left((reply, _))) => Some(reply),
+                Ok(Either::Right(_)) => None,
+                Err(_) => Some(Err(ApiError::timeout(if limit >= server.deps.flags.request_timeout {
                     "request did not complete within the allotted timeout"
                 } else {
                     "request did not complete within requested timeout - context deadline exceeded"
-                })),
+                }))),
             }
         }
     };
     server.count_inflight(mutating, long_running, -1);
+    let Some(reply) = reply else {
+        http.into_iter().for_each(|http| env.sim.trace().record(http, Attribute::Disconnected));
+        // Upstream counts it as a timeout. No one is left to read the response.
+        server.count_request(&call, 504, env.sim.now().since(started));
+        return Reply::Streamed;
+    };
     let mut reply = match reply {
         Ok(reply) => reply,
         Err(e) => {

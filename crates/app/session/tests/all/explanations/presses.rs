@@ -97,6 +97,19 @@ fn a_cancelled_write_does_not_stick() {
 }
 
 #[test]
+fn a_write_that_is_cancelled_too_late_is_stepped_on_to_the_disk() {
+    use Phase::*;
+    let interrupt = |scene: &mut Scene, presses| {
+        if presses == 3 {
+            scene.page.input(Input::TermInterrupt { term: 1 });
+        }
+    };
+    let stops = Scene::led_by("m1").presses(CREATE, interrupt);
+    assert_eq!(phases(&stops)[3..], [Encode, Encrypt, Replicate, Store, Notify, Store]);
+    assert_eq!(stops[5].1.phase(Replicate).unwrap().state, PhaseState::Done);
+}
+
+#[test]
 fn a_write_that_times_out_does_not_stick() {
     assert_never_sticks(
         |scene| ["m2", "m3"].into_iter().for_each(|member| scene.crash(member)),
