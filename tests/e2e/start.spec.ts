@@ -3,6 +3,7 @@
 import { type App, PRIMARY } from "./support/app";
 import { LAPTOP, expect, test } from "./support/fixtures";
 import { Learner, expectStep } from "./support/lessons";
+import { currentScreen } from "./support/stepping";
 
 /** The request that Overview follows. */
 const followed = (app: App) => app.locator(".following option:checked");
@@ -27,6 +28,7 @@ test("each example ends on its request, also a second time and after another", a
 
     expect(await runExample(app, "secret")).toBe(`secret/login${suffix} created`);
     await expect(followed(app)).toContainText(/POST.*secrets/);
+    expect(await currentScreen(app)).toBe("encrypt");
     const stored = `etcdctl get /registry/secrets/default/login${suffix} --print-value-only | head -c 23`;
     expect(await app.run(stored)).toBe("k8s:enc:aescbc:v1:key1:");
 
