@@ -45,7 +45,10 @@ pub fn key(ui: &Ui, highlight: &FieldHighlight, key: &KeySummary) -> Html {
         })
     };
     html! {
-        <div class={classes!("key-parts", (key.key.len() > LONG_KEY).then_some("long"))} data-key={key.key.clone()}>
+        <div
+            class={classes!("key-parts", (key.key.len() > LONG_KEY).then_some("long"))}
+            data-key={key.key.clone()}
+        >
             <ol>{ for all.into_iter().filter_map(part) }</ol>
         </div>
     }
