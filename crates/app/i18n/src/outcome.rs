@@ -93,6 +93,13 @@ pub(crate) fn not_stored(t: T, e: &Explanation) -> &'static str {
 
 /// Returns what came of a request, or what it is doing.
 pub fn sentence(t: T, e: &Explanation) -> String {
+    match e.other_errors() {
+        0 => of_last_call(t, e),
+        n => t.join(&[&of_last_call(t, e), &t.say("outcome.other-errors", &[("n", &n)])]),
+    }
+}
+
+fn of_last_call(t: T, e: &Explanation) -> String {
     let object = subject(&e.subject);
     match &e.outcome {
         Outcome::InProgress => t.say(progress(&e.subject), &[("client", &e.client), ("object", &object)]),

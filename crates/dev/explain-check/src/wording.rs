@@ -108,6 +108,7 @@ fn is_supported(case: &Case, before: &str, word: &str, after: &str) -> bool {
         has(sizes) || payloads.any(|payload| payload.len() as u64 == n)
     };
     match (before.to_lowercase().as_str(), after) {
+        (_, "other") => n < case.t.spans_of(trace::Stage::Etcdctl).count() as u64,
         ("revision" | "mod_revision" | "resourceversion", _) => {
             has(revisions) || is_stored(case, n) || in_message() || is_compaction_to(case, word)
         }

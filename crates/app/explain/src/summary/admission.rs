@@ -40,7 +40,12 @@ pub(super) fn of(walk: &Walk) -> Option<AdmissionSummary> {
         WriteKind::Update | WriteKind::MarkForDeletion { .. } => {
             let step = current.as_ref().zip(result(walk)).and_then(|(old, new)| {
                 let (diff, changed) = diff::between(old, &comparable(walk, old, new)?);
-                Some(AdmissionStep { actor: Actor::Request, fields: changed.len() as u32, diff })
+                Some(AdmissionStep {
+                    actor: Actor::Request,
+                    fields: changed.len() as u32,
+                    prunes: false,
+                    diff,
+                })
             });
             Some(step.into_iter().collect())
         }
@@ -108,13 +113,17 @@ fn result(walk: &Walk) -> Option<Json> {
     parse(validated.or_else(prepared).or_else(stored).or_else(admitted))
 }
 
+fn is_custom(walk: &Walk) -> bool {
+    info(walk.t)
+        .is_some_and(|info| catalog::by_gvr(&Gvr::new(&info.group, &info.version, &info.resource)).is_none())
+}
+
 /// Returns the new object in a version that can be compared with `old`.
 fn comparable(walk: &Walk, old: &Json, new: Json) -> Option<Json> {
     let has_version = |object: &Json| object.at("apiVersion") == old.at("apiVersion");
     let converted = || parse(walk.last(Phase::Encode, Stage::Convert)?.output());
     // A custom resource is read as it is stored, and converting it to the storage version can change it.
-    let info = info(walk.t)?;
-    if catalog::by_gvr(&Gvr::new(&info.group, &info.version, &info.resource)).is_none()
+    if is_custom(walk)
         && let Some(stored) = converted().filter(|stored| !has_version(stored) || !has_version(&new))
     {
         return Some(stored);
@@ -158,10 +167,11 @@ fn creation(walk: &Walk) -> Vec<AdmissionStep> {
         }
         let (diff, changed) = diff::between(&object, &next);
         // A pruned field has changed, but is not set.
-        let set = changed.into_iter().filter(|path| next.at(path).is_some());
-        let fields = set.filter(|path| counted.insert(path.clone())).count() as u32;
+        let (set, removed): (Vec<_>, Vec<_>) = changed.into_iter().partition(|path| next.at(path).is_some());
+        let prunes = actor == Actor::Defaults && is_custom(walk) && !removed.is_empty();
+        let fields = set.into_iter().filter(|path| counted.insert(path.clone())).count() as u32;
         if !diff.lines.is_empty() {
-            steps.push(AdmissionStep { actor, fields, diff });
+            steps.push(AdmissionStep { actor, fields, prunes, diff });
         }
         object = next;
     }

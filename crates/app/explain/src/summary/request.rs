@@ -88,7 +88,12 @@ pub(super) fn rpc(walk: &Walk) -> Option<RpcSummary> {
     let span = walk.last(Phase::Request, Stage::Etcdctl)?;
     let method = find!(span.attributes, Attribute::Etcdctl { method } => method.rsplit('/').next())??;
     let calls = walk.t.spans_of(Stage::Etcdctl).count();
-    Some(RpcSummary { method: method.to_owned(), fields: message_fields(span), calls })
+    let is_other_error = |response: &&SpanRecord| {
+        response.parent != Some(span.id)
+            && find!(response.attributes, Attribute::EtcdResponse { code, .. } => code != "OK") == Some(true)
+    };
+    let other_errors = walk.t.spans_of(Stage::Response).filter(is_other_error).count();
+    Some(RpcSummary { method: method.to_owned(), fields: message_fields(span), calls, other_errors })
 }
 
 /// Returns the first fields of the gRPC message that a span sent or received.

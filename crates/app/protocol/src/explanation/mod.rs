@@ -50,6 +50,11 @@ impl Explanation {
         self.phases.iter().find(|report| report.phase == phase)
     }
 
+    /// Returns the number of the command's other calls that failed. The outcome is that of its last call.
+    pub fn other_errors(&self) -> usize {
+        if let Some(Summary::Rpc(rpc)) = self.summary(Phase::Request) { rpc.other_errors } else { 0 }
+    }
+
     /// Returns the summary of a phase that has started.
     pub fn summary(&self, phase: Phase) -> Option<&Summary> {
         self.phase(phase)?.summary.as_ref()

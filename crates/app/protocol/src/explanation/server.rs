@@ -101,6 +101,8 @@ pub struct AdmissionStep {
     pub actor: Actor,
     /// The number of leaf fields, without `managedFields` and kubectl's annotation.
     pub fields: u32,
+    /// Whether defaulting also removed fields that a custom resource's schema does not have.
+    pub prunes: bool,
     /// The changed lines.
     pub diff: Diff,
 }

@@ -39,6 +39,8 @@ pub fn changes(props: &Props) -> Html {
     let (ui, t, summary) = (&props.ui, props.ui.t, &props.summary);
     let steps = summary.steps.as_deref().unwrap_or_default();
     let creates = summary.kind == WriteKind::Create;
+    let has_finalizers =
+        matches!(&summary.kind, WriteKind::MarkForDeletion { finalizers, .. } if !finalizers.is_empty());
     let rows = props.rows - if creates { ACTOR_ROWS } else { 0 };
     // The first change that can be shown whole is the easiest to understand.
     let chosen = use_state(|| steps.iter().position(|step| step.diff.lines.len() <= rows + 1).unwrap_or(0));
@@ -88,7 +90,8 @@ pub fn changes(props: &Props) -> Html {
                 >
                     if let Some(step) = shown.filter(|_| creates) {
                         <p><Prose ui={ui.clone()} text={describe(t, &step.actor).1} /></p>
-                    } else if matches!(&summary.kind, WriteKind::MarkForDeletion { finalizers, .. } if !finalizers.is_empty()) {
+                        if step.prunes { <p>{ t.s("admission.pruned.text") }</p> }
+                    } else if has_finalizers {
                         <p><Prose ui={ui.clone()} text={t.s("admission.finalizer.text")} /></p>
                     } else if !summary.plugins.is_empty() {
                         <p>{ t.say("admission.plugins", &[("names", &t.list(&summary.plugins))]) }</p>

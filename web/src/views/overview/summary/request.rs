@@ -53,7 +53,8 @@ pub fn http(t: T, request: &RequestSummary, failure: Option<&str>) -> Html {
             AuthMethod::Anonymous => "request.anonymous",
         };
         let acts_as = request.impersonated.as_ref().map(|user| t.say("request.as", &[("user", user)]));
-        card(t.s("request.who"), html! { <>{ verdict(true, t.say(key, &[("user", user)])) }if let Some(text) = acts_as { <p>{ text }</p> }</> })
+        let acts_as = acts_as.map(|text| html! { <p>{ text }</p> });
+        card(t.s("request.who"), html! { <>{ verdict(true, t.say(key, &[("user", user)])) }{ acts_as }</> })
     });
     let authorized = request.authorized.as_ref().map(|(allowed, _)| {
         let key = match allowed {

@@ -63,7 +63,11 @@ fn key_index(t: T, row: &Row, history: &[Option<i64>]) -> Html {
         None => html! { <span>{ "…" }</span> },
         Some(n) if n != row.mod_revision => html! { <span class="revision">{ n }</span> },
         Some(n) => {
-            html! { <span class={classes!("revision", "chosen", (row.version == 0).then_some("tombstone"))}>{ n }</span> }
+            html! {
+                <span class={classes!("revision", "chosen", (row.version == 0).then_some("tombstone"))}>
+                    { n }
+                </span>
+            }
         }
     };
     html! {
@@ -88,7 +92,10 @@ fn database(t: T, row: &Row, more: usize, disk: Option<&DiskSummary>) -> Html {
                 <li><span>{ "…" }</span>{ t.s("store.earlier") }</li>
                 <li class="new"><b>{ row.mod_revision }</b>{ content }</li>
                 if more > 0 {
-                    <li class="new"><b>{ row.mod_revision }</b>{ t.say("store.more", &[("n", &i18n::num(more as u64))]) }</li>
+                    <li class="new">
+                        <b>{ row.mod_revision }</b>
+                        { t.say("store.more", &[("n", &i18n::num(more as u64))]) }
+                    </li>
                 }
             </ol>
             <p>

@@ -236,6 +236,7 @@ fn defaults_and_pruning_of_a_custom_resource() {
     let e = scene.explanation(id);
     let Some(Summary::Admission(admission)) = e.summary(Phase::Admission) else { panic!("no summary") };
     let defaults = &admission.steps.as_ref().unwrap()[0];
+    assert!(defaults.prunes);
     let lines: Vec<_> = defaults.diff.lines.iter().map(|line| (line.kind, line.text.trim())).collect();
     let expected =
         [(LineKind::Context, "spec:"), (LineKind::Removed, "color: teal"), (LineKind::Added, "size: 3")];
