@@ -108,6 +108,7 @@ fn is_supported(case: &Case, before: &str, word: &str, after: &str) -> bool {
         has(sizes) || payloads.any(|payload| payload.len() as u64 == n)
     };
     match (before.to_lowercase().as_str(), after) {
+        ("attempt", _) => spans().any(|span| u64::from(span.attributes.attempt()) == n),
         (_, "other") => n < case.t.spans_of(trace::Stage::Etcdctl).count() as u64,
         ("revision" | "mod_revision" | "resourceversion", _) => {
             has(revisions) || is_stored(case, n) || in_message() || is_compaction_to(case, word)
@@ -124,7 +125,7 @@ fn is_supported(case: &Case, before: &str, word: &str, after: &str) -> bool {
             "field" | "fields" | "changed" | "more" | "client" | "clients" | "watcher" | "watchers"
             | "attempts" | "earlier" | "ns" | "s" | "of" | "and",
         ) => true,
-        ("take" | "attempt" | "deleted" | "marked", _) | (_, "calls" | "Range") => true,
+        ("take" | "deleted" | "marked", _) | (_, "calls" | "Range") => true,
         (_, "keys") if case.t.spans_of(trace::Stage::Range).count() > 1 => true,
         (_, "objects") if case.t.spans_of(trace::Stage::Deserialize).count() > 1 => true,
         _ => is_size() || is_quoted(case, &n.to_string()),
