@@ -33,7 +33,7 @@ pub struct Call {
 pub enum Reply {
     /// A response that has yet to be sent.
     Complete(Response),
-    /// The handler has already streamed its response.
+    /// Nothing is left to send: the handler has streamed its response, or the client has disconnected.
     Streamed,
 }
 
