@@ -18,7 +18,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 120
     env:
       # The runner is not root, so xtask cannot install Chromium. The image includes Google Chrome.
       CHROMIUM: /usr/bin/google-chrome
@@ -42,8 +42,8 @@ jobs:
           key: cargo-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock') }}
       - name: Build dist/ and run the default checks
         run: .ci/run
-      - name: Run every browser test
-        run: CARGO_INCREMENTAL=0 cargo xtask test e2e --full
+      - name: Run the full tier
+        run: CARGO_INCREMENTAL=0 cargo xtask test native e2e --full
       - if: github.ref == 'refs/heads/main'
         uses: actions/upload-pages-artifact@v5
         with:
