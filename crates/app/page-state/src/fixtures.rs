@@ -1,6 +1,8 @@
 //! Values for the tests of this crate and of the page.
 
-use protocol::query::{Path, Pipeline, Request, RequestStep, StageSpan, Steps};
+use protocol::query::{
+    Cluster, Link, Member, Path, Pipeline, Process, RaftRole, Request, RequestStep, StageSpan, Steps,
+};
 use trace::{Phase, Stage};
 
 use crate::scenario::{Progress, Scenario};
@@ -41,3 +43,18 @@ pub const GET: [(Stage, Phase); 5] = [
     (Stage::Route, Phase::Route),
     (Stage::Response, Phase::Respond),
 ];
+
+/// Builds members `m1`, `m2`, … from their roles and terms. `cut` lists the pairs that are disconnected.
+pub fn cluster(members: &[(RaftRole, u64)], cut: &[(u8, u8)]) -> Cluster {
+    let name = |n: u8| format!("m{n}");
+    let mut cluster = Cluster::default();
+    for (n, &(role, term)) in (1..).zip(members) {
+        cluster.members.push(Member { name: name(n), role, term, ..Member::default() });
+        cluster.processes.push(Process { name: name(n), ..Process::default() });
+        for peer in (1..=members.len() as u8).filter(|peer| *peer != n) {
+            let cut = cut.contains(&(n, peer)) || cut.contains(&(peer, n));
+            cluster.links.push(Link { from: name(n), to: name(peer), cut, ..Link::default() });
+        }
+    }
+    cluster
+}

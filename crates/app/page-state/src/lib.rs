@@ -13,6 +13,7 @@ pub mod diagram;
 pub mod documents;
 pub mod encryption;
 pub mod example;
+pub mod excerpt;
 pub mod file_rules;
 pub mod files;
 #[doc(hidden)]
@@ -27,6 +28,7 @@ pub mod keys;
 pub mod notice;
 pub mod page_scale;
 pub mod query;
+pub mod quorum;
 pub mod raft_log;
 pub mod scenario;
 pub mod selection;

@@ -4,7 +4,7 @@ use protocol::Fault;
 use protocol::query::{Cluster, Host, Link, Member};
 
 use super::faults::Action;
-use super::quorum::{Network, Outlook, is_degraded};
+use crate::state::quorum::{Network, Outlook, is_degraded};
 use i18n::T;
 
 /// Returns the second half of a sentence that starts with a condition.
@@ -103,8 +103,8 @@ pub fn of_process(t: T, cluster: &Cluster, name: &str) -> &'static str {
 mod tests {
     use protocol::query::RaftRole::{Follower, Leader};
 
-    use super::super::quorum::tests::cluster;
     use super::*;
+    use crate::state::fixtures::cluster;
     use i18n::Lang;
 
     /// Previews an action on member `n`. m1 leads, and its link to m3 has this delay and loss.

@@ -4,8 +4,8 @@ use protocol::Fault;
 use protocol::query::{Cluster, Member, RaftRole};
 use yew::prelude::*;
 
-use super::quorum::{Network, is_degraded};
 use crate::actions::cluster;
+use crate::state::quorum::{Network, is_degraded};
 
 /// Injects faults in order.
 pub fn inject(faults: &[Fault]) {

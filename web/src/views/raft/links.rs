@@ -5,10 +5,10 @@ use protocol::query::net::{HoldRule, Messages};
 use protocol::query::{Cluster, Link};
 use yew::prelude::*;
 
-use super::quorum::Network;
 use super::{consequences, faults};
 use crate::actions::cluster;
 use crate::components::glossary::Prose;
+use crate::state::quorum::Network;
 use crate::ui::Ui;
 use i18n::{T, duration};
 

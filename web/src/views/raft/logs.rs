@@ -6,8 +6,8 @@ use protocol::query::replication::{Replica, Replication};
 use protocol::query::{Entry, Member};
 use yew::prelude::*;
 
-use super::quorum::Network;
 use super::term_color;
+use crate::state::quorum::Network;
 use crate::state::raft_log::EntryState;
 use i18n::{T, num};
 

@@ -5,10 +5,10 @@ use protocol::query::{Cluster, Member, RaftRole};
 use yew::prelude::*;
 
 use super::faults::{self, Action};
-use super::quorum::Network;
 use super::{consequences, role_key};
 use crate::state::Ptr;
 use crate::state::cluster_changes::newest_leader;
+use crate::state::quorum::Network;
 use crate::ui::Ui;
 use i18n::num;
 

@@ -5,8 +5,8 @@ use protocol::query::replication::Replication;
 use protocol::query::{Member, RaftRole};
 
 use super::faults;
-use super::quorum::{Network, Outlook, is_voter};
 use super::write_outcome::{self, WriteOutcome};
+use crate::state::quorum::{Network, Outlook, is_voter};
 use crate::state::scenario::Step;
 
 /// Returns the faults that begin the step. `leader` was the leader when the scenario started.
@@ -73,8 +73,8 @@ pub fn healthy_leader(network: Network) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::quorum::tests::cluster;
     use super::*;
+    use crate::state::fixtures::cluster;
 
     #[test]
     fn the_leader_loses_its_quorum_in_any_cluster_size() {

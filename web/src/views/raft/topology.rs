@@ -4,9 +4,9 @@ use protocol::query::Member;
 use yew::prelude::*;
 
 use super::geometry::{self, Point, Rect, Space, between, text_width};
-use super::quorum::{Network, Outlook, is_voter};
 use super::traffic::traffic;
 use super::{Props, consequences, faults, node};
+use crate::state::quorum::{Network, Outlook, is_voter};
 use i18n::T;
 
 /// Returns the style that positions an element at a point.

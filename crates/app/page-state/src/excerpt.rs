@@ -15,6 +15,7 @@ const CBOR_TAG_LENGTH: usize = 3;
 
 /// What the bytes of a row are.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the variants name the parts of a value")]
 pub enum Note {
     Protobuf,
     Json,
@@ -37,8 +38,11 @@ pub enum Note {
 /// A labelled row of an excerpt, or a gap between rows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Line {
+    /// A row of at most [`WIDTH`] bytes.
     Row {
+        /// Their offsets in the value.
         bytes: Range<usize>,
+        /// What they are.
         notes: Vec<Note>,
     },
     /// The number of bytes left out.
@@ -52,6 +56,7 @@ pub struct Excerpt {
     pub prefix: Range<usize>,
     /// The user's data, if it is stored as plaintext.
     pub readable: Range<usize>,
+    /// The rows and gaps, in order.
     pub lines: Vec<Line>,
 }
 

@@ -6,25 +6,24 @@ use protocol::query::{Cluster, Link, Member, RaftRole};
 
 /// What the cluster does if nothing else changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "each variant documents its fields")]
 pub enum Outlook {
     /// `leader` exchanges messages with a quorum. `reached` includes the leader.
-    Commits {
-        leader: String,
-        reached: usize,
-    },
+    Commits { leader: String, reached: usize },
     /// `leader` keeps its quorum, but cannot replicate because its entries or their acknowledgements are held.
-    Held {
-        leader: String,
-    },
+    Held { leader: String },
     /// No leader has a quorum, but a member can win an election.
     Election,
+    /// No member can reach a quorum.
     NoQuorum,
 }
 
 /// The members and the state of the network between them.
 #[derive(Clone, Copy)]
 pub struct Network<'a> {
+    /// The members, their processes and the links.
     pub cluster: &'a Cluster,
+    /// The Raft messages that are held.
     pub holds: &'a [HoldRule],
 }
 
@@ -199,26 +198,11 @@ fn apply(cluster: &mut Cluster, fault: &Fault) {
 }
 
 #[cfg(test)]
-pub mod tests {
-    use protocol::query::Process;
+mod tests {
     use protocol::query::RaftRole::{Follower, Leader, Stopped};
 
     use super::*;
-
-    /// Builds members `m1`, `m2`, … from their roles and terms. `cut` lists the pairs that are disconnected.
-    pub fn cluster(members: &[(RaftRole, u64)], cut: &[(u8, u8)]) -> Cluster {
-        let name = |n: u8| format!("m{n}");
-        let mut cluster = Cluster::default();
-        for (n, &(role, term)) in (1..).zip(members) {
-            cluster.members.push(Member { name: name(n), role, term, ..Member::default() });
-            cluster.processes.push(Process { name: name(n), ..Process::default() });
-            for peer in (1..=members.len() as u8).filter(|peer| *peer != n) {
-                let cut = cut.contains(&(n, peer)) || cut.contains(&(peer, n));
-                cluster.links.push(Link { from: name(n), to: name(peer), cut, ..Link::default() });
-            }
-        }
-        cluster
-    }
+    use crate::fixtures::cluster;
 
     const HEALTHY: [(RaftRole, u64); 3] = [(Leader, 2), (Follower, 2), (Follower, 2)];
 
