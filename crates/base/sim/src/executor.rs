@@ -1,5 +1,6 @@
 //! The deterministic executor for tasks and timers.
 
+use crate::Attribution;
 use crate::process::{ProcId, ProcState};
 use crate::{Disk, Net, Process, Rng, Time, Trace, disk::DiskState, net::NetState, recorder::TraceState};
 use core::future::Future;
@@ -31,6 +32,8 @@ struct TaskState {
     /// `None` while the task is being polled.
     future: Option<LocalFuture>,
     waker: Waker,
+    /// Moved to [`Inner::attribution`] while the task is being polled.
+    attribution: Attribution,
 }
 
 enum TimerAction {
@@ -73,6 +76,11 @@ pub(crate) struct Inner {
     pub(crate) net: RefCell<NetState>,
     pub(crate) disks: RefCell<BTreeMap<String, Rc<RefCell<DiskState>>>>,
     pub(crate) trace: RefCell<TraceState>,
+    pub(crate) journal: RefCell<crate::journal::Records>,
+    /// The process and the attribution of the task that is being polled.
+    pub(crate) polling: Cell<Option<ProcId>>,
+    pub(crate) attribution: RefCell<Attribution>,
+    pub(crate) last_command: Cell<u64>,
     pub(crate) effects: RefCell<crate::FaultEffects>,
     pub(crate) safeguards: RefCell<trace::Safeguards>,
     extensions: RefCell<Vec<Rc<dyn core::any::Any>>>,
@@ -101,6 +109,10 @@ impl Sim {
             net: RefCell::default(),
             disks: RefCell::default(),
             trace: RefCell::default(),
+            journal: RefCell::default(),
+            polling: Cell::default(),
+            attribution: RefCell::default(),
+            last_command: Cell::default(),
             effects: RefCell::default(),
             safeguards: RefCell::default(),
             extensions: RefCell::default(),
@@ -219,7 +231,9 @@ impl Sim {
         slot.generation = slot.generation.wrapping_add(1);
         let id = TaskId { index, generation: slot.generation };
         let waker = Arc::new(TaskWaker { id, queued: false.into(), ready: self.0.ready.clone() });
-        slot.task = Some(TaskState { proc, future: Some(future), waker: waker.clone().into() });
+        let inherits = self.0.polling.get() == Some(proc);
+        let attribution = if inherits { self.0.attribution.borrow().clone() } else { Attribution::default() };
+        slot.task = Some(TaskState { proc, future: Some(future), waker: waker.clone().into(), attribution });
         waker.wake();
         id
     }
@@ -292,11 +306,17 @@ impl Sim {
                 self.0.parked.borrow_mut().entry(task.proc).or_default().push(task.waker.clone());
                 return false;
             }
-            task.future.take().map(|f| (f, task.waker.clone()))
+            task.future
+                .take()
+                .map(|f| (f, task.waker.clone(), task.proc, core::mem::take(&mut task.attribution)))
         };
-        let Some((mut future, waker)) = taken else { return false };
+        let Some((mut future, waker, proc, attribution)) = taken else { return false };
         self.count_event();
+        self.0.polling.set(Some(proc));
+        self.0.attribution.replace(attribution);
         let done = future.as_mut().poll(&mut Context::from_waker(&waker)).is_ready();
+        self.0.polling.set(None);
+        let attribution = self.0.attribution.take();
         let leftover = {
             let mut tasks = self.0.tasks.borrow_mut();
             let slot = &mut tasks[id.index as usize];
@@ -308,7 +328,7 @@ impl Sim {
             } else if slot.generation == id.generation
                 && let Some(task) = slot.task.as_mut()
             {
-                task.future = Some(future);
+                (task.future, task.attribution) = (Some(future), attribution);
                 None
             } else {
                 Some(future) // aborted while it ran

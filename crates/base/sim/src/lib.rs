@@ -16,9 +16,11 @@
 
 #![warn(missing_docs)]
 
+mod cause;
 mod disk;
 mod executor;
 mod faults;
+pub mod journal;
 pub mod latency;
 mod net;
 mod process;
@@ -26,6 +28,7 @@ mod recorder;
 mod rng;
 mod time;
 
+pub use cause::{Attribution, Cause, Command, Trigger, Writer};
 pub use core::time::Duration;
 pub use disk::{Disk, DiskEvent, DiskObserver, FileImage};
 pub use executor::{Elapsed, Sim, Sleep, Yield};
@@ -40,6 +43,7 @@ pub use recorder::{
 };
 pub use rng::Rng;
 pub use time::{EPOCH_UNIX_NANOS, Time};
+pub use trace::Origin;
 
 #[cfg(test)]
 mod tests;

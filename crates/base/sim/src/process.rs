@@ -15,6 +15,8 @@ pub(crate) struct ProcId(pub(crate) u32);
 
 pub(crate) struct ProcState {
     pub(crate) name: Rc<str>,
+    /// Stands for the process's own work.
+    pub(crate) writer: Rc<crate::Writer>,
     pub(crate) alive: bool,
     pub(crate) paused: bool,
     pub(crate) starts: u32,
@@ -32,7 +34,8 @@ impl Process {
     pub(crate) fn named(sim: &Sim, name: &str) -> Process {
         let mut procs = sim.0.procs.borrow_mut();
         let index = procs.iter().position(|p| &*p.name == name).unwrap_or_else(|| {
-            procs.push(ProcState { name: name.into(), alive: true, paused: false, starts: 1 });
+            let writer = Rc::new(crate::Writer { name: name.into(), process: name.into() });
+            procs.push(ProcState { name: name.into(), writer, alive: true, paused: false, starts: 1 });
             procs.len() - 1
         });
         let name = procs[index].name.clone();

@@ -16,6 +16,7 @@ mod cluster_event;
 mod database;
 mod envelope;
 mod key;
+mod origin;
 mod phase;
 mod read;
 mod request;
@@ -31,6 +32,7 @@ pub use cluster_event::{ClusterEvent, ClusterEventKind};
 pub use database::{BackendCommit, PageSet, RowLocation};
 pub use envelope::EnvelopeKeys;
 pub use key::KeyParts;
+pub use origin::Origin;
 pub use phase::Phase;
 pub use read::{
     CachePart, KeyHistory, KeyRevision, ProviderAttempt, ProviderResult, RangeRead, ReadSource, RouteReason,

@@ -27,6 +27,8 @@ pub struct Frame {
     pub body: Bytes,
     /// Trace context, carried out of band.
     pub ctx: Option<Ctx>,
+    /// The client's, in a frame from the client.
+    attribution: Option<crate::Attribution>,
 }
 
 /// The stream was closed by either side, or its peer crashed.
@@ -208,6 +210,17 @@ impl Net {
             }
             return Ok(handle(0, &to));
         }
+    }
+
+    /// Returns the traced frames that have reached a paused process and wait for it, each with the process's name.
+    pub fn unread(&self) -> Vec<(Rc<str>, Ctx)> {
+        let net = self.0.0.net.borrow();
+        let ends = net.streams.conns.values().flat_map(|conn| &conn.ends);
+        let waiting = ends.filter(|end| !end.recv_queue.is_empty() && end.process.paused()).flat_map(|end| {
+            let name: Rc<str> = end.process.name().into();
+            end.recv_queue.iter().filter_map(move |frame| Some((name.clone(), frame.ctx?)))
+        });
+        waiting.collect()
     }
 
     /// If the listener on `addr` is held, returns a future that ends when it is released or closed.
@@ -401,18 +414,24 @@ impl Conn {
                 return Err(Closed);
             }
         }
-        h.sim.net().transmit(h.id, h.side, Some(Frame { body, ctx }));
+        let attribution = (h.side == 0).then(|| h.sim.attribution());
+        h.sim.net().transmit(h.id, h.side, Some(Frame { body, ctx, attribution }));
         Ok(())
     }
 
     /// Receives the next frame. Returns `None` once the connection is closed and drained.
+    ///
+    /// On the server's side, the calling task then works with the [`crate::Attribution`] of the sender.
     pub async fn recv(&self) -> Option<Frame> {
         core::future::poll_fn(|cx| {
             let h = &self.0;
             let mut net = h.sim.0.net.borrow_mut();
             let Some(c) = net.streams.conns.get_mut(&h.id) else { return Poll::Ready(None) };
             let end = &mut c.ends[h.side];
-            if let Some(f) = end.recv_queue.pop_front() {
+            if let Some(mut f) = end.recv_queue.pop_front() {
+                if let Some(attribution) = f.attribution.take() {
+                    h.sim.0.attribution.replace(attribution);
+                }
                 return Poll::Ready(Some(f));
             }
             if end.eof || end.closed {

@@ -1,7 +1,8 @@
 //! The trace recorder: the spans, attributes and payloads of each request, and cluster events.
 //!
 //! Memory is bounded. Over budget, the recorder evicts the payloads of the oldest traces and then the traces
-//! themselves, so the most recent requests stay complete during a bulk load.
+//! themselves, so the most recent requests stay complete during a bulk load. Before that, it evicts the components'
+//! requests that are not effects of the latest commands.
 //!
 //! Stepping and breakpoints stop when a stage is *passed*, normally at the end of its span. At that point its
 //! attributes and output are recorded and the next stage has not run.
@@ -25,6 +26,8 @@ use trace::{Attribute, Attributes, Client, ClusterEvent, ClusterEventKind, Reque
 const BUDGET: usize = 48 << 20;
 /// The number of recent traces that are never evicted.
 const MIN_TRACES: usize = 8;
+/// The number of recent traces that are not evicted in favour of older ones.
+const RECENT_TRACES: u64 = 512;
 /// The estimated size of a trace or span record without its attributes and payloads.
 const RECORD_COST: usize = 256;
 /// The estimated size of an attribute and its strings.
@@ -60,6 +63,8 @@ pub(crate) struct TraceState {
     detail: Detail,
     /// Disables [`BUDGET`].
     unbounded: bool,
+    /// The ID of the oldest command whose effects are preferred.
+    oldest_kept: u64,
     last_trace_id: u64,
     last_span_id: u64,
     /// Sorted by ID.
@@ -97,14 +102,24 @@ impl Trace {
         self.with(|t| t.detail = detail);
     }
 
-    /// Disables the memory budget.
+    /// Disables the memory budget, and the limits of the journal.
     pub fn keep_all(&self) {
         self.with(|t| t.unbounded = true);
+        self.0.0.journal.borrow_mut().unbounded = true;
+    }
+
+    /// Marks a trace as an effect of `command`, and prefers the effects of the commands from `oldest` on.
+    pub(crate) fn keep(&self, id: TraceId, command: u64, oldest: u64) {
+        self.with(|t| {
+            t.oldest_kept = oldest;
+            t.get_mut(id).into_iter().for_each(|record| record.effect_of = Some(command));
+        });
     }
 
     /// Starts a trace and returns its root context.
     pub fn begin(&self, request: Request, client: Client) -> Ctx {
-        let start = self.0.now();
+        let (start, writer) = (self.0.now(), self.0.attribution().writer);
+        self.0.journal().list_command();
         self.with(|t| {
             t.last_trace_id += 1;
             let id = TraceId(t.last_trace_id);
@@ -115,6 +130,8 @@ impl Trace {
                     request,
                     client,
                     command: None,
+                    writer,
+                    effect_of: None,
                     start,
                     spans,
                     open_spans: 0,
@@ -282,6 +299,16 @@ impl TraceState {
     /// If over budget, evicts old payloads and then old traces until a quarter of the budget is free.
     fn enforce_budget(&mut self) {
         if self.unbounded || self.cost <= BUDGET {
+            return;
+        }
+        let (recent, oldest_kept) = (self.last_trace_id.saturating_sub(RECENT_TRACES), self.oldest_kept);
+        self.traces.retain(|record| {
+            let is_kept = record.client.is_user() || record.effect_of.is_some_and(|id| id >= oldest_kept);
+            let evicts = self.cost > BUDGET / 4 * 3 && record.id.0 < recent && !is_kept && !record.is_open();
+            self.cost -= if evicts { record.cost.min(self.cost) } else { 0 };
+            !evicts
+        });
+        if self.cost <= BUDGET / 4 * 3 {
             return;
         }
         let evictable = self.traces.len().saturating_sub(MIN_TRACES);

@@ -89,6 +89,10 @@ pub struct TraceRecord {
     pub client: Client,
     /// The command line of the program that sent it, if one in a terminal did.
     pub command: Option<Rc<str>>,
+    /// The controller or program that sent it.
+    pub writer: Option<Rc<crate::Writer>>,
+    /// If it wrote, the ID of the newest command that its causes lead back to.
+    pub effect_of: Option<u64>,
     /// The start time.
     pub start: Time,
     /// The spans in start order.

@@ -1,0 +1,310 @@
+//! The journal: the writer and the cause of every revision. It holds no values, and outlasts traces and compactions.
+//!
+//! ```text
+//!   a member proposes an entry ─▶ Journal::propose keeps the task's attribution under the entry's request ID
+//!   the first member applies it ─▶ Journal::apply takes that, and records a Change for each key
+//! ```
+//!
+//! Memory is bounded: of periodic writes only the latest are kept, so an idle cluster does not grow.
+
+mod change;
+#[cfg(test)]
+mod tests;
+
+pub use change::{Change, Effect, ObjectName, Subject, TracedRequest};
+
+use crate::{Attribution, Cause, Command, Ctx, Detail, Sim, Trigger};
+use bytes::Bytes;
+use std::cell::Ref;
+use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
+use trace::Origin;
+
+/// Beyond this many changes, the oldest quarter is evicted.
+const MAX_CHANGES: usize = 60_000;
+/// Beyond this many periodic changes, the older half is evicted.
+const MAX_PERIODIC: usize = 1024;
+/// Beyond this many proposals that no member has applied, the older half is forgotten.
+const MAX_PROPOSALS: usize = 16_384;
+/// The number of commands that are listed, and that one change can belong to.
+const MAX_COMMANDS: usize = 50;
+/// The recorder prefers to keep the traces of the effects of this many commands.
+const TRACED_COMMANDS: usize = 20;
+
+/// Why the journal lacks the revisions before its first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Gap {
+    /// The cluster started from existing data.
+    Reload,
+    /// The store was replaced, as by a restore.
+    Restore,
+    /// They were evicted.
+    Eviction,
+}
+
+/// A row that an entry wrote.
+pub struct Row {
+    /// The key.
+    pub key: Bytes,
+    /// A put or a delete.
+    pub effect: Effect,
+    /// The key's revision before this one; 0 if it had none.
+    pub previous: i64,
+}
+
+/// The contents of the journal.
+#[derive(Default)]
+pub struct Records {
+    /// Counts the restores.
+    pub(crate) history: u32,
+    /// Those of the present history, sorted by ID and by revision.
+    changes: VecDeque<Change>,
+    /// Those of earlier histories, if memory is unbounded.
+    replaced: Vec<Change>,
+    subjects: BTreeMap<Bytes, Rc<Subject>>,
+    /// By request ID, each with its sequence number.
+    proposals: BTreeMap<u64, (u64, Attribution)>,
+    commands: VecDeque<Rc<Command>>,
+    /// The IDs of the latest commands that wrote.
+    writing: VecDeque<u64>,
+    gap: Option<(Gap, i64)>,
+    revision: i64,
+    last_id: u64,
+    last_proposal: u64,
+    periodic: usize,
+    pub(crate) unbounded: bool,
+}
+
+impl Records {
+    /// Returns the changes since the last restore, oldest first.
+    pub fn changes(&self) -> &VecDeque<Change> {
+        &self.changes
+    }
+
+    /// Returns the changes before the last restore, if [`crate::Trace::keep_all`] was called.
+    pub fn replaced(&self) -> &[Change] {
+        &self.replaced
+    }
+
+    /// Looks up a change by its ID.
+    pub fn get(&self, id: u64) -> Option<&Change> {
+        self.changes.get(self.changes.binary_search_by_key(&id, |change| change.id).ok()?)
+    }
+
+    /// Returns the writes of a revision, one for each key.
+    pub fn at(&self, revision: i64) -> impl Iterator<Item = &Change> {
+        let from = self.changes.range(self.changes.partition_point(|change| change.revision < revision)..);
+        from.take_while(move |change| change.revision == revision && change.is_write())
+    }
+
+    /// Returns the changes that have `revision` among their causes, oldest first.
+    pub fn effects_of(&self, revision: i64) -> impl Iterator<Item = &Change> {
+        let later = self.changes.range(self.changes.partition_point(|change| change.revision < revision)..);
+        later.filter(move |change| change.cause.trigger(revision).is_some())
+    }
+
+    /// Returns the latest commands that sent a request, oldest first.
+    pub fn commands(&self) -> &VecDeque<Rc<Command>> {
+        &self.commands
+    }
+
+    /// Returns why earlier revisions are missing, and the first that is not.
+    pub fn gap(&self) -> Option<(Gap, i64)> {
+        self.gap
+    }
+
+    /// Returns a value that differs whenever the contents do.
+    pub fn version(&self) -> (u64, Option<u64>) {
+        (self.last_id, self.commands.back().map(|command| command.id))
+    }
+
+    fn subject(&mut self, key: &[u8]) -> Rc<Subject> {
+        if let Some(subject) = self.subjects.get(key) {
+            return subject.clone();
+        }
+        // A slice of the entry would keep its value alive.
+        let subject = Rc::new(Subject { key: Bytes::copy_from_slice(key), object: None.into() });
+        self.subjects.insert(subject.key.clone(), subject.clone());
+        subject
+    }
+
+    fn list(&mut self, command: &Rc<Command>) {
+        if !self.commands.iter().rev().any(|listed| listed.id == command.id) {
+            self.commands.push_back(command.clone());
+        }
+        if self.commands.len() > MAX_COMMANDS {
+            let reader = self.commands.iter().position(|listed| !self.writing.contains(&listed.id));
+            self.commands.remove(reader.unwrap_or(0));
+        }
+    }
+
+    /// Returns the commands that a cause leads back to.
+    fn commands_of(&self, cause: &Cause) -> Rc<[u64]> {
+        let mut all: Rc<[u64]> = cause.command().map(|command| command.id).into_iter().collect();
+        for earlier in cause.triggers().iter().flat_map(|trigger| self.at(trigger.revision)) {
+            if all.is_empty() {
+                all = earlier.commands.clone();
+            } else if earlier.commands.iter().any(|id| !all.contains(id)) {
+                let mut ids = [&*all, &*earlier.commands].concat();
+                ids.sort_unstable();
+                ids.dedup();
+                all = ids[ids.len().saturating_sub(MAX_COMMANDS)..].into();
+            }
+        }
+        all
+    }
+
+    /// Moves to a new revision. One that does not follow the last belongs to another history.
+    fn advance(&mut self, revision: i64) {
+        if self.revision == 0 {
+            // An empty store is at revision 1.
+            self.gap = (revision > 2).then_some((Gap::Reload, revision));
+        } else if revision != self.revision + 1 {
+            let replaced = core::mem::take(&mut self.changes);
+            self.replaced.extend(replaced.into_iter().filter(|_| self.unbounded));
+            self.commands.clear();
+            (self.history, self.periodic, self.gap) = (self.history + 1, 0, Some((Gap::Restore, revision)));
+        }
+        self.revision = revision;
+    }
+
+    fn enforce_limits(&mut self) {
+        let is_periodic = |change: &Change| change.cause.origin() == Origin::Periodic;
+        if self.unbounded {
+            return;
+        } else if self.changes.len() > MAX_CHANGES {
+            let first = self.changes[MAX_CHANGES / 4].revision + 1;
+            self.changes.retain(|change| change.revision >= first);
+            self.gap = Some((Gap::Eviction, first));
+        } else if self.periodic > MAX_PERIODIC {
+            let mut excess = self.periodic - MAX_PERIODIC / 2;
+            self.changes.retain(|change| {
+                let evicts = excess > 0 && is_periodic(change);
+                excess -= usize::from(evicts);
+                !evicts
+            });
+        } else {
+            return;
+        }
+        self.periodic = self.changes.iter().filter(|change| is_periodic(change)).count();
+        self.subjects.retain(|_, subject| Rc::strong_count(subject) > 1);
+    }
+}
+
+/// A handle to the simulation's journal. It records nothing while tracing is [off](Detail::Off).
+#[derive(Clone, Copy)]
+pub struct Journal<'a>(&'a Sim);
+
+impl Sim {
+    /// Returns the journal.
+    pub fn journal(&self) -> Journal<'_> {
+        Journal(self)
+    }
+}
+
+impl<'a> Journal<'a> {
+    /// Borrows the contents. The simulation must not run until they are returned.
+    pub fn records(self) -> Ref<'a, Records> {
+        self.0.0.journal.borrow()
+    }
+
+    fn update(self, f: impl FnOnce(&mut Records)) {
+        if self.0.trace().detail() != Detail::Off {
+            f(&mut self.0.0.journal.borrow_mut());
+        }
+    }
+
+    /// Lists the command of the work in progress, if it has one.
+    pub(crate) fn list_command(self) {
+        self.0.cause().command().into_iter().for_each(|command| self.update(|records| records.list(command)));
+    }
+
+    /// Empties the list of commands. Their changes remain.
+    pub fn forget_commands(self) {
+        self.update(|records| records.commands.clear());
+    }
+
+    /// Records which object a key holds. `describe` updates what is known so far.
+    pub fn name(self, key: &[u8], describe: impl FnOnce(&mut ObjectName)) {
+        self.update(|records| describe(records.subject(key).object.borrow_mut().get_or_insert_default()));
+    }
+
+    /// Attributes the Raft entry with this request ID to the work in progress.
+    pub fn propose(self, request_id: u64) {
+        self.update(|records| {
+            records.last_proposal += 1;
+            records.proposals.insert(request_id, (records.last_proposal, self.0.attribution()));
+            if records.proposals.len() > MAX_PROPOSALS {
+                let oldest = records.last_proposal - MAX_PROPOSALS as u64 / 2;
+                records.proposals.retain(|_, (number, _)| *number > oldest);
+            }
+        });
+    }
+
+    /// Records the `rows` that an entry wrote at `revision`, unless another member has already applied it.
+    pub fn apply(self, request_id: u64, revision: i64, rows: impl FnOnce() -> Vec<Row>) {
+        self.update(|records| {
+            let Some((_, attribution)) = records.proposals.remove(&request_id) else { return };
+            let rows = rows();
+            if !rows.is_empty() {
+                records.advance(revision);
+                self.record(records, attribution, self.0.trace().linked(request_id), rows);
+            }
+        });
+    }
+
+    /// Records that the work in progress has lost a conflict on `key`.
+    pub fn conflict(self, key: &[u8], ctx: Option<Ctx>, retried: bool) {
+        let row = Row { key: Bytes::copy_from_slice(key), effect: Effect::Conflict { retried }, previous: 0 };
+        self.update(|records| self.record(records, self.0.attribution(), ctx, vec![row]));
+    }
+
+    fn record(self, records: &mut Records, attribution: Attribution, ctx: Option<Ctx>, rows: Vec<Row>) {
+        let Attribution { writer: Some(writer), cause } = attribution else { return };
+        let (recorder, history, revision) = (self.0.trace(), records.history, records.revision);
+        let request = ctx.and_then(|ctx| {
+            recorder.inspect(ctx.trace, |t| {
+                let is_writers = t.writer.as_ref() == Some(&writer);
+                Rc::new(TracedRequest { request: t.request.clone(), ctx, is_writers })
+            })
+        });
+        if let Some(command) = cause.command() {
+            if !records.writing.contains(&command.id) {
+                records.writing.push_back(command.id);
+            }
+            records.writing.drain(..records.writing.len().saturating_sub(TRACED_COMMANDS));
+            records.list(command);
+        }
+        for Row { key, effect, previous } in rows {
+            let cause = match (cause.origin(), effect) {
+                (Origin::Lease, _) => {
+                    Cause::from_trigger(history, Trigger { revision: previous, origin: Origin::Lease })
+                }
+                (_, Effect::Conflict { .. }) => cause.clone().before(history, revision + 1),
+                _ => cause.clone().before(history, revision),
+            };
+            let commands = records.commands_of(&cause);
+            if let (Some(ctx), Some(command), Some(oldest)) =
+                (ctx, commands.last(), records.writing.iter().min())
+            {
+                recorder.keep(ctx.trace, *command, *oldest);
+            }
+            records.last_id += 1;
+            records.periodic += usize::from(cause.origin() == Origin::Periodic);
+            let (id, time, subject) = (records.last_id, self.0.now(), records.subject(&key));
+            let (writer, request) = (writer.clone(), request.clone());
+            records.changes.push_back(Change {
+                id,
+                revision,
+                time,
+                subject,
+                effect,
+                writer,
+                cause,
+                commands,
+                request,
+            });
+        }
+        records.enforce_limits();
+    }
+}
