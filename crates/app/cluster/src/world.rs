@@ -139,6 +139,7 @@ impl World {
                 (etcd, pods, kubeadm::client_urls(&config))
             }
         };
+        etcd.keep_journal();
         let (mut apiservers, mut controllers) = (Vec::new(), None);
         if config.kube {
             kms::Plugin::new(&sim).start();

@@ -221,6 +221,7 @@ impl History {
         request: impl FnOnce() -> trace::Request,
     ) -> (usize, Option<Ctx>) {
         let mut recorder = self.0.borrow_mut();
+        recorder.sim.set_cause(sim::Cause::from_origin(sim::Origin::Periodic));
         let (call, called, traces) = (recorder.tick(), recorder.sim.now(), recorder.sim.trace());
         let sender = || trace::Client::Component(format!("client{client}"));
         let ctx = (traces.detail() != Detail::Off).then(|| traces.begin(request(), sender()));

@@ -40,6 +40,11 @@ impl Cluster {
         cluster
     }
 
+    /// Makes the members record each revision in the simulation's journal, which has space for one cluster.
+    pub fn keep_journal(&self) {
+        self.shared.keeps_journal.set(true);
+    }
+
     /// Adds a slot with the process and disk `name`, and returns its index. Nothing runs in it yet.
     pub fn add_slot(&self, name: &str) -> usize {
         let index = self.push_slot(name);

@@ -112,7 +112,13 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
     }
     let has_waiter = m.wait.borrow().contains_key(&id);
     let cost = quota_cost(&req);
-    let outcome = in_stages(m, &e, traced, has_waiter, || execute(m, req, e.index, has_waiter)).await;
+    let apply = || {
+        let before = m.store.borrow().revision();
+        let outcome = execute(m, req, e.index, has_waiter);
+        m.shared.record_changes(id, &m.store.borrow(), before);
+        outcome
+    };
+    let outcome = in_stages(m, &e, traced, has_waiter, apply).await;
     mark_applied(m, &e);
     m.report_if_slow(start, "", || super::EntryView::new(&e).summary);
     if outcome.is_ok() && !m.has_space(cost) {

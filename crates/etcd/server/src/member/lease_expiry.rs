@@ -5,6 +5,8 @@ use super::Member;
 use crate::auth::AuthInfo;
 use core::time::Duration;
 use mvcc::lease::{EXPIRED_PER_SCAN, EXPIRED_RETRY_NANOS, EXPIRY_SCAN_NANOS};
+use sim::{Cause, Origin};
+use std::pin::pin;
 use std::rc::Rc;
 use wire::etcdserverpb::{InternalRaftRequest, LeaseRevokeRequest};
 
@@ -35,7 +37,9 @@ pub(super) async fn expiry_loop(m: Rc<Member>) {
                 revokes.push(process.spawn(async move {
                     let revoke = Some(LeaseRevokeRequest { id });
                     let req = InternalRaftRequest { lease_revoke: revoke, ..Default::default() };
-                    if m.raft_request_as(&AuthInfo::root(), None, req).await.is_ok() {
+                    let (root, writer) = (AuthInfo::root(), m.process.writer("etcd"));
+                    m.sim.set_cause(Cause::from_origin(Origin::Lease));
+                    if m.sim.write_as(writer, pin!(m.raft_request_as(&root, None, req))).await.is_ok() {
                         m.metrics.lease_expired.inc();
                     }
                 }));

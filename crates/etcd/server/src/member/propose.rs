@@ -86,6 +86,7 @@ impl Member {
     pub(super) fn register_proposal(&self, id: u64) -> (ProposalGuard<'_>, oneshot::Receiver<ApplyResult>) {
         let (tx, rx) = oneshot::channel();
         self.wait.borrow_mut().insert(id, tx);
+        self.sim.journal().propose(id);
         (ProposalGuard { m: self, id, pending: false }, rx)
     }
 

@@ -6,7 +6,8 @@ use super::Slot;
 use super::event::MemberObserver;
 use super::trace_attributes::ReadRound;
 use bytes::Bytes;
-use core::cell::RefCell;
+use core::cell::{Cell, RefCell};
+use sim::journal::{Effect, Row};
 use sim::{Ctx, Sim, Span};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -27,14 +28,26 @@ pub(crate) struct Shared {
     /// The latest confirmed read of each member, by its ID.
     pub read_rounds: RefCell<BTreeMap<u64, ReadRound>>,
     pub observer: RefCell<Option<MemberObserver>>,
+    /// Whether the members record their revisions in the simulation's journal.
+    pub keeps_journal: Cell<bool>,
 }
 
 impl Shared {
     pub(crate) fn new(sim: &Sim) -> Shared {
         // Raft tolerates any duplicate except a forwarded proposal, which etcd's transport delivers at most once.
         sim.net().never_duplicate(MessageType::MsgProp.name());
-        let (slots, payloads, revisions, append_spans, read_rounds, observer) = Default::default();
-        Shared { sim: sim.clone(), slots, payloads, revisions, append_spans, read_rounds, observer }
+        let (slots, payloads, revisions, append_spans, read_rounds, observer, keeps_journal) =
+            Default::default();
+        Shared {
+            sim: sim.clone(),
+            slots,
+            payloads,
+            revisions,
+            append_spans,
+            read_rounds,
+            observer,
+            keeps_journal,
+        }
     }
 
     pub(crate) fn slot(&self, index: usize) -> Rc<Slot> {
@@ -78,6 +91,22 @@ impl Shared {
             {
                 e.data = Some(d.clone());
             }
+        }
+    }
+
+    /// Records in the journal what the entry with this request ID has written since the revision `before`.
+    pub(crate) fn record_changes(&self, request_id: u64, store: &mvcc::Store, before: i64) {
+        let row = |(_, row): (_, &mvcc::Row)| {
+            let kv = &row.kv;
+            let size = u32::try_from(kv.value.len()).unwrap_or(u32::MAX);
+            let effect =
+                if row.tombstone { Effect::Delete } else { Effect::Put { version: kv.version, size } };
+            let previous = store.key_index(&kv.key).and_then(|index| index.put_at(before));
+            Row { key: kv.key.clone(), effect, previous: previous.map_or(0, |revision| revision.main) }
+        };
+        if self.keeps_journal.get() {
+            let rows = || store.rows_from(mvcc::Revision::new(before + 1, 0)).map(row).collect();
+            self.sim.journal().apply(request_id, store.revision(), rows);
         }
     }
 
