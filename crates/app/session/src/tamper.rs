@@ -63,7 +63,10 @@ impl Tamperer {
         let process = sim.process(PROCESS);
         let connect = || world.etcd().client(&process);
         let client = self.client.get_or_insert_with(connect).with_timeout(TIMEOUT);
+        let keys: Vec<_> = txn.compare.iter().map(|compare| String::from_utf8_lossy(&compare.key)).collect();
+        let (sim, cause) = (sim.clone(), sim.new_command(&format!("Txn {}", keys.join(" "))));
         process.spawn(async move {
+            sim.set_cause(cause);
             match client.txn(None, txn).await {
                 Ok(response) if response.succeeded => {}
                 Ok(_) => outbox.reject("etcd", "the value has changed in the meantime"),

@@ -42,6 +42,7 @@ pub struct Session {
     /// Input typed between the end of a command and the next prompt.
     ahead: RefCell<String>,
     busy: Rc<Cell<bool>>,
+    last_command: Cell<Option<u64>>,
 }
 
 impl Session {
@@ -63,6 +64,7 @@ impl Session {
             running: RefCell::default(),
             ahead: RefCell::default(),
             busy: Rc::default(),
+            last_command: Cell::default(),
         }
     }
 
@@ -90,6 +92,11 @@ impl Session {
     fn emits(&self) -> impl Fn(&[u8]) + 'static {
         let emit = self.emit.clone();
         move |d| emit(SessionEvent::Output(Bytes::copy_from_slice(d)))
+    }
+
+    /// Returns the ID of the [`sim::Command`] that was entered last.
+    pub fn last_command(&self) -> Option<u64> {
+        self.last_command.get()
     }
 
     /// Emits a prompt.
@@ -158,8 +165,10 @@ impl Session {
         let (stdout, stderr) = (Output::terminal(self.emits()), Output::terminal(self.emits()));
         let io = Io { stdin, stdout, stderr };
         let (me, group) = (self.clone(), Group::default());
-        let signals = group.clone();
+        let (signals, cause) = (group.clone(), self.process.sim().new_command(text.trim()));
+        self.last_command.set(cause.command().map(|command| command.id));
         let task = self.process.spawn(async move {
+            me.process.sim().set_cause(cause);
             let shell = me.shell.in_group(&signals);
             let ended = signals.run(shell.run(&text, &io)).await;
             let (status, exited) = ended.unwrap_or((130, false));

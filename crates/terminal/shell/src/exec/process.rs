@@ -39,7 +39,12 @@ impl Shell {
             pid
         };
         let _listed = ProcessEntry(self, pid);
-        group.run(run(cmd)).await.unwrap_or(Ok(143))
+        // In a terminal the whole line is one command. In a script, each program is.
+        let sim = &self.shared.sim;
+        let cause = Some(sim.cause()).filter(|cause| cause.command().is_some());
+        let cause = cause.unwrap_or_else(|| sim.new_command(&cmd.line()));
+        let attribution = sim::Attribution { writer: Some(self.shared.process.writer(&cmd.name)), cause };
+        sim.attribute(attribution, core::pin::pin!(group.run(run(cmd)))).await.unwrap_or(Ok(143))
     }
 
     /// Returns the process ID and command line of each program that matches `wanted`.
