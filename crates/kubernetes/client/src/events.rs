@@ -7,7 +7,7 @@ use crate::{now_micro, now_text, object};
 use apimachinery::json::Json;
 use futures::StreamExt;
 use futures::channel::mpsc;
-use sim::{Duration, Time};
+use sim::{Cause, Duration, Time};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -17,19 +17,19 @@ const SERIES_REFRESH: Duration = Duration::from_secs(6 * 60);
 /// Events that may wait to be written (`maxQueuedEvents`).
 const MAX_QUEUED: usize = 1000;
 
-/// The events that wait for a recorder's task.
+/// The events that wait for a recorder's task, each with the cause of the work that it reports.
 #[derive(Clone)]
-struct EventQueue(Rc<RefCell<mpsc::Sender<Json>>>);
+struct EventQueue(Rc<RefCell<mpsc::Sender<(Json, Cause)>>>);
 
 impl EventQueue {
-    fn new() -> (EventQueue, mpsc::Receiver<Json>) {
+    fn new() -> (EventQueue, mpsc::Receiver<(Json, Cause)>) {
         let (sender, receiver) = mpsc::channel(MAX_QUEUED);
         (EventQueue(Rc::new(RefCell::new(sender))), receiver)
     }
 
     /// Queues an event, or drops it if the queue is full or the process has ended.
-    fn push(&self, event: Json) {
-        let _ = self.0.borrow_mut().try_send(event);
+    fn push(&self, event: Json, cause: Cause) {
+        let _ = self.0.borrow_mut().try_send((event, cause));
     }
 }
 
@@ -84,7 +84,8 @@ impl CoreRecorder {
         let sink = api.clone();
         api.process().spawn(async move {
             let mut correlator = Correlator::default();
-            while let Some(mut event) = events.next().await {
+            while let Some((mut event, cause)) = events.next().await {
+                sink.sim().set_cause(cause);
                 if correlator.correlate(&mut event, sink.sim().now()) {
                     record(&sink, &event).await;
                 }
@@ -121,7 +122,7 @@ impl CoreRecorder {
             ("reportingComponent", self.component.as_str().into()),
             ("reportingInstance", self.host.as_str().into()),
         ]);
-        self.queue.push(event);
+        self.queue.push(event, sim.cause());
     }
 }
 
@@ -162,7 +163,8 @@ impl SeriesRecorder {
         let sink = api.clone();
         api.process().spawn(async move {
             let cache: Rc<RefCell<BTreeMap<String, Series>>> = Rc::default();
-            while let Some(event) = events.next().await {
+            while let Some((event, cause)) = events.next().await {
+                sink.sim().set_cause(cause);
                 record_series(&sink, &cache, event).await;
             }
         });
@@ -193,7 +195,7 @@ impl SeriesRecorder {
             ("note", note.into()),
             ("type", if normal { "Normal" } else { "Warning" }.into()),
         ]);
-        self.queue.push(event);
+        self.queue.push(event, sim.cause());
     }
 }
 

@@ -3,13 +3,15 @@
 //! The initial state comes from a watch with `sendInitialEvents`, which ends it with a
 //! `k8s.io/initial-events-end` bookmark. If the server rejects that, the informer falls back to list and
 //! watch. It relists after a 410.
+//!
+//! Handlers run with the object's revision as their [`Cause`].
 
 use crate::resource::{Resource, key_of};
 use crate::rest::{Client, RequestError};
 use crate::signal::Signal;
 use crate::store::{Index, Objects, Store};
 use apimachinery::json::Json;
-use sim::Duration;
+use sim::{Cause, Duration, Origin};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wire::http::escape;
@@ -104,7 +106,11 @@ impl Informer {
 
     /// Registers a handler and immediately calls it for each cached object.
     pub fn add_handler(&self, handler: impl Fn(&Change) + 'static) {
-        self.list().into_iter().for_each(|o| handler(&Change::Added(o)));
+        for object in self.list() {
+            self.api
+                .sim()
+                .with_cause(self.cause(&object, Origin::Relist), || handler(&Change::Added(object)));
+        }
         self.handlers.borrow_mut().push(Rc::new(handler));
     }
 
@@ -298,11 +304,11 @@ impl Informer {
                     (None, "DELETED") => {
                         let (key, object) = self.cache_entry(object);
                         self.store.borrow_mut().set(&key, None);
-                        self.notify(&Change::Deleted(object));
+                        self.notify(self.cause(&object, Origin::Watch), &Change::Deleted(object));
                     }
                     (None, _) => {
                         let (key, object) = self.cache_entry(object);
-                        self.put(&key, object);
+                        self.put(&key, object, Origin::Watch);
                     }
                 }
             }
@@ -318,12 +324,18 @@ impl Informer {
         (key_of(&object), Rc::new(object))
     }
 
-    fn put(&self, key: &str, object: Rc<Json>) {
+    fn put(&self, key: &str, object: Rc<Json>, origin: Origin) {
         let old = self.store.borrow_mut().set(key, Some(&object));
+        let cause = self.cause(&object, origin);
         match old {
-            Some(old) => self.notify(&Change::Updated(old, object)),
-            None => self.notify(&Change::Added(object)),
+            Some(old) => self.notify(cause, &Change::Updated(old, object)),
+            None => self.notify(cause, &Change::Added(object)),
         }
+    }
+
+    fn cause(&self, object: &Json, origin: Origin) -> Cause {
+        let revision = object.metadata().resource_version().parse();
+        revision.map_or(Cause::from_origin(origin), |revision| self.api.sim().caused_by(revision, origin))
     }
 
     /// Replaces the cache contents, reporting missing objects as deleted.
@@ -333,11 +345,12 @@ impl Informer {
         for key in deleted {
             let old = self.store.borrow_mut().set(&key, None);
             if let Some(old) = old {
-                self.notify(&Change::Deleted(old));
+                // A list does not say at which revision the object was deleted.
+                self.notify(Cause::from_origin(Origin::Relist), &Change::Deleted(old));
             }
         }
         for (key, object) in objects {
-            self.put(&key, object);
+            self.put(&key, object, Origin::Relist);
         }
         if !self.synced.replace(true) {
             for signal in self.sync_waiters.take() {
@@ -346,10 +359,8 @@ impl Informer {
         }
     }
 
-    fn notify(&self, change: &Change) {
+    fn notify(&self, cause: Cause, change: &Change) {
         let handlers = self.handlers.borrow().clone();
-        for h in handlers {
-            h(change);
-        }
+        self.api.sim().with_cause(cause, || handlers.iter().for_each(|handler| handler(change)));
     }
 }

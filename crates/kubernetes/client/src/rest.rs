@@ -8,7 +8,8 @@ use crate::resource::{Resource, resources};
 use crate::transport::{ClientError, HttpClient, ResponseStream};
 use apimachinery::json::{Json, Map};
 use futures::lock::Mutex;
-use sim::{Process, Sim};
+use sim::{Process, Sim, Writer};
+use std::pin::pin;
 use std::rc::Rc;
 use wire::http::Request;
 
@@ -72,6 +73,8 @@ struct Inner {
     /// The ServiceAccount token, if there is a valid one. The lock is held while one is requested.
     token: Mutex<Option<String>>,
     name: String,
+    /// The ServiceAccount's name, or else `name`.
+    writer: Rc<Writer>,
 }
 
 /// An API client. Requests fail on transport errors and on status 400 or above. Clones share credentials.
@@ -90,8 +93,20 @@ impl Client {
             http = http.with_certificate(subject);
         }
         let name = agent.split('/').next().unwrap_or(agent).to_owned();
+        let writer = process.writer(match &identity {
+            Identity::ServiceAccount(account, _) => account,
+            Identity::Certificate(_) => &name,
+        });
         Client(
-            Rc::new(Inner { sim, process: process.clone(), http, identity, token: Mutex::default(), name }),
+            Rc::new(Inner {
+                sim,
+                process: process.clone(),
+                http,
+                identity,
+                token: Mutex::default(),
+                name,
+                writer,
+            }),
             None,
         )
     }
@@ -204,9 +219,12 @@ impl Client {
             if let Some(accept) = accept {
                 req = req.with_header("Accept", accept);
             }
-            let client = trace::Client::Component(self.0.process.name().to_owned());
-            let ctx = self.0.sim.trace().begin(trace::Request::http(method, target), client);
-            let resp = self.0.http.request(Some(ctx), req).await.map_err(|e| RequestError::transport(&e))?;
+            let send = async {
+                let client = trace::Client::Component(self.0.process.name().to_owned());
+                let ctx = self.0.sim.trace().begin(trace::Request::http(method, target), client);
+                self.0.http.request(Some(ctx), req).await.map_err(|e| RequestError::transport(&e))
+            };
+            let resp = self.0.sim.write_as(self.0.writer.clone(), pin!(send)).await?;
             if resp.status == 401 && !renewed && matches!(self.0.identity, Identity::ServiceAccount(..)) {
                 renewed = true;
                 self.0.token.lock().await.take();

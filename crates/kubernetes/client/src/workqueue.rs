@@ -1,10 +1,13 @@
 //! A deduplicating work queue with per-key exponential backoff (`client-go/util/workqueue`).
+//!
+//! A key is processed with the merged [`Cause`]s of everything that added it.
 
 use crate::signal::Signal;
 use futures::StreamExt;
-use sim::{Duration, Process, Time};
+use sim::{Attribution, Cause, Duration, Origin, Process, Time};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::pin::pin;
 use std::rc::Rc;
 
 /// Delay after the first failure; doubles with each retry.
@@ -14,10 +17,10 @@ const MAX_DELAY: Duration = Duration::from_secs(1000);
 #[derive(Default)]
 struct State {
     queue: VecDeque<String>,
-    dirty: BTreeSet<String>,
+    dirty: BTreeMap<String, Cause>,
     processing: BTreeSet<String>,
     failures: BTreeMap<String, u32>,
-    waiting: BTreeMap<String, Time>,
+    waiting: BTreeMap<String, (Time, Cause)>,
 }
 
 /// A queue of keys. Clones share it.
@@ -49,7 +52,11 @@ impl WorkQueue {
     pub fn add(&self, key: &str) {
         {
             let mut s = self.0.state.borrow_mut();
-            if !s.dirty.insert(key.to_owned()) || s.processing.contains(key) {
+            if let Some(cause) = s.dirty.get_mut(key) {
+                return cause.merge(&self.sim().cause());
+            }
+            s.dirty.insert(key.to_owned(), self.sim().cause());
+            if s.processing.contains(key) {
                 return;
             }
             s.queue.push_back(key.to_owned());
@@ -59,6 +66,10 @@ impl WorkQueue {
 
     /// Adds a key after `delay`. If it is already waiting, the earlier deadline applies.
     pub fn add_after(&self, key: &str, delay: Duration) {
+        self.defer(key, delay, Origin::Timer);
+    }
+
+    fn defer(&self, key: &str, delay: Duration, origin: Origin) {
         if delay.is_zero() {
             return self.add(key);
         }
@@ -66,18 +77,19 @@ impl WorkQueue {
         let at = Time(sim.now().0 + u64::try_from(delay.as_nanos()).unwrap_or(u64::MAX / 2));
         {
             let mut s = self.0.state.borrow_mut();
-            if s.waiting.get(key).is_some_and(|t| *t <= at) {
-                return;
+            let cause = sim.cause().deferred(origin);
+            if let Some((_, earlier)) = s.waiting.get_mut(key).filter(|(deadline, _)| *deadline <= at) {
+                return earlier.merge(&cause);
             }
-            s.waiting.insert(key.to_owned(), at);
+            s.waiting.insert(key.to_owned(), (at, cause));
         }
         let (queue, key) = (self.clone(), key.to_owned());
         self.0.process.spawn(async move {
             sim.sleep_until(at).await;
-            let due = queue.0.state.borrow().waiting.get(&key) == Some(&at);
-            if due {
-                queue.0.state.borrow_mut().waiting.remove(&key);
-                queue.add(&key);
+            let due = queue.0.state.borrow().waiting.get(&key).is_some_and(|(deadline, _)| *deadline == at);
+            let entry = due.then(|| queue.0.state.borrow_mut().waiting.remove(&key)).flatten();
+            if let Some((_, cause)) = entry {
+                sim.with_cause(cause, || queue.add(&key));
             }
         });
     }
@@ -90,7 +102,7 @@ impl WorkQueue {
             *n += 1;
             *n - 1
         };
-        self.add_after(key, BASE_DELAY.saturating_mul(1 << n.min(20)).min(MAX_DELAY));
+        self.defer(key, BASE_DELAY.saturating_mul(1 << n.min(20)).min(MAX_DELAY), Origin::Retry);
     }
 
     /// Returns the number of failures since the key was last forgotten.
@@ -103,13 +115,13 @@ impl WorkQueue {
         self.0.state.borrow_mut().failures.remove(key);
     }
 
-    /// Waits for the next key. The caller must pass it to [`WorkQueue::done`].
+    /// Waits for the next key, whose cause becomes the task's. The caller must pass it to [`WorkQueue::done`].
     pub async fn next(&self) -> String {
         loop {
             {
                 let mut s = self.0.state.borrow_mut();
                 if let Some(key) = s.queue.pop_front() {
-                    s.dirty.remove(&key);
+                    self.sim().set_cause(s.dirty.remove(&key).unwrap_or_default());
                     s.processing.insert(key.clone());
                     return key;
                 }
@@ -123,7 +135,7 @@ impl WorkQueue {
         let again = {
             let mut s = self.0.state.borrow_mut();
             s.processing.remove(key);
-            let again = s.dirty.contains(key);
+            let again = s.dirty.contains_key(key);
             if again {
                 s.queue.push_back(key.to_owned());
             }
@@ -161,8 +173,11 @@ impl WorkQueue {
         F: Fn(String) -> Fut,
         Fut: Future<Output = Result<(), crate::RequestError>>,
     {
-        let keys = futures::stream::repeat(()).then(|()| self.next());
-        let process = async |key: String| self.finish(&key, sync(key.clone()).await, u32::MAX);
+        let keys = futures::stream::repeat(()).then(async |()| (self.next().await, self.sim().attribution()));
+        let process = async |(key, attribution): (String, Attribution)| {
+            let work = async { self.finish(&key, sync(key.clone()).await, u32::MAX) };
+            self.sim().attribute(attribution, pin!(work)).await;
+        };
         keys.for_each_concurrent(workers, process).await;
     }
 

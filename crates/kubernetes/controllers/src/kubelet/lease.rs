@@ -21,7 +21,7 @@ impl Kubelet {
                 None => self.ensure().await.ok(),
             };
             let jitter = Duration::from_millis(rng.below(400));
-            self.api.sim().sleep(RENEW + jitter).await;
+            self.api.sim().tick(RENEW + jitter).await;
         }
     }
 

@@ -18,7 +18,7 @@ pub use status::{ContainerState, Containers, PodRuntime, pod_status};
 use apimachinery::json::Json;
 use apimachinery::view::Pod;
 use kube_client::{Change, Client, CoreRecorder, Informer, RateLimit, Signal, resources};
-use sim::Duration;
+use sim::{Cause, Duration};
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -54,6 +54,8 @@ pub(crate) struct Worker {
     pod: RefCell<Rc<Json>>,
     gone: Cell<bool>,
     signal: Signal,
+    /// The latest event that changed the Pod's spec or began its deletion. The worker ignores all others.
+    instruction: RefCell<Cause>,
 }
 
 /// A running kubelet.
@@ -66,6 +68,8 @@ pub struct Kubelet {
     recorder: Option<CoreRecorder>,
     images: Images,
     images_changed: Signal,
+    /// The pulls that the Node's status has yet to report.
+    pulls: RefCell<Cause>,
     workers: RefCell<BTreeMap<String, Rc<Worker>>>,
     pod_addresses: RefCell<addresses::PodAddresses>,
     pods: Rc<Informer>,
@@ -85,6 +89,7 @@ impl Kubelet {
             recorder: full.then(|| CoreRecorder::new(&api.with_rate_limit(RATE_LIMIT), "kubelet", name)),
             images,
             images_changed: Signal::default(),
+            pulls: RefCell::default(),
             workers: RefCell::default(),
             pod_addresses: RefCell::new(addresses::PodAddresses::new(index)),
             pods: Informer::new(api, resources::pods(), &format!("spec.nodeName={name}")),
@@ -125,13 +130,18 @@ impl Kubelet {
         if let Change::Deleted(_) = change {
             if let Some(w) = self.workers.borrow_mut().remove(&uid) {
                 w.gone.set(true);
+                w.instruction.replace(self.api.sim().cause());
                 w.signal.raise();
             }
             return;
         }
         let known = self.workers.borrow().get(&uid).cloned();
         if let Some(w) = known {
-            *w.pod.borrow_mut() = pod.clone();
+            let old = w.pod.replace(pod.clone());
+            if ["metadata.generation", "metadata.deletionTimestamp"].iter().any(|at| old.at(at) != pod.at(at))
+            {
+                w.instruction.replace(self.api.sim().cause());
+            }
             w.signal.raise();
             return;
         }
@@ -139,6 +149,7 @@ impl Kubelet {
             pod: RefCell::new(pod.clone()),
             gone: Cell::new(false),
             signal: Signal::default(),
+            instruction: RefCell::new(self.api.sim().cause()),
         });
         self.workers.borrow_mut().insert(uid, w.clone());
         let me = self.clone();

@@ -3,7 +3,7 @@
 use super::Kubelet;
 use apimachinery::json::Json;
 use kube_client::{RequestError, now_text, object, resources};
-use sim::Duration;
+use sim::{Cause, Duration, Origin};
 use std::rc::Rc;
 
 /// `nodeStatusUpdateFrequency`.
@@ -61,7 +61,11 @@ impl Kubelet {
             if images {
                 self.api.sim().sleep(TICK).await;
             }
+            let mut cause = Cause::from_origin(Origin::Periodic);
+            cause.merge(&self.pulls.take().deferred(Origin::Timer));
+            self.api.sim().set_cause(cause.clone());
             if self.report(images).await.is_err() {
+                self.pulls.borrow_mut().merge(&cause);
                 self.images_changed.raise(); // again after a tick
             } else {
                 last_report = self.api.sim().now();

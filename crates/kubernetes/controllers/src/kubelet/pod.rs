@@ -6,7 +6,7 @@ use apimachinery::catalog::Gvk;
 use apimachinery::json::Json;
 use apimachinery::patch::create_two_way;
 use kube_client::{RequestError, now_text, object, reference, resources};
-use sim::Duration;
+use sim::{Duration, Origin};
 use std::rc::Rc;
 
 /// Delay before a new Pod's first status update.
@@ -64,6 +64,7 @@ impl Kubelet {
             if self.api.sim().timeout(left, self.live(&w, &mut rt)).await.is_ok() {
                 break;
             }
+            self.timer_fired();
             if let Some(ContainerState::Running(from)) = rt.containers.get(i).cloned() {
                 rt.containers[i] = ContainerState::Terminated(from, now_text(self.api.sim()), code);
             }
@@ -96,6 +97,7 @@ impl Kubelet {
             let now = w.pod().int_at("metadata.generation");
             if now != generation && !w.ending() {
                 generation = now;
+                self.follow_instruction(w);
                 // An interruption means that the Pod is terminating.
                 let _ = self.restart_changed(w, rt).await;
                 self.push(w, rt).await;
@@ -147,11 +149,26 @@ impl Kubelet {
         while !w.ending() {
             w.signal.wait().await;
         }
+        self.follow_instruction(w);
         self.remove(w).await;
     }
 
-    /// Sleeps unless the Pod starts terminating.
+    /// Makes the event that the worker is about to act on the cause of its work.
+    fn follow_instruction(&self, w: &Worker) {
+        self.api.sim().set_cause(w.instruction.borrow().clone());
+    }
+
+    fn timer_fired(&self) {
+        self.api.sim().set_cause(self.api.sim().cause().deferred(Origin::Timer));
+    }
+
+    /// Waits for a step of the container runtime, unless the Pod starts terminating.
     pub(super) async fn step(&self, w: &Worker, d: Duration) -> Result<(), Interrupted> {
+        self.sleep(w, d).await.inspect(|()| self.timer_fired())
+    }
+
+    /// Sleeps unless the Pod starts terminating.
+    async fn sleep(&self, w: &Worker, d: Duration) -> Result<(), Interrupted> {
         let interrupted = async {
             while !w.ending() {
                 w.signal.wait().await;
@@ -164,7 +181,7 @@ impl Kubelet {
     }
 
     async fn start_pod(&self, w: &Worker, rt: &mut PodRuntime) -> Result<(), Interrupted> {
-        self.step(w, SYNC).await?;
+        self.sleep(w, SYNC).await?;
         self.push(w, rt).await;
         self.mount(w).await?;
         let hollow = self.settings.profile == Profile::Hollow;
@@ -253,6 +270,7 @@ impl Kubelet {
             self.event(pod, c, list, true, "Pulled", &text);
         }
         if self.images.borrow_mut().insert(full) {
+            self.pulls.borrow_mut().merge(&self.api.sim().cause());
             self.images_changed.raise();
         }
         Ok(())
@@ -264,6 +282,7 @@ impl Kubelet {
     }
 
     async fn stop_pod(&self, w: &Worker, rt: &mut PodRuntime) {
+        self.follow_instruction(w);
         let pod = w.pod();
         if !w.gone.get() {
             self.push(w, rt).await;
@@ -274,7 +293,7 @@ impl Kubelet {
                 self.event(&pod, c, "containers", true, "Killing", &text);
             }
         }
-        self.api.sim().sleep(STOP).await;
+        self.api.sim().defer(STOP, Origin::Timer).await;
         let now = now_text(self.api.sim());
         for s in rt.containers.iter_mut().chain(&mut rt.init) {
             let from = match s {
@@ -289,7 +308,7 @@ impl Kubelet {
             return;
         }
         self.push(w, rt).await;
-        self.api.sim().sleep(CLEAN_UP).await;
+        self.api.sim().defer(CLEAN_UP, Origin::Timer).await;
         self.remove(w).await;
     }
 
@@ -303,7 +322,9 @@ impl Kubelet {
                 ("preconditions", object([("uid", pod.str_at("metadata.uid").into())])),
             ]);
             match self.api.delete(&resources::pods(), ns, name, options).await {
-                Err(f) if f.code == 0 || f.code >= 500 || f.code == 429 => self.api.sim().sleep(RETRY).await,
+                Err(f) if f.code == 0 || f.code >= 500 || f.code == 429 => {
+                    self.api.sim().defer(RETRY, Origin::Retry).await
+                }
                 _ => return,
             }
         }
@@ -314,7 +335,7 @@ impl Kubelet {
         while !w.gone.get() {
             match self.try_push(w, rt).await {
                 Err(f) if f.code == 0 || f.code >= 500 || f.code == 429 || f.code == 409 => {
-                    self.api.sim().sleep(RETRY).await;
+                    self.api.sim().defer(RETRY, Origin::Retry).await;
                 }
                 _ => return,
             }

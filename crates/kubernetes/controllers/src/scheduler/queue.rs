@@ -1,7 +1,7 @@
 //! The scheduling queue, with active, backoff and unschedulable Pods.
 
 use kube_client::Signal;
-use sim::{Duration, Sim, Time};
+use sim::{Cause, Duration, Origin, Sim, Time};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
@@ -32,6 +32,9 @@ struct Entry {
     ready: Time,
     /// Orders the Pods that are otherwise equal, by when they reached their place.
     turn: u64,
+    /// What queued the Pod, and what has asked for another attempt since the last began.
+    added_by: Cause,
+    woken_by: Cause,
 }
 
 #[derive(Default)]
@@ -107,10 +110,20 @@ impl SchedulingQueue {
     /// Makes a Pod active. One that is being scheduled is retried if that attempt fails.
     pub fn add(&self, key: &str, priority: i64) {
         let (mut state, now) = (self.state.borrow_mut(), self.sim.now());
+        state.entries.get_mut(key).into_iter().for_each(|e| e.woken_by.merge(&self.sim.cause()));
         match state.entries.get(key).map(|e| e.place) {
             None => {
-                let entry =
-                    Entry { place: Place::Active, priority, queued: now, attempts: 0, ready: now, turn: 0 };
+                let (place, added_by, woken_by) = (Place::Active, self.sim.cause(), Cause::default());
+                let entry = Entry {
+                    place,
+                    priority,
+                    queued: now,
+                    attempts: 0,
+                    ready: now,
+                    turn: 0,
+                    added_by,
+                    woken_by,
+                };
                 state.put(key, entry);
             }
             Some(Place::Active) => {}
@@ -120,7 +133,7 @@ impl SchedulingQueue {
         self.signal.raise();
     }
 
-    /// Waits for the next Pod to schedule.
+    /// Waits for the next Pod to schedule, whose cause becomes the task's.
     pub async fn next(&self) -> String {
         loop {
             if let Some(key) = self.pop() {
@@ -141,6 +154,10 @@ impl SchedulingQueue {
         }
         let (key, changes) = (state.active.first_key_value()?.1.clone(), state.changes);
         state.move_pod(&key, |e| {
+            let mut cause =
+                if e.attempts == 0 { e.added_by.clone() } else { e.added_by.deferred(Origin::Retry) };
+            cause.merge(&core::mem::take(&mut e.woken_by));
+            self.sim.set_cause(cause);
             e.attempts += 1;
             e.ready = now + backoff(e.attempts);
             Place::InFlight(changes)
@@ -175,7 +192,10 @@ impl SchedulingQueue {
         let mut state = self.state.borrow_mut();
         state.changes += 1;
         while let Some((_, key)) = state.unschedulable.pop_first() {
-            state.move_pod(&key, |e| Place::Backoff(e.ready));
+            state.move_pod(&key, |e| {
+                e.woken_by.merge(&self.sim.cause());
+                Place::Backoff(e.ready)
+            });
             self.signal.raise();
         }
     }
