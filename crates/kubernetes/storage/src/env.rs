@@ -31,6 +31,11 @@ impl Env {
         }
     }
 
+    /// Runs a write that the server adds to a client's request, such as that of an allocated address.
+    pub async fn own_write<F: Future>(&self, write: core::pin::Pin<&mut F>) -> F::Output {
+        self.sim.write_as(self.process.writer(self.name()), write).await
+    }
+
     /// Returns this server's random stream named `part`.
     pub fn rng(&self, part: &str) -> Rng {
         self.sim.rng(&format!("{}/{part}", self.name()))

@@ -11,6 +11,7 @@ use apimachinery::catalog::Gvk;
 use apimachinery::json::Json;
 use apimachinery::time::Time;
 use futures::{FutureExt, select_biased};
+use sim::{Cause, Origin};
 use std::rc::Rc;
 use std::time::Duration;
 use storage::etcd3::{RangeOptions, Received};
@@ -22,21 +23,23 @@ const GROUP: &str = "apiextensions.k8s.io";
 pub(crate) async fn run(client: Rc<LoopbackClient>) {
     let Some(registry) = client.registries.get(GROUP, "customresourcedefinitions") else { return };
     let root = registry.root("");
-    let mut registration = Registration::default();
+    let (sim, mut registration) = (&client.env.sim, Registration::default());
     loop {
         let listed = registry.storage.store.get_list(None, &RangeOptions::all(&root, true)).await;
         if let Ok(ListResult { items, revision, .. }) = listed {
             registration.clear();
             for obj in &items {
+                sim.set_cause(sim.caused_by(obj.resource_version().cast_signed(), Origin::Relist));
                 sync(&client, obj, true).await;
                 registration.insert(obj);
             }
+            sim.set_cause(Cause::from_origin(Origin::Relist));
             registration.sync(&client).await;
             let mut watch = registry.storage.store.watch_raw(&root, true, revision, false);
             loop {
                 let received = select_biased! {
                     received = watch.next().fuse() => Some(received),
-                    () = registration.changed(&client.env.sim).fuse() => None,
+                    () = registration.changed(sim).fuse() => None,
                 };
                 let Some(received) = received else {
                     registration.sync(&client).await;
@@ -46,6 +49,7 @@ pub(crate) async fn run(client: Rc<LoopbackClient>) {
                 let Received::Event(event, _) = received else { continue };
                 let Ok(e) = registry.storage.store.decode_event(None, *event).await else { break };
                 let Some(obj) = &e.object else { continue };
+                sim.set_cause(sim.caused_by(e.revision, Origin::Watch));
                 if e.kind == EventType::Deleted {
                     client.registries.set_crd(obj.name(), None);
                     registration.remove(obj.name());
@@ -56,7 +60,7 @@ pub(crate) async fn run(client: Rc<LoopbackClient>) {
                 registration.sync(&client).await;
             }
         }
-        client.env.sim.sleep(Duration::from_secs(1)).await;
+        sim.sleep(Duration::from_secs(1)).await;
     }
 }
 
@@ -169,7 +173,7 @@ async fn cleanup(client: &LoopbackClient, obj: &Rc<Object>) {
         if registry.storage.store.count().await.unwrap_or(1) == 0 {
             break;
         }
-        client.env.sim.sleep(Duration::from_secs(5)).await;
+        client.env.sim.defer(Duration::from_secs(5), Origin::Timer).await;
         if !same() {
             return;
         }

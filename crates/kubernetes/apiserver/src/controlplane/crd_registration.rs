@@ -8,8 +8,10 @@ use crate::registry::DeleteOptions;
 use apimachinery::errors::ApiError;
 use apimachinery::json;
 use apimachinery::json::Json;
+use sim::{Cause, Origin};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
+use storage::etcd3::Received;
 use storage::etcd3::{RangeOptions, RawWatch};
 use storage::{Object, Operation};
 
@@ -53,12 +55,17 @@ impl Registration {
     /// Waits until an APIService changes, or a failed sync is due for a retry.
     pub async fn changed(&mut self, sim: &sim::Sim) {
         match &mut self.watch {
-            _ if self.outdated => sim.sleep(RETRY_DELAY).await,
-            Some(watch) => {
-                if watch.next().await.is_err() {
-                    self.watch = None;
+            _ if self.outdated => sim.defer(RETRY_DELAY, Origin::Retry).await,
+            Some(watch) => match watch.next().await {
+                Ok(Received::Event(event, _)) => {
+                    let revision = event.kv.map_or(0, |kv| kv.mod_revision);
+                    sim.set_cause(sim.caused_by(revision, Origin::Watch));
                 }
-            }
+                received => {
+                    sim.set_cause(Cause::from_origin(Origin::Relist));
+                    self.watch.take_if(|_| received.is_err());
+                }
+            },
             None => futures::future::pending().await,
         }
         self.outdated = true;

@@ -120,7 +120,7 @@ pub async fn advertise(ControlPlane { factory, loopback, .. }: &ControlPlane) {
 pub async fn run_endpoint_leases(plane: Rc<ControlPlane>, mut was_ready: bool) {
     let ControlPlane { factory, hostname, health, .. } = &*plane;
     loop {
-        factory.env.sim.sleep(RENEW_INTERVAL).await;
+        factory.env.sim.tick(RENEW_INTERVAL).await;
         was_ready = was_ready || health.failing().is_empty();
         if was_ready {
             advertise(&plane).await;
@@ -171,7 +171,7 @@ impl Identity {
 /// Renews the identity Lease periodically.
 pub async fn run_identity_lease(client: Rc<LoopbackClient>, identity: Identity) {
     loop {
-        client.env.sim.sleep(RENEW_INTERVAL).await;
+        client.env.sim.tick(RENEW_INTERVAL).await;
         let _ = identity.renew(&client).await; // retried in the next round
     }
 }

@@ -191,7 +191,8 @@ impl QuotaAccessor for Registries {
                 let quota = existing.as_deref().and_then(Object::typed).ok_or(StorageError::Aborted)?;
                 Ok(UpdatedObject { object: Object::Typed(update(quota)?), ttl: 0 })
             };
-            let result = store.guaranteed_update(ctx, &key, UpdateOptions::default(), try_update).await;
+            let update = store.guaranteed_update(ctx, &key, UpdateOptions::default(), try_update);
+            let result = store.env.own_write(std::pin::pin!(update)).await;
             result.map(drop).map_err(|e| store.api_error(e, Operation::Update, name))
         })
     }

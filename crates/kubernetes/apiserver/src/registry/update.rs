@@ -63,8 +63,10 @@ impl Registry {
         let created = Cell::new(false);
         let deleted: Cell<Option<Object>> = Cell::new(None);
         let dry_run: Cell<Option<Object>> = Cell::new(None);
+        let outdated = Cell::new(false);
         let try_update = async |existing: Option<Rc<Object>>, attempt: u32| {
             let api = StorageError::from;
+            outdated.set(false);
             created.set(existing.is_none());
             let existing = existing.map(|old| self.to_hub(old)).transpose()?;
             let obj = new.updated_object(existing.as_deref(), attempt).await.map_err(api)?;
@@ -76,7 +78,10 @@ impl Registry {
                     return Err(ApiError::not_found(&info.group, &info.resource, name).into());
                 }
                 None => self.prepare_create(hooks, params, obj).await.map_err(api)?,
-                Some(old) => self.prepare_update(hooks, params, obj, old, attempt).await.map_err(api)?,
+                Some(old) => {
+                    outdated.set(![0, old.resource_version()].contains(&obj.resource_version()));
+                    self.prepare_update(hooks, params, obj, old, attempt).await.map_err(api)?
+                }
             };
             if let Some(old) = &existing
                 && delete_during_update(&obj, old)
@@ -96,6 +101,9 @@ impl Registry {
             Ok(UpdatedObject { object: obj, ttl: self.ttl })
         };
         let result = self.storage.store.guaranteed_update(params.ctx, &key, options, try_update).await;
+        if outdated.get() && !params.dry_run {
+            self.storage.store.record_conflict(params.ctx, &key);
+        }
         if let Some(object) = dry_run.take() {
             return Ok(UpdateResult { object: self.dry_run_result(object)?, created: created.get() });
         }

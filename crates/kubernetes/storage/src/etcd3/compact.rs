@@ -72,7 +72,7 @@ impl Compactor {
         }
         let (mut version, mut revision) = (0i64, 0i64);
         loop {
-            self.sim.sleep(interval).await;
+            self.sim.tick(interval).await;
             let Ok(resp) = self.client.txn(None, claim_round(version, revision)).await else { continue };
             let old = std::mem::replace(&mut revision, txn::revision(&resp));
             if resp.succeeded {

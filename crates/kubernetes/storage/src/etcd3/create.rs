@@ -31,6 +31,7 @@ impl Store {
         let lease = self.leases.get(&self.env, &self.client, inner, ttl).await?;
         let value = self.encrypt(inner, &etcd_key, &data).await?;
         let req = txn::create(&etcd_key.clone().into_bytes().into(), value, lease);
+        self.name_in_journal(&etcd_key, obj);
         let resp = self.transact(inner, TxnKind::Create, req).await?;
         if !resp.succeeded {
             span.record(|| Attribute::StorageResult(StorageResult::KeyExists));

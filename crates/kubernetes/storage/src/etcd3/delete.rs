@@ -58,6 +58,7 @@ impl Store {
                 expected_revision: state.revision,
             });
             let req = txn::delete(&etcd_key.clone().into_bytes().into(), state.revision);
+            self.name_in_journal(&etcd_key, &obj);
             let resp = self.transact(span.inside(ctx), TxnKind::Delete, req).await?;
             if resp.succeeded {
                 let revision = txn::revision(&resp);
@@ -71,6 +72,10 @@ impl Store {
                 Some(kv) => self.read_value(span.inside(ctx), &kv).await?,
                 None => return Err(StorageError::KeyNotFound { key: etcd_key }),
             };
+            // A graceful deletion updates the object first, so the cached one is usually just that one write behind.
+            if is_current {
+                self.env.sim.journal().conflict(etcd_key.as_bytes(), ctx, true);
+            }
             is_current = true;
         }
     }

@@ -56,7 +56,7 @@ impl Store {
         let must_exist = !options.ignore_not_found;
         let (mut state, mut is_current) =
             self.initial_state(ctx, &etcd_key, options.cached, must_exist).await?;
-        let mut attempt = 0;
+        let (mut attempt, mut has_lost) = (0, false);
         loop {
             attempt += 1;
             if let Some(obj) = &state.object
@@ -84,6 +84,9 @@ impl Store {
                     continue;
                 }
             };
+            if core::mem::take(&mut has_lost) {
+                self.env.sim.journal().conflict(etcd_key.as_bytes(), ctx, true);
+            }
             let span = self.env.stage(ctx, Stage::Storage).await;
             self.record_operation(&span, || StorageOp::GuaranteedUpdate {
                 key: etcd_key.clone(),
@@ -113,6 +116,7 @@ impl Store {
             if !self.env.sim.has_safeguard(Safeguard::ModRevisionComparison) {
                 req.compare.clear();
             }
+            self.name_in_journal(&etcd_key, &updated.object);
             let resp = self.transact(inner, TxnKind::Update, req).await?;
             if resp.succeeded {
                 let revision = txn::revision(&resp);
@@ -125,7 +129,7 @@ impl Store {
                 None if must_exist => return Err(StorageError::KeyNotFound { key: etcd_key }),
                 None => ObjectState::absent(),
             };
-            is_current = true;
+            (is_current, has_lost) = (true, true);
         }
     }
 }

@@ -12,6 +12,7 @@ mod filtered_watch;
 mod get;
 mod guaranteed_update;
 mod health_check;
+mod journal;
 mod lease_manager;
 mod list;
 mod recent;

@@ -11,6 +11,7 @@ use apimachinery::catalog::Gvk;
 use apimachinery::errors::ApiError;
 use apimachinery::object::{Struct, Value};
 use sim::Ctx;
+use std::pin::pin;
 use std::rc::Rc;
 use storage::etcd3::Store;
 use storage::{Env, Object, Operation, Preconditions, StorageError, UpdateOptions, UpdatedObject};
@@ -274,7 +275,7 @@ impl Allocator {
         meta::fill_system_fields(&self.env, &mut obj);
         FieldManager::new(&registry, "networking.k8s.io/v1", "").update(None, &mut obj, "kube-apiserver");
         let key = registry.key("", ip)?;
-        match registry.storage.store.create(ctx, &key, &obj, 0).await {
+        match self.env.own_write(pin!(registry.storage.store.create(ctx, &key, &obj, 0))).await {
             Ok(_) => Ok(true),
             Err(StorageError::KeyExists { .. }) => Ok(false),
             Err(e) => Err(e.interpret(Operation::Create, "networking.k8s.io", "ipaddresses", ip)),
@@ -285,8 +286,11 @@ impl Allocator {
         let Some(registry) = self.registries.get("networking.k8s.io", "ipaddresses") else { return };
         let Ok(key) = registry.key("", ip) else { return };
         // It may already be deleted.
-        let _ =
-            registry.storage.store.delete(ctx, &key, &Preconditions::default(), None, async |_| Ok(())).await;
+        let none = Preconditions::default();
+        let _ = self
+            .env
+            .own_write(pin!(registry.storage.store.delete(ctx, &key, &none, None, async |_| Ok(()))))
+            .await;
     }
 
     /// Releases ports, with one write each.
@@ -303,7 +307,8 @@ impl Allocator {
             && let Ok(key) = endpoints.key(deleted.namespace(), deleted.name())
         {
             let none = Preconditions::default();
-            let _ = endpoints.storage.store.delete(ctx, &key, &none, None, async |_| Ok(())).await; // there may be none
+            let delete = endpoints.storage.store.delete(ctx, &key, &none, None, async |_| Ok(()));
+            let _ = self.env.own_write(pin!(delete)).await; // there may be none
         }
         let (ips, ports) = super::allocations(s);
         for ip in &ips {
@@ -340,12 +345,10 @@ impl Allocator {
             Ok(UpdatedObject { object: Object::Typed(s), ttl: 0 })
         };
         let options = UpdateOptions { ignore_not_found: true, ..UpdateOptions::default() };
-        self.node_ports
-            .guaranteed_update(ctx, "/ranges/servicenodeports", options, try_update)
-            .await
-            .map_err(|e| {
-                e.interpret(Operation::Update, "", "servicenodeportallocations", "servicenodeports")
-            })?;
+        let update = self.node_ports.guaranteed_update(ctx, "/ranges/servicenodeports", options, try_update);
+        self.env.own_write(pin!(update)).await.map_err(|e| {
+            e.interpret(Operation::Update, "", "servicenodeportallocations", "servicenodeports")
+        })?;
         Ok(before.into_inner())
     }
 }
