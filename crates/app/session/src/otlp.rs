@@ -1,11 +1,13 @@
 //! Exports traces in the [OTLP file format]: one JSON `TracesData` object per line.
 //!
 //! IDs are the recorder's, padded with zeros. Times are virtual, in nanoseconds since the Unix epoch.
+//! The first span of a request that wrote has a link to the request of each revision that caused it.
 //!
 //! [OTLP file format]: https://opentelemetry.io/docs/specs/otel/protocol/file-exporter/
 
 use apimachinery::json::append_string;
-use sim::{Sim, SpanRecord, Time, TraceRecord};
+use sim::{Ctx, Sim, SpanRecord, Time, TraceId, TraceRecord, Trigger};
+use std::collections::BTreeMap;
 use std::io::{Result, Write};
 
 fn string_value(out: &mut Vec<u8>, value: &str) {
@@ -42,7 +44,13 @@ fn separate(out: &mut Vec<u8>) {
 
 /// Writes a span with the lengths of its payloads and, up to 4 KiB, their base64 content. OTLP requires an end
 /// time, so an open span ends at `now`.
-fn span(out: &mut Vec<u8>, t: &TraceRecord, s: &SpanRecord, now: Time) -> Result<()> {
+fn span(
+    out: &mut Vec<u8>,
+    t: &TraceRecord,
+    s: &SpanRecord,
+    causes: &[(Trigger, Ctx)],
+    now: Time,
+) -> Result<()> {
     separate(out);
     write!(out, r#"{{"traceId":"{:032x}","spanId":"{:016x}","#, t.id.0, s.id.0)?;
     if let Some(parent) = s.parent {
@@ -64,21 +72,46 @@ fn span(out: &mut Vec<u8>, t: &TraceRecord, s: &SpanRecord, now: Time) -> Result
             write!(out, r#",{{"key":"{name}","value":{{"stringValue":"{text}"}}}}"#)?;
         }
     }
+    if !causes.is_empty() {
+        write!(out, r#"],"links":["#)?;
+    }
+    for (trigger, ctx) in causes {
+        separate(out);
+        write!(out, r#"{{"traceId":"{:032x}","spanId":"{:016x}","attributes":["#, ctx.trace.0, ctx.span.0)?;
+        attribute(out, "origin", &[trigger.origin.name()]);
+        write!(out, r#",{{"key":"revision","value":{{"intValue":"{}"}}}}]}}"#, trigger.revision)?;
+    }
     write!(out, "]}}")
 }
 
-fn line(out: &mut Vec<u8>, t: &TraceRecord, now: Time) -> Result<()> {
+/// Returns the traced causes of each request that wrote, or lost a conflict.
+fn causes(sim: &Sim) -> BTreeMap<TraceId, Vec<(Trigger, Ctx)>> {
+    let journal = sim.journal().records();
+    let (mut revisions, mut causes) = (BTreeMap::new(), BTreeMap::new());
+    for change in journal.replaced().iter().chain(journal.changes()) {
+        let traced = |trigger: &Trigger| Some((*trigger, (*revisions.get(&trigger.revision)?)?));
+        let links: Vec<_> = change.cause.triggers().iter().filter_map(traced).collect();
+        causes.extend(change.ctx().map(|ctx| (ctx.trace, links)));
+        revisions.extend(change.is_write().then_some((change.revision, change.ctx())));
+    }
+    causes
+}
+
+fn line(out: &mut Vec<u8>, t: &TraceRecord, mut causes: &[(Trigger, Ctx)], now: Time) -> Result<()> {
     write!(out, r#"{{"resourceSpans":[{{"resource":{{"attributes":["#)?;
     attribute(out, "service.name", &[t.client.name()]);
     attribute(out, "request", &[&t.request.to_string()]);
     write!(out, r#"]}},"scopeSpans":[{{"scope":{{"name":"etcdscope"}},"spans":["#)?;
-    t.spans.iter().try_for_each(|s| span(out, t, s, now))?;
+    t.spans.iter().try_for_each(|s| span(out, t, s, core::mem::take(&mut causes), now))?;
     writeln!(out, "]}}]}}]}}")
 }
 
 /// Exports all retained traces, oldest first.
 pub fn traces_data(sim: &Sim) -> String {
-    let mut out = Vec::new();
-    sim.trace().for_each(|t| line(&mut out, t, sim.now()).expect("writing to a Vec cannot fail"));
+    let (mut out, causes) = (Vec::new(), causes(sim));
+    sim.trace().for_each(|t| {
+        let causes = causes.get(&t.id).map_or(&[][..], Vec::as_slice);
+        line(&mut out, t, causes, sim.now()).expect("writing to a Vec cannot fail");
+    });
     String::from_utf8(out).expect("JSON is UTF-8")
 }

@@ -4,7 +4,8 @@ use cluster::{ScriptStatus, UnmodelledSetting, World};
 use protocol::Config;
 use std::rc::Rc;
 
-/// Runs `script` in a new cluster, and returns the cluster as the script left it. If `traced`, that has every trace.
+/// Runs `script` in a new cluster, and returns the cluster as the script left it. If `traced`, that has every
+/// trace and change.
 ///
 /// `print` receives the script's output, and `warn` the name of a process and each of its settings that is not
 /// modelled, including those that the script adds to the manifest.
