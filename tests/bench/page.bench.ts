@@ -143,6 +143,17 @@ test("interaction", async ({ app, page }) => {
   row("switching views, slowest of 7, ms", Math.max(...times), 100);
 });
 
+// Opens Changes on the writes of a large rollout.
+test("changes", async ({ open }) => {
+  const app = await open();
+  await app.run("kubectl create deployment web --image=nginx --replicas=1000");
+  for (let i = 0; i < 15; i++) await app.advance(5000);
+  const place = await middle(app.locator("[data-view=changes]"));
+  const wanted = [".lanes .write", ".write-body .yaml-diff"];
+  const time = await shown(app.page, "click", wanted, () => app.page.mouse.click(...place));
+  row("Changes opens on a rollout of 1,000 replicas, ms", time, 300);
+});
+
 // Counts frames for five seconds, during Play and in the Raft view.
 test("animation", async ({ app, page }) => {
   const rate = () =>

@@ -11,13 +11,16 @@ const ROW = ".kr[role=row]";
 const slide = (app: App, revision: number) => app.fill("#revision", String(revision));
 
 test("the slider reads the past", JOURNEY, async ({ app }) => {
-  const latest = /\/demo\s+\d+\s+\d+\s+2\s+5/;
   await app.run("etcdctl put /demo one; etcdctl put /demo three");
   await app.fill(".prefix", "/demo");
+  // Beside a history, the list has only the mod revision.
+  await app.expectText(".hist .selr", /^\s*\d+\s+2\s+etcdctl\s.*\s5$/s);
+  const newest = Number(await app.text(".hist .selr .mono"));
+  const latest = new RegExp(`^/demo\\s+${newest}$`);
   await app.expectText(ROW, latest);
-  const newest = Number((await app.text(ROW)).split(/\s+/)[2]);
+  const first = Number(await app.text(".hist .mono"));
   await slide(app, newest - 1);
-  await app.expectText(ROW, /\/demo\s+\d+\s+\d+\s+1\s+3/);
+  await app.expectText(ROW, new RegExp(`^/demo\\s+${first}$`));
   await app.click(app.locator(".axis button", "Return to now"));
   await app.expectText(ROW, latest);
   await app.resume();

@@ -66,6 +66,7 @@ const STATES = Object.entries<(app: App) => Promise<void>>({
     await app.click(PRIMARY);
     await app.showView("keys");
   },
+  changes: (app) => app.showView("changes"),
   bytes: (app) => app.showView("bytes"),
   raft: (app) => app.showView("raft"),
   cache: (app) => app.showView("cache"),

@@ -121,7 +121,7 @@ test("by keyboard", async ({ app }) => {
   await focus('.transport [data-do="run"]');
   await app.press("Enter");
   expect(await app.finish()).toBe("pod/dnsutils created");
-  await app.press("6");
+  await app.press("7");
   await focus('[data-tab="detail"]', "F6");
   await focus('[data-do="encryption-on"]');
   await app.press("Enter");

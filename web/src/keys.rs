@@ -8,6 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent};
 use yew::UseReducerHandle;
 
+use crate::actions::changes;
 use crate::actions::step;
 use crate::components::{field_footer, terminals, transport::primary};
 use crate::host;
@@ -136,10 +137,11 @@ impl Keys {
             "." => step::next_event(ui),
             "," => step::previous_event(ui, s),
             " " => step::toggle_run(ui, s, &self.view),
+            "Home" if let Some(cursor) = changes::cursor(&self.view) => changes::select(ui, cursor.first),
             "Home" => step::first(ui, s),
             "End" => step::return_to_now(ui, s),
-            "1" | "2" | "3" | "4" | "5" | "6" | "7" | "8" | "9" => {
-                let at = usize::from(key.as_bytes()[0] - b'1');
+            "1" | "2" | "3" | "4" | "5" | "6" | "7" | "8" | "9" | "0" => {
+                let at = usize::from(key.as_bytes()[0] - b'0' + 9) % 10;
                 let Some(view_kind) = ViewKind::ALL.get(at) else { return false };
                 ui.view.dispatch(ViewAction::Show(*view_kind));
             }

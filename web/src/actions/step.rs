@@ -5,7 +5,7 @@ use protocol::view::Follow;
 use protocol::{Run, TraceId, View as ViewCommand};
 use trace::Stage;
 
-use super::message_step;
+use super::{changes, message_step};
 use crate::host::{self, messages::Request};
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
@@ -25,8 +25,11 @@ fn show_latest(ui: &Ui) {
     ui.stepper(StepperAction::Go(None, Position::Latest));
 }
 
-/// Moves forward by one phase, stage or Raft message. The cluster runs only if the request has not got that far.
+/// Moves forward by one phase, stage, write or Raft message. The cluster runs only if the request has not got that far.
 pub fn next(ui: &Ui, session: &Session, view: &View) {
+    if let Some(cursor) = changes::cursor(view) {
+        return changes::select(ui, cursor.next);
+    }
     if message_step::applies(session, view) {
         return message_step::next(ui, session);
     }
@@ -47,7 +50,9 @@ pub fn next(ui: &Ui, session: &Session, view: &View) {
 
 /// Reports whether Back has an earlier step or Raft message to move to.
 pub fn can_go_back(session: &Session, view: &View) -> bool {
-    if message_step::applies(session, view) {
+    if let Some(cursor) = changes::cursor(view) {
+        cursor.previous.is_some()
+    } else if message_step::applies(session, view) {
         message_step::previous(session, view).is_some()
     } else {
         previous_step(session, view).is_some()
@@ -59,9 +64,11 @@ fn previous_step(session: &Session, view: &View) -> Option<usize> {
     session.path.steps.previous(view.stepper.cursor(&session.path).step?, view.stepper.stride)
 }
 
-/// Moves back by one phase, stage or Raft message.
+/// Moves back by one phase, stage, write or Raft message.
 pub fn back(ui: &Ui, session: &Session, view: &View) {
-    if message_step::applies(session, view) {
+    if let Some(cursor) = changes::cursor(view) {
+        changes::select(ui, cursor.previous);
+    } else if message_step::applies(session, view) {
         message_step::back(ui, session, view);
     } else if let Some(index) = previous_step(session, view) {
         back_to(ui, session, index, view.stepper.stride);
@@ -94,7 +101,9 @@ pub fn until(stage: Stage) {
 /// Starts or stops Play. At the end of a request it starts over.
 pub fn toggle_play(ui: &Ui, session: &Session, view: &View) {
     let (steps, playing) = (&session.path.steps, view.stepper.playing);
-    if message_step::applies(session, view) {
+    if let Some(cursor) = changes::cursor(view) {
+        changes::select(ui, cursor.first.filter(|_| !playing && cursor.next.is_none()));
+    } else if message_step::applies(session, view) {
         if !playing && session.in_real_time() {
             message_step::next(ui, session);
         }

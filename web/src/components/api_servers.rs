@@ -16,7 +16,10 @@ use crate::ui::{Seg, Ui};
 pub fn bar(ui: &Ui, session: &Session, view: &View, requests: Ptr<Vec<Request>>) -> Html {
     let (t, kind, all) = (ui.t, view.view_kind, &session.cluster.apiservers);
     let applies = ui.server.several
-        && !matches!(kind, ViewKind::Raft | ViewKind::Storage | ViewKind::Sizing | ViewKind::Metrics);
+        && !matches!(
+            kind,
+            ViewKind::Changes | ViewKind::Raft | ViewKind::Storage | ViewKind::Sizing | ViewKind::Metrics
+        );
     let Some(selected) = all.get(ui.server.index).filter(|_| applies) else { return Html::default() };
     let state = |server: &ApiServer| t.f(&format!("process.{}", server.process.state), &[]);
     let option = |(index, server): (usize, &ApiServer)| match server.process.state == "ready" {

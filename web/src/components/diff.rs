@@ -1,6 +1,6 @@
 //! The difference between two objects, as lines of YAML that are linked to their fields.
 
-use protocol::explanation::{Diff, DiffLine, LineKind};
+use protocol::explanation::{Comparison, Diff, DiffLine, LineKind};
 use yew::prelude::*;
 
 use crate::state::highlight::{HighlightAction, use_highlight};
@@ -12,6 +12,14 @@ pub struct Props {
     pub diff: Diff,
     /// The number of lines shown until the user asks for all.
     pub rows: usize,
+}
+
+/// Renders the difference between two revisions, or why there is none.
+pub fn comparison(ui: &Ui, comparison: &Comparison, rows: usize) -> Html {
+    match (i18n::changes::no_difference(ui.t, comparison), comparison) {
+        (None, Comparison::Diff(diff)) => html! { <DiffView ui={ui.clone()} diff={diff.clone()} {rows} /> },
+        (reason, _) => html! { <p class="no-difference">{ reason }</p> },
+    }
 }
 
 #[component(DiffView)]

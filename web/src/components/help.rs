@@ -18,7 +18,7 @@ pub const KEYS: [(&str, &str); 29] = [
     ("Home", "key.first"),
     ("End", "key.last"),
     ("Esc", "key.escape"),
-    ("1 … 9", "key.views"),
+    ("1 … 9, 0", "key.views"),
     ("`", "key.terminal"),
     ("Ctrl `", "key.terminal.next"),
     ("F", "key.field"),

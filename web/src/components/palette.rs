@@ -79,7 +79,7 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     }
     for (at, view_kind) in ViewKind::ALL.into_iter().enumerate() {
         let view = props.ui.view.clone();
-        let key = ["1", "2", "3", "4", "5", "6", "7", "8", "9"][at];
+        let key = ["1", "2", "3", "4", "5", "6", "7", "8", "9", "0"][at];
         let name = t.f("palette.view", &[("view", t.s(view_kind.key()).to_string())]);
         add(name, key, Box::new(move || view.dispatch(ViewAction::Open(view_kind))));
     }

@@ -6,7 +6,7 @@ use protocol::query::{Pipeline, Stride};
 use trace::Stage;
 use yew::prelude::*;
 
-use crate::actions::{apply, hold, message_step, step};
+use crate::actions::{apply, changes, hold, message_step, step};
 use crate::components::terminals;
 use crate::host;
 use crate::query::{self, use_query};
@@ -143,7 +143,11 @@ fn use_play(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandl
     let message =
         message_step::applies(session, view).then_some(session.paused().then_some(session.progress.event));
     let done = message.is_none() && (at_end || at.is_none()) || hold::held(&session.now).is_some();
-    let state = (view.stepper.playing, session.stepping(), (at, message), done);
+    let write = changes::cursor(view);
+    // After the last write, Play waits for one interval: the selection may be on its way to the first.
+    let done = done && write.is_none();
+    let state =
+        (view.stepper.playing, session.stepping(), (at, message, write.map(|write| write.number)), done);
     let latest = use_mut_ref(|| None);
     latest.replace(Some((session.clone(), view.clone())));
     let (ui, stride) = (ui.clone(), view.stepper.stride);
@@ -156,6 +160,10 @@ fn use_play(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandl
             // Playback continues by itself, so it is not pending work.
             Timeout::new(delay, move || {
                 let Some((session, view)) = latest.borrow().clone() else { return };
+                if let Some(cursor) = changes::cursor(&view) {
+                    ui.stepper(StepperAction::Play(cursor.next.is_some()));
+                    return changes::select(&ui, cursor.next);
+                }
                 let steps = &session.path.steps;
                 let next = view.stepper.next_step(&session.path).unwrap_or(0);
                 let move_to = steps.landing(next, stride).map(|last| next..=last);

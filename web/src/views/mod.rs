@@ -1,6 +1,7 @@
 //! The views, one module per tab. Each has content for the main area and for a detail panel.
 
 pub mod bytes;
+pub mod changes;
 pub mod encryption;
 pub mod keys;
 pub mod metrics;
@@ -15,6 +16,7 @@ use protocol::query::Value;
 use yew::prelude::*;
 
 use self::bytes::BytesView;
+use self::changes::ChangesView;
 use self::encryption::{Configuration, EncryptionView};
 use self::keys::KeysView;
 use self::metrics::{Definition, MetricsView};
@@ -67,6 +69,18 @@ pub fn main(
                 </ContextProvider<StartContext>>
             }
         }
+        ViewKind::Changes => html! {
+            <ChangesView
+                key={cluster}
+                {ui}
+                selection={view.changes.selection.clone()}
+                cluster={session.cluster.clone()}
+                has_api_server={session.has_api_server()}
+                {table}
+                {paused}
+                {size}
+            />
+        },
         ViewKind::Bytes => html! {
             <BytesView
                 key={cluster}
@@ -96,7 +110,6 @@ pub fn main(
                     {ui}
                     selection={view.keys.clone()}
                     {has_registry}
-                    value={inspected.value.found()}
                     read_only={file}
                     latest={if file { 0 } else { session.timeline.newest_revision as i64 }}
                     now={(session.is_rewound() && !file).then_some(session.timeline.newest)}
@@ -158,7 +171,7 @@ pub fn use_needs_detail(view: &View) -> bool {
 /// Returns the locale key of the title of a view's detail panel.
 pub fn detail_title(kind: ViewKind) -> &'static str {
     match kind {
-        ViewKind::Overview | ViewKind::Bytes => "detail.fields",
+        ViewKind::Overview | ViewKind::Changes | ViewKind::Bytes => "detail.fields",
         ViewKind::Keys => "detail.value",
         ViewKind::Raft => "detail.member",
         ViewKind::Cache => "detail.read",
@@ -183,6 +196,7 @@ pub fn detail(ui: &Ui, session: &Session, view: &View, inspected: &Inspected) ->
     let message = |text: &str| html! { <p class="pad ink2">{ text }</p> };
     let empty = || message(t.s("inspector.empty"));
     match view.view_kind {
+        ViewKind::Changes => inspector(inspected.text.clone(), &[Tree, Text, Bytes]).unwrap_or_else(empty),
         ViewKind::Overview => inspector(
             if session.trace().is_some() { inspected.value.found() } else { inspected.text.clone() },
             if inspected.is_other_object() { &[Text, Tree, Bytes] } else { &[Tree, Text, Bytes] },

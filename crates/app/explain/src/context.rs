@@ -36,6 +36,11 @@ impl<'a> Context<'a> {
         Context { sim, etcd, world: None }
     }
 
+    /// Returns the world, unless the cluster runs without one.
+    pub fn world(self) -> Option<&'a World> {
+        self.world
+    }
+
     /// Returns the names of the present members.
     pub(crate) fn members(self) -> Vec<String> {
         let slots = self.world.map_or_else(|| (0..self.etcd.len()).collect(), World::member_indexes);

@@ -9,8 +9,8 @@ use inspect::provenance::{LAST_APPLIED, leaves};
 use protocol::explanation::{Diff, DiffLine, LineKind};
 use std::collections::BTreeSet;
 
-const MAX_LINES: usize = 200;
-const MAX_LINE_CHARS: usize = 120;
+pub(crate) const MAX_LINES: usize = 200;
+pub(crate) const MAX_LINE_CHARS: usize = 120;
 
 /// The fields that are shown as one line, with that line's text.
 const FOLDED: [(&str, &str); 2] = [
@@ -115,6 +115,19 @@ fn changed_leaves(old: &Json, new: &Json) -> BTreeSet<String> {
         (_, None) => new.at(path).is_none(),
     };
     before.keys().chain(after.keys()).filter(differs).cloned().collect()
+}
+
+/// Returns the paths of the fields that differ. kubectl's annotation counts only if nothing else does.
+pub(crate) fn changed_fields(old: &Json, new: &Json) -> BTreeSet<String> {
+    let annotation = (old.at(LAST_APPLIED) != new.at(LAST_APPLIED)).then(|| "metadata.annotations".into());
+    let (mut old, mut new) = (without_folded(old), without_folded(new));
+    remove_equal(&mut old, &mut new);
+    Some(changed_leaves(&old, &new)).filter(|all| !all.is_empty()).unwrap_or(annotation.into_iter().collect())
+}
+
+/// Returns all lines of an object that was created or deleted.
+pub(crate) fn whole(object: &Json, kind: LineKind) -> Diff {
+    with_context(lines(&without_folded(object)).into_iter().map(|line| (kind, line)), Vec::new())
 }
 
 /// Returns the difference between two objects, and the paths of the changed fields other than the folded ones.

@@ -6,11 +6,15 @@
 //!                                 └─▶ messages
 //! ```
 //!
+//! [`changes`] does the same for what a command caused, from the journal.
+//!
 //! Nothing here changes the cluster. The replay of the recorded scripts checks every [`Explanation`] against the
 //! response, the store and the Raft logs.
 
 #![warn(missing_docs)]
 
+pub mod changes;
+pub mod compare;
 mod context;
 mod diff;
 mod ending;
@@ -48,13 +52,22 @@ pub fn request<'a>(cluster: impl Into<Context<'a>>, t: &TraceRecord) -> Explanat
         Some(DiskSummary { member: span.process.to_string(), row })
     });
     let mut explanation = Explanation {
-        client: if let Client::Terminal(_) = t.client { "curl" } else { t.client.name() }.to_owned(),
+        client: match (&t.client, &t.writer) {
+            (Client::Terminal(_), _) => "curl",
+            (Client::Component(_), Some(writer)) => &writer.name,
+            (client, _) => client.name(),
+        }
+        .to_owned(),
         subject: subject::of(&walk),
         phases: walk.steps.pipeline.phases().iter().map(report).collect(),
         disk,
         ..Explanation::default()
     };
     explanation.outcome = outcome::of(&walk, &explanation);
+    let journal = walk.context.sim.journal().records();
+    let own =
+        |revision| journal.at(revision).find(|change| change.ctx().is_some_and(|ctx| ctx.trace == t.id));
+    explanation.change = explanation.outcome.stored_at().and_then(own).map(|change| change.id);
     let undecided = matches!(explanation.outcome, Outcome::Unknown { .. });
     for report in explanation.phases.iter_mut().filter(|report| Some(report.phase) != failing) {
         report.state = phases::state(&walk, report.phase, undecided);
@@ -88,6 +101,8 @@ pub struct Progress {
     recorded: [usize; 3],
     /// What has become of its last log entry, unless that was applied.
     fate: Option<context::Fate>,
+    /// The number of changes that its last revision has caused.
+    effects: usize,
 }
 
 impl Progress {
@@ -104,6 +119,11 @@ impl Progress {
         let unapplied = t.spans_of(Stage::Propose).next_back().filter(unapplied);
         let fate =
             unapplied.and_then(|_| t.spans_of(Stage::Append).rev().find_map(|span| context.fate(span)));
-        Progress { steps: steps.clone(), recorded, fate }
+        let revision =
+            |span: &sim::SpanRecord| find!(span.attributes, Attribute::Mvcc { revision, .. } => *revision);
+        let revision = t.spans_of(Stage::Mvcc).rev().find_map(revision);
+        let effects =
+            revision.map_or(0, |revision| world.sim().journal().records().effects_of(revision).count());
+        Progress { steps: steps.clone(), recorded, fate, effects }
     }
 }

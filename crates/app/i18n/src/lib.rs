@@ -4,6 +4,7 @@
 //! programs print never come through here: they are shown as they are.
 
 pub mod answer;
+pub mod changes;
 pub mod explain;
 pub mod outcome;
 

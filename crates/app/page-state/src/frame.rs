@@ -157,7 +157,8 @@ impl Frame {
 
     /// Puts the panel that belongs to a view above the terminal.
     pub fn follow_view(&mut self, kind: ViewKind) {
-        self.side_tab = if kind == ViewKind::Overview { Tab::Editor } else { Tab::Detail };
+        self.side_tab =
+            if matches!(kind, ViewKind::Overview | ViewKind::Changes) { Tab::Editor } else { Tab::Detail };
     }
 
     fn select(&mut self, tab: Tab) {

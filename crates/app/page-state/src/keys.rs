@@ -11,6 +11,8 @@ pub struct KeySelection {
     pub key: Option<Rc<[u8]>>,
     /// The revision at which the selected key is read. `None` is the latest.
     pub revision: Option<i64>,
+    /// The revision of the key that it is compared with. `None` is the one before.
+    pub base: Option<i64>,
     /// The revision at which all keys are listed.
     pub at: Option<i64>,
     /// An incomplete key typed in Bytes.
@@ -27,6 +29,8 @@ pub enum KeysAction {
     Select(Option<Rc<[u8]>>),
     /// Reads the selected key at a revision.
     Revision(Option<i64>),
+    /// Sets [`KeySelection::base`].
+    Base(Option<i64>),
     /// Reads all keys at a revision.
     At(Option<i64>),
     /// Sets the incomplete key.
@@ -42,9 +46,10 @@ impl KeySelection {
             KeysAction::Select(key) => {
                 key.iter().for_each(|key| self.list.reveal(key));
                 (self.list.latest, self.follows_writes) = (None, false);
-                (self.key, self.typing, self.revision) = (key, None, self.at);
+                (self.key, self.typing, self.revision, self.base) = (key, None, self.at, None);
             }
             KeysAction::Revision(revision) => self.revision = revision,
+            KeysAction::Base(base) => self.base = base,
             KeysAction::At(at) => (self.at, self.revision) = (at, at),
             KeysAction::FollowWrites => self.follows_writes = true,
             KeysAction::Typing(text) => self.typing = Some(text),

@@ -7,6 +7,7 @@
 
 pub mod api_server;
 pub mod bytes;
+pub mod changes;
 pub mod cluster_changes;
 pub mod course;
 pub mod diagram;

@@ -6,11 +6,13 @@ use std::any::Any;
 use std::marker::PhantomData;
 use std::rc::Rc;
 
+use protocol::explanation::Comparison;
+use protocol::explanation::changes::{Changes, Selection, Totals};
 use protocol::lesson::{Lang, Lesson};
 use protocol::query::metrics::Metrics;
 use protocol::query::storage::{Database, Page, PageMap};
 use protocol::query::{self as results, ClientFilter, Query, QueryResult, Source, Value};
-use protocol::{SpanId, TraceId};
+use protocol::{SpanId, TermId, TraceId};
 
 pub use self::registry::{ObserverId, Origin, Outgoing, QueryContext, Registry};
 use crate::Ptr;
@@ -63,6 +65,9 @@ impl Erased {
             QueryResult::Stage(stage) => Rc::new(*stage),
             QueryResult::Keys(keys) => Rc::new(keys),
             QueryResult::Key(key) => Rc::new(key),
+            QueryResult::Compare(comparison) => Rc::new(comparison),
+            QueryResult::Changes(changes) => Rc::new(*changes),
+            QueryResult::CommandWrites(totals) => Rc::new(totals),
             QueryResult::Value(value) => Rc::new(*value),
             QueryResult::Cluster(cluster) => Rc::new(cluster),
             QueryResult::Cache(cache) => Rc::new(*cache),
@@ -143,7 +148,15 @@ queries! {
     /// Requests the history of a key.
     fn key_history(key: &[u8]) -> results::Key { Query::Key { key: key.to_vec() } }
     /// Requests the revisions that changed the keys under a prefix.
-    fn axis(prefix: &str) -> results::axis::Axis { Query::Axis { prefix: prefix.into() } }
+    fn axis(prefix: &str, selected: Option<&[u8]>) -> results::axis::Axis {
+        Query::Axis { prefix: prefix.into(), selected: selected.map(<[u8]>::to_vec) }
+    }
+    /// Requests the difference of a key between two revisions. By default, `from` is the one before `to`.
+    fn compare(key: &[u8], from: Option<i64>, to: i64) -> Comparison { Query::Compare { key: key.to_vec(), from, to } }
+    /// Requests the writes of a command, or all writes.
+    fn changes(selection: &Selection) -> Changes { Query::Changes(selection.clone()) }
+    /// Requests what the last command of a terminal has written.
+    fn command_writes(term: TermId) -> Totals { Query::CommandWrites { term } }
     /// Requests a value in all its representations, with `len` bytes of each.
     fn value(source: Source, len: u32) -> Value { Query::Value { source, at: 0, len } }
     /// Requests the watch cache of a resource.

@@ -9,6 +9,7 @@ use yew::Reducible;
 
 use super::bytes::{BytesSource, DecoderAction};
 pub use super::bytes::{DecoderInput, RequestSelection, Subject};
+use super::changes::{ChangesAction, ChangesSelection};
 use super::documents::Documents;
 pub use super::documents::{Doc, DocumentAction};
 use super::example;
@@ -46,6 +47,8 @@ pub struct View {
     pub files: Files,
     /// The database file that the user opened.
     pub snapshot: Snapshot,
+    /// The selection of Changes.
+    pub changes: ChangesSelection,
     /// The selection of Keys and Bytes.
     pub keys: KeySelection,
     /// The source of Bytes.
@@ -100,6 +103,8 @@ pub enum ViewAction {
     Files(FilesAction),
     /// Changes the database file's state.
     Snapshot(SnapshotAction),
+    /// Changes the selection of Changes.
+    Changes(ChangesAction),
     /// Changes the selected key or revision.
     Keys(KeysAction),
     /// Changes the list of keys.
@@ -153,6 +158,7 @@ impl View {
             editor: Documents::new(path, text),
             files: Files::default(),
             snapshot: Snapshot::default(),
+            changes: ChangesSelection::default(),
             keys: KeySelection::default(),
             bytes: BytesSource::default(),
             selection: Selection::default(),
@@ -218,6 +224,8 @@ impl View {
         if self.editor.doc.effect.is_none() {
             self.frame.follow_view(kind);
         }
+        // Play would go on with something else than it started with.
+        self.stepper.playing &= (kind == ViewKind::Changes) == (self.view_kind == ViewKind::Changes);
         self.view_kind = kind;
         self.select_latest_write();
     }
@@ -287,6 +295,7 @@ impl Reducible for View {
             }
             ViewAction::Files(action) => v.apply_files(action),
             ViewAction::Snapshot(action) => v.apply_snapshot(action),
+            ViewAction::Changes(action) => v.changes.apply(action),
             ViewAction::Keys(action) => {
                 if matches!(action, KeysAction::Select(_)) {
                     v.frame.side_tab = Tab::Detail;

@@ -6,10 +6,12 @@ pub enum ViewKind {
     /// The path of the followed request.
     #[default]
     Overview,
-    /// One value, layer by layer.
-    Bytes,
+    /// The writes that a command caused.
+    Changes,
     /// etcd's keys and their history.
     Keys,
+    /// One value, layer by layer.
+    Bytes,
     /// The members and their logs.
     Raft,
     /// The watch cache.
@@ -26,10 +28,11 @@ pub enum ViewKind {
 
 impl ViewKind {
     /// Every view, in the order of the tabs.
-    pub const ALL: [ViewKind; 9] = [
+    pub const ALL: [ViewKind; 10] = [
         ViewKind::Overview,
-        ViewKind::Bytes,
+        ViewKind::Changes,
         ViewKind::Keys,
+        ViewKind::Bytes,
         ViewKind::Raft,
         ViewKind::Cache,
         ViewKind::Encryption,
@@ -42,6 +45,7 @@ impl ViewKind {
     pub fn key(self) -> &'static str {
         match self {
             ViewKind::Overview => "view.overview",
+            ViewKind::Changes => "view.changes",
             ViewKind::Bytes => "view.bytes",
             ViewKind::Keys => "view.keys",
             ViewKind::Raft => "view.raft",

@@ -30,8 +30,9 @@ pub use value::{
 
 use serde::{Deserialize, Serialize};
 
+use crate::explanation::{Comparison, changes};
 use crate::lesson::{Lang, Lesson};
-use crate::{SpanId, TraceId};
+use crate::{SpanId, TermId, TraceId};
 
 /// Identifies a subscription. Assigned by the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -64,6 +65,12 @@ pub enum Query {
     },
     /// The history of a key.
     Key { key: Vec<u8> },
+    /// The difference of a key between two revisions. By default, `from` is the one before `to`.
+    Compare { key: Vec<u8>, from: Option<i64>, to: i64 },
+    /// The writes that a command caused, or all writes.
+    Changes(changes::Selection),
+    /// What the last command of a terminal has written. It is not found if that is nothing.
+    CommandWrites { term: TermId },
     /// A value in all its representations, with `len` bytes of each from offset `at`.
     Value { source: Source, at: u32, len: u32 },
     /// Members, links and processes.
@@ -74,8 +81,8 @@ pub enum Query {
     Encryption { draft: Option<String> },
     /// The latest `count` Raft messages, optionally including heartbeats.
     Messages { count: u16, heartbeats: bool },
-    /// The revisions that changed the keys under a prefix.
-    Axis { prefix: String },
+    /// The revisions that changed the keys under a prefix. The group of the `selected` key always has a row.
+    Axis { prefix: String, selected: Option<Vec<u8>> },
     /// Metrics over virtual time.
     Metrics { tab: metrics::MetricsTab, range: metrics::TimeRange },
     /// The files under a directory, sorted by path.
@@ -140,6 +147,9 @@ pub enum QueryResult {
     Stage(Box<StageDetail>),
     Keys(Keys),
     Key(Key),
+    Compare(Comparison),
+    Changes(Box<changes::Changes>),
+    CommandWrites(changes::Totals),
     Value(Box<Value>),
     Cluster(Cluster),
     Cache(Box<cache::Cache>),

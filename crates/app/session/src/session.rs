@@ -96,6 +96,7 @@ impl Session {
     /// Forgets the finished requests of the terminals, so that the page does not present them as the user's.
     pub fn forget_commands(&mut self) {
         self.before_last_command = None;
+        self.world.sim().journal().forget_commands();
         self.world.sim().trace().evict(&|t| t.client.is_user() && !t.is_open());
     }
 
@@ -308,6 +309,7 @@ impl Session {
                 before_last_command: self.before_last_command,
                 cache: &self.request_cache,
             },
+            terminals: &self.terminals,
             faults: &self.faults,
             tamperer: &self.tamperer,
             workload: &self.workload,

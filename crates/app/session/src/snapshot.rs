@@ -2,13 +2,15 @@
 //!
 //! A request that needs a row's value fails with its byte range, and is evaluated again once that has arrived.
 
-use crate::queries::{keys, revision_axis, value};
+use crate::queries::{keys, revision_axis};
 use bytes::Bytes;
-use inspect::database::{History, Row};
+use explain::compare::Values;
+use inspect::database::Row;
 use inspect::decode::{self, add_layers};
 use inspect::layers::ValueBytes;
 use inspect::snapshot::{Decrypter, LookupError, Scan, Snapshot, ValueError, decode_row};
-use protocol::query::{Change, Key, Keys, Placement, Query, QueryResult, Source, Value, Write};
+use protocol::explanation::Comparison;
+use protocol::query::{Key, Keys, Placement, Query, QueryResult, Source, Value, Write};
 use protocol::snapshot::{Reply, Request, Step};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -144,14 +146,21 @@ impl OpenFile {
                 QueryResult::Keys(keys::list(empty, live, search, *count, find.as_deref(), open.as_deref()))
             }
             Query::Key { key } => QueryResult::Key(self.key(key)?),
-            Query::Axis { prefix } => {
+            Query::Compare { key, from, to } => QueryResult::Compare(self.compare(key, *from, *to)?),
+            Query::Axis { prefix, selected } => {
                 let keys = model.index().histories(prefix.as_bytes());
                 let keys = keys.map(|h| (h.key, h.rows().map(|row| (row.revision, row.is_tombstone()))));
-                QueryResult::Axis(revision_axis::of_keys(keys, prefix, summary.revision, summary.compacted))
+                QueryResult::Axis(revision_axis::of_keys(
+                    keys,
+                    prefix,
+                    selected.as_deref(),
+                    summary.revision,
+                    summary.compacted,
+                ))
             }
             Query::Value { source: Source::Stored { key, revision }, at, len } => {
                 match self.snapshot.find(key, *revision) {
-                    Ok((history, row)) => self.value(history, row, (*at, *len))?,
+                    Ok((_, row)) => self.value(row, (*at, *len))?,
                     Err(LookupError::Absent | LookupError::Deleted(_)) => not_found(""),
                     Err(error) => not_found(error),
                 }
@@ -179,8 +188,10 @@ impl OpenFile {
             .try_for_each(|row| self.read(row).map(drop))?;
         for row in newest().take(revisions) {
             let comparable = is_small(row) && history.previous(row).is_some_and(is_small);
-            let changes = if comparable { self.changes(history, row)? } else { Vec::new() };
-            result.writes.push(Write { client: String::new(), fields: keys::changed_fields(&changes) });
+            let values =
+                if comparable { self.values([history.previous(row), Some(row)])?.ok() } else { None };
+            let fields = values.map(|values| values.summary()).unwrap_or_default();
+            result.writes.push(Write { writer: None, fields });
         }
         let omitted = history.rows().len().saturating_sub(MAX_HISTORY);
         result.history = history.rows().skip(omitted).map(|row| history.describe(row)).collect();
@@ -188,23 +199,34 @@ impl OpenFile {
         Ok(result)
     }
 
-    /// Returns the changes since the key's previous value, or none if either is absent or unreadable.
-    fn changes(&self, history: History, row: &Row) -> Result<Vec<Change>, Missing> {
-        let Some(previous) = history.previous(row) else { return Ok(Vec::new()) };
-        let [before, after] = [self.read(previous)?, self.read(row)?].map(|kv| self.decrypter.decrypt(&kv?));
-        Ok(before
-            .ok()
-            .zip(after.ok())
-            .map(|(before, after)| value::diff(&before, &after, None))
-            .unwrap_or_default())
+    /// Decrypts the values of two rows. A tombstone has none.
+    fn values(&self, rows: [Option<&Row>; 2]) -> Result<Result<Values, Comparison>, Missing> {
+        let [before, after] = rows.map(|row| row.filter(|row| !row.is_tombstone()).map(|row| self.read(row)));
+        let [before, after] = [before.transpose()?, after.transpose()?].map(|kv| {
+            let plain = kv.map(|kv| self.decrypter.decrypt(&kv?)).transpose();
+            plain.map_err(|error| Comparison::Undecryptable(error.to_string()))
+        });
+        Ok(before.and_then(|before| Ok(Values { before, after: after? })))
     }
 
-    fn value(&self, history: History, row: &Row, window: (u32, u32)) -> Result<QueryResult, Missing> {
+    fn compare(&self, key: &[u8], from: Option<i64>, to: i64) -> Result<Comparison, Missing> {
+        let history = self.snapshot.model.index().history(key);
+        let at = |revision| history?.rows().rev().find(|row| row.revision <= revision);
+        let (before, after) = (at(from.unwrap_or(to - 1)), at(to));
+        let is_creation = |row: &Row| history.is_some_and(|history| history.describe(row).version == 1);
+        if before.is_none() && !after.is_some_and(is_creation) {
+            return Ok(Comparison::Compacted(self.snapshot.summary.compacted));
+        }
+        Ok(self
+            .values([before, after])?
+            .map_or_else(|reason| reason, |values| Comparison::Diff(values.diff())))
+    }
+
+    fn value(&self, row: &Row, window: (u32, u32)) -> Result<QueryResult, Missing> {
         let kv = match self.read(row)? {
             Ok(kv) => kv,
             Err(error) => return Ok(not_found(error)),
         };
-        let changes = self.changes(history, row)?;
         let decrypted = self.decrypter.decrypt(&kv).map_err(|e| e.to_string());
         let location = etcd_server::backend::locate(self.snapshot.model.tree(), row.bucket_key(), &kv.key);
         let mut value = Value {
@@ -213,7 +235,6 @@ impl OpenFile {
             revision: Some(row.revision),
             steps: decode::steps(&kv.value, &decrypted),
             error: decrypted.as_ref().err().cloned(),
-            changes,
             ..Value::default()
         };
         let known = ValueBytes { plain: decrypted.ok(), stored: Some(kv.value.clone()) };

@@ -67,6 +67,11 @@ impl Terminals {
         self.shells.get(&term).map_or_else(|| cluster::home_path("~"), |s| s.shell().cwd())
     }
 
+    /// Returns the ID of the command that was last entered in a terminal.
+    pub fn last_command(&self, term: TermId) -> Option<u64> {
+        self.shells.get(&term)?.last_command()
+    }
+
     pub fn is_busy(&self, term: TermId) -> bool {
         self.shells.get(&term).is_some_and(|s| s.busy())
     }

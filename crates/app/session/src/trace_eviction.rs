@@ -23,8 +23,9 @@ impl TraceEvictor {
     }
 }
 
-/// Returns whether a request is a component's lease renewal, node status update or watch.
+/// Returns whether a request is a component's lease renewal, node status update or watch that no command caused.
 fn is_background(t: &TraceRecord) -> bool {
     let target = t.request.target();
-    renews_lease(t) || !t.client.is_user() && (target.contains("watch=") || target.contains("/nodes/"))
+    let is_routine = target.contains("watch=") || target.contains("/nodes/");
+    t.effect_of.is_none() && (renews_lease(t) || !t.client.is_user() && is_routine)
 }

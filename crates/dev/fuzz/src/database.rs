@@ -107,7 +107,7 @@ fn browse(file: &Bytes) -> Result<(), String> {
     };
     let query = |query| Request::Query { id: SubscriptionId(1), query };
     send(Request::Configure(CONFIG.to_owned()));
-    send(query(Query::Axis { prefix: String::new() }));
+    send(query(Query::Axis { prefix: String::new(), selected: None }));
     for id in 0..16 {
         send(query(Query::Page { member: 0, page: PageRef::Id(id) }));
     }

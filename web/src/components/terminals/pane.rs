@@ -5,8 +5,10 @@ use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
 use super::{COMPLETING, TERMS, flush, open_shell};
-use crate::actions::{cluster, terminal};
+use crate::actions::{changes, cluster, terminal};
 use crate::host::{self, Hooks, Term};
+use crate::query::{self, use_query};
+use crate::state::changes::ChangesAction;
 use crate::state::view::{DocumentAction, ViewAction};
 use crate::ui::Ui;
 
@@ -29,6 +31,7 @@ pub struct Props {
 #[component(TerminalPane)]
 pub fn terminal_pane(props: &Props) -> Html {
     let (t, id) = (props.ui.t, props.id);
+    let writes = use_query(props.visible.then(|| query::command_writes(id))).found().filter(|_| !props.busy);
     let name = t.f("terminal.name", &[("n", id.to_string())]);
     html! {
         <div
@@ -37,7 +40,22 @@ pub fn terminal_pane(props: &Props) -> Html {
             aria-label={name.clone()}
         >
             <div class="terminal-scroll"><Screen ui={props.ui.clone()} {id} label={name} /></div>
-            if let Some(note) = note(props) { { note } }
+            if let Some(totals) = writes {
+                <p class="command-writes">
+                    { i18n::changes::after_command(t, &totals) }
+                    { " " }
+                    <button
+                        class="l"
+                        data-do="show-changes"
+                        onclick={changes::open(&props.ui, ChangesAction::Scope(totals.scope))}
+                    >
+                        { t.s("changes.show") }
+                    </button>
+                </p>
+            }
+            if let Some(note) = note(props) {
+                { note }
+            }
         </div>
     }
 }

@@ -12,7 +12,7 @@ use self::breakpoints::Breakpoints;
 use self::primary::Primary;
 use self::status::Tone;
 use super::popover::use_popover;
-use crate::actions::{message_step, step};
+use crate::actions::{changes, message_step, step};
 use crate::state::frame::FrameAction;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::stepper::StepperAction;
@@ -50,6 +50,8 @@ pub fn transport(props: &Props) -> Html {
         Tone::Past => Some("past"),
         Tone::Failure => Some("bad"),
     };
+    let can_play =
+        !s.path.steps.passed.is_empty() || message_step::applies(s, v) || changes::cursor(v).is_some();
     let toggle = t.s(if running { "clock.pause" } else { "do.resume" });
     html! {
         <section class="transport" aria-label={t.s("transport.label")}>
@@ -65,7 +67,7 @@ pub fn transport(props: &Props) -> Html {
             <button
                 class="btn"
                 data-do="play"
-                disabled={s.path.steps.passed.is_empty() && !message_step::applies(s, v)}
+                disabled={!can_play}
                 onclick={props.on_click(step::toggle_play)}
             >
                 { icon(if playing { "pause" } else { "run" }) }

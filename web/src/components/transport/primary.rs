@@ -4,7 +4,7 @@ use protocol::TermId;
 use protocol::query::Stride;
 use trace::{Phase, Stage};
 
-use crate::actions::{apply, hold, message_step, scenario, step};
+use crate::actions::{apply, changes, hold, message_step, scenario, step};
 use crate::state::scenario::Step;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::view::View;
@@ -17,6 +17,8 @@ use i18n::explain;
 pub enum Primary {
     /// Moves to the next step, which is unknown while a response is in transit.
     Next(Option<(Stage, Phase)>),
+    /// Selects the next write in Changes.
+    NextWrite,
     /// Runs until the next Raft message is sent.
     NextMessage,
     /// Begins this step of the Raft scenario.
@@ -36,6 +38,8 @@ pub enum Primary {
     Apply,
     /// Disabled: a manifest cannot be applied without an API server.
     NoApiServer,
+    /// Disabled: no write follows the selected one yet.
+    LastWrite,
     /// Disabled: a step is in progress.
     Busy,
     /// Disabled: the engine or the cluster is loading.
@@ -59,6 +63,12 @@ impl Primary {
             _ if !s.is_usable() => Primary::Loading,
             _ if s.stepping() => Primary::Busy,
             _ if let Some(action) = Primary::in_scenario(s, v) => action,
+            _ if let Some(cursor) = changes::cursor(v) => match cursor.next {
+                Some(_) => Primary::NextWrite,
+                None if s.is_rewound() => Primary::ReturnToNow,
+                None if s.paused() => Primary::Resume,
+                None => Primary::LastWrite,
+            },
             _ if at_newest && hold::held(&s.now).is_some() => Primary::Release,
             _ if by_message && (!s.is_rewound() || v.message_stops.contains(&s.progress.event)) => {
                 Primary::NextMessage
@@ -87,12 +97,19 @@ impl Primary {
 
     /// Reports whether the button moves forward by a step, which the right arrow key also does.
     pub fn is_step(&self) -> bool {
-        matches!(self, Primary::Next(_) | Primary::NextMessage | Primary::ScenarioStep(_))
+        matches!(
+            self,
+            Primary::Next(_)
+                | Primary::NextWrite
+                | Primary::LastWrite
+                | Primary::NextMessage
+                | Primary::ScenarioStep(_)
+        )
     }
 
     /// Reports whether the button is disabled only until a step ends.
     pub fn is_waiting(&self) -> bool {
-        matches!(self, Primary::Busy | Primary::ScenarioRunning)
+        matches!(self, Primary::Busy | Primary::LastWrite | Primary::ScenarioRunning)
     }
 
     /// Reports whether the button has no action, even if only until a step ends.
@@ -104,7 +121,9 @@ impl Primary {
 /// Performs the button's current action.
 pub fn press(ui: &Ui, s: &Session, v: &View) {
     match Primary::of(s, v) {
-        Primary::Next(_) | Primary::NextMessage => step::next(ui, s, v),
+        Primary::Next(_) | Primary::NextWrite | Primary::LastWrite | Primary::NextMessage => {
+            step::next(ui, s, v)
+        }
         Primary::ScenarioStep(_) | Primary::ScenarioResume => {
             v.scenario.iter().for_each(|progress| scenario::next(ui, s, progress));
         }
@@ -129,6 +148,8 @@ pub fn press_in_editor(ui: &Ui, s: &Session, v: &View) {
             apply::apply_and_follow(ui, s, v)
         }
         Primary::NextMessage
+        | Primary::NextWrite
+        | Primary::LastWrite
         | Primary::ScenarioStep(_)
         | Primary::ScenarioResume
         | Primary::ScenarioRunning => apply::apply(ui, &v.editor.doc, s.paused()),
@@ -156,6 +177,7 @@ pub fn label(t: T, s: &Session, v: &View) -> String {
             return t.f("do.next.named", &[("name", name)]);
         }
         Primary::Next(None) => "do.next",
+        Primary::NextWrite | Primary::LastWrite => "changes.next",
         Primary::NextMessage => "raft.next_message",
         Primary::ScenarioStep(step) => {
             return t.f("do.next.named", &[("name", t.f(&format!("raft.action.{}", step.name()), &[]))]);

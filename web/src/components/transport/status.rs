@@ -1,6 +1,6 @@
 //! The status line: the current step, or else the state of the cluster.
 
-use crate::actions::hold;
+use crate::actions::{changes, hold};
 use crate::state::cluster_changes;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::stepper::Screen;
@@ -81,7 +81,8 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
         let text = t.f("now.held.text", &[("stage", held.stage.name().into())]);
         return Status { label: t.s("now.held").into(), ..plain(text) };
     }
-    let stepping = s.paused() && (v.view_kind == ViewKind::Overview || !s.path.steps.finished);
+    let stepping = s.paused() && (v.view_kind == ViewKind::Overview || !s.path.steps.finished)
+        || changes::cursor(v).is_some();
     match (step, fault(t, s)) {
         (Some(step), _) if s.paused() && s.progress.at_breakpoint => {
             let span = s.now.now.as_ref().filter(|_| step.text.is_empty());
@@ -97,6 +98,11 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
 
 /// Gives the position in the followed request. Overview's panel says the rest; other views get the stage's sentence.
 fn step(t: T, s: &Session, v: &View) -> Option<Status> {
+    if let Some(cursor) = changes::cursor(v) {
+        let label =
+            t.say("now.place", &[("n", &num(cursor.number as u64)), ("of", &num(cursor.count as u64))]);
+        return Some(Status { label, text: String::new(), tone: Tone::Present });
+    }
     let (path, cursor) = (&s.path, v.stepper.cursor(&s.path));
     let (label, failed) = match cursor.screen {
         Screen::Start => return None,

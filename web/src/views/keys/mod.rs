@@ -1,21 +1,21 @@
 //! Keys: a virtualized tree of all keys or the matches of a search, and the history of the selected key.
 
 mod axis;
+mod history;
 
 use std::rc::Rc;
 
-use protocol::query::{Change, Key, KeyRow, Keys, Origin, Value};
+use protocol::query::{KeyRow, Keys};
 use yew::prelude::*;
 
 use self::axis::AxisView;
+use self::history::History;
 use crate::query::{self, use_query};
 use crate::state::Ptr;
-use crate::state::highlight::{FieldHighlight, use_highlight};
 use crate::state::key_list::KeyListAction;
 use crate::state::keys::KeySelection;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::ui::{Ui, key_text};
-use crate::views::overview::changes::changes;
 use i18n::num;
 
 /// Height of a row, px.
@@ -33,8 +33,6 @@ pub struct Props {
     pub selection: KeySelection,
     /// Whether the keys are those of an API server.
     pub has_registry: bool,
-    /// The selected key's value at the selected revision.
-    pub value: Option<Ptr<Value>>,
     /// The latest revision, even while the cluster is rewound.
     pub latest: i64,
     /// While the cluster is rewound, the index of the latest event.
@@ -49,10 +47,12 @@ pub struct Props {
 #[component(KeysView)]
 pub fn keys_view(props: &Props) -> Html {
     let t = props.ui.t;
-    let KeySelection { key: selected, revision, at, list, .. } = &props.selection;
+    let KeySelection { key: selected, revision, base, at, list, .. } = &props.selection;
     let keys = use_query(Some(query::key_list(&props.selection, COUNT))).found();
     let (loaded, keys) = (keys.is_some(), keys.unwrap_or_default());
-    let axis = use_query(Some(query::axis(list.axis_prefix(props.has_registry)))).found().unwrap_or_default();
+    let axis = use_query(Some(query::axis(list.axis_prefix(props.has_registry), selected.as_deref())))
+        .found()
+        .unwrap_or_default();
     let key_history = use_query(selected.as_deref().map(query::key_history)).found();
     let view = props.ui.view.clone();
     let search = Callback::from(move |e: InputEvent| {
@@ -60,23 +60,12 @@ pub fn keys_view(props: &Props) -> Html {
             view.dispatch(ViewAction::KeyList(KeyListAction::Search(input.value())));
         }
     });
-    let highlight = use_highlight();
-    // A long history scrolls to the selected revision. The other scroll containers stay where they are.
-    let history_pane = use_node_ref();
-    let newest =
-        key_history.as_ref().map(|key| (key.key.clone(), key.history.last().map(|row| row.mod_revision)));
-    use_effect_with((history_pane.clone(), newest, *revision), |(pane, ..)| {
-        let Some(pane) = pane.cast::<web_sys::Element>() else { return };
-        if let Ok(Some(row)) = pane.query_selector(".selr") {
-            let (outer, inner) = (pane.get_bounding_client_rect(), row.get_bounding_client_rect());
-            // The table's header covers the first row of the pane.
-            let hidden =
-                (inner.bottom() - outer.bottom()).max(0.0).min(inner.top() - outer.top() - f64::from(ROW));
-            pane.set_scroll_top(pane.scroll_top() + hidden.ceil() as i32);
-        }
-    });
+    let history = key_history.filter(|key| selected.as_deref() == Some(key.key.as_slice()));
     html! {
-        <div class="ks" style={format!("--digits:{}", keys.revision.to_string().len())}>
+        <div
+            class={classes!("ks", selected.is_some().then_some("with-key"))}
+            style={format!("--digits:{}", keys.revision.to_string().len())}
+        >
             <section class="kcol" aria-label={t.s("keys.label")}>
                 <div class="ph">
                     <b>{ t.s("keys.title") }</b>
@@ -115,7 +104,13 @@ pub fn keys_view(props: &Props) -> Html {
                     rows={props.rows.saturating_sub(axis.rows.len() as u32 * 2 / 3).max(8)}
                 />
             </section>
-            { history(props, key_history.as_deref(), &highlight, history_pane) }
+            if let Some(history) = history.clone() {
+                <History ui={props.ui.clone()} {history} revision={*revision} base={*base} />
+            } else {
+                <section class="kcol empty">
+                    if selected.is_none() { <p class="ink2">{ t.s("keys.choose") }</p> }
+                </section>
+            }
             <AxisView
                 ui={props.ui.clone()}
                 axis={axis.clone()}
@@ -124,7 +119,7 @@ pub fn keys_view(props: &Props) -> Html {
                 read_only={props.read_only}
                 latest={props.latest}
                 now={props.now}
-                history={key_history.clone().filter(|k| selected.as_deref() == Some(k.key.as_slice()))}
+                {history}
             />
         </div>
     }
@@ -350,124 +345,6 @@ fn group_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u
                 { key_text(last_segment(&row.key)) }
             </span>
             <span class="r" role="gridcell">{ t.f("keys.below", &[("n", num(row.below))]) }</span>
-        </div>
-    }
-}
-
-fn history(props: &Props, key: Option<&Key>, highlight: &FieldHighlight, pane: NodeRef) -> Html {
-    let t = props.ui.t;
-    let (Some(key), Some(selected)) = (key, &props.selection.key) else {
-        return html! { <section class="kcol empty"><p class="ink2">{ t.s("keys.choose") }</p></section> };
-    };
-    if key.key != **selected {
-        return html! { <section class="kcol empty" /> };
-    }
-    // The entry that was current at the selected revision.
-    let entry = key.history.iter().rfind(|r| props.selection.revision.is_none_or(|at| r.mod_revision <= at));
-    let at = entry.map(|r| r.mod_revision);
-    // The changes of this revision, once its value is loaded. managedFields is omitted.
-    let now = props.value.as_ref().filter(|v| v.revision == at);
-    let changed = now.iter().flat_map(|v| &v.changes).filter(|c| c.origin != Origin::ManagedFields);
-    let changed: Vec<Change> = changed.cloned().collect();
-    html! {
-        <div class="kcol">
-            <div class="ph">
-                <code class="cut" lang="en" title={key_text(&key.key)}>{ key_text(&key.key) }</code>
-            </div>
-            if key.compacted > 0 {
-                <p class="lab padx">
-                    { t.f("history.compacted", &[("revision", num(key.compacted as u64))]) }
-                </p>
-            }
-            if key.omitted > 0 {
-                <p class="lab padx">{ t.f("history.omitted", &[("n", num(key.omitted))]) }</p>
-            }
-            <div class="scroll fill" ref={pane} tabindex="0" role="group" aria-label={t.s("history.label")}>
-                <table class="tbl hist">
-                    <thead>
-                        <tr>
-                            <th class="r" lang="en">{ "mod" }</th>
-                            <th class="r" lang="en">{ "create" }</th>
-                            <th class="r" lang="en">{ "version" }</th>
-                            <th>{ t.s("history.begins") }</th>
-                            <th class="r">{ t.s("tree.bytes") }</th>
-                        </tr>
-                    </thead>
-                    <tbody>
-                        { for key.history.iter().enumerate().map(|(n, row)| {
-                            let write = key.writes.get(key.history.len() - 1 - n);
-                            let write = write.filter(|w| w.client.len() + w.fields.len() > 0);
-                            let on = at == Some(row.mod_revision);
-                            let tomb = row.version == 0;
-                            let (view, revision) = (props.ui.view.clone(), row.mod_revision);
-                            let click = Callback::from(move |_: MouseEvent| {
-                                view.dispatch(ViewAction::Keys(KeysAction::Revision(Some(revision))))
-                            });
-                            html! {
-                                <tr class={classes!(on.then_some("selr"), tomb.then_some("tomb"))}>
-                                    <td class="r">
-                                        <button
-                                            class="l mono"
-                                            aria-pressed={on.to_string()}
-                                            onclick={click}
-                                            disabled={tomb}
-                                        >
-                                            { row.mod_revision }
-                                        </button>
-                                    </td>
-                                    <td class="r">{ row.create_revision }</td>
-                                    <td class="r">{ row.version }</td>
-                                    <td class="wrap" lang="en">
-                                        <code>
-                                            if tomb {
-                                                { format!("◇ {}", t.s("history.tombstone")) }
-                                            } else {
-                                                { &row.prefix }
-                                            }
-                                        </code>
-                                        if let Some(write) = write {
-                                            <p class="lab"><b>{ &write.client }</b>{ " " }{ &write.fields }</p>
-                                        }
-                                    </td>
-                                    <td class="r">{ num(row.size) }</td>
-                                </tr>
-                            }
-                        }) }
-                    </tbody>
-                </table>
-                <dl class="facts padx">
-                    for row in entry {
-                        <>
-                            <div>
-                                <dt lang="en">{ "create_revision" }</dt>
-                                <dd>
-                                    { row.create_revision }
-                                    { " " }
-                                    <span class="dimtext">{ t.s("history.create") }</span>
-                                </dd>
-                            </div>
-                            <div>
-                                <dt lang="en">{ "mod_revision" }</dt>
-                                <dd>
-                                    { row.mod_revision }
-                                    { " " }
-                                    <span class="dimtext">{ t.s("history.mod") }</span>
-                                </dd>
-                            </div>
-                            <div>
-                                <dt lang="en">{ "version" }</dt>
-                                <dd>
-                                    { row.version }
-                                    { " " }
-                                    <span class="dimtext">{ t.s("history.version") }</span>
-                                </dd>
-                            </div>
-                            <div><dt lang="en">{ "lease" }</dt><dd>{ format!("{:x}", row.lease) }</dd></div>
-                        </>
-                    }
-                </dl>
-                if !changed.is_empty() { { changes(&props.ui, highlight, &changed) } }
-            </div>
         </div>
     }
 }

@@ -8,8 +8,10 @@ use yew::prelude::*;
 use super::Scene;
 use super::stages::Stages;
 use super::summary::SummaryView;
+use crate::actions::changes;
 use crate::components::size::Size;
 use crate::query::{self, use_query};
+use crate::state::changes::ChangesAction;
 use crate::state::stepper::{Position, Screen, StepperAction};
 use crate::state::view::{KeysAction, RequestSelection, Subject, ViewAction, ViewKind};
 use crate::ui::Seg;
@@ -74,6 +76,7 @@ pub fn panel(props: &Props) -> Html {
             }
         }
     };
+    let ends_write = matches!(cursor.screen, Screen::Phase(Phase::Notify) | Screen::Disk);
     let size = Size { height: props.size.height - HEADER, ..props.size };
     html! {
         <section
@@ -98,6 +101,15 @@ pub fn panel(props: &Props) -> Html {
                     chosen={usize::from(stages)}
                     {choose}
                 />
+                if let Some(id) = path.explanation.change.filter(|_| ends_write && !stages) {
+                    <button
+                        class="btn sm"
+                        data-do="open-changes"
+                        onclick={changes::open(&scene.ui, ChangesAction::Reveal(id))}
+                    >
+                        { t.s("changes.caused") }
+                    </button>
+                }
                 { open_button(scene, stages) }
             </header>
             if stages {
@@ -142,6 +154,7 @@ fn open_button(scene: &Scene, stages: bool) -> Html {
                 move |()| vec![show(ViewKind::Keys), ViewAction::Keys(KeysAction::Select(Some(key.clone())))];
             ("open-keys", "payload.keys", Callback::from(select))
         }
+        (Some(Phase::Notify), _) if !stages && explanation.change.is_some() => return Html::default(),
         _ if has_bytes => {
             let carried = RequestSelection { trace: None, span: Some(span.span) };
             let select = move |()| {

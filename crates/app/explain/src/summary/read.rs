@@ -24,7 +24,16 @@ pub(super) fn range(walk: &Walk) -> Option<RangeSummary> {
     let returned: Vec<_> =
         ranges.filter(|read| !read.range_end.is_empty()).map(|read| read.returned).collect();
     let pages = (returned.len() > 1).then(|| (returned.len(), returned.iter().sum()));
+    let journal = walk.context.sim.journal().records();
+    let writers = read.iter().flat_map(|read| &read.index).flat_map(|index| {
+        let changes = index.revisions.iter().flat_map(|entry| journal.at(entry.revision));
+        // After a restore, the journal has other writes at these revisions.
+        changes.filter(|change| {
+            change.subject.key == index.key && change.time <= span.end.unwrap_or(change.time)
+        })
+    });
     Some(RangeSummary {
+        writers: writers.map(|change| (change.revision, change.writer.name.to_string())).collect(),
         pages,
         compacted: span.attributes.error() == Some(wire::rpc::errors::COMPACTED.text),
         member: span.process.to_string(),

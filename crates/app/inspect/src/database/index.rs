@@ -218,14 +218,16 @@ impl<'a> History<'a> {
 
     /// Describes one of the rows for the Keys view.
     pub fn describe(self, row: &Row) -> KeyRow {
+        let prefix = self.index.prefixes.get(usize::from(row.prefix)).map_or("…", String::as_str).to_owned();
         KeyRow {
+            is_object: prefix == crate::decode::value_prefix(crate::PROTOBUF_PREFIX),
             key: self.key.to_vec(),
             create_revision: row.create_revision,
             mod_revision: row.revision,
             version: row.version,
             lease: row.lease,
             size: row.value_size,
-            prefix: self.index.prefixes.get(usize::from(row.prefix)).map_or("…", String::as_str).to_owned(),
+            prefix,
             ..KeyRow::default()
         }
     }

@@ -11,6 +11,19 @@ pub struct Diff {
     pub omitted: usize,
 }
 
+/// The difference between two revisions of a key, or why it cannot be shown.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Comparison {
+    /// It has no lines if the values are equal.
+    Diff(Diff),
+    /// A compaction to this revision has removed one of the values.
+    Compacted(i64),
+    /// One of the values cannot be decrypted, for this reason.
+    Undecryptable(String),
+    /// No running member has the revision.
+    Unavailable,
+}
+
 /// One line of a [`Diff`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DiffLine {

@@ -189,6 +189,8 @@ pub struct RangeSummary {
     pub revision: i64,
     /// The last request's range and result; `None` for a read-only transaction.
     pub read: Option<RangeRead>,
+    /// Who wrote the revisions in the key's index, as far as the journal has them.
+    pub writers: Vec<(i64, String)>,
     /// The first row returned.
     pub row: Option<Row>,
     /// For a list that took several requests: their number, and that of the keys that they returned together.

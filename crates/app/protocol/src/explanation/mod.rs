@@ -3,13 +3,14 @@
 //!
 //! Sizes are in bytes and durations in virtual nanoseconds. A `step` is an index into [`crate::query::Steps::passed`].
 
+pub mod changes;
 mod diff;
 mod etcd;
 mod outcome;
 mod server;
 mod value;
 
-pub use diff::{Diff, DiffLine, LineKind};
+pub use diff::{Comparison, Diff, DiffLine, LineKind};
 pub use etcd::{
     CommitResult, Effect, Exchange, Lane, LaneRole, Node, NodeKind, RangeSummary, ReadIndexResult,
     ReadIndexSummary, ReplicateSummary, Row, RpcSummary, Sequence, StoreSummary, Transaction, WatchCreated,
@@ -34,6 +35,8 @@ pub struct Explanation {
     pub subject: Subject,
     /// What came of it.
     pub outcome: Outcome,
+    /// The ID of the [`changes::Write`] that it made, while the journal has that.
+    pub change: Option<u64>,
     /// One for each of [`crate::query::Pipeline::phases`].
     pub phases: Vec<PhaseReport>,
     /// Where a backend commit put the written row; `None` until one has.

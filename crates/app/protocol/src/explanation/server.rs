@@ -278,7 +278,8 @@ pub struct NotifySummary {
     pub deleted: bool,
     /// The number of watch caches that have added the event: one for each API server.
     pub caches: usize,
-    /// The clients that an API server has sent it to, in order of arrival.
+    /// The clients that an API server has sent it to, in order of arrival. If not all are named, those
+    /// that wrote in response are first.
     pub receivers: Vec<Receiver>,
     /// The number of the caches' watchers whose namespace or selectors do not match.
     pub filtered: usize,
@@ -289,6 +290,9 @@ pub struct NotifySummary {
 }
 
 impl NotifySummary {
+    /// The number of receivers that the picture names.
+    pub const NAMED: usize = 3;
+
     /// Returns the names of the receivers, once each.
     pub fn clients(&self) -> Vec<&str> {
         let mut names = Vec::new();
@@ -310,4 +314,6 @@ pub struct Receiver {
     pub event_type: String,
     /// The number of its watches that got the event.
     pub watches: usize,
+    /// The first write, other than of an Event, that it has made in response.
+    pub effect: Option<super::changes::Write>,
 }

@@ -38,6 +38,8 @@ pub struct KeyRow {
     pub size: u32,
     /// A printable prefix of the value, such as `k8s:enc:aescbc:v1:key1:`; at most 64 characters.
     pub prefix: String,
+    /// Whether the value is a Kubernetes object in protobuf that is not encrypted, whose prefix says nothing new.
+    pub is_object: bool,
     /// Nesting depth in the tree.
     pub depth: u16,
     /// Number of keys in a group.
@@ -56,15 +58,16 @@ pub struct Key {
     pub history: Vec<KeyRow>,
     /// The number of older revisions that `history` leaves out.
     pub omitted: u32,
-    /// Details of the latest entries of `history`, newest first.
+    /// Details of the entries of `history`, newest first. Only the first few have their fields.
     pub writes: Vec<Write>,
 }
 
-/// The client that wrote a revision, and the fields it changed.
+/// Who wrote a revision, and the fields that it changed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Write {
-    /// Empty if the request's trace has been evicted.
-    pub client: String,
-    /// The changed fields down to the second level, without managedFields: `spec.nodeName, status.conditions`.
+    /// The writer's name, and the ID of the write in the journal, if that has it.
+    pub writer: Option<(String, u64)>,
+    /// The changed fields, down to the second level if they are few, without managedFields: `spec.nodeName,
+    /// status.conditions`.
     pub fields: String,
 }

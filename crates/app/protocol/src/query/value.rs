@@ -182,8 +182,6 @@ pub struct Value {
     pub error: Option<String>,
     /// For a stored value: the stages that decode it, up to the one that failed.
     pub steps: Vec<Step>,
-    /// Changes since the key's previous revision. A value without fields has one change with an empty path.
-    pub changes: Vec<Change>,
     /// For a completed write that has since been overwritten: the key and the newer revision.
     pub newer: Option<(Vec<u8>, i64)>,
     /// For a stored object: the kubectl command that reads it from etcd.

@@ -1,11 +1,11 @@
 //! Lists keys and their histories from the most up-to-date member.
 
-use super::value;
 use crate::store;
 use cluster::{ApiServerSupervisor, World};
+use explain::compare::Values;
 use inspect::decode::value_prefix;
 use mvcc::{Row, Store};
-use protocol::query::{Change, Key, KeyRow, Keys, Write};
+use protocol::query::{Key, KeyRow, Keys, Write};
 
 /// Limits for computing changed fields: the number of revisions and the value size in bytes.
 pub(crate) const DIFF_LIMITS: (usize, u32) = (16, 16 * 1024);
@@ -20,14 +20,9 @@ fn row(r: &Row) -> KeyRow {
         lease: kv.lease,
         size: kv.value.len() as u32,
         prefix: value_prefix(&kv.value),
+        is_object: kv.value.starts_with(inspect::PROTOBUF_PREFIX),
         ..KeyRow::default()
     }
-}
-
-/// Shortens a path such as `spec.containers[0].image` to `spec.containers`.
-fn two_levels(path: &str) -> &str {
-    let names = path.split('[').next().unwrap_or(path);
-    names.match_indices('.').nth(1).map_or(names, |(at, _)| &names[..at])
 }
 
 /// Builds a tree from sorted keys, with a group for each slash-separated prefix.
@@ -158,31 +153,21 @@ pub(super) fn key(world: &World, server: Option<&ApiServerSupervisor>, key: &[u8
         }
     };
     let mut result = world.with_store(look).unwrap_or_default();
-    result.writes =
-        result.history.iter().rev().take(DIFF_LIMITS.0).map(|row| write_of(world, server, row)).collect();
+    let newest = result.history.iter().rev().enumerate();
+    result.writes = newest.map(|(age, row)| write_of(world, server, row, age < DIFF_LIMITS.0)).collect();
     result
 }
 
-fn write_of(world: &World, server: Option<&ApiServerSupervisor>, row: &KeyRow) -> Write {
-    let (key, revision) = (&row.key, row.mod_revision);
-    let trace = store::trace_of_revision(world, revision);
-    let kv = world.with_store(|s| store::get(s, key, Some(revision)).ok()?).flatten();
-    let plain =
-        kv.filter(|_| row.size <= DIFF_LIMITS.1).and_then(|kv| store::decrypt(server, key, &kv.value).ok());
-    let changes =
-        plain.map(|plain| value::changes(world, server, key, revision, &plain, None)).unwrap_or_default();
+fn write_of(world: &World, server: Option<&ApiServerSupervisor>, row: &KeyRow, with_fields: bool) -> Write {
+    let journal = world.sim().journal().records();
+    let change = journal.at(row.mod_revision).find(|change| change.subject.key == row.key);
+    let decrypt = |key: &[u8], value: &_| store::decrypt(server, key, value);
+    let is_compared = with_fields && row.version > 1 && row.size <= DIFF_LIMITS.1;
+    let values = is_compared.then(|| Values::read(world, &decrypt, &row.key, None, row.mod_revision).ok());
     Write {
-        client: trace.map(|t| t.client.name().to_owned()).unwrap_or_default(),
-        fields: changed_fields(&changes),
+        writer: change.map(|change| (change.writer.name.to_string(), change.id)),
+        fields: values.flatten().map(|values| values.summary()).unwrap_or_default(),
     }
-}
-
-/// Returns the text of [`Write::fields`].
-pub(crate) fn changed_fields(changes: &[Change]) -> String {
-    let mut fields: Vec<&str> = changes.iter().map(|change| two_levels(&change.path)).collect();
-    fields.retain(|field| *field != "metadata.managedFields");
-    fields.dedup();
-    fields.join(", ")
 }
 
 #[cfg(test)]

@@ -26,9 +26,12 @@ use crate::faults::FaultInjector;
 use crate::guarantees::WorkloadRunner;
 use crate::store;
 use crate::tamper::Tamperer;
+use crate::terminals::Terminals;
 use cluster::{ApiServerSupervisor, World, home_path};
+use explain::compare::Values;
 use inspect::decode::{decode_input, decode_manifest};
 use protocol::Mode;
+use protocol::explanation::{Comparison, changes::Scope};
 use protocol::query::{File, Query, QueryResult, Source};
 use requests::RequestQueries;
 use sim::{Time, TraceId};
@@ -40,6 +43,7 @@ pub struct QueryContext<'a> {
     /// The selected API server; `None` if only etcd runs.
     pub server: Option<&'a ApiServerSupervisor>,
     pub requests: RequestQueries<'a>,
+    pub terminals: &'a Terminals,
     pub faults: &'a FaultInjector,
     pub tamperer: &'a Tamperer,
     pub workload: &'a WorkloadRunner,
@@ -75,6 +79,13 @@ pub enum Fingerprint {
         paused_at: Option<u64>,
     },
     Database(storage::FileVersion),
+    /// A value becomes readable or unreadable without a write, so this also changes every virtual second.
+    Journal {
+        version: (u64, Option<u64>),
+        command: Option<u64>,
+        unread: usize,
+        second: u64,
+    },
 }
 
 fn not_found() -> QueryResult {
@@ -113,6 +124,18 @@ impl QueryContext<'_> {
                 let placement = value::placement(world, &kv);
                 Some(Fingerprint::StoredValue { revision: kv.mod_revision, compacted, error, placement })
             }
+            Query::Changes(_) | Query::Compare { .. } | Query::CommandWrites { .. } => {
+                Some(Fingerprint::Journal {
+                    version: world.sim().journal().records().version(),
+                    command: if let Query::CommandWrites { term } = query {
+                        self.terminals.last_command(*term)
+                    } else {
+                        None
+                    },
+                    unread: if let Query::Changes(_) = query { world.sim().net().unread().len() } else { 0 },
+                    second: world.sim().now().0 / 1_000_000_000,
+                })
+            }
             Query::Metrics { .. } => Some(Fingerprint::Metrics {
                 next_sample: self.metrics.next(),
                 paused_at: (self.requests.mode == Mode::Paused).then(|| world.sim().event()),
@@ -123,6 +146,7 @@ impl QueryContext<'_> {
 
     pub fn evaluate(&self, query: &Query) -> QueryResult {
         let (world, server, requests) = (self.world, self.server, &self.requests);
+        let decrypt = |key: &[u8], value: &_| store::decrypt(server, key, value);
         match query {
             Query::Now => QueryResult::Now(Box::new(requests.now())),
             Query::Strip { span } => QueryResult::Strip(requests.strip(*span)),
@@ -143,6 +167,19 @@ impl QueryContext<'_> {
                 QueryResult::Keys(keys.unwrap_or_default())
             }
             Query::Key { key } => QueryResult::Key(keys::key(world, server, key)),
+            Query::Compare { key, from, to } => {
+                let values = Values::read(world, &decrypt, key, *from, *to);
+                QueryResult::Compare(values.map_or_else(|reason| reason, |v| Comparison::Diff(v.diff())))
+            }
+            Query::Changes(selection) => {
+                QueryResult::Changes(Box::new(explain::changes::view(world, &decrypt, selection)))
+            }
+            Query::CommandWrites { term } => {
+                let totals =
+                    |id| explain::changes::totals(&world.sim().journal().records(), Scope::Command(id));
+                let totals = self.terminals.last_command(*term).map(totals).filter(|totals| totals.own > 0);
+                totals.map_or_else(not_found, QueryResult::CommandWrites)
+            }
             Query::Value { source, at, len } => self.value(source, (*at, *len)),
             Query::Cluster => {
                 QueryResult::Cluster(members::cluster(world, server, &self.faults.crashed_members))
@@ -160,9 +197,9 @@ impl QueryContext<'_> {
             Query::Messages { count, heartbeats } => {
                 QueryResult::Messages(raft_messages::messages(world, *count, *heartbeats))
             }
-            Query::Axis { prefix } => {
-                QueryResult::Axis(world.with_store(|s| revision_axis::axis(s, prefix)).unwrap_or_default())
-            }
+            Query::Axis { prefix, selected } => QueryResult::Axis(
+                world.with_store(|s| revision_axis::axis(s, prefix, selected.as_deref())).unwrap_or_default(),
+            ),
             Query::Metrics { tab, range } => QueryResult::Metrics(self.metrics.query(world, *tab, *range)),
             Query::Files { dir } => QueryResult::Files(files::list(world.files(), &home_path(dir))),
             Query::File { path } => match world.files().read(&home_path(path)) {

@@ -20,13 +20,13 @@ fn group_of(key: &[u8], prefix: usize) -> &[u8] {
     &key[..prefix.min(key.len()) + end]
 }
 
-pub(super) fn axis(s: &Store, prefix: &str) -> Axis {
+pub(super) fn axis(s: &Store, prefix: &str, selected: Option<&[u8]>) -> Axis {
     let range = crate::store::prefix_range(prefix);
     let keys = s.key_indexes(&range).map(|(key, index)| {
         let revisions = index.generations().iter().flat_map(|g| &g.revs);
         (key, revisions.filter_map(|rev| Some((rev.main, s.row(*rev)?.tombstone))))
     });
-    of_keys(keys, prefix, s.revision(), s.compact_revision().max(0))
+    of_keys(keys, prefix, selected, s.revision(), s.compact_revision().max(0))
 }
 
 /// Returns where the axis starts. A long compacted range, as in a production cluster or after `--bump-revision`, is
@@ -39,6 +39,7 @@ fn first_revision(last: i64, compacted: i64) -> i64 {
 pub(crate) fn of_keys<'a>(
     keys: impl Iterator<Item = (&'a [u8], impl Iterator<Item = (i64, bool)>)>,
     prefix: &str,
+    selected: Option<&[u8]>,
     last: i64,
     compacted: i64,
 ) -> Axis {
@@ -55,6 +56,10 @@ pub(crate) fn of_keys<'a>(
             group.newest = group.newest.max(revision);
         }
         group.keys += u32::from(live);
+    }
+    // The group of the selected key is shown, however long ago it changed.
+    if let Some(group) = selected.and_then(|key| groups.get_mut(group_of(key, prefix.len()))) {
+        group.newest = i64::MAX;
     }
     let mut by_age: Vec<i64> = groups.values().map(|g| g.newest).collect();
     by_age.sort_unstable_by_key(|r| core::cmp::Reverse(*r));

@@ -6,11 +6,10 @@ use bytes::Bytes;
 use cluster::{ApiServerSupervisor, World};
 use explain::request_trace::kubectl_get;
 use explain::{payload, provenance};
-use inspect::decode::{self, add_layers, object_json};
-use inspect::layers::{self, ValueBytes};
-use inspect::provenance::{Provenance, differences};
+use inspect::decode::{self, add_layers};
+use inspect::layers::ValueBytes;
 use mvcc::{BucketKey, Store};
-use protocol::query::{Change, Placement, Value};
+use protocol::query::{Placement, Value};
 use sim::{TraceId, TraceRecord};
 use trace::{Attribute, Stage, find};
 use wire::Message;
@@ -43,9 +42,6 @@ pub(super) fn stored_value(
     value.error = decrypted.as_ref().err().cloned();
     let plain = decrypted.ok();
     let from = store::trace_of_revision(world, kv.mod_revision).as_ref().map(provenance::of_trace);
-    if let Some(plain) = &plain {
-        value.changes = changes(world, server, &kv.key, kv.mod_revision, plain, from.as_ref());
-    }
     let known = ValueBytes { plain, stored: Some(kv.value.clone()) };
     add_layers(&mut value, &known, from, Some((&kv.encode_to_vec().into(), "mvccpb.KeyValue")), window);
     value
@@ -83,45 +79,6 @@ fn read_command(server: &apiserver::ApiServer, key: &str) -> Option<String> {
             if registry.info.namespaced { rest.split_once('/')? } else { ("default", rest) };
         Some(kubectl_get(&registry.qualified(), namespace, name))
     })
-}
-
-/// Returns the changes since the key's previous value, or none if that is absent, compacted or unreadable.
-pub(super) fn changes(
-    world: &World,
-    server: Option<&ApiServerSupervisor>,
-    key: &[u8],
-    revision: i64,
-    plain: &Bytes,
-    from: Option<&Provenance>,
-) -> Vec<Change> {
-    let before = |s: &Store| {
-        let generations = s.key_index(key)?.generations();
-        let revs = generations.iter().map(|g| &g.revs).find(|r| r.iter().any(|r| r.main == revision))?;
-        let before = revs.iter().rfind(|r| r.main < revision)?;
-        Some(s.row(*before)?.kv.value.clone())
-    };
-    let before =
-        world.with_store(before).flatten().and_then(|stored| store::decrypt(server, key, &stored).ok());
-    before.map(|before| diff(&before, plain, from)).unwrap_or_default()
-}
-
-/// Compares two plaintext values of a key.
-pub(crate) fn diff(before: &Bytes, plain: &Bytes, from: Option<&Provenance>) -> Vec<Change> {
-    if before == plain {
-        return Vec::new();
-    }
-    let object = |b: &Bytes| object_json(b).ok().flatten();
-    match (object(before), object(plain)) {
-        (Some(old), Some(new)) => {
-            let own = Provenance::of_object(&new);
-            let (old, new) = (old.to_text(), new.to_text());
-            differences(old.as_bytes(), new.as_bytes(), from.unwrap_or(&own))
-        }
-        _ => {
-            let text = |b: &Bytes| Some(layers::display_text(b));
-            vec![Change { before: text(before), after: text(plain), ..Change::default() }]
-        }
-    }
 }
 
 /// Decodes the payload of a request at `span`, by default its latest.

@@ -1,6 +1,7 @@
 //! Drives sessions through the protocol, as the page does.
 
 mod apiservers;
+mod changes;
 mod common;
 mod database;
 mod explanations;

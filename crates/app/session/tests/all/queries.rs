@@ -374,20 +374,14 @@ fn files_are_renamed_and_removed() {
 fn revisions_list_changed_fields() {
     let mut page = page_with_configmap(None);
     let color = "/registry/configmaps/default/color";
-    assert_eq!(page.stored(color).changes, []);
-    page.enter(1, "kubectl patch cm color -p 'data: {color: navy}'; etcdctl put /a x; etcdctl put /a y");
-    let changed = |v: Value, path: &str| {
-        let change = v.changes.into_iter().find(|c| c.path == path).expect("it changed");
-        (change.before.unwrap_or_default(), change.after.unwrap_or_default())
-    };
-    assert_eq!(changed(page.stored(color), "data.color"), ("teal".to_owned(), "navy".to_owned()));
-    assert_eq!(changed(page.stored("/a"), ""), ("x".to_owned(), "y".to_owned()));
+    page.enter(1, "kubectl patch cm color -p 'data: {color: navy}'");
     page.enter(
         1,
         "kubectl label cm color example.com/tier=a b=c; etcdctl del /registry/configmaps/default/color",
     );
     let QueryResult::Key(key) = page.query(Query::Key { key: color.into() }) else { panic!("no key") };
-    let reported: Vec<_> = key.writes.iter().map(|w| (w.client.as_str(), w.fields.as_str())).collect();
+    let reported: Vec<_> =
+        key.writes.iter().map(|w| (w.writer.as_ref().unwrap().0.as_str(), w.fields.as_str())).collect();
     assert_eq!(
         reported,
         [("etcdctl", ""), ("kubectl", "metadata.labels"), ("kubectl", "data.color"), ("kubectl", "")]

@@ -3,24 +3,24 @@
 use protocol::explanation::NotifySummary;
 use yew::prelude::*;
 
-use i18n::T;
+use crate::actions::changes;
+use crate::state::changes::ChangesAction;
+use crate::ui::Ui;
 
-/// The receivers that are named.
-const MAX_RECEIVERS: usize = 3;
-
-pub fn notify(t: T, notify: &NotifySummary) -> Html {
+pub fn notify(ui: &Ui, notify: &NotifySummary) -> Html {
+    let t = ui.t;
     let event = format!("etcd: {} {}", if notify.deleted { "DELETE" } else { "PUT" }, notify.revision);
     let count = |key, n: usize| t.say(key, &[("n", &i18n::num(n as u64))]);
     let caches =
         if notify.caches == 1 { t.s("view.cache").into() } else { count("notify.caches", notify.caches) };
-    let more = notify.receivers.len().saturating_sub(MAX_RECEIVERS);
+    let more = notify.receivers.len().saturating_sub(NotifySummary::NAMED);
     html! {
         <div class="fan-out">
             <span class="node" lang="en">{ event }</span>
             if notify.caches > 0 { <span class="node leads">{ caches }</span> }
             if !notify.receivers.is_empty() || notify.filtered + notify.direct > 0 {
                 <ul>
-                    for receiver in notify.receivers.iter().take(MAX_RECEIVERS) {
+                    for receiver in notify.receivers.iter().take(NotifySummary::NAMED) {
                         <li>
                             <span class="node receives" lang="en">
                                 { &receiver.client }
@@ -28,6 +28,18 @@ pub fn notify(t: T, notify: &NotifySummary) -> Html {
                                 { ": " }
                                 <b>{ &receiver.event_type }</b>
                             </span>
+                            if let Some(write) = &receiver.effect {
+                                <span class="reason">
+                                    <button
+                                        class="l"
+                                        onclick={changes::open(ui, ChangesAction::Reveal(write.id))}
+                                    >
+                                        { i18n::changes::label(t, write) }
+                                    </button>
+                                    { ": " }
+                                    { i18n::changes::brief(t, write) }
+                                </span>
+                            }
                         </li>
                     }
                     if more > 0 { <li><span class="node receives">{ count("notify.more", more) }</span></li> }

@@ -52,7 +52,7 @@ fn routing_rules(t: T, reason: RouteReason) -> Option<Html> {
 }
 
 /// Renders a key's revisions on a line, with the one that was read marked.
-fn history(t: T, history: &KeyHistory) -> Html {
+fn history(t: T, history: &KeyHistory, writers: &[(i64, String)]) -> Html {
     let all = &history.revisions;
     let chosen = all.iter().position(|r| Some(r.revision) == history.chosen && !r.tombstone);
     let end = chosen.map_or(all.len(), |chosen| (chosen + 3).min(all.len()));
@@ -69,6 +69,9 @@ fn history(t: T, history: &KeyHistory) -> Html {
                 >
                     { revision.revision }
                 </span>
+                for (_, name) in writers.iter().filter(|(at, _)| *at == revision.revision).take(1) {
+                    <span class="lab writer" lang="en">{ name }</span>
+                }
                 <span class="lab">{ note.map(|note| t.s(note)) }</span>
             </li>
         }
@@ -107,7 +110,7 @@ pub fn range(t: T, range: &RangeSummary, error: Option<Html>) -> Html {
     html! {
         <>
             <div class="cards range">
-                { read.and_then(|read| read.index.as_ref()).map(|index| history(t, index)) }
+                { read.and_then(|read| read.index.as_ref()).map(|index| history(t, index, &range.writers)) }
                 { row }
             </div>
             { error }

@@ -1,0 +1,58 @@
+//! The selected write: its difference, its request, its causes and its effects.
+
+use super::{by_directness, describe, effects, fold_of};
+use crate::compare::{Decrypt, Values};
+use crate::diff::shorten;
+use cluster::World;
+use protocol::explanation::Comparison;
+use protocol::explanation::changes::{Detail, Fold, Reason, Verb};
+use sim::journal::{Change, Effect, Records};
+use trace::Request;
+
+/// The number of causes, of effects and of Events that are named.
+pub(super) const NAMED: usize = 3;
+/// The number of characters of a request that are shown.
+const MAX_REQUEST: usize = 200;
+
+pub(super) fn of(world: &World, decrypt: Decrypt, journal: &Records, change: &Change) -> Detail {
+    let read = |change: &Change| Values::read(world, decrypt, &change.subject.key, None, change.revision);
+    let text = |values: &Values, path| Some(values.object()?.at(path)?.as_str()?.to_owned());
+    let (write, values) = (describe(change), change.is_write().then(|| read(change)));
+    let readable = values.as_ref().and_then(|values| values.as_ref().ok());
+    let triggers = by_directness(change);
+    let causes = triggers.iter().take(NAMED).map(|trigger| {
+        // A lease can expire with several keys, each of which an earlier revision wrote.
+        let own_key_first = |cause: &&Change| cause.subject.key != change.subject.key;
+        let write = journal.at(trigger.revision).min_by_key(own_key_first).map(describe);
+        Reason { origin: trigger.origin, revision: trigger.revision, write }
+    });
+    let effects = effects(journal, change).into_iter();
+    let (events, effects): (Vec<_>, Vec<_>) =
+        effects.partition(|effect| fold_of(effect) == Some(Fold::Events) && effect.effect != Effect::Delete);
+    let mut event_reasons: Vec<_> =
+        events.iter().take(NAMED).filter_map(|event| text(&read(event).ok()?, "reason")).collect();
+    event_reasons.dedup();
+    let traced = change.request.as_deref();
+    let request = traced.map(|traced| match &traced.request {
+        Request::Http { method, .. } => format!("{method} {}", traced.request.path()),
+        Request::Etcdctl { command, operands } => format!("etcdctl {command} {operands}"),
+    });
+    Detail {
+        key: change.subject.key.to_vec(),
+        stored: if let Effect::Put { version, size } = change.effect { Some((version, size)) } else { None },
+        fields: readable.map(Values::fields).unwrap_or_default(),
+        node: readable.filter(|_| write.verb == Verb::Bound).and_then(|values| text(values, "spec.nodeName")),
+        comparison: values.map(|values| values.map_or_else(|reason| reason, |v| Comparison::Diff(v.diff()))),
+        write,
+        origin: change.cause.origin(),
+        command: change.cause.command().map(|command| command.line.clone()),
+        causes: causes.collect(),
+        more_causes: triggers.len().saturating_sub(NAMED),
+        more_effects: effects.len().saturating_sub(NAMED),
+        effects: effects.into_iter().take(NAMED).map(describe).collect(),
+        events: events.len(),
+        event_reasons,
+        request: request.map(|request| shorten(request.trim_end(), MAX_REQUEST)),
+        trace: traced.and_then(|traced| world.sim().trace().inspect(traced.ctx.trace, |t| t.id.0)),
+    }
+}

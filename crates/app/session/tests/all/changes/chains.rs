@@ -1,0 +1,178 @@
+//! Chains of causes in a cluster with controllers.
+
+use super::*;
+use protocol::Fault;
+use protocol::explanation::Summary;
+use trace::{Origin, Phase};
+
+fn causes(detail: &Detail) -> Vec<(Origin, i64)> {
+    detail.causes.iter().map(|reason| (reason.origin, reason.revision)).collect()
+}
+
+#[test]
+fn a_deployment_leads_to_running_pods() {
+    let mut page = cluster();
+    let scope = page.cause(APPLY);
+    let chain = [
+        (Verb::Created, "Deployment", "kubectl"),
+        (Verb::Created, "ReplicaSet", "deployment-controller"),
+        (Verb::Created, "Pod", "replicaset-controller"),
+        (Verb::Bound, "Pod", "kube-scheduler"),
+        (Verb::UpdatedStatus, "Pod", "kubelet"),
+    ];
+    let details = chain.map(|(verb, kind, writer)| {
+        let detail = page.select(scope, verb, kind);
+        assert_eq!(detail.write.writer, writer);
+        detail
+    });
+    assert_eq!((details[0].command.as_deref(), causes(&details[0])), (Some(APPLY), Vec::new()));
+    for pair in details.windows(2) {
+        assert_eq!(causes(&pair[1]), [(Origin::Watch, pair[0].write.revision)], "{:?}", pair[1].write);
+    }
+    let binding = &details[3];
+    assert!(words::headline(T::default(), binding).ends_with(" to node-1"));
+    assert_eq!(lines(binding.comparison.as_ref().unwrap())[0], "+nodeName: node-1");
+    assert_eq!(binding.effects[0], details[4].write);
+    assert_eq!(binding.event_reasons, ["Pulling", "Pulled", "Created"]);
+    let arrows = page.changes(Some(scope), Some(binding.write.id)).arrows;
+    assert_eq!(arrows.iter().filter(|arrow| !arrow.is_effect).count(), 3);
+
+    let journal = page.session.world().sim().journal().records().changes().clone();
+    for change in journal.iter().filter(|change| change.revision >= details[0].write.revision) {
+        let key = String::from_utf8_lossy(&change.subject.key);
+        let leads_back = change.commands.iter().any(|id| scope == Scope::Command(*id));
+        assert!(leads_back || !key.contains("/default/web"), "{key} at {}", change.revision);
+        assert!(!leads_back || !key.contains("leases/"), "{key} at {}", change.revision);
+    }
+    insta::assert_snapshot!(page.describe(scope));
+}
+
+#[test]
+fn a_rolling_update() {
+    let mut page = cluster();
+    page.cause("kubectl create deployment web --image=nginx:1.27 --replicas=2");
+    let scope = page.cause("kubectl set image deployment/web nginx=nginx:1.28");
+    insta::assert_snapshot!(page.describe(scope));
+}
+
+#[test]
+fn a_cascading_delete() {
+    let mut page = cluster();
+    page.cause(APPLY);
+    let scope = page.cause("kubectl delete deployment web");
+    insta::assert_snapshot!(page.describe(scope));
+}
+
+#[test]
+fn a_namespace_deletion() {
+    let mut page = cluster();
+    page.cause("kubectl create namespace shop; sleep 1; kubectl -n shop run cart --image=nginx");
+    let scope = page.cause("kubectl delete namespace shop");
+    insta::assert_snapshot!(page.describe(scope));
+}
+
+#[test]
+fn a_pod_deleted_with_etcdctl() {
+    let mut page = cluster();
+    page.cause(APPLY);
+    let scope = page.cause("etcdctl del $(etcdctl get --prefix --keys-only /registry/pods/ | head -1)");
+    insta::assert_snapshot!(page.describe(scope));
+}
+
+#[test]
+fn a_service_has_writes_of_the_api_server() {
+    let mut page = cluster();
+    let scope = page.cause("kubectl create service nodeport web --tcp=80");
+    insta::assert_snapshot!(page.describe(scope));
+}
+
+#[test]
+fn an_expired_lease_is_caused_by_the_write_that_attached_it() {
+    let mut page = cluster();
+    let scope = page.cause("etcdctl put /a b --lease=$(etcdctl lease grant 5 | cut -d' ' -f2)");
+    let (put, expiry) = (page.select(scope, Verb::Created, ""), page.select(scope, Verb::Expired, ""));
+    assert_eq!(
+        (expiry.write.writer.as_str(), causes(&expiry)),
+        ("etcd", vec![(Origin::Lease, put.write.revision)])
+    );
+    assert_eq!(lines(&expiry.comparison.unwrap()), ["-b"]);
+}
+
+#[test]
+fn simultaneous_commands_have_separate_chains() {
+    let mut page = cluster();
+    page.type_line(1, "kubectl create deployment red --image=a --replicas=3");
+    page.type_line(2, "kubectl create deployment blue --image=b --replicas=3");
+    page.pass(20);
+    for (id, line) in page.changes(None, None).commands {
+        let name = line.split(' ').nth(3).unwrap();
+        let mut writes = page.writes_of(Scope::Command(id));
+        // One update of the Node reports both images.
+        writes.retain(|write| write.target.kind != "Node");
+        assert!(writes.iter().all(|write| write.target.name.starts_with(name)), "{writes:#?}");
+        assert_eq!(writes.iter().filter(|write| write.verb == Verb::Bound).count(), 3);
+    }
+}
+
+#[test]
+fn the_chain_ends_at_a_paused_scheduler_and_continues_when_it_resumes() {
+    let mut page = cluster();
+    let process = || "kube-scheduler".to_owned();
+    page.fault(Fault::Pause { process: process() });
+    let scope = page.cause(APPLY);
+    let pod = page.select(scope, Verb::Created, "Pod").write;
+    assert_eq!(page.changes(Some(scope), None).waiting, [(process(), pod.revision)]);
+    assert!(page.writes_of(scope).iter().all(|write| write.writer != process() && write.writer != "kubelet"));
+    page.fault(Fault::Resume { process: process() });
+    page.pass(5);
+    assert_eq!(page.changes(Some(scope), None).waiting, []);
+    let effects = page.select(scope, Verb::Created, "Pod").effects;
+    assert_eq!((effects[0].verb, &effects[0].target), (Verb::Bound, &pod.target));
+}
+
+#[test]
+fn a_restarted_scheduler_finds_the_pods_in_its_list() {
+    let mut page = cluster();
+    page.fault(Fault::Crash { process: "kube-scheduler".into() });
+    let scope = page.cause("kubectl run a --image=nginx");
+    page.fault(Fault::Restart { process: "kube-scheduler".into() });
+    page.pass(5);
+    let pod = page.select(scope, Verb::Created, "Pod").write;
+    assert_eq!(causes(&page.select(scope, Verb::Bound, "Pod")), [(Origin::Relist, pod.revision)]);
+}
+
+#[test]
+fn overview_and_keys_lead_to_the_same_writes() {
+    let mut page = cluster();
+    let scope = page.cause(APPLY);
+    let (pod, binding) = (page.select(scope, Verb::Created, "Pod"), page.select(scope, Verb::Bound, "Pod"));
+    let explanation = page.path(pod.trace).explanation;
+    assert_eq!(
+        (explanation.client.as_str(), explanation.change),
+        ("replicaset-controller", Some(pod.write.id))
+    );
+    let Some(Summary::Notify(notify)) = explanation.summary(Phase::Notify) else { panic!("no Notify") };
+    let scheduler = notify.receivers.iter().find(|receiver| receiver.client == "kube-scheduler");
+    assert_eq!(scheduler.unwrap().effect.as_ref(), Some(&binding.write));
+
+    let QueryResult::Key(key) = page.query(Query::Key { key: pod.key }) else { panic!("no key") };
+    let writers: Vec<_> = key.writes.into_iter().rev().map(|write| write.writer.unwrap()).collect();
+    assert_eq!(writers[1], ("kube-scheduler".into(), binding.write.id));
+    assert_eq!(writers.len(), 5);
+    assert_eq!(page.changes(None, Some(binding.write.id)).totals.unwrap().scope, scope);
+}
+
+#[test]
+fn a_terminal_reports_the_writes_of_its_last_command_only() {
+    let mut page = cluster();
+    let line = |page: &mut Page, term| match page.query(Query::CommandWrites { term }) {
+        QueryResult::CommandWrites(totals) => Some(totals.own + totals.caused),
+        _ => None,
+    };
+    let created = page.cause("kubectl create configmap a");
+    assert_eq!((line(&mut page, 1), line(&mut page, 2)), (Some(1), None));
+    let read = page.cause("kubectl get configmap a");
+    assert_eq!(line(&mut page, 1), None);
+    assert_eq!(page.describe(read).trim(), "This command changed no key in this cluster.");
+    assert_eq!(page.changes(None, None).totals.unwrap().scope, created);
+}

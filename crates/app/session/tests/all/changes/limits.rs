@@ -1,0 +1,98 @@
+//! What Changes says when values, traces or records are missing, or the writes are many.
+
+use super::*;
+use protocol::explanation::changes::Gap;
+use protocol::host::Boot;
+
+fn compare(page: &mut Page, key: &str, from: Option<i64>, to: i64) -> Comparison {
+    match page.query(Query::Compare { key: key.into(), from, to }) {
+        QueryResult::Compare(comparison) => comparison,
+        other => panic!("{other:?}"),
+    }
+}
+
+#[test]
+fn any_two_revisions_of_a_key_are_compared() {
+    let mut page = Page::new(Config { kube: false, ..Config::default() }, 1);
+    page.enter(1, r"etcdctl put /a x; etcdctl put /a y; etcdctl del /a; printf 'z\0' | etcdctl put /a");
+    assert_eq!(lines(&compare(&mut page, "/a", None, 2)), ["+x"]);
+    assert_eq!(lines(&compare(&mut page, "/a", None, 3)), ["-x", "+y"]);
+    assert_eq!(lines(&compare(&mut page, "/a", None, 4)), ["-y"]);
+    assert_eq!(lines(&compare(&mut page, "/a", Some(2), 5)), ["-x", r"+z\0"]);
+    page.enter(1, "etcdctl compaction --physical 3");
+    assert_eq!(compare(&mut page, "/a", None, 3), Comparison::Compacted(3));
+    assert_eq!(lines(&compare(&mut page, "/a", None, 4)), ["-y"]);
+}
+
+#[test]
+fn a_secret_is_decrypted_only_while_the_server_runs() {
+    let encryption = "apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\nresources: [{resources: \
+        [secrets], providers: [{aescbc: {keys: [{name: key1, secret: MDEyMzQ1Njc4OWFiY2RlZg==}]}}]}]";
+    let mut page = Page::new(Config { encryption: Some(encryption.into()), ..Config::default() }, 1);
+    page.cause("kubectl create secret generic a --from-literal=k=1");
+    let scope = page.cause("kubectl patch secret a -p 'stringData: {k: \"2\"}'");
+    let detail = page.select(scope, Verb::Updated, "Secret");
+    assert_eq!(words::headline(T::default(), &detail), "kubectl changed data.k of Secret a");
+    assert_eq!(lines(&detail.comparison.unwrap()), ["-k: MQ==", "+k: Mg=="]);
+    page.fault(protocol::Fault::Crash { process: "kube-apiserver".into() });
+    let reason = Comparison::Undecryptable("kube-apiserver is not running".into());
+    assert_eq!(page.select(scope, Verb::Updated, "Secret").comparison, Some(reason));
+}
+
+#[test]
+fn a_write_keeps_its_causes_and_its_trace_after_a_compaction() {
+    let mut page = cluster();
+    let scope = page.cause(APPLY);
+    let before = page.describe(scope);
+    page.pass(16 * 60);
+    assert_eq!(page.describe(scope), before);
+    let binding = page.select(scope, Verb::Bound, "Pod");
+    assert!(matches!(binding.comparison, Some(Comparison::Compacted(_))), "{binding:?}");
+    assert_eq!(page.path(binding.trace).explanation.outcome.stored_at(), Some(binding.write.revision));
+    assert!(page.select(scope, Verb::UpdatedStatus, "Node").trace.is_some());
+
+    page.session.world().sim().trace().evict(&|_| true);
+    let evicted = page.select(scope, Verb::Bound, "Pod");
+    assert_eq!((evicted.trace, evicted.request, evicted.causes), (None, binding.request, binding.causes));
+}
+
+#[test]
+fn many_siblings_are_folded_and_many_writes_are_paged() {
+    let mut page = Page::new(Config { nodes: 0, ..Config::default() }, 1);
+    let scope = page.cause("kubectl create deployment web --image=nginx --replicas=150");
+    let first = page.changes(Some(scope), None);
+    let rows: Vec<_> =
+        first.lanes.iter().map(|lane| (lane.target.kind.as_str(), lane.depth, lane.count)).collect();
+    let pod = ("Pod", 2, 1);
+    assert_eq!(rows, [("Deployment", 0, 1), ("ReplicaSet", 1, 1), pod, pod, pod, ("Pod", 2, 147)]);
+    assert_eq!((first.marks.len(), first.earlier), (100, None));
+    let second = page.changes(Some(scope), first.later);
+    assert_eq!((second.cursor.number, second.earlier), (101, Some(first.marks[99].write.id)));
+}
+
+#[test]
+fn an_ownership_cycle_has_rows() {
+    let mut page = Page::bare(1, 1);
+    let own = |name, owner| {
+        let reference = format!("{{apiVersion: v1, kind: ConfigMap, name: {owner}, uid: {owner}}}");
+        format!(
+            "kubectl create cm {name}; kubectl patch cm {name} -p 'metadata: {{ownerReferences: [{reference}]}}'"
+        )
+    };
+    let scope = page.cause(&format!("{}; {}", own("a", "b"), own("b", "a")));
+    assert_eq!(page.changes(Some(scope), None).lanes.len(), 2);
+}
+
+#[test]
+fn a_loaded_cluster_says_where_its_records_begin() {
+    let mut page = Page::new(Config { kube: false, ..Config::default() }, 1);
+    page.cause("etcdctl put /a 1; etcdctl put /a 2");
+    assert_eq!(page.changes(Some(Scope::Everything), None).gap, None);
+    let saved = std::iter::repeat_with(|| page.session.save()).take_while(|chunk| !chunk.is_empty());
+    let saved = Some(saved.flatten().collect());
+    page.session = session::Session::boot(Boot { saved, ..Boot::default() }).unwrap();
+    assert_eq!(page.changes(None, None).gap, Some((Gap::Reload, 4)));
+    page.input(protocol::Input::TermOpen { term: 1, cols: 80, rows: 24 });
+    page.cause("etcdctl put /a 3");
+    assert_eq!(page.changes(Some(Scope::Everything), None).gap, Some((Gap::Reload, 4)));
+}

@@ -1,0 +1,82 @@
+// The Changes view, and the ways into and out of it. What it says is tested natively.
+
+import { type App, PRIMARY } from "./support/app";
+import { JOURNEY, LAPTOP, PHONE, expect, test } from "./support/fixtures";
+import { OUTCOME } from "./support/stepping";
+
+const TITLE = "#write-title";
+
+async function applyWeb(app: App) {
+  await app.run("kubectl apply -f web.yaml");
+  await app.advance(3000);
+}
+
+const binding = (app: App) => app.locator('.lanes .write[aria-label*="kube-scheduler assigned"]').first();
+
+test("a command leads to its writes, and a write to its request and its key", JOURNEY, async ({ open }) => {
+  const app = await open(LAPTOP);
+  await applyWeb(app);
+  await app.do("show-changes");
+  await app.expectText(TITLE, /kubectl created Deployment web$/);
+  await app.click(PRIMARY);
+  await app.expectText(TITLE, /deployment-controller created ReplicaSet/);
+  await app.click(binding(app));
+  await app.expectText(".write-body .added", /nodeName: node-1/);
+  const [, revision] = /Revision (\d+)/.exec(await app.text(TITLE))!;
+
+  await app.do("step-write");
+  await app.expectText(OUTCOME, new RegExp(`Bound Pod .* to node-1 at revision ${revision}`));
+  await app.click('.phase[data-phase="notify"]');
+  await app.do("open-changes");
+  await app.expectText(TITLE, new RegExp(`Revision ${revision}`));
+
+  await app.do("open-history");
+  await app.expectText(".hist .selr", /kube-scheduler/);
+  await app.expectText(".key-diff .added", /nodeName: node-1/);
+});
+
+test("a paused scheduler ends the chain until it resumes", async ({ open }) => {
+  const app = await open(LAPTOP);
+  await app.showView("changes");
+  await app.do("pause-menu");
+  await app.click('[data-menu="kube-scheduler"]');
+  await applyWeb(app);
+  await app.expectText(".changes .stopped", /kube-scheduler is paused, and has not received revision \d+/);
+  await expect(binding(app)).toHaveCount(0);
+  await app.expectAccessible();
+  await app.do("resume-process");
+  await app.advance(1000);
+  await app.expectAbsent(".changes .stopped");
+  await expect(binding(app)).toHaveCount(1);
+});
+
+test("the keyboard moves through the writes, and a rewind leaves only the past", async ({ open }) => {
+  const app = await open(LAPTOP);
+  await app.run("etcdctl put /a 1; etcdctl put /a 2");
+  await app.do("show-changes");
+  await app.press("ArrowRight");
+  await app.expectText(TITLE, /etcdctl updated \/a$/);
+  await app.press("ArrowLeft");
+  await app.expectText(TITLE, /etcdctl created \/a$/);
+  while ((await app.locator(".lanes .write").count()) > 1) await app.press(",");
+  await app.expectText(".changes .totals", /^1 write,/);
+});
+
+test("Keys compares any two revisions", async ({ open }) => {
+  const app = await open(LAPTOP);
+  await app.run("for value in one two three; do etcdctl put /a $value; done");
+  await app.do("show-changes");
+  await app.do("open-history");
+  await app.select(app.locator("[data-do=compare-base]"), await app.text(".hist tr:last-child .mono"));
+  await expect(app.locator(".key-diff code")).toHaveText(["one", "three"]);
+});
+
+test("a phone has the table", async ({ open }) => {
+  const app = await open(PHONE);
+  await app.showView("changes");
+  await app.do("changes-example");
+  await app.advance(3000);
+  await app.click(app.locator(".writes tr", "kube-scheduler assigned").first());
+  await app.expectText(TITLE, /to node-1$/);
+  await app.expectAccessible();
+});

@@ -1,0 +1,43 @@
+//! Opens Changes, and moves from write to write in it.
+
+use protocol::TraceId;
+use protocol::explanation::changes::Cursor;
+use yew::{Callback, MouseEvent};
+
+use crate::state::changes::ChangesAction;
+use crate::state::view::{View, ViewAction, ViewKind};
+use crate::ui::Ui;
+
+/// Returns the position that the transport moves, if Changes is shown and has a write.
+pub fn cursor(view: &View) -> Option<Cursor> {
+    Some(view.changes.cursor).filter(|cursor| view.view_kind == ViewKind::Changes && cursor.count > 0)
+}
+
+/// Selects a write, if there is one.
+pub fn select(ui: &Ui, id: Option<u64>) {
+    id.into_iter().for_each(|id| ui.view.dispatch(ViewAction::Changes(ChangesAction::Select(id))));
+}
+
+/// Returns a click handler that changes the selection.
+pub fn on_click(ui: &Ui, action: ChangesAction) -> Callback<MouseEvent> {
+    let view = ui.view.clone();
+    Callback::from(move |_| view.dispatch(ViewAction::Changes(action)))
+}
+
+/// Returns a click handler for a link from another view.
+pub fn open(ui: &Ui, action: ChangesAction) -> Callback<MouseEvent> {
+    let view = ui.view.clone();
+    Callback::from(move |_| {
+        // The link is about to disappear.
+        crate::keys::focus("#primary");
+        view.dispatch(ViewAction::Changes(action));
+        view.dispatch(ViewAction::Open(ViewKind::Changes));
+    })
+}
+
+/// Shows a write's request in Overview, from its first phase.
+pub fn step_through(ui: &Ui, trace: TraceId) {
+    crate::keys::focus("#primary");
+    super::step::follow(ui, trace);
+    ui.view.dispatch(ViewAction::Show(ViewKind::Overview));
+}

@@ -1,0 +1,129 @@
+//! The selected write: what it changed, why, and what it led to.
+
+use protocol::explanation::changes::{Detail, Fold, Reason, Write};
+use yew::prelude::*;
+
+use crate::actions::changes;
+use crate::components::diff::comparison;
+use crate::state::changes::ChangesAction;
+use crate::state::view::{KeysAction, ViewAction, ViewKind};
+use crate::ui::Ui;
+use i18n::changes as words;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub detail: Detail,
+    /// Whether the view has space for more of the diff.
+    pub tall: bool,
+}
+
+#[component(DetailPanel)]
+pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
+    let (t, write) = (ui.t, &detail.write);
+    let step = detail.trace.map(|trace| {
+        let ui = ui.clone();
+        let key = if write.verb.is_conflict() { "changes.step.attempt" } else { "changes.step" };
+        html! {
+            <button class="btn sm" data-do="step-write" onclick={move |_| changes::step_through(&ui, trace)}>
+                { t.s(key) }
+            </button>
+        }
+    });
+    let (view, key, revision) = (ui.view.clone(), detail.key.clone(), detail.stored.map(|_| write.revision));
+    let history = move |_| {
+        crate::keys::focus("#primary");
+        view.dispatch(ViewAction::Show(ViewKind::Keys));
+        view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
+        view.dispatch(ViewAction::Keys(KeysAction::Revision(revision)));
+    };
+    let more = |n: usize| {
+        (n > 0)
+            .then(|| html! { <p class="lab">{ t.say("changes.more", &[("n", &i18n::num(n as u64))]) }</p> })
+    };
+    html! {
+        <section class="phase-panel write-panel" aria-labelledby="write-title">
+            <header>
+                <h2 id="write-title" aria-live="polite">
+                    <span class="phase-name">{ words::label(t, write) }</span>
+                    { " " }
+                    { words::headline(t, detail) }
+                </h2>
+                <span class="sp" />
+                { step }
+            </header>
+            <div class="write-body" tabindex="0" role="group" aria-labelledby="write-title">
+                <div key={write.id}>
+                    { detail.comparison.as_ref().map(|c| comparison(ui, c, if *tall { 14 } else { 7 })) }
+                    <p class={detail.comparison.is_some().then_some("lab")}>
+                        { words::stored(t, detail) }
+                        { " " }
+                        <button class="l" data-do="open-history" onclick={history}>
+                            { t.s("changes.history") }
+                        </button>
+                    </p>
+                </div>
+                <dl key="facts">
+                    <dt>{ t.s("changes.because") }</dt>
+                    <dd>
+                        if detail.causes.is_empty() { { words::because(t, detail.origin, false) } }
+                        if let Some(line) = &detail.command { { " " }<code lang="en">{ line }</code> }
+                        for group in detail.causes.chunk_by(|a, b| a.origin == b.origin) {
+                            <>
+                                <p>{ words::because(t, group[0].origin, true) }</p>
+                                { for group.iter().map(|reason| cause(ui, reason)) }
+                            </>
+                        }
+                        { more(detail.more_causes) }
+                    </dd>
+                    <dt>{ t.s("changes.request") }</dt>
+                    <dd>
+                        if let Some(request) = &detail.request {
+                            <code lang="en">{ request }</code>
+                            if detail.trace.is_none() { <p class="lab">{ t.s("changes.trace.gone") }</p> }
+                        } else {
+                            { t.s("changes.trace.none") }
+                        }
+                    </dd>
+                    if !write.verb.is_conflict() {
+                        <dt>{ t.s("changes.led") }</dt>
+                        <dd>
+                            { for detail.effects.iter().map(|effect| link(ui, effect)) }
+                            { more(detail.more_effects) }
+                            if detail.events > 0 {
+                                <p>
+                                    { words::fold(t, Fold::Events, detail.events) }
+                                    if !detail.event_reasons.is_empty() {
+                                        <span lang="en">{ ": " }{ detail.event_reasons.join(", ") }</span>
+                                    }
+                                    if detail.events > detail.event_reasons.len().max(3) {
+                                        { " …" }
+                                    }
+                                </p>
+                            } else if detail.effects.is_empty() {
+                                { t.s("changes.led.nothing") }
+                            }
+                        </dd>
+                    }
+                </dl>
+            </div>
+        </section>
+    }
+}
+
+fn link(ui: &Ui, write: &Write) -> Html {
+    let (select, text) = (changes::on_click(ui, ChangesAction::Select(write.id)), words::brief(ui.t, write));
+    // The link is about to be replaced.
+    let onclick = select.reform(|e| {
+        crate::keys::focus(".write-body");
+        e
+    });
+    html! { <p><button class="l" {onclick}>{ words::label(ui.t, write) }</button>{ ": " }{ text }</p> }
+}
+
+fn cause(ui: &Ui, reason: &Reason) -> Html {
+    match &reason.write {
+        Some(write) => link(ui, write),
+        None => html! { <p>{ ui.t.say("changes.unrecorded", &[("revision", &reason.revision)]) }</p> },
+    }
+}

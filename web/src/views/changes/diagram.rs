@@ -1,0 +1,178 @@
+//! One row per object and one column per revision, with the arrows of the selected write.
+
+use protocol::explanation::changes::{Arrow, Changes, Folded, Lane, Mark, Verb};
+use yew::prelude::*;
+
+use crate::actions::changes;
+use crate::state::Ptr;
+use crate::state::changes::ChangesAction;
+use crate::ui::Ui;
+
+/// The width of the rows' labels and the margin after the last column, in px.
+const LABELS: i32 = 200;
+const MARGIN: i32 = 16;
+/// The height of the revisions and of a row, in px.
+const HEAD: i32 = 22;
+const ROW: i32 = 30;
+/// The distance from the centre of a mark at which an arrow starts or ends, in px.
+const CLEARANCE: f64 = 12.0;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub changes: Ptr<Changes>,
+    /// In px.
+    pub width: i32,
+}
+
+/// The width of the labels and of a column, in px.
+#[derive(Clone, Copy)]
+struct Grid {
+    labels: i32,
+    column: i32,
+}
+
+impl Grid {
+    fn x(self, column: usize) -> i32 {
+        column as i32 * self.column + self.column / 2
+    }
+
+    fn centre(self, mark: &Mark) -> (f64, f64) {
+        (self.x(mark.column).into(), (HEAD + mark.lane as i32 * ROW + ROW / 2).into())
+    }
+}
+
+#[component(Diagram)]
+pub fn diagram(Props { ui, changes, width }: &Props) -> Html {
+    let selected = changes.detail.as_ref().map(|detail| detail.write.id);
+    use_effect_with((selected, changes.cursor.number), |_| {
+        crate::keys::reveal(".lanes .write[aria-pressed=true]")
+    });
+    let digits = changes.columns.iter().flatten().max().map_or(1, |last| last.ilog10() as i32 + 1);
+    let (labels, count) = (LABELS.max(width / 5), changes.columns.len() as i32);
+    let grid =
+        Grid { labels, column: ((width - labels - MARGIN) / count.max(1)).clamp(digits.max(3) * 7 + 3, 64) };
+    let current = changes.marks.iter().find(|mark| Some(mark.write.id) == selected).map(|mark| mark.column);
+    let style = format!(
+        "--labels:{}px;--track:{}px;--column:{}px;--row:{ROW}px;--head:{HEAD}px",
+        grid.labels,
+        count * grid.column,
+        grid.column
+    );
+    html! {
+        <div class="lanes" {style} role="group" aria-label={ui.t.s("changes.diagram")}>
+            <div class="sheet-of-lanes">
+                <div class="lane revisions" aria-hidden="true">
+                    <span class="lane-name lab">{ ui.t.s("start.revision") }</span>
+                    for (i, revision) in changes.columns.iter().enumerate() {
+                        <span class={(current == Some(i)).then_some("current")}>{ *revision }</span>
+                    }
+                </div>
+                for (i, lane) in changes.lanes.iter().enumerate() {
+                    <div class="lane">
+                        { name(ui, lane) }
+                        <div class="track">
+                            for mark in changes.marks.iter().filter(|mark| mark.lane == i) {
+                                { write(ui, changes, grid, mark, Some(mark.write.id) == selected) }
+                            }
+                        </div>
+                    </div>
+                }
+                for folded in &changes.folds {
+                    <div class="lane folded">
+                        <span class="lane-name">{ fold_button(ui, folded) }</span>
+                        <div class="track" aria-hidden="true">
+                            for column in &folded.ticks {
+                                <i style={format!("left:{}px", grid.x(*column) + grid.column / 2)} />
+                            }
+                        </div>
+                    </div>
+                }
+                <svg aria-hidden="true">{ for changes.arrows.iter().map(|a| arrow(changes, grid, a)) }</svg>
+            </div>
+        </div>
+    }
+}
+
+fn name(ui: &Ui, Lane { target, key, count, depth }: &Lane) -> Html {
+    let kind = if target.kind.is_empty() { ui.t.s("keys.key") } else { &target.kind };
+    html! {
+        <span
+            class="lane-name"
+            lang="en"
+            style={format!("--depth:{depth}")}
+            title={(*count == 1).then(|| key.clone())}
+        >
+            if *count > 1 {
+                <b>{ kind }</b>
+                { format!(" × {}", i18n::num(*count as u64)) }
+            } else {
+                <b>{ &target.kind }</b>
+                { " " }
+                { &target.short_name }
+            }
+        </span>
+    }
+}
+
+fn write(ui: &Ui, changes: &Changes, grid: Grid, mark: &Mark, selected: bool) -> Html {
+    let (write, legend) = (&mark.write, &changes.legend[mark.legend]);
+    let shape = match write.verb {
+        Verb::Created => Some("created"),
+        Verb::Deleted | Verb::Expired => Some("deleted"),
+        verb => verb.is_conflict().then_some("lost"),
+    };
+    let label = format!("{}: {}", i18n::changes::label(ui.t, write), i18n::changes::write(ui.t, write));
+    html! {
+        <button
+            class={classes!("write", format!("writer-{}", legend.colour), shape)}
+            style={format!("left:{}px", grid.x(mark.column))}
+            title={label.clone()}
+            aria-label={label}
+            aria-pressed={selected.to_string()}
+            tabindex={if selected { "0" } else { "-1" }}
+            onclick={changes::on_click(ui, ChangesAction::Select(write.id))}
+        >
+            { legend.letter }
+        </button>
+    }
+}
+
+/// Renders a straight arrow, or an arc where that would be too short or pass through other marks of the row.
+fn arrow(changes: &Changes, grid: Grid, arrow: &Arrow) -> Html {
+    let (from, to) = (&changes.marks[arrow.from], &changes.marks[arrow.to]);
+    let ((x1, y1), (x2, y2)) = (grid.centre(from), grid.centre(to));
+    let between = &changes.marks[arrow.from + 1..arrow.to];
+    let blocked =
+        from.lane == to.lane && (x2 - x1 < 3.0 * CLEARANCE || between.iter().any(|m| m.lane == to.lane));
+    let (cx, cy) =
+        (f64::midpoint(x1, x2), f64::midpoint(y1, y2) - if blocked { f64::from(ROW) } else { 0.0 });
+    let trim = |x: f64, y: f64| {
+        let share = CLEARANCE / (cx - x).hypot(cy - y);
+        (x + (cx - x) * share, y + (cy - y) * share)
+    };
+    let ((sx, sy), (ex, ey)) = (trim(x1, y1), trim(x2, y2));
+    let angle = (y2 - cy).atan2(x2 - cx).to_degrees();
+    html! {
+        <g class={if arrow.is_effect { "effect" } else { "cause" }}>
+            <path d={format!("M{sx:.1} {sy:.1}Q{cx:.1} {cy:.1} {ex:.1} {ey:.1}")} />
+            <polygon
+                points="1,0 -7,-4 -7,4"
+                transform={format!("translate({ex:.1} {ey:.1}) rotate({angle:.0})")}
+            />
+        </g>
+    }
+}
+
+pub fn fold_button(ui: &Ui, folded: &Folded) -> Html {
+    html! {
+        <button
+            class="fold"
+            aria-expanded={folded.is_open.to_string()}
+            onclick={changes::on_click(ui, ChangesAction::Toggle(folded.fold))}
+        >
+            <span aria-hidden="true">{ if folded.is_open { "▾ " } else { "▸ " } }</span>
+            { i18n::changes::fold(ui.t, folded.fold, folded.count) }
+        </button>
+    }
+}

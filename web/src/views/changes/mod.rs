@@ -1,0 +1,161 @@
+//! Changes: the writes that a command caused, and the chain of the selected one.
+
+mod detail;
+mod diagram;
+mod pause;
+mod table;
+
+use protocol::explanation::changes::{Changes, Scope, Selection};
+use protocol::query::Cluster;
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+use self::detail::DetailPanel;
+use self::diagram::Diagram;
+use self::pause::{PauseMenu, stopped};
+use crate::actions::{changes, command};
+use crate::components::size::Size;
+use crate::query::{self, use_query};
+use crate::state::Ptr;
+use crate::state::changes::ChangesAction;
+use crate::state::view::ViewAction;
+use crate::ui::{TableToggle, Ui};
+
+/// Below this width there is only the table, in px.
+const DIAGRAM_WIDTH: i32 = 600;
+/// The commands that the empty view offers.
+const EXAMPLE: &str = "kubectl create deployment hello --image=nginx --replicas=3";
+const ETCD_EXAMPLE: &str = "etcdctl put /greeting hello";
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub selection: Selection,
+    pub cluster: Ptr<Cluster>,
+    pub has_api_server: bool,
+    pub table: bool,
+    pub paused: bool,
+    pub size: Size,
+}
+
+#[component(ChangesView)]
+pub fn changes_view(props: &Props) -> Html {
+    let (ui, t) = (&props.ui, props.ui.t);
+    let result = use_query(Some(query::changes(&props.selection))).found();
+    let loaded = result.as_ref().map(|changes| ChangesAction::Loaded {
+        cursor: changes.cursor,
+        latest: changes.latest,
+        scope: changes.totals.map(|totals| totals.scope),
+    });
+    let view = ui.view.clone();
+    use_effect_with((loaded, props.selection.clone()), move |(loaded, _)| {
+        loaded.iter().for_each(|loaded| view.dispatch(ViewAction::Changes(*loaded)));
+    });
+    let Some(changes) = result else { return Html::default() };
+    let narrow = props.size.width < DIAGRAM_WIDTH;
+    let totals = changes.totals.map(|totals| i18n::changes::totals(t, &totals));
+    let (example, paused) = (if props.has_api_server { EXAMPLE } else { ETCD_EXAMPLE }, props.paused);
+    html! {
+        <div class={classes!("changes", narrow.then_some("stacked"))}>
+            <header>
+                { selector(ui, &changes) }
+                <p class="totals">
+                    if let Some((main, rest)) = totals { <b>{ main }</b>{ " " }<span>{ rest }</span> }
+                </p>
+                <PauseMenu
+                    ui={ui.clone()}
+                    cluster={props.cluster.clone()}
+                    names={changes.components.clone()}
+                />
+                if !narrow { <TableToggle ui={ui.clone()} table={props.table} /> }
+            </header>
+            { stopped(t, &props.cluster, &changes) }
+            if let Some(gap) = changes.gap { <p class="gap lab">{ i18n::changes::gap(t, gap) }</p> }
+            if let Some(detail) = &changes.detail {
+                if props.table || narrow {
+                    <table::Table ui={ui.clone()} changes={changes.clone()} />
+                } else {
+                    <Diagram ui={ui.clone()} changes={changes.clone()} width={props.size.width} />
+                }
+                { footer(props, &changes) }
+                <DetailPanel
+                    ui={ui.clone()}
+                    detail={detail.clone()}
+                    tall={props.size.height > 800}
+                />
+            } else if changes.totals.is_none() {
+                <div class="nothing">
+                    <p>{ t.s("changes.empty") }</p>
+                    <button
+                        class="btn"
+                        data-do="changes-example"
+                        onclick={move |_| command::run(example, paused)}
+                    >
+                        <code lang="en">{ example }</code>
+                    </button>
+                </div>
+            } else {
+                { footer(props, &changes) }
+            }
+        </div>
+    }
+}
+
+/// The recent commands, and Everything.
+fn selector(ui: &Ui, changes: &Changes) -> Html {
+    let (view, shown) = (ui.view.clone(), changes.totals.map(|totals| totals.scope));
+    let onchange = move |e: Event| {
+        let id = e.target_unchecked_into::<HtmlSelectElement>().value().parse();
+        view.dispatch(ViewAction::Changes(ChangesAction::Scope(
+            id.map_or(Scope::Everything, Scope::Command),
+        )));
+    };
+    // A browser ignores `selected` on an option that the user has picked, so the key replaces the element.
+    let option = |scope, value: String, text: &str| {
+        let selected = shown == Some(scope);
+        let key = format!("{value}-{selected}");
+        html! { <option {key} {value} {selected}>{ text }</option> }
+    };
+    let commands =
+        changes.commands.iter().map(|(id, line)| option(Scope::Command(*id), id.to_string(), line));
+    let everything = option(Scope::Everything, "all".into(), ui.t.s("changes.everything"));
+    let prompt = shown.is_none().then(|| {
+        html! { <option key="none" selected=true disabled=true>{ ui.t.s("changes.command") }</option> }
+    });
+    html! {
+        <select class="mono" data-do="changes-scope" aria-label={ui.t.s("changes.command")} {onchange}>
+            { for prompt.into_iter().chain(commands).chain([everything]) }
+        </select>
+    }
+}
+
+/// The legend of a diagram or the folds of a table, and the way to the other pages.
+fn footer(props: &Props, changes: &Changes) -> Html {
+    let (ui, t) = (&props.ui, props.ui.t);
+    let is_drawn = changes.detail.is_some() && !props.table && props.size.width >= DIAGRAM_WIDTH;
+    let page = |id: Option<u64>, key| {
+        let onclick = changes::on_click(ui, ChangesAction::Select(id?));
+        Some(html! { <button class="l" {onclick}>{ t.s(key) }</button> })
+    };
+    html! {
+        <div class="legend-line">
+            if is_drawn {
+                for entry in &changes.legend {
+                    <span lang="en">
+                        <span class={classes!("write", format!("writer-{}", entry.colour))}>
+                            { entry.letter }
+                        </span>
+                        { &entry.writer }
+                    </span>
+                }
+                <span class="sp" />
+                <span class="lab">{ t.s("changes.shapes") }</span>
+            } else {
+                { for changes.folds.iter().map(|folded| diagram::fold_button(ui, folded)) }
+                <span class="sp" />
+            }
+            { page(changes.earlier, "changes.earlier") }
+            { page(changes.later, "changes.later") }
+        </div>
+    }
+}

@@ -1,0 +1,86 @@
+//! Pauses and resumes the scheduler, the controller manager and the kubelets, and says who is not acting.
+
+use protocol::Fault;
+use protocol::explanation::changes::Changes;
+use protocol::query::{Cluster, Process};
+use yew::prelude::*;
+
+use crate::actions::cluster;
+use crate::components::popover::{MenuHandle, use_menu};
+use crate::state::Ptr;
+use crate::ui::{Ui, icon};
+use i18n::T;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub cluster: Ptr<Cluster>,
+    /// The processes that can be paused here.
+    pub names: Vec<String>,
+}
+
+fn listed<'a>(cluster: &'a Cluster, names: &'a [String]) -> impl Iterator<Item = &'a Process> {
+    cluster.processes.iter().filter(|process| names.contains(&process.name))
+}
+
+/// Returns the fault that pauses a process or lets it run again, and its label.
+fn toggle(t: T, Process { name, alive, paused, .. }: &Process) -> (Fault, String) {
+    let process = name.clone();
+    let (fault, key) = match (alive, paused) {
+        (false, _) => (Fault::Restart { process }, "changes.restart"),
+        (_, true) => (Fault::Resume { process }, "changes.resume"),
+        _ => (Fault::Pause { process }, "changes.pause.one"),
+    };
+    (fault, t.say(key, &[("name", name)]))
+}
+
+#[component(PauseMenu)]
+pub fn pause_menu(Props { ui, cluster, names }: &Props) -> Html {
+    let MenuHandle { root, button, open, close, onkeydown } = use_menu(".pause-menu button");
+    let item = |process: &Process| {
+        let ((fault, label), close) = (toggle(ui.t, process), close.clone());
+        let onclick = move |_| {
+            close.emit(());
+            cluster::inject(fault.clone());
+        };
+        html! { <li><button data-menu={process.name.clone()} {onclick}>{ label }</button></li> }
+    };
+    let state = open.clone();
+    html! {
+        if !names.is_empty() {
+            <div class="menu pause-menu" ref={root} {onkeydown}>
+                <button
+                    class="btn sm"
+                    ref={button}
+                    data-do="pause-menu"
+                    aria-expanded={open.to_string()}
+                    onclick={move |_| state.set(!*state)}
+                >
+                    { ui.t.s("changes.pause") }
+                    { icon("down") }
+                </button>
+                if *open { <ul class="menu-items">{ for listed(cluster, names).map(item) }</ul> }
+            </div>
+        }
+    }
+}
+
+/// Renders a bar while a process is paused or stopped. It names those that have not received an event.
+pub fn stopped(t: T, cluster: &Cluster, changes: &Changes) -> Html {
+    let idle: Vec<_> = listed(cluster, &changes.components).filter(|p| p.paused || !p.alive).collect();
+    let names: Vec<_> = idle.iter().map(|process| &process.name).collect();
+    let text = match i18n::changes::waiting(t, &changes.waiting) {
+        text if !text.is_empty() => text,
+        _ if idle.is_empty() => return Html::default(),
+        _ => t.say("changes.idle", &[("names", &t.list(&names))]),
+    };
+    let resume = |process: &&Process| {
+        let (fault, label) = toggle(t, process);
+        let onclick = move |_| {
+            crate::keys::focus("[data-do=pause-menu]");
+            cluster::inject(fault.clone());
+        };
+        html! { <button class="l" data-do="resume-process" {onclick}>{ label }</button> }
+    };
+    html! { <p class="stopped" role="status"><b>{ text }</b>{ for idle.iter().take(3).map(resume) }</p> }
+}

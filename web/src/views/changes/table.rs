@@ -1,0 +1,58 @@
+//! The writes as a table, for screen readers and phones.
+
+use protocol::explanation::changes::{Changes, Mark};
+use yew::prelude::*;
+
+use crate::actions::changes;
+use crate::state::Ptr;
+use crate::state::changes::ChangesAction;
+use crate::ui::Ui;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub changes: Ptr<Changes>,
+}
+
+#[component(Table)]
+pub fn table(Props { ui, changes }: &Props) -> Html {
+    let (t, selected) = (ui.t, changes.detail.as_ref().map(|detail| detail.write.id));
+    use_effect_with(selected, |_| crate::keys::reveal(".writes .selr"));
+    let row = |Mark { write, origin, causes, .. }: &Mark| {
+        let on = Some(write.id) == selected;
+        let causes: Vec<_> = causes.iter().map(i64::to_string).collect();
+        html! {
+            <tr
+                key={write.id}
+                class={on.then_some("selr")}
+                onclick={changes::on_click(ui, ChangesAction::Select(write.id))}
+            >
+                <td class="r">
+                    <button
+                        class="l mono"
+                        aria-label={i18n::changes::label(t, write)}
+                        aria-pressed={on.to_string()}
+                    >
+                        if write.verb.is_conflict() { { "–" } } else { { write.revision } }
+                    </button>
+                </td>
+                <td class="what">{ i18n::changes::brief(t, write) }</td>
+                <td class="origin-cell">{ i18n::changes::origin(t, *origin) }{ " " }{ causes.join(", ") }</td>
+            </tr>
+        }
+    };
+    html! {
+        <div class="writes">
+            <table class="tbl">
+                <thead>
+                    <tr>
+                        <th class="r">{ t.s("start.revision") }</th>
+                        <th>{ t.s("changes.write") }</th>
+                        <th class="origin-cell">{ t.s("changes.because") }</th>
+                    </tr>
+                </thead>
+                <tbody>{ for changes.marks.iter().map(row) }</tbody>
+            </table>
+        </div>
+    }
+}

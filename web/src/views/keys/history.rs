@@ -1,0 +1,170 @@
+//! The revisions of the selected key, and beside them the difference between two.
+
+use protocol::query::{Key, KeyRow, Write};
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+use super::ROW;
+use crate::actions::changes;
+use crate::components::diff::comparison;
+use crate::query::{self, use_query};
+use crate::state::Ptr;
+use crate::state::changes::ChangesAction;
+use crate::state::view::{KeysAction, ViewAction};
+use crate::ui::{Ui, key_text};
+use i18n::{T, num};
+
+/// The lines of a difference that are shown until the user asks for all.
+const DIFF_ROWS: usize = 40;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub history: Ptr<Key>,
+    /// The revision at which the key is read; `None` for the latest.
+    pub revision: Option<i64>,
+    /// The revision to compare with; `None` for the one before.
+    pub base: Option<i64>,
+}
+
+#[component(History)]
+pub fn history(Props { ui, history: key, revision, base }: &Props) -> Html {
+    let t = ui.t;
+    // The entry that was current at the selected revision.
+    let entry = key.history.iter().rfind(|row| revision.is_none_or(|at| row.mod_revision <= at));
+    let at = entry.map(|row| row.mod_revision);
+    let others = || key.history.iter().map(|row| row.mod_revision).filter(|other| Some(*other) != at);
+    let base = base.filter(|base| others().any(|other| other == *base));
+    // The difference always leads from the older to the newer.
+    let pair = at.map(|at| (base.map(|base| base.min(at)), base.unwrap_or(at).max(at)));
+    let difference = use_query(pair.map(|(from, to)| query::compare(&key.key, from, to))).found();
+    let pane = use_node_ref();
+    use_effect_with((pane.clone(), key.key.clone(), at), |(pane, ..)| scroll_to_selected(pane));
+    let view = ui.view.clone();
+    let onchange = move |e: Event| {
+        let base = e.target_unchecked_into::<HtmlSelectElement>().value().parse().ok();
+        view.dispatch(ViewAction::Keys(KeysAction::Base(base)));
+    };
+    // A browser ignores `selected` on an option that the user has picked, so the key replaces the element.
+    let option = |revision: Option<i64>| {
+        let (value, selected) = (revision.map(|r| r.to_string()).unwrap_or_default(), revision == base);
+        let text = if revision.is_some() { value.clone() } else { t.s("compare.previous").into() };
+        let key = format!("{value}-{selected}");
+        html! { <option {key} {value} {selected}>{ text }</option> }
+    };
+    let writes = key.writes.iter().map(Some).chain(core::iter::repeat(None));
+    let mut rows: Vec<_> =
+        key.history.iter().rev().zip(writes).map(|(entry, write)| row(ui, entry, write, at)).collect();
+    rows.reverse();
+    html! {
+        <div class="kcol key-detail">
+            <div class="ph">
+                <code class="cut" lang="en" title={key_text(&key.key)}>{ key_text(&key.key) }</code>
+            </div>
+            <div class="history-and-diff">
+                <div class="scroll" ref={pane} tabindex="0" role="group" aria-label={t.s("history.label")}>
+                    if key.compacted > 0 {
+                        <p class="lab padx">
+                            { t.f("history.compacted", &[("revision", num(key.compacted as u64))]) }
+                        </p>
+                    }
+                    if key.omitted > 0 {
+                        <p class="lab padx">{ t.f("history.omitted", &[("n", num(key.omitted))]) }</p>
+                    }
+                    <table class="tbl hist">
+                        <thead>
+                            <tr>
+                                <th class="r" lang="en">{ "mod" }</th>
+                                <th class="r" lang="en">{ "version" }</th>
+                                <th>{ t.s("history.begins") }</th>
+                                <th class="r">{ t.s("tree.bytes") }</th>
+                            </tr>
+                        </thead>
+                        <tbody>{ for rows }</tbody>
+                    </table>
+                    { entry.filter(|entry| entry.version > 0).map(|entry| facts(t, entry)) }
+                </div>
+                if let Some(at) = at {
+                    <section class="key-diff scroll" tabindex="0" aria-label={t.s("compare.title")}>
+                        <label class="row">
+                            <b>{ t.say("compare.with", &[("revision", &at)]) }</b>
+                            <select data-do="compare-base" {onchange}>
+                                { for [None].into_iter().chain(others().map(Some)).map(option) }
+                            </select>
+                        </label>
+                        { difference.map(|difference| comparison(ui, &difference, DIFF_ROWS)) }
+                    </section>
+                }
+            </div>
+        </div>
+    }
+}
+
+/// Scrolls a long history to the selected revision. The other scroll containers stay where they are.
+fn scroll_to_selected(pane: &NodeRef) {
+    let Some(pane) = pane.cast::<web_sys::Element>() else { return };
+    if let Ok(Some(row)) = pane.query_selector(".selr") {
+        let (outer, inner) = (pane.get_bounding_client_rect(), row.get_bounding_client_rect());
+        // The table's header covers the first row of the pane.
+        let hidden =
+            (inner.bottom() - outer.bottom()).max(0.0).min(inner.top() - outer.top() - f64::from(ROW));
+        pane.set_scroll_top(pane.scroll_top() + hidden.ceil() as i32);
+    }
+}
+
+fn row(ui: &Ui, row: &KeyRow, write: Option<&Write>, at: Option<i64>) -> Html {
+    let (t, view, revision) = (ui.t, ui.view.clone(), row.mod_revision);
+    let (on, tombstone) = (at == Some(revision), row.version == 0);
+    let select = move |_| view.dispatch(ViewAction::Keys(KeysAction::Revision(Some(revision))));
+    let writer = write.and_then(|write| write.writer.as_ref());
+    let fields = write.map_or("", |write| &write.fields);
+    html! {
+        <tr class={classes!(on.then_some("selr"), tombstone.then_some("tomb"))}>
+            <td class="r">
+                <button class="l mono" aria-pressed={on.to_string()} onclick={select}>{ revision }</button>
+            </td>
+            <td class="r">{ row.version }</td>
+            <td class="wrap">
+                if let Some((name, id)) = writer {
+                    <button
+                        class="l"
+                        lang="en"
+                        data-do="open-changes"
+                        title={t.s("changes.open")}
+                        onclick={changes::open(ui, ChangesAction::Reveal(*id))}
+                    >
+                        { name }
+                    </button>
+                }
+                if tombstone {
+                    <p class="lab">{ format!("◇ {}", t.s("history.tombstone")) }</p>
+                } else if row.version == 1 {
+                    <p class="lab">{ t.s("history.created") }</p>
+                } else if !fields.is_empty() {
+                    <p class="lab" lang="en">{ fields }</p>
+                }
+                if !row.is_object && !row.prefix.is_empty() { <p><code lang="en">{ &row.prefix }</code></p> }
+            </td>
+            <td class="r">{ num(row.size) }</td>
+        </tr>
+    }
+}
+
+fn facts(t: T, row: &KeyRow) -> Html {
+    let facts = [
+        ("create_revision", row.create_revision.to_string(), t.s("history.create")),
+        ("mod_revision", row.mod_revision.to_string(), t.s("history.mod")),
+        ("version", row.version.to_string(), t.s("history.version")),
+        ("lease", format!("{:x}", row.lease), ""),
+    ];
+    html! {
+        <dl class="facts padx">
+            for (name, value, meaning) in facts {
+                <div>
+                    <dt lang="en">{ name }</dt>
+                    <dd>{ value }{ " " }<span class="dimtext">{ meaning }</span></dd>
+                </div>
+            }
+        </dl>
+    }
+}
