@@ -1,5 +1,6 @@
 //! `etcdscope`: runs the simulated cluster from the command line.
 
+mod changes;
 mod explain;
 mod grade;
 mod inspect;
@@ -20,7 +21,7 @@ struct Cli {
 #[derive(Subcommand)]
 enum Command {
     /// Run a shell script in a new cluster and exit with its status
-    Run(run::Options),
+    Run(Box<run::Options>),
     /// Check or solve lesson files
     #[command(subcommand)]
     Lesson(lessons::Command),
@@ -34,7 +35,7 @@ enum Command {
 
 fn main() {
     let status = match Cli::parse().command {
-        Some(Command::Run(options)) => run::run(options),
+        Some(Command::Run(options)) => run::run(*options),
         Some(Command::Lesson(command)) => Ok(lessons::run(command)),
         Some(Command::Grade(options)) => grade::run(&options).map(|()| 0),
         Some(Command::Inspect(options)) => inspect::run(&options),

@@ -48,6 +48,9 @@ pub struct Options {
     /// Write the outcome and phases of each request of the script's commands, as one JSON object per line
     #[arg(long, value_name = "FILE", allow_hyphen_values = true)]
     explain: Option<String>,
+    /// Write the writer and the causes of every revision, as one JSON object per changed key
+    #[arg(long, value_name = "FILE", allow_hyphen_values = true)]
+    changes: Option<String>,
     /// The script; standard input if omitted or -
     file: Option<String>,
 }
@@ -90,8 +93,12 @@ fn read_script(file: Option<&str>) -> Result<String, String> {
 /// Runs the script and returns its exit status.
 pub fn run(options: Options) -> Result<i32, String> {
     let config = options.config()?;
-    if options.explain.is_some() && options.explain == options.trace {
-        return Err("--explain and --trace need different files".to_owned());
+    let files =
+        [("--changes", &options.changes), ("--explain", &options.explain), ("--trace", &options.trace)];
+    for (i, (flag, file)) in files.iter().enumerate().filter(|(_, (_, file))| file.is_some()) {
+        if let Some((other, _)) = files[i + 1..].iter().find(|(_, other)| other == file) {
+            return Err(format!("{flag} and {other} need different files"));
+        }
     }
     let text = read_script(options.file.as_deref())?;
     let print = |d: &[u8]| {
@@ -102,10 +109,13 @@ pub fn run(options: Options) -> Result<i32, String> {
         // Ignore a closed pipe.
         let _ = writeln!(std::io::stderr(), "etcdscope: warning: not modelled here: {server} {setting}");
     };
-    let traced = options.trace.is_some() || options.explain.is_some();
+    let traced = files.iter().any(|(_, file)| file.is_some());
     let (outcome, world) = session::run_script(config, &text, traced, print, warn)?;
     if let Some(f) = options.trace {
         std::fs::write(&f, session::traces_data(world.sim())).map_err(|e| format!("{f}: {e}"))?;
+    }
+    if let Some(f) = options.changes {
+        std::fs::write(&f, crate::changes::lines(&world)).map_err(|e| format!("{f}: {e}"))?;
     }
     if let Some(f) = options.explain {
         std::fs::write(&f, crate::explain::lines(&world)).map_err(|e| format!("{f}: {e}"))?;

@@ -1,6 +1,7 @@
 //! Tests of the `etcdscope` program, in one binary.
 
 mod arguments;
+mod changes;
 mod explain;
 mod grade;
 mod inspect;
