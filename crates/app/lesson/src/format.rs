@@ -18,8 +18,8 @@ use trace::{Phase, Stage};
 /// Maximum size of a lesson file, in bytes.
 pub const MAX_FILE_SIZE: usize = 1 << 20;
 /// The views that a step may open.
-const VIEWS: [&str; 9] =
-    ["overview", "bytes", "keys", "raft", "cache", "encryption", "storage", "metrics", "sizing"];
+const VIEWS: [&str; 10] =
+    ["overview", "changes", "bytes", "keys", "raft", "cache", "encryption", "storage", "metrics", "sizing"];
 
 /// A validated lesson, with all its expressions parsed.
 #[derive(Clone, Debug, PartialEq)]

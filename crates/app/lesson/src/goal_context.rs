@@ -1,5 +1,6 @@
 //! The variables and functions available to a lesson's CEL expressions.
 
+use crate::goal_changes::Changes;
 use cel::{Program, Scope, Value};
 use session::Session;
 use session::{CommandRecord, RequestSummary};
@@ -8,7 +9,7 @@ use std::rc::Rc;
 use trace::{Client, ReadSource};
 
 /// All valid names. Functions end in `()`.
-const NAMES: [&str; 36] = [
+const NAMES: [&str; 37] = [
     "revision",
     "compacted",
     "members",
@@ -21,6 +22,7 @@ const NAMES: [&str; 36] = [
     "requests",
     "all_requests",
     "commands",
+    "changes",
     "answers",
     "was",
     "key()",
@@ -146,6 +148,7 @@ fn output_of(command: &Value) -> &str {
 pub struct GoalContext {
     requests: Requests,
     all_requests: Requests,
+    changes: Changes,
     commands: Vec<(CommandRecord, Value)>,
     /// Bytes of command output retained, and the number of commands whose output was dropped.
     output: usize,
@@ -164,6 +167,7 @@ impl GoalContext {
         GoalContext {
             requests: Requests::new(names.contains("requests"), true, newest),
             all_requests: Requests::new(names.contains("all_requests"), false, newest),
+            changes: Changes::new(names.contains("changes"), session),
             commands: Vec::new(),
             output: 0,
             truncated: 0,
@@ -177,6 +181,7 @@ impl GoalContext {
     pub fn collect(&mut self, names: &BTreeSet<String>) {
         self.requests.enabled |= names.contains("requests");
         self.all_requests.enabled |= names.contains("all_requests");
+        self.changes.enabled |= names.contains("changes");
     }
 
     /// Returns the finished commands, oldest first.
@@ -191,6 +196,7 @@ impl GoalContext {
     pub fn update(&mut self, session: &Session) {
         self.requests.update(session);
         self.all_requests.update(session);
+        self.changes.update(session);
         let ended = session.command_log().take_finished();
         if ended.is_empty() {
             return;
@@ -271,6 +277,7 @@ impl Scope for GoalScope<'_> {
             })),
             "requests" => self.context.requests.list.clone(),
             "all_requests" => self.context.all_requests.list.clone(),
+            "changes" => self.context.changes.list.clone(),
             "commands" => self.context.list.clone(),
             "answers" => Value::Map(Rc::new(self.context.answers.clone())),
             "was" => Value::Map(Rc::new(self.context.was.clone())),

@@ -12,6 +12,7 @@ mod attempt;
 pub mod check;
 mod engine_session;
 mod format;
+mod goal_changes;
 mod goal_context;
 pub mod grade;
 pub mod job;

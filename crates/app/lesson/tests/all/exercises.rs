@@ -56,6 +56,17 @@ fn the_setup_runs_before_the_first_step_and_is_not_the_learners() {
 }
 
 #[test]
+fn a_goal_reads_the_changes_since_the_setup() {
+    let goal = |expected: &str| {
+        let changes =
+            format!(r#"changes.map(c, c.type + " " + c.writer + " " + c.origin) == ["{expected}"]"#);
+        problems(&REPAIR.replace("commands.size() == 1", &changes))
+    };
+    assert_eq!(goal("update etcdctl command"), [""; 0]);
+    assert_ne!(goal("create etcdctl command"), [""; 0]);
+}
+
+#[test]
 fn the_checker_warns_of_likely_mistakes() {
     let idle = REPAIR.replace(r#"text == "ok" && commands.size() == 1"#, "size > 0");
     assert_eq!(problems(&idle), ["line 10: warning: steps[0].goals[0]: is met by doing nothing"]);
