@@ -1,5 +1,6 @@
 //! A copy of every revision and applied log entry, which outlasts compactions, crashes and restores.
 
+use crate::causes::is_attributed;
 use bytes::Bytes;
 use explain::Context;
 use mvcc::{Revision, Row};
@@ -21,6 +22,11 @@ pub struct History {
     pub writes: Vec<Write>,
     /// The data of the entries that members have applied, by index.
     pub entries: BTreeMap<u64, Vec<Bytes>>,
+    /// The number of revisions that were looked up in the journal, and the rows that it lacked.
+    pub revisions: usize,
+    pub unattributed: Vec<String>,
+    /// The newest of those revisions.
+    newest: i64,
     /// Each member's revision and applied index.
     copied: Vec<(i64, u64)>,
     /// The number of stages that all requests had passed at the last observation.
@@ -43,7 +49,9 @@ impl History {
     }
 
     /// Copies what is new, including the entries that no traced request proposed.
-    pub fn copy(&mut self, Context { etcd, .. }: Context) {
+    pub fn copy(&mut self, context: Context) {
+        let (etcd, is_first, known) = (context.etcd, self.copied.is_empty(), self.writes.len());
+        let mut restarted = Vec::new();
         self.copied.resize(etcd.len(), (0, 0));
         for (slot, (revision, index)) in self.copied.iter_mut().enumerate() {
             let Some(applied) = etcd.applied(slot) else {
@@ -55,6 +63,9 @@ impl History {
                 self.entries.entry(entry.index).or_default().push(entry.data.unwrap_or_default());
             }
             *index = applied;
+            if *revision == 0 && !is_first {
+                restarted.push(etcd.process(slot).name().to_owned());
+            }
             etcd.with_store(slot, |store| {
                 if store.revision() > *revision {
                     let rows: Vec<_> = store.rows_from(Revision::new(*revision + 1, 0)).collect();
@@ -67,6 +78,18 @@ impl History {
                 }
                 *revision = store.revision();
             });
+        }
+        // A member that has just started may have restored data, which nobody in this cluster wrote.
+        let journal = context.sim.journal().records();
+        let first = journal.gap().map_or(0, |(_, first)| first);
+        for write in self.writes[known..].iter().filter(|_| context.world().is_some()) {
+            if write.revision >= first && !restarted.contains(&write.member) {
+                self.revisions += usize::from(write.revision > self.newest);
+                self.newest = self.newest.max(write.revision);
+                let rows = write.rows.iter().filter(|row| !is_attributed(&journal, write.revision, row));
+                let describe = |row: &Row| format!("no writer of {:?} at {}", row.kv.key, write.revision);
+                self.unattributed.extend(rows.map(describe));
+            }
         }
     }
 

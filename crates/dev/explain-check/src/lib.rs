@@ -6,6 +6,8 @@
 //!                       the response's bytes, the elections ─────┘
 //! ```
 //!
+//! The journal of causes, and the Changes view, are checked against the same history.
+//!
 //! The replay of the recorded scripts, the session's tests and some soak runs use it.
 
 #![warn(missing_docs)]
@@ -20,6 +22,7 @@ macro_rules! ensure {
 }
 
 mod case;
+mod causes;
 mod history;
 mod outcome;
 mod phases;
@@ -107,6 +110,15 @@ impl Checker {
         let traces: Vec<_> =
             context.sim.trace().scan(self.after, |all| all.filter(in_scope).cloned().collect());
         let violations = traces.iter().flat_map(|t| self.check(context, t, &explain::request(context, t)));
-        Report { requests: traces.len(), violations: violations.collect() }
+        let mut violations: Vec<_> = violations.collect();
+        self.history.copy(context);
+        let causes = causes::check(context, &self.history);
+        violations.extend(causes.violations);
+        Report {
+            requests: traces.len(),
+            revisions: causes.revisions,
+            deliveries: causes.deliveries,
+            violations,
+        }
     }
 }

@@ -8,6 +8,10 @@ use std::io::Write;
 pub struct Report {
     /// The number of requests.
     pub requests: usize,
+    /// The number of revisions whose writer was looked up.
+    pub revisions: usize,
+    /// The number of causes that were looked up among the watch events that had been sent.
+    pub deliveries: usize,
     /// One line for each violation, with its request.
     pub violations: Vec<String>,
 }
@@ -16,6 +20,8 @@ impl Report {
     /// Adds the report of the script or seed called `name`.
     pub fn add(&mut self, name: &str, other: &Report) {
         self.requests += other.requests;
+        self.revisions += other.revisions;
+        self.deliveries += other.deliveries;
         self.violations.extend(other.violations.iter().map(|violation| format!("{violation} | {name}")));
     }
 
@@ -25,7 +31,11 @@ impl Report {
     /// If there is a violation, or there are fewer than `minimum` requests.
     pub fn conclude(&self, source: &str, minimum: usize) {
         // Unlike `println!`, this is not captured by the test harness.
-        writeln!(std::io::stdout(), "\nchecked the explanations of {} requests in {source}", self.requests)
+        let Report { requests, revisions, deliveries, .. } = self;
+        let causes =
+            format!(", the writers of {revisions} revisions and {deliveries} watch events as causes");
+        let causes = if *revisions > 0 { &causes } else { "" };
+        writeln!(std::io::stdout(), "\nchecked the explanations of {requests} requests{causes} in {source}")
             .expect("standard output is open");
         assert!(self.violations.is_empty(), "false explanations:\n{}", self.violations.join("\n"));
         assert!(self.requests >= minimum, "expected at least {minimum} requests");

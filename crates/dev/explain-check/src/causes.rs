@@ -1,0 +1,147 @@
+//! Every revision has a writer and its causes, and the Changes view agrees with them.
+
+use crate::Verdict;
+use crate::history::History;
+use explain::Context;
+use i18n::{Lang, T, changes as words};
+use protocol::explanation::changes::{Changes, Scope, Selection, Verb};
+use sim::Origin;
+use sim::journal::{Change, Effect, Records};
+use std::collections::BTreeSet;
+use trace::{Attribute, Stage, find};
+
+/// The number of revisions and of watch events that were checked, and the violations.
+#[derive(Default)]
+pub struct Checked {
+    pub revisions: usize,
+    pub deliveries: usize,
+    pub violations: Vec<String>,
+}
+
+pub fn check(context: Context, history: &History) -> Checked {
+    let mut checked = Checked::default();
+    let Some(world) = context.world() else { return checked };
+    checked.revisions = history.revisions;
+    checked.violations.clone_from(&history.unattributed);
+    let journal = &*context.sim.journal().records();
+    for change in journal.changes() {
+        let verdict = causes(context, journal, change, &mut checked.deliveries);
+        let write = || words::write(T::default(), &explain::changes::describe(change));
+        checked.violations.extend(verdict.err().map(|e| format!("{e} | {}: {}", change.revision, write())));
+    }
+    let commands = journal.commands().iter().map(|command| Scope::Command(command.id));
+    for scope in commands.chain([Scope::Everything]) {
+        let select = |write| Selection { scope: Some(scope), write, unfolded: Vec::new() };
+        let show = |write| explain::changes::view(world, &|_, value| Ok(value.clone()), &select(write));
+        let first = show(None);
+        let last = first.marks.last().filter(|_| first.marks.len() > 1).map(|mark| show(Some(mark.write.id)));
+        let verdicts =
+            [Some(first), last].into_iter().flatten().map(|changes| view(journal, scope, &changes));
+        checked.violations.extend(verdicts.filter_map(Result::err).map(|e| format!("{e} | {scope:?}")));
+    }
+    checked
+}
+
+/// Reports whether the journal has a row of a store.
+pub fn is_attributed(journal: &Records, revision: i64, row: &mvcc::Row) -> bool {
+    let size = row.kv.value.len() as u32;
+    let effect = if row.tombstone { Effect::Delete } else { Effect::Put { version: row.kv.version, size } };
+    journal.at(revision).any(|change| change.subject.key == row.kv.key && change.effect == effect)
+}
+
+fn causes(context: Context, journal: &Records, change: &Change, deliveries: &mut usize) -> Verdict {
+    let (origin, triggers) = (change.cause.origin(), change.cause.triggers());
+    let has_restore = journal.gap().is_some();
+    match origin {
+        Origin::Command | Origin::Periodic | Origin::Startup => ensure!(triggers.is_empty(), "it has causes"),
+        Origin::Relist => {}
+        _ => ensure!(has_restore || !triggers.is_empty(), "{origin:?} without a cause"),
+    }
+    ensure!(change.cause.command().is_some() == (origin == Origin::Command), "{origin:?} and its command");
+    let from_terminal = change.writer.process.starts_with("terminal");
+    ensure!(!from_terminal || origin == Origin::Command, "a terminal wrote for {origin:?}");
+    // A cause that was lost on its way would look like this.
+    let first_command = || journal.changes().iter().find(|first| first.cause.command().is_some());
+    let is_late = origin == Origin::Startup && first_command().is_some_and(|first| first.id < change.id);
+    ensure!(!is_late || context.sim.process(&change.writer.process).starts() > 1, "it started long before");
+    for trigger in triggers {
+        ensure!(
+            trigger.revision < change.revision + i64::from(!change.is_write()),
+            "a cause follows its effect"
+        );
+        let Some(cause) = journal.at(trigger.revision).next() else { continue };
+        ensure!(cause.time <= change.time, "revision {} is later", cause.revision);
+        let sent_to = |stage, t: &sim::TraceRecord| {
+            t.spans_of(stage).filter(|span| span.start <= change.time).any(|span| {
+                let client = find!(span.attributes, Attribute::Watcher { client, .. } => client.as_str());
+                // etcd does not name its watchers.
+                client.is_none_or(|client| *client == *change.writer.process)
+            })
+        };
+        let is_server = change.writer.name.starts_with("kube-apiserver");
+        let stage = if is_server { Stage::EtcdWatch } else { Stage::Watcher };
+        let ctx = cause.ctx().filter(|_| trigger.origin == Origin::Watch);
+        if let Some(sent) = ctx.and_then(|ctx| context.sim.trace().inspect(ctx.trace, |t| sent_to(stage, t)))
+        {
+            *deliveries += 1;
+            ensure!(sent, "revision {} was not sent to {}", cause.revision, change.writer.process);
+        }
+    }
+    Ok(())
+}
+
+/// Returns the IDs of the changes that lead back to a command, from their causes alone.
+fn effects_of(journal: &Records, command: u64) -> BTreeSet<u64> {
+    let (mut revisions, mut ids) = (BTreeSet::new(), BTreeSet::new());
+    for change in journal.changes() {
+        if change.cause.command().is_some_and(|own| own.id == command)
+            || change.cause.triggers().iter().any(|trigger| revisions.contains(&trigger.revision))
+        {
+            ids.insert(change.id);
+            revisions.extend(change.is_write().then_some(change.revision));
+        }
+    }
+    ids
+}
+
+fn view(journal: &Records, scope: Scope, changes: &Changes) -> Verdict {
+    let totals = changes.totals.ok_or("no totals")?;
+    if let Scope::Command(command) = scope {
+        let ids = effects_of(journal, command);
+        ensure!(totals.own + totals.caused + totals.conflicts == ids.len(), "{totals:?}, not {}", ids.len());
+        ensure!(changes.marks.iter().all(|mark| ids.contains(&mark.write.id)), "a mark of another command");
+    }
+    for mark in &changes.marks {
+        let (write, lane) = (&mark.write, &changes.lanes[mark.lane]);
+        let revision = (!write.verb.is_conflict()).then_some(write.revision);
+        ensure!(changes.columns[mark.column] == revision, "{write:?} is in another column");
+        ensure!(changes.legend[mark.legend].writer == write.writer, "{write:?} has another's letter");
+        let is_named = lane.count > 1 || write.target == lane.target;
+        ensure!(lane.target.kind == write.target.kind && is_named, "{write:?} is in the row {lane:?}");
+    }
+    for arrow in &changes.arrows {
+        let (from, to) = (&changes.marks[arrow.from].write, &changes.marks[arrow.to].write);
+        let is_cause = journal.get(to.id).is_some_and(|effect| effect.cause.trigger(from.revision).is_some());
+        ensure!(is_cause && !from.verb.is_conflict(), "{from:?} is not a cause of {to:?}");
+    }
+    let Some(detail) = &changes.detail else { return Ok(()) };
+    let is_readable = detail.stored.is_some_and(|(version, _)| version > 1) && !detail.fields.is_empty();
+    let expected = match detail.write.verb {
+        Verb::Bound => Some("spec.nodeName"),
+        Verb::Marked => Some("metadata."),
+        _ => None,
+    };
+    let has_field = |field| detail.fields.iter().any(|changed| changed.starts_with(field));
+    ensure!(!is_readable || expected.is_none_or(has_field), "{:?} changed {:?}", detail.write, detail.fields);
+    for t in Lang::ALL.map(T) {
+        let (main, rest) = words::totals(t, &totals);
+        let name = &detail.write.target.name;
+        for text in [main, rest, words::stored(t, detail), words::headline(t, detail).replace(name, "")] {
+            ensure!(
+                !text.contains("changes.") && (!text.contains('{') || name.contains('{')),
+                "incomplete: {text}"
+            );
+        }
+    }
+    Ok(())
+}
