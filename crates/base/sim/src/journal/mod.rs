@@ -154,18 +154,19 @@ impl Records {
         all
     }
 
-    /// Moves to a new revision. One that does not follow the last belongs to another history.
-    fn advance(&mut self, revision: i64) {
+    /// Follows an entry that took the store from revision `before` to `after`. If the last one did not end at
+    /// `before`, this is another history. Every member proposes an entry when it starts, so that is noticed at once.
+    fn advance(&mut self, before: i64, after: i64) {
         if self.revision == 0 {
             // An empty store is at revision 1.
-            self.gap = (revision > 2).then_some((Gap::Reload, revision));
-        } else if revision != self.revision + 1 {
+            self.gap = (before > 1).then_some((Gap::Reload, before + 1));
+        } else if before != self.revision {
             let replaced = core::mem::take(&mut self.changes);
             self.replaced.extend(replaced.into_iter().filter(|_| self.unbounded));
             self.commands.clear();
-            (self.history, self.periodic, self.gap) = (self.history + 1, 0, Some((Gap::Restore, revision)));
+            (self.history, self.periodic, self.gap) = (self.history + 1, 0, Some((Gap::Restore, before + 1)));
         }
-        self.revision = revision;
+        self.revision = after;
     }
 
     fn enforce_limits(&mut self) {
@@ -246,8 +247,8 @@ impl<'a> Journal<'a> {
         self.update(|records| {
             let Some((_, attribution)) = records.proposals.remove(&request_id) else { return };
             let rows = rows();
+            records.advance(revision - i64::from(!rows.is_empty()), revision);
             if !rows.is_empty() {
-                records.advance(revision);
                 self.record(records, attribution, self.0.trace().linked(request_id), rows);
             }
         });

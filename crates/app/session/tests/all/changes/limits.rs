@@ -96,3 +96,15 @@ fn a_loaded_cluster_says_where_its_records_begin() {
     page.cause("etcdctl put /a 3");
     assert_eq!(page.changes(Some(Scope::Everything), None).gap, Some((Gap::Reload, 4)));
 }
+
+#[test]
+fn a_restore_ends_the_records_before_anything_is_written() {
+    let config = Config { profile: protocol::Profile::Kubeadm, kube: false, members: 1, ..Config::default() };
+    let mut page = Page::new(config, 1);
+    page.cause("etcdctl put /a 1; etcdctl snapshot save b; etcdctl put /a 2");
+    page.enter(1, "etcdutl snapshot restore b --data-dir /srv/new");
+    page.enter(1, "sed -i 's#/var/lib/etcd$#/srv/new#' /etc/kubernetes/manifests/etcd.yaml");
+    page.pass(5);
+    let changes = page.changes(Some(Scope::Everything), None);
+    assert_eq!((changes.gap, changes.marks), (Some((Gap::Restore, 3)), Vec::new()));
+}
