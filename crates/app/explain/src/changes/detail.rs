@@ -32,6 +32,9 @@ pub(super) fn of(world: &World, decrypt: Decrypt, journal: &Records, change: &Ch
     let mut event_reasons: Vec<_> =
         events.iter().take(NAMED).filter_map(|event| text(&read(event).ok()?, "reason")).collect();
     event_reasons.dedup();
+    let mut fields = readable.map(Values::fields).unwrap_or_default();
+    // The API server raises the generation, so it is not something that the writer changed.
+    fields.retain(|field| field != "metadata.generation");
     let traced = change.request.as_deref();
     let request = traced.map(|traced| match &traced.request {
         Request::Http { method, .. } => format!("{method} {}", traced.request.path()),
@@ -40,7 +43,7 @@ pub(super) fn of(world: &World, decrypt: Decrypt, journal: &Records, change: &Ch
     Detail {
         key: change.subject.key.to_vec(),
         stored: if let Effect::Put { version, size } = change.effect { Some((version, size)) } else { None },
-        fields: readable.map(Values::fields).unwrap_or_default(),
+        fields,
         node: readable.filter(|_| write.verb == Verb::Bound).and_then(|values| text(values, "spec.nodeName")),
         comparison: values.map(|values| values.map_or_else(|reason| reason, |v| Comparison::Diff(v.diff()))),
         write,

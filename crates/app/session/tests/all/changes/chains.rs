@@ -176,3 +176,13 @@ fn a_terminal_reports_the_writes_of_its_last_command_only() {
     assert_eq!(page.describe(read).trim(), "This command changed no key in this cluster.");
     assert_eq!(page.changes(None, None).totals.unwrap().scope, created);
 }
+
+#[test]
+fn the_generation_is_in_the_diff_but_not_in_the_headline() {
+    let mut page = Page::bare(1, 1);
+    page.cause("kubectl create deployment web --image=nginx");
+    let scope = page.cause("kubectl scale deployment web --replicas=2");
+    let detail = page.select(scope, Verb::Scaled, "Deployment");
+    assert_eq!(words::headline(T::default(), &detail), "kubectl changed spec.replicas of Deployment web");
+    assert!(lines(&detail.comparison.unwrap()).contains(&"+generation: 2".into()));
+}
