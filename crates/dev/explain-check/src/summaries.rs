@@ -131,6 +131,7 @@ fn written(case: &Case, summary: &Summary, write: &Write) -> Verdict {
             let read = read.and_then(|span| Json::parse(span.output()?).ok());
             if let (Some(old), Some(new), Some(read)) = (old, new, read)
                 && changed_leaves(&old, &read) == 0
+                && !has_moved_item(&old, &new)
             {
                 let changed = changed_leaves(&old, &new);
                 ensure!(changed == n as usize, "{changed} fields of the row changed");
@@ -139,6 +140,20 @@ fn written(case: &Case, summary: &Summary, write: &Write) -> Verdict {
         _ => {}
     }
     Ok(())
+}
+
+/// Reports whether an index of some list holds another item than before, so that equal paths are not the same field.
+fn has_moved_item(old: &Json, new: &Json) -> bool {
+    match (old, new) {
+        (Json::Obj(old), Json::Obj(new)) => old.iter().any(|(key, old)| {
+            key != "managedFields" && new.get(key).is_some_and(|new| has_moved_item(old, new))
+        }),
+        (Json::Arr(old), Json::Arr(new)) => old.iter().zip(new).filter(|(a, b)| a != b).any(|(a, b)| {
+            let is_other = ["name", "type"].iter().any(|field| a.get(field) != b.get(field));
+            is_other || new.contains(a) || old.contains(b) || has_moved_item(a, b)
+        }),
+        _ => false,
+    }
 }
 
 /// Counts the values that differ, without the bookkeeping that the page folds.

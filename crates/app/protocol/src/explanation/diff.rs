@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 /// The changed lines of an object, each below the lines of the fields that contain it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Diff {
-    /// The first lines, in document order. Folded fields come last.
+    /// The first lines. In a map that changed, scalars come first and then `spec`. Folded fields come last.
     pub lines: Vec<DiffLine>,
     /// The number of further lines.
     pub omitted: usize,

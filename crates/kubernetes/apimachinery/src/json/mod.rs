@@ -14,7 +14,8 @@ mod tests;
 pub use ast::{JsonLike, Node, NodeKind, View};
 pub use parse::{JsonError, parse_node};
 pub(crate) use parse::{MAX_TREE_DEPTH, parse_prefix};
-pub(crate) use path::{Elem, PathElem, append_path};
+pub(crate) use path::Elem;
+pub use path::{PathElem, append_path};
 pub(crate) use print::append_go_float;
 pub use print::{append_logged, append_string, indent_text};
 

@@ -119,7 +119,7 @@ impl<'a> Elems<'a> {
 }
 
 /// Appends one step to a path. The end of a very long path is replaced with a digest, which keeps it distinct.
-pub(crate) fn append_path(path: &mut String, e: &PathElem) {
+pub fn append_path(path: &mut String, e: &PathElem) {
     append_step(path, e);
     if path.len() > MAX_PATH {
         let digest: String = Sha256::digest(&*path)[..8].iter().map(|byte| format!("{byte:02x}")).collect();
