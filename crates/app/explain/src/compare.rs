@@ -16,6 +16,8 @@ pub struct Values {
     pub before: Option<Bytes>,
     /// The later value.
     pub after: Option<Bytes>,
+    /// Both as they are stored.
+    pub stored: [Option<Bytes>; 2],
 }
 
 fn object(value: &Bytes) -> Option<Json> {
@@ -59,10 +61,10 @@ impl Values {
     ) -> Result<Values, Comparison> {
         let values =
             world.with_store(|store| stored(store, key, from, to)).ok_or(Comparison::Unavailable)??;
-        let [before, after] = values.map(|value| {
+        let [before, after] = values.clone().map(|value| {
             value.map(|value| decrypt(key, &value)).transpose().map_err(Comparison::Undecryptable)
         });
-        Ok(Values { before: before?, after: after? })
+        Ok(Values { before: before?, after: after?, stored: values })
     }
 
     /// Returns the later value as an object.
@@ -91,8 +93,18 @@ impl Values {
         fields.join(", ")
     }
 
+    /// Returns the difference, or what else changed if no field did.
+    pub fn comparison(&self) -> Comparison {
+        match (self.diff(), &self.stored) {
+            (diff, [Some(old), Some(new)]) if diff.lines.is_empty() && old != new => {
+                Comparison::Rewritten([old, new].map(|value| inspect::decode::value_prefix(value)))
+            }
+            (diff, _) => Comparison::Diff(diff),
+        }
+    }
+
     /// Returns the difference. A value that is not an object is shown whole, as text.
-    pub fn diff(&self) -> Diff {
+    fn diff(&self) -> Diff {
         match [&self.before, &self.after].map(|value| value.as_ref().map(object)) {
             _ if self.before == self.after => Diff::default(),
             [Some(Some(old)), Some(Some(new))] => diff::between(&old, &new).0,

@@ -165,6 +165,8 @@ pub fn no_difference(t: T, comparison: &Comparison) -> Option<String> {
     Some(match comparison {
         Comparison::Diff(diff) if diff.lines.is_empty() => t.s("compare.same").into(),
         Comparison::Diff(_) => return None,
+        Comparison::Rewritten([from, to]) if from == to => t.s("compare.bytes").into(),
+        Comparison::Rewritten([from, to]) => t.say("compare.prefix", &[("from", from), ("to", to)]),
         Comparison::Compacted(revision) => t.say("compare.compacted", &[("revision", revision)]),
         Comparison::Undecryptable(reason) => t.say("compare.undecryptable", &[("reason", reason)]),
         Comparison::Unavailable => t.s("compare.unavailable").into(),

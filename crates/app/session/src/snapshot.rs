@@ -202,11 +202,13 @@ impl OpenFile {
     /// Decrypts the values of two rows. A tombstone has none.
     fn values(&self, rows: [Option<&Row>; 2]) -> Result<Result<Values, Comparison>, Missing> {
         let [before, after] = rows.map(|row| row.filter(|row| !row.is_tombstone()).map(|row| self.read(row)));
-        let [before, after] = [before.transpose()?, after.transpose()?].map(|kv| {
+        let rows = [before.transpose()?, after.transpose()?];
+        let stored = rows.each_ref().map(|kv| Some(kv.as_ref()?.as_ref().ok()?.value.clone()));
+        let [before, after] = rows.map(|kv| {
             let plain = kv.map(|kv| self.decrypter.decrypt(&kv?)).transpose();
             plain.map_err(|error| Comparison::Undecryptable(error.to_string()))
         });
-        Ok(before.and_then(|before| Ok(Values { before, after: after? })))
+        Ok(before.and_then(|before| Ok(Values { before, after: after?, stored })))
     }
 
     fn compare(&self, key: &[u8], from: Option<i64>, to: i64) -> Result<Comparison, Missing> {
@@ -217,9 +219,7 @@ impl OpenFile {
         if before.is_none() && !after.is_some_and(is_creation) {
             return Ok(Comparison::Compacted(self.snapshot.summary.compacted));
         }
-        Ok(self
-            .values([before, after])?
-            .map_or_else(|reason| reason, |values| Comparison::Diff(values.diff())))
+        Ok(self.values([before, after])?.map_or_else(|reason| reason, |values| values.comparison()))
     }
 
     fn value(&self, row: &Row, window: (u32, u32)) -> Result<QueryResult, Missing> {

@@ -45,7 +45,7 @@ pub(super) fn of(world: &World, decrypt: Decrypt, journal: &Records, change: &Ch
         stored: if let Effect::Put { version, size } = change.effect { Some((version, size)) } else { None },
         fields,
         node: readable.filter(|_| write.verb == Verb::Bound).and_then(|values| text(values, "spec.nodeName")),
-        comparison: values.map(|values| values.map_or_else(|reason| reason, |v| Comparison::Diff(v.diff()))),
+        comparison: values.map(|values| values.map_or_else(|reason| reason, |v| v.comparison())),
         write,
         origin: change.cause.origin(),
         command: change.cause.command().map(|command| command.line.clone()),

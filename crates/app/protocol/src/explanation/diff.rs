@@ -16,6 +16,8 @@ pub struct Diff {
 pub enum Comparison {
     /// It has no lines if the values are equal.
     Diff(Diff),
+    /// No field differs, but the stored bytes do, as after a re-encryption. These are their printable prefixes.
+    Rewritten([String; 2]),
     /// A compaction to this revision has removed one of the values.
     Compacted(i64),
     /// One of the values cannot be decrypted, for this reason.

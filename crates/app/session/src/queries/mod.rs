@@ -31,7 +31,7 @@ use cluster::{ApiServerSupervisor, World, home_path};
 use explain::compare::Values;
 use inspect::decode::{decode_input, decode_manifest};
 use protocol::Mode;
-use protocol::explanation::{Comparison, changes::Scope};
+use protocol::explanation::changes::Scope;
 use protocol::query::{File, Query, QueryResult, Source};
 use requests::RequestQueries;
 use sim::{Time, TraceId};
@@ -169,7 +169,7 @@ impl QueryContext<'_> {
             Query::Key { key } => QueryResult::Key(keys::key(world, server, key)),
             Query::Compare { key, from, to } => {
                 let values = Values::read(world, &decrypt, key, *from, *to);
-                QueryResult::Compare(values.map_or_else(|reason| reason, |v| Comparison::Diff(v.diff())))
+                QueryResult::Compare(values.map_or_else(|reason| reason, |v| v.comparison()))
             }
             Query::Changes(selection) => {
                 QueryResult::Changes(Box::new(explain::changes::view(world, &decrypt, selection)))

@@ -40,6 +40,24 @@ fn a_secret_is_decrypted_only_while_the_server_runs() {
 }
 
 #[test]
+fn a_value_that_is_only_encrypted_again_shows_its_prefixes() {
+    let providers = |first| {
+        format!(
+            "apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\nresources: [{{resources: \
+            [secrets], providers: [{first}{{identity: {{}}}}]}}]"
+        )
+    };
+    let mut page = Page::new(Config { encryption: Some(providers("")), ..Config::default() }, 1);
+    page.cause("kubectl create secret generic a --from-literal=k=1");
+    let config = Some(providers("{aescbc: {keys: [{name: key1, secret: MDEyMzQ1Njc4OWFiY2RlZg==}]}}, "));
+    page.input(protocol::Input::Encryption { config, server: None });
+    page.pass(30);
+    let scope = page.cause("kubectl get secret a -o json | kubectl replace -f -");
+    let prefixes = [r"k8s\0".to_owned(), "k8s:enc:aescbc:v1:key1:".to_owned()];
+    assert_eq!(page.select(scope, Verb::Updated, "Secret").comparison, Some(Comparison::Rewritten(prefixes)));
+}
+
+#[test]
 fn a_write_keeps_its_causes_and_its_trace_after_a_compaction() {
     let mut page = cluster();
     let scope = page.cause(APPLY);
