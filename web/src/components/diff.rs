@@ -50,13 +50,19 @@ pub fn diff_view(props: &Props) -> Html {
             </li>
         }
     };
-    let (link, expand) = (props.ui.highlight.clone(), expanded.setter());
+    let (link, list) = (props.ui.highlight.clone(), use_node_ref());
+    let (expanded, focus) = (expanded.setter(), list.clone());
+    let expand = move |_| {
+        // The button is about to disappear.
+        let _ = focus.cast::<web_sys::HtmlElement>().map(|list| list.focus());
+        expanded.set(true);
+    };
     let more = |n: usize| t.say("diff.more", &[("n", &i18n::num(n as u64))]);
     html! {
         <div class="yaml-diff" onmouseleave={move |_| link.dispatch(HighlightAction::Hover(None))}>
-            <ol>{ for lines[..shown].iter().map(line) }</ol>
+            <ol ref={list} tabindex="-1">{ for lines[..shown].iter().map(line) }</ol>
             if shown < lines.len() {
-                <button class="l" data-do="expand-diff" onclick={move |_| expand.set(true)}>
+                <button class="l" data-do="expand-diff" onclick={expand}>
                     { more(lines.len() - shown + props.diff.omitted) }
                 </button>
             } else if props.diff.omitted > 0 {
