@@ -68,7 +68,7 @@ pub fn diagram_view(props: &Props) -> Html {
             aria-label={t.s("overview.diagram")}
         >
             <div
-                class={classes!("process", "client", direct.then_some("direct"))}
+                class={classes!("process", "client", direct.then_some("direct"), (client.len() > 9).then_some("long"))}
                 style={layout.client().style()}
             >
                 <b lang="en">
