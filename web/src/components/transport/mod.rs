@@ -157,6 +157,14 @@ fn options(props: &Props) -> Html {
     };
     let toggle = open.clone();
     let by_message = message_step::applies(s, v);
+    let by_write = changes::cursor(v).is_some();
+    let stride = if by_message {
+        "stride.message"
+    } else if by_write {
+        "stride.write"
+    } else {
+        strides[chosen].1
+    };
     let (time, fraction) = clock(s.progress.now);
     html! {
         <div class="step-options" ref={root} {onkeydown}>
@@ -167,12 +175,12 @@ fn options(props: &Props) -> Html {
                 aria-expanded={open.to_string()}
                 onclick={move |_| toggle.set(!*toggle)}
             >
-                <span>{ if by_message { t.s("stride.message") } else { t.s(strides[chosen].1) } }</span>
+                <span>{ t.s(stride) }</span>
                 { icon("up") }
             </button>
             if *open {
                 <div class="popover">
-                    if !by_message {
+                    if !by_message && !by_write {
                         <div class="row">
                             <span>{ t.s("stride.label") }</span>
                             <span class="sp" />

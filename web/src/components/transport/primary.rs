@@ -7,7 +7,7 @@ use trace::{Phase, Stage};
 use crate::actions::{apply, changes, hold, message_step, scenario, step};
 use crate::state::scenario::Step;
 use crate::state::session::{Lifecycle, Session};
-use crate::state::view::View;
+use crate::state::view::{View, ViewKind};
 use crate::ui::Ui;
 use i18n::T;
 use i18n::explain;
@@ -135,6 +135,7 @@ pub fn press(ui: &Ui, s: &Session, v: &View) {
         Primary::ReturnToNow => step::return_to_now(ui, s),
         Primary::ReadBack(command) => apply::run_and_follow(ui, s, v, &command),
         Primary::Resume => step::resume(ui, s, v),
+        Primary::Apply if v.view_kind == ViewKind::Changes => apply::apply(ui, &v.editor.doc, s.paused()),
         Primary::Apply => apply::apply_and_follow(ui, s, v),
         Primary::NoApiServer | Primary::Busy | Primary::ScenarioRunning | Primary::Loading => {}
     }
@@ -188,6 +189,13 @@ pub fn label(t: T, s: &Session, v: &View) -> String {
         Primary::ReturnToNow => "do.return",
         Primary::ReadBack(_) => "do.read",
         Primary::Resume | Primary::ScenarioResume => "do.resume",
+        Primary::Apply if v.view_kind == ViewKind::Changes => {
+            if v.editor.doc.is_script() {
+                "editor.run"
+            } else {
+                "editor.apply"
+            }
+        }
         Primary::Apply if v.editor.doc.is_script() => "do.run",
         Primary::Apply | Primary::NoApiServer => "do.apply",
         Primary::Busy => "do.busy",
