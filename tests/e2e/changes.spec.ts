@@ -41,7 +41,7 @@ test("a paused scheduler ends the chain until it resumes", async ({ open }) => {
   await app.do("pause-menu");
   await app.click('[data-menu="kube-scheduler"]');
   await applyWeb(app);
-  await app.expectText(".changes .stopped", /kube-scheduler is paused, and has not received revision \d+/);
+  await app.expectText(".changes .stopped", /kube-scheduler is paused, and has not received revisions \d+/);
   await expect(binding(app)).toHaveCount(0);
   await app.expectAccessible();
   await app.do("resume-process");
@@ -58,6 +58,9 @@ test("the keyboard moves through the writes, and a rewind leaves only the past",
   await app.expectText(TITLE, /etcdctl updated \/a$/);
   await app.press("ArrowLeft");
   await app.expectText(TITLE, /etcdctl created \/a$/);
+  await app.click(app.locator(".lanes .write").first());
+  await app.press("End");
+  await expect(app.locator(".lanes .write").last()).toBeFocused();
   while ((await app.locator(".lanes .write").count()) > 1) await app.press(",");
   await app.expectText(".changes .totals", /^1 write,/);
 });

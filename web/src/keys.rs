@@ -139,6 +139,9 @@ impl Keys {
             " " => step::toggle_run(ui, s, &self.view),
             "Home" if let Some(cursor) = changes::cursor(&self.view) => changes::select(ui, cursor.first),
             "Home" => step::first(ui, s),
+            "End" if let Some(cursor) = changes::cursor(&self.view).filter(|_| !s.is_rewound()) => {
+                changes::select(ui, cursor.last)
+            }
             "End" => step::return_to_now(ui, s),
             "1" | "2" | "3" | "4" | "5" | "6" | "7" | "8" | "9" | "0" => {
                 let at = usize::from(key.as_bytes()[0] - b'0' + 9) % 10;
@@ -246,6 +249,15 @@ pub fn reveal(selector: &str) {
         options.set_block(web_sys::ScrollLogicalPosition::Nearest);
         element.scroll_into_view_with_scroll_into_view_options(&options);
     }
+}
+
+/// Scrolls to the pressed one of some buttons, and gives it the focus if another of them has that.
+pub fn follow_selection(buttons: &str) {
+    let pressed = format!("{buttons}[aria-pressed=true]");
+    if exists(&format!("{buttons}:focus")) {
+        focus(&pressed);
+    }
+    reveal(&pressed);
 }
 
 const REGIONS: [&str; 7] = [

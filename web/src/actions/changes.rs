@@ -5,6 +5,7 @@ use protocol::explanation::changes::Cursor;
 use yew::{Callback, MouseEvent};
 
 use crate::state::changes::ChangesAction;
+use crate::state::frame::FrameAction;
 use crate::state::view::{View, ViewAction, ViewKind};
 use crate::ui::Ui;
 
@@ -32,6 +33,8 @@ pub fn open(ui: &Ui, action: ChangesAction) -> Callback<MouseEvent> {
         crate::keys::focus("#primary");
         view.dispatch(ViewAction::Changes(action));
         view.dispatch(ViewAction::Open(ViewKind::Changes));
+        // On a phone, the drawer would leave the table two rows.
+        view.dispatch(ViewAction::Frame(FrameAction::Drawer(false)));
     })
 }
 

@@ -1,7 +1,7 @@
 //! Words the Changes view: what a write did, why, and how much a command caused.
 
 use protocol::explanation::Comparison;
-use protocol::explanation::changes::{Detail, Fold, Gap, Scope, Target, Totals, Verb, Write};
+use protocol::explanation::changes::{Changes, Detail, Fold, Gap, Scope, Target, Totals, Verb, Write};
 use trace::Origin;
 
 use crate::outcome::shorten;
@@ -82,6 +82,14 @@ pub fn stored(t: T, detail: &Detail) -> String {
     }
 }
 
+/// Says why a write has no request.
+pub fn no_request(t: T, detail: &Detail) -> String {
+    match detail.origin {
+        Origin::Lease => t.s("changes.trace.lease").into(),
+        _ => t.say("changes.trace.none", &[("name", &detail.write.writer)]),
+    }
+}
+
 /// Says what started a write. If it `has_causes`, a list of them follows.
 pub fn because(t: T, origin: Origin, has_causes: bool) -> &'static str {
     t.s(match origin {
@@ -123,8 +131,13 @@ pub fn totals(t: T, totals: &Totals) -> (String, String) {
     };
     let took = (totals.duration > 0 && totals.scope != Scope::Everything)
         .then(|| t.say("changes.total.time", &[("time", &duration(totals.duration))]));
-    let lost = (totals.conflicts > 0).then(|| count(t, "changes.total.conflicts", totals.conflicts));
-    (main, took.into_iter().chain(lost.map(|lost| format!("· {lost}"))).collect::<Vec<_>>().join(" "))
+    let notes = [
+        ("changes.total.shared", totals.shared),
+        ("changes.total.multiple", totals.with_several_keys),
+        ("changes.total.conflicts", totals.conflicts),
+    ];
+    let notes = notes.into_iter().filter(|(_, n)| *n > 0).map(|(key, n)| format!("· {}", count(t, key, n)));
+    (main, took.into_iter().chain(notes).collect::<Vec<_>>().join(" "))
 }
 
 /// Returns the line that follows a command in its terminal.
@@ -150,13 +163,15 @@ pub fn gap(t: T, (gap, revision): (Gap, i64)) -> String {
     t.say(key, &[("revision", &revision)])
 }
 
-/// Names the paused processes that have not received an event; empty if there are none.
-pub fn waiting(t: T, waiting: &[(String, i64)]) -> String {
-    let names: Vec<_> = waiting.iter().map(|(name, _)| name).collect();
-    match waiting {
-        [] => String::new(),
-        [(name, revision)] => t.say("changes.waiting.one", &[("name", name), ("revision", revision)]),
-        _ => t.say("changes.waiting.many", &[("names", &t.list(&names))]),
+/// Says that the process `name` is paused or else stopped, and which events it has not received.
+pub fn idle(t: T, changes: &Changes, name: &str, is_paused: bool) -> String {
+    match changes.waiting.iter().find(|waiting| waiting.process == name) {
+        Some(waiting) if is_paused => {
+            let revisions: Vec<_> = waiting.revisions.iter().map(i64::to_string).collect();
+            let key = if revisions.len() == 1 { "changes.waiting.one" } else { "changes.waiting.many" };
+            t.say(key, &[("name", &name), ("revisions", &t.list(&revisions))])
+        }
+        _ => t.say(if is_paused { "changes.paused" } else { "changes.stopped" }, &[("name", &name)]),
     }
 }
 

@@ -9,7 +9,7 @@ pub struct ChangesSelection {
     pub selection: Selection,
     /// The position of the selected write in the latest result.
     pub cursor: Cursor,
-    /// The newest command that had written in that result; `None` after a link from elsewhere.
+    /// [`latest`](protocol::explanation::changes::Changes::latest) in that result; `None` after a link from elsewhere.
     latest: Option<u64>,
     /// The scope of that result.
     shown: Option<Scope>,
@@ -30,7 +30,7 @@ pub enum ChangesAction {
     Loaded {
         /// Its position.
         cursor: Cursor,
-        /// Its newest command that wrote.
+        /// Its newest command that wrote or tried to.
         latest: Option<u64>,
         /// Its scope.
         scope: Option<Scope>,

@@ -12,6 +12,7 @@
 
 use crate::{Duration, Process, Sim};
 use core::pin::Pin;
+use std::cell::Cell;
 use std::rc::Rc;
 use trace::Origin;
 
@@ -37,6 +38,8 @@ pub struct Command {
     pub id: u64,
     /// The start of its first line.
     pub line: String,
+    /// Whether it has sent a request that can modify stored data.
+    pub tried_to_write: Cell<bool>,
 }
 
 /// Why work runs. The default is the startup of its process. Clones are cheap.
@@ -211,7 +214,10 @@ impl Sim {
         if line.len() < text.len() {
             line.push('…');
         }
-        Cause { command: Some(Rc::new(Command { id, line })), ..Cause::from_origin(Origin::Command) }
+        Cause {
+            command: Some(Rc::new(Command { id, line, tried_to_write: false.into() })),
+            ..Cause::from_origin(Origin::Command)
+        }
     }
 
     /// Waits for the next round of a periodic task, which is the cause of what follows.

@@ -108,7 +108,10 @@ fn view(journal: &Records, scope: Scope, changes: &Changes) -> Verdict {
     let totals = changes.totals.ok_or("no totals")?;
     if let Scope::Command(command) = scope {
         let ids = effects_of(journal, command);
-        ensure!(totals.own + totals.caused + totals.conflicts == ids.len(), "{totals:?}, not {}", ids.len());
+        let (writes, lost): (Vec<_>, Vec<_>) =
+            ids.iter().filter_map(|id| journal.get(*id)).partition(|change| change.is_write());
+        let counts = (BTreeSet::from_iter(writes.iter().map(|write| write.revision)).len(), lost.len());
+        ensure!((totals.own + totals.caused, totals.conflicts) == counts, "{totals:?}, not {counts:?}");
         ensure!(changes.marks.iter().all(|mark| ids.contains(&mark.write.id)), "a mark of another command");
     }
     for mark in &changes.marks {

@@ -211,6 +211,12 @@ impl Controllers {
         self.components.borrow().iter().map(|c| c.process.name().to_owned()).collect()
     }
 
+    /// Reports whether the process `name` is a kubelet.
+    pub fn is_kubelet(&self, name: &str) -> bool {
+        let is_kubelet = |c: &Running| matches!(c.component, Component::Kubelet { .. });
+        self.components.borrow().iter().any(|c| c.process.name() == name && is_kubelet(c))
+    }
+
     /// Returns a component's process, to pause or resume it.
     pub fn process(&self, name: &str) -> Option<Process> {
         self.components.borrow().iter().find(|c| c.process.name() == name).map(|c| c.process.clone())

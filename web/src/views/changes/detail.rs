@@ -8,7 +8,7 @@ use crate::components::diff::comparison;
 use crate::state::changes::ChangesAction;
 use crate::state::view::{KeysAction, ViewAction, ViewKind};
 use crate::ui::Ui;
-use i18n::changes as words;
+use i18n::{T, changes as words};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -37,10 +37,11 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
         view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
         view.dispatch(ViewAction::Keys(KeysAction::Revision(revision)));
     };
-    let more = |n: usize| {
-        (n > 0)
-            .then(|| html! { <p class="lab">{ t.say("changes.more", &[("n", &i18n::num(n as u64))]) }</p> })
-    };
+    let causes = detail.causes.iter().enumerate().map(|(i, reason)| {
+        let is_first = i == 0 || detail.causes[i - 1].origin != reason.origin;
+        html! { <>if is_first { <p>{ words::because(t, reason.origin, true) }</p> }{ cause(ui, reason) }</> }
+    });
+    let effects = detail.effects.iter().map(|effect| link(ui, effect));
     html! {
         <section class="phase-panel write-panel" aria-labelledby="write-title">
             <header>
@@ -63,18 +64,12 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
                         </button>
                     </p>
                 </div>
-                <dl key="facts">
+                <dl key={format!("facts-{}", write.id)}>
                     <dt>{ t.s("changes.because") }</dt>
                     <dd>
                         if detail.causes.is_empty() { { words::because(t, detail.origin, false) } }
                         if let Some(line) = &detail.command { { " " }<code lang="en">{ line }</code> }
-                        for group in detail.causes.chunk_by(|a, b| a.origin == b.origin) {
-                            <>
-                                <p>{ words::because(t, group[0].origin, true) }</p>
-                                { for group.iter().map(|reason| cause(ui, reason)) }
-                            </>
-                        }
-                        { more(detail.more_causes) }
+                        { first_few(t, causes.collect(), detail.more_causes) }
                     </dd>
                     <dt>{ t.s("changes.request") }</dt>
                     <dd>
@@ -82,14 +77,18 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
                             <code lang="en">{ request }</code>
                             if detail.trace.is_none() { <p class="lab">{ t.s("changes.trace.gone") }</p> }
                         } else {
-                            { t.s("changes.trace.none") }
+                            { words::no_request(t, detail) }
                         }
                     </dd>
                     if !write.verb.is_conflict() {
                         <dt>{ t.s("changes.led") }</dt>
                         <dd>
-                            { for detail.effects.iter().map(|effect| link(ui, effect)) }
-                            { more(detail.more_effects) }
+                            if !detail.unread_by.is_empty() {
+                                <p class="unread">
+                                    { t.say("changes.unread", &[("names", &t.list(&detail.unread_by))]) }
+                                </p>
+                            }
+                            { first_few(t, effects.collect(), detail.more_effects) }
                             if detail.events > 0 {
                                 <p>
                                     { words::fold(t, Fold::Events, detail.events) }
@@ -100,7 +99,7 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
                                         { " …" }
                                     }
                                 </p>
-                            } else if detail.effects.is_empty() {
+                            } else if detail.effects.is_empty() && detail.unread_by.is_empty() {
                                 { t.s("changes.led.nothing") }
                             }
                         </dd>
@@ -108,6 +107,24 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
                 </dl>
             </div>
         </section>
+    }
+}
+
+/// Renders the first three entries, and folds the others. `unnamed` more exist.
+fn first_few(t: T, mut entries: Vec<Html>, unnamed: usize) -> Html {
+    let more = |n: usize| t.say("changes.more", &[("n", &i18n::num(n as u64))]);
+    let rest = entries.split_off(entries.len().min(3));
+    html! {
+        <>
+            { for entries }
+            if !rest.is_empty() {
+                <details>
+                    <summary class="lab">{ more(rest.len() + unnamed) }</summary>
+                    { for rest }
+                    if unnamed > 0 { <p class="lab">{ more(unnamed) }</p> }
+                </details>
+            }
+        </>
     }
 }
 

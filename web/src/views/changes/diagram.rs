@@ -45,9 +45,7 @@ impl Grid {
 #[component(Diagram)]
 pub fn diagram(Props { ui, changes, width }: &Props) -> Html {
     let selected = changes.detail.as_ref().map(|detail| detail.write.id);
-    use_effect_with((selected, changes.cursor.number), |_| {
-        crate::keys::reveal(".lanes .write[aria-pressed=true]")
-    });
+    use_effect_with((selected, changes.cursor.number), |_| crate::keys::follow_selection(".lanes .write"));
     let digits = changes.columns.iter().flatten().max().map_or(1, |last| last.ilog10() as i32 + 1);
     let (labels, count) = (LABELS.max(width / 5), changes.columns.len() as i32);
     let grid =
@@ -125,7 +123,7 @@ fn write(ui: &Ui, changes: &Changes, grid: Grid, mark: &Mark, selected: bool) ->
     let label = format!("{}: {}", i18n::changes::label(ui.t, write), i18n::changes::write(ui.t, write));
     html! {
         <button
-            class={classes!("write", format!("writer-{}", legend.colour), shape)}
+            class={classes!("write", format!("writer-{}", legend.colour), shape, mark.is_waiting.then_some("waiting"))}
             style={format!("left:{}px", grid.x(mark.column))}
             title={label.clone()}
             aria-label={label}

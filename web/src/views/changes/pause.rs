@@ -65,22 +65,33 @@ pub fn pause_menu(Props { ui, cluster, names }: &Props) -> Html {
     }
 }
 
-/// Renders a bar while a process is paused or stopped. It names those that have not received an event.
+/// Renders a bar while processes are paused or stopped. It names the events that they have not received.
 pub fn stopped(t: T, cluster: &Cluster, changes: &Changes) -> Html {
-    let idle: Vec<_> = listed(cluster, &changes.components).filter(|p| p.paused || !p.alive).collect();
-    let names: Vec<_> = idle.iter().map(|process| &process.name).collect();
-    let text = match i18n::changes::waiting(t, &changes.waiting) {
-        text if !text.is_empty() => text,
-        _ if idle.is_empty() => return Html::default(),
-        _ => t.say("changes.idle", &[("names", &t.list(&names))]),
-    };
-    let resume = |process: &&Process| {
+    let is_waiting = |p: &Process| changes.waiting.iter().any(|waiting| waiting.process == p.name);
+    let is_idle =
+        |p: &&Process| is_waiting(p) || (p.paused || !p.alive) && changes.components.contains(&p.name);
+    let idle: Vec<_> = cluster.processes.iter().filter(is_idle).collect();
+    let line = |process: &&Process| {
         let (fault, label) = toggle(t, process);
         let onclick = move |_| {
             crate::keys::focus("[data-do=pause-menu]");
             cluster::inject(fault.clone());
         };
-        html! { <button class="l" data-do="resume-process" {onclick}>{ label }</button> }
+        html! {
+            <p>
+                <b>{ i18n::changes::idle(t, changes, &process.name, process.alive) }</b>
+                <button class="l" data-do="resume-process" {onclick}>{ label }</button>
+            </p>
+        }
     };
-    html! { <p class="stopped" role="status"><b>{ text }</b>{ for idle.iter().take(3).map(resume) }</p> }
+    html! {
+        if !idle.is_empty() {
+            <div class="stopped" role="status">
+                { for idle.iter().map(line) }
+                if idle.iter().any(|process| changes.kubelets.contains(&process.name)) {
+                    <p class="lab">{ t.s("changes.no-lifecycle") }</p>
+                }
+            </div>
+        }
+    }
 }

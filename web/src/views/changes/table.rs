@@ -17,14 +17,18 @@ pub struct Props {
 #[component(Table)]
 pub fn table(Props { ui, changes }: &Props) -> Html {
     let (t, selected) = (ui.t, changes.detail.as_ref().map(|detail| detail.write.id));
-    use_effect_with(selected, |_| crate::keys::reveal(".writes .selr"));
-    let row = |Mark { write, origin, causes, .. }: &Mark| {
+    use_effect_with(selected, |_| {
+        crate::keys::follow_selection(".writes button");
+        crate::keys::reveal(".writes .selr");
+    });
+    let row = |Mark { write, origin, causes, more_causes, is_waiting, .. }: &Mark| {
         let on = Some(write.id) == selected;
-        let causes: Vec<_> = causes.iter().map(i64::to_string).collect();
+        let older = (*more_causes > 0).then(|| "…".to_owned());
+        let causes: Vec<_> = older.into_iter().chain(causes.iter().map(i64::to_string)).collect();
         html! {
             <tr
                 key={write.id}
-                class={on.then_some("selr")}
+                class={classes!(on.then_some("selr"), is_waiting.then_some("waiting"))}
                 onclick={changes::on_click(ui, ChangesAction::Select(write.id))}
             >
                 <td class="r">

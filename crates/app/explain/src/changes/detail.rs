@@ -1,20 +1,27 @@
 //! The selected write: its difference, its request, its causes and its effects.
 
-use super::{by_directness, describe, effects, fold_of};
+use super::{by_directness, describe, effects, fold_of, unread_by};
 use crate::compare::{Decrypt, Values};
 use crate::diff::shorten;
 use cluster::World;
-use protocol::explanation::Comparison;
-use protocol::explanation::changes::{Detail, Fold, Reason, Verb};
+use protocol::explanation::changes::{Detail, Fold, Reason, Verb, Waiting};
 use sim::journal::{Change, Effect, Records};
 use trace::Request;
 
-/// The number of causes, of effects and of Events that are named.
-pub(super) const NAMED: usize = 3;
+/// The number of causes and of effects that are named.
+const NAMED: usize = 30;
+/// The number of Events whose reasons are named.
+const NAMED_EVENTS: usize = 3;
 /// The number of characters of a request that are shown.
 const MAX_REQUEST: usize = 200;
 
-pub(super) fn of(world: &World, decrypt: Decrypt, journal: &Records, change: &Change) -> Detail {
+pub(super) fn of(
+    world: &World,
+    decrypt: Decrypt,
+    journal: &Records,
+    change: &Change,
+    waiting: &[Waiting],
+) -> Detail {
     let read = |change: &Change| Values::read(world, decrypt, &change.subject.key, None, change.revision);
     let text = |values: &Values, path| Some(values.object()?.at(path)?.as_str()?.to_owned());
     let (write, values) = (describe(change), change.is_write().then(|| read(change)));
@@ -30,7 +37,7 @@ pub(super) fn of(world: &World, decrypt: Decrypt, journal: &Records, change: &Ch
     let (events, effects): (Vec<_>, Vec<_>) =
         effects.partition(|effect| fold_of(effect) == Some(Fold::Events) && effect.effect != Effect::Delete);
     let mut event_reasons: Vec<_> =
-        events.iter().take(NAMED).filter_map(|event| text(&read(event).ok()?, "reason")).collect();
+        events.iter().take(NAMED_EVENTS).filter_map(|event| text(&read(event).ok()?, "reason")).collect();
     event_reasons.dedup();
     let mut fields = readable.map(Values::fields).unwrap_or_default();
     // The API server raises the generation, so it is not something that the writer changed.
@@ -55,6 +62,7 @@ pub(super) fn of(world: &World, decrypt: Decrypt, journal: &Records, change: &Ch
         effects: effects.into_iter().take(NAMED).map(describe).collect(),
         events: events.len(),
         event_reasons,
+        unread_by: unread_by(waiting, change).map(|waiting| waiting.process.clone()).collect(),
         request: request.map(|request| shorten(request.trim_end(), MAX_REQUEST)),
         trace: traced.and_then(|traced| world.sim().trace().inspect(traced.ctx.trace, |t| t.id.0)),
     }

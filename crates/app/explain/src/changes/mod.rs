@@ -15,15 +15,15 @@ pub use describe::{describe, effect_name};
 use crate::compare::Decrypt;
 use cluster::World;
 use protocol::explanation::changes::{
-    Arrow, Changes, Cursor, Fold, Folded, Gap, Mark, Scope, Selection, Totals,
+    Arrow, Changes, Cursor, Fold, Folded, Gap, Mark, Scope, Selection, Totals, Waiting,
 };
 use sim::journal::{self, Change, Records};
 use sim::{Origin, Trigger};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The number of writes that are laid out at once.
 const PAGE: usize = 100;
-/// The number of arrows that end at the selected write.
+/// The number of arrows that end at the selected write, and of those that start there.
 const MAX_ARROWS: usize = 12;
 /// The number of causes that the table lists for a write.
 const LISTED_CAUSES: usize = 3;
@@ -65,13 +65,29 @@ fn effects<'a>(journal: &'a Records, change: &Change) -> Vec<&'a Change> {
 
 /// Counts the changes of a scope.
 pub fn totals(journal: &Records, scope: Scope) -> Totals {
-    let mut totals = Totals { scope, own: 0, caused: 0, conflicts: 0, first: 0, duration: 0 };
-    let mut start = None;
+    let mut totals = Totals {
+        scope,
+        own: 0,
+        caused: 0,
+        shared: 0,
+        with_several_keys: 0,
+        conflicts: 0,
+        first: 0,
+        duration: 0,
+    };
+    let (mut start, mut previous, mut keys) = (None, 0, 0);
     for change in journal.changes().iter().filter(|change| is_in(scope, change)) {
         if !change.is_write() {
             totals.conflicts += 1;
             continue;
         }
+        keys =
+            if core::mem::replace(&mut previous, change.revision) == change.revision { keys + 1 } else { 1 };
+        totals.with_several_keys += usize::from(keys == 2);
+        if keys > 1 {
+            continue;
+        }
+        totals.shared += usize::from(scope != Scope::Everything && change.commands.len() > 1);
         let is_own = change.cause.command().is_some_and(|command| scope == Scope::Command(command.id));
         *(if is_own { &mut totals.own } else { &mut totals.caused }) += 1;
         let (revision, time) = *start.get_or_insert((change.revision, change.time));
@@ -88,8 +104,7 @@ pub fn view(world: &World, decrypt: Decrypt, selection: &Selection) -> Changes {
     let journal = &*world.sim().journal().records();
     let commands: Vec<_> = journal.commands().iter().rev().map(|c| (c.id, c.line.clone())).collect();
     let is_listed = |id: &u64| commands.iter().any(|(listed, _)| listed == id);
-    let writes = journal.changes().iter().filter(|change| change.is_write());
-    let latest = writes.filter_map(|change| change.commands.last().copied()).max().filter(is_listed);
+    let latest = latest_command(journal);
     let chosen = selection.write.and_then(|id| journal.get(id));
     let scope = selection.scope.filter(|scope| !matches!(scope, Scope::Command(id) if !is_listed(id)));
     // A link can lead from one command's writes to another's.
@@ -104,6 +119,8 @@ pub fn view(world: &World, decrypt: Decrypt, selection: &Selection) -> Changes {
         Changes { commands, latest, totals, gap: gap(world, journal, totals), ..Changes::default() };
     changes.components =
         world.controllers().iter().flat_map(|all| all.names()).take(MAX_COMPONENTS).collect();
+    let is_kubelet = |name: &&String| world.controllers().is_some_and(|all| all.is_kubelet(name));
+    changes.kubelets = changes.components.iter().filter(is_kubelet).cloned().collect();
     let Some(scope) = scope else { return changes };
 
     let all: Vec<_> = journal.changes().iter().filter(|change| is_in(scope, change)).collect();
@@ -117,17 +134,28 @@ pub fn view(world: &World, decrypt: Decrypt, selection: &Selection) -> Changes {
     let start = index - index % PAGE;
     let page = &shown[start..shown.len().min(start + PAGE)];
     let id = |index: Option<usize>| Some(shown.get(index?)?.id);
+    changes.waiting = waiting(world, &all);
     lay_out(&mut changes, &shown, page);
     (changes.earlier, changes.later) = (id(start.checked_sub(1)), id(Some(start + PAGE)));
     changes.folds = folds(&changes, &all, selection);
-    changes.waiting = waiting(world, &all);
     if let Some(selected) = shown.get(index) {
         let (first, previous, next) = (id(Some(0)), id(index.checked_sub(1)), id(Some(index + 1)));
-        changes.cursor = Cursor { number: index + 1, count: shown.len(), first, previous, next };
+        let last = id(Some(shown.len() - 1));
+        changes.cursor = Cursor { number: index + 1, count: shown.len(), first, previous, next, last };
         changes.arrows = arrows(journal, page, index - start);
-        changes.detail = Some(detail::of(world, decrypt, journal, selected));
+        changes.detail = Some(detail::of(world, decrypt, journal, selected, &changes.waiting));
     }
     changes
+}
+
+/// Returns the newest command that wrote or tried to. A repeated line counts too, or else `kubectl apply` would
+/// print "unchanged" beside the writes of its first run.
+fn latest_command(journal: &Records) -> Option<u64> {
+    let writers: BTreeSet<_> = journal.changes().iter().filter_map(|c| Some(c.cause.command()?.id)).collect();
+    let all = journal.commands();
+    let tried = all.iter().filter(|command| command.tried_to_write.get() || writers.contains(&command.id));
+    let lines: BTreeSet<_> = tried.map(|command| &command.line).collect();
+    all.iter().filter(|command| lines.contains(&command.line)).map(|command| command.id).max()
 }
 
 /// Returns where the records begin, unless the scope is a command whose writes are all there.
@@ -156,16 +184,16 @@ fn lay_out(changes: &mut Changes, shown: &[&Change], page: &[&Change]) {
             changes.columns.push(revision);
         }
         let triggers = change.cause.triggers();
+        let more_causes = triggers.len().saturating_sub(LISTED_CAUSES);
         changes.marks.push(Mark {
             write: describe(change),
             lane,
             column: changes.columns.len() - 1,
             legend: changes.legend.iter().position(|entry| *entry.writer == *change.writer.name).unwrap_or(0),
             origin: change.cause.origin(),
-            causes: triggers[triggers.len().saturating_sub(LISTED_CAUSES)..]
-                .iter()
-                .map(|t| t.revision)
-                .collect(),
+            causes: triggers[more_causes..].iter().map(|t| t.revision).collect(),
+            more_causes,
+            is_waiting: unread_by(&changes.waiting, change).next().is_some(),
         });
     }
 }
@@ -186,7 +214,7 @@ fn folds(changes: &Changes, all: &[&Change], selection: &Selection) -> Vec<Folde
     [Fold::Events, Fold::Periodic].into_iter().filter_map(folded).collect()
 }
 
-/// Returns the arrows from the causes of the selected write and to the effects that its detail names. Further back,
+/// Returns the arrows from the causes of the selected write and to its effects. Further back,
 /// each write has only one, from its most direct cause.
 fn arrows(journal: &Records, page: &[&Change], selected: usize) -> Vec<Arrow> {
     let causes = |index: usize| {
@@ -202,12 +230,12 @@ fn arrows(journal: &Records, page: &[&Change], selected: usize) -> Vec<Arrow> {
     }
     let on_page = |effect: &Change| page.binary_search_by_key(&effect.id, |change| change.id).ok();
     let effects = effects(journal, page[selected]).into_iter().filter_map(on_page);
-    arrows.extend(effects.take(detail::NAMED).map(|to| arrow(selected, to)));
+    arrows.extend(effects.take(MAX_ARROWS).map(|to| arrow(selected, to)));
     arrows
 }
 
 /// Returns the paused processes whose connections hold an event of one of these writes.
-fn waiting(world: &World, all: &[&Change]) -> Vec<(String, i64)> {
+fn waiting(world: &World, all: &[&Change]) -> Vec<Waiting> {
     let unread = world.sim().net().unread();
     if unread.is_empty() {
         return Vec::new();
@@ -215,12 +243,18 @@ fn waiting(world: &World, all: &[&Change]) -> Vec<(String, i64)> {
     // The response to a write has the same trace as its events.
     let writes = all.iter().filter(|change| change.is_write());
     let by_trace: BTreeMap<_, _> = writes.filter_map(|change| Some((change.ctx()?.trace, *change))).collect();
-    let mut first = BTreeMap::new();
+    let mut revisions = BTreeMap::<_, BTreeSet<_>>::new();
     for (process, ctx) in unread {
         if let Some(change) = by_trace.get(&ctx.trace).filter(|change| change.writer.process != process) {
-            let revision = first.entry(process.to_string()).or_insert(change.revision);
-            *revision = change.revision.min(*revision);
+            revisions.entry(process.to_string()).or_default().insert(change.revision);
         }
     }
-    first.into_iter().collect()
+    revisions.into_iter().map(|(process, all)| Waiting { process, revisions: Vec::from_iter(all) }).collect()
+}
+
+/// Returns the paused processes that have yet to receive a write.
+fn unread_by<'a>(waiting: &'a [Waiting], change: &'a Change) -> impl Iterator<Item = &'a Waiting> {
+    waiting
+        .iter()
+        .filter(|waiting| change.is_write() && waiting.revisions.binary_search(&change.revision).is_ok())
 }

@@ -26,7 +26,7 @@ pub enum Fold {
 /// What the user has chosen to see.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Selection {
-    /// By default, the newest command of `write`, or else the newest command that wrote.
+    /// By default, the newest command of `write`, or else [`Changes::latest`].
     pub scope: Option<Scope>,
     /// The ID of the selected write. By default, a command's first, or the newest of all.
     pub write: Option<u64>,
@@ -39,7 +39,7 @@ pub struct Selection {
 pub struct Changes {
     /// The IDs and the lines of the recent commands, newest first.
     pub commands: Vec<(u64, String)>,
-    /// The newest of them that wrote.
+    /// The newest of them that wrote, tried to, or repeats the line of such a command.
     pub latest: Option<u64>,
     /// `None` if there is no scope and no command has written.
     pub totals: Option<Totals>,
@@ -67,20 +67,34 @@ pub struct Changes {
     pub detail: Option<Detail>,
     /// The processes of the controller manager, the scheduler and the first kubelets.
     pub components: Vec<String>,
-    /// The paused processes that have been sent an event of this scope and have not read it, each with the
-    /// revision of the first.
-    pub waiting: Vec<(String, i64)>,
+    /// Those of them that are kubelets.
+    pub kubelets: Vec<String>,
+    /// The paused processes that have been sent events of this scope and have not read them.
+    pub waiting: Vec<Waiting>,
 }
 
-/// The size of a scope.
+/// A paused process, and the events that wait for it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Waiting {
+    /// Its name.
+    pub process: String,
+    /// Their revisions, in order.
+    pub revisions: Vec<i64>,
+}
+
+/// The size of a scope. A write is one revision, even if that changed several keys.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Totals {
     /// The scope.
     pub scope: Scope,
-    /// The number of keys that the command itself wrote.
+    /// The number of writes of the command itself.
     pub own: usize,
     /// The number of other writes.
     pub caused: usize,
+    /// How many of those also lead back to another command; 0 for [`Scope::Everything`].
+    pub shared: usize,
+    /// The number of writes that changed several keys.
+    pub with_several_keys: usize,
     /// The number of attempts that lost a conflict.
     pub conflicts: usize,
     /// The revision of the first write; 0 if there is none.
@@ -113,6 +127,8 @@ pub struct Cursor {
     pub previous: Option<u64>,
     /// The ID of the write after it.
     pub next: Option<u64>,
+    /// The ID of the last write.
+    pub last: Option<u64>,
 }
 
 /// An object, or a key that holds none.
@@ -201,6 +217,10 @@ pub struct Mark {
     pub origin: Origin,
     /// The revisions of its newest few causes.
     pub causes: Vec<i64>,
+    /// The number of older causes.
+    pub more_causes: usize,
+    /// Whether a paused process has yet to receive it.
+    pub is_waiting: bool,
 }
 
 /// A cause and its effect, as indexes into [`Changes::marks`].
@@ -269,6 +289,8 @@ pub struct Detail {
     pub events: usize,
     /// The reasons of the first of them, such as `Scheduled`.
     pub event_reasons: Vec<String>,
+    /// The paused processes that have yet to receive it.
+    pub unread_by: Vec<String>,
     /// The method and the path, or etcdctl's command; `None` for a server's own work.
     pub request: Option<String>,
     /// The request's trace, unless it has been evicted.

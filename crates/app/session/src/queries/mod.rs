@@ -81,7 +81,7 @@ pub enum Fingerprint {
     Database(storage::FileVersion),
     /// A value becomes readable or unreadable without a write, so this also changes every virtual second.
     Journal {
-        version: (u64, Option<u64>),
+        version: (u64, usize, Option<u64>),
         command: Option<u64>,
         unread: usize,
         second: u64,

@@ -18,7 +18,7 @@ use bytes::Bytes;
 use std::cell::Ref;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
-use trace::Origin;
+use trace::{Origin, Request};
 
 /// Beyond this many changes, the oldest quarter is evicted.
 const MAX_CHANGES: usize = 60_000;
@@ -114,8 +114,9 @@ impl Records {
     }
 
     /// Returns a value that differs whenever the contents do.
-    pub fn version(&self) -> (u64, Option<u64>) {
-        (self.last_id, self.commands.back().map(|command| command.id))
+    pub fn version(&self) -> (u64, usize, Option<u64>) {
+        let attempts = self.commands.iter().filter(|command| command.tried_to_write.get()).count();
+        (self.last_id, attempts, self.commands.back().map(|command| command.id))
     }
 
     fn subject(&mut self, key: &[u8]) -> Rc<Subject> {
@@ -215,9 +216,12 @@ impl<'a> Journal<'a> {
         }
     }
 
-    /// Lists the command of the work in progress, if it has one.
-    pub(crate) fn list_command(self) {
-        self.0.cause().command().into_iter().for_each(|command| self.update(|records| records.list(command)));
+    /// Lists the command that sends a request, if the work in progress has one.
+    pub(crate) fn list_command(self, request: &Request) {
+        if let Some(command) = self.0.cause().command() {
+            command.tried_to_write.update(|tried| tried || request.is_write());
+            self.update(|records| records.list(command));
+        }
     }
 
     /// Empties the list of commands. Their changes remain.

@@ -119,7 +119,7 @@ impl Trace {
     /// Starts a trace and returns its root context.
     pub fn begin(&self, request: Request, client: Client) -> Ctx {
         let (start, writer) = (self.0.now(), self.0.attribution().writer);
-        self.0.journal().list_command();
+        self.0.journal().list_command(&request);
         self.with(|t| {
             t.last_trace_id += 1;
             let id = TraceId(t.last_trace_id);

@@ -121,7 +121,16 @@ fn the_chain_ends_at_a_paused_scheduler_and_continues_when_it_resumes() {
     page.fault(Fault::Pause { process: process() });
     let scope = page.cause(APPLY);
     let pod = page.select(scope, Verb::Created, "Pod").write;
-    assert_eq!(page.changes(Some(scope), None).waiting, [(process(), pod.revision)]);
+    let changes = page.changes(Some(scope), Some(pod.id));
+    let marked = changes.marks.iter().filter(|mark| mark.is_waiting).map(|mark| &mark.write);
+    let (kinds, pods): (Vec<_>, Vec<_>) = marked.map(|w| (&*w.target.kind, w.revision.to_string())).unzip();
+    assert_eq!(kinds, ["Pod"; 3]);
+    let expected = format!("kube-scheduler is paused, and has not received revisions {}.", pods.join(", "));
+    assert_eq!(words::idle(T::default(), &changes, &process(), true), expected);
+    assert_eq!(
+        (changes.detail.unwrap().unread_by, changes.kubelets),
+        (vec![process()], vec!["kubelet@node-1".into()])
+    );
     assert!(page.writes_of(scope).iter().all(|write| write.writer != process() && write.writer != "kubelet"));
     page.fault(Fault::Resume { process: process() });
     page.pass(5);
@@ -173,8 +182,54 @@ fn a_terminal_reports_the_writes_of_its_last_command_only() {
     assert_eq!((line(&mut page, 1), line(&mut page, 2)), (Some(1), None));
     let read = page.cause("kubectl get configmap a");
     assert_eq!(line(&mut page, 1), None);
-    assert_eq!(page.describe(read).trim(), "This command changed no key in this cluster.");
+    assert_eq!(page.describe(read).trim(), "So far, this command has changed no key in this cluster.");
     assert_eq!(page.changes(None, None).totals.unwrap().scope, created);
+}
+
+#[test]
+fn a_failed_or_repeated_command_takes_the_place_of_the_one_that_wrote() {
+    let mut page = cluster();
+    page.cause(APPLY);
+    for line in [APPLY, "kubectl delete configmap absent", "etcdctl del /absent"] {
+        let scope = page.cause(line);
+        let totals = page.changes(None, None).totals.unwrap();
+        assert_eq!((totals.scope, totals.own, totals.caused), (scope, 0, 0), "{line}");
+    }
+}
+
+#[test]
+fn a_revision_with_several_keys_is_one_write() {
+    let mut page = Page::new(Config { kube: false, ..Config::default() }, 1);
+    page.cause("etcdctl put /a 1; etcdctl put /b 1; etcdctl put /c 1");
+    let scope = page.cause("etcdctl del --prefix /");
+    let expected = "1 write, and none in response · 1 write changed several keys";
+    assert_eq!((page.describe(scope).lines().next(), page.writes_of(scope).len()), (Some(expected), 3));
+}
+
+#[test]
+fn the_writes_that_follow_from_two_commands_are_counted_as_shared() {
+    let mut page = cluster();
+    page.fault(Fault::Pause { process: "kube-controller-manager".into() });
+    page.cause("kubectl create deployment web --image=nginx");
+    let scope = page.cause("kubectl annotate deployment web a=b");
+    page.fault(Fault::Resume { process: "kube-controller-manager".into() });
+    page.pass(5);
+    let totals = page.changes(Some(scope), None).totals.unwrap();
+    assert!(totals.caused > 10 && totals.shared == totals.caused, "{totals:?}");
+}
+
+#[test]
+fn the_diffs_of_a_pod_name_the_condition_and_the_phase() {
+    let mut page = cluster();
+    let scope = page.cause("kubectl run a --image=nginx");
+    let writes = page.writes_of(scope);
+    let ids = writes.iter().filter(|w| w.writer == "kubelet" && w.target.kind == "Pod").map(|w| w.id);
+    let diffs: Vec<_> =
+        ids.map(|id| page.changes(Some(scope), Some(id)).detail.unwrap().comparison.unwrap()).collect();
+    assert!(lines(&diffs[0]).iter().all(|line| line.starts_with('+')), "{:#?}", lines(&diffs[0]));
+    let Comparison::Diff(sandbox) = &diffs[1] else { panic!("{diffs:?}") };
+    assert_eq!(sandbox.lines[2].text.trim(), "- type: PodReadyToStartContainers");
+    assert_eq!(lines(&diffs[2])[..2], ["-phase: Pending", "+phase: Running"]);
 }
 
 #[test]
@@ -184,5 +239,6 @@ fn the_generation_is_in_the_diff_but_not_in_the_headline() {
     let scope = page.cause("kubectl scale deployment web --replicas=2");
     let detail = page.select(scope, Verb::Scaled, "Deployment");
     assert_eq!(words::headline(T::default(), &detail), "kubectl changed spec.replicas of Deployment web");
-    assert!(lines(&detail.comparison.unwrap()).contains(&"+generation: 2".into()));
+    let expected = ["-replicas: 1", "+replicas: 2", "-generation: 1", "+generation: 2"];
+    assert_eq!(lines(&detail.comparison.unwrap()), expected);
 }
