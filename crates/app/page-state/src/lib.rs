@@ -8,6 +8,7 @@
 pub mod api_server;
 pub mod bytes;
 pub mod changes;
+pub mod changes_arrow;
 pub mod cluster_changes;
 pub mod course;
 pub mod diagram;

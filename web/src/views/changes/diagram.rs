@@ -6,6 +6,7 @@ use yew::prelude::*;
 use crate::actions::changes;
 use crate::state::Ptr;
 use crate::state::changes::ChangesAction;
+use crate::state::changes_arrow::{Curve, Point};
 use crate::ui::Ui;
 
 /// The width of the rows' labels and the margin after the last column, in px.
@@ -14,8 +15,6 @@ const MARGIN: i32 = 16;
 /// The height of the revisions and of a row, in px.
 const HEAD: i32 = 22;
 const ROW: i32 = 30;
-/// The distance from the centre of a mark at which an arrow starts or ends, in px.
-const CLEARANCE: f64 = 12.0;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -37,7 +36,7 @@ impl Grid {
         column as i32 * self.column + self.column / 2
     }
 
-    fn centre(self, mark: &Mark) -> (f64, f64) {
+    fn centre(self, mark: &Mark) -> Point {
         (self.x(mark.column).into(), (HEAD + mark.lane as i32 * ROW + ROW / 2).into())
     }
 }
@@ -51,6 +50,7 @@ pub fn diagram(Props { ui, changes, width }: &Props) -> Html {
     let grid =
         Grid { labels, column: ((width - labels - MARGIN) / count.max(1)).clamp(digits.max(3) * 7 + 3, 64) };
     let current = changes.marks.iter().find(|mark| Some(mark.write.id) == selected).map(|mark| mark.column);
+    let centres: Vec<_> = changes.marks.iter().map(|mark| grid.centre(mark)).collect();
     let style = format!(
         "--labels:{}px;--track:{}px;--column:{}px;--row:{ROW}px;--head:{HEAD}px",
         grid.labels,
@@ -86,7 +86,7 @@ pub fn diagram(Props { ui, changes, width }: &Props) -> Html {
                         </div>
                     </div>
                 }
-                <svg aria-hidden="true">{ for changes.arrows.iter().map(|a| arrow(changes, grid, a)) }</svg>
+                <svg aria-hidden="true">{ for changes.arrows.iter().map(|a| arrow(&centres, a)) }</svg>
             </div>
         </div>
     }
@@ -136,21 +136,9 @@ fn write(ui: &Ui, changes: &Changes, grid: Grid, mark: &Mark, selected: bool) ->
     }
 }
 
-/// Renders a straight arrow, or an arc where that would be too short or pass through other marks of the row.
-fn arrow(changes: &Changes, grid: Grid, arrow: &Arrow) -> Html {
-    let (from, to) = (&changes.marks[arrow.from], &changes.marks[arrow.to]);
-    let ((x1, y1), (x2, y2)) = (grid.centre(from), grid.centre(to));
-    let between = &changes.marks[arrow.from + 1..arrow.to];
-    let blocked =
-        from.lane == to.lane && (x2 - x1 < 3.0 * CLEARANCE || between.iter().any(|m| m.lane == to.lane));
-    let (cx, cy) =
-        (f64::midpoint(x1, x2), f64::midpoint(y1, y2) - if blocked { f64::from(ROW) } else { 0.0 });
-    let trim = |x: f64, y: f64| {
-        let share = CLEARANCE / (cx - x).hypot(cy - y);
-        (x + (cx - x) * share, y + (cy - y) * share)
-    };
-    let ((sx, sy), (ex, ey)) = (trim(x1, y1), trim(x2, y2));
-    let angle = (y2 - cy).atan2(x2 - cx).to_degrees();
+fn arrow(centres: &[Point], arrow: &Arrow) -> Html {
+    let curve = Curve::between(centres[arrow.from], centres[arrow.to], centres, HEAD.into());
+    let (Curve { start: (sx, sy), control: (cx, cy), end: (ex, ey) }, angle) = (curve, curve.heading());
     html! {
         <g class={if arrow.is_effect { "effect" } else { "cause" }}>
             <path d={format!("M{sx:.1} {sy:.1}Q{cx:.1} {cy:.1} {ex:.1} {ey:.1}")} />
