@@ -2,7 +2,7 @@
 //!
 //! Memory is bounded. Over budget, the recorder evicts the payloads of the oldest traces and then the traces
 //! themselves, so the most recent requests stay complete during a bulk load. Before that, it evicts the components'
-//! requests that are not effects of the latest commands.
+//! requests that are not effects of the latest commands, and then the later effects of each.
 //!
 //! Stepping and breakpoints stop when a stage is *passed*, normally at the end of its span. At that point its
 //! attributes and output are recorded and the next stage has not run.
@@ -28,6 +28,8 @@ const BUDGET: usize = 48 << 20;
 const MIN_TRACES: usize = 8;
 /// The number of recent traces that are not evicted in favour of older ones.
 const RECENT_TRACES: u64 = 512;
+/// The number of a command's first effects that are preferred to its later ones.
+const FIRST_EFFECTS: usize = 100;
 /// The estimated size of a trace or span record without its attributes and payloads.
 const RECORD_COST: usize = 256;
 /// The estimated size of an attribute and its strings.
@@ -302,14 +304,21 @@ impl TraceState {
             return;
         }
         let (recent, oldest_kept) = (self.last_trace_id.saturating_sub(RECENT_TRACES), self.oldest_kept);
-        self.traces.retain(|record| {
-            let is_kept = record.client.is_user() || record.effect_of.is_some_and(|id| id >= oldest_kept);
-            let evicts = self.cost > BUDGET / 4 * 3 && record.id.0 < recent && !is_kept && !record.is_open();
-            self.cost -= if evicts { record.cost.min(self.cost) } else { 0 };
-            !evicts
-        });
-        if self.cost <= BUDGET / 4 * 3 {
-            return;
+        for kept_effects in [usize::MAX, FIRST_EFFECTS] {
+            let mut seen = BTreeMap::<u64, usize>::new();
+            self.traces.retain(|record| {
+                let is_kept = match record.effect_of.filter(|command| *command >= oldest_kept) {
+                    Some(command) => *seen.entry(command).and_modify(|n| *n += 1).or_default() < kept_effects,
+                    None => record.client.is_user(),
+                };
+                let is_recent = record.id.0 >= recent || record.is_open();
+                let evicts = self.cost > BUDGET / 4 * 3 && !is_recent && !is_kept;
+                self.cost -= if evicts { record.cost.min(self.cost) } else { 0 };
+                !evicts
+            });
+            if self.cost <= BUDGET / 4 * 3 {
+                return;
+            }
         }
         let evictable = self.traces.len().saturating_sub(MIN_TRACES);
         for record in self.traces.iter_mut().take(evictable) {
