@@ -3,7 +3,7 @@
 //! `cargo bench -p etcdscope-bench -- PODS` also measures the memory used by that many Pods.
 
 use sim::Detail;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 use workload::{CLIENTS, create, create_secrets, encrypting_world, rollout, rollout_world, world};
 
 /// Returns the result of `work` and its wall time in milliseconds.
@@ -23,6 +23,20 @@ fn resident() -> Option<f64> {
 fn main() {
     let (_, ms) = time(|| world(true, Detail::Full));
     println!("a cluster ready for commands, natively, ms\t{ms:.0}\t300");
+
+    // First, while the allocator has no freed memory to hide growth in.
+    let idle = world(true, Detail::Full);
+    let after = |hours: u64| {
+        idle.sim().run_until_time(sim::Time::default() + Duration::from_secs(hours * 3600));
+        resident()
+    };
+    if let (Some(early), Some(late)) = (after(6), after(24)) {
+        println!(
+            "memory of an idle cluster after 24 virtual hours, multiple of that after 6\t{:.2}\t1.1",
+            late / early
+        );
+    }
+    drop(idle);
 
     let w = world(false, Detail::Full);
     let (_, ms) = time(|| create(&w, 0, 1, 500));
