@@ -150,7 +150,7 @@ fn has_moved_item(old: &Json, new: &Json) -> bool {
         }),
         (Json::Arr(old), Json::Arr(new)) => old.iter().zip(new).filter(|(a, b)| a != b).any(|(a, b)| {
             let is_other = ["name", "type"].iter().any(|field| a.get(field) != b.get(field));
-            is_other || new.contains(a) || old.contains(b) || has_moved_item(a, b)
+            is_other || old.len() != new.len() || new.contains(a) || old.contains(b) || has_moved_item(a, b)
         }),
         _ => false,
     }

@@ -4,7 +4,13 @@ use super::{MAX_LINE_CHARS, pairs, shorten};
 use apimachinery::json::{Json, Map, PathElem, append_path};
 use apimachinery::yaml;
 use protocol::explanation::{Diff, DiffLine, LineKind};
+use similar::DiffTag;
+use similar::algorithms::{Capture, Replace, myers};
 use std::collections::BTreeSet;
+use std::ops::Range;
+
+/// Beyond this many lines between its first change and its last, a text is shown as replaced: aligning is quadratic.
+const MAX_ALIGNED: usize = 4000;
 
 /// A value in the old object and in the new one; `None` where it is absent.
 pub(super) type Sides<'a> = [Option<&'a Json>; 2];
@@ -122,6 +128,8 @@ impl Differ {
             let text =
                 at.yaml(Json::Obj(label.map(|(k, v)| (k.to_owned(), v.clone())).into_iter().collect()));
             let text = text.strip_suffix(" {}\n").filter(|_| label.is_none()).unwrap_or(&text);
+            // A dash alone would look like the sign of a removed line.
+            let text = if text == "-" && kind == LineKind::Context { "- …" } else { text };
             text.lines().map(|line| inner.as_ref().unwrap_or(at).line(kind, line)).collect()
         });
     }
@@ -144,9 +152,19 @@ impl Differ {
     fn items(&mut self, at: &Place, sides: Sides) {
         let [old, new] = sides.map(|side| side.and_then(Json::as_arr).map_or(&[][..], Vec::as_slice));
         let indent = at.indent + if at.key.is_none() { 2 } else { 0 };
-        for (i, j) in pairs::of(old, new) {
+        let mut last_change = None;
+        for (number, (i, j)) in pairs::of(old, new).into_iter().enumerate() {
+            let items = [i.map(|i| &old[i]), j.map(|j| &new[j])];
+            if items[0] == items[1] {
+                continue;
+            }
             let step = PathElem::Index(j.or(i).unwrap_or_default());
-            self.value(&at.child(&step, indent), [i.map(|i| &old[i]), j.map(|j| &new[j])]);
+            let item = at.child(&step, indent);
+            // Without this line, an item that moved would seem to be replaced by itself.
+            if last_change.replace(number).is_some_and(|last| last + 1 < number) {
+                self.push(|| vec![item.line(LineKind::Context, "…")]);
+            }
+            self.value(&item, items);
         }
     }
 }
@@ -161,16 +179,36 @@ fn label(sides: Sides<'_>) -> Option<(&str, &Json)> {
     })
 }
 
-/// Returns the lines of a leaf that changed. Of a text with several lines, those that both sides have are left out.
+/// Returns the lines of a leaf that changed. In a text, each change follows the unchanged line before it.
 fn leaf(at: &Place, sides: Sides) -> Vec<DiffLine> {
     let texts = sides.map(|side| side.map(|value| at.yaml(value.clone())).unwrap_or_default());
-    let [old, new] = [0, 1].map(|side| texts[side].lines().collect::<BTreeSet<_>>());
-    // If only the order of the lines changed, all are shown.
-    let is_common = |line: &&str| old != new && old.contains(line) && new.contains(line);
-    let mut lines: Vec<_> =
-        texts[1].lines().take(1).filter(is_common).map(|line| at.line(LineKind::Context, line)).collect();
-    for (kind, text) in [LineKind::Removed, LineKind::Added].into_iter().zip(&texts) {
-        lines.extend(text.lines().filter(|line| !is_common(line)).map(|line| at.line(kind, line)));
+    let [old, new] = [0, 1].map(|side| texts[side].lines().collect::<Vec<_>>());
+    let (mut lines, mut end) = (Vec::new(), 0);
+    for (removed, added) in edits(&old, &new) {
+        let context = match &old[end..removed.start] {
+            [key, _, _, .., last] if end == 0 => vec![*key, "  …", *last],
+            [_, _, .., last] if end > 0 => vec!["  …", *last],
+            all => all.to_vec(),
+        };
+        end = removed.end;
+        lines.extend(context.iter().map(|line| at.line(LineKind::Context, line)));
+        lines.extend(old[removed].iter().map(|line| at.line(LineKind::Removed, line)));
+        lines.extend(new[added].iter().map(|line| at.line(LineKind::Added, line)));
     }
     lines
+}
+
+/// Returns the ranges of old lines and the ranges of new lines that replace them.
+fn edits(old: &[&str], new: &[&str]) -> Vec<(Range<usize>, Range<usize>)> {
+    let start = old.iter().zip(new).take_while(|(a, b)| a == b).count();
+    let same_end =
+        old[start..].iter().rev().zip(new[start..].iter().rev()).take_while(|(a, b)| a == b).count();
+    let (removed, added) = (start..old.len() - same_end, start..new.len() - same_end);
+    if removed.len() + added.len() > MAX_ALIGNED {
+        return vec![(removed, added)];
+    }
+    let mut hook = Replace::new(Capture::new());
+    let Ok(()) = myers::diff(&mut hook, old, removed, new, added);
+    let changes = hook.into_inner().into_ops().into_iter().filter(|op| op.tag() != DiffTag::Equal);
+    changes.map(|op| (op.old_range(), op.new_range())).collect()
 }

@@ -130,6 +130,7 @@ mod tests {
             " conditions:",
             "+- type: Init",
             "+  status: c",
+            " …",
             " - type: Ready",
             "-  status: b",
             "+  status: d",
@@ -140,20 +141,22 @@ mod tests {
     #[test]
     fn items_without_a_name_are_compared_by_value_and_then_by_position() {
         assert_eq!(compare("l: [a, b, c]", "l: [b, c]"), [" l:", "-- a"]);
-        assert_eq!(compare("l: [a, b]", "l: [b, a]"), [" l:", "-- a", "+- a"]);
+        assert_eq!(compare("l: [a, b]", "l: [b, a]"), [" l:", "-- a", " …", "+- a"]);
         assert_eq!(
             compare("l: [{k: 1, v: 2}]", "l: [{k: 1, v: 3}]"),
             [" l:", " - k: 1", "-  v: 2", "+  v: 3"]
         );
-        assert_eq!(compare("l: [{v: 2}]", "l: [{v: 3}]"), [" l:", " -", "-  v: 2", "+  v: 3"]);
-        assert_eq!(compare("l: [[1]]", "l: [[1, 2]]"), [" l:", " -", "+  - 2"]);
+        assert_eq!(compare("l: [{v: 2}]", "l: [{v: 3}]"), [" l:", " - …", "-  v: 2", "+  v: 3"]);
+        assert_eq!(compare("l: [[1]]", "l: [[1, 2]]"), [" l:", " - …", "+  - 2"]);
+        assert_eq!(compare("l: [{v: 1}, {v: 2}]", "l: [{v: 3}]"), [" l:", "-- v: 1", "-- v: 2", "+- v: 3"]);
         assert_eq!(compare("l: a", "l: [a]"), ["-l: a", "+l:", "+- a"]);
     }
 
     #[test]
     fn only_the_changed_lines_of_a_text_are_shown() {
-        assert_eq!(compare(r#"t: "a\nb\nc""#, r#"t: "a\nx\nc""#), [" t: |-", "-  b", "+  x"]);
-        assert_eq!(compare(r#"t: "a\nb""#, r#"t: "b\na""#).len(), 6);
+        assert_eq!(compare(r#"t: "a\nb\nc""#, r#"t: "a\nx\nc""#), [" t: |-", "   a", "-  b", "+  x"]);
+        let swapped = compare(r#"t: "yes\nbob\n1\n2\nno\nann""#, r#"t: "yes\nann\n1\n2\nno\nbob""#);
+        assert_eq!(swapped, [" t: |-", "   yes", "-  bob", "+  ann", "   …", "   no", "-  ann", "+  bob"]);
     }
 
     #[test]

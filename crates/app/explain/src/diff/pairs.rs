@@ -12,7 +12,7 @@ pub(super) fn identity(item: &Json) -> Option<(&'static str, &str)> {
 }
 
 /// Pairs items that have the same identity or are equal. Between those, items without an identity are paired by
-/// position. Both lists keep their order, so an item that moved is removed and added. Takes O(n log n) time.
+/// position if there are equally many. Both lists keep their order, so an item that moved is removed and added.
 pub(super) fn of(old: &[Json], new: &[Json]) -> Vec<Pair> {
     let key = |item: &Json| match identity(item) {
         Some((field, value)) => (field, value.to_owned()),
@@ -30,7 +30,7 @@ pub(super) fn of(old: &[Json], new: &[Json]) -> Vec<Pair> {
     }
     let (mut pairs, mut i, mut j) = (Vec::new(), 0, 0);
     for (old_end, new_end) in anchors.into_iter().chain([(old.len(), new.len())]) {
-        while i < old_end && j < new_end && identity(&old[i]).or(identity(&new[j])).is_none() {
+        while i < old_end && old_end - i == new_end - j && identity(&old[i]).or(identity(&new[j])).is_none() {
             pairs.push((Some(i), Some(j)));
             (i, j) = (i + 1, j + 1);
         }
