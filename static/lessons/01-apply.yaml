@@ -1,372 +1,182 @@
 format: 1
 id: apply
-title: {en: What kubectl apply sends, ko: kubectl apply 명령이 보내는 요청, ja: kubectl applyが送るリクエスト}
+title: {en: What kubectl apply does, ko: kubectl apply 명령이 하는 일, ja: kubectl applyが行うこと}
 track: storage
-minutes: 10
+minutes: 5
 question:
-  en: Does kube-apiserver receive and store exactly the YAML that you wrote?
-  ko: 직접 쓴 YAML이 그대로 kube-apiserver에 도착하고 저장될까요?
-  ja: 自分で書いたYAMLは、そのままkube-apiserverに届き、保存されるでしょうか。
-world: {}
+  en: Does etcd store exactly what you wrote in your file?
+  ko: 파일에 쓴 내용이 그대로 etcd에 저장될까요?
+  ja: ファイルに書いた内容は、そのままetcdに保存されるでしょうか。
+world: {members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
 files:
-  "~/dnsutils.yaml": |
+  ~/pod.yaml: |
     apiVersion: v1
     kind: Pod
     metadata:
-      name: dnsutils
-      namespace: default
+      name: web
       labels:
-        app: dnsutils
+        app: web
         tier: test
     spec:
       containers:
-      - name: dnsutils
-        image: registry.k8s.io/e2e-test-images/agnhost:2.39
-        command: ["sleep", "3600"]
+      - name: web
+        image: nginx:1.29
+setup:
+- kubectl create serviceaccount default
 steps:
-# 1: the first apply
-- text:
-    en: >-
-      `dnsutils.yaml` is the *manifest* of a Pod that does not exist yet.
-      kubectl reads it and sends HTTP requests to kube-apiserver. Answer the question, then apply the file.
-    ko: >-
-      `dnsutils.yaml` 파일은 아직 존재하지 않는 파드의 *매니페스트*(manifest)입니다.
-      kubectl은 이 파일을 읽고 kube-apiserver에 HTTP 요청을 보냅니다. 질문에 답한 다음 파일을 적용해 보세요.
-    ja: "`dnsutils.yaml`は、まだ存在しないPodの*マニフェスト*(manifest)です。kubectlはこのファイルを読み込み、kube-apiserverにHTTPリクエストを送ります。質問に答えてから、ファイルを適用してください。"
-  stage: {view: overview, open: ~/dnsutils.yaml}
-  predict:
-    question:
-      en: You run `kubectl apply -f dnsutils.yaml` for the first time. Which requests does kubectl send for this Pod?
-      ko: "`kubectl apply -f dnsutils.yaml` 명령을 처음 실행하면 kubectl은 이 파드에 대해 어떤 요청을 보낼까요?"
-      ja: "`kubectl apply -f dnsutils.yaml`を初めて実行すると、kubectlはこのPodについてどのリクエストを送るでしょうか。"
-    options:
-    - en: A GET, then a POST of JSON with an annotation that is not in the file
-      ko: GET, 그다음 POST(본문은 JSON, 파일에 없는 어노테이션이 붙음)
-      ja: GETの次にPOST(ボディはJSONで、ファイルにないアノテーション付き)
-    - en: One POST with the YAML
-      ko: POST 1건(본문은 YAML)
-      ja: POSTが1件(ボディはYAML)
-    - en: One PUT that creates or replaces the Pod
-      ko: PUT 1건(없으면 생성, 있으면 교체)
-      ja: PUTが1件(なければ作成し、あれば置き換える)
-    - en: One PATCH
-      ko: PATCH 1건
-      ja: PATCHが1件
-    right: 1
-    why:
-      en: >-
-        kubectl first sends a GET to check whether the Pod exists.
-        The response is 404, so it sends a POST. `kubectl apply --server-side` sends a single PATCH instead.
-      ko: >-
-        kubectl은 먼저 GET 요청으로 파드가 있는지 확인하고, 404 응답을 받으면 POST 요청을 보냅니다.
-        PATCH 요청 1건만 보내는 것은 `kubectl apply --server-side` 명령입니다.
-      ja: kubectlはまずGETでPodの有無を確認し、404が返るとPOSTを送ります。PATCHを1件だけ送るのは`kubectl apply --server-side`です。
-  type: kubectl apply -f dnsutils.yaml
-  goals:
-  - text:
-      en: Create `dnsutils` with `kubectl apply`
-      ko: "`kubectl apply` 명령으로 `dnsutils` 파드 생성"
-      ja: "`kubectl apply`で`dnsutils`を作成する"
-    cel: >-
-      requests.exists(r, r.verb == "GET" && r.name == "dnsutils" && r.code == 404)
-      && requests.exists(r, r.verb == "POST" && r.resource == "pods" && r.code == 201)
-      && "kubectl.kubernetes.io/last-applied-configuration" in object("pods", "default", "dnsutils").metadata.annotations
-    unmet:
-      en: "`kubectl apply` has not created the Pod. If you created it with another command, delete it first."
-      ko: "`kubectl apply` 명령으로 생성한 파드가 없습니다. 다른 명령으로 생성했다면 먼저 삭제하세요."
-      ja: "`kubectl apply`で作成したPodがありません。別のコマンドで作成した場合は、先に削除してください。"
+- title: {en: "How does a Pod get into etcd?", ko: "파드는 어떻게 etcd까지 갈까요?", ja: Podがetcdに届くまで}
+  text:
+    en: kubectl sends a request to kube-apiserver, the program through which all objects are read and written. Each numbered box is one *phase* of handling that request.
+    ko: kubectl은 kube-apiserver에 요청을 보냅니다. 모든 오브젝트의 읽기와 쓰기는 이 프로그램을 거칩니다. 번호가 붙은 상자는 요청을 처리하는 각 *단계*입니다.
+    ja: kubectlは、kube-apiserverにリクエストを送ります。オブジェクトの読み書きは、すべてこのプログラムを通ります。番号付きのボックスは、リクエストを処理する各*フェーズ*です。
+  stage: {view: overview, open: ~/pod.yaml}
+  actions:
+  - run: kubectl apply -f pod.yaml
+    cel: '"kubectl.kubernetes.io/last-applied-configuration" in object("pods", "default", "web").metadata.annotations'
+  - step: key
+    text:
+      en: Follow the request until the Pod has a key
+      ko: 파드의 키가 정해질 때까지 요청을 따라가세요
+      ja: Podのキーが決まるまで、リクエストを追ってください
+  - find: {phase: store}
+    text:
+      en: Select the phase in which the write gets its revision
+      ko: 이 쓰기가 리비전을 받는 단계를 선택하세요
+      ja: この書き込みにリビジョンが付くフェーズを選択してください
+    hints:
+    - en: Revisions are counted by etcd, in its last phase.
+      ko: 리비전은 etcd가 마지막 단계에서 매깁니다.
+      ja: リビジョンは、etcdが最後のフェーズで付けます。
   after:
     en: >-
-      `kubectl apply` checks whether the object exists.
-      If it does not, kubectl sends it as JSON, with a copy of your manifest in an annotation.
-    ko: >-
-      `kubectl apply` 명령은 오브젝트가 있는지 먼저 확인합니다.
-      없으면 매니페스트의 사본을 어노테이션에 담아 JSON으로 보냅니다.
-    ja: "`kubectl apply`は、まずオブジェクトの有無を確認します。存在しなければ、マニフェストのコピーをアノテーションに入れ、JSONで送ります。"
-  hints:
-  - en: Run the command from the question.
-    ko: 질문에 나온 명령을 실행하세요.
-    ja: 質問にあるコマンドを実行してください。
-  - en: If the Pod exists but the goal is not met, run `kubectl delete pod dnsutils` and try again.
-    ko: 파드가 있는데도 목표가 달성되지 않으면 `kubectl delete pod dnsutils` 명령으로 삭제하고 다시 시도하세요.
-    ja: Podがあるのに目標が未達成の場合は、`kubectl delete pod dnsutils`で削除してからやり直してください。
-  - en: "`kubectl apply -f dnsutils.yaml`"
-    ko: "`kubectl apply -f dnsutils.yaml`"
-    ja: "`kubectl apply -f dnsutils.yaml`"
-# 2: the body of the POST
-- text:
-    en: >-
-      The Overview shows the POST at the `HTTP` *stage*, where kube-apiserver receives it.
-      The body is JSON, not YAML. Find the `last-applied-configuration` annotation in it: a copy of your manifest, which kubectl uses at the next apply.
-    ko: >-
-      ‘개요’ 보기에 kube-apiserver가 POST 요청을 받는 `HTTP` *단계*(stage)가 표시됩니다. 본문은 YAML이 아니라 JSON입니다.
-      본문에서 `last-applied-configuration` 어노테이션을 찾아보세요.
-      kubectl이 다음에 적용할 때 사용하는 매니페스트의 사본입니다.
-    ja: 「概要」ビューに、kube-apiserverがPOSTを受け取る`HTTP`*ステージ*(stage)が表示されています。ボディはYAMLではなくJSONです。その中から`last-applied-configuration`アノテーションを探してください。kubectlが次回の適用時に使う、マニフェストのコピーです。
-  stage: {view: overview, stage: http, field: metadata.annotations}
-# 3: fields that kube-apiserver adds
-- text:
-    en: >-
-      kube-apiserver adds fields to the Pod before storing it. For example, your manifest does not set `spec.dnsPolicy`.
-      Print its stored value in the terminal.
-    ko: >-
-      kube-apiserver는 파드를 저장하기 전에 필드를 추가합니다. 예를 들어 매니페스트에는 `spec.dnsPolicy` 필드가 없습니다.
-      이 필드에 저장된 값을 터미널에 출력해 보세요.
-    ja: kube-apiserverは、Podを保存する前にフィールドを追加します。たとえば、マニフェストでは`spec.dnsPolicy`を指定していません。このフィールドに保存された値をターミナルに出力してください。
-  stage: {view: overview, stage: default, field: spec.dnsPolicy}
-  remember: {seen: 'commands.filter(c, c.output.contains(object("pods", "default", "dnsutils").spec.dnsPolicy)).size()'}
-  goals:
-  - text:
-      en: Print the stored value of `dnsPolicy`
-      ko: 저장된 `dnsPolicy` 값 출력
-      ja: 保存された`dnsPolicy`の値を出力する
-    cel: commands.filter(c, c.output.contains(object("pods", "default", "dnsutils").spec.dnsPolicy)).size() > was.seen
-    unmet:
-      en: No command has printed it. It is in neither the manifest nor the annotation.
-      ko: 아직 이 값을 출력하지 않았습니다. 이 값은 매니페스트에도 어노테이션에도 없습니다.
-      ja: この値はまだ出力されていません。マニフェストにもアノテーションにもない値です。
+      kubectl never talks to etcd.
+      kube-apiserver chose the key and made the bytes, and etcd stored them at revision {key("/registry/pods/default/web").create_revision}.
+      Later lessons explain the other boxes.
+    ko: kubectl은 etcd와 직접 통신하지 않습니다. kube-apiserver가 키를 정하고 바이트를 만들었으며, etcd가 이를 리비전 {key("/registry/pods/default/web").create_revision}에 저장했습니다. 다른 상자는 이후 실습에서 다룹니다.
+    ja: kubectlは、etcdと直接通信しません。kube-apiserverがキーを決めてバイト列を作り、etcdがそれをリビジョン{key("/registry/pods/default/web").create_revision}で保存しました。ほかのボックスは、後のレッスンで扱います。
+- title: {en: "What is added to your file?", ko: "파일 내용에 무엇이 더해질까요?", ja: ファイルの内容に加わるもの}
+  text:
+    en: Your file sets only a few fields, such as `name` and `image`. The stored Pod has many more.
+    ko: 파일에는 `name`, `image` 등 몇 개의 필드만 있습니다. 저장된 파드에는 필드가 훨씬 많습니다.
+    ja: ファイルで指定したフィールドは、`name`や`image`など数個だけです。保存されたPodには、もっと多くのフィールドがあります。
+  stage: {view: overview, phase: request}
+  actions:
+  - find: {phase: admission}
+    text:
+      en: Select the phase in which the Pod gains them
+      ko: 파드에 필드가 늘어나는 단계를 선택하세요
+      ja: Podのフィールドが増えるフェーズを選択してください
+    hints:
+    - en: The small line in each box says what happened there.
+      ko: 각 상자의 작은 글씨가 그 단계에서 일어난 일입니다.
+      ja: 各ボックスの小さな文字が、そこで起きたことを示しています。
   after:
-    en: >-
-      kube-apiserver stores more than it receives.
-      The `default`, `mutate` and `strategy` stages add fields that the manifest omits.
-    ko: >-
-      kube-apiserver는 받은 것보다 많은 필드를 저장합니다.
-      매니페스트에서 생략한 필드는 `default`, `mutate`, `strategy` 단계에서 추가됩니다.
-    ja: kube-apiserverは、受け取ったものより多くのフィールドを保存します。マニフェストで省略したフィールドは、`default`、`mutate`、`strategy`の各ステージで追加されます。
-  hints:
-  - en: Read the Pod from the cluster, not from the file.
-    ko: 파일이 아니라 클러스터에서 파드를 조회하세요.
-    ja: ファイルではなく、クラスターからPodを取得してください。
-  - en: "`kubectl get` with `-o yaml` prints the whole object."
-    ko: "`kubectl get` 명령에 `-o yaml` 플래그를 주면 오브젝트 전체가 출력됩니다."
-    ja: "`kubectl get`に`-o yaml`を付けると、オブジェクト全体が出力されます。"
-  - en: Run `kubectl get pod dnsutils -o yaml` and look in `spec`.
-    ko: "`kubectl get pod dnsutils -o yaml` 명령을 실행하고 `spec` 필드를 확인하세요."
-    ja: "`kubectl get pod dnsutils -o yaml`を実行し、`spec`を確認してください。"
-# 4: the same file again
-- text:
-    en: The Pod now exists. Apply the manifest again without changing it.
-    ko: 이제 파드가 존재합니다. 매니페스트를 수정하지 말고 다시 적용해 보세요.
-    ja: Podはすでに存在します。マニフェストを変更せずに、もう一度適用してください。
+    en: In *admission*, kube-apiserver fills in what you left out, and checks the result. The lines with `+` were not in your file.
+    ko: "*어드미션* 단계에서 kube-apiserver는 생략된 필드를 채우고 그 결과를 검사합니다. `+` 표시가 있는 줄은 파일에 없던 내용입니다."
+    ja: "*アドミッション*では、kube-apiserverが省略されたフィールドを補い、その結果を検査します。`+`の行は、ファイルになかった内容です。"
+- title: {en: "What if you apply it again?", ko: "한 번 더 적용하면 어떻게 될까요?", ja: もう一度適用すると}
+  text:
+    en: The Pod exists now, and `pod.yaml` is the same as before.
+    ko: 이제 파드가 있고, `pod.yaml` 파일은 그대로입니다.
+    ja: Podはすでに存在し、`pod.yaml`は先ほどのままです。
   stage: {view: overview}
   predict:
     question:
-      en: Which requests does kubectl send for this Pod now?
-      ko: 이번에는 kubectl이 이 파드에 대해 어떤 요청을 보낼까요?
-      ja: 今度は、kubectlはこのPodについてどのリクエストを送るでしょうか。
+      en: Will etcd get a new revision of the Pod?
+      ko: etcd에 파드의 새 리비전이 생길까요?
+      ja: etcdに、Podの新しいリビジョンは作られるでしょうか。
     options:
-    - {en: The same GET and POST, ko: 처음과 같은 GET과 POST, ja: 最初と同じGETとPOST}
-    - {en: Only a GET, ko: GET만, ja: GETだけ}
-    - {en: A PUT with the whole Pod, ko: 파드 전체를 담은 PUT, ja: Pod全体を含むPUT}
-    - {en: "None, because the file has not changed", ko: 파일이 그대로이므로 보내지 않음, ja: ファイルが同じため何も送らない}
-    right: 2
+    - {en: "No, kubectl only reads it", ko: 읽기만 하므로 생기지 않음, ja: kubectlは読み込むだけで、作られない}
+    - {en: "No, kubectl reports an error", ko: 오류가 나서 생기지 않음, ja: エラーになり、作られない}
+    - {en: "Yes, every apply is a write", ko: 적용할 때마다 생김, ja: 適用するたびに作られる}
+    right: 1
     why:
-      en: kubectl compares the manifest with the object that the GET returns. There is no difference, so it sends no write.
-      ko: kubectl은 GET 요청으로 받은 오브젝트를 매니페스트와 비교합니다. 차이가 없으므로 쓰기 요청은 보내지 않습니다.
-      ja: kubectlは、GETで取得したオブジェクトとマニフェストを比較します。差分がないため、書き込みリクエストは送りません。
-  type: kubectl apply -f dnsutils.yaml
-  remember: {unchanged: 'commands.filter(c, c.output.contains("pod/dnsutils unchanged")).size()'}
-  goals:
-  - text:
-      en: Apply the unchanged manifest again
-      ko: 수정하지 않은 매니페스트 다시 적용
-      ja: 変更していないマニフェストを再適用する
-    cel: commands.filter(c, c.output.contains("pod/dnsutils unchanged")).size() > was.unchanged
+      en: kubectl first reads the stored Pod, with a request called GET, and compares it with your file.
+      ko: kubectl은 먼저 GET이라는 요청으로 저장된 파드를 읽어 파일과 비교합니다.
+      ja: kubectlは、まずGETというリクエストで保存済みのPodを読み込み、ファイルと比較します。
+  actions:
+  - goal: new_commands.exists(c, c.output.contains("pod/web unchanged"))
+    text:
+      en: Type the command that applies `pod.yaml` into the terminal, and press Enter
+      ko: "`pod.yaml` 파일을 적용하는 명령을 터미널에 입력하고 Enter 키를 누르세요"
+      ja: "`pod.yaml`を適用するコマンドをターミナルに入力し、Enterキーを押してください"
     unmet:
-      en: kubectl has not printed `pod/dnsutils unchanged` in this step.
-      ko: 아직 `pod/dnsutils unchanged` 메시지가 새로 출력되지 않았습니다.
-      ja: このステップでは、`pod/dnsutils unchanged`がまだ出力されていません。
+      en: kubectl must print `unchanged`. If it prints `configured`, the file had changed, so apply it once more.
+      ko: kubectl이 `unchanged`라고 출력해야 합니다. `configured`라고 나오면 파일이 바뀐 것이므로 한 번 더 적용하세요.
+      ja: kubectlが`unchanged`と表示すれば成功です。`configured`と出た場合はファイルが変わっているので、もう一度適用してください。
+    hints:
+    - {en: It is the command that created the Pod., ko: 파드를 생성할 때 쓴 명령입니다., ja: Podを作成したときのコマンドです。}
+    - en: In the terminal, the ↑ key brings back the last command.
+      ko: 터미널에서 ↑ 키를 누르면 직전 명령이 나옵니다.
+      ja: ターミナルで↑キーを押すと、直前のコマンドが出ます。
+    solution: [kubectl apply -f pod.yaml]
+  evidence: {view: overview, output: pod/web unchanged}
   after:
-    en: "`kubectl apply` sends a write only if there is a difference."
-    ko: "`kubectl apply` 명령은 차이가 있을 때만 쓰기 요청을 보냅니다."
-    ja: "`kubectl apply`は、差分がある場合だけ書き込みリクエストを送ります。"
-  hints:
-  - en: Use the same file as before.
-    ko: 앞에서 적용한 파일을 그대로 사용하세요.
-    ja: 先ほど適用したファイルをそのまま使ってください。
-  - en: If kubectl prints `configured`, the file had changed. Apply it once more.
-    ko: "`configured` 메시지가 출력되면 파일이 수정된 것입니다. 한 번 더 적용하세요."
-    ja: "`configured`と出力された場合は、ファイルが変更されています。もう一度適用してください。"
-  - en: "`kubectl apply -f dnsutils.yaml`"
-    ko: "`kubectl apply -f dnsutils.yaml`"
-    ja: "`kubectl apply -f dnsutils.yaml`"
-# 5: a change made without the manifest
-- text:
-    en: >-
-      Controllers and other users also change objects, without using your manifest.
-      Add an `owner` label to the Pod without editing the file.
-    ko: >-
-      컨트롤러나 다른 사용자는 매니페스트를 거치지 않고도 오브젝트를 변경합니다.
-      파일은 수정하지 말고 파드에 `owner` 레이블을 붙여 보세요.
-    ja: コントローラーやほかのユーザーは、マニフェストを使わずにオブジェクトを変更することがあります。ファイルは編集せずに、Podに`owner`ラベルを付けてください。
-  stage: {view: bytes, key: /registry/pods/default/dnsutils, field: metadata.labels}
-  goals:
-  - text:
-      en: Add an `owner` label to the Pod, but not to the manifest
-      ko: 매니페스트를 거치지 않고 파드에 `owner` 레이블 추가
-      ja: マニフェストを使わずにPodに`owner`ラベルを付ける
-    cel: >-
-      "owner" in object("pods", "default", "dnsutils").metadata.labels
-      && !object("pods", "default", "dnsutils").metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"].contains("owner")
-    unmet:
-      en: The Pod has no `owner` label, or the label came from the manifest.
-      ko: 파드에 `owner` 레이블이 없거나, 매니페스트로 추가한 레이블입니다.
-      ja: Podに`owner`ラベルがないか、マニフェストから追加されています。
+    en: It found nothing to change, so it sent no write.
+    ko: 바꿀 것이 없어서 쓰기 요청은 보내지 않았습니다.
+    ja: 変更する点がなかったため、書き込みは送りませんでした。
+- title: {en: "What does kubectl remember?", ko: "kubectl은 무엇을 기억할까요?", ja: kubectlが覚えていること}
+  text:
+    en: "`kubectl apply` saves a copy of your file inside the Pod, in an annotation: a note that is attached to an object."
+    ko: "`kubectl apply` 명령은 파일의 사본을 파드의 어노테이션에 저장합니다. 어노테이션은 오브젝트에 붙이는 메모입니다."
+    ja: "`kubectl apply`は、ファイルのコピーをPodのアノテーションに保存します。アノテーションは、オブジェクトに付けるメモです。"
+  stage: {view: keys, key: /registry/pods/default/web}
+  actions:
+  - run: kubectl label pod web owner=me
+    text:
+      en: "Without using the file, give the Pod a label: a tag with a name and a value"
+      ko: 파일을 거치지 않고 파드에 레이블(이름과 값으로 된 꼬리표)을 붙이세요
+      ja: ファイルを使わずに、Podにラベル(名前と値からなる目印)を付けてください
+    cel: '"owner" in object("pods", "default", "web").metadata.labels'
+  - run: kubectl apply view-last-applied pod web -o json | jq -c .metadata.labels
+    text:
+      en: Print the labels in the copy
+      ko: 사본에 있는 레이블을 출력하세요
+      ja: コピーにあるラベルを出力してください
+  evidence: {output: '"app":"web"'}
   after:
-    en: The label is on the Pod, but not in the `last-applied-configuration` annotation.
-    ko: 레이블은 파드에 추가되었지만 `last-applied-configuration` 어노테이션에는 없습니다.
-    ja: ラベルはPodに付きましたが、`last-applied-configuration`アノテーションには含まれていません。
-  hints:
-  - en: kubectl has a command for labels.
-    ko: kubectl에는 레이블을 다루는 명령이 있습니다.
-    ja: kubectlには、ラベルを扱うコマンドがあります。
-  - en: "`kubectl label` takes a resource, a name and a label such as `owner=me`."
-    ko: "`kubectl label` 명령에는 리소스, 이름, `owner=me` 같은 레이블을 지정합니다."
-    ja: "`kubectl label`には、リソース、名前、`owner=me`のようなラベルを指定します。"
-  - en: "`kubectl label pod dnsutils owner=me`"
-    ko: "`kubectl label pod dnsutils owner=me`"
-    ja: "`kubectl label pod dnsutils owner=me`"
-# 6: the three-way merge
-- text:
-    en: "Remove the line `tier: test` from `dnsutils.yaml`, then save and apply the file."
-    ko: "`dnsutils.yaml` 파일에서 `tier: test` 줄을 삭제하고, 저장한 다음 적용해 보세요."
-    ja: "`dnsutils.yaml`から`tier: test`の行を削除し、保存してから適用してください。"
-  stage: {view: overview, stage: http, open: ~/dnsutils.yaml}
+    en: The Pod has gained `owner`, but the copy has only the labels from your file.
+    ko: 파드에는 `owner` 레이블이 생겼지만, 사본에는 파일에 있던 레이블만 있습니다.
+    ja: Podには`owner`が付きましたが、コピーにあるのはファイルに書いたラベルだけです。
+- title: {en: "What does apply remove?", ko: "apply 명령은 무엇을 지울까요?", ja: applyが削除するもの}
+  text:
+    en: The Pod has the labels `app`, `tier` and `owner`. You now leave only `app` in the file.
+    ko: 파드에는 `app`, `tier`, `owner` 레이블이 있습니다. 이제 파일에는 `app` 레이블만 남깁니다.
+    ja: Podには`app`、`tier`、`owner`のラベルがあります。今度は、ファイルに`app`だけを残します。
+  stage: {view: keys, key: /registry/pods/default/web}
   predict:
     question:
-      en: Which labels will the Pod have?
-      ko: 적용한 뒤 파드에는 어떤 레이블이 남을까요?
-      ja: 適用後、Podにはどのラベルが残るでしょうか。
+      en: Which labels will the Pod keep?
+      ko: 파드에는 어떤 레이블이 남을까요?
+      ja: Podに残るラベルはどれでしょうか。
     options:
-    - {en: "`app`, as in the file", ko: "파일에 있는 `app`", ja: "ファイルにある`app`"}
+    - {en: Only `app`, ko: "`app`만", ja: "`app`だけ"}
     - {en: "`app` and `owner`", ko: "`app`, `owner`", ja: "`app`と`owner`"}
-    - {en: "`app`, `tier` and `owner`", ko: "`app`, `tier`, `owner`", ja: "`app`と`tier`と`owner`"}
+    - {en: All three, ko: 3개 모두, ja: 3個とも}
     right: 2
     why:
-      en: >-
-        `tier` is in the annotation but no longer in the manifest, so kubectl removes it.
-        `owner` is in neither, so kubectl keeps it.
-      ko: >-
-        `tier` 레이블은 어노테이션에는 있고 매니페스트에는 없으므로 kubectl이 삭제합니다.
-        `owner` 레이블은 어느 쪽에도 없으므로 그대로 둡니다.
-      ja: "`tier`はアノテーションにあってマニフェストにないため、kubectlが削除します。`owner`はどちらにもないため、そのまま残ります。"
-  goals:
-  - text:
-      en: Apply the edited manifest to the same Pod
-      ko: 수정한 매니페스트를 같은 파드에 적용
-      ja: 編集したマニフェストを同じPodに適用する
-    cel: >-
-      "owner" in object("pods", "default", "dnsutils").metadata.labels
-      && !object("pods", "default", "dnsutils").metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"].contains("tier")
-    unmet:
-      en: The annotation still contains `tier`, or the Pod was recreated and lost its `owner` label.
-      ko: 어노테이션에 `tier` 레이블이 남아 있거나, 파드가 다시 생성되어 `owner` 레이블이 사라졌습니다.
-      ja: アノテーションに`tier`が残っているか、Podが再作成されて`owner`ラベルが失われています。
+      en: "`tier` was in the copy and has left the file, so kubectl removed it. `owner` was in neither."
+      ko: "`tier` 레이블은 사본에 있는데 파일에서 빠졌으므로 kubectl이 지웠습니다. `owner` 레이블은 어느 쪽에도 없었습니다."
+      ja: "`tier`はコピーにあってファイルから消えたため、kubectlが削除しました。`owner`はどちらにもありませんでした。"
+  actions:
+  - run: sed -i /tier/d pod.yaml && kubectl apply -f pod.yaml
+    text:
+      en: Delete the line with `tier`, and apply the file
+      ko: "`tier` 줄을 지우고 파일을 적용하세요"
+      ja: "`tier`の行を削除し、ファイルを適用してください"
+    cel: '!object("pods", "default", "web").metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"].contains("tier")'
+  - find: {field: metadata.labels.tier}
+    text:
+      en: In the comparison of the last two revisions, select what changed
+      ko: 마지막 두 리비전의 비교에서 바뀐 줄을 선택하세요
+      ja: 最後の2つのリビジョンの比較から、変わった行を選択してください
+    hints:
+    - en: A removed line starts with a minus sign.
+      ko: 지워진 줄은 빼기 기호로 시작합니다.
+      ja: 削除された行は、マイナス記号で始まります。
   after:
-    en: >-
-      `kubectl apply` compares the last applied manifest, the new manifest and the live object.
-      It sends only the difference, as a PATCH.
-    ko: >-
-      `kubectl apply` 명령은 마지막으로 적용한 매니페스트, 새 매니페스트, 현재 오브젝트를 비교합니다.
-      그리고 차이만 PATCH 요청으로 보냅니다.
-    ja: "`kubectl apply`は、前回適用したマニフェスト、新しいマニフェスト、現在のオブジェクトを比較し、差分だけをPATCHで送ります。"
-  hints:
-  - en: Remove the label by editing the manifest, not with `kubectl label`.
-    ko: "`kubectl label` 명령을 사용하지 말고 매니페스트에서 레이블을 삭제하세요."
-    ja: "`kubectl label`は使わず、マニフェストを編集してラベルを削除してください。"
-  - en: Edit the file in the Editor, or delete the line with `sed`.
-    ko: 편집기에서 파일을 수정하거나 `sed` 명령으로 줄을 삭제하세요.
-    ja: エディターでファイルを編集するか、`sed`で行を削除してください。
-  - en: "`sed -i /tier:/d dnsutils.yaml`, then `kubectl apply -f dnsutils.yaml`"
-    ko: "`sed -i /tier:/d dnsutils.yaml`, 그다음 `kubectl apply -f dnsutils.yaml`"
-    ja: "`sed -i /tier:/d dnsutils.yaml`、続けて`kubectl apply -f dnsutils.yaml`"
-solution:
-- - answer: 1
-  - kubectl apply -f dnsutils.yaml
-- - continue
-- - kubectl get pod dnsutils -o yaml
-- - answer: 2
-  - kubectl apply -f dnsutils.yaml
-- - kubectl label pod dnsutils owner=me
-- - answer: 2
-  - sed -i /tier:/d dnsutils.yaml
-  - kubectl apply -f dnsutils.yaml
-also:
-# apply from standard input, read the value from etcd, patch instead of label, edit the file
-- - answer: 2
-  - cat dnsutils.yaml | kubectl apply -f -
-  - continue
-  - etcdctl get /registry/pods/default/dnsutils --print-value-only | strings | grep Cluster
-  - answer: 1
-  - kubectl apply -f .
-  - "kubectl patch pod dnsutils -p 'metadata: {labels: {owner: me}}'"
-  - answer: 3
-  - file: ~/dnsutils.yaml
-    text: |
-      apiVersion: v1
-      kind: Pod
-      metadata:
-        name: dnsutils
-        labels:
-          app: dnsutils
-      spec:
-        containers:
-        - name: dnsutils
-          image: registry.k8s.io/e2e-test-images/agnhost:2.39
-          command: ["sleep", "3600"]
-  - kubectl apply -f dnsutils.yaml
+    en: Apply leaves alone the fields that were never in your file.
+    ko: 파일에 쓴 적이 없는 필드는 적용해도 그대로 남습니다.
+    ja: ファイルに書いたことのないフィールドは、適用してもそのまま残ります。
 refused:
-# create also sends a POST, but no GET and no annotation
-- moves:
-  - answer: 2
-  - kubectl create -f dnsutils.yaml
-  step: 1
-  goal: 1
-# the annotation is not the stored Pod
-- moves:
-  - answer: 1
-  - kubectl apply -f dnsutils.yaml
-  - continue
-  - kubectl apply view-last-applied pod dnsutils
-  - cat dnsutils.yaml
-  step: 3
-  goal: 1
-# the label is added through the manifest
-- moves:
-  - answer: 1
-  - kubectl apply -f dnsutils.yaml
-  - continue
-  - kubectl get pod dnsutils -o yaml
-  - answer: 2
-  - kubectl apply -f dnsutils.yaml
-  - "sed -i 's/tier: test/owner: me/' dnsutils.yaml"
-  - kubectl apply -f dnsutils.yaml
-  step: 5
-  goal: 1
-# recreating the Pod loses the owner label
-- moves:
-  - answer: 1
-  - kubectl apply -f dnsutils.yaml
-  - continue
-  - kubectl get pod dnsutils -o yaml
-  - answer: 2
-  - kubectl apply -f dnsutils.yaml
-  - kubectl label pod dnsutils owner=me
-  - answer: 1
-  - sed -i /tier:/d dnsutils.yaml
-  - kubectl replace --force -f dnsutils.yaml
-  step: 6
-  goal: 1
-# the label is removed without the manifest, so the next apply would restore it
-- moves:
-  - answer: 1
-  - kubectl apply -f dnsutils.yaml
-  - continue
-  - kubectl get pod dnsutils -o yaml
-  - answer: 2
-  - kubectl apply -f dnsutils.yaml
-  - kubectl label pod dnsutils owner=me
-  - answer: 3
-  - kubectl label pod dnsutils tier-
-  step: 6
-  goal: 1
+- {step: 3, goal: 1, moves: [kubectl get pod web]}

@@ -2,321 +2,165 @@ format: 1
 id: bytes
 title: {en: One key and its bytes, ko: 키 하나와 값의 바이트, ja: 1つのキーと値のバイト列}
 track: storage
-minutes: 10
+minutes: 6
 question:
   en: Does etcd store what `kubectl get -o yaml` prints?
   ko: "`kubectl get -o yaml` 명령의 출력이 그대로 etcd에 저장되어 있을까요?"
   ja: "`kubectl get -o yaml`の出力は、そのままetcdに保存されているでしょうか。"
-world: {}
-files:
-  "~/dnsutils.yaml": |
-    apiVersion: v1
-    kind: Pod
-    metadata:
-      name: dnsutils
-      namespace: default
-      labels:
-        app: dnsutils
-    spec:
-      containers:
-      - name: dnsutils
-        image: registry.k8s.io/e2e-test-images/agnhost:2.39
-        command: ["sleep", "3600"]
+world: {members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
+setup:
+- kubectl create configmap hello --from-literal=color=red
 steps:
-# 1: create a Pod
-- text:
-    en: >-
-      kube-apiserver stores each object in etcd as one key and one value.
-      Create the Pod in `dnsutils.yaml` and wait until it is `Running`, when its value stops changing.
-      In this simulation the kubelet reports a status, but no container runs.
-    ko: >-
-      kube-apiserver는 각 오브젝트를 키 하나와 값 하나로 etcd에 저장합니다.
-      `dnsutils.yaml` 파일로 파드를 생성하고, 값이 더 이상 바뀌지 않는 `Running` 상태까지 기다리세요.
-      이 시뮬레이션에서 kubelet은 상태만 보고하고 컨테이너는 실행하지 않습니다.
-    ja: kube-apiserverは、各オブジェクトを1組のキーと値としてetcdに保存します。`dnsutils.yaml`のPodを作成し、値が変化しなくなる`Running`の状態まで待ってください。このシミュレーションでは、kubeletはステータスを報告するだけで、コンテナは実行しません。
-  stage: {view: overview, open: ~/dnsutils.yaml}
-  type: kubectl apply -f dnsutils.yaml
-  goals:
-  - text:
-      en: Create `dnsutils` and wait until it is `Running`
-      ko: "`dnsutils` 파드를 생성하고 `Running` 상태까지 대기"
-      ja: "`dnsutils`を作成し、`Running`になるまで待つ"
-    cel: object("pods", "default", "dnsutils").status.phase == "Running"
-    unmet:
-      en: The Pod does not exist in the `default` namespace, or it is still `Pending`.
-      ko: "`default` 네임스페이스에 이 파드가 없거나 아직 `Pending` 상태입니다."
-      ja: 名前空間`default`にこのPodがないか、まだ`Pending`です。
-  hints:
-  - en: If the cluster is paused, resume it so that the scheduler and the kubelet can run.
-    ko: 클러스터가 일시 정지 상태라면 스케줄러와 kubelet이 동작하도록 재개하세요.
-    ja: クラスターが一時停止している場合は、スケジューラーとkubeletが動作するように再開してください。
-  - en: "`kubectl get pods -w` prints each change. Press Ctrl-C to stop it."
-    ko: "`kubectl get pods -w` 명령은 변경될 때마다 한 줄씩 출력합니다. 끝내려면 Ctrl-C 키를 누르세요."
-    ja: "`kubectl get pods -w`は、変更のたびに1行出力します。終了するにはCtrl-Cを押してください。"
-  - en: "`kubectl apply -f dnsutils.yaml`, then `kubectl wait --for=condition=Ready pod/dnsutils`"
-    ko: "`kubectl apply -f dnsutils.yaml`, 그다음 `kubectl wait --for=condition=Ready pod/dnsutils`"
-    ja: "`kubectl apply -f dnsutils.yaml`、続けて`kubectl wait --for=condition=Ready pod/dnsutils`"
-# 2: the raw value
-- text:
-    en: >-
-      The Key phase builds the *key* from `/registry`, the resource, the namespace and the name.
-      Use `etcdctl` to print the bytes stored under the Pod's key.
-    ko: >-
-      ‘키’ 구간에서는 `/registry`, 리소스, 네임스페이스, 이름을 이어 *키*(key)를 만듭니다.
-      `etcdctl` 명령으로 파드의 키에 저장된 바이트를 출력해 보세요.
-    ja: 「キー」フェーズでは、`/registry`、リソース、名前空間、名前をつないで*キー*(key)を作ります。`etcdctl`で、Podのキーに保存されたバイト列を出力してください。
-  stage: {view: overview, phase: key}
+- title: {en: "Is the value encrypted?", ko: "값은 암호화되어 있을까요?", ja: 値は暗号化されているか}
+  text:
+    en: kube-apiserver has stored the ConfigMap `hello`. `hexdump` prints each byte as two hexadecimal digits, from `00` to `ff`, and as a letter if it is one.
+    ko: kube-apiserver가 `hello` 컨피그맵을 저장했습니다. `hexdump` 명령은 각 바이트를 `00`부터 `ff`까지의 16진수로 출력하고, 글자에 해당하면 글자로도 보여 줍니다.
+    ja: kube-apiserverがConfigMap `hello`を保存しました。`hexdump`は、各バイトを`00`〜`ff`の16進数で出力し、文字に当たるものは文字でも表示します。
+  stage: {view: keys}
   predict:
     question:
-      en: Much of the output will be unreadable. Is the value encrypted?
-      ko: 출력의 상당 부분은 깨진 글자처럼 보입니다. 값이 암호화된 것일까요?
-      ja: 出力の多くは文字化けしたように見えます。値は暗号化されているのでしょうか。
+      en: By default, can someone with access to etcd read it?
+      ko: 기본 설정에서, etcd에 접근할 수 있는 사람은 내용을 읽을 수 있을까요?
+      ja: デフォルトでは、etcdにアクセスできる人は内容を読めるでしょうか。
     options:
-    - en: Yes, etcd encrypts every value
-      ko: "예: etcd는 모든 값을 암호화합니다"
-      ja: "はい: etcdはすべての値を暗号化します"
-    - en: Yes, kube-apiserver encrypts Pods by default
-      ko: "예: kube-apiserver는 기본적으로 파드를 암호화합니다"
-      ja: "はい: kube-apiserverはデフォルトでPodを暗号化します"
-    - en: No, it is encoded as protobuf
-      ko: "아니요: protobuf로 인코딩된 것입니다"
-      ja: "いいえ: protobufでエンコードされています"
-    right: 3
+    - {en: "Yes", ko: 읽을 수 있음, ja: 読める}
+    - {en: "No, etcd encrypts it", ko: etcd가 암호화하므로 읽을 수 없음, ja: etcdが暗号化するため読めない}
+    - en: No, kube-apiserver encrypts it
+      ko: kube-apiserver가 암호화하므로 읽을 수 없음
+      ja: kube-apiserverが暗号化するため読めない
+    right: 1
     why:
-      en: >-
-        The name, labels and image are readable among the other bytes.
-        kube-apiserver encrypts a resource only if an EncryptionConfiguration lists it.
-      ko: >-
-        바이트 사이에서 이름, 레이블, 이미지를 그대로 읽을 수 있습니다.
-        kube-apiserver는 EncryptionConfiguration에 지정된 리소스만 암호화합니다.
-      ja: バイト列の中の名前、ラベル、イメージはそのまま読めます。kube-apiserverが暗号化するのは、EncryptionConfigurationで指定されたリソースだけです。
-  goals:
-  - text:
-      en: Print the first bytes of the Pod's value
-      ko: 파드 값의 앞부분 바이트 출력
-      ja: Podの値の先頭のバイト列を出力する
-    # hexdump -C, xxd, od -tx1; hexdump, od -x; od; base64 of -w json; etcdctl itself, plain and -w fields; od -c
-    cel: commands.exists(c, c.output.matches(r'6b ?38 ?73 ?00|386b 0073|034153 000163|azhzAA|k8s(\x00|\\x00)|k +8 +s +\\0'))
-    unmet:
-      en: No command has printed an etcd value that starts with `k8s` and a zero byte.
-      ko: "`k8s` 문자열과 `00` 바이트로 시작하는 etcd 값을 아직 출력하지 않았습니다."
-      ja: "`k8s`と`00`で始まるetcdの値がまだ出力されていません。"
+      en: "`color` and `red` are there for anyone to read."
+      ko: "`color`, `red` 글자가 그대로 보입니다."
+      ja: "`color`と`red`がそのまま見えています。"
+  actions:
+  - run: etcdctl get /registry/configmaps/default/hello --print-value-only | hexdump -C | tail -n 3
+    text:
+      en: Print the end of the value
+      ko: 값의 끝부분을 출력하세요
+      ja: 値の末尾を出力してください
+  evidence: {output: red}
+  after:
+    en: The bytes around them belong to protobuf, a binary format. Encoding is not encryption.
+    ko: 그 주변의 바이트는 바이너리 형식인 protobuf의 일부입니다. 인코딩은 암호화가 아닙니다.
+    ja: 周りのバイトは、バイナリ形式であるprotobufの一部です。エンコードは暗号化ではありません。
+- title: {en: "How does a value start?", ko: "값은 어떻게 시작할까요?", ja: 値の先頭にあるもの}
+  text:
+    en: The first four bytes, `k8s` and a zero, announce protobuf. To decode the rest, kube-apiserver must also know what type of object it is.
+    ko: 처음 4바이트(`k8s` 글자와 0)는 protobuf 형식이라는 표시입니다. 나머지를 디코딩하려면 kube-apiserver가 오브젝트의 종류도 알아야 합니다.
+    ja: 先頭の4バイト(`k8s`とゼロ)は、protobufであることを示します。残りをデコードするには、kube-apiserverはオブジェクトの種類も知る必要があります。
+  stage: {view: bytes, key: /registry/configmaps/default/hello}
+  actions:
+  - find: {bytes: {from: 6, to: 20}}
+    text:
+      en: Select one of the bytes that name the type
+      ko: 종류를 알려 주는 바이트 중 하나를 선택하세요
+      ja: 種類を示すバイトを1つ選択してください
+    hints:
+    - en: Read the letters beside the first two rows.
+      ko: 처음 두 행 옆의 글자를 읽어 보세요.
+      ja: 最初の2行の横にある文字を読んでください。
+  evidence: {bytes: {from: 6, to: 20}}
+  after:
+    en: An *envelope* records the API version and the kind, `v1` and `ConfigMap`. The object itself is inside it, in the field `raw`.
+    ko: "*엔벨로프*에 API 버전과 종류인 `v1`, `ConfigMap` 값이 기록됩니다. 오브젝트 자체는 그 안의 `raw` 필드에 들어 있습니다."
+    ja: "*エンベロープ*が、APIバージョンと種類(`v1`と`ConfigMap`)を記録します。オブジェクト本体は、その中の`raw`フィールドに入っています。"
+- title: {en: "Where are the field names?", ko: "필드 이름은 어디에 있을까요?", ja: フィールド名のありか}
+  text:
+    en: "Protobuf stores a text as a tag, a length and the letters. The tag numbers the field. `name: hello` is the tag `0a`, the length `05`, and five letters."
+    ko: "protobuf는 문자열을 태그, 길이, 글자 순으로 저장합니다. 태그에는 필드 번호가 들어 있습니다. `name: hello` 필드는 태그 `0a`, 길이 `05`, 글자 5개입니다."
+    ja: "protobufは、文字列をタグ、長さ、文字の順に保存します。タグにはフィールドの番号が入ります。`name: hello`は、タグ`0a`、長さ`05`、文字5個です。"
+  stage: {view: bytes, key: /registry/configmaps/default/hello, field: metadata.name}
+  actions:
+  - find: {bytes: {from: 37, to: 37}}
+    text:
+      en: Select the byte that gives the length of the namespace, `default`
+      ko: 네임스페이스인 `default`의 길이를 나타내는 바이트를 선택하세요
+      ja: 名前空間`default`の長さを表すバイトを選択してください
+    hints:
+    - en: The word has seven letters, and is in the third row.
+      ko: 일곱 글자이고, 셋째 행에 있습니다.
+      ja: 7文字で、3行目にあります。
+  evidence: {field: metadata.namespace}
+  after:
+    en: The word `namespace` is not stored. The tag `1a` stands for field 3, and only a program that has the type's definition knows its name.
+    ko: "`namespace` 단어는 저장되지 않습니다. 태그 `1a`의 뜻은 3번 필드이고, 그 이름은 타입 정의를 가진 프로그램만 압니다."
+    ja: "`namespace`という語は保存されません。タグ`1a`は3番のフィールドを表し、その名前は型の定義を持つプログラムだけが知っています。"
+- title: {en: "Is every field stored?", ko: "모든 필드가 저장될까요?", ja: すべてのフィールドが保存されるか}
+  text:
+    en: "An empty text takes just two bytes: a tag and a length of zero."
+    ko: 빈 문자열은 태그와 길이 `00`, 이렇게 2바이트만 차지합니다.
+    ja: 空の文字列は、タグと長さ`00`の2バイトだけです。
+  stage: {view: bytes, key: /registry/configmaps/default/hello}
+  actions:
+  - run: kubectl get configmap hello -o yaml | tail -n 3
+  - find: {field: metadata.resourceVersion}
+    text:
+      en: One of these three fields is empty in etcd. Select it in the tree.
+      ko: 이 세 필드 중 하나는 etcd에서 비어 있습니다. 트리에서 그 필드를 선택하세요.
+      ja: この3つのうち1つは、etcdでは空です。ツリーでそのフィールドを選択してください。
+    hints:
+    - en: Open `metadata`, and compare the lengths of the three.
+      ko: "`metadata` 필드를 열고 세 필드의 길이를 비교하세요."
+      ja: "`metadata`を開き、3つの長さを比べてください。"
   after:
     en: >-
-      Binary encoding is not encryption. A plaintext Pod starts with `k8s` and a zero byte.
-      An encrypted value starts with `k8s:enc:`.
-    ko: >-
-      바이너리 인코딩은 암호화가 아닙니다.
-      평문인 파드는 `k8s` 문자열과 `00` 바이트로 시작하고, 암호화된 값은 `k8s:enc:` 접두사로 시작합니다.
-    ja: バイナリへのエンコードは暗号化ではありません。平文のPodは`k8s`と`00`で始まり、暗号化された値は`k8s:enc:`で始まります。
-  hints:
-  - en: "`etcdctl get /registry/pods --prefix --keys-only` lists the keys of all Pods."
-    ko: "`etcdctl get /registry/pods --prefix --keys-only` 명령은 모든 파드의 키를 보여 줍니다."
-    ja: "`etcdctl get /registry/pods --prefix --keys-only`で、すべてのPodのキーが分かります。"
-  - en: "`--print-value-only` omits the key. `hexdump -C` prints bytes as hex and text."
-    ko: "`--print-value-only` 플래그를 주면 값만 출력됩니다. `hexdump -C` 명령은 바이트를 16진수와 문자로 보여 줍니다."
-    ja: "`--print-value-only`を付けると値だけが出力されます。`hexdump -C`はバイト列を16進数と文字で表示します。"
-  - en: "`etcdctl get /registry/pods/default/dnsutils --print-value-only | hexdump -C | head`"
-    ko: "`etcdctl get /registry/pods/default/dnsutils --print-value-only | hexdump -C | head`"
-    ja: "`etcdctl get /registry/pods/default/dnsutils --print-value-only | hexdump -C | head`"
-# 3: the layers
-- text:
-    en: >-
-      The value has three layers. The prefix, `k8s` and a zero byte, identifies protobuf.
-      The *envelope* records the API version and kind: `v1` and `Pod`.
-      It contains the object, whose fields have numbers instead of names.
-      Select a field in the Bytes view to highlight its bytes.
-    ko: >-
-      값은 세 계층으로 이루어집니다. 맨 앞의 `k8s` 문자열과 `00` 바이트는 protobuf 형식을 뜻합니다.
-      *엔벨로프*(envelope)에는 API 버전과 종류(`v1`, `Pod`)가 기록됩니다.
-      그 안의 오브젝트는 필드를 이름 대신 번호로 구분합니다. ‘바이트’ 보기에서 필드를 선택해 해당 바이트를 확인해 보세요.
-    ja: 値は3つの層で構成されます。先頭の`k8s`と`00`は、protobuf形式であることを示します。*エンベロープ*(envelope)には、APIバージョンと種類(`v1`と`Pod`)が記録されます。その中のオブジェクトは、フィールドを名前ではなく番号で区別します。「バイト列」ビューでフィールドを選択し、対応するバイトを確認してください。
-  stage: {view: bytes, key: /registry/pods/default/dnsutils, field: kind}
-# 4: what is not in the value
-- text:
-    en: Compare what kubectl and etcd return. Print the Pod as YAML, then read its key with `etcdctl get` and `-w fields`.
-    ko: >-
-      kubectl과 etcd의 결과를 비교해 보세요.
-      파드를 YAML로 출력한 다음, `etcdctl get` 명령에 `-w fields` 플래그를 주어 키를 조회하세요.
-    ja: kubectlとetcdの結果を比較しましょう。PodをYAMLで出力してから、`etcdctl get`に`-w fields`を付けてキーを読み込んでください。
-  stage: {view: bytes, key: /registry/pods/default/dnsutils}
+      kube-apiserver clears *resourceVersion* before it stores an object.
+      Yet kubectl printed {object("configmaps", "default", "hello").metadata.resourceVersion}, so the number comes from somewhere else.
+    ko: kube-apiserver는 오브젝트를 저장하기 전에 *resourceVersion* 필드를 비웁니다. 그런데도 kubectl은 {object("configmaps", "default", "hello").metadata.resourceVersion} 값을 출력했으니, 이 번호는 다른 곳에서 온 것입니다.
+    ja: kube-apiserverは、保存する前に*resourceVersion*を空にします。それでもkubectlは{object("configmaps", "default", "hello").metadata.resourceVersion}と出力しました。この番号の出どころは別にあります。
+- title: {en: "Where does the number come from?", ko: "이 번호는 어디서 올까요?", ja: この番号の出どころ}
+  text:
+    en: "Bypass kube-apiserver, and write the same bytes back. Never do this in a real cluster: etcd does not check values."
+    ko: kube-apiserver를 거치지 않고 같은 바이트를 다시 써 봅니다. etcd는 값을 검사하지 않으므로 실제 클러스터에서는 절대 하지 마세요.
+    ja: kube-apiserverを通さずに、同じバイト列を書き戻します。etcdは値を検査しないため、実際のクラスターでは絶対に行わないでください。
+  stage: {view: bytes, key: /registry/configmaps/default/hello}
+  remember: {before: key("/registry/configmaps/default/hello").mod_revision}
   predict:
     question:
-      en: "`kubectl get pod dnsutils -o yaml` prints all of these fields. Which one has no value in the stored bytes?"
-      ko: "`kubectl get pod dnsutils -o yaml` 출력에 보이는 값 가운데 저장된 바이트에 없는 것은 무엇일까요?"
-      ja: "`kubectl get pod dnsutils -o yaml`が出力する値のうち、保存されたバイト列に含まれないものはどれでしょうか。"
+      en: Will `resourceVersion` change?
+      ko: "`resourceVersion` 값이 바뀔까요?"
+      ja: "`resourceVersion`は変わるでしょうか。"
     options:
-    - {en: "`metadata.uid`", ko: "`metadata.uid`", ja: "`metadata.uid`"}
-    - {en: "`status.phase`", ko: "`status.phase`", ja: "`status.phase`"}
-    - en: "`spec.dnsPolicy`, which you did not set"
-      ko: 직접 지정하지 않은 `spec.dnsPolicy`
-      ja: 自分では指定していない`spec.dnsPolicy`
-    - {en: "`metadata.resourceVersion`", ko: "`metadata.resourceVersion`", ja: "`metadata.resourceVersion`"}
-    right: 4
+    - {en: "No, the bytes are the same", ko: 바이트가 같으므로 그대로임, ja: バイト列が同じであるため変わらない}
+    - {en: "Yes, it will grow", ko: 더 커짐, ja: 大きくなる}
+    right: 2
     why:
-      en: kube-apiserver clears `resourceVersion` before it encodes the object. The UID, the status and default values are stored.
-      ko: kube-apiserver는 오브젝트를 인코딩하기 전에 `resourceVersion` 필드를 비웁니다. UID, 상태, 기본값은 저장됩니다.
-      ja: kube-apiserverは、オブジェクトをエンコードする前に`resourceVersion`を空にします。UID、ステータス、デフォルト値は保存されます。
-  remember:
-    seen: >-
-      commands.filter(c, c.line.contains("etcdctl")
-      && c.output.matches("(^|[^0-9])" + string(key("/registry/pods/default/dnsutils").mod_revision) + "($|[^0-9])")).size()
-  goals:
-  - text:
-      en: Print the key's `mod_revision`
-      ko: 키의 `mod_revision` 값 출력
-      ja: キーの`mod_revision`を出力する
-    cel: >-
-      commands.filter(c, c.line.contains("etcdctl")
-      && c.output.matches("(^|[^0-9])" + string(key("/registry/pods/default/dnsutils").mod_revision) + "($|[^0-9])")).size() > was.seen
+      en: It is the revision of the key's last write, which etcd keeps beside the value as *mod_revision*.
+      ko: 이 값은 키의 *mod_revision*, 즉 마지막 쓰기의 리비전입니다. etcd는 이를 값과 따로 보관합니다.
+      ja: これはキーの*mod_revision*(最後の書き込みのリビジョン)で、etcdが値とは別に保持しています。
+  actions:
+  - run: K=/registry/configmaps/default/hello; etcdctl get $K --print-value-only | head -c -1 | etcdctl put $K
+    text:
+      en: Read the value, and put it back
+      ko: 값을 읽어서 그대로 다시 쓰세요
+      ja: 値を読み込み、そのまま書き戻してください
+    stage: {view: keys, key: /registry/configmaps/default/hello}
+  - goal: new_commands.exists(c, c.line.contains("kubectl") && c.output.contains(string(key("/registry/configmaps/default/hello").mod_revision)))
+    text:
+      en: Print the `resourceVersion` with kubectl again
+      ko: kubectl로 `resourceVersion` 값을 다시 출력하세요
+      ja: kubectlで`resourceVersion`をもう一度出力してください
     unmet:
-      en: "`etcdctl` has not printed it yet. It is metadata of the key, not part of the value."
-      ko: 아직 `etcdctl` 명령으로 출력하지 않았습니다. 이 번호는 값의 일부가 아니라 키의 메타데이터입니다.
-      ja: "`etcdctl`でまだ出力されていません。この番号は値の一部ではなく、キーのメタデータです。"
+      en: kubectl's table leaves this field out, so request the whole object.
+      ko: kubectl의 표 형식에는 이 필드가 없으므로 오브젝트 전체를 출력하세요.
+      ja: kubectlの表形式にこのフィールドはないため、オブジェクト全体を出力してください。
+    hints:
+    - en: "`-o yaml` prints the whole object."
+      ko: "`-o yaml` 옵션을 주면 오브젝트 전체가 출력됩니다."
+      ja: "`-o yaml`を付けると、オブジェクト全体が出力されます。"
+    - en: Press ↑ twice for the command of the last step.
+      ko: ↑ 키를 두 번 누르면 앞 스텝의 명령이 나옵니다.
+      ja: ↑キーを2回押すと、前のステップのコマンドが出ます。
+    solution: [kubectl get configmap hello -o yaml | tail -n 3]
+  evidence: {key: /registry/configmaps/default/hello, part: history}
   after:
-    en: >-
-      `resourceVersion` is the key's `mod_revision` ({key("/registry/pods/default/dnsutils").mod_revision}).
-      etcd stores it separately from the value, and kube-apiserver sets the field when it decodes the object.
-    ko: >-
-      `resourceVersion` 필드는 키의 `mod_revision` 값({key("/registry/pods/default/dnsutils").mod_revision})입니다.
-      etcd는 이 번호를 값과 별도로 저장하고, kube-apiserver가 오브젝트를 디코딩할 때 필드에 설정합니다.
-    ja: >-
-      `resourceVersion`は、キーの`mod_revision`({key("/registry/pods/default/dnsutils").mod_revision})です。etcdはこの番号を値とは別に保存し、kube-apiserverがオブジェクトのデコード時にフィールドへ設定します。
-  hints:
-  - en: Look for a number that appears in both outputs.
-    ko: 두 출력에 공통으로 나오는 번호를 찾아보세요.
-    ja: 両方の出力に共通する番号を探してください。
-  - en: "`etcdctl get` with the key and `-w fields` prints `ModRevision`."
-    ko: "`etcdctl get` 명령에 키와 `-w fields` 플래그를 주면 `ModRevision` 줄이 나옵니다."
-    ja: "`etcdctl get`にキーと`-w fields`を渡すと、`ModRevision`の行が出ます。"
-  - en: "`etcdctl get /registry/pods/default/dnsutils -w fields | grep ModRevision`"
-    ko: "`etcdctl get /registry/pods/default/dnsutils -w fields | grep ModRevision`"
-    ja: "`etcdctl get /registry/pods/default/dnsutils -w fields | grep ModRevision`"
-# 5: the same bytes again
-- text:
-    en: >-
-      To confirm this, bypass kube-apiserver and write the same bytes back to the same key.
-      Then check the Pod's `resourceVersion`. Do not do this in a real cluster: etcd does not validate values.
-    ko: >-
-      직접 확인해 보세요.
-      kube-apiserver를 거치지 않고 같은 키에 같은 바이트를 다시 쓴 다음, 파드의 `resourceVersion` 필드를 확인하세요.
-      etcd는 값을 검증하지 않으므로 실제 클러스터에서는 하면 안 됩니다.
-    ja: 実際に確かめましょう。kube-apiserverを経由せずに同じキーへ同じバイト列を書き戻し、Podの`resourceVersion`を確認してください。etcdは値を検証しないため、実際のクラスターでは行わないでください。
-  stage: {view: keys, key: /registry/pods/default/dnsutils}
-  type: etcdctl get /registry/pods/default/dnsutils --print-value-only | head -c -1 | etcdctl put /registry/pods/default/dnsutils
-  remember:
-    value: key("/registry/pods/default/dnsutils").value
-    size: key("/registry/pods/default/dnsutils").size
-    revision: key("/registry/pods/default/dnsutils").mod_revision
-  goals:
-  - text:
-      en: Write the same value at a new revision
-      ko: 같은 값을 새 리비전에 쓰기
-      ja: 同じ値を新しいリビジョンで書き込む
-    cel: >-
-      key("/registry/pods/default/dnsutils").mod_revision > was.revision
-      && key("/registry/pods/default/dnsutils").value == was.value
-    unmet:
-      en: >-
-        The value had {was.size} bytes at `mod_revision` {was.revision}.
-        It now has {key("/registry/pods/default/dnsutils").size} bytes at `mod_revision` {key("/registry/pods/default/dnsutils").mod_revision}.
-      ko: >-
-        처음에는 `mod_revision`: {was.revision}, 값: {was.size}바이트였습니다.
-        지금은 `mod_revision`: {key("/registry/pods/default/dnsutils").mod_revision}, 값: {key("/registry/pods/default/dnsutils").size}바이트입니다.
-      ja: >-
-        開始時は`mod_revision`が{was.revision}、値が{was.size}バイトでした。現在は`mod_revision`が{key("/registry/pods/default/dnsutils").mod_revision}、値が{key("/registry/pods/default/dnsutils").size}バイトです。
-  after:
-    en: >-
-      `resourceVersion` changed from {was.revision} to {object("pods", "default", "dnsutils").metadata.resourceVersion}, although the stored bytes are identical.
-    ko: >-
-      저장된 바이트는 그대로인데 `resourceVersion` 값이 바뀌었습니다({was.revision} → {object("pods", "default", "dnsutils").metadata.resourceVersion}).
-    ja: >-
-      値は1バイトも変わっていませんが、`resourceVersion`は{was.revision}から{object("pods", "default", "dnsutils").metadata.resourceVersion}に変わりました。
-  hints:
-  - en: If you give `etcdctl put` only a key, it reads the value from standard input.
-    ko: "`etcdctl put` 명령에 키만 주면 값을 표준 입력에서 읽습니다."
-    ja: "`etcdctl put`にキーだけを渡すと、値を標準入力から読みます。"
-  - en: "`etcdctl get` prints a newline after the value. `head -c -1` removes it."
-    ko: "`etcdctl get` 명령은 값 뒤에 줄 바꿈을 출력합니다. `head -c -1` 명령으로 제거할 수 있습니다."
-    ja: "`etcdctl get`は、値のあとに改行を付けます。`head -c -1`で取り除けます。"
-  - en: >-
-      Run the command that this step offers.
-      If you overwrote the value with other bytes, add `--rev={was.revision}` to `etcdctl get` to read the original.
-    ko: >-
-      제시된 명령을 실행하세요.
-      값을 다른 바이트로 덮어썼다면 `etcdctl get` 명령에 `--rev={was.revision}` 플래그를 추가해 원래 값을 읽으세요.
-    ja: このステップで提示されたコマンドを実行してください。別のバイト列で上書きしてしまった場合は、`etcdctl get`に`--rev={was.revision}`を付けると元の値を読み込めます。
-solution:
-- - kubectl apply -f dnsutils.yaml
-  - kubectl wait --for=condition=Ready pod/dnsutils
-- - answer: 3
-  - etcdctl get /registry/pods/default/dnsutils --print-value-only | hexdump -C | head
-- - continue
-- - answer: 4
-  - kubectl get pod dnsutils -o yaml
-  - etcdctl get /registry/pods/default/dnsutils -w fields
-- - etcdctl get /registry/pods/default/dnsutils --print-value-only | head -c -1 | etcdctl put /registry/pods/default/dnsutils
-also:
-# create instead of apply, JSON instead of hex, a temporary file
-- - cat dnsutils.yaml | kubectl create -f -
-  - sleep: 10s
-  - answer: 1
-  - etcdctl get /registry/pods/default/dnsutils -w json
-  - continue
-  - answer: 1
-  - etcdctl get /registry/pods/default/dnsutils -w json | jq '.kvs[0].mod_revision'
-  - etcdctl get /registry/pods/default/dnsutils --print-value-only | head -c -1 > value
-  - etcdctl put /registry/pods/default/dnsutils < value
+    en: It went from {was.before} to {key("/registry/configmaps/default/hello").mod_revision}, though no byte changed.
+    ko: '바이트는 그대로인데 번호는 바뀌었습니다: {was.before} → {key("/registry/configmaps/default/hello").mod_revision}'
+    ja: バイト列は同じまま、{was.before}から{key("/registry/configmaps/default/hello").mod_revision}に変わりました。
 refused:
-# kubectl's YAML is not the stored value
-- moves:
-  - kubectl apply -f dnsutils.yaml
-  - sleep: 10s
-  - answer: 3
-  - kubectl get pod dnsutils -o yaml
-  - kubectl get pod dnsutils -o json | hexdump -C | head
-  step: 2
-  goal: 1
-# the key does not exist, because the resource name is plural
-- moves:
-  - kubectl apply -f dnsutils.yaml
-  - sleep: 10s
-  - answer: 2
-  - etcdctl get /registry/pod/default/dnsutils --print-value-only | hexdump -C | head
-  step: 2
-  goal: 1
-# kubectl shows the number, but not where it comes from
-- moves:
-  - kubectl apply -f dnsutils.yaml
-  - sleep: 10s
-  - answer: 3
-  - etcdctl get /registry/pods/default/dnsutils --print-value-only | hexdump -C | head
-  - continue
-  - answer: 3
-  - kubectl get pod dnsutils -o yaml
-  step: 4
-  goal: 1
-# the value includes the newline that etcdctl prints
-- moves:
-  - kubectl apply -f dnsutils.yaml
-  - sleep: 10s
-  - answer: 3
-  - etcdctl get /registry/pods/default/dnsutils --print-value-only | hexdump -C | head
-  - continue
-  - answer: 4
-  - etcdctl get /registry/pods/default/dnsutils -w fields
-  - etcdctl get /registry/pods/default/dnsutils --print-value-only | etcdctl put /registry/pods/default/dnsutils
-  step: 5
-  goal: 1
-# a change through kube-apiserver raises the revision, but also changes the bytes
-- moves:
-  - kubectl apply -f dnsutils.yaml
-  - sleep: 10s
-  - answer: 3
-  - etcdctl get /registry/pods/default/dnsutils --print-value-only | hexdump -C | head
-  - continue
-  - answer: 4
-  - etcdctl get /registry/pods/default/dnsutils -w fields
-  - kubectl label pod dnsutils owner=me
-  step: 5
-  goal: 1
+- step: 5
+  goal: 2
+  moves:
+  - K=/registry/configmaps/default/hello; etcdctl get $K --print-value-only | head -c -1 | etcdctl put $K
+  - kubectl get configmap hello

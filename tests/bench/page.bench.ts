@@ -268,10 +268,21 @@ test("memory", async ({ app, page, browser }) => {
 test("teaching", async ({ app, page }) => {
   await page.click('[data-panel="lessons"]');
   await page.waitForSelector("[data-lesson]");
-  const start = performance.now();
-  await page.click("[data-lesson]");
-  await page.waitForSelector(".lesson");
-  row("a lesson opens, ms", performance.now() - start, 1000);
+  const times: number[] = [];
+  for (let index = 0; index < readExercises("lessons").size; index++) {
+    const button = page.locator("[data-lesson]").nth(index);
+    await button.scrollIntoViewIfNeeded();
+    const start = performance.now();
+    await button.click();
+    await page.waitForFunction(() => document.querySelector(".lesson"));
+    times.push(performance.now() - start);
+    await page.click('[data-do="exit"]');
+    await page.click('[data-do="leave"]');
+    await page.waitForSelector(".lesson", { state: "detached" });
+  }
+  times.sort((a, b) => a - b);
+  row("a lesson opens, median, ms", times[times.length >> 1], 1000);
+  row("the slowest lesson opens, ms", times.at(-1)!, 1000);
 
   const solved: object[] = [];
   for (const lesson of readExercises("lessons").values()) solved.push(JSON.parse(await solve(lesson, "")));

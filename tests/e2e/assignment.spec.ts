@@ -2,7 +2,7 @@
 
 import type { App } from "./support/app";
 import { JOURNEY, expect, test } from "./support/fixtures";
-import { CONTINUE, expectStep } from "./support/lessons";
+import { CONTINUE, exit, expectStep, saveResult } from "./support/lessons";
 import { pack } from "./support/teaching";
 
 // These exercises share their ID with each other and with a built-in lesson.
@@ -22,7 +22,7 @@ const download = async (app: App, action: string) => JSON.parse((await app.downl
 
 async function answer(app: App, option: number) {
   await app.click(`.opt[data-option="${option}"]:enabled`);
-  await app.expectVisible(`.opt.on[data-option="${option}"]`);
+  await app.expectVisible(".lesson .chosen");
 }
 
 test("an assignment keeps first tries and saves all results in one file", JOURNEY, async ({ open }) => {
@@ -30,7 +30,7 @@ test("an assignment keeps first tries and saves all results in one file", JOURNE
   await app.expectText('[data-do="assignment"]', "1 of 3");
   await answer(app, 1);
   await app.do("hint");
-  await app.expectVisible(".hints li");
+  await app.expectVisible(".lesson .hint");
   await app.run("etcdctl put /a 1");
   await app.expectVisible(CONTINUE);
   await app.do("again");
@@ -39,17 +39,20 @@ test("an assignment keeps first tries and saves all results in one file", JOURNE
   await app.click(CONTINUE);
   await expectStep(app, 2);
   await app.click(CONTINUE);
-  await app.expectText(".lesson-summary", /Goals met\s+1 \/ 1\s+Correct first answers\s+0 \/ 1\s+Hints used\s+1 \/ 1$/);
+  await app.expectText(".lesson-summary", /Correct first answers\s+0 \/ 1\s+Hints used\s+1 \/ 1$/);
   await app.expectAccessible();
 
   await app.do("next");
   await app.expectText('[data-do="assignment"]', "2 of 3");
+  await app.do("exit");
   await app.fill('[data-do="learner"]', "Ann");
+  await app.press("Escape");
   await answer(app, 1);
   await expect(app.page).toHaveURL(/lesson=revisions/);
   await app.reload();
   await app.expectText('[data-do="assignment"]', "2 of 3");
-  const { lessons } = await download(app, "result");
+  const { lessons } = JSON.parse((await saveResult(app)).text);
+  await app.press("Escape");
   expect(lessons).toMatchObject([{ learner: "Ann" }, { learner: "Ann" }, { learner: "Ann" }]);
   expect([0, 1, 2].map((i) => lessons[i].claims[0].done)).toEqual([true, false, false]);
   const firstTries = [0, 1, 2].map((i) => lessons[i].first_tries[0]);
@@ -71,17 +74,19 @@ test("a result from another version can still be saved", async ({ open }) => {
   const app = await open({ path: pack(exercise("/a")) });
   await answer(app, 2);
   // Saving asks for a name first.
+  await app.do("exit");
   await app.do("result");
   await app.expectVisible('[data-do="learner"]:invalid:focus');
   await app.fill('[data-do="learner"]', "Ann");
   const result = await download(app, "result");
   result.replay_version = 0;
   Object.assign(result.claims[0], { goals: [true], done: true });
-  await app.do("leave");
+  await exit(app);
   await app.expectAbsent(".lesson");
   await app.upload('[data-do="progressed"]', "result.json", JSON.stringify(result));
   await app.expectVisible("[data-taken]");
   await app.click(".assignment [data-lesson]");
+  await app.do("exit");
   await app.expectVisible('[data-cell="earlier-result"]');
   expect((await download(app, "result")).replay_version).toBe(0);
 });

@@ -98,3 +98,25 @@ test("the YAML and the form stay in step, and only valid assignments are handed 
   expect({ ...copy, id: "apply" }).toStrictEqual(original);
   for (const answers of ["solution", "also", "refused"]) expect(original).not.toHaveProperty(answers);
 });
+
+test("commands, controls and selections are recorded as actions", async ({ open }) => {
+  const app = await open(LAPTOP);
+  await openEditor(app);
+  await writeYaml(app, "{format: 1, id: a, title: A, world: {kube: false}, steps: [{text: B}]}");
+  await app.do("record-actions");
+  await app.expectVisible("[data-recording]");
+  await app.run("etcdctl put /a 1");
+  await app.showView("raft");
+  await app.do("isolate-m1");
+  for (const member of ["m3", "m2"]) await app.click(`.mem[data-member="${member}"] .disc`);
+  await app.do("teach");
+  await app.do("stop-recording");
+  const cut = (to: string) => ({ fault: "cut", from: "m1", to, both: true });
+  expect(parse((await app.download('[data-do="download-draft"]')).text).steps[0].actions).toEqual([
+    { run: "etcdctl put /a 1" },
+    { control: [cut("m2"), cut("m3")] },
+    { find: { member: "m2" }, text: "Select the right member" },
+  ]);
+  await app.do("check-exercise");
+  await app.expectVisible('.exercise-problems[data-state="passed"]');
+});

@@ -2,7 +2,6 @@
 
 import type { App } from "./support/app";
 import { LAPTOP, PHONE, expect, test } from "./support/fixtures";
-import { CONTINUE } from "./support/lessons";
 import { follow } from "./support/stepping";
 
 const ROWS = '[data-term="1"] .xterm-rows > div';
@@ -69,31 +68,14 @@ test("presenter mode magnifies the view and hides the dock until it is requested
 });
 
 for (const size of [LAPTOP, PHONE]) {
-  test(`a lesson keeps its hints and its subject in view, ${size.width} px`, async ({ open }) => {
-    const app = await open({ ...size, path: "#lesson=encryption" });
-    await app.expectVisible('[data-do="hint"]');
-    for (let count = 1; await app.has('[data-do="hint"]'); count++) {
-      await app.do("hint");
-      await expect(app.locator(".hints li")).toHaveCount(count);
-      await expectInside(app, ".hints li:last-child", ".lesson-body");
-    }
-    await app.do("type");
-    await expectInside(app, ".hex .asc", ".view");
-    // The next step starts with a question, whose options need no scrolling.
-    await app.click(CONTINUE);
-    await expectInside(app, ".opt:last-of-type", ".lesson-body");
-    await app.click('.opt[data-option="2"]');
-    await app.expectVisible(".opt.on");
-    if (size === LAPTOP) {
-      await expectInside(app, '[data-do="hint"]', ".lesson-body");
-    } else {
-      await expectInside(app, '[data-do="next-help"]', ".lesson");
-      await app.showTab("detail");
-    }
-    await app.enableEncryption();
-    await app.expectText(".stored", "○");
-    expect(await scrollsSideways(app, ".enc-sections")).toBe(false);
-    if (size === LAPTOP) expect(await app.locator(ROWS).count()).toBeGreaterThanOrEqual(12);
+  test(`a lesson keeps a hint in view, and its terminal grows with the output, ${size.width} px`, async ({ open }) => {
+    const app = await open({ ...size, path: "#lesson=tour" });
+    await app.click('[data-offer="run"]');
+    await app.do("hint");
+    await expectInside(app, ".lesson .hint", ".lesson-body");
+    await expect(app.locator(ROWS)).toHaveCount(4);
+    await app.run("seq 20");
+    await expect(app.locator(ROWS)).toHaveCount(size === LAPTOP ? 6 : 4);
     await app.expectAccessible();
   });
 }

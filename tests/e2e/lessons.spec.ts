@@ -1,64 +1,84 @@
-// Plays a sample of the lessons in the page, in every language; the native tests play them all. Each listed wrong
-// answer is tried in one of the languages, refused and undone.
+// Plays every step of every lesson in the page, and checks that what it is about can be seen. With LESSON_SHOTS set to
+// a directory, it also saves a picture of each action and of each step's evidence.
 
-import { JOURNEY, LAPTOP, expect, test } from "./support/fixtures";
-import { CONTINUE, Learner, expectStep } from "./support/lessons";
+import { parse } from "yaml";
+import type { App } from "./support/app";
+import { JOURNEY, LAPTOP, type OpenOptions, PHONE, expect, test } from "./support/fixtures";
+import { CONTINUE, CURRENT, Learner, expectStep, readExercises } from "./support/lessons";
 
-const LANGUAGES = ["en", "ko", "ja"];
-
-for (const id of ["apply", "revisions", "cache", "encryption", "leader", "one-server-fails"]) {
-  const byKeyboard = id === "apply" || id === "revisions";
-  for (const [turn, language] of LANGUAGES.entries()) {
-    const tier = id === "revisions" && language === "en" ? JOURNEY : {};
-    test(`lesson ${id}${byKeyboard ? " by keyboard" : ""}, ${language}`, tier, async ({ app }) => {
-      await app.select("select.lang", language);
-      const learner = new Learner(app, id, byKeyboard);
-      const { solution, refused } = learner.lesson;
-      const wrongAnswers = (step: number) => refused.filter((wrong, n) => wrong.step === step && n % 3 === turn);
-      await learner.begin();
-      await learner.solve(1);
-      for (let step = 2; step <= solution.length; step++) {
-        for (const wrong of wrongAnswers(step)) {
-          await learner.fail(wrong);
-          await learner.undo();
-        }
-        await learner.solve(step);
-      }
-      await expect(app.locator(".lesson .done")).toHaveCount(1);
-      await learner.leave();
-
-      // The first step has no earlier state to return to, but a finished lesson restarts.
-      for (const wrong of wrongAnswers(1)) {
-        await learner.begin();
-        await learner.fail(wrong);
-        await learner.leave();
-      }
-    });
-  }
+/** Returns what keeps a box from being seen whole. Its corners must be in the viewport, and show `region`. */
+function obstacles(app: App, selector: string, region: string) {
+  return app.element(selector).evaluate((element, region) => {
+    const { left, top, right, bottom } = element.getBoundingClientRect();
+    const corners = [left + 8, right - 8].flatMap((x) => [top + 8, bottom - 8].map((y) => [x, y]));
+    const covering = corners.map(([x, y]) => document.elementFromPoint(x, y));
+    const foreign = covering.filter((found) => !found?.closest(region));
+    const cut = element.hasAttribute("data-cut") ? ["it is cut off or under a header"] : [];
+    return [...cut, ...foreign.map((found) => (found ? `it is under ${found.className}` : "it is off screen"))];
+  }, region);
 }
 
-test("a step without goals opens its stage and continues with one click", JOURNEY, async ({ open }) => {
-  const app = await open({ path: "#lesson=apply" });
-  await new Learner(app, "apply").solve(1);
+/** Returns a learner who checks every moment of a lesson. */
+function observer(app: App, id: string, name: string, byKeyboard = false) {
+  const shots = process.env.LESSON_SHOTS;
+  async function observe(moment: string, isComplete: boolean) {
+    // A sizing run has no virtual clock, so the page does not count it as pending.
+    const isSizing = isComplete && (await app.has(".sizing"));
+    if (isSizing) await app.locator('[data-do="sizing-csv"]').waitFor({ timeout: 0 });
+    if (isComplete) await app.settled();
+    if (shots) await app.page.screenshot({ path: `${shots}/${name}/${moment}.png` });
+    expect.soft(await app.text(".lesson-body"), `${moment}: a placeholder has no value`).not.toMatch(/(^|[\s=(])\?/);
+    if (!isComplete) {
+      expect.soft(await app.has(".evidence"), `${moment}: the evidence is shown early`).toBe(false);
+      return expect.soft(await obstacles(app, CURRENT, CURRENT), `${moment}: the action`).toEqual([]);
+    }
+    const isOutlined = await app.locator(".evidence").isVisible();
+    const evidence = isOutlined ? await obstacles(app, ".evidence", ".main, .dock") : ["nothing is outlined"];
+    expect.soft(evidence, `${moment}: the evidence`).toEqual([]);
+  }
+  return new Learner(app, id, { byKeyboard, observe });
+}
+
+function play(id: string, variant: string, options: OpenOptions) {
+  test(`lesson ${id}, ${variant}`, async ({ open }) => {
+    await observer(await open({ ...options, path: `#lesson=${id}` }), id, `${id}-${variant}`).solveAll();
+  });
+}
+
+for (const text of readExercises("lessons").values()) play(parse(text).id, "laptop", LAPTOP);
+
+for (const id of ["tour", "apply", "deployment", "partitioned-leader"]) {
+  play(id, "ko", { ...LAPTOP, locale: "ko-KR" });
+  play(id, "ja", { ...LAPTOP, locale: "ja-JP", dark: true });
+  play(id, "phone", PHONE);
+}
+play("tour", "large", { width: 1920, height: 1080, dark: true });
+
+test("the tour starts from the start screen, and can be taken by keyboard", JOURNEY, async ({ open }) => {
+  const app = await open(LAPTOP);
+  await app.press("Enter", '[data-do="start-lesson"]');
+  await observer(app, "tour", "tour-keyboard", true).solveAll();
+  await app.expectAccessible(".lesson");
+  await app.do("next");
+  await expect(app.page).toHaveURL(/lesson=apply/);
+});
+
+test("a step says what is missing, survives a reload, and restarts", async ({ open }) => {
+  const app = await open({ ...LAPTOP, path: "#lesson=tour" });
+  await app.expectHidden(".transport-slot");
+  await app.run("kubectl aply -f hello.yaml");
+  await app.expectText(`${CURRENT} .miss`, "Your last command was: kubectl aply -f hello.yaml");
+  await app.click('[data-offer="run"]');
+  await app.fill(".ks input.prefix", "/registry/namespaces/default");
+  await app.press("Home", '.ks [role="grid"]');
+  const miss = "Not that one. You selected the key /registry/namespaces/default.";
+  await app.expectText(`${CURRENT} .miss`, miss);
+  await app.expectAccessible(".lesson");
+  await app.reload();
+  await app.expectText(`${CURRENT} .miss`, miss);
+  await app.do("again");
+  await app.expectVisible('[data-offer="run"]');
+  await app.expectAbsent(CONTINUE);
+  await new Learner(app, "tour").solve(1);
   await expectStep(app, 2);
-  await app.expectVisible('.payload-body[data-stage="http"]');
-  await app.click(CONTINUE);
-  await expectStep(app, 3);
-});
-
-test("a step that names a write's phase opens its summary, whatever has been read since", async ({ open }) => {
-  const app = await open({ ...LAPTOP, path: "#lesson=bytes" });
-  await new Learner(app, "bytes").solve(1);
-  await expect(app.locator(".key-parts .part")).toHaveText(["/registry", "pods", "default", "dnsutils"]);
-  await expect(app.element(".key-parts .part")).toBeInViewport();
-});
-
-test("Run it fills in the placeholders of the offered command", async ({ open }) => {
-  const app = await open({ path: "#lesson=compaction" });
-  await new Learner(app, "compaction").solve(1);
-  await app.click('.lesson .opt[data-option="1"]');
-  expect(await app.text(".lesson .command .cmd")).not.toContain("{revision}");
-  await app.do("type");
-  expect(await app.finish()).toMatch(/^compacted revision \d+$/);
-  await app.advanceTo(CONTINUE);
 });

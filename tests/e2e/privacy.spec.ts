@@ -6,6 +6,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { gunzipSync, inflateRawSync } from "node:zlib";
 import type { App } from "./support/app";
 import { JOURNEY, expect, test } from "./support/fixtures";
+import { saveResult } from "./support/lessons";
 
 const recording = (name: string) => readFileSync(new URL(`../golden/snapshots/${name}`, import.meta.url));
 const SNAPSHOT = gunzipSync(recording("kubernetes.db.gz"));
@@ -172,8 +173,7 @@ for (const [name, way] of Object.entries(WAYS)) {
     // Leaving the page also saves the terminals and the editor.
     await app.goto("#lesson=revisions");
     await decrypt(app, way);
-    await app.fill('[data-do="learner"]', "Ann");
-    expect(found((await app.download('[data-do="result"]')).bytes)).toEqual(["typed"]);
+    expect(found((await saveResult(app, "Ann")).bytes)).toEqual(["typed"]);
     expect(found(await browserStorage(app))).toEqual(["typed"]);
   });
 }

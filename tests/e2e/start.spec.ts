@@ -67,9 +67,11 @@ test("the Cluster panel lists the processes, and turns encryption on", async ({ 
 
 test("the cards start a lesson, continue it, apply the manifest and open the decoder", async ({ open }) => {
   const app = await open(LAPTOP);
-  await app.expectText('[data-do="start-lesson"]', "Start lesson 1");
+  await app.expectText('[data-do="start-lesson"]', "Take the 3-minute tour");
   await app.do("start-lesson");
   await app.expectAbsent(".start-cards");
+  await new Learner(app, "tour").solveAll();
+  await app.do("next");
   const learner = new Learner(app, "apply");
   await learner.solve(1);
   await learner.leave();

@@ -3,7 +3,7 @@
 import { strToU8, zipSync } from "fflate";
 import { localDirectory, native } from "./support/files";
 import { JOURNEY, expect, test } from "./support/fixtures";
-import { expectStep } from "./support/lessons";
+import { expectStep, saveResult } from "./support/lessons";
 import { grade, solve, writeAndHandOut } from "./support/teaching";
 
 const EXERCISE = `format: 1
@@ -28,8 +28,7 @@ test("an exercise goes from the editor to three learners, and on to the results"
     const learner = await open({ path: link });
     await learner.click(`.lesson [data-option="${option}"]`);
     for (const command of commands) await learner.run(command);
-    await learner.fill('[data-do="learner"]', name);
-    return (await learner.download('[data-do="result"]')).text;
+    return (await saveResult(learner, name)).text;
   };
   const results = {
     "ann.json": await resultOf("Ann", 2, ["etcdctl put /a 1", "etcdctl put /b 2"]),
@@ -95,7 +94,7 @@ test("a replay leaves the teacher's cluster and progress untouched", async ({ ap
   await app.do("teach");
   await grade(app, { "e.yaml": EXERCISE, "ann.json": await solve(EXERCISE, "Ann") }, 1);
   await app.click('[data-learner] [data-do="replay"]');
-  await app.expectVisible('.lesson [data-met="false"]');
+  await app.expectVisible('.lesson [data-status="current"]');
   await app.do("replay-end");
   expect(await app.terminal()).toMatch(/OK.*OK/s);
   await expectStep(app, 2);

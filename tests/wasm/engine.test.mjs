@@ -184,7 +184,7 @@ test(`terminal output matches the native program for ${SEEDS} seeds`, async () =
   }
 });
 
-// Answers a question, types two commands and exports the result, which the native program then replays.
+// Answers a question, types two commands, selects a revision and exports the result, for the native program to replay.
 test("a lesson result from the module gets the same grade natively", async () => {
   const lesson = (await readFile("crates/app/lesson/new.yaml", "utf8")).replace("id: NAME", "id: new");
   const e = new Engine();
@@ -205,6 +205,7 @@ test("a lesson result from the module gets the same grade natively", async () =>
     input(line(`etcdctl put /piyo ${value}`));
     shown = settle(e, shown + 1);
   }
+  input([0, 12, 4, 1, 3, ...text("/piyo"), 4]); // selects revision 2 of the key
   const file = e.call(4, log).slice(40);
 
   const folder = await mkdtemp(join(tmpdir(), "etcdscope-"));
@@ -213,7 +214,7 @@ test("a lesson result from the module gets the same grade natively", async () =>
     await writeFile(join(folder, "result.json"), file);
     const args = ["grade", "--replay", join(folder, "result.json"), "--lessons", folder];
     const [{ fingerprint, ...grade }] = JSON.parse(execFileSync(native, args, { encoding: "utf8" }));
-    const steps = [{ answer: 2, hints: 0, solution: false, goals: [true], done: true }];
+    const steps = [{ answer: 2, hints: 0, solution: false, goals: [true, true, true], done: true }];
     assert.deepEqual(grade, {
       learner: "",
       lesson: "new",

@@ -7,6 +7,7 @@ import type { PlotHooks } from "./chart";
 import * as classFiles from "./class-files";
 import { watchFileDrags } from "./drop-zones";
 import type { Editor, EditorHooks } from "./editor";
+import { outline, outlineOutput } from "./evidence";
 import * as files from "./files";
 import { JobPool } from "./jobs";
 import { type Message, type Request, type SizingMessage, type SnapshotMessage, errorMessage } from "./messages";
@@ -135,6 +136,8 @@ const api = {
   plotter: () =>
     lazy(import("./chart")).then((m) => ({ open: (host: HTMLElement, hooks: PlotHooks) => new m.Plot(host, hooks) })),
   lessons: () => lazy(loadLessons()),
+  outline,
+  outlineOutput,
   exerciseTools: () => lazy(import("./exercise")).then((m) => m.tools),
   // Compression of text for URLs.
   pack: (text: string) => lazy(import("./input-log")).then((m) => track(m.pack(new TextEncoder().encode(text)))),

@@ -80,7 +80,13 @@ class Exercise {
   handout(solutions: boolean, hints: boolean): string {
     return this.edit((doc) => {
       if (!solutions) for (const key of ["solution", "also", "refused", "note"]) doc.delete(key);
-      if (!hints) for (let step = 0; step < this.count("steps"); step++) doc.deleteIn(["steps", step, "hints"]);
+      for (let step = 0; step < this.count("steps"); step++) {
+        if (!hints) doc.deleteIn(["steps", step, "hints"]);
+        for (let action = 0; action < this.count(`steps.${step}.actions`); action++) {
+          if (!hints) doc.deleteIn(["steps", step, "actions", action, "hints"]);
+          if (!solutions) doc.deleteIn(["steps", step, "actions", action, "solution"]);
+        }
+      }
       doc.comment = doc.commentBefore = null;
       // A document marker would split the assignment.
       Object.assign(doc.directives!, { docStart: null, docEnd: false, yaml: { explicit: false, version: "1.1" } });

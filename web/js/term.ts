@@ -4,7 +4,7 @@
 // and the shell reads them in order.
 
 import { FitAddon } from "@xterm/addon-fit";
-import { type ITheme, Terminal } from "@xterm/xterm";
+import { type IMarker, type ITheme, Terminal } from "@xterm/xterm";
 import { nextFrame, setPending, track } from "./pending";
 
 export interface TermHooks {
@@ -15,6 +15,8 @@ export interface TermHooks {
   complete(line: string, at: number): void;
   // Esc and F6 leave the terminal.
   leave(forward: boolean): void;
+  // The last command and its output take this many rows, with the prompt after them.
+  used(rows: number): void;
   label: string;
   // Screen reader template for a command's output: the line count `{n}` and the last line `{last}`.
   printed: string;
@@ -51,6 +53,10 @@ const SAVED_CHARACTERS = 1 << 16;
 const COMMANDS = 500;
 // Scrollback length, in lines.
 const LINES = 20_000;
+// The page shows no more rows than this because of a command's output.
+const USED_ROWS = 12;
+// How far back the evidence of a lesson is searched, in rows.
+const SEARCHED_ROWS = 1000;
 
 const css = (name: string) => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 
@@ -99,9 +105,20 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
   // xterm.js parses asynchronously, and draws in the frame after that.
   let unparsed = 0;
   const countUnparsed = (change: number) => setPending(term, (unparsed += change) > 0 && host.isConnected);
+  // The row at which the last command starts, and the number of rows that was last reported.
+  let [start, used]: [IMarker | undefined, number] = [undefined, 0];
+  function reportUsed() {
+    const { baseY, cursorY } = term.buffer.active;
+    const rows = start && !start.isDisposed ? Math.min(USED_ROWS, baseY + cursorY - start.line + 1) : 0;
+    if (rows !== used) hooks.used(rows);
+    used = rows;
+  }
   function write(text: string) {
     countUnparsed(1);
-    term.write(text, () => countUnparsed(-1));
+    term.write(text, () => {
+      reportUsed();
+      countUnparsed(-1);
+    });
   }
   const put = (text: string) => (queued === undefined ? write(text) : void (queued += text));
   function gather() {
@@ -192,8 +209,16 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     else early += `${text}\n`;
   };
   function enter() {
+    term.scrollToBottom();
     const text = line.join("");
     if (cursor < line.length || drawnRows < term.rows) set(text);
+    if (editing && echoedLines === 0) {
+      const above = drawnRows;
+      term.write("", () => {
+        start?.dispose();
+        [start, used] = [term.registerMarker(-Math.min(above, term.buffer.active.cursorY)), 0];
+      });
+    }
     below();
     if (editing) {
       remember(text);
@@ -556,9 +581,33 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
   term.options.screenReaderMode = true;
   host.querySelector(".live-region")?.remove();
   host.append(status);
-  // Exposes the terminal's text for tests and copying.
-  (host as HTMLElement & { terminalText?: () => string }).terminalText = api.text;
+  // For tests, copying and the evidence of a lesson.
+  Object.assign(host, {
+    terminalText: api.text,
+    scrollToEnd: () => term.scrollToBottom(),
+    rowsWith: (text: string, scroll: boolean) => rowsWith(term, text, scroll),
+  });
   return api;
+}
+
+// Returns the elements of the rows that the last occurrence of a text is in, if they are on screen. With `scroll`, the
+// terminal scrolls there.
+function rowsWith(term: Terminal, text: string, scroll: boolean): Element[] {
+  const buffer = term.buffer.active;
+  let line = "";
+  for (let row = buffer.length - 1; row >= Math.max(0, buffer.length - SEARCHED_ROWS); row--) {
+    line = buffer.getLine(row)!.translateToString() + line;
+    if (buffer.getLine(row)!.isWrapped) continue;
+    const at = line.lastIndexOf(text);
+    line = "";
+    if (at < 0) continue;
+    const [first, last] = [at, at + text.length - 1].map((column) => row + Math.floor(column / term.cols));
+    if (scroll && (first < buffer.viewportY || last >= buffer.viewportY + term.rows))
+      term.scrollToLine(Math.max(0, first - Math.floor((term.rows - (last - first + 1)) / 2)));
+    const rows = [...term.element!.querySelectorAll(".xterm-rows > div")];
+    return rows.filter((_, index) => first <= buffer.viewportY + index && buffer.viewportY + index <= last);
+  }
+  return [];
 }
 
 function columns(words: string[], cols: number): string {

@@ -22,12 +22,13 @@ use crate::components::top_bar::TopBar;
 use crate::components::transport::Transport;
 use crate::effects;
 use crate::keys::Keys;
-use crate::layout::{Layout, Mode};
 use crate::query;
 use crate::state::Ptr;
 use crate::state::address;
 use crate::state::api_server::SelectedServer;
 use crate::state::highlight::{Highlight, Slots};
+use crate::state::layout::{Layout, Mode};
+use crate::state::lesson_step;
 use crate::state::prefs::{self, Prefs};
 use crate::state::session::{Owner, Session};
 use crate::state::teach::TeachTab;
@@ -80,6 +81,7 @@ fn frame(props: &Props) -> Html {
     let ui = Ui {
         t,
         server,
+        guidance: session.guidance(),
         view: view.dispatcher(),
         highlight: props.highlight.clone(),
         session: session.dispatcher(),
@@ -125,11 +127,15 @@ fn frame(props: &Props) -> Html {
     };
     let replay = view.replay(session.cluster_number);
     let bars = i32::from(ui.server.several) + i32::from(replay.is_some() || preview);
-    let layout = Layout::new(window, mode, &view.frame, bars);
+    let controls_clock = replay.is_some() || lesson_step::controls_clock(&session, &view);
+    let layout = Layout::new(window, mode, &view.frame, bars, controls_clock);
     let needs_detail = views::use_needs_detail(&view);
     let inline_detail = layout.inline_detail() && needs_detail;
     // The step of a replay is wherever the learner was.
-    let reading = view.lesson_step.clone().filter(|_| replay.is_none());
+    let reading = |lesson: &protocol::lesson::Lesson| match replay {
+        Some(_) => lesson.steps.len().saturating_sub(1),
+        None => lesson_step::reading(lesson, &view),
+    };
     let course = (replay.is_none() && view.teach.is_none() && !preview).then(|| session.course.clone());
     let class = classes!(
         "app",
@@ -182,11 +188,11 @@ fn frame(props: &Props) -> Html {
                     if let Some(lesson) = session.lesson.clone() {
                         <LessonPanel
                             ui={ui.clone()}
+                            index={reading(&lesson)}
                             {lesson}
-                            {reading}
                             {course}
-                            view_kind={view.view_kind}
-                            terminal_idle={!session.busy(1)}
+                            session={session.clone()}
+                            view={view.clone()}
                         />
                     }
                     <Teach
@@ -217,7 +223,7 @@ fn frame(props: &Props) -> Html {
                             even={view.frame.even}
                         />
                     }
-                    <div class="transport-slot" id="region-transport">
+                    <div class="transport-slot" id="region-transport" hidden={!layout.transport}>
                         <Transport ui={ui.clone()} session={session.clone()} view={view.clone()} />
                     </div>
                     <Dock

@@ -6,7 +6,6 @@ mod components;
 mod effects;
 mod host;
 mod keys;
-mod layout;
 mod query;
 mod receive;
 mod state;

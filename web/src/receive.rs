@@ -85,7 +85,7 @@ fn receive_response(session: &Dispatcher, response: &Response) -> Result<(), Str
     for event in &events {
         terminals::deliver(sequence, event);
         editor::deliver(event);
-        host::recorder::deliver(event);
+        host::recorder::with(|recording| recording.deliver(event));
     }
     let (results, events): (Vec<_>, _) =
         events.into_iter().partition(|event| matches!(event, Event::QueryResult { .. }));

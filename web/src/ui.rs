@@ -5,22 +5,33 @@ use yew::prelude::*;
 use crate::state::api_server::SelectedServer;
 use crate::state::frame::FrameAction;
 use crate::state::highlight::Highlight;
-use crate::state::session::Session;
+use crate::state::session::{Guidance, Session};
 use crate::state::stepper::StepperAction;
 use crate::state::view::{View, ViewAction};
 use i18n::T;
 
-/// The translations and the dispatchers. It changes only with the language and the selected API server.
+/// The translations and the dispatchers. It changes only with the language, the selected API server and the lesson.
 #[derive(Clone, PartialEq)]
 pub struct Ui {
     pub t: T,
     pub server: SelectedServer,
+    pub guidance: Guidance,
     pub view: UseReducerDispatcher<View>,
     pub highlight: UseReducerDispatcher<Highlight>,
     pub session: UseReducerDispatcher<Session>,
 }
 
 impl Ui {
+    /// Reports whether a lesson is running.
+    pub fn in_lesson(&self) -> bool {
+        self.guidance != Guidance::Free
+    }
+
+    /// Reports whether the learner is to find the cause of a fault.
+    pub fn in_incident(&self) -> bool {
+        self.guidance == Guidance::Incident
+    }
+
     /// Changes the frame.
     pub fn frame(&self, action: FrameAction) {
         self.view.dispatch(ViewAction::Frame(action));

@@ -1,8 +1,8 @@
-# A lesson. `cargo run -p etcdscope-cli -- lesson check FILE` plays it and reports problems by line.
+# A lesson. `cargo run -p etcdscope-cli -- lesson check --strict FILE` plays it and reports problems by line.
 #
 # Markup: `code`, *term* at its first use, {expression} evaluated against the cluster; a blank line starts a paragraph.
 # Expressions are CEL and can use: revision, compacted, key(NAME), key(NAME, REVISION), keys(PREFIX), object(RESOURCE, NAMESPACE, NAME),
-# objects(RESOURCE, NAMESPACE), members, leader, requests, all_requests, commands, answers, was. docs/LESSONS.md has their fields.
+# objects(RESOURCE, NAMESPACE), members, leader, requests, all_requests, commands, selected, was. docs/LESSONS.md has their fields.
 format: 1
 id: NAME
 title: {en: A new lesson, ko: 새 실습, ja: 新しいレッスン}
@@ -14,41 +14,36 @@ question:
   ja: 同じキーにもう一度書くと、最初の値はどうなるでしょうか。
 world: {kube: false} # overrides of the defaults: seed, members, nodes, controllers, kube, encryption, apiserver_flags, etcd_flags
 steps:
-- text:
-    en: "The store is at revision {revision}. Write `/piyo` twice."
-    ko: "스토어는 지금 리비전 {revision}에 있습니다. `/piyo` 키에 두 번 씁니다."
-    ja: "ストアはいまリビジョン{revision}です。`/piyo`に2回書きます。"
-  stage: {view: keys, key: /piyo} # the view to open: view, key, revision, stage, field, cache, open
+- title: {en: Two puts, ko: 두 번 쓰기, ja: 2回の書き込み}
+  text:
+    en: "The store is at revision {revision}."
+    ko: "스토어는 지금 리비전 {revision}에 있습니다."
+    ja: "ストアは現在リビジョン{revision}です。"
+  stage: {view: keys, key: /piyo} # the view to open: view, key, revision, phase, field, cache, tab, open
   predict:
-    question: {en: "What is its `version` then?", ko: "그때 `version` 값은 얼마일까요?", ja: "そのとき、`version`はいくつでしょうか。"}
+    question: {en: "You write `/piyo` twice. What is its `version`?", ko: "`/piyo` 키에 두 번 쓰면 `version` 값은 얼마일까요?", ja: "`/piyo`に2回書くと、`version`はいくつでしょうか。"}
     options:
     - {en: "1", ko: "1", ja: "1"}
     - {en: "2", ko: "2", ja: "2"}
     right: 2
     why: {en: It counts the puts of this key., ko: 이 키에 쓴 횟수를 셉니다., ja: このキーへの書き込み回数を数えます。}
-  type: etcdctl put /piyo hoge
-  goals:
-  - text: {en: "`/piyo` has `version` 2", ko: "`/piyo` 키의 `version` 값이 2", ja: "`/piyo`の`version`が2"}
-    cel: key("/piyo").version == 2
-    unmet: {en: The key was not written twice., ko: 키에 두 번 쓰지 않았습니다., ja: キーに2回書かれていません。}
+  actions: # in order: run, control, step, find, wait or goal
+  - run: etcdctl put /piyo hoge
+  - goal: key("/piyo").version == 2
+    text: {en: Write another value to it, ko: 다른 값을 쓰세요, ja: 別の値を書き込んでください}
+    hints:
+    - {en: "`etcdctl put` takes a key and a value.", ko: "`etcdctl put` 명령에 키와 값을 적습니다.", ja: "`etcdctl put`に、キーと値を渡します。"}
+    solution: [etcdctl put /piyo fuga]
+  - find: {key: /piyo, revision: '{key("/piyo").create_revision}'}
+    text: {en: Select the revision of the first value, ko: 첫 번째 값의 리비전을 선택하세요, ja: 最初の値のリビジョンを選択してください}
+    hints:
+    - {en: Its `version` is 1., ko: "`version` 값이 1입니다.", ja: "`version`は1です。"}
+  evidence: {part: history} # by default the last selection
   after:
-    en: The first value stays readable at its own revision.
-    ko: 첫 번째 값은 자신의 리비전에서 계속 읽을 수 있습니다.
-    ja: 最初の値は、そのリビジョンで引き続き読めます。
-  hints: # three: a nudge, the tool, nearly the command
-  - {en: Both times the same key., ko: 두 번 모두 같은 키입니다., ja: 2回とも同じキーです。}
-  - {en: "`etcdctl put` takes a key and a value.", ko: "`etcdctl put` 명령에 키와 값을 적습니다.", ja: "`etcdctl put`に、キーと値を渡します。"}
-  - {en: "`etcdctl put /piyo hoge`", ko: "`etcdctl put /piyo hoge`", ja: "`etcdctl put /piyo hoge`"}
-# Moves: a line to type, `continue`, {answer: N}, {terminal: N, line: …, wait: false}, {interrupt: N}, {fault: crash, member: leader},
-# {encryption: …}, {file: PATH, text: …}, {hold: STAGE}, {release: STAGE}, {sleep: 5s}
-solution: # a list for each step
-- - answer: 2
-  - etcdctl put /piyo hoge
-  - etcdctl put /piyo fuga
-also:
-- - answer: 1
-  - for v in hoge fuga; do etcdctl put /piyo $v; done
-refused: # where each gets stuck: step and goal, from 1
-- {moves: [{answer: 2}, etcdctl put /piyo hoge], step: 1, goal: 1}
-- {moves: [{answer: 2}, etcdctl put /piyo hoge, etcdctl put /piyo2 hoge], step: 1, goal: 1}
-- {moves: [{answer: 2}, etcdctl put /piyo hoge, etcdctl del /piyo, etcdctl put /piyo fuga], step: 1, goal: 1}
+    en: The first value stays readable at revision {selected.revision}.
+    ko: 첫 번째 값은 리비전 {selected.revision}에서 계속 읽을 수 있습니다.
+    ja: 最初の値は、リビジョン{selected.revision}で引き続き読めます。
+also: # other solutions, from the start of a step
+- {step: 1, moves: [etcdctl put /piyo hoge, echo piyo | etcdctl put /piyo]}
+refused: # wrong answers, and the action at which each gets stuck
+- {step: 1, goal: 2, moves: [etcdctl put /piyo hoge, etcdctl del /piyo, etcdctl put /piyo fuga]}

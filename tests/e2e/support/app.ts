@@ -43,10 +43,10 @@ export class App {
   }
 
   /** Advances virtual time in equal steps until the condition holds. */
-  async advanceUntil(holds: () => Promise<boolean>, stepMs = 1000) {
+  async advanceUntil(holds: () => Promise<boolean>, stepMs = 1000, limitMs = LIMIT_MS) {
     for (let elapsed = 0; !(await holds()); elapsed += stepMs) {
       if (await this.has(".app.paused")) throw new Error(`the cluster is paused, and this is false: ${holds}`);
-      if (elapsed >= LIMIT_MS) throw new Error(`after ${elapsed} virtual ms, this is still false: ${holds}`);
+      if (elapsed >= limitMs) throw new Error(`after ${elapsed} virtual ms, this is still false: ${holds}`);
       await this.advance(stepMs);
     }
   }

@@ -1,33 +1,34 @@
-// The built-in lessons, and a learner who performs their moves in the page.
+// The built-in lessons, and a learner who does their actions in the page.
 
 import { readFileSync, readdirSync } from "node:fs";
-import { expect } from "@playwright/test";
 import { parse } from "yaml";
 import type { App } from "./app";
+import { select } from "./selections";
 
-/** A command for the first terminal, "continue", or another action. */
+/** A command for the first terminal, or another move in the solution of a goal. */
 type Move =
   | string
-  | { answer: number }
   | { line: string; terminal?: number; wait?: boolean }
   | { fault: string; member: string }
   | { encryption: string }
   | { sleep: string };
 
-/** Moves from the start of the lesson, after which a goal of a step is not met. Both count from 1. */
-interface WrongAnswer {
-  step: number;
-  goal: number;
-  moves: Move[];
+interface Action {
+  run?: string;
+  control?: unknown;
+  step?: string;
+  find?: unknown;
+  wait?: string;
+  solution?: Move[];
 }
 
 interface Lesson {
   id: string;
-  solution: Move[][];
-  refused: WrongAnswer[];
+  steps: { predict?: { right: number }; actions?: Action[] }[];
 }
 
 export const CONTINUE = '.lesson [data-do="on"]:enabled';
+export const CURRENT = '.lesson [data-status="current"]';
 
 /** Returns the YAML files in a folder of static/, by name. */
 export function readExercises(folder: "lessons" | "templates") {
@@ -44,13 +45,32 @@ export function lessonText(id: string) {
 
 export const expectStep = (app: App, step: number) => app.expectVisible(`.lesson-progress[aria-valuenow="${step}"]`);
 
+/** Leaves the running lesson through its Exit menu. */
+export async function exit(app: App) {
+  if (!(await app.has('[data-do="leave"]'))) await app.do("exit");
+  await app.do("leave");
+}
+
+/** Saves the running lesson's result through its Exit menu, after entering a name if one is given. */
+export async function saveResult(app: App, name?: string) {
+  if (!(await app.has('[data-do="result"]'))) await app.do("exit");
+  if (name) await app.fill('[data-do="learner"]', name);
+  return app.download('[data-do="result"]');
+}
+
+export interface LearnerOptions {
+  byKeyboard?: boolean;
+  /** Called before each prediction and action, and when a step is complete. `moment` is such as `2-1` or `2-end`. */
+  observe?: (moment: string, isComplete: boolean) => Promise<void>;
+}
+
 export class Learner {
   readonly lesson: Lesson;
 
   constructor(
     private readonly app: App,
     id: string,
-    private readonly byKeyboard = false,
+    private readonly options: LearnerOptions = {},
   ) {
     this.lesson = parse(lessonText(id));
   }
@@ -63,50 +83,62 @@ export class Learner {
   }
 
   async leave() {
-    await this.activate('.lesson [data-do="leave"]');
+    await exit(this.app);
     await this.app.expectAbsent(".lesson");
     await this.app.expectVisible(".lessons button");
   }
 
-  /** Plays the solution of a step, and continues to the next. */
+  /** Solves every step, and ends on the summary. */
+  async solveAll() {
+    for (let step = 1; step <= this.lesson.steps.length; step++) await this.solve(step);
+    await this.app.expectVisible(".lesson .done");
+  }
+
+  /** Does what a step offers, and continues to the next. */
   async solve(step: number) {
-    await expectStep(this.app, step);
-    for (const move of this.lesson.solution[step - 1]) await this.play(move);
-    await this.app.advanceTo(`${CONTINUE}, .lesson .done`);
-    if (await this.app.has(CONTINUE)) await this.activate(CONTINUE);
-  }
-
-  /** Plays the moves that a wrong answer makes in its own step, and asserts that the lesson refuses them. */
-  async fail({ step, goal, moves }: WrongAnswer) {
-    const earlier = this.lesson.solution.slice(0, step - 1).flatMap((moves) => moves.map((m) => JSON.stringify(m)));
-    // A wrong answer can reach its step in fewer moves than the solution.
-    const lastEarlier = moves.findLastIndex((move) => earlier.includes(JSON.stringify(move)));
-    const first = moves.length > earlier.length ? earlier.length : lastEarlier + 1;
-    for (const move of moves.slice(first)) await this.play(move);
-    await expectStep(this.app, step);
-    await this.app.expectAbsent(CONTINUE);
-    await expect(this.app.locator(".lesson .goals li").nth(goal - 1)).toHaveAttribute("data-met", "false");
-  }
-
-  /** Returns to the start of the step. */
-  async undo() {
-    const before = await this.app.state("event");
-    await this.activate('.lesson [data-do="again"]');
-    expect(await this.app.state("event")).toBeLessThan(before);
+    const { app, options } = this;
+    const { predict, actions = [] } = this.lesson.steps[step - 1];
+    await expectStep(app, step);
+    if (predict) {
+      await options.observe?.(`${step}-0`, false);
+      await this.activate(`.lesson .opt[data-option="${predict.right}"]`);
+    }
+    for (const [index, action] of actions.entries()) {
+      const met = `.step-actions > li:nth-child(${index + (predict ? 2 : 1)})[data-status="met"]`;
+      if (action.wait && (await app.has(met))) continue;
+      await options.observe?.(`${step}-${index + 1}`, false);
+      await this.perform(action, met);
+      await app.advanceUntil(() => app.has(met), 1000, 600_000);
+    }
+    await app.expectVisible(CONTINUE);
+    await options.observe?.(`${step}-end`, true);
+    await this.activate(CONTINUE);
   }
 
   private activate(selector: string) {
-    return this.byKeyboard ? this.app.press("Enter", selector) : this.app.click(selector);
+    return this.options.byKeyboard ? this.app.press("Enter", selector) : this.app.click(selector);
+  }
+
+  private async perform(action: Action, met: string) {
+    const { app } = this;
+    if (action.run) await this.activate('.lesson [data-offer="run"]');
+    if (action.control) await this.activate('.lesson [data-offer="control"]');
+    for (let phases = 0; action.step && phases < 12 && !(await app.has(met)); phases++) {
+      await this.activate('.lesson [data-offer="next"]');
+    }
+    if (action.find) {
+      // The solution only says what to select. The learner then has to reach it in the view.
+      await this.activate('.lesson [data-do="solution"]');
+      await select(app, JSON.parse(await app.attribute("[data-selection]", "data-selection")), this.options.byKeyboard);
+      await app.expectVisible(met);
+    }
+    for (const move of action.solution ?? []) if (!(await app.has(met))) await this.play(move);
   }
 
   private async play(move: Move) {
     const { app } = this;
     if (typeof move === "string") {
-      // Every step ends with Continue, whether or not its solution lists it.
-      if (move !== "continue") await app.run(move);
-    } else if ("answer" in move) {
-      await this.activate(`.lesson .opt[data-option="${move.answer}"]:enabled`);
-      await app.expectVisible(".lesson .opt.on");
+      await app.run(move);
     } else if ("line" in move) {
       await app.enter(move.line, move.terminal);
       if (move.wait !== false) await app.finish(move.terminal);
@@ -121,7 +153,7 @@ export class Learner {
 
   private async serverFault({ fault, member }: { fault: string; member: string }) {
     const server = `.api-servers .seg button:nth-child(${/\d$/.exec(member)?.[0] ?? 1})`;
-    await this.activate("[data-view=overview]");
+    await this.app.showView("overview");
     await this.activate(server);
     await this.app.expectVisible(`${server}[aria-pressed="true"]`);
     await this.activate(`.api-servers [data-fault="${fault}"]`);
@@ -129,7 +161,7 @@ export class Learner {
   }
 
   private async memberFault({ fault, member }: { fault: string; member: string }) {
-    await this.activate("[data-view=raft]");
+    await this.app.showView("raft");
     const name = member === "leader" ? await this.app.attribute('.mem[data-role="leader"]', "data-member") : member;
     await this.activate(`.mem[data-member="${name}"] .disc`);
     await this.activate(`[data-do="${fault}-${name}"]`);
@@ -137,7 +169,7 @@ export class Learner {
 
   private async configureEncryption(configuration: string) {
     const edit = '[data-do="encryption-edit"][aria-pressed="false"]';
-    await this.activate("[data-view=encryption]");
+    await this.app.showView("encryption");
     await this.activate(".enc .seg button:nth-child(2)");
     if (await this.app.has(edit)) await this.activate(edit);
     await this.app.fill('.configuration [data-do="config"]', configuration);

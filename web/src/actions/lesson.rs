@@ -2,24 +2,26 @@
 
 use js_sys::Array;
 use protocol::host::Boot;
-use protocol::lesson::{Lang as Language, LessonAction, Step, ViewSelection, ViewTab};
-use protocol::query::storage::PageRef;
+use protocol::lesson::{
+    Action, ActionKind, Lang as Language, LessonAction, Mark, Part, Selection, Step, ViewSelection,
+};
+use protocol::query::Stride;
 use protocol::teach::exercise_id;
 use protocol::worker::NoticeKind;
 use protocol::{View as ViewCommand, view::Breakpoint};
 use serde_bytes::{ByteBuf, Bytes};
 use yew::UseReducerDispatcher;
 
+use crate::components::terminals;
 use crate::host::{self, messages::Request};
 use crate::state::course::{CourseAction, NextLesson, split};
 use crate::state::frame::{FrameAction, Tab};
 use crate::state::highlight::HighlightAction;
+use crate::state::lesson_step::{self, Offer};
 use crate::state::notice::Topic;
 use crate::state::session::{Session, SessionAction, Share};
-use crate::state::sizing::{Form, SizingAction};
 use crate::state::stepper::{Position, StepperAction};
-use crate::state::storage::StorageAction;
-use crate::state::view::{KeysAction, Panel, Select, Subject, ViewAction, ViewKind};
+use crate::state::view::{KeysAction, Panel, View, ViewAction, ViewKind};
 use crate::ui::Ui;
 use i18n::Lang;
 
@@ -217,7 +219,36 @@ pub fn restart_step(event: u64, inputs: u32) {
     super::cluster::run(1000);
 }
 
-/// Opens a step's view and selection, and sets its breakpoint.
+/// Does what the button of an action offers, other than speeding up.
+pub fn take(offer: &Offer, ui: &Ui, session: &Session, view: &View) {
+    match offer {
+        Offer::Run(terminal, line) => {
+            ui.frame(FrameAction::Show(Tab::Terminal(*terminal)));
+            terminals::run_line(*terminal, line, None);
+        }
+        Offer::Interrupt(terminal) => super::terminal::interrupt(*terminal),
+        Offer::Control(inputs) => inputs.iter().cloned().for_each(host::input),
+        Offer::Next => {
+            ui.view.dispatch(ViewAction::Show(ViewKind::Overview));
+            super::step::next_phase(ui, session, view);
+        }
+        Offer::SpeedUp => {}
+    }
+}
+
+/// Selects the revealed solution of a find action, as the learner would.
+pub fn select_solution(ui: &Ui, step: u16, selection: &Selection) {
+    open_view(ui, &ViewSelection::default(), vec![selection.clone()]);
+    act(LessonAction::Select { step, selection: selection.clone() });
+}
+
+fn open_view(ui: &Ui, view: &ViewSelection, selections: Vec<Selection>) {
+    let field = (!view.field.is_empty()).then(|| Selection::Field(view.field.clone()));
+    ui.highlight.dispatch(HighlightAction::Lesson(selections.iter().cloned().chain(field).collect()));
+    ui.view.dispatch(ViewAction::Lesson(Box::new(view.clone()), selections));
+}
+
+/// Opens a step's view, and sets its breakpoint.
 pub fn show(ui: &Ui, step: &Step) {
     let stop = step.stop.iter().map(|s| Breakpoint {
         trace: None,
@@ -226,68 +257,44 @@ pub fn show(ui: &Ui, step: &Step) {
         resource: s.resource.clone(),
     });
     ui.view.dispatch(ViewAction::Breakpoints(stop.collect()));
-    let position = step
-        .view
-        .as_ref()
-        .and_then(|view| view.phase.map(Position::Phase).or(view.stage.map(Position::Stage)));
-    ui.stepper(StepperAction::Go(None, position.unwrap_or_default()));
-    if let Some(Position::Phase(_)) = position {
-        ui.stepper(StepperAction::ShowStages(false));
+    ui.stepper(StepperAction::Go(None, Position::Move(0, Stride::Phase)));
+    ui.stepper(StepperAction::ShowStages(false));
+    ui.frame(FrameAction::NewStep);
+    ui.frame(FrameAction::Needs(lesson_step::needs(step)));
+    ui.frame(FrameAction::Show(Tab::Terminal(1)));
+    let view = step.view.clone().unwrap_or_default();
+    if view.key.is_empty() {
+        ui.view.dispatch(ViewAction::Keys(KeysAction::FollowWrites));
     }
-    if let Some(selection) = &step.view {
-        select(ui, selection);
-    }
-    // A step that opens a file and offers no command is about editing that file.
-    let edits =
-        step.command.is_empty() && step.view.as_ref().is_some_and(|selection| !selection.open.is_empty());
-    ui.frame(FrameAction::Show(if edits { Tab::Editor } else { Tab::Terminal(1) }));
-    // The sizing lab does not use the terminal, and its charts need the height.
-    let sizing = step.view.as_ref().is_some_and(|selection| selection.view == ViewKind::Sizing.id());
-    if sizing && !edits && step.command.is_empty() && step.goals.is_empty() {
-        ui.frame(FrameAction::Drawer(false));
+    open_view(ui, &view, Vec::new());
+}
+
+/// Opens the view of an action.
+pub fn show_action(ui: &Ui, action: Option<&Action>) {
+    action
+        .and_then(|action| action.view.as_ref())
+        .into_iter()
+        .for_each(|view| open_view(ui, view, Vec::new()));
+}
+
+/// Opens and selects a step's evidence.
+pub fn show_evidence(ui: &Ui, step: &Step) {
+    let Some(evidence) = &step.evidence else { return };
+    open_view(ui, &evidence.view, evidence.selections.clone());
+    if evidence.mark == Some(Mark::Part(Part::Answer)) {
+        ui.view.dispatch(ViewAction::EnsureSizingRun);
     }
 }
 
-fn select(ui: &Ui, selection: &ViewSelection) {
-    if selection.key.is_empty() {
-        ui.view.dispatch(ViewAction::Keys(KeysAction::FollowWrites));
-    } else {
-        ui.view.dispatch(ViewAction::Keys(KeysAction::Select(Some(selection.key.as_bytes().into()))));
-        ui.view.dispatch(ViewAction::Keys(KeysAction::Revision(selection.revision)));
-        ui.view.dispatch(ViewAction::Subject(Subject::Stored));
+/// Arranges the frame for a step's current action or evidence. The editor gives way once there is something to see.
+pub fn arrange(ui: &Ui, step: &Step) {
+    ui.frame(FrameAction::Needs(lesson_step::needs(step)));
+    let current = step.current().map(|(_, action)| &action.kind);
+    let is_looking = step.is_complete || matches!(current, Some(ActionKind::Find(_) | ActionKind::Step(_)));
+    let page = gloo::utils::document_element();
+    let window = (page.client_width(), page.client_height());
+    if let Some(tab) = lesson_step::evidence_tab(step, window).or(is_looking.then_some(Tab::Terminal(1))) {
+        ui.frame(FrameAction::Select(tab));
     }
-    if !selection.cache.is_empty() {
-        ui.view.dispatch(ViewAction::Select(Select::Cache(selection.cache.clone())));
-    }
-    if let Some(index) = selection.server {
-        ui.view.dispatch(ViewAction::Select(Select::ApiServer(index)));
-    }
-    match selection.tab {
-        Some(ViewTab::Encryption(tab)) => ui.view.dispatch(ViewAction::Select(Select::EncryptionTab(tab))),
-        Some(ViewTab::Storage(tab)) => ui.view.dispatch(ViewAction::Storage(StorageAction::Tab(tab))),
-        Some(ViewTab::Metrics(tab)) => ui.view.dispatch(ViewAction::Select(Select::MetricsTab(tab))),
-        Some(ViewTab::Raft(tab)) => ui.view.dispatch(ViewAction::Select(Select::RaftTab(tab))),
-        Some(ViewTab::Sizing(tab)) => ui.view.dispatch(ViewAction::Sizing(SizingAction::Tab(tab))),
-        None => {}
-    }
-    if let Some(parameters) = selection.sizing {
-        ui.view.dispatch(ViewAction::Sizing(SizingAction::Set(Form::new(parameters))));
-    }
-    if selection.view == ViewKind::Storage.id() {
-        let row = PageRef::Row { key: selection.key.clone().into(), revision: selection.revision };
-        ui.view
-            .dispatch(ViewAction::Storage(StorageAction::Page((!selection.key.is_empty()).then_some(row))));
-    }
-    if !selection.open.is_empty() {
-        ui.view.dispatch(ViewAction::Opening(Some(selection.open.clone())));
-    }
-    if let Some(view_kind) = ViewKind::from_id(&selection.view) {
-        ui.view.dispatch(ViewAction::Show(view_kind));
-    }
-    if let Some(ViewTab::Raft(_)) = selection.tab {
-        ui.view.dispatch(ViewAction::Table(false));
-    }
-    if !selection.field.is_empty() {
-        ui.highlight.dispatch(HighlightAction::Pin(Some(selection.field.as_str().into())));
-    }
+    ui.frame(FrameAction::Drawer(lesson_step::opens_drawer(step, window)));
 }

@@ -33,6 +33,11 @@ pub fn next(ui: &Ui, session: &Session, view: &View) {
     if message_step::applies(session, view) {
         return message_step::next(ui, session);
     }
+    next_phase(ui, session, view);
+}
+
+/// Moves forward by one phase or stage of the followed request, whichever view is shown.
+pub fn next_phase(ui: &Ui, session: &Session, view: &View) {
     let (steps, stride) = (&session.path.steps, view.stepper.stride);
     let Some(index) = view.stepper.next_step(&session.path) else {
         show_latest(ui);

@@ -1,7 +1,6 @@
 //! The bar that selects one of several API servers, stops or freezes it, and flags where they disagree.
 
 use protocol::Fault;
-use protocol::lesson::Track;
 use protocol::query::{ApiServer, Request};
 use yew::prelude::*;
 
@@ -27,11 +26,6 @@ pub fn bar(ui: &Ui, session: &Session, view: &View, requests: Ptr<Vec<Request>>)
         false => format!("{} {}", index + 1, state(server)).into(),
     };
     let options: Vec<_> = all.iter().enumerate().map(option).collect();
-    // In an incident, finding the disagreement is the learner's task.
-    let diagnosing = session
-        .lesson
-        .as_ref()
-        .is_some_and(|lesson| lesson.about.track == Some(Track::Incidents) && !lesson.done);
     let process = || selected.process.name.clone();
     let fault = |name: &str, fault: Fault| {
         html! {
@@ -64,7 +58,7 @@ pub fn bar(ui: &Ui, session: &Session, view: &View, requests: Ptr<Vec<Request>>)
                 }
                 { fault("crash", Fault::Crash { process: process() }) }
             }
-            if !diagnosing {
+            if !ui.in_incident() {
                 <span class="disagreements" role="status">{ disagreements(ui, all) }</span>
             }
         </div>

@@ -89,7 +89,8 @@ pub struct StyledByte {
     /// The CSS class of the field's origin otherwise. Ciphertext has none.
     pub origin: Option<&'static str>,
     kind: Option<&'static str>,
-    link: Option<&'static str>,
+    /// The CSS class that links it to the highlighted field.
+    pub link: Option<&'static str>,
 }
 
 /// Returns the styled bytes `from..to` of a layer, truncated to its data.

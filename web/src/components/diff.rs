@@ -27,8 +27,12 @@ pub fn diff_view(props: &Props) -> Html {
     let (t, highlight, expanded) = (props.ui.t, use_highlight(), use_state(|| false));
     let lines = &props.diff.lines;
     // The button takes the place of one line.
-    let shown = if *expanded || lines.len() <= props.rows + 1 { lines.len() } else { props.rows };
-    let line = |line: &DiffLine| {
+    let pinned = |line: &DiffLine| highlight.state.pinned.is_some() && highlight.is(&line.path);
+    let hides_pinned = lines.iter().position(pinned).is_some_and(|index| index >= props.rows);
+    let shown =
+        if *expanded || hides_pinned || lines.len() <= props.rows + 1 { lines.len() } else { props.rows };
+    let first = lines.iter().position(|line| line.kind != LineKind::Context);
+    let line = |(index, line): (usize, &DiffLine)| {
         let (class, mark, name) = match line.kind {
             LineKind::Context => ("context", "", None),
             LineKind::Added => ("added", "+", Some("diff.added")),
@@ -37,6 +41,9 @@ pub fn diff_view(props: &Props) -> Html {
             LineKind::Invalid => ("invalid", "✕", Some("diff.invalid")),
         };
         let (link, path) = (props.ui.highlight.clone(), std::rc::Rc::<str>::from(line.path.as_str()));
+        let (pin, pinned) = (link.clone(), path.clone());
+        let is_field = line.kind != LineKind::Context && !line.path.is_empty();
+        let onclick = is_field.then_some(move |_| pin.dispatch(HighlightAction::Toggle(pinned.clone())));
         let linked = line.kind != LineKind::Context && highlight.is(&line.path);
         html! {
             <li
@@ -46,7 +53,17 @@ pub fn diff_view(props: &Props) -> Html {
             >
                 <span class="sign" aria-hidden="true">{ mark }</span>
                 { name.map(|name| html! { <span class="vh">{ t.s(name) }</span> }) }
-                <code lang="en">{ &line.text }</code>
+                if is_field {
+                    <button
+                        data-f={line.path.clone()}
+                        tabindex={if first == Some(index) { "0" } else { "-1" }}
+                        {onclick}
+                    >
+                        <code lang="en">{ &line.text }</code>
+                    </button>
+                } else {
+                    <code lang="en">{ &line.text }</code>
+                }
             </li>
         }
     };
@@ -57,10 +74,16 @@ pub fn diff_view(props: &Props) -> Html {
         let _ = focus.cast::<web_sys::HtmlElement>().map(|list| list.focus());
         expanded.set(true);
     };
+    let onkeydown = |e: KeyboardEvent| {
+        let by = [("ArrowDown", 1), ("ArrowUp", -1)].into_iter().find(|(key, _)| *key == e.key());
+        if by.is_some_and(|(_, by)| crate::keys::move_focus(&e, ".yaml-diff li button", by)) {
+            e.prevent_default();
+        }
+    };
     let more = |n: usize| t.say("diff.more", &[("n", &i18n::num(n as u64))]);
     html! {
         <div class="yaml-diff" onmouseleave={move |_| link.dispatch(HighlightAction::Hover(None))}>
-            <ol ref={list} tabindex="-1">{ for lines[..shown].iter().map(line) }</ol>
+            <ol ref={list} tabindex="-1" {onkeydown}>{ for lines[..shown].iter().enumerate().map(line) }</ol>
             if shown < lines.len() {
                 <button class="l" data-do="expand-diff" onclick={expand}>
                     { more(lines.len() - shown + props.diff.omitted) }

@@ -12,9 +12,9 @@ use super::files::FileButtons;
 use super::splitter::Splitter;
 use super::tabs::{TabItem, TabList};
 use super::terminals::{self, TerminalPane};
-use crate::layout::Layout;
 use crate::state::frame::{FrameAction, MAX_TERMINALS, Tab};
 use crate::state::inspected::Inspected;
+use crate::state::layout::{Layout, Mode};
 use crate::state::session::{Lifecycle, Session};
 use crate::state::view::{View, ViewKind};
 use crate::ui::{Ui, icon};
@@ -46,7 +46,13 @@ pub fn dock(props: &Props) -> Html {
     let (side_tab, drawer_tab) = (existing(frame.side_tab), existing(frame.drawer_tab));
     let front = if drawer_tab == Tab::Detail && !has_detail { terminal } else { drawer_tab };
     let visible = |tab| {
-        if column { tab == side_tab || tab == terminal } else { frame.drawer_open && tab == front }
+        let beside =
+            layout.two_terminals && [front, tab].iter().all(|tab| matches!(tab, Tab::Terminal(1 | 2)));
+        if column {
+            tab == side_tab || tab == terminal
+        } else {
+            frame.drawer_open && (tab == front || beside)
+        }
     };
 
     use_effect_with((), {
@@ -76,7 +82,8 @@ pub fn dock(props: &Props) -> Html {
     let file = view.editor.doc.path.rsplit('/').next().unwrap_or_default();
     let editor = TabItem {
         tab: Tab::Editor,
-        title: if column { file } else { t.s("editor.title") }.into(),
+        title: if column || frame.lesson.needs.file && !layout.narrow { file } else { t.s("editor.title") }
+            .into(),
         abbreviation: None,
         badge: view.editor.doc.edited.then(|| t.s("editor.unsaved")),
     };
@@ -203,6 +210,7 @@ fn buttons(Props { ui, view, layout, .. }: &Props, terminal_visible: bool) -> Ht
         let ui = ui.clone();
         Callback::from(move |_| actions::terminal::close(&ui, id))
     };
+    let enlarged = frame.lesson.height.is_none().then_some(*layout.terminal_range.end());
     let close_label = t.f("terminal.close", &[("n", id.to_string())]);
     html! {
         <>
@@ -241,6 +249,15 @@ fn buttons(Props { ui, view, layout, .. }: &Props, terminal_visible: bool) -> Ht
                     if layout.narrow { { icon("widen") } } else { { t.s("terminal.widen") } }
                 </button>
             }
+            if layout.mode == Mode::Lesson && !layout.narrow && frame.drawer_open {
+                <button
+                    class="tool"
+                    data-do="enlarge"
+                    onclick={ui.on_frame(FrameAction::LessonHeight(enlarged))}
+                >
+                    { t.s(if enlarged.is_some() { "terminal.enlarge" } else { "terminal.shrink" }) }
+                </button>
+            }
             if !layout.side_column {
                 <button
                     class="tool"
@@ -271,8 +288,14 @@ fn width_splitter(Props { ui, layout, .. }: &Props) -> Html {
 }
 
 fn height_splitter(Props { ui, layout, .. }: &Props) -> Html {
-    let resize = ui.clone();
-    let onchange = Callback::from(move |height| resize.frame(FrameAction::TerminalHeight(height)));
+    let (resize, in_lesson) = (ui.clone(), layout.mode == Mode::Lesson);
+    let onchange = Callback::from(move |height| {
+        resize.frame(if in_lesson {
+            FrameAction::LessonHeight(Some(height))
+        } else {
+            FrameAction::TerminalHeight(height)
+        })
+    });
     html! {
         <Splitter
             label={ui.t.s("terminal.height")}

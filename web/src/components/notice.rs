@@ -65,7 +65,7 @@ fn safeguards(ui: &Ui, session: &Session) -> Html {
 /// Says which static Pods are down and why. Once closed, it returns when another goes down.
 fn outages(ui: &Ui, session: &Session) -> Html {
     let (t, outages) = (ui.t, &session.cluster.outages);
-    if outages.is_empty() || session.notices.outages_dismissed {
+    if outages.is_empty() || session.notices.outages_dismissed || ui.in_incident() {
         return Html::default();
     }
     let line = |Outage { process, cause }: &Outage| {

@@ -57,6 +57,12 @@ extern "C" {
     /// Loads the texts of the built-in lessons.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn lessons() -> Promise;
+    /// Outlines the elements that match the first of these selectors that matches any. An empty list outlines nothing.
+    #[wasm_bindgen(js_namespace = etcdscope)]
+    pub fn outline(selectors: Vec<String>);
+    /// Outlines the last line of a terminal that contains a text.
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = outlineOutput)]
+    pub fn outline_output(terminal: u32, text: &str);
     /// Compresses text for a URL.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn pack(text: &str) -> Promise;
@@ -176,7 +182,7 @@ pub fn send(command: Command) {
 
 /// Sends an input to the engine, and records it if a recording is active.
 pub fn input(input: Input) {
-    recorder::input(&input);
+    recorder::with(|recording| recording.input(&input));
     send(Command::Input(input));
 }
 

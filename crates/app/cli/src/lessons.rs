@@ -4,9 +4,9 @@ use lesson::{Lesson, Player, Rules};
 
 #[derive(clap::Subcommand)]
 pub enum Command {
-    /// Play each lesson's solution, offered commands, alternatives and wrong answers, and report problems
+    /// Play each lesson's actions, solution, alternatives and wrong answers, and report problems
     Check {
-        /// Apply the rules for built-in lessons: three languages, three hints, two solutions and three wrong answers
+        /// Apply the rules for built-in lessons: three languages, hints, evidence, a find action and no time limit
         #[arg(long)]
         strict: bool,
         #[arg(required = true)]
@@ -34,9 +34,9 @@ fn check(files: &[String], rules: Rules) -> bool {
 
 fn solve(file: &str) -> Result<(), String> {
     let text = std::fs::read_to_string(file).map_err(|e| format!("{file}: {e}"))?;
-    let solution = Lesson::parse(&text).map_err(|problems| format!("{file}: {}", problems[0]))?.solution;
+    Lesson::parse(&text).map_err(|problems| format!("{file}: {}", problems[0]))?;
     let mut player = Player::new(&text)?;
-    player.solve(&solution)?;
+    player.solve()?;
     print!("{}", String::from_utf8_lossy(&player.engine.result_file(player.log)?.to_bytes()));
     Ok(())
 }

@@ -6,6 +6,7 @@
 pub mod answer;
 pub mod changes;
 pub mod explain;
+pub mod lesson;
 pub mod outcome;
 
 use std::sync::LazyLock;

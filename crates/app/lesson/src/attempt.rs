@@ -1,33 +1,21 @@
 //! Tracks a learner's progress through a lesson.
 //!
-//! A step ends when its prediction is answered and all its goals have been met or, without goals, on
-//! Continue. Goals are evaluated after every input, when a command finishes, and every virtual second.
+//! A step ends when its prediction is answered and all its actions have been met or, without actions, on
+//! Continue. The current action is evaluated after every input, when a command finishes, and every virtual second.
 //! Evaluation is tied to simulation events, so a replay gives the same result however the host slices time.
 
+use crate::action::{Action, Kind};
+use crate::evidence::view_of;
 use crate::format::{Lesson, Step};
 use crate::goal_context::{GoalContext, GoalScope};
-use crate::markup::{Markup, UNKNOWN};
-use crate::moves::Move;
-use cel::Program;
+use crate::progress::{ActionState, Placeholders, Tries, capture, split};
+use crate::target;
 use cel::Value;
 use protocol::Input;
-use protocol::lesson::{self as page, Lang, LessonAction};
+use protocol::lesson::{Evidence, LessonAction, Miss, Selection, ViewSelection};
 use session::Session;
-use std::collections::BTreeMap;
 
 const SECOND: u64 = 1_000_000_000;
-
-/// Captured values of placeholders, keyed by their source text. Those without a value are missing.
-type Placeholders = BTreeMap<String, String>;
-
-/// The latest evaluation of a goal.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct GoalState {
-    /// Whether the expression has evaluated to true. A met goal stays met.
-    pub met: bool,
-    /// The evaluation error, or empty.
-    pub error: String,
-}
 
 /// The state of a step that has started.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -38,16 +26,61 @@ pub struct StepState {
     pub inputs: u32,
     /// The chosen option, counted from 1.
     pub answer: Option<u16>,
-    /// Number of hints revealed.
-    pub hints: u16,
-    /// Whether the solution was requested.
-    pub solution_revealed: bool,
-    /// In the order of the step's goals.
-    pub goals: Vec<GoalState>,
+    /// The number of the step's own hints that were revealed.
+    pub(crate) hints: u16,
+    /// In the order of the step's actions and goals.
+    pub actions: Vec<ActionState>,
+    /// The number of commands that had finished when the step started.
+    pub(crate) first_command: usize,
     continued: bool,
     /// Placeholder values captured when the step started and when it ended.
     pub(crate) at_start: Placeholders,
-    at_end: Placeholders,
+    pub(crate) at_end: Placeholders,
+    /// The evidence when the step ended, or why it was not there.
+    pub(crate) evidence: Option<Result<Evidence, String>>,
+}
+
+impl StepState {
+    /// Returns the index of the first action that is not met.
+    pub fn next_action(&self) -> Option<usize> {
+        self.actions.iter().position(|action| !action.met)
+    }
+
+    /// Returns the number of hints revealed.
+    pub fn hints_used(&self) -> u16 {
+        self.hints + self.actions.iter().map(|action| action.hints).sum::<u16>()
+    }
+
+    /// Reports whether any solution was requested.
+    pub fn solution_used(&self) -> bool {
+        self.actions.iter().any(|action| action.solution_revealed)
+    }
+
+    pub(crate) fn is_asking(&self, step: &Step) -> bool {
+        step.predict.is_some() && self.answer.is_none()
+    }
+
+    /// Returns the step's evidence in the cluster as it is, which by default is the last correct selection.
+    pub(crate) fn find_evidence(&self, step: &Step, scope: &GoalScope) -> Option<Result<Evidence, String>> {
+        if let Some(evidence) = &step.evidence {
+            return Some(evidence.resolve(scope));
+        }
+        let (action, selected) = step
+            .actions
+            .iter()
+            .zip(&self.actions)
+            .rev()
+            .find_map(|(a, state)| Some((a, state.selected.clone()?)))?;
+        // The whole range is the evidence, not the one byte that was clicked.
+        let selection = match selected {
+            Selection::Bytes { .. } | Selection::Page(_) => {
+                crate::progress::answer(action, scope).unwrap_or(selected)
+            }
+            other => other,
+        };
+        let view = ViewSelection { view: view_of(selection.kind()).to_owned(), ..ViewSelection::default() };
+        Some(Ok(Evidence { view, selections: vec![selection], mark: None }))
+    }
 }
 
 /// A lesson in progress.
@@ -67,21 +100,28 @@ pub struct Attempt {
     untouched: bool,
     /// Virtual time of the next periodic evaluation, in nanoseconds.
     next_evaluation: u64,
+    /// See [`Tries::inputs`].
+    new_inputs: Vec<Input>,
+    /// A step with `freeze` lets the cluster run until this virtual time, a second after the learner last acted.
+    runs_until: u64,
 }
 
 impl Attempt {
     /// Starts the lesson's first step.
     pub fn new(lesson: Lesson, session: &Session) -> Attempt {
         session.command_log().enable();
+        let start = session.progress().now;
         let mut s = Attempt {
             context: GoalContext::new(&lesson.names(), session),
             lesson,
             steps: Vec::new(),
             done: false,
-            start: session.progress().now,
+            start,
             input_times: Vec::new(),
             untouched: true,
             next_evaluation: 0,
+            new_inputs: Vec::new(),
+            runs_until: start + SECOND,
         };
         s.start_next_step(session);
         s.evaluate(session);
@@ -94,18 +134,32 @@ impl Attempt {
         Some((&self.lesson.steps[self.steps.len() - 1], state))
     }
 
+    /// Returns the first action of the current step that is not met, unless the prediction comes before it.
+    pub(crate) fn current_action(&self) -> Option<(&Action, &ActionState)> {
+        let (step, state) = self.current().filter(|(step, state)| !state.is_asking(step))?;
+        state.next_action().map(|index| (&step.actions[index], &state.actions[index]))
+    }
+
+    pub(crate) fn scope<'a>(&'a self, session: &'a Session) -> GoalScope<'a> {
+        GoalScope { session, context: &self.context }
+    }
+
     /// Replaces the lesson with its author's `draft`, and evaluates the step with this index again, in the cluster
-    /// as it is. If that step has started, it keeps its start, its answer and the values that it remembered.
+    /// as it is. If that step has started, it keeps its start, its answer, the values that it remembered, and the
+    /// progress of the actions before the first that has changed.
     pub fn revise(&mut self, draft: Lesson, index: usize, session: &Session) {
         let index = index.min(draft.steps.len() - 1);
         let before = self.steps.get(index).cloned();
-        let remembered = self.lesson.steps.get(index).filter(|_| before.is_some()).into_iter();
-        let kept: Vec<_> = remembered
-            .flat_map(|step| &step.remember)
+        let old = self.lesson.steps.get(index).filter(|_| before.is_some());
+        let kept: Vec<_> = (old.iter().flat_map(|step| &step.remember))
             .filter(|entry| draft.steps[index].remember.contains(entry))
             .filter_map(|(name, _)| self.context.was.get_key_value(name.as_str()))
             .map(|(name, value)| (name.clone(), value.clone()))
             .collect();
+        let unchanged = (old.iter().flat_map(|step| &step.actions[..step.ordered]))
+            .zip(&draft.steps[index].actions)
+            .take_while(|(old, new)| (&old.kind, &old.cel) == (&new.kind, &new.cel))
+            .count();
         self.context.collect(&draft.names());
         (self.lesson, self.done) = (draft, false);
         self.steps.truncate(index);
@@ -113,12 +167,13 @@ impl Attempt {
             self.start_next_step(session);
         }
         self.context.was.extend(kept);
-        if let Some(StepState { event, inputs, answer, hints, .. }) = before {
+        if let Some(StepState { event, inputs, answer, hints, actions, .. }) = before {
             let (step, state) = (&self.lesson.steps[index], &mut self.steps[index]);
             (state.event, state.inputs) = (event, inputs);
             state.answer =
                 answer.filter(|n| step.predict.as_ref().is_some_and(|p| usize::from(*n) <= p.options.len()));
             state.hints = hints.min(step.hints.len() as u16);
+            state.actions[..unchanged].clone_from_slice(&actions[..unchanged]);
         }
         self.evaluate(session);
     }
@@ -128,65 +183,87 @@ impl Attempt {
             self.done = true;
             return;
         };
-        let scope = GoalScope { session, context: &self.context };
+        self.context.mark(session);
+        self.new_inputs.clear();
+        let scope = self.scope(session);
         let was: Vec<_> =
             step.remember.iter().map(|(n, p)| (n, p.eval(&scope).unwrap_or_default())).collect();
         for (name, value) in was {
             self.context.was.insert(name.as_str().into(), value);
         }
-        let scope = GoalScope { session, context: &self.context };
-        let prediction = step.predict.iter().flat_map(|p| p.options.iter().chain([&p.question]));
-        let first = prediction
-            .chain([&step.text])
-            .flat_map(|t| t.placeholders())
-            .chain(step.command.placeholders())
-            .chain(step.view.iter().flat_map(|s| &s.revision));
         self.steps.push(StepState {
             event: session.progress().event,
             inputs: self.input_times.len() as u32,
-            goals: vec![GoalState::default(); step.goals.len()],
-            at_start: first.filter_map(|p| fill(&scope, p)).collect(),
+            actions: vec![ActionState::default(); step.actions.len()],
+            first_command: self.context.command_count(),
+            at_start: capture(&self.scope(session), step.early_programs()),
             ..StepState::default()
         });
     }
 
-    /// Returns whether goals must be evaluated after the event that just ran.
+    /// Returns whether actions must be evaluated after the event that just ran.
     pub fn evaluation_due(&self, session: &Session) -> bool {
-        !self.done
-            && (session.world().sim().now().0 >= self.next_evaluation || session.command_log().has_finished())
+        session.command_log().has_finished()
+            || !self.done && session.world().sim().now().0 >= self.next_evaluation
     }
 
-    /// Evaluates the current step's goals and advances past every completed step.
+    /// Evaluates the current action and advances past every completed action and step.
     pub fn evaluate(&mut self, session: &Session) {
+        let now = session.world().sim().now().0;
+        if session.command_log().has_finished() {
+            self.runs_until = now + SECOND;
+        }
         self.context.update(session);
-        self.next_evaluation = (session.world().sim().now().0 / SECOND + 1) * SECOND;
+        self.next_evaluation = (now / SECOND + 1) * SECOND;
         while !self.done {
-            let scope = GoalScope { session, context: &self.context };
             let index = self.steps.len() - 1;
             let (step, state) = (&self.lesson.steps[index], &mut self.steps[index]);
-            for (goal, state) in step.goals.iter().zip(&mut state.goals).filter(|(_, s)| !s.met) {
-                let (met, error) = match goal.cel.eval(&scope) {
-                    Ok(Value::Bool(met)) => (met, String::new()),
-                    Ok(other) => (false, format!("the goal is a {}, not true or false", other.type_name())),
-                    Err(e) => (false, e.to_string()),
-                };
-                *state = GoalState { met, error };
+            for (n, (action, progress)) in step.actions.iter().zip(&mut state.actions).enumerate() {
+                if progress.met {
+                    continue;
+                }
+                let tries = Tries { first_command: state.first_command, inputs: &self.new_inputs };
+                progress.evaluate(action, &GoalScope { session, context: &self.context }, &tries);
+                if n < step.ordered && !progress.met {
+                    return;
+                }
+                if n < step.ordered {
+                    self.context.mark(session);
+                    self.new_inputs.clear();
+                }
             }
-            let answered = step.predict.is_none() || state.answer.is_some();
-            let met = if step.goals.is_empty() { state.continued } else { state.goals.iter().all(|g| g.met) };
-            if !(answered && met) {
+            let is_met =
+                if step.actions.is_empty() { state.continued } else { state.next_action().is_none() };
+            if state.is_asking(step) || !is_met {
                 return;
             }
-            let late = step.predict.iter().map(|p| &p.why).chain(&step.after).chain(&step.hints);
-            let late = late.chain(step.goals.iter().map(|g| &g.text)).flat_map(|t| t.placeholders());
-            state.at_end = late.filter_map(|p| fill(&scope, p)).collect();
+            let scope = GoalScope { session, context: &self.context };
+            state.at_end = capture(&scope, step.late_programs());
+            state.evidence = state.find_evidence(step, &scope);
             self.start_next_step(session);
         }
     }
 
-    /// Records an input that the session has applied, then evaluates goals.
+    /// Reports whether the cluster should be paused, because a step with `freeze` waits for the learner. Such a step
+    /// also holds its result still until the next input, which is normally Continue.
+    pub fn is_frozen(&self, session: &Session) -> bool {
+        let index = self.steps.len() - 1;
+        let shows_result = !self.done && self.steps[index].inputs as usize == self.input_times.len();
+        let freezes = |index: usize| self.lesson.steps[index].freeze;
+        let freezes = freezes(index) || shows_result && index.checked_sub(1).is_some_and(freezes);
+        let needs_time = self
+            .current_action()
+            .is_some_and(|(action, state)| action.kind == Kind::Wait || state.miss == Some(Miss::NoEffect));
+        freezes
+            && !needs_time
+            && !session.command_log().any_running(|_| true)
+            && session.progress().next.is_none_or(|next| next > self.runs_until)
+    }
+
+    /// Records an input that the session has applied, then evaluates the current action.
     pub fn input(&mut self, input: &Input, session: &Session) {
-        self.input_times.push(session.world().sim().now().0 - self.start);
+        let now = session.world().sim().now().0;
+        self.input_times.push(now - self.start);
         match input {
             // Undoing the first step must not close the terminals that the page opened.
             Input::TermOpen { .. } | Input::TermResize { .. } if self.untouched => {
@@ -197,138 +274,54 @@ impl Attempt {
             _ => self.untouched = false,
         }
         if let Input::Lesson(act) = input {
-            self.act(act);
+            self.act(act, session);
+        } else {
+            self.runs_until = now + SECOND;
+            self.new_inputs.extend(split(input));
         }
         if !self.done {
             self.evaluate(session);
         }
     }
 
-    fn act(&mut self, act: &LessonAction) {
-        let index = self.steps.len();
-        let step = &self.lesson.steps[index - 1];
-        let state = &mut self.steps[index - 1];
+    fn act(&mut self, act: &LessonAction, session: &Session) {
+        let number = self.steps.len();
+        let (step, state) = (&self.lesson.steps[number - 1], &mut self.steps[number - 1]);
+        let next = state.next_action();
         match act {
             _ if self.done => {}
-            LessonAction::Solution => state.solution_revealed = true,
-            LessonAction::Hint => state.hints = (state.hints + 1).min(step.hints.len() as u16),
-            LessonAction::Continue { step: n } => {
-                state.continued |= usize::from(*n) == index && step.goals.is_empty()
+            LessonAction::Continue { step: n } => state.continued |= usize::from(*n) == number,
+            LessonAction::Solution => {
+                next.into_iter().for_each(|n| state.actions[n].solution_revealed = true)
+            }
+            LessonAction::Hint => {
+                match next.filter(|n| usize::from(state.actions[*n].hints) < step.actions[*n].hints.len()) {
+                    Some(n) => state.actions[n].hints += 1,
+                    None => state.hints = (state.hints + 1).min(step.hints.len() as u16),
+                }
             }
             LessonAction::Answer { step: n, option } => {
                 let options = step.predict.as_ref().map_or(0, |p| p.options.len());
-                let valid = (1..=options).contains(&usize::from(*option)) && usize::from(*n) == index;
+                let valid = (1..=options).contains(&usize::from(*option)) && usize::from(*n) == number;
                 if valid && state.answer.is_none() {
                     state.answer = Some(*option);
                     self.context.answers.insert(n.to_string().into(), Value::Int(i64::from(*option)));
                 }
             }
-        }
-    }
-
-    /// Renders the started steps for the lesson panel.
-    pub fn render(&self, session: &Session, lang: Lang) -> page::Lesson {
-        let scope = GoalScope { session, context: &self.context };
-        let live = |p: &Program| scope.display(p).unwrap_or_else(|| UNKNOWN.to_owned());
-        let step = |index: usize| {
-            let ended = self.done || index + 1 < self.steps.len();
-            let mut step = render_step(&self.lesson.steps[index], &self.steps[index], ended, lang, &live);
-            let moves = self.lesson.solution.get(index).into_iter().flatten();
-            let solution: Vec<Input> = moves.filter_map(Move::input).collect();
-            step.has_solution = !solution.is_empty();
-            if self.steps[index].solution_revealed {
-                step.solution = solution;
+            LessonAction::Select { step: n, selection } => {
+                let Some(next) = next.filter(|_| usize::from(*n) == number && !state.is_asking(step)) else {
+                    return;
+                };
+                let progress = &mut state.actions[next];
+                progress.select(
+                    &step.actions[next],
+                    selection,
+                    &GoalScope { session, context: &self.context },
+                );
+                if progress.met {
+                    self.context.selected = target::value(selection, session);
+                }
             }
-            step
-        };
-        page::Lesson {
-            about: about(&self.lesson, lang),
-            steps: (0..self.steps.len()).map(step).collect(),
-            done: self.done,
         }
-    }
-}
-
-fn fill(scope: &GoalScope, program: &Program) -> Option<(String, String)> {
-    Some((program.source().to_owned(), scope.display(program)?))
-}
-
-/// Returns the lesson's entry in the lesson list.
-pub fn about(lesson: &Lesson, lang: Lang) -> page::LessonSummary {
-    // Placeholders have no value before the lesson starts.
-    let line = |p: &Markup| p.line(&|_| UNKNOWN.to_owned());
-    page::LessonSummary {
-        id: lesson.id.clone(),
-        title: line(lesson.title.get(lang)),
-        question: line(lesson.question.get(lang)),
-        track: lesson.track,
-        minutes: lesson.minutes,
-        steps: lesson.steps.len() as u16,
-    }
-}
-
-fn render_step(
-    step: &Step,
-    state: &StepState,
-    ended: bool,
-    lang: Lang,
-    live: &dyn Fn(&Program) -> String,
-) -> page::Step {
-    let captured = |placeholders: &Placeholders, p: &Program| {
-        placeholders.get(p.source()).cloned().unwrap_or_else(|| UNKNOWN.to_owned())
-    };
-    let first = |p: &Program| captured(&state.at_start, p);
-    let late = |p: &Program| if ended { captured(&state.at_end, p) } else { live(p) };
-    let goal = |(goal, state): (&crate::format::Goal, &GoalState)| page::Goal {
-        text: goal.text.get(lang).line(&late),
-        met: state.met,
-        unmet: match &goal.unmet {
-            Some(text) if !state.met => text.get(lang).line(&late),
-            _ => Vec::new(),
-        },
-        error: state.error.clone(),
-    };
-    let predict = |p: &crate::format::Predict| {
-        let revealed = state.answer.is_some();
-        page::Predict {
-            question: p.question.get(lang).line(&first),
-            options: p.options.iter().map(|o| o.get(lang).line(&first)).collect(),
-            answer: state.answer,
-            right: revealed.then_some(p.right),
-            why: if revealed { p.why.get(lang).line(&late) } else { Vec::new() },
-        }
-    };
-    let view = |s: &crate::format::ViewSelection| page::ViewSelection {
-        view: s.view.clone(),
-        key: s.key.clone(),
-        revision: s.revision.as_ref().and_then(|p| first(p).parse().ok()),
-        phase: s.phase,
-        stage: s.stage,
-        field: s.field.clone(),
-        cache: s.cache.clone(),
-        open: s.open.clone(),
-        tab: s.tab,
-        server: s.server,
-        sizing: s.sizing,
-    };
-    let answered = step.predict.is_none() || state.answer.is_some();
-    page::Step {
-        event: state.event,
-        inputs: state.inputs,
-        text: step.text.get(lang).paragraphs(&first),
-        view: step.view.as_ref().map(view),
-        stop: step.stop.clone(),
-        predict: step.predict.as_ref().map(predict),
-        command: step.command.fill(&state.at_start).unwrap_or_default(),
-        goals: step.goals.iter().zip(&state.goals).map(goal).collect(),
-        hints: step.hints.iter().take(usize::from(state.hints)).map(|h| h.get(lang).line(&late)).collect(),
-        hint_count: step.hints.len() as u16,
-        may_continue: !ended && answered && step.goals.is_empty(),
-        after: match &step.after {
-            Some(text) if ended => text.get(lang).line(&late),
-            _ => Vec::new(),
-        },
-        has_solution: false,
-        solution: Vec::new(),
     }
 }

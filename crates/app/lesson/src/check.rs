@@ -1,12 +1,11 @@
-//! Validates a lesson file by playing its solution, offered commands, alternatives and wrong answers.
+//! Validates a lesson file by playing its actions, its solution, its alternatives and its wrong answers.
 
-use crate::engine_session::EngineSession;
-use crate::format::Lesson;
+use crate::check_offer::{self, Pace};
+use crate::format::{Lesson, Variant};
 use crate::moves::Move;
 use crate::player::Player;
 use crate::reader::{Diagnostics, Rules};
 use protocol::teach::{Problem, Warning, exercises};
-use session::CommandRecord;
 use std::collections::BTreeSet;
 
 /// How long a learner who does nothing is given, in virtual nanoseconds.
@@ -35,202 +34,131 @@ fn play(lesson: &Lesson, text: &str, rules: Rules) -> Vec<Problem> {
         }
     };
     for command in &player.engine.failed_setup {
-        problems.warn("setup", Warning::SetupFailed, describe_failure(command));
+        problems.warn("setup", Warning::SetupFailed, check_offer::describe_failure(command));
     }
     let mut idle_goals = BTreeSet::new();
-    if let Err(reason) = play_solution(lesson, text, &mut player, &mut idle_goals, &problems) {
-        problems.report("solution", reason);
+    if play_steps(lesson, &mut player, Pace::Quick, &mut idle_goals, &problems) {
+        check_references(lesson, &player, &problems);
     }
-    // A built-in lesson has wrong answers for this.
-    if rules == Rules::Basic
-        && let Ok(mut idle) = Player::new(text)
-        && idle.play(&Move::Sleep(IDLE)).is_ok()
-    {
-        idle_goals.extend(goals_met(&idle, 0));
+    match Player::new(text) {
+        Ok(mut slow) if rules == Rules::Strict && problems.is_empty() => {
+            play_steps(lesson, &mut slow, Pace::Slow, &mut idle_goals, &problems);
+        }
+        Ok(mut idle) if rules == Rules::Basic => {
+            _ = idle.play(&Move::Sleep(IDLE));
+            idle_goals.extend(goals_met(lesson, &idle, 0));
+        }
+        _ => {}
     }
     for (step, goal) in idle_goals {
-        problems.warn(
-            &format!("steps[{step}].goals[{goal}]"),
-            Warning::MetByDoingNothing,
-            "is met by doing nothing",
-        );
+        let path = format!("steps[{step}].goals[{goal}]");
+        problems.warn(&path, Warning::MetByDoingNothing, "is met by doing nothing");
     }
-    for (i, moves) in lesson.alternatives.iter().enumerate() {
-        if let Err(reason) = expect_accepted(text, moves) {
-            problems.report(&format!("also[{i}]"), reason);
-        }
-    }
-    for (i, r) in lesson.wrong_answers.iter().enumerate() {
-        if let Err(reason) = expect_rejected(text, &r.moves, (r.step, r.goal)) {
-            problems.report(&format!("refused[{i}]"), reason);
+    for (name, variants) in [("also", &lesson.alternatives), ("refused", &lesson.wrong_answers)] {
+        for (i, variant) in variants.iter().enumerate() {
+            if let Err(reason) = play_variant(text, variant, name == "refused") {
+                problems.report(&format!("{name}[{i}]"), reason);
+            }
         }
     }
     problems.into_list()
 }
 
-/// Returns the indexes of the step and of each of its goals that has been met.
-fn goals_met(player: &Player, step: usize) -> Vec<(usize, usize)> {
-    let goals = player.engine.attempt().and_then(|a| a.steps.get(step)).into_iter().flat_map(|s| &s.goals);
+/// Returns the indexes of the step and of each of its `goals` that has been met.
+fn goals_met(lesson: &Lesson, player: &Player, step: usize) -> Vec<(usize, usize)> {
+    let state = player.engine.attempt().and_then(|attempt| attempt.steps.get(step));
+    let goals = state.into_iter().flat_map(|state| &state.actions[lesson.steps[step].ordered..]);
     goals.enumerate().filter(|(_, goal)| goal.met).map(|(goal, _)| (step, goal)).collect()
 }
 
-/// Plays the solution as far as there is one, and collects the goals that are met before their step's moves.
-fn play_solution(
+/// Plays the steps as far as they can be solved, and collects the `goals` that are met before their step's moves.
+/// Returns whether the lesson is then done.
+fn play_steps(
     lesson: &Lesson,
-    text: &str,
     player: &mut Player,
+    pace: Pace,
     idle_goals: &mut BTreeSet<(usize, usize)>,
     problems: &Diagnostics,
-) -> Result<(), String> {
+) -> bool {
     for (index, step) in lesson.steps.iter().enumerate() {
-        idle_goals.extend(goals_met(player, index));
-        let moves = lesson.solution.get(index).map_or(&[][..], Vec::as_slice);
-        let earlier = player.engine.commands().len();
-        let ended = player.solve_step(index, moves)?;
-        if let Err(reason) = check_offered_command(lesson, text, index, player, earlier) {
-            problems.report(&format!("steps[{index}].type"), reason);
+        idle_goals.extend(goals_met(lesson, player, index));
+        let played = if lesson.solution.get(index).is_some_and(|moves| !moves.is_empty()) {
+            let ended =
+                player.solve_step(index).and_then(|ended| if ended { Ok(()) } else { Err(stuck(player)) });
+            ended.map_err(|reason| ("solution".to_owned(), reason))
+        } else {
+            check_offer::play_step(step, index, player, pace, problems)
+        };
+        if let Err((path, reason)) = played {
+            problems.report(&path, format!("{}{reason}", pace.prefix()));
+            return false;
         }
-        if moves.is_empty() && !step.goals.is_empty() {
-            idle_goals.extend(goals_met(player, index));
-            if !ended {
-                let message = "has no solution, so this step and later ones were not played";
-                problems.warn(&format!("steps[{index}]"), Warning::NoSolution, message);
-                return Ok(());
-            }
+        if player.is_at(index) {
+            idle_goals.extend(goals_met(lesson, player, index));
+            let message = "has no solution, so this step and later ones were not played";
+            problems.warn(&format!("steps[{index}]"), Warning::NoSolution, message);
+            return false;
         }
-        if !ended {
-            return expect_done(player);
+        if let Err(reason) = check_offer::check_evidence(player, index) {
+            problems.report(&format!("steps[{index}].evidence"), format!("{}{reason}", pace.prefix()));
         }
     }
-    check_references(lesson, player, problems);
-    Ok(())
+    true
 }
 
-fn describe_failure(command: &CommandRecord) -> String {
-    let output = String::from_utf8_lossy(&command.output);
-    format!("{} failed: {}", command.line, output.trim().lines().last().unwrap_or_default())
-}
-
-/// Checks that the command which a step offers is complete, and fails only if the step says so. `solver` has just
-/// played the step's solution, after `earlier` commands.
-fn check_offered_command(
-    lesson: &Lesson,
-    text: &str,
-    index: usize,
-    solver: &mut Player,
-    earlier: usize,
-) -> Result<(), String> {
-    let step = &lesson.steps[index];
-    let state = solver.engine.attempt().and_then(|a| a.steps.get(index)).ok_or("the step did not start")?;
-    let line = step.command.fill(&state.at_start);
-    let line = line.map_err(|p| format!("{{{}}} has no value when the step starts", p.source()))?;
-    if line.is_empty() {
-        return Ok(());
+/// Describes what the current step waits for.
+fn stuck(player: &Player) -> String {
+    let next = player.engine.attempt().and_then(|attempt| attempt.current()?.1.next_action());
+    let reason = check_offer::reason_unmet(player);
+    match next {
+        Some(index) => format!("stuck in step {}, goal {} is not met: {reason}", player.step(), index + 1),
+        None => format!("stuck in step {}: {reason}", player.step()),
     }
-    // The solution knows what the learner has to do before the command.
-    let commands = match solver.engine.commands().into_iter().skip(earlier).find(|c| c.line == line) {
-        Some(command) => vec![command],
-        None => run_at_start_of_step(lesson, text, index, &line)?,
-    };
-    // A status above 128 is that of a signal: Ctrl-C, or a closed pipe.
-    match (commands.iter().find(|c| matches!(c.status, Some(1..=128))), step.command_fails) {
-        (Some(command), false) => {
-            Err(format!("{} (if it should, add `fails: true`)", describe_failure(command)))
-        }
-        (None, true) => Err(format!("{line} did not fail, although the step has `fails: true`")),
-        _ => Ok(()),
-    }
-}
-
-/// Solves the earlier steps in a new cluster and enters `line`. Returns its commands that finish in a virtual minute.
-fn run_at_start_of_step(
-    lesson: &Lesson,
-    text: &str,
-    index: usize,
-    line: &str,
-) -> Result<Vec<CommandRecord>, String> {
-    let mut player = Player::new(text)?;
-    for step in 0..index {
-        player.solve_step(step, lesson.solution.get(step).map_or(&[], Vec::as_slice))?;
-    }
-    // The page offers the command only at a prompt.
-    let is_idle = |engine: &EngineSession| !engine.session().command_log().is_running(1);
-    player.play(&Move::Interrupt(1))?;
-    player.settle(is_idle);
-    player.play(&Move::Line { terminal: 1, line: "set -o pipefail".to_owned(), wait: true })?;
-    let earlier = player.engine.commands().len();
-    player.play(&Move::Line { terminal: 1, line: line.to_owned(), wait: false })?;
-    let finished = player.settle(is_idle);
-    let commands: Vec<_> =
-        player.engine.commands().into_iter().skip(earlier).filter(|c| c.terminal == 1).collect();
-    if finished && commands.is_empty() {
-        Err(format!("{line} is not a complete command"))
-    } else {
-        Ok(commands)
-    }
-}
-
-/// Returns the current step, its first unmet goal (0 if none) and the reason, or `None` if the lesson is
-/// done.
-fn stuck_at(player: &Player) -> Option<(u16, u16, String)> {
-    let attempt = player.engine.attempt()?;
-    let (step, state) = attempt.current()?;
-    let unmet = state.goals.iter().position(|g| !g.met);
-    let reason = match unmet {
-        Some(i) => {
-            let error = &state.goals[i].error;
-            let because = if error.is_empty() { String::new() } else { format!(" ({error})") };
-            format!("{}{because}", step.goals[i].cel.source())
-        }
-        None if step.predict.is_some() && state.answer.is_none() => "its question is not answered".to_owned(),
-        None => "it waits for `continue`".to_owned(),
-    };
-    Some((player.step(), unmet.map_or(0, |i| i as u16 + 1), reason))
 }
 
 /// Checks that the keys, fields, resources and files that steps refer to exist after the solution has been played.
 fn check_references(lesson: &Lesson, player: &Player, problems: &Diagnostics) {
-    let session = player.engine.session();
-    for (i, view) in lesson.steps.iter().enumerate().filter_map(|(i, s)| Some((i, s.view.as_ref()?))) {
-        if !view.key.is_empty() && !session.probe().had_key(&view.key) {
-            problems.report(&format!("steps[{i}].stage.key"), format!("there was no {}", view.key));
+    let probe = player.engine.session().probe();
+    let views = lesson.steps.iter().enumerate().flat_map(|(i, step)| {
+        let of_actions = step.actions.iter().enumerate();
+        let of_actions =
+            of_actions.map(move |(n, action)| (format!("steps[{i}].actions[{n}]"), &action.view));
+        [(format!("steps[{i}]"), &step.view)].into_iter().chain(of_actions)
+    });
+    for (path, view) in views.filter_map(|(path, view)| Some((path, view.as_ref()?))) {
+        if !view.key.is_empty() && !probe.had_key(&view.key) {
+            problems.report(&format!("{path}.stage.key"), format!("there was no {}", view.key));
         }
-        if !view.field.is_empty() && !session.probe().has_field(&view.key, &view.field) {
-            problems.report(&format!("steps[{i}].stage.field"), format!("no object has {}", view.field));
+        if !view.field.is_empty() && !probe.has_field(&view.key, &view.field) {
+            problems.report(&format!("{path}.stage.field"), format!("no object has {}", view.field));
         }
-        if !view.cache.is_empty() && !session.probe().has_resource(&view.cache) {
+        if !view.cache.is_empty() && !probe.has_resource(&view.cache) {
             let message = format!("there is no resource {}; name it as in deployments.apps", view.cache);
-            problems.report(&format!("steps[{i}].stage.cache"), message);
+            problems.report(&format!("{path}.stage.cache"), message);
         }
-        if !view.open.is_empty() && !session.probe().has_file(&view.open) {
-            problems.report(&format!("steps[{i}].stage.open"), format!("there is no {}", view.open));
+        if !view.open.is_empty() && !probe.has_file(&view.open) {
+            problems.report(&format!("{path}.stage.open"), format!("there is no {}", view.open));
         }
     }
 }
 
-fn expect_accepted(text: &str, moves: &[Move]) -> Result<(), String> {
+/// Solves the steps before a variant's, and plays its moves.
+fn play_variant(text: &str, variant: &Variant, is_wrong: bool) -> Result<(), String> {
     let mut player = Player::new(text)?;
-    player.play_all(moves)?;
-    expect_done(&player)
-}
-
-fn expect_done(player: &Player) -> Result<(), String> {
-    match stuck_at(player) {
-        None => Ok(()),
-        Some((step, 0, reason)) => Err(format!("stuck in step {step}: {reason}")),
-        Some((step, goal, reason)) => Err(format!("stuck in step {step}, goal {goal} is not met: {reason}")),
+    for index in 0..variant.step {
+        if !player.solve_step(index)? {
+            return Err(stuck(&player));
+        }
     }
-}
-
-fn expect_rejected(text: &str, moves: &[Move], expected: (u16, u16)) -> Result<(), String> {
-    let mut player = Player::new(text)?;
-    player.play_all(moves)?;
-    match stuck_at(&player) {
-        None => Err("was accepted".to_owned()),
-        Some((step, goal, _)) if (step, goal) == expected => Ok(()),
-        Some((step, goal, reason)) => Err(format!(
-            "got stuck in step {step}, goal {goal}, not in step {}, goal {}: {reason}",
-            expected.0, expected.1
-        )),
+    let ended = player.play_step(variant.step, &variant.moves)?;
+    let next = player.engine.attempt().and_then(|attempt| attempt.steps.get(variant.step)?.next_action());
+    match (is_wrong, ended) {
+        (false, true) => Ok(()),
+        (false, false) => Err(stuck(&player)),
+        (true, true) => Err("was accepted".to_owned()),
+        (true, false) if next == Some(variant.stuck_at) => Ok(()),
+        (true, false) => {
+            Err(format!("should fail at goal {}, but got {}", variant.stuck_at + 1, stuck(&player)))
+        }
     }
 }

@@ -1,13 +1,14 @@
 //! Combines a session with an optional lesson attempt.
 
-use crate::attempt::{Attempt, about};
+use crate::attempt::Attempt;
 use crate::format::Lesson;
 use crate::player::Player;
+use crate::render::about;
 use crate::result::ResultFile;
 use protocol::host::Boot;
-use protocol::lesson::Lang;
+use protocol::lesson::{Lang, LessonAction};
 use protocol::query::{Query, QueryResult, SubscriptionId};
-use protocol::{Command, Event, RunProgress, View};
+use protocol::{Command, Event, Input, Mode, Run, RunProgress, View};
 use session::share_link;
 use session::{CommandRecord, Session};
 use std::collections::BTreeMap;
@@ -21,6 +22,8 @@ pub struct EngineSession {
     events: Vec<Event>,
     /// Whether the lesson must be rendered again.
     changed: bool,
+    /// The speed to resume at, while a step with `freeze` has paused the cluster.
+    frozen_at: Option<u32>,
     /// The set-up commands that exited with an error.
     pub(crate) failed_setup: Vec<CommandRecord>,
 }
@@ -51,6 +54,7 @@ impl EngineSession {
             subscriptions: BTreeMap::new(),
             events: Vec::new(),
             changed: true,
+            frozen_at: None,
             failed_setup: Vec::new(),
         };
         let Some(lesson) = lesson else { return Ok(engine) };
@@ -86,11 +90,8 @@ impl EngineSession {
     }
 
     /// Returns the commands that have finished since the lesson started, oldest first.
-    pub fn commands(&mut self) -> Vec<CommandRecord> {
-        let Some(attempt) = &mut self.attempt else { return Vec::new() };
-        // A lesson that is done no longer collects them.
-        attempt.context.update(&self.session);
-        attempt.context.commands().collect()
+    pub fn commands(&self) -> Vec<CommandRecord> {
+        self.attempt.iter().flat_map(|attempt| attempt.context.commands()).collect()
     }
 
     /// Applies a command. Its events are returned by [`Self::take_events`].
@@ -109,16 +110,23 @@ impl EngineSession {
             Command::View(View::Draft { text, step }) => {
                 if let (Some(attempt), Ok(draft)) = (&mut self.attempt, Lesson::parse(&text)) {
                     attempt.revise(draft, step, &self.session);
+                    self.apply_freeze();
                     self.changed = true;
                 }
             }
             Command::Input(input) if self.attempt.is_some() => {
-                if !matches!(input, protocol::Input::Lesson(_)) {
-                    self.session.handle(Command::Input(input.clone()));
+                match &input {
+                    Input::Lesson(LessonAction::Select { selection, .. }) => {
+                        self.events
+                            .push(Event::Selected(crate::target::describe(selection.clone(), &self.session)));
+                    }
+                    Input::Lesson(_) => {}
+                    _ => self.session.handle(Command::Input(input.clone())),
                 }
                 if let Some(s) = &mut self.attempt {
                     s.input(&input, &self.session);
                 }
+                self.apply_freeze();
                 self.changed = true;
             }
             command => {
@@ -137,6 +145,9 @@ impl EngineSession {
     /// Runs at most `max` events, up to virtual time `until` in nanoseconds. With `pass_stops`, ignores
     /// breakpoints and step targets, as a replay must.
     pub fn run(&mut self, max: u64, until: u64, pass_stops: bool) -> RunProgress {
+        if !pass_stops {
+            self.apply_freeze();
+        }
         let Some(attempt) = &mut self.attempt else { return self.session.run(max, until, pass_stops) };
         let changed = &mut self.changed;
         self.session.run_observed(max, until, pass_stops, &mut |session| {
@@ -145,6 +156,23 @@ impl EngineSession {
                 *changed = true;
             }
         })
+    }
+
+    /// Pauses a cluster that runs in real time while the lesson is frozen, and resumes it afterwards.
+    fn apply_freeze(&mut self) {
+        let is_frozen = self.attempt().is_some_and(|attempt| attempt.is_frozen(&self.session));
+        match (is_frozen, self.progress().mode) {
+            (true, Mode::RealTime { speed }) => {
+                (self.frozen_at, self.changed) = (Some(speed), true);
+                self.session.handle(Command::Run(Run::Pause));
+            }
+            (false, mode) => {
+                if let Some(speed) = self.frozen_at.take().filter(|_| mode == Mode::Paused) {
+                    self.session.handle(Command::Run(Run::Go { speed }));
+                }
+            }
+            _ => {}
+        }
     }
 
     /// Emits a result for each lesson subscription whose content changed.

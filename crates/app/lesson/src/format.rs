@@ -1,25 +1,22 @@
 //! The lesson file format: one YAML document. See `docs/LESSONS.md`.
 
-use crate::markup::{CommandTemplate, Text};
+use crate::action::Action;
+use crate::evidence::Evidence;
+use crate::markup::Text;
 use crate::moves::Move;
 use crate::reader::{Diagnostics, Node, Rules};
+use crate::view::{ViewSelection, view};
 use apimachinery::json;
 use apimachinery::json::Json;
 use cel::Program;
-use protocol::lesson::{EncryptionTab, RaftTab, SizingTab, Stop, StorageTab, Track, ViewTab};
-use protocol::query::metrics::MetricsTab;
-use protocol::sizing::{Parameter, Parameters, Tier};
+use protocol::lesson::{Stop, Track};
 use protocol::teach::Problem;
 use protocol::{Config, Profile, Topology};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
-use trace::{Phase, Stage};
 
 /// Maximum size of a lesson file, in bytes.
 pub const MAX_FILE_SIZE: usize = 1 << 20;
-/// The views that a step may open.
-const VIEWS: [&str; 10] =
-    ["overview", "changes", "bytes", "keys", "raft", "cache", "encryption", "storage", "metrics", "sizing"];
 
 /// A validated lesson, with all its expressions parsed.
 #[derive(Clone, Debug, PartialEq)]
@@ -42,12 +39,12 @@ pub struct Lesson {
     pub setup: Vec<Move>,
     /// The steps, in order; at least one.
     pub steps: Vec<Step>,
-    /// The moves that complete each step; possibly for only the first steps, or none.
+    /// The moves that complete each step that has `goals`; possibly for only the first steps, or none.
     pub solution: Vec<Vec<Move>>,
     /// Alternative solutions that the goals must accept.
-    pub alternatives: Vec<Vec<Move>>,
+    pub alternatives: Vec<Variant>,
     /// Wrong answers that the goals must reject.
-    pub wrong_answers: Vec<WrongAnswer>,
+    pub wrong_answers: Vec<Variant>,
     /// SHA-256, in hexadecimal, of the parts that affect a grade. Wording, hints and solutions do not.
     pub digest: String,
 }
@@ -55,6 +52,8 @@ pub struct Lesson {
 /// One step of a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Step {
+    /// The heading.
+    pub title: Option<Text>,
     /// The instructions.
     pub text: Text,
     /// The view to open when the step starts.
@@ -63,45 +62,20 @@ pub struct Step {
     pub stop: Option<Stop>,
     /// A question that must be answered before the step can end.
     pub predict: Option<Predict>,
-    /// The command that the page offers to run; may be empty.
-    pub command: CommandTemplate,
-    /// Whether that command is meant to fail.
-    pub command_fails: bool,
     /// Named expressions evaluated when the step starts. They cannot refer to each other.
     pub remember: Vec<(String, Program)>,
-    /// Conditions that complete the step. Without any, the learner presses Continue.
-    pub goals: Vec<Goal>,
+    /// The `actions`, followed by the `goals`. Without any, the learner presses Continue.
+    pub actions: Vec<Action>,
+    /// The number of `actions`, which are met in order. The `goals` are met after them, in any order.
+    pub ordered: usize,
+    /// Virtual time passes only when the learner acts.
+    pub freeze: bool,
+    /// What the step is about; by default the learner's last correct selection.
+    pub evidence: Option<Evidence>,
     /// The takeaway, shown when the step has ended.
     pub after: Option<Text>,
     /// Increasingly specific hints.
     pub hints: Vec<Text>,
-}
-
-/// A view and the selection within it. Only `revision` may be an expression.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct ViewSelection {
-    /// One of the page's views.
-    pub view: String,
-    /// The etcd key to select.
-    pub key: String,
-    /// The revision to select.
-    pub revision: Option<Program>,
-    /// The phase whose summary to open.
-    pub phase: Option<Phase>,
-    /// The stage to open.
-    pub stage: Option<Stage>,
-    /// The field to highlight, such as `spec.containers[0].image`.
-    pub field: String,
-    /// The watch cache to show: `pods`.
-    pub cache: String,
-    /// A file for the editor.
-    pub open: String,
-    /// The tab within the view.
-    pub tab: Option<ViewTab>,
-    /// The index of the API server to select.
-    pub server: Option<usize>,
-    /// The values of the Sizing view's form.
-    pub sizing: Option<Parameters>,
 }
 
 /// A multiple-choice question, answered before trying the task.
@@ -116,25 +90,14 @@ pub struct Predict {
     pub why: Text,
 }
 
-/// A condition that the learner must make true.
+/// Other moves for one step: an alternative solution or a wrong answer.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Goal {
-    /// The description shown to the learner.
-    pub text: Text,
-    /// A boolean expression over the cluster.
-    pub cel: Program,
-    /// Shown while the goal is not met.
-    pub unmet: Option<Text>,
-}
-
-/// A wrong answer and where it must get stuck.
-#[derive(Clone, Debug, PartialEq)]
-pub struct WrongAnswer {
+pub struct Variant {
+    /// The index of the step at whose start the moves are played.
+    pub step: usize,
     pub moves: Vec<Move>,
-    /// The step that stays incomplete, counted from 1.
-    pub step: u16,
-    /// That step's first unmet goal, counted from 1.
-    pub goal: u16,
+    /// For a wrong answer, the index in [`Step::actions`] of the first that stays unmet.
+    pub stuck_at: usize,
 }
 
 impl Lesson {
@@ -167,22 +130,33 @@ impl Lesson {
 }
 
 impl Step {
+    /// Returns the expressions that are evaluated once, when the step starts.
+    pub(crate) fn early_programs(&self) -> impl Iterator<Item = &Program> {
+        let prediction = self.predict.iter().flat_map(|p| p.options.iter().chain([&p.question]));
+        let texts = prediction.chain(&self.title).chain([&self.text]);
+        texts.flat_map(Text::placeholders).chain(self.view.iter().flat_map(|view| &view.revision))
+    }
+
+    /// Returns the expressions that are evaluated until the step ends.
+    pub(crate) fn late_programs(&self) -> impl Iterator<Item = &Program> {
+        let goals = self.actions[self.ordered..].iter().flat_map(|goal| &goal.text);
+        self.predict.iter().map(|p| &p.why).chain(&self.after).chain(goals).flat_map(Text::placeholders)
+    }
+
     fn programs(&self) -> impl Iterator<Item = &Program> {
-        let prediction = self.predict.iter().flat_map(|p| p.options.iter().chain([&p.question, &p.why]));
-        let goals = self.goals.iter().flat_map(|g| g.unmet.iter().chain([&g.text]));
-        let texts =
-            [&self.text].into_iter().chain(&self.after).chain(&self.hints).chain(prediction).chain(goals);
-        let view = self.view.iter().flat_map(|s| &s.revision);
-        let checked = self.goals.iter().map(|g| &g.cel).chain(self.remember.iter().map(|r| &r.1));
-        texts.flat_map(Text::placeholders).chain(self.command.placeholders()).chain(view).chain(checked)
+        (self.early_programs().chain(self.late_programs()))
+            .chain(self.hints.iter().flat_map(Text::placeholders))
+            .chain(self.remember.iter().map(|(_, program)| program))
+            .chain(self.actions.iter().flat_map(Action::programs))
+            .chain(self.evidence.iter().flat_map(Evidence::programs))
     }
 }
 
 /// Returns the value of [`Lesson::digest`].
 fn digest(lesson: &Json) -> String {
     let step = |step: &Json| {
-        let goals: Json =
-            step.items_at("goals").iter().map(|goal| Json::from(goal.str_at("cel").trim())).collect();
+        let goals = step.items_at("goals").iter().map(|goal| Json::from(goal.str_at("cel").trim()));
+        let goals: Json = step.items_at("actions").iter().map(crate::action::graded).chain(goals).collect();
         let options = step.items_at("predict.options").len() as i64;
         json!([goals, (step.get("remember").cloned()), (step.at("predict.right").cloned()), options])
     };
@@ -220,30 +194,20 @@ fn lesson(node: &Node) -> Lesson {
     }
     let moves = |node: &Node| node.items().iter().filter_map(Move::parse).collect::<Vec<Move>>();
     let solution: Vec<Vec<Move>> = node.get("solution").items().iter().map(moves).collect();
-    let alternatives: Vec<Vec<Move>> = node.get("also").items().iter().map(moves).collect();
-    let wrong_answers: Vec<WrongAnswer> = node
-        .get("refused")
-        .items()
-        .iter()
-        .map(|r| {
-            r.allow_fields(&["moves", "step", "goal"]);
-            let step = r.get("step").number(1, steps.len().max(1) as u64, None) as u16;
-            let goals = steps.get(usize::from(step) - 1).map_or(1, |s| s.goals.len().max(1));
-            WrongAnswer {
-                moves: moves(&r.get("moves")),
-                step,
-                goal: r.get("goal").number(1, goals as u64, None) as u16,
-            }
-        })
-        .collect();
-    for (name, count, wanted) in [
-        ("solution", solution.len(), steps.len()),
-        ("also", alternatives.len(), 1),
-        ("refused", wrong_answers.len(), 3),
-    ] {
-        if count < wanted && node.is_strict() {
-            node.get(name).report(format!("needs at least {wanted}"));
-        }
+    let variant = |node: &Node, is_wrong: bool| {
+        node.allow_fields(if is_wrong { &["step", "goal", "moves"] } else { &["step", "moves"] });
+        let step = node.get("step").number(1, steps.len().max(1) as u64, None) as usize - 1;
+        let actions = steps.get(step).map_or(1, |step| step.actions.len().max(1));
+        let goal = node.get("goal").number(1, actions as u64, (!is_wrong).then_some(1));
+        Variant { step, moves: moves(&node.get("moves")), stuck_at: goal as usize - 1 }
+    };
+    let alternatives = node.get("also").items().iter().map(|node| variant(node, false)).collect();
+    let wrong_answers = node.get("refused").items().iter().map(|node| variant(node, true)).collect();
+    if node.is_strict() && !solution.is_empty() {
+        node.get("solution").report("a built-in lesson has its solutions in its actions");
+    }
+    if node.is_strict() && !steps.iter().flat_map(|step| &step.actions).any(Action::is_find) {
+        node.get("steps").report("can be finished without a find action");
     }
     if solution.len() > steps.len() {
         node.get("solution").report("must have one list of moves for each step");
@@ -309,136 +273,39 @@ fn config(node: &Node) -> Config {
 }
 
 fn step(node: &Node) -> Step {
+    if !node.get("type").is_missing() {
+        node.get("type").report("has been replaced; write `actions: [{run: COMMAND}]`");
+        return Step::default();
+    }
     node.allow_fields(&[
-        "text", "stage", "stop", "predict", "type", "fails", "remember", "goals", "after", "hints",
+        "title", "text", "stage", "stop", "freeze", "remember", "predict", "actions", "goals", "evidence",
+        "after", "hints",
     ]);
-    let goal = |node: &Node| {
-        node.allow_fields(&["text", "cel", "unmet"]);
-        Some(Goal {
-            text: node.get("text").required_text(),
-            cel: node.get("cel").program()?,
-            unmet: node.get("unmet").text(),
-        })
-    };
+    let mut actions: Vec<Action> = node.get("actions").items().iter().filter_map(Action::parse).collect();
+    let ordered = actions.len();
+    actions.extend(node.get("goals").items().iter().filter_map(Action::parse_goal));
     let remember = node.get("remember");
     let names = remember.json.as_obj().map(|o| o.keys().cloned().collect::<Vec<_>>()).unwrap_or_default();
-    let step = Step {
+    if node.is_strict() && actions.len() > ordered {
+        node.get("goals").report("a built-in lesson has `actions` instead");
+    }
+    if node.is_strict() && node.get("evidence").is_missing() && !actions.iter().any(Action::selects) {
+        node.get("evidence").report("is missing, and the step has no find action");
+    }
+    Step {
+        title: node.get("title").required_if_strict().text(),
         text: node.get("text").required_text(),
+        evidence: Evidence::parse(&node.get("evidence")),
         view: view(&node.get("stage")),
         stop: stop(&node.get("stop")),
+        freeze: node.get("freeze").boolean(false),
         predict: predict(&node.get("predict")),
-        command: node.get("type").command(),
-        command_fails: node.get("fails").boolean(false),
         remember: names.into_iter().filter_map(|n| Some((n.clone(), remember.get(&n).program()?))).collect(),
-        goals: node.get("goals").items().iter().filter_map(goal).collect(),
+        actions,
+        ordered,
         after: node.get("after").text(),
         hints: node.get("hints").items().iter().map(Node::required_text).collect(),
-    };
-    if step.command_fails && node.get("type").is_missing() {
-        node.get("fails").report("requires type");
     }
-    let wanted = if node.get("goals").items().is_empty() { 0 } else { 3 };
-    if step.hints.len() != wanted && node.is_strict() {
-        node.get("hints").report(format!("must be {wanted}: three in a step with goals, none otherwise"));
-    }
-    step
-}
-
-fn tab(node: &Node, view: &str) -> Option<ViewTab> {
-    let tabs: &[(&str, ViewTab)] = match view {
-        "raft" => &[
-            ("topology", ViewTab::Raft(RaftTab::Topology)),
-            ("sequence", ViewTab::Raft(RaftTab::Sequence)),
-            ("guarantees", ViewTab::Raft(RaftTab::Guarantees)),
-        ],
-        "encryption" => &[
-            ("values", ViewTab::Encryption(EncryptionTab::Values)),
-            ("providers", ViewTab::Encryption(EncryptionTab::Providers)),
-            ("rotation", ViewTab::Encryption(EncryptionTab::Rotation)),
-            ("kms", ViewTab::Encryption(EncryptionTab::Kms)),
-        ],
-        "storage" => &[
-            ("pages", ViewTab::Storage(StorageTab::Pages)),
-            ("space", ViewTab::Storage(StorageTab::Space)),
-            ("maintenance", ViewTab::Storage(StorageTab::Maintenance)),
-        ],
-        "metrics" => &[
-            ("overview", ViewTab::Metrics(MetricsTab::Overview)),
-            ("disk", ViewTab::Metrics(MetricsTab::Disk)),
-            ("cache", ViewTab::Metrics(MetricsTab::Cache)),
-            ("database", ViewTab::Metrics(MetricsTab::Database)),
-        ],
-        "sizing" => &[
-            ("measured", ViewTab::Sizing(SizingTab::Measured)),
-            ("projected", ViewTab::Sizing(SizingTab::Projected)),
-            ("quoted", ViewTab::Sizing(SizingTab::Quoted)),
-        ],
-        _ if node.is_missing() => return None,
-        _ => {
-            node.report("requires view: raft, encryption, storage, metrics or sizing");
-            return None;
-        }
-    };
-    let name = node.one_of(&tabs.iter().map(|(name, _)| *name).collect::<Vec<_>>());
-    tabs.iter().find(|(other, _)| *other == name).map(|(_, tab)| *tab)
-}
-
-/// Reads a tier and the parameters that differ from it, named as the flags of `etcdscope size`.
-fn sizing(node: &Node) -> Option<Parameters> {
-    if node.is_missing() {
-        return None;
-    }
-    node.allow_fields(&[&["tier", "watch-cache"][..], &Parameter::ALL.map(Parameter::name)].concat());
-    let name = node.get("tier").one_of(&Tier::ALL.map(Tier::name));
-    let mut parameters =
-        Tier::ALL.into_iter().find(|tier| tier.name() == name).unwrap_or(Tier::Small).parameters();
-    parameters.watch_cache = node.get("watch-cache").boolean(true);
-    for parameter in Parameter::ALL {
-        let field = node.get(parameter.name());
-        if field.is_missing() {
-            continue;
-        }
-        if let Err(error) = parameters.set(parameter, field.json.as_int().unwrap_or(-1)) {
-            field.report(error.to_string());
-        }
-    }
-    if node.get(Parameter::ConfigMapUpdates.name()).is_missing() {
-        parameters.configmap_updates = Parameters::usual_configmap_updates(parameters.nodes);
-    }
-    Some(parameters)
-}
-
-fn view(node: &Node) -> Option<ViewSelection> {
-    if node.is_missing() {
-        return None;
-    }
-    node.allow_fields(&[
-        "view", "key", "revision", "phase", "stage", "field", "cache", "open", "tab", "server", "sizing",
-    ]);
-
-    let (view, revision) = (node.get("view").one_of(&VIEWS), node.get("revision"));
-    let (phase, stage) = (node.get("phase").phase(), node.get("stage").stage());
-    if phase.is_some() && stage.is_some() {
-        node.get("phase").report("a step opens either a phase or a stage");
-    }
-    Some(ViewSelection {
-        tab: tab(&node.get("tab"), &view),
-        sizing: sizing(&node.get("sizing")),
-        view,
-        server: (node.get("server").number(1, protocol::MAX_APISERVERS.into(), Some(0)) as usize)
-            .checked_sub(1),
-        key: node.get("key").string(),
-        revision: match revision.json.as_int() {
-            Some(i) => Program::new(&i.to_string()).ok(),
-            None if revision.is_missing() => None,
-            None => revision.program(),
-        },
-        phase,
-        stage,
-        field: node.get("field").string(),
-        cache: node.get("cache").string(),
-        open: node.get("open").string(),
-    })
 }
 
 fn stop(node: &Node) -> Option<Stop> {

@@ -35,7 +35,8 @@ impl Changes {
     }
 }
 
-fn value(change: &Change) -> Option<Value> {
+/// Returns an element of the list; `None` for an attempt that lost a conflict.
+pub fn value(change: &Change) -> Option<Value> {
     let causes = change.cause.triggers().iter().map(|trigger| Value::Int(trigger.revision));
     Some(Value::map([
         ("revision", Value::Int(change.revision)),

@@ -1,6 +1,7 @@
 //! The variables and functions available to a lesson's CEL expressions.
 
 use crate::goal_changes::Changes;
+use crate::markup::Template;
 use cel::{Program, Scope, Value};
 use session::Session;
 use session::{CommandRecord, RequestSummary};
@@ -9,7 +10,7 @@ use std::rc::Rc;
 use trace::{Client, ReadSource};
 
 /// All valid names. Functions end in `()`.
-const NAMES: [&str; 37] = [
+const NAMES: [&str; 40] = [
     "revision",
     "compacted",
     "members",
@@ -22,6 +23,9 @@ const NAMES: [&str; 37] = [
     "requests",
     "all_requests",
     "commands",
+    "new_requests",
+    "new_commands",
+    "selected",
     "changes",
     "answers",
     "was",
@@ -144,6 +148,10 @@ fn output_of(command: &Value) -> &str {
     if let Some(Value::Text(output)) = fields.get("output") { output } else { "" }
 }
 
+fn uses_requests(names: &BTreeSet<String>) -> bool {
+    names.contains("requests") || names.contains("new_requests")
+}
+
 /// The history since the lesson started, as goals see it.
 pub struct GoalContext {
     requests: Requests,
@@ -158,6 +166,10 @@ pub struct GoalContext {
     pub answers: BTreeMap<Rc<str>, Value>,
     /// The values captured by `remember`, by name.
     pub was: BTreeMap<Rc<str>, Value>,
+    /// The learner's last correct selection.
+    pub selected: Value,
+    /// The number of finished commands and the newest trace at the last [`GoalContext::mark`].
+    marked: (usize, u64),
 }
 
 impl GoalContext {
@@ -165,7 +177,7 @@ impl GoalContext {
     pub fn new(names: &BTreeSet<String>, session: &Session) -> GoalContext {
         let newest = session.probe().newest_trace();
         GoalContext {
-            requests: Requests::new(names.contains("requests"), true, newest),
+            requests: Requests::new(uses_requests(names), true, newest),
             all_requests: Requests::new(names.contains("all_requests"), false, newest),
             changes: Changes::new(names.contains("changes"), session),
             commands: Vec::new(),
@@ -174,12 +186,29 @@ impl GoalContext {
             list: Value::list([]),
             answers: BTreeMap::new(),
             was: BTreeMap::new(),
+            selected: Value::Null,
+            marked: (0, newest),
         }
+    }
+
+    /// Empties `new_commands` and `new_requests`.
+    pub fn mark(&mut self, session: &Session) {
+        self.marked = (self.commands.len(), session.probe().newest_trace());
+    }
+
+    /// Returns the number of finished commands.
+    pub fn command_count(&self) -> usize {
+        self.commands.len()
+    }
+
+    /// Returns the finished commands from the one with this index, without their output, and whether each is new.
+    pub fn commands_from(&self, first: usize) -> impl DoubleEndedIterator<Item = (&CommandRecord, bool)> {
+        self.commands.iter().enumerate().skip(first).map(|(i, (record, _))| (record, i >= self.marked.0))
     }
 
     /// Starts to collect the requests that `names` refers to, including earlier ones that are still traced.
     pub fn collect(&mut self, names: &BTreeSet<String>) {
-        self.requests.enabled |= names.contains("requests");
+        self.requests.enabled |= uses_requests(names);
         self.all_requests.enabled |= names.contains("all_requests");
         self.changes.enabled |= names.contains("changes");
     }
@@ -227,6 +256,19 @@ impl GoalScope<'_> {
     /// Evaluates an expression for display. Returns `None` on error and for `null`.
     pub fn display(&self, program: &Program) -> Option<String> {
         program.eval(self).ok().filter(|v| *v != Value::Null).map(|v| v.shown())
+    }
+
+    /// Fills in a template. The error names a placeholder that has no value.
+    pub fn fill(&self, template: &Template) -> Result<String, String> {
+        template.fill(|program| self.display(program))
+    }
+
+    /// Evaluates a condition.
+    pub fn holds(&self, program: &Program) -> Result<bool, String> {
+        match program.eval(self).map_err(|e| e.to_string())? {
+            Value::Bool(holds) => Ok(holds),
+            other => Err(format!("the goal is a {}, not true or false", other.type_name())),
+        }
     }
 }
 
@@ -279,6 +321,13 @@ impl Scope for GoalScope<'_> {
             "all_requests" => self.context.all_requests.list.clone(),
             "changes" => self.context.changes.list.clone(),
             "commands" => self.context.list.clone(),
+            "new_commands" => {
+                Value::list(self.context.commands[self.context.marked.0..].iter().map(|(_, v)| v.clone()))
+            }
+            "new_requests" => Value::list(
+                self.context.requests.all.range(self.context.marked.1 + 1..).map(|(_, v)| v.clone()),
+            ),
+            "selected" => self.context.selected.clone(),
             "answers" => Value::Map(Rc::new(self.context.answers.clone())),
             "was" => Value::Map(Rc::new(self.context.was.clone())),
             _ => return None,
@@ -295,7 +344,7 @@ impl Scope for GoalScope<'_> {
             ("keys", [Value::Text(prefix)]) => {
                 Ok(Value::list(session.probe().key_names(prefix).iter().map(|k| k.as_str().into())))
             }
-            ("page", [Value::Text(key)]) => Ok(session.probe().locate(key).map_or(Value::Null, |at| {
+            ("page", [Value::Text(key)]) => Ok(session.probe().locate(key, None).map_or(Value::Null, |at| {
                 Value::map([
                     ("id", Value::Int(at.page as i64)),
                     ("overflow", Value::Int(at.overflow.into())),

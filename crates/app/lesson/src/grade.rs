@@ -5,12 +5,14 @@
 //! | reaches the goals that the file claims | graded | graded |
 //! | does not | refused as edited | unverified, with the file's claims |
 
-use crate::attempt::{Attempt, about};
+use crate::action::{Action, Kind};
+use crate::attempt::Attempt;
 use crate::format::Lesson;
 use crate::markup::{Text, UNKNOWN};
+use crate::render::about;
 use crate::replay::Replayer;
 use crate::result::{ResultFile, claims};
-use protocol::lesson::{self as page, Lang};
+use protocol::lesson::{self as page, ActionStatus, Lang};
 use protocol::teach::{Claim, Grade, Outline, Replay, StepOutline, Work, exercise_id};
 use protocol::{Input, REPLAY_VERSION};
 use session::share_link::{self, Run};
@@ -60,7 +62,7 @@ fn find_exercise(result: &ResultFile, exercises: &[String]) -> Result<(usize, Le
 }
 
 fn same_shape(result: &ResultFile, lesson: &Lesson) -> bool {
-    result.claims.iter().map(|c| c.goals.len()).eq(lesson.steps.iter().map(|s| s.goals.len()))
+    result.claims.iter().map(|c| c.goals.len()).eq(lesson.steps.iter().map(|s| s.actions.len()))
 }
 
 fn replay(
@@ -99,7 +101,8 @@ fn replay(
     let shown = attempt.render(engine.session(), lang);
     let actions: Vec<_> =
         log.iter().filter(|l| is_action(&l.input)).map(|l| (l.event, l.input.clone())).collect();
-    let unmet = shown.steps.last().and_then(|step| step.goals.iter().find(|goal| !goal.met));
+    let unmet =
+        shown.steps.last().and_then(|step| step.actions.iter().find(|a| a.status != ActionStatus::Met));
     let replay = Replay {
         exercise,
         outline: outline(attempt, &shown, lang),
@@ -159,20 +162,28 @@ fn first_mismatch(claimed: &[Claim], found: &[Claim]) -> Option<String> {
 /// Lists the goals and questions. Those of the steps that were `shown` have their placeholders filled.
 fn outline(attempt: &Attempt, shown: &page::Lesson, lang: Lang) -> Outline {
     let line = |text: &Text| text.get(lang).line(&|_| UNKNOWN.to_owned());
-    let step = |(index, step): (usize, &crate::format::Step)| match shown.steps.get(index) {
-        Some(step) => {
-            let page::Predict { question, options, .. } = step.predict.clone().unwrap_or_default();
-            StepOutline {
-                goals: step.goals.iter().map(|goal| goal.text.clone()).collect(),
-                question,
-                options,
-            }
+    // An action without a text is named by what it does.
+    let describe = |action: &Action| match (&action.text, &action.kind) {
+        (Some(text), _) => line(text),
+        (None, Kind::Run(run)) => {
+            vec![page::Run::Code(run.line.fill(|_| Some(UNKNOWN.to_owned())).unwrap_or_default())]
         }
-        None => StepOutline {
-            goals: step.goals.iter().map(|goal| line(&goal.text)).collect(),
-            question: step.predict.as_ref().map(|p| line(&p.question)).unwrap_or_default(),
-            options: step.predict.iter().flat_map(|p| &p.options).map(line).collect(),
-        },
+        (None, Kind::Control(moves)) => moves.iter().map(|m| page::Run::Code(m.describe())).collect(),
+        (None, Kind::Step(phase)) => vec![page::Run::Code(phase.id().to_owned())],
+        (None, _) => Vec::new(),
+    };
+    let step = |(index, step): (usize, &crate::format::Step)| {
+        let shown = shown.steps.get(index);
+        let goal = |(n, action): (usize, &Action)| {
+            let text = shown.map(|step| step.actions[n].text.clone());
+            text.filter(|text| !text.is_empty()).unwrap_or_else(|| describe(action))
+        };
+        let (question, options) = match (shown.and_then(|step| step.predict.clone()), &step.predict) {
+            (Some(predict), _) => (predict.question, predict.options),
+            (None, Some(predict)) => (line(&predict.question), predict.options.iter().map(line).collect()),
+            (None, None) => Default::default(),
+        };
+        StepOutline { goals: step.actions.iter().enumerate().map(goal).collect(), question, options }
     };
     let lesson = &attempt.lesson;
     Outline {

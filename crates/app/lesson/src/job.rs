@@ -24,9 +24,8 @@ fn parse(exercise: &str) -> Vec<Problem> {
 
 fn solve(exercise: &str, steps: usize) -> Result<Vec<u8>, String> {
     let mut player = Player::new(exercise)?;
-    let solution = player.engine.attempt().map(|attempt| attempt.lesson.solution.clone()).unwrap_or_default();
     for index in 0..steps {
-        if player.solve_step(index, solution.get(index).map_or(&[], Vec::as_slice)) != Ok(true) {
+        if player.solve_step(index) != Ok(true) {
             break;
         }
     }

@@ -8,9 +8,12 @@
 
 #![warn(missing_docs)]
 
+mod action;
 mod attempt;
 pub mod check;
+mod check_offer;
 mod engine_session;
+mod evidence;
 mod format;
 mod goal_changes;
 mod goal_context;
@@ -19,9 +22,13 @@ pub mod job;
 mod markup;
 mod moves;
 mod player;
+mod progress;
 mod reader;
+mod render;
 mod replay;
 pub mod result;
+mod target;
+mod view;
 
 pub use attempt::Attempt;
 pub use engine_session::EngineSession;

@@ -4,7 +4,6 @@
 
 use cel::Program;
 use protocol::lesson::{Lang, Line, Run};
-use std::collections::BTreeMap;
 
 /// Literal text or a placeholder.
 #[derive(Clone, Debug, PartialEq)]
@@ -144,14 +143,14 @@ impl Markup {
     }
 }
 
-/// A shell command, in which placeholders are the only markup.
+/// A command, a key or a number, in which placeholders are the only markup.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct CommandTemplate(Vec<Piece>);
+pub struct Template(Vec<Piece>);
 
-impl CommandTemplate {
-    /// Parses a command. Fails on an unclosed brace or an invalid expression.
-    pub fn parse(text: &str) -> Result<CommandTemplate, String> {
-        Ok(CommandTemplate(pieces(text.trim(), &[])?.0))
+impl Template {
+    /// Parses a template. Fails on an unclosed brace or an invalid expression.
+    pub fn parse(text: &str) -> Result<Template, String> {
+        Ok(Template(pieces(text.trim(), &[])?.0))
     }
 
     /// Returns the placeholder expressions.
@@ -159,11 +158,14 @@ impl CommandTemplate {
         self.0.iter().filter_map(Piece::placeholder)
     }
 
-    /// Substitutes `values`, which are keyed by source text. The error is the first placeholder without a value.
-    pub fn fill(&self, values: &BTreeMap<String, String>) -> Result<String, &Program> {
+    /// Substitutes the placeholders.
+    ///
+    /// # Errors
+    /// Names the first for which `value` has none.
+    pub fn fill(&self, value: impl Fn(&Program) -> Option<String>) -> Result<String, String> {
         let text = self.0.iter().map(|piece| match piece {
-            Piece::Text(text) => Ok(text.as_str()),
-            Piece::Placeholder(program) => values.get(program.source()).map(String::as_str).ok_or(program),
+            Piece::Text(text) => Ok(text.clone()),
+            Piece::Placeholder(p) => value(p).ok_or_else(|| format!("{{{}}} has no value", p.source())),
         });
         text.collect()
     }

@@ -1,7 +1,8 @@
-//! Moves: the scripted actions in a lesson's solutions and wrong answers.
+//! Moves: the scripted inputs of a lesson's set-up, controls, solutions and wrong answers.
 
 use crate::reader::Node;
 use protocol::{Fault, Input, WorkloadAction};
+use session::Session;
 use trace::{Safeguard, Stage};
 
 /// One action of a scripted learner.
@@ -9,7 +10,7 @@ use trace::{Safeguard, Stage};
 pub enum Move {
     /// Answers the current step's prediction with this option, from 1.
     Answer(u16),
-    /// Completes a step that has no goals.
+    /// Completes a step that has no actions.
     Continue,
     /// Types lines into a terminal.
     Line {
@@ -24,6 +25,8 @@ pub enum Move {
     Interrupt(u32),
     /// Injects or clears a fault. The name `leader` refers to the current leader.
     Fault(Fault),
+    /// Cuts all links of a member, or with `false` restores them.
+    Isolate(String, bool),
     /// Turns encryption at rest on with this configuration, or off, for the API server with this index or for all.
     Encryption(Option<String>, Option<usize>),
     /// Saves a file in the editor.
@@ -73,8 +76,32 @@ fn duration(text: &str) -> Option<u64> {
 /// Reads the name of one of `choices`, which is required.
 fn named<T: Copy>(node: &Node, choices: &[T], name: fn(T) -> &'static str) -> Option<T> {
     node.required_string();
-    let word = node.one_of(&choices.iter().copied().map(name).collect::<Vec<_>>());
-    choices.iter().copied().find(|choice| name(*choice) == word)
+    node.choice(choices, name)
+}
+
+/// Replaces the name `leader` with that of the leader of the highest term.
+fn resolve(name: String, session: &Session) -> Result<String, String> {
+    if name != "leader" {
+        return Ok(name);
+    }
+    let leaders = session.probe().members().into_iter().filter(|member| member.role == "leader");
+    Ok(leaders.max_by_key(|member| member.term).ok_or("there is no leader")?.name)
+}
+
+fn resolve_names(mut fault: Fault, session: &Session) -> Result<Fault, String> {
+    let names = match &mut fault {
+        Fault::Crash { process }
+        | Fault::Restart { process }
+        | Fault::Pause { process }
+        | Fault::Resume { process }
+        | Fault::SlowDisk { process, .. } => vec![process],
+        Fault::Cut { from, to, .. } | Fault::Heal { from, to, .. } => vec![from, to],
+        _ => Vec::new(),
+    };
+    for name in names {
+        *name = resolve(name.clone(), session)?;
+    }
+    Ok(fault)
 }
 
 fn fault(node: &Node) -> Option<Fault> {
@@ -84,6 +111,9 @@ fn fault(node: &Node) -> Option<Fault> {
         "restart",
         "pause",
         "resume",
+        "lead",
+        "isolate",
+        "reconnect",
         "cut",
         "heal",
         "stop-host",
@@ -127,6 +157,7 @@ fn fault(node: &Node) -> Option<Fault> {
         "restart" => Fault::Restart { process },
         "pause" => Fault::Pause { process },
         "resume" => Fault::Resume { process },
+        "lead" => Fault::Lead { process },
         _ => return None,
     })
 }
@@ -167,6 +198,10 @@ impl Move {
                 node.allow_fields(&["interrupt"]);
                 Move::Interrupt(terminal(&value, None))
             }
+            "fault" if let Some(name @ ("isolate" | "reconnect")) = value.json.as_str() => {
+                node.allow_fields(&["fault", "member"]);
+                Move::Isolate(node.get("member").required_string(), name == "isolate")
+            }
             "fault" => Move::Fault(fault(node)?),
             "encryption" => {
                 node.allow_fields(&["encryption", "server"]);
@@ -206,20 +241,32 @@ impl Move {
         })
     }
 
-    /// Returns the cluster input for this move. Answers, `continue` and sleeps have none.
-    pub fn input(&self) -> Option<Input> {
-        Some(match self.clone() {
-            Move::Answer(_) | Move::Continue | Move::Sleep(_) => return None,
+    /// Returns the inputs that the page sends for this move. Answers, `continue` and sleeps have none.
+    ///
+    /// # Errors
+    /// Fails if the move names `leader` and there is none.
+    pub fn inputs(&self, session: &Session) -> Result<Vec<Input>, String> {
+        Ok(vec![match self.clone() {
+            Move::Answer(_) | Move::Continue | Move::Sleep(_) => return Ok(Vec::new()),
+            Move::Isolate(member, isolate) => {
+                let member = resolve(member, session)?;
+                let others = session.probe().members().into_iter().filter(|other| other.name != member);
+                let link = |to| {
+                    let (from, both) = (member.clone(), true);
+                    if isolate { Fault::Cut { from, to, both } } else { Fault::Heal { from, to, both } }
+                };
+                return Ok(others.map(|other| Input::Fault(link(other.name))).collect());
+            }
             Move::Line { terminal: term, line, .. } => Input::TermLine { term, line },
             Move::Interrupt(term) => Input::TermInterrupt { term },
-            Move::Fault(fault) => Input::Fault(fault),
+            Move::Fault(fault) => Input::Fault(resolve_names(fault, session)?),
             Move::Encryption(config, server) => Input::Encryption { config, server },
             Move::File { path, text } => Input::WriteFile { path, data: text.into_bytes() },
             Move::Hold(stage, process) => Input::Hold { trace: None, stage, process },
             Move::Release(stage, process) => Input::Release { trace: None, stage, process },
             Move::Safeguard(safeguard, enabled) => Input::Safeguard { safeguard, enabled },
             Move::Workload(action) => Input::Workload(action),
-        })
+        }])
     }
 
     /// Describes the move for error messages.
@@ -237,6 +284,7 @@ impl Move {
                 Fault::Restart { process } => format!("restart {process}"),
                 Fault::Pause { process } => format!("pause {process}"),
                 Fault::Resume { process } => format!("resume {process}"),
+                Fault::Lead { process } => format!("make {process} the leader"),
                 Fault::Cut { from, to, both: b } => format!("cut {from} → {to}{}", both(*b)),
                 Fault::Heal { from, to, both: b } => format!("heal {from} → {to}{}", both(*b)),
                 Fault::StopHost { host } => format!("stop host {host}"),
@@ -246,6 +294,8 @@ impl Move {
                 }
                 other => format!("{other:?}"),
             },
+            Move::Isolate(member, true) => format!("isolate {member}"),
+            Move::Isolate(member, false) => format!("reconnect {member}"),
             Move::Encryption(None, _) => "encryption: off".to_owned(),
             Move::Encryption(Some(text), _) => format!("encryption:\n{text}"),
             Move::File { path, text } => format!("{path}:\n{text}"),

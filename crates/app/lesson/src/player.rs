@@ -1,9 +1,12 @@
-//! Plays a lesson's moves in a new cluster, as a learner would.
+//! Plays a lesson's actions and moves in a new cluster, as a learner would.
 
+use crate::action::Kind;
+use crate::attempt::Attempt;
 use crate::engine_session::EngineSession;
 use crate::moves::Move;
-use protocol::lesson::LessonAction;
-use protocol::{Command, Event, Fault, Input};
+use crate::progress;
+use protocol::lesson::{LessonAction, Selection};
+use protocol::{Command, Event, Input};
 use session::input_log::LoggedInput;
 use std::collections::BTreeSet;
 
@@ -74,7 +77,7 @@ impl Player {
     }
 
     /// Runs until `condition` holds or `limit` virtual nanoseconds pass. Returns whether it holds.
-    fn wait(&mut self, limit: u64, condition: impl Fn(&EngineSession) -> bool) -> bool {
+    pub(crate) fn wait(&mut self, limit: u64, condition: impl Fn(&EngineSession) -> bool) -> bool {
         let until = self.engine.progress().now.saturating_add(limit);
         let mut next = self.engine.progress().next;
         while !condition(&self.engine) && next.is_some_and(|t| t <= until) {
@@ -115,10 +118,10 @@ impl Player {
             }
             Move::Continue => {
                 let can_continue = |d: &EngineSession| {
-                    d.attempt().and_then(|s| s.current()).is_some_and(|(step, _)| step.goals.is_empty())
+                    d.attempt().and_then(|s| s.current()).is_some_and(|(step, _)| step.actions.is_empty())
                 };
                 if !self.settle(can_continue) {
-                    return Err("this step has goals".to_owned());
+                    return Err("this step has actions".to_owned());
                 }
                 self.input(Input::Lesson(LessonAction::Continue { step: self.step() }));
             }
@@ -135,13 +138,13 @@ impl Player {
             Move::Interrupt(terminal) => {
                 self.input(Input::TermInterrupt { term: terminal + self.terminal_offset })
             }
-            Move::Fault(fault) => {
-                let fault = self.resolve_leader(fault.clone())?;
-                self.input(Input::Fault(fault));
-            }
             Move::Sleep(nanos) => drop(self.wait(*nanos, |_| false)),
-            other => other.input().into_iter().for_each(|input| self.input(input)),
+            other => other.inputs(self.engine.session())?.into_iter().for_each(|input| self.input(input)),
         }
+        self.take_rejections()
+    }
+
+    fn take_rejections(&mut self) -> Result<(), String> {
         self.collect_rejections();
         if self.rejections.is_empty() {
             Ok(())
@@ -164,60 +167,135 @@ impl Player {
         Ok(())
     }
 
-    /// Plays each step's moves, stopping at the first step that they do not complete.
+    /// Solves each step, stopping at the first that does not end.
     ///
     /// # Errors
-    /// See [`Player::solve_step`].
-    pub fn solve(&mut self, solution: &[Vec<Move>]) -> Result<(), String> {
-        let steps = self.engine.attempt().map_or(0, |attempt| attempt.lesson.steps.len());
-        for index in 0..steps {
-            if !self.solve_step(index, solution.get(index).map_or(&[], Vec::as_slice))? {
-                break;
-            }
+    /// See [`Player::play_step`].
+    pub fn solve(&mut self) -> Result<(), String> {
+        let mut index = 0;
+        while self.solve_step(index)? {
+            index += 1;
         }
         Ok(())
     }
 
-    /// Plays the moves of the step with this index, and returns whether it ends. A question that they do not answer is
-    /// answered correctly, and a step without goals is continued.
+    /// Plays the `solution` of the step with this index, or its actions as the page offers them if it has none.
+    /// Returns whether the step ends.
+    ///
+    /// # Errors
+    /// See [`Player::play_step`].
+    pub fn solve_step(&mut self, index: usize) -> Result<bool, String> {
+        let solution = self.engine.attempt().and_then(|a| a.lesson.solution.get(index).cloned());
+        if let Some(moves) = solution.filter(|moves| !moves.is_empty()) {
+            return self.play_step(index, &moves);
+        }
+        self.answer(index)?;
+        while self.is_at(index) && self.do_action()? {}
+        self.finish_step(index)
+    }
+
+    /// Plays moves in the step with this index, and returns whether it ends. What no move expresses is done correctly:
+    /// the prediction, selections, waits, and Continue in a step without actions.
     ///
     /// # Errors
     /// Fails if a move fails.
-    pub fn solve_step(&mut self, index: usize, moves: &[Move]) -> Result<bool, String> {
-        let Some(step) = self.engine.attempt().and_then(|a| a.lesson.steps.get(index)) else {
-            return Ok(false);
-        };
-        let answered = moves.iter().any(|m| matches!(m, Move::Answer(_)));
-        let answer = step.predict.as_ref().filter(|_| !answered).map(|p| Move::Answer(p.right));
-        let proceed = (step.goals.is_empty() && !moves.contains(&Move::Continue)).then_some(Move::Continue);
-        for m in answer.iter().chain(moves).chain(&proceed) {
+    pub fn play_step(&mut self, index: usize, moves: &[Move]) -> Result<bool, String> {
+        if !moves.iter().any(|m| matches!(m, Move::Answer(_))) {
+            self.answer(index)?;
+        }
+        for m in moves {
+            self.do_implied_actions(index)?;
             self.play(m).map_err(|reason| format!("{} in step {}: {reason}", m.describe(), self.step()))?;
         }
-        Ok(self.settle(|d| d.attempt().is_some_and(|s| s.done || s.steps.len() > index + 1)))
+        loop {
+            self.do_implied_actions(index)?;
+            let before = position(&self.engine);
+            let is_open =
+                self.is_at(index) && self.engine.attempt().and_then(Attempt::current_action).is_some();
+            if !is_open || !self.settle(|engine| position(engine) != before) {
+                return self.finish_step(index);
+            }
+        }
+    }
+
+    /// Reports whether the step with this index is the current one.
+    pub(crate) fn is_at(&self, index: usize) -> bool {
+        self.engine.attempt().is_some_and(|attempt| !attempt.done && attempt.steps.len() == index + 1)
+    }
+
+    /// Answers the prediction of the step with this index correctly, if it is open.
+    pub(crate) fn answer(&mut self, index: usize) -> Result<(), String> {
+        let current = self.engine.attempt().and_then(Attempt::current).filter(|_| self.is_at(index));
+        let open = current.filter(|(step, state)| state.is_asking(step));
+        match open.and_then(|(step, _)| step.predict.as_ref()) {
+            Some(predict) => self.play(&Move::Answer(predict.right)),
+            None => Ok(()),
+        }
+    }
+
+    /// Presses Continue if that is all the step with this index needs, and returns whether it has ended.
+    pub(crate) fn finish_step(&mut self, index: usize) -> Result<bool, String> {
+        let current = self.engine.attempt().and_then(Attempt::current);
+        if self.is_at(index) && current.is_some_and(|(step, _)| step.actions.is_empty()) {
+            self.play(&Move::Continue)?;
+        }
+        Ok(self.engine.attempt().is_some_and(|a| index < a.steps.len()) && !self.is_at(index))
+    }
+
+    fn do_implied_actions(&mut self, index: usize) -> Result<(), String> {
+        let is_implied = |player: &Player| {
+            let current = player.engine.attempt().and_then(Attempt::current_action);
+            player.is_at(index)
+                && current.is_some_and(|(action, _)| action.selects() || action.kind == Kind::Wait)
+        };
+        while is_implied(self) && self.do_action()? {}
+        Ok(())
+    }
+
+    /// Does the current action as the page offers it, or by its solution. Returns whether it is then met.
+    ///
+    /// # Errors
+    /// Fails if the page could not offer it, or if a move fails.
+    pub(crate) fn do_action(&mut self) -> Result<bool, String> {
+        let before = position(&self.engine);
+        let Some(attempt) = self.engine.attempt() else { return Ok(false) };
+        let Some((action, state)) = attempt.current_action() else { return Ok(false) };
+        let limit = if action.kind == Kind::Wait { COMMAND_TIMEOUT } else { STEP_TIMEOUT };
+        match action.kind.clone() {
+            Kind::Run(run) => {
+                let line = state.line(&run)?;
+                if self.engine.session().command_log().is_running(run.terminal) {
+                    return Err(format!("terminal {} is still running a command", run.terminal));
+                }
+                self.play(&Move::Line { terminal: run.terminal, line, wait: !run.background })?;
+            }
+            Kind::Control(_) => {
+                state.inputs.clone().into_iter().for_each(|input| self.input(input));
+                self.take_rejections()?;
+            }
+            Kind::Find(_) | Kind::Step(_) => {
+                let selection = progress::answer(action, &attempt.scope(self.engine.session()))?;
+                self.select(selection);
+            }
+            Kind::Wait => {}
+            Kind::Goal(moves) => moves.iter().try_for_each(|m| self.play(m))?,
+        }
+        Ok(self.wait(limit, |engine| position(engine) != before))
+    }
+
+    /// Selects something in the current step.
+    pub fn select(&mut self, selection: Selection) {
+        self.input(Input::Lesson(LessonAction::Select { step: self.step(), selection }));
     }
 
     /// Returns the current step, counted from 1, or the last one if the lesson is done.
     pub fn step(&self) -> u16 {
         self.engine.attempt().map_or(0, |s| s.steps.len() as u16)
     }
+}
 
-    /// Replaces the member name `leader` with the current leader's name.
-    fn resolve_leader(&self, mut fault: Fault) -> Result<Fault, String> {
-        let names: Vec<&mut String> = match &mut fault {
-            Fault::Crash { process }
-            | Fault::Restart { process }
-            | Fault::Pause { process }
-            | Fault::Resume { process }
-            | Fault::SlowDisk { process, .. } => {
-                vec![process]
-            }
-            Fault::Cut { from, to, .. } | Fault::Heal { from, to, .. } => vec![from, to],
-            _ => Vec::new(),
-        };
-        for name in names.into_iter().filter(|n| *n == "leader") {
-            let leader = self.engine.session().probe().members().into_iter().find(|m| m.role == "leader");
-            *name = leader.ok_or("there is no leader")?.name;
-        }
-        Ok(fault)
-    }
+/// Returns a value that changes whenever an action is met or a step ends.
+fn position(engine: &EngineSession) -> Option<(usize, Option<usize>)> {
+    let attempt = engine.attempt()?;
+    Some((attempt.steps.len(), attempt.current()?.1.next_action()))
 }

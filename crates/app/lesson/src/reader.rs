@@ -1,7 +1,7 @@
 //! Typed access to a lesson's YAML. On invalid input, accessors report a diagnostic and return a default, so
 //! that one pass finds every problem.
 
-use crate::markup::{CommandTemplate, Markup, Text};
+use crate::markup::{Markup, Template, Text};
 use apimachinery::json::Json;
 use cel::Program;
 use protocol::query::Pipeline;
@@ -14,7 +14,7 @@ use trace::{Phase, Stage};
 pub enum Rules {
     /// Only an ID, a title and steps are required, in any one language.
     Basic,
-    /// For built-in lessons: three languages, three hints, two solutions and three wrong answers.
+    /// For built-in lessons: three languages, titles, hints, solutions, evidence and a find action.
     Strict,
 }
 
@@ -62,6 +62,16 @@ impl Diagnostics {
         self.list.borrow_mut().push(Problem { line, path: path.to_owned(), message, warning });
     }
 
+    /// Reports whether the rules for built-in lessons apply.
+    pub fn is_strict(&self) -> bool {
+        self.rules == Rules::Strict
+    }
+
+    /// Reports whether nothing has been reported.
+    pub fn is_empty(&self) -> bool {
+        self.list.borrow().is_empty()
+    }
+
     /// Returns the diagnostics, sorted by line.
     pub fn into_list(self) -> Vec<Problem> {
         let mut list = self.list.into_inner();
@@ -99,7 +109,7 @@ impl<'a> Node<'a> {
     }
 
     pub fn is_strict(&self) -> bool {
-        self.diagnostics.rules == Rules::Strict
+        self.diagnostics.is_strict()
     }
 
     /// Reports a missing value under the strict rules, and returns the node.
@@ -260,12 +270,34 @@ impl<'a> Node<'a> {
         markup
     }
 
-    /// Reads an optional command.
-    pub fn command(&self) -> CommandTemplate {
-        let command =
-            CommandTemplate::parse(&self.string()).map_err(|why| self.report(why)).unwrap_or_default();
-        command.placeholders().for_each(|p| self.check_names(p));
-        command
+    /// Reads an optional string or integer that may have placeholders.
+    pub fn template(&self) -> Option<Template> {
+        if self.is_missing() {
+            return None;
+        }
+        let source = self.json.as_int().map_or_else(|| self.required_string(), |n| n.to_string());
+        let template = Template::parse(&source).map_err(|why| self.report(why)).unwrap_or_default();
+        template.placeholders().for_each(|p| self.check_names(p));
+        Some(template)
+    }
+
+    /// Like [`Node::template`], but reports a missing value.
+    pub fn required_template(&self) -> Template {
+        self.template().unwrap_or_else(|| {
+            self.report("is missing");
+            Template::default()
+        })
+    }
+
+    /// Reads a list, or one value as a list of one.
+    pub fn one_or_more(&self) -> Vec<Node<'a>> {
+        if matches!(self.json, Json::Arr(all) if !all.is_empty()) { self.items() } else { vec![self.clone()] }
+    }
+
+    /// Reads the name of one of `choices`, if the node is not missing.
+    pub fn choice<T: Copy>(&self, choices: &[T], name: impl Fn(T) -> &'static str) -> Option<T> {
+        let word = self.one_of(&choices.iter().copied().map(&name).collect::<Vec<_>>());
+        choices.iter().copied().find(|choice| name(*choice) == word)
     }
 
     /// Reads optional markup: a string, or one for each language. A missing language takes the first that is given.

@@ -73,7 +73,11 @@ impl Replayer {
         for LoggedInput { time, input, .. } in &result.inputs {
             let time = time.ok_or("damaged: an input has no time")?;
             self.run_until(start.saturating_add(time), SLICE, |_| false);
-            if let Input::Lesson(LessonAction::Answer { step, .. } | LessonAction::Continue { step }) = input
+            if let Input::Lesson(
+                LessonAction::Answer { step, .. }
+                | LessonAction::Continue { step }
+                | LessonAction::Select { step, .. },
+            ) = input
             {
                 self.wait(GRACE, |e| e.attempt().is_some_and(|a| a.steps.len() >= usize::from(*step)));
             }

@@ -63,12 +63,12 @@ pub fn claims(attempt: &Attempt) -> Vec<Claim> {
     let claim = |(i, step): (usize, &crate::format::Step)| match attempt.steps.get(i) {
         Some(b) => Claim {
             answer: b.answer,
-            hints: b.hints,
-            solution: b.solution_revealed,
-            goals: b.goals.iter().map(|g| g.met).collect(),
+            hints: b.hints_used(),
+            solution: b.solution_used(),
+            goals: b.actions.iter().map(|g| g.met).collect(),
             done: attempt.done || i + 1 < attempt.steps.len(),
         },
-        None => Claim { goals: vec![false; step.goals.len()], ..Claim::default() },
+        None => Claim { goals: vec![false; step.actions.len()], ..Claim::default() },
     };
     attempt.lesson.steps.iter().enumerate().map(claim).collect()
 }

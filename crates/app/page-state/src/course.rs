@@ -22,7 +22,7 @@ pub mod request {
 /// The built-in lesson that the start screen offers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum NextLesson {
-    /// The first: no step of any lesson is done.
+    /// The tour: no step of any lesson is done.
     #[default]
     First,
     /// The lesson with this index.

@@ -46,6 +46,32 @@ pub enum Tab {
     Terminal(TermId),
 }
 
+/// What a lesson's step needs of the frame.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct LessonNeeds {
+    /// Terminals 1 and 2 are side by side.
+    pub two_terminals: bool,
+    /// The transport is shown.
+    pub transport: bool,
+    /// The terminal's output matters more than the view, so it may take the view's height.
+    pub terminal_first: bool,
+    /// The learner is to find a key, so Keys must not select it.
+    pub finds_key: bool,
+    /// The step opens a file, which names the editor's tab.
+    pub file: bool,
+}
+
+/// The dock under a lesson's step. Each step starts with the default.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct LessonDock {
+    /// What the step needs.
+    pub needs: LessonNeeds,
+    /// The rows that the last command in each terminal takes, with its prompts.
+    pub rows: [u16; 2],
+    /// The height that the learner has chosen, in px.
+    pub height: Option<i32>,
+}
+
 /// The arrangement around the view.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Frame {
@@ -73,6 +99,8 @@ pub struct Frame {
     pub palette: bool,
     /// Presenter mode is on.
     pub presenting: bool,
+    /// The dock under a lesson.
+    pub lesson: LessonDock,
 }
 
 impl Default for Frame {
@@ -90,6 +118,7 @@ impl Default for Frame {
             even: false,
             palette: false,
             presenting: false,
+            lesson: LessonDock::default(),
         }
     }
 }
@@ -121,6 +150,14 @@ pub enum FrameAction {
     Palette(bool),
     /// Starts or ends presenter mode.
     Present(bool),
+    /// A lesson shows another step.
+    NewStep,
+    /// Sets [`LessonDock::needs`].
+    Needs(LessonNeeds),
+    /// The last command of a terminal takes this many rows.
+    Rows(TermId, u16),
+    /// Sets [`LessonDock::height`].
+    LessonHeight(Option<i32>),
 }
 
 impl Frame {
@@ -150,6 +187,10 @@ impl Frame {
             FrameAction::ToggleWiden => self.widened = !self.widened,
             FrameAction::ToggleTimeline => self.timeline = !self.timeline,
             FrameAction::ToggleEven => self.even = !self.even,
+            FrameAction::NewStep => self.lesson = LessonDock::default(),
+            FrameAction::Needs(needs) => self.lesson.needs = needs,
+            FrameAction::Rows(id, rows) => self.lesson.rows[usize::from(id > 1)] = rows,
+            FrameAction::LessonHeight(height) => self.lesson.height = height,
             FrameAction::Palette(open) => self.palette = open,
             FrameAction::Present(on) => (self.presenting, self.drawer_open) = (on, !on),
         }

@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use protocol::lesson::Selection;
 use protocol::query::{Field, Origin, Value};
 use yew::prelude::*;
 
@@ -96,6 +97,10 @@ pub struct Highlight {
     pub hover: Option<Rc<str>>,
     /// The field that stays highlighted.
     pub pinned: Option<Rc<str>>,
+    /// The offsets that a lesson has highlighted in a decrypted value, inclusive.
+    pub bytes: Option<(u32, u32)>,
+    /// The field that the user selected last, since a lesson last highlighted something.
+    pub picked: Option<Ptr<Rc<str>>>,
     /// The kind of the object that was inspected last.
     kind: Option<Rc<str>>,
 }
@@ -115,6 +120,8 @@ pub enum HighlightAction {
     Toggle(Rc<str>),
     /// Pins a field, or unpins.
     Pin(Option<Rc<str>>),
+    /// Highlights the fields and bytes among these, and nothing else, for a lesson.
+    Lesson(Vec<Selection>),
     /// This value is shown. If it is of another kind than the last and lacks the pinned field, that is unpinned.
     Inspect(Ptr<Value>),
     /// Another cluster has started.
@@ -125,22 +132,36 @@ impl Reducible for Highlight {
     type Action = HighlightAction;
 
     fn reduce(self: Rc<Self>, action: HighlightAction) -> Rc<Self> {
-        let pin = |pinned| Highlight { hover: None, pinned, kind: self.kind.clone() };
+        let pin = |pinned, picked: Option<Rc<str>>| {
+            let picked = picked.map(Ptr::new).or(self.picked.clone());
+            Highlight { hover: None, pinned, bytes: None, picked, kind: self.kind.clone() }
+        };
         let next = match action {
             HighlightAction::Hover(hover) => Highlight { hover, ..(*self).clone() },
             HighlightAction::Toggle(path) => {
-                pin(Some(path).filter(|path| self.pinned.as_ref() != Some(path)))
+                pin(Some(path.clone()).filter(|path| self.pinned.as_ref() != Some(path)), Some(path))
             }
-            HighlightAction::Pin(pinned) => pin(pinned),
+            HighlightAction::Pin(pinned) => pin(pinned.clone(), pinned),
+            HighlightAction::Lesson(selections) => {
+                let mut next = Highlight::default();
+                for selection in selections {
+                    match selection {
+                        Selection::Field(path) => next.pinned = Some(path.into()),
+                        Selection::Bytes { from, to } => next.bytes = Some((from, to)),
+                        _ => {}
+                    }
+                }
+                next
+            }
             HighlightAction::Inspect(value) => {
                 let Some(kind) = inspected::field(&value, "kind") else { return self };
                 let same_kind = self.kind.as_deref().is_none_or(|known| known == kind);
                 let applies =
                     |path: &Rc<str>| same_kind || value.fields.iter().any(|f| related(path, &f.path));
                 Highlight {
-                    hover: self.hover.clone(),
                     pinned: self.pinned.clone().filter(applies),
                     kind: Some(kind.into()),
+                    ..(*self).clone()
                 }
             }
             HighlightAction::NewCluster => Highlight::default(),

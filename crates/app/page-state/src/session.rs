@@ -3,7 +3,7 @@
 use std::mem;
 use std::rc::Rc;
 
-use protocol::lesson::Lesson;
+use protocol::lesson::{Lesson, Track};
 use protocol::query::net::Messages;
 use protocol::query::replication::Replication;
 use protocol::query::{Cluster, Now, Path};
@@ -46,6 +46,17 @@ pub enum Owner {
     Guest,
     /// The preview of a draft in the exercise editor.
     Preview,
+}
+
+/// How far a lesson decides what the views offer and explain.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Guidance {
+    /// There is no lesson.
+    Free,
+    /// A lesson gives the instructions, so the views make no suggestions of their own.
+    Lesson,
+    /// The same, and finding the cause of a fault is the learner's task, so no banner names it.
+    Incident,
 }
 
 /// The download of the engine.
@@ -293,6 +304,17 @@ impl Session {
         Some((*term, command))
     }
 
+    /// Returns how far a lesson decides what the views offer and explain.
+    pub fn guidance(&self) -> Guidance {
+        match &self.lesson {
+            None => Guidance::Free,
+            Some(lesson) if lesson.about.track == Some(Track::Incidents) && !lesson.done => {
+                Guidance::Incident
+            }
+            Some(_) => Guidance::Lesson,
+        }
+    }
+
     /// Whether a command is running in a terminal.
     pub fn busy(&self, term: TermId) -> bool {
         self.terminals.running.contains_key(&term)
@@ -360,9 +382,10 @@ impl Session {
             Event::LeaderTransferFailed { process } => {
                 self.notices.push(Topic::LeaderTransferFailed, process)
             }
-            // These go directly to the registry, the terminals and the editor.
+            // These go directly to the registry, the terminals, the editor and the recorder.
             Event::QueryResult { .. }
             | Event::Term { .. }
+            | Event::Selected(_)
             | Event::Clear { .. }
             | Event::Running { .. }
             | Event::Completions { .. }

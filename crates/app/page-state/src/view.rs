@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use protocol::lesson::{self, ViewSelection};
 use protocol::view::Breakpoint;
 use yew::Reducible;
 
@@ -19,6 +20,7 @@ use super::frame::{Frame, FrameAction, Tab};
 use super::key_list::KeyListAction;
 use super::keys::KeySelection;
 pub use super::keys::KeysAction;
+use super::lesson_view::Pick;
 use super::scenario::Progress;
 use super::selection::{Presentation, Selection};
 pub use super::selection::{Select, ValueFormat};
@@ -28,6 +30,7 @@ use super::stepper::{Position, Stepper, StepperAction};
 use super::storage::{StorageAction, StorageSelection};
 use super::teach::{Replaying, TeachTab};
 pub use super::view_kind::ViewKind;
+use crate::Ptr;
 use crate::file_rules::abbreviate;
 
 /// Everything that the user has opened or selected.
@@ -73,6 +76,8 @@ pub struct View {
     pub breakpoints: Vec<Breakpoint>,
     /// The lesson and the index of the step being read. The engine may already be at a later step.
     pub lesson_step: Option<(String, usize)>,
+    /// The user's latest selection, since a lesson last selected something.
+    pub picked: Option<Ptr<Pick>>,
     /// The teacher's tool that is shown in place of the view.
     pub teach: Option<TeachTab>,
     /// The last replay that was started; see [`View::replay`].
@@ -135,6 +140,12 @@ pub enum ViewAction {
     Breakpoints(Vec<Breakpoint>),
     /// Sets [`View::lesson_step`].
     LessonStep(Option<(String, usize)>),
+    /// Opens a view and selects items in it, for a lesson.
+    Lesson(Box<ViewSelection>, Vec<lesson::Selection>),
+    /// Starts the run that the form of Sizing describes, unless there is a finished one.
+    EnsureSizingRun,
+    /// The user has selected the byte at this offset of a value.
+    Byte(u32),
     /// Leaves the teacher's tools for a view.
     Open(ViewKind),
     /// Opens one of the teacher's tools, or leaves them.
@@ -171,6 +182,7 @@ impl View {
             speed: 1000,
             breakpoints: Vec::new(),
             lesson_step: None,
+            picked: None,
             teach: None,
             replaying: None,
         }
@@ -233,6 +245,8 @@ impl View {
     /// In Keys, selects the key of the user's latest write if it has not been shown yet.
     fn select_latest_write(&mut self) {
         let shows_cluster = self.view_kind == ViewKind::Keys && self.snapshot.file().is_none();
+        // Finding the key can be the task of a lesson.
+        self.keys.list.latest.take_if(|_| self.frame.lesson.needs.finds_key);
         if let Some(key) = self.keys.list.latest.take_if(|_| shows_cluster) {
             let follows_writes = self.keys.follows_writes;
             self.keys.apply(KeysAction::Select(Some(key.into())));
@@ -266,8 +280,10 @@ impl Reducible for View {
 
     fn reduce(self: Rc<Self>, action: ViewAction) -> Rc<Self> {
         let mut v = (*self).clone();
+        v.picked = v.pick(&action).map(Ptr::new).or(v.picked);
         match action {
             ViewAction::Show(kind) => {
+                v.panel.take_if(|panel| *panel == Panel::Lessons);
                 v.show(kind);
                 let nothing_selected = v.keys.key.is_none() && v.snapshot.file().is_none();
                 if kind == ViewKind::Bytes && v.bytes.subject == Subject::Stored && nothing_selected {
@@ -313,7 +329,10 @@ impl Reducible for View {
             ViewAction::Decoder(action) => Rc::make_mut(&mut v.bytes.input).apply(action),
             ViewAction::Select(action) => {
                 match action {
-                    Select::Metric(_) => v.frame.apply(FrameAction::Show(Tab::Detail)),
+                    // In a lesson, the definition would take the place of the terminal and the height of the charts.
+                    Select::Metric(_) if v.lesson_step.is_none() => {
+                        v.frame.apply(FrameAction::Show(Tab::Detail))
+                    }
                     Select::Member(_) | Select::Read(_) => v.frame.side_tab = Tab::Detail,
                     _ => {}
                 }
@@ -330,6 +349,7 @@ impl Reducible for View {
                 if matches!(action, StepperAction::Go(..) | StepperAction::Begin(_)) {
                     v.bytes.request.span = None;
                 }
+                v.picked.take_if(|pick| **pick == Pick::Move && matches!(action, StepperAction::Begin(_)));
                 v.stepper.apply(action);
             }
             ViewAction::MessageStop(Some(event)) => _ = v.message_stops.insert(event),
@@ -339,6 +359,19 @@ impl Reducible for View {
             ViewAction::Speed(speed) => v.speed = speed,
             ViewAction::Breakpoints(list) => v.breakpoints = list,
             ViewAction::LessonStep(step) => v.lesson_step = step,
+            ViewAction::Lesson(view, selections) => {
+                v.open_for_lesson(&view);
+                selections.iter().for_each(|selection| v.select_for_lesson(selection));
+                v.picked = None;
+            }
+            ViewAction::Byte(_) => {}
+            ViewAction::EnsureSizingRun => {
+                if let Some(plan) = v.sizing.form.plan() {
+                    let done = v.sizing.runs.iter().find(|run| run.plan == plan && run.report().is_some());
+                    v.sizing
+                        .apply(done.map_or(SizingAction::Start(plan), |run| SizingAction::Show(run.number)));
+                }
+            }
             ViewAction::NewCluster => v = v.for_new_cluster(),
             ViewAction::FollowNew => {
                 v.bytes.request = RequestSelection::default();

@@ -304,6 +304,8 @@ pub enum Event {
     LeaderTransferFailed { process: String },
     /// The response to [`View::Lesson`], or the errors in the lesson file.
     Lesson { request_id: u32, about: Result<lesson::LessonSummary, String> },
+    /// The response to a [`lesson::LessonAction::Select`].
+    Selected(lesson::Selected),
 }
 
 /// The state of the simulation after a call. The worker uses it to schedule the next one.

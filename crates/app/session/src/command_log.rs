@@ -66,8 +66,13 @@ impl CommandLog {
         finished
     }
 
+    /// Whether a recorded command that is still running satisfies `test`.
+    pub fn any_running(&self, test: impl Fn(&CommandRecord) -> bool) -> bool {
+        self.records.borrow().iter().any(|record| record.status.is_none() && test(record))
+    }
+
     /// Whether a recorded command runs in this terminal.
     pub fn is_running(&self, terminal: TermId) -> bool {
-        self.records.borrow().iter().any(|t| t.terminal == terminal && t.status.is_none())
+        self.any_running(|record| record.terminal == terminal)
     }
 }

@@ -180,10 +180,14 @@ impl Probe<'_> {
         self.with_backend(alarms).unwrap_or_default()
     }
 
-    /// Finds the current value of a key in the first member's database file. It is there only after a backend commit.
-    pub fn locate(&self, key: &str) -> Option<RowLocation> {
+    /// Finds the value that a key had at `revision`, by default its latest, in the first member's database file. It is
+    /// there only after a backend commit.
+    pub fn locate(&self, key: &str, revision: Option<i64>) -> Option<RowLocation> {
         let etcd = self.world.etcd();
-        let rev = etcd.with_store(0, |s| Some(s.key_index(key.as_bytes())?.modified()))??;
+        let rev = etcd.with_store(0, |s| {
+            let mut all = s.key_index(key.as_bytes())?.generations().iter().flat_map(|g| &g.revs);
+            all.rfind(|rev| revision.is_none_or(|at| rev.main <= at)).copied()
+        })??;
         etcd.with_backend(0, |b| {
             backend::locate(b.database(), BucketKey { rev, tombstone: false }, key.as_bytes())
         })?
@@ -224,6 +228,15 @@ impl Probe<'_> {
     /// Reports whether the key exists in any uncompacted revision.
     pub fn had_key(&self, key: &str) -> bool {
         self.world.with_store(|s| s.key_index(key.as_bytes()).is_some()).unwrap_or_default()
+    }
+
+    /// Lists the uncompacted revisions that wrote or deleted a key, oldest first.
+    pub fn history(&self, key: &str) -> Vec<i64> {
+        let revisions = |s: &Store| {
+            let generations = s.key_index(key.as_bytes())?.generations().iter();
+            Some(generations.flat_map(|g| &g.revs).map(|rev| rev.main).collect())
+        };
+        self.world.with_store(revisions).flatten().unwrap_or_default()
     }
 
     /// Reports whether the object at `key` has `field`. An empty `key` matches any object.

@@ -21,6 +21,11 @@ steps:
     why: {en: Because.}
   hints: [{en: Think.}]
 - text: {en: Write a key.}
+  evidence: {key: a, revision: "{revision}", part: history}
+  actions:
+  - {run: "etcdctl put a {revision}", fails: false}
+  - {control: [{fault: isolate, member: leader}]}
+  - {find: [{write: {key: "a*", verb: created}}], text: A}
   goals:
   - text: {en: Done}
     cel: 'key("a") != null || [1, 2].exists(n, n * 2 % 3 > size("ab")) && {"a": 1.5}["a"] < 2.0 ? "x".matches("^x+$") : false'
@@ -30,8 +35,8 @@ const BUILT_IN: [&str; 5] = [
     include_str!("../../../../static/templates/blank.yaml"),
     include_str!("../../../../static/templates/question.yaml"),
     include_str!("../../../../static/templates/repair.yaml"),
-    include_str!("../../../../static/lessons/26-no-space.yaml"),
-    include_str!("../../../../static/lessons/27-dead-member.yaml"),
+    include_str!("../../../../static/lessons/27-no-space.yaml"),
+    include_str!("../../../../static/lessons/28-dead-member.yaml"),
 ];
 
 pub fn run(data: &[u8]) {

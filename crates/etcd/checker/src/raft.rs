@@ -137,6 +137,7 @@ mod tests {
                 bytes: 0,
                 summary: String::new(),
                 key: None,
+                value: None,
             })
             .collect();
         MemberStatus {

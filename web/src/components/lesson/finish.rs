@@ -1,83 +1,101 @@
-//! The summary of a finished lesson, and the form that saves a result at any point.
+//! The summary of a finished lesson, the Exit menu, and the form that saves a result in either.
 
-use protocol::lesson::{Lesson, Step};
-use protocol::teach::FirstTry;
+use protocol::lesson::Lesson;
 use yew::prelude::*;
 
 use super::Render;
-use crate::actions::lesson;
+use crate::actions::{cluster, lesson};
+use crate::components::popover::{MenuHandle, use_menu};
 use crate::state::course::Course;
+use crate::state::lesson_step::Summary;
+use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Ui, icon, typed};
-use i18n::T;
 
-/// Renders the goals, first answers and hints. `recorded` includes the tries that were rewound.
-pub fn summary(t: T, render: Render, lesson: &Lesson, recorded: &[FirstTry]) -> Html {
-    let first = |(index, step): (usize, &Step)| {
-        let tried = recorded.get(index).cloned().unwrap_or_default();
-        FirstTry {
-            answer: tried.answer.or(step.predict.as_ref().and_then(|p| p.answer)),
-            hints: tried.hints.max(step.hints.len() as u16),
-            solution: tried.solution || !step.solution.is_empty(),
-        }
-    };
-    let tries: Vec<FirstTry> = lesson.steps.iter().enumerate().map(first).collect();
-    let steps = || lesson.steps.iter().zip(&tries);
-    let questions = || steps().filter_map(|(step, tried)| Some((step.predict.as_ref()?, tried.answer)));
-    let goals = || lesson.steps.iter().flat_map(|step| &step.goals);
-    let right = questions().filter(|(p, answer)| p.right == *answer).count();
-    let hints = tries.iter().map(|tried| usize::from(tried.hints)).sum();
-    let solutions = tries.iter().filter(|tried| tried.solution).count();
-    let rows = [
-        ("goals", goals().filter(|goal| goal.met).count(), goals().count()),
-        ("answers", right, questions().count()),
-        ("hints", hints, lesson.steps.iter().map(|step| usize::from(step.hint_count)).sum()),
-        (
-            "solutions",
-            solutions,
-            lesson.steps.iter().filter(|s| s.has_solution && !s.goals.is_empty()).count(),
-        ),
-    ];
-    let missed = questions().filter(|(p, answer)| p.right != *answer).filter_map(|(p, answer)| {
-        let option = |n: Option<u16>| p.options.get(usize::from(n?).checked_sub(1)?);
-        Some(html! {
-            <li>
-                <b>{ render(&p.question) }</b>
-                <div>{ t.s("lesson.summary.first") }{ ": " }{ render(option(answer)?) }</div>
-                <div>{ t.s("lesson.summary.right") }{ ": " }{ render(option(p.right)?) }</div>
-            </li>
-        })
-    });
+/// Renders the first answers, the help that was used, and the form that saves the result.
+pub fn summary(ui: &Ui, render: Render, lesson: &Lesson, course: &Course) -> Html {
+    let t = ui.t;
+    let Summary { rows, missed } =
+        Summary::of(lesson, course.running.as_ref().map_or(&[], |r| &r.first_tries));
     html! {
         <>
             <dl class="lesson-summary">
-                for (name, n, all) in rows.into_iter().filter(|(.., all)| *all > 0) {
+                for (name, n, all) in rows {
                     <div>
                         <dt>{ t.f(&format!("lesson.summary.{name}"), &[]) }</dt>
                         <dd data-summary={name}>{ format!("{n} / {all}") }</dd>
                     </div>
                 }
             </dl>
-            if right < questions().count() {
+            if !missed.is_empty() {
                 <details class="missed">
                     <summary>{ t.s("lesson.summary.missed") }</summary>
-                    <ul>{ for missed }</ul>
+                    for [question, first, right] in missed {
+                        <div>
+                            <b>{ render(question) }</b>
+                            <p>{ t.s("lesson.summary.first") }{ ": " }{ render(first) }</p>
+                            <p>{ t.s("lesson.summary.right") }{ ": " }{ render(right) }</p>
+                        </div>
+                    }
                 </details>
             }
+            { save(ui, course) }
         </>
     }
 }
 
-/// Renders the button that starts the next exercise or lesson, if there is one.
-pub fn next(t: T, course: &Course) -> Html {
-    let Some(text) = course.next().cloned() else { return Html::default() };
-    let label = t.s(if course.position().is_some() { "lesson.next.exercise" } else { "lesson.next" });
+/// Returns a click handler that leaves the lesson for the list.
+fn leave(ui: &Ui) -> Callback<MouseEvent> {
+    let view = ui.view.clone();
+    Callback::from(move |_| {
+        cluster::leave_guest();
+        view.dispatch(ViewAction::Panel(Some(Panel::Lessons)));
+    })
+}
+
+/// Renders the button that starts the next exercise or lesson, or leaves the last.
+pub fn next(ui: &Ui, course: &Course) -> Html {
+    let (name, label, onclick) = match course.next().cloned() {
+        Some(text) => {
+            let label = if course.position().is_some() { "lesson.next.exercise" } else { "lesson.next" };
+            ("next", label, Callback::from(move |_| lesson::begin(&text)))
+        }
+        None => ("finish", "lesson.leave", leave(ui)),
+    };
+    html! { <button class="btn primary" data-do={name} {onclick}>{ ui.t.s(label) }{ icon("right") }</button> }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct ExitProps {
+    pub ui: Ui,
+    pub course: Option<Course>,
+}
+
+/// The menu that leaves the lesson, or saves its result so far.
+#[component(Exit)]
+pub fn exit(ExitProps { ui, course }: &ExitProps) -> Html {
+    let MenuHandle { root, button, open, onkeydown, .. } =
+        use_menu(".lesson-exit .popover :is(button, input)");
+    let (t, toggle) = (ui.t, open.clone());
     html! {
-        <p>
-            <button class="btn strong" data-do="next" onclick={move |_| lesson::begin(&text)}>
-                { label }
-                { icon("right") }
+        <div class="lesson-exit" ref={root} {onkeydown}>
+            <button
+                class="tool"
+                ref={button}
+                data-do="exit"
+                aria-expanded={open.to_string()}
+                onclick={move |_| toggle.set(!*toggle)}
+            >
+                { t.s("lesson.exit") }
             </button>
-        </p>
+            if *open {
+                <div class="popover">
+                    <button class="btn strong" data-do="leave" onclick={leave(ui)}>
+                        { t.s("lesson.leave") }
+                    </button>
+                    { course.as_ref().map(|course| save(ui, course)) }
+                </div>
+            }
+        </div>
     }
 }
 
@@ -100,7 +118,7 @@ pub fn name_field(ui: &Ui, course: &Course, id: &'static str) -> Html {
 }
 
 /// Renders the form that downloads the running exercise's result, or the results of its assignment.
-pub fn save(ui: &Ui, course: &Course) -> Html {
+fn save(ui: &Ui, course: &Course) -> Html {
     let (t, all) = (ui.t, course.assignment.len());
     let several = course.position().is_some() && all > 1;
     let (learner, assignment) = (course.learner.clone(), course.assignment.clone());

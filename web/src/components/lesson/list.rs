@@ -11,7 +11,7 @@ use crate::state::Ptr;
 use crate::state::course::LessonProgress;
 use crate::state::course::{Course, request};
 use crate::state::upload::Target;
-use crate::ui::Ui;
+use crate::ui::{Ui, icon};
 use i18n::T;
 
 #[derive(Properties, PartialEq)]
@@ -22,13 +22,18 @@ pub struct Props {
 
 /// A numbered lesson of the course or exercise of the assignment.
 struct Entry<'a> {
-    number: usize,
+    /// Empty for the tour.
+    number: String,
     about: &'a LessonSummary,
     progress: Option<&'a LessonProgress>,
     begin: Callback<MouseEvent>,
 }
 
 impl Entry<'_> {
+    fn mark(&self) -> Html {
+        if self.number.is_empty() { icon("run") } else { self.number.as_str().into() }
+    }
+
     fn state(&self) -> &'static str {
         match self.progress {
             Some(p) if p.done == p.steps => "finished",
@@ -52,12 +57,15 @@ fn entries<'a>(
     first: u32,
     skipped: usize,
 ) -> Option<Vec<Entry<'a>>> {
-    let mut all = Vec::new();
+    let (mut all, mut numbers) = (Vec::new(), 1..);
     for index in 0..files.len() {
         let summary = props.course.summaries.get(&(first + index as u32))?;
         let files = files.clone();
         all.extend(summary.as_ref().ok().map(|about| Entry {
-            number: index + 1,
+            number: match about.track {
+                Some(Track::Tour) => String::new(),
+                _ => numbers.next().unwrap_or(0).to_string(),
+            },
             about,
             progress: props.course.progress.get(skipped + index).and_then(Option::as_ref),
             begin: Callback::from(move |_| lesson::begin(&files[index])),
@@ -168,7 +176,7 @@ fn built_in(ui: &Ui, entries: &[Entry]) -> Html {
         Track::ALL.into_iter().filter(move |track| of(*track).next().is_some()).map(named)
     };
     let node = |entry: &Entry| {
-        let title = format!("{}. {}", entry.number, plain(&entry.about.title));
+        let title = format!("{} {}", entry.number, plain(&entry.about.title)).trim().to_owned();
         let label = [title].into_iter().chain(entry.status(t)).collect::<Vec<_>>().join(" · ");
         html! {
             <button
@@ -178,7 +186,7 @@ fn built_in(ui: &Ui, entries: &[Entry]) -> Html {
                 aria-label={label}
                 onclick={entry.begin.clone()}
             >
-                { entry.number }
+                { entry.mark() }
             </button>
         }
     };
@@ -212,7 +220,7 @@ fn item(ui: &Ui, entry: &Entry) -> Html {
     html! {
         <li>
             <button type="button" onclick={entry.begin.clone()} data-lesson={about.id.clone()}>
-                <span class="lesson-number" data-state={entry.state()}>{ entry.number }</span>
+                <span class="lesson-number" data-state={entry.state()}>{ entry.mark() }</span>
                 <span class="lesson-about">
                     <b>{ line(ui, &glossary, &about.title) }</b>
                     if !about.question.is_empty() { <span>{ line(ui, &glossary, &about.question) }</span> }

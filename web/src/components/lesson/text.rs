@@ -6,6 +6,17 @@ use yew::prelude::*;
 use crate::components::glossary::{Glossary, next_term};
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
+use i18n::lesson::Control;
+
+/// Renders a command as typed, and any other control as the way to it.
+pub fn control(control: &Control) -> Html {
+    html! {
+        <li>
+            { control.path() }
+            if !control.code.is_empty() { <code lang="en" class="cmd">{ &control.code }</code> }
+        </li>
+    }
+}
 
 /// Renders a line. Terms link to the glossary, and values taken from the cluster are bold.
 pub fn line(ui: &Ui, glossary: &Glossary, line: &Line) -> Html {
@@ -13,20 +24,39 @@ pub fn line(ui: &Ui, glossary: &Glossary, line: &Line) -> Html {
         Run::Text(text) => html! { { text } },
         Run::Code(text) => html! { <code lang="en">{ text }</code> },
         Run::Value(text) => html! { <b class="filled">{ text }</b> },
-        Run::Term(text) => match next_term(text, &glossary.0, &[]) {
-            Some((.., at)) => {
-                let term = &glossary.0[at];
-                let (view, id) = (ui.view.clone(), term.id.clone());
-                let open =
-                    Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Glossary(id.clone())));
-                html! {
-                    <button type="button" class="term" title={term.text.clone()} onclick={open}>
-                        { text }
-                    </button>
+        Run::Term(text) => {
+            match [text, &text.to_lowercase()].iter().find_map(|t| next_term(t, &glossary.0, &[])) {
+                Some((.., at)) => {
+                    let term = &glossary.0[at];
+                    let (view, id) = (ui.view.clone(), term.id.clone());
+                    let open =
+                        Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Glossary(id.clone())));
+                    html! {
+                        <button type="button" class="term" title={term.text.clone()} onclick={open}>
+                            { text }
+                        </button>
+                    }
                 }
+                None => html! { <em>{ text }</em> },
             }
-            None => html! { <em>{ text }</em> },
-        },
+        }
     };
-    html! { <>{ for line.iter().map(run) }</> }
+    // A term is a button, after which a line could break before punctuation.
+    let punctuation = |index: usize| match (line.get(index.wrapping_sub(1)), line.get(index)) {
+        (Some(Run::Term(_)), Some(Run::Text(text))) => {
+            text.split_at(text.find(|c| !",.:;)、。".contains(c)).unwrap_or(text.len()))
+        }
+        _ => ("", ""),
+    };
+    html! {
+        for (index, each) in line.iter().enumerate() {
+            if let Run::Term(_) = each {
+                <span class="nowrap">{ run(each) }{ punctuation(index + 1).0 }</span>
+            } else if !punctuation(index).0.is_empty() {
+                { punctuation(index).1 }
+            } else {
+                { run(each) }
+            }
+        }
+    }
 }

@@ -9,6 +9,7 @@ use crate::actions::{changes, cluster, terminal};
 use crate::host::{self, Hooks, Term};
 use crate::query::{self, use_query};
 use crate::state::changes::ChangesAction;
+use crate::state::frame::FrameAction;
 use crate::state::view::{DocumentAction, ViewAction};
 use crate::ui::Ui;
 
@@ -31,7 +32,8 @@ pub struct Props {
 #[component(TerminalPane)]
 pub fn terminal_pane(props: &Props) -> Html {
     let (t, id) = (props.ui.t, props.id);
-    let writes = use_query(props.visible.then(|| query::command_writes(id))).found().filter(|_| !props.busy);
+    let writes = use_query((props.visible && !props.ui.in_lesson()).then(|| query::command_writes(id)));
+    let writes = writes.found().filter(|_| !props.busy);
     let name = t.f("terminal.name", &[("n", id.to_string())]);
     html! {
         <div
@@ -102,6 +104,7 @@ struct Closures {
     _eof: Closure<dyn FnMut()>,
     _complete: Closure<dyn FnMut(String, u32)>,
     _leave: Closure<dyn FnMut(bool)>,
+    _used: Closure<dyn FnMut(u16)>,
 }
 
 #[component(Screen)]
@@ -110,7 +113,7 @@ fn screen(props: &ScreenProps) -> Html {
     let closures = use_mut_ref(|| None::<Closures>);
     let (printed, ended) = (props.ui.t.s("terminal.printed"), props.ui.t.s("terminal.ended"));
     {
-        let (node, id, label) = (node.clone(), props.id, props.label.clone());
+        let (node, id, label, ui) = (node.clone(), props.id, props.label.clone(), props.ui.clone());
         use_effect_with((), move |_| {
             let line = Closure::<dyn FnMut(String)>::new(move |line| {
                 TERMS.with(|terms| terms.borrow_mut().entry(id).or_default().ready = false);
@@ -123,6 +126,7 @@ fn screen(props: &ScreenProps) -> Html {
                 terminal::complete(id, line, at);
             });
             let leave = Closure::<dyn FnMut(bool)>::new(crate::keys::next_region);
+            let used = Closure::<dyn FnMut(u16)>::new(move |rows| ui.frame(FrameAction::Rows(id, rows)));
             if let Some(element) = node.cast::<web_sys::HtmlElement>() {
                 let hooks = Hooks::new()
                     .function("line", line.as_ref().unchecked_ref())
@@ -130,6 +134,7 @@ fn screen(props: &ScreenProps) -> Html {
                     .function("eof", eof.as_ref().unchecked_ref())
                     .function("complete", complete.as_ref().unchecked_ref())
                     .function("leave", leave.as_ref().unchecked_ref())
+                    .function("used", used.as_ref().unchecked_ref())
                     .value("label", label.as_str())
                     .value("printed", printed)
                     .value("ended", ended)
@@ -154,6 +159,7 @@ fn screen(props: &ScreenProps) -> Html {
                 _eof: eof,
                 _complete: complete,
                 _leave: leave,
+                _used: used,
             });
             move || {
                 let slot = TERMS.with(|terms| terms.borrow_mut().remove(&id));

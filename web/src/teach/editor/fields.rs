@@ -24,7 +24,6 @@ pub enum Kind {
     /// Text that is removed from the draft when it is empty.
     Optional,
     Code,
-    OptionalCode,
 }
 
 impl Form {
@@ -47,13 +46,12 @@ impl Form {
     fn input(&self, label: Option<String>, path: &str, kind: Kind) -> Html {
         let (value, target) = (self.exercise.get(path), path.to_owned());
         // Emptying one translation must not remove the others.
-        let optional =
-            matches!(kind, Kind::Optional | Kind::OptionalCode) && !self.exercise.is_translated(path);
+        let optional = kind == Kind::Optional && !self.exercise.is_translated(path);
         let oninput = self.on(move |form, e: InputEvent| match typed(&e) {
             text if text.is_empty() && optional => form.exercise.remove(&target),
             text => form.exercise.set(&target, text),
         });
-        let code = matches!(kind, Kind::Code | Kind::OptionalCode);
+        let code = kind == Kind::Code;
         let rows = value.split('\n').map(|line| line.len() / 60 + 1).sum::<usize>().min(8);
         html! {
             <textarea

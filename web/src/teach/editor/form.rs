@@ -1,6 +1,6 @@
 //! The form: the exercise's common fields, and one step at a time. Other fields are edited in the YAML.
 
-use protocol::lesson::Goal;
+use protocol::lesson::Action;
 use protocol::{Profile, Topology};
 use serde::Serialize;
 use yew::prelude::*;
@@ -27,7 +27,7 @@ pub fn render(
     form: &Form,
     step: usize,
     select: &Callback<usize>,
-    goals: &[Goal],
+    goals: &[Action],
     recorder: &Recorder,
 ) -> Html {
     let t = form.t;
@@ -132,13 +132,15 @@ fn step_tabs(form: &Form, step: usize, select: &Callback<usize>, recording: bool
     }
 }
 
-fn step_fields(form: &Form, step: usize, evaluated: &[Goal], recorder: &Recorder) -> Html {
+fn step_fields(form: &Form, step: usize, evaluated: &[Action], recorder: &Recorder) -> Html {
     let (t, path) = (form.t, |field: &str| format!("steps.{step}.{field}"));
     let views = ViewKind::ALL.map(|view| (view.id().to_owned(), t.s(view.key()).to_owned()));
     let views = [(String::new(), t.s("exercise.default").to_owned())].into_iter().chain(views).collect();
     html! {
         <>
             { form.text(t.s("exercise.text"), &path("text"), Kind::Text) }
+            <h2>{ t.s("exercise.actions") }</h2>
+            { actions(form, step, recorder) }
             <h2>{ t.s("exercise.goals") }</h2>
             { goals::render(form, step, evaluated) }
             <h2>{ t.s("lesson.solution") }</h2>
@@ -149,9 +151,53 @@ fn step_fields(form: &Form, step: usize, evaluated: &[Goal], recorder: &Recorder
             <h2>{ t.s("exercise.question") }</h2>
             { question(form, path("predict")) }
             <h2>{ t.s("exercise.optional") }</h2>
+            { form.text(t.s("exercise.step.title"), &path("title"), Kind::Optional) }
             { form.choice(t.s("exercise.view"), &path("stage.view"), views) }
-            { form.text(t.s("exercise.type"), &path("type"), Kind::OptionalCode) }
             { form.text(t.s("exercise.after"), &path("after"), Kind::Optional) }
+        </>
+    }
+}
+
+/// Renders each action with its text. What it does is recorded, or written in the YAML.
+fn actions(form: &Form, step: usize, recorder: &Recorder) -> Html {
+    let (t, list) = (form.t, Part::Actions(step).path());
+    let action =
+        |index: usize| {
+            let (name, path) = (t.say("exercise.action", &[("n", &(index + 1))]), format!("{list}.{index}"));
+            let field = |name: &str| format!("{path}.{name}");
+            let what = ["control", "find", "step", "wait", "goal"].into_iter().find_map(|kind| {
+                Some(form.exercise.get(&field(kind)))
+                    .filter(|yaml| !yaml.is_empty())
+                    .map(|yaml| format!("{kind}: {yaml}"))
+            });
+            let (fails, removed) = (field("fails"), path.clone());
+            let is_failing = form.exercise.get(&fails) == "true";
+            let onchange = form.on(move |form, _: Event| {
+                if is_failing { form.exercise.remove(&fails) } else { form.exercise.set(&fails, true) }
+            });
+            html! {
+                <li class="recorded-action">
+                    <div class="field-row">
+                        { form.text(&name, &field("text"), Kind::Optional) }
+                        { form.remove(&name, move |form| form.exercise.remove(&removed)) }
+                    </div>
+                    if let Some(what) = what {
+                        <code class="area" lang="en">{ what }</code>
+                    } else {
+                        { form.text(t.s("exercise.type"), &field("run"), Kind::Code) }
+                        <label class="row">
+                            <input type="checkbox" checked={is_failing} {onchange} />
+                            { t.s("exercise.fails") }
+                        </label>
+                    }
+                </li>
+            }
+        };
+    html! {
+        <>
+            <p class="ink2">{ t.s("exercise.actions.help") }</p>
+            <ol class="plain">{ for (0..form.exercise.count(&list)).map(action) }</ol>
+            <div class="row wrap">{ recorder.controls(t, Part::Actions(step)) }</div>
         </>
     }
 }

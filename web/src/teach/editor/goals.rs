@@ -1,6 +1,6 @@
 //! A step's goals with their live state, and the list of common goals that writes their CEL.
 
-use protocol::lesson::Goal;
+use protocol::lesson::{Action, ActionStatus};
 use serde::Serialize;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -102,21 +102,24 @@ fn selector(path: &str) -> String {
 }
 
 /// Renders the goals of the step with this index. `evaluated` is empty while the preview is behind the draft.
-pub fn render(form: &Form, step: usize, evaluated: &[Goal]) -> Html {
+pub fn render(form: &Form, step: usize, evaluated: &[Action]) -> Html {
     let (t, list) = (form.t, format!("steps.{step}.goals"));
     let goal = |index: usize| {
         let (path, name) =
             (format!("{list}.{index}"), t.f("exercise.goal", &[("n", (index + 1).to_string())]));
         let (text, cel, live) = (format!("{path}.text"), format!("{path}.cel"), evaluated.get(index));
         html! {
-            <li class="exercise-goal" data-met={live.map(|goal| goal.met.to_string())}>
+            <li
+                class="exercise-goal"
+                data-met={live.map(|goal| (goal.status == ActionStatus::Met).to_string())}
+            >
                 <div class="field-row">
                     { form.text(&name, &text, Kind::Text) }
                     { form.remove(&name, move |form| form.exercise.remove(&path)) }
                 </div>
                 { form.text(t.s("exercise.parameter.cel"), &cel, Kind::Code) }
                 { match live {
-                    Some(goal) if goal.met => html! {
+                    Some(goal) if goal.status == ActionStatus::Met => html! {
                         <p class="row ok">{ icon("check") }{ t.s("exercise.goal.met") }</p>
                     },
                     Some(goal) => html! {

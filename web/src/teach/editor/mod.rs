@@ -112,7 +112,7 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
     let valid = exercise.as_ref().clone().filter(|_| problems.is_valid());
     let target = valid.as_ref().map(|exercise| Target::new(&key, &text, exercise, step));
     let preview = use_preview(ui, cluster, target, *visible);
-    let recorder = use_recorder(cluster, &preview, valid, &key, &edit);
+    let recorder = use_recorder(ui.t, cluster, &preview, valid, &key, &edit);
     let (handing_out, cursor) = (use_state(|| false), use_state(|| None));
     if !visible {
         return Html::default();

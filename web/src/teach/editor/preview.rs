@@ -5,7 +5,7 @@
 
 use protocol::View;
 use protocol::host::Boot;
-use protocol::lesson::{Goal, Lesson};
+use protocol::lesson::{Action, Lesson};
 use protocol::teach::{Job, JobResult};
 use protocol::worker::NoticeKind;
 use serde_bytes::Bytes;
@@ -77,9 +77,9 @@ impl Preview {
     }
 
     /// Returns the evaluated goals of a step, or none while the preview is behind the draft.
-    pub fn goals<'a>(&self, cluster: &'a Cluster, step: usize) -> &'a [Goal] {
+    pub fn goals<'a>(&self, cluster: &'a Cluster, step: usize) -> &'a [Action] {
         let lesson = cluster.lesson.as_ref().filter(|_| self.running && self.valid);
-        lesson.and_then(|lesson| lesson.steps.get(step)).map_or(&[], |step| &step.goals)
+        lesson.and_then(|lesson| lesson.steps.get(step)).map_or(&[], |step| &step.actions[step.ordered..])
     }
 }
 

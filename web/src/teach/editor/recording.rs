@@ -1,4 +1,4 @@
-//! Records the set-up or a step's solution in the preview, and writes the moves into the draft.
+//! Records the set-up, or a step's actions or solution, in the preview, and writes them into the draft.
 
 use yew::prelude::*;
 
@@ -8,12 +8,14 @@ use crate::host::exercise::Exercise;
 use crate::host::recorder;
 use i18n::T;
 
-/// A list of moves in an exercise.
+/// A list of moves or actions in an exercise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
     Setup,
     /// The solution of the step with this index.
     Solution(usize),
+    /// The actions of the step with this index.
+    Actions(usize),
 }
 
 impl Part {
@@ -22,6 +24,7 @@ impl Part {
         match self {
             Part::Setup => "setup".into(),
             Part::Solution(step) => format!("solution.{step}"),
+            Part::Actions(step) => format!("steps.{step}.actions"),
         }
     }
 }
@@ -48,6 +51,7 @@ pub struct Recorder {
 /// `exercise` is the draft with this `key`, if it is valid.
 #[hook]
 pub fn use_recorder(
+    t: T,
     cluster: &Cluster,
     preview: &Preview,
     exercise: Option<Exercise>,
@@ -72,21 +76,23 @@ pub fn use_recorder(
     let start = {
         let (state, restart) = (state.setter(), preview.restart.clone());
         Callback::from(move |part| {
-            restart.emit(if let Part::Solution(step) = part { step } else { 0 });
+            restart.emit(if let Part::Solution(step) | Part::Actions(step) = part { step } else { 0 });
             state.set(State::Recording(part));
         })
     };
     let enabled = exercise.is_some();
     let (setter, edit) = (state.setter(), edit.clone());
     let stop = Callback::from(move |part: Part| {
-        let recorder::Recording { moves, skipped, .. } = recorder::stop();
-        if let Some(exercise) = exercise.as_ref().filter(|_| !moves.is_empty()) {
-            // The preview started after the existing set-up, but before the existing solution.
-            edit.emit(match part {
-                Part::Setup => exercise.append(&part.path(), &moves),
-                Part::Solution(_) => exercise.set(&part.path(), &moves),
-            });
-        }
+        let recording = recorder::stop();
+        let (moves, actions, skipped) = (&recording.moves, recording.actions(t), recording.skipped);
+        // The preview started after the existing set-up, but before the existing solution and actions.
+        let draft = exercise.as_ref().and_then(|exercise| match part {
+            Part::Actions(_) => (!actions.is_empty()).then(|| exercise.set(&part.path(), &actions)),
+            _ if moves.is_empty() => None,
+            Part::Setup => Some(exercise.append(&part.path(), moves)),
+            Part::Solution(_) => Some(exercise.set(&part.path(), moves)),
+        });
+        draft.into_iter().for_each(|draft| edit.emit(draft));
         setter.set(if skipped > 0 { State::Incomplete(part, skipped) } else { State::Idle });
     });
     Recorder { state: *state, running: preview.running, enabled, start, stop }
@@ -105,6 +111,7 @@ impl Recorder {
             _ if active => ("stop-recording", "exercise.record.stop", &self.stop),
             Part::Setup => ("record-setup", "exercise.record.setup", &self.start),
             Part::Solution(_) => ("record-solution", "exercise.record.solution", &self.start),
+            Part::Actions(_) => ("record-actions", "exercise.record.actions", &self.start),
         };
         let status = match self.state {
             _ if active && self.running => t.s("exercise.recording").into(),

@@ -8,7 +8,7 @@ use super::class::Class;
 use super::state::Entry;
 use super::{Props, table};
 use crate::components::glossary::Glossary;
-use crate::components::lesson::{solution, text};
+use crate::components::lesson::text;
 use crate::teach::replay;
 
 /// The number of a learner's actions that are listed.
@@ -104,7 +104,8 @@ pub fn learner(props: &Props, class: &Class, entry: &Entry) -> Html {
     let actions = replay
         .actions
         .iter()
-        .map(|(_, input)| solution::input(t, input))
+        .filter_map(|(_, input)| i18n::lesson::control(t, input))
+        .map(|control| text::control(&control))
         .filter(|html| *html != Html::default());
     let actions: Vec<Html> = actions.collect();
     let last_step = steps_reached(entry).saturating_sub(1);

@@ -11,6 +11,7 @@ use crate::components::cells::{
 use crate::components::scroll_to_field::use_scroll_to_field;
 use crate::state::Ptr;
 use crate::state::highlight::{HighlightAction, use_highlight};
+use crate::state::view::ViewAction;
 use crate::ui::Ui;
 
 const ROW: i32 = 20;
@@ -78,6 +79,8 @@ pub fn blocks(props: &Props) -> Html {
             flipped.iter().copied().for_each(show);
         });
     }
+    let (marked, reveal) = (highlight.state.bytes, show.clone());
+    use_effect_with(marked, move |marked| marked.iter().for_each(|(from, _)| reveal(*from as usize)));
     let Some(layer) = v.layers.get(props.plain) else { return Html::default() };
     let encrypted = props.encrypted.and_then(|i| v.layers.get(i));
     let len = layer.data.len();
@@ -87,8 +90,12 @@ pub fn blocks(props: &Props) -> Html {
     let total = len.max(cipher_len).div_ceil(row_bytes);
     let first = (*top).min(total.saturating_sub(1));
     let last = (first + props.rows + 2).min(total);
-    let plain_cells =
+    let mut plain_cells =
         styled_bytes(layer, &v.fields, &highlight, (first * row_bytes).min(len), (last * row_bytes).min(len));
+    for (offset, cell) in ((first * row_bytes) as u32..).zip(&mut plain_cells) {
+        cell.link =
+            marked.filter(|(from, to)| (from..=to).contains(&&offset)).map(|_| "highlighted").or(cell.link);
+    }
     let hidden = encrypted.map(|l| {
         let mut styled = styled_bytes(
             l,
@@ -111,6 +118,7 @@ pub fn blocks(props: &Props) -> Html {
     let onkeydown = {
         let (cursor, link, value, plain, page) =
             (cursor.clone(), props.ui.highlight.clone(), v.clone(), props.plain, props.rows * row_bytes);
+        let view = props.ui.view.clone();
         Callback::from(move |e: KeyboardEvent| {
             if e.alt_key() || e.ctrl_key() || e.meta_key() {
                 return;
@@ -127,6 +135,7 @@ pub fn blocks(props: &Props) -> Html {
                 "Home" => 0,
                 "End" => len,
                 "Enter" => {
+                    view.dispatch(ViewAction::Byte(here as u32));
                     if let Some(path) = field_at(layer, &value.fields, here) {
                         link.dispatch(HighlightAction::Toggle(path));
                     }
@@ -155,10 +164,12 @@ pub fn blocks(props: &Props) -> Html {
         over(&e).into_iter().for_each(|path| link.dispatch(HighlightAction::Hover(path)))
     });
     let link = props.ui.highlight.clone();
-    let place = cursor.setter();
+    let (place, view) = (cursor.setter(), props.ui.view.clone());
     let onclick = Callback::from(move |e| {
         if let Some((byte, hidden)) = byte_under_pointer(&e) {
-            place.set(Some((byte - if hidden { shift } else { 0 }).min(len.saturating_sub(1))));
+            let byte = (byte - if hidden { shift } else { 0 }).min(len.saturating_sub(1));
+            place.set(Some(byte));
+            view.dispatch(ViewAction::Byte(byte as u32));
         }
         under(&e).flatten().into_iter().for_each(|path| link.dispatch(HighlightAction::Toggle(path)));
     });

@@ -29,6 +29,8 @@ use i18n::num;
 
 /// Below this height in px, the layers and the hex do not fit together.
 const SHORT: i32 = 440;
+/// The same under a lesson, whose steps are about the hex.
+const SHORT_IN_LESSON: i32 = 700;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -80,7 +82,7 @@ pub fn bytes_view(props: &Props) -> Html {
         }
     });
     // A short main area shows either the hex or the layers.
-    let short = props.size.height < SHORT;
+    let short = props.size.height < if props.ui.in_lesson() { SHORT_IN_LESSON } else { SHORT };
     let show_layers = use_state(|| false);
     let failed =
         props.value.as_ref().is_some_and(|value| value.steps.iter().any(|step| step.error.is_some()));
@@ -140,7 +142,7 @@ pub fn bytes_view(props: &Props) -> Html {
                 <DecoderForm ui={props.ui.clone()} own={props.own.clone()} small={props.value.is_some()} />
             }
             if let Some(value) = &props.value {
-                if !short || *show_layers || failed { { steps(props, value) } }
+                if props.size.height >= SHORT || *show_layers || failed { { steps(props, value) } }
                 if let Some(at) = value.placement.as_ref().filter(|_| !short || *show_layers) {
                     { placement(&props.ui, at.member.as_deref(), &at.row) }
                 }

@@ -43,7 +43,11 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
     });
     let effects = detail.effects.iter().map(|effect| link(ui, effect));
     html! {
-        <section class="phase-panel write-panel" aria-labelledby="write-title">
+        <section
+            class="phase-panel write-panel"
+            aria-labelledby="write-title"
+            data-write={write.id.to_string()}
+        >
             <header>
                 <h2 id="write-title" aria-live="polite">
                     <span class="phase-name">{ words::label(t, write) }</span>

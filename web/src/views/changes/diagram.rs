@@ -125,6 +125,7 @@ fn write(ui: &Ui, changes: &Changes, grid: Grid, mark: &Mark, selected: bool) ->
         <button
             class={classes!("write", format!("writer-{}", legend.colour), shape, mark.is_waiting.then_some("waiting"))}
             style={format!("left:{}px", grid.x(mark.column))}
+            data-write={write.id.to_string()}
             title={label.clone()}
             aria-label={label}
             aria-pressed={selected.to_string()}

@@ -83,6 +83,8 @@ pub fn changes_view(props: &Props) -> Html {
                     detail={detail.clone()}
                     tall={props.size.height > 800}
                 />
+            } else if changes.totals.is_none() && ui.in_lesson() {
+                <p class="nothing">{ t.s("changes.empty.lesson") }</p>
             } else if changes.totals.is_none() {
                 <div class="nothing">
                     <p>{ t.s("changes.empty") }</p>

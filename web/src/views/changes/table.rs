@@ -34,6 +34,7 @@ pub fn table(Props { ui, changes }: &Props) -> Html {
                 <td class="r">
                     <button
                         class="l mono"
+                        data-write={write.id.to_string()}
                         aria-label={i18n::changes::label(t, write)}
                         aria-pressed={on.to_string()}
                     >

@@ -116,7 +116,7 @@ pub fn encryption_view(props: &Props) -> Html {
             if !e.error.is_empty() {
                 <p class="err"><b>{ t.s("encryption.down") }</b><br /><code lang="en">{ &e.error }</code></p>
             }
-            { for e.outdated.iter().map(|reason| outdated(t, reason)) }
+            { for e.outdated.iter().filter(|_| !ui.in_incident()).map(|reason| outdated(t, reason)) }
             { servers::alerts(ui, e) }
             <div
                 class="enc-sections scroll"

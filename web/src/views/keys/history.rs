@@ -143,7 +143,7 @@ fn row(ui: &Ui, row: &KeyRow, write: Option<&Write>, at: Option<i64>) -> Html {
                 } else if !fields.is_empty() {
                     <p class="lab" lang="en">{ fields }</p>
                 }
-                if !row.is_object && !row.prefix.is_empty() { <p><code lang="en">{ &row.prefix }</code></p> }
+                if !row.is_object && !row.prefix.is_empty() { <p class="value-start"><code lang="en">{ &row.prefix }</code></p> }
             </td>
             <td class="r">{ num(row.size) }</td>
         </tr>

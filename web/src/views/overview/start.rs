@@ -36,7 +36,9 @@ pub fn start(Props { ui }: &Props) -> Html {
     let embedded = use_memo((), |()| address::embedded());
     let t = ui.t;
     // A lesson, or the page that embeds the view, has its own instructions.
-    let guided = state.session.lesson.is_some() || *embedded;
+    if ui.in_lesson() {
+        return Html::default();
+    }
     html! {
         <div class="start scroll" tabindex="0" role="group" aria-labelledby="start-title">
             <div class="start-content">
@@ -46,7 +48,7 @@ pub fn start(Props { ui }: &Props) -> Html {
                 <p class="start-text">
                     { marked(t.s("start.text"), "etcd", html! { <b lang="en">{ "etcd" }</b> }) }
                 </p>
-                if !guided {
+                if !*embedded {
                     <div class="start-cards">
                         { learn(ui, &state.session) }
                         { explore(ui, &state) }
@@ -75,13 +77,14 @@ fn card(title: &str, text: &str, button: Html) -> Html {
 fn learn(ui: &Ui, session: &Session) -> Html {
     let (t, view, next) = (ui.t, ui.view.clone(), session.course.next_lesson);
     let (title, text, label) = match next {
-        NextLesson::First => {
+        // The tour is the first file, so the index of a lesson is its number.
+        NextLesson::First | NextLesson::Continue(0) => {
             (t.s("start.learn"), t.s("start.learn.text"), t.s("start.learn.first").to_owned())
         }
         NextLesson::Continue(index) => (
             t.s("start.back"),
             t.s("start.back.text"),
-            t.f("start.back.continue", &[("n", (index + 1).to_string())]),
+            t.f("start.back.continue", &[("n", index.to_string())]),
         ),
         NextLesson::Finished => {
             (t.s("start.back"), t.s("start.finished.text"), t.s("start.finished.list").to_owned())

@@ -79,6 +79,7 @@ fn cell(
     let user_entry = write.filter(is_this);
     let entry = user_entry.or_else(|| m.log.iter().chain(&replica.entry_at_write).find(is_this));
     let text = match entry {
+        Some(Entry { value: Some(value), .. }) => value.clone(),
         _ if user_entry.is_some() => t.s("raft.log.yours").to_string(),
         Some(entry) if entry.size == 0 => t.s("raft.log.no_op").to_string(),
         Some(entry) => label(entry).to_string(),
@@ -141,6 +142,17 @@ pub fn logs(t: T, network: Network, replication: &Replication, limit: usize) -> 
                 </thead>
                 for group in network.groups().iter() { <tbody>{ for group.iter().filter_map(row) }</tbody> }
             </table>
+            for write in &replication.overwritten {
+                <p class="overwritten">
+                    <s lang="en">{ label(&write.entry) }{ " " }{ write.entry.value.clone() }</s>
+                    { " " }
+                    { t.say("raft.log.overwritten", &[
+                        ("index", &write.entry.index),
+                        ("term", &write.entry.term),
+                        ("leader", &write.leader.as_deref().unwrap_or_default()),
+                    ]) }
+                </p>
+            }
             <p class="raft-legend lab" aria-hidden="true">
                 for state in [EntryState::Committed, EntryState::Uncommitted, EntryState::CommitPending] {
                     <span><i class={entry_class(state)} />{ t.s(state.key()) }</span>

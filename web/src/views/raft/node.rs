@@ -47,7 +47,9 @@ pub fn caption(props: &Props, m: &Member) -> (&'static str, String) {
         t.s("process.paused").to_string()
     } else if network.keeps_leadership(m) {
         let voters = props.cluster.members.iter().filter(|peer| (peer.term, peer.vote) == (m.term, m.id));
-        t.f("raft.votes", &[("n", voters.count().to_string()), ("all", network.voters().to_string())])
+        // A member that has lost its disk no longer knows how it voted.
+        let votes = Some(voters.count()).filter(|votes| *votes >= network.quorum());
+        votes.map(|n| t.say("raft.votes", &[("n", &n), ("all", &network.voters())])).unwrap_or_default()
     } else if let Some(left) = replica.and_then(|replica| replica.steps_down_in) {
         t.f("raft.steps_down", &[("seconds", seconds(left))])
     } else {

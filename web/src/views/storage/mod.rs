@@ -69,7 +69,8 @@ pub fn storage_view(props: &Props) -> Html {
     let extent = database.as_ref().and_then(|database| {
         Some(peaks.borrow_mut().record(&database.owner.as_ref()?.name, database.file.map.pages))
     });
-    let tabbed = size.height < MIN_FULL_HEIGHT;
+    // In a lesson, the other sections can give away an answer.
+    let tabbed = size.height < MIN_FULL_HEIGHT || ui.in_lesson();
     let shows = |tab| !tabbed || selection.tab == tab;
     let stopped = props
         .cluster

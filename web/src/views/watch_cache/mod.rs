@@ -122,6 +122,9 @@ pub fn cache_view(props: &Props) -> Html {
 /// Describes the revisions at which a watch can start, or why the cache is not ready.
 fn window_text(props: &Props, c: &Cache) -> String {
     let t = props.ui.t;
+    if !c.ready && c.error.is_empty() {
+        return t.s("cache.loading").into();
+    }
     if !c.ready {
         return t.f("cache.filling", &[("why", c.error.clone())]);
     }
@@ -254,8 +257,10 @@ fn watchers(props: &Props, c: &Cache) -> Html {
         <ol class="sec watchers" aria-label={t.s("cache.watchers")}>
             <li class="lab">
                 { t.f("cache.watching", &[("n", num(c.watchers.len() as u64))]) }
-                <br />
-                { t.f("cache.reflector", &[("loaded", num(c.loaded)), ("etcd", num(c.etcd))]) }
+                if c.ready {
+                    <br />
+                    { t.f("cache.reflector", &[("loaded", num(c.loaded)), ("etcd", num(c.etcd))]) }
+                }
             </li>
             { for ring::tracked(c).map(|w| watcher(props, c, w)) }
             if c.watchers.len() > TRACKS {

@@ -62,7 +62,7 @@ fn recent(ui: &Ui, cache: &Cache, selected: u64) -> Html {
                 let (view, trace, on) = (ui.view.clone(), r.trace, r.trace == selected);
                 let onclick = move |_| view.dispatch(ViewAction::Select(Select::Read(Some(trace))));
                 let source = r.source.map(|source| source.to_string()).unwrap_or_default();
-                let outcome = if r.code >= 400 { r.code.to_string() } else { source };
+                let outcome = if r.code >= 400 { r.status() } else { source };
                 html! {
                     <li>
                         <button class={classes!("rdrow", on.then_some("on"))} aria-pressed={on.to_string()} {onclick}>
@@ -139,7 +139,7 @@ fn response(t: T, cache: &Cache, r: &Read) -> Html {
                     { " · " }
                     <span class={classes!("tag", failed.then_some("bad"))}>
                         { if failed { "✕ " } else { "" } }
-                        { r.code }
+                        { r.status() }
                     </span>
                 }
                 if let Some(n) = r.items {

@@ -43,7 +43,7 @@ fn grades_a_directory_of_results() {
     dir.write("results/ann.json", solved.as_bytes());
     // Remove the last command but keep the claim.
     let last = solved.lines().rfind(|l| l.contains("TermLine")).unwrap();
-    let without = solved.replace(&format!(",\n{last}"), "");
+    let without = solved.replace(&format!("{last}\n"), "");
     assert_ne!(without, solved);
     dir.write("results/bob.json", without.as_bytes());
     dir.write("results/cut.json", &solved.as_bytes()[..solved.len() / 2]);
@@ -57,10 +57,10 @@ fn grades_a_directory_of_results() {
     let table = etcdscope(&["grade", &results, "--lessons", &lessons, "--patience", "20"]);
     let rows: Vec<&str> = table.lines().collect();
     assert_eq!(rows.len(), 6, "{table}");
-    assert_eq!(rows[1], "ann.json,,new,done,,1,1,1,1,0,met,B,0");
+    assert_eq!(rows[1], "ann.json,,new,done,,3,3,1,1,0,met,met,met,B,0");
     assert_eq!(
         rows[2],
-        "bob.json,,new,refused,\"edited: it claims goal 1 of step 1 as met, the replay finds it not met\",,,,,,,,"
+        "bob.json,,new,refused,\"edited: it claims goal 2 of step 1 as met, the replay finds it not met\",,,,,,,,,,"
     );
     assert!(rows[3].starts_with("cut.json,,,refused,"), "{}", rows[3]);
     assert!(rows[4].starts_with("endless.json,") && rows[4].contains(",refused,"), "{}", rows[4]);

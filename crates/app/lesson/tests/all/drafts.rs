@@ -32,7 +32,7 @@ fn a_changed_goal_is_evaluated_in_the_running_cluster() {
     player.play(&Move::Sleep(5_000_000_000)).unwrap();
     let mut is_met = |cel| {
         player.engine.handle(Command::View(View::Draft { text: draft(cel), step: 0 }));
-        player.engine.attempt().unwrap().steps[0].goals[0].met
+        player.engine.attempt().unwrap().steps[0].actions[0].met
     };
     assert!(is_met(r#"leader != "" && leader != was.leader"#));
     assert!(!is_met("revision < 0"));

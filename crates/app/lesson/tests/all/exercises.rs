@@ -38,8 +38,10 @@ fn the_smallest_exercise_is_valid() {
         problems(SMALLEST),
         ["line 5: warning: steps[0]: has no solution, so this step and later ones were not played"]
     );
+    let strict: Vec<_> = check(SMALLEST, Rules::Strict).iter().map(ToString::to_string).collect();
     assert!(
-        check(SMALLEST, Rules::Strict).iter().any(|p| p.to_string() == "line 1: refused: needs at least 3")
+        strict.contains(&"line 4: steps: can be finished without a find action".to_owned()),
+        "{strict:?}"
     );
 }
 
@@ -72,47 +74,6 @@ fn the_checker_warns_of_likely_mistakes() {
     assert_eq!(problems(&idle), ["line 10: warning: steps[0].goals[0]: is met by doing nothing"]);
     let failing = REPAIR.replace("/a broken]", "/a broken, nope]");
     assert_eq!(problems(&failing), ["line 5: warning: setup: nope failed: bash: nope: command not found"]);
-}
-
-/// Returns [`REPAIR`] with these fields in its second step.
-fn offering(fields: &str) -> String {
-    REPAIR
-        .replace("- text: Done.", &format!("- {{text: Done., remember: {{gone: 'key(\"/b\")'}}, {fields}}}"))
-}
-
-#[test]
-fn an_offered_command_has_its_placeholders_filled() {
-    let offered = |fields| {
-        let text = offering(fields);
-        let mut player = Player::new(&text).unwrap();
-        player.solve_step(0, &Lesson::parse(&text).unwrap().solution[0]).unwrap();
-        player.engine.attempt().unwrap().render(player.engine.session(), Lang::En).steps.remove(1).command
-    };
-    assert_eq!(offered("type: 'echo {revision} ${HOME} `ls *` {.a}'"), "echo 3 ${HOME} `ls *` {.a}");
-    assert_eq!(offered(r#"type: 'echo {string("{end}")}'"#), "echo {end}");
-    assert_eq!(offered("type: 'echo {was.gone}'"), "");
-}
-
-#[test]
-fn the_checker_runs_offered_commands() {
-    let not_found = "failed: bash: nope: command not found (if it should, add `fails: true`)";
-    for (fields, problem) in [
-        ("type: 'etcdctl get /a --rev={revision} | grep ok'", None),
-        ("type: etcdctl watch /a", None),
-        ("type: nope, fails: true", None),
-        ("type: nope | cat", Some(&*format!("nope | cat {not_found}"))),
-        ("type: ls, fails: true", Some("ls did not fail, although the step has `fails: true`")),
-        ("type: 'echo {was.gone}'", Some("{was.gone} has no value when the step starts")),
-        ("type: 'echo {nope}'", Some("undefined name: nope")),
-        ("type: ls |", Some("ls | is not a complete command")),
-    ] {
-        let expected = problem.map(|problem| format!("line 11: steps[1].type: {problem}"));
-        assert_eq!(problems(&offering(fields)), expected.as_slice(), "{fields}");
-    }
-    // A command of the solution is judged where the solution runs it.
-    let prepared = offering("type: cat a").replace("ok]]", "ok], [touch a, cat a]]");
-    assert_eq!(problems(&prepared), [""; 0]);
-    assert_eq!(problems(&prepared.replace("touch a, ", "")).len(), 1);
 }
 
 #[test]

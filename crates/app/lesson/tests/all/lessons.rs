@@ -1,6 +1,7 @@
 //! Runs the lesson checker on every lesson in `static/lessons`.
 
 use lesson::Rules;
+use protocol::lesson::Track;
 use std::path::{Path, PathBuf};
 
 fn files() -> Vec<PathBuf> {
@@ -54,6 +55,13 @@ fn correct_options_are_balanced() {
         let balanced = n * 2 <= all && (position > 3 || n * 100 >= all * 15);
         assert!(balanced, "option {position} is correct in {n} of {all} questions");
     }
+}
+
+#[test]
+fn the_files_are_in_the_order_of_their_tracks() {
+    let parse = |file| lesson::Lesson::parse(&std::fs::read_to_string(file).expect("a lesson is text"));
+    let tracks: Vec<_> = files().into_iter().map(|file| parse(file).expect("a valid lesson").track).collect();
+    assert!(tracks.is_sorted() && tracks[0] == Some(Track::Tour) && tracks[1] != tracks[0], "{tracks:?}");
 }
 
 #[test]

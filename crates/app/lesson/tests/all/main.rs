@@ -1,5 +1,6 @@
 //! Integration tests for playing and grading lessons.
 
+mod actions;
 mod drafts;
 mod exercises;
 mod lessons;

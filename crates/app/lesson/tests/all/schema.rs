@@ -25,6 +25,7 @@ fn the_schema_has_the_fields_and_values_of_the_format() {
         ("/properties", "bogus: 1"),
         ("/properties/track/enum", "track: bogus"),
         ("/properties/refused/items/properties", "refused: [{bogus: 1}]"),
+        ("/properties/also/items/properties", "also: [{bogus: 1}]"),
         ("/$defs/text/anyOf/1/properties", "title: {bogus: 1}"),
         ("/$defs/world/properties", "world: {bogus: 1}"),
     ] {
@@ -32,11 +33,6 @@ fn the_schema_has_the_fields_and_values_of_the_format() {
     }
     for (pointer, step) in [
         ("", "bogus: 1"),
-        ("/stage/properties", "stage: {bogus: 1}"),
-        ("/stage/properties/view/enum", "stage: {view: bogus}"),
-        ("/stage/properties/phase/enum", "stage: {phase: bogus}"),
-        ("/stage/properties/sizing/properties", "stage: {sizing: {bogus: 1}}"),
-        ("/stage/properties/sizing/properties/tier/enum", "stage: {sizing: {tier: bogus}}"),
         ("/stop/properties", "stop: {bogus: 1}"),
         ("/stop/properties/verb/enum", "stop: {verb: bogus}"),
         ("/predict/properties", "predict: {bogus: 1}"),
@@ -44,6 +40,23 @@ fn the_schema_has_the_fields_and_values_of_the_format() {
     ] {
         assert_same(&format!("/$defs/step/properties{pointer}"), &format!("steps: [{{{step}}}]"), &[]);
     }
+    for (pointer, step) in [
+        ("view/properties", "stage: {bogus: 1}"),
+        ("viewName/enum", "stage: {view: bogus}"),
+        ("phase/enum", "stage: {phase: bogus}"),
+        ("view/properties/sizing/properties", "stage: {sizing: {bogus: 1}}"),
+        ("view/properties/sizing/properties/tier/enum", "stage: {sizing: {tier: bogus}}"),
+        ("target/properties", "actions: [{find: {bogus: 1}}]"),
+        ("target/properties/metric/enum", "evidence: {metric: bogus}"),
+        ("target/properties/write/properties", "evidence: {write: {bogus: 1}}"),
+        ("target/properties/write/properties/verb/enum", "evidence: {write: {verb: bogus}}"),
+        ("evidence/properties", "evidence: {bogus: 1}"),
+        ("evidence/properties/part/enum", "evidence: {part: bogus}"),
+    ] {
+        assert_same(&format!("/$defs/{pointer}"), &format!("steps: [{{{step}}}]"), &[]);
+    }
+    let others = ["control", "step", "find", "wait", "goal", "solution"];
+    assert_same("/$defs/action/properties", "steps: [{actions: [{run: a, bogus: 1}]}]", &others);
     // The schema lists the tabs of all views.
     let tabs: [(&str, &[&str]); 5] = [
         ("raft", &["topology", "sequence", "guarantees"]),
@@ -55,7 +68,7 @@ fn the_schema_has_the_fields_and_values_of_the_format() {
     for (view, _) in tabs {
         let others = tabs.iter().filter(|(other, _)| *other != view).flat_map(|(_, names)| *names);
         assert_same(
-            "/$defs/step/properties/stage/properties/tab/enum",
+            "/$defs/tab/enum",
             &format!("steps: [{{stage: {{view: {view}, tab: bogus}}}}]"),
             &others.copied().collect::<Vec<_>>(),
         );

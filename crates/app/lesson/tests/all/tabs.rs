@@ -6,10 +6,8 @@ use protocol::sizing::{Parameters, Tier};
 /// Parses a one-step lesson with this `stage`, and returns it or its first problem.
 fn parse(stage: &str) -> Result<lesson::Lesson, String> {
     let text = "{en: a, ko: a, ja: a}";
-    let refused = "{moves: [continue], step: 1, goal: 1}";
     let file = format!(
-        "format: 1\nid: tabs\nminutes: 1\ntitle: {text}\nquestion: {text}\nsteps: [{{text: {text}, stage: {stage}}}]\n\
-         solution: [[continue]]\nalso: [[continue]]\nrefused: [{refused}, {refused}, {refused}]\n"
+        "format: 1\nid: tabs\nminutes: 1\ntitle: {text}\nquestion: {text}\nsteps: [{{text: {text}, stage: {stage}}}]\n"
     );
     lesson::Lesson::parse(&file).map_err(|problems| problems[0].message.clone())
 }

@@ -12,9 +12,9 @@ fn read(name: &str) -> String {
 
 /// Solves and grades an exercise. Returns its ID and a digest of its inputs, events, output, disks and grade.
 fn digest(exercise: &str) -> String {
-    let Lesson { id, solution, .. } = Lesson::parse(exercise).unwrap();
+    let Lesson { id, .. } = Lesson::parse(exercise).unwrap();
     let mut player = Player::new(exercise).unwrap();
-    player.solve(&solution).unwrap();
+    player.solve().unwrap();
     let result = player.engine.result_file(player.log).unwrap();
     let work = lesson::grade::grade(&result.to_bytes(), &[exercise.to_owned()], Lang::En).remove(0);
     assert!(work.grade.done(), "the reference run {id} misses its goals: {:?}", work.grade);

@@ -181,6 +181,20 @@ pub enum Verb {
 }
 
 impl Verb {
+    /// Every verb, with its name in lesson files.
+    pub const NAMES: [(Verb, &str); 10] = [
+        (Verb::Created, "created"),
+        (Verb::Updated, "updated"),
+        (Verb::UpdatedStatus, "updated-status"),
+        (Verb::Scaled, "scaled"),
+        (Verb::Bound, "bound"),
+        (Verb::Marked, "marked"),
+        (Verb::Deleted, "deleted"),
+        (Verb::Expired, "expired"),
+        (Verb::Rejected, "rejected"),
+        (Verb::Retried, "retried"),
+    ];
+
     /// Reports whether nothing was written.
     pub fn is_conflict(self) -> bool {
         matches!(self, Verb::Rejected | Verb::Retried)

@@ -161,6 +161,15 @@ pub struct Read {
     pub error: String,
     /// The HTTP status or the code of a watch's ERROR event; 0 while pending.
     pub code: u16,
+    /// Whether `code` is that of an ERROR event, in a watch that opened with status 200.
+    pub is_error_event: bool,
+}
+
+impl Read {
+    /// Returns the status as the client saw it, such as `404` or `200, ERROR 410`.
+    pub fn status(&self) -> String {
+        if self.is_error_event { format!("200, ERROR {}", self.code) } else { self.code.to_string() }
+    }
 }
 
 /// The resourceVersion semantics of a read.

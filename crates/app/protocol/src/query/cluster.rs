@@ -140,6 +140,8 @@ pub struct Entry {
     pub summary: String,
     /// The first key that the entry changes, if any.
     pub key: Option<String>,
+    /// The value that it puts there, if that is short text.
+    pub value: Option<String>,
     /// Payload, bytes.
     pub size: u32,
 }

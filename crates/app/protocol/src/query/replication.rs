@@ -14,6 +14,8 @@ pub struct Replication {
     pub members: Vec<Replica>,
     /// The latest write from a terminal that was proposed to Raft.
     pub write: Option<UserWrite>,
+    /// The recent writes from a terminal that a leader appended and that no log has any more, oldest first.
+    pub overwritten: Vec<UserWrite>,
     /// The newest message in each direction of each link, including heartbeats, oldest first.
     pub messages: Vec<Message>,
 }

@@ -34,6 +34,7 @@ pub(super) fn entry(e: &etcd_server::EntryView) -> Entry {
         term: e.term,
         summary: e.summary.clone(),
         key: e.key.clone(),
+        value: e.value.clone(),
         size: e.bytes as u32,
     }
 }

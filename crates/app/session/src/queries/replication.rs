@@ -8,6 +8,12 @@ use explain::request_trace::outcome;
 use protocol::query::replication::{Replica, Replication, TermRange, UserWrite};
 use sim::{TraceId, TraceRecord};
 use trace::{Attribute, Stage, find};
+use wire::Message;
+use wire::etcdserverpb::{InternalRaftRequest, alarm_request::AlarmAction};
+use wire::raftpb::{ENTRY_CONF_CHANGE, ENTRY_NORMAL};
+
+/// The number of the user's writes that are checked for having been overwritten.
+const RECENT_WRITES: usize = 4;
 
 /// Identifies a log entry in all members.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -50,8 +56,17 @@ pub(super) fn replication(world: &World, faults: &FaultInjector) -> Replication 
         Some(etcd) => replica(&etcd, 0),
         None => Replica { name: guest.name, ..Replica::default() },
     });
-    let members = own.chain(guests).collect();
-    Replication { members, write, messages: raft_messages::newest_per_link(world) }
+    let members: Vec<Replica> = own.chain(guests).collect();
+    let mut overwritten: Vec<_> = world
+        .sim()
+        .trace()
+        .scan(TraceId(0), |all| all.rev().filter_map(user_write).take(RECENT_WRITES).collect());
+    overwritten.retain(|UserWrite { entry, .. }| {
+        let terms = || members.iter().filter_map(|replica| replica.term_at(entry.index));
+        terms().next().is_some() && terms().all(|term| term != entry.term)
+    });
+    overwritten.reverse();
+    Replication { members, write, overwritten, messages: raft_messages::newest_per_link(world) }
 }
 
 /// Reads the terms in the WAL of a stopped member.
@@ -96,7 +111,16 @@ fn user_write(t: &TraceRecord) -> Option<UserWrite> {
         find!(span.attributes, Attribute::Append { leader: true, term, index } => (&span.process, *term, *index))
     });
     let (term, index) = appended.map_or((0, 0), |(_, term, index)| (term, index));
-    let entry = wire::raftpb::Entry { term, index, data: proposal.output().cloned(), ..Default::default() };
+    let data = proposal.output().cloned()?;
+    let r#type = match InternalRaftRequest::decode(data.clone()) {
+        // Listing the alarms goes through the log, but changes nothing.
+        Ok(InternalRaftRequest { alarm: Some(alarm), .. }) if alarm.action() == AlarmAction::Get => {
+            return None;
+        }
+        Ok(_) => ENTRY_NORMAL,
+        Err(_) => ENTRY_CONF_CHANGE,
+    };
+    let entry = wire::raftpb::Entry { term, index, r#type, data: Some(data) };
     Some(UserWrite {
         trace: t.id.0,
         client: t.client.clone(),

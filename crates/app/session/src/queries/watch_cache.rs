@@ -69,7 +69,9 @@ fn read(t: &TraceRecord, group: &str, resource: &str) -> Option<Read> {
             Attribute::EtcdRevision(revision) => out.etcd = Some(*revision),
             Attribute::CacheWait { revision, .. } => out.cache_revision = Some(*revision),
             Attribute::CacheWaited(wait) => out.waited = format!("{wait:?}"),
-            Attribute::WatchFailed { code, message } => (out.code, out.error) = (*code, message.clone()),
+            Attribute::WatchFailed { code, message } => {
+                (out.code, out.error, out.is_error_event) = (*code, message.clone(), true);
+            }
             _ => {}
         }
     }

@@ -261,7 +261,7 @@ fn reads_report_their_source_and_revision() {
     page.enter(1, "kubectl get --raw '/api/v1/configmaps?watch=1&resourceVersion=1&timeoutSeconds=1'");
     let c = cache(&mut page);
     let r = &c.reads[0];
-    assert_eq!((r.code, r.rule), (410, Rule::Events));
+    assert_eq!((r.status().as_str(), r.rule), ("200, ERROR 410", Rule::Events));
     assert_eq!(r.error, format!("too old resource version: 1 ({})", c.oldest));
 }
 

@@ -10,6 +10,20 @@ const LOCALES: [&str; 3] = ["en", "ko", "ja"];
 /// Korean particles whose form depends on the preceding sound, so they cannot follow a variable.
 const TWO_FORM: [&str; 11] = ["은", "는", "이", "가", "을", "를", "과", "와", "으로", "로", "이라"];
 
+/// Korean counters and particles, which attach to a number, a variable or a Latin word without a space.
+const ATTACHED: [&str; 14] =
+    ["개", "건", "명", "번", "번째", "초", "의", "에", "에서", "은", "는", "가", "을", "를"];
+
+/// Words that the interface avoids: the locale, the word, and what to write instead.
+const AVOIDED: [(&str, &str, &str); 6] = [
+    ("ko", "수업", "실습 or 강사용"),
+    ("ko", "객체", "오브젝트"),
+    ("ja", "段階", "ステップ, フェーズ or ステージ"),
+    ("ja", "ステップ実行", "追う"),
+    ("ja", "受け入れ", "アドミッション"),
+    ("ja", "レスポンス", "応答"),
+];
+
 pub fn locales(files: &[File], report: &mut Report) {
     let mut all = BTreeMap::new();
     for locale in LOCALES {
@@ -63,11 +77,28 @@ fn check_typography(locale: &str, name: &str, map: &BTreeMap<String, String>, re
                     report.error(name, 1, format!("{key:?}: the particle {word} touches a variable"));
                 }
             }
+            if let Some(word) = detached(text) {
+                report.error(name, 1, format!("{key:?} has a space before {word}"));
+            }
+        }
+        for (language, word, instead) in AVOIDED {
+            if language == locale && text.contains(word) {
+                report.error(name, 1, format!("{key:?} has {word}; write {instead}"));
+            }
         }
         if locale == "ja" && (text.contains('：') || text.contains('（') || text.contains('！')) {
             report.error(name, 1, format!("{key:?} has a full-width mark that should be half-width"));
         }
     }
+}
+
+/// Returns the first Korean counter or particle that a space separates from a number, variable or Latin word.
+fn detached(text: &str) -> Option<&str> {
+    text.split(' ').zip(text.split(' ').skip(1)).find_map(|(before, after)| {
+        let word = after.trim_end_matches(['.', ',', ':', ')']);
+        let is_foreign = before.ends_with(|c: char| c.is_ascii_alphanumeric() || c == '}' || c == '`');
+        (is_foreign && ATTACHED.contains(&word)).then_some(word)
+    })
 }
 
 /// Returns the sorted variable names of a message. The name in `{n|one|many}` is `n`.
@@ -166,6 +197,21 @@ mod tests {
         ]);
         check_typography("ko", "ko.json", &map, &mut report);
         assert_eq!(report.errors, ["ko.json:1: \"bad\": the particle 를 touches a variable"]);
+    }
+
+    #[test]
+    fn a_space_before_a_counter_or_particle_is_found() {
+        assert_eq!(detached("키 {n} 개, 리비전 3"), Some("개"));
+        assert_eq!(detached("etcd 의 키"), Some("의"));
+        assert_eq!(detached("etcd의 키 {n}개, 두 번, Raft 개요"), None);
+    }
+
+    #[test]
+    fn an_avoided_word_is_found() {
+        let mut report = Report::default();
+        let map = BTreeMap::from([("bad".to_string(), "受け入れ".to_string())]);
+        check_typography("ja", "ja.json", &map, &mut report);
+        assert_eq!(report.errors, ["ja.json:1: \"bad\" has 受け入れ; write アドミッション"]);
     }
 
     #[test]

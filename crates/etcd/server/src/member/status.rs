@@ -85,6 +85,8 @@ pub struct EntryView {
     pub summary: String,
     /// The first key that the entry changes, if any.
     pub key: Option<String>,
+    /// The value of a plain put, if it is short printable text.
+    pub value: Option<String>,
 }
 
 impl Member {
@@ -144,7 +146,7 @@ impl Member {
 impl EntryView {
     /// Summarizes an entry.
     pub fn new(e: &Entry) -> EntryView {
-        let mut key = None;
+        let (mut key, mut value) = (None, None);
         let summary = if e.r#type == ENTRY_CONF_CHANGE {
             match ConfChange::decode(e.payload()) {
                 Ok(c) => format!("conf change: member {:x}", c.node_id),
@@ -157,12 +159,19 @@ impl EntryView {
                 |_| "malformed".into(),
                 |r| {
                     key = first_key(&r).map(|key| String::from_utf8_lossy(key).into_owned());
+                    value = r.put.as_ref().and_then(|put| short_text(&put.value));
                     summary(&r)
                 },
             )
         };
-        EntryView { index: e.index, term: e.term, bytes: e.payload().len() as u64, summary, key }
+        EntryView { index: e.index, term: e.term, bytes: e.payload().len() as u64, summary, key, value }
     }
+}
+
+fn short_text(value: &[u8]) -> Option<String> {
+    const MAX_LEN: usize = 40;
+    let text = str::from_utf8(value).ok().filter(|text| (1..=MAX_LEN).contains(&text.len()))?;
+    (!text.contains(char::is_control)).then(|| text.to_owned())
 }
 
 fn first_key(r: &InternalRaftRequest) -> Option<&[u8]> {

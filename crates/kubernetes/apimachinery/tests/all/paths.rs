@@ -31,7 +31,7 @@ const OTHER_DOCUMENTS: [(&str, &str); 12] = [
         "kustomization",
         "imageTags includeSelectors includeTemplates namePrefix nameSuffix patches patchesJson6902 patchesStrategicMerge",
     ),
-    ("lesson", "goals predict.options predict.right steps"),
+    ("lesson", "actions goals predict.options predict.right steps"),
     ("OpenAPI", "components.schemas serverRelativeURL x-kubernetes-group-version-kind"),
     ("patch", "$patch op"),
     ("Table", "cells columnDefinitions rows"),

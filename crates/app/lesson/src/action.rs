@@ -1,0 +1,187 @@
+//! The `actions` and `goals` of a step, as they are written in a lesson file.
+
+use crate::markup::{Template, Text};
+use crate::moves::Move;
+use crate::reader::Node;
+use crate::target::Target;
+use crate::view::{ViewSelection, view};
+use apimachinery::json::Json;
+use cel::Program;
+use protocol::TermId;
+use trace::Phase;
+
+/// The field that names each kind of action, and the other fields that only this kind has.
+const KINDS: [(&str, &[&str]); 6] = [
+    ("run", &["terminal", "fails", "background", "cel"]),
+    ("control", &["cel"]),
+    ("step", &[]),
+    ("find", &[]),
+    ("wait", &[]),
+    ("goal", &["solution"]),
+];
+/// The fields of every action. None of them affects a grade.
+const WORDING: [&str; 4] = ["text", "unmet", "hints", "stage"];
+
+/// One thing that the learner does in a step.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Action {
+    pub kind: Kind,
+    /// The instruction. A command, a control or a step can go without.
+    pub text: Option<Text>,
+    /// The condition that meets it. For a command or a control, it replaces the check that this was used.
+    pub cel: Option<Program>,
+    /// Guidance while it is not met.
+    pub unmet: Option<Text>,
+    /// Increasingly specific hints.
+    pub hints: Vec<Text>,
+    /// The view to open when it becomes current.
+    pub view: Option<ViewSelection>,
+}
+
+/// How an action is done.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Kind {
+    /// By running a command.
+    Run(Run),
+    /// By using the control of the page that makes these moves.
+    Control(Vec<Move>),
+    /// By stepping as far as this phase.
+    Step(Phase),
+    /// By selecting any one of these, which are of one kind.
+    Find(Vec<Target>),
+    /// By letting time pass.
+    Wait,
+    /// In whichever way the learner finds. These moves, if any, are one.
+    Goal(Vec<Move>),
+}
+
+/// A command that the page offers.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Run {
+    pub line: Template,
+    pub terminal: TermId,
+    /// It is meant to exit with an error.
+    pub fails: bool,
+    /// It is meant to keep running, as a watch does.
+    pub background: bool,
+}
+
+impl Action {
+    /// Parses an item of `actions`. Reports a diagnostic and returns `None` if it is of no known kind.
+    pub fn parse(node: &Node) -> Option<Action> {
+        let Some((name, fields)) = KINDS.into_iter().find(|(name, _)| node.json.get(name).is_some()) else {
+            let names = KINDS.map(|(name, _)| name).join(", ");
+            node.report(format!("is not an action; expected one of {names}"));
+            return None;
+        };
+        node.allow_fields(&[&[name], fields, &WORDING].concat());
+        let value = node.get(name);
+        let kind = match name {
+            "run" => Kind::Run(Run {
+                line: value.required_template(),
+                terminal: node.get("terminal").number(1, 2, Some(1)) as TermId,
+                fails: node.get("fails").boolean(false),
+                background: node.get("background").boolean(false),
+            }),
+            "control" => Kind::Control(value.one_or_more().iter().filter_map(control).collect()),
+            "step" => {
+                value.required_string();
+                Kind::Step(value.phase()?)
+            }
+            "find" => Kind::Find(targets(&value)?),
+            "wait" => Kind::Wait,
+            _ => {
+                let moves = node.get("solution").required_if_strict().items();
+                Kind::Goal(moves.iter().filter_map(Move::parse).collect())
+            }
+        };
+        let is_open = matches!(kind, Kind::Find(_) | Kind::Goal(_));
+        if is_open && node.is_strict() && node.get("hints").items().is_empty() {
+            node.get("hints").report("is missing");
+        }
+        let cel = match kind {
+            Kind::Wait | Kind::Goal(_) => Some(value.program()?),
+            _ if node.get("cel").is_missing() => None,
+            _ => Some(node.get("cel").program()?),
+        };
+        let text = node.get("text");
+        Some(Action {
+            text: if is_open || kind == Kind::Wait { Some(text.required_text()) } else { text.text() },
+            kind,
+            cel,
+            unmet: node.get("unmet").text(),
+            hints: node.get("hints").items().iter().map(Node::required_text).collect(),
+            view: view(&node.get("stage")),
+        })
+    }
+
+    /// Parses an item of `goals`.
+    pub fn parse_goal(node: &Node) -> Option<Action> {
+        node.allow_fields(&["text", "cel", "unmet"]);
+        Some(Action {
+            kind: Kind::Goal(Vec::new()),
+            text: Some(node.get("text").required_text()),
+            cel: Some(node.get("cel").program()?),
+            unmet: node.get("unmet").text(),
+            hints: Vec::new(),
+            view: None,
+        })
+    }
+
+    /// Reports whether it is a find action.
+    pub fn is_find(&self) -> bool {
+        matches!(self.kind, Kind::Find(_))
+    }
+
+    /// Reports whether it is met by a selection, which leaves the cluster as it is.
+    pub fn selects(&self) -> bool {
+        matches!(self.kind, Kind::Find(_) | Kind::Step(_))
+    }
+
+    /// Returns the expressions that are evaluated once, when the action's turn comes.
+    pub fn early_programs(&self) -> impl Iterator<Item = &Program> {
+        let line = if let Kind::Run(run) = &self.kind { Some(&run.line) } else { None };
+        (self.text.iter().flat_map(Text::placeholders))
+            .chain(line.into_iter().flat_map(Template::placeholders))
+            .chain(self.view.iter().flat_map(|view| &view.revision))
+    }
+
+    /// Returns all expressions.
+    pub fn programs(&self) -> impl Iterator<Item = &Program> {
+        let targets = if let Kind::Find(targets) = &self.kind { &targets[..] } else { &[] };
+        (self.early_programs().chain(&self.cel))
+            .chain(self.unmet.iter().chain(&self.hints).flat_map(Text::placeholders))
+            .chain(targets.iter().flat_map(Target::programs))
+    }
+}
+
+fn control(node: &Node) -> Option<Move> {
+    let parsed = Move::parse(node)?;
+    if matches!(parsed, Move::Answer(_) | Move::Continue | Move::Line { .. } | Move::Sleep(_)) {
+        node.report("is not a control of the page");
+    }
+    Some(parsed)
+}
+
+fn targets(node: &Node) -> Option<Vec<Target>> {
+    let target = |node: &Node| {
+        node.allow_fields(&Target::fields());
+        let mut all = Target::parse_all(node);
+        if all.len() != 1 {
+            node.report("must name one thing to select");
+        }
+        all.pop()
+    };
+    let targets: Vec<Target> = node.one_or_more().iter().map(target).collect::<Option<_>>()?;
+    if targets.iter().any(|target| target.kind() != targets[0].kind()) {
+        node.report("the alternatives must be of one kind");
+    }
+    Some(targets)
+}
+
+/// Returns the fields of an action that affect a grade.
+pub fn graded(action: &Json) -> Json {
+    let mut action = action.clone();
+    WORDING.into_iter().chain(["solution"]).for_each(|field| _ = action.remove_at(field));
+    action
+}

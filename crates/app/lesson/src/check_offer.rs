@@ -1,0 +1,194 @@
+//! Plays a step as the page offers it, one action at a time, and checks each action on the way.
+
+use crate::action::{Action, Kind};
+use crate::attempt::Attempt;
+use crate::format::Step;
+use crate::player::Player;
+use crate::progress::{self, has_failed, is_same_line};
+use crate::reader::Diagnostics;
+use crate::view::ViewSelection;
+use protocol::lesson::{Mark, Selection};
+use protocol::teach::Warning;
+use session::{CommandRecord, Session};
+
+/// How long a slow reader takes before each action and prediction, in virtual nanoseconds.
+const READING: u64 = 40_000_000_000;
+
+/// How quickly the scripted learner acts.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Pace {
+    /// As soon as the action before is met.
+    Quick,
+    /// After reading, while the cluster runs unless the step is frozen.
+    Slow,
+}
+
+impl Pace {
+    /// Returns the start of a message about a problem at this pace.
+    pub fn prefix(self) -> &'static str {
+        if self == Pace::Slow { "for a learner who reads for 40 s before each action: " } else { "" }
+    }
+
+    fn read(self, player: &mut Player) {
+        if self == Pace::Slow {
+            player.wait(READING, |engine| engine.attempt().is_some_and(|a| a.is_frozen(engine.session())));
+        }
+    }
+}
+
+/// Describes a command that exited with an error.
+pub fn describe_failure(command: &CommandRecord) -> String {
+    let output = String::from_utf8_lossy(&command.output);
+    format!("{} failed: {}", command.line, output.trim().lines().last().unwrap_or_default())
+}
+
+/// Says why the current step has not ended.
+pub fn reason_unmet(player: &Player) -> String {
+    let Some((step, state)) = player.engine.attempt().and_then(Attempt::current) else {
+        return String::new();
+    };
+    match state.next_action().map(|index| (&step.actions[index], &state.actions[index].error)) {
+        Some((Action { cel: Some(cel), .. }, error)) if error.is_empty() => cel.source().to_owned(),
+        Some((Action { cel: Some(cel), .. }, error)) => format!("{} ({error})", cel.source()),
+        Some((Action { kind: Kind::Run(_), .. }, _)) => "its command has not run as it should".to_owned(),
+        Some((_, error)) => format!("it was not done {error}").trim_end().to_owned(),
+        None if state.is_asking(step) => "its question is not answered".to_owned(),
+        None => "it waits for `continue`".to_owned(),
+    }
+}
+
+/// Plays the ordered actions of the step with this index, as far as they have a solution.
+///
+/// # Errors
+/// Returns the path of the first action that does not work, and the reason.
+pub fn play_step(
+    step: &Step,
+    index: usize,
+    player: &mut Player,
+    pace: Pace,
+    problems: &Diagnostics,
+) -> Result<(), (String, String)> {
+    let whole = |reason| (format!("steps[{index}]"), reason);
+    let is_met =
+        |player: &Player, n: usize| player.engine.attempt().is_some_and(|a| a.steps[index].actions[n].met);
+    if step.predict.is_some() {
+        pace.read(player);
+        player.answer(index).map_err(whole)?;
+    }
+    for (n, action) in step.actions[..step.ordered].iter().enumerate() {
+        let path = format!("steps[{index}].actions[{n}]");
+        if action.kind != Kind::Wait {
+            pace.read(player);
+        }
+        match &action.kind {
+            Kind::Wait if is_met(player, n) => {}
+            _ if is_met(player, n) && problems.is_strict() => {
+                return Err((path, "is met by doing nothing".into()));
+            }
+            _ if is_met(player, n) => {
+                problems.warn(&path, Warning::MetByDoingNothing, "is met by doing nothing")
+            }
+            Kind::Goal(moves) if moves.is_empty() => return Ok(()),
+            _ => {
+                let view =
+                    step.actions[..=n].iter().rev().find_map(|a| a.view.as_ref()).or(step.view.as_ref());
+                play_action(action, view, player, problems).map_err(|reason| (path, reason))?;
+            }
+        }
+    }
+    player.finish_step(index).map(drop).map_err(whole)
+}
+
+fn play_action(
+    action: &Action,
+    view: Option<&ViewSelection>,
+    player: &mut Player,
+    problems: &Diagnostics,
+) -> Result<(), String> {
+    if action.is_find() {
+        check_find(action, view, player, problems.is_strict())?;
+    }
+    let state = player.engine.attempt().and_then(Attempt::current_action).map(|(_, state)| state.clone());
+    let earlier = player.engine.attempt().map_or(0, |attempt| attempt.context.command_count());
+    let is_met = player.do_action()?;
+    if let (Kind::Run(run), Some(state)) = (&action.kind, state) {
+        let line = state.line(run)?;
+        let command =
+            player.engine.commands().into_iter().skip(earlier).find(|c| is_same_line(&c.line, &line));
+        match command {
+            None if run.background && is_met => {}
+            None => return Err(format!("{line} is not one complete command")),
+            Some(command) if has_failed(&command) && !run.fails => {
+                return Err(format!("{} (if it should, add `fails: true`)", describe_failure(&command)));
+            }
+            Some(command) if !has_failed(&command) && run.fails => {
+                return Err(format!("{line} did not fail, although the action has `fails: true`"));
+            }
+            Some(_) => {}
+        }
+    }
+    if is_met { Ok(()) } else { Err(format!("is not met: {}", reason_unmet(player))) }
+}
+
+/// Checks that a find action has an answer, and under the strict rules that it also has a wrong one.
+fn check_find(
+    action: &Action,
+    view: Option<&ViewSelection>,
+    player: &Player,
+    strict: bool,
+) -> Result<(), String> {
+    let (Kind::Find(targets), Some(attempt)) = (&action.kind, player.engine.attempt()) else { return Ok(()) };
+    let scope = attempt.scope(player.engine.session());
+    let answer = progress::answer(action, &scope)?;
+    let accepts = |selection: &Selection| targets.iter().any(|t| t.accepts(selection, &scope) == Ok(true));
+    let opened = view.into_iter().flat_map(|view| {
+        let named = [Selection::Key(view.key.clone()), Selection::Field(view.field.clone())];
+        view.phase.map(Selection::Phase).into_iter().chain(named)
+    });
+    if strict && opened.into_iter().any(|selection| accepts(&selection)) {
+        return Err("the step's `stage` already selects the answer".to_owned());
+    }
+    if strict && choices(&answer, scope.session).is_some_and(|all| all.iter().all(accepts)) {
+        return Err("every selection that the page offers is right".to_owned());
+    }
+    Ok(())
+}
+
+/// Returns what can be selected beside an answer, or `None` if there are always others.
+fn choices(answer: &Selection, session: &Session) -> Option<Vec<Selection>> {
+    let probe = session.probe();
+    Some(match answer {
+        Selection::Write(id) => {
+            let journal = session.world().sim().journal().records();
+            let command = journal.get(*id)?.commands.last()?;
+            let shown = journal.changes().iter().filter(|change| change.commands.contains(command));
+            shown.map(|change| Selection::Write(change.id)).collect()
+        }
+        Selection::Key(_) => probe.key_names("").into_iter().map(Selection::Key).collect(),
+        Selection::Revision { key, .. } => {
+            let entry = |revision| Selection::Revision { key: key.clone(), revision };
+            probe.history(key).into_iter().map(entry).collect()
+        }
+        Selection::Member(_) => probe.members().into_iter().map(|m| Selection::Member(m.name)).collect(),
+        _ => return None,
+    })
+}
+
+/// Checks that the evidence of a step that has ended was in the cluster, or in the output of one of its commands.
+pub fn check_evidence(player: &Player, index: usize) -> Result<(), String> {
+    let Some(state) = player.engine.attempt().map(|attempt| &attempt.steps[index]) else { return Ok(()) };
+    let Some(Mark::Output { terminal, text }) = state.evidence.clone().transpose()?.and_then(|e| e.mark)
+    else {
+        return Ok(());
+    };
+    let prints = |command: &CommandRecord| {
+        command.terminal == terminal && String::from_utf8_lossy(&command.output).contains(&text)
+    };
+    let is_printed = player.engine.commands().iter().skip(state.first_command).any(prints)
+        || player.engine.session().command_log().any_running(prints);
+    if is_printed {
+        Ok(())
+    } else {
+        Err(format!("no command of the step prints {text:?} in terminal {terminal}"))
+    }
+}

@@ -1,0 +1,84 @@
+//! The `evidence` of a step: what the page outlines once the step is complete.
+
+use crate::goal_context::GoalScope;
+use crate::markup::Template;
+use crate::reader::Node;
+use crate::target::Target;
+use crate::view::{VIEWS, tab};
+use cel::Program;
+use protocol::TermId;
+use protocol::lesson::{self as page, Mark, Part, SelectionKind, ViewSelection};
+
+/// Evidence as it is written in a lesson file.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Evidence {
+    view: ViewSelection,
+    /// The most specific last.
+    targets: Vec<Target>,
+    part: Option<Part>,
+    /// Text in the output of a terminal.
+    output: Option<(TermId, Template)>,
+}
+
+/// Returns the view in which an item of this kind is selected, or an empty string if several have it.
+pub fn view_of(kind: SelectionKind) -> &'static str {
+    match kind {
+        SelectionKind::Phase => "overview",
+        SelectionKind::Write => "changes",
+        SelectionKind::Revision => "keys",
+        SelectionKind::Bytes => "bytes",
+        SelectionKind::Member => "raft",
+        SelectionKind::Page => "storage",
+        SelectionKind::Metric => "metrics",
+        SelectionKind::Key | SelectionKind::Field => "",
+    }
+}
+
+impl Evidence {
+    /// Reads optional evidence.
+    pub fn parse(node: &Node) -> Option<Evidence> {
+        if node.is_missing() {
+            return None;
+        }
+        let others = ["part", "output", "terminal", "view", "tab", "cache", "server"];
+        node.allow_fields(&[&Target::fields()[..], &others].concat());
+        let (targets, part) = (Target::parse_all(node), node.get("part").choice(Part::ALL, Part::name));
+        let terminal = node.get("terminal").number(1, 2, Some(1)) as TermId;
+        let output = node.get("output").template().map(|text| (terminal, text));
+        if part.is_some() && output.is_some() {
+            node.get("part").report("evidence is either a part or an output");
+        }
+        if targets.is_empty() && node.get("part").is_missing() && output.is_none() {
+            node.report("names nothing to outline");
+        }
+        let named = node.get("view").one_of(&VIEWS);
+        let implied = targets.iter().rev().map(|target| view_of(target.kind()));
+        let mut views = [named.as_str()].into_iter().chain(part.map(Part::view)).chain(implied);
+        let view = views.find(|view| !view.is_empty()).unwrap_or_default().to_owned();
+        let server = node.get("server").number(1, protocol::MAX_APISERVERS.into(), Some(0)) as usize;
+        let view = ViewSelection {
+            tab: tab(&node.get("tab"), &view),
+            view,
+            cache: node.get("cache").string(),
+            server: server.checked_sub(1),
+            ..ViewSelection::default()
+        };
+        Some(Evidence { view, targets, part, output })
+    }
+
+    /// Returns the placeholder expressions.
+    pub fn programs(&self) -> impl Iterator<Item = &Program> {
+        let output = self.output.iter().flat_map(|(_, text)| text.placeholders());
+        self.targets.iter().flat_map(Target::programs).chain(output)
+    }
+
+    /// Finds the evidence in the cluster. Fails like [`Target::resolve`].
+    pub fn resolve(&self, scope: &GoalScope) -> Result<page::Evidence, String> {
+        let mark = match &self.output {
+            Some((terminal, text)) => Some(Mark::Output { terminal: *terminal, text: scope.fill(text)? }),
+            None => self.part.map(Mark::Part),
+        };
+        let selections = self.targets.iter().map(|target| target.resolve(scope)).collect::<Result<_, _>>()?;
+        Ok(page::Evidence { view: self.view.clone(), selections, mark })
+    }
+}

@@ -1,0 +1,157 @@
+//! The view that a step or an action opens: its `stage` field.
+
+use crate::reader::Node;
+use cel::Program;
+use protocol::lesson::{self as page, EncryptionTab, RaftTab, SizingTab, StorageTab, ViewTab};
+use protocol::query::metrics::MetricsTab;
+use protocol::sizing::{Parameter, Parameters, Tier};
+use trace::{Phase, Stage};
+
+/// The views that a step may open.
+pub const VIEWS: [&str; 10] =
+    ["overview", "changes", "bytes", "keys", "raft", "cache", "encryption", "storage", "metrics", "sizing"];
+
+/// A view and the selection within it. Only `revision` may be an expression.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct ViewSelection {
+    /// One of the page's views.
+    pub view: String,
+    /// The etcd key to select.
+    pub key: String,
+    /// The revision to select.
+    pub revision: Option<Program>,
+    /// The phase whose summary to open.
+    pub phase: Option<Phase>,
+    /// The stage to open.
+    pub stage: Option<Stage>,
+    /// The field to highlight, such as `spec.containers[0].image`.
+    pub field: String,
+    /// The watch cache to show: `pods`.
+    pub cache: String,
+    /// A file for the editor.
+    pub open: String,
+    /// The tab within the view.
+    pub tab: Option<ViewTab>,
+    /// The index of the API server to select.
+    pub server: Option<usize>,
+    /// The values of the Sizing view's form.
+    pub sizing: Option<Parameters>,
+}
+
+impl ViewSelection {
+    /// Returns the page's form of it. `value` evaluates the revision.
+    pub fn render(&self, value: &dyn Fn(&Program) -> String) -> page::ViewSelection {
+        page::ViewSelection {
+            view: self.view.clone(),
+            key: self.key.clone(),
+            revision: self.revision.as_ref().and_then(|program| value(program).parse().ok()),
+            phase: self.phase,
+            stage: self.stage,
+            field: self.field.clone(),
+            cache: self.cache.clone(),
+            open: self.open.clone(),
+            tab: self.tab,
+            server: self.server,
+            sizing: self.sizing,
+        }
+    }
+}
+
+/// Reads an optional tab of a view.
+pub fn tab(node: &Node, view: &str) -> Option<ViewTab> {
+    let tabs: &[(&str, ViewTab)] = match view {
+        "raft" => &[
+            ("topology", ViewTab::Raft(RaftTab::Topology)),
+            ("sequence", ViewTab::Raft(RaftTab::Sequence)),
+            ("guarantees", ViewTab::Raft(RaftTab::Guarantees)),
+        ],
+        "encryption" => &[
+            ("values", ViewTab::Encryption(EncryptionTab::Values)),
+            ("providers", ViewTab::Encryption(EncryptionTab::Providers)),
+            ("rotation", ViewTab::Encryption(EncryptionTab::Rotation)),
+            ("kms", ViewTab::Encryption(EncryptionTab::Kms)),
+        ],
+        "storage" => &[
+            ("pages", ViewTab::Storage(StorageTab::Pages)),
+            ("space", ViewTab::Storage(StorageTab::Space)),
+            ("maintenance", ViewTab::Storage(StorageTab::Maintenance)),
+        ],
+        "metrics" => &[
+            ("overview", ViewTab::Metrics(MetricsTab::Overview)),
+            ("disk", ViewTab::Metrics(MetricsTab::Disk)),
+            ("cache", ViewTab::Metrics(MetricsTab::Cache)),
+            ("database", ViewTab::Metrics(MetricsTab::Database)),
+        ],
+        "sizing" => &[
+            ("measured", ViewTab::Sizing(SizingTab::Measured)),
+            ("projected", ViewTab::Sizing(SizingTab::Projected)),
+            ("quoted", ViewTab::Sizing(SizingTab::Quoted)),
+        ],
+        _ if node.is_missing() => return None,
+        _ => {
+            node.report("requires view: raft, encryption, storage, metrics or sizing");
+            return None;
+        }
+    };
+    let name = node.one_of(&tabs.iter().map(|(name, _)| *name).collect::<Vec<_>>());
+    tabs.iter().find(|(other, _)| *other == name).map(|(_, tab)| *tab)
+}
+
+/// Reads a tier and the parameters that differ from it, named as the flags of `etcdscope size`.
+fn sizing(node: &Node) -> Option<Parameters> {
+    if node.is_missing() {
+        return None;
+    }
+    node.allow_fields(&[&["tier", "watch-cache"][..], &Parameter::ALL.map(Parameter::name)].concat());
+    let name = node.get("tier").one_of(&Tier::ALL.map(Tier::name));
+    let mut parameters =
+        Tier::ALL.into_iter().find(|tier| tier.name() == name).unwrap_or(Tier::Small).parameters();
+    parameters.watch_cache = node.get("watch-cache").boolean(true);
+    for parameter in Parameter::ALL {
+        let field = node.get(parameter.name());
+        if field.is_missing() {
+            continue;
+        }
+        if let Err(error) = parameters.set(parameter, field.json.as_int().unwrap_or(-1)) {
+            field.report(error.to_string());
+        }
+    }
+    if node.get(Parameter::ConfigMapUpdates.name()).is_missing() {
+        parameters.configmap_updates = Parameters::usual_configmap_updates(parameters.nodes);
+    }
+    Some(parameters)
+}
+
+/// Reads an optional `stage`.
+pub fn view(node: &Node) -> Option<ViewSelection> {
+    if node.is_missing() {
+        return None;
+    }
+    node.allow_fields(&[
+        "view", "key", "revision", "phase", "stage", "field", "cache", "open", "tab", "server", "sizing",
+    ]);
+
+    let (view, revision) = (node.get("view").one_of(&VIEWS), node.get("revision"));
+    let (phase, stage) = (node.get("phase").phase(), node.get("stage").stage());
+    if phase.is_some() && stage.is_some() {
+        node.get("phase").report("a step opens either a phase or a stage");
+    }
+    Some(ViewSelection {
+        tab: tab(&node.get("tab"), &view),
+        sizing: sizing(&node.get("sizing")),
+        view,
+        server: (node.get("server").number(1, protocol::MAX_APISERVERS.into(), Some(0)) as usize)
+            .checked_sub(1),
+        key: node.get("key").string(),
+        revision: match revision.json.as_int() {
+            Some(i) => Program::new(&i.to_string()).ok(),
+            None if revision.is_missing() => None,
+            None => revision.program(),
+        },
+        phase,
+        stage,
+        field: node.get("field").string(),
+        cache: node.get("cache").string(),
+        open: node.get("open").string(),
+    })
+}

@@ -1,0 +1,245 @@
+//! Ordered actions: what meets them, what the learner is told otherwise, and what the checker demands of them.
+
+use lesson::check::check;
+use lesson::grade::grade;
+use lesson::{Lesson, Move, Player, Rules};
+use protocol::lesson::{ActionKind, ActionStatus, Lang, Mark, Miss, Selection, Step};
+use protocol::{Command, Fault, Input, Mode, Run};
+
+const SECOND: u64 = 1_000_000_000;
+
+/// Returns an exercise on three etcd members, with one step that has these fields.
+fn exercise(fields: &str) -> String {
+    format!("{{format: 1, id: a, title: A, world: {{kube: false}}, steps: [{{text: B, {fields}}}]}}")
+}
+
+fn start(fields: &str) -> Player {
+    Player::new(&exercise(fields)).unwrap()
+}
+
+fn run(player: &mut Player, line: &str) {
+    player.play(&Move::Line { terminal: 1, line: line.into(), wait: true }).unwrap();
+}
+
+fn shown(player: &Player) -> Step {
+    player.engine.attempt().unwrap().render(player.engine.session(), Lang::En).steps.remove(0)
+}
+
+/// Returns the index of the current action and why it is not met.
+fn current(player: &Player) -> Option<(usize, Option<Miss>)> {
+    shown(player).current().map(|(index, action)| (index, action.miss.clone()))
+}
+
+fn problems(text: &str, rules: Rules) -> Vec<String> {
+    check(text, rules).iter().map(|problem| format!("{}: {}", problem.path, problem.message)).collect()
+}
+
+#[test]
+fn commands_count_only_in_order() {
+    let mut player = start("actions: [{run: etcdctl put /a 1}, {run: etcdctl get /a}, {run: cat b}]");
+    run(&mut player, "etcdctl get /a");
+    assert_eq!(current(&player), Some((0, Some(Miss::OtherCommand("etcdctl get /a".into())))));
+    run(&mut player, "etcdctl  put /a 1");
+    assert_eq!(current(&player), Some((1, Some(Miss::TooEarly))));
+    run(&mut player, "etcdctl get /a");
+    assert_eq!(current(&player), Some((2, None)));
+    run(&mut player, "cat b");
+    assert_eq!(current(&player), Some((2, Some(Miss::Failed))));
+}
+
+#[test]
+fn a_command_has_its_placeholders_filled_when_its_turn_comes() {
+    let mut player = start("actions: [{run: etcdctl put /a 1}, {run: 'echo {revision} ${HOME} {.a}'}]");
+    run(&mut player, "etcdctl put /a 1");
+    run(&mut player, "etcdctl put /a 2");
+    assert_eq!(
+        shown(&player).actions[1].kind,
+        ActionKind::Run { terminal: 1, line: "echo 2 ${HOME} {.a}".into() }
+    );
+}
+
+#[test]
+fn a_control_is_met_by_the_same_change_made_in_any_way() {
+    let mut player = start("actions: [{control: {fault: isolate, member: m2}}]");
+    let cut = |from: &str, to: &str| Move::Fault(Fault::Cut { from: from.into(), to: to.into(), both: true });
+    player.play(&cut("m1", "m2")).unwrap();
+    assert_eq!(current(&player), Some((0, None)));
+    player.play(&cut("m2", "m3")).unwrap();
+    assert!(shown(&player).is_complete);
+}
+
+const FIND: &str =
+    "actions: [{run: etcdctl put /a 1; etcdctl put /a 2}, {find: {key: /a, revision: 2}, text: C}]";
+
+fn revision(revision: i64) -> Selection {
+    Selection::Revision { key: "/a".into(), revision }
+}
+
+#[test]
+fn a_find_names_a_wrong_selection_and_withholds_the_evidence() {
+    let mut player = start(FIND);
+    player.select(revision(2));
+    run(&mut player, "etcdctl put /a 1; etcdctl put /a 2");
+    player.select(Selection::Key("/a".into()));
+    assert_eq!(
+        current(&player),
+        Some((1, None)),
+        "neither an early selection nor one of another kind counts"
+    );
+    player.select(revision(3));
+    let Some((1, Some(Miss::Selected(selected)))) = current(&player) else { panic!("{:?}", shown(&player)) };
+    assert_eq!((selected.selection, shown(&player).evidence), (revision(3), None));
+    player.select(revision(2));
+    let evidence = shown(&player).evidence.unwrap();
+    assert_eq!((evidence.view.view.as_str(), evidence.selections), ("keys", vec![revision(2)]));
+}
+
+#[test]
+fn a_find_says_that_its_key_has_been_deleted() {
+    let mut player = start("actions: [{find: {key: /a}, text: C}]");
+    run(&mut player, "etcdctl put /a 1");
+    assert_eq!(current(&player), Some((0, None)));
+    run(&mut player, "etcdctl del /a");
+    assert_eq!(current(&player), Some((0, Some(Miss::Deleted))));
+}
+
+#[test]
+fn a_find_says_that_its_revision_has_been_compacted() {
+    let mut player = start(FIND);
+    run(&mut player, "etcdctl put /a 1; etcdctl put /a 2");
+    assert_eq!(shown(&player).actions[1].error, "");
+    run(&mut player, "etcdctl compact 3 --physical");
+    assert_eq!(shown(&player).actions[1].error, "/a has no revision 2");
+}
+
+#[test]
+fn a_selection_is_replayed_and_graded() {
+    let mut player = start(FIND);
+    player.solve().unwrap();
+    let mut result = player.engine.result_file(player.log).unwrap();
+    let graded = |bytes: Vec<u8>| grade(&bytes, &[exercise(FIND)], Lang::En).remove(0).grade;
+    assert_eq!(graded(result.to_bytes()).goals(), (2, 2));
+    assert!(matches!(result.inputs.pop().unwrap().input, Input::Lesson(_)));
+    let refusal = "edited: it claims goal 2 of step 1 as met, the replay finds it not met";
+    assert_eq!(graded(result.to_bytes()).refused.as_deref(), Some(refusal));
+}
+
+#[test]
+fn targets_accept_what_they_describe() {
+    let accepts = |target: &str, selection: Selection| {
+        let mut player = start(&format!("actions: [{{find: {target}, text: C}}]"));
+        run(&mut player, "etcdctl put /a/1 x; etcdctl put /b y; etcdctl del /b; sleep 1");
+        player.select(selection);
+        shown(&player).actions[0].status == ActionStatus::Met
+    };
+    let field = |path: &str| Selection::Field(path.into());
+    let byte = |at| Selection::Bytes { from: at, to: at };
+    for (target, right, wrong) in [
+        ("{key: /a/*}", Selection::Key("/a/1".into()), Selection::Key("/b".into())),
+        ("{field: spec}", field("spec.containers[0]"), field("specs")),
+        ("{bytes: {from: 2, to: 3}}", byte(3), byte(4)),
+        ("{write: {key: /b, verb: deleted}}", Selection::Write(3), Selection::Write(2)),
+        ("[{member: m2}, {member: m3}]", Selection::Member("m3".into()), Selection::Member("m1".into())),
+    ] {
+        assert_eq!([right, wrong].map(|selection| accepts(target, selection)), [true, false], "{target}");
+    }
+}
+
+#[test]
+fn a_frozen_step_runs_only_when_the_learner_acts() {
+    let mut player = start("freeze: true, actions: [{run: sleep 3}, {run: ls}, {wait: 'false', text: C}]");
+    let engine = &mut player.engine;
+    engine.handle(Command::Run(Run::Go { speed: 1000 }));
+    let mut seconds_after = |line: &str| {
+        let before = engine.progress().now;
+        engine.handle(Command::Input(Input::TermLine { term: 1, line: line.into() }));
+        while engine.progress().mode != Mode::Paused && engine.progress().now < before + 60 * SECOND {
+            engine.run(5, u64::MAX, false);
+            engine.take_events();
+        }
+        (engine.progress().now - before + SECOND / 2) / SECOND
+    };
+    assert_eq!(["typo", "sleep 3", "ls"].map(&mut seconds_after), [1, 4, 60]);
+}
+
+#[test]
+fn evidence_can_be_a_line_of_output() {
+    let fields = "actions: [{run: etcdctl put /a 1}], evidence: {output: OK}";
+    let mut player = start(fields);
+    player.solve().unwrap();
+    assert_eq!(shown(&player).evidence.unwrap().mark, Some(Mark::Output { terminal: 1, text: "OK".into() }));
+    assert_eq!(
+        problems(&exercise(&fields.replace("OK", "KO")), Rules::Basic),
+        [r#"steps[0].evidence: no command of the step prints "KO" in terminal 1"#]
+    );
+}
+
+#[test]
+fn the_checker_plays_what_the_page_offers() {
+    let not_found = "nope failed: bash: nope: command not found (if it should, add `fails: true`)";
+    for (action, problem) in [
+        ("run: 'etcdctl get /a --rev={revision}'", None),
+        ("run: etcdctl watch /a, background: true", None),
+        ("run: nope, fails: true", None),
+        ("run: nope", Some(not_found)),
+        ("run: ls, fails: true", Some("ls did not fail, although the action has `fails: true`")),
+        ("run: 'echo {key(\"/b\").text}'", Some("{key(\"/b\").text} has no value")),
+        ("run: ls |", Some("ls | is not one complete command")),
+        ("run: ls, cel: revision > 1", Some("is not met: revision > 1")),
+        ("run: ls, cel: revision > 0", Some("is met by doing nothing")),
+        ("find: {key: /b}, text: C", Some("there is no key /b")),
+    ] {
+        let expected = problem.map(|problem| format!("steps[0].actions[0]: {problem}"));
+        assert_eq!(
+            problems(&exercise(&format!("actions: [{{{action}}}]")), Rules::Basic),
+            expected.as_slice()
+        );
+    }
+    assert_eq!(
+        problems(&exercise("type: ls"), Rules::Basic),
+        ["steps[0].type: has been replaced; write `actions: [{run: COMMAND}]`"]
+    );
+}
+
+#[test]
+fn a_built_in_lesson_needs_a_real_find_and_no_time_limit() {
+    let strict = |fields: &str| {
+        let step = format!("{{title: $, text: $, {fields}}}");
+        let text = format!(
+            "{{format: 1, id: a, title: $, question: $, track: storage, minutes: 1, world: {{kube: false}}, \
+             steps: [{step}]}}"
+        );
+        problems(&text.replace('$', "{en: a, ko: a, ja: a}").replace('%', "$"), Rules::Strict).join("\n")
+    };
+    let find = "{find: {key: /a}, text: $, hints: [$]}";
+    let two_keys = "{run: etcdctl put /a 1; etcdctl put /b 1}";
+    assert_eq!(strict(&format!("actions: [{two_keys}, {find}]")), "");
+    assert_eq!(
+        strict(&format!("actions: [{two_keys}], evidence: {{output: OK}}")),
+        "steps: can be finished without a find action"
+    );
+    assert_eq!(
+        strict(&format!("actions: [{{run: etcdctl put /a 1}}, {find}]")),
+        "steps[0].actions[1]: every selection that the page offers is right"
+    );
+    assert_eq!(
+        strict(&format!("stage: {{view: keys, key: /a}}, actions: [{two_keys}, {find}]")),
+        "steps[0].actions[1]: the step's `stage` already selects the answer"
+    );
+    let lease =
+        "{run: \"etcdctl lease grant 10 | cut -d' ' -f2 > id\"}, {run: etcdctl lease revoke %(cat id)}";
+    let timed = format!("actions: [{two_keys}, {find}, {lease}]");
+    assert!(
+        strict(&timed).starts_with("steps[0].actions[3]: for a learner who reads for 40 s"),
+        "{}",
+        strict(&timed)
+    );
+    assert_eq!(strict(&format!("freeze: true, {timed}")), "");
+}
+
+#[test]
+fn the_wording_of_an_action_does_not_change_the_version() {
+    let digest = |from, to| Lesson::parse(&exercise(&FIND.replace(from, to))).unwrap().digest;
+    assert_eq!(digest("text: C", "text: D, hints: [E]"), digest("", ""));
+    assert_ne!(digest("revision: 2", "revision: 3"), digest("", ""));
+}

@@ -1,0 +1,203 @@
+//! What the lesson panel shows: the step being read, its one button, and the summary at the end.
+
+use protocol::lesson::{Action, ActionKind, Evidence, Lesson, Line, Mark, Miss, Part, SelectionKind, Step};
+use protocol::teach::FirstTry;
+use protocol::{Input, TermId};
+
+use crate::frame::{LessonNeeds, Tab};
+use crate::layout::NARROW;
+use crate::session::Session;
+use crate::view::View;
+
+/// The height of a window that has room for a phase's summary and the terminal, in px.
+const SUMMARY_AND_TERMINAL: i32 = 860;
+
+/// Returns the index of the step being read. One past the last step is the summary of a finished lesson.
+pub fn reading(lesson: &Lesson, view: &View) -> usize {
+    let last = lesson.steps.len().saturating_sub(1);
+    match &view.lesson_step {
+        Some((id, index)) if *id == lesson.about.id => (*index).min(last + usize::from(lesson.done)),
+        _ => last,
+    }
+}
+
+/// Returns what a step needs of the frame.
+pub fn needs(step: &Step) -> LessonNeeds {
+    let any = |test: fn(&ActionKind) -> bool| step.actions.iter().any(|action| test(&action.kind));
+    let in_terminal = matches!(step.evidence, Some(Evidence { mark: Some(Mark::Output { .. }), .. }));
+    let current = step.current().map(|(_, action)| &action.kind);
+    LessonNeeds {
+        two_terminals: any(|kind| matches!(kind, ActionKind::Run { terminal: 2, .. })),
+        transport: step.stop.is_some() || matches!(current, Some(ActionKind::Step(_))),
+        terminal_first: in_terminal || current == Some(&ActionKind::Goal),
+        finds_key: any(|kind| *kind == ActionKind::Find(SelectionKind::Key)),
+        file: step.actions.iter().flat_map(|a| &a.view).chain(&step.view).any(|view| !view.open.is_empty()),
+    }
+}
+
+/// Reports whether the learner has yet to answer the prediction or to press the first button, and so needs no view.
+pub fn is_unstarted(step: &Step) -> bool {
+    let has_button = |action: &Action| matches!(action.kind, ActionKind::Run { .. } | ActionKind::Control(_));
+    step.is_asking() || step.current().is_some_and(|(index, action)| index == 0 && has_button(action))
+}
+
+/// Returns the tab of the dock that shows a step's evidence, if it is not in the main area.
+pub fn evidence_tab(step: &Step, (width, _): (i32, i32)) -> Option<Tab> {
+    match step.evidence.as_ref()?.mark.as_ref()? {
+        Mark::Output { terminal, .. } => Some(Tab::Terminal(*terminal)),
+        Mark::Part(Part::Read) if width < NARROW => Some(Tab::Detail),
+        Mark::Part(_) => None,
+    }
+}
+
+/// Reports whether the drawer is open in a window of this size. It gives way to what needs its height.
+pub fn opens_drawer(step: &Step, window @ (width, height): (i32, i32)) -> bool {
+    let is_needed_by_evidence = width < NARROW && step.evidence.is_some();
+    let is_needed_by_summary = height < SUMMARY_AND_TERMINAL && reads_summary(step);
+    evidence_tab(step, window).is_some() || !(is_needed_by_evidence || is_needed_by_summary)
+}
+
+/// Reports whether the learner now reads the summary of a phase.
+fn reads_summary(step: &Step) -> bool {
+    match (&step.evidence, step.current()) {
+        (Some(evidence), _) => {
+            evidence.mark.is_none() && evidence.selections.iter().any(|s| s.kind() == SelectionKind::Phase)
+        }
+        (None, Some((_, action))) => {
+            let opens_phase = action.view.as_ref().is_some_and(|view| view.phase.is_some());
+            matches!(action.kind, ActionKind::Step(_))
+                || opens_phase && matches!(action.kind, ActionKind::Find(_))
+        }
+        (None, None) => false,
+    }
+}
+
+/// Reports whether the learner has taken over the clock, and needs the transport to go on.
+pub fn controls_clock(session: &Session, view: &View) -> bool {
+    let is_frozen = session.lesson.as_ref().is_some_and(|lesson| lesson.is_frozen);
+    session.is_usable() && session.paused() && !is_frozen
+        || session.stepping()
+        || session.is_rewound()
+        || view.scenario.is_some()
+        || view.frame.timeline
+}
+
+/// What the button of the current action does.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Offer {
+    /// Types the command.
+    Run(TermId, String),
+    /// Interrupts another command, which keeps the terminal from taking this one.
+    Interrupt(TermId),
+    /// Sends the control's inputs.
+    Control(Vec<Input>),
+    /// Moves to the next phase.
+    Next,
+    /// Lets virtual time pass faster until the action is met.
+    SpeedUp,
+}
+
+impl Offer {
+    /// Returns the button of a current action. The learner finds a selection or a goal without one.
+    pub fn of(action: &Action, session: &Session) -> Option<Offer> {
+        Some(match &action.kind {
+            _ if action.miss == Some(Miss::NoEffect) => Offer::SpeedUp,
+            ActionKind::Run { line, .. } if line.is_empty() => return None,
+            ActionKind::Run { terminal, line } => match session.terminals.running.get(terminal) {
+                None => Offer::Run(*terminal, line.clone()),
+                Some((running, _)) if running.split_whitespace().eq(line.split_whitespace()) => {
+                    Offer::SpeedUp
+                }
+                Some(_) => Offer::Interrupt(*terminal),
+            },
+            ActionKind::Control(inputs) if !inputs.is_empty() => Offer::Control(inputs.clone()),
+            ActionKind::Step(_) => Offer::Next,
+            ActionKind::Wait => Offer::SpeedUp,
+            _ => return None,
+        })
+    }
+}
+
+/// The figures of a finished lesson, each as a count and its maximum.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Summary<'a> {
+    /// The last part of each row's locale key, and its figures. Rows with a maximum of 0 are left out.
+    pub rows: Vec<(&'static str, usize, usize)>,
+    /// The questions whose first answer was wrong, with that answer and the right one.
+    pub missed: Vec<[&'a Line; 3]>,
+}
+
+impl Summary<'_> {
+    /// Summarizes a lesson. `recorded` includes the tries that were rewound.
+    pub fn of<'a>(lesson: &'a Lesson, recorded: &[FirstTry]) -> Summary<'a> {
+        let steps = || {
+            lesson.steps.iter().enumerate().map(|(i, s)| (s, recorded.get(i).cloned().unwrap_or_default()))
+        };
+        let questions =
+            || steps().filter_map(|(s, first)| s.predict.as_ref().map(|p| (p, first.answer.or(p.answer))));
+        let missed = questions().filter(|(p, answer)| p.right != *answer).filter_map(|(p, answer)| {
+            let option = |n: Option<u16>| p.options.get(usize::from(n?).checked_sub(1)?);
+            Some([&p.question, option(answer)?, option(p.right)?])
+        });
+        let missed: Vec<_> = missed.collect();
+        let sum = |count: fn(&Step, &FirstTry) -> u16| {
+            steps().map(|(s, first)| usize::from(count(s, &first))).sum()
+        };
+        let rows = [
+            ("answers", questions().count() - missed.len(), questions().count()),
+            ("hints", sum(|s, first| first.hints.max(s.help.hints_used)), sum(|s, _| s.help.hints)),
+            (
+                "solutions",
+                sum(|s, first| (first.solution || s.help.solution_used).into()),
+                sum(|s, _| s.help.has_solution.into()),
+            ),
+        ];
+        Summary { rows: rows.into_iter().filter(|(.., all)| *all > 0).collect(), missed }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use protocol::lesson::{ActionStatus, Predict, Run};
+
+    #[test]
+    fn a_busy_terminal_is_never_typed_into() {
+        let offer = |running: Option<&str>| {
+            let kind = ActionKind::Run { terminal: 1, line: "sleep 60".into() };
+            let (text, unmet, error, status) = (Vec::new(), Vec::new(), String::new(), ActionStatus::Current);
+            let mut session = Session::default();
+            session.terminals.running.extend(running.map(|line| (1, (line.to_owned(), 0))));
+            Offer::of(&Action { text, kind, status, view: None, miss: None, unmet, error }, &session)
+        };
+        assert_eq!(offer(None), Some(Offer::Run(1, "sleep 60".into())));
+        assert_eq!(offer(Some("sleep  60")), Some(Offer::SpeedUp));
+        assert_eq!(offer(Some("kubectl get pods -w")), Some(Offer::Interrupt(1)));
+    }
+
+    #[test]
+    fn on_a_phone_the_drawer_gives_way_to_evidence_in_the_view() {
+        let open = |mark, width| {
+            let evidence = Evidence { mark: Some(mark), ..Evidence::default() };
+            opens_drawer(&Step { evidence: Some(evidence), ..Step::default() }, (width, 844))
+        };
+        assert_eq!([390, 1366].map(|width| open(Mark::Part(Part::Diff), width)), [false, true]);
+        assert!(open(Mark::Part(Part::Read), 390));
+        assert!(open(Mark::Output { terminal: 1, text: "a".into() }, 390));
+    }
+
+    #[test]
+    fn the_summary_counts_the_first_answer() {
+        let options = ["a", "b"].map(|text| vec![Run::Text(text.into())]);
+        let predict =
+            Predict { options: options.to_vec(), answer: Some(2), right: Some(2), ..Predict::default() };
+        let lesson =
+            Lesson { steps: vec![Step { predict: Some(predict), ..Step::default() }], ..Lesson::default() };
+        assert_eq!(Summary::of(&lesson, &[]).rows, [("answers", 1, 1)]);
+        let summary = Summary::of(&lesson, &[FirstTry { answer: Some(1), ..FirstTry::default() }]);
+        assert_eq!(
+            (summary.rows[0], &summary.missed[0][1..]),
+            (("answers", 0, 1), &[&options[0], &options[1]][..])
+        );
+    }
+}

@@ -1,0 +1,199 @@
+//! Connects a lesson to the views: what a step opens, what the learner has selected, and what is outlined.
+
+use protocol::lesson::{Evidence, Mark, Part, Selection, ViewSelection, ViewTab};
+use protocol::query::metrics::METRICS;
+use protocol::query::storage::PageRef;
+
+use crate::bytes::Subject;
+use crate::changes::ChangesAction;
+use crate::file_rules::abbreviate;
+use crate::frame::{FrameAction, Tab};
+use crate::keys::KeysAction;
+use crate::selection::Select;
+use crate::sizing::{Form, SizingAction};
+use crate::stepper::{Position, StepperAction};
+use crate::storage::StorageAction;
+use crate::view::{View, ViewAction, ViewKind};
+
+/// Something that the user, not the page or a lesson, has selected.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Pick {
+    /// This item.
+    Item(Selection),
+    /// The phase that a move in the followed request ends in.
+    Move,
+}
+
+impl View {
+    /// Returns what an action selects, if it is a selection that a find action can ask for.
+    pub(crate) fn pick(&self, action: &ViewAction) -> Option<Pick> {
+        let text = |key: &[u8]| String::from_utf8_lossy(key).into_owned();
+        Some(Pick::Item(match action {
+            ViewAction::Stepper(StepperAction::Go(Some(_), Position::Move(..))) => return Some(Pick::Move),
+            ViewAction::Stepper(StepperAction::Go(Some(_), Position::Phase(phase))) => {
+                Selection::Phase(*phase)
+            }
+            ViewAction::Changes(ChangesAction::Select(id) | ChangesAction::Reveal(id)) => {
+                Selection::Write(*id)
+            }
+            ViewAction::Keys(KeysAction::Select(Some(key))) => Selection::Key(text(key)),
+            ViewAction::Keys(KeysAction::Revision(Some(revision))) => {
+                Selection::Revision { key: text(self.keys.key.as_ref()?), revision: *revision }
+            }
+            ViewAction::Select(Select::Member(name)) => Selection::Member(name.clone()),
+            ViewAction::Select(Select::Metric(index)) => Selection::Metric(METRICS[*index].name.to_owned()),
+            ViewAction::Storage(StorageAction::Page(Some(page))) => Selection::Page(page.clone()),
+            ViewAction::Byte(offset) => Selection::Bytes { from: *offset, to: *offset },
+            _ => return None,
+        }))
+    }
+
+    /// Opens the view of a step or an action.
+    pub(crate) fn open_for_lesson(&mut self, selection: &ViewSelection) {
+        let position = selection.phase.map(Position::Phase).or(selection.stage.map(Position::Stage));
+        position.into_iter().for_each(|position| self.stepper.apply(StepperAction::Go(None, position)));
+        if !selection.key.is_empty() {
+            self.select_key(&selection.key, selection.revision);
+        }
+        if !selection.cache.is_empty() {
+            self.selection.apply(Select::Cache(selection.cache.clone()));
+        }
+        selection.server.into_iter().for_each(|index| self.selection.apply(Select::ApiServer(index)));
+        if selection.view == ViewKind::Storage.id() {
+            let row = PageRef::Row { key: selection.key.clone().into(), revision: selection.revision };
+            self.storage.apply(StorageAction::Page((!selection.key.is_empty()).then_some(row)));
+        }
+        match selection.tab {
+            Some(ViewTab::Encryption(tab)) => self.selection.apply(Select::EncryptionTab(tab)),
+            Some(ViewTab::Storage(tab)) => self.storage.apply(StorageAction::Tab(tab)),
+            Some(ViewTab::Metrics(tab)) => self.selection.apply(Select::MetricsTab(tab)),
+            Some(ViewTab::Raft(tab)) => self.selection.apply(Select::RaftTab(tab)),
+            Some(ViewTab::Sizing(tab)) => self.sizing.apply(SizingAction::Tab(tab)),
+            None => {}
+        }
+        selection
+            .sizing
+            .into_iter()
+            .for_each(|values| self.sizing.apply(SizingAction::Set(Form::new(values))));
+        if let Some(kind) = ViewKind::from_id(&selection.view) {
+            self.show(kind);
+        }
+        if let Some(ViewTab::Raft(_)) = selection.tab {
+            self.presentation_mut().table = false;
+        }
+        if !selection.open.is_empty() {
+            self.editor.opening = Some(abbreviate(&selection.open));
+            self.frame.apply(FrameAction::Show(Tab::Editor));
+        }
+    }
+
+    /// Selects an item for a lesson. A field and bytes are selected in the [`crate::highlight::Highlight`] instead.
+    pub(crate) fn select_for_lesson(&mut self, selection: &Selection) {
+        match selection {
+            Selection::Phase(phase) => {
+                self.stepper.apply(StepperAction::Go(None, Position::Phase(*phase)));
+                self.stepper.apply(StepperAction::ShowStages(false));
+            }
+            Selection::Write(id) => self.changes.apply(ChangesAction::Reveal(*id)),
+            Selection::Key(key) => self.select_key(key, None),
+            Selection::Revision { key, revision } => self.select_key(key, Some(*revision)),
+            Selection::Member(name) => self.selection.apply(Select::Member(name.clone())),
+            Selection::Page(page) => {
+                self.storage.apply(StorageAction::Member(0));
+                self.storage.apply(StorageAction::Page(Some(page.clone())));
+            }
+            Selection::Metric(name) => {
+                let index = METRICS.iter().position(|metric| metric.name == name);
+                index.into_iter().for_each(|index| self.selection.apply(Select::Metric(index)));
+            }
+            Selection::Field(_) | Selection::Bytes { .. } => {}
+        }
+    }
+
+    fn select_key(&mut self, key: &str, revision: Option<i64>) {
+        self.keys.apply(KeysAction::At(None));
+        self.keys.apply(KeysAction::Select(Some(key.as_bytes().into())));
+        self.keys.apply(KeysAction::Revision(revision));
+        self.bytes.subject = Subject::Stored;
+    }
+}
+
+/// Returns the CSS selectors of the elements that evidence outlines. The first that matches any is used.
+pub fn outlined(evidence: &Evidence) -> Vec<String> {
+    let selectors: &[&str] = match (&evidence.mark, evidence.selections.last()) {
+        (Some(Mark::Part(part)), _) => &[part_selector(*part)],
+        (Some(Mark::Output { .. }), _) | (None, None) => &[],
+        (None, Some(Selection::Phase(phase))) => {
+            return vec![format!(".phase-panel[data-screen='{}'] .answer", phase.id())];
+        }
+        (None, Some(Selection::Write(id))) => return vec![format!(".write-panel[data-write='{id}'] h2")],
+        (None, Some(Selection::Metric(name))) => return vec![format!(".metric[data-metric='{name}']")],
+        (None, Some(Selection::Member(_))) => &[".mem.selected > :is(.disc, .role)"],
+        (None, Some(Selection::Key(_))) => &[".kr.on", ".main:not(:has(.ks)) input.prefix"],
+        (None, Some(Selection::Revision { .. })) => &[".hist .selr"],
+        (None, Some(Selection::Page(_))) => &[".page-cells .selected"],
+        (None, Some(Selection::Bytes { .. } | Selection::Field(_))) => &[
+            ".main .yaml-diff .linked",
+            ".main .blocks .hx:has(.highlighted)",
+            ".main .yl.highlighted",
+            ".main .highlighted",
+        ],
+    };
+    selectors.iter().map(|selector| (*selector).to_owned()).collect()
+}
+
+fn part_selector(part: Part) -> &'static str {
+    match part {
+        Part::Outcome => ".outcome-line > p",
+        Part::Totals => ".changes .totals",
+        Part::Causes => ".write-body dl > :nth-child(-n+2)",
+        Part::History => ".hist tbody",
+        Part::Diff => ".key-diff > :is(.yaml-diff, .no-difference)",
+        Part::Prefix => ".blocks .parts",
+        Part::Logs => ".raft-logs > :is(table, .overwritten)",
+        Part::Commit => ".write-outcome h3",
+        Part::Verdicts => ".gt-verdict",
+        Part::Violation => ".gt-operation.marked",
+        Part::Ring => ".ringhold",
+        Part::Window => ".wc .summary",
+        Part::Watchers => ".watchers > :nth-child(-n+3)",
+        Part::Read => ".read-detail .facts > :nth-child(-n+2)",
+        Part::Values => ".stored-value .verdict",
+        Part::Counts => ".tbl.stored",
+        Part::Rotation => ".rot",
+        Part::Kms => ".kms .tbl",
+        Part::Sizes => ".storage .file-size",
+        Part::Listing => ".listing ol > :nth-child(-n+2)",
+        Part::Previews => ".previews .facts",
+        Part::Answer => ".sizing :has(> .sz-headline)",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::rc::Rc;
+    use yew::Reducible;
+
+    fn picked(actions: Vec<ViewAction>) -> Option<Pick> {
+        let view = actions.into_iter().fold(Rc::new(View::new("", "")), Reducible::reduce);
+        view.picked.as_deref().cloned()
+    }
+
+    #[test]
+    fn only_the_user_picks() {
+        let key = || ViewAction::Keys(KeysAction::Select(Some(b"/a"[..].into())));
+        let revision = Selection::Revision { key: "/a".into(), revision: 3 };
+        let clicks = vec![key(), ViewAction::Keys(KeysAction::Revision(Some(3)))];
+        assert_eq!(picked(clicks), Some(Pick::Item(revision.clone())));
+        let stage = ViewSelection { view: "keys".into(), key: "/a".into(), ..ViewSelection::default() };
+        assert_eq!(picked(vec![key(), ViewAction::Lesson(Box::new(stage), vec![revision])]), None);
+    }
+
+    #[test]
+    fn selecting_the_same_item_again_is_a_new_pick() {
+        let click = || ViewAction::Select(Select::Member("m1".into()));
+        let first = Rc::new(View::new("", "")).reduce(click());
+        assert!(first.clone().reduce(click()).picked != first.picked);
+    }
+}

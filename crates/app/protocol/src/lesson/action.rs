@@ -1,0 +1,70 @@
+//! The actions of a step, as the page displays them.
+
+use super::{Line, Selected, SelectionKind, ViewSelection};
+use crate::{Input, TermId};
+use serde::{Deserialize, Serialize};
+use trace::Phase;
+
+/// One thing that the learner does in a step.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Action {
+    /// The instruction; empty if the page words it from `kind`.
+    pub text: Line,
+    pub kind: ActionKind,
+    pub status: ActionStatus,
+    /// The view to open when the action becomes current.
+    pub view: Option<ViewSelection>,
+    /// Why the learner's last try did not meet it.
+    pub miss: Option<Miss>,
+    /// The author's guidance while it is not met; may be empty.
+    pub unmet: Line,
+    /// The evaluation error of its expression in English, or empty.
+    pub error: String,
+}
+
+/// How an action is done.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum ActionKind {
+    /// By running a command. `line` is empty if one of its placeholders has no value.
+    Run { terminal: TermId, line: String },
+    /// By using the control of the page that sends these inputs.
+    Control(Vec<Input>),
+    /// By stepping through the followed request as far as this phase.
+    Step(Phase),
+    /// By selecting the right one of these.
+    Find(SelectionKind),
+    /// By letting virtual time pass.
+    Wait,
+    /// In whichever way the learner finds.
+    Goal,
+}
+
+/// The progress of an action.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ActionStatus {
+    /// An earlier action is not met, or the prediction is not answered.
+    Later,
+    /// It is what the learner does now. All unmet `goals` of a step are current together.
+    Current,
+    /// It is met, and stays met.
+    Met,
+}
+
+/// Why an action is not met.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Miss {
+    /// Something else of the right kind was selected.
+    Selected(Selected),
+    /// The last command was this other one.
+    OtherCommand(String),
+    /// The command was run before an earlier action was met.
+    TooEarly,
+    /// The command failed.
+    Failed,
+    /// The command succeeded, although it is meant to fail.
+    Succeeded,
+    /// The command or control has been used, and the action's condition does not hold yet.
+    NoEffect,
+    /// The key to find has been deleted, so the list of the current keys lacks it.
+    Deleted,
+}

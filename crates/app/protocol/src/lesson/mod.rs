@@ -1,0 +1,304 @@
+//! The state of a lesson as the page displays it, and the learner's actions.
+//!
+//! The engine parses the lesson, evaluates its goals and renders its text, so the page parses no markup.
+
+mod action;
+mod selection;
+
+pub use action::{Action, ActionKind, ActionStatus, Miss};
+pub use selection::{Evidence, Mark, Part, Selected, Selection, SelectionKind};
+
+use crate::Input;
+use serde::{Deserialize, Serialize};
+use trace::{Phase, Stage};
+
+/// The language of a lesson's text.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Lang {
+    #[default]
+    En,
+    Ko,
+    Ja,
+}
+
+/// A learner's action, logged for grading by replay. Steps and options are numbered from 1.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum LessonAction {
+    /// Answers a prediction. Only the first answer to the current step counts.
+    Answer { step: u16, option: u16 },
+    /// Leaves a step. One that has no actions is completed by it, once its prediction is answered.
+    Continue { step: u16 },
+    /// Reveals the next hint of the current action or step.
+    Hint,
+    /// Reveals the solution of the current action.
+    Solution,
+    /// Reports what the learner has selected. It counts only if the step's current action asks for that kind.
+    Select { step: u16, selection: Selection },
+}
+
+/// A span of formatted text.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Run {
+    Text(String),
+    /// A command or its output.
+    Code(String),
+    /// A term of the glossary at its first use.
+    Term(String),
+    /// A value computed from the running cluster.
+    Value(String),
+}
+
+/// One sentence or short text.
+pub type Line = Vec<Run>;
+
+/// The summary shown in the list of lessons.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LessonSummary {
+    /// Kebab-case; names the lesson in links and results.
+    pub id: String,
+    /// Computed values are placeholders until the lesson starts.
+    pub title: Line,
+    /// The question that the lesson answers; may be empty.
+    pub question: Line,
+    /// The part of the course that a built-in lesson belongs to.
+    pub track: Option<Track>,
+    /// The author's estimate of the duration; 0 if there is none.
+    pub minutes: u16,
+    /// Number of steps.
+    pub steps: u16,
+}
+
+/// A part of the built-in course.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Track {
+    /// The three-minute tour, which has no number.
+    Tour,
+    /// How an object becomes a key and a value.
+    Storage,
+    /// Custom resources and storage versions.
+    Versions,
+    Encryption,
+    /// Raft and consistency.
+    Replication,
+    /// Reads, watches and the watch cache.
+    Reads,
+    /// The database file, its maintenance and backups.
+    Operations,
+    /// Clusters that start broken.
+    Incidents,
+}
+
+impl Track {
+    /// All tracks, in the order of the course.
+    pub const ALL: [Track; 8] = [
+        Track::Tour,
+        Track::Storage,
+        Track::Versions,
+        Track::Encryption,
+        Track::Replication,
+        Track::Reads,
+        Track::Operations,
+        Track::Incidents,
+    ];
+
+    /// Returns the name used in lesson files.
+    pub fn id(self) -> &'static str {
+        match self {
+            Track::Tour => "tour",
+            Track::Storage => "storage",
+            Track::Reads => "reads",
+            Track::Versions => "versions",
+            Track::Encryption => "encryption",
+            Track::Replication => "replication",
+            Track::Operations => "operations",
+            Track::Incidents => "incidents",
+        }
+    }
+}
+
+/// The running lesson.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Lesson {
+    pub about: LessonSummary,
+    /// The steps started so far. The last is the current one, unless the lesson is done.
+    pub steps: Vec<Step>,
+    /// The last step has ended.
+    pub done: bool,
+    /// The lesson has paused the cluster until the learner acts.
+    pub is_frozen: bool,
+}
+
+/// A step. Content that has not been revealed yet is empty.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Step {
+    /// Event index at the start of the step. Rewinding to it, with `inputs`, restarts the step.
+    pub event: u64,
+    /// Number of inputs before the start of the step.
+    pub inputs: u32,
+    /// The heading; may be empty.
+    pub title: Line,
+    /// Paragraphs.
+    pub text: Vec<Line>,
+    /// The view that the text refers to.
+    pub view: Option<ViewSelection>,
+    /// A breakpoint to set while the step is current.
+    pub stop: Option<Stop>,
+    /// The question to answer before the actions.
+    pub predict: Option<Predict>,
+    /// The ordered actions, then the unordered goals. Without any, [`LessonAction::Continue`] completes the step.
+    pub actions: Vec<Action>,
+    /// The number of ordered actions.
+    pub ordered: usize,
+    /// The hints revealed for the current action.
+    pub hints: Vec<Line>,
+    /// The number of its hints, including the revealed ones.
+    pub hint_count: u16,
+    /// Whether the current action has a solution.
+    pub has_solution: bool,
+    /// The inputs of that solution, once revealed.
+    pub solution: Vec<Input>,
+    /// What a find action's solution selects, once revealed.
+    pub found: Option<Selected>,
+    /// The help that the whole step has, and how much of it was used.
+    pub help: Help,
+    /// Nothing is left to do but Continue.
+    pub is_complete: bool,
+    /// What the step is about, once it is complete.
+    pub evidence: Option<Evidence>,
+    /// The takeaway, once the step is complete.
+    pub after: Line,
+}
+
+impl Step {
+    /// Returns the first current action and its index.
+    pub fn current(&self) -> Option<(usize, &Action)> {
+        self.actions.iter().enumerate().find(|(_, action)| action.status == ActionStatus::Current)
+    }
+
+    /// Reports whether the prediction waits for an answer.
+    pub fn is_asking(&self) -> bool {
+        self.predict.as_ref().is_some_and(|predict| predict.answer.is_none())
+    }
+}
+
+/// The hints and solutions of a step.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Help {
+    /// The number of hints.
+    pub hints: u16,
+    /// The number of them that were revealed.
+    pub hints_used: u16,
+    /// Whether any action has a solution.
+    pub has_solution: bool,
+    /// Whether any was revealed.
+    pub solution_used: bool,
+}
+
+/// A view and the item to select in it. An empty string selects nothing.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ViewSelection {
+    /// `overview`, `bytes`, `keys`, `raft`, `cache`, `encryption`, `storage`, `metrics` or `sizing`.
+    pub view: String,
+    /// A key in etcd: `/registry/pods/default/web`.
+    pub key: String,
+    /// The revision to show; `None` for the latest.
+    pub revision: Option<i64>,
+    /// The phase whose summary Overview shows.
+    pub phase: Option<Phase>,
+    /// The stage that Overview shows in the Stages tab.
+    pub stage: Option<Stage>,
+    /// `spec.containers[0].image`
+    pub field: String,
+    /// A watch cache: `pods`, `deployments.apps`.
+    pub cache: String,
+    /// A file for the editor.
+    pub open: String,
+    pub tab: Option<ViewTab>,
+    /// The index of the API server.
+    pub server: Option<usize>,
+    /// The values of the Sizing view's form.
+    pub sizing: Option<crate::sizing::Parameters>,
+}
+
+/// A tab within a view.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ViewTab {
+    Encryption(EncryptionTab),
+    Storage(StorageTab),
+    Metrics(crate::query::metrics::MetricsTab),
+    Sizing(SizingTab),
+    Raft(RaftTab),
+}
+
+/// A tab of the Raft view.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum RaftTab {
+    /// The members, their links and their logs.
+    #[default]
+    Topology,
+    /// The sequence diagram of messages.
+    Sequence,
+    /// The safeguards, the workload and the verdicts of the checkers.
+    Guarantees,
+}
+
+/// A tab of the Sizing view: one kind of figure.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum SizingTab {
+    /// Observed in the simulation.
+    #[default]
+    Measured,
+    /// Calculated from the measured figures.
+    Projected,
+    /// Published recommendations.
+    Quoted,
+}
+
+/// A section of the Storage view. They are tabs if there is no space for all of them.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum StorageTab {
+    /// The page map.
+    #[default]
+    Pages,
+    /// Space by resource, namespace or key.
+    Space,
+    /// The previews of compaction and defragmentation.
+    Maintenance,
+}
+
+/// A tab of the Encryption view.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum EncryptionTab {
+    /// Two stored values side by side.
+    #[default]
+    Values,
+    /// What each resource is written and read with, and the number of values with each prefix.
+    Providers,
+    /// The steps of a key rotation.
+    Rotation,
+    /// The KMS plugin and its keys.
+    Kms,
+}
+
+/// A breakpoint. An empty string matches anything.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Stop {
+    pub stage: Stage,
+    /// `PUT`, `GET`, …
+    pub verb: String,
+    /// `configmaps`
+    pub resource: String,
+}
+
+/// A multiple-choice prediction.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Predict {
+    pub question: Line,
+    pub options: Vec<Line>,
+    /// The option chosen, from 1.
+    pub answer: Option<u16>,
+    /// The correct option, from 1; `None` until the step is complete.
+    pub right: Option<u16>,
+    /// The explanation; empty until the step is complete.
+    pub why: Line,
+}

@@ -1,0 +1,188 @@
+//! What can be selected in the page: the answer to a find action, and the evidence of a step.
+
+use super::ViewSelection;
+use crate::TermId;
+use crate::explanation::changes::Write;
+use crate::query::storage::PageRef;
+use serde::{Deserialize, Serialize};
+use trace::Phase;
+
+/// One item in a view.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Selection {
+    /// Overview: a phase of the followed request.
+    Phase(Phase),
+    /// Changes: a write, by its ID in the journal.
+    Write(u64),
+    /// Keys: an etcd key.
+    Key(String),
+    /// Keys: an entry of a key's history.
+    Revision { key: String, revision: i64 },
+    /// A field by its path, wherever it is shown.
+    Field(String),
+    /// Bytes: these offsets of the decrypted value, inclusive.
+    Bytes { from: u32, to: u32 },
+    /// Raft: a member by name.
+    Member(String),
+    /// Storage: a page of the database file.
+    Page(PageRef),
+    /// Metrics: a chart, by the name of its metric.
+    Metric(String),
+}
+
+/// The variant of a [`Selection`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum SelectionKind {
+    Phase,
+    Write,
+    Key,
+    Revision,
+    Field,
+    Bytes,
+    Member,
+    Page,
+    Metric,
+}
+
+impl Selection {
+    /// Returns the variant.
+    pub fn kind(&self) -> SelectionKind {
+        match self {
+            Selection::Phase(_) => SelectionKind::Phase,
+            Selection::Write(_) => SelectionKind::Write,
+            Selection::Key(_) => SelectionKind::Key,
+            Selection::Revision { .. } => SelectionKind::Revision,
+            Selection::Field(_) => SelectionKind::Field,
+            Selection::Bytes { .. } => SelectionKind::Bytes,
+            Selection::Member(_) => SelectionKind::Member,
+            Selection::Page(_) => SelectionKind::Page,
+            Selection::Metric(_) => SelectionKind::Metric,
+        }
+    }
+}
+
+impl SelectionKind {
+    /// Every kind, from the broadest to the most specific.
+    pub const ALL: [SelectionKind; 9] = {
+        use SelectionKind::*;
+        [Key, Metric, Member, Phase, Write, Revision, Page, Field, Bytes]
+    };
+
+    /// Returns the name in lesson files and locale keys.
+    pub fn name(self) -> &'static str {
+        match self {
+            SelectionKind::Phase => "phase",
+            SelectionKind::Write => "write",
+            SelectionKind::Key => "key",
+            SelectionKind::Revision => "revision",
+            SelectionKind::Field => "field",
+            SelectionKind::Bytes => "bytes",
+            SelectionKind::Member => "member",
+            SelectionKind::Page => "page",
+            SelectionKind::Metric => "metric",
+        }
+    }
+}
+
+/// A selection, with what is needed to name it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Selected {
+    pub selection: Selection,
+    /// For a [`Selection::Write`] that the journal has: the write and its key.
+    pub write: Option<(Write, String)>,
+}
+
+/// What a step is about. The page opens the view, makes the selections, and outlines `mark` or else the last of them.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Evidence {
+    /// Only its view, tab, cache and server are set.
+    pub view: ViewSelection,
+    /// In the order of [`SelectionKind::ALL`].
+    pub selections: Vec<Selection>,
+    pub mark: Option<Mark>,
+}
+
+/// Evidence that cannot be selected.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Mark {
+    /// The last line of a terminal that contains this text.
+    Output { terminal: TermId, text: String },
+    /// A part of a view.
+    Part(Part),
+}
+
+macro_rules! parts {
+    ($($(#[$doc:meta])* $variant:ident $name:literal $view:literal,)*) => {
+        /// A part of a view.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+        pub enum Part {
+            $($(#[$doc])* $variant,)*
+        }
+
+        impl Part {
+            /// Every part.
+            pub const ALL: &[Part] = &[$(Part::$variant),*];
+
+            /// Returns the name in lesson files.
+            pub fn name(self) -> &'static str {
+                match self {
+                    $(Part::$variant => $name,)*
+                }
+            }
+
+            /// Returns the view that has it, as in [`ViewSelection::view`].
+            pub fn view(self) -> &'static str {
+                match self {
+                    $(Part::$variant => $view,)*
+                }
+            }
+        }
+    };
+}
+
+parts! {
+    /// The line above the diagram.
+    Outcome "outcome" "overview",
+    /// The numbers of writes.
+    Totals "totals" "changes",
+    /// The causes, the request and the effects of the selected write.
+    Causes "causes" "changes",
+    /// The revisions of the selected key.
+    History "history" "keys",
+    /// The difference between two of them.
+    Diff "diff" "keys",
+    /// The prefix and the IV of an encrypted value.
+    Prefix "prefix" "bytes",
+    /// The members' logs.
+    Logs "logs" "raft",
+    /// The state of the user's latest write.
+    Commit "commit" "raft",
+    /// The verdicts of the checkers.
+    Verdicts "verdicts" "raft",
+    /// The operation that a checker has marked.
+    Violation "violation" "raft",
+    /// The ring buffer and the store.
+    Ring "ring" "cache",
+    /// The revisions from which a watch can start.
+    Window "window" "cache",
+    /// The first watchers.
+    Watchers "watchers" "cache",
+    /// How the latest read was served.
+    Read "read" "cache",
+    /// Two stored values side by side.
+    Values "values" "encryption",
+    /// The numbers of values with each prefix.
+    Counts "counts" "encryption",
+    /// The steps of a key rotation.
+    Rotation "rotation" "encryption",
+    /// The KMS plugin and its keys.
+    Kms "kms" "encryption",
+    /// The size in use, the file size and the quota.
+    Sizes "sizes" "storage",
+    /// The first rows of the list of what takes space.
+    Listing "listing" "storage",
+    /// What compaction and defragmentation would free.
+    Previews "previews" "storage",
+    /// The summary of a sizing run.
+    Answer "answer" "sizing",
+}

@@ -1,0 +1,163 @@
+format: 1
+id: tour
+title: {en: The 3-minute tour, ko: 3분 둘러보기, ja: 3分のツアー}
+track: tour
+minutes: 3
+question:
+  en: Where does an object go after kubectl apply?
+  ko: kubectl apply 명령으로 만든 오브젝트는 어디에 저장될까요?
+  ja: kubectl applyで作ったオブジェクトは、どこに保存されるでしょうか。
+world: {members: 1, nodes: 1, apiserver_flags: --etcd-compaction-interval=0}
+files:
+  ~/hello.yaml: |
+    apiVersion: v1
+    kind: ConfigMap
+    metadata:
+      name: hello
+    data:
+      color: red
+  ~/web.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: web
+    spec:
+      replicas: 1
+      selector:
+        matchLabels: {app: web}
+      template:
+        metadata:
+          labels: {app: web}
+        spec:
+          containers:
+          - name: web
+            image: nginx:1.29
+steps:
+- title: {en: Where does an object go?, ko: 오브젝트는 어디로 갈까요?, ja: オブジェクトの行き先}
+  text:
+    en: >-
+      Kubernetes keeps every object in etcd, a database that stores values under names. Such a name is called a *key*.
+
+
+      `hello.yaml` describes a ConfigMap: an object that holds settings, here one color.
+    ko: >-
+      쿠버네티스는 모든 오브젝트를 etcd에 보관합니다. etcd는 값에 이름을 붙여 저장하는 데이터베이스이고, 그 이름을 *키*(key)라고 합니다.
+
+
+      `hello.yaml` 파일에는 설정을 담는 오브젝트인 컨피그맵이 들어 있습니다. 설정은 색 하나입니다.
+    ja: >-
+      Kubernetesは、すべてのオブジェクトをetcdに保管します。etcdは値に名前を付けて保存するデータベースで、この名前を*キー*(key)と呼びます。
+
+
+      `hello.yaml`には、設定を保持するオブジェクトであるConfigMapが書かれています。設定は色が1つだけです。
+  stage: {view: keys, open: ~/hello.yaml}
+  actions:
+  - run: kubectl apply -f hello.yaml
+    cel: key("/registry/configmaps/default/hello") != null
+  - find: {key: /registry/configmaps/default/hello}
+    text:
+      en: Select its key, in the folders of the list. The ConfigMap is named `hello`, in a group called `default`.
+      ko: 목록의 폴더를 열어 이 컨피그맵의 키를 선택하세요. 이름은 `hello`이고 `default` 그룹에 속합니다.
+      ja: 一覧のフォルダーを開き、そのキーを選択してください。ConfigMapの名前は`hello`で、`default`というグループに属します。
+    hints:
+    - en: Open `configmaps/`, and then `default/`.
+      ko: "`configmaps/` 그룹을 열고 `default/` 그룹을 여세요."
+      ja: "`configmaps/`を開き、次に`default/`を開いてください。"
+  after:
+    en: The key is `/registry/configmaps/default/hello`. It has the object's kind, its group, called a namespace, and its name.
+    ko: 키는 `/registry/configmaps/default/hello`입니다. 오브젝트의 종류, 그룹(네임스페이스), 이름이 차례로 들어 있습니다.
+    ja: キーは`/registry/configmaps/default/hello`です。オブジェクトの種類、グループ(名前空間)、名前が順に並んでいます。
+- title: {en: What is stored under the key?, ko: 키에는 무엇이 저장될까요?, ja: キーに保存されるもの}
+  text:
+    en: >-
+      Not your YAML, but {key("/registry/configmaps/default/hello").size} bytes in a compact format.
+      Each byte is shown twice: as a two-digit number, and as a letter if it is one.
+    ko: >-
+      YAML이 아니라 간결한 형식의 {key("/registry/configmaps/default/hello").size}바이트가 저장됩니다.
+      각 바이트는 두 자리 숫자로 표시되고, 글자에 해당하면 옆에 글자로도 표시됩니다.
+    ja: >-
+      保存されるのはYAMLではなく、コンパクトな形式の{key("/registry/configmaps/default/hello").size}バイトです。各バイトは2桁の数で表示され、文字に当たるものは横に文字でも表示されます。
+  stage: {view: bytes, key: /registry/configmaps/default/hello}
+  actions:
+  - find: {field: data.color}
+    text:
+      en: Your setting `color` is in the last few bytes. Scroll down to it, and select it.
+      ko: "`color` 설정은 마지막 몇 바이트에 있습니다. 아래로 스크롤해서 선택하세요."
+      ja: 設定`color`は末尾の数バイトにあります。下にスクロールして選択してください。
+    hints:
+    - en: Your own values are underlined in color.
+      ko: 직접 쓴 값에는 색깔 밑줄이 그어져 있습니다.
+      ja: 自分で書いた値には、色付きの下線があります。
+  after:
+    en: These bytes say `color` and `red`. Most of the others are bookkeeping that Kubernetes added.
+    ko: 이 바이트가 `color`, `red`입니다. 나머지는 대부분 쿠버네티스가 추가한 관리 정보입니다.
+    ja: このバイト列が`color`と`red`です。残りの大半は、Kubernetesが追加した管理情報です。
+- title: {en: What happens to the old value?, ko: 이전 값은 어떻게 될까요?, ja: 古い値の行方}
+  text:
+    en: etcd numbers all its writes with one counter. The number of a write is its *revision*.
+    ko: etcd는 모든 쓰기에 카운터 하나로 번호를 매깁니다. 이 번호가 그 쓰기의 *리비전*(revision)입니다.
+    ja: etcdは、すべての書き込みに1つのカウンターで番号を付けます。この番号が、その書き込みの*リビジョン*(revision)です。
+  stage: {view: keys, key: /registry/configmaps/default/hello}
+  predict:
+    question:
+      en: You change `red` to `blue`. Does etcd still have `red`?
+      ko: "`red` 값을 `blue` 값으로 바꿉니다. etcd에 `red` 값이 남아 있을까요?"
+      ja: "`red`を`blue`に変更します。etcdに`red`は残るでしょうか。"
+    options:
+    - {en: "No, it is overwritten", ko: 덮어써서 사라짐, ja: 上書きされて消える}
+    - {en: "Yes, at the earlier revision", ko: 이전 리비전에 남음, ja: 前のリビジョンに残る}
+    right: 2
+    why:
+      en: A write adds a revision of the key. The older ones stay until they are cleaned up.
+      ko: 쓰기는 키에 리비전을 추가합니다. 이전 리비전은 정리될 때까지 남습니다.
+      ja: 書き込みは、キーにリビジョンを追加します。古いリビジョンは、整理されるまで残ります。
+  actions:
+  - run: sed -i s/red/blue/ hello.yaml && kubectl apply -f hello.yaml
+    text:
+      en: Change the file, and apply it again
+      ko: 파일을 고치고 다시 적용하세요
+      ja: ファイルを書き換えて、もう一度適用してください
+    cel: object("configmaps", "default", "hello").data.color != "red"
+  - find: {key: /registry/configmaps/default/hello, revision: '{key("/registry/configmaps/default/hello").create_revision}'}
+    text:
+      en: The table of revisions now has two rows. Select the older one.
+      ko: 리비전 표에 행이 두 개가 되었습니다. 더 오래된 쪽을 선택하세요.
+      ja: リビジョンの表が2行になりました。古いほうを選択してください。
+    hints:
+    - en: It is the row that says “created”.
+      ko: ‘생성’이라고 표시된 행입니다.
+      ja: 「作成」と表示された行です。
+  evidence:
+    key: /registry/configmaps/default/hello
+    revision: '{key("/registry/configmaps/default/hello").mod_revision}'
+    part: diff
+  after:
+    en: Revision {selected.revision} still has `red`. The outline shows how revision {key("/registry/configmaps/default/hello").mod_revision} differs from it.
+    ko: 리비전 {selected.revision}에는 `red` 값이 그대로 있습니다. 테두리 안에 리비전 {key("/registry/configmaps/default/hello").mod_revision}에서 달라진 점이 보입니다.
+    ja: リビジョン{selected.revision}には`red`が残っています。枠の中が、リビジョン{key("/registry/configmaps/default/hello").mod_revision}との差分です。
+- title: {en: Who reacts to a write?, ko: 쓰기에 누가 반응할까요?, ja: 書き込みに反応するもの}
+  text:
+    en: >-
+      Programs called controllers watch the stored objects, and react with writes of their own.
+      `web.yaml` is a Deployment, which asks for one Pod, a running copy of an application.
+    ko: >-
+      컨트롤러라는 프로그램은 저장된 오브젝트를 지켜보다가, 변화에 반응해 직접 쓰기를 합니다.
+      `web.yaml` 파일은 실행 중인 애플리케이션 하나, 곧 파드 1개를 요청하는 디플로이먼트입니다.
+    ja: コントローラーというプログラムが保存されたオブジェクトを監視し、変化に応じて自らも書き込みます。`web.yaml`は、Pod(実行中のアプリケーション)を1個求めるDeploymentです。
+  stage: {view: changes}
+  actions:
+  - run: kubectl apply -f web.yaml
+    cel: size(keys("/registry/pods/default/web-")) > 0
+  - find: {write: {key: /registry/pods/default/web-*, verb: created}}
+    text:
+      en: Each mark is one write. Select the one that created the Pod.
+      ko: 표시 하나가 쓰기 하나입니다. 파드를 생성한 쓰기를 선택하세요.
+      ja: 印の1つ1つが書き込みです。Podを作成した書き込みを選択してください。
+    hints:
+    - en: It is the first write of the Pod.
+      ko: 파드의 첫 번째 쓰기입니다.
+      ja: Podの最初の書き込みです。
+  after:
+    en: You wrote one key, and controllers wrote all the rest. That is how Kubernetes works, and etcd has every step of it.
+    ko: 직접 쓴 키는 하나뿐이고 나머지는 모두 컨트롤러가 썼습니다. 쿠버네티스는 이렇게 동작하며, 그 과정은 모두 etcd에 기록됩니다.
+    ja: 自分で書いたキーは1つだけで、残りはすべてコントローラーが書きました。Kubernetesはこのように動き、その過程はすべてetcdに記録されます。

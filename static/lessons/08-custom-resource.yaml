@@ -1,0 +1,158 @@
+format: 1
+id: custom-resource
+title: {en: How custom resources are stored, ko: 사용자 정의 리소스의 저장 방식, ja: カスタムリソースの保存方法}
+track: versions
+minutes: 6
+question:
+  en: Is an object of your own kind stored like a built-in one?
+  ko: 직접 정의한 종류의 오브젝트도 내장 오브젝트와 똑같이 저장될까요?
+  ja: 自分で定義した種類のオブジェクトも、組み込みのものと同じように保存されるでしょうか。
+world: {members: 1, nodes: 0, apiserver_flags: --etcd-compaction-interval=0}
+files:
+  ~/crd.yaml: |
+    apiVersion: apiextensions.k8s.io/v1
+    kind: CustomResourceDefinition
+    metadata:
+      name: crontabs.example.com
+    spec:
+      group: example.com
+      scope: Namespaced
+      names: {kind: CronTab, plural: crontabs, singular: crontab}
+      versions:
+      - name: v1
+        served: true
+        storage: true
+        schema:
+          openAPIV3Schema:
+            type: object
+            properties:
+              spec:
+                type: object
+                properties:
+                  image: {type: string}
+                  replicas: {type: integer}
+  ~/my-cron.yaml: |
+    apiVersion: example.com/v1
+    kind: CronTab
+    metadata:
+      name: my-cron
+    spec:
+      image: busybox
+      replicas: 1
+steps:
+- title: {en: Where is a new kind defined?, ko: 새 종류는 어디에 정의될까요?, ja: 新しい種類を定義する場所}
+  text:
+    en: "`my-cron.yaml` is a CronTab, a kind that kube-apiserver does not know. The *CustomResourceDefinition* in `crd.yaml` describes that kind."
+    ko: "`my-cron.yaml` 파일은 kube-apiserver가 모르는 종류인 CronTab입니다. `crd.yaml` 파일은 그 종류를 기술한 *CustomResourceDefinition*입니다."
+    ja: "`my-cron.yaml`は、kube-apiserverが知らないCronTabという種類です。`crd.yaml`は、その種類を記述した*CustomResourceDefinition*です。"
+  stage: {view: keys, open: ~/crd.yaml}
+  actions:
+  - run: kubectl apply -f my-cron.yaml
+    fails: true
+    text: {en: Try the object first, ko: 먼저 오브젝트 생성을 시도하세요, ja: まずオブジェクトの作成を試してください}
+  - run: kubectl apply -f crd.yaml
+    cel: key("/registry/apiextensions.k8s.io/customresourcedefinitions/crontabs.example.com") != null
+  - find: {key: /registry/apiextensions.k8s.io/customresourcedefinitions/crontabs.example.com}
+    text:
+      en: Select the key that holds the definition
+      ko: 정의가 저장된 키를 선택하세요
+      ja: 定義が保存されたキーを選択してください
+    hints:
+    - en: Search the keys for `crontabs`.
+      ko: 키 검색란에 `crontabs` 문자열을 입력하세요.
+      ja: キーを`crontabs`で検索してください。
+  after:
+    en: The definition is itself an object in etcd. kube-apiserver watches these keys, and serves the new kind without a restart.
+    ko: 정의도 etcd에 저장되는 오브젝트입니다. kube-apiserver는 이 키들을 워치하다가 재시작 없이 새 종류를 제공합니다.
+    ja: 定義自体も、etcdにあるオブジェクトです。kube-apiserverはこれらのキーをWatchし、再起動せずに新しい種類を提供します。
+- title: {en: Which key does it get?, ko: 어떤 키에 저장될까요?, ja: どのキーになるか}
+  text:
+    en: "An object of such a kind is a *custom resource*. This one has `apiVersion: example.com/v1`: an API group, and a version."
+    ko: 이런 종류의 오브젝트를 *사용자 정의 리소스*라고 합니다. `apiVersion` 값은 API 그룹과 버전을 합친 `example.com/v1`입니다.
+    ja: このような種類のオブジェクトが*カスタムリソース*です。`apiVersion`は、APIグループとバージョンからなる`example.com/v1`です。
+  stage: {view: keys, open: ~/my-cron.yaml}
+  predict:
+    question:
+      en: Which of them is in its key?
+      ko: 둘 중 무엇이 키에 들어갈까요?
+      ja: キーに入るのはどちらでしょうか。
+    options:
+    - {en: "Neither, as for a Deployment", ko: 디플로이먼트처럼 둘 다 없음, ja: Deploymentと同じく、どちらも入らない}
+    - {en: The group, ko: 그룹, ja: グループ}
+    - {en: Both, ko: 둘 다, ja: 両方}
+    right: 2
+    why:
+      en: Two groups may both define `crontabs`, so the key needs the group. An object keeps one key, in whichever version you request it.
+      ko: 여러 그룹이 같은 `crontabs` 이름을 쓸 수 있어 키에 그룹이 필요합니다. 어느 버전으로 요청하든 오브젝트의 키는 하나입니다.
+      ja: 複数のグループが`crontabs`を定義できるため、キーにはグループが必要です。どのバージョンでリクエストしても、キーは1つです。
+  actions:
+  - run: kubectl apply -f my-cron.yaml
+    cel: key("/registry/example.com/crontabs/default/my-cron") != null
+  - find: {key: /registry/example.com/crontabs/default/my-cron}
+    text: {en: Select its key, ko: 그 키를 선택하세요, ja: そのキーを選択してください}
+    hints:
+    - en: Search the keys for `my-cron`.
+      ko: 키 검색란에 `my-cron` 문자열을 입력하세요.
+      ja: キーを`my-cron`で検索してください。
+- title: {en: What is in the value?, ko: 값에는 무엇이 들어 있을까요?, ja: 値の中身}
+  text:
+    en: A ConfigMap is stored as protobuf, with numbers in place of field names. Those numbers are compiled into kube-apiserver, and CronTab has none.
+    ko: 컨피그맵은 필드 이름 대신 번호를 쓰는 protobuf로 저장됩니다. 이 번호는 kube-apiserver에 컴파일되어 있는데, CronTab에는 그런 번호가 없습니다.
+    ja: ConfigMapは、フィールド名の代わりに番号を使うprotobufで保存されます。この番号はkube-apiserverに組み込まれており、CronTabにはありません。
+  stage: {view: bytes, key: /registry/example.com/crontabs/default/my-cron}
+  actions:
+  - find: {field: apiVersion}
+    text:
+      en: The key has no version. Select the bytes that record it.
+      ko: 키에는 버전이 없습니다. 버전이 기록된 바이트를 선택하세요.
+      ja: キーにバージョンはありません。それを記録しているバイト列を選択してください。
+    hints:
+    - en: Read the letters beside the bytes, and look for the first `v1`.
+      ko: 바이트 옆의 글자에서 첫 번째 `v1` 부분을 찾으세요.
+      ja: バイトの横の文字から、最初の`v1`を探してください。
+  after:
+    en: By default, a custom resource is stored as plain JSON, with every field name spelled out. Its version is part of the value.
+    ko: 사용자 정의 리소스는 기본적으로 필드 이름을 모두 적은 일반 JSON으로 저장됩니다. 버전은 값에 들어 있습니다.
+    ja: カスタムリソースは、デフォルトではフィールド名をすべて書いた通常のJSONで保存されます。バージョンは値の一部です。
+- title: {en: Does anything run?, ko: 무언가 실행될까요?, ja: 何かが動くのか}
+  text:
+    en: Like a Deployment, a CronTab has an `image` and `replicas`.
+    ko: CronTab에도 디플로이먼트처럼 `image`, `replicas` 필드가 있습니다.
+    ja: CronTabにも、Deploymentと同じく`image`と`replicas`があります。
+  stage: {view: bytes, open: ~/my-cron.yaml}
+  predict:
+    question:
+      en: You set `replicas` to 3 in `my-cron`. How many Pods are there then?
+      ko: "`my-cron`의 `replicas` 값을 3으로 바꾸면 파드는 몇 개가 될까요?"
+      ja: "`my-cron`の`replicas`を3にすると、Podは何個になるでしょうか。"
+    options:
+    - {en: None, ko: 0개, ja: 0個}
+    - {en: One, ko: 1개, ja: 1個}
+    - {en: Three, ko: 3개, ja: 3個}
+    right: 1
+    why:
+      en: A definition adds only an API and storage. The fields mean nothing until you run a controller that watches CronTabs and acts on them.
+      ko: 정의가 추가하는 것은 API와 저장 공간뿐입니다. CronTab을 워치하고 처리하는 컨트롤러를 실행해야 필드에 의미가 생깁니다.
+      ja: 定義が追加するのは、APIと保存場所だけです。CronTabをWatchして処理するコントローラーを動かすまで、フィールドに意味はありません。
+  actions:
+  - goal: object("crontabs.example.com", "default", "my-cron").spec.replicas == 3
+    stage: {view: changes}
+    text: {en: Store `my-cron` with three replicas, ko: "`my-cron`의 레플리카를 3개로 바꿔 저장하세요", ja: "`my-cron`のレプリカを3個にして保存してください"}
+    unmet:
+      en: The stored `spec.replicas` is not 3 yet.
+      ko: 저장된 `spec.replicas` 값이 아직 3이 아닙니다.
+      ja: 保存された`spec.replicas`は、まだ3ではありません。
+    hints:
+    - en: Change `my-cron.yaml` in the editor, and apply it. `kubectl scale` does not work for this kind.
+      ko: 편집기에서 `my-cron.yaml` 파일을 고쳐 적용하세요. 이 종류에는 `kubectl scale` 명령을 쓸 수 없습니다.
+      ja: エディターで`my-cron.yaml`を書き換えて適用してください。この種類には`kubectl scale`は使えません。
+    - en: "Change the last line to `replicas: 3`."
+      ko: "마지막 줄을 이렇게 바꾸세요: `replicas: 3`"
+      ja: "最後の行を`replicas: 3`にしてください。"
+    solution: ["sed -i 's/: 1/: 3/' my-cron.yaml && kubectl apply -f my-cron.yaml"]
+  evidence: {view: changes, part: totals}
+refused:
+# The definition has no scale subresource.
+- step: 4
+  goal: 1
+  moves: [kubectl scale crontab my-cron --replicas=3]

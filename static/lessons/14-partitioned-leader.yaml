@@ -1,0 +1,138 @@
+format: 1
+id: partitioned-leader
+title: {en: A partitioned leader, ko: 네트워크에서 고립된 리더, ja: 分断されたリーダー}
+track: replication
+minutes: 6
+question:
+  en: A network partition cuts off the leader, and clients write on both sides. Does etcd end up with two versions of the data?
+  ko: 네트워크 파티션으로 리더가 고립된 동안 클라이언트가 양쪽에 모두 쓰면 etcd의 데이터가 둘로 갈라질까요?
+  ja: ネットワーク分断でリーダーが孤立し、クライアントが両側に書き込みます。etcdのデータは2通りに分かれるでしょうか。
+# With the default of one second, the leader would step down in the second that follows its isolation.
+world: {kube: false, members: 3, etcd_flags: --election-timeout=20000 --heartbeat-interval=1000}
+setup:
+- etcdctl put /owner alice
+steps:
+- title: {en: Can a leader write alone?, ko: 리더 혼자서 쓸 수 있을까요?, ja: 孤立したリーダーへの書き込み}
+  text:
+    en: A network partition cuts the links between members. Clients can still reach the leader, m1.
+    ko: 네트워크 파티션으로 멤버 사이의 링크가 끊깁니다. 클라이언트는 리더인 m1에 계속 접속할 수 있습니다.
+    ja: ネットワーク分断で、メンバー間のリンクが切れます。クライアントは、リーダーのm1に引き続き接続できます。
+  stage: {view: raft}
+  freeze: true
+  predict:
+    question:
+      en: m1 has not noticed yet. What does it do with a write?
+      ko: 아직 파티션을 모르는 m1 멤버는 쓰기를 어떻게 처리할까요?
+      ja: まだ分断に気付いていないm1は、書き込みをどうするでしょうか。
+    options:
+    - {en: "Responds `OK`, and replicates it later", ko: "`OK` 응답 후 나중에 복제함", ja: "`OK`を返し、あとで複製する"}
+    - {en: "Logs it, but cannot commit it", ko: 로그에 추가하지만 커밋하지 못함, ja: ログに追加するが、コミットできない}
+    - {en: Rejects it at once, ko: 즉시 거부함, ja: すぐに拒否する}
+    right: 2
+    why:
+      en: A leader appends the entry first, and then waits for a quorum. `bob` reached no follower, so etcdctl timed out.
+      ko: 리더는 항목을 먼저 추가한 뒤 쿼럼을 기다립니다. `bob` 항목이 어느 팔로워에도 닿지 않아 etcdctl은 타임아웃되었습니다.
+      ja: リーダーは先にエントリを追加し、それからクォーラムを待ちます。`bob`はどのフォロワーにも届かず、etcdctlはタイムアウトしました。
+  actions:
+  - control: {fault: isolate, member: m1}
+    text: {en: Isolate m1, ko: m1 멤버를 격리하세요, ja: m1を隔離してください}
+  - run: etcdctl put /owner bob
+    fails: true
+    cel: >-
+      members[0].role == "leader" && key("/owner").text == "alice"
+      && new_commands.exists(c, c.line.matches("put.*bob") && c.output.contains("deadline exceeded"))
+    unmet:
+      en: The write must reach m1 only after it is isolated, and while it is the leader. Otherwise, choose Restart step.
+      ko: 쓰기는 m1 멤버가 격리된 뒤, 아직 리더일 때 처음 도착해야 합니다. 그렇지 않다면 ‘스텝 다시 시작’ 버튼을 누르세요.
+      ja: 書き込みは、m1が隔離された後、まだリーダーのうちに初めて届く必要があります。そうでなければ「やり直す」を押してください。
+  evidence: {part: logs}
+- title: {en: What does the other side do?, ko: 반대쪽에서는 어떻게 될까요?, ja: 反対側で起きること}
+  text:
+    en: A follower that stops hearing from the leader starts an election. By default it waits 1 to 2 seconds; here, 20 times as long.
+    ko: 리더의 메시지가 끊긴 팔로워는 리더 선출을 시작합니다. 기본 설정에서는 1~2초를 기다리지만 여기서는 20배로 늘렸습니다.
+    ja: リーダーからの連絡が途絶えたフォロワーは、リーダー選出を始めます。待ち時間はデフォルトで1〜2秒ですが、ここでは20倍にしてあります。
+  stage: {view: raft}
+  freeze: true
+  actions:
+  - wait: members.exists(l, l.role == "leader" && l.term > members[0].term)
+    text: {en: Wait for the election, ko: 리더가 선출될 때까지 기다리세요, ja: リーダーが選出されるまで待ってください}
+    unmet: {en: Keep m1 isolated., ko: m1 멤버는 격리된 채로 두세요., ja: m1は隔離したままにしてください。}
+  - find: {member: '{members.filter(m, m.role == "leader" && m.term > members[0].term)[0].name}'}
+    text:
+      en: Select the leader that can commit a write
+      ko: 쓰기를 커밋할 수 있는 리더를 선택하세요
+      ja: 書き込みをコミットできるリーダーを選択してください
+    hints:
+    - en: It needs a follower to make a quorum. Its term is the higher one.
+      ko: 쿼럼이 되려면 팔로워가 필요합니다. 임기가 더 높은 쪽입니다.
+      ja: クォーラムにはフォロワーが必要です。任期が新しいほうです。
+  - goal: key("/owner").text == "carol"
+    text:
+      en: With `--endpoints=127.0.0.1:32379`, set `/owner` to `carol` on the majority side
+      ko: "`--endpoints=127.0.0.1:32379` 플래그로 과반수 쪽에 접속해 `/owner` 키에 `carol` 값을 쓰세요"
+      ja: "`--endpoints=127.0.0.1:32379`で多数派の側に接続し、`/owner`に`carol`を書き込んでください"
+    hints:
+    - en: Without that flag, etcdctl connects to m1.
+      ko: 이 플래그가 없으면 etcdctl은 m1에 접속합니다.
+      ja: このフラグがないと、etcdctlはm1に接続します。
+    - en: "`etcdctl --endpoints=127.0.0.1:32379 put /owner carol`"
+      ko: "`etcdctl --endpoints=127.0.0.1:32379 put /owner carol`"
+      ja: "`etcdctl --endpoints=127.0.0.1:32379 put /owner carol`"
+    solution: [etcdctl --endpoints=127.0.0.1:32379 put /owner carol]
+  evidence: {part: logs}
+  after:
+    en: Two members can call themselves leader until the old one notices and steps down. Only one side has a quorum, so only one side commits.
+    ko: 이전 리더가 상황을 알고 물러날 때까지는 리더가 둘일 수 있습니다. 그래도 쿼럼은 한쪽에만 있으므로 커밋도 한쪽에서만 됩니다.
+    ja: 古いリーダーが気付いて退くまでは、2台がリーダーを名乗ることがあります。それでもクォーラムは片側にしかなく、コミットできるのも片側だけです。
+- title: {en: Which log wins?, ko: 어느 로그가 남을까요?, ja: どちらのログが残るか}
+  text:
+    en: The two sides now have different entries at the same position, or index, of the log.
+    ko: 이제 양쪽 로그의 같은 위치(인덱스)에 서로 다른 항목이 있습니다.
+    ja: 両側のログには、同じ位置(番号)に異なるエントリがあります。
+  stage: {view: raft}
+  freeze: true
+  actions:
+  - find: {member: m1}
+    text:
+      en: Committed entries are final. Select the member that must give up an entry.
+      ko: 커밋된 항목은 바뀌지 않습니다. 항목을 포기해야 하는 멤버를 선택하세요.
+      ja: コミット済みのエントリは変わりません。エントリを捨てることになるメンバーを選択してください。
+    hints:
+    - en: An entry with a dashed border is not committed.
+      ko: 테두리가 점선인 항목은 커밋되지 않은 항목입니다.
+      ja: 枠が破線のエントリは、コミットされていません。
+  - control: {fault: reconnect, member: m1}
+    text:
+      en: End the partition, and watch the logs
+      ko: 파티션을 끝내고 로그를 지켜보세요
+      ja: 分断を解消し、ログを見てください
+    cel: members.all(m, m.role in ["leader", "follower"] && m.term == members[0].term && m.applied == members[0].applied)
+  evidence: {part: logs}
+  after:
+    en: Raft never merges logs. m1 follows the leader of the higher term, whose entry overwrote `bob`.
+    ko: Raft는 로그를 병합하지 않습니다. m1 멤버는 임기가 더 높은 리더를 따르고, `bob` 항목을 그 리더의 항목으로 덮어썼습니다.
+    ja: Raftはログをマージしません。m1は任期が新しいリーダーに従い、`bob`をそのリーダーのエントリで上書きしました。
+- title: {en: Was a write lost?, ko: 쓰기가 유실된 걸까요?, ja: 書き込みは失われたのか}
+  text:
+    en: You sent `bob` and then `carol`. The key's history shows every value that a client could have read.
+    ko: "`bob`, `carol` 순서로 값을 보냈습니다. 키의 이력에는 클라이언트가 읽을 수 있었던 값이 모두 있습니다."
+    ja: "`bob`、`carol`の順に値を送りました。キーの履歴には、クライアントが読めた値がすべて残っています。"
+  stage: {view: keys, key: /owner}
+  actions:
+  - find: {key: /owner, revision: '{key("/owner").create_revision}'}
+    text:
+      en: Select the revision that `carol` replaced
+      ko: "`carol` 값이 대체한 리비전을 선택하세요"
+      ja: "`carol`に置き換えられたリビジョンを選択してください"
+    hints:
+    - en: It is the row before the latest.
+      ko: 최신 리비전 바로 앞의 행입니다.
+      ja: 最新の1つ前の行です。
+  evidence: {key: /owner, revision: '{key("/owner").mod_revision}', part: diff}
+  after:
+    en: "`carol` directly follows `alice`. Only committed entries get a revision, so nobody could read `bob`. It never got an `OK`, so no acknowledged write was lost."
+    ko: "`alice` 바로 다음이 `carol`입니다. 리비전은 커밋된 항목에만 붙으므로 `bob` 값은 아무도 읽을 수 없었습니다. `OK` 응답도 받지 못했으므로, 성공 응답을 받은 쓰기는 모두 남았습니다."
+    ja: "`alice`の次は`carol`です。リビジョンが付くのはコミット済みのエントリだけで、`bob`は誰にも読めませんでした。`OK`も返っていないため、成功応答済みの書き込みはすべて残っています。"
+refused:
+# The default endpoint is the isolated m1.
+- {step: 2, goal: 3, moves: [etcdctl put /owner carol]}

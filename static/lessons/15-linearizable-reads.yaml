@@ -1,0 +1,124 @@
+format: 1
+id: linearizable-reads
+title: {en: Linearizable and serializable reads, ko: 선형화 가능 읽기와 직렬화 가능 읽기, ja: 線形化可能な読み込みと直列化可能な読み込み}
+track: replication
+minutes: 6
+question:
+  en: Every etcd member has a copy of the data. Does a read from a follower risk an old value?
+  ko: etcd 멤버는 모두 데이터의 사본을 가지고 있습니다. 팔로워에서 읽으면 오래된 값이 나올 수 있을까요?
+  ja: etcdのメンバーは、どれもデータのコピーを持っています。フォロワーから読み込むと、古い値が返ることがあるでしょうか。
+world: {kube: false, members: 3}
+setup:
+- etcdctl put /color blue
+steps:
+- title: {en: How does a follower serve a read?, ko: 팔로워는 읽기를 어떻게 처리할까요?, ja: フォロワーからの読み込み}
+  text:
+    en: Every member has a copy of `/color`. The follower m3 listens on port 32379.
+    ko: 모든 멤버에 `/color` 키의 사본이 있습니다. 팔로워인 m3의 포트는 32379번입니다.
+    ja: どのメンバーにも`/color`のコピーがあります。フォロワーのm3は、ポート32379で待ち受けています。
+  stage: {view: raft}
+  predict:
+    question: {en: What does m3 do with a read?, ko: m3 멤버는 읽기 요청을 받으면 어떻게 할까요?, ja: m3は読み込みをどう処理するでしょうか。}
+    options:
+    - {en: "Checks with the leader, then reads its copy", ko: 리더에 확인한 뒤 자기 사본을 읽음, ja: リーダーに確認してから自分のコピーを読み込む}
+    - {en: Reads its copy at once, ko: 자기 사본을 바로 읽음, ja: すぐに自分のコピーを読み込む}
+    - {en: Gets the value from the leader, ko: 리더로부터 값을 받아 옴, ja: リーダーから値を受け取る}
+    right: 1
+    why:
+      en: m3 asks the leader how far the log is committed, and reads once its own copy is that far. This check is *ReadIndex*.
+      ko: m3 멤버는 로그가 어디까지 커밋되었는지 리더에 확인하고, 거기까지 반영한 뒤 자기 사본을 읽습니다. 이 확인이 *ReadIndex*입니다.
+      ja: m3はログがどこまでコミット済みかをリーダーに確認し、そこまで反映してから自分のコピーを読み込みます。この確認が*ReadIndex*です。
+  actions:
+  - run: etcdctl --endpoints=127.0.0.1:32379 get /color
+  - find: {phase: read-index}
+    stage: {view: overview, phase: request}
+    text:
+      en: Select the phase that makes sure the value is current
+      ko: 값이 최신임을 보장하는 단계를 선택하세요
+      ja: 値が最新であることを保証するフェーズを選択してください
+    hints:
+    - {en: It comes before the key is looked up., ko: 키를 조회하기 전의 단계입니다., ja: キーを検索する前のフェーズです。}
+- title: {en: Can a follower fall behind?, ko: 팔로워가 뒤처질 수 있을까요?, ja: フォロワーを遅れさせる}
+  text:
+    en: An isolated member loses its links to the other members. Clients can still reach it.
+    ko: 격리된 멤버는 다른 멤버와의 링크만 끊깁니다. 클라이언트는 계속 접속할 수 있습니다.
+    ja: 隔離されたメンバーは、ほかのメンバーとのリンクだけが切れます。クライアントからは引き続き接続できます。
+  stage: {view: raft}
+  actions:
+  - control: {fault: isolate, member: m3}
+    text: {en: Isolate m3, ko: m3 멤버를 격리하세요, ja: m3を隔離してください}
+  - run: etcdctl put /color green
+    cel: key("/color").text == "green" && members[2].revision < revision
+    unmet:
+      en: If m3 has already received `green`, choose Restart step.
+      ko: m3 멤버가 이미 `green` 값을 받았다면 ‘스텝 다시 시작’ 버튼을 누르세요.
+      ja: m3がすでに`green`を受け取った場合は、「やり直す」を押してください。
+  evidence: {part: logs}
+  after:
+    en: m1 and m2 committed `green`. The log of m3 ends at `blue`, and m3 cannot know that it missed a write.
+    ko: m1, m2 멤버가 `green` 값을 커밋했습니다. m3의 로그는 `blue` 값에서 끝나며, m3 멤버는 쓰기를 놓쳤는지 알 수 없습니다.
+    ja: m1とm2が`green`をコミットしました。m3のログは`blue`で終わっており、m3には書き込みを取りこぼしたかどうか分かりません。
+- title: {en: Does it return the old value?, ko: 오래된 값이 나올까요?, ja: 古い値は返るのか}
+  text:
+    en: m3 is running, and its copy is out of date. Repeat the first read.
+    ko: m3 멤버는 실행 중이지만 사본이 오래되었습니다. 처음과 같은 읽기를 다시 해 보세요.
+    ja: m3は稼働していますが、コピーは古いままです。最初と同じ読み込みを繰り返してください。
+  stage: {view: raft}
+  predict:
+    question: {en: What does a read from m3 return?, ko: m3에서 읽으면 무엇이 나올까요?, ja: m3から読み込むと、何が返るでしょうか。}
+    options:
+    - {en: "`blue`", ko: "`blue`", ja: "`blue`"}
+    - {en: "`green`, after a redirect to the leader", ko: "리더로 리디렉션된 뒤 `green`", ja: "リーダーにリダイレクトされて`green`"}
+    - {en: An error, ko: 오류, ja: エラー}
+    right: 3
+    why:
+      en: m3 cannot reach a leader, so ReadIndex never completes.
+      ko: m3 멤버는 리더에 닿지 못해 ReadIndex를 마칠 수 없습니다.
+      ja: m3はリーダーと通信できず、ReadIndexを完了できません。
+  actions:
+  - run: etcdctl --endpoints=127.0.0.1:32379 get /color
+    fails: true
+  evidence: {phase: read-index}
+  after:
+    en: etcd's default is a *linearizable read*. It reflects every write that was acknowledged before it began, or it fails.
+    ko: etcd의 기본값은 *선형화 가능 읽기*(linearizable read)입니다. 읽기 시작 전에 성공 응답을 받은 쓰기를 모두 보여 주며, 그럴 수 없으면 실패합니다.
+    ja: etcdのデフォルトは*線形化可能な読み込み*(linearizable read)です。開始時点で成功応答済みの書き込みをすべて含む結果を返し、それができなければ失敗します。
+- title: {en: What if you skip the check?, ko: 확인을 생략하면?, ja: 確認を省いたら}
+  text:
+    en: A *serializable read* skips ReadIndex. etcdctl sends one if you add `--consistency=s`.
+    ko: "*직렬화 가능 읽기*(serializable read)는 ReadIndex를 생략합니다. etcdctl에서는 `--consistency=s` 플래그를 붙입니다."
+    ja: "*直列化可能な読み込み*(serializable read)は、ReadIndexを省きます。etcdctlでは`--consistency=s`を付けます。"
+  stage: {view: raft}
+  actions:
+  - find: {member: m3}
+    text:
+      en: Select the member on which such a read would return an old value
+      ko: 이렇게 읽으면 오래된 값이 나올 멤버를 선택하세요
+      ja: この読み込みで古い値を返すメンバーを選択してください
+    hints:
+    - {en: Compare the last entries of the logs., ko: 각 로그의 마지막 항목을 비교하세요., ja: 各ログの最後のエントリを比べてください。}
+  - goal: new_commands.exists(c, c.line.matches("get|range") && !c.line.contains("--rev") && c.output.matches("blue|Ymx1ZQ=="))
+    text:
+      en: Send it a serializable read of `/color`
+      ko: 그 멤버에서 `/color` 키를 직렬화 가능 읽기로 조회하세요
+      ja: そのメンバーに、`/color`の直列化可能な読み込みを送ってください
+    unmet:
+      en: Keep it isolated. Its port is 32379.
+      ko: 격리된 채로 두세요. 포트는 32379번입니다.
+      ja: 隔離したままにしてください。ポートは32379です。
+    hints:
+    - en: Press ↑ in the terminal for the last command, and add the flag.
+      ko: 터미널에서 ↑ 키로 이전 명령을 불러와 플래그를 붙이세요.
+      ja: ターミナルで↑キーを押して前のコマンドを呼び出し、フラグを付けてください。
+    - en: "`etcdctl --endpoints=127.0.0.1:32379 get /color --consistency=s`"
+      ko: "`etcdctl --endpoints=127.0.0.1:32379 get /color --consistency=s`"
+      ja: "`etcdctl --endpoints=127.0.0.1:32379 get /color --consistency=s`"
+    solution: [etcdctl --endpoints=127.0.0.1:32379 get /color --consistency=s]
+  evidence: {output: blue}
+  after:
+    en: m3 returned `blue` with no warning, although `green` is committed. The kind of read decides whether a value can be old, not the member's role. kube-apiserver uses linearizable reads, so any member will do.
+    ko: "`green` 값이 커밋되었는데도 m3 멤버는 경고 없이 `blue` 값을 반환했습니다. 오래된 값이 나올지는 멤버의 역할이 아니라 읽기 방식에 달렸습니다. kube-apiserver는 선형화 가능 읽기를 쓰므로 어느 멤버에 연결해도 됩니다."
+    ja: "`green`がコミット済みなのに、m3は警告なしで`blue`を返しました。古い値が返るかどうかは、メンバーの役割ではなく読み込みの種類で決まります。kube-apiserverは線形化可能な読み込みを使うため、どのメンバーに接続しても構いません。"
+refused:
+# The default endpoint, m1, has the current value.
+- {step: 4, goal: 2, moves: [etcdctl get /color --consistency=s]}

@@ -1,0 +1,129 @@
+format: 1
+id: stale-read
+title: {en: Remove ReadIndex, ko: ReadIndex 없애 보기, ja: ReadIndexを外す}
+track: replication
+minutes: 7
+question:
+  en: By default, every read waits for a round trip to a quorum. What goes wrong if a member skips it?
+  ko: 기본적으로 모든 읽기는 쿼럼과 메시지를 한 번 주고받아야 합니다. 멤버가 이 절차를 건너뛰면 무엇이 잘못될까요?
+  ja: デフォルトでは、読み込みのたびにクォーラムとの往復を1回待ちます。メンバーがこれを省くと、何が起きるでしょうか。
+world: {kube: false, members: 3}
+setup:
+- etcdctl put /lock alice
+steps:
+- title: {en: Does etcd keep its promises?, ko: etcd는 보장을 지킬까요?, ja: etcdは保証を守るか}
+  text:
+    en: In this test, four clients read and write while members crash and links fail. Checkers then compare what the clients saw with etcd's guarantees.
+    ko: 이 테스트에서는 멤버가 강제 종료되고 링크가 끊기는 동안 클라이언트 4개가 읽고 씁니다. 끝나면 검사기가 클라이언트가 본 결과를 etcd의 보장과 비교합니다.
+    ja: このテストでは、メンバーのクラッシュやリンクの切断が起きる中で、クライアント4個が読み書きします。そのあとチェッカーが、クライアントの見た結果をetcdの保証と照合します。
+  stage: {view: raft, tab: guarantees}
+  predict:
+    question: {en: What will the clients see?, ko: 클라이언트는 무엇을 보게 될까요?, ja: クライアントには何が見えるでしょうか。}
+    options:
+    - {en: No errors and no old values, ko: 오류도 오래된 값도 없음, ja: エラーも古い値もない}
+    - {en: "Errors, but no old values", ko: 오류는 있지만 오래된 값은 없음, ja: エラーはあるが、古い値はない}
+    - {en: "Old values, but no errors", ko: 오래된 값은 있지만 오류는 없음, ja: 古い値はあるが、エラーはない}
+    right: 2
+    why:
+      en: A member without a quorum fails the request. An error breaks no guarantee; an old value would.
+      ko: 쿼럼에 닿지 못하는 멤버에서는 요청이 실패합니다. 오류는 보장 위반이 아니지만 오래된 값은 위반입니다.
+      ja: クォーラムと通信できないメンバーでは、リクエストが失敗します。エラーは保証に違反しませんが、古い値は違反です。
+  actions:
+  - control: {workload: start-with-faults}
+    text: {en: Start the test, ko: 테스트를 시작하세요, ja: テストを開始してください}
+  - wait: verdicts.size() > 0 && verdicts.all(v, v.result == "passed")
+    text: {en: Wait for the verdicts, ko: 판정이 나올 때까지 기다리세요, ja: 判定が出るまで待ってください}
+    unmet: {en: Leave every safeguard on., ko: 안전장치는 모두 켜 두세요., ja: 安全機構は、すべてオンのままにしてください。}
+  evidence: {part: verdicts}
+- title: {en: Who holds the lock?, ko: 락은 누가 가지고 있을까요?, ja: ロックを持っているのは誰か}
+  text:
+    en: The key `/lock` says that `alice` holds a lock. You hand it to `bob` in an etcd without ReadIndex. Real etcd has no such switch.
+    ko: "`/lock` 키에 따르면 락은 `alice`에게 있습니다. ReadIndex가 없는 etcd에서 락을 `bob`에게 넘겨 봅니다. 실제 etcd에는 이런 스위치가 없습니다."
+    ja: キー`/lock`によると、ロックを持っているのは`alice`です。ReadIndexのないetcdで、これを`bob`に渡します。実際のetcdに、このスイッチはありません。
+  stage: {view: raft, tab: guarantees}
+  actions:
+  - control: {safeguard: read-index, enabled: false}
+    text: {en: Switch off ReadIndex, ko: ReadIndex를 끄세요, ja: ReadIndexをオフにしてください}
+  - control: {fault: isolate, member: m3}
+    stage: {view: raft, tab: topology}
+    text: {en: Isolate m3, ko: m3 멤버를 격리하세요, ja: m3を隔離してください}
+    cel: members[2].role == "pre-candidate" && leader != ""
+  - run: etcdctl put /lock bob
+    cel: key("/lock").text == "bob" && members[2].revision < revision
+  - goal: new_commands.exists(c, c.output.matches("alice|YWxpY2U=") && c.line.contains("get") && !c.line.matches("--rev|--consistency[= ]s"))
+    text:
+      en: Read `/lock` from m3, on port 32379
+      ko: 32379번 포트의 m3에서 `/lock` 키를 읽으세요
+      ja: ポート32379のm3から、`/lock`を読み込んでください
+    unmet:
+      en: Use no flag but `--endpoints`.
+      ko: 플래그는 `--endpoints` 하나만 쓰세요.
+      ja: フラグは`--endpoints`だけを使ってください。
+    hints:
+    - en: The endpoint is `127.0.0.1:32379`. Keep m3 isolated and ReadIndex off.
+      ko: 엔드포인트는 `127.0.0.1:32379`입니다. m3 멤버는 격리하고 ReadIndex는 끈 채로 두세요.
+      ja: エンドポイントは`127.0.0.1:32379`です。m3は隔離し、ReadIndexはオフのままにしてください。
+    - en: "`etcdctl --endpoints=127.0.0.1:32379 get /lock`"
+      ko: "`etcdctl --endpoints=127.0.0.1:32379 get /lock`"
+      ja: "`etcdctl --endpoints=127.0.0.1:32379 get /lock`"
+    solution: [etcdctl --endpoints=127.0.0.1:32379 get /lock]
+  evidence: {output: alice}
+  after:
+    en: This is a *stale read*. If alice reads from m3, she and bob both believe that they hold the lock.
+    ko: "*오래된 읽기*(stale read)입니다. alice가 m3에서 읽는다면 alice와 bob 모두 자신이 락을 가졌다고 믿게 됩니다."
+    ja: これが*古い読み込み*(stale read)です。aliceがm3から読み込むと、aliceもbobも自分がロックを持っていると考えます。
+- title: {en: Where did the read go wrong?, ko: 읽기는 어디서 잘못되었을까요?, ja: 読み込みはどこで誤ったか}
+  text:
+    en: This was a default read, and it succeeded. Nothing told the client that the value is old.
+    ko: 기본 방식의 읽기였고 성공했습니다. 클라이언트는 값이 오래되었다는 것을 알 수 없습니다.
+    ja: これはデフォルトの読み込みで、成功しています。クライアントには、値が古いことが分かりません。
+  stage: {view: overview, phase: request}
+  actions:
+  - find: {phase: read-index}
+    text:
+      en: Select the phase in which this read should have failed
+      ko: 이 읽기가 실패했어야 하는 단계를 선택하세요
+      ja: この読み込みが失敗するはずだったフェーズを選択してください
+    hints:
+    - {en: It is the only one that needs other members., ko: 다른 멤버가 필요한 유일한 단계입니다., ja: ほかのメンバーを必要とする唯一のフェーズです。}
+  after:
+    en: m3 went straight to its own copy. With ReadIndex, it would have waited for a leader until the read timed out.
+    ko: m3 멤버는 곧바로 자기 사본을 읽었습니다. ReadIndex가 있었다면 리더를 기다리다가 타임아웃되었을 것입니다.
+    ja: m3は、すぐに自分のコピーを読み込みました。ReadIndexがあれば、リーダーを待ったままタイムアウトしたはずです。
+- title: {en: Does the test notice?, ko: 테스트로 찾아낼 수 있을까요?, ja: テストで見つかるか}
+  text:
+    en: ReadIndex is still off, and m3 is still isolated. The verdicts on screen are those of the first run.
+    ko: ReadIndex는 꺼져 있고 m3 멤버는 격리된 그대로입니다. 화면의 판정은 첫 테스트의 결과입니다.
+    ja: ReadIndexはオフで、m3は隔離されたままです。画面の判定は、最初のテストのものです。
+  stage: {view: raft, tab: guarantees}
+  predict:
+    question: {en: Which guarantee will be violated now?, ko: 어느 보장이 위반될까요?, ja: 破られるのは、どの保証でしょうか。}
+    options:
+    - {en: Linearizability, ko: 선형화 가능성, ja: 線形化可能性}
+    - {en: Equal replicas, ko: 복제본 일치, ja: レプリカの一致}
+    - {en: Both of them, ko: 둘 다, ja: 両方}
+    right: 1
+    why:
+      en: Writes still go through Raft, so none is lost, and the members end up equal. Only what the clients saw reveals this bug.
+      ko: 쓰기는 여전히 Raft를 거치므로 사라지지 않고, 멤버의 데이터도 결국 같아집니다. 이 버그는 클라이언트가 본 결과로만 드러납니다.
+      ja: 書き込みは引き続きRaftを通るため失われず、メンバーのデータも最終的に一致します。このバグは、クライアントの見た結果にしか現れません。
+  actions:
+  - control: {workload: start-with-faults}
+    text: {en: Run the test again, ko: 테스트를 다시 실행하세요, ja: テストをもう一度実行してください}
+  - wait: verdicts.exists(v, v.guarantee == "linearizability" && v.result == "violated")
+    text: {en: Wait for the verdicts, ko: 판정이 나올 때까지 기다리세요, ja: 判定が出るまで待ってください}
+    unmet:
+      en: The faults are random. If nothing is violated, run it once more.
+      ko: 장애는 무작위입니다. 위반이 없으면 테스트를 다시 실행하세요.
+      ja: 障害はランダムです。違反がなければ、テストをもう一度実行してください。
+  evidence: {part: violation}
+refused:
+# A serializable read is allowed to be stale.
+- step: 2
+  goal: 4
+  moves:
+  - {safeguard: read-index, enabled: false}
+  - {fault: isolate, member: m3}
+  - {sleep: 5s}
+  - etcdctl put /lock bob
+  - etcdctl --endpoints=127.0.0.1:32379 get /lock --consistency=s

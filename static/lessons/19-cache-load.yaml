@@ -1,0 +1,169 @@
+format: 1
+id: cache-load
+title: {en: What the watch cache saves etcd, ko: 워치 캐시가 덜어 주는 etcd의 부하, ja: Watchキャッシュが減らすetcdの負荷}
+track: reads
+minutes: 6
+question:
+  en: A list returns one small object. How much work is that for etcd, with and without the watch cache?
+  ko: 목록 조회가 작은 오브젝트 하나를 반환합니다. 워치 캐시가 있을 때와 없을 때 etcd는 얼마나 일할까요?
+  ja: リストが小さなオブジェクトを1個返します。Watchキャッシュの有無で、etcdの仕事量はどれだけ変わるでしょうか。
+world: {members: 1, nodes: 0, controllers: false}
+setup:
+- seq 3000 > /tmp/rows; for i in $(seq 19); do kubectl create configmap report-$i --from-file=/tmp/rows; done; rm /tmp/rows
+- kubectl create configmap web --from-literal=color=blue && kubectl label configmap web app=web
+- {sleep: 30s}
+steps:
+- title: {en: "Who does the work of a list?", ko: "목록 조회는 누가 처리할까요?", ja: リストを処理するのは誰か}
+  text:
+    en: Of {size(keys("/registry/configmaps/default/"))} ConfigMaps, only one has the label `app=web`. A client polls for it.
+    ko: 컨피그맵 {size(keys("/registry/configmaps/default/"))}개 중 하나에만 `app=web` 레이블이 있습니다. 클라이언트가 이 컨피그맵을 반복해서 조회합니다.
+    ja: '{size(keys("/registry/configmaps/default/"))}個のConfigMapのうち、ラベル`app=web`が付いているのは1個だけです。クライアントが、これを繰り返し取得します。'
+  stage: {view: metrics, tab: cache}
+  freeze: true
+  remember:
+    sent: metric("m1", "etcd_network_client_grpc_sent_bytes_total")
+  actions:
+  - run: for i in $(seq 20); do kubectl get cm -l app=web; sleep 0.3; done
+    text: {en: List it 20 times, ko: 목록을 20회 조회하세요, ja: リストを20回取得してください}
+    cel: new_requests.filter(r, r.resource == "configmaps" && r.name == "" && r.served_by == "cache").size() >= 20
+  - find: {metric: apiserver_cache_list_total}
+    text:
+      en: Select the title of the chart that counted your lists
+      ko: 방금 한 목록 조회가 집계된 차트의 제목을 선택하세요
+      ja: 今のリスト取得が集計されたグラフのタイトルを選択してください
+    hints:
+    - en: Two charts count lists. Look at their right ends, and at their scales.
+      ko: 목록을 세는 차트는 2개입니다. 오른쪽 끝과 눈금을 보세요.
+      ja: リストを数えるグラフは2個あります。右端と目盛りを見てください。
+  after:
+    en: The watch cache picked the match in memory. etcd sent only {format_size(int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent))} in all.
+    ko: 워치 캐시가 메모리에서 일치하는 것을 골랐습니다. etcd가 보낸 양은 모두 {format_size(int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent))}뿐입니다.
+    ja: Watchキャッシュがメモリ上で一致するものを選びました。etcdが送信したのは、合計{format_size(int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent))}だけです。
+- title: {en: "What does a watch cost etcd?", ko: "워치는 etcd에 얼마나 부담이 될까요?", ja: Watchがetcdにかける負荷}
+  text:
+    en: Every kubelet and controller keeps watches open.
+    ko: kubelet과 컨트롤러는 모두 워치를 열어 둡니다.
+    ja: kubeletやコントローラーは、どれもWatchを開いたままにします。
+  stage: {view: metrics, tab: cache}
+  freeze: true
+  remember:
+    sent_cached: metric("m1", "etcd_network_client_grpc_sent_bytes_total")
+    open: metric("kube-apiserver", "apiserver_longrunning_requests")
+  predict:
+    question:
+      en: How many watchers do 20 watches add in etcd?
+      ko: 워치 20개를 열면 etcd의 워처는 몇 개 늘어날까요?
+      ja: Watchを20個開くと、etcdのwatcherは何個増えるでしょうか。
+    options:
+    - {en: None, ko: 늘지 않음, ja: 増えない}
+    - {en: "One, which they share", ko: 함께 쓰는 1개, ja: 共有する1個}
+    - {en: "20, one for each", ko: 하나씩 20개, ja: 1個ずつ、計20個}
+    right: 1
+    why:
+      en: The watch cache was already watching all ConfigMaps.
+      ko: 워치 캐시는 이미 모든 컨피그맵을 워치하고 있었습니다.
+      ja: Watchキャッシュは、すでにすべてのConfigMapをWatchしていました。
+  actions:
+  - run: for i in $(seq 20); do kubectl get cm web -w > /dev/null & done; sleep 3
+    text: {en: Start 20 watches, ko: 워치 20개를 시작하세요, ja: Watchを20個開始してください}
+    cel: size(new_commands) > 0 && metric("kube-apiserver", "apiserver_longrunning_requests") >= was.open + 20.0
+  - find: {metric: apiserver_longrunning_requests}
+    text:
+      en: Select the chart that shows who serves them
+      ko: 이 워치를 누가 처리하는지 보여 주는 차트를 선택하세요
+      ja: このWatchを誰が処理しているかが分かるグラフを選択してください
+    hints:
+    - en: One line rose by 20. Names that start with `apiserver_` are measured in kube-apiserver.
+      ko: 20만큼 올라간 선이 있습니다. 이름이 `apiserver_` 접두사로 시작하면 kube-apiserver의 메트릭입니다.
+      ja: 20増えた線があります。名前が`apiserver_`で始まるものは、kube-apiserverのメトリクスです。
+  evidence: {metric: etcd_debugging_mvcc_watcher_total}
+  after:
+    en: etcd's line stays at {int(metric("m1", "etcd_debugging_mvcc_watcher_total"))}. It follows the number of resources, not of clients.
+    ko: etcd의 워처는 그대로 {int(metric("m1", "etcd_debugging_mvcc_watcher_total"))}개입니다. 이 수는 클라이언트가 아니라 리소스의 수를 따릅니다.
+    ja: etcdのwatcherは{int(metric("m1", "etcd_debugging_mvcc_watcher_total"))}個のままです。この数は、クライアントではなくリソースの数で決まります。
+- title: {en: "The same lists, without the cache", ko: 캐시 없이 같은 목록 조회하기, ja: キャッシュなしで同じリスト}
+  text:
+    en: A flag turns off the cache of ConfigMaps. kube-apiserver restarts, which ends your watches.
+    ko: 플래그로 컨피그맵의 캐시를 끕니다. kube-apiserver가 재시작되므로 열어 둔 워치는 끝납니다.
+    ja: フラグでConfigMapのキャッシュを無効にします。kube-apiserverが再起動するため、開いていたWatchは終了します。
+  stage: {view: metrics, tab: cache}
+  freeze: true
+  remember:
+    sent_uncached: metric("m1", "etcd_network_client_grpc_sent_bytes_total")
+  predict:
+    question:
+      en: One ConfigMap matches. What does etcd send for each list?
+      ko: 일치하는 컨피그맵은 하나입니다. etcd는 목록마다 무엇을 보낼까요?
+      ja: 一致するConfigMapは1個です。etcdはリストごとに何を送るでしょうか。
+    options:
+    - {en: The matching ConfigMap, ko: 일치하는 컨피그맵, ja: 一致するConfigMap}
+    - {en: "All keys, and the matching value", ko: "키는 전부, 값은 일치하는 것만", ja: すべてのキーと、一致する値}
+    - {en: Every ConfigMap in the namespace, ko: 네임스페이스의 모든 컨피그맵, ja: 名前空間のすべてのConfigMap}
+    right: 3
+    why:
+      en: etcd cannot see labels, so kube-apiserver must fetch and decode every object.
+      ko: etcd는 레이블을 알지 못하므로 kube-apiserver가 모든 오브젝트를 가져와 디코딩해야 합니다.
+      ja: etcdにはラベルが分からないため、kube-apiserverがすべてのオブジェクトを取得してデコードします。
+  actions:
+  - run: sed -i 's/- kube-apiserver$/&\n    - --watch-cache-sizes=configmaps#0/' /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 8
+    text: {en: Add the flag to its manifest, ko: 매니페스트에 플래그를 추가하세요, ja: マニフェストにフラグを追加してください}
+  - run: for i in $(seq 20); do kubectl get cm -l app=web; sleep 0.3; done
+    text: {en: List it 20 times again, ko: 목록을 다시 20회 조회하세요, ja: リストをもう一度20回取得してください}
+    cel: new_requests.filter(r, r.resource == "configmaps" && r.name == "" && r.served_by == "etcd").size() >= 20
+  - find: {metric: apiserver_storage_list_fetched_objects_total}
+    text:
+      en: Select the chart that shows how many ConfigMaps etcd returned
+      ko: etcd가 반환한 컨피그맵의 수를 보여 주는 차트를 선택하세요
+      ja: etcdが返したConfigMapの数を示すグラフを選択してください
+    hints:
+    - en: It counts objects, not lists or bytes.
+      ko: 목록이나 바이트가 아니라 오브젝트를 세는 차트입니다.
+      ja: リストやバイトではなく、オブジェクトを数えるグラフです。
+  evidence: {metric: etcd_network_client_grpc_sent_bytes_total}
+  after:
+    en: >-
+      etcd sent {format_size(int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent_uncached))} in this step, and {format_size(int(was.sent_cached - was.sent))} in the first.
+    ko: etcd가 보낸 양은 이번 스텝에서 {format_size(int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent_uncached))}, 첫 스텝에서 {format_size(int(was.sent_cached - was.sent))}입니다.
+    ja: etcdの送信量は、このステップでは{format_size(int(metric("m1", "etcd_network_client_grpc_sent_bytes_total") - was.sent_uncached))}、最初のステップでは{format_size(int(was.sent_cached - was.sent))}でした。
+- title: {en: "The same watches, without the cache", ko: 캐시 없이 같은 워치 열기, ja: キャッシュなしで同じWatch}
+  text:
+    en: The up arrow key in the terminal recalls earlier commands.
+    ko: 터미널에서 ↑ 키를 누르면 이전 명령을 불러올 수 있습니다.
+    ja: ターミナルで↑キーを押すと、以前のコマンドを呼び出せます。
+  stage: {view: metrics, tab: cache}
+  remember:
+    watchers: metric("m1", "etcd_debugging_mvcc_watcher_total")
+  actions:
+  - goal: size(new_commands) > 0 && metric("m1", "etcd_debugging_mvcc_watcher_total") >= was.watchers + 20.0
+    text:
+      en: Start 20 watches on ConfigMaps again
+      ko: 컨피그맵 워치 20개를 한 번 더 시작하세요
+      ja: ConfigMapのWatchをもう一度20個開始してください
+    unmet: {en: They must all be open at the same time., ko: 20개가 동시에 열려 있어야 합니다., ja: 20個を同時に開いておく必要があります。}
+    hints:
+    - en: Use the loop that has `-w` and `&`.
+      ko: "`-w` 플래그와 `&` 기호가 든 루프를 사용하세요."
+      ja: "`-w`と`&`を含むループを使ってください。"
+    - en: "`for i in $(seq 20); do kubectl get cm web -w > /dev/null & done; sleep 3`"
+      ko: "`for i in $(seq 20); do kubectl get cm web -w > /dev/null & done; sleep 3`"
+      ja: "`for i in $(seq 20); do kubectl get cm web -w > /dev/null & done; sleep 3`"
+    solution:
+    - for i in $(seq 20); do kubectl get cm web -w > /dev/null & done; sleep 3
+  - find: {metric: etcd_debugging_mvcc_watcher_total}
+    text:
+      en: Select the chart that stayed flat the first time, and has now jumped
+      ko: 처음에는 그대로였다가 이번에는 급증한 차트를 선택하세요
+      ja: 前回は平らなままで、今回は跳ね上がったグラフを選択してください
+    hints:
+    - en: Without the cache, who must serve each watch?
+      ko: 캐시가 없으면 각 워치를 누가 처리해야 할까요?
+      ja: キャッシュがないと、各Watchを処理するのは誰でしょうか。
+  after:
+    en: Each watch now has its own watcher in etcd, which gets its own copy of a change. With the cache, etcd sends one copy to each API server, however many clients watch.
+    ko: 이제 워치마다 etcd에 워처가 생기고, 변경도 워처마다 따로 전송됩니다. 캐시가 있으면 클라이언트가 아무리 많아도 etcd는 API 서버마다 한 번만 보냅니다.
+    ja: 今度はWatchごとにetcdのwatcherができ、変更もそれぞれに送られます。キャッシュがあれば、クライアントの数によらず、etcdはAPIサーバーごとに1回送るだけです。
+refused:
+- step: 4
+  goal: 1
+  moves:
+  - for i in $(seq 20); do kubectl get cm web; done

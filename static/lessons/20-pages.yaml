@@ -1,0 +1,144 @@
+format: 1
+id: pages
+title: {en: From value to database page, ko: 값에서 데이터베이스 페이지까지, ja: 値からデータベースのページへ}
+track: operations
+minutes: 5
+question:
+  en: Does an update overwrite the old value on disk?
+  ko: 업데이트하면 디스크의 이전 값을 덮어쓸까요?
+  ja: 更新すると、ディスク上の古い値は上書きされるのでしょうか。
+world: {profile: kubeadm, members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
+setup:
+- kubectl create secret generic db --from-literal=password=tangerine42
+- seq 6000 > data.txt
+- {sleep: 1s}
+steps:
+- title: {en: "Where is a value on disk?", ko: "값은 디스크의 어디에 있을까요?", ja: 値はディスクのどこにあるか}
+  text:
+    en: etcd keeps all values in one file. Each square is one *db page* of it, with 4,096 bytes.
+    ko: etcd는 모든 값을 파일 하나에 보관합니다. 네모 하나가 4,096바이트짜리 *db 페이지*(page) 하나입니다.
+    ja: etcdは、すべての値を1個のファイルに保存します。四角の1つ1つが、4,096バイトの*dbページ*(page)です。
+  stage: {view: storage, tab: pages}
+  freeze: true
+  predict:
+    question:
+      en: How is a value stored that is larger than a page?
+      ko: 페이지보다 큰 값은 어떻게 저장될까요?
+      ja: ページより大きい値は、どう保存されるでしょうか。
+    options:
+    - {en: "In pieces, wherever a page is free", ko: 흩어진 빈 페이지에 나누어, ja: 散らばった空きページに分けて}
+    - {en: In consecutive pages, ko: 연속된 페이지에, ja: 連続したページに}
+    - {en: In a file of its own, ko: 별도의 파일에, ja: 専用のファイルに}
+    right: 2
+    why:
+      en: If no gap is long enough, the file grows.
+      ko: 충분히 긴 빈자리가 없으면 파일이 커집니다.
+      ja: 十分な長さの空きがなければ、ファイルが大きくなります。
+  actions:
+  - run: kubectl create configmap big --from-file=data.txt
+    text:
+      en: Store a large ConfigMap, and watch the map
+      ko: 큰 컨피그맵을 저장하면서 페이지 맵을 지켜보세요
+      ja: 大きなConfigMapを保存し、ページマップを見ていてください
+    cel: page("/registry/configmaps/default/big").overflow > 1
+  - find: {page: {key: /registry/configmaps/default/big}}
+    text: {en: Select a page that holds `big`, ko: "`big` 컨피그맵이 든 페이지를 선택하세요", ja: "`big`が入っているページを選択してください"}
+    hints:
+    - en: The file had no room for it, so it grew at the end.
+      ko: 들어갈 자리가 없어서 파일의 끝이 늘어났습니다.
+      ja: 入る場所がなかったため、ファイルの末尾が伸びました。
+  after:
+    en: >-
+      The {format_size(key("/registry/configmaps/default/big").size)} are one row, in page {page("/registry/configmaps/default/big").id} and its {page("/registry/configmaps/default/big").overflow} overflow pages.
+    ko: >-
+      {format_size(key("/registry/configmaps/default/big").size)} 전체가 행 하나로 {page("/registry/configmaps/default/big").id}번 페이지와 오버플로 페이지 {page("/registry/configmaps/default/big").overflow}개에 들어 있습니다.
+    ja: '{format_size(key("/registry/configmaps/default/big").size)}が1個の行として、ページ{page("/registry/configmaps/default/big").id}と{page("/registry/configmaps/default/big").overflow}個のオーバーフローページに入っています。'
+- title: {en: "What does an update overwrite?", ko: "업데이트는 무엇을 덮어쓸까요?", ja: 更新は何を上書きするか}
+  text:
+    en: Before the update, `big` is in the pages from {page("/registry/configmaps/default/big").id} on.
+    ko: 업데이트 전의 `big` 컨피그맵은 {page("/registry/configmaps/default/big").id}번 페이지부터 들어 있습니다.
+    ja: 更新前の`big`は、ページ{page("/registry/configmaps/default/big").id}以降に入っています。
+  stage: {view: storage, tab: pages}
+  freeze: true
+  predict:
+    question:
+      en: You add one label. What does etcd write?
+      ko: 레이블을 하나 붙이면 etcd는 무엇을 쓸까요?
+      ja: ラベルを1個付けると、etcdは何を書き込むでしょうか。
+    options:
+    - {en: "The label, into those pages", ko: 그 페이지에 레이블만, ja: そのページにラベルだけ}
+    - {en: "The whole value, over those pages", ko: 그 페이지에 값 전체, ja: そのページに値全体}
+    - {en: "The whole value, to other pages", ko: 다른 페이지에 값 전체, ja: 別のページに値全体}
+    right: 3
+    why:
+      en: Each revision is a row with the whole value, and the old row is kept.
+      ko: 리비전마다 값 전체를 담은 행이 생기고 이전 행도 남습니다.
+      ja: リビジョンごとに値全体を持つ行ができ、古い行も残ります。
+  actions:
+  - run: kubectl label configmap big tier=web
+    cel: key("/registry/configmaps/default/big").version > 1 && page("/registry/configmaps/default/big") != null
+  - find: {page: {key: /registry/configmaps/default/big}}
+    text:
+      en: Select a page that holds the new revision
+      ko: 새 리비전이 든 페이지를 선택하세요
+      ja: 新しいリビジョンが入っているページを選択してください
+    hints:
+    - en: Gray pages are no longer part of the data. Look at those that follow.
+      ko: 회색 페이지는 더 이상 데이터에 속하지 않습니다. 그 뒤를 보세요.
+      ja: 灰色のページは、もうデータの一部ではありません。その後ろを見てください。
+  after:
+    en: etcd does not change a data page in place. It writes a copy, and then switches a meta page (M) to it.
+    ko: etcd는 데이터 페이지를 제자리에서 고치지 않습니다. 사본을 쓴 뒤 메타 페이지(M)가 사본을 가리키게 합니다.
+    ja: etcdはデータのページをその場で書き換えません。コピーを書き込んでから、メタページ(M)をそちらに切り替えます。
+- title: {en: "Is a deleted Secret gone?", ko: "삭제한 시크릿은 사라질까요?", ja: 削除したSecretは消えるか}
+  text:
+    en: The password in the Secret `db` starts with `tangerine`. The file is `/var/lib/etcd/member/snap/db`.
+    ko: "`db` 시크릿의 비밀번호는 `tangerine` 문자열로 시작합니다. 파일 경로는 `/var/lib/etcd/member/snap/db`입니다."
+    ja: Secret `db`のパスワードは`tangerine`で始まります。ファイルは`/var/lib/etcd/member/snap/db`です。
+  stage: {view: storage, tab: pages, key: /registry/secrets/default/db, revision: key("/registry/secrets/default/db").mod_revision}
+  freeze: true
+  predict:
+    question: {en: "What does a delete do to its row?", ko: "삭제하면 이 행은 어떻게 될까요?", ja: 削除すると、この行はどうなるでしょうか。}
+    options:
+    - {en: Keeps it, ko: 그대로 남음, ja: そのまま残る}
+    - {en: Removes it, ko: 제거됨, ja: 取り除かれる}
+    - {en: Fills it with zeros, ko: 0으로 채워짐, ja: ゼロで上書きされる}
+    right: 1
+    why:
+      en: A delete only adds a row, the *tombstone*.
+      ko: 삭제는 *툼스톤*(tombstone)이라는 행을 추가할 뿐입니다.
+      ja: 削除は、*トゥームストーン*(tombstone)という行を追加するだけです。
+  actions:
+  - run: kubectl delete secret db; sleep 1
+    cel: size(new_commands) > 0 && key("/registry/secrets/default/db") == null
+  - goal: new_commands.exists(c, c.line.contains("db") && !c.line.contains("tangerine42") && c.output.contains("tangerine42"))
+    text: {en: Search the file for the password, ko: 파일에서 비밀번호를 검색하세요, ja: ファイルからパスワードを検索してください}
+    unmet:
+      en: "The file is binary: use `grep -a` or `strings`."
+      ko: 바이너리 파일이므로 `grep -a` 또는 `strings` 명령을 사용하세요.
+      ja: バイナリファイルのため、`grep -a`か`strings`を使ってください。
+    hints:
+    - en: "`grep -o` prints only the match."
+      ko: "`grep -o` 명령은 일치한 부분만 출력합니다."
+      ja: "`grep -o`は、一致した部分だけを表示します。"
+    - en: "`grep -ao 'tangerine[0-9]*' /var/lib/etcd/member/snap/db`"
+      ko: "`grep -ao 'tangerine[0-9]*' /var/lib/etcd/member/snap/db`"
+      ja: "`grep -ao 'tangerine[0-9]*' /var/lib/etcd/member/snap/db`"
+    solution:
+    - grep -ao 'tangerine[0-9]*' /var/lib/etcd/member/snap/db
+  evidence: {output: tangerine42}
+  after:
+    en: The password stays in the file, and in backups of it, at least until old revisions are cleaned up. Use encryption at rest.
+    ko: 비밀번호는 적어도 이전 리비전이 정리될 때까지 파일과 그 백업에 남습니다. 저장 데이터 암호화를 사용하세요.
+    ja: パスワードは、少なくとも古いリビジョンが整理されるまで、ファイルとそのバックアップに残ります。保存時の暗号化を使ってください。
+also:
+- step: 3
+  moves:
+  - kubectl delete secret db
+  - strings /var/lib/etcd/member/snap/db | grep tangerine
+refused:
+- step: 3
+  goal: 2
+  moves:
+  - grep -ao 'tangerine[0-9]*' /var/lib/etcd/member/snap/db
+  - kubectl delete secret db

@@ -1,0 +1,81 @@
+// Selects an item in the open view, with the gestures that a learner has.
+
+import type { App } from "./app";
+
+/** `protocol::lesson::Selection`. */
+export type Selection =
+  | { Phase: string }
+  | { Write: number }
+  | { Key: string }
+  | { Revision: { revision: number } }
+  | { Field: string }
+  | { Bytes: { from: number } }
+  | { Member: string }
+  | { Page: { Id: number } }
+  | { Metric: string };
+
+export async function select(app: App, selection: Selection, byKeyboard = false) {
+  const activate = (target: string) => (byKeyboard ? app.press("Enter", target) : app.click(target));
+  if ("Phase" in selection) {
+    await activate(`.phase[data-phase="${selection.Phase.replace(/\B[A-Z]/g, "-$&").toLowerCase()}"]`);
+  } else if ("Write" in selection) {
+    await activate(`button[data-write="${selection.Write}"]`);
+  } else if ("Key" in selection) {
+    await selectKey(app, selection.Key, byKeyboard);
+  } else if ("Revision" in selection) {
+    await activate(`.hist td:first-child button:text-is("${selection.Revision.revision}")`);
+  } else if ("Field" in selection) {
+    await selectField(app, selection.Field, byKeyboard);
+  } else if ("Bytes" in selection) {
+    const { from } = selection.Bytes;
+    const columns = Number(await app.element(".blocks").evaluate((e) => e.style.getPropertyValue("--bytes")));
+    const keys = [...Array(Math.floor(from / columns)).fill("ArrowDown"), ...Array(from % columns).fill("ArrowRight")];
+    for (const key of ["Home", ...keys, "Enter"]) await app.press(key, '.blocks [role="grid"]');
+  } else if ("Member" in selection) {
+    await activate(`.mem[data-member="${selection.Member}"] .disc`);
+  } else if ("Page" in selection) {
+    await selectPage(app, selection.Page.Id);
+  } else {
+    await activate(`.metric[data-metric="${selection.Metric}"] figcaption button`);
+  }
+}
+
+/** Clicks the key if the list shows it, and otherwise searches for it. */
+async function selectKey(app: App, key: string, byKeyboard: boolean) {
+  const row = `.kr:not(.group):has([title="${key}"])`;
+  if (!byKeyboard && (await app.has(row))) return app.click(row);
+  await app.fill(".ks input.prefix", key);
+  await app.press("Home", '.ks [role="grid"]');
+  await app.fill(".ks input.prefix", "");
+}
+
+/** Selects a line of a diff or a text, or else moves down the tree until it has the field. */
+async function selectField(app: App, path: string, byKeyboard: boolean) {
+  const [tree, quoted] = ['[role="tree"]', (text: string) => JSON.stringify(text)];
+  const inside = `[data-f=${quoted(path)}], [data-f^=${quoted(`${path}.`)}], [data-f^=${quoted(`${path}[`)}]`;
+  const leaf = `:is(${inside}):not([aria-expanded]):visible`;
+  if (!(await app.has(`.main ${leaf}`)) && (await app.has('[data-do="expand-diff"]'))) await app.do("expand-diff");
+  if (await app.has(`.main button${leaf}`))
+    return byKeyboard ? app.press("Enter", `.main button${leaf}`) : app.click(`.main button${leaf}`);
+  if (!byKeyboard && (await app.has(`.main ${leaf}`))) return app.click(`.main ${leaf}`);
+  if (!(await app.has(tree))) await app.showTab("detail");
+  await app.press("Home", tree);
+  for (let rows = 0; !(await app.has(`.cur${leaf}`)); rows++) {
+    if (rows > 400) throw new Error(`the tree has no field ${path}`);
+    const branch = await app.element(`${tree} .cur`).evaluate((row) => row.ariaExpanded === "false" && row.dataset.f);
+    await app.press(branch && (path.startsWith(branch) || branch.startsWith(path)) ? "ArrowRight" : "ArrowDown");
+  }
+  await app.press("Enter");
+}
+
+/** Moves through the page map with the arrow keys, by rows and then by pages. */
+async function selectPage(app: App, id: number) {
+  const at = async () => Number(await app.attribute(".page-grid", "aria-valuenow"));
+  await app.press("End", ".page-grid");
+  for (const [key, sign] of [
+    ["ArrowUp", 1],
+    ["ArrowRight", -1],
+  ] as const) {
+    for (let moves = 0; moves < 400 && sign * ((await at()) - id) > 0; moves++) await app.press(key);
+  }
+}

@@ -1,0 +1,204 @@
+//! The list of a step's actions. Only the current one has a button, and hints.
+
+use protocol::lesson::{Action, ActionKind, ActionStatus, LessonAction, Miss, Predict, Step};
+use yew::prelude::*;
+
+use super::text::control;
+use super::{Props, Render, send};
+use crate::actions::lesson;
+use crate::state::lesson_step::Offer;
+use i18n::T;
+
+/// Renders the prediction and the actions. `speed_up` lets time pass faster.
+pub fn list(props: &Props, render: Render, step: &Step, speed_up: &Callback<MouseEvent>) -> Html {
+    let (t, first) = (props.ui.t, step.current().map(|(index, _)| index));
+    let action = |(index, action): (usize, &Action)| {
+        let is_current = action.status == ActionStatus::Current;
+        let content = html! {
+            <>
+                { instruction(t, render, action) }
+                if is_current { { guidance(t, render, action) } }
+                if first == Some(index) { { help(props, render, step, button(props, action, speed_up)) } }
+            </>
+        };
+        item(t, action.status, content)
+    };
+    // What there is to find may answer the prediction.
+    let is_listed = |action: &&Action| !(step.is_asking() && matches!(action.kind, ActionKind::Find(_)));
+    html! {
+        if step.predict.is_some() || !step.actions.is_empty() {
+            <ol class="plain step-actions">
+                { step.predict.as_ref().map(|predict| prediction(t, render, predict, props.index as u16 + 1)) }
+                { for step.actions.iter().take_while(is_listed).enumerate().map(action) }
+            </ol>
+        }
+    }
+}
+
+fn item(t: T, status: ActionStatus, content: Html) -> Html {
+    let (name, mark, state) = match status {
+        ActionStatus::Met => ("met", "✓", "goal.met"),
+        ActionStatus::Current => ("current", "●", "goal.open"),
+        ActionStatus::Later => ("later", "○", "goal.open"),
+    };
+    html! {
+        <li
+            data-status={name}
+            aria-current={(status == ActionStatus::Current).then_some("step")}
+            tabindex="-1"
+        >
+            <span class="mark" aria-hidden="true">{ mark }</span>
+            <div><span class="vh">{ t.s(state) }{ ": " }</span>{ content }</div>
+        </li>
+    }
+}
+
+fn prediction(t: T, render: Render, p: &Predict, step: u16) -> Html {
+    let question = html! { <>{ t.s("lesson.predict") }{ " " }{ render(&p.question) }</> };
+    let class = classes!("chosen", (p.right.is_some() && p.right != p.answer).then_some("wrong"));
+    match p.answer.and_then(|n| p.options.get(usize::from(n) - 1)) {
+        Some(answer) => item(
+            t,
+            ActionStatus::Met,
+            html! { <>{ question }<p {class}>{ t.s("lesson.chosen") }{ " " }{ render(answer) }</p></> },
+        ),
+        None => item(
+            t,
+            ActionStatus::Current,
+            html! {
+                <fieldset class="predict">
+                    <legend>{ question }</legend>
+                    for (option, text) in (1..).zip(&p.options) {
+                        <button
+                            class="opt"
+                            data-option={option.to_string()}
+                            onclick={send(LessonAction::Answer { step, option })}
+                        >
+                            { render(text) }
+                        </button>
+                    }
+                </fieldset>
+            },
+        ),
+    }
+}
+
+/// Renders the action's text, or else says what it does. A current command or control is always shown.
+fn instruction(t: T, render: Render, action: &Action) -> Html {
+    let (has_text, is_current) = (!action.text.is_empty(), action.status == ActionStatus::Current);
+    let class = classes!(is_current.then_some("cmd"), (!has_text).then_some("alone"));
+    html! {
+        <>
+            { render(&action.text) }
+            { match &action.kind {
+                ActionKind::Run { line, .. } => html! {
+                    <>
+                        if !has_text && !is_current { { t.s("lesson.run.text") }{ " " } }
+                        if is_current || !has_text {
+                            <code lang="en" {class}>{ line }</code>
+                        }
+                    </>
+                },
+                ActionKind::Control(inputs) if is_current || !has_text => html! {
+                    for each in i18n::lesson::controls(t, inputs) {
+                        <div class={has_text.then_some("lab")}>{ each.path() }</div>
+                    }
+                },
+                ActionKind::Step(phase) if !has_text => {
+                    t.say("lesson.step.text", &[("phase", &t.f(&format!("phase.{}", phase.id()), &[]))]).into()
+                }
+                _ => Html::default(),
+            } }
+        </>
+    }
+}
+
+/// Says what is missing: why the last try did not count, and the author's guidance.
+fn guidance(t: T, render: Render, action: &Action) -> Html {
+    let is_unavailable = matches!(&action.kind, ActionKind::Run { line, .. } if line.is_empty())
+        || matches!(&action.kind, ActionKind::Control(inputs) if inputs.is_empty())
+        || matches!(action.kind, ActionKind::Find(_)) && !action.error.is_empty();
+    html! {
+        <div class="reason" role="status">
+            if is_unavailable {
+                <p class="miss">{ t.s("lesson.unavailable") }</p>
+            } else if let Some(miss) = &action.miss {
+                <p class={(*miss != Miss::NoEffect).then_some("miss")}>
+                    { i18n::lesson::miss(t, miss) }
+                    if let Miss::OtherCommand(line) = miss { { " " }<code lang="en">{ line }</code> }
+                </p>
+            }
+            if !action.unmet.is_empty() { <p>{ render(&action.unmet) }</p> }
+        </div>
+    }
+}
+
+fn button(props: &Props, action: &Action, speed_up: &Callback<MouseEvent>) -> Option<Html> {
+    let (t, offer) = (props.ui.t, Offer::of(action, &props.session)?);
+    let (name, label) = match &offer {
+        Offer::Run(1, _) => ("run", t.s("lesson.run").to_owned()),
+        Offer::Run(terminal, _) => ("run", t.say("lesson.run.in", &[("n", terminal)])),
+        Offer::Interrupt(terminal) => ("interrupt", t.say("lesson.interrupt", &[("n", terminal)])),
+        Offer::Control(inputs) => {
+            let mut labels: Vec<_> = i18n::lesson::controls(t, inputs).into_iter().map(|c| c.label).collect();
+            labels.dedup();
+            ("control", labels.join(" + "))
+        }
+        Offer::Next => ("next", t.s("lesson.next.phase").to_owned()),
+        Offer::SpeedUp => ("speed-up", t.s("lesson.speed").to_owned()),
+    };
+    let (ui, session, view) = (props.ui.clone(), props.session.clone(), props.view.clone());
+    let onclick = match offer {
+        Offer::SpeedUp => speed_up.clone(),
+        offer => Callback::from(move |_| lesson::take(&offer, &ui, &session, &view)),
+    };
+    Some(html! { <button class="btn primary" data-offer={name} {onclick}>{ label }</button> })
+}
+
+/// Renders the action's button, the revealed hints and solution, and the link that reveals more.
+fn help(props: &Props, render: Render, step: &Step, button: Option<Html>) -> Html {
+    let (t, ui, number) = (props.ui.t, props.ui.clone(), props.index as u16 + 1);
+    let is_solved = !step.solution.is_empty() || step.found.is_some();
+    let next = [("n", (step.hints.len() + 1).to_string()), ("all", step.hint_count.to_string())];
+    let select = step.found.clone().map(|found| {
+        let name = i18n::lesson::selected(t, &found);
+        let json = serde_wasm_bindgen::to_value(&found.selection)
+            .ok()
+            .and_then(|v| js_sys::JSON::stringify(&v).ok());
+        let onclick = move |_| lesson::select_solution(&ui, number, &found.selection);
+        html! {
+            <p data-selection={json.map(String::from)}>
+                { name }
+                { " " }
+                <button class="l" data-do="select-solution" {onclick}>{ t.s("lesson.select") }</button>
+            </p>
+        }
+    });
+    html! {
+        <>
+            <div class="lesson-help" aria-live="polite">
+                for hint in &step.hints { <p class="hint">{ render(hint) }</p> }
+                if is_solved {
+                    <div class="solution">
+                        <b>{ t.s("lesson.solution") }</b>
+                        <ol>{ for i18n::lesson::controls(t, &step.solution).iter().map(control) }</ol>
+                        { select }
+                    </div>
+                }
+            </div>
+            <div class="row wrap action-buttons">
+                { button }
+                if step.hints.len() < usize::from(step.hint_count) {
+                    <button class="l" data-do="hint" onclick={send(LessonAction::Hint)}>
+                        { if step.hint_count > 1 { t.f("lesson.hint", &next) } else { t.s("lesson.hint.one").into() } }
+                    </button>
+                }
+                if step.has_solution && !is_solved {
+                    <button class="l" data-do="solution" onclick={send(LessonAction::Solution)}>
+                        { t.s("lesson.solution.show") }
+                    </button>
+                }
+            </div>
+        </>
+    }
+}
