@@ -93,4 +93,8 @@ test("the fields of a stored key and its bytes lead to each other", async ({ app
   // Arrow keys continue from there.
   await app.press("ArrowLeft");
   await app.expectVisible('.b.cur:text-is("73")');
+  // A letter stands for its byte.
+  const letters = await app.box(app.locator(".blocks .asc .highlighted").last());
+  await app.act(app.page.mouse.click(letters.x + letters.width - 3, letters.y + 5));
+  await app.expectVisible('.b.cur:text-is("74")');
 });

@@ -183,13 +183,13 @@ pub fn row_cells(props: &Props) -> Html {
     }
 }
 
-/// Renders a row of bytes as ASCII.
-pub fn letters(styled: &[StyledByte]) -> Html {
+/// Renders a row of bytes as ASCII. `from` is the offset of the first.
+pub fn letters(styled: &[StyledByte], from: usize) -> Html {
     let active_hue = |cell: &StyledByte| (cell.link == Some("highlighted")).then_some(cell.slot.0);
     let letter =
         |cell: &StyledByte| if (0x20..0x7f).contains(&cell.byte) { char::from(cell.byte) } else { '·' };
     html! {
-        <span class="asc" role="gridcell">
+        <span class="asc" role="gridcell" data-at={from.to_string()}>
             for run in styled.chunk_by(|a, b| active_hue(a) == active_hue(b)) {
                 <i
                     class={active_hue(&run[0]).map(|_| "highlighted")}
@@ -204,9 +204,11 @@ pub fn letters(styled: &[StyledByte]) -> Html {
 
 /// Returns the offset of the byte under the pointer, and whether its row is [`Props::encrypted`].
 pub fn byte_under_pointer(e: &MouseEvent) -> Option<(usize, bool)> {
-    let run = e.target_dyn_into::<web_sys::Element>()?;
+    let run = e.target_dyn_into::<web_sys::Element>()?.closest("[data-at]").ok()??;
+    let columns = if run.class_name() == "asc" { 1 } else { 3 };
     let first: usize = run.get_attribute("data-at")?.parse().ok()?;
-    let (place, count) = (run.get_bounding_client_rect(), run.text_content()?.len().div_ceil(3));
+    let (place, count) =
+        (run.get_bounding_client_rect(), run.text_content()?.chars().count().div_ceil(columns));
     let before = (f64::from(e.client_x()) - place.left()) / place.width() * count as f64;
     Some((first + (before as usize).min(count - 1), !run.has_attribute("role")))
 }

@@ -235,7 +235,7 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
                             { for (0..if row == 0 { free } else { 0 }).map(blank) }
                             <Cells styled={slice.to_vec()} {from} column={(from + free) % wide} {cursor} />
                             { for (to + free - row * wide..wide).map(blank) }
-                            if props.text { { letters(slice) } }
+                            if props.text { { letters(slice, from) } }
                         </div>
                     }
                 }) }

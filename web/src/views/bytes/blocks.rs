@@ -257,7 +257,7 @@ pub fn blocks(props: &Props) -> Html {
                                 <span class="half" role="presentation">
                                     <Cells styled={plain_row.to_vec()} {from} {cursor} />
                                 </span>
-                                { letters(plain_row) }
+                                { letters(plain_row, from) }
                             </div>
                         }
                     }) }
