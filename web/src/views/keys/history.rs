@@ -74,7 +74,7 @@ pub fn history(Props { ui, history: key, revision, base }: &Props) -> Html {
                     <table class="tbl hist">
                         <thead>
                             <tr>
-                                <th class="r" lang="en">{ "mod" }</th>
+                                <th class="r">{ t.s("start.revision") }</th>
                                 <th class="r" lang="en">{ "version" }</th>
                                 <th>{ t.s("history.begins") }</th>
                                 <th class="r">{ t.s("tree.bytes") }</th>
@@ -116,13 +116,15 @@ fn row(ui: &Ui, row: &KeyRow, write: Option<&Write>, at: Option<i64>) -> Html {
     let (t, view, revision) = (ui.t, ui.view.clone(), row.mod_revision);
     let (on, tombstone) = (at == Some(revision), row.version == 0);
     let select = move |_| view.dispatch(ViewAction::Keys(KeysAction::Revision(Some(revision))));
+    let only_here = |e: MouseEvent| {
+        e.stop_propagation();
+        e
+    };
     let writer = write.and_then(|write| write.writer.as_ref());
     let fields = write.map_or("", |write| &write.fields);
     html! {
-        <tr class={classes!(on.then_some("selr"), tombstone.then_some("tomb"))}>
-            <td class="r">
-                <button class="l mono" aria-pressed={on.to_string()} onclick={select}>{ revision }</button>
-            </td>
+        <tr class={classes!(on.then_some("selr"), tombstone.then_some("tomb"))} onclick={select}>
+            <td class="r"><button class="l mono" aria-pressed={on.to_string()}>{ revision }</button></td>
             <td class="r">{ row.version }</td>
             <td class="wrap">
                 if let Some((name, id)) = writer {
@@ -131,7 +133,7 @@ fn row(ui: &Ui, row: &KeyRow, write: Option<&Write>, at: Option<i64>) -> Html {
                         lang="en"
                         data-do="open-changes"
                         title={t.s("changes.open")}
-                        onclick={changes::open(ui, ChangesAction::Reveal(*id))}
+                        onclick={changes::open(ui, ChangesAction::Reveal(*id)).reform(only_here)}
                     >
                         { name }
                     </button>
@@ -143,7 +145,9 @@ fn row(ui: &Ui, row: &KeyRow, write: Option<&Write>, at: Option<i64>) -> Html {
                 } else if !fields.is_empty() {
                     <p class="lab" lang="en">{ fields }</p>
                 }
-                if !row.is_object && !row.prefix.is_empty() { <p class="value-start"><code lang="en">{ &row.prefix }</code></p> }
+                if !row.is_object && !row.prefix.is_empty() {
+                    <p class="value-start"><code lang="en">{ &row.prefix }</code></p>
+                }
             </td>
             <td class="r">{ num(row.size) }</td>
         </tr>
