@@ -9,6 +9,8 @@ use yew::prelude::*;
 use super::term_color;
 use crate::state::quorum::Network;
 use crate::state::raft_log::EntryState;
+use crate::state::view::{Select, ViewAction};
+use crate::ui::Ui;
 use i18n::{T, num};
 
 /// An inclusive range of indexes.
@@ -106,8 +108,10 @@ fn cell(
     }
 }
 
-/// Renders the logs in at most `limit` columns, with the rows grouped by partition.
-pub fn logs(t: T, network: Network, replication: &Replication, limit: usize) -> Html {
+/// Renders the logs in at most `limit` columns, with the rows grouped by partition. Clicking a row selects its
+/// member, like its button in the topology.
+pub fn logs(ui: &Ui, network: Network, replication: &Replication, limit: usize) -> Html {
+    let t = ui.t;
     let pinned = replication.write.as_ref().map(|write| write.entry.index).filter(|index| *index > 0);
     let newest = network.cluster.members.iter().map(|m| m.last_index).max().unwrap_or(0);
     let columns = columns(newest, pinned, limit);
@@ -126,8 +130,13 @@ pub fn logs(t: T, network: Network, replication: &Replication, limit: usize) -> 
     let row = |m: &&Member| {
         let replica = replication.members.iter().find(|replica| replica.name == m.name)?;
         let cells = columns.iter().map(|column| cell(t, replication, m, replica, *column, class(column)));
+        let (view, name) = (ui.view.clone(), m.name.clone());
+        let onclick = move |_| view.dispatch(ViewAction::Select(Select::Member(name.clone())));
         Some(html! {
-            <tr data-log={m.name.clone()}><th scope="row" lang="en">{ &m.name }</th>{ for cells }</tr>
+            <tr data-log={m.name.clone()} {onclick}>
+                <th scope="row" lang="en">{ &m.name }</th>
+                { for cells }
+            </tr>
         })
     };
     html! {

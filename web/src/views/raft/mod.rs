@@ -263,7 +263,7 @@ fn topology_and_logs(props: &Props, size: Size) -> Html {
                 }
             </div>
             <div>
-                { logs::logs(t, network, &props.replication, columns.max(0) as usize) }
+                { logs::logs(&props.ui, network, &props.replication, columns.max(0) as usize) }
                 { write_outcome::summary(t, network, &props.replication) }
             </div>
         </div>
