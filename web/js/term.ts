@@ -528,6 +528,8 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       // xterm.js wraps every line again except the cursor's.
       if (term.cols !== cols && line.length > 0) redraw();
       if (viewportY >= baseY) term.scrollToBottom();
+      // The scrollbar learns of the new number of lines only in the next frame.
+      if (term.cols !== cols) void track(nextFrame().then(() => term.scrollToBottom()));
     },
     theme() {
       term.options.theme = theme();
