@@ -42,5 +42,6 @@ pub fn open(ui: &Ui, action: ChangesAction) -> Callback<MouseEvent> {
 pub fn step_through(ui: &Ui, trace: TraceId) {
     crate::keys::focus("#primary");
     super::step::follow(ui, trace);
+    ui.frame(FrameAction::ShowTransport);
     ui.view.dispatch(ViewAction::Show(ViewKind::Overview));
 }

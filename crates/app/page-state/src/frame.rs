@@ -154,6 +154,8 @@ pub enum FrameAction {
     NewStep,
     /// Sets [`LessonDock::needs`].
     Needs(LessonNeeds),
+    /// Shows the transport under a lesson, until its next action.
+    ShowTransport,
     /// The last command of a terminal takes this many rows.
     Rows(TermId, u16),
     /// Sets [`LessonDock::height`].
@@ -189,6 +191,7 @@ impl Frame {
             FrameAction::ToggleEven => self.even = !self.even,
             FrameAction::NewStep => self.lesson = LessonDock::default(),
             FrameAction::Needs(needs) => self.lesson.needs = needs,
+            FrameAction::ShowTransport => self.lesson.needs.transport = true,
             FrameAction::Rows(id, rows) => self.lesson.rows[usize::from(id > 1)] = rows,
             FrameAction::LessonHeight(height) => self.lesson.height = height,
             FrameAction::Palette(open) => self.palette = open,

@@ -8,8 +8,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::fault_strip::condition_name;
-use crate::actions::step;
-use crate::state::view::{ViewAction, ViewKind};
+use crate::actions::changes;
 use crate::ui::Ui;
 use i18n::T;
 
@@ -85,12 +84,7 @@ fn reveal(root: &NodeRef, first: bool) -> Option<()> {
 /// Returns a handler that shows an operation's request in Overview, if its trace is still there.
 fn open(ui: &Ui, operation: &Operation) -> Option<Callback<MouseEvent>> {
     let (ui, trace) = (ui.clone(), operation.trace?);
-    Some(Callback::from(move |_| {
-        // The button is about to disappear.
-        crate::keys::focus("#primary");
-        step::follow(&ui, trace);
-        ui.view.dispatch(ViewAction::Show(ViewKind::Overview));
-    }))
+    Some(Callback::from(move |_| changes::step_through(&ui, trace)))
 }
 
 fn client_name(t: T, client: u32) -> String {
