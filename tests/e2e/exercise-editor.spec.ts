@@ -109,6 +109,7 @@ test("commands, controls and selections are recorded as actions", async ({ open 
   await app.showView("raft");
   await app.do("isolate-m1");
   for (const member of ["m3", "m2"]) await app.click(`.mem[data-member="${member}"] .disc`);
+  await app.do("back-to-editor");
   await app.do("stop-recording");
   const cut = (to: string) => ({ fault: "cut", from: "m1", to, both: true });
   expect(parse((await app.download('[data-do="download-draft"]')).text).steps[0].actions).toEqual([
