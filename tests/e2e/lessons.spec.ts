@@ -82,3 +82,10 @@ test("a step says what is missing, survives a reload, and restarts", async ({ op
   await new Learner(app, "tour").solve(1);
   await expectStep(app, 2);
 });
+
+test("a terminal that shrinks beside a second one stays at its prompt", async ({ open }) => {
+  const app = await open({ ...LAPTOP, path: "#lesson=cache" });
+  const learner = new Learner(app, "cache");
+  for (const step of [1, 2, 3]) await learner.solve(step);
+  await app.expectText('[data-term="1"] .xterm-rows > div:last-child', "~ $");
+});

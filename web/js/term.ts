@@ -209,7 +209,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     else early += `${text}\n`;
   };
   function enter() {
-    term.scrollToBottom();
+    scrollToEnd(term);
     const text = line.join("");
     if (cursor < line.length || drawnRows < term.rows) set(text);
     if (editing && echoedLines === 0) {
@@ -527,9 +527,9 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       fitter.fit();
       // xterm.js wraps every line again except the cursor's.
       if (term.cols !== cols && line.length > 0) redraw();
-      if (viewportY >= baseY) term.scrollToBottom();
-      // The scrollbar learns of the new number of lines only in the next frame.
-      if (term.cols !== cols) void track(nextFrame().then(() => term.scrollToBottom()));
+      if (viewportY < baseY) return;
+      term.scrollToBottom();
+      void track(nextFrame().then(() => scrollToEnd(term)));
     },
     theme() {
       term.options.theme = theme();
@@ -586,10 +586,18 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
   // For tests, copying and the evidence of a lesson.
   Object.assign(host, {
     terminalText: api.text,
-    scrollToEnd: () => term.scrollToBottom(),
+    scrollToEnd: () => scrollToEnd(term),
     rowsWith: (text: string, scroll: boolean) => rowsWith(term, text, scroll),
   });
   return api;
+}
+
+// Scrolls to the last line. After a resize, the scrollbar of xterm.js can be at its end while the text is not, and then
+// scrolling down does nothing. Scrolling up first brings them together.
+function scrollToEnd(term: Terminal) {
+  if (term.buffer.active.viewportY >= term.buffer.active.baseY) return;
+  term.scrollToTop();
+  term.scrollToBottom();
 }
 
 // Returns the elements of the rows that the last occurrence of a text is in, if they are on screen. With `scroll`, the
