@@ -48,6 +48,9 @@ impl Evidence {
         if part.is_some() && output.is_some() {
             node.get("part").report("evidence is either a part or an output");
         }
+        if output.is_none() && !node.get("terminal").is_missing() {
+            node.get("terminal").report("requires `output`");
+        }
         if targets.is_empty() && node.get("part").is_missing() && output.is_none() {
             node.report("names nothing to outline");
         }

@@ -175,6 +175,12 @@ fn evidence_can_be_a_line_of_output() {
 }
 
 #[test]
+fn the_terminal_of_evidence_requires_an_output() {
+    let text = exercise("evidence: {member: m1, terminal: 2}");
+    assert_eq!(problems(&text, Rules::Basic), ["steps[0].evidence.terminal: requires `output`"]);
+}
+
+#[test]
 fn the_checker_plays_what_the_page_offers() {
     let not_found = "nope failed: bash: nope: command not found (if it should, add `fails: true`)";
     for (action, problem) in [

@@ -197,7 +197,7 @@ pub struct Help {
 /// A view and the item to select in it. An empty string selects nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ViewSelection {
-    /// `overview`, `bytes`, `keys`, `raft`, `cache`, `encryption`, `storage`, `metrics` or `sizing`.
+    /// `overview`, `changes`, `bytes`, `keys`, `raft`, `cache`, `encryption`, `storage`, `metrics` or `sizing`.
     pub view: String,
     /// A key in etcd: `/registry/pods/default/web`.
     pub key: String,
