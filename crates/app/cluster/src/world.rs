@@ -240,6 +240,12 @@ impl World {
         (0..self.etcd.len()).find(|i| self.etcd.process(*i).name() == process)
     }
 
+    /// Reports whether the WAL that a member last used has been removed from its data directory.
+    pub fn is_wal_removed(&self, index: usize) -> bool {
+        let disk = self.sim().disk(self.etcd().process(index).name());
+        self.files().is_unlinked(&disk, crate::etcd_launch::WAL_DIR)
+    }
+
     /// Returns the KMS plugin, or `None` if only etcd runs.
     pub fn kms_plugin(&self) -> Option<kms::Plugin> {
         self.config.kube.then(|| kms::Plugin::new(&self.sim))

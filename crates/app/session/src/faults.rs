@@ -15,14 +15,14 @@ const MAX_DELAY: u64 = 60_000_000_000;
 
 #[derive(Default)]
 pub struct FaultInjector {
-    /// The persisted Raft state of each member when it last stopped, by member index.
+    /// The persisted Raft state of each stopped member, by member index.
     pub crashed_members: BTreeMap<usize, Member>,
-    /// The terms in each member's WAL when it last stopped, by member index.
+    /// The terms in each stopped member's WAL, by member index.
     pub crashed_terms: BTreeMap<usize, Vec<TermRange>>,
     /// The last entry that each member had committed before a fault, by member index.
     pub committed: BTreeMap<usize, EntryId>,
-    /// How often each member had started when those were read.
-    starts_read: BTreeMap<usize, u32>,
+    /// How often each member's disk had changed when it was last read.
+    changes_read: BTreeMap<usize, u64>,
     /// The target of the leadership transfer in progress.
     transferee: Option<usize>,
 }
@@ -147,11 +147,19 @@ impl FaultInjector {
         }
     }
 
-    /// Records the persisted Raft state of each member that has stopped since the last call.
+    /// Records the persisted Raft state of each stopped member whose files have changed since the last call.
     pub fn read_stopped_members(&mut self, world: &World) {
         for i in 0..world.etcd().len() {
             let process = world.etcd().process(i);
-            if !process.alive() && self.starts_read.insert(i, process.starts()) != Some(process.starts()) {
+            if process.alive() {
+                continue;
+            }
+            let disk = world.sim().disk(process.name());
+            if world.is_wal_removed(i) {
+                self.crashed_members.remove(&i);
+                self.crashed_terms.remove(&i);
+                self.changes_read.remove(&i);
+            } else if self.changes_read.insert(i, disk.changes()) != Some(disk.changes()) {
                 self.crashed_members.insert(i, members::member_on_disk(world, i).unwrap_or_default());
                 self.crashed_terms.insert(i, replication::terms_on_disk(world, i).unwrap_or_default());
             }

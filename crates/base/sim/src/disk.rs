@@ -161,6 +161,11 @@ impl Disk {
         &self.name
     }
 
+    /// Returns the number of modifications to this disk, for detecting changes.
+    pub fn changes(&self) -> u64 {
+        self.state.borrow().changes
+    }
+
     /// Appends `data` to `file`, creating it if necessary. The data is durable only after [`Disk::fsync`].
     pub fn append(&self, file: &str, data: Bytes) {
         if data.is_empty() {

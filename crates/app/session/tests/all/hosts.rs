@@ -38,6 +38,17 @@ fn a_stacked_host_takes_its_member_and_its_api_server_down() {
 }
 
 #[test]
+fn a_stopped_member_has_a_log_until_its_wal_is_removed() {
+    let mut page = page(Profile::Kubeadm, None);
+    page.fault(Fault::StopHost { host: "cp3".into() });
+    page.enter(1, "rm -r /var/lib/etcd-3/member/snap");
+    assert_eq!(cluster(&mut page).members[2].log.len(), 40);
+    page.enter(1, "rm -r /var/lib/etcd-3/member");
+    let member = cluster(&mut page).members.remove(2);
+    assert_eq!((member.log.len(), member.last_index, member.term), (0, 0, 0));
+}
+
+#[test]
 fn external_etcd_fails_apart_from_the_api_server() {
     for profile in [Profile::Kubeadm, Profile::Basic] {
         let mut page = page(profile, Some(Topology::External));

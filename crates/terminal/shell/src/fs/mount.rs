@@ -136,6 +136,14 @@ impl Fs {
         self.0.borrow().mounts.contains_key(disk)
     }
 
+    /// Reports whether all files in a directory of a mounted disk have been removed from the file system.
+    pub fn is_unlinked(&self, disk: &Disk, directory: &str) -> bool {
+        self.0.borrow().mounts.get(disk.name()).is_some_and(|mount| {
+            let mut files = mount.inodes.iter().filter(|(file, _)| file.starts_with(directory));
+            files.all(|(_, inode)| Rc::strong_count(inode) == 1)
+        })
+    }
+
     /// Returns the mounted disk that holds the file at `path`.
     pub fn disk_at(&self, path: &str) -> Option<Disk> {
         disk_of(&self.inode(path)?)
