@@ -4,6 +4,7 @@ use crate::diff::{self, MAX_LINE_CHARS, MAX_LINES};
 use apimachinery::json::Json;
 use bytes::Bytes;
 use cluster::World;
+use inspect::decode::{object_json, value_prefix};
 use mvcc::Store;
 use protocol::explanation::{Comparison, Diff, DiffLine, LineKind};
 
@@ -21,7 +22,7 @@ pub struct Values {
 }
 
 fn object(value: &Bytes) -> Option<Json> {
-    inspect::decode::object_json(value).ok()?
+    object_json(value).ok()?
 }
 
 /// Shortens a path such as `spec.containers[0].image` to `spec.containers`.
@@ -95,9 +96,14 @@ impl Values {
 
     /// Returns the difference, or what else changed if no field did.
     pub fn comparison(&self) -> Comparison {
+        for (value, stored) in [&self.before, &self.after].into_iter().zip(&self.stored).rev() {
+            if let (Some(Err(reason)), Some(stored)) = (value.as_deref().map(object_json), stored) {
+                return Comparison::Undecodable { size: stored.len() as u64, reason };
+            }
+        }
         match (self.diff(), &self.stored) {
             (diff, [Some(old), Some(new)]) if diff.lines.is_empty() && old != new => {
-                Comparison::Rewritten([old, new].map(|value| inspect::decode::value_prefix(value)))
+                Comparison::Rewritten([old, new].map(|value| value_prefix(value)))
             }
             (diff, _) => Comparison::Diff(diff),
         }

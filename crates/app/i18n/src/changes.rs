@@ -184,6 +184,9 @@ pub fn no_difference(t: T, comparison: &Comparison) -> Option<String> {
         Comparison::Rewritten([from, to]) => t.say("compare.prefix", &[("from", from), ("to", to)]),
         Comparison::Compacted(revision) => t.say("compare.compacted", &[("revision", revision)]),
         Comparison::Undecryptable(reason) => t.say("compare.undecryptable", &[("reason", reason)]),
+        Comparison::Undecodable { size, reason } => {
+            t.say("compare.undecodable", &[("size", &crate::num(*size)), ("reason", reason)])
+        }
         Comparison::Unavailable => t.s("compare.unavailable").into(),
     })
 }

@@ -22,6 +22,13 @@ pub enum Comparison {
     Compacted(i64),
     /// One of the values cannot be decrypted, for this reason.
     Undecryptable(String),
+    /// One of the values starts like an object, but is damaged.
+    Undecodable {
+        /// Its stored size in bytes.
+        size: u64,
+        /// The decoder's error.
+        reason: String,
+    },
     /// No running member has the revision.
     Unavailable,
 }

@@ -25,6 +25,15 @@ fn any_two_revisions_of_a_key_are_compared() {
 }
 
 #[test]
+fn a_damaged_object_is_reported_in_place_of_a_diff() {
+    let mut page = Page::new(Config { kube: false, ..Config::default() }, 1);
+    // The envelope's first field announces 9 bytes, and has 1.
+    page.enter(1, r"etcdctl put /a x; printf 'k8s\0\n\tv' | etcdctl put /a; etcdctl put /a y");
+    let damaged = Comparison::Undecodable { size: 7, reason: "unexpected EOF".into() };
+    assert_eq!([3, 4].map(|to| compare(&mut page, "/a", None, to)), [damaged.clone(), damaged]);
+}
+
+#[test]
 fn a_secret_is_decrypted_only_while_the_server_runs() {
     let encryption = "apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\nresources: [{resources: \
         [secrets], providers: [{aescbc: {keys: [{name: key1, secret: MDEyMzQ1Njc4OWFiY2RlZg==}]}}]}]";
