@@ -91,11 +91,12 @@ fn action_areas(props: &Props, m: &Member, disc: Rect) -> [Rect; 2] {
 /// Renders a member. The selected member always shows its fault buttons if they fit, and then they occupy `space`.
 pub fn node(props: &Props, m: &Member, place: Placement, space: &mut Space) -> Html {
     let (t, network, centre) = (props.ui.t, props.network(), place.disc.centre);
-    let selected =
+    // The default member has no selection mark, which would answer a lesson that asks for the leader.
+    let selected = props.selected.as_ref() == Some(&m.name);
+    let is_shown =
         member::shown(&props.cluster, props.selected.as_deref()).is_some_and(|shown| shown.id == m.id);
     let [right, left] = action_areas(props, m, place.disc);
-    // In a partition, the selection is not enough unless the user made it.
-    let offers = selected && (props.selected.is_some() || network.groups().len() == 1);
+    let offers = selected || is_shown && network.groups().len() == 1;
     let offered = offers.then(|| space.take([right, left])).flatten();
     let side =
         offered.unwrap_or(if right.centre.0 + right.width / 2.0 <= space.width { right } else { left });
