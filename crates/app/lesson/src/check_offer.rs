@@ -148,10 +148,19 @@ fn check_find(
     if strict && opened.into_iter().any(|selection| accepts(&selection)) {
         return Err("the step's `stage` already selects the answer".to_owned());
     }
+    if strict && matches!(answer, Selection::Write(id) if !is_learners_write(id, scope.session)) {
+        return Err("Changes does not open on this write: no command of the learner caused it".to_owned());
+    }
     if strict && choices(&answer, scope.session).is_some_and(|all| all.iter().all(accepts)) {
         return Err("every selection that the page offers is right".to_owned());
     }
     Ok(())
+}
+
+/// Reports whether a write belongs to a command that Changes lists, which those of the set-up are not.
+fn is_learners_write(id: u64, session: &Session) -> bool {
+    let journal = session.world().sim().journal().records();
+    journal.get(id).is_some_and(|change| journal.commands().iter().any(|c| change.commands.contains(&c.id)))
 }
 
 /// Returns what can be selected beside an answer, or `None` if there are always others.

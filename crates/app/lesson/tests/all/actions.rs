@@ -244,6 +244,17 @@ fn a_built_in_lesson_needs_a_real_find_and_no_time_limit() {
 }
 
 #[test]
+fn a_built_in_lesson_cannot_ask_for_a_write_of_its_set_up() {
+    let text = "{format: 1, id: a, title: $, question: $, track: storage, minutes: 1, world: {kube: false}, \
+        setup: [etcdctl put /a 1; etcdctl put /b 1], \
+        steps: [{title: $, text: $, actions: [{find: {write: {key: /a}}, text: $, hints: [$]}]}]}";
+    assert_eq!(
+        problems(&text.replace('$', "{en: a, ko: a, ja: a}"), Rules::Strict),
+        ["steps[0].actions[0]: Changes does not open on this write: no command of the learner caused it"]
+    );
+}
+
+#[test]
 fn the_wording_of_an_action_does_not_change_the_version() {
     let digest = |from, to| Lesson::parse(&exercise(&FIND.replace(from, to))).unwrap().digest;
     assert_eq!(digest("text: C", "text: D, hints: [E]"), digest("", ""));
