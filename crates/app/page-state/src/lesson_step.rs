@@ -1,6 +1,8 @@
 //! What the lesson panel shows: the step being read, its one button, and the summary at the end.
 
-use protocol::lesson::{Action, ActionKind, Evidence, Lesson, Line, Mark, Miss, Part, SelectionKind, Step};
+use protocol::lesson::{
+    Action, ActionKind, ActionStatus, Evidence, Lesson, Line, Mark, Miss, Part, SelectionKind, Step,
+};
 use protocol::teach::FirstTry;
 use protocol::{Input, TermId};
 
@@ -39,6 +41,18 @@ pub fn needs(step: &Step) -> LessonNeeds {
 pub fn is_unstarted(step: &Step) -> bool {
     let has_button = |action: &Action| matches!(action.kind, ActionKind::Run { .. } | ActionKind::Control(_));
     step.is_asking() || step.current().is_some_and(|(index, action)| index == 0 && has_button(action))
+}
+
+/// Reports whether the learner has done anything in a step, which restarting an earlier one would undo.
+pub fn has_progress(step: &Step) -> bool {
+    step.predict.as_ref().is_some_and(|predict| predict.answer.is_some())
+        || step.actions.iter().any(|action| action.status == ActionStatus::Met)
+}
+
+/// Reports whether a step's evidence is a sizing run that is still in progress. Its conclusion waits for the result.
+pub fn is_measuring(step: &Step, view: &View) -> bool {
+    matches!(step.evidence, Some(Evidence { mark: Some(Mark::Part(Part::Answer)), .. }))
+        && view.sizing.running().is_some()
 }
 
 /// Returns the tab of the dock that shows a step's evidence, if it is not in the main area.
@@ -159,7 +173,7 @@ impl Summary<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocol::lesson::{ActionStatus, Predict, Run};
+    use protocol::lesson::{Predict, Run};
 
     #[test]
     fn a_busy_terminal_is_never_typed_into() {

@@ -92,7 +92,16 @@ pub fn lesson_panel(props: &Props) -> Html {
                     if !step.title.is_empty() { <h3 class="step-title">{ render(&step.title) }</h3> }
                     for paragraph in &step.text { <p>{ render(paragraph) }</p> }
                     { actions::list(props, &render, step, &guide.speed_up) }
-                    <div aria-live="polite">{ result(t, &render, step) }</div>
+                    <div aria-live="polite">
+                        if lesson_step::is_measuring(step, &props.view) {
+                            <p class="lab" data-cell="measuring">{ t.s("lesson.measuring") }</p>
+                        } else {
+                            { result(t, &render, step) }
+                        }
+                    </div>
+                    if lesson.steps[*index + 1..].iter().any(lesson_step::has_progress) {
+                        <p class="lab" data-cell="undoes-later">{ t.s("lesson.again.later") }</p>
+                    }
                     { elsewhere(props, step, &guide.show) }
                     if lesson.is_frozen && !step.is_complete {
                         <p class="lab" data-cell="frozen">{ t.s("lesson.frozen") }</p>
