@@ -232,6 +232,11 @@ pub fn focus(selector: &str) -> bool {
     find(selector).is_some_and(|field| field.focus().is_ok())
 }
 
+/// Focuses the transport's main button, or the view if a lesson hides the transport.
+pub fn focus_primary() {
+    _ = focus(".transport-slot:not([hidden]) #primary") || focus("#region-main");
+}
+
 /// Clicks a button. Returns false if it does not exist.
 fn press(selector: &str) -> bool {
     find(selector).is_some_and(|button| {

@@ -32,7 +32,7 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
     });
     let (view, key, revision) = (ui.view.clone(), detail.key.clone(), detail.stored.map(|_| write.revision));
     let history = move |_| {
-        crate::keys::focus("#primary");
+        crate::keys::focus_primary();
         view.dispatch(ViewAction::Show(ViewKind::Keys));
         view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
         view.dispatch(ViewAction::Keys(KeysAction::Revision(revision)));

@@ -105,7 +105,7 @@ fn learn(ui: &Ui, session: &Session) -> Html {
 
 /// Moves the keyboard focus to the transport, because the first request replaces the start screen.
 fn keep_focus() {
-    crate::keys::focus("#primary");
+    crate::keys::focus_primary();
 }
 
 /// Renders the card that repeats the transport's primary button, or writes a key if no manifest can be applied.
