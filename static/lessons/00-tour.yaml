@@ -114,9 +114,9 @@ steps:
   actions:
   - run: sed -i s/red/blue/ hello.yaml && kubectl apply -f hello.yaml
     text:
-      en: Change the file, and apply it again
-      ko: 파일을 고치고 다시 적용하세요
-      ja: ファイルを書き換えて、もう一度適用してください
+      en: Replace the word in the file with the tool `sed`, and apply the file again
+      ko: 편집 도구인 `sed` 명령으로 파일의 단어를 바꾸고 다시 적용하세요
+      ja: 編集ツール`sed`でファイルの単語を置き換えて、もう一度適用してください
     cel: object("configmaps", "default", "hello").data.color != "red"
   - find: {key: /registry/configmaps/default/hello, revision: '{key("/registry/configmaps/default/hello").create_revision}'}
     text:

@@ -128,12 +128,12 @@ steps:
       ko: 파일을 거치지 않고 파드에 레이블(이름과 값으로 된 꼬리표)을 붙이세요
       ja: ファイルを使わずに、Podにラベル(名前と値からなる目印)を付けてください
     cel: '"owner" in object("pods", "default", "web").metadata.labels'
-  - run: kubectl apply view-last-applied pod web -o json | jq -c .metadata.labels
+  - run: kubectl apply view-last-applied pod web
     text:
-      en: Print the labels in the copy
-      ko: 사본에 있는 레이블을 출력하세요
-      ja: コピーにあるラベルを出力してください
-  evidence: {output: '"app":"web"'}
+      en: Print the copy, and look at its labels
+      ko: 사본을 출력해 레이블을 확인하세요
+      ja: コピーを出力して、ラベルを確認してください
+  evidence: {output: 'tier: test'}
   after:
     en: The Pod has gained `owner`, but the copy has only the labels from your file.
     ko: 파드에는 `owner` 레이블이 생겼지만, 사본에는 파일에 있던 레이블만 있습니다.

@@ -25,9 +25,9 @@ setup:
 steps:
 - title: {en: Does a DELETE delete?, ko: DELETE 요청은 곧 삭제일까요?, ja: DELETEで消えるのか}
   text:
-    en: "The ConfigMap `report` has a finalizer: an entry in `metadata.finalizers` that names a cleanup task for some controller."
-    ko: "`report` 컨피그맵에는 파이널라이저(finalizer)가 있습니다. 컨트롤러가 할 정리 작업의 이름을 `metadata.finalizers`에 적어 둔 것입니다."
-    ja: ConfigMap `report`には、ファイナライザー(finalizer)があります。コントローラーが行う後始末の名前を、`metadata.finalizers`に記したものです。
+    en: "The ConfigMap `report` has a *finalizer*: an entry in `metadata.finalizers` that names a cleanup task for some controller."
+    ko: "`report` 컨피그맵에는 *파이널라이저*(finalizer)가 있습니다. 컨트롤러가 할 정리 작업의 이름을 `metadata.finalizers`에 적어 둔 것입니다."
+    ja: ConfigMap `report`には、*ファイナライザー*(finalizer)があります。コントローラーが行う後始末の名前を、`metadata.finalizers`に記したものです。
   stage: {view: keys, key: /registry/configmaps/default/report}
   predict:
     question:
@@ -96,9 +96,9 @@ steps:
     ja: 今度は、更新が削除になりました。etcdは削除を、値のないリビジョンである*トゥームストーン*(tombstone)として記録します。リビジョン{was.marked}は、整理されるまで読み込めます。
 - title: {en: Who deletes a running Pod?, ko: 실행 중인 파드는 누가 삭제할까요?, ja: 実行中のPodを消すもの}
   text:
-    en: "The Pod `solo` has no finalizer, but its containers get time to stop: a grace period."
-    ko: "`solo` 파드에는 파이널라이저가 없지만, 컨테이너가 종료할 시간인 유예 기간(grace period)이 주어집니다."
-    ja: Pod `solo`にファイナライザーはありませんが、コンテナには終了のための猶予期間(grace period)があります。
+    en: "The Pod `solo` has no finalizer, but its containers get time to stop: a *grace period*."
+    ko: "`solo` 파드에는 파이널라이저가 없지만, 컨테이너가 종료할 시간인 *유예 기간*(grace period)이 주어집니다."
+    ja: Pod `solo`にファイナライザーはありませんが、コンテナには終了のための*猶予期間*(grace period)があります。
   stage: {view: changes}
   predict:
     question:
@@ -143,9 +143,9 @@ steps:
     - {en: All three at one revision, ko: 한 리비전에서 3개 모두, ja: 1つのリビジョンで3個とも}
     right: 1
     why:
-      en: With no finalizer or grace period, it went at once. By default, the garbage collector then deletes each object whose owners are gone.
-      ko: 파이널라이저도 유예 기간도 없어 즉시 삭제되었습니다. 기본적으로 소유자가 사라진 오브젝트는 그 뒤에 가비지 컬렉터가 삭제합니다.
-      ja: ファイナライザーも猶予期間もないため、すぐに消えました。デフォルトでは、所有者を失ったオブジェクトをガベージコレクターがあとから削除します。
+      en: With no finalizer or grace period, it went at once. By default, the *garbage collector* then deletes each object whose owners are gone.
+      ko: 파이널라이저도 유예 기간도 없어 즉시 삭제되었습니다. 기본적으로 소유자가 사라진 오브젝트는 그 뒤에 *가비지 컬렉터*가 삭제합니다.
+      ja: ファイナライザーも猶予期間もないため、すぐに消えました。デフォルトでは、所有者を失ったオブジェクトを*ガベージコレクター*があとから削除します。
   actions:
   - run: kubectl get rs,pods -o custom-columns=KIND:kind,OWNER:..ownerReferences..kind
     text: {en: Print the kind of each one's owner, ko: 각 소유자의 종류를 출력하세요, ja: それぞれの所有者の種類を出力してください}

@@ -14,9 +14,9 @@ setup:
 steps:
 - title: {en: Can a leader write alone?, ko: 리더 혼자서 쓸 수 있을까요?, ja: 孤立したリーダーへの書き込み}
   text:
-    en: A network partition cuts the links between members. Clients can still reach the leader, m1.
-    ko: 네트워크 파티션으로 멤버 사이의 링크가 끊깁니다. 클라이언트는 리더인 m1에 계속 접속할 수 있습니다.
-    ja: ネットワーク分断で、メンバー間のリンクが切れます。クライアントは、リーダーのm1に引き続き接続できます。
+    en: A *network partition* cuts the links between members. Clients can still reach the leader, m1.
+    ko: "*네트워크 파티션*으로 멤버 사이의 링크가 끊깁니다. 클라이언트는 리더인 m1에 계속 접속할 수 있습니다."
+    ja: "*ネットワーク分断*で、メンバー間のリンクが切れます。クライアントは、リーダーのm1に引き続き接続できます。"
   stage: {view: raft}
   freeze: true
   predict:
