@@ -76,6 +76,10 @@ fn the_objects_are_listed_until_the_metric_has_counted_them() {
     assert_eq!(uncounted(&mut page).unwrap()[0], ("configmaps".to_owned(), stored));
     page.pass(65);
     assert_eq!(uncounted(&mut page), None);
+    let series = query(&mut page, MetricsTab::Overview, TimeRange::Recent).series;
+    let mut lines = series.iter().flat_map(|series| &series.lines);
+    let line = lines.find(|line| line.subject == Subject::Resource("configmaps".into())).unwrap();
+    assert_eq!(line.values.iter().find(|value| !value.is_nan()), Some(&(stored as f64)), "it was never zero");
 }
 
 #[test]

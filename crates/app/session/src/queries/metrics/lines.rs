@@ -111,7 +111,8 @@ impl Column<'_> {
             .next()?
             .value(self.position)
         {
-            Value::Resources(counts) => Some(&**counts),
+            // A server first counts its objects a minute after it starts. Until then their number is unknown, not zero.
+            Value::Resources(counts) if !counts.is_empty() => Some(&**counts),
             _ => None,
         };
         let mut peaks = BTreeMap::<&str, f64>::new();
@@ -124,7 +125,8 @@ impl Column<'_> {
         largest.truncate(RESOURCES);
         let line = |subject, includes: &dyn Fn(&str) -> bool| {
             let sum = |at| Some(counts(at)?.iter().filter(|c| includes(&c.0)).fold(0.0, |sum, c| sum + c.1));
-            self.line(subject, None, sum)
+            let first = (0..self.samples.len()).find(|at| sum(*at).is_some_and(|sum| sum > 0.0));
+            self.line(subject, None, |at| sum(at).filter(|_| first <= Some(at)))
         };
         let own = largest.iter().map(|name| line(Subject::Resource((*name).into()), &|other| other == *name));
         own.chain([line(Subject::OtherResources, &|name| !largest.contains(&name))]).collect()
