@@ -256,6 +256,11 @@ pub fn value_prefix(v: &[u8]) -> String {
     String::from_utf8_lossy(v).chars().take_while(|c| !c.is_control()).take(24).collect()
 }
 
+/// Reports whether a [`value_prefix`] is that of an unencrypted Kubernetes object in protobuf or JSON.
+pub fn is_object_prefix(prefix: &str) -> bool {
+    [r"k8s\0", r#"{"kind":"#, r#"{"apiVersion":"#].iter().any(|start| prefix.starts_with(start))
+}
+
 /// Maps the fields of a manifest to its text. A script, which starts with `#!`, has no fields.
 pub fn decode_manifest(text: &str) -> Value {
     let bytes = Bytes::copy_from_slice(text.as_bytes());

@@ -162,13 +162,16 @@ fn facts(t: T, row: &KeyRow) -> Html {
         ("lease", format!("{:x}", row.lease), ""),
     ];
     html! {
-        <dl class="facts padx">
-            for (name, value, meaning) in facts {
-                <div>
-                    <dt lang="en">{ name }</dt>
-                    <dd>{ value }{ " " }<span class="dimtext">{ meaning }</span></dd>
-                </div>
-            }
-        </dl>
+        <details class="key-facts padx">
+            <summary class="lab">{ t.s("history.facts") }</summary>
+            <dl class="facts">
+                for (name, value, meaning) in facts {
+                    <div>
+                        <dt lang="en">{ name }</dt>
+                        <dd>{ value }{ " " }<span class="dimtext">{ meaning }</span></dd>
+                    </div>
+                }
+            </dl>
+        </details>
     }
 }

@@ -220,7 +220,7 @@ impl<'a> History<'a> {
     pub fn describe(self, row: &Row) -> KeyRow {
         let prefix = self.index.prefixes.get(usize::from(row.prefix)).map_or("…", String::as_str).to_owned();
         KeyRow {
-            is_object: prefix == crate::decode::value_prefix(crate::PROTOBUF_PREFIX),
+            is_object: crate::decode::is_object_prefix(&prefix),
             key: self.key.to_vec(),
             create_revision: row.create_revision,
             mod_revision: row.revision,

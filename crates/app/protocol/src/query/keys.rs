@@ -38,7 +38,7 @@ pub struct KeyRow {
     pub size: u32,
     /// A printable prefix of the value, such as `k8s:enc:aescbc:v1:key1:`; at most 64 characters.
     pub prefix: String,
-    /// Whether the value is a Kubernetes object in protobuf that is not encrypted, whose prefix says nothing new.
+    /// Whether the value is an unencrypted Kubernetes object in protobuf or JSON, whose prefix says nothing new.
     pub is_object: bool,
     /// Nesting depth in the tree.
     pub depth: u16,

@@ -20,7 +20,7 @@ fn row(r: &Row) -> KeyRow {
         lease: kv.lease,
         size: kv.value.len() as u32,
         prefix: value_prefix(&kv.value),
-        is_object: kv.value.starts_with(inspect::PROTOBUF_PREFIX),
+        is_object: inspect::decode::is_object_prefix(&value_prefix(&kv.value)),
         ..KeyRow::default()
     }
 }
