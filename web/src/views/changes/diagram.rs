@@ -9,6 +9,8 @@ use crate::state::changes::ChangesAction;
 use crate::state::changes_arrow::{Curve, Point};
 use crate::ui::Ui;
 
+/// The width of the widest column, in px.
+const MAX_COLUMN: i32 = 64;
 /// The width of the rows' labels and the margin after the last column, in px.
 const LABELS: i32 = 200;
 const MARGIN: i32 = 16;
@@ -46,9 +48,13 @@ pub fn diagram(Props { ui, changes, width }: &Props) -> Html {
     let selected = changes.detail.as_ref().map(|detail| detail.write.id);
     use_effect_with((selected, changes.cursor.number), |_| crate::keys::follow_selection(".lanes .write"));
     let digits = changes.columns.iter().flatten().max().map_or(1, |last| last.ilog10() as i32 + 1);
-    let (labels, count) = (LABELS.max(width / 5), changes.columns.len() as i32);
-    let grid =
-        Grid { labels, column: ((width - labels - MARGIN) / count.max(1)).clamp(digits.max(3) * 7 + 3, 64) };
+    let count = changes.columns.len() as i32;
+    // The labels take the width that a few columns leave, so that a whole key fits.
+    let labels = LABELS.max(width / 5).max((width - MARGIN - count * MAX_COLUMN).min(width / 3));
+    let grid = Grid {
+        labels,
+        column: ((width - labels - MARGIN) / count.max(1)).clamp(digits.max(3) * 7 + 3, MAX_COLUMN),
+    };
     let current = changes.marks.iter().find(|mark| Some(mark.write.id) == selected).map(|mark| mark.column);
     let centres: Vec<_> = changes.marks.iter().map(|mark| grid.centre(mark)).collect();
     let style = format!(
