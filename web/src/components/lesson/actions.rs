@@ -3,7 +3,7 @@
 use protocol::lesson::{Action, ActionKind, ActionStatus, LessonAction, Miss, Predict, Step};
 use yew::prelude::*;
 
-use super::text::control;
+use super::text::{control, words};
 use super::{Props, Render, send};
 use crate::actions::lesson;
 use crate::state::lesson_step::Offer;
@@ -95,7 +95,7 @@ fn instruction(t: T, render: Render, action: &Action) -> Html {
                     <>
                         if !has_text && !is_current { { t.s("lesson.run.text") }{ " " } }
                         if is_current || !has_text {
-                            <code lang="en" {class}>{ line }</code>
+                            <code lang="en" {class}>{ words(line) }</code>
                         }
                     </>
                 },

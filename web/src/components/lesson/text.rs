@@ -8,12 +8,26 @@ use crate::state::view::ViewAction;
 use crate::ui::Ui;
 use i18n::lesson::Control;
 
+/// Renders code so that a line breaks between its words, and not after the hyphens of a flag.
+pub fn words(code: &str) -> Html {
+    html! {
+        for word in code.split_inclusive([' ', '\n']) {
+            if word.starts_with('-') {
+                <span class="flag">{ word.trim_end() }</span>
+                { &word[word.trim_end().len()..] }
+            } else {
+                { word }
+            }
+        }
+    }
+}
+
 /// Renders a command as typed, and any other control as the way to it.
 pub fn control(control: &Control) -> Html {
     html! {
         <li>
             { control.path() }
-            if !control.code.is_empty() { <code lang="en" class="cmd">{ &control.code }</code> }
+            if !control.code.is_empty() { <code lang="en" class="cmd">{ words(&control.code) }</code> }
         </li>
     }
 }
@@ -22,7 +36,7 @@ pub fn control(control: &Control) -> Html {
 pub fn line(ui: &Ui, glossary: &Glossary, line: &Line) -> Html {
     let run = |run: &Run| match run {
         Run::Text(text) => html! { { text } },
-        Run::Code(text) => html! { <code lang="en">{ text }</code> },
+        Run::Code(text) => html! { <code lang="en">{ words(text) }</code> },
         Run::Value(text) => html! { <b class="filled">{ text }</b> },
         Run::Term(text) => {
             match [text, &text.to_lowercase()].iter().find_map(|t| next_term(t, &glossary.0, &[])) {
