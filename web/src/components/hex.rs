@@ -92,21 +92,17 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
             element.set_scroll_top(row.saturating_sub(1) as i32 * high);
         }
     });
-    {
-        let (at, rows) = (props.at.clone(), props.rows);
-        use_scroll_to_field(&node, props.at.clone(), move |element, path| {
-            let fields = (at.fields)(&at.result);
-            if let Some(layer) = (at.layer)(&at.result, at.index)
-                && let Some(byte) = first_byte(layer, fields, path)
-            {
-                let row = ((byte - (layer.at as usize).min(byte) + shift(layer, wide)) / wide) as i32;
-                let (first, shown) = (element.scroll_top() / high, rows as i32);
-                if row < first || row >= first + shown - 1 {
-                    element.set_scroll_top((row - shown / 3).max(0) * high);
-                }
-            }
-        });
-    }
+    let field_row = layer.zip(highlight.state.active()).and_then(|(layer, path)| {
+        let byte = first_byte(layer, fields, path)?.saturating_sub(layer.at as usize);
+        Some((byte + shift(layer, wide)) / wide)
+    });
+    let rows = props.rows as i32;
+    use_scroll_to_field(&node, field_row, move |element, row| {
+        let (row, first) = (row as i32, element.scroll_top() / high);
+        if row < first || row >= first + rows - 1 {
+            element.set_scroll_top((row - rows / 3).max(0) * high);
+        }
+    });
 
     let Some(layer) = layer else { return Html::default() };
     let base = layer.at as usize;
@@ -132,7 +128,6 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
     let go = {
         let (cursor, link, node) = (cursor.clone(), props.ui.highlight.clone(), node.clone());
         let at = props.at.clone();
-        let rows = props.rows as i32;
         move |byte: usize| {
             cursor.set(Some(byte));
             let fields = (at.fields)(&at.result);

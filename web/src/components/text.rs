@@ -99,7 +99,7 @@ pub fn text<W: 'static>(props: &Props<W>) -> Html {
     // The text that contains the highlighted field may arrive after the highlight.
     let node = use_node_ref();
     let has = (props.at.fields)(&props.at.result).iter().any(|f| highlight.is(&f.path));
-    use_scroll_to_field(&node, has, |pane, _| reveal(pane));
+    use_scroll_to_field(&node, has.then_some(()), |pane, ()| reveal(pane));
     let all = use_state_eq(|| has);
     let rest = all.setter();
     use_effect_with((), move |()| {

@@ -143,7 +143,7 @@ pub fn tree(props: &Props) -> Html {
     }
     let visible = visible(fields, &collapsed);
     let highlighted_row = visible.iter().position(|i| highlight.is(&fields[*i].path));
-    use_scroll_to_field(&node, highlighted_row.is_some(), move |pane, _| {
+    use_scroll_to_field(&node, highlighted_row.map(drop), move |pane, ()| {
         highlighted_row.into_iter().for_each(|row| show(pane, row))
     });
     // The first visible row and the number of visible rows, as of the last scroll event.

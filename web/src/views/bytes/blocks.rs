@@ -61,17 +61,9 @@ pub fn blocks(props: &Props) -> Html {
             }
         }
     };
-    {
-        let (show, value, plain) = (show.clone(), v.clone(), props.plain);
-        use_scroll_to_field(&node, v.clone(), move |_, path| {
-            value
-                .layers
-                .get(plain)
-                .and_then(|layer| first_byte(layer, &value.fields, path))
-                .into_iter()
-                .for_each(show);
-        });
-    }
+    let (field, show_field) = (v.layers.get(props.plain).zip(highlight.state.active()), show.clone());
+    let field_start = field.and_then(|(layer, path)| first_byte(layer, &v.fields, path));
+    use_scroll_to_field(&node, field_start, move |_, byte| show_field(byte));
     let shift = props.encrypted.and_then(|i| v.layers.get(i)).map_or(0, |l| inner(l) as usize);
     {
         let show = show.clone();
