@@ -117,6 +117,9 @@ test("commands, controls and selections are recorded as actions", async ({ open 
     { control: [cut("m2"), cut("m3")] },
     { find: { member: "m2" }, text: "Select the right member" },
   ]);
+  await app.click('.lesson [data-offer="run"]');
+  await app.expectVisible('.lesson [data-offer="control"]');
+  expect(await app.state("revision"), "the preview starts again from an empty store").toBe(2);
   await app.do("check-exercise");
   await app.expectVisible('.exercise-problems[data-state="passed"]');
 });

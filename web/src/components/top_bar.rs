@@ -49,7 +49,10 @@ pub fn top_bar(props: &Props) -> Html {
         }
     };
     let (home, view) = (ui.clone(), ui.view.clone());
-    let teach = move |_| view.dispatch(ViewAction::Teach(Some(TeachTab::Results)));
+    let teach = move |_| {
+        let tab = if crate::host::recorder::is_active() { TeachTab::Editor } else { TeachTab::Results };
+        view.dispatch(ViewAction::Teach(Some(tab)));
+    };
     let members =
         (props.members > 0).then(|| t.f("cluster.member_count", &[("n", props.members.to_string())]));
     let cluster = html! {

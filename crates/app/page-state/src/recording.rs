@@ -209,6 +209,11 @@ impl Recording {
             _ => return self.skipped += 1,
         };
         self.end_command(false);
+        // A member is also selected just to reach its buttons.
+        if let Move::Process { member, .. } | Move::Link { from: member, .. } = &next {
+            let (now, member) = (self.moves.len(), Selection::Member(member.clone()));
+            self.selections.retain(|at, selected| *at != now || selected.selection != member);
+        }
         // A user would wait for an election or a restart before continuing.
         let disrupts = matches!(
             next,
@@ -317,6 +322,8 @@ mod tests {
     fn actions_keep_the_last_of_several_selections_and_join_the_links_of_a_control() {
         let mut recording = Recording::default();
         enter(&mut recording, 1, "echo {a} ${b}", Some(false));
+        let isolated = Selected { selection: Selection::Member("m1".into()), write: None };
+        recording.deliver(&Event::Selected(isolated));
         for to in ["m2", "m3"] {
             recording.input(&Input::Fault(Fault::Cut { from: "m1".into(), to: to.into(), both: true }));
         }

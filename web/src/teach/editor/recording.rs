@@ -81,7 +81,7 @@ pub fn use_recorder(
         })
     };
     let enabled = exercise.is_some();
-    let (setter, edit) = (state.setter(), edit.clone());
+    let (setter, edit, restart) = (state.setter(), edit.clone(), preview.restart.clone());
     let stop = Callback::from(move |part: Part| {
         let recording = recorder::stop();
         let (moves, actions, skipped) = (&recording.moves, recording.actions(t), recording.skipped);
@@ -93,6 +93,10 @@ pub fn use_recorder(
             Part::Solution(_) => Some(exercise.set(&part.path(), moves)),
         });
         draft.into_iter().for_each(|draft| edit.emit(draft));
+        // The preview now offers the actions, which need the cluster as it was before them.
+        if let Part::Actions(step) = part {
+            restart.emit(step);
+        }
         setter.set(if skipped > 0 { State::Incomplete(part, skipped) } else { State::Idle });
     });
     Recorder { state: *state, running: preview.running, enabled, start, stop }
