@@ -22,9 +22,6 @@ function obstacles(app: App, selector: string, region: string) {
 function observer(app: App, id: string, name: string, byKeyboard = false) {
   const shots = process.env.LESSON_SHOTS;
   async function observe(moment: string, isComplete: boolean) {
-    // A sizing run has no virtual clock, so the page does not count it as pending.
-    const isSizing = isComplete && (await app.has(".sizing"));
-    if (isSizing) await app.locator('[data-do="sizing-csv"]').waitFor({ timeout: 0 });
     if (isComplete) await app.settled();
     if (shots) await app.page.screenshot({ path: `${shots}/${name}/${moment}.png` });
     expect.soft(await app.text(".lesson-body"), `${moment}: a placeholder has no value`).not.toMatch(/(^|[\s=(])\?/);

@@ -110,6 +110,8 @@ export class Learner {
       await this.perform(action, met);
       await app.advanceUntil(() => app.has(met), 1000, 600_000);
     }
+    // A sizing run has no virtual clock, so the page does not count it as pending.
+    await app.locator('[data-cell="measuring"]').waitFor({ state: "detached", timeout: 0 });
     await app.expectVisible(CONTINUE);
     await options.observe?.(`${step}-end`, true);
     await this.activate(CONTINUE);

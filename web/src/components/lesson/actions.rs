@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::text::{control, words};
 use super::{Props, Render, send};
 use crate::actions::lesson;
-use crate::state::lesson_step::Offer;
+use crate::state::lesson_step::{Offer, is_measuring};
 use i18n::T;
 
 /// Renders the prediction and the actions. `speed_up` lets time pass faster.
@@ -28,7 +28,7 @@ pub fn list(props: &Props, render: Render, step: &Step, speed_up: &Callback<Mous
     html! {
         if step.predict.is_some() || !step.actions.is_empty() {
             <ol class="plain step-actions">
-                { step.predict.as_ref().map(|predict| prediction(t, render, predict, props.index as u16 + 1)) }
+                { step.predict.as_ref().map(|predict| prediction(props, render, step, predict)) }
                 { for step.actions.iter().take_while(is_listed).enumerate().map(action) }
             </ol>
         }
@@ -53,9 +53,11 @@ fn item(t: T, status: ActionStatus, content: Html) -> Html {
     }
 }
 
-fn prediction(t: T, render: Render, p: &Predict, step: u16) -> Html {
+fn prediction(props: &Props, render: Render, step: &Step, p: &Predict) -> Html {
+    let is_judged = p.right.is_some() && !is_measuring(step, &props.view);
+    let (t, step) = (props.ui.t, props.index as u16 + 1);
     let question = html! { <>{ t.s("lesson.predict") }{ " " }{ render(&p.question) }</> };
-    let class = classes!("chosen", (p.right.is_some() && p.right != p.answer).then_some("wrong"));
+    let class = classes!("chosen", (is_judged && p.right != p.answer).then_some("wrong"));
     match p.answer.and_then(|n| p.options.get(usize::from(n) - 1)) {
         Some(answer) => item(
             t,

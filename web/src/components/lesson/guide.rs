@@ -8,6 +8,7 @@ use crate::actions::{cluster, lesson};
 use crate::host::{self, recorder};
 use crate::keys;
 use crate::state::highlight::use_highlight;
+use crate::state::lesson_step::is_measuring;
 use crate::state::lesson_view::{Pick, outlined};
 use crate::state::stepper::Screen;
 use crate::state::view::ViewAction;
@@ -59,7 +60,8 @@ pub fn use_guide(props: &Props) -> Guide {
     use_outline(props, step, *shown);
     let additions = step.map(|step| {
         let miss = step.current().map(|(_, action)| action.miss.clone());
-        (current, miss, step.is_complete, step.hints.len(), step.solution.len(), step.found.is_some())
+        let has_result = step.is_complete && !is_measuring(step, &props.view);
+        (current, miss, has_result, step.hints.len(), step.solution.len(), step.found.is_some())
     });
     use_effect_with((key.clone(), additions), |_| {
         keys::reveal(".lesson [data-status=current], .lesson-result");

@@ -213,7 +213,12 @@ fn footer(props: &Props, step: Option<&Step>, show: &Callback<MouseEvent>) -> Ht
             }
             if let Some(step) = step {
                 <button class="btn" data-do="again" onclick={restart(step)}>{ t.s("lesson.again") }</button>
-                <button class="btn primary" data-do="on" disabled={!step.is_complete} onclick={next}>
+                <button
+                    class="btn primary"
+                    data-do="on"
+                    disabled={!step.is_complete || lesson_step::is_measuring(step, &props.view)}
+                    onclick={next}
+                >
                     { t.s(if is_last { "lesson.finish" } else { "lesson.on" }) }
                     { icon("right") }
                 </button>
