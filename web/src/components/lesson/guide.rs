@@ -124,8 +124,11 @@ fn use_selections(props: &Props, step: Option<&Step>) {
 #[hook]
 fn use_outline(props: &Props, step: Option<&Step>, shown: u32) {
     let highlight = use_highlight();
-    let has_picked = highlight.state.picked.is_some() || props.view.picked.is_some();
-    let evidence = step.and_then(|step| step.evidence.clone()).filter(|_| !has_picked);
+    let evidence = step.and_then(|step| step.evidence.clone()).filter(|evidence| {
+        let is_evidence =
+            |pick: &Pick| matches!(pick, Pick::Item(item) if evidence.selections.contains(item));
+        highlight.state.picked.is_none() && props.view.picked.as_deref().is_none_or(is_evidence)
+    });
     use_effect_with((evidence, shown), |(evidence, _)| {
         match evidence.as_ref().map(|evidence| (evidence, &evidence.mark)) {
             Some((_, Some(Mark::Output { terminal, text }))) => host::outline_output(*terminal, text),
