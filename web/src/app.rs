@@ -152,6 +152,7 @@ fn frame(props: &Props) -> Html {
                     style={layout.style()}
                     data-drop={upload::hint(&ui, &Target::Editor)}
                     ondrop={upload::on_drop(&ui, Target::Editor)}
+                    data-selects={view.frame.lesson.needs.selects.map(|kind| kind.name())}
                     data-now={session.progress.now.to_string()}
                     data-event={session.progress.event.to_string()}
                     data-ready={session.has_cluster().to_string()}

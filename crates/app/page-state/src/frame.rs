@@ -57,6 +57,8 @@ pub struct LessonNeeds {
     pub terminal_first: bool,
     /// The learner is to find a key, so Keys must not select it.
     pub finds_key: bool,
+    /// What the learner now selects. On a phone, the list of such items gets the height.
+    pub selects: Option<protocol::lesson::SelectionKind>,
     /// The step opens a file, which names the editor's tab.
     pub file: bool,
 }

@@ -28,7 +28,16 @@ pub fn needs(step: &Step) -> LessonNeeds {
     let any = |test: fn(&ActionKind) -> bool| step.actions.iter().any(|action| test(&action.kind));
     let in_terminal = matches!(step.evidence, Some(Evidence { mark: Some(Mark::Output { .. }), .. }));
     let current = step.current().map(|(_, action)| &action.kind);
+    let selects = match (current, &step.evidence) {
+        (Some(ActionKind::Find(kind)), _) => Some(*kind),
+        // Only a key is outlined in the list that it was selected from.
+        (_, Some(Evidence { mark: None, selections, .. })) => {
+            selections.last().map(|last| last.kind()).filter(|kind| *kind == SelectionKind::Key)
+        }
+        _ => None,
+    };
     LessonNeeds {
+        selects,
         two_terminals: any(|kind| matches!(kind, ActionKind::Run { terminal: 2, .. })),
         transport: step.stop.is_some() || matches!(current, Some(ActionKind::Step(_))),
         terminal_first: in_terminal || current == Some(&ActionKind::Goal),

@@ -102,7 +102,10 @@ pub fn lesson_panel(props: &Props) -> Html {
                     if lesson.steps[*index + 1..].iter().any(lesson_step::has_progress) {
                         <p class="lab" data-cell="undoes-later">{ t.s("lesson.again.later") }</p>
                     }
-                    { elsewhere(props, step, &guide.show) }
+                    // The element stays, or else the actions would be created again and lose their scroll position.
+                    <div>
+                        { elsewhere(props, step, &guide.show) }
+                    </div>
                     if lesson.is_frozen && !step.is_complete {
                         <p class="lab" data-cell="frozen">{ t.s("lesson.frozen") }</p>
                     }
