@@ -36,17 +36,17 @@ steps:
 - title: {en: Where does an object go?, ko: 오브젝트는 어디로 갈까요?, ja: オブジェクトの行き先}
   text:
     en: >-
-      Kubernetes keeps every object in etcd, a database that stores values under names. Such a name is called a *key*.
+      Kubernetes calls each thing that you apply an object, and keeps it in etcd: a database that stores values under names. Such a name is called a *key*.
 
 
       `hello.yaml` describes a ConfigMap: an object that holds settings, here one color.
     ko: >-
-      쿠버네티스는 모든 오브젝트를 etcd에 보관합니다. etcd는 값에 이름을 붙여 저장하는 데이터베이스이고, 그 이름을 *키*(key)라고 합니다.
+      쿠버네티스는 적용한 것 하나하나를 오브젝트라고 부르고 etcd에 보관합니다. etcd는 값에 이름을 붙여 저장하는 데이터베이스이고, 그 이름을 *키*(key)라고 합니다.
 
 
       `hello.yaml` 파일에는 설정을 담는 오브젝트인 컨피그맵이 들어 있습니다. 설정은 색 하나입니다.
     ja: >-
-      Kubernetesは、すべてのオブジェクトをetcdに保管します。etcdは値に名前を付けて保存するデータベースで、この名前を*キー*(key)と呼びます。
+      Kubernetesは、適用されたものをオブジェクトと呼び、etcdに保管します。etcdは値に名前を付けて保存するデータベースで、この名前を*キー*(key)と呼びます。
 
 
       `hello.yaml`には、設定を保持するオブジェクトであるConfigMapが書かれています。設定は色が1つだけです。
@@ -56,17 +56,17 @@ steps:
     cel: key("/registry/configmaps/default/hello") != null
   - find: {key: /registry/configmaps/default/hello}
     text:
-      en: Select its key, in the folders of the list. The ConfigMap is named `hello`, in a group called `default`.
-      ko: 목록의 폴더를 열어 이 컨피그맵의 키를 선택하세요. 이름은 `hello`이고 `default` 그룹에 속합니다.
-      ja: 一覧のフォルダーを開き、そのキーを選択してください。ConfigMapの名前は`hello`で、`default`というグループに属します。
+      en: Select its key, in the folders of the list. The ConfigMap is named `hello`, and is filed under `default`.
+      ko: 목록의 폴더를 열어 이 컨피그맵의 키를 선택하세요. 이름은 `hello`이고 `default` 아래에 있습니다.
+      ja: 一覧のフォルダーを開き、そのキーを選択してください。ConfigMapの名前は`hello`で、`default`の下にあります。
     hints:
     - en: Open `configmaps/`, and then `default/`.
       ko: "`configmaps/` 그룹을 열고 `default/` 그룹을 여세요."
       ja: "`configmaps/`を開き、次に`default/`を開いてください。"
   after:
-    en: The key is `/registry/configmaps/default/hello`. It has the object's kind, its group, called a namespace, and its name.
-    ko: 키는 `/registry/configmaps/default/hello`입니다. 오브젝트의 종류, 그룹(네임스페이스), 이름이 차례로 들어 있습니다.
-    ja: キーは`/registry/configmaps/default/hello`です。オブジェクトの種類、グループ(名前空間)、名前が順に並んでいます。
+    en: The key is `/registry/configmaps/default/hello`. Between the object's type and its name is its namespace, a named set of objects.
+    ko: 키는 `/registry/configmaps/default/hello`입니다. 오브젝트의 종류와 이름 사이에는 오브젝트의 묶음인 네임스페이스가 들어갑니다.
+    ja: キーは`/registry/configmaps/default/hello`です。種類と名前の間にあるのは、オブジェクトのまとまりである名前空間です。
 - title: {en: What is stored under the key?, ko: 키에는 무엇이 저장될까요?, ja: キーに保存されるもの}
   text:
     en: >-
@@ -118,23 +118,32 @@ steps:
       ko: 편집 도구인 `sed` 명령으로 파일의 단어를 바꾸고 다시 적용하세요
       ja: 編集ツール`sed`でファイルの単語を置き換えて、もう一度適用してください
     cel: object("configmaps", "default", "hello").data.color != "red"
+  - find: {field: data.color}
+    text:
+      en: The two revisions are now compared. Select a line that changed.
+      ko: 두 리비전의 비교가 표시됩니다. 바뀐 줄을 선택하세요.
+      ja: 2つのリビジョンの比較が表示されます。変わった行を選択してください。
+    hints:
+    - en: It starts with a plus or a minus sign.
+      ko: 더하기나 빼기 기호로 시작하는 줄입니다.
+      ja: プラスかマイナスの記号で始まる行です。
   - find: {key: /registry/configmaps/default/hello, revision: '{key("/registry/configmaps/default/hello").create_revision}'}
     text:
-      en: The table of revisions now has two rows. Select the older one.
-      ko: 리비전 표에 행이 두 개가 되었습니다. 더 오래된 쪽을 선택하세요.
-      ja: リビジョンの表が2行になりました。古いほうを選択してください。
+      en: In the table of revisions, select the older one
+      ko: 리비전 표에서 더 오래된 쪽을 선택하세요
+      ja: リビジョンの表から、古いほうを選択してください
     hints:
     - en: It is the row that says “created”.
       ko: ‘생성’이라고 표시된 행입니다.
       ja: 「作成」と表示された行です。
   evidence:
     key: /registry/configmaps/default/hello
-    revision: '{key("/registry/configmaps/default/hello").mod_revision}'
-    part: diff
+    revision: '{selected.revision}'
+    field: data.color
   after:
-    en: Revision {selected.revision} still has `red`. The outline shows how revision {key("/registry/configmaps/default/hello").mod_revision} differs from it.
-    ko: 리비전 {selected.revision}에는 `red` 값이 그대로 있습니다. 테두리 안에 리비전 {key("/registry/configmaps/default/hello").mod_revision}에서 달라진 점이 보입니다.
-    ja: リビジョン{selected.revision}には`red`が残っています。枠の中が、リビジョン{key("/registry/configmaps/default/hello").mod_revision}との差分です。
+    en: Revision {selected.revision} still has `red`.
+    ko: 리비전 {selected.revision}에는 `red` 값이 그대로 있습니다.
+    ja: リビジョン{selected.revision}には`red`が残っています。
 - title: {en: Who reacts to a write?, ko: 쓰기에 누가 반응할까요?, ja: 書き込みに反応するもの}
   text:
     en: >-
@@ -150,9 +159,9 @@ steps:
     cel: size(keys("/registry/pods/default/web-")) > 0
   - find: {write: {key: /registry/pods/default/web-*, verb: created}}
     text:
-      en: Each mark is one write. Select the one that created the Pod.
-      ko: 표시 하나가 쓰기 하나입니다. 파드를 생성한 쓰기를 선택하세요.
-      ja: 印の1つ1つが書き込みです。Podを作成した書き込みを選択してください。
+      en: These are the writes that followed. Select the one that created the Pod.
+      ko: 뒤이어 일어난 쓰기가 표시됩니다. 파드를 생성한 쓰기를 선택하세요.
+      ja: 続いて起きた書き込みが表示されています。Podを作成した書き込みを選択してください。
     hints:
     - en: It is the first write of the Pod.
       ko: 파드의 첫 번째 쓰기입니다.

@@ -51,14 +51,14 @@ steps:
     en: >-
       kubectl never talks to etcd.
       kube-apiserver chose the key and made the bytes, and etcd stored them at revision {key("/registry/pods/default/web").create_revision}.
-      Later lessons explain the other boxes.
-    ko: kubectl은 etcd와 직접 통신하지 않습니다. kube-apiserver가 키를 정하고 바이트를 만들었으며, etcd가 이를 리비전 {key("/registry/pods/default/web").create_revision}에 저장했습니다. 다른 상자는 이후 실습에서 다룹니다.
-    ja: kubectlは、etcdと直接通信しません。kube-apiserverがキーを決めてバイト列を作り、etcdがそれをリビジョン{key("/registry/pods/default/web").create_revision}で保存しました。ほかのボックスは、後のレッスンで扱います。
+      kubectl shows that number as `resourceVersion`. Later lessons explain the other boxes.
+    ko: kubectl은 etcd와 직접 통신하지 않습니다. kube-apiserver가 키를 정하고 바이트를 만들었으며, etcd가 이를 리비전 {key("/registry/pods/default/web").create_revision}에 저장했습니다. kubectl은 이 번호를 `resourceVersion` 필드로 보여 줍니다. 다른 상자는 이후 실습에서 다룹니다.
+    ja: kubectlは、etcdと直接通信しません。kube-apiserverがキーを決めてバイト列を作り、etcdがそれをリビジョン{key("/registry/pods/default/web").create_revision}で保存しました。kubectlは、この番号を`resourceVersion`として表示します。ほかのボックスは、後のレッスンで扱います。
 - title: {en: "What is added to your file?", ko: "파일 내용에 무엇이 더해질까요?", ja: ファイルの内容に加わるもの}
   text:
-    en: Your file sets only a few fields, such as `name` and `image`. The stored Pod has many more.
-    ko: 파일에는 `name`, `image` 등 몇 개의 필드만 있습니다. 저장된 파드에는 필드가 훨씬 많습니다.
-    ja: ファイルで指定したフィールドは、`name`や`image`など数個だけです。保存されたPodには、もっと多くのフィールドがあります。
+    en: Your file sets only a few fields, such as the name. The stored Pod has many more.
+    ko: 파일에는 이름 등 몇 개의 필드만 있습니다. 저장된 파드에는 필드가 훨씬 많습니다.
+    ja: ファイルで指定したフィールドは、名前など数個だけです。保存されたPodには、もっと多くのフィールドがあります。
   stage: {view: overview, phase: request}
   actions:
   - find: {phase: admission}
@@ -112,9 +112,9 @@ steps:
     solution: [kubectl apply -f pod.yaml]
   evidence: {view: overview, output: pod/web unchanged}
   after:
-    en: It found nothing to change, so it sent no write.
-    ko: 바꿀 것이 없어서 쓰기 요청은 보내지 않았습니다.
-    ja: 変更する点がなかったため、書き込みは送りませんでした。
+    en: It found nothing to change, so the Pod stays at revision {key("/registry/pods/default/web").mod_revision}. etcd's counter can be higher, because other keys are written too.
+    ko: 바꿀 것이 없어서 파드는 리비전 {key("/registry/pods/default/web").mod_revision} 그대로입니다. 다른 키에도 쓰기가 일어나므로 etcd의 카운터는 더 클 수 있습니다.
+    ja: 変更する点がなかったため、Podはリビジョン{key("/registry/pods/default/web").mod_revision}のままです。ほかのキーにも書き込みがあるため、etcdのカウンターは先に進むことがあります。
 - title: {en: "What does kubectl remember?", ko: "kubectl은 무엇을 기억할까요?", ja: kubectlが覚えていること}
   text:
     en: "`kubectl apply` saves a copy of your file inside the Pod, in an annotation: a note that is attached to an object."

@@ -20,7 +20,7 @@ steps:
     ja: 名前空間は、オブジェクトをまとめて名前を付けたグループです。名前空間`shop-dev`にはConfigMap `prices`があり、そのキーが選択されています。
   stage: {view: keys, key: /registry/configmaps/shop-dev/prices}
   actions:
-  - run: kubectl create configmap prices -n shop
+  - run: kubectl create configmap prices --namespace shop
     text:
       en: Create another `prices`, in the namespace `shop`
       ko: "`shop` 네임스페이스에도 `prices` 컨피그맵을 생성하세요"
@@ -37,14 +37,13 @@ steps:
       ja: "`configmaps/`の下に新しくできたグループを開いてください。"
   - find: {key: /registry/namespaces/shop}
     text:
-      en: A namespace is an object too. Select the key of `shop` itself.
-      ko: 네임스페이스도 오브젝트입니다. `shop` 자체의 키를 선택하세요.
-      ja: 名前空間もオブジェクトです。`shop`自体のキーを選択してください。
+      en: A namespace is an object too. Select the key of `shop` itself, outside `configmaps/`.
+      ko: 네임스페이스도 오브젝트입니다. `configmaps/` 밖에 있는 `shop` 자체의 키를 선택하세요.
+      ja: 名前空間もオブジェクトです。`configmaps/`の外にある、`shop`自体のキーを選択してください。
     hints:
     - en: Scroll down to `namespaces/`, and open it.
       ko: 아래로 스크롤해 `namespaces/` 그룹을 여세요.
       ja: 下にスクロールして、`namespaces/`を開いてください。
-  evidence: {key: /registry/configmaps/shop/prices}
   after:
     en: A key is usually `/registry/TYPE/NAMESPACE/NAME`, so the two `prices` do not collide. An object that is in no namespace, like `shop` itself, leaves that part out.
     ko: 키는 보통 `/registry/종류/네임스페이스/이름` 형식이므로 두 `prices` 컨피그맵은 겹치지 않습니다. `shop` 자체처럼 네임스페이스에 속하지 않는 오브젝트는 그 부분이 빠집니다.
@@ -128,6 +127,10 @@ steps:
       ja: kube-apiserverは、Serviceを保存する前に、アドレスとポートをetcdで予約します。
   actions:
   - run: kubectl create service nodeport web --tcp=80
+    text:
+      en: Create such a Service, named `web`
+      ko: 이런 서비스를 `web`이라는 이름으로 생성하세요
+      ja: このようなServiceを、`web`という名前で作成してください
     cel: object("services", "default", "web").spec.ports[0].nodePort > 0
   - find: {write: {key: /registry/ranges/servicenodeports}}
     text:
@@ -139,8 +142,8 @@ steps:
       ko: 행 하나가 키 하나입니다. 주소도 서비스도 아닌 행을 찾으세요.
       ja: 1行が1つのキーです。アドレスでもServiceでもない行を探してください。
   after:
-    en: "The ports are in a private record, with one bit for each. `kubectl get` cannot show it: not every key is an object."
-    ko: 포트는 내부 기록에 1비트씩 표시됩니다. 이 기록은 `kubectl get` 명령으로 볼 수 없습니다. 모든 키가 오브젝트인 것은 아닙니다.
-    ja: ポートは、内部の記録に1ビットずつ記されます。この記録は`kubectl get`では表示できません。すべてのキーがオブジェクトとは限りません。
+    en: "One private record holds all the ports that are taken. `kubectl get` cannot show it: not every key is an object."
+    ko: 사용 중인 포트는 모두 내부 기록 하나에 들어 있습니다. 이 기록은 `kubectl get` 명령으로 볼 수 없습니다. 모든 키가 오브젝트인 것은 아닙니다.
+    ja: 使用中のポートは、すべて1つの内部の記録に記されます。この記録は`kubectl get`では表示できません。すべてのキーがオブジェクトとは限りません。
 refused:
 - {step: 2, goal: 2, moves: [etcdctl get --keys-only --prefix /registry/configmaps/shop, etcdctl get --keys-only --prefix /registry/configmaps/shop-]}

@@ -149,9 +149,15 @@ steps:
       ko: "`shop`의 키가 하나도 남지 않도록 삭제를 마무리하세요"
       ja: "`shop`のキーを1つも残さずに、削除を完了させてください"
     unmet:
-      en: Not done yet. If you have removed something by force, restart the step.
-      ko: 아직 끝나지 않았습니다. 무언가를 강제로 없앴다면 스텝을 다시 시작하세요.
-      ja: まだ完了していません。何かを強制的に消した場合は、ステップをやり直してください。
+      en: >-
+        {key("/registry/example.com/databases/shop/orders") == null ? "You forced a removal, which bypasses the checks of a deletion. Restart the step."
+        : key("/registry/namespaces/shop") == null ? "The namespace is gone, but orders is still in etcd. Restart the step." : ""}
+      ko: >-
+        {key("/registry/example.com/databases/shop/orders") == null ? "강제로 없애면 삭제 과정의 검사를 건너뛰게 됩니다. 스텝을 다시 시작하세요."
+        : key("/registry/namespaces/shop") == null ? "네임스페이스는 사라졌지만 orders 오브젝트는 etcd에 남아 있습니다. 스텝을 다시 시작하세요." : ""}
+      ja: >-
+        {key("/registry/example.com/databases/shop/orders") == null ? "強制的に消すと、削除時の検査が行われません。ステップをやり直してください。"
+        : key("/registry/namespaces/shop") == null ? "名前空間は消えましたが、ordersはetcdに残っています。ステップをやり直してください。" : ""}
     hints:
     - en: Do the controller's last task, on the object that it left.
       ko: 남겨진 오브젝트에 컨트롤러의 마지막 작업을 대신 수행하세요.
