@@ -5,6 +5,7 @@ import { parse } from "yaml";
 import type { App } from "./support/app";
 import { JOURNEY, LAPTOP, type OpenOptions, PHONE, expect, test } from "./support/fixtures";
 import { CONTINUE, CURRENT, Learner, expectStep, readExercises } from "./support/lessons";
+import { select } from "./support/selections";
 
 /** Returns what keeps a box from being seen whole. Its corners must be in the viewport, and show `region`. */
 function obstacles(app: App, selector: string, region: string) {
@@ -42,12 +43,14 @@ function play(id: string, variant: string, options: OpenOptions) {
   });
 }
 
-for (const text of readExercises("lessons").values()) play(parse(text).id, "laptop", LAPTOP);
+for (const text of readExercises("lessons").values()) {
+  play(parse(text).id, "laptop", LAPTOP);
+  play(parse(text).id, "phone", PHONE);
+}
 
 for (const id of ["tour", "apply", "deployment", "partitioned-leader"]) {
   play(id, "ko", { ...LAPTOP, locale: "ko-KR" });
   play(id, "ja", { ...LAPTOP, locale: "ja-JP", dark: true });
-  play(id, "phone", PHONE);
 }
 play("tour", "large", { width: 1920, height: 1080, dark: true });
 
@@ -85,4 +88,28 @@ test("a terminal that shrinks beside a second one stays at its prompt", async ({
   const learner = new Learner(app, "cache");
   for (const step of [1, 2, 3]) await learner.solve(step);
   await app.expectText('[data-term="1"] .xterm-rows > div:last-child', "~ $");
+});
+
+test("the bytes stay where the learner has scrolled after a wrong selection", async ({ open }) => {
+  const app = await open({ ...LAPTOP, path: "#lesson=tour" });
+  await new Learner(app, "tour").solve(1);
+  await select(app, { Bytes: { from: 8 } });
+  const grid = app.element('.blocks [role="grid"]');
+  await app.act(grid.evaluate((element) => element.scrollTo(0, 200)));
+  // Lease renewals move the value to another page of the database.
+  await app.advance(15_000);
+  expect(await grid.evaluate((element) => element.scrollTop)).toBe(200);
+});
+
+test("a wrong repair is named, and so is what restarting an earlier step undoes", async ({ open }) => {
+  const app = await open({ ...LAPTOP, path: "#lesson=stuck-namespace" });
+  const learner = new Learner(app, "stuck-namespace");
+  for (const step of [1, 2, 3]) await learner.solve(step);
+  await app.expectText(`${CURRENT} .reason`, /^$/);
+  await app.run("etcdctl del /registry/namespaces/shop");
+  await app.expectText(`${CURRENT} .reason`, "The namespace is gone, but orders is still in etcd.");
+  await app.do("before");
+  await app.expectAbsent('[data-cell="undoes-later"]');
+  await app.do("before");
+  await app.expectVisible('[data-cell="undoes-later"]');
 });
