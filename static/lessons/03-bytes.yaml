@@ -96,9 +96,9 @@ steps:
   - run: kubectl get configmap hello -o yaml | tail -n 3
   - find: {field: metadata.resourceVersion}
     text:
-      en: One of these three fields is empty in etcd. Select it in the tree.
-      ko: 이 세 필드 중 하나는 etcd에서 비어 있습니다. 트리에서 그 필드를 선택하세요.
-      ja: この3つのうち1つは、etcdでは空です。ツリーでそのフィールドを選択してください。
+      en: One of these three fields is empty in etcd. Select it in the tree of fields.
+      ko: 이 세 필드 중 하나는 etcd에서 비어 있습니다. 필드 트리에서 그 필드를 선택하세요.
+      ja: この3つのうち1つは、etcdでは空です。フィールドのツリーから、それを選択してください。
     hints:
     - en: Open `metadata`, and compare the lengths of the three.
       ko: "`metadata` 필드를 열고 세 필드의 길이를 비교하세요."
