@@ -24,10 +24,11 @@ pub fn use_lifecycle(ui: &Ui, session: &Session, view: &View) {
         }
     });
     // Starting a lesson closes the list of lessons, and leaving one forgets the step being read.
+    // One lesson can replace another without a render in between.
     let (dispatcher, was_running) = (ui.view.clone(), use_mut_ref(|| false));
-    use_effect_with(session.lesson.is_some(), move |running| {
+    use_effect_with((session.lesson.is_some(), session.cluster_number), move |(running, _)| {
         match (was_running.replace(*running), running) {
-            (false, true) => dispatcher.dispatch(ViewAction::Panel(None)),
+            (_, true) => dispatcher.dispatch(ViewAction::Panel(None)),
             (true, false) => dispatcher.dispatch(ViewAction::LessonStep(None)),
             _ => {}
         }

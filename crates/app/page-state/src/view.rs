@@ -38,6 +38,8 @@ use crate::file_rules::abbreviate;
 pub struct View {
     /// The current view.
     pub view_kind: ViewKind,
+    /// Counts how often a new cluster has cleared the selections. A lesson then makes its own again.
+    pub resets: u32,
     /// The panel over the main area.
     pub panel: Option<Panel>,
     /// The term that the glossary opens at.
@@ -169,6 +171,7 @@ impl View {
             editor: Documents::new(path, text),
             files: Files::default(),
             snapshot: Snapshot::default(),
+            resets: 0,
             changes: ChangesSelection::default(),
             keys: KeySelection::default(),
             bytes: BytesSource::default(),
@@ -206,6 +209,7 @@ impl View {
         let subject = if keeps_subject { self.bytes.subject } else { Subject::default() };
         View {
             view_kind: self.view_kind,
+            resets: self.resets + 1,
             panel: self.panel,
             glossary_term: self.glossary_term,
             frame: self.frame,

@@ -96,7 +96,8 @@ fn a_new_cluster_clears_the_selections_but_not_the_users_work() {
         ViewAction::Speed(10),
         ViewAction::NewCluster,
     ];
-    assert_eq!(selections.into_iter().fold(before.clone(), View::reduce), before);
+    let expected = View { resets: 1, ..(*before).clone() };
+    assert_eq!(*selections.into_iter().fold(before, View::reduce), expected);
 }
 
 #[test]
