@@ -74,6 +74,7 @@ pub fn main(
                 key={cluster}
                 {ui}
                 selection={view.changes.selection.clone()}
+                awaits_result={view.changes.awaits_result()}
                 cluster={session.cluster.clone()}
                 has_api_server={session.has_api_server()}
                 {table}

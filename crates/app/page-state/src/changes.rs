@@ -38,6 +38,11 @@ pub enum ChangesAction {
 }
 
 impl ChangesSelection {
+    /// Reports whether the view has yet to send [`ChangesAction::Loaded`], even if its result has not changed.
+    pub fn awaits_result(&self) -> bool {
+        self.latest.is_none()
+    }
+
     /// Applies an action.
     pub fn apply(&mut self, action: ChangesAction) {
         let selection = &mut self.selection;

@@ -32,6 +32,7 @@ pub struct Props {
     pub ui: Ui,
     pub selection: Selection,
     pub cluster: Ptr<Cluster>,
+    pub awaits_result: bool,
     pub has_api_server: bool,
     pub table: bool,
     pub paused: bool,
@@ -48,7 +49,7 @@ pub fn changes_view(props: &Props) -> Html {
         scope: changes.totals.map(|totals| totals.scope),
     });
     let view = ui.view.clone();
-    use_effect_with((loaded, props.selection.clone()), move |(loaded, _)| {
+    use_effect_with((loaded, props.selection.clone(), props.awaits_result), move |(loaded, ..)| {
         loaded.iter().for_each(|loaded| view.dispatch(ViewAction::Changes(*loaded)));
     });
     let Some(changes) = result else { return Html::default() };
