@@ -251,6 +251,16 @@ fn message(choice: &str) -> bool {
         || press(&format!(".heldmsg [data-do={choice}]"))
 }
 
+/// Scrolls an element to `margin` px below the top of its pane. A page that embeds this one does not scroll.
+pub fn scroll_to_top(selector: &str, margin: i32) {
+    if let Some(element) = find(selector)
+        && let Ok(Some(pane)) = element.closest(".scroll")
+    {
+        let offset = element.get_bounding_client_rect().top() - pane.get_bounding_client_rect().top();
+        pane.set_scroll_top(pane.scroll_top() + offset as i32 - margin);
+    }
+}
+
 /// Scrolls an element into view if it exists.
 pub fn reveal(selector: &str) {
     if let Some(element) = document().and_then(|d| d.query_selector(selector).ok().flatten()) {

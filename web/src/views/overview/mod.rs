@@ -35,6 +35,8 @@ const OUTCOME_HEIGHT: f64 = 36.0;
 /// The panel needs this height to be shown together with the diagram, in px.
 const MIN_PANEL_HEIGHT: i32 = 160;
 const MAX_SCALE: f64 = 1.45;
+/// Where the vertical layout puts the current phase, in px: below the outcome, which leaves the rest to its panel.
+const PHASE_TOP: i32 = 84;
 
 /// The state that the parts of Overview draw.
 #[derive(Clone, PartialEq)]
@@ -96,7 +98,7 @@ pub fn overview(props: &Props) -> Html {
     });
     use_effect_with((vertical, cursor.screen), |(vertical, _)| {
         if *vertical {
-            crate::keys::reveal(".phase.current, .phases > li:last-child > .phase-panel");
+            crate::keys::scroll_to_top(".phase.current, .phases > li:last-child > .phase-panel", PHASE_TOP);
         }
     });
 
