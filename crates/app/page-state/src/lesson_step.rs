@@ -9,6 +9,7 @@ use protocol::{Input, TermId};
 use crate::frame::{LessonNeeds, Tab};
 use crate::layout::NARROW;
 use crate::session::Session;
+use crate::sizing::{Interruption, Status};
 use crate::view::View;
 
 /// The height of a window that has room for a phase's summary and the terminal, in px.
@@ -58,10 +59,13 @@ pub fn has_progress(step: &Step) -> bool {
         || step.actions.iter().any(|action| action.status == ActionStatus::Met)
 }
 
-/// Reports whether a step's evidence is a sizing run that is still in progress. Its conclusion waits for the result.
+/// Reports whether a step's evidence is a sizing run that is in progress or was cancelled. Its conclusion waits for
+/// the result, but not for that of a run that has failed.
 pub fn is_measuring(step: &Step, view: &View) -> bool {
     matches!(step.evidence, Some(Evidence { mark: Some(Mark::Part(Part::Answer)), .. }))
-        && view.sizing.running().is_some()
+        && view.sizing.shown().is_some_and(|run| {
+            matches!(run.status, Status::Running(_) | Status::Interrupted(Interruption::Cancelled, _))
+        })
 }
 
 /// Returns the tab of the dock that shows a step's evidence, if it is not in the main area.
@@ -207,6 +211,21 @@ mod tests {
         assert_eq!([390, 1366].map(|width| open(Mark::Part(Part::Diff), width)), [false, true]);
         assert!(open(Mark::Part(Part::Read), 390));
         assert!(open(Mark::Output { terminal: 1, text: "a".into() }, 390));
+    }
+
+    #[test]
+    fn a_conclusion_waits_for_a_cancelled_run_but_not_for_a_failed_one() {
+        use crate::sizing::SizingAction;
+        let evidence = Evidence { mark: Some(Mark::Part(Part::Answer)), ..Evidence::default() };
+        let step = Step { evidence: Some(evidence), ..Step::default() };
+        for (end, waits) in [(Interruption::Cancelled, true), (Interruption::OutOfMemory { bytes: 1 }, false)]
+        {
+            let mut view = View::new("", "");
+            view.sizing.apply(SizingAction::Start(view.sizing.form.plan().unwrap()));
+            assert!(is_measuring(&step, &view));
+            view.sizing.apply(SizingAction::Interrupt(1, end));
+            assert_eq!(is_measuring(&step, &view), waits);
+        }
     }
 
     #[test]
