@@ -167,6 +167,6 @@ steps:
       ko: 파드의 첫 번째 쓰기입니다.
       ja: Podの最初の書き込みです。
   after:
-    en: You wrote one key, and controllers wrote all the rest. That is how Kubernetes works, and etcd has every step of it.
-    ko: 직접 쓴 키는 하나뿐이고 나머지는 모두 컨트롤러가 썼습니다. 쿠버네티스는 이렇게 동작하며, 그 과정은 모두 etcd에 기록됩니다.
-    ja: 自分で書いたキーは1つだけで、残りはすべてコントローラーが書きました。Kubernetesはこのように動き、その過程はすべてetcdに記録されます。
+    en: You wrote one key, and controllers wrote all the rest. One created a ReplicaSet, which keeps the number of Pods, and another then created the Pod.
+    ko: 직접 쓴 키는 하나뿐이고 나머지는 모두 컨트롤러가 썼습니다. 한 컨트롤러가 파드 수를 유지하는 레플리카셋을 만들었고, 이어서 다른 컨트롤러가 파드를 만들었습니다.
+    ja: 自分で書いたキーは1つだけで、残りはすべてコントローラーが書きました。1つがPodの数を保つReplicaSetを作り、続いて別の1つがPodを作りました。

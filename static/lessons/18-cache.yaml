@@ -132,7 +132,7 @@ steps:
   stage: {view: cache, cache: configmaps}
   actions:
   - control: {release: reflector}
-    text: {en: Release the reflectors, ko: reflector의 보류를 해제하세요, ja: reflectorの保留を解除してください}
+    text: {en: Let the reflectors continue, ko: reflector를 재개하세요, ja: reflectorを再開してください}
   - run: kubectl get cm app -w --output-watch-events
     terminal: 2
     background: true

@@ -130,7 +130,7 @@ steps:
       ja: "`etcdctl defrag --cluster`は、すべてのメンバーを順に処理します。"
     solution:
     - etcdctl defrag --cluster
-  evidence: {output: Finished defragmenting}
+  evidence: {output: ":32379]"}
   after:
     en: A member serves no reads or writes while it is defragmented. Do one at a time, and only when much of the file is free.
     ko: 조각 모음 중인 멤버는 읽기와 쓰기를 처리하지 못합니다. 파일에 빈 공간이 많을 때만, 한 번에 하나씩 실행하세요.

@@ -44,14 +44,14 @@ steps:
   actions:
   - find: {key: /registry/configmaps/default/report}
     text:
-      en: Select the ConfigMap that takes the most space in the file
-      ko: 파일에서 공간을 가장 많이 차지하는 컨피그맵을 선택하세요
-      ja: ファイルの容量を最も多く使っているConfigMapを選択してください
+      en: Look at the histories in `default/`, and select the ConfigMap that takes the most space in the file
+      ko: 같은 네임스페이스의 이력을 살펴보고, 파일에서 공간을 가장 많이 차지하는 컨피그맵을 선택하세요
+      ja: 同じ名前空間の履歴を見比べて、ファイルの容量を最も多く使っているConfigMapを選択してください
     hints:
     - en: It is not the largest one. Every revision stores the whole value again.
       ko: 값이 가장 큰 컨피그맵은 아닙니다. 리비전마다 값 전체가 다시 저장됩니다.
       ja: 値が最大のものではありません。リビジョンごとに、値全体が保存し直されます。
-  evidence: {view: storage, tab: space, part: sizes}
+  evidence: {key: /registry/configmaps/default/report, revision: '{key("/registry/configmaps/default/report").mod_revision}'}
   after:
     en: '`report` was written {key("/registry/configmaps/default/report").version} times, and nothing has compacted its old revisions.'
     ko: '`report` 컨피그맵은 {key("/registry/configmaps/default/report").version}회 저장되었고, 이전 리비전은 컴팩션되지 않았습니다.'

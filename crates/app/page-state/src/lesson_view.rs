@@ -162,7 +162,7 @@ fn part_selector(part: Part) -> &'static str {
         Part::Counts => "h3:has(+ .tbl.stored), .tbl.stored",
         Part::Rotation => ".rot",
         Part::Kms => ".kms .tbl",
-        Part::Sizes => ".storage .file-size",
+        Part::Sizes => ".storage :is(.file-size, .limits)",
         Part::Listing => ".listing ol > :nth-child(-n+2)",
         Part::Previews => ".previews .facts",
         Part::Answer => ".sizing :has(> .sz-headline)",
