@@ -113,3 +113,26 @@ test("a wrong repair is named, and so is what restarting an earlier step undoes"
   await app.do("before");
   await app.expectVisible('[data-cell="undoes-later"]');
 });
+
+test("a lesson that replaces another closes the list and makes its own selection", async ({ open }) => {
+  const app = await open({ ...LAPTOP, path: "#lesson=tour" });
+  // On a slow machine, the new cluster and its lesson reach the page in one render.
+  const devtools = await app.page.context().newCDPSession(app.page);
+  await devtools.send("Emulation.setCPUThrottlingRate", { rate: 6 });
+  for (const [id, key] of Object.entries({ "registry-keys": "prices", deletion: "report", conflict: "shirt" })) {
+    await new Learner(app, id).begin();
+    await app.expectAbsent(".sheet");
+    await app.expectText(".kr.on", key);
+  }
+});
+
+test("Changes follows the next command after a solution was selected", async ({ open }) => {
+  const app = await open({ ...LAPTOP, path: "#lesson=deletion" });
+  const learner = new Learner(app, "deletion");
+  for (const step of [1, 2]) await learner.solve(step);
+  for (const button of [".opt", '[data-offer="run"]']) await app.click(`.lesson ${button}`);
+  await app.advanceTo('[data-do="solution"]');
+  for (const action of ["solution", "select-solution", "on"]) await app.do(action);
+  await app.run("kubectl delete deployment web");
+  await app.expectText(".write-panel h2", "Deployment web");
+});
