@@ -83,8 +83,20 @@ test("a step says what is missing, survives a reload, and restarts", async ({ op
   await expectStep(app, 2);
 });
 
-test("a terminal that shrinks beside a second one stays at its prompt", async ({ open }) => {
-  const app = await open({ ...LAPTOP, path: "#lesson=cache" });
+test("a terminal that shrinks beside a second one stays at its prompt", async ({ newTab }) => {
+  const app = await newTab(LAPTOP);
+  // A busy browser has no idle time, and tells xterm.js late that a terminal is back on screen.
+  await app.page.addInitScript(() => {
+    window.requestIdleCallback = () => 0;
+    const later = (frames: number, work: () => void) =>
+      requestAnimationFrame(() => (frames > 0 ? later(frames - 1, work) : work()));
+    window.IntersectionObserver = class extends IntersectionObserver {
+      constructor(report: IntersectionObserverCallback, options?: IntersectionObserverInit) {
+        super((...args) => later(3, () => report(...args)), options);
+      }
+    };
+  });
+  await app.goto("#lesson=cache");
   const learner = new Learner(app, "cache");
   for (const step of [1, 2, 3]) await learner.solve(step);
   await app.expectText('[data-term="1"] .xterm-rows > div:last-child', "~ $");

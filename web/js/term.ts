@@ -100,6 +100,19 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
   term.open(host);
   if (term.textarea) term.textarea.setAttribute("aria-label", hooks.label);
 
+  // xterm.js applies a new size to its scrollbar only when it next draws, which is an unknown number of frames later
+  // for a terminal that was off screen. Until then the old scrollbar can move the text, so scroll after that drawing.
+  let wantsEnd = false;
+  function showEnd() {
+    wantsEnd = true;
+    term.refresh(0, 0);
+    void track(nextFrame());
+  }
+  term.onRender(() => {
+    if (wantsEnd) queueMicrotask(() => scrollToEnd(term));
+    wantsEnd = false;
+  });
+
   // Output arrives with an update of the whole page, so write it in one batch a frame later.
   let queued: string | undefined;
   // xterm.js parses asynchronously, and draws in the frame after that.
@@ -209,7 +222,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     else early += `${text}\n`;
   };
   function enter() {
-    scrollToEnd(term);
+    showEnd();
     const text = line.join("");
     if (cursor < line.length || drawnRows < term.rows) set(text);
     if (editing && echoedLines === 0) {
@@ -527,9 +540,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       fitter.fit();
       // xterm.js wraps every line again except the cursor's.
       if (term.cols !== cols && line.length > 0) redraw();
-      if (viewportY < baseY) return;
-      term.scrollToBottom();
-      void track(nextFrame().then(() => scrollToEnd(term)));
+      if (viewportY >= baseY) showEnd();
     },
     theme() {
       term.options.theme = theme();
@@ -586,18 +597,19 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
   // For tests, copying and the evidence of a lesson.
   Object.assign(host, {
     terminalText: api.text,
-    scrollToEnd: () => scrollToEnd(term),
+    scrollToEnd: showEnd,
     rowsWith: (text: string, scroll: boolean) => rowsWith(term, text, scroll),
   });
   return api;
 }
 
-// Scrolls to the last line. After a resize, the scrollbar of xterm.js can be at its end while the text is not, and then
-// scrolling down does nothing. Scrolling up first brings them together.
+// Scrolls to the last line. Scrolling is relative to the scrollbar, which can disagree with the text after a resize.
+// Going to the top first brings them together.
 function scrollToEnd(term: Terminal) {
-  if (term.buffer.active.viewportY >= term.buffer.active.baseY) return;
-  term.scrollToTop();
-  term.scrollToBottom();
+  const { viewportY, baseY, length } = term.buffer.active;
+  if (viewportY >= baseY) return;
+  term.scrollLines(-length);
+  term.scrollLines(length);
 }
 
 // Returns the elements of the rows that the last occurrence of a text is in, if they are on screen. With `scroll`, the
