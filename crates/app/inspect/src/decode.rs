@@ -278,3 +278,15 @@ pub fn decode_manifest(text: &str) -> Value {
     };
     Value { layers: vec![layer], fields: fields.into_list(), ..Value::default() }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_an_unencrypted_object_has_an_object_prefix() {
+        let values = ["k8s\0\n", r#"{"apiVersion":"v1"}"#, r#"{"a":1}"#, "k8s:enc:aescbc:v1:key1:x", ""];
+        let found = values.map(|value| is_object_prefix(&value_prefix(value.as_bytes())));
+        assert_eq!(found, [true, true, false, false, false]);
+    }
+}
