@@ -148,3 +148,14 @@ test("Changes follows the next command after a solution was selected", async ({ 
   await app.run("kubectl delete deployment web");
   await app.expectText(".write-panel h2", "Deployment web");
 });
+
+test("restarting a completed step shows its own view, and not its evidence", async ({ open }) => {
+  const app = await open({ ...LAPTOP, path: "#lesson=sizing", latency: 100 });
+  const learner = new Learner(app, "sizing");
+  for (const step of [1, 2]) await learner.solve(step);
+  await app.do("before");
+  await app.expectVisible(".sz-headline");
+  await app.do("again");
+  await app.expectVisible(".lesson .opt:enabled");
+  await app.expectAbsent(".sz-headline, .sizing progress, .evidence");
+});

@@ -71,10 +71,10 @@ impl View {
             Some(ViewTab::Sizing(tab)) => self.sizing.apply(SizingAction::Tab(tab)),
             None => {}
         }
-        selection
-            .sizing
-            .into_iter()
-            .for_each(|values| self.sizing.apply(SizingAction::Set(Form::new(values))));
+        if let Some(values) = selection.sizing {
+            self.sizing.apply(SizingAction::Set(Form::new(values)));
+            self.sizing.hide_answer();
+        }
         if let Some(kind) = ViewKind::from_id(&selection.view) {
             self.show(kind);
         }

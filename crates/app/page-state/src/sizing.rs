@@ -259,6 +259,13 @@ impl Sizing {
         }
     }
 
+    /// Deselects the run of the form's parameters, which would give away the prediction of a restarted step.
+    pub(crate) fn hide_answer(&mut self) {
+        if self.shown().map(|run| run.plan) == self.form.plan() {
+            self.shown = 0;
+        }
+    }
+
     /// Returns the run that is in progress.
     pub fn running(&self) -> Option<(&Run, &Progress)> {
         let run = self.runs.last()?;

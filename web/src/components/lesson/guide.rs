@@ -8,7 +8,7 @@ use crate::actions::{cluster, lesson};
 use crate::host::{self, recorder};
 use crate::keys;
 use crate::state::highlight::use_highlight;
-use crate::state::lesson_step::is_measuring;
+use crate::state::lesson_step::{has_progress, is_measuring};
 use crate::state::lesson_view::{Pick, outlined};
 use crate::state::stepper::Screen;
 use crate::state::view::ViewAction;
@@ -20,6 +20,8 @@ const FAST: u32 = 20_000;
 pub struct Guide {
     /// Opens the step's view and evidence again.
     pub show: Callback<MouseEvent>,
+    /// Returns to the start of the step, and then opens its view.
+    pub restart: Callback<MouseEvent>,
     /// Lets time pass faster until the current action is met.
     pub speed_up: Callback<MouseEvent>,
 }
@@ -84,7 +86,26 @@ pub fn use_guide(props: &Props) -> Guide {
             cluster::run(speed);
         }
     });
-    Guide { show: Callback::from(move |_| shown.set(*shown + 1)), speed_up }
+    let show = Callback::from(move |()| shown.set(*shown + 1));
+    Guide { restart: use_restart(step, show.clone()), show: show.reform(|_| ()), speed_up }
+}
+
+/// Returns a handler that restarts the step. `show` waits for the engine, or else it would open the old evidence.
+#[hook]
+fn use_restart(step: Option<&Step>, show: Callback<()>) -> Callback<MouseEvent> {
+    let is_requested = use_state(|| false);
+    let request = is_requested.setter();
+    use_effect_with(*is_requested && step.is_some_and(|step| !has_progress(step)), move |has_restarted| {
+        if *has_restarted {
+            is_requested.set(false);
+            show.emit(());
+        }
+    });
+    let start = step.map(|step| (step.event, step.inputs));
+    Callback::from(move |_| {
+        start.into_iter().for_each(|(event, inputs)| lesson::restart_step(event, inputs));
+        request.set(true);
+    })
 }
 
 /// Sends the learner's selections to the engine while the current action asks for their kind, or all of them while the

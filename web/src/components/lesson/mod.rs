@@ -117,7 +117,7 @@ pub fn lesson_panel(props: &Props) -> Html {
                     { finish::summary(ui, &render, lesson, course) }
                 }
             </div>
-            { footer(props, step, &guide.show) }
+            { footer(props, step, &guide.restart) }
         </section>
     }
 }
@@ -192,16 +192,9 @@ fn elsewhere(props: &Props, step: &Step, show: &Callback<MouseEvent>) -> Option<
     })
 }
 
-fn footer(props: &Props, step: Option<&Step>, show: &Callback<MouseEvent>) -> Html {
+fn footer(props: &Props, step: Option<&Step>, restart: &Callback<MouseEvent>) -> Html {
     let (t, index) = (props.ui.t, props.index);
     let is_last = index + 1 == usize::from(props.lesson.about.steps);
-    let restart = |step: &Step| {
-        let (event, inputs) = (step.event, step.inputs);
-        show.reform(move |e| {
-            lesson::restart_step(event, inputs);
-            e
-        })
-    };
     let next = props.go_to(index + 1).reform(move |e| {
         lesson::act(LessonAction::Continue { step: (index + 1) as u16 });
         e
@@ -215,7 +208,7 @@ fn footer(props: &Props, step: Option<&Step>, show: &Callback<MouseEvent>) -> Ht
                 </button>
             }
             if let Some(step) = step {
-                <button class="btn" data-do="again" onclick={restart(step)}>{ t.s("lesson.again") }</button>
+                <button class="btn" data-do="again" onclick={restart.clone()}>{ t.s("lesson.again") }</button>
                 <button
                     class="btn primary"
                     data-do="on"
