@@ -42,7 +42,7 @@ jobs:
           key: cargo-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock') }}
       - name: Build dist/ and run the default checks
         run: .ci/run
-      - name: Run the full tier
+      - name: Add the single file to dist/ and run the full tier
         run: CARGO_INCREMENTAL=0 cargo xtask test native e2e --full
       - if: github.ref == 'refs/heads/main'
         uses: actions/upload-pages-artifact@v5

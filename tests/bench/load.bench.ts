@@ -7,29 +7,12 @@ import type { App } from "../e2e/support/app";
 import { test } from "../e2e/support/fixtures";
 import { readDist, startHost } from "../e2e/support/static-host";
 import { median, row } from "./report";
+import { timeLoading } from "./timings";
 
 const BYTES_PER_MS = 20e6 / 8 / 1000;
 const ROUND_TRIP_MS = 20;
 const CHUNK = 32_768;
 const RUNS = 3;
-
-type Timings = { frame: number; usable: number };
-declare let timings: Promise<Timings>;
-
-/** Runs in the page. Records when the frame is painted, and when the main button and the prompt are ready. */
-function recordTimings() {
-  const terminal = () => document.querySelector<HTMLElement & { terminalText?(): string }>("[data-term]");
-  const usable = () => document.querySelector("#primary:enabled") && terminal()?.terminalText?.().includes("$");
-  const timings = new Promise<Timings>((resolve) => {
-    const timer = setInterval(() => {
-      const [paint] = performance.getEntriesByName("first-contentful-paint");
-      if (!paint || !usable()) return;
-      resolve({ frame: paint.startTime, usable: performance.now() });
-      clearInterval(timer);
-    }, 20);
-  });
-  Object.assign(globalThis, { timings });
-}
 
 test("load", async ({ newTab }) => {
   const compressed = new Map([...readDist()].map(([name, data]) => [name, brotliCompressSync(data)]));
@@ -52,9 +35,7 @@ test("load", async ({ newTab }) => {
 
   async function visit(app: App) {
     transferred = 0;
-    await app.page.addInitScript(recordTimings);
-    await app.page.goto(host.url);
-    const times = await app.page.evaluate(() => timings);
+    const times = await timeLoading(app.page, host.url);
     await app.untilCached();
     await app.page.close();
     return { ...times, transferred };

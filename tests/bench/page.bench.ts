@@ -8,6 +8,7 @@ import { readExercises } from "../e2e/support/lessons";
 import { follow, panelTab, setSpeed, showStages, step } from "../e2e/support/stepping";
 import { grade, solve } from "../e2e/support/teaching";
 import { median, row, seconds } from "./report";
+import { timeLoading } from "./timings";
 
 const test = base.extend({
   app: async ({ open }, use) => use(await open({ realTime: true, motion: true })),
@@ -293,4 +294,15 @@ test("teaching", async ({ app, page }) => {
     row("40 results graded, s", await seconds(() => grade(app, results, 40)), 30);
   });
   await app.expectAbsent(".grades.refused");
+});
+
+test("single file", async ({ newTab }) => {
+  const times = [];
+  for (let run = 0; run < 3; run++) {
+    const { page, baseUrl } = await newTab({ singleFile: true, realTime: true, motion: true });
+    if (run === 0) row("the single file, bytes", readFileSync(new URL(baseUrl)).length, 10_000_000);
+    times.push((await timeLoading(page, baseUrl)).usable);
+    await page.close();
+  }
+  row("the single file: usable, ms", median(times), 5000);
 });

@@ -3,6 +3,7 @@
 // Load order: the page and the terminal first, so that the frame appears quickly; then the engine and the editor; and
 // once the engine runs, the glossary and the service worker.
 
+import { assetUrl, embedded } from "./assets";
 import type { PlotHooks } from "./chart";
 import * as classFiles from "./class-files";
 import { watchFileDrags } from "./drop-zones";
@@ -17,14 +18,10 @@ import { SnapshotFile } from "./snapshot-file";
 import type { Term, TermHooks } from "./term";
 import { WorkerClient } from "./worker-client";
 
-type Href = HTMLLinkElement | null;
-const link = (id: string, fallback: string): string =>
-  (document.getElementById(id) as Href)?.href ?? new URL(fallback, document.baseURI).href;
-
 // A test's init script selects the manual clock, under which virtual time moves only on demand (worker/runner.ts).
 const manualClock = (globalThis as { etcdscopeManualClock?: boolean }).etcdscopeManualClock === true;
 
-const workerUrl = link("worker-js", "parts/worker.js");
+const workerUrl = assetUrl("worker-js") ?? "parts/worker.js";
 const worker = new WorkerClient(workerUrl, manualClock);
 const jobs = new JobPool(workerUrl, worker.engine);
 const snapshot = new SnapshotFile(workerUrl, worker.engine);
@@ -40,8 +37,8 @@ const terms = lazy(import("./term"));
 // Nonessential downloads wait until a second after the engine has started.
 const warmedUp = worker.started.then(() => track(new Promise((done) => setTimeout(done, manualClock ? 0 : 1000))));
 // Only `cargo xtask build` emits this link and the service worker; Trunk does not.
-const pageJs = document.getElementById("page-js") as Href;
-const offline = pageJs !== null && "serviceWorker" in navigator;
+const pageJs = assetUrl("page-js");
+const offline = pageJs !== undefined && !embedded && "serviceWorker" in navigator;
 
 // Defined by `cargo xtask`: the file that holds every lesson in static/lessons.
 declare const LESSONS_FILE: string;
@@ -49,7 +46,7 @@ let lessons: Promise<string[]> | undefined;
 
 // Downloads the built-in lessons once. After a failure, the next call tries again.
 const loadLessons = () =>
-  (lessons ??= fetch(new URL(LESSONS_FILE, import.meta.url))
+  (lessons ??= fetch(assetUrl("lessons-json") ?? new URL(LESSONS_FILE, import.meta.url))
     .then((response) => response.json() as Promise<string[]>)
     .catch((why) => {
       lessons = undefined;
@@ -81,14 +78,18 @@ const api = {
     close: () => snapshot.close(),
   },
   start(boot: Uint8Array, persistent: boolean) {
-    worker.post({ type: "start", boot: boot.slice(), persistent, link: api.param("world") ?? undefined, offline });
+    const engine = embedded?.["engine-wasm"]?.blob;
+    const link = api.param("world") ?? undefined;
+    worker.post({ type: "start", boot: boot.slice(), persistent, link, offline, engine });
     setPending(api, false);
   },
   // Reads a parameter from the URL's fragment or query.
   param(name: string): string | null {
     return new URLSearchParams(location.hash.slice(1)).get(name) ?? new URLSearchParams(location.search).get(name);
   },
-  place: () => location.origin + location.pathname,
+  place: () => `${location.protocol}//${location.host}${location.pathname}`,
+  hasLinks: () => !embedded,
+  assetUrl,
   address(pairs: [string, string][]) {
     const params = new URLSearchParams(pairs);
     // Updating the history takes about a frame, so paint first.
@@ -204,8 +205,8 @@ if (offline) {
 // Trunk starts the page's module itself; our own build leaves it to us.
 if (pageJs) {
   try {
-    const page = await import(pageJs.href);
-    await page.default({ module_or_path: link("page-wasm", "page_bg.wasm") });
+    const page = await import(pageJs);
+    await page.default({ module_or_path: assetUrl("page-wasm") });
   } finally {
     setPending(api, false);
   }

@@ -55,6 +55,6 @@ export class JobPool {
       this.idle.delete(worker);
       return worker;
     }
-    return new Worker(this.url, { type: "module" });
+    return new Worker(this.url);
   }
 }

@@ -14,6 +14,8 @@ export interface StartOptions {
   link?: string;
   // Whether a service worker will cache the page.
   offline: boolean;
+  // The engine module of the single file. In Chromium, a worker of a local file cannot fetch the page's blob URLs.
+  engine?: Blob;
 }
 
 // `advance` moves the manual clock by `ms` virtual milliseconds.

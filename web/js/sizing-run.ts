@@ -13,7 +13,7 @@ export function startSizing(
   memoryLimit: number,
   listener: (message: SizingMessage) => void,
 ) {
-  const worker = new Worker(url, { type: "module" });
+  const worker = new Worker(url);
   worker.onmessage = ({ data }) => listener(data);
   worker.onerror = (e) => listener({ type: "failed", error: e.message ?? `cannot load ${url}` });
   void engine.then((module) =>

@@ -50,10 +50,8 @@ self.addEventListener("fetch", (e) => {
         try {
           return await fetch(e.request);
         } catch {
-          return (
-            (await cache.match(new URL(url.pathname.endsWith(SCHEMA) ? SCHEMA : "./", self.registration.scope).href)) ??
-            Response.error()
-          );
+          // A file that is not cached, such as etcdscope.html, must fail instead of being replaced by the page.
+          return (await cache.match(url.origin + url.pathname.replace(/\/index\.html$/, "/"))) ?? Response.error();
         }
       }
       return (await cache.match(e.request, { ignoreVary: true })) ?? fetch(e.request);

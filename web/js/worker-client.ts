@@ -30,7 +30,7 @@ export class WorkerClient {
     url: string,
     private readonly manualClock: boolean,
   ) {
-    this.worker = new Worker(url, { type: "module" });
+    this.worker = new Worker(url);
     let compiled: (module: WebAssembly.Module) => void;
     this.engine = new Promise((resolve) => (compiled = resolve));
     this.started = new Promise((resolve) => {

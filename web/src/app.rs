@@ -248,7 +248,9 @@ fn frame(props: &Props) -> Html {
                     if embedded {
                         <footer class="embed-footer">
                             <h1 class="vh">{ t.s(view.view_kind.key()) }</h1>
-                            <a href="./" target="_blank" rel="noopener">{ t.s("embed.open") }</a>
+                            <a href={crate::host::place()} target="_blank" rel="noopener">
+                                { t.s("embed.open") }
+                            </a>
                         </footer>
                     }
                 </div>

@@ -30,6 +30,8 @@ export class App {
   constructor(
     readonly page: Page,
     private readonly axe: boolean,
+    /** The URL of the site or the single file. */
+    readonly baseUrl: string,
   ) {}
 
   /** Waits until nothing is unanswered or unsaved, and the result is painted. */
@@ -62,7 +64,7 @@ export class App {
   /** Loads the page again, even if only the URL's fragment differs. */
   async goto(url: string) {
     if (this.page.url() !== "about:blank") await this.page.goto("about:blank");
-    await this.act(this.page.goto(url || "./"));
+    await this.act(this.page.goto(new URL(url, this.baseUrl).href));
   }
 
   reload() {

@@ -1,8 +1,10 @@
 // The fixtures of the browser tests. A test opens the page with the manual clock, and fails on any console error, page
 // error, HTTP error or request to another origin that it has not declared.
 
+import { pathToFileURL } from "node:url";
 import { type Browser, type BrowserContext, test as base, expect } from "@playwright/test";
 import { App } from "./app";
+import { localFiles } from "./files";
 
 export { expect };
 
@@ -30,6 +32,8 @@ export interface OpenOptions {
   /** Lets virtual time follow the wall clock, as it does for users. */
   realTime?: boolean;
   serviceWorker?: boolean;
+  /** Opens a copy of etcdscope.html from the disk, with the network off. Only the full tier builds that file. */
+  singleFile?: boolean;
   /** Delays each message to a worker by this many ms, as a slow machine does. LATENCY sets it for all tests. */
   latency?: number;
   /** Opens another tab of this context, which keeps its own size, theme and locale. */
@@ -70,12 +74,21 @@ function collectErrors({ page }: App, errors: string[], expected?: RegExp) {
   });
 }
 
+/** Downloads the single file into an empty directory, and returns its `file:` URL. */
+async function saveSingleFile(site: string) {
+  const response = await fetch(new URL("etcdscope.html", site));
+  if (!response.ok) throw new Error("the site was built without --single-file");
+  const [path] = localFiles({ "etcdscope (1).html": new Uint8Array(await response.arrayBuffer()) });
+  return pathToFileURL(path).href;
+}
+
 export const test = base.extend<Fixtures & ProjectOptions>({
   axe: [false, { option: true }],
 
   newTab: async ({ browser, launchOptions, baseURL, axe }, use) => {
     const owned: (Browser | BrowserContext)[] = [];
     const errors: string[] = [];
+    let fileUrl: Promise<string> | undefined;
 
     async function newContext({ width = 1440, height = 900, dark, locale, motion, serviceWorker }: OpenOptions) {
       // Chromium can crash when a context with a busy service worker closes, so that needs a browser of its own.
@@ -104,7 +117,8 @@ export const test = base.extend<Fixtures & ProjectOptions>({
           await route.fulfill({ response, body: `(${inWorker})();\n${await response.text()}` });
         });
       }
-      const app = new App(page, axe);
+      if (options.singleFile) await page.context().setOffline(true);
+      const app = new App(page, axe, options.singleFile ? await (fileUrl ??= saveSingleFile(baseURL!)) : baseURL!);
       collectErrors(app, errors, options.expectedErrors);
       return app;
     });

@@ -1,11 +1,10 @@
 // Downloads the engine module and compiles it while it streams.
 
-// Defined by `cargo xtask build`. The size is uncompressed, like the bytes that a response body yields; Content-Length
-// is not.
+// Defined by `cargo xtask build`. The file is beside the worker's script. The size is uncompressed, like the bytes that
+// a response body yields; Content-Length is not.
 declare const ENGINE_FILE: string;
 declare const ENGINE_SIZE: number;
 
-const ENGINE_URL = new URL(ENGINE_FILE, import.meta.url).href;
 const REPORT_INTERVAL_MS = 100;
 
 export interface DownloadOptions {
@@ -13,17 +12,21 @@ export interface DownloadOptions {
   offline: boolean;
   // Whether to bypass the HTTP cache, which may hold the bad response of a failed attempt.
   reload: boolean;
+  // The module, if the page already has it.
+  engine?: Blob;
   onProgress(percent: number): void;
 }
 
 // Returns the compiled module. Throws if the request fails or the response is incomplete or invalid.
-export async function downloadEngine({ offline, reload, onProgress }: DownloadOptions): Promise<WebAssembly.Module> {
-  const response = await fetch(ENGINE_URL, { cache: reload ? "reload" : "default" });
+export async function downloadEngine(options: DownloadOptions): Promise<WebAssembly.Module> {
+  const { offline, reload, engine, onProgress } = options;
+  if (engine) return compile(new Response(engine));
+  const response = await fetch(ENGINE_FILE, { cache: reload ? "reload" : "default" });
   if (!response.ok) throw new Error(`HTTP ${response.status}`);
   // Caching is best effort: storage may be disabled or full.
   const cache = offline ? await caches.open("etcdscope").catch(() => undefined) : undefined;
-  const cached = await cache?.match(ENGINE_URL, { ignoreVary: true }).catch(() => undefined);
-  const stored = cached ?? cache?.put(ENGINE_URL, response.clone()).catch(() => undefined);
+  const cached = await cache?.match(ENGINE_FILE, { ignoreVary: true }).catch(() => undefined);
+  const stored = cached ?? cache?.put(ENGINE_FILE, response.clone()).catch(() => undefined);
   const [received, compiled] = await Promise.allSettled([
     trackProgress(response.clone(), onProgress),
     compile(response),
@@ -34,7 +37,7 @@ export async function downloadEngine({ offline, reload, onProgress }: DownloadOp
     if (compiled.status === "rejected") throw compiled.reason;
     return compiled.value;
   } catch (error) {
-    await cache?.delete(ENGINE_URL, { ignoreVary: true });
+    await cache?.delete(ENGINE_FILE, { ignoreVary: true });
     throw error;
   }
 }

@@ -36,9 +36,9 @@ export class Startup {
 
   // Starts the first of these that works: the share link, an unfinished guest cluster, the saved cluster, a new
   // cluster.
-  private async startFirstCluster({ boot, persistent, link, offline }: StartOptions): Promise<Supervisor> {
+  private async startFirstCluster({ boot, persistent, link, offline, engine }: StartOptions): Promise<Supervisor> {
     const { outbox } = this;
-    const download = this.download(offline);
+    const download = this.download(offline, engine);
     const hasLock = persistent && (await this.platform.acquireLock());
     if (persistent && !hasLock) outbox.notice("storage-locked");
     const [guest, saved] = hasLock
@@ -76,11 +76,11 @@ export class Startup {
   }
 
   // Downloads the engine. After a failure, waits for the user to retry; saved data is not touched meanwhile.
-  private async download(offline: boolean): Promise<WebAssembly.Module> {
+  private async download(offline: boolean, engine?: Blob): Promise<WebAssembly.Module> {
     const onProgress = (percent: number) => this.outbox.post({ type: "download-progress", percent });
     for (let reload = false; ; reload = true) {
       try {
-        const module = await this.platform.downloadEngine({ offline, reload, onProgress });
+        const module = await this.platform.downloadEngine({ offline, reload, engine, onProgress });
         onProgress(100);
         this.outbox.post({ type: "compiled", module });
         return module;

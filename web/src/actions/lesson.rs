@@ -161,6 +161,10 @@ pub fn follow(ui: &Ui, (linked, shared): &(Linked, bool)) {
 /// Copies a link to the running lesson, given its encoded `Boot` message.
 pub fn share(session: UseReducerDispatcher<Session>, boot: &[u8]) {
     let Some(text) = protocol::decode::<Boot>(boot).ok().and_then(|boot| boot.lesson) else { return };
+    if !host::has_links() {
+        host::download(&format!("{}.yaml", exercise_id(&text).unwrap_or("exercise")), text.as_bytes());
+        return;
+    }
     let done = move |link: String| {
         host::then(host::copy(&link), |_| {});
         session.dispatch(SessionAction::Shared(Share::Link(link)));

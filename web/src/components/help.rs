@@ -54,6 +54,9 @@ pub fn help(ui: &Ui) -> Html {
                 }) }
             </dl>
             <p class="lab">{ t.s("help.scope") }</p>
+            if let Some(href) = crate::host::asset_url("licenses") {
+                <p class="lab"><a class="l" {href} download="licenses.txt">{ t.s("help.licenses") }</a></p>
+            }
         </>
     }
 }

@@ -23,7 +23,7 @@ pub struct Props {
 #[component(Menu)]
 pub fn menu(props: &Props) -> Html {
     let t = props.ui.t;
-    let MenuHandle { root, button, open, close, onkeydown } = use_menu(".menu button");
+    let MenuHandle { root, button, open, close, onkeydown } = use_menu(".menu :is(button, a)");
     let item = |name: &'static str,
                 title: &'static str,
                 shortcut: Option<&'static str>,
@@ -69,6 +69,11 @@ pub fn menu(props: &Props) -> Html {
                     }
                     { item("glossary", t.s("glossary.title"), None, || ViewAction::Panel(Some(Panel::Glossary))) }
                     { item("help", t.s("help.title"), Some("?"), || ViewAction::Panel(Some(Panel::Help))) }
+                    if let Some(href) = crate::host::asset_url("single-file") {
+                        <li>
+                            <a {href} download="" onclick={close.reform(|_| ())}>{ t.s("menu.offline") }</a>
+                        </li>
+                    }
                     <li>
                         <button
                             data-menu="theme"

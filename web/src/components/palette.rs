@@ -193,7 +193,9 @@ fn keyword_actions(props: &Props) -> Vec<Action> {
     // Resetting deletes the cluster, so this only opens the panel that has the warning and the button.
     add("find.reset", t.s("cluster.reset").to_string(), panel(|| {}));
     let embedded = props.view.view_kind;
-    add("find.embed", t.s("palette.embed").to_string(), Box::new(move || page::copy_embed_code(embedded)));
+    if crate::host::has_links() {
+        add("find.embed", t.s("palette.embed").into(), Box::new(move || page::copy_embed_code(embedded)));
+    }
     let (cluster, paused) = (&props.session.cluster, props.session.paused());
     let revision = props.session.progress.revision;
     let compact = format!("etcdctl compact {revision}");

@@ -36,6 +36,12 @@ extern "C" {
     /// Returns the page's URL without its query and fragment.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn place() -> String;
+    /// Returns whether other people can open a link to this page. The single file offers files instead.
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = hasLinks)]
+    pub fn has_links() -> bool;
+    /// Returns the URL of an `AssetId` of assets.ts, if this build has that file.
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = assetUrl)]
+    pub fn asset_url(id: &str) -> Option<String>;
     /// Writes `[name, value]` pairs to the URL's fragment.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn address(pairs: &Array);

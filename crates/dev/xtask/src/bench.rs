@@ -6,7 +6,7 @@ use std::process::Command;
 use std::time::Instant;
 
 use crate::sh::{self, Result, cargo, cmd, root, step, target};
-use crate::{browser, dist, test};
+use crate::{browser, dist, single_file, test};
 
 /// Number of result files in the grading benchmark.
 const CLASS_SIZE: usize = 200;
@@ -15,7 +15,7 @@ const CLASS_SIZE: usize = 200;
 pub enum Part {
     /// Download size and load times at 20 Mbit/s
     Load,
-    /// Responsiveness and memory of the page
+    /// Responsiveness and memory of the page, and the single file
     Page,
     /// Engine throughput in Chromium
     Engine,
@@ -46,7 +46,7 @@ fn measure(part: Part, table: &mut Table) -> Result {
             table.collect(browser::playwright("bench")?.arg("load.bench"))
         }
         Part::Page => {
-            dist::build(options)?;
+            single_file::build(options)?;
             let program = test::native_program()?;
             table.collect(browser::playwright("bench")?.arg("page.bench").env("ETCDSCOPE", program))
         }

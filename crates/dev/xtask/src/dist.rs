@@ -6,13 +6,34 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use base64::prelude::{BASE64_STANDARD, Engine};
+use sha2::{Digest, Sha256};
+
 use crate::sh::{self, Result, cargo, cmd, root, run, step, target};
 
 const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
-/// The page's Content Security Policy. index.html repeats it for hosts that cannot set headers.
-pub const CSP: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self' 'unsafe-inline'; \
-img-src 'self' data:; connect-src 'self'; worker-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'";
+/// The arguments with which esbuild bundles the page's entry point.
+pub const BOOT_SCRIPT: [&str; 4] =
+    ["web/js/boot.ts", "--format=esm", "--loader:.yaml=text", "--legal-comments=none"];
+
+/// Shows `web/not-served.html`. It is inline, because index.html may have been opened without the files beside it.
+const NOT_SERVED_SCRIPT: &str = r#"{const e=document.getElementById("not-served");location.protocol==="file:"?e.hidden=false:e.remove()}"#;
+
+/// Returns the site's Content Security Policy. index.html repeats it for hosts that cannot set headers.
+pub fn policy() -> String {
+    format!(
+        "default-src 'none'; script-src 'self' {} 'wasm-unsafe-eval'; style-src 'self' 'unsafe-inline'; \
+         img-src 'self' data:; connect-src 'self'; worker-src 'self'; manifest-src 'self'; base-uri 'none'; \
+         form-action 'none'",
+        hash_source(NOT_SERVED_SCRIPT)
+    )
+}
+
+/// Returns the source expression with which a Content Security Policy allows an inline script.
+pub fn hash_source(script: &str) -> String {
+    format!("'sha256-{}'", BASE64_STANDARD.encode(Sha256::digest(script)))
+}
 
 #[derive(clap::Args, Clone, Copy, Default)]
 #[group(skip)]
@@ -101,13 +122,16 @@ pub fn esbuild(args: &[&str]) -> Command {
 /// Writes the engine, the lessons and the scripts that load them to `out`. `entry_names` is an esbuild name template.
 fn write_engine_and_scripts(options: Options, out: &Path, entry_names: &str) -> Result {
     let engine = sh::read(&options.engine())?;
-    run(esbuild(&["web/js/boot.ts", "web/js/worker.ts", "--format=esm", "--splitting"])
-        .args(["--loader:.yaml=text", "--chunk-names=[name]-[hash]", "--legal-comments=none"])
-        .arg(format!("--define:ENGINE_FILE={:?}", write_hashed(out, "engine.wasm", &engine)?))
+    let output = [format!("--entry-names={entry_names}"), format!("--outdir={}", out.display())];
+    run(esbuild(&BOOT_SCRIPT)
+        .args(["--splitting", "--chunk-names=[name]-[hash]"])
         .arg(format!("--define:LESSONS_FILE={:?}", write_hashed(out, "lessons.json", lessons()?)?))
+        .args(&output))?;
+    // The worker is a classic script, because Chromium starts no module worker in a local file.
+    run(esbuild(&["web/js/worker.ts", "--format=iife", "--legal-comments=none"])
+        .arg(format!("--define:ENGINE_FILE={:?}", write_hashed(out, "engine.wasm", &engine)?))
         .arg(format!("--define:ENGINE_SIZE={}", engine.len()))
-        .arg(format!("--entry-names={entry_names}"))
-        .arg(format!("--outdir={}", out.display())))
+        .args(&output))
 }
 
 /// Returns the files in `static/lessons` as a JSON array of strings, in the order of their names.
@@ -142,6 +166,21 @@ fn write_hashed(dir: &Path, file: &str, data: impl AsRef<[u8]>) -> Result<String
     Ok(name)
 }
 
+/// Finds the `NAME-HASH.EXT` of `NAME.EXT` in `dir`.
+pub fn hashed_name(dir: &Path, file: &str) -> Result<String> {
+    let unhashed = |name: &str| Some(format!("{}.{}", name.rsplit_once('-')?.0, name.rsplit_once('.')?.1));
+    let found = sh::file_names(dir).into_iter().find(|name| unhashed(name).as_deref() == Some(file));
+    found.ok_or_else(|| format!("{} has no {file}", dir.display()))
+}
+
+/// Fills in `web/index.html` with a Content Security Policy, and markup for its head and the start of its body.
+pub fn document(policy: &str, head: &str, body: &str) -> Result<String> {
+    let template = sh::read_text(&root().join("web/index.html"))?;
+    let html: String = template.split_inclusive('\n').filter(|line| !line.contains("data-trunk")).collect();
+    let head = format!("<meta http-equiv=\"Content-Security-Policy\" content=\"{policy}\">\n{head}");
+    Ok(html.replace("<!-- head -->", &head).replace("<!-- body -->", body))
+}
+
 /// Builds `dist/`.
 pub fn build(options: Options) -> Result {
     install_npm_packages()?;
@@ -165,21 +204,19 @@ pub fn build(options: Options) -> Result {
     sh::write(&dist.join("lesson.schema.json"), sh::read(&root().join("static/lesson.schema.json"))?)?;
 
     let files = sh::file_names(&dist);
-    let script = |prefix| files.iter().find(|f| f.starts_with(prefix)).expect("esbuild wrote the script");
-    let (boot, worker) = (script("boot-"), script("worker-"));
+    let (boot, worker) = (hashed_name(&dist, "boot.js")?, hashed_name(&dist, "worker.js")?);
     // The engine is not preloaded: a worker cannot use the document's preloads and would fetch it again.
     let links = format!(
-        r#"<meta http-equiv="Content-Security-Policy" content="{CSP}">
-<link rel="manifest" href="./{manifest}">
+        r#"<link rel="manifest" href="./{manifest}">
 <link rel="stylesheet" href="./{css}">
 <link rel="modulepreload" id="page-js" href="./{page_js}">
 <link rel="preload" as="fetch" crossorigin id="page-wasm" href="./{page_wasm}">
 <link rel="modulepreload" id="worker-js" href="./{worker}">
 <script type="module" src="./{boot}"></script>"#
     );
-    let template = sh::read_text(&root().join("web/index.html"))?;
-    let html: String = template.split_inclusive('\n').filter(|line| !line.contains("data-trunk")).collect();
-    sh::write(&dist.join("index.html"), html.replace("<!-- assets -->", &links))?;
+    let message = sh::read_text(&root().join("web/not-served.html"))?;
+    let body = format!("{message}<script>{NOT_SERVED_SCRIPT}</script>");
+    sh::write(&dist.join("index.html"), document(&policy(), &links, &body)?)?;
 
     let assets = format!("--define:ASSETS={files:?}");
     sh::write(&dist.join("sw.js"), sh::output(&mut esbuild(&["web/js/sw.ts", "--format=iife", &assets]))?)

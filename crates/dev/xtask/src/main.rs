@@ -6,9 +6,11 @@ mod dist;
 mod format;
 mod fuzz;
 mod lesson;
+mod licenses;
 mod record;
 mod serve;
 mod sh;
+mod single_file;
 mod test;
 mod tidy;
 
@@ -26,7 +28,13 @@ struct Cli {
 #[derive(Subcommand)]
 enum Task {
     /// Build the site into dist/, as static files for any host and sub-path
-    Build(dist::Options),
+    Build {
+        /// Also write dist/etcdscope.html, which runs from a disk, and the licence notices
+        #[arg(long)]
+        single_file: bool,
+        #[command(flatten)]
+        options: dist::Options,
+    },
     /// Build the site and serve it on 127.0.0.1
     Serve(serve::Options),
     /// Run all checks, or the named parts
@@ -83,7 +91,8 @@ fn main() -> ExitCode {
 
 fn run(task: Task) -> sh::Result {
     match task {
-        Task::Build(options) => dist::build(options),
+        Task::Build { single_file: true, options } => single_file::build(options),
+        Task::Build { single_file: false, options } => dist::build(options),
         Task::Serve(options) => serve::serve(options),
         Task::Test(options) => test::test(&options),
         Task::Fmt => format::format(format::Mode::Write),
@@ -118,6 +127,8 @@ mod tests {
         assert!(parse("xtask serve --port 0 --watch --quick --no-build").is_some());
         assert!(parse("xtask test fmt clippy tidy native wasm worker e2e --full").is_some());
         assert!(parse("xtask test --quick --browser keys").is_some());
+        assert!(parse("xtask build --single-file --quick").is_some());
+        assert!(parse("xtask serve --single-file").is_none());
         assert!(parse("xtask test typo").is_none());
         let record = parse("xtask record -only etcd/* -check");
         assert!(matches!(record, Some(Task::Record { flags }) if flags == ["-only", "etcd/*", "-check"]));

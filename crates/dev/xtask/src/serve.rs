@@ -6,8 +6,8 @@ use std::time::{Duration, SystemTime};
 
 use oxhttp::model::{Body, Method, Request, Response, StatusCode};
 
-use crate::dist;
 use crate::sh::{self, Result, root};
+use crate::{dist, single_file};
 
 #[derive(clap::Args)]
 pub struct Options {
@@ -71,11 +71,13 @@ fn respond(dir: &Path, request: &Request<Body>) -> Response<Body> {
     }
     let Some(file) = resolve(dir, request.uri().path()) else { return error(StatusCode::NOT_FOUND) };
     let Ok(data) = std::fs::read(&file) else { return error(StatusCode::NOT_FOUND) };
-    let hashed = !file.ends_with("index.html") && !file.ends_with("sw.js");
+    let hashed = file.file_name().is_some_and(|name| name.to_string_lossy().contains('-'));
+    // The single file has a policy of its own, and the site's would block its script.
+    let policy = if file.ends_with(single_file::NAME) { String::new() } else { dist::policy() };
     Response::builder()
         .header("Content-Type", media_type(&file))
         .header("Cache-Control", if hashed { "max-age=31536000, immutable" } else { "no-cache" })
-        .header("Content-Security-Policy", format!("{}; frame-ancestors 'self'", dist::CSP))
+        .header("Content-Security-Policy", format!("frame-ancestors 'self'; {policy}"))
         .header("X-Content-Type-Options", "nosniff")
         .header("Referrer-Policy", "no-referrer")
         .body(if request.method() == Method::HEAD { Body::empty() } else { data.into() })
@@ -94,6 +96,7 @@ fn media_type(path: &Path) -> &'static str {
         "html" => "text/html; charset=utf-8",
         "js" => "text/javascript; charset=utf-8",
         "css" => "text/css; charset=utf-8",
+        "txt" => "text/plain; charset=utf-8",
         "wasm" => "application/wasm",
         "json" => "application/json",
         "webmanifest" => "application/manifest+json",

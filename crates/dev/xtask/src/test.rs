@@ -11,7 +11,7 @@ use std::time::Instant;
 use clap::ValueEnum;
 
 use crate::sh::{self, Result, cargo, root, run, step, target};
-use crate::{browser, dist, format, tidy};
+use crate::{browser, dist, format, single_file, tidy};
 use summary::{Counts, Row};
 
 #[derive(clap::Args)]
@@ -26,6 +26,13 @@ pub struct Options {
     browser: Option<String>,
     #[command(flatten)]
     build: dist::Options,
+}
+
+impl Options {
+    /// Returns whether browser tests beyond the main journeys may run.
+    fn full_tier(&self) -> bool {
+        self.full || self.browser.is_some()
+    }
 }
 
 #[derive(ValueEnum, Clone, Copy, Debug, PartialEq)]
@@ -79,7 +86,8 @@ pub fn test(options: &Options) -> Result {
             let page = needs_site.then(|| {
                 scope.spawn(browser::chromium);
                 scope.spawn(|| {
-                    let mut rows = vec![row("build site", |_| dist::build(options.build))];
+                    let build = if options.full_tier() { single_file::build } else { dist::build };
+                    let mut rows = vec![row("build site", |_| build(options.build))];
                     if passed(&rows) {
                         rows.extend(run_group(&[Worker, Wasm, E2e]));
                     }
@@ -149,8 +157,7 @@ fn run_part(part: Part, options: &Options, counts: &mut Counts) -> Result {
             counts.run(&mut node_test(sh::files(&out), options))
         }
         Part::E2e => {
-            let full = options.full || options.browser.is_some();
-            let mut command = browser::playwright(if full { "full" } else { "journeys" })?;
+            let mut command = browser::playwright(if options.full_tier() { "full" } else { "journeys" })?;
             command.args(options.browser.iter().flat_map(|pattern| ["--grep", pattern]));
             counts.run(command.env("ETCDSCOPE", native_program()?))
         }

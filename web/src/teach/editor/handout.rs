@@ -89,7 +89,7 @@ async fn prepare(t: T, tools: Tools, items: Vec<Item>, choice: &Choice) -> Resul
     let name = if let [item] = &items[..] { item.id.clone() } else { "assignment".into() };
     Ok(Assignment {
         name,
-        qr_code: tools.qr_code(&link),
+        qr_code: tools.qr_code(&link).filter(|_| host::has_links()),
         link,
         learners_copy,
         teachers_copy: teachers.join("---\n"),
@@ -131,7 +131,7 @@ pub(super) fn handout(Props { t, drafts, resources, failed_check, onclose }: &Pr
                 let outcome = prepare(t, tools, items, &choice).await;
                 if let Ok(assignment) = &outcome {
                     library::remember(&assignment.teachers_copy);
-                    focus("[data-do=copy-link]".into());
+                    focus(".handout .btn.primary".into());
                 }
                 submitted.set(Some((choice, Some(outcome.map(Rc::new)))));
             });
@@ -219,7 +219,7 @@ pub(super) fn handout(Props { t, drafts, resources, failed_check, onclose }: &Pr
                         disabled={choice.items.is_empty()}
                         onclick={create}
                     >
-                        { t.s("handout.create") }
+                        { t.s(if host::has_links() { "handout.create" } else { "handout.create.file" }) }
                     </button>
                 }
             </div>
@@ -236,6 +236,7 @@ struct LinksProps {
 #[component(Links)]
 fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
     let Assignment { name, link, qr_code, learners_copy, teachers_copy } = &**assignment;
+    let has_links = host::has_links();
     let copied = use_state(|| false);
     let copy = {
         let (link, copied) = (link.clone(), copied.setter());
@@ -251,28 +252,38 @@ fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
     html! {
         <div class="handout-links">
             <div>
-                <label class="field">
-                    <span>{ t.s("handout.link") }</span>
-                    <input
-                        class="mono"
-                        data-cell="handout-link"
-                        readonly=true
-                        value={link.clone()}
-                        onfocus={|e: FocusEvent| e.target_unchecked_into::<HtmlInputElement>().select()}
-                    />
-                </label>
+                if has_links {
+                    <label class="field">
+                        <span>{ t.s("handout.link") }</span>
+                        <input
+                            class="mono"
+                            data-cell="handout-link"
+                            readonly=true
+                            value={link.clone()}
+                            onfocus={|e: FocusEvent| e.target_unchecked_into::<HtmlInputElement>().select()}
+                        />
+                    </label>
+                } else {
+                    <p>{ t.s("handout.file.text") }</p>
+                }
                 <p class="row wrap">
-                    <button class="btn sm primary" data-do="copy-link" onclick={copy}>
-                        { t.s("handout.copy") }
-                    </button>
-                    <button class="btn sm" data-do="download-handout" onclick={download("", learners_copy)}>
+                    if has_links {
+                        <button class="btn sm primary" data-do="copy-link" onclick={copy}>
+                            { t.s("handout.copy") }
+                        </button>
+                    }
+                    <button
+                        class={classes!("btn", "sm", (!has_links).then_some("primary"))}
+                        data-do="download-handout"
+                        onclick={download("", learners_copy)}
+                    >
                         { t.s("handout.file") }
                     </button>
                     <span role="status">if *copied { { t.s("handout.copied") } }</span>
                 </p>
-                if link.len() > LONG_LINK {
+                if has_links && link.len() > LONG_LINK {
                     <p class="warn">{ t.f("handout.long", &[("n", num(link.len() as u64))]) }</p>
-                } else if qr_code.is_none() {
+                } else if has_links && qr_code.is_none() {
                     <p class="ink2">{ t.s("handout.no-qr") }</p>
                 }
                 <p>{ t.s("handout.kept") }</p>
