@@ -12,7 +12,7 @@ use clap::{CommandFactory, Parser, Subcommand};
 
 /// The storage path of Kubernetes, simulated
 #[derive(Parser)]
-#[command(name = "etcdscope", args_override_self = true)]
+#[command(name = "etcdscope", version, args_override_self = true)]
 struct Cli {
     #[command(subcommand)]
     command: Option<Command>,
