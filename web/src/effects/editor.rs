@@ -77,7 +77,15 @@ pub fn use_documents(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRed
             }
         });
     }
-    // This effect must follow the one above, so that a lesson's text is never stored as the user's.
+    // While this tab stores no text, another may.
+    let dispatch = view.dispatcher();
+    use_effect_with(own, move |own| {
+        let stored = || edit::stored().map(|view| view.editor.unsaved()).unwrap_or_default();
+        let merge = move |base| dispatch.dispatch(ViewAction::Editor(DocumentAction::Merge(base, stored())));
+        let base = (!own).then(stored);
+        move || base.into_iter().for_each(merge)
+    });
+    // This effect must follow those above, so that a lesson's text is never stored as the user's.
     {
         use_effect_with((own, view.editor.doc.clone(), view.editor.drafts.clone()), |(own, doc, drafts)| {
             if *own {

@@ -79,6 +79,9 @@ pub enum DocumentAction {
     Park,
     /// Brings the user's documents back after a lesson.
     Unpark,
+    /// Another tab has changed the stored [`Documents::unsaved`] from the first to the second. Its changes apply to
+    /// the files that this tab has not changed.
+    Merge(Drafts, Drafts),
 }
 
 impl Documents {
@@ -130,6 +133,7 @@ impl Documents {
                     self.switch_to(doc);
                 }
             }
+            DocumentAction::Merge(base, theirs) => self.merge(&base, theirs),
             DocumentAction::Park => {
                 self.parked = Some((self.doc.clone(), mem::take(&mut self.drafts)));
                 self.doc.edited = false;
@@ -148,6 +152,28 @@ impl Documents {
         self.opening = None;
         self.queued.clear();
         self.close_effect();
+    }
+
+    /// Returns the unsaved changes to all files, including the open one.
+    pub fn unsaved(&self) -> Drafts {
+        let mut all = self.clone();
+        all.save_draft();
+        all.drafts
+    }
+
+    /// See [`DocumentAction::Merge`].
+    fn merge(&mut self, base: &Drafts, theirs: Drafts) {
+        let mine = self.unsaved();
+        for (path, text) in theirs {
+            if mine.get(&path) != base.get(&path) || mine.get(&path) == Some(&text) {
+                continue;
+            }
+            if self.doc.is_file(&path) {
+                self.replace(Doc { text, edited: true, ..self.doc.clone() });
+            } else {
+                self.drafts.insert(path, text);
+            }
+        }
     }
 
     fn save_draft(&mut self) {

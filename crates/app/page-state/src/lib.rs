@@ -13,6 +13,7 @@ pub mod cluster_changes;
 pub mod course;
 pub mod diagram;
 pub mod documents;
+pub mod drafts;
 pub mod encryption;
 pub mod example;
 pub mod excerpt;

@@ -1,74 +1,47 @@
-//! The teacher's drafts, which this browser keeps.
+//! Keeps the teacher's drafts in this browser.
 
 use std::rc::Rc;
 
+use gloo::events::EventListener;
 use js_sys::JSON;
-use serde::{Deserialize, Serialize};
-use yew::Reducible;
+use yew::prelude::*;
 
 use crate::host;
+pub use crate::state::drafts::Action;
+use crate::state::drafts::{self, Draft, Store};
 
 const KEY: &str = "teach.drafts";
 const OPEN_KEY: &str = "teach.draft";
 
-/// The YAML of an exercise that is being written.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Draft {
-    /// Identifies the draft while its `id` field is edited.
-    pub key: String,
-    pub text: String,
-}
+struct LocalStorage;
 
-/// All drafts, and which one is open.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Drafts {
-    pub list: Vec<Draft>,
-    /// The index of the draft being edited.
-    pub open: usize,
-    /// The browser refused to store the last change.
-    pub unsaved: bool,
-}
-
-/// A change to the [`Drafts`].
-pub enum Action {
-    Add(String),
-    Open(usize),
-    /// Replaces the text of the open draft.
-    Edit(String),
-    /// Deletes the open draft.
-    Delete,
-}
-
-fn stored() -> Vec<Draft> {
-    let value = host::pref(KEY).and_then(|json| JSON::parse(&json).ok());
-    value.and_then(|value| serde_wasm_bindgen::from_value(value).ok()).unwrap_or_default()
-}
-
-/// Stores or deletes one draft, preserving another tab's changes to the others. Returns whether that succeeded.
-fn store(draft: &Draft, keep: bool) -> bool {
-    let mut list = stored();
-    match list.iter_mut().find(|other| other.key == draft.key) {
-        Some(other) => *other = draft.clone(),
-        None => list.push(draft.clone()),
-    }
-    list.retain(|other| keep || other.key != draft.key);
-    let json = serde_wasm_bindgen::to_value(&list).ok().and_then(|value| JSON::stringify(&value).ok());
-    let json = json.map(String::from).expect("drafts are strings");
-    host::set_pref(KEY, &json);
-    host::pref(KEY) == Some(json)
-}
-
-impl Drafts {
-    /// Reads the stored drafts, and opens the one that was open last, or else the first.
-    pub fn load() -> Drafts {
-        let (list, key) = (stored(), host::pref(OPEN_KEY));
-        let open = list.iter().position(|draft| Some(&draft.key) == key.as_ref()).unwrap_or(0);
-        Drafts { list, open, unsaved: false }
+impl Store for LocalStorage {
+    fn read(&self) -> Vec<Draft> {
+        let value = host::pref(KEY).and_then(|json| JSON::parse(&json).ok());
+        value.and_then(|value| serde_wasm_bindgen::from_value(value).ok()).unwrap_or_default()
     }
 
-    /// Returns the draft being edited.
-    pub fn current(&self) -> Option<&Draft> {
-        self.list.get(self.open)
+    fn write(&mut self, list: &[Draft]) -> bool {
+        let json = serde_wasm_bindgen::to_value(list).ok().and_then(|value| JSON::stringify(&value).ok());
+        let json = json.map(String::from).expect("drafts are strings");
+        host::set_pref(KEY, &json);
+        host::pref(KEY) == Some(json)
+    }
+
+    fn new_key(&mut self) -> String {
+        host::random(9)
+    }
+}
+
+/// The drafts, as a reducer that stores every change.
+#[derive(Clone, PartialEq)]
+pub struct Drafts(drafts::Drafts);
+
+impl std::ops::Deref for Drafts {
+    type Target = drafts::Drafts;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
     }
 }
 
@@ -76,26 +49,22 @@ impl Reducible for Drafts {
     type Action = Action;
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
-        let mut drafts = (*self).clone();
-        match action {
-            Action::Add(text) => {
-                let draft = Draft { key: host::random(9), text };
-                (drafts.open, drafts.unsaved) = (drafts.list.len(), !store(&draft, true));
-                drafts.list.push(draft);
-            }
-            Action::Open(index) => drafts.open = index,
-            Action::Edit(text) => {
-                let Some(draft) = drafts.list.get_mut(drafts.open) else { return self };
-                draft.text = text;
-                drafts.unsaved = !store(draft, true);
-            }
-            Action::Delete if drafts.current().is_some() => {
-                store(&drafts.list.remove(drafts.open), false);
-                drafts.open = drafts.open.saturating_sub(1);
-            }
-            Action::Delete => {}
+        let (mut drafts, is_own) = (self.0.clone(), !matches!(action, Action::Refresh));
+        drafts.apply(action, &mut LocalStorage);
+        if is_own {
+            host::set_pref(OPEN_KEY, drafts.current().map_or("", |draft| &draft.key));
         }
-        host::set_pref(OPEN_KEY, drafts.current().map_or("", |draft| &draft.key));
-        drafts.into()
+        Drafts(drafts).into()
     }
+}
+
+/// Loads the drafts, and follows the changes of other tabs.
+#[hook]
+pub fn use_drafts() -> UseReducerHandle<Drafts> {
+    let load = || drafts::Drafts::load(&LocalStorage, &host::pref(OPEN_KEY).unwrap_or_default());
+    let drafts = use_reducer_eq(|| Drafts(load()));
+    let dispatcher = drafts.dispatcher();
+    let refresh = move |_: &Event| dispatcher.dispatch(Action::Refresh);
+    use_memo((), |()| EventListener::new(&gloo::utils::window(), "storage", refresh));
+    drafts
 }

@@ -18,7 +18,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use self::drafts::{Action, Drafts};
+use self::drafts::{Action, use_drafts};
 use self::fields::Form;
 use self::handout::Handout;
 pub use self::preview::Cluster;
@@ -84,7 +84,7 @@ struct WorkspaceProps {
 #[component(Workspace)]
 fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps) -> Html {
     let (t, tools) = (ui.t, &resources.tools);
-    let drafts = use_reducer_eq(Drafts::load);
+    let drafts = use_drafts();
     use_effect_with(drafts.list.is_empty(), {
         let (drafts, tools) = (drafts.dispatcher(), tools.clone());
         move |empty| {
@@ -166,7 +166,8 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                     resources={resources.clone()}
                     open_file={upload::on_click(ui, file_target)}
                 />
-                if drafts.unsaved { <p class="err" role="alert">{ t.s("exercise.unsaved") }</p> }
+                if drafts.forked { <p class="err" role="alert">{ t.s("exercise.forked") }</p> }
+                if drafts.is_unsaved() { <p class="err" role="alert">{ t.s("exercise.unsaved") }</p> }
                 <div class="exercise-panes">
                     <div class="exercise-form scroll">
                         if let Some(form) = &form {
