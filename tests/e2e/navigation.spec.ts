@@ -7,7 +7,6 @@ import { stepTo } from "./support/stepping";
 import { pack, unpack } from "./support/teaching";
 
 async function share(app: App) {
-  await app.showPanel("cluster");
   await app.do("share");
   return app.attribute("[data-link]", "data-link");
 }

@@ -1,4 +1,4 @@
-// Saved state and editor drafts survive failed downloads, second tabs, updates and reloads.
+// Saved state and editor drafts survive failed downloads, updates and reloads.
 
 import { JOURNEY, expect, test } from "./support/fixtures";
 
@@ -21,20 +21,8 @@ test("the saved cluster survives a failed engine download", JOURNEY, async ({ op
   expect(await app.run("etcdctl get /kept --print-value-only")).toBe("yes");
 });
 
-/** Simulates Chromium ignoring the abort of a lock request. */
-function ignoreLockAbort() {
-  const request = navigator.locks.request.bind(navigator.locks);
-  Object.assign(navigator.locks, { request: (name: string, _: unknown, work: () => unknown) => request(name, work) });
-}
-
-test("a second tab runs without saving", async ({ app, open }) => {
+test("a reload reports the commands that it ended", async ({ app }) => {
   await app.run("etcdctl put /mine yes");
-  const second = await open({ context: app.page.context(), path: "#world=AAAA", inWorker: ignoreLockAbort });
-  await second.expectText(".notice", "Another tab is using the saved cluster");
-  await second.expectText(".notice + .notice", "This link is damaged");
-  expect(await second.run("etcdctl put /other yes")).toBe("OK");
-  await expect(second.locator(".app")).not.toHaveAttribute("data-saved");
-  await second.page.close();
   // A reload terminates background jobs, and the terminal reports it.
   expect(await app.run("sleep 1000 &")).toMatch(/^\[1\] \d+$/);
   await app.reload();

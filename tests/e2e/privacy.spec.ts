@@ -86,7 +86,7 @@ async function write(app: App) {
 async function expectShared(app: App, inLink: string[], inExport = inLink) {
   await app.showPanel("cluster");
   await app.do("share");
-  const link = await app.attribute("p[data-link]", "data-link");
+  const link = await app.attribute("[data-link]", "data-link");
   expect(found(Buffer.from(decodeURIComponent(link)))).toEqual([]);
   const payload = new URLSearchParams(new URL(link).hash.slice(1)).get("world")!;
   expect(found(inflateRawSync(Buffer.from(payload, "base64url")))).toEqual(inLink);

@@ -45,3 +45,16 @@ test("input typed before the prompt is buffered", async ({ newTab }) => {
   await app.type("echo the $((1 + 1))nd cluster\n");
   expect(await app.finish()).toBe("the 2nd cluster");
 });
+
+test("the last command can be undone from the menu and the palette", async ({ app }) => {
+  for (const name of ["first", "second", "third"]) await app.run(`kubectl create cm ${name}`);
+  await app.menu("undo");
+  await app.expectText(".notice", /undone:\s*kubectl create cm third/);
+  await app.menu("palette");
+  await app.type("undo last");
+  await app.press("Enter");
+  expect(await app.terminal()).toMatch(/first created\n~ \$$/);
+  await app.expectText('[data-cell="outcome"]', "first");
+  await app.reload();
+  expect(await app.run("kubectl get cm -o name | grep -v kube")).toBe("configmap/first");
+});

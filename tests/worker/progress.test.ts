@@ -84,7 +84,7 @@ test("a result of another replay version is kept while the lesson restarts", asy
 
 test("a running lesson of another replay version is not reported as an unreadable cluster", async () => {
   await halfDone();
-  await storage.saveGuest({ ...(await storage.loadGuest())!, replayVersion: 0 });
+  await storage.update<storage.Guest>("guest", (guest) => ({ ...guest!, replayVersion: 0 }));
   const tab = await listed();
   assert.deepEqual([tab.notices, tab.last("progress").lessons, await tab.keys()], [[], HALF_DONE, ""]);
 });

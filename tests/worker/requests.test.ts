@@ -16,6 +16,7 @@ import {
   line,
   openTerminal,
   pause,
+  share,
   untilIdle,
   writeFile,
 } from "./tab";
@@ -41,7 +42,7 @@ test("rejected requests are answered, also if no cluster starts", async () => {
   clearStorage();
   const broken = new Tab();
   await broken.send({ type: "start", boot: Uint8Array.of(255), persistent: true, offline: false }, go());
-  await broken.send({ type: "share" });
+  await broken.send(share());
   assert.deepEqual(broken.notices, ["fatal"]);
 });
 
@@ -87,7 +88,7 @@ test("under the manual clock, neither a watch in another terminal nor endless ou
 });
 
 test("under the manual clock, neither the speed nor the arrival of requests changes the outcome", async () => {
-  const [one, other] = [await new Tab({ hasLock: false }).load(), await new Tab({ hasLock: false }).load()];
+  const [one, other] = [await new Tab().load({ ownerIsOpen: true }), await new Tab().load({ ownerIsOpen: true })];
   for (const request of [line("etcdctl put /a 1"), advance(700), line("etcdctl put /b 1")]) await one.send(request);
   const steps = Array.from({ length: 100 }, () => advance(7));
   await Promise.all([go(1), line("etcdctl put /a 1"), ...steps, line("etcdctl put /b 1")].map((r) => other.send(r)));
@@ -107,7 +108,7 @@ test("under the manual clock, a paused cluster moves only for a step, and a brea
 
 test("in real time, the cluster follows the clock at its speed, and an update waits for the page", async () => {
   const clock = new FakeClock();
-  const tab = await new Tab({ clock, hasLock: false }).load();
+  const tab = await new Tab({ clock }).load({ ownerIsOpen: true });
   await tab.send(go(2000));
   const [start, count] = [tab.head.now, tab.all("response").length];
   clock.advance(1000);

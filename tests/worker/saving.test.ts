@@ -2,17 +2,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { Engine } from "../../web/js/worker/engine";
+import { WARNING_BYTES } from "../../web/js/worker/saver";
 import * as storage from "../../web/js/worker/storage";
-import { FakeClock, Tab, boot, line, openTerminal, writeFile } from "./tab";
-
-const keysAfterReload = async () => (await new Tab().load()).keys();
-
-test("a write survives a reload, unless its tab lacks the lock", async () => {
-  await (await new Tab().load()).send(line("etcdctl put /a 1"));
-  const second = await new Tab({ hasLock: false }).load();
-  await second.send(line("etcdctl put /b 1"));
-  assert.deepEqual([second.notices, second.all("saved"), await keysAfterReload()], [["storage-locked"], [], "/a"]);
-});
+import { FakeClock, Tab, boot, line, openTerminal, savedKeys, share, writeFile } from "./tab";
 
 test("in real time, saves are throttled, but output waits for one", async () => {
   const clock = new FakeClock();
@@ -32,14 +25,48 @@ test("in real time, saves are throttled, but output waits for one", async () => 
   clock.advance(100);
   assert.doesNotMatch(tab.output(), /OK/);
   await tab.next(() => /OK/.test(tab.output()));
-  assert.equal(await keysAfterReload(), "/a");
+  assert.equal(await savedKeys(), "/a");
 });
 
-test("a failing save is reported once, and the cluster keeps running", async (t) => {
-  t.mock.method(IDBObjectStore.prototype, "put", () => assert.fail("no room"));
+test("full storage is reported once, loses nothing in the tab, and saving resumes", async (t) => {
+  await (await new Tab().load()).send(line("etcdctl put /a 1"));
+  const put = t.mock.method(IDBObjectStore.prototype, "put", () => assert.fail("no room"));
   const tab = await new Tab().load();
-  await tab.send(line("etcdctl put /a 1"));
-  assert.deepEqual([await tab.keys(), tab.notices], ["/a", ["save-failed"]]);
+  await tab.send(line("etcdctl put /b 1"));
+  await tab.send({ type: "preview", boot: boot() });
+  await tab.send({ type: "leave-guest" });
+  await tab.send(openTerminal());
+  assert.deepEqual([await tab.keys(), tab.notices, tab.last("at-risk").atRisk], ["/a /b", ["save-failed"], true]);
+  put.mock.restore();
+  await tab.send(line("etcdctl put /c 1"));
+  assert.deepEqual([tab.last("resolved").kind, tab.last("at-risk").atRisk], ["save-failed", false]);
+  assert.equal(await savedKeys(), "/a /b /c");
+});
+
+test("denied storage is reported, a file has the work, and what could not be loaded is not overwritten", async (t) => {
+  await (await new Tab().load()).send(line("etcdctl put /a 1"));
+  const open = t.mock.method(indexedDB, "open", () => assert.fail("denied"));
+  const tab = await new Tab().load();
+  assert.deepEqual(tab.all("notice"), [{ type: "notice", kind: "save-failed", detail: "denied" }]);
+  open.mock.restore();
+  await tab.send(line("etcdctl put /b 1"));
+  await tab.send({ type: "export-cluster" });
+  assert.equal(await savedKeys(), "/a");
+  await (await new Tab().load()).send({ type: "import-cluster", bytes: tab.last("file").bytes });
+  assert.equal(await savedKeys(), "/b");
+});
+
+test("a large cluster gets a warning while it is still saved, until the command is undone", async (t) => {
+  const { saved } = Engine.prototype;
+  t.mock.method(Engine.prototype, "saved", function (this: Engine) {
+    const blob = saved.call(this);
+    return this.head.revision > 1n ? new Uint8Array(WARNING_BYTES + 1) : blob;
+  });
+  const tab = await new Tab().load();
+  await tab.send(line("etcdctl put /large 1"));
+  assert.deepEqual([tab.notices, tab.last("saved").revision], [["cluster-large"], 2]);
+  await tab.send({ type: "undo-command" });
+  assert.deepEqual([tab.last("resolved").kind, await savedKeys()], ["cluster-large", ""]);
 });
 
 test("a reset and an import keep the previous cluster as a backup", async () => {
@@ -49,18 +76,18 @@ test("a reset and an import keep the previous cluster as a backup", async () => 
   await tab.send(openTerminal());
   assert.equal(await tab.keys(), "");
   await tab.send(line("etcdctl put /b 1"));
-  await tab.send({ type: "import-cluster", bytes: tab.last("file").bytes }, { type: "share" });
+  await tab.send({ type: "import-cluster", bytes: tab.last("file").bytes }, share());
   assert.deepEqual([tab.notices, tab.all("share-unavailable").length], [["cluster-replaced", "cluster-replaced"], 1]);
-  assert.equal(await keysAfterReload(), "/a");
+  assert.equal(await savedKeys(), "/a");
   await tab.send({ type: "restore-backup" });
-  assert.equal(await keysAfterReload(), "/b");
+  assert.equal(await savedKeys(), "/b");
 });
 
 test("a cluster of another replay version keeps its disks but cannot be shared", async () => {
   await (await new Tab().load()).send(line("etcdctl put /a 1"));
-  await storage.save({ ...(await storage.load())!, replayVersion: 0 });
+  await storage.update<object>("saved", (saved) => ({ ...saved, replayVersion: 0 }));
   const tab = await new Tab().load();
-  await tab.send({ type: "share" });
+  await tab.send(share());
   assert.deepEqual([tab.all("share-unavailable").length, tab.notices, await tab.keys()], [1, [], "/a"]);
 });
 
@@ -87,7 +114,7 @@ test("a download deletes only what that tab has downloaded", async () => {
   await storage.update("saved", () => ({ blob: Uint8Array.of(1, 2) }));
   await new Tab().load();
   await storage.update("lessons", () => ({ old: true }));
-  const second = await new Tab({ hasLock: false }).load();
+  const second = await new Tab().load({ ownerIsOpen: true });
   await second.send({ type: "load-progress", boots: [] });
   await second.send({ type: "export-unreadable" });
   assert.deepEqual([second.all("file").length, (await new Tab().load()).notices], [1, ["saved-cluster-damaged"]]);

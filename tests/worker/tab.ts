@@ -4,7 +4,7 @@ import "fake-indexeddb/auto";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { beforeEach } from "node:test";
-import { type ClusterRequest, type FromWorker, HEAD } from "../../web/js/messages";
+import { type ClusterRequest, type FromWorker, HEAD, type StartOptions } from "../../web/js/messages";
 import { type Clock, manualClock } from "../../web/js/worker/clock";
 import { Dispatcher } from "../../web/js/worker/dispatcher";
 import { parseHead } from "../../web/js/worker/engine";
@@ -26,6 +26,7 @@ export const line = (text: string, term = 1) => command(0, 2, term, ...string(te
 export const openTerminal = (term = 1) => command(0, 0, term, 80, 24);
 export const writeFile = (path: string, text: string) => command(0, 6, ...string(path), ...string(text));
 export const answer = (option: number) => command(0, 12, 0, 1, option);
+export const share = (): ClusterRequest => ({ type: "share", focus: Uint8Array.of(0, 0, 0, 1) });
 export const pause = () => command(2, 0);
 export const go = (speed = 1000) => command(2, 1, ...varint(speed));
 export const untilIdle = () => command(2, 6, ...varint(2e9));
@@ -59,13 +60,13 @@ export class Tab {
   private nextId = 0;
   private listener = (_: FromWorker) => {};
 
-  constructor({ clock = manualClock, hasLock = true, downloadEngine = async () => engine } = {}) {
-    this.dispatcher = new Dispatcher(this.outbox, clock, { downloadEngine, acquireLock: async () => hasLock });
+  constructor({ clock = manualClock, downloadEngine = async () => engine } = {}) {
+    this.dispatcher = new Dispatcher(this.outbox, clock, { downloadEngine });
   }
 
   // Loads the page, which starts a cluster, opens a terminal and lets the cluster run.
-  async load(link?: string) {
-    await this.send({ type: "start", boot: boot(), persistent: true, offline: false, link });
+  async load(options: Partial<StartOptions> = {}) {
+    await this.send({ type: "start", boot: boot(), persistent: true, offline: false, ...options });
     await this.send(openTerminal(), go());
     return this;
   }
@@ -121,3 +122,6 @@ export class Tab {
     assert.ok(this.unanswered.delete(message.id), `a second response to request ${message.id}`);
   }
 }
+
+// Returns the keys of the saved cluster, without taking it over.
+export const savedKeys = async () => (await new Tab().load({ ownerIsOpen: true })).keys();

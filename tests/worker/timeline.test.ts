@@ -1,8 +1,8 @@
-// Rewinding, forking and sharing a cluster's history.
+// Rewinding, forking and undoing a cluster's history.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Tab, go, line } from "./tab";
+import { Tab, go, line, openTerminal, savedKeys } from "./tab";
 
 // Returns a tab that has written /a, /b and /c at revisions 2 to 4, and the event after each write.
 async function written() {
@@ -45,11 +45,11 @@ test("an input in the past forks the timeline, and the other branch can be reope
   await tab.send({ type: "rewind-before-input", event: events[0] });
   assert.equal(await tab.keys(), "/a");
   assert.deepEqual(tab.last("forked"), { type: "forked", end: events[2], firstLine: "etcdctl put /b 1" });
-  assert.equal(await (await new Tab().load()).keys(), "/a");
+  assert.equal(await savedKeys(), "/a");
   await tab.send({ type: "switch-timeline" });
   assert.deepEqual([Number(tab.head.event), tab.head.revision], [events[2], 4n]);
   assert.match(tab.last("forked").firstLine, /^echo keys=/);
-  assert.equal(await (await new Tab().load()).keys(), "/a /b /c");
+  assert.equal(await savedKeys(), "/a /b /c");
 });
 
 test("undo discards what followed", async () => {
@@ -58,16 +58,17 @@ test("undo discards what followed", async () => {
   assert.deepEqual([tab.last("response").newest, await tab.keys(), tab.all("forked")], [events[1], "/a /b", []]);
 });
 
-test("a link replays every visit as a guest, which survives a reload and leaves the own cluster alone", async () => {
-  await written();
-  const own = await new Tab().load();
-  await own.send(line("etcdctl del /b"), { type: "advance", ms: 500 }, { type: "share" });
-  await own.send(line("etcdctl put /own 1"));
-  const guest = await new Tab().load(own.last("share-link").payload);
-  await guest.send(line("etcdctl put /guest 1"));
+test("undoing a command takes back all its lines, is saved, and can be reversed", async () => {
+  const { tab } = await written();
+  for (const text of ["etcdctl put /d <<END", "1", "END", "", "read k; etcdctl put $k 1", "/e"])
+    await tab.send(line(text));
+  await tab.send(openTerminal(2));
+  const undo = async () => (await tab.send({ type: "undo-command" }), [tab.last("undone").line, await savedKeys()]);
+  assert.deepEqual(await undo(), ["read k; etcdctl put $k 1", "/a /b /c /d"]);
+  assert.deepEqual(await undo(), ["etcdctl put /d <<END", "/a /b /c"]);
+  assert.match(await tab.send(line("echo $((600 + 54))", 2)), /654/);
+  await tab.send({ type: "switch-timeline" });
   const reloaded = await new Tab().load();
-  assert.deepEqual([reloaded.all("guest").length, await reloaded.keys()], [1, "/a /c /guest"]);
-  await reloaded.send({ type: "leave-guest" });
-  assert.equal(await (await new Tab().load()).keys(), "/a /c /own");
-  assert.deepEqual((await new Tab().load("AAAA")).notices, ["link-damaged"]);
+  await reloaded.send({ type: "undo-command" });
+  assert.deepEqual([reloaded.notices, await reloaded.keys()], [["nothing-to-undo"], "/a /b /c /d"]);
 });

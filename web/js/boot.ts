@@ -21,8 +21,19 @@ import { WorkerClient } from "./worker-client";
 // A test's init script selects the manual clock, under which virtual time moves only on demand (worker/runner.ts).
 const manualClock = (globalThis as { etcdscopeManualClock?: boolean }).etcdscopeManualClock === true;
 
+// The URL is not updated once the page has decided to reload it.
+let reloading = false;
+function reload() {
+  // The user may decline to leave unsaved work.
+  reloading = onbeforeunload === null;
+  location.reload();
+}
+
 const workerUrl = assetUrl("worker-js") ?? "parts/worker.js";
-const worker = new WorkerClient(workerUrl, manualClock);
+const worker = new WorkerClient(workerUrl, manualClock, () => {
+  history.replaceState(null, "", "#timed-out");
+  reload();
+});
 const jobs = new JobPool(workerUrl, worker.engine);
 const snapshot = new SnapshotFile(workerUrl, worker.engine);
 
@@ -79,8 +90,8 @@ const api = {
   },
   start(boot: Uint8Array, persistent: boolean) {
     const engine = embedded?.["engine-wasm"]?.blob;
-    const link = api.param("world") ?? undefined;
-    worker.post({ type: "start", boot: boot.slice(), persistent, link, offline, engine });
+    const [link, timedOut] = [api.param("world") ?? undefined, api.param("timed-out") !== null];
+    void track(worker.start({ boot: boot.slice(), persistent, link, timedOut, offline, engine }));
     setPending(api, false);
   },
   // Reads a parameter from the URL's fragment or query.
@@ -90,10 +101,17 @@ const api = {
   place: () => `${location.protocol}//${location.host}${location.pathname}`,
   hasLinks: () => !embedded,
   assetUrl,
+  linkTo(payload: string): string {
+    const params = new URLSearchParams(location.hash.slice(1));
+    for (const name of ["panel", "word", "teach", "lesson", "step", "pack"]) params.delete(name);
+    params.set("world", payload);
+    return `${api.place()}#${params}`;
+  },
   address(pairs: [string, string][]) {
     const params = new URLSearchParams(pairs);
     // Updating the history takes about a frame, so paint first.
     void track(nextFrame()).then(() => {
+      if (reloading) return;
       // Only a change of view adds a history entry.
       const from = new URLSearchParams(location.hash.slice(1)).get("view");
       const viewChanged = from !== null && from !== params.get("view");
@@ -189,13 +207,13 @@ watchFileDrags();
 // A linked lesson downloads alongside the engine.
 if (api.param("lesson")) loadLessons().catch(() => undefined);
 
-// Release the storage lock promptly: after a reload, the next page waits for it.
+// End a save in progress promptly, because the next page waits for its transaction.
 addEventListener("pagehide", (e) => e.persisted || worker.terminate());
 
 // Reload when a share or lesson link is pasted into the address bar. URLs written by the page always name a view.
 addEventListener("hashchange", () => {
   const params = new URLSearchParams(location.hash.slice(1));
-  if (params.has("world") || params.has("pack") || (params.has("lesson") && !params.has("view"))) location.reload();
+  if (params.has("world") || params.has("pack") || (params.has("lesson") && !params.has("view"))) reload();
 });
 
 if (offline) {

@@ -3,15 +3,27 @@
 
 import type { Bytes } from "./messages";
 
+// A position that stays meaningful under another replay version.
+export interface Moment {
+  // The virtual time since the run began, in ns.
+  time: bigint;
+  // Whether a command was running.
+  busy: boolean;
+}
+
 export interface LoggedInput {
   event: bigint;
   bytes: Bytes;
+  // Set once the input has been applied.
+  moment?: Moment;
 }
 
 export interface Run {
   inputs: LoggedInput[];
   // The event at which its disks were saved.
   end: bigint;
+  // The moment of that event, if it has been reached.
+  moment?: Moment;
 }
 
 const NOTHING = new Uint8Array();

@@ -10,6 +10,10 @@ export interface StartOptions {
   boot: Bytes;
   // Whether to load from and save to browser storage.
   persistent: boolean;
+  // Whether the tab that saves the cluster is open, in which case this one runs a copy.
+  ownerIsOpen?: boolean;
+  // Whether the watchdog has reloaded the page.
+  timedOut?: boolean;
   // The payload of a share link.
   link?: string;
   // Whether a service worker will cache the page.
@@ -18,8 +22,12 @@ export interface StartOptions {
   engine?: Blob;
 }
 
-// `advance` moves the manual clock by `ms` virtual milliseconds.
-export type ClusterRequest = Request | ({ type: "start" } & StartOptions) | { type: "advance"; ms: number };
+// `advance` moves the manual clock by `ms` virtual milliseconds. `tabs-changed` is from tabs.ts.
+export type ClusterRequest =
+  | Request
+  | ({ type: "start" } & StartOptions)
+  | { type: "advance"; ms: number }
+  | { type: "tabs-changed"; ownerIsOpen: boolean };
 
 // A request and its ID. `cluster` is the number of clusters whose start the page had seen when it made the request.
 export interface Call {
@@ -32,6 +40,8 @@ export interface Call {
 export type ToWorker =
   // The requests made in one task. No virtual time passes between them. The first batch selects the clock.
   | { type: "batch"; calls: Call[]; manualClock: boolean }
+  // From the watchdog.
+  | { type: "ping" }
   // The page has painted `count` engine responses and wants background updates at most every `interval` ms.
   | { type: "acknowledge"; count: number; interval: number };
 
@@ -40,6 +50,11 @@ export type FromWorker =
   | Message
   // The one response to a request. It follows the messages, the step and the save that the request caused.
   | { type: "done"; id: number }
+  // Whether a link's cluster runs, which the watchdog then checks.
+  | { type: "watchdog"; enabled: boolean }
+  | { type: "pong" }
+  // Whether leaving the page would lose the user's work.
+  | { type: "at-risk"; atRisk: boolean }
   // The compiled engine, which the page's JavaScript keeps for the other workers.
   | { type: "compiled"; module: WebAssembly.Module };
 

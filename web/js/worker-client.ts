@@ -1,7 +1,9 @@
 // The page's end of the connection to the worker. It batches requests and paces the delivery of messages.
 
-import type { Call, ClusterRequest, FromWorker, Message, ToWorker } from "./messages";
+import type { Call, ClusterRequest, FromWorker, Message, StartOptions, ToWorker } from "./messages";
 import { nextFrame, setPending } from "./pending";
+import { Tabs } from "./tabs";
+import { Watchdog } from "./watchdog";
 
 // The interval between background updates, in ms, is longer for a hidden page or with reduced motion.
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
@@ -10,13 +12,18 @@ const updateInterval = () => (document.hidden ? 1000 : reducedMotion.matches ? 2
 // Requests that always replace the cluster.
 const SWITCHES: ClusterRequest["type"][] = ["reset", "import-cluster", "leave-guest"];
 
+// How long the tab that saves the cluster has to say that it is open, in ms. A test machine may be overloaded.
+const OWNER_TIMEOUT_MS = { normal: 1000, test: 20_000 };
+
+const confirmLeaving = (e: Event) => e.preventDefault();
+
 export class WorkerClient {
   // Resolves when the first cluster has started.
   readonly started: Promise<void>;
   readonly engine: Promise<WebAssembly.Module>;
   private readonly worker: Worker;
   private readonly batch: Call[] = [];
-  private readonly messages: Exclude<FromWorker, { type: "compiled" }>[] = [];
+  private readonly messages: (Message | { type: "done"; id: number })[] = [];
   private readonly unanswered = new Set<number>();
   private nextId = 1;
   // The number of clusters whose start has been delivered.
@@ -25,19 +32,34 @@ export class WorkerClient {
   private stalled: "script" | "engine" | undefined;
   private listener: ((message: Message) => void) | undefined;
   private painting = false;
+  private tabs: Tabs | undefined;
 
   constructor(
     url: string,
     private readonly manualClock: boolean,
+    // Called after the worker has been terminated, because a link's cluster exceeded its time budget.
+    onTimeout: () => void,
   ) {
     this.worker = new Worker(url);
+    const watchdog = new Watchdog(
+      () => this.worker.postMessage({ type: "ping" } satisfies ToWorker),
+      () => {
+        this.terminate();
+        onbeforeunload = null;
+        onTimeout();
+      },
+    );
     let compiled: (module: WebAssembly.Module) => void;
     this.engine = new Promise((resolve) => (compiled = resolve));
     this.started = new Promise((resolve) => {
       this.worker.onmessage = ({ data }: MessageEvent<FromWorker[]>) => {
         for (const message of data) {
           if (message.type === "response") resolve();
+          if (message.type === "ownership") this.tabs?.setOwner(message.state === "this-tab");
           if (message.type === "compiled") compiled(message.module);
+          else if (message.type === "watchdog") watchdog.setEnabled(message.enabled);
+          else if (message.type === "pong") watchdog.reset();
+          else if (message.type === "at-risk") onbeforeunload = message.atRisk ? confirmLeaving : null;
           else this.messages.push(message);
         }
         this.deliver();
@@ -48,6 +70,13 @@ export class WorkerClient {
       if (!e.message) this.stalled = "script";
       this.receive({ type: "notice", kind: e.message ? "fatal" : "script-unavailable", detail: e.message ?? "" });
     };
+  }
+
+  // Requests the first cluster, once it is known whether another tab saves it.
+  async start(options: StartOptions) {
+    const onChange = (ownerIsOpen: boolean) => this.post({ type: "tabs-changed", ownerIsOpen });
+    if (options.persistent) this.tabs = new Tabs(OWNER_TIMEOUT_MS[this.manualClock ? "test" : "normal"], onChange);
+    this.post({ type: "start", ...options, ownerIsOpen: await this.tabs?.shouldYield() });
   }
 
   listen(listener: (message: Message) => void) {

@@ -16,7 +16,6 @@ import { Engine } from "./worker/engine";
 import { Outbox } from "./worker/outbox";
 import { runSizing } from "./worker/sizing";
 import { SnapshotReader } from "./worker/snapshot";
-import { acquireLock } from "./worker/storage";
 
 const snapshot = new SnapshotReader((message) => postMessage(message));
 const outbox = new Outbox((messages) => {
@@ -35,13 +34,12 @@ onmessage = ({ data: message }: MessageEvent<ToWorker | JobRequest | SizingReque
     case "snapshot-open":
     case "snapshot-request":
       return void snapshot.handle(message);
+    case "ping":
+      return outbox.post({ type: "pong" });
     case "acknowledge":
       return outbox.acknowledge(message.count, message.interval);
     case "batch":
-      dispatcher ??= new Dispatcher(outbox, message.manualClock ? manualClock : systemClock(), {
-        downloadEngine,
-        acquireLock,
-      });
+      dispatcher ??= new Dispatcher(outbox, message.manualClock ? manualClock : systemClock(), { downloadEngine });
       return dispatcher.receive(message.calls);
   }
 };

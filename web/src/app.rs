@@ -100,7 +100,7 @@ fn frame(props: &Props) -> Html {
 
     // Only the user's own cluster is saved: not that of an embedded view, a lesson or a second tab.
     let preview = session.owner == Owner::Preview;
-    let own = !embedded && session.lesson.is_none() && !preview && !session.persistence.locked;
+    let own = !embedded && session.lesson.is_none() && !preview && !session.is_copy();
     let live = session.is_usable() && session.owner != Owner::Guest && !session.is_rewound();
     effects::browser::use_worker(&ui, own && live);
     effects::browser::use_theme(&prefs);
@@ -157,7 +157,7 @@ fn frame(props: &Props) -> Html {
                     data-event={session.progress.event.to_string()}
                     data-ready={session.has_cluster().to_string()}
                     data-revision={session.progress.revision.to_string()}
-                    data-saved={session.persistence.saved_revision.map(|r| r.to_string())}
+                    data-saved={session.saved_revision().map(|r| r.to_string())}
                 >
                     if layout.presenting {
                         <Presenter ui={ui.clone()} command={terminals::last_command(view.frame.terminal)} />
@@ -168,7 +168,8 @@ fn frame(props: &Props) -> Html {
                             panel={view.panel}
                             prefs={prefs.clone()}
                             members={session.cluster.members.len()}
-                            saved={session.persistence.saved_revision}
+                            saved={session.saved_revision()}
+                            focus={crate::state::share::focus(&session, &view.stepper)}
                             narrow={layout.tools_in_menu}
                         />
                     }
@@ -178,7 +179,6 @@ fn frame(props: &Props) -> Html {
                             ui={ui.clone()}
                             {panel}
                             word={view.glossary_term.clone()}
-                            share={session.persistence.share.clone()}
                             cluster={session.cluster.clone()}
                             messages={session.messages.clone()}
                             paused={!session.in_real_time()}

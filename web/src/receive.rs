@@ -3,7 +3,7 @@
 use protocol::Event;
 use yew::UseReducerDispatcher;
 
-use crate::actions::lesson;
+use crate::actions::{cluster, lesson};
 use crate::components::{editor, terminals};
 use crate::host;
 use crate::host::messages::{Cause, Message, NoticeKind, Response};
@@ -51,14 +51,18 @@ fn receive(session: &Dispatcher, message: Message) {
             session.dispatch(SessionAction::Saved(revision));
         }
         Message::Forked { end, first_line } => {
-            session.dispatch(SessionAction::Forked(Some(Fork { end, first_line })))
+            session.dispatch(SessionAction::Forked(Some(Fork { end, first_line, undone: false })))
         }
+        Message::Undone { end, line } => {
+            session.dispatch(SessionAction::Forked(Some(Fork { end, first_line: line, undone: true })))
+        }
+        Message::Ownership { state } => session.dispatch(SessionAction::Ownership(state)),
+        Message::LinkOpened { focus } => {
+            session.dispatch(SessionAction::LinkOpened(protocol::decode(&focus).unwrap_or_default()))
+        }
+        Message::Resolved { kind } => session.dispatch(SessionAction::Dismiss(Topic::Worker(kind))),
         Message::File { name, bytes } => host::download(&name, &bytes),
-        Message::ShareLink { payload } => {
-            let link = format!("{}#world={payload}", host::place());
-            host::then(host::copy(&link), |_| {});
-            session.dispatch(SessionAction::Shared(Share::Link(link)));
-        }
+        Message::ShareLink { payload } => cluster::copy_link(session.clone(), host::link_to(&payload)),
         Message::ShareLesson { boot } => lesson::share(session.clone(), &boot),
         Message::ShareUnavailable => session.dispatch(SessionAction::Shared(Share::Unavailable)),
         Message::Progress { lessons, running } => {
@@ -78,7 +82,7 @@ fn receive_response(session: &Dispatcher, response: &Response) -> Result<(), Str
     let (progress, body) = protocol::host::split(&response.bytes)?;
     let events: Vec<Event> = protocol::decode(body)?;
     match cause {
-        Cause::Started | Cause::Replaying => terminals::begin(),
+        Cause::Started | Cause::Replaying => terminals::begin(cause == Cause::Replaying),
         Cause::Rewound => terminals::restore(sequence, progress.event < newest),
         Cause::Update => {}
     }

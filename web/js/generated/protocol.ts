@@ -8,12 +8,14 @@ export type Request = { "type": "command", bytes: Bytes, }
   | { "type": "rewind-to-revision", revision: number, }
   | { "type": "rewind-to-time", time: number, }
   | { "type": "undo", event: number, inputs: number, }
+  | { "type": "undo-command" }
+  | { "type": "take-over" }
   | { "type": "switch-timeline" }
   | { "type": "reset", boot: Bytes, }
   | { "type": "restore-backup" }
   | { "type": "import-cluster", bytes: Bytes, }
   | { "type": "export-cluster" }
-  | { "type": "share" }
+  | { "type": "share", focus: Bytes, }
   | { "type": "start-lesson", boot: Bytes, keepRunning: boolean, }
   | { "type": "replay", boot: Bytes, log: Bytes, start: [number, number], }
   | { "type": "preview", boot: Bytes, log?: Bytes, }
@@ -34,6 +36,10 @@ export type Message = { "type": "response" } & Response
   | { "type": "saved", revision: number, }
   | { "type": "loaded", revision: number, }
   | { "type": "forked", end: number, firstLine: string, }
+  | { "type": "undone", end: number, line: string, }
+  | { "type": "ownership", state: Ownership, }
+  | { "type": "link-opened", focus: Bytes, }
+  | { "type": "resolved", kind: NoticeKind, }
   | { "type": "file", name: string, bytes: Bytes, }
   | { "type": "share-link", payload: string, }
   | { "type": "share-lesson", boot: Bytes, }
@@ -62,18 +68,27 @@ export type Cause = "update"
   | "started"
   | "replaying"
   | "rewound";
+export type Ownership = "this-tab"
+  | "other-tab"
+  | "vacant";
 export type NoticeKind = "rejected"
   | "crashed"
   | "fatal"
   | "script-unavailable"
-  | "storage-locked"
   | "save-failed"
+  | "cluster-large"
+  | "progress-unsaved"
+  | "copy-saved"
+  | "nothing-to-undo"
   | "saved-cluster-damaged"
   | "saved-progress-damaged"
   | "cluster-replaced"
   | "revision-unavailable"
   | "link-damaged"
   | "link-incompatible"
+  | "link-approximate"
+  | "link-timeout"
+  | "link-out-of-memory"
   | "lesson-restarted"
   | "progress-unreadable";
 export enum CommandKind { "Run" = 0, "View" = 1, "Follow" = 2, "TerminalSetup" = 3, "TerminalLine" = 4, "TerminalControl" = 5, "Edited" = 6, "LessonAction" = 7, "OtherInput" = 8 }
@@ -154,6 +169,8 @@ export enum Op {
   SetSpeed = 15,
   Describe = 16,
   Seed = 17,
+  OpenLink = 18,
+  LinesSinceCommand = 19,
 }
 export const REPLAY_VERSION = 2;
 export const HEAD = 40;

@@ -81,6 +81,12 @@ export class Dispatcher {
         return supervisor.move(() => timeline.rewindToTime(BigInt(request.time)));
       case "undo":
         return supervisor.move(() => timeline.undo({ event: BigInt(request.event), inputs: request.inputs }));
+      case "undo-command":
+        return supervisor.undoCommand();
+      case "tabs-changed":
+        return supervisor.tabsChanged(request.ownerIsOpen);
+      case "take-over":
+        return supervisor.takeOver();
       case "switch-timeline":
         return supervisor.switchTimeline();
       case "reset":
@@ -115,7 +121,7 @@ export class Dispatcher {
       case "export-unreadable":
         return supervisor.unreadable.download();
       case "share":
-        return share(this.outbox, supervisor);
+        return share(this.outbox, supervisor, request.focus);
       default:
         request satisfies never;
     }

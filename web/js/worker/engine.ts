@@ -9,6 +9,8 @@ interface Exports {
   call(ptr: number, len: number): bigint;
   panic_ptr(): number;
   panic_len(): number;
+  set_memory_limit(bytes: number): void;
+  memory_limit_exceeded(): number;
 }
 
 export interface Head {
@@ -37,6 +39,12 @@ export class EngineError extends Error {}
 
 // A panic: the instance must not be used again.
 export class EnginePanic extends Error {}
+
+// The memory budget for what comes from someone else, in bytes: a link, an exercise or a result.
+export const MEMORY_LIMIT = 1 << 30;
+
+// The instance has reached its memory limit.
+export class OutOfMemory extends EnginePanic {}
 
 const NEVER = 0xffff_ffff_ffff_ffffn;
 // A virtual time after every event.
@@ -77,9 +85,11 @@ export class Engine {
     revision: 0n,
   };
 
-  constructor(module: WebAssembly.Module) {
+  // With a `memoryLimit`, in bytes, a call that would exceed it throws `OutOfMemory`.
+  constructor(module: WebAssembly.Module, memoryLimit?: number) {
     this.x = new WebAssembly.Instance(module, {}).exports as unknown as Exports;
     this.memory = this.x.memory;
+    if (memoryLimit) this.x.set_memory_limit(memoryLimit);
   }
 
   // Sends a request and returns a copy of the response.
@@ -98,6 +108,7 @@ export class Engine {
       this.x.free(at, len);
       this.x.free(ptr, body.length + 1);
     } catch (e) {
+      if (this.x.memory_limit_exceeded()) throw new OutOfMemory("out of memory");
       throw new EnginePanic(this.panic() || String(e));
     }
     if (response[0] === 255) throw new EngineError(new TextDecoder().decode(response.subarray(1)));

@@ -2,7 +2,7 @@
 
 import { type LoggedInput, decodeLog, encodeLog } from "../input-log";
 import { type Bytes, type LessonProgress, Op, errorMessage } from "../messages";
-import { Engine, EngineError } from "./engine";
+import { Engine, EngineError, MEMORY_LIMIT } from "./engine";
 import type { Outbox } from "./outbox";
 import * as progress from "./progress";
 import type { RunningCluster } from "./saver";
@@ -26,6 +26,7 @@ export class Lessons {
   // The exercises whose progress the page shows.
   private listed: { boot: Bytes; hash: string; text: string }[] = [];
   private reported = "";
+  private wasUnsaved = false;
   private attempt: { timeline: Timeline; id: number; hash: string } | undefined;
 
   constructor(
@@ -46,6 +47,8 @@ export class Lessons {
       all.versions[running.hash] = progress.versionOf(result);
       progress.add(all, result, running.id);
     });
+    if (this.store.unsaved && !this.wasUnsaved) this.outbox.notice("progress-unsaved");
+    this.wasUnsaved = this.store.unsaved;
     this.report(all);
     return all;
   }
@@ -132,7 +135,7 @@ export class Lessons {
   // Returns the result of an exercise in which nothing was done, if it can be started.
   private blankResult(boot: Bytes): progress.Result | undefined {
     try {
-      const engine = new Engine(this.module);
+      const engine = new Engine(this.module, MEMORY_LIMIT);
       engine.call(Op.Boot, boot);
       return resultOf(engine, []);
     } catch {

@@ -82,7 +82,7 @@ function separate(stored: Progress = { entries: [], versions: {} }): { readable:
 // The stored progress. If storage is disabled or full, it lasts until the page is closed.
 export class Store {
   private memory: Progress = { entries: [], versions: {} };
-  private unsaved = false;
+  unsaved = false;
 
   constructor(private readonly unreadable: Unreadable) {}
 

@@ -78,6 +78,7 @@ export class Runner {
       if (this.head.mode === "fast" && (this.workSinceCheckpointMs > cost || timeline.applied !== list.at(-1)?.inputs))
         this.checkpoint();
     }
+    if (isInput && kind !== CommandKind.TerminalSetup) this.saver.markEdited();
     // Lesson answers change no disk, so the engine's dirty flag misses them.
     if (this.cluster.guest && isInput) this.saver.markUnsaved();
     if (kind !== CommandKind.View && kind !== CommandKind.Follow) this.cluster.guarded(() => this.saver.saveSoon());

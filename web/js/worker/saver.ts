@@ -1,11 +1,12 @@
 // Decides when to save the running cluster. The user's own cluster is saved as its disks. A guest is saved as its
 // inputs and restored by replay, so that it can still be rewound, graded and shared.
 
-import { REPLAY_VERSION, errorMessage } from "../messages";
+import { type NoticeKind, REPLAY_VERSION, errorMessage } from "../messages";
 import type { Clock } from "./clock";
+import type { ClusterStore } from "./cluster-store";
 import type { Lessons } from "./lessons";
 import type { Outbox } from "./outbox";
-import * as storage from "./storage";
+import type * as storage from "./storage";
 import type { Timeline } from "./timeline";
 
 export interface RunningCluster {
@@ -23,6 +24,8 @@ const SLOW_INTERVAL_MS = 750;
 // Terminal output waits at most this long for a save, and not at all if the saved state is larger than this.
 const OUTPUT_TIMEOUT_MS = 2000;
 const LARGE_BYTES = 6e6;
+// The user is warned from this size on. It is about half of what Chromium stores in a private window.
+export const WARNING_BYTES = 64e6;
 
 export class Saver {
   private unsaved = false;
@@ -34,23 +37,51 @@ export class Saver {
   private inProgress: Promise<void> | undefined;
   // The last write of lesson progress. Transactions finish in order.
   private lessonSaved: Promise<unknown> | undefined;
-  private readonly reportedErrors = new Set<string>();
+  // The number of changes that the user has made to their own cluster, and how many of them are stored.
+  private readonly edits = { made: 0, stored: 0 };
+  // Why the last write of each record failed.
+  private readonly errors: { saved?: string; guest?: string } = {};
+  private readonly reported = new Set<NoticeKind>();
+  private atRisk = false;
 
   constructor(
     private readonly cluster: RunningCluster,
     private readonly outbox: Outbox,
     private readonly clock: Clock,
-    // Whether this tab may write the saved cluster.
-    private readonly hasLock: boolean,
+    private readonly store: ClusterStore,
   ) {}
 
   // Forgets the previous timeline's position.
   start() {
     this.saved = { event: 0n, truncations: 0 };
+    this.errors.guest = undefined;
   }
 
-  markUnsaved(unsaved = true) {
-    this.unsaved = unsaved;
+  markUnsaved() {
+    this.unsaved = true;
+  }
+
+  // Records that the user has changed the running cluster.
+  markEdited() {
+    if (!this.cluster.guest) this.edits.made++;
+    this.reportRisk();
+  }
+
+  // Whether the user's own cluster has changes of theirs that are not stored.
+  get hasUnstoredEdits() {
+    return this.edits.made > this.edits.stored;
+  }
+
+  // Stops counting the owner's edits as unstored if they have changed no disk.
+  dropEmptyEdits() {
+    const { dirty, commandRunning } = this.cluster.timeline.head;
+    const isPending = this.inProgress || (!this.cluster.guest && (dirty || commandRunning || this.unsaved));
+    if (this.store.isOwner && !isPending && this.errors.saved === undefined) this.edits.stored = this.edits.made;
+  }
+
+  // In a tab that does not save, keeps the user's cluster in memory, so that it can be returned to.
+  keepCopy() {
+    if (!this.store.isOwner && !this.cluster.guest && !this.cluster.timeline.inPast) this.save();
   }
 
   // Saves any changes, now or after a delay that keeps saving to 5% of the time (up to 20% if saves would otherwise
@@ -80,7 +111,9 @@ export class Saver {
   // Starts to store the progress of the running lesson, if any.
   saveLesson() {
     if (this.cluster.guest !== "lesson") return;
-    this.lessonSaved = this.cluster.lessons.save().catch((error) => this.reportOnce(errorMessage(error)));
+    this.lessonSaved = this.cluster.lessons
+      .save()
+      .catch((error) => this.report("progress-unsaved", errorMessage(error)));
   }
 
   saveNow() {
@@ -118,7 +151,7 @@ export class Saver {
     const isDue = mode === "paused" || this.clock.manual || this.clock.now() - this.last.at > SLOW_INTERVAL_MS;
     const guestMoved = event !== this.saved.event && isDue;
     this.unsaved ||= timeline.truncations !== this.saved.truncations || (guest ? guestMoved : dirty);
-    return this.unsaved && (this.hasLock || guest === "lesson") && !timeline.inPast;
+    return this.unsaved && (this.store.isOwner || guest === "lesson") && !timeline.inPast;
   }
 
   private save() {
@@ -131,35 +164,66 @@ export class Saver {
     this.saved = { event: run.end, truncations };
     this.unsaved = false;
     this.saveLesson();
-    if (!this.hasLock) return;
-    const written = blob
-      ? storage.save({ replayVersion: REPLAY_VERSION, blob, revision, runs: earlierRuns && [...earlierRuns, run] })
-      : storage.saveGuest({
-          replayVersion: REPLAY_VERSION,
-          kind: guest!,
-          origin: timeline.origin,
-          past: earlierRuns,
-          run,
-        });
-    const finished: Promise<void> = written
+    const replayVersion = REPLAY_VERSION;
+    const { origin, edited } = timeline;
+    if (blob)
+      this.write({ saved: { replayVersion, blob, revision, runs: earlierRuns && [...earlierRuns, run] } }, revision);
+    else this.write({ guest: { replayVersion, kind: guest!, origin, past: earlierRuns, run, edited } }, revision);
+    const isLarge = this.last.bytes > WARNING_BYTES && this.store.isOwner;
+    this.report("cluster-large", isLarge ? "" : undefined);
+  }
+
+  // Starts to store the latest state of the user's cluster or the guest, and reports the outcome.
+  write(records: Partial<storage.Clusters>, revision: number) {
+    const key = records.guest ? "guest" : "saved";
+    const { made } = this.edits;
+    const finished: Promise<void> = this.store
+      .write(records)
       .then(
-        () => this.outbox.post({ type: "saved", revision }),
-        (error) => this.reportOnce(errorMessage(error)),
+        (written) => {
+          this.errors[key] = undefined;
+          if (written && key === "saved") this.edits.stored = made;
+          if (written) this.outbox.post({ type: "saved", revision });
+        },
+        // Chromium's QuotaExceededError has no message.
+        (error) => void (this.errors[key] = errorMessage(error) || String(error)),
       )
       .finally(() => {
         if (this.inProgress === finished) this.inProgress = undefined;
+        this.report("save-failed", this.error);
+        this.reportRisk();
         // Save changes made in the meantime, even if the simulation has since paused.
         this.cluster.guarded(() => this.saveSoon());
       });
     this.inProgress = finished;
   }
 
+  // The failure of the last save. A lesson reports its own, because its work is in the progress and not in the cluster.
+  private get error() {
+    return this.errors.saved ?? (this.cluster.guest === "link" ? this.errors.guest : undefined);
+  }
+
   private sleep(ms: number): Promise<void> {
     return new Promise((resolve) => this.clock.after(ms, resolve));
   }
 
-  private reportOnce(error: string) {
-    if (!this.reportedErrors.has(error)) this.outbox.notice("save-failed", error);
-    this.reportedErrors.add(error);
+  // Sends a notice when a condition begins, and withdraws it once there is no `detail`.
+  private report(kind: NoticeKind, detail: string | undefined) {
+    if (detail === undefined) {
+      if (this.reported.delete(kind)) this.outbox.post({ type: "resolved", kind });
+    } else if (!this.reported.has(kind)) {
+      this.reported.add(kind);
+      this.outbox.notice(kind, detail);
+    }
+  }
+
+  private reportRisk() {
+    const { guest, timeline } = this.cluster;
+    // A command can go on writing after the save that followed its input.
+    const isBehind = guest ? guest === "link" : this.error !== undefined;
+    const hasWork = this.hasUnstoredEdits || (isBehind && timeline.edited);
+    const atRisk = this.store.persistent && hasWork && (!this.store.isOwner || this.error !== undefined);
+    if (atRisk !== this.atRisk) this.outbox.post({ type: "at-risk", atRisk });
+    this.atRisk = atRisk;
   }
 }

@@ -2,18 +2,17 @@
 
 import { REPLAY_VERSION, type StartOptions, errorMessage } from "../messages";
 import type { Clock } from "./clock";
+import { ClusterStore } from "./cluster-store";
 import type { DownloadOptions } from "./download";
-import { EngineError } from "./engine";
+import { EngineError, EnginePanic, OutOfMemory } from "./engine";
 import type { Outbox } from "./outbox";
 import { openLink } from "./share";
-import * as storage from "./storage";
-import { ignore } from "./storage";
+import type { Guest } from "./storage";
 import { Supervisor } from "./supervisor";
 
 // The services that only a browser has.
 export interface Platform {
   downloadEngine(options: DownloadOptions): Promise<WebAssembly.Module>;
-  acquireLock(): Promise<boolean>;
 }
 
 export class Startup {
@@ -34,45 +33,73 @@ export class Startup {
       .catch((error) => void outbox.notice("fatal", errorMessage(error)));
   }
 
-  // Starts the first of these that works: the share link, an unfinished guest cluster, the saved cluster, a new
-  // cluster.
-  private async startFirstCluster({ boot, persistent, link, offline, engine }: StartOptions): Promise<Supervisor> {
+  // Starts the share link if there is one, and otherwise an unfinished guest cluster. Falls back to the user's own.
+  private async startFirstCluster(options: StartOptions): Promise<Supervisor> {
+    const { boot, persistent, ownerIsOpen, link, timedOut, offline, engine } = options;
     const { outbox } = this;
     const download = this.download(offline, engine);
-    const hasLock = persistent && (await this.platform.acquireLock());
-    if (persistent && !hasLock) outbox.notice("storage-locked");
-    const [guest, saved] = hasLock
-      ? await Promise.all([storage.loadGuest().catch(ignore), storage.load().catch(ignore)])
-      : [];
+    const store = new ClusterStore(outbox, persistent);
+    if (persistent && !ownerIsOpen) await store.claim();
+    if (persistent) store.setState(ownerIsOpen ? "other-tab" : "this-tab");
+    const [guest, saved] = await Promise.all([store.isOwner ? store.load("guest") : undefined, store.load("saved")]);
     if (link || guest || saved) outbox.post({ type: "restoring" });
     const module = await download;
-    const supervisor = new Supervisor(module, outbox, this.clock, boot, hasLock);
-    if (hasLock) await supervisor.unreadable.load();
-    if (link) {
-      try {
-        supervisor.startGuest({ kind: "link", ...(await openLink(module, outbox, link)) });
-        return supervisor;
-      } catch (error) {
-        // A link that does not decompress was truncated or altered.
-        if (error instanceof EngineError) outbox.notice("link-incompatible", error.message);
-        else outbox.notice("link-damaged");
-      }
-    }
-    if (guest) {
-      try {
-        if (guest.replayVersion !== REPLAY_VERSION) {
-          throw new Error(`replay version ${guest.replayVersion}: this program runs ${REPLAY_VERSION}`);
-        }
-        supervisor.startGuest(guest);
-        return supervisor;
-      } catch (error) {
-        // A lesson's inputs are also in its result, which is kept.
-        if (guest.kind !== "lesson") await supervisor.unreadable.setAside("guest", guest, error);
-        await storage.forget("guest").catch(ignore);
-      }
+    const supervisor = new Supervisor(module, outbox, this.clock, boot, store);
+    if (store.isOwner) await supervisor.unreadable.load();
+    if (timedOut) {
+      if (guest?.edited) await supervisor.unreadable.setAside("guest", guest, "its replay may take too long");
+      await store.forget("guest");
+      outbox.notice("link-timeout");
+    } else if (link) {
+      // A link that fails must not cost the user their work in the previous one.
+      if (guest && !(guest.kind === "link" && guest.edited)) await store.forget("guest");
+      if (await this.startLink(supervisor, module, link)) return supervisor;
+    } else if (guest) {
+      if (await this.resumeGuest(supervisor, guest)) return supervisor;
+      await store.forget("guest");
     }
     await supervisor.startOwn(saved);
     return supervisor;
+  }
+
+  // Starts the cluster of a link. If that fails, reports why and returns false.
+  private async startLink(supervisor: Supervisor, module: WebAssembly.Module, payload: string) {
+    const { outbox } = this;
+    outbox.post({ type: "watchdog", enabled: true });
+    try {
+      const { focus, exact, ...guest } = await openLink(module, outbox, payload);
+      // The page must have the focus when it decides whether the cluster runs.
+      outbox.batch(() => {
+        supervisor.startGuest({ kind: "link", ...guest });
+        outbox.post({ type: "link-opened", focus });
+        if (!exact) outbox.notice("link-approximate");
+      });
+      return true;
+    } catch (error) {
+      if (error instanceof OutOfMemory) outbox.notice("link-out-of-memory");
+      else if (error instanceof EngineError || error instanceof EnginePanic)
+        outbox.notice("link-incompatible", error.message);
+      // A link that does not decompress was truncated or altered.
+      else outbox.notice("link-damaged");
+      return false;
+    }
+  }
+
+  // Replays a stored guest. If that fails, sets it aside and returns false.
+  private async resumeGuest(supervisor: Supervisor, guest: Guest) {
+    try {
+      if (guest.replayVersion !== REPLAY_VERSION) {
+        throw new Error(`replay version ${guest.replayVersion}: this program runs ${REPLAY_VERSION}`);
+      }
+      this.outbox.post({ type: "watchdog", enabled: guest.kind === "link" });
+      this.outbox.batch(() => supervisor.startGuest(guest));
+      return true;
+    } catch (error) {
+      // A lesson's inputs are also in its result, and those of an unedited link in the link.
+      if (guest.kind !== "lesson" && guest.edited !== false)
+        await supervisor.unreadable.setAside("guest", guest, error);
+      return false;
+    }
   }
 
   // Downloads the engine. After a failure, waits for the user to retry; saved data is not touched meanwhile.

@@ -18,34 +18,6 @@ export interface Saved {
   runs?: Run[];
 }
 
-// Acquires the lock on the saved cluster; resolves to false if another tab holds it. Only a live tab reports that it
-// holds the lock, so a reloaded page waits for its predecessor to exit.
-export function acquireLock(): Promise<boolean> {
-  // Web Locks are available only in secure contexts.
-  if (!navigator.locks) return Promise.resolve(true);
-  const tabs = new BroadcastChannel("etcdscope");
-  const waiting = new AbortController();
-  return new Promise((resolve) => {
-    // Resolve explicitly: Chromium ignores an abort that arrives while it is still processing the request.
-    const leave = () => {
-      waiting.abort();
-      resolve(false);
-    };
-    tabs.onmessage = (m) => m.data === "held" && leave();
-    navigator.locks
-      .request("etcdscope", { signal: waiting.signal }, () => {
-        if (waiting.signal.aborted) return;
-        tabs.onmessage = (m) => m.data === "whose" && tabs.postMessage("held");
-        resolve(true);
-        // Held for as long as this worker lives.
-        return new Promise(() => {});
-      })
-      .catch(leave);
-    tabs.postMessage("whose");
-    setTimeout(leave, 10_000);
-  });
-}
-
 const NAME = "etcdscope";
 const STORE = "world";
 
@@ -82,7 +54,8 @@ function run<T>(
           db.close();
           resolve(request.result);
         };
-        tx.onerror = tx.onabort = () => {
+        // A failed request aborts the transaction, which has no error until then.
+        tx.onabort = () => {
           db.close();
           reject(tx.error);
         };
@@ -101,16 +74,19 @@ export async function update<T>(key: Key | "unreadable", change: (old?: T) => T)
   return next!;
 }
 
-export const load = (): Promise<Saved | undefined> => run("readonly", (s) => s.get("saved"));
-export const save = (saved: Saved): Promise<unknown> => run("readwrite", (s) => s.put(saved, "saved"));
-// Moves the saved cluster to a backup slot.
-export const moveToBackup = (): Promise<unknown> =>
-  run(
-    "readwrite",
-    (s) => s.get("saved"),
-    (s, old) => (old && s.put(old, "before"), s.delete("saved")),
-  );
-export const loadBackup = (): Promise<Saved | undefined> => run("readonly", (s) => s.get("before"));
+// The records that only the tab whose token is stored under "owner" may write.
+export interface Clusters {
+  saved: Saved;
+  before: Saved;
+  guest: Guest;
+}
+
+export const load = <K extends keyof Clusters>(key: K): Promise<Clusters[K] | undefined> =>
+  run("readonly", (s) => s.get(key));
+
+// Calls `work` with the owner's token, in a transaction in which no other tab can change it.
+export const withOwner = (work: (store: IDBObjectStore, owner: number | undefined) => void): Promise<unknown> =>
+  run("readwrite", (s) => s.get("owner"), work);
 
 // A "replay" shows a learner's work to the teacher. It is never saved.
 export type GuestKind = "lesson" | "link" | "replay" | "preview";
@@ -122,10 +98,9 @@ export interface Guest {
   origin: Origin;
   past?: Run[];
   run: Run;
+  // Whether the user has added inputs.
+  edited?: boolean;
 }
-export const loadGuest = (): Promise<Guest | undefined> => run("readonly", (s) => s.get("guest"));
-export const saveGuest = (guest: Guest): Promise<unknown> => run("readwrite", (s) => s.put(guest, "guest"));
-export const forget = (key: Key): Promise<unknown> => run("readwrite", (s) => s.delete(key));
 
 // A record that this version cannot read.
 export interface SetAside {

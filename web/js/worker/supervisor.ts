@@ -5,12 +5,13 @@
 import { type Run, decodeLog } from "../input-log";
 import { type Bytes, type Cause, CommandKind, REPLAY_VERSION, errorMessage } from "../messages";
 import type { Clock } from "./clock";
-import { Engine, EngineError, EnginePanic } from "./engine";
+import type { ClusterStore } from "./cluster-store";
+import { Engine, EngineError, EnginePanic, MEMORY_LIMIT, OutOfMemory } from "./engine";
 import { Lessons } from "./lessons";
 import type { Outbox } from "./outbox";
 import { Runner } from "./runner";
 import { type RunningCluster, Saver } from "./saver";
-import * as storage from "./storage";
+import type * as storage from "./storage";
 import { ignore } from "./storage";
 import { type Origin, type Position, Timeline } from "./timeline";
 import { Unreadable } from "./unreadable";
@@ -23,7 +24,8 @@ export class Supervisor implements RunningCluster {
   readonly lessons: Lessons;
   readonly unreadable: Unreadable;
   private readonly saver: Saver;
-  // The restart after a failed recovery.
+  private takingOver: Promise<void> | undefined;
+  // Set while the engine is unusable and the saved cluster is being loaded.
   private restarting: Promise<void> | undefined;
 
   constructor(
@@ -32,16 +34,16 @@ export class Supervisor implements RunningCluster {
     clock: Clock,
     // The boot message of a new cluster.
     private newClusterBoot: Bytes,
-    // Whether this tab may write the saved cluster.
-    private readonly hasLock: boolean,
+    private readonly store: ClusterStore,
   ) {
     this.unreadable = new Unreadable(outbox);
     this.lessons = new Lessons(module, outbox, this, this.unreadable);
-    this.saver = new Saver(this, outbox, clock, hasLock);
+    this.saver = new Saver(this, outbox, clock, store);
     this.runner = new Runner(this, outbox, clock, this.saver);
   }
 
   guarded<T>(work: () => T): T | undefined {
+    if (this.restarting) return;
     try {
       return work();
     } catch (error) {
@@ -60,7 +62,8 @@ export class Supervisor implements RunningCluster {
 
   // Starts the user's cluster from its saved disks, or a new one if there are none or they cannot be read. The input
   // log is kept only if it has this replay version.
-  async startOwn(saved: storage.Saved | undefined, key: storage.Key = "saved") {
+  async startOwn(saved: storage.Saved | undefined, key: "saved" | "before" = "saved") {
+    this.outbox.post({ type: "watchdog", enabled: false });
     try {
       if (saved) {
         if (!(saved.blob instanceof Uint8Array)) throw new Error("not a saved cluster");
@@ -71,7 +74,7 @@ export class Supervisor implements RunningCluster {
       }
     } catch (error) {
       await this.unreadable.setAside(key, saved, error);
-      await storage.forget(key).catch(ignore);
+      await this.store.forget(key);
     }
     this.start({ boot: this.newClusterBoot }, []);
     this.guest = undefined;
@@ -81,16 +84,67 @@ export class Supervisor implements RunningCluster {
   move(rewind: () => void) {
     // Saving is throttled, and stops while an earlier moment is shown.
     this.saver.saveLesson();
+    this.saver.keepCopy();
     this.runner.forgetDemand();
     rewind();
   }
 
+  // Undoes the last command. A cluster that was running continues from there.
+  undoCommand() {
+    const { mode, speed } = this.timeline.head;
+    this.move(() => {
+      if (this.guest === "replay" || !this.timeline.undoCommand()) return this.outbox.notice("nothing-to-undo");
+      this.saver.markEdited();
+      if (mode === "real-time") this.runner.resume(speed);
+    });
+  }
+
+  // Handles news of the other tabs. Once the owner has closed, a copy without changes gives way to the saved cluster.
+  async tabsChanged(ownerIsOpen: boolean) {
+    await this.takingOver;
+    this.saver.dropEmptyEdits();
+    await this.store.verify();
+    if (this.store.isOwner) return;
+    if (ownerIsOpen) this.store.setState("other-tab");
+    else if (this.saver.hasUnstoredEdits) this.store.setState("vacant");
+    else await this.takeOver();
+  }
+
+  // Makes this tab the one that saves. It continues with the saved cluster, and a changed copy becomes the backup. Once
+  // the other tab has closed, the user is offered the reverse.
+  async takeOver() {
+    if (!this.store.isOwner) this.takingOver ??= this.becomeOwner().finally(() => (this.takingOver = undefined));
+    await this.takingOver;
+  }
+
+  private async becomeOwner() {
+    const { store, saver } = this;
+    await store.claim();
+    const [latest, guest] = await Promise.all([store.loadStored("saved"), store.loadStored("guest")]);
+    this.guarded(() => saver.keepCopy());
+    const unstored = store.takeUnstored();
+    const copy = saver.hasUnstoredEdits ? unstored : undefined;
+    const keepsCopy = copy && (store.isVacant || !latest);
+    if (!keepsCopy && !this.guest) {
+      this.outbox.announceSwitch();
+      await this.startOwn(latest);
+    }
+    store.setState("this-tab");
+    const [saved, before] = keepsCopy ? [copy, latest] : [latest, copy];
+    if (copy && saved) saver.write({ saved, before }, saved.revision);
+    if (before) this.outbox.notice(keepsCopy ? "copy-saved" : "cluster-replaced");
+    saver.markUnsaved();
+    // A reload must not lead to the other tab's guest, unless nothing else has the work that was done in it.
+    if (guest && !(guest.kind === "link" && guest.edited)) await store.forget("guest");
+  }
+
   // Starts a guest cluster and replays its last run.
-  startGuest({ kind, origin, past, run }: Omit<storage.Guest, "replayVersion">) {
+  startGuest({ kind, origin, past, run, edited = false }: Omit<storage.Guest, "replayVersion">) {
     try {
       this.guest = kind;
       this.start(origin, past, "replaying");
       this.timeline.replayRun(run);
+      this.timeline.edited = edited;
     } catch (error) {
       this.guest = undefined;
       throw error;
@@ -103,7 +157,16 @@ export class Supervisor implements RunningCluster {
     if (keepRunning && this.guest === "lesson" && String(boot) === String(this.timeline.origin.boot)) return;
     this.prepareSwitch();
     const stored = await this.lessons.store.load();
-    this.start({ boot }, []);
+    // The set-up of a linked exercise has the budgets of any link.
+    this.outbox.post({ type: "watchdog", enabled: true });
+    try {
+      this.start({ boot, memoryLimit: MEMORY_LIMIT }, []);
+    } catch (error) {
+      if (error instanceof OutOfMemory) return this.outbox.notice("link-out-of-memory");
+      throw error;
+    } finally {
+      this.outbox.post({ type: "watchdog", enabled: false });
+    }
     this.guest = "lesson";
     this.lessons.resume(stored);
     this.saver.saveLesson();
@@ -130,8 +193,8 @@ export class Supervisor implements RunningCluster {
   async leaveGuest() {
     this.outbox.announceSwitch();
     if (this.guest === "lesson") await this.lessons.save().catch(ignore);
-    await this.startOwn(this.hasLock ? await storage.load().catch(ignore) : undefined);
-    if (this.hasLock) await storage.forget("guest").catch(ignore);
+    await this.startOwn(await this.store.load("saved"));
+    await this.store.forget("guest");
   }
 
   // Leaves the running lesson, and deletes all lesson progress.
@@ -144,30 +207,25 @@ export class Supervisor implements RunningCluster {
   async reset(boot: Bytes) {
     this.prepareSwitch();
     this.start({ boot }, []);
-    this.saver.markUnsaved(false);
     if (this.guest) {
       this.guest = "link";
       return this.outbox.post({ type: "guest" });
     }
     this.newClusterBoot = boot;
-    if (this.hasLock && (await storage.moveToBackup().catch(ignore))) this.outbox.notice("cluster-replaced");
+    await this.replaceOwn();
   }
 
   // Undoes a reset or an import. The page saved that cluster's terminal contents when it was replaced.
   async restoreBackup() {
-    await this.startOwn(await storage.loadBackup().catch(ignore), "before");
-    this.saveAsOwn();
+    await this.startOwn(await this.store.load("before"), "before");
+    await this.saveAsOwn();
   }
 
   async importCluster(saved: Bytes) {
     this.prepareSwitch();
     this.start({ boot: this.newClusterBoot, saved }, undefined);
     this.guest = undefined;
-    // IndexedDB transactions run in order, so the backup precedes the save.
-    const backup = this.hasLock && storage.moveToBackup().catch(ignore);
-    this.saveAsOwn();
-    if (this.hasLock) await storage.forget("guest").catch(ignore);
-    if (await backup) this.outbox.notice("cluster-replaced");
+    await this.replaceOwn();
   }
 
   exportCluster() {
@@ -177,8 +235,10 @@ export class Supervisor implements RunningCluster {
   }
 
   switchTimeline() {
+    this.saver.saveLesson();
     if (!this.timeline.switchBranch()) return;
     this.runner.forgetDemand();
+    this.saver.markEdited();
     this.saver.markUnsaved();
     this.saver.saveSoon();
   }
@@ -192,19 +252,34 @@ export class Supervisor implements RunningCluster {
 
   // Announces another cluster, and saves the user's own or the lesson so that it can be returned to.
   private prepareSwitch() {
+    this.outbox.post({ type: "watchdog", enabled: false });
     this.outbox.announceSwitch();
     if (!this.guest) this.guarded(() => this.saver.saveNow());
+    this.guarded(() => this.saver.keepCopy());
     this.saver.saveLesson();
   }
 
-  private saveAsOwn() {
-    this.saver.markUnsaved();
+  // Saves the cluster that has just started as the user's own, and keeps the previous one as the backup.
+  private async replaceOwn() {
+    // IndexedDB transactions run in order, so the backup is read before the save.
+    const [hasBackup] = await Promise.all([this.store.backUp(), this.saveAsOwn()]);
+    if (hasBackup) this.outbox.notice("cluster-replaced");
+  }
+
+  private async saveAsOwn() {
+    this.saver.markEdited();
     this.guarded(() => this.saver.saveNow());
+    await this.store.forget("guest");
   }
 
   // Reports a panic and undoes the last input. If that fails too, restarts from the saved cluster.
   private recover(panic: EnginePanic) {
     const { timeline } = this;
+    if (panic instanceof OutOfMemory && !timeline.edited) {
+      this.outbox.notice("link-out-of-memory");
+      void this.store.forget("guest");
+      return this.restart();
+    }
     const { event, mode, speed } = timeline.head;
     // The instance that panicked cannot describe them.
     const engine = new Engine(this.module);
@@ -221,11 +296,15 @@ export class Supervisor implements RunningCluster {
       timeline.dropLastInput();
       if (mode === "real-time") this.runner.resume(speed);
     } catch {
-      this.restarting = storage
-        .load()
-        .catch(ignore)
-        .then((saved) => this.startOwn(saved))
-        .catch((error) => this.outbox.notice("fatal", errorMessage(error)));
+      this.restart();
     }
+  }
+
+  private restart() {
+    this.restarting = this.store
+      .load("saved")
+      .then((saved) => this.startOwn(saved))
+      .catch((error) => this.outbox.notice("fatal", errorMessage(error)))
+      .finally(() => (this.restarting = undefined));
   }
 }

@@ -4,10 +4,10 @@
 // Going back restores the nearest earlier checkpoint and replays the log from there. An input in the past forks the
 // timeline; the abandoned branch is kept until the next fork.
 
-import type { LoggedInput, Run } from "../input-log";
+import type { LoggedInput, Moment, Run } from "../input-log";
 import { type Bytes, type Cause, CommandKind, HEAD, Op } from "../messages";
 import { Checkpoints } from "./checkpoints";
-import { type Description, Engine, FOREVER, eventOf } from "./engine";
+import { type Description, Engine, FOREVER, OutOfMemory, eventOf } from "./engine";
 import type { Outbox } from "./outbox";
 
 export interface Position {
@@ -19,6 +19,8 @@ export interface Position {
 export interface Origin {
   boot: Bytes;
   saved?: Bytes;
+  // The memory budget of a link's cluster, in bytes.
+  memoryLimit?: number;
 }
 
 const ALL_INPUTS = Number.MAX_SAFE_INTEGER;
@@ -35,6 +37,10 @@ export class Timeline {
   applied = 0;
   // Incremented whenever history is discarded, which makes the saved state obsolete.
   truncations = 0;
+  // Whether the user has added an input to those that were replayed.
+  edited = false;
+  // The virtual time after booting.
+  private readonly began: bigint;
   private log: LoggedInput[] = [];
   private readonly descriptions = new WeakMap<Bytes, Description>();
   // The furthest event reached.
@@ -54,9 +60,10 @@ export class Timeline {
     readonly earlierRuns: Run[] | undefined,
     cause?: Cause,
   ) {
-    this.engine = new Engine(module);
+    this.engine = new Engine(module, origin.memoryLimit);
     const response = this.boot();
     this.seed = new DataView(this.engine.query(Op.Seed).buffer).getBigUint64(0, true);
+    this.began = this.head.now;
     this.newest = this.head.event;
     this.recordRevision();
     if (cause) outbox.response(response, cause, this.newest);
@@ -83,7 +90,7 @@ export class Timeline {
 
   // Returns this run up to the current position.
   run(): Run {
-    return { inputs: this.log.slice(0, this.applied), end: this.head.event };
+    return { inputs: this.log.slice(0, this.applied), end: this.head.event, moment: this.moment() };
   }
 
   send(response: Bytes) {
@@ -101,7 +108,8 @@ export class Timeline {
           this.abandon(this.applied);
         this.truncate();
       }
-      this.applied = this.log.push({ event: this.head.event, bytes: command });
+      this.applied = this.log.push({ event: this.head.event, bytes: command, moment: this.moment() });
+      this.edited ||= !this.is(CommandKind.TerminalSetup, command);
       this.recordRevision();
     }
     const response = this.engine.call(Op.Command, command);
@@ -115,6 +123,7 @@ export class Timeline {
   advance(max: bigint, until: bigint, flags: { passStops?: boolean; keepEvents?: boolean }): Bytes {
     const next = this.log[this.applied];
     if (next && next.event <= this.head.event) {
+      next.moment = this.moment();
       this.applied++;
       this.recordRevision();
       return this.engine.call(Op.Command, next.bytes);
@@ -159,10 +168,27 @@ export class Timeline {
   }
 
   // Moves to a position and discards what followed.
-  undo(position: Position) {
-    this.moveTo(position);
+  undo(position: Position, { newInstance = false } = {}) {
+    this.moveTo(position, { newInstance });
     this.truncate();
     this.send(this.engine.run(0n, 0n, { passStops: true }));
+  }
+
+  // Moves to before the last command in a terminal, and abandons what followed. Returns false if there is none.
+  undoCommand(): boolean {
+    const count = new DataView(this.engine.query(Op.LinesSinceCommand).buffer).getUint32(0, true);
+    const { inputs } = this.run();
+    const first = count > 0 && inputs.filter(({ bytes }) => this.is(CommandKind.TerminalLine, bytes)).at(-count);
+    if (!first) return false;
+    const index = inputs.indexOf(first);
+    this.abandoned = { inputs: [...this.log], end: this.newest };
+    this.outbox.post({ type: "undone", end: Number(this.newest), line: this.describe(first.bytes).text });
+    // Memory never shrinks, and the command may have taken a lot.
+    this.undo({ event: first.event, inputs: index }, { newInstance: true });
+    // The page still has the terminals that were opened since.
+    for (const { bytes } of inputs.slice(index))
+      if (this.is(CommandKind.TerminalSetup, bytes)) this.send(this.execute(bytes));
+    return true;
   }
 
   // Swaps the current and the abandoned branch, and moves to the end of the latter. Returns false if there is none.
@@ -205,6 +231,10 @@ export class Timeline {
   private boot(): Bytes {
     const { boot, saved } = this.origin;
     return saved ? this.engine.call(Op.Restore, saved) : this.engine.call(Op.Boot, boot);
+  }
+
+  private moment(): Moment {
+    return { time: this.head.now - this.began, busy: this.head.commandRunning };
   }
 
   private is(kind: CommandKind, command: Bytes): boolean {
@@ -293,7 +323,7 @@ export class Timeline {
   private restoreBefore(target: Position, newInstance: boolean, responses: Bytes[]): number {
     this.checkpoints.cut(target.event, target.inputs);
     const checkpoint = this.checkpoints.list.at(-1);
-    if (!checkpoint || newInstance) this.engine = new Engine(this.module);
+    if (!checkpoint || newInstance) this.engine = new Engine(this.module, this.origin.memoryLimit);
     this.applied = checkpoint?.inputs ?? 0;
     if (!checkpoint) {
       responses.push(this.boot());
@@ -316,12 +346,15 @@ export class Timeline {
 
   // Replays the log up to `target` and appends the engine's responses.
   private replay(target: Position, responses: Bytes[]) {
-    for (;;) {
+    // The page gets copies of the responses, so they may take only a part of the memory budget.
+    for (let spare = (this.origin.memoryLimit ?? Infinity) / 4; ; ) {
       const [event, applied] = [this.head.event, this.applied];
       const inputIsDue =
         applied < target.inputs && applied < this.log.length && this.log[applied].event <= target.event;
       if (event >= target.event && !inputIsDue) return;
       responses.push(this.advance(target.event - event, FOREVER, { passStops: true }));
+      spare -= responses.at(-1)!.length;
+      if (spare < 0) throw new OutOfMemory("too much output");
       if (this.head.event === event && this.applied === applied) return;
     }
   }

@@ -6,6 +6,8 @@ use serde_bytes::Bytes;
 use trace::Safeguard;
 
 use crate::host::{self, messages::Request};
+use crate::state::session::{Guidance, Session, SessionAction, Share};
+use crate::ui::Ui;
 
 /// Starts a new cluster with this configuration.
 pub fn reset(config: Config) {
@@ -38,9 +40,30 @@ pub fn switch_timeline() {
     host::post(Request::SwitchTimeline);
 }
 
-/// Copies a link to the cluster or the running lesson.
-pub fn share() {
-    host::post(Request::Share);
+/// Returns to before the last command, whose request then no longer exists.
+pub fn undo_command(ui: &Ui) {
+    host::post(Request::UndoCommand);
+    super::step::unfollow(ui);
+}
+
+/// Makes this tab the one that saves the cluster.
+pub fn take_over() {
+    host::post(Request::TakeOver);
+}
+
+/// Shares the cluster or the running lesson, as a link if others can open one, and otherwise as a file.
+pub fn share(ui: &Ui, focus: protocol::view::Focus) {
+    if host::has_links() || ui.guidance != Guidance::Free {
+        return host::post(Request::Share { focus: Bytes::new(&protocol::encode(&focus)) });
+    }
+    export();
+    ui.session.dispatch(SessionAction::Shared(Share::File));
+}
+
+/// Shows a link, and copies it if the browser allows that.
+pub fn copy_link(session: yew::UseReducerDispatcher<Session>, link: String) {
+    session.dispatch(SessionAction::Shared(Share::Uncopied(link.clone())));
+    host::then(host::copy(&link), move |_| session.dispatch(SessionAction::Shared(Share::Link(link))));
 }
 
 /// Runs the cluster at `speed`/1000 times real time.

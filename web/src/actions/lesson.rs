@@ -19,7 +19,7 @@ use crate::state::frame::{FrameAction, Tab};
 use crate::state::highlight::HighlightAction;
 use crate::state::lesson_step::{self, Offer};
 use crate::state::notice::Topic;
-use crate::state::session::{Session, SessionAction, Share};
+use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::{KeysAction, Panel, View, ViewAction, ViewKind};
 use crate::ui::Ui;
@@ -165,10 +165,7 @@ pub fn share(session: UseReducerDispatcher<Session>, boot: &[u8]) {
         host::download(&format!("{}.yaml", exercise_id(&text).unwrap_or("exercise")), text.as_bytes());
         return;
     }
-    let done = move |link: String| {
-        host::then(host::copy(&link), |_| {});
-        session.dispatch(SessionAction::Shared(Share::Link(link)));
-    };
+    let done = move |link| super::cluster::copy_link(session, link);
     load(move |all| match exercise_id(&text).filter(|_| all.contains(&text)) {
         Some(id) => done(format!("{}#lesson={id}", host::place())),
         None => host::then(host::pack(&text), move |packed| {

@@ -16,6 +16,7 @@ pub struct Props {
     pub ui: Ui,
     pub prefs: UseReducerHandle<Prefs>,
     pub saved: Option<u64>,
+    pub share: Callback<()>,
     /// Includes the items for which a narrow top bar has no room.
     pub narrow: bool,
 }
@@ -24,24 +25,28 @@ pub struct Props {
 pub fn menu(props: &Props) -> Html {
     let t = props.ui.t;
     let MenuHandle { root, button, open, close, onkeydown } = use_menu(".menu :is(button, a)");
-    let item = |name: &'static str,
-                title: &'static str,
-                shortcut: Option<&'static str>,
-                action: fn() -> ViewAction| {
-        let (close, view) = (close.clone(), props.ui.view.clone());
-        let onclick = move |_| {
-            close.emit(());
-            view.dispatch(action());
+    let entry =
+        |name: &'static str, title: &'static str, shortcut: Option<&'static str>, act: Callback<()>| {
+            let close = close.clone();
+            let onclick = move |_| {
+                close.emit(());
+                act.emit(());
+            };
+            html! {
+                <li>
+                    <button data-menu={name} {onclick}>
+                        { title }
+                        if let Some(shortcut) = shortcut { <kbd>{ shortcut }</kbd> }
+                    </button>
+                </li>
+            }
         };
-        html! {
-            <li>
-                <button data-menu={name} {onclick}>
-                    { title }
-                    if let Some(shortcut) = shortcut { <kbd>{ shortcut }</kbd> }
-                </button>
-            </li>
-        }
+    let item = |name, title, shortcut, action: fn() -> ViewAction| {
+        let view = props.ui.view.clone();
+        entry(name, title, shortcut, Callback::from(move |()| view.dispatch(action())))
     };
+    let ui = props.ui.clone();
+    let undo = Callback::from(move |()| crate::actions::cluster::undo_command(&ui));
     let theme = t.f("theme.label", &[("name", t.f(&format!("theme.{}", props.prefs.theme.name()), &[]))]);
     let (prefs, toggle) = (props.prefs.dispatcher(), open.clone());
     let open_palette = || ViewAction::Frame(FrameAction::Palette(true));
@@ -61,10 +66,12 @@ pub fn menu(props: &Props) -> Html {
             if *open {
                 <ul class="menu-items">
                     { item("palette", t.s("palette.title"), Some("Ctrl K"), open_palette) }
+                    { entry("undo", t.s("undo.command"), None, undo) }
                     { item("files", t.s("panel.files"), None, || ViewAction::Panel(Some(Panel::Files))) }
                     if props.narrow {
                         { item("teach", t.s("teach.title"), None, || ViewAction::Teach(Some(TeachTab::Results))) }
                         { item("cluster", t.s("cluster.title"), None, || ViewAction::Panel(Some(Panel::Cluster))) }
+                        { entry("share", t.s("cluster.share"), None, props.share.clone()) }
                         { item("present", t.s("present.start"), None, present) }
                     }
                     { item("glossary", t.s("glossary.title"), None, || ViewAction::Panel(Some(Panel::Glossary))) }

@@ -1,12 +1,11 @@
 //! The notices above the view.
 
 use protocol::query::{Outage, OutageCause};
-use protocol::worker::NoticeKind;
 use yew::prelude::*;
 
-use crate::actions::{cluster, files, page};
-use crate::state::notice::Topic;
-use crate::state::session::{Fork, Owner, Session, SessionAction};
+use crate::actions::{cluster, files, lesson, page};
+use crate::state::notice::{Remedy, Topic};
+use crate::state::session::{Fork, Owner, Session, SessionAction, Share};
 use crate::ui::{Ui, icon};
 use i18n::num;
 
@@ -19,9 +18,10 @@ pub fn notices(ui: &Ui, session: &Session, extra: Html) -> Html {
             { safeguards(ui, session) }
             { outages(ui, session) }
             { not_modelled(ui, session) }
-            { for session.notices.list.iter().map(|(topic, detail)| notice(ui, *topic, detail)) }
+            { for session.visible_notices().map(|(topic, detail)| notice(ui, session, *topic, detail)) }
             if guest { { self::guest(ui) } }
             { fork(ui, session) }
+            { share(ui, session) }
             { extra }
         </div>
     }
@@ -90,17 +90,10 @@ fn outages(ui: &Ui, session: &Session) -> Html {
             }
         }
     };
-    let dispatch = ui.session.clone();
     html! {
         <div class="notice warning outages" role="status" data-cell="outages">
             <div>{ for outages.iter().map(line) }</div>
-            <button
-                class="tool sm"
-                aria-label={t.s("panel.close")}
-                onclick={move |_| dispatch.dispatch(SessionAction::DismissOutages)}
-            >
-                { icon("cross") }
-            </button>
+            { close(ui, || SessionAction::DismissOutages) }
         </div>
     }
 }
@@ -111,8 +104,6 @@ fn not_modelled(ui: &Ui, session: &Session) -> Html {
     if settings.is_empty() || session.notices.not_modelled_dismissed {
         return Html::default();
     }
-    let dispatch = ui.session.clone();
-    let close = Callback::from(move |_: MouseEvent| dispatch.dispatch(SessionAction::DismissNotModelled));
     html! {
         <div class="notice warning" role="status" data-cell="not-modelled">
             <span>{ ui.t.s("notice.not-modelled") }</span>
@@ -120,9 +111,7 @@ fn not_modelled(ui: &Ui, session: &Session) -> Html {
                 <code lang="en">{ format!("{} --{}={}", s.program, s.flag, s.value) }</code>
             }
             <span class="sp" />
-            <button class="tool sm" aria-label={ui.t.s("panel.close")} onclick={close}>
-                { icon("cross") }
-            </button>
+            { close(ui, || SessionAction::DismissNotModelled) }
         </div>
     }
 }
@@ -144,75 +133,77 @@ fn guest(ui: &Ui) -> Html {
     }
 }
 
-/// Renders a notice with its untranslated detail, and a button for the remedy if there is one.
-fn notice(ui: &Ui, topic: Topic, detail: &str) -> Html {
-    let (dispatch, key) = (ui.session.clone(), topic.key());
-    let close = Callback::from(move |_: MouseEvent| dispatch.dispatch(SessionAction::Dismiss(topic)));
-    let help: Option<(_, fn())> = match topic {
-        Topic::Worker(NoticeKind::SaveFailed) => Some(("cluster.export", cluster::export)),
-        Topic::Worker(NoticeKind::ScriptUnavailable) => Some(("do.reload", page::reload)),
-        Topic::Worker(NoticeKind::ClusterReplaced) => {
-            Some(("cluster.restore_backup", cluster::restore_backup))
-        }
-        Topic::Worker(NoticeKind::SavedClusterDamaged | NoticeKind::SavedProgressDamaged) => {
-            Some(("notice.damaged.download", cluster::export_unreadable))
-        }
-        _ => None,
+/// Renders the button that closes a notice.
+fn close(ui: &Ui, action: impl Fn() -> SessionAction + 'static) -> Html {
+    let session = ui.session.clone();
+    let onclick = move |_| session.dispatch(action());
+    html! { <button class="tool sm" aria-label={ui.t.s("panel.close")} {onclick}>{ icon("cross") }</button> }
+}
+
+/// Renders a notice with its untranslated detail and its remedies.
+fn notice(ui: &Ui, session: &Session, topic: Topic, detail: &str) -> Html {
+    let button = |&(remedy, label): &(Remedy, &str)| {
+        let (label, ui, learner) = (ui.t.f(label, &[]), ui.clone(), session.course.learner.clone());
+        let onclick = move |_| match remedy {
+            Remedy::Dismiss => ui.session.dispatch(SessionAction::Dismiss(topic)),
+            Remedy::TakeOver => cluster::take_over(),
+            Remedy::UndoCommand => cluster::undo_command(&ui),
+            Remedy::Reload => page::reload(),
+            Remedy::RestoreBackup => cluster::restore_backup(),
+            Remedy::ExportCluster => cluster::export(),
+            Remedy::ExportProgress => lesson::export_progress(&learner),
+            Remedy::ExportUnreadable => cluster::export_unreadable(),
+        };
+        html! { <button class="btn sm" {onclick}>{ label }</button> }
     };
     html! {
-        <div
-            class={classes!("notice", if topic == Topic::Worker(NoticeKind::ClusterReplaced) { "left" } else { "err" })}
-            role="alert"
-            key={key}
-        >
-            <span>{ ui.t.f(key, &[]) }</span>
+        <div class={classes!("notice", topic.class())} role="alert" key={topic.key()}>
+            <span>{ ui.t.f(topic.key(), &[]) }</span>
             <code lang="en" class={classes!((topic == Topic::InvalidExercise).then_some("lines"))}>
                 { detail }
             </code>
             <span class="sp" />
-            if let Some((name, act)) = help {
-                <button class="btn sm" onclick={Callback::from(move |_: MouseEvent| act())}>
-                    { ui.t.f(name, &[]) }
-                </button>
+            { for topic.remedies().iter().map(button) }
+            if topic != Topic::OtherTab { { close(ui, move || SessionAction::Dismiss(topic)) } }
+        </div>
+    }
+}
+
+/// Reports the outcome of Share.
+fn share(ui: &Ui, session: &Session) -> Html {
+    let Some(share) = &session.persistence.share else { return Html::default() };
+    let (t, (key, link)) = (ui.t, share.report(session.lesson.is_some()));
+    html! {
+        <div class="notice left" data-link={link.map(str::to_owned)}>
+            <span role="alert">{ t.f(key, &[]) }</span>
+            <span class="sp" />
+            if let Share::Uncopied(link) = share {
+                <input readonly=true aria-label={t.s("cluster.link")} value={link.clone()} />
+            } else if *share == Share::Unavailable {
+                <button class="btn sm" onclick={|_| cluster::export()}>{ t.s("cluster.export") }</button>
             }
-            <button
-                class="tool sm"
-                aria-label={ui.t.s("panel.close")}
-                onclick={close}
-            >
-                { icon("cross") }
-            </button>
+            { close(ui, || SessionAction::DismissShare) }
         </div>
     }
 }
 
 /// Offers to switch to the abandoned branch of the timeline.
 fn fork(ui: &Ui, session: &Session) -> Html {
-    let Some(Fork { end, first_line }) = &session.timeline.fork else {
-        return Html::default();
-    };
-    let dispatch = ui.session.clone();
-    let close = Callback::from(move |_: MouseEvent| dispatch.dispatch(SessionAction::Forked(None)));
+    let Some(Fork { end, first_line, undone }) = &session.timeline.fork else { return Html::default() };
     html! {
-        <div class="notice left">
-            <span>{ ui.t.f("fork.text", &[("event", num(*end))]) }</span>
+        <div class="notice left" role="status">
+            <span>{ ui.t.f(if *undone { "undo.done" } else { "fork.text" }, &[("event", num(*end))]) }</span>
             if !first_line.is_empty() {
-                <span class="lab">{ ui.t.s("fork.first-input") }</span>
+                if !undone { <span class="lab">{ ui.t.s("fork.first-input") }</span> }
                 <code lang="en">{ first_line }</code>
             }
             <span
                 class="sp"
             />
-            <button
-                class="btn sm"
-                data-do="reopen"
-                onclick={Callback::from(|_: MouseEvent| cluster::switch_timeline())}
-            >
+            <button class="btn sm" data-do="reopen" onclick={|_| cluster::switch_timeline()}>
                 { ui.t.s("fork.restore") }
             </button>
-            <button class="tool sm" aria-label={ui.t.s("panel.close")} onclick={close}>
-                { icon("cross") }
-            </button>
+            { close(ui, || SessionAction::Forked(None)) }
         </div>
     }
 }

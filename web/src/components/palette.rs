@@ -142,6 +142,11 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     add(t.s("terminal.new").to_string(), "", view(|| ViewAction::Frame(FrameAction::NewTerminal)));
     let ui = props.ui.clone();
     add(t.s("lesson.file").to_string(), "", Box::new(move || upload::choose(&ui, Target::Exercise)));
+    let ui = props.ui.clone();
+    add(t.s("undo.command").to_string(), "", Box::new(move || cluster::undo_command(&ui)));
+    if props.session.is_copy() {
+        add(t.s("tabs.take-over").to_string(), "", Box::new(cluster::take_over));
+    }
     if props.session.lesson.is_some() {
         add(t.s("lesson.leave").to_string(), "", Box::new(cluster::leave_guest));
     } else if props.session.owner == Owner::Guest {
@@ -175,14 +180,8 @@ fn keyword_actions(props: &Props) -> Vec<Action> {
     let mut add = |find: &str, name: String, act: Box<dyn Fn()>| {
         all.push(Action { name, find: words(find), key: "", act });
     };
-    let panel = |then: fn()| {
-        let view = props.ui.view.clone();
-        Box::new(move || {
-            view.dispatch(ViewAction::Panel(Some(Panel::Cluster)));
-            then();
-        })
-    };
-    add("find.share", t.s("cluster.share").to_string(), panel(cluster::share));
+    let (ui, focus) = (props.ui.clone(), crate::state::share::focus(&props.session, &props.view.stepper));
+    add("find.share", t.s("cluster.share").to_string(), Box::new(move || cluster::share(&ui, focus)));
     add("find.export", t.s("cluster.export").to_string(), Box::new(cluster::export));
     let ui = props.ui.clone();
     add(
@@ -191,7 +190,9 @@ fn keyword_actions(props: &Props) -> Vec<Action> {
         Box::new(move || upload::choose(&ui, Target::Cluster)),
     );
     // Resetting deletes the cluster, so this only opens the panel that has the warning and the button.
-    add("find.reset", t.s("cluster.reset").to_string(), panel(|| {}));
+    let view = props.ui.view.clone();
+    let open_panel = move || view.dispatch(ViewAction::Panel(Some(Panel::Cluster)));
+    add("find.reset", t.s("cluster.reset").to_string(), Box::new(open_panel));
     let embedded = props.view.view_kind;
     if crate::host::has_links() {
         add("find.embed", t.s("palette.embed").into(), Box::new(move || page::copy_embed_code(embedded)));

@@ -10,11 +10,9 @@ use super::glossary::{GlossaryPanel, Prose};
 use super::{help, hosts, processes};
 use crate::actions::{cluster, upload};
 use crate::state::Ptr;
-use crate::state::session::Share;
 use crate::state::upload::Target;
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Ui, icon};
-use i18n::num;
 
 /// The most nodes that the form offers. Every kubelet starts again when the page is reloaded.
 const MAX_NODES: u64 = 200;
@@ -25,7 +23,6 @@ pub struct Props {
     pub panel: Panel,
     pub files: Html,
     pub word: Option<String>,
-    pub share: Option<Share>,
     pub cluster: Ptr<Cluster>,
     pub messages: Ptr<Messages>,
     /// The cluster is not running in real time.
@@ -57,10 +54,7 @@ pub fn sheet(props: &Props) -> Html {
         Panel::Cluster => {
             let hosts = hosts::hosts(t, &props.cluster, &props.messages);
             let processes = processes::processes(&props.ui, &props.cluster, props.paused);
-            (
-                t.s("cluster.title"),
-                html! { <ClusterPanel ui={props.ui.clone()} share={props.share.clone()} {processes} {hosts} /> },
-            )
+            (t.s("cluster.title"), html! { <ClusterPanel ui={props.ui.clone()} {processes} {hosts} /> })
         }
         Panel::Help => (t.s("help.title"), help::help(&props.ui)),
         Panel::Glossary => (
@@ -97,7 +91,6 @@ pub fn sheet(props: &Props) -> Html {
 #[derive(Properties, PartialEq)]
 struct ClusterPanelProps {
     ui: Ui,
-    share: Option<Share>,
     processes: Html,
     hosts: Html,
 }
@@ -207,22 +200,6 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
             <p class="lab">{ t.s("cluster.reset.text") }</p>
             { props.processes.clone() }
             { props.hosts.clone() }
-            <h3>{ t.s("cluster.link") }</h3>
-            <p>{ t.s("cluster.link.text") }</p>
-            <div class="row gap wrap">
-                <button class="btn" onclick={Callback::from(|_| cluster::share())} data-do="share">
-                    { t.s("cluster.share") }
-                </button>
-            </div>
-            { match &props.share {
-                Some(Share::Link(link)) => html! {
-                    <p role="status" class="lab" data-link={link.clone()}>
-                        { t.f("cluster.shared", &[("n", num(link.len() as u64))]) }
-                    </p>
-                },
-                Some(Share::Unavailable) => html! { <p role="status" class="lab">{ t.s("cluster.unlinked") }</p> },
-                None => Html::default(),
-            } }
             <h3>{ t.s("cluster.file") }</h3>
             <p>{ t.s("cluster.file.text") }</p>
             <div class="row gap wrap">

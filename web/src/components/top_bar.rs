@@ -1,11 +1,11 @@
-//! The top bar: the views, Lessons, Teach, Cluster, Present, the language and the menu.
+//! The top bar: the views, Lessons, Teach, Cluster, Share, Present, the language and the menu.
 
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::menu::{Menu, language_select};
 use super::popover::{MenuHandle, use_menu};
-use crate::actions::page;
+use crate::actions::{cluster, page};
 use crate::state::frame::FrameAction;
 use crate::state::prefs::Prefs;
 use crate::state::teach::TeachTab;
@@ -26,7 +26,9 @@ pub struct Props {
     pub members: usize,
     /// The last revision saved in the browser.
     pub saved: Option<u64>,
-    /// Cluster, Present and the language are in the menu.
+    /// What a share link would show.
+    pub focus: protocol::view::Focus,
+    /// Cluster, Share, Present and the language are in the menu.
     pub narrow: bool,
 }
 
@@ -53,6 +55,8 @@ pub fn top_bar(props: &Props) -> Html {
         let tab = if crate::host::recorder::is_active() { TeachTab::Editor } else { TeachTab::Results };
         view.dispatch(ViewAction::Teach(Some(tab)));
     };
+    let (sender, focus) = (ui.clone(), props.focus);
+    let share = Callback::from(move |()| cluster::share(&sender, focus));
     let members =
         (props.members > 0).then(|| t.f("cluster.member_count", &[("n", props.members.to_string())]));
     let cluster = html! {
@@ -86,6 +90,9 @@ pub fn top_bar(props: &Props) -> Html {
                     </button>
                     <span class="vsep" />
                     { panel_button(Panel::Cluster, "cluster", cluster) }
+                    <button class="tool" data-do="share" onclick={share.reform(|_| ())}>
+                        { t.s("cluster.share") }
+                    </button>
                     <button class="tool" data-do="present" onclick={ui.on_frame(FrameAction::Present(true))}>
                         { t.s("present.start") }
                     </button>
@@ -95,6 +102,7 @@ pub fn top_bar(props: &Props) -> Html {
                     ui={ui.clone()}
                     prefs={props.prefs.clone()}
                     saved={props.saved}
+                    {share}
                     {narrow}
                 />
             </div>

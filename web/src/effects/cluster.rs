@@ -3,21 +3,29 @@
 use protocol::Run;
 use yew::prelude::*;
 
+use crate::actions::step;
 use crate::host;
 use crate::state::highlight::HighlightAction;
 use crate::state::key_list::KeyListAction;
 use crate::state::session::Session;
+use crate::state::share;
+use crate::state::stepper::StepperAction;
 use crate::state::view::{KeysAction, View, ViewAction};
 use crate::ui::Ui;
 
 /// Runs each new cluster, and updates the selections after a start, a write or a rewind.
 #[hook]
 pub fn use_lifecycle(ui: &Ui, session: &Session, view: &View) {
-    // A cluster runs from the start, unless it is a replay. Only the first one keeps the selection, which came from the
-    // URL.
+    // A cluster runs from the start, unless it is a replay or was shared while paused. Only the first one keeps the
+    // selection, which came from the URL.
     let (target, replay) = (ui.clone(), view.replay(session.cluster_number).is_some());
+    let focus = session.following.linked.unwrap_or_default();
     use_effect_with(session.cluster_number, move |number| {
-        if *number > 0 && !replay {
+        if let Some(trace) = focus.request {
+            step::follow(&target, trace);
+            target.stepper(StepperAction::Go(Some(trace), share::position(focus)));
+        }
+        if *number > 0 && !replay && !focus.paused {
             host::run(Run::Go { speed: 1000 });
         }
         if *number > 1 {

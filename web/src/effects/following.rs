@@ -53,6 +53,7 @@ fn use_typed_commands(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRe
     let occupied = session.stepping()
         || session.is_rewound()
         || view.example.is_some()
+        || session.following.linked.is_some_and(|focus| focus.request.is_some())
         || session.at_breakpoint()
         || in_progress && (session.paused() || hold::held(&session.now).is_some());
     // A lesson step that names a write's phase or stage is about the last write, whatever has been read since.

@@ -36,6 +36,9 @@ extern "C" {
     /// Returns the page's URL without its query and fragment.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn place() -> String;
+    /// Returns the URL that opens the cluster in `payload` at the current view.
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = linkTo)]
+    pub fn link_to(payload: &str) -> String;
     /// Returns whether other people can open a link to this page. The single file offers files instead.
     #[wasm_bindgen(js_namespace = etcdscope, js_name = hasLinks)]
     pub fn has_links() -> bool;

@@ -6,6 +6,7 @@ use dlmalloc::Dlmalloc;
 use std::alloc::{GlobalAlloc, Layout};
 use std::cell::UnsafeCell;
 use std::ptr;
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::Relaxed};
 
 const GROWTH_STEP: usize = 1 << 20;
 /// Size granularity and alignment of small blocks, in bytes.
@@ -14,6 +15,13 @@ const UNIT: usize = 8;
 const MAX_SMALL: usize = 512;
 /// Size of the chunks that small blocks are carved from, in bytes.
 const CHUNK_SIZE: usize = 1 << 14;
+/// Size of a WebAssembly page, in bytes.
+const PAGE_SIZE: usize = 1 << 16;
+
+/// The most memory that the instance may have, in bytes.
+pub static LIMIT: AtomicUsize = AtomicUsize::new(usize::MAX);
+/// Whether an allocation has trapped because of [`LIMIT`].
+pub static LIMIT_EXCEEDED: AtomicBool = AtomicBool::new(false);
 
 /// A free-list node, stored in the freed block.
 struct FreeBlock(*mut FreeBlock);
@@ -46,6 +54,16 @@ fn units(size: usize, align: usize) -> Option<usize> {
 }
 
 impl Heap {
+    /// Returns dlmalloc for an allocation of `size` bytes. Traps if growing by as much would exceed [`LIMIT`].
+    fn large_for(&mut self, size: usize) -> &mut Dlmalloc {
+        let used = std::arch::wasm32::memory_size(0).saturating_mul(PAGE_SIZE);
+        if used.saturating_add(size) > LIMIT.load(Relaxed) {
+            LIMIT_EXCEEDED.store(true, Relaxed);
+            std::process::abort();
+        }
+        &mut self.large
+    }
+
     /// # Safety
     /// As `GlobalAlloc::alloc`; `units` is in 1..=MAX_SMALL / UNIT.
     #[inline]
@@ -78,7 +96,7 @@ impl Heap {
                 if self.remaining > 0 {
                     self.push(self.chunk, self.remaining / UNIT);
                 }
-                self.chunk = self.large.malloc(CHUNK_SIZE, UNIT);
+                self.chunk = self.large_for(CHUNK_SIZE).malloc(CHUNK_SIZE, UNIT);
             }
             self.remaining = if self.chunk.is_null() { 0 } else { CHUNK_SIZE };
             if self.chunk.is_null() {
@@ -101,14 +119,14 @@ unsafe impl GlobalAlloc for Allocator {
         let heap = unsafe { &mut *self.0.get() };
         match units(layout.size(), layout.align()) {
             Some(units) => unsafe { heap.pop(units) },
-            None => unsafe { heap.large.malloc(layout.size(), layout.align()) },
+            None => unsafe { heap.large_for(layout.size()).malloc(layout.size(), layout.align()) },
         }
     }
 
     unsafe fn alloc_zeroed(&self, layout: Layout) -> *mut u8 {
         let heap = unsafe { &mut *self.0.get() };
         let Some(units) = units(layout.size(), layout.align()) else {
-            return unsafe { heap.large.calloc(layout.size(), layout.align()) };
+            return unsafe { heap.large_for(layout.size()).calloc(layout.size(), layout.align()) };
         };
         let block = unsafe { heap.pop(units) };
         if !block.is_null() {
@@ -130,7 +148,7 @@ unsafe impl GlobalAlloc for Allocator {
         let (old, new) = (units(layout.size(), layout.align()), units(size, layout.align()));
         if old.is_none() && new.is_none() {
             let heap = unsafe { &mut *self.0.get() };
-            return unsafe { heap.large.realloc(block, layout.size(), layout.align(), size) };
+            return unsafe { heap.large_for(size).realloc(block, layout.size(), layout.align(), size) };
         }
         if old == new {
             return block;

@@ -4,10 +4,11 @@
 //! The caller writes a request into a buffer from `alloc`, passes it to `call`, and releases the request and the
 //! response with `free`. After a trap, `panic_ptr` and `panic_len` locate the panic message.
 
-use crate::State;
+use crate::{State, allocator};
 use std::cell::RefCell;
 use std::io::{Cursor, Write};
 use std::sync::Once;
+use std::sync::atomic::Ordering::Relaxed;
 
 thread_local! {
     static STATE: RefCell<State> = RefCell::default();
@@ -61,4 +62,16 @@ extern "C" fn panic_ptr() -> *const u8 {
 #[unsafe(no_mangle)]
 extern "C" fn panic_len() -> usize {
     PANIC.with_borrow(|buffer| buffer.position() as usize)
+}
+
+/// Makes an allocation trap if it could take the memory past `bytes`.
+#[unsafe(no_mangle)]
+extern "C" fn set_memory_limit(bytes: usize) {
+    allocator::LIMIT.store(bytes, Relaxed);
+}
+
+/// Returns whether that limit caused the last trap.
+#[unsafe(no_mangle)]
+extern "C" fn memory_limit_exceeded() -> bool {
+    allocator::LIMIT_EXCEEDED.load(Relaxed)
 }

@@ -45,6 +45,7 @@ fn dispatch(state: &mut State, request: &[u8]) -> Result<(RunProgress, Vec<u8>),
             [&[kind as u8], text.as_bytes()].concat()
         }
         (Op::Open, _) => EngineSession::open(body)?,
+        (Op::OpenLink, _) => session::share_link::open(body)?,
         (Op::Script, _) => return Ok((RunProgress::default(), run_script(body)?)),
         (Op::Job, _) => protocol::encode(&lesson::job::run(protocol::decode(body)?)),
         (Op::SnapshotOpen, _) => snapshot
@@ -72,6 +73,9 @@ fn dispatch(state: &mut State, request: &[u8]) -> Result<(RunProgress, Vec<u8>),
             protocol::encode(&session.take_events())
         }
         (Op::Seed, Some(session)) => session.session().world().config().seed.to_le_bytes().to_vec(),
+        (Op::LinesSinceCommand, Some(session)) => {
+            session.session().lines_since_command().to_le_bytes().to_vec()
+        }
         (Op::Run, Some(session)) => {
             let body: &[u8; 17] = body.try_into().map_err(|_| "run: expected 17 bytes")?;
             let number = |at: usize| u64::from_le_bytes(body[at..at + 8].try_into().expect("eight bytes"));

@@ -212,11 +212,8 @@ impl EngineSession {
         share_link::encode(&self.session, log)
     }
 
-    /// Converts a share link or a result file to a replay message. That of a result has no boot message.
+    /// Converts a result file to a replay message without a boot message.
     pub fn open(text: &[u8]) -> Result<Vec<u8>, String> {
-        if let Some(message) = share_link::decode(text)? {
-            return Ok(message);
-        }
         let result = ResultFile::parse(text)?;
         share_link::check_replay_version(result.replay_version)?;
         share_link::replay_message(&[], vec![share_link::Run { end: result.end, inputs: result.inputs }])

@@ -14,7 +14,7 @@ pub enum Panel {
     Lessons,
     /// The file list.
     Files,
-    /// The cluster's settings, link and file.
+    /// The cluster's settings and file.
     Cluster,
     /// The keyboard shortcuts.
     Help,

@@ -16,7 +16,7 @@ const LAPTOP: i32 = 1366;
 /// Below this width there is no side column.
 const SIDE_COLUMN: i32 = 1280;
 /// Below this width the top bar's tools are in its menu.
-const FULL_TOP_BAR: i32 = 1160;
+const FULL_TOP_BAR: i32 = 1220;
 /// Below this width a lesson is above the main area.
 pub(crate) const NARROW: i32 = 950;
 /// The top bar, and a view that has room for a diagram and the panel below it.

@@ -40,6 +40,7 @@ pub mod recording;
 pub mod scenario;
 pub mod selection;
 pub mod session;
+pub mod share;
 pub mod short_names;
 pub mod sizing;
 pub mod sizing_answer;

@@ -1,13 +1,17 @@
 //! The notices above the view.
 
 use protocol::query::Cluster;
-use protocol::worker::NoticeKind;
+use protocol::worker::{NoticeKind, Ownership};
 
 /// What a notice is about. At most one notice per topic is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Topic {
     /// Something that the worker reports.
     Worker(NoticeKind),
+    /// Another tab saves the cluster, so this one runs a copy.
+    OtherTab,
+    /// That tab has closed, and this one's copy has changes that are not saved.
+    UnsavedCopy,
     /// A member did not become the leader.
     LeaderTransferFailed,
     /// The file to open does not exist.
@@ -34,7 +38,13 @@ impl Topic {
             Topic::Worker(NoticeKind::Crashed) => "notice.crashed",
             Topic::Worker(NoticeKind::Fatal) => "notice.fatal",
             Topic::Worker(NoticeKind::ScriptUnavailable) => "notice.script-unavailable",
-            Topic::Worker(NoticeKind::StorageLocked) => "notice.storage-locked",
+            Topic::Worker(NoticeKind::ClusterLarge) => "notice.cluster-large",
+            Topic::Worker(NoticeKind::ProgressUnsaved) => "notice.progress-unsaved",
+            Topic::Worker(NoticeKind::CopySaved) => "notice.copy-saved",
+            Topic::Worker(NoticeKind::NothingToUndo) => "notice.nothing-to-undo",
+            Topic::Worker(NoticeKind::LinkApproximate) => "notice.link-approximate",
+            Topic::Worker(NoticeKind::LinkTimeout) => "notice.link-timeout",
+            Topic::Worker(NoticeKind::LinkOutOfMemory) => "notice.link-out-of-memory",
             Topic::Worker(NoticeKind::SaveFailed) => "notice.save-failed",
             Topic::Worker(NoticeKind::SavedClusterDamaged) => "notice.damaged",
             Topic::Worker(NoticeKind::SavedProgressDamaged) => "notice.damaged-progress",
@@ -44,6 +54,8 @@ impl Topic {
             Topic::Worker(NoticeKind::LinkIncompatible) => "notice.link-incompatible",
             Topic::Worker(NoticeKind::LessonRestarted) => "notice.restarted",
             Topic::Worker(NoticeKind::ProgressUnreadable) => "notice.progress-unreadable",
+            Topic::OtherTab => "notice.other-tab",
+            Topic::UnsavedCopy => "notice.unsaved-copy",
             Topic::LeaderTransferFailed => "notice.leader-transfer-failed",
             Topic::FileNotFound => "notice.file-not-found",
             Topic::LessonNotFound => "notice.lesson-not-found",
@@ -57,16 +69,76 @@ impl Topic {
 
     /// Whether the notice stays until it is dismissed, and not only until the next one.
     fn is_persistent(self) -> bool {
-        use NoticeKind::{
-            ClusterReplaced, SaveFailed, SavedClusterDamaged, SavedProgressDamaged, StorageLocked,
-        };
-        matches!(
-            self,
-            Topic::Worker(
-                StorageLocked | SaveFailed | ClusterReplaced | SavedClusterDamaged | SavedProgressDamaged
-            )
-        )
+        use NoticeKind::*;
+        match self {
+            Topic::OtherTab | Topic::UnsavedCopy => true,
+            Topic::Worker(SaveFailed | ClusterLarge | ProgressUnsaved) => true,
+            Topic::Worker(SavedClusterDamaged | SavedProgressDamaged) => true,
+            _ => self.ends_with_cluster(),
+        }
     }
+
+    /// Whether the notice says how the running cluster was started, and so does not apply to the next.
+    pub(crate) fn ends_with_cluster(self) -> bool {
+        use NoticeKind::*;
+        matches!(self, Topic::Worker(ClusterReplaced | CopySaved | LinkApproximate))
+    }
+
+    /// Whether the notice says that this tab runs a copy.
+    pub fn is_about_copy(self) -> bool {
+        matches!(self, Topic::OtherTab | Topic::UnsavedCopy)
+    }
+
+    /// Returns the notice's CSS class: information, a warning or an error.
+    pub fn class(self) -> &'static str {
+        use NoticeKind::*;
+        match self {
+            Topic::Worker(ClusterReplaced | CopySaved | NothingToUndo) => "left",
+            Topic::OtherTab | Topic::UnsavedCopy | Topic::Worker(ClusterLarge | LinkApproximate) => "warning",
+            _ => "err",
+        }
+    }
+
+    /// Returns the notice's buttons, each with the locale key of its label.
+    pub fn remedies(self) -> &'static [(Remedy, &'static str)] {
+        use NoticeKind::*;
+        const EXPORT: (Remedy, &str) = (Remedy::ExportCluster, "cluster.export");
+        match self {
+            Topic::OtherTab => &[(Remedy::TakeOver, "tabs.take-over"), (Remedy::Dismiss, "tabs.copy")],
+            Topic::UnsavedCopy => &[(Remedy::TakeOver, "tabs.save-copy"), EXPORT],
+            Topic::Worker(SaveFailed) => &[EXPORT],
+            Topic::Worker(ClusterLarge) => &[(Remedy::UndoCommand, "undo.command"), EXPORT],
+            Topic::Worker(ProgressUnsaved) => &[(Remedy::ExportProgress, "notice.progress-unsaved.download")],
+            Topic::Worker(ScriptUnavailable) => &[(Remedy::Reload, "do.reload")],
+            Topic::Worker(ClusterReplaced) => &[(Remedy::RestoreBackup, "cluster.restore_backup")],
+            Topic::Worker(CopySaved) => &[(Remedy::RestoreBackup, "tabs.restore")],
+            Topic::Worker(SavedClusterDamaged | SavedProgressDamaged) => {
+                &[(Remedy::ExportUnreadable, "notice.damaged.download")]
+            }
+            _ => &[],
+        }
+    }
+}
+
+/// What a button of a notice does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Remedy {
+    /// Closes the notice.
+    Dismiss,
+    /// Makes this tab the one that saves.
+    TakeOver,
+    /// Undoes the last command.
+    UndoCommand,
+    /// Reloads the page.
+    Reload,
+    /// Returns to the cluster that was replaced.
+    RestoreBackup,
+    /// Downloads the cluster.
+    ExportCluster,
+    /// Downloads the progress of all lessons.
+    ExportProgress,
+    /// Downloads what was set aside.
+    ExportUnreadable,
 }
 
 /// The open notices, and which of the cluster's warnings the user has closed.
@@ -88,6 +160,16 @@ impl Notices {
 
     pub(crate) fn dismiss(&mut self, topic: Topic) {
         self.list.retain(|(other, _)| *other != topic);
+    }
+
+    /// Replaces the notice about the tab that saves.
+    pub(crate) fn ownership_changed(&mut self, now: Ownership) {
+        self.list.retain(|(topic, _)| !topic.is_about_copy());
+        match now {
+            Ownership::ThisTab => {}
+            Ownership::OtherTab => self.list.insert(0, (Topic::OtherTab, String::new())),
+            Ownership::Vacant => self.list.insert(0, (Topic::UnsavedCopy, String::new())),
+        }
     }
 
     /// Reopens a closed warning if it has something new to report.

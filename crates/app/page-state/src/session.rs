@@ -7,7 +7,8 @@ use protocol::lesson::{Lesson, Track};
 use protocol::query::net::Messages;
 use protocol::query::replication::Replication;
 use protocol::query::{Cluster, Now, Path};
-use protocol::worker::{Cause, NoticeKind};
+use protocol::view::Focus;
+use protocol::worker::{Cause, NoticeKind, Ownership};
 use protocol::{Diagnostic, Event, Mode, RunProgress, TermId, TraceId};
 use yew::Reducible;
 
@@ -15,6 +16,7 @@ use crate::Ptr;
 use crate::cluster_changes::ClusterChanges;
 use crate::course::{Course, CourseAction};
 use crate::notice::{Notices, Topic};
+pub use crate::share::Share;
 use crate::terminals::{EditRequest, Terminals};
 
 /// What the page is waiting for.
@@ -75,6 +77,8 @@ pub struct Fork {
     pub end: u64,
     /// The first command typed in it, or empty.
     pub first_line: String,
+    /// Whether it was abandoned by undoing that command.
+    pub undone: bool,
 }
 
 /// The extent of the cluster's history.
@@ -99,15 +103,8 @@ pub struct Following {
     pub trace: Option<TraceId>,
     /// The terminal for whose command the cluster was paused, and whether the command has been entered.
     pub awaited: Option<(TermId, bool)>,
-}
-
-/// The outcome of sharing the cluster.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Share {
-    /// This URL was copied.
-    Link(String),
-    /// The cluster cannot be reproduced from its inputs.
-    Unavailable,
+    /// What the link that opened this cluster shows, until the user enters a command.
+    pub linked: Option<Focus>,
 }
 
 /// The copies of the cluster outside the engine.
@@ -115,9 +112,9 @@ pub enum Share {
 pub struct Persistence {
     /// The revision of the last save.
     pub saved_revision: Option<u64>,
-    /// Another tab holds the saved cluster, so this one saves nothing.
-    pub locked: bool,
-    /// The outcome of the last request for a link.
+    /// Which tab saves the cluster.
+    pub ownership: Ownership,
+    /// The outcome of the last request for a link, until it is closed or a command makes the link obsolete.
     pub share: Option<Share>,
 }
 
@@ -207,6 +204,12 @@ pub enum SessionAction {
     Forked(Option<Fork>),
     /// A request for a link has completed.
     Shared(Share),
+    /// Closes its outcome.
+    DismissShare,
+    /// Sets [`Following::linked`].
+    LinkOpened(Focus),
+    /// Sets [`Persistence::ownership`].
+    Ownership(Ownership),
     /// Shows a notice with an untranslated detail.
     Notify(Topic, String),
     /// Closes a notice.
@@ -315,6 +318,21 @@ impl Session {
         }
     }
 
+    /// Whether this tab runs a copy, which it does not save.
+    pub fn is_copy(&self) -> bool {
+        self.persistence.ownership != Ownership::ThisTab
+    }
+
+    /// Returns the revision that a reload would return to, if this tab saves the cluster.
+    pub fn saved_revision(&self) -> Option<u64> {
+        self.persistence.saved_revision.filter(|_| !self.is_copy())
+    }
+
+    /// Returns the notices to show. Every tab saves its progress, so a lesson does not ask which saves the cluster.
+    pub fn visible_notices(&self) -> impl Iterator<Item = &(Topic, String)> {
+        self.notices.list.iter().filter(|(topic, _)| self.lesson.is_none() || !topic.is_about_copy())
+    }
+
     /// Whether a command is running in a terminal.
     pub fn busy(&self, term: TermId) -> bool {
         self.terminals.running.contains_key(&term)
@@ -323,13 +341,12 @@ impl Session {
     /// Returns the state for a cluster that starts at event `first`, with only what outlasts a cluster.
     fn next_cluster(&mut self, first: u64) -> Session {
         self.course.forget_cluster();
-        // Its offer to return to the previous cluster would now mean another one.
-        self.notices.dismiss(Topic::Worker(NoticeKind::ClusterReplaced));
+        self.notices.list.retain(|(topic, _)| !topic.ends_with_cluster());
         Session {
             cluster_number: self.cluster_number + 1,
             timeline: Timeline { first, restores: self.timeline.restores, ..Timeline::default() },
             notices: Notices { list: mem::take(&mut self.notices.list), ..Notices::default() },
-            persistence: Persistence { locked: self.persistence.locked, ..Persistence::default() },
+            persistence: Persistence { ownership: self.persistence.ownership, ..Persistence::default() },
             course: mem::take(&mut self.course),
             ..Session::default()
         }
@@ -366,6 +383,8 @@ impl Session {
         match event {
             Event::Prompt { term, .. } => self.terminals.prompt(term),
             Event::Busy { term, command } => {
+                (self.following.linked, self.persistence.share) = (None, None);
+                self.notices.dismiss(Topic::Worker(NoticeKind::NothingToUndo));
                 if let Some((awaited, entered)) = &mut self.following.awaited {
                     *entered |= *awaited == term;
                 }
@@ -416,12 +435,18 @@ impl Reducible for Session {
             SessionAction::Saved(revision) => s.persistence.saved_revision = Some(revision),
             SessionAction::Forked(fork) => s.timeline.fork = fork,
             SessionAction::Shared(share) => s.persistence.share = Some(share),
+            SessionAction::DismissShare => s.persistence.share = None,
+            SessionAction::LinkOpened(focus) => s.following.linked = Some(focus),
+            SessionAction::Ownership(state) if state == s.persistence.ownership => {}
+            SessionAction::Ownership(state) => {
+                s.persistence.ownership = state;
+                s.notices.ownership_changed(state);
+            }
             SessionAction::Notify(topic, detail) => {
                 // A switch or rewind that fails ends with a notice.
                 if s.has_cluster() {
                     s.lifecycle = Lifecycle::Ready;
                 }
-                s.persistence.locked |= topic == Topic::Worker(NoticeKind::StorageLocked);
                 s.notices.push(topic, detail);
             }
             SessionAction::Dismiss(topic) => s.notices.dismiss(topic),

@@ -44,11 +44,12 @@ pub enum Op {
     /// Returns the JSON result file of the running lesson, without a name or first tries. Body: the input log.
     /// Each log entry is a u64 event index, a u32 length and an encoded [`crate::Command`].
     Result = 4,
-    /// Returns the text of a share link. Body: the input logs of earlier runs, each ended by an empty entry
-    /// at the event of its last save, then the current log.
+    /// Returns the text of a share link. Body: a postcard [`crate::view::Focus`] and the moments, each after its u32
+    /// length, then the input log of every run, ended by an empty entry. Each entry has one moment: the virtual time
+    /// since its run began, u64, and a byte that is 1 if a command was running.
     Link = 5,
-    /// Decodes a share link or result file, without a running cluster. Returns a u32 length, the boot message
-    /// (empty for a result) and the input logs.
+    /// Decodes a result file, without a running cluster. Returns a u32 length, an empty boot message
+    /// and the input logs.
     Open = 6,
     /// Runs a script in a separate cluster, like `etcdscope run --trace`. Body: postcard ([`Config`],
     /// script). Returns a u32 length, the output and the traces.
@@ -76,15 +77,20 @@ pub enum Op {
     Describe = 16,
     /// Returns the cluster's seed, u64. No body.
     Seed = 17,
+    /// Decodes a share link, without a running cluster. Returns a byte that is 1 if it replays exactly, a u32 length
+    /// and its focus, then its boot message and input logs as for [`Op::Open`].
+    OpenLink = 18,
+    /// Returns the number of terminal lines since the last command began, including its own, u32. No body.
+    LinesSinceCommand = 19,
 }
 
 impl Op {
     /// Every operation.
     #[rustfmt::skip]
-    pub const ALL: [Op; 18] = [
+    pub const ALL: [Op; 20] = [
         Op::Boot, Op::Command, Op::Run, Op::Save, Op::Result, Op::Link, Op::Open, Op::Script, Op::Job,
         Op::SnapshotOpen, Op::SnapshotData, Op::SnapshotRequest, Op::SizingStart, Op::SizingAdvance,
-        Op::Restore, Op::SetSpeed, Op::Describe, Op::Seed,
+        Op::Restore, Op::SetSpeed, Op::Describe, Op::Seed, Op::OpenLink, Op::LinesSinceCommand,
     ];
 
     /// Decodes the first byte of a request.

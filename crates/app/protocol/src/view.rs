@@ -1,7 +1,7 @@
 //! Read-only commands: subscriptions, stepping options and editor support.
 
 use serde::{Deserialize, Serialize};
-use trace::Stage;
+use trace::{Phase, Stage};
 
 use crate::lesson::Lang;
 use crate::query::{Query, SubscriptionId};
@@ -46,6 +46,19 @@ pub enum Follow {
     Trace(TraceId),
     /// The main request of the next command in this terminal, or its last request if it sends only auxiliary ones.
     NextCommand(TermId),
+}
+
+/// What the sender of a share link was looking at.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Focus {
+    /// The followed request.
+    pub request: Option<TraceId>,
+    /// The phase of it that was shown.
+    pub phase: Option<Phase>,
+    /// The stage, if one was shown instead of the whole phase.
+    pub stage: Option<Stage>,
+    /// Whether the cluster was paused.
+    pub paused: bool,
 }
 
 /// Pauses the simulation when a matching request completes a stage.

@@ -93,9 +93,15 @@ impl Session {
         &self.terminals.log
     }
 
+    /// Returns how many lines have been entered since the last command began, including its own, or 0 without one.
+    pub fn lines_since_command(&self) -> u32 {
+        self.terminals.lines_since_command.unwrap_or(0)
+    }
+
     /// Forgets the finished requests of the terminals, so that the page does not present them as the user's.
     pub fn forget_commands(&mut self) {
         self.before_last_command = None;
+        self.terminals.lines_since_command = None;
         self.world.sim().journal().forget_commands();
         self.world.sim().trace().evict(&|t| t.client.is_user() && !t.is_open());
     }
@@ -127,7 +133,7 @@ impl Session {
                 if !self.terminals.is_busy(term) {
                     self.before_last_command = Some(self.world.sim().trace().newest());
                 }
-                self.terminals.with_shell(term, |s| s.line(&line));
+                self.terminals.enter(term, &line);
             }
             Input::TermInterrupt { term } => self.terminals.with_shell(term, |s| s.interrupt()),
             Input::TermEof { term } => self.terminals.with_shell(term, |s| s.end_of_input()),

@@ -1,17 +1,21 @@
 //! Share links: a cluster's configuration and input log as JSON. Opening a link replays the inputs.
 //!
-//! The page compresses this text into the URL. A replay is exact only under the same [`REPLAY_VERSION`], so the link
-//! names it. Reloading the page restarts every process from its disk and resets the event index, so a link holds one
-//! run per page load.
+//! The page compresses this text into the URL. Reloading the page restarts every process from its disk and resets the
+//! event index, so a link holds one run per page load. Event indexes are valid only under the [`REPLAY_VERSION`] that
+//! the link names. Under another, each input gets a new one from its virtual time.
+
+mod retime;
 
 use crate::Session;
 use crate::input_log::{self, LoggedInput};
 use protocol::host::Boot;
+use protocol::view::Focus;
 use protocol::{Config, REPLAY_VERSION};
+use retime::{Moment, RequestName};
 use serde::{Deserialize, Serialize};
 
 const FORMAT: &str = "etcdscope link";
-/// The only version that is written or read.
+/// The only version that is written or read. Raising it breaks published links, so give a new field a default instead.
 const VERSION: u32 = 3;
 const MAX_BYTES: usize = 4 << 20;
 /// The longest replay: two virtual days of an idle cluster, or minutes of real time.
@@ -24,13 +28,24 @@ struct Header {
     version: u32,
 }
 
+/// The contents of a link.
 #[derive(Serialize, Deserialize)]
-struct ShareLink {
+pub struct ShareLink {
     format: String,
     version: u32,
     replay_version: u32,
-    config: Config,
-    runs: Vec<Run>,
+    /// The configuration that the first run starts with.
+    pub config: Config,
+    /// The runs, oldest first.
+    pub runs: Vec<Run>,
+    /// One for each input and for the end of each run, in order.
+    #[serde(default)]
+    moments: Vec<Moment>,
+    /// A [`Focus`], which is ignored if it names a phase or stage that no longer exists.
+    #[serde(default)]
+    focus: serde_json::Value,
+    /// The request in `focus`.
+    request: Option<RequestName>,
 }
 
 /// The inputs of one page load.
@@ -42,48 +57,97 @@ pub struct Run {
     pub inputs: Vec<LoggedInput>,
 }
 
-/// Creates the text of a link from the worker's `log`, in which an empty entry ends a run.
+/// Consumes a u32 length and that many bytes.
+fn read_section<'a>(bytes: &mut &'a [u8]) -> Result<&'a [u8], String> {
+    let split = bytes
+        .split_first_chunk()
+        .and_then(|(length, rest)| rest.split_at_checked(u32::from_le_bytes(*length) as usize));
+    let (section, rest) = split.ok_or("the request for a link is truncated")?;
+    *bytes = rest;
+    Ok(section)
+}
+
+/// Creates the text of a link from the body of [`protocol::host::Op::Link`].
 ///
 /// # Errors
-/// Fails if the log is malformed.
-pub fn encode(session: &Session, mut log: &[u8]) -> Result<Vec<u8>, String> {
+/// Fails if the body is malformed, or the link would be too long to open.
+pub fn encode(session: &Session, mut body: &[u8]) -> Result<Vec<u8>, String> {
+    let focus: Focus = protocol::decode(read_section(&mut body)?)?;
+    let moments = read_section(&mut body)?.as_chunks().0.iter().map(Moment::from_bytes).collect();
     let (mut runs, mut inputs) = (Vec::new(), Vec::new());
-    while !log.is_empty() {
-        match input_log::read_entry(&mut log)? {
+    while !body.is_empty() {
+        match input_log::read_entry(&mut body)? {
             (end, []) => runs.push(Run { end, inputs: core::mem::take(&mut inputs) }),
             (event, command) => inputs.push(input_log::decode_entry(event, command)?),
         }
     }
-    runs.push(Run { end: session.progress().event, inputs });
-    let config = session.world().config().clone();
     let link = ShareLink {
         format: FORMAT.to_owned(),
         version: VERSION,
         replay_version: REPLAY_VERSION,
-        config,
+        config: session.world().config().clone(),
         runs,
+        moments,
+        focus: serde_json::json!(focus),
+        request: focus.request.and_then(|trace| RequestName::of(session, trace)),
     };
-    serde_json::to_vec(&link).map_err(|e| e.to_string())
+    let text = serde_json::to_vec(&link).map_err(|e| e.to_string())?;
+    check_length(&text)?;
+    Ok(text)
 }
 
-/// Converts the text of a link to a [`replay_message`]. Returns `None` if it declares another format.
+fn check_length(text: &[u8]) -> Result<(), String> {
+    if text.len() > MAX_BYTES {
+        return Err(format!("the link is longer than {} MB", MAX_BYTES >> 20));
+    }
+    Ok(())
+}
+
+impl ShareLink {
+    /// Reads the text of a link.
+    ///
+    /// # Errors
+    /// Fails if the text is malformed or too long, or has another format version.
+    pub fn parse(text: &[u8]) -> Result<ShareLink, String> {
+        check_length(text)?;
+        let header: Header = serde_json::from_slice(text).map_err(|e| format!("not a link: {e}"))?;
+        if header.format != FORMAT {
+            return Err("not a link: it has another format".to_owned());
+        }
+        if header.version != VERSION {
+            return Err(format!("format version {}: this program reads {VERSION}", header.version));
+        }
+        let link: ShareLink = serde_json::from_slice(text).map_err(|e| format!("not a link: {e}"))?;
+        if link.runs.is_empty() {
+            return Err("not a link: it has no run".to_owned());
+        }
+        Ok(link)
+    }
+
+    /// Makes the event indexes valid under this [`REPLAY_VERSION`], and returns the focus. For a link from another
+    /// version this runs the cluster, so the caller must limit time and memory.
+    ///
+    /// # Errors
+    /// Fails if the cluster cannot be started.
+    pub fn adapt(&mut self) -> Result<Focus, String> {
+        let mut focus: Focus = serde_json::from_value(self.focus.clone()).unwrap_or_default();
+        if self.replay_version != REPLAY_VERSION {
+            focus.request = retime::runs(&self.config, &mut self.runs, &self.moments, self.request.as_ref())?;
+        }
+        Ok(focus)
+    }
+}
+
+/// Converts the text of a link to the response to [`protocol::host::Op::OpenLink`].
 ///
 /// # Errors
-/// Fails if the text is malformed or too long, or has another format version or replay version.
-pub fn decode(text: &[u8]) -> Result<Option<Vec<u8>>, String> {
-    if text.len() > MAX_BYTES {
-        return Err(format!("longer than {} MB", MAX_BYTES >> 20));
-    }
-    let header: Header = serde_json::from_slice(text).map_err(|e| format!("not a world: {e}"))?;
-    if header.format != FORMAT {
-        return Ok(None);
-    }
-    if header.version != VERSION {
-        return Err(format!("format version {}: this program reads {VERSION}", header.version));
-    }
-    let link: ShareLink = serde_json::from_slice(text).map_err(|e| format!("not a world: {e}"))?;
-    check_replay_version(link.replay_version)?;
-    replay_message(&protocol::encode(&Boot { config: link.config, ..Boot::default() }), link.runs).map(Some)
+/// Fails like [`ShareLink::parse`], [`ShareLink::adapt`] and [`replay_message`].
+pub fn open(text: &[u8]) -> Result<Vec<u8>, String> {
+    let mut link = ShareLink::parse(text)?;
+    let focus = protocol::encode(&link.adapt()?);
+    let exact = [u8::from(link.replay_version == REPLAY_VERSION)];
+    let boot = protocol::encode(&Boot { config: link.config, ..Boot::default() });
+    Ok([&exact[..], &(focus.len() as u32).to_le_bytes(), &focus, &replay_message(&boot, link.runs)?].concat())
 }
 
 /// Fails unless inputs were `recorded` under this [`REPLAY_VERSION`].
@@ -129,17 +193,20 @@ mod tests {
         let input_at =
             |event: u64| [&event.to_le_bytes()[..], &(command.len() as u32).to_le_bytes(), &command].concat();
         let end = |event: u64| [&event.to_le_bytes()[..], &[0; 4]].concat();
-        let log = [input_at(3), end(9), input_at(0)].concat();
+        let log = [input_at(3), end(9), input_at(0), end(5)].concat();
         let boot = protocol::encode(&Boot { config, ..Boot::default() });
-        let opened = decode(&encode(&session, &log).unwrap()).unwrap().unwrap();
-        assert_eq!(opened[4..4 + boot.len()], boot);
-        assert_eq!(opened[4 + boot.len()..], [log, end(session.progress().event)].concat());
+        let section = |bytes: &[u8]| [&(bytes.len() as u32).to_le_bytes(), bytes].concat();
+        let focus = section(&protocol::encode(&Focus { request: Some(4), paused: true, ..Focus::default() }));
+        let text = encode(&session, &[&focus[..], &section(&[]), &log].concat()).unwrap();
+        assert_eq!(open(&text).unwrap(), [vec![1], focus, section(&boot), log].concat());
     }
 
     #[test]
     fn invalid_links_are_rejected() {
-        assert!(decode(b"").unwrap_err().starts_with("not a world: "));
-        assert!(decode("[".repeat(100_000).as_bytes()).unwrap_err().starts_with("not a world: "));
+        assert!(open(b"").unwrap_err().starts_with("not a link: "));
+        assert!(open("[".repeat(100_000).as_bytes()).unwrap_err().starts_with("not a link: "));
+        let older = br#"{"format": "etcdscope link", "version": 2}"#;
+        assert_eq!(open(older).unwrap_err(), "format version 2: this program reads 3");
         let endless =
             vec![Run { end: MAX_EVENTS, inputs: Vec::new() }, Run { end: u64::MAX, inputs: Vec::new() }];
         assert!(

@@ -19,6 +19,10 @@ pub struct Terminals {
     edits: Rc<RefCell<PendingEdits>>,
     /// The terminal that received the last input.
     active: TermId,
+    /// Whether each shell's last prompt asked for the rest of an incomplete command.
+    incomplete: Rc<RefCell<BTreeMap<TermId, bool>>>,
+    /// See [`crate::Session::lines_since_command`].
+    pub lines_since_command: Option<u32>,
     pub log: Rc<CommandLog>,
 }
 
@@ -32,9 +36,12 @@ struct PendingEdits {
 impl Terminals {
     pub fn open(&mut self, term: TermId, world: &World, outbox: Rc<Outbox>) {
         let host = PageHost { term, outbox: outbox.clone(), edits: self.edits.clone() };
-        let log = self.log.clone();
+        let (log, incomplete) = (self.log.clone(), self.incomplete.clone());
         let emit = move |event: SessionEvent| {
             log.record(term, &event);
+            if let SessionEvent::Prompt { more, .. } = event {
+                incomplete.borrow_mut().insert(term, more);
+            }
             outbox.push(match event {
                 SessionEvent::Ended(_) => return,
                 SessionEvent::Output(data) => Event::Term { term, data: data.to_vec() },
@@ -46,6 +53,14 @@ impl Terminals {
         let shell = world.terminal(&format!("terminal {term}"), Rc::new(host), emit);
         shell.prompt();
         self.shells.insert(term, shell);
+    }
+
+    /// Sends a line to the shell of a terminal, or to its running command.
+    pub fn enter(&mut self, term: TermId, line: &str) {
+        let continues = self.is_busy(term) || self.incomplete.borrow().get(&term) == Some(&true);
+        let begins = !continues && !line.trim().is_empty();
+        self.lines_since_command = if begins { Some(1) } else { self.lines_since_command.map(|n| n + 1) };
+        self.with_shell(term, |shell| shell.line(line));
     }
 
     pub fn close(&mut self, term: TermId) {

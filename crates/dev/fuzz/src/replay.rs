@@ -44,22 +44,23 @@ const INPUTS: &str = r#"[
 ]"#;
 
 pub fn run_link(data: &[u8]) {
-    let Ok(Some(message)) = share_link::decode(data) else { return };
-    let (length, rest) = message.split_first_chunk::<4>().expect("the message starts with a length");
-    let (boot, log) = rest.split_at(u32::from_le_bytes(*length) as usize);
-    let boot: Boot = protocol::decode(boot).expect("the boot message is valid");
-    if !etcd::is_small(&boot.config) {
+    let Ok(link) = share_link::ShareLink::parse(data) else { return };
+    if !etcd::is_small(&link.config) {
         return;
     }
-    let Ok(engine) = EngineSession::boot(boot) else { return };
-    // Sharing the opened cluster adds a run to the same log.
-    let shared = share_link::encode(engine.session(), log).expect("the log is valid");
-    if let Ok(reopened) = share_link::decode(&shared) {
-        assert!(reopened.is_some_and(|reopened| reopened.starts_with(&message)));
+    let Ok(engine) = EngineSession::boot(Boot { config: link.config, ..Boot::default() }) else { return };
+    let inputs =
+        |runs: &[share_link::Run]| runs.iter().flat_map(|run| run.inputs.clone()).collect::<Vec<_>>();
+    let opened = inputs(&link.runs);
+    // The message's empty boot section stands for the moments.
+    if let Ok(log) = share_link::replay_message(&[], link.runs) {
+        let focus = protocol::encode(&protocol::view::Focus::default());
+        let body = [&(focus.len() as u32).to_le_bytes()[..], &focus, &log].concat();
+        let shared = share_link::encode(engine.session(), &body).expect("the log is valid");
+        let reopened = inputs(&share_link::ShareLink::parse(&shared).expect("the link is valid").runs);
+        assert!(reopened.iter().map(|i| (i.event, &i.input)).eq(opened.iter().map(|i| (i.event, &i.input))));
     }
-    let mut link: serde_json::Value = serde_json::from_slice(&shared).expect("a link is JSON");
-    let runs: Vec<share_link::Run> = serde_json::from_value(link["runs"].take()).expect("a link has runs");
-    replay(engine, runs.into_iter().flat_map(|run| run.inputs));
+    replay(engine, opened);
 }
 
 pub fn run_result(data: &[u8]) {

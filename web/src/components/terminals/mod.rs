@@ -276,17 +276,20 @@ pub fn restore_screens() {
     }
 }
 
-/// Opens the terminals in a cluster that has just started.
-pub fn begin() {
+/// Opens the terminals in a cluster that has just started, or whose inputs are `replaying`.
+pub fn begin(replaying: bool) {
     TERMS.with(|terms| terms.borrow_mut().values_mut().for_each(|slot| slot.before.clear()));
     // Keep what was typed while it started.
     redraw(0, true, true);
-    let open: Vec<TermId> = TERMS
-        .with(|terms| terms.borrow().iter().filter(|(_, s)| s.term.is_some()).map(|(id, _)| *id).collect());
     STARTED.set(true);
-    for id in open {
-        open_shell(id);
-    }
+    let open = || {
+        let is_idle = |(_, slot): &(&TermId, &Slot)| slot.term.is_some() && slot.running.is_empty();
+        let idle: Vec<TermId> =
+            TERMS.with_borrow(|terms| terms.iter().filter(is_idle).map(|(id, _)| *id).collect());
+        idle.into_iter().for_each(open_shell);
+    };
+    // The replay arrives in the same task. A new shell would detach a command that it leaves running.
+    if replaying { wasm_bindgen_futures::spawn_local(async move { open() }) } else { open() }
 }
 
 fn open_shell(id: TermId) {

@@ -56,24 +56,18 @@ fn behaviour_changes_only_with_the_replay_version() {
 }
 
 #[test]
-fn links_and_results_of_other_versions_are_refused() {
+fn results_of_other_versions_are_refused() {
     let open = |text: &str| EngineSession::open(text.as_bytes()).unwrap_err();
-    let link =
-        r#"{"format": "etcdscope link", "version": 2, "engine": "0.1.0+1f", "config": {}, "runs": []}"#;
-    assert_eq!(open(link), "format version 2: this program reads 3");
     let result = r#"{"format": "etcdscope result", "version": 1, "engine": "0.1.0+1f"}"#;
     assert_eq!(open(result), "format version 1: this program reads 2");
 
-    let config = protocol::Config { kube: false, members: 1, ..Default::default() };
-    let link = EngineSession::boot(Boot { config, ..Boot::default() }).unwrap().link(&[]).unwrap();
     let lesson =
         Player::new("{format: 1, id: a, title: A, world: {kube: false}, steps: [{text: B}]}").unwrap();
-    for file in [link, lesson.engine.result(&[]).unwrap()] {
-        assert!(EngineSession::open(&file).is_ok());
-        let mut file: serde_json::Value = serde_json::from_slice(&file).unwrap();
-        file["replay_version"] = 0.into();
-        assert_eq!(open(&file.to_string()), format!("replay version 0: this program has {REPLAY_VERSION}"));
-    }
+    let file = lesson.engine.result(&[]).unwrap();
+    assert!(EngineSession::open(&file).is_ok());
+    let mut file: serde_json::Value = serde_json::from_slice(&file).unwrap();
+    file["replay_version"] = 0.into();
+    assert_eq!(open(&file.to_string()), format!("replay version 0: this program has {REPLAY_VERSION}"));
 }
 
 #[test]

@@ -22,7 +22,7 @@ fn the_lifecycle_follows_the_worker() {
     let mut session = Rc::new(Session::default());
     for (action, expected) in [
         (SessionAction::Restoring, Lifecycle::Restoring),
-        (notify(NoticeKind::StorageLocked), Lifecycle::Restoring),
+        (notify(NoticeKind::ProgressUnsaved), Lifecycle::Restoring),
         (response(Cause::Replaying, 0, vec![]), Lifecycle::Restoring),
         (response(Cause::Rewound, 9, vec![]), Lifecycle::Ready),
         (SessionAction::Rewinding(Some(8)), Lifecycle::Rewinding { to: Some(8) }),
@@ -38,15 +38,15 @@ fn the_lifecycle_follows_the_worker() {
         session = session.reduce(action);
         assert_eq!(session.lifecycle, expected);
     }
-    assert_eq!((session.cluster_number, session.persistence.locked), (2, true));
+    assert_eq!(session.cluster_number, 2);
 }
 
 #[test]
 fn the_offer_of_the_previous_cluster_ends_when_another_starts() {
     let session =
-        running().reduce(notify(NoticeKind::StorageLocked)).reduce(notify(NoticeKind::ClusterReplaced));
+        running().reduce(notify(NoticeKind::ProgressUnsaved)).reduce(notify(NoticeKind::ClusterReplaced));
     let session = session.reduce(response(Cause::Started, 0, vec![]));
-    assert_eq!(session.notices.list, [(Topic::Worker(NoticeKind::StorageLocked), String::new())]);
+    assert_eq!(session.notices.list, [(Topic::Worker(NoticeKind::ProgressUnsaved), String::new())]);
 }
 
 #[test]
@@ -80,11 +80,27 @@ fn a_terminal_is_busy_until_its_prompt() {
 
 #[test]
 fn only_a_persistent_notice_outlasts_the_next() {
-    use NoticeKind::{LinkDamaged, Rejected, StorageLocked};
+    use NoticeKind::{LinkDamaged, ProgressUnsaved, Rejected};
     let session =
-        running().reduce(notify(StorageLocked)).reduce(notify(LinkDamaged)).reduce(notify(Rejected));
+        running().reduce(notify(ProgressUnsaved)).reduce(notify(LinkDamaged)).reduce(notify(Rejected));
     assert_eq!(
         session.notices.list,
-        [StorageLocked, Rejected].map(|kind| (Topic::Worker(kind), String::new()))
+        [ProgressUnsaved, Rejected].map(|kind| (Topic::Worker(kind), String::new()))
     );
+}
+
+#[test]
+fn the_notice_about_another_tab_follows_the_ownership() {
+    let mut session = running().reduce(SessionAction::Saved(7));
+    for (action, topic, saved) in [
+        (SessionAction::Ownership(Ownership::OtherTab), Some(Topic::OtherTab), None),
+        (SessionAction::Dismiss(Topic::OtherTab), None, None),
+        (SessionAction::Ownership(Ownership::OtherTab), None, None),
+        (SessionAction::Ownership(Ownership::Vacant), Some(Topic::UnsavedCopy), None),
+        (SessionAction::Ownership(Ownership::ThisTab), None, Some(7)),
+    ] {
+        session = session.reduce(action);
+        let shown: Vec<_> = session.visible_notices().map(|(topic, _)| *topic).collect();
+        assert_eq!((shown, session.saved_revision()), (Vec::from_iter(topic), saved));
+    }
 }

@@ -31,6 +31,10 @@ pub enum Request<'a> {
     RewindToTime { time: u64 },
     /// Moves to an event and a number of inputs, and discards what followed.
     Undo { event: u64, inputs: u32 },
+    /// Returns to before the last command that was entered in a terminal. Sends a [`Message::Undone`].
+    UndoCommand,
+    /// Makes this tab the one that saves the cluster.
+    TakeOver,
     /// Switches to the timeline that the last [`Message::Forked`] abandoned.
     SwitchTimeline,
     /// Starts a new cluster, and keeps the user's previous one as a backup.
@@ -42,7 +46,8 @@ pub enum Request<'a> {
     /// Requests the cluster as a [`Message::File`].
     ExportCluster,
     /// Requests a [`Message::ShareLink`], [`Message::ShareLesson`] or [`Message::ShareUnavailable`].
-    Share,
+    /// `focus` is an encoded [`crate::view::Focus`].
+    Share { focus: &'a Bytes },
     /// Starts or resumes a lesson as a guest. With `keep_running`, does nothing if it is already running.
     StartLesson { boot: &'a Bytes, keep_running: bool },
     /// Starts a guest with the [`crate::teach::Replay::log`] of a learner, at one of its `starts`.
@@ -97,6 +102,14 @@ pub enum Message {
     /// in it, or empty.
     #[serde(rename_all = "camelCase")]
     Forked { end: u64, first_line: String },
+    /// The command that starts with `line` was undone, which abandoned the timeline up to event `end`.
+    Undone { end: u64, line: String },
+    /// Which tab saves the cluster.
+    Ownership { state: Ownership },
+    /// The cluster that has just started is from a link with this encoded [`crate::view::Focus`].
+    LinkOpened { focus: ByteBuf },
+    /// What a notice reported no longer applies.
+    Resolved { kind: NoticeKind },
     /// A file to download.
     File { name: String, bytes: ByteBuf },
     /// The `world` parameter of a link to this cluster.
@@ -145,6 +158,18 @@ pub enum Cause {
     Rewound,
 }
 
+/// Which tab saves the cluster. Any other runs a copy.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+pub enum Ownership {
+    #[default]
+    ThisTab,
+    OtherTab,
+    /// The other tab has closed, and this one's copy has changes of its own.
+    Vacant,
+}
+
 /// What a [`Message::Notice`] reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -158,9 +183,15 @@ pub enum NoticeKind {
     Fatal,
     /// A script of the page could not be loaded.
     ScriptUnavailable,
-    /// Another tab holds the saved cluster, so this one saves nothing.
-    StorageLocked,
+    /// The cluster's latest state is not stored. A [`Message::Resolved`] follows once it is.
     SaveFailed,
+    /// The cluster is approaching a size that browsers refuse to store.
+    ClusterLarge,
+    /// Lesson progress could not be stored. See [`Request::ExportProgress`].
+    ProgressUnsaved,
+    /// This tab's copy replaced the saved cluster, which is available through [`Request::RestoreBackup`].
+    CopySaved,
+    NothingToUndo,
     /// A saved cluster, the user's own or a guest, could not be read. See [`Request::ExportUnreadable`].
     SavedClusterDamaged,
     /// The stored progress could not be read. See [`Request::ExportUnreadable`].
@@ -170,8 +201,14 @@ pub enum NoticeKind {
     /// The revision is from before the page was loaded, so it has no position to rewind to.
     RevisionUnavailable,
     LinkDamaged,
-    /// The link is from another replay version.
+    /// The engine cannot read or start what is in the link.
     LinkIncompatible,
+    /// The link is from another replay version, and was replayed by input order and virtual time.
+    LinkApproximate,
+    /// The link's cluster was stopped at its time budget.
+    LinkTimeout,
+    /// The link's cluster was stopped at its memory budget.
+    LinkOutOfMemory,
     /// The stored progress is from another version of the engine. It is kept, but cannot be resumed.
     LessonRestarted,
     ProgressUnreadable,

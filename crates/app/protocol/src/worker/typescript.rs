@@ -18,7 +18,7 @@ fn generate() -> String {
     macro_rules! declare {
         ($($name:ty),*) => { [$(format!("export {}\n", <$name>::decl(&config))),*].concat() };
     }
-    let cluster = declare!(Bytes, Request, Message, Response, Cause, NoticeKind, CommandKind);
+    let cluster = declare!(Bytes, Request, Message, Response, Cause, Ownership, NoticeKind, CommandKind);
     let progress = declare!(RunningLesson, LessonProgress, FirstTry, Claim);
     let others = declare!(JobOutcome, SizingMessage, SnapshotMessage);
     let ops = Op::ALL.map(|op| format!("  {op:?} = {},\n", op as u8)).concat();

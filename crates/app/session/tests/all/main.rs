@@ -14,6 +14,7 @@ mod metrics;
 mod operations;
 mod queries;
 mod script;
+mod share_link;
 mod snapshot;
 mod stepping;
 mod storage_formats;

@@ -1,0 +1,96 @@
+// What a share link restores besides the cluster, its time budget, and the Share button.
+
+import { deflateRawSync, inflateRawSync } from "node:zlib";
+import type { App } from "./support/app";
+import { expect, test } from "./support/fixtures";
+import { OUTCOME, currentScreen, follow, selectPhase, stepToScreen } from "./support/stepping";
+
+async function share(app: App) {
+  await app.do("share");
+  await app.expectText("[data-link]", "Link copied");
+  return app.attribute("[data-link]", "data-link");
+}
+
+/** Returns the link as another replay version would have made it, with useless event indexes and trace IDs. */
+function fromAnotherVersion(link: string) {
+  const [address, payload] = link.split("world=");
+  const text = inflateRawSync(Buffer.from(payload, "base64url")).toString();
+  const other = text.replace(/"(replay_version|event|end|request)":\d+/g, '"$1":0');
+  return `${address}world=${deflateRawSync(other).toString("base64url")}`;
+}
+
+test("a link restores the view, the request and the phase, also after an update", async ({ app, newTab }) => {
+  await app.run("kubectl create cm shown");
+  await selectPhase(app, "encode");
+  await app.run("echo later");
+  await app.showView("raft");
+  const link = await share(app);
+  await app.expectAccessible();
+  const recipient = await newTab();
+  for (const address of [link, fromAnotherVersion(link)]) {
+    await recipient.goto(address);
+    expect(await recipient.has('.notice:has-text("another version")')).toBe(address !== link);
+    await recipient.expectVisible(".raft");
+    await recipient.showView("overview");
+    await recipient.expectText(OUTCOME, "shown");
+    expect(await currentScreen(recipient)).toBe("encode");
+  }
+  await recipient.run("kubectl create cm next");
+  await recipient.expectText(OUTCOME, "next");
+});
+
+test("a link made in the middle of a request opens paused there", async ({ app, open }) => {
+  await follow(app, "kubectl create cm shown");
+  await stepToScreen(app, "encode");
+  const recipient = await open({ path: await share(app) });
+  await recipient.expectVisible(".app.paused");
+  expect([await currentScreen(recipient), await recipient.state("event")]).toEqual([
+    "encode",
+    await app.state("event"),
+  ]);
+  expect(await recipient.terminal()).toBe(await app.terminal());
+  await stepToScreen(recipient, "store");
+});
+
+/** Makes the worker hang when it opens a link. */
+function hangOnLinks() {
+  self.atob = () => {
+    for (;;);
+  };
+}
+
+/** Makes the page's intervals, with which the watchdog counts seconds, pass at once. */
+function skipIntervals() {
+  const { setInterval } = window;
+  Object.assign(window, { setInterval: (work: () => void) => setInterval(work) });
+}
+
+test("a link that hangs the worker is stopped", async ({ open }) => {
+  const app = await open({ inWorker: hangOnLinks });
+  await app.run("etcdctl put /mine yes");
+  await app.page.addInitScript(skipIntervals);
+  await app.page.evaluate(() => (location.hash = "view=raft&world=AAAA"));
+  await app.act(app.locator(".notice", "took too long").waitFor());
+  expect(await app.run("etcdctl get /mine --print-value-only")).toBe("yes");
+  await app.reload();
+  await app.expectAbsent(".notice");
+});
+
+test("the single file shares a cluster as a file", async ({ open }) => {
+  const app = await open({ singleFile: true });
+  expect((await app.download('[data-do="share"]')).text).toMatch(/^etcdscope world\n/);
+  await app.expectText(".notice", "downloaded as a file");
+});
+
+for (const locale of ["en-US", "ko-KR", "ja-JP"]) {
+  test(`the top bar has room for Share in ${locale}`, async ({ open }) => {
+    const app = await open({ locale, path: "#view=metrics" });
+    for (const width of [1220, 1320, 1366, 1440, 1500]) {
+      await app.act(app.page.setViewportSize({ width, height: 650 }));
+      await app.expectVisible('[data-do="share"]');
+      const [last, tools] = [await app.box(".views .tab:visible >> nth=-1"), await app.box(".top .tools")];
+      expect.soft(last.x + last.width, `at ${width} px`).toBeLessThanOrEqual(tools.x);
+      expect.soft(tools.x + tools.width, `at ${width} px`).toBeLessThanOrEqual(width);
+    }
+  });
+}
