@@ -104,3 +104,14 @@ test("editor drafts survive a reload that opens another file", async ({ app }) =
   await app.openFile("dnsutils.yaml");
   await app.expectText(".cm-content", "# first");
 });
+
+// Playwright disables that cache, so the test sends its events.
+test("a page leaves no worker in the back/forward cache, and starts again when it returns", async ({ app }) => {
+  const { page } = app;
+  const send = (name: string) =>
+    page.evaluate((name) => dispatchEvent(new PageTransitionEvent(name, { persisted: true })), name);
+  await app.run("etcdctl put /kept yes");
+  await Promise.all([page.workers()[0].waitForEvent("close"), send("pagehide")]);
+  await app.act(Promise.all([page.waitForEvent("load"), send("pageshow")]));
+  expect(await app.run("etcdctl get /kept --print-value-only")).toBe("yes");
+});

@@ -207,8 +207,14 @@ watchFileDrags();
 // A linked lesson downloads alongside the engine.
 if (api.param("lesson")) loadLessons().catch(() => undefined);
 
-// End a save in progress promptly, because the next page waits for its transaction.
-addEventListener("pagehide", (e) => e.persisted || worker.terminate());
+// End a save in progress promptly, because the next page waits for its transaction. In its back/forward cache, Firefox
+// would freeze the worker with the transaction open. A page that returns from that cache therefore starts again.
+addEventListener("pagehide", () => worker.terminate());
+addEventListener("pageshow", (e) => {
+  if (!e.persisted) return;
+  onbeforeunload = null;
+  reload();
+});
 
 // Reload when a share or lesson link is pasted into the address bar. URLs written by the page always name a view.
 addEventListener("hashchange", () => {
