@@ -104,7 +104,7 @@ steps:
       en: Let kube-apiserver restart, and create `s2`
       ko: kube-apiserver가 재시작되면 `s2` 시크릿을 생성하세요
       ja: kube-apiserverの再起動を待って、`s2`を作成してください
-    cel: key("/registry/secrets/default/s2").provider != ""
+    cel: key("/registry/secrets/default/s2").provider != "" && readable("/registry/secrets/default/s2")
   evidence: {view: encryption, tab: values, part: values}
 - title:
     en: Is the plaintext gone?
@@ -213,7 +213,7 @@ steps:
     ja: 表は、保存された値をプレフィックスごとに数えています。
   stage: {view: encryption, tab: rotation}
   actions:
-  - goal: size(keys("/registry/secrets/")) >= 2 && keys("/registry/secrets/").all(k, key(k).key_name == "key2")
+  - goal: size(keys("/registry/secrets/")) >= 2 && keys("/registry/secrets/").all(k, key(k).key_name == "key2" && readable(k))
     text:
       en: Move every Secret to `key2`
       ko: 모든 시크릿을 `key2` 암호화 키로 다시 암호화하세요

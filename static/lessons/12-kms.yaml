@@ -93,7 +93,7 @@ steps:
       en: Wait for the command to finish
       ko: 명령이 끝날 때까지 기다리세요
       ja: コマンドが終わるまで待ってください
-  - goal: size(keys("/registry/secrets/")) >= 2 && keys("/registry/secrets/").all(k, !(key(k).key_id in ["", "key-1"]))
+  - goal: size(keys("/registry/secrets/")) >= 2 && keys("/registry/secrets/").all(k, !(key(k).key_id in ["", "key-1"]) && readable(k))
     text:
       en: Leave no Secret under `key-1`, without deleting any
       ko: 아무것도 삭제하지 말고 `key-1` KEK를 쓰는 시크릿이 남지 않게 하세요

@@ -177,7 +177,7 @@ steps:
       ko: "`-A` 플래그가 없어 `default` 네임스페이스만 다시 썼습니다. 값은 저절로 다시 암호화되지 않습니다."
       ja: "`-A`がないため、書き直されたのは`default`だけでした。値が自動で再暗号化されることはありません。"
   actions:
-  - goal: keys("/registry/secrets/").size() >= 6 && keys("/registry/secrets/").all(k, key(k).key_name == "key2")
+  - goal: keys("/registry/secrets/").size() >= 6 && keys("/registry/secrets/").all(k, key(k).key_name == "key2" && readable(k))
     text:
       en: Finish the rotation, so that no Secret needs `key1`
       ko: 어느 시크릿에도 `key1` 암호화 키가 필요 없도록 교체를 마무리하세요

@@ -8,4 +8,4 @@ steps:
     ja: demoという名前のConfigMapを作成してください。
   goals:
   - text: {en: Its key exists, ko: 키가 존재함, ja: キーが存在する}
-    cel: key("/registry/configmaps/default/demo") != null
+    cel: readable("/registry/configmaps/default/demo")

@@ -22,7 +22,7 @@ steps:
       ja: 保存時の暗号化は、設定するまで無効です。
   goals:
   - text: {en: The Secret is stored, ko: 시크릿이 저장됨, ja: Secretが保存されている}
-    cel: key("/registry/secrets/default/token") != null
+    cel: readable("/registry/secrets/default/token")
   hints:
   - en: Use `kubectl create secret generic`.
     ko: "`kubectl create secret generic` 명령을 사용하세요."

@@ -10,7 +10,7 @@ use std::rc::Rc;
 use trace::{Client, ReadSource};
 
 /// All valid names. Functions end in `()`.
-const NAMES: [&str; 40] = [
+const NAMES: [&str; 41] = [
     "revision",
     "compacted",
     "members",
@@ -31,6 +31,7 @@ const NAMES: [&str; 40] = [
     "was",
     "key()",
     "keys()",
+    "readable()",
     "page()",
     "file()",
     "metric()",
@@ -344,6 +345,7 @@ impl Scope for GoalScope<'_> {
             ("keys", [Value::Text(prefix)]) => {
                 Ok(Value::list(session.probe().key_names(prefix).iter().map(|k| k.as_str().into())))
             }
+            ("readable", [Value::Text(key)]) => session.probe().is_readable(key).map(Value::Bool),
             ("page", [Value::Text(key)]) => Ok(session.probe().locate(key, None).map_or(Value::Null, |at| {
                 Value::map([
                     ("id", Value::Int(at.page as i64)),

@@ -280,6 +280,20 @@ impl Probe<'_> {
         })
     }
 
+    /// Reports whether the first running API server can decrypt and decode a key's value, to the object that the key
+    /// names.
+    ///
+    /// # Errors
+    /// Fails if no API server is running, or if the key belongs to no resource.
+    pub fn is_readable(&self, key: &str) -> Result<bool, String> {
+        let Some(stored) = self.key_at(key, None)? else { return Ok(false) };
+        let running = self.world.apiservers().iter().find_map(|s| s.with_server(|s| s.registries()));
+        let mut registries = running.ok_or("kube-apiserver is not running")?.into_iter();
+        let owner = registries.find(|r| key.starts_with(&r.storage.store.etcd_prefix()));
+        let owner = owner.ok_or_else(|| format!("no resource is stored at {key}"))?;
+        Ok(object(&owner, &stored.kv).is_ok())
+    }
+
     /// Lists objects in key order. An empty `namespace` matches all namespaces.
     ///
     /// # Errors
@@ -343,7 +357,8 @@ fn text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into_owned()
 }
 
-/// Decrypts and decodes a stored value as the API server does.
+/// Decrypts and decodes a stored value as the API server does. Unlike the server, it rejects a value that was copied
+/// from another key, which would otherwise meet a goal.
 fn object(r: &apiserver::registry::Registry, kv: &KeyValue) -> Result<Json, String> {
     let transformer = r.storage.store.transformer();
     let plain: Bytes = if transformer.is_chain() || kv.value.starts_with(inspect::ENCRYPTED_PREFIX) {
@@ -354,5 +369,10 @@ fn object(r: &apiserver::registry::Registry, kv: &KeyValue) -> Result<Json, Stri
     let mut object = r.storage.store.codec.decode(&plain)?;
     object.set_resource_version(kv.mod_revision);
     object.remove_at("metadata.managedFields");
-    Ok(object.to_json())
+    let object = object.to_json();
+    let own = r.key(object.str_at("metadata.namespace"), object.str_at("metadata.name"));
+    match own.is_ok_and(|own| r.storage.store.etcd_key(&own).as_bytes() == kv.key) {
+        true => Ok(object),
+        false => Err(format!("{} holds another object", text(&kv.key))),
+    }
 }

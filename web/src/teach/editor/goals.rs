@@ -24,7 +24,10 @@ const PRESETS: [Preset; 6] = [
     Preset {
         id: "key",
         parameters: &[("key", "/registry/configmaps/default/demo")],
-        cel: |p| format!("key({}) != null", quote(&p[0])),
+        cel: |p| match p[0].starts_with("/registry/") {
+            true => format!("readable({})", quote(&p[0])),
+            false => format!("key({}) != null", quote(&p[0])),
+        },
         remember: None,
     },
     Preset {
@@ -45,7 +48,7 @@ const PRESETS: [Preset; 6] = [
     Preset {
         id: "encrypted",
         parameters: &[("key", "/registry/secrets/default/demo"), ("provider", "aescbc")],
-        cel: |p| format!("key({0}) != null && key({0}).provider == {1}", quote(&p[0]), quote(&p[1])),
+        cel: |p| format!("readable({0}) && key({0}).provider == {1}", quote(&p[0]), quote(&p[1])),
         remember: None,
     },
     Preset {
@@ -248,6 +251,16 @@ fn add(form: &Form, step: usize, preset: &Preset, values: &[String]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_goal_about_an_object_needs_a_readable_one() {
+        let cel = |index: usize, key: &str| (PRESETS[index].cel)(&[key.into(), "aescbc".into()]);
+        assert_eq!(
+            [cel(0, "/a"), cel(0, "/registry/a")],
+            [r#"key("/a") != null"#, r#"readable("/registry/a")"#]
+        );
+        assert_eq!(cel(2, "/a"), r#"readable("/a") && key("/a").provider == "aescbc""#);
+    }
 
     #[test]
     fn parameters_become_cel() {

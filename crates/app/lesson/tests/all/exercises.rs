@@ -105,3 +105,38 @@ fn a_step_must_name_a_cache_that_exists() {
         ["line 9: steps[0].stage.cache: there is no resource replicasets; name it as in deployments.apps"]
     );
 }
+
+#[test]
+fn a_value_is_readable_only_if_it_decrypts_to_the_object_of_its_key() {
+    let exercise = r#"format: 1
+id: encrypted
+title: Encrypt
+world:
+  members: 1
+  nodes: 0
+  controllers: false
+  encryption: |
+    apiVersion: apiserver.config.k8s.io/v1
+    kind: EncryptionConfiguration
+    resources:
+    - resources: [secrets, configmaps]
+      providers: [{aescbc: {keys: [{name: key1, secret: pkg+jc1SvE1/KuLAomCEWlXLSYaZwBMQewpNbw0O9g8=}]}}]
+steps:
+- text: Store the Secret a.
+  goals:
+  - {text: It is, cel: 'readable("/registry/secrets/default/a") || object("secrets", "default", "a") != null'}
+solution: [[kubectl create secret generic a]]
+refused:
+- step: 1
+  goal: 1
+  moves:
+  - K=/registry/secrets/default/a; etcdctl put $K k8s:enc:aescbc:v1:key1:x
+  - kubectl create secret generic b && kubectl create configmap a
+  - etcdctl get /registry/secrets/default/b --print-value-only | head -c -1 | etcdctl put $K
+  - etcdctl get /registry/configmaps/default/a --print-value-only | head -c -1 | etcdctl put $K
+  - {encryption: null}
+  - {sleep: 3s}
+  - etcdctl put $K k8s:enc:aescbc:v1:key1:x
+"#;
+    assert_eq!(problems(exercise), [""; 0]);
+}
