@@ -285,13 +285,16 @@ test("teaching", async ({ app, page }) => {
   row("a lesson opens, median, ms", times[times.length >> 1], 1000);
   row("the slowest lesson opens, ms", times.at(-1)!, 1000);
 
-  const solved: object[] = [];
-  for (const lesson of readExercises("lessons").values()) solved.push(JSON.parse(await solve(lesson, "")));
-  const result = (i: number) => [`${i}.json`, JSON.stringify({ ...solved[i % solved.length], learner: `${i}` })];
-  const results = Object.fromEntries(Array.from({ length: 40 }, (_, i) => result(i)));
+  const [lessons, results] = [[...readExercises("lessons").values()], {} as Record<string, string>];
+  for (let i = 0; i < 40; i++) {
+    // Each learner waits ten minutes before the first input. A result of another version is replayed by its times.
+    const later = (key: string, value: number) => (["time", "duration"].includes(key) ? value + 600e9 : value);
+    const result = JSON.parse(await solve(lessons[i % lessons.length], `${i}`), later);
+    results[`${i}.json`] = JSON.stringify({ ...result, replay_version: 0 });
+  }
   await app.do("teach");
   await tasks(page, "while grading", async () => {
-    row("40 results graded, s", await seconds(() => grade(app, results, 40)), 30);
+    row("40 results with ten idle minutes each graded, s", await seconds(() => grade(app, results, 40)), 30);
   });
   await app.expectAbsent(".grades.refused");
 });

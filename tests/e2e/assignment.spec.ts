@@ -3,7 +3,7 @@
 import type { App } from "./support/app";
 import { JOURNEY, expect, test } from "./support/fixtures";
 import { CONTINUE, exit, expectStep, saveResult } from "./support/lessons";
-import { pack } from "./support/teaching";
+import { enterName, pack } from "./support/teaching";
 
 // These exercises share their ID with each other and with a built-in lesson.
 const exercise = (key: string) => `format: 1
@@ -55,8 +55,7 @@ test("an assignment keeps first tries and saves all results in one file", JOURNE
   await app.press("Escape");
   expect(lessons).toMatchObject([{ learner: "Ann" }, { learner: "Ann" }, { learner: "Ann" }]);
   expect([0, 1, 2].map((i) => lessons[i].claims[0].done)).toEqual([true, false, false]);
-  const firstTries = [0, 1, 2].map((i) => lessons[i].first_tries[0]);
-  expect(firstTries).toMatchObject([{ answer: 1, hints: 1 }, { answer: 1, hints: 0 }, undefined]);
+  expect(lessons).toMatchObject([{ earlier: [{ claims: [{ answer: 1, hints: 1 }, {}] }] }, { earlier: [] }, {}]);
 
   await app.do("assignment");
   await app.expectText('.assignment [data-cell="finished"]', /^1 of 3/);
@@ -95,4 +94,38 @@ test("errors in a linked assignment are listed by line", async ({ open }) => {
   const app = await open({ path: pack(exercise("/a"), exercise("/b").replace("right: 2", "right: 7")) });
   await app.expectText(".notice .lines", /^line 18: steps\[0\]\.predict\.right/);
   await app.expectAbsent(".lesson");
+});
+
+test("a second assignment leaves the first in the list, also after a reload", async ({ open }) => {
+  const app = await open({ path: pack(exercise("/a")) });
+  await answer(app, 2);
+  await app.goto(pack(exercise("/b")));
+  await app.reload();
+  await app.showPanel("lessons");
+  await expect(app.locator(".assignment [data-lesson] b")).toHaveText(["Put /b", "Put /a"]);
+  await app.click(app.locator(".assignment [data-lesson]", "Put /a"));
+  await app.expectText(".lesson .chosen", "Two");
+});
+
+test("an exercise with a variable asks for the name first, and restarts when it changes", async ({ open }) => {
+  const text = exercise("/<<key>>").replace(/title.*/, "title: Put\nvariables: [{name: key, default: demo}]");
+  const app = await open({ path: pack(text) });
+  const key = async () => (await app.text(".lesson-body")).match(/\/demo-\w{5}/)![0];
+  await app.expectAbsent(".lesson");
+  await app.expectAccessible();
+  await app.press("Escape");
+  await app.showPanel("lessons");
+  await app.click(".assignment [data-lesson]");
+  await enterName(app, "Ann");
+  const first = await key();
+  await answer(app, 2);
+  await app.reload();
+  await app.expectVisible(".lesson .chosen");
+  expect(await key()).toBe(first);
+  await app.do("exit");
+  await app.do("rename");
+  await enterName(app, "Bo");
+  await app.expectAbsent(".lesson .chosen");
+  expect(await key()).not.toBe(first);
+  expect((await saveResult(app)).name).toBe("revisions-Bo.json");
 });

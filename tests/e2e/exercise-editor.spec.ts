@@ -38,6 +38,7 @@ test("an exercise is written, recorded, checked and handed out, apart from the t
   await record(app, "record-solution", patch, "demo patched");
   await app.expectVisible('.exercise-goal[data-met="true"]');
   await app.do("add-hint");
+  await app.expectVisible('.exercise-problems[data-state="incomplete"]:not(:has(li))');
   await app.fill(field(app, "steps.1.hints.0"), "no");
   await app.do("check-exercise");
   await app.expectVisible('.exercise-problems[data-state="passed"]');

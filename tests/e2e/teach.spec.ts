@@ -4,7 +4,7 @@ import { strToU8, zipSync } from "fflate";
 import { localDirectory, native } from "./support/files";
 import { JOURNEY, expect, test } from "./support/fixtures";
 import { expectStep, saveResult } from "./support/lessons";
-import { grade, solve, writeAndHandOut } from "./support/teaching";
+import { addCopy, enterName, grade, openEditor, solve, writeAndHandOut } from "./support/teaching";
 
 const EXERCISE = `format: 1
 id: two-keys
@@ -46,7 +46,7 @@ test("an exercise goes from the editor to three learners, and on to the results"
   await app.expectText(".most-missed", "1 of 3 missed it");
   const lessons = localDirectory({ "two-keys.yaml": EXERCISE });
   const { stdout } = await native("grade", localDirectory(results), "--lessons", lessons);
-  expect(stdout).toMatch(/^bo.json,Bo,two-keys,not done,,1,2,1,1,0,met,not met,B,0\r$/m);
+  expect(stdout).toMatch(/^bo.json,Bo,two-keys,#\w{6},not done,,1,2,1,1,0,met,not met,B,0\r$/m);
   expect((await app.download('[data-do="export-csv"]')).text).toBe(`\ufeff${stdout}`);
 });
 
@@ -62,8 +62,12 @@ test("each bad file gets a row, and the others are graded", async ({ open }) => 
   });
   const bomb = zipSync({ "big.json": new Uint8Array(65 << 20) }, { level: 1 });
   await grade(app, { "class.zip": archive, "cut.zip": "PK", "large.zip": bomb }, 6);
-  await app.expectText(".grades.refused", "Drop your copy of the exercise");
-  await grade(app, { "two-keys.yaml": EXERCISE }, 6);
+  await app.expectText(".grades.refused", "add your own copy");
+  await grade(app, { "two-keys.yaml": EXERCISE }, 7);
+  await app.expectAbsent("[data-learner]");
+  await addCopy(app, "id: two-keys");
+  await app.expectText(".notice", "format: must be");
+  await addCopy(app, EXERCISE);
   await app.expectVisible("[data-learner]");
 
   // The time limit of the next job expires at once.
@@ -74,15 +78,15 @@ test("each bad file gets a row, and the others are graded", async ({ open }) => 
       setTimeout: (work: () => void, ms: number) => (ms === 60_000 ? expire(work) : real(work, ms)),
     });
   });
-  await grade(app, { "endless.json": good.replace(/"end":\d+/, '"end":199999999') }, 7);
+  await grade(app, { "endless.json": good.replace(/"event":\d+/, '"event":199999999') }, 8);
   const refused = await app.cells(".grades.refused tbody tr");
   expect(refused.map(([file, , reason]) => `${file}: ${reason.split(/[:,]/)[0]}`)).toEqual([
     "Ann_2/r.json: duplicate of Ann_1/r.json",
-    "Bo/r.json: edited",
     "Cy/r.json: not a result file",
     "cut.zip: the file or archive could not be read",
     "endless.json: the replay took longer than 60 s",
     "large.zip: too large",
+    "two-keys.yaml: not a result file",
   ]);
   await app.click("[data-learner] th button");
   expect(await app.text(".learner h2")).toBe("<b>=Ann</b>");
@@ -92,7 +96,8 @@ test("each bad file gets a row, and the others are graded", async ({ open }) => 
 test("a replay leaves the teacher's cluster and progress untouched", async ({ app }) => {
   await app.run("etcdctl put /mine kept");
   await app.do("teach");
-  await grade(app, { "e.yaml": EXERCISE, "ann.json": await solve(EXERCISE, "Ann") }, 1);
+  await addCopy(app, EXERCISE);
+  await grade(app, { "ann.json": await solve(EXERCISE, "Ann") }, 1);
   await app.click('[data-learner] [data-do="replay"]');
   await app.expectVisible('.lesson [data-status="current"]');
   await app.do("replay-end");
@@ -105,4 +110,67 @@ test("a replay leaves the teacher's cluster and progress untouched", async ({ ap
   expect(await app.run("etcdctl get /mine --print-value-only")).toBe("kept");
   await app.showPanel("lessons");
   expect(JSON.parse((await app.download('[data-do="progress"]')).text).lessons).toEqual([]);
+});
+
+test("a forged result shows its status and scores nothing, and results outlast a reload", async ({ open }) => {
+  const app = await open({ path: "#teach=results" });
+  const learner = "Mallory ".repeat(20).trim();
+  const forged = { ...JSON.parse(await solve(EXERCISE, learner)), replay_version: 0, inputs: [] };
+  await addCopy(app, EXERCISE);
+  await grade(app, { "forged.json": JSON.stringify(forged) }, 1);
+  await app.reload();
+  expect(await app.cells(".grades :is(tbody, tfoot) tr")).toEqual([
+    [learner, "unverified", "✕ not met", "not reached", "0 of 2", "–not answered", "Replay"],
+    ["Class of 1", "", "0 met", "0 met", "", "0 correct", ""],
+  ]);
+  await expect(app.locator(".grade-status b")).toBeInViewport({ ratio: 1 });
+  await app.expectAccessible();
+  await app.do("clear-results");
+  await app.reload();
+  await app.expectAbsent(".grades");
+});
+
+test("a class works from the single file, and a renamed copy fails the goal with a variable", async ({ open }) => {
+  const app = await open({ singleFile: true });
+  const field = (path: string) => `[data-field="${path}"]`;
+  await openEditor(app);
+  await app.click('[data-cell="variables"] summary');
+  await app.do("add-variable");
+  await app.fill(field("steps.0.text"), "Create a ConfigMap named `<<name>>`.");
+  await app.fill(field("steps.0.goals.0.cel"), 'keys("/registry/configmaps/default/").size() > 1');
+  await app.select('[data-do="goal-kind"]', "key");
+  await app.fill('[data-parameter="key"]', "/registry/configmaps/default/<<name>>");
+  await app.do("add-goal");
+  await app.do("record-solution");
+  await app.run("kubectl create configmap demo");
+  await app.do("stop-recording");
+  await expect(app.locator(field("solution.0.0"))).toHaveValue("kubectl create configmap <<name>>");
+  await app.do("check-exercise");
+  await app.expectVisible('.exercise-problems[data-state="passed"]');
+  await app.expectAccessible();
+  await app.do("hand-out");
+  await app.do("create-handout");
+  await app.expectAbsent('[data-cell="handout-link"], [data-cell="qr-code"]');
+  const handout = await app.download('[data-do="download-handout"]');
+  await app.do("close-handout");
+
+  const resultOf = async (name: string) => {
+    const learner = await open({ singleFile: true });
+    await learner.showPanel("lessons");
+    await learner.upload('[data-do="pick"]', handout.name, handout.text);
+    await enterName(learner, name);
+    await learner.run(`kubectl create configmap ${await learner.text(".lesson-body p code")}`);
+    return (await saveResult(learner)).text;
+  };
+  const [ann, bo] = [await resultOf("Ann"), await resultOf("Bo")];
+  await app.click('[data-teach="results"]');
+  await grade(app, { "ann.json": ann, "bo.json": bo, "cy.json": ann.replace('"Ann"', '"Cy"') }, 3);
+  expect(await app.cells(".grades tbody tr")).toEqual([
+    ["Ann", "same inputs", "✓met", "✓met", "2 of 2", "Replay"],
+    ["Bo", "", "✓met", "✓met", "2 of 2", "Replay"],
+    ["Cy", "unverifiedsame inputs", "✓met", "✕ not met", "1 of 2", "Replay"],
+  ]);
+  await app.click('[data-learner="Bo"] [data-do="replay"]');
+  await app.do("replay-end");
+  await app.expectVisible(".lesson .done");
 });

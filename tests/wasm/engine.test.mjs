@@ -17,7 +17,7 @@ const text = (s) => {
 };
 // crates/app/protocol: Boot { Config { seed, members, nodes, hollow, controllers, kube, encryption, two flag strings,
 // samples, apiservers, profile, topology }, lesson, saved }.
-const boot = (seed) => [...varint(seed), 3, 1, 0, 1, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0];
+const boot = (seed) => [...varint(seed), 3, 1, 0, 1, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0];
 const TERM_OPEN = [0, 0, 1, 80, 24];
 const line = (s) => [0, 2, 1, ...text(s)];
 const FAST = [2, 2];
@@ -196,7 +196,7 @@ test("a lesson result from the module gets the same grade natively", async () =>
     log.push(...new Uint8Array(head.buffer), ...bytes);
     e.command(bytes);
   };
-  e.call(0, [...boot(1).slice(0, -2), 1, ...text(lesson), 0]);
+  e.call(0, [...boot(1).slice(0, -3), 1, ...text(lesson), 0, 0]);
   input(TERM_OPEN);
   e.command(FAST);
   input([0, 12, 0, 1, 2]); // answers the first step with the second option
@@ -213,7 +213,7 @@ test("a lesson result from the module gets the same grade natively", async () =>
     await writeFile(join(folder, "lesson.yaml"), lesson);
     await writeFile(join(folder, "result.json"), file);
     const args = ["grade", "--replay", join(folder, "result.json"), "--lessons", folder];
-    const [{ fingerprint, ...grade }] = JSON.parse(execFileSync(native, args, { encoding: "utf8" }));
+    const [{ fingerprint, version, ...grade }] = JSON.parse(execFileSync(native, args, { encoding: "utf8" }));
     const steps = [{ answer: 2, hints: 0, solution: false, goals: [true, true, true], done: true }];
     assert.deepEqual(grade, {
       learner: "",
@@ -221,6 +221,7 @@ test("a lesson result from the module gets the same grade natively", async () =>
       refused: null,
       unverified: null,
       same_inputs: null,
+      same_name: null,
       steps,
       right: [2],
     });

@@ -6,8 +6,9 @@ import { type Progress, type Result, parse, serialize } from "../../web/js/worke
 import * as storage from "../../web/js/worker/storage";
 import { Tab, answer, boot, clearStorage, go, line, openTerminal } from "./tab";
 
-const lesson = (id: string) =>
-  boot(`format: 1
+const lesson = (id: string, learner?: string) =>
+  boot(
+    `format: 1
 id: ${id}
 title: A lesson
 world: {kube: false, members: 1}
@@ -16,7 +17,10 @@ steps:
   predict: {question: Which?, options: [One, Two], right: 2, why: Because.}
   goals: [{text: It exists, cel: 'key("/a") != null'}]
 - text: Read this.
-`);
+${learner ? "variables: [{name: a, default: b}]" : ""}
+`,
+    learner,
+  );
 const boots = [lesson("first"), lesson("second")];
 const HALF_DONE = [{ done: 1, steps: 2 }, null];
 
@@ -104,11 +108,41 @@ test("an assignment's file has every exercise, and the first answer even if it w
   await tab.send({ type: "undo", event: Number(tab.head.event), inputs: 1 });
   await tab.send(answer(2), { type: "export-result", learner: "Ann", assignment: boots });
   const results: Result[] = parse(tab.last("file").bytes).lessons;
-  const rows = results.map((r) => [r.lesson.id, r.learner, r.claims[0].answer, r.first_tries[0]?.answer]);
+  const rows = results.map((r) => [r.lesson.id, r.learner, r.claims[0].answer, r.earlier[0]?.claims[0].answer]);
   assert.deepEqual(rows, [
     ["first", "Ann", 2, 1],
     ["second", "Ann", null, undefined],
   ]);
+});
+
+test("a result keeps the attempt with the first answer, and no attempt that adds nothing", async () => {
+  const tab = await start(await listed());
+  for (const option of [1, 2, 2]) {
+    await tab.send(answer(option));
+    await tab.send({ type: "undo", event: Number(tab.head.event), inputs: 1 });
+  }
+  await tab.send(go(), answer(2), line("etcdctl put /a 1"));
+  await tab.send({ type: "export-result", learner: "Ann", assignment: [] });
+  const { earlier, claims }: Result = parse(tab.last("file").bytes);
+  assert.deepEqual([earlier.length, claims[0].done], [1, true]);
+  assert.match(JSON.stringify(earlier[0].inputs), /"Answer":{"step":1,"option":1}/);
+});
+
+test("another name restarts a variant, and the work stays under the first", async () => {
+  const tab = await listed();
+  const startAs = async (learner: string) => {
+    await tab.send({ type: "start-lesson", boot: lesson("first", learner), keepRunning: true });
+    await tab.send(openTerminal(), go());
+    return tab.keys();
+  };
+  await startAs("Ann");
+  await tab.send(line("etcdctl put /a 1"));
+  assert.deepEqual([await startAs("Bo"), await startAs("ann")], ["", "/a"]);
+  await tab.send({ type: "export-progress", learner: "Cy" });
+  assert.deepEqual(
+    parse(tab.last("file").bytes).lessons.map((result: Result) => result.learner),
+    ["ann", "Bo"],
+  );
 });
 
 test("a preview is never saved", async () => {

@@ -1,10 +1,12 @@
 // Reads the files that a teacher chooses or drops: single files, folders, and zip archives as learning platforms export
-// them.
+// them. They are kept in IndexedDB, and graded again after a reload.
 
 import { track } from "./pending";
+import { ignore, update } from "./worker/storage";
 
-// Declared in Rust in web/src/host/files.rs.
+// Declared in Rust in crates/app/page-state/src/teach/results.rs.
 export type ClassFile = { name: string } & ({ bytes: Uint8Array } | { error: "too-large" | "unreadable" });
+type Batch = { files: ClassFile[]; stored: boolean };
 
 // Limits on one file or archive, and on all files of one drop after extraction.
 const MAX_FILE = 64 << 20;
@@ -77,8 +79,21 @@ class Reader {
   }
 }
 
+const change = (edit: (old: ClassFile[]) => ClassFile[]) =>
+  track(update<ClassFile[]>("class", (old) => edit(old ?? [])).catch(ignore));
+const store = async (files: ClassFile[]): Promise<Batch> => ({
+  files,
+  stored: !!(await change((old) => [...old, ...files])),
+});
+
+export const storedClassFiles = async (): Promise<Batch> => ({
+  files: (await change((old) => old)) ?? [],
+  stored: true,
+});
+export const clearClassFiles = () => void change(() => []);
+
 // Shows the browser's chooser for files or for a folder.
-export async function chooseClassFiles(folder: boolean): Promise<ClassFile[]> {
+export async function chooseClassFiles(folder: boolean): Promise<Batch> {
   const input = Object.assign(document.createElement("input"), {
     type: "file",
     multiple: true,
@@ -90,10 +105,10 @@ export async function chooseClassFiles(folder: boolean): Promise<ClassFile[]> {
   });
   const reader = new Reader();
   for (const file of input.files ?? []) await track(reader.file(file.webkitRelativePath || file.name, file));
-  return reader.files;
+  return store(reader.files);
 }
 
-export async function droppedClassFiles(event: DragEvent): Promise<ClassFile[]> {
+export async function droppedClassFiles(event: DragEvent): Promise<Batch> {
   event.stopPropagation();
   // The items can be accessed only until the event handler returns.
   const items = [...(event.dataTransfer?.items ?? [])].map((item) => ({
@@ -105,5 +120,5 @@ export async function droppedClassFiles(event: DragEvent): Promise<ClassFile[]> 
     if (entry?.isDirectory) await track(reader.entry(entry));
     else if (file) await track(reader.file(file.name, file));
   }
-  return reader.files;
+  return store(reader.files);
 }

@@ -63,6 +63,18 @@ class Exercise {
     return this.edit((doc) => values.forEach((value, i) => put(doc, [...keys(path), this.count(path) + i], value)));
   }
 
+  // Sets or extends a list with what was recorded in the preview. A word that is a variable's default value becomes
+  // that variable, unless it is a number, which is as likely to mean something else.
+  record(path: string, values: unknown[], append: boolean): string {
+    const variables = Array.from({ length: this.count("variables") }, (_, i) => `variables.${i}`);
+    const names = new Map(variables.map((at) => [this.get(`${at}.default`), `<<${this.get(`${at}.name`)}>>`]));
+    const replace = (text: string) => text.replace(/[\w-]+/g, (word) => (/\D/.test(word) && names.get(word)) || word);
+    const general = JSON.parse(JSON.stringify(values), (_, value) =>
+      typeof value === "string" ? replace(value) : value,
+    );
+    return append ? this.append(path, general) : this.set(path, general);
+  }
+
   // Removes a value with all its translations, and then each parent that has become empty, unless it is an item of a
   // list.
   remove(path: string): string {

@@ -12,7 +12,7 @@ import {
 import { manualClock, systemClock } from "./worker/clock";
 import { Dispatcher } from "./worker/dispatcher";
 import { downloadEngine } from "./worker/download";
-import { Engine } from "./worker/engine";
+import { Engine, MEMORY_LIMIT } from "./worker/engine";
 import { Outbox } from "./worker/outbox";
 import { runSizing } from "./worker/sizing";
 import { SnapshotReader } from "./worker/snapshot";
@@ -47,7 +47,7 @@ onmessage = ({ data: message }: MessageEvent<ToWorker | JobRequest | SizingReque
 // A worker of the job pool receives only jobs, and never starts a cluster.
 function runJob({ module, bytes }: JobRequest): JobOutcome {
   try {
-    return { type: "done", bytes: new Engine(module).query(Op.Job, bytes) };
+    return { type: "done", bytes: new Engine(module, MEMORY_LIMIT).query(Op.Job, bytes) };
   } catch (error) {
     return { type: "crashed", detail: errorMessage(error) };
   }

@@ -9,6 +9,7 @@ use crate::actions::{edit, lesson, upload};
 use crate::components::dock::Dock;
 use crate::components::files::{FileDialog, FileList};
 use crate::components::glossary::{Glossary, use_glossary};
+use crate::components::lesson::name::NameDialog;
 use crate::components::lesson::{LessonList, LessonPanel};
 use crate::components::main_area::MainArea;
 use crate::components::notice;
@@ -236,6 +237,9 @@ fn frame(props: &Props) -> Html {
                         {inline_detail}
                     />
                     <FileDialog ui={ui.clone()} view={view.clone()} />
+                    if let Some(naming) = session.course.naming.clone() {
+                        <NameDialog ui={ui.clone()} {naming} />
+                    }
                     if view.frame.palette {
                         <Palette
                             ui={ui.clone()}

@@ -50,12 +50,24 @@ export async function writeAndHandOut(app: App, yaml: string) {
 
 /** Returns the result file of a lesson's solution, under a learner's name. */
 export async function solve(lesson: string, learner: string) {
-  const { stdout } = await native("lesson", "solve", ...localFiles({ "lesson.yaml": lesson }));
-  return JSON.stringify({ ...JSON.parse(stdout), learner });
+  const { stdout } = await native("lesson", "solve", "--learner", learner, ...localFiles({ "lesson.yaml": lesson }));
+  return JSON.stringify(JSON.parse(stdout));
 }
 
 /** Drops files on the class results, and asserts how many result files it then has. */
 export async function grade(app: App, files: Files, count: number) {
   await app.drop(".class-results", localFiles(files));
   await app.expectText('[data-cell="grading"]', `${count} file`);
+}
+
+/** Adds the teacher's copy of an exercise in the class results. */
+export async function addCopy(app: App, yaml: string) {
+  if (!(await app.has(".teachers-copies[open]"))) await app.click(".teachers-copies summary");
+  await app.upload('[data-do="add-copy"]', "copy.yaml", yaml);
+}
+
+/** Enters the name that an assignment with variables asks for. */
+export async function enterName(app: App, name: string) {
+  await app.fill('[data-do="variant-name"]', name);
+  await app.press("Enter");
 }

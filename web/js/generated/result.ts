@@ -1,9 +1,30 @@
 // Generated from crates/app/lesson by `UPDATE_TYPES=1 cargo test -p etcdscope-lesson typescript`.
 
-import type { Claim, FirstTry } from "./protocol";
+import type { Claim } from "./protocol";
 
 export const RESULT_FORMAT = "etcdscope result";
-export const RESULT_VERSION = 2;
+export const RESULT_VERSION = 3;
+export type AttemptLog = {
+/**
+ * The [`REPLAY_VERSION`] of the engine that ran the inputs.
+ */
+replay_version: number,
+/**
+ * The progress that the page showed, per step. Grading compares it with the replay, and never scores it.
+ */
+claims: Claim[],
+/**
+ * The event at which it was saved.
+ */
+end: number,
+/**
+ * The virtual time from the start of the lesson to `end`, in nanoseconds.
+ */
+duration: number,
+/**
+ * All inputs, in order.
+ */
+inputs: unknown[], };
 export type ResultFile = {
 /**
  * Always `etcdscope result`.
@@ -14,10 +35,6 @@ format: string,
  */
 version: number,
 /**
- * The [`REPLAY_VERSION`] of the engine that ran the inputs.
- */
-replay_version: number,
-/**
  * The lesson attempted.
  */
 lesson: LessonVersion,
@@ -26,19 +43,19 @@ lesson: LessonVersion,
  */
 learner: string,
 /**
- * The initial cluster configuration.
+ * The attempts before a rewind or restart that have a first answer or used more help, oldest first.
  */
-config: unknown,
+earlier: Array<AttemptLog>,
 /**
- * The progress that the page showed, per step.
+ * The [`REPLAY_VERSION`] of the engine that ran the inputs.
+ */
+replay_version: number,
+/**
+ * The progress that the page showed, per step. Grading compares it with the replay, and never scores it.
  */
 claims: Claim[],
 /**
- * The first answers and the hints, per step, including tries that were rewound.
- */
-first_tries: FirstTry[],
-/**
- * The event at which the file was created.
+ * The event at which it was saved.
  */
 end: number,
 /**
@@ -57,4 +74,8 @@ id: string,
 /**
  * See [`crate::Lesson::digest`].
  */
-digest: string, };
+digest: string,
+/**
+ * The seed of the learner's variables; empty if there are none, or if they have their default values.
+ */
+variant: string, };

@@ -9,9 +9,12 @@ import type { RunningCluster } from "./saver";
 import type { Timeline } from "./timeline";
 import type { Unreadable } from "./unreadable";
 
-// Returns the engine's result. The first tries are added when it is stored, and the learner's name when it is exported.
+// Returns the engine's result. Earlier attempts are added when it is stored.
 const resultOf = (engine: Engine, log: LoggedInput[]): progress.Result =>
   progress.parse(engine.query(Op.Result, encodeLog([], log)));
+
+// Puts a name in a result. A variant keeps the name that it was drawn from.
+const named = (result: progress.Result, learner: string) => (result.lesson.variant ? result : { ...result, learner });
 
 // The length and the 32-bit FNV-1a hash of a boot message.
 const hash = (boot: Bytes) =>
@@ -91,7 +94,7 @@ export class Lessons {
     const all = await this.save();
     const results = boots.flatMap((boot) => {
       const found = progress.find(all, all.versions[hash(boot)])?.result ?? this.blankResult(boot);
-      return found ? [{ ...(progress.find(all, progress.versionOf(found))?.result ?? found), learner }] : [];
+      return found ? [named(progress.find(all, progress.versionOf(found))?.result ?? found, learner)] : [];
     });
     if (results.length === 0) return;
     const single = boots.length === 1;
@@ -104,7 +107,7 @@ export class Lessons {
 
   async exportProgress(learner: string) {
     const { entries } = await this.save();
-    this.download("etcdscope-lessons", learner, progress.toFile(entries.map(({ result }) => ({ ...result, learner }))));
+    this.download("etcdscope-lessons", learner, progress.toFile(entries.map(({ result }) => named(result, learner))));
   }
 
   async importProgress(file: Bytes) {
@@ -160,7 +163,7 @@ export class Lessons {
     const running = entry
       ? {
           index: index < 0 ? undefined : index,
-          firstTries: entry.result.first_tries,
+          firstTries: progress.firstTries(entry.result),
           behind: entry.attempt !== attempt.id,
         }
       : null;

@@ -1,7 +1,7 @@
-// Lesson progress, stored as one result for each version of an exercise. A result contains every input, so the exercise
+// Lesson progress, stored as one result for each variant of an exercise. A result contains every input, so the exercise
 // can be resumed from it.
 
-import { RESULT_FORMAT, RESULT_VERSION, type ResultFile } from "../generated/result";
+import { RESULT_FORMAT, RESULT_VERSION, type AttemptLog, type ResultFile } from "../generated/result";
 import type { Bytes, FirstTry } from "../messages";
 import { update } from "./storage";
 import type { Unreadable } from "./unreadable";
@@ -20,7 +20,7 @@ const VERSION = 1;
 // The page counts steps, options and hints in 16 bits.
 const MAX_COUNT = 0xffff;
 
-export const versionOf = ({ lesson }: Result) => `${lesson.id}@${lesson.digest}`;
+export const versionOf = ({ lesson }: Result) => `${lesson.id}@${lesson.digest}@${lesson.variant}`;
 export const find = (all: Progress, version?: string) =>
   all.entries.find((entry) => versionOf(entry.result) === version);
 export const completedSteps = (r: Result) => r.claims.filter((c) => c.done).length;
@@ -29,10 +29,10 @@ const goalsMet = (r: Result) => r.claims.flatMap((c) => c.goals).filter(Boolean)
 // Positive if `a` got further than `b`.
 const compare = (a: Result, b: Result) => completedSteps(a) - completedSteps(b) || goalsMet(a) - goalsMet(b);
 
-// Returns the first answers and the most help of these results, oldest first.
-function firstTries(results: Result[]): FirstTry[] {
-  return results.at(-1)!.claims.map((_, step) => {
-    const tries = results.flatMap((r) => [r.first_tries[step], r.claims[step]]);
+// Returns the first answers and the most help of a result's attempts.
+export function firstTries(result: Result): FirstTry[] {
+  return result.claims.map((_, step) => {
+    const tries = [...result.earlier, result].map((attempt) => attempt.claims[step]);
     return {
       answer: tries.find((t) => t?.answer)?.answer ?? null,
       hints: Math.max(...tries.map((t) => t?.hints ?? 0)),
@@ -41,34 +41,50 @@ function firstTries(results: Result[]): FirstTry[] {
   });
 }
 
+// Returns all attempts of a result, oldest first.
+const attemptsOf = ({ earlier, replay_version, claims, end, duration, inputs }: Result): AttemptLog[] => [
+  ...earlier,
+  { replay_version, claims, end, duration, inputs },
+];
+
+// Drops the earlier attempts that add nothing to the first tries, such as the last one's own earlier states.
+function pruned(result: Result): Result {
+  const tries = JSON.stringify(firstTries(result));
+  return result.earlier.reduce<Result>((kept, attempt) => {
+    const fewer = { ...kept, earlier: kept.earlier.filter((other) => other !== attempt) };
+    return JSON.stringify(firstTries(fewer)) === tries ? fewer : kept;
+  }, result);
+}
+
 // Adds a result; an imported one has no `attempt`. An attempt's latest state replaces its earlier ones, unless one of
 // them was finished. Another attempt has to catch up first, so that an idle tab or a restart after an update discards
-// nothing. First tries are always merged.
+// nothing. Whichever of the two does not count stays in the result if it has a first try.
 export function add(all: Progress, result: Result, attempt?: number) {
   const old = find(all, versionOf(result));
-  const first_tries = firstTries(old ? [old.result, result] : [result]);
-  if (!old) return void all.entries.push({ result: { ...result, first_tries }, attempt });
+  if (!old) return void all.entries.push({ result, attempt });
+  const earlier = [old.result, result].flatMap(attemptsOf);
   const lead = compare(result, old.result);
   const replaces = attempt === undefined ? lead > 0 : lead >= 0 || (attempt === old.attempt && !finished(old.result));
   if (replaces) Object.assign(old, { result, attempt });
-  old.result = { ...old.result, first_tries };
+  old.result = pruned({ ...old.result, earlier });
 }
 
 const isCount = (n: number) => Number.isInteger(n) && n >= 0 && n <= MAX_COUNT;
 const isTry = (t?: FirstTry) => isCount(t?.answer ?? 0) && isCount(t?.hints ?? 0);
+const isAttempt = (a?: AttemptLog) =>
+  Array.isArray(a?.inputs) &&
+  Number.isSafeInteger(a.end) &&
+  Array.isArray(a.claims) &&
+  a.claims.length > 0 &&
+  isCount(a.claims.length) &&
+  a.claims.every((c) => typeof c?.done === "boolean" && Array.isArray(c.goals) && isTry(c));
 const isValid = (r?: Result) =>
   r?.format === RESULT_FORMAT &&
   r.version === RESULT_VERSION &&
   /^[a-z0-9-]+$/.test(r.lesson?.id) &&
-  typeof r.lesson?.digest === "string" &&
-  Number.isSafeInteger(r.end) &&
-  Array.isArray(r.inputs) &&
-  Array.isArray(r.claims) &&
-  r.claims.length > 0 &&
-  isCount(r.claims.length) &&
-  r.claims.every((c) => typeof c?.done === "boolean" && Array.isArray(c.goals) && isTry(c)) &&
-  Array.isArray(r.first_tries) &&
-  r.first_tries.every(isTry);
+  [r.lesson?.digest, r.lesson?.variant, r.learner].every((text) => typeof text === "string") &&
+  Array.isArray(r.earlier) &&
+  [...r.earlier, r].every(isAttempt);
 
 // Separates what this version cannot read. Results become a progress file, which their own version can import.
 function separate(stored: Progress = { entries: [], versions: {} }): { readable: Progress; unreadable?: unknown } {
@@ -112,11 +128,8 @@ export class Store {
   }
 }
 
-// A seed can exceed the precision of a JavaScript number, so a long one is held as a string.
-export const parse = (bytes: Uint8Array) =>
-  JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes).replace(/("seed":\s*)(\d{16,})/g, '$1"$2"'));
-export const serialize = (file: object): Bytes =>
-  new TextEncoder().encode(JSON.stringify(file, undefined, 1).replace(/("seed": )"(\d+)"/g, "$1$2") + "\n");
+export const parse = (bytes: Uint8Array) => JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes));
+export const serialize = (file: object): Bytes => new TextEncoder().encode(JSON.stringify(file, undefined, 1) + "\n");
 
 export const toFile = (lessons: Result[]) => serialize({ format: FORMAT, version: VERSION, lessons });
 

@@ -5,7 +5,7 @@ import type { Bytes } from "../messages";
 import type { Origin } from "./timeline";
 
 // The records: the user's own cluster, its backup, a guest cluster and the lesson progress.
-export type Key = "saved" | "before" | "guest" | "lessons";
+export type Key = "saved" | "before" | "guest" | "lessons" | "class";
 
 // Storage may be disabled or full, and the cluster runs without it.
 export const ignore = () => undefined;

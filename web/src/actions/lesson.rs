@@ -9,25 +9,24 @@ use protocol::query::Stride;
 use protocol::teach::exercise_id;
 use protocol::worker::NoticeKind;
 use protocol::{View as ViewCommand, view::Breakpoint};
-use serde_bytes::{ByteBuf, Bytes};
+use serde_bytes::ByteBuf;
 use yew::UseReducerDispatcher;
 
+use super::assignment::{self, start};
 use crate::components::terminals;
 use crate::host::{self, messages::Request};
-use crate::state::course::{CourseAction, NextLesson, split};
+use crate::state::assignment::{Assignment, built_in};
+use crate::state::course::{CourseAction, NextLesson};
 use crate::state::frame::{FrameAction, Tab};
 use crate::state::highlight::HighlightAction;
 use crate::state::lesson_step::{self, Offer};
 use crate::state::notice::Topic;
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
-use crate::state::view::{KeysAction, Panel, View, ViewAction, ViewKind};
+use crate::state::view::{KeysAction, View, ViewAction, ViewKind};
 use crate::ui::Ui;
 use i18n::Lang;
 
-/// The preferences that hold the assignment, and the index in it of the exercise started last.
-const ASSIGNMENT: &str = "assignment";
-const EXERCISE: &str = "assignment.exercise";
 /// The preference that lets the start screen name the next lesson without downloading the course.
 const NEXT_LESSON: &str = "lesson.next";
 
@@ -48,20 +47,17 @@ pub fn load(done: impl FnOnce(Vec<String>) + 'static) {
 }
 
 /// Requests each lesson's summary. The request IDs count from `first`.
-pub fn request_summaries(first: u32, texts: &[String], lang: Lang) {
+pub fn request_summaries<'a>(first: u32, texts: impl Iterator<Item = &'a String>, lang: Lang) {
     for (request_id, text) in (first..).zip(texts) {
         host::view(ViewCommand::Lesson { request_id, text: text.clone(), lang: language(lang) });
     }
 }
 
-/// Starts a lesson in a separate cluster. The user's cluster is kept.
-pub fn begin(text: &str) {
-    start(text, false);
-}
-
 /// Starts the built-in lesson with this index, or the last if the course has become shorter.
 pub fn begin_built_in(index: usize) {
-    load(move |all| all.get(index).or(all.last()).into_iter().for_each(|text| begin(text)));
+    load(move |all| {
+        all.get(index).or(all.last()).into_iter().for_each(|text| start(&built_in(text), None, false))
+    });
 }
 
 /// Returns the lesson that the start screen offered at the end of the last visit.
@@ -74,36 +70,8 @@ pub fn store_next(next: NextLesson) {
     host::set_pref(NEXT_LESSON, &next.to_pref());
 }
 
-fn boot(text: &str) -> ByteBuf {
-    ByteBuf::from(protocol::encode(&Boot { lesson: Some(text.to_string()), ..Boot::default() }))
-}
-
-fn start(text: &str, keep_running: bool) {
-    let index = stored_assignment().iter().position(|exercise| exercise == text);
-    host::set_pref(EXERCISE, &index.map(|index| index.to_string()).unwrap_or_default());
-    host::post(Request::StartLesson { boot: Bytes::new(&boot(text)), keep_running });
-}
-
-/// Returns the exercises of the link or file that was opened last.
-pub fn stored_assignment() -> Vec<String> {
-    split(&host::pref(ASSIGNMENT).unwrap_or_default())
-}
-
-/// Replaces the assignment. The results of the previous one stay stored.
-pub fn set_assignment(session: &UseReducerDispatcher<Session>, text: &str) {
-    host::set_pref(ASSIGNMENT, text);
-    session.dispatch(SessionAction::Course(CourseAction::Assign(split(text))));
-}
-
-/// Starts a valid assignment. A learner who returns to the `current` one chooses among its exercises.
-pub fn assign(ui: &Ui, text: &str, current: &[String]) {
-    let exercises = split(text);
-    set_assignment(&ui.session, text);
-    match &exercises[..] {
-        [_, _, ..] if exercises == current => ui.view.dispatch(ViewAction::Panel(Some(Panel::Lessons))),
-        [first, ..] => start(first, true),
-        [] => {}
-    }
+fn encode(boots: impl Iterator<Item = Boot>) -> Vec<ByteBuf> {
+    boots.map(|boot| protocol::encode(&boot).into()).collect()
 }
 
 /// Has the exercises of a link or file validated, and then assigned.
@@ -144,14 +112,13 @@ pub fn follow(ui: &Ui, (linked, shared): &(Linked, bool)) {
         }),
         Linked::Id(id) => {
             // After a reload the ID is that of the exercise started last, even if a built-in lesson has it too.
-            let last = host::pref(EXERCISE)
-                .and_then(|index| stored_assignment().into_iter().nth(index.parse().ok()?));
-            if let Some(text) = last.filter(|text| !shared && exercise_id(text) == Some(id)) {
-                return start(&text, true);
+            if !shared && assignment::last().is_some() && assignment::resume(ui, id) {
+                return;
             }
-            let id = id.clone();
+            let (id, ui) = (id.clone(), ui.clone());
             load(move |all| match all.iter().find(|text| exercise_id(text) == Some(&id)) {
-                Some(text) => start(text, true),
+                Some(text) => start(&built_in(text), None, true),
+                None if !shared && assignment::resume(&ui, &id) => {}
                 None => missing(&session, Topic::LessonNotFound),
             });
         }
@@ -175,8 +142,8 @@ pub fn share(session: UseReducerDispatcher<Session>, boot: &[u8]) {
 }
 
 /// Requests the stored progress of these lesson files.
-pub fn load_progress<'a>(files: impl Iterator<Item = &'a String>) {
-    host::post(Request::LoadProgress { boots: files.map(|text| boot(text)).collect() });
+pub fn load_progress(boots: impl Iterator<Item = Boot>) {
+    host::post(Request::LoadProgress { boots: encode(boots) });
 }
 
 /// Downloads the progress of all lessons.
@@ -184,17 +151,19 @@ pub fn export_progress(learner: &str) {
     host::post(Request::ExportProgress { learner });
 }
 
-/// Downloads the results of an assignment in one file. If it is empty, downloads the running lesson's result.
-pub fn export_result(learner: &str, assignment: &[String]) {
+/// Downloads the results of an assignment in one file, or else the running lesson's result.
+pub fn export_result(learner: &str, assignment: Option<&Assignment>) {
+    let learner = assignment.filter(|a| a.has_variables()).map_or(learner, |a| &a.learner);
     host::post(Request::ExportResult {
         learner,
-        assignment: assignment.iter().map(|text| boot(text)).collect(),
+        assignment: encode(assignment.into_iter().flat_map(Assignment::boots)),
     });
 }
 
 /// Deletes the learner's name and progress.
 pub fn start_over(ui: &Ui) {
     set_learner(ui, String::new());
+    assignment::change(ui, |all| all.iter_mut().for_each(|assignment| assignment.learner.clear()));
     host::post(Request::ClearProgress);
 }
 

@@ -1,6 +1,7 @@
 //! What the user can do. Components call these functions instead of the host.
 
 pub mod apply;
+pub mod assignment;
 pub mod changes;
 pub mod cluster;
 pub mod command;

@@ -94,6 +94,7 @@ fn deliver(ui: &Ui, target: &Target, upload: &Upload) -> Result<(), OpenError> {
         Target::Cluster => host::post(Request::ImportCluster { bytes }),
         Target::Exercise => lesson::open(&ui.session, &text()?),
         Target::Progress => host::post(Request::ImportProgress { bytes }),
+        Target::TeachersCopy(add) => add.emit(text()?),
         Target::Drafts(add) => exercises(&text()?).into_iter().for_each(|(_, text)| add.emit(text.into())),
     }
     Ok(())

@@ -43,6 +43,8 @@ extern "C" {
     fn set_value(this: &Exercise, path: &str, value: JsValue) -> String;
     #[wasm_bindgen(method, js_name = append)]
     fn append_values(this: &Exercise, path: &str, values: JsValue) -> String;
+    #[wasm_bindgen(method, js_name = record)]
+    fn record_values(this: &Exercise, path: &str, values: JsValue, append: bool) -> String;
     /// Removes a value, and its parents if they become empty.
     #[wasm_bindgen(method)]
     pub fn remove(this: &Exercise, path: &str) -> String;
@@ -66,6 +68,11 @@ impl Exercise {
     /// Sets a value, and creates its parents if necessary.
     pub fn set(&self, path: &str, value: impl Serialize) -> String {
         self.set_value(path, to_js(value))
+    }
+
+    /// Sets or extends a list with what was recorded in the preview, with variables in place of their default values.
+    pub fn record(&self, path: &str, values: &[impl Serialize], append: bool) -> String {
+        self.record_values(path, to_js(values), append)
     }
 
     /// Adds items to a list, which is created if necessary.

@@ -5,6 +5,8 @@ use serde::Deserialize;
 use serde_bytes::ByteBuf;
 use wasm_bindgen::prelude::*;
 
+use crate::state::teach::results::Batch;
+
 /// What the user chose or dropped.
 #[derive(Debug, Deserialize)]
 pub struct Upload {
@@ -29,28 +31,15 @@ pub enum UploadError {
     Several,
 }
 
-/// One of the files that a teacher chose or dropped, or a file in such a folder or archive.
-#[derive(Debug, Deserialize)]
-pub struct ClassFile {
-    pub name: String,
-    /// Empty if there is an `error`.
-    #[serde(default)]
-    pub bytes: ByteBuf,
-    pub error: Option<ReadError>,
-}
-
-/// Why a [`ClassFile`] was not read.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum ReadError {
-    TooLarge,
-    Unreadable,
-}
-
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(js_namespace = etcdscope, js_name = chooseClassFiles)]
     fn choose_class_files(folder: bool) -> Promise;
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = storedClassFiles)]
+    fn stored_class_files() -> Promise;
+    /// Deletes the class's files from the browser's storage.
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = clearClassFiles)]
+    pub fn clear_class();
     #[wasm_bindgen(js_namespace = etcdscope, js_name = droppedClassFiles)]
     fn dropped_class_files(event: &JsValue) -> Promise;
     #[wasm_bindgen(js_namespace = etcdscope, js_name = chooseUpload)]
@@ -78,16 +67,21 @@ fn when_uploaded(promise: Promise, done: impl FnOnce(Upload) + 'static) {
 }
 
 /// Shows the chooser for several files or for a folder, and calls `done` with what was chosen.
-pub fn choose_class(folder: bool, done: impl FnOnce(Vec<ClassFile>) + 'static) {
+pub fn choose_class(folder: bool, done: impl FnOnce(Batch) + 'static) {
     when_read(choose_class_files(folder), done);
 }
 
 /// Calls `done` with the files, folders and archives of a drop event.
-pub fn read_class_drop(event: &JsValue, done: impl FnOnce(Vec<ClassFile>) + 'static) {
+pub fn read_class_drop(event: &JsValue, done: impl FnOnce(Batch) + 'static) {
     when_read(dropped_class_files(event), done);
 }
 
-fn when_read(promise: Promise, done: impl FnOnce(Vec<ClassFile>) + 'static) {
+/// Calls `done` with the files that were added in earlier visits.
+pub fn load_class(done: impl FnOnce(Batch) + 'static) {
+    when_read(stored_class_files(), done);
+}
+
+fn when_read(promise: Promise, done: impl FnOnce(Batch) + 'static) {
     super::then(promise, |value| {
         done(serde_wasm_bindgen::from_value(value).expect("class-files.ts declares the same type"))
     });

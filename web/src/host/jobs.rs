@@ -5,17 +5,7 @@ use protocol::teach::{Job, JobResult};
 use protocol::worker::JobOutcome;
 use wasm_bindgen::prelude::*;
 
-/// The time limit of a job, in seconds. It is the default of `etcdscope grade`.
-pub const TIMEOUT: u32 = 60;
-
-/// Why a job has no result.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum JobError {
-    /// It was stopped after [`TIMEOUT`].
-    Timeout,
-    /// The engine panicked or ran out of memory, or the worker did not load.
-    Crashed(String),
-}
+use crate::state::teach::{JobError, TIMEOUT};
 
 #[wasm_bindgen]
 extern "C" {

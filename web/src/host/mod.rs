@@ -8,6 +8,7 @@ pub mod pending;
 pub mod recorder;
 pub mod sizing;
 pub mod snapshot;
+pub mod stored;
 
 use js_sys::{Array, Function, Object, Promise, Reflect};
 use protocol::{Command, Input, Run, View};

@@ -1,27 +1,80 @@
-//! The teacher's copies of exercises, which this browser keeps for grading.
+//! Stores and lists the teacher's copies of exercises. One is added only by handing it out or by choosing it here.
 
-use protocol::teach::exercises;
+use protocol::teach::Job;
+use yew::prelude::*;
 
-use crate::host;
+use crate::actions::upload;
+use crate::host::{jobs, stored};
+use crate::state::notice::Topic;
+use crate::state::session::SessionAction;
+use crate::state::teach::results::{Action, Results};
+use crate::state::teach::{library, problems};
+use crate::state::upload::Target;
+use crate::ui::{Ui, icon};
 
-const KEY: &str = "teach.library";
-/// The oldest exercises are forgotten beyond this many bytes, because browsers limit local storage.
-const MAX_SIZE: usize = 1 << 20;
+const KEY: &str = "teach.copies";
 
 /// Returns the exercises, newest first.
 pub fn all() -> Vec<String> {
-    exercises(&host::pref(KEY).unwrap_or_default()).into_iter().map(|(_, text)| text.to_owned()).collect()
+    stored::load(KEY)
 }
 
-/// Adds the exercises of an assignment. Earlier versions are kept, because learners may have worked on them.
-pub fn remember(assignment: &str) {
-    let mut list: Vec<String> =
-        exercises(assignment).into_iter().map(|(_, text)| format!("{}\n", text.trim_end())).collect();
-    let earlier: Vec<String> = all().into_iter().filter(|text| !list.contains(text)).collect();
-    let mut size: usize = list.iter().map(String::len).sum();
-    list.extend(earlier.into_iter().take_while(|text| {
-        size += text.len();
-        size <= MAX_SIZE
+/// Adds the exercises of an assignment, and returns whether they will outlast the page.
+pub fn remember(assignment: &str) -> bool {
+    stored::change(KEY, |all| library::add(all, assignment))
+}
+
+/// Adds the exercises of a file if all are valid.
+async fn add(file: String) -> Result<(), (Topic, String)> {
+    for exercise in crate::state::course::documents(&file) {
+        if let Some(problem) = problems::found(jobs::outcome(&Job::Parse { exercise }).await).first() {
+            return Err((Topic::InvalidExercise, problem.to_string()));
+        }
+    }
+    if remember(&file) { Ok(()) } else { Err((Topic::ExerciseUnsaved, String::new())) }
+}
+
+/// Renders the copies, and the button that adds one. They are folded unless `open` is set.
+pub fn list(ui: &Ui, results: &UseReducerHandle<Results>, open: bool) -> Html {
+    let (t, session, dispatcher) = (ui.t, ui.session.clone(), results.dispatcher());
+    let target = Target::TeachersCopy(Callback::from(move |file| {
+        let (session, dispatcher) = (session.clone(), dispatcher.clone());
+        wasm_bindgen_futures::spawn_local(async move {
+            session.dispatch(match add(file).await {
+                Ok(()) => SessionAction::Dismiss(Topic::InvalidExercise),
+                Err((topic, detail)) => SessionAction::Notify(topic, detail),
+            });
+            dispatcher.dispatch(Action::Library(all()));
+        });
     }));
-    host::set_pref(KEY, &list.join("---\n"));
+    let item = |((id, is_earlier), text): ((&str, bool), &String)| {
+        let (dispatcher, text) = (results.dispatcher(), text.clone());
+        let label = t.say("exercise.remove", &[("name", &id)]);
+        let question = t.say("results.copies.remove", &[("name", &id)]);
+        let onclick = move |_| {
+            if gloo::utils::window().confirm_with_message(&question) == Ok(true) {
+                stored::change::<String>(KEY, |all| all.retain(|other| *other != text));
+                dispatcher.dispatch(Action::Library(all()));
+            }
+        };
+        html! {
+            <li class="row">
+                <code>{ id }</code>
+                if is_earlier { <span class="lab">{ t.s("results.copies.earlier") }</span> }
+                <button class="tool" aria-label={label} {onclick}>{ icon("delete") }</button>
+            </li>
+        }
+    };
+    html! {
+        <details class="teachers-copies pad" {open}>
+            <summary>{ t.say("results.copies", &[("n", &results.library.len())]) }</summary>
+            <p>{ t.s("results.copies.text") }</p>
+            <ul class="plain">
+                { for library::list(&results.library).into_iter().zip(&results.library).map(item) }
+            </ul>
+            <button class="btn sm" data-do="add-copy" onclick={upload::on_click(ui, target)}>
+                { t.s("results.copies.add") }
+            </button>
+        </details>
+    }
 }

@@ -7,9 +7,11 @@ mod results;
 
 use yew::prelude::*;
 
-use self::results::{ClassResults, Results};
+use self::results::ClassResults;
+use crate::host::files;
 use crate::state::session::{Owner, Session};
 use crate::state::teach::TeachTab;
+use crate::state::teach::results::{Action, Results};
 use crate::state::view::{View, ViewAction};
 use crate::ui::Ui;
 
@@ -26,6 +28,12 @@ pub struct Props {
 #[component(Teach)]
 pub fn teach(props: &Props) -> Html {
     let results = use_reducer(Results::default);
+    let (is_loaded, dispatcher) = (use_mut_ref(|| false), results.dispatcher());
+    use_effect_with(props.tab, move |tab| {
+        if *tab == Some(TeachTab::Results) && !is_loaded.replace(true) {
+            files::load_class(move |files| dispatcher.dispatch(Action::Add(files)));
+        }
+    });
     if props.tab != Some(TeachTab::Results) {
         return Html::default();
     }

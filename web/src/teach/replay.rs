@@ -10,7 +10,7 @@ use yew::prelude::*;
 use crate::actions::{cluster, step};
 use crate::host::{self, messages::Request};
 use crate::state::session::Session;
-use crate::state::teach::{Replaying, TeachTab};
+use crate::state::teach::{Replaying, TeachTab, after_next_action};
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
 
@@ -24,16 +24,13 @@ pub fn start(
     step: usize,
 ) {
     let Some(&start) = replay.starts.get(step) else { return };
-    let boot = protocol::encode(&Boot { lesson: Some(exercise.to_owned()), ..Boot::default() });
+    let boot = protocol::encode(&Boot {
+        lesson: Some(exercise.to_owned()),
+        learner: replay.learner.clone(),
+        ..Boot::default()
+    });
     host::post(Request::Replay { boot: Bytes::new(&boot), log: Bytes::new(&replay.log), start });
     ui.view.dispatch(ViewAction::Replay(Replaying { cluster: cluster + 1, learner, replay }));
-}
-
-/// Returns the event at which the learner's next action has had its effect: just before the one after it.
-fn after_next_action(replay: &Replay, event: u64) -> Option<u64> {
-    let stops = replay.actions.iter().skip(1).map(|(at, _)| at.saturating_sub(1)).chain([replay.end]);
-    let first = replay.actions.first().map_or(0, |(at, _)| *at);
-    stops.filter(|stop| *stop >= first).find(|stop| *stop > event)
 }
 
 /// Renders the bar that steps through a replay and leaves it.
@@ -89,18 +86,5 @@ pub fn bar(ui: &Ui, session: &Session, Replaying { learner, replay, .. }: &Repla
                 { t.s("replay.back") }
             </button>
         </div>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use protocol::Input;
-
-    #[test]
-    fn each_press_shows_one_action_and_its_effect() {
-        let actions = [10, 10, 50].map(|event| (event, Input::TermEof { term: 1 })).to_vec();
-        let replay = Replay { actions, end: 90, ..Replay::default() };
-        assert_eq!([3, 49, 90].map(|event| after_next_action(&replay, event)), [Some(49), Some(90), None]);
     }
 }

@@ -6,7 +6,7 @@ mod table;
 
 use protocol::lesson::Lang;
 use protocol::teach::table::{Row, csv, mark_duplicates};
-use protocol::teach::{Grade, exercises};
+use protocol::teach::{Grade, MarkingSchemes, exercises};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::Mutex;
@@ -45,15 +45,14 @@ enum Format {
 }
 
 /// Returns the exercises in `dir`, followed by the built-in lessons.
-fn lessons(dir: Option<&str>) -> Result<Vec<String>, String> {
+fn lessons(dir: Option<&str>) -> Result<MarkingSchemes, String> {
     let mut all = Vec::new();
     let files = dir.map(|dir| files(Path::new(dir))).transpose()?.unwrap_or_default();
     for path in files.iter().filter(|p| p.extension().is_some_and(|e| e == "yaml" || e == "yml")) {
         let text = std::fs::read_to_string(path).map_err(|e| format!("{}: {e}", path.display()))?;
         all.extend(exercises(&text).into_iter().map(|(_, exercise)| exercise.to_owned()));
     }
-    all.extend(LESSONS.iter().map(|&text| text.to_owned()));
-    Ok(all)
+    Ok(MarkingSchemes { assigned: all, built_in: LESSONS.iter().map(|&text| text.to_owned()).collect() })
 }
 
 /// Lists the files in a directory, sorted by name.

@@ -13,7 +13,12 @@ pub enum Command {
         files: Vec<String>,
     },
     /// Play a lesson's solution and print the result file
-    Solve { file: String },
+    Solve {
+        file: String,
+        /// Solve the variant of the learner with this name, and put the name in the result
+        #[arg(long, value_name = "NAME")]
+        learner: Option<String>,
+    },
 }
 
 /// Prints the problems of each file and returns whether all files are valid.
@@ -32,12 +37,14 @@ fn check(files: &[String], rules: Rules) -> bool {
     all_valid
 }
 
-fn solve(file: &str) -> Result<(), String> {
+fn solve(file: &str, learner: Option<String>) -> Result<(), String> {
     let text = std::fs::read_to_string(file).map_err(|e| format!("{file}: {e}"))?;
     Lesson::parse(&text).map_err(|problems| format!("{file}: {}", problems[0]))?;
-    let mut player = Player::new(&text)?;
+    let mut player = Player::named(&text, learner.as_deref())?;
     player.solve()?;
-    print!("{}", String::from_utf8_lossy(&player.engine.result_file(player.log)?.to_bytes()));
+    let mut result = player.engine.result_file(player.log)?;
+    result.learner = learner.unwrap_or_default();
+    print!("{}", String::from_utf8_lossy(&result.to_bytes()));
     Ok(())
 }
 
@@ -45,7 +52,9 @@ fn solve(file: &str) -> Result<(), String> {
 pub fn run(command: Command) -> i32 {
     let success = match command {
         Command::Check { strict, files } => check(&files, if strict { Rules::Strict } else { Rules::Basic }),
-        Command::Solve { file } => solve(&file).inspect_err(|error| eprintln!("etcdscope: {error}")).is_ok(),
+        Command::Solve { file, learner } => {
+            solve(&file, learner).inspect_err(|error| eprintln!("etcdscope: {error}")).is_ok()
+        }
     };
     i32::from(!success)
 }

@@ -136,7 +136,7 @@ mod tests {
         assert!(protocol::decode::<Vec<Event>>(&events).is_ok());
         assert!(!send(Op::Save, &[]).1.is_empty());
         let (_, file) = send(Op::Result, &[]);
-        assert_eq!(ResultFile::parse(&file).unwrap().end, start + 10);
+        assert_eq!(ResultFile::parse(&file).unwrap().attempt.end, start + 10);
         assert_eq!(send(Op::Open, &file).0.event, start + 10, "opening a file leaves the session unchanged");
         let script = protocol::encode(&(Config { kube: false, ..Config::default() }, "echo a"));
         assert!(send(Op::Script, &script).1.starts_with(b"\x02\0\0\0a\n"));

@@ -244,17 +244,21 @@ impl Attempt {
         }
     }
 
-    /// Reports whether the cluster should be paused, because a step with `freeze` waits for the learner. Such a step
-    /// also holds its result still until the next input, which is normally Continue.
-    pub fn is_frozen(&self, session: &Session) -> bool {
+    /// Reports whether a step with `freeze` controls the time. Such a step also holds its result still until the next
+    /// input, which is normally Continue.
+    pub(crate) fn freezes(&self) -> bool {
         let index = self.steps.len() - 1;
         let shows_result = !self.done && self.steps[index].inputs as usize == self.input_times.len();
         let freezes = |index: usize| self.lesson.steps[index].freeze;
-        let freezes = freezes(index) || shows_result && index.checked_sub(1).is_some_and(freezes);
+        freezes(index) || shows_result && index.checked_sub(1).is_some_and(freezes)
+    }
+
+    /// Reports whether the cluster should be paused, because a step with `freeze` waits for the learner.
+    pub fn is_frozen(&self, session: &Session) -> bool {
         let needs_time = self
             .current_action()
             .is_some_and(|(action, state)| action.kind == Kind::Wait || state.miss == Some(Miss::NoEffect));
-        freezes
+        self.freezes()
             && !needs_time
             && !session.command_log().any_running(|_| true)
             && session.progress().next.is_none_or(|next| next > self.runs_until)

@@ -1,10 +1,13 @@
-//! Validates a lesson file by playing its actions, its solution, its alternatives and its wrong answers.
+//! Validates a lesson file by playing its actions, its solution, its alternatives, its wrong answers and some variants.
 
 use crate::check_offer::{self, Pace};
-use crate::format::{Lesson, Variant};
+use crate::engine_session::EngineSession;
+use crate::format::{Branch, Lesson};
 use crate::moves::Move;
 use crate::player::Player;
 use crate::reader::{Diagnostics, Rules};
+use crate::replay::Replayer;
+use crate::variables::{self, Kind};
 use protocol::teach::{Problem, Warning, exercises};
 use std::collections::BTreeSet;
 
@@ -37,7 +40,8 @@ fn play(lesson: &Lesson, text: &str, rules: Rules) -> Vec<Problem> {
         problems.warn("setup", Warning::SetupFailed, check_offer::describe_failure(command));
     }
     let mut idle_goals = BTreeSet::new();
-    if play_steps(lesson, &mut player, Pace::Quick, &mut idle_goals, &problems) {
+    let is_solved = play_steps(lesson, &mut player, Pace::Quick, &mut idle_goals, &problems);
+    if is_solved {
         check_references(lesson, &player, &problems);
     }
     match Player::new(text) {
@@ -54,14 +58,59 @@ fn play(lesson: &Lesson, text: &str, rules: Rules) -> Vec<Problem> {
         let path = format!("steps[{step}].goals[{goal}]");
         problems.warn(&path, Warning::MetByDoingNothing, "is met by doing nothing");
     }
-    for (name, variants) in [("also", &lesson.alternatives), ("refused", &lesson.wrong_answers)] {
-        for (i, variant) in variants.iter().enumerate() {
-            if let Err(reason) = play_variant(text, variant, name == "refused") {
+    for (name, branches) in [("also", &lesson.alternatives), ("refused", &lesson.wrong_answers)] {
+        for (i, branch) in branches.iter().enumerate() {
+            if let Err(reason) = play_branch(text, branch, name == "refused") {
                 problems.report(&format!("{name}[{i}]"), reason);
             }
         }
     }
+    if is_solved && !lesson.variables.is_empty() {
+        check_variants(lesson, text, player, &problems);
+    }
     problems.into_list()
+}
+
+/// Returns the names of at least two learners, who between them draw every choice of every variable.
+fn sample_learners(lesson: &Lesson) -> Vec<String> {
+    let (mut names, mut drawn) = (Vec::new(), BTreeSet::new());
+    for name in (1..=200).map(|n| format!("Learner {n}")) {
+        let (seed, before) = (variables::seed(&lesson.id, &lesson.digest, &name), drawn.len());
+        let choices = lesson.variables.iter().filter(|variable| matches!(variable.kind, Kind::Choice(_)));
+        drawn.extend(choices.map(|variable| (&variable.name, variable.draw(&seed))));
+        if drawn.len() > before || names.len() < 2 {
+            names.push(name);
+        }
+    }
+    names
+}
+
+/// Solves several variants, and tries the inputs that `solved` the default one in them.
+fn check_variants(lesson: &Lesson, text: &str, solved: Player, problems: &Diagnostics) {
+    let learners = sample_learners(lesson);
+    for learner in &learners {
+        let played = Player::named(text, Some(learner)).and_then(|mut player| {
+            player.solve()?;
+            if is_done(&player.engine) { Ok(()) } else { Err(stuck(&player)) }
+        });
+        if let Err(reason) = played {
+            let seed = variables::seed(&lesson.id, &lesson.digest, learner);
+            let values: Vec<_> =
+                lesson.variables.iter().map(|v| format!("{}={}", v.name, v.draw(&seed))).collect();
+            return problems.report("variables", format!("with {}: {reason}", values.join(", ")));
+        }
+    }
+    let copy = solved.engine.result_file(solved.log).expect("a lesson is running").attempt;
+    let accepts_copy = |learner: &String| {
+        Replayer::new(text, Some(learner)).is_ok_and(|mut r| r.by_time(&copy).is_ok() && is_done(&r.engine))
+    };
+    if learners.iter().all(accepts_copy) {
+        problems.warn("variables", Warning::SameSolution, "the same commands solve every variant");
+    }
+}
+
+fn is_done(engine: &EngineSession) -> bool {
+    engine.attempt().is_some_and(|attempt| attempt.done)
 }
 
 /// Returns the indexes of the step and of each of its `goals` that has been met.
@@ -142,23 +191,23 @@ fn check_references(lesson: &Lesson, player: &Player, problems: &Diagnostics) {
     }
 }
 
-/// Solves the steps before a variant's, and plays its moves.
-fn play_variant(text: &str, variant: &Variant, is_wrong: bool) -> Result<(), String> {
+/// Solves the steps before a branch's, and plays its moves.
+fn play_branch(text: &str, branch: &Branch, is_wrong: bool) -> Result<(), String> {
     let mut player = Player::new(text)?;
-    for index in 0..variant.step {
+    for index in 0..branch.step {
         if !player.solve_step(index)? {
             return Err(stuck(&player));
         }
     }
-    let ended = player.play_step(variant.step, &variant.moves)?;
-    let next = player.engine.attempt().and_then(|attempt| attempt.steps.get(variant.step)?.next_action());
+    let ended = player.play_step(branch.step, &branch.moves)?;
+    let next = player.engine.attempt().and_then(|attempt| attempt.steps.get(branch.step)?.next_action());
     match (is_wrong, ended) {
         (false, true) => Ok(()),
         (false, false) => Err(stuck(&player)),
         (true, true) => Err("was accepted".to_owned()),
-        (true, false) if next == Some(variant.stuck_at) => Ok(()),
+        (true, false) if next == Some(branch.stuck_at) => Ok(()),
         (true, false) => {
-            Err(format!("should fail at goal {}, but got {}", variant.stuck_at + 1, stuck(&player)))
+            Err(format!("should fail at goal {}, but got {}", branch.stuck_at + 1, stuck(&player)))
         }
     }
 }

@@ -3,8 +3,10 @@
 use crate::attempt::Attempt;
 use crate::format::Lesson;
 use crate::player::Player;
+use crate::reader::Rules;
 use crate::render::about;
 use crate::result::ResultFile;
+use crate::variables::Variant;
 use protocol::host::Boot;
 use protocol::lesson::{Lang, LessonAction};
 use protocol::query::{Query, QueryResult, SubscriptionId};
@@ -29,8 +31,8 @@ pub struct EngineSession {
 }
 
 /// Parses a lesson, joining its diagnostics into one message.
-fn parse(text: &str) -> Result<Lesson, String> {
-    Lesson::parse(text)
+pub(crate) fn parse(text: &str, variant: Variant) -> Result<Lesson, String> {
+    Lesson::parse_variant(text, Rules::Basic, variant)
         .map_err(|diagnostics| diagnostics.iter().map(|f| f.to_string()).collect::<Vec<_>>().join("\n"))
 }
 
@@ -42,7 +44,7 @@ impl EngineSession {
     /// Returns a message for the user if the configuration, saved cluster or lesson is invalid.
     pub fn boot(mut boot: Boot) -> Result<EngineSession, String> {
         let lesson = match boot.lesson.take().filter(|_| boot.saved.is_none()) {
-            Some(text) => Some(parse(&text)?),
+            Some(text) => Some(parse(&text, boot.learner.as_deref().into())?),
             None => None,
         };
         if let Some(l) = &lesson {
@@ -73,8 +75,12 @@ impl EngineSession {
     }
 
     /// Starts a lesson without metrics sampling, which only the page needs. Fails like [`Self::boot`].
-    pub fn headless(lesson: String) -> Result<EngineSession, String> {
-        let mut engine = EngineSession::boot(Boot { lesson: Some(lesson), ..Boot::default() })?;
+    pub fn headless(lesson: &str, learner: Option<&str>) -> Result<EngineSession, String> {
+        let mut engine = EngineSession::boot(Boot {
+            lesson: Some(lesson.into()),
+            learner: learner.map(Into::into),
+            ..Boot::default()
+        })?;
         engine.session.disable_metrics();
         Ok(engine)
     }
@@ -104,7 +110,7 @@ impl EngineSession {
                 self.changed = true;
             }
             Command::View(View::Lesson { request_id, text, lang }) => {
-                let about = parse(&text).map(|l| about(&l, lang));
+                let about = parse(&text, Variant::Default).map(|l| about(&l, lang));
                 self.events.push(Event::Lesson { request_id, about });
             }
             Command::View(View::Draft { text, step }) => {
@@ -214,7 +220,7 @@ impl EngineSession {
 
     /// Converts a result file to a replay message without a boot message.
     pub fn open(text: &[u8]) -> Result<Vec<u8>, String> {
-        let result = ResultFile::parse(text)?;
+        let result = ResultFile::parse(text)?.attempt;
         share_link::check_replay_version(result.replay_version)?;
         share_link::replay_message(&[], vec![share_link::Run { end: result.end, inputs: result.inputs }])
     }

@@ -5,6 +5,7 @@ use crate::evidence::Evidence;
 use crate::markup::Text;
 use crate::moves::Move;
 use crate::reader::{Diagnostics, Node, Rules};
+use crate::variables::{self, Variable, Variant};
 use crate::view::{ViewSelection, view};
 use apimachinery::json;
 use apimachinery::json::Json;
@@ -42,11 +43,15 @@ pub struct Lesson {
     /// The moves that complete each step that has `goals`; possibly for only the first steps, or none.
     pub solution: Vec<Vec<Move>>,
     /// Alternative solutions that the goals must accept.
-    pub alternatives: Vec<Variant>,
+    pub alternatives: Vec<Branch>,
     /// Wrong answers that the goals must reject.
-    pub wrong_answers: Vec<Variant>,
+    pub wrong_answers: Vec<Branch>,
     /// SHA-256, in hexadecimal, of the parts that affect a grade. Wording, hints and solutions do not.
     pub digest: String,
+    /// The variables. Every other field has their values in it.
+    pub variables: Vec<Variable>,
+    /// The name that their values were drawn from, if there are variables and they do not have their defaults.
+    pub learner: Option<String>,
 }
 
 /// One step of a lesson.
@@ -92,7 +97,7 @@ pub struct Predict {
 
 /// Other moves for one step: an alternative solution or a wrong answer.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Variant {
+pub struct Branch {
     /// The index of the step at whose start the moves are played.
     pub step: usize,
     pub moves: Vec<Move>,
@@ -111,6 +116,11 @@ impl Lesson {
 
     /// Like [`Lesson::parse`], under the given rules.
     pub fn parse_with(text: &str, rules: Rules) -> Result<Lesson, Vec<Problem>> {
+        Lesson::parse_variant(text, rules, Variant::Default)
+    }
+
+    /// Like [`Lesson::parse_with`], with other values of the variables.
+    pub fn parse_variant(text: &str, rules: Rules, variant: Variant) -> Result<Lesson, Vec<Problem>> {
         let single = |line, message| vec![Problem { line, path: String::new(), message, warning: None }];
         if text.len() > MAX_FILE_SIZE {
             return Err(single(1, format!("a lesson file must not exceed {MAX_FILE_SIZE} bytes")));
@@ -118,9 +128,23 @@ impl Lesson {
         let json = apimachinery::yaml::to_json_strict(text.as_bytes())
             .map_err(|e| single(e.line.unwrap_or(1), e.to_string()))?;
         let diagnostics = Diagnostics::new(text, rules);
-        let lesson = lesson(&Node::root(&json, &diagnostics));
+        let (root, digest) = (Node::root(&json, &diagnostics), digest(&json));
+        let (mut variables, mut learner) = (variables::parse(&root.get("variables")), None);
+        for variable in &mut variables {
+            if let Variant::Learner(name) = variant {
+                variable.value = variable.draw(&variables::seed(json.str_at("id"), &digest, name));
+                learner = Some(name.to_owned());
+            }
+        }
+        let json = variables::substitute(&root, &variables, variant);
+        let lesson = Lesson { digest, variables, learner, ..lesson(&Node::root(&json, &diagnostics)) };
         let list = diagnostics.into_list();
         if list.is_empty() { Ok(lesson) } else { Err(list) }
+    }
+
+    /// Returns the name and value of each variable.
+    pub fn values(&self) -> Vec<(String, String)> {
+        self.variables.iter().map(|variable| (variable.name.clone(), variable.value.clone())).collect()
     }
 
     /// Returns the variables and functions that the lesson's expressions use.
@@ -164,14 +188,27 @@ fn digest(lesson: &Json) -> String {
     let is_empty = |value: &Json| value.as_obj().is_some_and(|o| o.is_empty()) || *value == json!([]);
     let field = |name| lesson.get(name).filter(|value| !is_empty(value)).cloned();
     let steps: Json = lesson.items_at("steps").iter().map(step).collect();
-    let graded = json!([(field("world")), (field("files")), (field("setup")), steps]);
+    let graded = json!([(field("world")), (field("files")), (field("setup")), (field("variables")), steps]);
     Sha256::digest(graded.to_text()).iter().map(|b| format!("{b:02x}")).collect()
 }
 
 fn lesson(node: &Node) -> Lesson {
-    const FIELDS: [&str; 14] = [
-        "format", "id", "title", "track", "minutes", "question", "world", "files", "setup", "steps",
-        "solution", "also", "refused", "note",
+    const FIELDS: [&str; 15] = [
+        "format",
+        "id",
+        "title",
+        "track",
+        "minutes",
+        "question",
+        "variables",
+        "world",
+        "files",
+        "setup",
+        "steps",
+        "solution",
+        "also",
+        "refused",
+        "note",
     ];
     node.allow_fields(&FIELDS);
     node.get("format").number(1, 1, None);
@@ -194,15 +231,15 @@ fn lesson(node: &Node) -> Lesson {
     }
     let moves = |node: &Node| node.items().iter().filter_map(Move::parse).collect::<Vec<Move>>();
     let solution: Vec<Vec<Move>> = node.get("solution").items().iter().map(moves).collect();
-    let variant = |node: &Node, is_wrong: bool| {
+    let branch = |node: &Node, is_wrong: bool| {
         node.allow_fields(if is_wrong { &["step", "goal", "moves"] } else { &["step", "moves"] });
         let step = node.get("step").number(1, steps.len().max(1) as u64, None) as usize - 1;
         let actions = steps.get(step).map_or(1, |step| step.actions.len().max(1));
         let goal = node.get("goal").number(1, actions as u64, (!is_wrong).then_some(1));
-        Variant { step, moves: moves(&node.get("moves")), stuck_at: goal as usize - 1 }
+        Branch { step, moves: moves(&node.get("moves")), stuck_at: goal as usize - 1 }
     };
-    let alternatives = node.get("also").items().iter().map(|node| variant(node, false)).collect();
-    let wrong_answers = node.get("refused").items().iter().map(|node| variant(node, true)).collect();
+    let alternatives = node.get("also").items().iter().map(|node| branch(node, false)).collect();
+    let wrong_answers = node.get("refused").items().iter().map(|node| branch(node, true)).collect();
     if node.is_strict() && !solution.is_empty() {
         node.get("solution").report("a built-in lesson has its solutions in its actions");
     }
@@ -230,7 +267,9 @@ fn lesson(node: &Node) -> Lesson {
         solution,
         alternatives,
         wrong_answers,
-        digest: digest(node.json),
+        digest: String::new(),
+        variables: Vec::new(),
+        learner: None,
     }
 }
 

@@ -1,151 +1,206 @@
 //! Grades a result by replaying its inputs against the teacher's copy of the exercise.
 //!
-//! | The replay | same replay version | another one |
-//! |---|---|---|
-//! | reaches the goals that the file claims | graded | graded |
-//! | does not | refused as edited | unverified, with the file's claims |
+//! Every score comes from a replay: the goals from that of the last attempt, and the first answers and the help from
+//! those of all attempts. A file that claims anything else is marked as unverified, and keeps the score of its replay.
 
-use crate::action::{Action, Kind};
-use crate::attempt::Attempt;
+use crate::action::Action;
+use crate::engine_session::parse;
 use crate::format::Lesson;
-use crate::markup::{Text, UNKNOWN};
-use crate::render::about;
-use crate::replay::Replayer;
-use crate::result::{ResultFile, claims};
-use protocol::lesson::{self as page, ActionStatus, Lang};
-use protocol::teach::{Claim, Grade, Outline, Replay, StepOutline, Work, exercise_id};
+use crate::markup::Text;
+use crate::render::{about, describe};
+use crate::replay::{Replayer, is_action};
+use crate::result::{AttemptLog, LessonVersion, ResultFile};
+use crate::variables::Variant;
+use protocol::lesson::{self as page, ActionStatus, Lang, LessonAction};
+use protocol::teach::{Claim, Grade, MarkingSchemes, Outline, Replay, StepOutline, Work, exercise_id};
 use protocol::{Input, REPLAY_VERSION};
 use session::share_link::{self, Run};
 use sha2::{Digest, Sha256};
 
 /// The number of a learner's actions that are listed.
 const MAX_ACTIONS: usize = 500;
+/// Stands for a value in a goal's text that differs between learners, or that none has reached.
+const UNKNOWN: &str = "…";
 
-/// Grades each result in a file. `exercises` are lesson files; `lang` is the language of the outline.
-pub fn grade(file: &[u8], exercises: &[String], lang: Lang) -> Vec<Work> {
+/// Grades each result in a file. `lang` is the language of the outline.
+pub fn grade(file: &[u8], exercises: &MarkingSchemes, lang: Lang) -> Vec<Work> {
     let refused = |reason: String| Work { grade: Grade::refused(truncate(&reason)), ..Work::default() };
     let grade = |result: ResultFile| {
         let mut work = match find_exercise(&result, exercises) {
-            Ok((index, lesson)) => {
-                replay(&result, (index, &exercises[index]), &lesson, lang).unwrap_or_else(refused)
-            }
+            Ok(exercise) => grade_result(&result, &exercise, lang).unwrap_or_else(refused),
             Err(reason) => Work { needs_exercise: true, ..refused(reason) },
         };
-        work.grade.learner = truncate(result.learner.trim());
+        work.grade.learner = truncate(&result.learner.split_whitespace().collect::<Vec<_>>().join(" "));
         work.grade.lesson = truncate(&result.lesson.id);
         work
     };
     ResultFile::parse_all(file).into_iter().map(|result| result.map_or_else(refused, grade)).collect()
 }
 
-/// Limits the length of untrusted text.
+/// Limits the length of untrusted text, and removes the marks that would reverse it.
 fn truncate(text: &str) -> String {
-    text.chars().take(300).collect()
+    text.chars()
+        .filter(|c| !matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}'))
+        .take(300)
+        .collect()
 }
 
-/// Returns the exercise that a result is for, by preference in the same version, with its index.
-fn find_exercise(result: &ResultFile, exercises: &[String]) -> Result<(usize, Lesson), String> {
-    let id = &result.lesson.id;
+/// The exercise that a result is graded against.
+struct Exercise<'a> {
+    /// Its index in [`MarkingSchemes::iter`].
+    index: usize,
+    text: &'a str,
+    /// The variant that the result has to solve.
+    lesson: Lesson,
+}
+
+/// Returns the exercise that a result is for, by preference in the same version.
+fn find_exercise<'a>(result: &ResultFile, all: &'a MarkingSchemes) -> Result<Exercise<'a>, String> {
+    let LessonVersion { id, digest, variant } = &result.lesson;
+    let is_assigned = |index| index < all.assigned.len();
+    let read = |(index, text): (usize, &'a String)| {
+        let learner = (is_assigned(index) || !variant.is_empty()).then_some(result.learner.as_str());
+        Some(Exercise { index, text, lesson: parse(text, learner.into()).ok().filter(|l| l.id == *id)? })
+    };
     // Parsing every built-in lesson would be slow.
-    let parsed =
-        exercises.iter().enumerate().filter(|(_, text)| exercise_id(text).is_none_or(|other| other == id));
-    let versions = parsed.filter_map(|(index, text)| Some((index, Lesson::parse(text).ok()?)));
-    let best = versions.filter(|(_, l)| l.id == *id).min_by_key(|(_, l)| l.digest != result.lesson.digest);
-    let (index, lesson) = best.ok_or_else(|| format!("there is no lesson {id:?} here"))?;
+    let candidates =
+        all.iter().enumerate().filter(|(_, text)| exercise_id(text).is_none_or(|other| other == id));
+    let best =
+        candidates.filter_map(read).min_by_key(|e| (!is_assigned(e.index), e.lesson.digest != *digest));
+    let exercise = best.ok_or_else(|| format!("there is no lesson {id:?} here"))?;
     // Another release may have come with another version of a built-in lesson.
-    if lesson.digest != result.lesson.digest
-        && (result.replay_version == REPLAY_VERSION || !same_shape(result, &lesson))
-    {
+    if exercise.lesson.digest != *digest && result.attempt.replay_version == REPLAY_VERSION {
         return Err(format!("made with a different version of the lesson {id:?}"));
     }
-    Ok((index, lesson))
+    Ok(exercise)
 }
 
-fn same_shape(result: &ResultFile, lesson: &Lesson) -> bool {
-    result.claims.iter().map(|c| c.goals.len()).eq(lesson.steps.iter().map(|s| s.actions.len()))
-}
-
-fn replay(
-    result: &ResultFile,
-    (exercise, text): (usize, &str),
-    lesson: &Lesson,
-    lang: Lang,
-) -> Result<Work, String> {
-    let (is_exact, same_lesson) =
-        (result.replay_version == REPLAY_VERSION, lesson.digest == result.lesson.digest);
-    if !same_shape(result, lesson) {
-        return Err("edited: its steps and goals are not those of the lesson".to_owned());
-    }
-    let mut replayer = Replayer::new(text)?;
-    if !is_exact {
-        replayer.by_time(result)?;
-    } else if result.config == lesson.config {
-        replayer.by_event(result)?;
+/// Replays one of a result's attempts.
+fn replay(attempt: &AttemptLog, result: &ResultFile, exercise: &Exercise) -> Result<Replayer, String> {
+    let mut replayer = Replayer::new(exercise.text, exercise.lesson.learner.as_deref())?;
+    if attempt.replay_version == REPLAY_VERSION && result.lesson == LessonVersion::of(&exercise.lesson) {
+        replayer.by_event(attempt)?;
     } else {
-        return Err("edited: the configuration differs from the lesson's".to_owned());
+        replayer.by_time(attempt)?;
     }
-    let Replayer { engine, log } = replayer;
-    let attempt = engine.attempt().ok_or("no lesson is running")?;
-    let unverified = match first_mismatch(&result.claims, &claims(attempt)) {
-        Some(reason) if is_exact => return Err(format!("edited: {reason}")),
-        None if !same_lesson => Some("made with a different version of the lesson".to_owned()),
-        reason => reason.map(|reason| format!("made by another version of etcdscope, and {reason}")),
+    Ok(replayer)
+}
+
+/// Replays an earlier attempt up to its last answer or request for help, and returns its progress.
+fn replay_earlier(
+    attempt: &AttemptLog,
+    result: &ResultFile,
+    exercise: &Exercise,
+) -> Result<Vec<Claim>, String> {
+    use LessonAction::{Answer, Hint, Solution};
+    let last = attempt
+        .inputs
+        .iter()
+        .rposition(|l| matches!(l.input, Input::Lesson(Answer { .. } | Hint | Solution)));
+    let Some(last) = last else { return Ok(Vec::new()) };
+    let (inputs, end) = (attempt.inputs[..=last].to_vec(), attempt.inputs[last].event);
+    let replayer =
+        replay(&AttemptLog { inputs, end, duration: 0, claims: Vec::new(), ..*attempt }, result, exercise)?;
+    let progress = replayer.progress();
+    replayer.engine.session().world().sim().shut_down();
+    Ok(progress)
+}
+
+/// Returns the value of [`Grade::unverified`], given the progress of the last attempt's replay.
+fn discrepancy(result: &ResultFile, lesson: &Lesson, found: &[Claim]) -> Option<String> {
+    let expected = LessonVersion::of(lesson);
+    let reason = match result.lesson.variant.as_str() {
+        _ if result.lesson.digest != expected.digest => "made with a different version of the lesson",
+        _ if lesson.learner.as_ref().is_some_and(|name| !name.contains(char::is_alphanumeric)) => {
+            "it has no name, so its variant could be anyone's"
+        }
+        variant if variant == expected.variant => {
+            let mismatch = first_mismatch(&result.attempt.claims, found)?;
+            let is_exact = result.attempt.replay_version == REPLAY_VERSION;
+            let cause = if is_exact { "edited" } else { "edited, or made by another version of etcdscope" };
+            return Some(format!("{cause}: {mismatch}"));
+        }
+        "" => "made outside the assignment, with the default values of its variables",
+        _ => "made under another name",
     };
+    Some(reason.to_owned())
+}
+
+fn grade_result(result: &ResultFile, exercise: &Exercise, lang: Lang) -> Result<Work, String> {
+    let lesson = &exercise.lesson;
+    let replayer = replay(&result.attempt, result, exercise)?;
+    let mut steps = replayer.progress();
+    let mut unverified = discrepancy(result, lesson, &steps);
+    for attempt in result.earlier.iter().rev() {
+        let found = replay_earlier(attempt, result, exercise)?;
+        let answers = |claims: &[Claim]| claims.iter().filter_map(|claim| claim.answer).collect::<Vec<_>>();
+        if answers(&attempt.claims) != answers(&found) {
+            unverified.get_or_insert("the answers of an earlier attempt differ from its replay".to_owned());
+        }
+        for (step, earlier) in steps.iter_mut().zip(found) {
+            step.answer = earlier.answer.or(step.answer);
+            step.hints = earlier.hints.max(step.hints);
+            step.solution |= earlier.solution;
+        }
+    }
     let grade = Grade {
+        version: lesson.digest[..6].to_owned(),
         unverified,
-        steps: with_first_tries(result, &claims(attempt)),
+        steps,
         right: lesson.steps.iter().map(|s| s.predict.as_ref().map(|p| p.right)).collect(),
-        fingerprint: fingerprint(result),
+        fingerprint: if replayer.has_own_timing { fingerprint(&result.attempt) } else { String::new() },
         ..Grade::default()
     };
+    let Replayer { engine, log, .. } = replayer;
+    let attempt = engine.attempt().ok_or("no lesson is running")?;
     let shown = attempt.render(engine.session(), lang);
     let actions: Vec<_> =
         log.iter().filter(|l| is_action(&l.input)).map(|l| (l.event, l.input.clone())).collect();
     let unmet =
         shown.steps.last().and_then(|step| step.actions.iter().find(|a| a.status != ActionStatus::Met));
     let replay = Replay {
-        exercise,
-        outline: outline(attempt, &shown, lang),
+        exercise: exercise.index,
+        learner: lesson.learner.clone(),
+        variables: lesson.values(),
+        outline: match lesson.learner.as_ref().and_then(|_| parse(exercise.text, Variant::Labels).ok()) {
+            Some(labelled) => outline(&labelled, &[], lang),
+            None => outline(lesson, &shown.steps, lang),
+        },
         log: share_link::replay_message(&[], vec![Run { end: engine.progress().event, inputs: log }])?,
         starts: attempt.steps.iter().map(|step| (step.event, step.inputs)).collect(),
         actions: actions[actions.len().saturating_sub(MAX_ACTIONS)..].to_vec(),
         end: engine.progress().event,
         unmet: unmet.map(|goal| goal.unmet.clone()).unwrap_or_default(),
     };
+    engine.session().world().sim().shut_down();
     Ok(Work { grade, replay: Some(replay), needs_exercise: false })
 }
 
-/// Reports whether the learner, not the page, sent an input.
-fn is_action(input: &Input) -> bool {
-    !matches!(input, Input::TermOpen { .. } | Input::TermResize { .. } | Input::TermClose { .. })
-}
-
 /// Returns the value of [`Grade::fingerprint`].
-fn fingerprint(result: &ResultFile) -> String {
-    if !result.inputs.iter().any(|logged| is_action(&logged.input)) {
+fn fingerprint(attempt: &AttemptLog) -> String {
+    let without_spaces = |text: &str| text.split_whitespace().collect::<String>();
+    let content = |input: &Input| match input {
+        Input::TermLine { line: text, .. }
+        | Input::Edited { text: Some(text), .. }
+        | Input::Encryption { config: Some(text), .. } => without_spaces(text),
+        Input::WriteFile { data, .. } => without_spaces(&String::from_utf8_lossy(data)),
+        other if is_action(other) => serde_json::to_string(other).expect("inputs are serializable"),
+        _ => String::new(),
+    };
+    let all = attempt.inputs.iter().map(|logged| (logged.event, content(&logged.input)));
+    let actions: Vec<_> = all.filter(|(_, content)| !content.is_empty()).collect();
+    if actions.is_empty() {
         return String::new();
     }
-    let inputs = serde_json::to_vec(&result.inputs).expect("inputs are serializable");
-    Sha256::digest(inputs)[..16].iter().map(|b| format!("{b:02x}")).collect()
-}
-
-/// Returns the file's claims with the first answers, and with the help that any try used.
-fn with_first_tries(result: &ResultFile, replayed: &[Claim]) -> Vec<Claim> {
-    let merge = |(i, (claim, replayed)): (usize, (&Claim, &Claim))| {
-        let first = result.first_tries.get(i).cloned().unwrap_or_default();
-        Claim {
-            answer: first.answer.or(claim.answer),
-            hints: first.hints.max(claim.hints).max(replayed.hints),
-            solution: first.solution || claim.solution || replayed.solution,
-            ..claim.clone()
-        }
-    };
-    result.claims.iter().zip(replayed).enumerate().map(merge).collect()
+    Sha256::digest(protocol::encode(&actions))[..16].iter().map(|b| format!("{b:02x}")).collect()
 }
 
 /// Describes the first claim that the replay contradicts. Hints are not compared, because the learner's copy may have
 /// had others.
 fn first_mismatch(claimed: &[Claim], found: &[Claim]) -> Option<String> {
+    if claimed.len() != found.len() {
+        return Some("its steps are not those of the lesson".to_owned());
+    }
     let differs = |c: &Claim, f: &Claim| (c.answer, &c.goals, c.done) != (f.answer, &f.goals, f.done);
     let (i, (c, f)) = claimed.iter().zip(found).enumerate().find(|(_, (c, f))| differs(c, f))?;
     let word = |met: bool| if met { "met" } else { "not met" };
@@ -160,23 +215,13 @@ fn first_mismatch(claimed: &[Claim], found: &[Claim]) -> Option<String> {
 }
 
 /// Lists the goals and questions. Those of the steps that were `shown` have their placeholders filled.
-fn outline(attempt: &Attempt, shown: &page::Lesson, lang: Lang) -> Outline {
+fn outline(lesson: &Lesson, shown: &[page::Step], lang: Lang) -> Outline {
     let line = |text: &Text| text.get(lang).line(&|_| UNKNOWN.to_owned());
-    // An action without a text is named by what it does.
-    let describe = |action: &Action| match (&action.text, &action.kind) {
-        (Some(text), _) => line(text),
-        (None, Kind::Run(run)) => {
-            vec![page::Run::Code(run.line.fill(|_| Some(UNKNOWN.to_owned())).unwrap_or_default())]
-        }
-        (None, Kind::Control(moves)) => moves.iter().map(|m| page::Run::Code(m.describe())).collect(),
-        (None, Kind::Step(phase)) => vec![page::Run::Code(phase.id().to_owned())],
-        (None, _) => Vec::new(),
-    };
     let step = |(index, step): (usize, &crate::format::Step)| {
-        let shown = shown.steps.get(index);
+        let shown = shown.get(index);
         let goal = |(n, action): (usize, &Action)| {
             let text = shown.map(|step| step.actions[n].text.clone());
-            text.filter(|text| !text.is_empty()).unwrap_or_else(|| describe(action))
+            text.filter(|text| !text.is_empty()).unwrap_or_else(|| describe(action, lang, UNKNOWN))
         };
         let (question, options) = match (shown.and_then(|step| step.predict.clone()), &step.predict) {
             (Some(predict), _) => (predict.question, predict.options),
@@ -185,7 +230,6 @@ fn outline(attempt: &Attempt, shown: &page::Lesson, lang: Lang) -> Outline {
         };
         StepOutline { goals: step.actions.iter().enumerate().map(goal).collect(), question, options }
     };
-    let lesson = &attempt.lesson;
     Outline {
         about: about(lesson, lang),
         digest: lesson.digest.clone(),

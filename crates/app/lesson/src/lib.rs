@@ -28,6 +28,7 @@ mod render;
 mod replay;
 pub mod result;
 mod target;
+mod variables;
 mod view;
 
 pub use attempt::Attempt;
@@ -36,3 +37,4 @@ pub use format::Lesson;
 pub use moves::Move;
 pub use player::Player;
 pub use reader::Rules;
+pub use variables::Variant;

@@ -36,7 +36,12 @@ pub struct Player {
 impl Player {
     /// Starts the lesson with the given YAML. Fails like [`EngineSession::boot`].
     pub fn new(lesson: &str) -> Result<Player, String> {
-        let mut p = Player::with(EngineSession::headless(lesson.to_owned())?, 0);
+        Player::named(lesson, None)
+    }
+
+    /// Like [`Player::new`], with the variables drawn from a learner's name if there is one.
+    pub fn named(lesson: &str, learner: Option<&str>) -> Result<Player, String> {
+        let mut p = Player::with(EngineSession::headless(lesson, learner)?, 0);
         p.terminal(1);
         Ok(p)
     }

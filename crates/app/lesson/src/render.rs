@@ -23,6 +23,20 @@ pub fn about(lesson: &Lesson, lang: Lang) -> page::LessonSummary {
         track: lesson.track,
         minutes: lesson.minutes,
         steps: lesson.steps.len() as u16,
+        has_variables: !lesson.variables.is_empty(),
+    }
+}
+
+/// Returns the text of an action, or else what it does, with `blank` in place of each placeholder.
+pub fn describe(action: &Action, lang: Lang, blank: &str) -> Line {
+    match (&action.text, &action.kind) {
+        (Some(text), _) => text.get(lang).line(&|_| blank.to_owned()),
+        (None, Kind::Run(run)) => {
+            vec![page::Run::Code(run.line.fill(|_| Some(blank.to_owned())).unwrap_or_default())]
+        }
+        (None, Kind::Control(moves)) => moves.iter().map(|m| page::Run::Code(m.describe())).collect(),
+        (None, Kind::Step(phase)) => vec![page::Run::Code(phase.id().to_owned())],
+        (None, _) => Vec::new(),
     }
 }
 

@@ -4,8 +4,9 @@
 //! version numbers its events differently, so there the inputs enter in the same order at the same virtual times.
 
 use crate::engine_session::EngineSession;
-use crate::result::{ResultFile, claims};
+use crate::result::{AttemptLog, claims};
 use protocol::lesson::LessonAction;
+use protocol::teach::Claim;
 use protocol::{Command, Input};
 use session::input_log::LoggedInput;
 
@@ -16,44 +17,71 @@ const SLICE: u64 = 10_000;
 const SHORT_SLICE: u64 = 50;
 /// How much longer than in the recording something may take under another version, in virtual nanoseconds.
 const GRACE: u64 = 10_000_000_000;
+/// How long a replay that has confirmed its attempt goes on after the last input, in virtual nanoseconds.
+const AFTER_LAST_INPUT: u64 = 60_000_000_000;
+
+/// Reports whether the learner, not the page, sent an input.
+pub fn is_action(input: &Input) -> bool {
+    !matches!(input, Input::TermOpen { .. } | Input::TermResize { .. } | Input::TermClose { .. })
+}
 
 /// A cluster that receives a result's inputs.
 pub struct Replayer {
     pub engine: EngineSession,
     /// The inputs so far, at the events of this replay version.
     pub log: Vec<LoggedInput>,
+    /// Whether the learner has acted while time was passing. In a step with `freeze`, everyone acts at the same events.
+    pub has_own_timing: bool,
 }
 
 impl Replayer {
     /// Starts a lesson. Fails like [`EngineSession::boot`].
-    pub fn new(lesson: &str) -> Result<Replayer, String> {
-        Ok(Replayer { engine: EngineSession::headless(lesson.to_owned())?, log: Vec::new() })
+    pub fn new(lesson: &str, learner: Option<&str>) -> Result<Replayer, String> {
+        Ok(Replayer {
+            engine: EngineSession::headless(lesson, learner)?,
+            log: Vec::new(),
+            has_own_timing: false,
+        })
     }
 
     fn apply(&mut self, input: &Input) {
+        self.has_own_timing |= is_action(input) && self.engine.attempt().is_some_and(|a| !a.freezes());
         self.log.push(LoggedInput { event: self.engine.progress().event, time: None, input: input.clone() });
         self.engine.handle(Command::Input(input.clone()));
         self.engine.take_events();
     }
 
-    /// Replays a result of this replay version.
+    /// Replays an attempt of this replay version and variant.
     ///
     /// # Errors
     /// Fails if its events are out of order or do not exist.
-    pub fn by_event(&mut self, result: &ResultFile) -> Result<(), String> {
-        for LoggedInput { event, input, .. } in &result.inputs {
-            self.run_to(*event)?;
+    pub fn by_event(&mut self, attempt: &AttemptLog) -> Result<(), String> {
+        for LoggedInput { event, input, .. } in &attempt.inputs {
+            self.run_to(*event, |_| false)?;
             self.apply(input);
         }
-        self.run_to(result.end)
+        self.run_to(attempt.end, self.is_only_idle(attempt))
     }
 
-    fn run_to(&mut self, event: u64) -> Result<(), String> {
+    /// Returns the progress so far.
+    pub fn progress(&self) -> Vec<Claim> {
+        self.engine.attempt().map(claims).unwrap_or_default()
+    }
+
+    /// Returns a test for whether the rest of an attempt, after its last input, is only a tab that was left open.
+    fn is_only_idle<'a>(&self, attempt: &'a AttemptLog) -> impl Fn(&EngineSession) -> bool + use<'a> {
+        let earliest = self.engine.progress().now + AFTER_LAST_INPUT;
+        move |engine| {
+            engine.progress().now > earliest && engine.attempt().is_some_and(|a| claims(a) == attempt.claims)
+        }
+    }
+
+    fn run_to(&mut self, event: u64, done: impl Fn(&EngineSession) -> bool) -> Result<(), String> {
         let now = self.engine.progress().event;
         if event < now || event > MAX_EVENTS {
             return Err(format!("damaged: event {event} after event {now}"));
         }
-        while self.engine.progress().event < event {
+        while self.engine.progress().event < event && !done(&self.engine) {
             let at = self.engine.progress().event;
             self.engine.run((event - at).min(SLICE), u64::MAX, true);
             self.engine.take_events();
@@ -64,13 +92,13 @@ impl Replayer {
         Ok(())
     }
 
-    /// Replays a result of another replay version.
+    /// Replays any other attempt.
     ///
     /// # Errors
     /// Fails if an input has no time.
-    pub fn by_time(&mut self, result: &ResultFile) -> Result<(), String> {
+    pub fn by_time(&mut self, attempt: &AttemptLog) -> Result<(), String> {
         let start = self.engine.progress().now;
-        for LoggedInput { time, input, .. } in &result.inputs {
+        for LoggedInput { time, input, .. } in &attempt.inputs {
             let time = time.ok_or("damaged: an input has no time")?;
             self.run_until(start.saturating_add(time), SLICE, |_| false);
             if let Input::Lesson(
@@ -83,8 +111,8 @@ impl Replayer {
             }
             self.apply(input);
         }
-        self.run_until(start.saturating_add(result.duration), SLICE, |_| false);
-        let claimed = result.claims.iter().flat_map(|claim| &claim.goals).filter(|met| **met).count();
+        self.run_until(start.saturating_add(attempt.duration), SLICE, self.is_only_idle(attempt));
+        let claimed = attempt.claims.iter().flat_map(|claim| &claim.goals).filter(|met| **met).count();
         self.wait(GRACE, |e| {
             e.attempt().is_some_and(|a| {
                 claims(a).iter().flat_map(|c| &c.goals).filter(|met| **met).count() >= claimed

@@ -1,20 +1,21 @@
-//! The result file: a JSON record of a learner's inputs and claimed progress, which grading verifies by
-//! replay.
+//! The result file: a JSON record of a learner's inputs, which grading replays.
 
 use crate::attempt::Attempt;
 use crate::engine_session::EngineSession;
-use protocol::teach::{Claim, FirstTry};
-use protocol::{Config, REPLAY_VERSION};
+use crate::format::Lesson;
+use crate::variables::seed;
+use protocol::REPLAY_VERSION;
+use protocol::teach::{Claim, exercise_id};
 use serde::{Deserialize, Serialize};
 use session::input_log::{self, LoggedInput};
 
 const FORMAT: &str = "etcdscope result";
 /// The only supported format version.
-const VERSION: u32 = 2;
+const VERSION: u32 = 3;
 /// Maximum size of a result file, in bytes.
 pub const MAX_FILE_SIZE: usize = 64 << 20;
 /// Maximum number of results in a progress file.
-const MAX_RESULTS: usize = 50;
+const MAX_RESULTS: usize = 200;
 
 /// The contents of a result file.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -24,22 +25,27 @@ pub struct ResultFile {
     pub format: String,
     /// The format version.
     pub version: u32,
-    /// The [`REPLAY_VERSION`] of the engine that ran the inputs.
-    pub replay_version: u32,
     /// The lesson attempted.
     pub lesson: LessonVersion,
     /// The name entered by the learner; may be empty.
     pub learner: String,
-    /// The initial cluster configuration.
-    #[cfg_attr(test, ts(type = "unknown"))]
-    pub config: Config,
-    /// The progress that the page showed, per step.
+    /// The attempts before a rewind or restart that have a first answer or used more help, oldest first.
+    pub earlier: Vec<AttemptLog>,
+    /// The attempt whose goals count.
+    #[serde(flatten)]
+    pub attempt: AttemptLog,
+}
+
+/// One attempt, from the start of the lesson.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct AttemptLog {
+    /// The [`REPLAY_VERSION`] of the engine that ran the inputs.
+    pub replay_version: u32,
+    /// The progress that the page showed, per step. Grading compares it with the replay, and never scores it.
     #[cfg_attr(test, ts(type = "Claim[]"))]
     pub claims: Vec<Claim>,
-    /// The first answers and the hints, per step, including tries that were rewound.
-    #[cfg_attr(test, ts(type = "FirstTry[]"))]
-    pub first_tries: Vec<FirstTry>,
-    /// The event at which the file was created.
+    /// The event at which it was saved.
     pub end: u64,
     /// The virtual time from the start of the lesson to `end`, in nanoseconds.
     pub duration: u64,
@@ -56,6 +62,15 @@ pub struct LessonVersion {
     pub id: String,
     /// See [`crate::Lesson::digest`].
     pub digest: String,
+    /// The seed of the learner's variables; empty if there are none, or if they have their default values.
+    pub variant: String,
+}
+
+impl LessonVersion {
+    pub(crate) fn of(Lesson { id, digest, learner, .. }: &Lesson) -> LessonVersion {
+        let variant = learner.as_ref().map(|name| seed(id, digest, name)).unwrap_or_default();
+        LessonVersion { id: id.clone(), digest: digest.clone(), variant }
+    }
 }
 
 /// Returns one claim per step, including steps that have not started.
@@ -82,7 +97,7 @@ impl EngineSession {
         self.result_file(input_log::parse(log)?).map(|result| result.to_bytes())
     }
 
-    /// Builds the result of the running lesson, without a name or first tries. Fails if there is none.
+    /// Builds the result of the running lesson, without earlier attempts. Fails if there is none.
     pub fn result_file(&self, mut inputs: Vec<LoggedInput>) -> Result<ResultFile, String> {
         let attempt = self.attempt().ok_or("no lesson is running")?;
         for (input, time) in inputs.iter_mut().zip(&attempt.input_times) {
@@ -91,15 +106,16 @@ impl EngineSession {
         Ok(ResultFile {
             format: FORMAT.to_owned(),
             version: VERSION,
-            replay_version: REPLAY_VERSION,
-            lesson: LessonVersion { id: attempt.lesson.id.clone(), digest: attempt.lesson.digest.clone() },
-            learner: String::new(),
-            config: self.session().world().config().clone(),
-            claims: claims(attempt),
-            first_tries: Vec::new(),
-            end: self.progress().event,
-            duration: self.progress().now - attempt.start,
-            inputs,
+            lesson: LessonVersion::of(&attempt.lesson),
+            learner: attempt.lesson.learner.clone().unwrap_or_default(),
+            earlier: Vec::new(),
+            attempt: AttemptLog {
+                replay_version: REPLAY_VERSION,
+                claims: claims(attempt),
+                end: self.progress().event,
+                duration: self.progress().now - attempt.start,
+                inputs,
+            },
         })
     }
 }
@@ -107,10 +123,11 @@ impl EngineSession {
 impl ResultFile {
     /// Serializes the file as JSON, with one input per line.
     pub fn to_bytes(&self) -> Vec<u8> {
-        let head = ResultFile { inputs: Vec::new(), ..self.clone() };
+        let mut head = self.clone();
+        let inputs = core::mem::take(&mut head.attempt.inputs);
         let text = serde_json::to_string_pretty(&head).expect("a result is serializable");
         let line = |i: &LoggedInput| serde_json::to_string(i).expect("a result is serializable");
-        let inputs: Vec<String> = self.inputs.iter().map(|i| format!("\n    {}", line(i))).collect();
+        let inputs: Vec<String> = inputs.iter().map(|i| format!("\n    {}", line(i))).collect();
         let end = "\"inputs\": []\n}";
         let head = text.strip_suffix(end).expect("the inputs come last");
         format!("{head}\"inputs\": [{}\n  ]\n}}\n", inputs.join(",")).into_bytes()
@@ -122,6 +139,7 @@ impl ResultFile {
         struct Progress {
             lessons: Vec<serde_json::Value>,
         }
+        let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
         let progress =
             Some(bytes).filter(|b| b.len() <= MAX_FILE_SIZE).and_then(|b| serde_json::from_slice(b).ok());
         match progress {
@@ -145,7 +163,14 @@ impl ResultFile {
         if bytes.len() > MAX_FILE_SIZE {
             return Err(format!("longer than {}", i18n::size(MAX_FILE_SIZE as u64)));
         }
-        let head: Head = serde_json::from_slice(bytes).map_err(|e| format!("not a result file: {e}"))?;
+        let head: Head = serde_json::from_slice(bytes).map_err(|e| {
+            match str::from_utf8(bytes).ok().and_then(exercise_id) {
+                Some(_) => {
+                    "not a result file: an exercise among the results is never used for grading".to_owned()
+                }
+                None => format!("not a result file: {e}"),
+            }
+        })?;
         if head.format != FORMAT {
             return Err(format!("not a result file: its format is {:?}", head.format));
         }
@@ -162,15 +187,9 @@ mod tests {
     use protocol::Input;
 
     fn sample() -> ResultFile {
-        ResultFile {
-            format: FORMAT.to_owned(),
-            version: VERSION,
+        let attempt = AttemptLog {
             replay_version: REPLAY_VERSION,
-            lesson: LessonVersion { id: "revisions".into(), digest: "ab".into() },
-            learner: "피요 \"a\"".into(),
-            config: Config::default(),
             claims: vec![Claim { answer: Some(2), hints: 1, goals: vec![true, false], ..Claim::default() }],
-            first_tries: Vec::new(),
             duration: 5,
             end: 9,
             inputs: vec![
@@ -190,6 +209,14 @@ mod tests {
                     input: Input::WriteFile { path: "/b".into(), data: vec![0xff, 0] },
                 },
             ],
+        };
+        ResultFile {
+            format: FORMAT.to_owned(),
+            version: VERSION,
+            lesson: LessonVersion { id: "revisions".into(), digest: "ab".into(), variant: "cd".into() },
+            learner: "피요 \"a\"".into(),
+            earlier: vec![attempt.clone()],
+            attempt,
         }
     }
 
@@ -200,8 +227,9 @@ mod tests {
         let config = ts_rs::Config::new().with_large_int("number");
         let lines = [
             format!("// Generated from crates/app/lesson by `{regenerate}`.\n"),
-            "import type { Claim, FirstTry } from \"./protocol\";\n".to_owned(),
+            "import type { Claim } from \"./protocol\";\n".to_owned(),
             format!("export const RESULT_FORMAT = {FORMAT:?};\nexport const RESULT_VERSION = {VERSION};"),
+            format!("export {}", AttemptLog::decl(&config)),
             format!("export {}\nexport {}\n", ResultFile::decl(&config), LessonVersion::decl(&config)),
         ];
         let text = lines.join("\n").replace(" \n", "\n");
@@ -214,8 +242,8 @@ mod tests {
 
     #[test]
     fn round_trips() {
-        for inputs in [sample().inputs, Vec::new()] {
-            let it = ResultFile { inputs, ..sample() };
+        for inputs in [sample().attempt.inputs, Vec::new()] {
+            let it = ResultFile { attempt: AttemptLog { inputs, ..sample().attempt }, ..sample() };
             assert_eq!(ResultFile::parse(&it.to_bytes()), Ok(it));
         }
         let text = String::from_utf8(sample().to_bytes()).unwrap();
@@ -229,6 +257,6 @@ mod tests {
         assert!(error("[").starts_with("not a result file: "));
         assert!(error(&"[".repeat(100_000)).starts_with("not a result file: "));
         assert_eq!(error(r#"{"format":"x","version":1}"#), "not a result file: its format is \"x\"");
-        assert!(error(r#"{"format":"etcdscope result","version":2}"#).starts_with("damaged: missing field"));
+        assert!(error(r#"{"format":"etcdscope result","version":3}"#).starts_with("damaged: missing field"));
     }
 }

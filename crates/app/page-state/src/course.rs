@@ -1,22 +1,28 @@
-//! The learner's name, assignment and progress. They outlast the running cluster.
+//! The learner's name, assignments and progress. They outlast the running cluster.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use protocol::host::Boot;
 use protocol::lesson::LessonSummary;
 use protocol::teach::exercises;
 pub use protocol::worker::{LessonProgress, RunningLesson};
 
 use super::Ptr;
+use crate::assignment::{self, Assignment, Exercise};
+use crate::notice::Topic;
+
+/// The most exercises in one assignment.
+const MAX_EXERCISES: usize = 50;
 
 /// The first ID of a request for a lesson's summary, for each list of files.
 pub mod request {
     /// For the built-in lessons.
     pub const BUILT_IN: u32 = 0;
-    /// For the assignment's exercises.
+    /// For the assignments' exercises.
     pub const ASSIGNMENT: u32 = 1000;
     /// For a link or file that is being validated.
-    pub const OPENED: u32 = 2000;
+    pub const OPENED: u32 = 1_000_000;
 }
 
 /// The built-in lesson that the start screen offers.
@@ -69,11 +75,13 @@ pub struct Course {
     pub learner: String,
     /// The files of the built-in lessons, once they have loaded.
     pub built_in: Ptr<Vec<String>>,
-    /// The exercises of the link or file that was opened last.
-    pub assignment: Ptr<Vec<String>>,
+    /// The assignments, the one used last first.
+    pub assignments: Ptr<Vec<Assignment>>,
+    /// The assignment whose name is being asked for, and the index of the exercise to start then.
+    pub naming: Option<(Ptr<Assignment>, usize)>,
     /// The text of a link or file that is being validated.
     pub opened: Option<Ptr<String>>,
-    /// The progress of each of [`Course::files`].
+    /// The progress of each of [`Course::boots`].
     pub progress: Ptr<Vec<Option<LessonProgress>>>,
     /// Derived from the progress. Until that is loaded, it is the value of the last visit.
     pub next_lesson: NextLesson,
@@ -91,8 +99,10 @@ pub enum CourseAction {
     Learner(String),
     /// The built-in lessons have loaded.
     BuiltIn(Vec<String>),
-    /// Replaces the assignment.
-    Assign(Vec<String>),
+    /// Replaces the assignments.
+    Assign(Vec<Assignment>),
+    /// Sets [`Course::naming`].
+    Naming(Option<(Ptr<Assignment>, usize)>),
     /// Starts or ends the validation of a link or file.
     Opened(Option<String>),
     /// The worker has reported the stored progress.
@@ -108,15 +118,32 @@ pub fn split(assignment: &str) -> Vec<String> {
     exercises(assignment).into_iter().map(|(_, text)| text.to_owned()).collect()
 }
 
+/// Returns the exercises of a file, each preceded by blank lines so that its errors have the file's line numbers.
+pub fn documents(text: &str) -> Vec<String> {
+    let all = Some(exercises(text)).filter(|all| !all.is_empty()).unwrap_or(vec![(0, text)]);
+    all.into_iter().take(MAX_EXERCISES).map(|(before, text)| "\n".repeat(before) + text).collect()
+}
+
+/// What follows a finished lesson.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Next {
+    /// The exercise with this index.
+    Exercise(Assignment, usize),
+    /// The built-in lesson with this index.
+    Lesson(usize),
+}
+
 impl Course {
     /// Applies an action.
     pub fn apply(&mut self, action: CourseAction) {
         match action {
             CourseAction::Learner(name) => self.learner = name,
             CourseAction::BuiltIn(files) => self.built_in = Ptr::new(files),
-            CourseAction::Assign(files) => {
+            CourseAction::Naming(naming) => self.naming = naming,
+            CourseAction::Assign(all) if all == **self.assignments => {}
+            CourseAction::Assign(all) => {
                 self.forget_summaries(request::ASSIGNMENT);
-                (self.assignment, self.progress, self.running) = (Ptr::new(files), Ptr::default(), None)
+                (self.assignments, self.progress, self.running) = (Ptr::new(all), Ptr::default(), None)
             }
             CourseAction::Opened(text) => {
                 self.forget_summaries(request::OPENED);
@@ -126,8 +153,8 @@ impl Course {
             CourseAction::NextLesson(next) => self.next_lesson = next,
             CourseAction::Progress(all, running) => {
                 // A report can be for an earlier list of files.
-                if !self.built_in.is_empty() && all.len() == self.files().count() {
-                    self.next_lesson = NextLesson::of(&all[self.assignment.len()..]);
+                if !self.built_in.is_empty() && all.len() == self.assigned().count() + self.built_in.len() {
+                    self.next_lesson = NextLesson::of(&all[self.assigned().count()..]);
                 }
                 (self.progress, self.running) = (Ptr::new(all), running);
             }
@@ -147,32 +174,65 @@ impl Course {
         (self.running, self.summaries, self.imported) = (None, Ptr::default(), None);
     }
 
-    /// Returns the assignment's exercises, followed by the built-in lessons.
-    pub fn files(&self) -> impl Iterator<Item = &String> {
-        self.assignment.iter().chain(self.built_in.iter())
+    /// Returns the exercises of all assignments.
+    pub fn assigned(&self) -> impl Iterator<Item = &String> {
+        self.assignments.iter().flat_map(|assignment| &assignment.exercises).map(|exercise| &exercise.text)
     }
 
-    /// Returns the index of the running exercise, if it belongs to the assignment.
-    pub fn position(&self) -> Option<usize> {
-        self.running.as_ref()?.index.filter(|index| *index < self.assignment.len())
+    /// Returns the boot messages of those exercises, followed by those of the built-in lessons.
+    pub fn boots(&self) -> impl Iterator<Item = Boot> {
+        let lessons = self.built_in.iter().map(|text| assignment::built_in(text));
+        self.assignments.iter().flat_map(Assignment::boots).chain(lessons)
     }
 
-    /// Returns the file that follows the running one in the assignment or in the course.
-    pub fn next(&self) -> Option<&String> {
-        let next = self.running.as_ref()?.index? + 1;
-        self.files().nth(next).filter(|_| next != self.assignment.len())
+    /// Returns the assignment of the running exercise, and its index there.
+    pub fn position(&self) -> Option<(&Assignment, usize)> {
+        let mut all =
+            self.assignments.iter().flat_map(|a| (0..a.exercises.len()).map(move |index| (a, index)));
+        all.nth(self.running.as_ref()?.index?)
+    }
+
+    /// Returns what follows the running lesson in its assignment or in the course.
+    pub fn next(&self) -> Option<Next> {
+        if let Some((assignment, index)) = self.position() {
+            return assignment
+                .exercises
+                .get(index + 1)
+                .map(|_| Next::Exercise(assignment.clone(), index + 1));
+        }
+        let index = self.running.as_ref()?.index? + 1 - self.assigned().count();
+        (index < self.built_in.len()).then_some(Next::Lesson(index))
+    }
+
+    /// Returns the exercises of the opened file, or the notice that rejects it, once the engine has parsed them.
+    pub fn validated(&self) -> Option<Result<Vec<Exercise>, (Topic, String)>> {
+        let texts = split(self.opened.as_ref()?);
+        let parsed = || self.summaries.range(request::OPENED..).map(|(_, summary)| summary.clone());
+        let errors: Vec<String> = parsed().filter_map(Result::err).collect();
+        let exercise = |(about, text): (LessonSummary, _)| Exercise {
+            id: about.id,
+            text,
+            has_variables: about.has_variables,
+        };
+        Some(match texts.len() {
+            count if count > MAX_EXERCISES => Err((Topic::TooManyExercises, String::new())),
+            count if parsed().count() < count.max(1) => return None,
+            _ if errors.is_empty() => Ok(parsed().flatten().zip(texts).map(exercise).collect()),
+            _ => Err((Topic::InvalidExercise, errors.join("\n"))),
+        })
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::assignment::tests::of;
 
     #[test]
     fn the_course_continues_at_the_furthest_lesson() {
         let next = |done: &[u16]| {
             let mut course = Course {
-                assignment: Ptr::new(vec![String::new()]),
+                assignments: Ptr::new(vec![of("a")]),
                 built_in: Ptr::new(vec![String::new(); 3]),
                 next_lesson: NextLesson::Continue(9),
                 ..Course::default()
@@ -193,13 +253,16 @@ mod tests {
     fn an_assignment_does_not_continue_into_the_course() {
         let next = |index| {
             let course = Course {
-                assignment: Ptr::new(split("a\n---\nb")),
+                assignments: Ptr::new(vec![of("e"), of("ab")]),
                 built_in: Ptr::new(vec!["c".into(), "d".into()]),
                 running: Some(RunningLesson { index: Some(index), ..RunningLesson::default() }),
                 ..Course::default()
             };
-            course.next().cloned().unwrap_or_default()
+            course.next()
         };
-        assert_eq!([0, 1, 2, 3].map(next), ["b", "", "d", ""]);
+        assert_eq!(
+            [0, 1, 2, 3, 4].map(next),
+            [None, Some(Next::Exercise(of("ab"), 1)), None, Some(Next::Lesson(1)), None]
+        );
     }
 }

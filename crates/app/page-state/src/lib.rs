@@ -6,6 +6,7 @@
 #![warn(missing_docs)]
 
 pub mod api_server;
+pub mod assignment;
 pub mod bytes;
 pub mod changes;
 pub mod changes_arrow;

@@ -20,6 +20,8 @@ pub enum Topic {
     LessonNotFound,
     /// An opened exercise has errors.
     InvalidExercise,
+    /// The browser refused to store an assignment or a teacher's copy.
+    ExerciseUnsaved,
     /// An assignment has more exercises than can be graded.
     TooManyExercises,
     /// A value of the database file cannot be exported.
@@ -60,6 +62,7 @@ impl Topic {
             Topic::FileNotFound => "notice.file-not-found",
             Topic::LessonNotFound => "notice.lesson-not-found",
             Topic::InvalidExercise => "notice.invalid-exercise",
+            Topic::ExerciseUnsaved => "notice.exercise-unsaved",
             Topic::TooManyExercises => "notice.too-many-exercises",
             Topic::ExportFailed => "snapshot.export.failed",
             Topic::ExampleFailed => "notice.example-failed",

@@ -28,6 +28,8 @@ pub enum Target {
     Progress,
     /// The exercise editor. The callback adds a draft.
     Drafts(Callback<String>),
+    /// The exercises that results are graded against. The callback gets the whole file.
+    TeachersCopy(Callback<String>),
 }
 
 impl Target {
@@ -53,7 +55,7 @@ impl Target {
     /// Reports whether the user must confirm before this target gets a file, because it would save the keys in it.
     pub fn needs_warning(&self, contents: &[u8]) -> bool {
         match self {
-            Target::Editor | Target::Exercise | Target::Drafts(_) => {
+            Target::Editor | Target::Exercise | Target::Drafts(_) | Target::TeachersCopy(_) => {
                 str::from_utf8(contents).is_ok_and(contains_keys)
             }
             Target::Snapshot | Target::SnapshotConfig | Target::DecoderValue | Target::DecoderConfig => false,
@@ -86,6 +88,7 @@ impl Target {
             Target::Exercise => "drop.exercise",
             Target::Progress => "drop.progress",
             Target::Drafts(_) => "drop.draft",
+            Target::TeachersCopy(_) => "results.copies.add",
         }
     }
 }

@@ -41,7 +41,7 @@ pub enum Op {
     Run = 2,
     /// Returns the next chunk of the saved cluster; an empty chunk ends it. No body.
     Save = 3,
-    /// Returns the JSON result file of the running lesson, without a name or first tries. Body: the input log.
+    /// Returns the JSON result file of the running lesson, without earlier attempts. Body: the input log.
     /// Each log entry is a u64 event index, a u32 length and an encoded [`crate::Command`].
     Result = 4,
     /// Returns the text of a share link. Body: a postcard [`crate::view::Focus`] and the moments, each after its u32
@@ -154,6 +154,8 @@ pub struct Boot {
     pub lesson: Option<String>,
     /// The output of [`Op::Save`].
     pub saved: Option<Vec<u8>>,
+    /// The name that the lesson's variables are drawn from. Without one, they have their default values.
+    pub learner: Option<String>,
 }
 
 /// Encodes a response header.

@@ -6,7 +6,7 @@
 use crate::etcd;
 use crate::lesson::LESSON;
 use lesson::EngineSession;
-use lesson::result::ResultFile;
+use lesson::result::{AttemptLog, ResultFile};
 use protocol::host::Boot;
 use protocol::lesson::Lang;
 use protocol::{Command, Input, REPLAY_VERSION};
@@ -65,15 +65,15 @@ pub fn run_link(data: &[u8]) {
 
 pub fn run_result(data: &[u8]) {
     let _ = EngineSession::open(data);
-    lesson::grade::grade(data, &[], Lang::En);
+    lesson::grade::grade(data, &Default::default(), Lang::En);
     for result in ResultFile::parse_all(data).into_iter().flatten() {
         assert_eq!(ResultFile::parse(&result.to_bytes()).as_ref(), Ok(&result));
-        replay(start_lesson(), result.inputs);
+        replay(start_lesson(), result.attempt.inputs);
     }
 }
 
 fn start_lesson() -> EngineSession {
-    EngineSession::headless(LESSON.to_owned()).expect("the lesson is valid")
+    EngineSession::headless(LESSON, None).expect("the lesson is valid")
 }
 
 fn replay(mut engine: EngineSession, inputs: impl IntoIterator<Item = LoggedInput>) {
@@ -117,6 +117,7 @@ pub fn result_seeds() -> Vec<Vec<u8>> {
     let engine = start_lesson();
     let result = engine.result_file(inputs()).expect("a lesson is running");
     engine.session().world().sim().shut_down();
-    let progress = json!({"lessons": [ResultFile { inputs: Vec::new(), ..result.clone() }]});
+    let attempt = AttemptLog { inputs: Vec::new(), ..result.attempt.clone() };
+    let progress = json!({"lessons": [ResultFile { attempt, ..result.clone() }]});
     vec![result.to_bytes(), progress.to_string().into_bytes()]
 }

@@ -4,12 +4,12 @@ use protocol::lesson::Lesson;
 use yew::prelude::*;
 
 use super::Render;
-use crate::actions::{cluster, lesson};
+use crate::actions::{assignment, cluster, lesson};
 use crate::components::popover::{MenuHandle, use_menu};
-use crate::state::course::Course;
+use crate::state::course::{Course, Next};
 use crate::state::lesson_step::Summary;
 use crate::state::view::{Panel, ViewAction};
-use crate::ui::{Ui, icon, typed};
+use crate::ui::{Ui, icon};
 
 /// Renders the first answers, the help that was used, and the form that saves the result.
 pub fn summary(ui: &Ui, render: Render, lesson: &Lesson, course: &Course) -> Html {
@@ -54,11 +54,12 @@ fn leave(ui: &Ui) -> Callback<MouseEvent> {
 
 /// Renders the button that starts the next exercise or lesson, or leaves the last.
 pub fn next(ui: &Ui, course: &Course) -> Html {
-    let (name, label, onclick) = match course.next().cloned() {
-        Some(text) => {
-            let label = if course.position().is_some() { "lesson.next.exercise" } else { "lesson.next" };
-            ("next", label, Callback::from(move |_| lesson::begin(&text)))
+    let starter = ui.clone();
+    let (name, label, onclick) = match course.next() {
+        Some(Next::Exercise(of, index)) => {
+            ("next", "lesson.next.exercise", (move |_| assignment::begin(&starter, &of, index, false)).into())
         }
+        Some(Next::Lesson(index)) => ("next", "lesson.next", (move |_| lesson::begin_built_in(index)).into()),
         None => ("finish", "lesson.leave", leave(ui)),
     };
     html! { <button class="btn primary" data-do={name} {onclick}>{ ui.t.s(label) }{ icon("right") }</button> }
@@ -99,46 +100,17 @@ pub fn exit(ExitProps { ui, course }: &ExitProps) -> Html {
     }
 }
 
-/// Renders the field for the learner's name. `id` is its `data-do`.
-pub fn name_field(ui: &Ui, course: &Course, id: &'static str) -> Html {
-    let (t, ui) = (ui.t, ui.clone());
-    html! {
-        <input
-            class="learner-name"
-            data-do={id}
-            aria-label={t.s("lesson.name")}
-            placeholder={t.s("lesson.name")}
-            required=true
-            maxlength="100"
-            autocomplete="off"
-            value={course.learner.clone()}
-            oninput={move |e: InputEvent| lesson::set_learner(&ui, typed(&e))}
-        />
-    }
-}
-
 /// Renders the form that downloads the running exercise's result, or the results of its assignment.
 fn save(ui: &Ui, course: &Course) -> Html {
-    let (t, all) = (ui.t, course.assignment.len());
-    let several = course.position().is_some() && all > 1;
-    let (learner, assignment) = (course.learner.clone(), course.assignment.clone());
-    let onsubmit = move |e: SubmitEvent| {
-        e.prevent_default();
-        lesson::export_result(&learner, if several { &assignment[..] } else { &[] });
-    };
-    let description = if several {
+    let (t, all) = (ui.t, course.position().map_or(0, |(assignment, _)| assignment.exercises.len()));
+    let description = if all > 1 {
         t.f("assignment.save.text", &[("n", all.to_string())])
     } else {
         t.s("lesson.result.text").into()
     };
     html! {
         <div class="hand-in">
-            <form class="row wrap" {onsubmit}>
-                { name_field(ui, course, "learner") }
-                <button class="btn sm" data-do="result">
-                    { t.s(if several { "assignment.save" } else { "lesson.result" }) }
-                </button>
-            </form>
+            { super::name::save_form(ui, course, course.position(), "") }
             <p class="lab">{ description }</p>
             if course.running.as_ref().is_some_and(|running| running.behind) {
                 <p class="lab" data-cell="earlier-result">{ t.s("lesson.result.earlier") }</p>

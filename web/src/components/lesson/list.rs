@@ -1,13 +1,13 @@
 //! The Lessons panel: the assignment, the course by track, and the learner's progress.
 
-use protocol::lesson::{LessonSummary, Line, Run, Track};
+use protocol::lesson::{LessonSummary, Track};
 use yew::prelude::*;
 
-use super::finish::name_field;
-use super::text::line;
-use crate::actions::{lesson, upload};
+use super::name::save_form;
+use super::text::{line, plain};
+use crate::actions::{assignment, lesson, upload};
 use crate::components::glossary::Glossary;
-use crate::state::Ptr;
+use crate::state::assignment::Assignment;
 use crate::state::course::LessonProgress;
 use crate::state::course::{Course, request};
 use crate::state::upload::Target;
@@ -49,18 +49,18 @@ impl Entry<'_> {
     }
 }
 
-/// Returns the entries of `files` once all have a summary, so that buttons do not move under the pointer. Their
-/// requests are numbered from `first`, and `skipped` files precede them in the progress.
-fn entries<'a>(
-    props: &'a Props,
-    files: &Ptr<Vec<String>>,
+/// Returns `count` entries once all have a summary, so that buttons do not move under the pointer. Their requests are
+/// numbered from `first`, and `skipped` files precede them in the progress.
+fn entries(
+    props: &Props,
+    count: usize,
     first: u32,
     skipped: usize,
-) -> Option<Vec<Entry<'a>>> {
+    begin: Callback<usize>,
+) -> Option<Vec<Entry<'_>>> {
     let (mut all, mut numbers) = (Vec::new(), 1..);
-    for index in 0..files.len() {
+    for index in 0..count {
         let summary = props.course.summaries.get(&(first + index as u32))?;
-        let files = files.clone();
         all.extend(summary.as_ref().ok().map(|about| Entry {
             number: match about.track {
                 Some(Track::Tour) => String::new(),
@@ -68,7 +68,7 @@ fn entries<'a>(
             },
             about,
             progress: props.course.progress.get(skipped + index).and_then(Option::as_ref),
-            begin: Callback::from(move |_| lesson::begin(&files[index])),
+            begin: begin.reform(move |_| index),
         }));
     }
     Some(all)
@@ -78,19 +78,27 @@ fn entries<'a>(
 pub fn lesson_list(props: &Props) -> Html {
     let Props { ui, course } = props;
     let t = ui.t;
-    let assigned = entries(props, &course.assignment, request::ASSIGNMENT, 0);
-    let lessons = entries(props, &course.built_in, request::BUILT_IN, course.assignment.len());
+    let mut skipped = 0;
+    let section = |of: &Assignment| {
+        skipped += of.exercises.len();
+        assigned(props, of, skipped - of.exercises.len())
+    };
+    let assigned: Option<Html> = course.assignments.iter().map(section).collect();
+    let lessons =
+        entries(props, course.built_in.len(), request::BUILT_IN, skipped, lesson::begin_built_in.into());
     let loaded = assigned.zip(lessons).filter(|(_, lessons)| !lessons.is_empty());
     let learner = course.learner.clone();
     html! {
         <div class="lesson-list">
             if let Some((assigned, lessons)) = &loaded {
-                if !assigned.is_empty() { { assignment(props, assigned) } }
+                { assigned.clone() }
                 { built_in(ui, lessons) }
             } else {
                 <p class="lab" role="status">{ t.s("lesson.loading") }</p>
             }
-            <div class="row gap wrap">
+            <div
+                class="row gap wrap"
+            >
                 <button class="btn sm" onclick={upload::on_click(ui, Target::Exercise)} data-do="pick">
                     { t.s("lesson.file") }
                 </button>
@@ -138,32 +146,21 @@ fn heading(t: T, title: &str, entries: &[Entry]) -> Html {
     }
 }
 
-fn assignment(Props { ui, course }: &Props, entries: &[Entry]) -> Html {
-    let (t, session) = (ui.t, ui.session.clone());
-    let (learner, files) = (course.learner.clone(), course.assignment.clone());
-    html! {
+/// Renders an assignment that follows `skipped` exercises of others.
+fn assigned(props: &Props, of: &Assignment, skipped: usize) -> Option<Html> {
+    let (t, ui, started) = (props.ui.t, props.ui.clone(), of.clone());
+    let begin = Callback::from(move |index| assignment::begin(&ui, &started, index, false));
+    let entries = entries(props, of.exercises.len(), request::ASSIGNMENT + skipped as u32, skipped, begin)?;
+    let (ui, removed) = (props.ui.clone(), of.exercises.clone());
+    let onclick = move |_| assignment::change(&ui, |all| all.retain(|other| other.exercises != removed));
+    Some(html! {
         <section class="assignment">
-            { heading(t, t.s("assignment.title"), entries) }
-            <ol class="plain lessons">{ for entries.iter().map(|entry| item(ui, entry)) }</ol>
-            <div class="row wrap">
-                { name_field(ui, course, "assignment-learner") }
-                <button
-                    class="btn sm"
-                    data-do="assignment-result"
-                    onclick={move |_| lesson::export_result(&learner, &files)}
-                >
-                    { t.s(if entries.len() > 1 { "assignment.save" } else { "lesson.result" }) }
-                </button>
-            </div>
-            <button
-                class="l lab"
-                data-do="assignment-remove"
-                onclick={move |_| lesson::set_assignment(&session, "")}
-            >
-                { t.s("assignment.remove") }
-            </button>
+            { heading(t, t.s("assignment.title"), &entries) }
+            <ol class="plain lessons">{ for entries.iter().map(|entry| item(&props.ui, entry)) }</ol>
+            { save_form(&props.ui, &props.course, Some((of, 0)), "assignment-") }
+            <button class="l lab" data-do="assignment-remove" {onclick}>{ t.s("assignment.remove") }</button>
         </section>
-    }
+    })
 }
 
 /// Renders the map of the course, and then each track.
@@ -206,10 +203,6 @@ fn built_in(ui: &Ui, entries: &[Entry]) -> Html {
             }) }
         </section>
     }
-}
-
-fn plain(line: &Line) -> String {
-    line.iter().map(|(Run::Text(s) | Run::Code(s) | Run::Term(s) | Run::Value(s))| s.as_str()).collect()
 }
 
 fn item(ui: &Ui, entry: &Entry) -> Html {

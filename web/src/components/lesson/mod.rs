@@ -4,6 +4,7 @@ mod actions;
 mod finish;
 mod guide;
 mod list;
+pub mod name;
 pub mod text;
 
 use protocol::lesson::{Lesson, LessonAction, Line, Step};
@@ -141,8 +142,8 @@ fn progress(t: T, number: u16, steps: u16) -> Html {
 
 /// Names the exercise's place in an assignment of several, and opens their list.
 fn assignment_link(ui: &Ui, course: &Course) -> Option<Html> {
-    let (all, view) = (course.assignment.len(), ui.view.clone());
-    let number = course.position().filter(|_| all > 1)? + 1;
+    let (assignment, index) = course.position().filter(|(assignment, _)| assignment.exercises.len() > 1)?;
+    let (number, all, view) = (index + 1, assignment.exercises.len(), ui.view.clone());
     let onclick = move |_| view.dispatch(ViewAction::Panel(Some(Panel::Lessons)));
     let label = ui.t.say("assignment.at", &[("n", &number), ("all", &all)]);
     Some(html! { <button class="l lab" data-do="assignment" {onclick}>{ label }</button> })

@@ -74,3 +74,8 @@ pub fn line(ui: &Ui, glossary: &Glossary, line: &Line) -> Html {
         }
     }
 }
+
+/// Returns a line without its formatting.
+pub fn plain(line: &Line) -> String {
+    line.iter().map(|(Run::Text(s) | Run::Code(s) | Run::Term(s) | Run::Value(s))| s.as_str()).collect()
+}

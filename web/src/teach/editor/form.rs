@@ -6,8 +6,8 @@ use serde::Serialize;
 use yew::prelude::*;
 
 use super::fields::{Form, Kind, focus};
-use super::goals;
 use super::recording::{Part, Recorder};
+use super::{goals, variables};
 use crate::state::view::ViewKind;
 
 #[derive(Serialize)]
@@ -42,6 +42,7 @@ pub fn render(
                 { form.text(t.s("exercise.title"), "title", Kind::Text) }
                 { form.text(t.s("exercise.id"), "id", Kind::Code) }
             </div>
+            { variables::render(form) }
             { cluster(form, recorder) }
             { step_tabs(form, step, select, recorder.active().is_some()) }
             if step < form.exercise.count("steps") { { step_fields(form, step, goals, recorder) } }

@@ -9,10 +9,10 @@ use yew::prelude::*;
 use super::Resources;
 use super::drafts::Drafts;
 use super::fields::focus;
-use super::problems::found;
-use super::toolbar::file_name;
 use crate::host::exercise::Tools;
 use crate::host::{self, jobs};
+use crate::state::teach::names::file_name;
+use crate::state::teach::problems::found;
 use crate::teach::library;
 use i18n::{T, num};
 
@@ -54,6 +54,8 @@ struct Assignment {
     qr_code: Option<String>,
     learners_copy: String,
     teachers_copy: String,
+    /// Whether this browser has stored the teacher's copy.
+    is_kept: bool,
 }
 
 /// Why an assignment was refused: a sentence, and the engine's message.
@@ -87,12 +89,14 @@ async fn prepare(t: T, tools: Tools, items: Vec<Item>, choice: &Choice) -> Resul
         packed.ok_or((t.s("notice.script-unavailable").into(), String::new()))?
     );
     let name = if let [item] = &items[..] { item.id.clone() } else { "assignment".into() };
+    let teachers_copy = teachers.join("---\n");
     Ok(Assignment {
+        is_kept: library::remember(&teachers_copy),
         name,
         qr_code: tools.qr_code(&link).filter(|_| host::has_links()),
         link,
         learners_copy,
-        teachers_copy: teachers.join("---\n"),
+        teachers_copy,
     })
 }
 
@@ -129,10 +133,7 @@ pub(super) fn handout(Props { t, drafts, resources, failed_check, onclose }: &Pr
             submitted.set(Some((choice.clone(), None)));
             wasm_bindgen_futures::spawn_local(async move {
                 let outcome = prepare(t, tools, items, &choice).await;
-                if let Ok(assignment) = &outcome {
-                    library::remember(&assignment.teachers_copy);
-                    focus(".handout .btn.primary".into());
-                }
+                focus(".handout .btn.primary".into());
                 submitted.set(Some((choice, Some(outcome.map(Rc::new)))));
             });
         }
@@ -235,7 +236,7 @@ struct LinksProps {
 
 #[component(Links)]
 fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
-    let Assignment { name, link, qr_code, learners_copy, teachers_copy } = &**assignment;
+    let Assignment { name, link, qr_code, learners_copy, teachers_copy, is_kept } = &**assignment;
     let has_links = host::has_links();
     let copied = use_state(|| false);
     let copy = {
@@ -286,7 +287,11 @@ fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
                 } else if has_links && qr_code.is_none() {
                     <p class="ink2">{ t.s("handout.no-qr") }</p>
                 }
-                <p>{ t.s("handout.kept") }</p>
+                if *is_kept {
+                    <p>{ t.s("handout.kept") }</p>
+                } else {
+                    <p class="err">{ t.s("handout.unsaved") }</p>
+                }
                 <p>
                     <button
                         class="btn sm"

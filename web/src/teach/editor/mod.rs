@@ -13,6 +13,7 @@ mod problems;
 mod recording;
 mod source;
 mod toolbar;
+mod variables;
 
 use std::rc::Rc;
 
@@ -108,7 +109,7 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
         Callback::from(move |step| selected.set((key.clone(), step)))
     };
 
-    let problems = use_problems(&text);
+    let problems = use_problems(&text, (*exercise).as_ref());
     let valid = exercise.as_ref().clone().filter(|_| problems.is_valid());
     let target = valid.as_ref().map(|exercise| Target::new(&key, &text, exercise, step));
     let preview = use_preview(ui, cluster, target, *visible);

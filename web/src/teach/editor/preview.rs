@@ -48,13 +48,19 @@ pub struct Target {
     id: String,
     step: usize,
     /// The draft's key, and the fields that determine the cluster before the first step.
-    initial: [String; 4],
+    initial: [String; 5],
 }
 
 impl Target {
     /// Describes the draft with this `key`. `exercise` is its `text`, parsed.
     pub fn new(key: &str, text: &str, exercise: &Exercise, step: usize) -> Target {
-        let initial = [key.into(), exercise.get("world"), exercise.get("files"), exercise.get("setup")];
+        let initial = [
+            key.into(),
+            exercise.get("world"),
+            exercise.get("files"),
+            exercise.get("setup"),
+            exercise.get("variables"),
+        ];
         Target { text: text.into(), id: exercise.get("id"), step, initial }
     }
 }
@@ -106,7 +112,7 @@ fn start(ui: &Ui, text: &str, step: usize, wanted: impl Fn() -> bool + 'static) 
 #[hook]
 pub fn use_preview(ui: &Ui, cluster: &Cluster, target: Option<Target>, visible: bool) -> Preview {
     // The initial state that was requested last, and the number of the cluster that it replaces.
-    let requested = use_state(|| None::<([String; 4], u32)>);
+    let requested = use_state(|| None::<([String; 5], u32)>);
     // Incremented to cancel a request whose earlier steps are still being solved.
     let generation = use_mut_ref(|| 0_u32);
     let restart = {

@@ -1,42 +1,28 @@
 //! Validates the draft after each change, checks it on request, and lists its problems by line.
 
-use protocol::teach::{Job, JobResult, Problem, Warning};
+use protocol::teach::{Job, Problem, Warning};
 use yew::prelude::*;
 
-use crate::host::jobs::{self, JobError};
+use crate::host::{exercise::Exercise, jobs};
+use crate::state::teach::problems::{Report, State, assess, found};
 use crate::ui::icon;
 use i18n::T;
 
 /// How long a draft must stay unchanged before it is validated, in milliseconds.
 const DELAY: u32 = 200;
 
-/// The problems of a text. They are `None` while its job runs.
-type Report = Option<(String, Option<Vec<Problem>>)>;
-
 /// The errors and warnings of a draft; see [`use_problems`].
 pub struct Problems {
     /// Plays the draft's solution.
     pub check: Callback<()>,
-    /// One of `validating`, `invalid`, `valid`, `checking`, `passed` and `failed`.
-    state: &'static str,
+    state: State,
     valid: bool,
     list: Vec<Problem>,
 }
 
-/// Returns the problems that a job found, or why it did not finish.
-pub fn found(outcome: Result<JobResult, JobError>) -> Vec<Problem> {
-    let message = match outcome {
-        Ok(JobResult::Parse(problems) | JobResult::Check(problems)) => return problems,
-        Ok(JobResult::Solve(Err(reason))) | Err(JobError::Crashed(reason)) => reason,
-        Ok(_) => return Vec::new(),
-        Err(JobError::Timeout) => format!("did not finish within {} seconds", jobs::TIMEOUT),
-    };
-    vec![Problem { line: 0, path: String::new(), message, warning: None }]
-}
-
 /// Validates `text` in the background whenever it changes.
 #[hook]
-pub fn use_problems(text: &str) -> Problems {
+pub fn use_problems(text: &str, exercise: Option<&Exercise>) -> Problems {
     let (parsed, checked) = (use_state(Report::default), use_state(Report::default));
     let latest = use_mut_ref(String::new);
     latest.replace(text.to_owned());
@@ -60,17 +46,14 @@ pub fn use_problems(text: &str) -> Problems {
             move || drop(timer)
         }
     });
-    let current = |report: &Report| report.clone().filter(|(of, _)| of == text).map(|(_, problems)| problems);
-    let errors = current(&parsed).flatten();
-    let valid = errors.as_ref().is_some_and(Vec::is_empty);
-    let (state, list) = match (current(&checked), errors) {
-        (_, Some(errors)) if !valid => ("invalid", errors),
-        (Some(Some(problems)), _) => (if problems.is_empty() { "passed" } else { "failed" }, problems),
-        (Some(None), _) => ("checking", Vec::new()),
-        (None, Some(_)) => ("valid", Vec::new()),
-        // Keep the previous errors meanwhile, so that the list does not flicker.
-        (None, None) => ("validating", (*parsed).clone().and_then(|(_, errors)| errors).unwrap_or_default()),
-    };
+    let valid = matches!(&*parsed, Some((of, Some(errors))) if of == text && errors.is_empty());
+    let is_empty = |path: &str| exercise.is_some_and(|e| e.is_scalar(path) && e.get(path).is_empty());
+    let ((state, list), shown) = (assess(text, &parsed, &checked, is_empty), use_mut_ref(Vec::new));
+    // Keep the previous problems meanwhile, so that the list does not flicker.
+    if state != State::Validating {
+        shown.replace(list);
+    }
+    let list = shown.borrow().clone();
     let (text, checked) = (text.to_owned(), checked.setter());
     let check = Callback::from(move |()| {
         checked.set(Some((text.clone(), None)));
@@ -87,7 +70,7 @@ impl Problems {
 
     /// Reports whether Check has found an error in the current text, such as a solution that does not work.
     pub fn failed_check(&self) -> bool {
-        self.state == "failed" && self.list.iter().any(|problem| problem.warning.is_none())
+        self.state == State::Failed && self.list.iter().any(|problem| problem.warning.is_none())
     }
 
     /// Returns the errors that have a line number, without the warnings.
@@ -121,6 +104,7 @@ impl Problems {
                         None => english,
                         Some(Warning::MetByDoingNothing) => t.s("exercise.warning.idle").into(),
                         Some(Warning::NoSolution) => t.s("exercise.warning.solution").into(),
+                        Some(Warning::SameSolution) => t.s("exercise.warning.variables").into(),
                         Some(Warning::SetupFailed) => html! {
                             <>{ t.s("exercise.warning.setup") }{ " " }{ english }</>
                         },
@@ -128,17 +112,18 @@ impl Problems {
                 </li>
             }
         };
-        let status = t.f(&format!("exercise.state.{}", self.state), &[("n", self.list.len().to_string())]);
+        let status =
+            t.f(&format!("exercise.state.{}", self.state.id()), &[("n", self.list.len().to_string())]);
         html! {
             <div
                 class="exercise-problems scroll"
-                data-state={self.state}
+                data-state={self.state.id()}
                 tabindex="0"
                 role="group"
                 aria-label={t.s("exercise.problems")}
             >
-                <p class="row" role="status" aria-busy={(self.state == "validating").to_string()}>
-                    if self.state == "passed" { { icon("check") } }
+                <p class="row" role="status" aria-busy={(self.state == State::Validating).to_string()}>
+                    if self.state == State::Passed { { icon("check") } }
                     { status }
                 </p>
                 <ul>{ for self.list.iter().map(item) }</ul>

@@ -87,10 +87,8 @@ pub fn use_recorder(
         let (moves, actions, skipped) = (&recording.moves, recording.actions(t), recording.skipped);
         // The preview started after the existing set-up, but before the existing solution and actions.
         let draft = exercise.as_ref().and_then(|exercise| match part {
-            Part::Actions(_) => (!actions.is_empty()).then(|| exercise.set(&part.path(), &actions)),
-            _ if moves.is_empty() => None,
-            Part::Setup => Some(exercise.append(&part.path(), moves)),
-            Part::Solution(_) => Some(exercise.set(&part.path(), moves)),
+            Part::Actions(_) => (!actions.is_empty()).then(|| exercise.record(&part.path(), &actions, false)),
+            _ => (!moves.is_empty()).then(|| exercise.record(&part.path(), moves, part == Part::Setup)),
         });
         draft.into_iter().for_each(|draft| edit.emit(draft));
         // The preview now offers the actions, which need the cluster as it was before them.

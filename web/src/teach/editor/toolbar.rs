@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::Resources;
 use super::drafts::{Action, Drafts};
 use crate::host;
+use crate::state::teach::names::{file_name, unused_id};
 use crate::ui::icon;
 use i18n::T;
 
@@ -17,20 +18,6 @@ pub(super) struct Props {
     pub resources: Resources,
     /// Shows the file chooser.
     pub open_file: Callback<MouseEvent>,
-}
-
-/// Returns `id`, or the first of `id-2`, `id-3` and so on that is not taken.
-fn unused_id(id: &str, taken: &[String]) -> String {
-    let numbered = (2..).map(|n| format!("{id}-{n}"));
-    std::iter::once(id.to_owned())
-        .chain(numbered)
-        .find(|id| !taken.contains(id))
-        .expect("there are more numbers than IDs")
-}
-
-/// Returns the name of an exercise's file.
-pub fn file_name(id: &str, suffix: &str) -> String {
-    format!("{}{suffix}.yaml", if id.is_empty() { "exercise" } else { id })
 }
 
 #[component(DraftBar)]
@@ -123,14 +110,5 @@ pub(super) fn draft_bar(Props { t, drafts, resources, open_file }: &Props) -> Ht
                 { t.s("exercise.open") }
             </button>
         </div>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn a_copy_gets_an_unused_id() {
-        let taken = ["apply".to_owned(), "apply-2".to_owned()];
-        assert_eq!(["apply", "bytes"].map(|id| super::unused_id(id, &taken)), ["apply-3", "bytes"]);
     }
 }

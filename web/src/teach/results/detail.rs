@@ -4,11 +4,11 @@ use protocol::lesson::Line;
 use protocol::teach::table::letter;
 use yew::prelude::*;
 
-use super::class::Class;
-use super::state::Entry;
 use super::{Props, table};
 use crate::components::glossary::Glossary;
 use crate::components::lesson::text;
+use crate::state::teach::class::Class;
+use crate::state::teach::results::Entry;
 use crate::teach::replay;
 
 /// The number of a learner's actions that are listed.
@@ -59,7 +59,7 @@ pub fn most_missed(props: &Props, class: &Class) -> Html {
                 <b>{ letter(option) }</b>
                 <span>
                     { line(props, text) }
-                    if right { { " " }<b class="ok nowrap">{ "✓ " }{ t.s("lesson.right") }</b> }
+                    if right { { " " }<b class="ok nowrap">{ "✓ " }{ t.s("lesson.summary.right") }</b> }
                 </span>
                 <b>{ count }</b>
                 <i aria-hidden="true"><i style={format!("width:{}%", 100 * count / answered)} /></i>
@@ -117,15 +117,16 @@ pub fn learner(props: &Props, class: &Class, entry: &Entry) -> Html {
                 <span class="ink2">{ t.f("results.summary", &counts) }</span>
             </div>
             <div class="pad">
-                if let Some(reason) = &grade.unverified {
+                <p class="lab"><bdi>{ &entry.file }</bdi></p>
+                for (key, detail) in entry.flags() {
                     <p class="warn">
-                        { t.s("results.unverified.text") }
+                        { t.f(&format!("{key}.text"), &[]) }
                         { " " }
-                        <code lang="en">{ reason }</code>
+                        <code><bdi>{ detail }</bdi></code>
                     </p>
                 }
-                if let Some(file) = &grade.same_inputs {
-                    <p class="warn">{ t.s("results.copy.text") }{ " " }<bdi>{ file }</bdi></p>
+                for (name, value) in &replay.variables {
+                    <p><code>{ format!("‹{name}› = {value}") }</code></p>
                 }
                 if props.narrow {
                     <ul class="plain">

@@ -1,22 +1,19 @@
 //! Class results: grades the dropped result files in the background, and shows them by learner and by question.
 
-mod class;
 mod detail;
-mod state;
 mod table;
 
 use std::rc::Rc;
 
-use protocol::lesson::{Line, Run};
-use protocol::teach::{Job, exercises, table::csv};
+use protocol::teach::{Job, MarkingSchemes, table::csv};
 use yew::prelude::*;
 
-use self::class::{Class, classes};
-pub use self::state::Results;
-use self::state::{Action, Entry};
 use super::library;
 use crate::actions::lesson;
+use crate::components::lesson::text::plain;
 use crate::host::{self, files, jobs};
+use crate::state::teach::class::{Class, classes};
+use crate::state::teach::results::{Action, Entry, Results, rows};
 use crate::ui::{Ui, icon};
 
 #[derive(Properties, PartialEq)]
@@ -30,33 +27,26 @@ pub struct Props {
     pub children: Html,
 }
 
-/// Returns a line of an exercise without its formatting.
-fn plain(line: &Line) -> String {
-    line.iter()
-        .map(|(Run::Text(text) | Run::Code(text) | Run::Term(text) | Run::Value(text))| text.as_str())
-        .collect()
-}
-
-/// Queues a job for each file that needs one. The teacher's copies take precedence over the built-in lessons.
+/// Queues a job for each file that needs one.
 #[hook]
 fn use_grading(ui: &Ui, results: &UseReducerHandle<Results>) {
     let (lang, results) = (lesson::language(ui.t.0), results.clone());
-    let files = results.unqueued();
-    use_effect_with(files.iter().map(|file| file.id).collect::<Vec<_>>(), move |ids| {
-        if ids.is_empty() {
+    let (files, dispatcher) = (results.unqueued(), results.dispatcher());
+    // This or another tab may have handed out an exercise since the last files were added.
+    use_effect_with(results.progress().1, move |_| dispatcher.dispatch(Action::Library(library::all())));
+    let ids: Vec<_> = files.iter().map(|file| file.id).collect();
+    use_effect_with((ids, results.library.clone()), move |(ids, assigned)| {
+        if ids.is_empty() || *assigned != library::all() {
             return;
         }
         results.dispatch(Action::Queued(ids.clone()));
         lesson::load(move |built_in| {
-            let dropped =
-                results.exercises.iter().flat_map(|text| exercises(text)).map(|(_, text)| text.to_owned());
-            let exercises: Rc<[String]> = dropped.chain(library::all()).chain(built_in).collect();
+            let exercises = Rc::new(MarkingSchemes { assigned: results.library.clone(), built_in });
             for file in files {
-                let job = Job::Grade { file: file.bytes.to_vec(), exercises: exercises.to_vec(), lang };
-                let (dispatcher, exercises, generation) =
-                    (results.dispatcher(), exercises.clone(), results.generation);
+                let job = Job::Grade { file: file.bytes.to_vec(), exercises: (*exercises).clone(), lang };
+                let (dispatcher, exercises) = (results.dispatcher(), exercises.clone());
                 jobs::run(&job, move |outcome| {
-                    dispatcher.dispatch(Action::Graded { file: file.id, outcome, exercises, generation })
+                    dispatcher.dispatch(Action::Graded(file.id, outcome, exercises))
                 });
             }
         });
@@ -80,7 +70,7 @@ pub fn class_results(props: &Props) -> Html {
         .copied();
     let refused: Vec<&Entry> = entries.iter().filter(|entry| entry.grade.refused.is_some()).collect();
     let (graded, all) = results.progress();
-    let rows = state::rows(&entries);
+    let rows = rows(&entries);
     // Without a byte order mark, Excel does not read the file as UTF-8.
     let export = move |_| host::download("results.csv", format!("\u{feff}{}", csv(&rows)).as_bytes());
     let dispatcher = results.dispatcher();
@@ -105,6 +95,7 @@ pub fn class_results(props: &Props) -> Html {
                     </button>
                 </div>
                 { drop_area(props, refused.len()) }
+                <div role="alert">if results.unsaved { <p class="err">{ t.s("results.unsaved") }</p> }</div>
                 <div class="scroll fill" tabindex="0" role="group" aria-label={t.s("teach.results")}>
                     if let Some(class) = class { { table::learners(props, class, selected) } }
                     if !refused.is_empty() { { table::refused(t, &refused) } }
@@ -118,6 +109,7 @@ pub fn class_results(props: &Props) -> Html {
                     if let Some(class) = class.filter(|_| props.narrow) {
                         { detail::most_missed(props, class) }
                     }
+                    { library::list(&props.ui, results, refused.iter().any(|entry| entry.needs_exercise)) }
                     <p class="pad ink2">{ t.s("results.proof") }</p>
                 </div>
             </div>
@@ -149,7 +141,7 @@ fn exercise_select(props: &Props, classes: &[Class], chosen: usize) -> Html {
         let version = if has_versions { format!(" #{}", &digest[..6]) } else { String::new() };
         html! {
             <option key={format!("{id}-{digest}-{}", index == chosen)} selected={index == chosen}>
-                { format!("{}{version} ({})", plain(&class.outline.about.title), class.entries.len()) }
+                { format!("{}{version} ({})", plain(&class.outline.about.title), class.counted().count()) }
             </option>
         }
     };
@@ -179,6 +171,10 @@ fn drop_area(Props { ui, results, .. }: &Props, refused: usize) -> Html {
     let (graded, all) = results.progress();
     let counts = [("n", graded.to_string()), ("all", all.to_string())];
     let dispatcher = results.dispatcher();
+    let clear = move |_| {
+        files::clear_class();
+        dispatcher.dispatch(Action::Clear);
+    };
     html! {
         <div class="drop-area">
             <span class="sp">
@@ -197,8 +193,6 @@ fn drop_area(Props { ui, results, .. }: &Props, refused: usize) -> Html {
                             { t.f("results.refused.count", &[("n", refused.to_string())]) }
                         </span>
                     }
-                } else if !results.exercises.is_empty() {
-                    { t.s("results.exercise.added") }
                 }
             </span>
             <button class="btn sm" data-do="choose-results" onclick={choose(false)}>
@@ -208,11 +202,7 @@ fn drop_area(Props { ui, results, .. }: &Props, refused: usize) -> Html {
                 { t.s("results.folder") }
             </button>
             if all > 0 {
-                <button
-                    class="btn sm"
-                    data-do="clear-results"
-                    onclick={move |_| dispatcher.dispatch(Action::Clear)}
-                >
+                <button class="btn sm" data-do="clear-results" onclick={clear}>
                     { t.s("results.clear") }
                 </button>
             }

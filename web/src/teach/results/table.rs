@@ -3,9 +3,9 @@
 use protocol::teach::table::letter;
 use yew::prelude::*;
 
-use super::class::Class;
-use super::state::{Action, Entry};
 use super::{Props, detail, plain};
+use crate::state::teach::class::Class;
+use crate::state::teach::results::{Action, Entry};
 use i18n::T;
 
 /// Renders whether a goal was met. The step's hints are noted at its last goal.
@@ -60,6 +60,7 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
         if props.narrow { Default::default() } else { (class.goals(), class.questions()) };
     let numbered = |key, index: usize| t.f(key, &[("n", (index + 1).to_string())]);
     let counted = |key, n: usize| t.f(key, &[("n", n.to_string())]);
+    let has_status = class.entries.iter().any(|entry| !entry.flags().is_empty());
     let row = |entry: &&Entry| {
         let (met, all) = entry.grade.goals();
         let (dispatcher, id) = (props.results.dispatcher(), entry.id);
@@ -75,30 +76,33 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
                         <button class="l" aria-pressed={is_selected.to_string()} title={entry.file.clone()}>
                             <bdi>{ entry.name() }</bdi>
                         </button>
-                        if entry.grade.unverified.is_some() {
-                            { " " }
-                            <span class="lab warn">{ t.s("results.unverified") }</span>
-                        }
-                        if entry.grade.same_inputs.is_some() {
-                            { " " }
-                            <span class="lab warn">{ t.s("results.copy") }</span>
-                        }
                     </th>
+                    if has_status {
+                        <td class="grade-status">
+                            for (key, _) in entry.flags() { <b class="warn">{ t.s(key) }</b> }
+                        </td>
+                    }
                     { for goals.iter().map(|&(step, goal, _)| html! { <td>{ goal_state(t, entry, step, goal) }</td> }) }
-                    <td class="total">
+                    <td
+                        class="total"
+                    >
                         { t.f("results.of", &[("n", met.to_string()), ("all", all.to_string())]) }
                     </td>
                     { for questions.iter().map(|&step| html! { <td>{ answer(t, class, entry, step) }</td> }) }
                     <td>{ detail::replay_button(props, entry, 0, t.s("results.replay").into()) }</td>
                 </tr>
                 if is_selected && props.narrow {
-                    <tr class="expanded"><td colspan="3">{ detail::learner(props, class, entry) }</td></tr>
+                    <tr class="expanded">
+                        <td colspan={if has_status { "4" } else { "3" }}>
+                            { detail::learner(props, class, entry) }
+                        </td>
+                    </tr>
                 }
             </>
         }
     };
     let met = |step: usize, goal: usize| {
-        class.entries.iter().filter(|entry| entry.grade.steps[step].goals[goal]).count()
+        class.counted().filter(|entry| entry.grade.steps[step].goals[goal]).count()
     };
     let correct = |step| class.count(step, |answer| Some(answer) == class.right(step));
     html! {
@@ -106,6 +110,7 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
             <thead>
                 <tr>
                     <th scope="col">{ t.s("results.learner") }</th>
+                    if has_status { <th scope="col">{ t.s("results.status") }</th> }
                     for (n, (.., text)) in goals.iter().enumerate() {
                         <th scope="col" class="goal" title={plain(text)}>
                             { numbered("results.goal", n) }
@@ -125,7 +130,8 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
             <tbody>{ for class.entries.iter().map(row) }</tbody>
             <tfoot>
                 <tr>
-                    <th scope="row">{ counted("results.class", class.entries.len()) }</th>
+                    <th scope="row">{ counted("results.class", class.counted().count()) }</th>
+                    if has_status { <td /> }
                     for &(step, goal, _) in goals.iter() {
                         <td>{ counted("results.met", met(step, goal)) }</td>
                     }

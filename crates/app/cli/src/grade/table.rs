@@ -35,7 +35,7 @@ fn escape_html(text: &str) -> String {
 
 const STYLE: &str = "body{font:14px system-ui,sans-serif;margin:2rem;color-scheme:light dark}table{border-collapse:collapse}\
 th,td{border:1px solid color-mix(in srgb,currentColor 25%,transparent);padding:.3rem .6rem;text-align:left;vertical-align:top}\
-thead th{position:sticky;top:0;background:Canvas}td:nth-child(5){max-width:32rem;overflow-wrap:anywhere}";
+thead th{position:sticky;top:0;background:Canvas}td:nth-child(6){max-width:32rem;overflow-wrap:anywhere}";
 
 pub fn html(rows: &[Row]) -> String {
     let table = cells(rows);
@@ -47,7 +47,7 @@ pub fn html(rows: &[Row]) -> String {
         "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><title>Results</title><style>{STYLE}</style>\n\
          <table>\n<caption>Results: {}, done: {}</caption>\n<thead>{}</thead>\n<tbody>\n{}</tbody></table></html>\n",
         rows.len(),
-        rows.iter().filter(|(_, g)| g.done()).count(),
+        rows.iter().filter(|(_, g)| g.done() && g.same_name.is_none()).count(),
         line("th scope=\"col\"", &table[0]),
         table[1..].iter().map(|cells| line("td", cells)).collect::<String>(),
     )
@@ -62,7 +62,7 @@ mod tests {
         let rows =
             [("a.json".to_owned(), Grade { learner: "\"a\"<b>".into(), ..Grade::refused("edited".into()) })];
         let text = html(&rows);
-        assert!(text.contains("<td>&quot;a&quot;&lt;b&gt;<td><td>refused"), "{text}");
+        assert!(text.contains("<td>&quot;a&quot;&lt;b&gt;<td><td><td>not graded"), "{text}");
         assert!(json(&rows).contains("\"refused\": \"edited\""));
     }
 }

@@ -57,12 +57,15 @@ fn grades_a_directory_of_results() {
     let table = etcdscope(&["grade", &results, "--lessons", &lessons, "--patience", "20"]);
     let rows: Vec<&str> = table.lines().collect();
     assert_eq!(rows.len(), 6, "{table}");
-    assert_eq!(rows[1], "ann.json,,new,done,,3,3,1,1,0,met,met,met,B,0");
+    let version =
+        &serde_json::from_str::<serde_json::Value>(&solved).unwrap()["lesson"]["digest"].to_string()[1..7];
+    assert_eq!(rows[1], format!("ann.json,,new,#{version},done,,3,3,1,1,0,met,met,met,B,0"));
+    let reason = "edited: it claims goal 2 of step 1 as met, the replay finds it not met";
     assert_eq!(
         rows[2],
-        "bob.json,,new,refused,\"edited: it claims goal 2 of step 1 as met, the replay finds it not met\",,,,,,,,,,"
+        format!("bob.json,,new,#{version},unverified,\"{reason}\",1,3,1,1,0,met,not met,not met,B,0")
     );
-    assert!(rows[3].starts_with("cut.json,,,refused,"), "{}", rows[3]);
-    assert!(rows[4].starts_with("endless.json,") && rows[4].contains(",refused,"), "{}", rows[4]);
-    assert!(rows[5].starts_with("photo.jpg,,,refused,not a result file"), "{}", rows[5]);
+    assert!(rows[3].starts_with("cut.json,,,,not graded,"), "{}", rows[3]);
+    assert!(rows[4].starts_with("endless.json,") && !rows[4].contains(",met,"), "{}", rows[4]);
+    assert!(rows[5].starts_with("photo.jpg,,,,not graded,not a result file"), "{}", rows[5]);
 }

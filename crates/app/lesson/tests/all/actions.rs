@@ -117,11 +117,11 @@ fn a_selection_is_replayed_and_graded() {
     let mut player = start(FIND);
     player.solve().unwrap();
     let mut result = player.engine.result_file(player.log).unwrap();
-    let graded = |bytes: Vec<u8>| grade(&bytes, &[exercise(FIND)], Lang::En).remove(0).grade;
+    let graded =
+        |bytes: Vec<u8>| grade(&bytes, &crate::results::assigned(&exercise(FIND)), Lang::En).remove(0).grade;
     assert_eq!(graded(result.to_bytes()).goals(), (2, 2));
-    assert!(matches!(result.inputs.pop().unwrap().input, Input::Lesson(_)));
-    let refusal = "edited: it claims goal 2 of step 1 as met, the replay finds it not met";
-    assert_eq!(graded(result.to_bytes()).refused.as_deref(), Some(refusal));
+    assert!(matches!(result.attempt.inputs.pop().unwrap().input, Input::Lesson(_)));
+    assert_eq!(graded(result.to_bytes()).goals(), (1, 2));
 }
 
 #[test]

@@ -7,4 +7,5 @@ mod lessons;
 mod results;
 mod schema;
 mod tabs;
+mod variants;
 mod versions;

@@ -1,11 +1,11 @@
-//! Valid results are graded by replay; tampered and malformed ones are rejected with a reason.
+//! Results are scored by their replay alone; malformed ones are rejected with a reason.
 
 use lesson::grade::grade;
 use lesson::result::ResultFile;
 use lesson::{Move, Player, Rules};
 use protocol::lesson::{Lang, LessonAction, Run};
 use protocol::query::{Query, QueryResult, SubscriptionId};
-use protocol::teach::{FirstTry, Grade};
+use protocol::teach::{Grade, MarkingSchemes};
 use protocol::{Command, Event, Input, View};
 
 const LESSON: &str = r#"
@@ -43,7 +43,7 @@ refused:
 track: storage
 "#;
 
-fn line(line: &str) -> Move {
+pub fn line(line: &str) -> Move {
     Move::Line { terminal: 1, line: line.to_owned(), wait: true }
 }
 
@@ -57,8 +57,12 @@ fn result_file(p: &Player) -> ResultFile {
     ResultFile { learner: "piyo".into(), ..p.engine.result_file(p.log.clone()).expect("a lesson runs") }
 }
 
+pub fn assigned(exercise: &str) -> MarkingSchemes {
+    MarkingSchemes { assigned: vec![exercise.to_owned()], built_in: Vec::new() }
+}
+
 fn graded(bytes: &[u8]) -> Grade {
-    grade(bytes, &[LESSON.to_owned()], Lang::En).remove(0).grade
+    grade(bytes, &assigned(LESSON), Lang::En).remove(0).grade
 }
 
 fn rejection(o: &ResultFile) -> String {
@@ -106,11 +110,81 @@ fn a_result_is_graded_by_its_replay() {
 }
 
 #[test]
-fn rejects_tampered_results() {
+fn claims_are_never_scored() {
+    let mut forged = result_file(&played(&[Move::Answer(1), line("etcdctl put /a 1")]));
+    forged.attempt.claims[0].answer = Some(2);
+    for claim in &mut forged.attempt.claims {
+        claim.done = true;
+        claim.goals.fill(true);
+    }
+    for (version, cause) in
+        [(protocol::REPLAY_VERSION, "edited"), (0, "edited, or made by another version of etcdscope")]
+    {
+        forged.attempt.replay_version = version;
+        let grade = graded(&forged.to_bytes());
+        assert_eq!((grade.goals(), grade.done(), grade.steps[0].answer), ((1, 2), false, Some(1)));
+        let reason = format!("{cause}: it claims goal 2 of step 1 as met, the replay finds it not met");
+        assert_eq!(grade.unverified, Some(reason));
+    }
+    forged.attempt.inputs.clear();
+    let csv = protocol::teach::table::csv(&[(String::new(), graded(&forged.to_bytes()))]);
+    assert!(csv.contains(",unverified,") && csv.ends_with(",0,2,0,1,0,not met,not met,,0\r\n"), "{csv}");
+}
+
+#[test]
+fn a_learners_own_marking_scheme_is_not_used() {
+    let easy = LESSON.replace("commands.exists(c, c.status != 0)", "revision > 0");
+    let mut player = Player::new(&easy).unwrap();
+    player.play(&line("etcdctl put /a 1")).unwrap();
+    let mut result = result_file(&player);
+    assert_eq!(rejection(&result), "made with a different version of the lesson \"piyo\"");
+    let reason = "not a result file: an exercise among the results is never used for grading";
+    assert_eq!(graded(easy.as_bytes()).refused.unwrap(), reason);
+    // Nor is a built-in lesson that the teacher has replaced.
+    let schemes = MarkingSchemes { built_in: vec![easy], ..assigned(LESSON) };
+    assert!(grade(&result.to_bytes(), &schemes, Lang::En)[0].grade.refused.is_some());
+    result.attempt.replay_version = 0;
+    assert_eq!(graded(&result.to_bytes()).goals(), (1, 2));
+}
+
+#[test]
+fn cosmetic_edits_do_not_hide_a_copy() {
+    let file = String::from_utf8(result_file(&played(&[line("etcdctl put /a 1")])).to_bytes()).unwrap();
+    let is_same = |(from, to)| {
+        assert!(file.contains(from), "{from}");
+        graded(file.replace(from, to).as_bytes()).fingerprint == graded(file.as_bytes()).fingerprint
+    };
+    let edits = [
+        (r#""cols":100"#, r#""cols":99"#),
+        ("/a 1", " /a\\t1 "),
+        (r#""time":"#, r#""time":1"#),
+        ("/a 1", "/a 2"),
+    ];
+    assert_eq!(edits.map(is_same), [true, true, true, false]);
+}
+
+#[test]
+fn equal_inputs_in_frozen_steps_do_not_suggest_a_copy() {
+    let frozen = LESSON.replace("  remember:", "  freeze: true\n  remember:");
+    let mut player = Player::new(&frozen).unwrap();
+    player.solve().unwrap();
+    let with_bom = ["\u{feff}".as_bytes(), &result_file(&player).to_bytes()].concat();
+    let grade = grade(&with_bom, &assigned(&frozen), Lang::En).remove(0).grade;
+    assert_eq!((grade.done(), grade.fingerprint.as_str()), (true, ""));
+}
+
+#[test]
+fn a_tab_that_was_left_open_is_not_replayed_to_its_end() {
+    let mut result = result_file(&played(&[line("etcdctl put /a 1")]));
+    result.attempt.end = 100_000_000;
+    let work = grade(&result.to_bytes(), &assigned(LESSON), Lang::En).remove(0);
+    assert_eq!((work.grade.goals(), work.grade.unverified), ((1, 2), None));
+    assert!(work.replay.unwrap().end < 100_000);
+}
+
+#[test]
+fn rejects_results_that_cannot_be_replayed() {
     let valid = result_file(&played(&[line("etcdctl put /a 1")]));
-    let mut o = valid.clone();
-    o.claims[0].goals[1] = true;
-    assert_eq!(rejection(&o), "edited: it claims goal 2 of step 1 as met, the replay finds it not met");
     let mut o = valid.clone();
     o.lesson.digest = "00".into();
     assert!(rejection(&o).starts_with("made with a different version of the lesson \"piyo\""));
@@ -118,15 +192,8 @@ fn rejects_tampered_results() {
     o.lesson.id = "../x".into();
     assert_eq!(rejection(&o), "there is no lesson \"../x\" here");
     let mut o = valid.clone();
-    o.config.seed = 9;
-    assert!(rejection(&o).starts_with("edited: the configuration"));
-    let mut o = valid.clone();
-    o.inputs.last_mut().expect("inputs").event = u64::MAX;
+    o.attempt.inputs.last_mut().expect("inputs").event = u64::MAX;
     assert!(rejection(&o).starts_with("damaged: event"));
-    // A different command produces a different cluster state.
-    let mut o = valid.clone();
-    o.inputs.last_mut().expect("inputs").input = Input::TermLine { term: 1, line: "true".into() };
-    assert!(rejection(&o).starts_with("edited: "));
     let bytes = valid.to_bytes();
     for cut in [0, 1, bytes.len() / 2, bytes.len() - 4] {
         assert!(graded(&bytes[..cut]).refused.is_some(), "cut at {cut}");
@@ -135,8 +202,9 @@ fn rejects_tampered_results() {
 
 /// Returns a result as another replay version would write it, with other event numbers.
 fn from_another_version(moves: &[Move]) -> ResultFile {
-    let mut result = ResultFile { replay_version: 0, end: 7, ..result_file(&played(moves)) };
-    result.inputs.iter_mut().for_each(|input| input.event = 7);
+    let mut result = result_file(&played(moves));
+    (result.attempt.replay_version, result.attempt.end) = (0, 7);
+    result.attempt.inputs.iter_mut().for_each(|input| input.event = 7);
     result
 }
 
@@ -151,36 +219,45 @@ fn a_result_from_another_version_is_replayed_by_time() {
     assert_eq!((grade.refused, grade.unverified, &grade.steps[0].goals[..]), (None, None, &[true, true][..]));
 
     // The lease is revoked a second after the put instead.
-    let put = result.inputs[result.inputs.len() - 2].time;
-    result.inputs.last_mut().unwrap().time = put.map(|time| time + 1_000_000_000);
+    let put = result.attempt.inputs[result.attempt.inputs.len() - 2].time;
+    result.attempt.inputs.last_mut().unwrap().time = put.map(|time| time + 1_000_000_000);
     let grade = graded(&result.to_bytes());
     assert_eq!(
         grade.unverified.as_deref(),
         Some(
-            "made by another version of etcdscope, and \
+            "edited, or made by another version of etcdscope: \
             it claims goal 2 of step 1 as met, the replay finds it not met"
         )
     );
-    assert_eq!((grade.refused, &grade.steps[0].goals[..]), (None, &[true, true][..]));
+    assert_eq!((grade.refused, &grade.steps[0].goals[..]), (None, &[true, false][..]));
 
-    result.inputs[0].time = None;
+    result.attempt.inputs[0].time = None;
     assert_eq!(rejection(&result), "damaged: an input has no time");
 }
 
 #[test]
-fn the_first_try_counts() {
-    let first_tries = vec![FirstTry { answer: Some(1), hints: 2, solution: true }];
-    let step = graded(&ResultFile { first_tries, ..result_file(&played(&[Move::Answer(2)])) }.to_bytes())
-        .steps
-        .remove(0);
-    assert_eq!((step.answer, step.hints, step.solution), (Some(1), 2, true));
+fn first_answers_and_help_come_from_the_replay_of_every_attempt() {
+    let mut first = result_file(&played(&[Move::Answer(1)])).attempt;
+    for action in [LessonAction::Hint, LessonAction::Hint, LessonAction::Solution] {
+        let last = first.inputs.last().unwrap().clone();
+        first.inputs.push(session::input_log::LoggedInput { input: Input::Lesson(action), ..last });
+    }
+    let last = result_file(&played(&[Move::Answer(2)]));
+    let mut result = ResultFile { earlier: vec![first, last.attempt.clone()], ..last };
+    let tries = |result: &ResultFile| {
+        let Grade { steps, unverified, .. } = graded(&result.to_bytes());
+        (steps[0].answer, steps[0].hints, steps[0].solution, unverified.is_some())
+    };
+    assert_eq!(tries(&result), (Some(1), 2, true, false));
+    result.earlier[0].claims[0].answer = Some(2);
+    assert_eq!(tries(&result), (Some(1), 2, true, true));
 }
 
 #[test]
 fn each_result_of_a_progress_file_is_graded() {
     let result = String::from_utf8(result_file(&played(&[line("etcdctl put /a 1")])).to_bytes()).unwrap();
     let file = format!(r#"{{"format": "etcdscope progress", "version": 1, "lessons": [{result}, {{}}]}}"#);
-    let work = grade(file.as_bytes(), &[LESSON.to_owned()], Lang::En);
+    let work = grade(file.as_bytes(), &assigned(LESSON), Lang::En);
     assert_eq!(
         work.iter().map(|w| (w.grade.goals(), w.replay.is_some())).collect::<Vec<_>>(),
         [((1, 2), true), ((0, 0), false)]

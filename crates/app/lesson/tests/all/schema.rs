@@ -25,6 +25,8 @@ fn the_schema_has_the_fields_and_values_of_the_format() {
         ("/properties", "bogus: 1"),
         ("/properties/track/enum", "track: bogus"),
         ("/properties/refused/items/properties", "refused: [{bogus: 1}]"),
+        ("/properties/variables/items/properties", "variables: [{bogus: 1}]"),
+        ("/properties/variables/items/properties/kind/enum", "variables: [{kind: bogus}]"),
         ("/properties/also/items/properties", "also: [{bogus: 1}]"),
         ("/$defs/text/anyOf/1/properties", "title: {bogus: 1}"),
         ("/$defs/world/properties", "world: {bogus: 1}"),

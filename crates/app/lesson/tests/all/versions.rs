@@ -16,13 +16,14 @@ fn digest(exercise: &str) -> String {
     let mut player = Player::new(exercise).unwrap();
     player.solve().unwrap();
     let result = player.engine.result_file(player.log).unwrap();
-    let work = lesson::grade::grade(&result.to_bytes(), &[exercise.to_owned()], Lang::En).remove(0);
+    let work =
+        lesson::grade::grade(&result.to_bytes(), &crate::results::assigned(exercise), Lang::En).remove(0);
     assert!(work.grade.done(), "the reference run {id} misses its goals: {:?}", work.grade);
     let replay = work.replay.unwrap();
 
     // With the version in it, a digest obtained under one version is useless under another.
     let mut hash = Sha256::new_with_prefix(REPLAY_VERSION.to_le_bytes());
-    hash.update(protocol::encode(&(replay.log, replay.starts, result.duration, work.grade.steps)));
+    hash.update(protocol::encode(&(replay.log, replay.starts, result.attempt.duration, work.grade.steps)));
     for command in player.engine.commands() {
         hash.update(protocol::encode(&(command.status, command.output)));
     }
@@ -59,7 +60,7 @@ fn behaviour_changes_only_with_the_replay_version() {
 fn results_of_other_versions_are_refused() {
     let open = |text: &str| EngineSession::open(text.as_bytes()).unwrap_err();
     let result = r#"{"format": "etcdscope result", "version": 1, "engine": "0.1.0+1f"}"#;
-    assert_eq!(open(result), "format version 1: this program reads 2");
+    assert_eq!(open(result), "format version 1: this program reads 3");
 
     let lesson =
         Player::new("{format: 1, id: a, title: A, world: {kube: false}, steps: [{text: B}]}").unwrap();

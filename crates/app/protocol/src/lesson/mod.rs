@@ -66,6 +66,8 @@ pub struct LessonSummary {
     pub minutes: u16,
     /// Number of steps.
     pub steps: u16,
+    /// Whether each learner of an assignment gets a variant of their own.
+    pub has_variables: bool,
 }
 
 /// A part of the built-in course.

@@ -32,11 +32,55 @@ pub fn exercise_id(exercise: &str) -> Option<&str> {
         .filter(|id| id.chars().all(|c| c.is_ascii_alphanumeric() || c == '-'))
 }
 
+/// Returns the form in which learners' names are compared: in lower case, and without spaces.
+pub fn name_key(name: &str) -> String {
+    name.split_whitespace().collect::<String>().to_lowercase()
+}
+
+/// The exercises that results are graded against. None of them may come from a learner.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct MarkingSchemes {
+    /// The teacher's copies. They hide built-in lessons of the same ID, and their variables are always drawn from the
+    /// name in the result.
+    pub assigned: Vec<String>,
+    /// The built-in lessons, which can also be done outside an assignment.
+    pub built_in: Vec<String>,
+}
+
+impl MarkingSchemes {
+    /// Returns the teacher's copies, followed by the built-in lessons.
+    pub fn iter(&self) -> impl Iterator<Item = &String> {
+        self.assigned.iter().chain(&self.built_in)
+    }
+}
+
+/// Why a file has no grade, as the page and `etcdscope grade` both report it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum FileError {
+    TooLarge,
+    Unreadable,
+    /// The replay was stopped after this many seconds.
+    Timeout(u64),
+}
+
+impl fmt::Display for FileError {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        match self {
+            FileError::TooLarge => {
+                f.write_str("too large: the limits are 67 MB per file, and 268 MB and 2,000 files at a time")
+            }
+            FileError::Unreadable => f.write_str("the file or archive could not be read"),
+            FileError::Timeout(seconds) => write!(f, "the replay took longer than {seconds} s"),
+        }
+    }
+}
+
 /// Work that needs no running cluster.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Job {
     /// Grades a result file, or a file with several, against the teacher's `exercises`. `lang` is that of the outline.
-    Grade { file: Vec<u8>, exercises: Vec<String>, lang: Lang },
+    Grade { file: Vec<u8>, exercises: MarkingSchemes, lang: Lang },
     /// Validates an exercise and plays its solution.
     Check { exercise: String },
     /// Validates an exercise without starting its cluster.
@@ -78,6 +122,8 @@ pub enum Warning {
     NoSolution,
     /// A set-up command exited with an error.
     SetupFailed,
+    /// The same commands solve every variant, so the variables do not stop copying.
+    SameSolution,
 }
 
 impl fmt::Display for Problem {
@@ -104,7 +150,7 @@ pub struct Claim {
     pub done: bool,
 }
 
-/// What the learner's browser has recorded of a step, including tries that were rewound. No replay can verify it.
+/// What the learner's summary says of a step, over all attempts.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(default)]
@@ -124,17 +170,21 @@ pub struct Grade {
     pub learner: String,
     /// The lesson ID in the file.
     pub lesson: String,
+    /// The start of the digest of the exercise that it was graded against.
+    pub version: String,
     /// The reason the result was rejected, if it was.
     pub refused: Option<String>,
-    /// For a result of another replay version: why the replay did not confirm it. `steps` is then the file's claim.
+    /// How the file differs from its replay. `steps` is that of the replay all the same.
     pub unverified: Option<String>,
-    /// The file of another learner that has exactly the same inputs.
+    /// The file of another learner that has the same inputs.
     pub same_inputs: Option<String>,
-    /// The state of each step, with the learner's first answer.
+    /// The file with the best result under the same name, which counts in the class's totals instead.
+    pub same_name: Option<String>,
+    /// The state of each step after the replay, with the first answer and the most help of any attempt.
     pub steps: Vec<Claim>,
     /// The correct option of each step's prediction.
     pub right: Vec<Option<u16>>,
-    /// A digest of the inputs and their times; empty if the learner entered nothing.
+    /// A digest of the learner's inputs and their events, without white space; empty if it cannot reveal a copy.
     pub fingerprint: String,
 }
 
@@ -179,8 +229,12 @@ pub struct Work {
 /// A result as this build replayed it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Replay {
-    /// The index in [`Job::Grade::exercises`] of the exercise used.
+    /// The index in [`MarkingSchemes::iter`] of the exercise used.
     pub exercise: usize,
+    /// See [`crate::host::Boot::learner`].
+    pub learner: Option<String>,
+    /// The name and value of each variable.
+    pub variables: Vec<(String, String)>,
     pub outline: Outline,
     /// The inputs, in the format of [`crate::host::Op::Open`]'s response.
     pub log: Vec<u8>,

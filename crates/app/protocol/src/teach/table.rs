@@ -1,44 +1,49 @@
 //! The table of grades, with one row per result and one column per goal and question. Names and reasons come from
 //! untrusted files.
 
-use super::Grade;
-use std::collections::BTreeSet;
+use super::{Grade, name_key};
 
 /// A file's name, and the grade of a result in it.
 pub type Row = (String, Grade);
 
-const HEADER: [&str; 10] = [
-    "file",
-    "learner",
-    "lesson",
-    "verdict",
-    "reason",
-    "goals met",
-    "goals",
-    "right answers",
-    "questions",
-    "hints",
+/// The columns that the page also has are named as it names them in English.
+const HEADER: [&str; 11] = [
+    "File",
+    "Learner",
+    "Exercise",
+    "Version",
+    "Status",
+    "Reason",
+    "Goals met",
+    "Goals",
+    "Correct answers",
+    "Questions",
+    "Hints",
 ];
 
-/// Rejects each result that repeats an earlier one of the same learner, and notes those that have the same inputs as
-/// another learner's. Nothing tells which of them is the copy.
+/// Compares the results of each exercise.
+///
+/// Of several under one name, only the best counts. An exact repeat is rejected, but any other keeps its row, because
+/// two learners can have the same name. Equal inputs under different names are noted on both sides.
 pub fn mark_duplicates(rows: &mut [Row]) {
-    let same = |a: &Grade, b: &Grade| {
-        a.refused.is_none()
-            && b.refused.is_none()
-            && (&a.lesson, &a.fingerprint) == (&b.lesson, &b.fingerprint)
-    };
-    for i in 0..rows.len() {
-        let grade = &rows[i].1;
-        if let Some((file, _)) =
-            rows[..i].iter().find(|(_, other)| same(grade, other) && other.learner == grade.learner)
-        {
+    let before = rows.to_vec();
+    for (i, (_, grade)) in before.iter().enumerate().filter(|(_, row)| row.1.refused.is_none()) {
+        let class = || {
+            before.iter().enumerate().filter(|(_, (_, g))| g.refused.is_none() && g.lesson == grade.lesson)
+        };
+        if let Some((file, _)) = before[..i].iter().find(|(_, other)| other == grade) {
             let (learner, lesson) = (grade.learner.clone(), grade.lesson.clone());
             rows[i].1 = Grade { learner, lesson, ..Grade::refused(format!("duplicate of {file}")) };
-        } else if !grade.fingerprint.is_empty() {
-            let twin = rows.iter().find(|(_, other)| same(grade, other) && other.learner != grade.learner);
-            rows[i].1.same_inputs = twin.map(|(file, _)| file.clone());
+            continue;
         }
+        let name = name_key(&grade.learner);
+        let own = class().filter(|(_, (_, g))| g.version == grade.version && name_key(&g.learner) == name);
+        let best = own.rev().max_by_key(|(_, (_, g))| (g.goals(), g.unverified.is_none(), g.done()));
+        let twin =
+            class().find(|(_, (_, g))| g.fingerprint == grade.fingerprint && name_key(&g.learner) != name);
+        let file = |(_, row): (usize, &Row)| row.0.clone();
+        rows[i].1.same_name = best.filter(|(best, _)| *best != i && !name.is_empty()).map(file);
+        rows[i].1.same_inputs = twin.filter(|_| !grade.fingerprint.is_empty()).map(file);
     }
 }
 
@@ -48,23 +53,26 @@ pub fn letter(option: u16) -> char {
 }
 
 /// Returns the cells under `HEADER`.
-fn summary((file, g): &Row) -> [String; 10] {
+fn summary((file, g): &Row) -> [String; 11] {
     let (met, goals) = g.goals();
     let right = g.steps.iter().zip(&g.right).filter(|(s, r)| r.is_some() && s.answer == **r).count();
     let number = |n: usize| if g.refused.is_some() { String::new() } else { n.to_string() };
     let verdict = match (&g.refused, &g.unverified) {
-        (Some(_), _) => "refused",
+        (Some(_), _) => "not graded",
         (_, Some(_)) => "unverified",
         _ if g.done() => "done",
         _ => "not done",
     };
     let copy = g.same_inputs.as_ref().map(|file| format!("same inputs as {file}"));
+    let other = g.same_name.as_ref().map(|file| format!("same name as {file}, which counts instead"));
     let reasons: Vec<&str> =
-        [&g.refused, &g.unverified, &copy].into_iter().flatten().map(String::as_str).collect();
+        [&g.refused, &g.unverified, &copy, &other].into_iter().flatten().map(String::as_str).collect();
     [
         file.clone(),
         g.learner.clone(),
         g.lesson.clone(),
+        // Without a prefix, a spreadsheet reads a digest such as 12e345 as a number.
+        if g.version.is_empty() { String::new() } else { format!("#{}", g.version) },
         verdict.to_owned(),
         reasons.join("; "),
         number(met),
@@ -75,31 +83,37 @@ fn summary((file, g): &Row) -> [String; 10] {
     ]
 }
 
-/// Returns the header and the rows. Goal 2 of step 1 is in column `1.2`, and the step's first answer in `answer 1`.
+fn goal_cells(grade: &Grade) -> Vec<String> {
+    let cell = |step, met: &bool| match (met, grade.reached(step)) {
+        (true, _) => "met",
+        (false, true) => "not met",
+        (false, false) => "not reached",
+    };
+    let steps = grade.steps.iter().enumerate();
+    steps.flat_map(|(i, step)| step.goals.iter().map(move |met| cell(i, met).to_owned())).collect()
+}
+
+fn answer_cells(grade: &Grade) -> Vec<String> {
+    let questions = grade.steps.iter().zip(&grade.right).filter(|(_, right)| right.is_some());
+    questions.map(|(step, _)| step.answer.map(letter).into_iter().collect()).collect()
+}
+
+/// Returns the header and the rows. Goals and questions are numbered through each exercise, as in the page.
 pub fn cells(rows: &[Row]) -> Vec<Vec<String>> {
-    let (mut goals, mut questions) = (BTreeSet::new(), BTreeSet::new());
-    for (_, grade) in rows {
-        for (step, claim) in grade.steps.iter().enumerate() {
-            goals.extend((0..claim.goals.len()).map(|goal| (step, goal)));
-            questions.extend(grade.right.get(step).copied().flatten().map(|_| step));
-        }
-    }
+    let most =
+        |cells: fn(&Grade) -> Vec<String>| rows.iter().map(|row| cells(&row.1).len()).max().unwrap_or(0);
+    let (goals, questions) = (most(goal_cells), most(answer_cells));
     let mut header: Vec<String> = HEADER.map(str::to_owned).into();
-    header.extend(goals.iter().map(|(step, goal)| format!("{}.{}", step + 1, goal + 1)));
-    header.extend(questions.iter().map(|step| format!("answer {}", step + 1)));
-    header.push("solutions shown".to_owned());
+    header.extend((1..=goals).map(|n| format!("Goal {n}")));
+    header.extend((1..=questions).map(|n| format!("Question {n}")));
+    header.push("Solutions shown".to_owned());
     let line = |row: &Row| {
-        let steps = &row.1.steps;
-        let goal = |&(step, goal): &(usize, usize)| match steps.get(step).and_then(|s| s.goals.get(goal)) {
-            Some(true) => "met",
-            Some(false) => "not met",
-            None => "",
-        };
-        let answer = |step: &usize| steps.get(*step).and_then(|s| s.answer).map(letter).into_iter().collect();
         let mut line = Vec::from(summary(row));
-        line.extend(goals.iter().map(goal).map(str::to_owned));
-        line.extend(questions.iter().map(answer));
-        let solutions = steps.iter().filter(|s| s.solution).count();
+        for (mut cells, columns) in [(goal_cells(&row.1), goals), (answer_cells(&row.1), questions)] {
+            cells.resize(columns, String::new());
+            line.append(&mut cells);
+        }
+        let solutions = row.1.steps.iter().filter(|s| s.solution).count();
         line.push(if row.1.refused.is_some() { String::new() } else { solutions.to_string() });
         line
     };
@@ -146,20 +160,31 @@ mod tests {
     #[test]
     fn csv_is_quoted_and_formula_safe() {
         let rows = [row("a.json", "=1+1, \"a\"<b>"), ("b;=1".into(), Grade::refused("edited".into()))];
-        let expected = "file,learner,lesson,verdict,reason,goals met,goals,right answers,questions,hints,1.1,1.2,2.1,answer 1,solutions shown\r\n\
-            a.json,\"'=1+1, \"\"a\"\"<b>\",revisions,not done,,1,3,1,1,1,met,not met,not met,B,1\r\n\
-            \"b;=1\",,,refused,edited,,,,,,,,,,\r\n";
+        let expected = "File,Learner,Exercise,Version,Status,Reason,Goals met,Goals,Correct answers,Questions,Hints,\
+            Goal 1,Goal 2,Goal 3,Question 1,Solutions shown\r\n\
+            a.json,\"'=1+1, \"\"a\"\"<b>\",revisions,,not done,,1,3,1,1,1,met,not met,not reached,B,1\r\n\
+            \"b;=1\",,,,not graded,edited,,,,,,,,,,\r\n";
         assert_eq!(csv(&rows), expected);
+    }
+
+    #[test]
+    fn the_best_result_under_a_name_counts_and_a_forged_one_does_not_displace_it() {
+        let mut rows = [row("early", "Ann"), row("forged", "ann"), row("late", "Ann")];
+        rows[0].1.steps[0].goals[0] = false;
+        rows[1].1.unverified = Some("edited".into());
+        mark_duplicates(&mut rows);
+        let marks = rows.each_ref().map(|(_, grade)| (grade.goals().0, grade.same_name.as_deref()));
+        assert_eq!(marks, [(0, Some("late")), (1, Some("late")), (1, None)]);
     }
 
     #[test]
     fn a_repeated_result_counts_once_and_a_copied_one_is_noted() {
         let mut rows = [row("a", "Ann"), row("a (1)", "Ann"), row("b", "Bob")];
         mark_duplicates(&mut rows);
-        let verdicts: Vec<_> = cells(&rows)[1..].iter().map(|cells| cells[3..5].join(": ")).collect();
+        let verdicts: Vec<_> = cells(&rows)[1..].iter().map(|cells| cells[4..6].join(": ")).collect();
         assert_eq!(
             verdicts,
-            ["not done: same inputs as b", "refused: duplicate of a", "not done: same inputs as a"]
+            ["not done: same inputs as b", "not graded: duplicate of a", "not done: same inputs as a"]
         );
     }
 }

@@ -3,10 +3,11 @@
 use protocol::lesson::Line;
 use protocol::teach::{Outline, StepOutline};
 
-use super::state::Entry;
+use super::results::Entry;
 
 /// The graded results of one version of an exercise.
 pub struct Class<'a> {
+    /// Its goals and questions.
     pub outline: &'a Outline,
     /// Sorted by name.
     pub entries: Vec<&'a Entry>,
@@ -56,10 +57,14 @@ impl<'a> Class<'a> {
         self.entries.first()?.grade.right[step]
     }
 
+    /// Lists the results that count in the totals: one for each name.
+    pub fn counted(&self) -> impl Iterator<Item = &'a Entry> {
+        self.entries.iter().copied().filter(|entry| entry.grade.same_name.is_none())
+    }
+
     /// Counts the learners whose first answer to a step's question matches.
     pub fn count(&self, step: usize, matches: impl Fn(u16) -> bool) -> usize {
-        self.entries
-            .iter()
+        self.counted()
             .filter_map(|entry| entry.grade.steps[step].answer)
             .filter(|answer| matches(*answer))
             .count()
@@ -85,6 +90,13 @@ mod tests {
         let grade = Grade { steps, right: vec![Some(1), Some(2)], ..Grade::default() };
         let replay = Some((Rc::new(Replay { outline, ..Replay::default() }), "".into()));
         Entry { id: (0, 0), file: String::new(), grade, replay, needs_exercise: false }
+    }
+
+    #[test]
+    fn a_second_result_under_a_name_is_not_in_the_totals() {
+        let mut entries = [entry("a", [Some(3), None]), entry("a", [Some(3), None])];
+        entries[1].grade.same_name = Some(String::new());
+        assert_eq!(classes(&entries)[0].most_missed(), Some((0, 1)));
     }
 
     #[test]

@@ -1,0 +1,181 @@
+//! Variables, which give each learner of an assignment a variant of an exercise.
+//!
+//! `<<name>>` is replaced in every string of the file before the rest is read, so it works alike in texts, commands
+//! and expressions. A value is a function of the exercise's ID and digest, the learner's name and the variable's name.
+
+use crate::reader::Node;
+use apimachinery::json::Json;
+use base64::prelude::{BASE64_STANDARD, Engine};
+use sha2::{Digest, Sha256};
+
+/// The characters of random names and passwords. As in Kubernetes' generated names, they cannot spell a word.
+const ALPHABET: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
+const LETTERS: usize = 20;
+const MAX_VARIABLES: usize = 20;
+const MAX_CHOICES: usize = 10;
+/// The longest value, in bytes. It bounds the growth of a file by substitution.
+const MAX_VALUE: usize = 100;
+/// The fields that are read before there is a learner.
+const CONSTANT_FIELDS: [&str; 4] = ["id", "title", "question", "variables"];
+
+/// The fields of a step that a worksheet or the class results show.
+const WORDING: [&str; 5] = ["title", "text", "question", "options", "run"];
+
+/// Selects the values of an exercise's variables.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Variant<'a> {
+    /// The values outside an assignment.
+    Default,
+    /// Those of the learner with this name. Case and spacing do not matter.
+    Learner(&'a str),
+    /// The defaults, but `‹name›` in the wording, which then describes all variants.
+    Labels,
+}
+
+impl<'a> From<Option<&'a str>> for Variant<'a> {
+    fn from(learner: Option<&'a str>) -> Variant<'a> {
+        learner.map_or(Variant::Default, Variant::Learner)
+    }
+}
+
+/// How a learner's value is drawn.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Kind {
+    /// The default, a hyphen and five random characters.
+    Name,
+    /// Ten random characters.
+    Password,
+    /// One of these.
+    Choice(Vec<String>),
+}
+
+/// A declared variable.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Variable {
+    pub name: String,
+    pub kind: Kind,
+    /// Its value in the variant that was read.
+    pub value: String,
+}
+
+/// Returns the seed of a learner's values in hexadecimal, given the exercise's ID and digest.
+pub fn seed(id: &str, digest: &str, learner: &str) -> String {
+    let name = protocol::teach::name_key(learner);
+    Sha256::digest(format!("{id}\n{digest}\n{name}"))[..8].iter().map(|b| format!("{b:02x}")).collect()
+}
+
+fn is_name(text: &str) -> bool {
+    text.starts_with(|c: char| c.is_ascii_lowercase())
+        && text.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '_')
+}
+
+fn value(node: &Node) -> String {
+    let text = node.json.as_int().map_or_else(|| node.required_string(), |n| n.to_string());
+    if text.len() <= MAX_VALUE {
+        return text;
+    }
+    node.report(format!("must not exceed {MAX_VALUE} bytes"));
+    String::new()
+}
+
+impl Variable {
+    /// Reads a declaration, with its default value.
+    fn parse(node: &Node) -> Variable {
+        node.allow_fields(&["name", "kind", "default", "choices"]);
+        let name = node.get("name").required_string();
+        if !name.is_empty() && !is_name(&name) {
+            node.get("name").report("must start with a to z, and have only letters, digits, - and _");
+        }
+        let choices: Vec<String> = node.get("choices").items().iter().map(value).collect();
+        let kind = match node.get("kind").one_of(&["name", "password", "choice"]).as_str() {
+            "choice" => Kind::Choice(choices.clone()),
+            "password" => Kind::Password,
+            _ => Kind::Name,
+        };
+        match kind {
+            Kind::Choice(_) if (2..=MAX_CHOICES).contains(&choices.len()) => {}
+            Kind::Choice(_) => node.get("choices").report(format!("must be 2 to {MAX_CHOICES}")),
+            _ if !choices.is_empty() => node.get("choices").report("needs `kind: choice`"),
+            _ => {}
+        }
+        Variable { name, kind, value: value(&node.get("default")) }
+    }
+
+    /// Returns the value of the learner with this [`seed`], given that [`Variable::value`] is the default.
+    pub fn draw(&self, seed: &str) -> String {
+        let random = Sha256::digest(format!("{seed}\n{}", self.name));
+        // The first character is a letter, so that YAML never reads a number.
+        let character = |i: usize| {
+            char::from(ALPHABET[usize::from(random[i]) % if i == 0 { LETTERS } else { ALPHABET.len() }])
+        };
+        match &self.kind {
+            Kind::Name => format!("{}-{}", self.value, (0..5).map(character).collect::<String>()),
+            Kind::Password => (0..10).map(character).collect(),
+            Kind::Choice(all) => all.iter().cycle().nth(random[0].into()).cloned().unwrap_or_default(),
+        }
+    }
+}
+
+/// Reads the list of variables, with their default values.
+pub fn parse(list: &Node) -> Vec<Variable> {
+    let (items, mut all) = (list.items(), Vec::<Variable>::new());
+    if items.len() > MAX_VARIABLES {
+        list.report(format!("must be at most {MAX_VARIABLES}"));
+    }
+    for node in items.iter().take(MAX_VARIABLES) {
+        let variable = Variable::parse(node);
+        if all.iter().any(|other| other.name == variable.name) {
+            node.get("name").report("is declared twice");
+        }
+        all.push(variable);
+    }
+    all
+}
+
+/// Returns the document with each `<<name>>` and `<<name|base64>>` replaced, and reports those that cannot be.
+pub fn substitute(node: &Node, variables: &[Variable], variant: Variant) -> Json {
+    match node.json {
+        Json::Str(text)
+            if variant == Variant::Labels
+                && node.path.split(['.', '[']).any(|field| WORDING.contains(&field)) =>
+        {
+            let label = |v: &Variable| Variable { value: format!("‹{}›", v.name), ..v.clone() };
+            let labels: Vec<_> = variables.iter().map(label).collect();
+            Json::Str(fill(&text.replace("|base64>>", ">> (base64)"), node, &labels))
+        }
+        Json::Str(text) => Json::Str(fill(text, node, variables)),
+        Json::Arr(_) => node.items().iter().map(|item| substitute(item, variables, variant)).collect(),
+        Json::Obj(fields) => {
+            let field = |(name, old): (&String, &Json)| {
+                let new = substitute(&node.get(name), variables, variant);
+                if node.path.is_empty() && CONSTANT_FIELDS.contains(&name.as_str()) && new != *old {
+                    node.get(name).report("cannot use a variable");
+                }
+                (fill(name, node, variables), new)
+            };
+            Json::Obj(fields.iter().map(field).collect())
+        }
+        other => other.clone(),
+    }
+}
+
+fn fill(text: &str, node: &Node, variables: &[Variable]) -> String {
+    let replace = |part: &str| {
+        let (before, inside) = part.strip_suffix(">>")?.rsplit_once("<<")?;
+        let (name, filter) = inside.split_once('|').unwrap_or((inside, ""));
+        // Anything else is the shell's syntax, as in `cat <<EOF >>file`.
+        if !is_name(name) || !(filter.is_empty() || is_name(filter)) {
+            return None;
+        }
+        match (variables.iter().find(|variable| variable.name == name), filter) {
+            (Some(variable), "") => return Some(format!("{before}{}", variable.value)),
+            (Some(variable), "base64") => {
+                return Some(format!("{before}{}", BASE64_STANDARD.encode(&variable.value)));
+            }
+            (Some(_), _) => node.report(format!("<<{inside}>>: the only encoding is base64")),
+            (None, _) => node.report(format!("<<{name}>> is not declared in `variables`")),
+        }
+        None
+    };
+    text.split_inclusive(">>").map(|part| replace(part).unwrap_or_else(|| part.to_owned())).collect()
+}

@@ -1,0 +1,92 @@
+//! The assignments that a learner has opened, the one used last first.
+
+use protocol::host::Boot;
+use serde::{Deserialize, Serialize};
+
+/// An exercise of an assignment.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Exercise {
+    /// The ID in its text.
+    pub id: String,
+    /// Its YAML.
+    pub text: String,
+    /// Whether it needs the learner's name before it starts.
+    pub has_variables: bool,
+}
+
+/// The exercises of one link or file.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Assignment {
+    /// In the teacher's order.
+    pub exercises: Vec<Exercise>,
+    /// The name that variables are drawn from; empty until it has been asked for.
+    pub learner: String,
+}
+
+/// Returns the boot message of a lesson outside an assignment.
+pub fn built_in(text: &str) -> Boot {
+    Boot { lesson: Some(text.to_owned()), ..Boot::default() }
+}
+
+impl Assignment {
+    /// Reports whether any exercise has variables. The name is then part of the work, and not only of the result.
+    pub fn has_variables(&self) -> bool {
+        self.exercises.iter().any(|exercise| exercise.has_variables)
+    }
+
+    /// Reports whether the learner has to enter a name before starting.
+    pub fn needs_name(&self) -> bool {
+        self.has_variables() && self.learner.is_empty()
+    }
+
+    /// Returns the boot message of each exercise.
+    pub fn boots(&self) -> impl Iterator<Item = Boot> {
+        self.exercises.iter().map(|exercise| Boot {
+            learner: exercise.has_variables.then(|| self.learner.clone()),
+            ..built_in(&exercise.text)
+        })
+    }
+
+    /// Moves or adds the assignment to the start of a list.
+    pub fn put_first(&self, all: &mut Vec<Assignment>) {
+        all.retain(|other| other.exercises != self.exercises);
+        all.insert(0, self.clone());
+    }
+}
+
+/// Returns the assignment and the index of the exercise with this ID, by preference the `last` one started.
+pub fn find<'a>(all: &'a [Assignment], id: &str, last: Option<usize>) -> Option<(&'a Assignment, usize)> {
+    let every = all.iter().flat_map(|a| (0..a.exercises.len()).map(move |index| (a, index)));
+    let mut candidates = all.first().zip(last).into_iter().chain(every);
+    candidates.find(|(a, index)| a.exercises.get(*index).is_some_and(|exercise| exercise.id == id))
+}
+
+#[cfg(test)]
+pub(crate) mod tests {
+    use super::*;
+
+    /// Returns an assignment with an exercise for each letter. Those in upper case have variables.
+    pub fn of(ids: &str) -> Assignment {
+        let exercise =
+            |id: char| Exercise { id: id.into(), text: id.into(), has_variables: id.is_uppercase() };
+        Assignment { exercises: ids.chars().map(exercise).collect(), learner: String::new() }
+    }
+
+    #[test]
+    fn opening_an_assignment_keeps_the_others() {
+        let mut all = Vec::new();
+        ["aa", "bc", "aa"].into_iter().for_each(|ids| of(ids).put_first(&mut all));
+        assert_eq!(all, [of("aa"), of("bc")]);
+        assert_eq!(
+            ["a", "b", "d"].map(|id| find(&all, id, Some(1))),
+            [Some((&all[0], 1)), Some((&all[1], 0)), None]
+        );
+    }
+
+    #[test]
+    fn only_an_exercise_with_variables_depends_on_the_name() {
+        let named = Assignment { learner: "Ann".into(), ..of("aB") };
+        assert_eq!([&of("ab"), &of("aB"), &named].map(Assignment::needs_name), [false, true, false]);
+        assert_eq!(named.boots().map(|boot| boot.learner).collect::<Vec<_>>(), [None, Some("Ann".into())]);
+    }
+}

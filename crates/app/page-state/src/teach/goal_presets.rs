@@ -1,0 +1,125 @@
+//! The exercise editor's list of common goals, and the CEL that each writes.
+
+/// A kind of goal in the list.
+pub struct Preset {
+    /// Its name in locale keys.
+    pub id: &'static str,
+    /// The names of its parameters, with examples.
+    pub parameters: &'static [(&'static str, &'static str)],
+    /// Returns the expression for the parameters' values.
+    pub cel: fn(&[String]) -> String,
+    /// A variable that the step must remember for it.
+    pub remember: Option<&'static str>,
+}
+
+/// The list, in order.
+pub const PRESETS: [Preset; 6] = [
+    Preset {
+        id: "key",
+        parameters: &[("key", "/registry/configmaps/default/demo")],
+        cel: |p| match p[0].starts_with("/registry/") {
+            true => format!("readable({})", quote(&p[0])),
+            false => format!("key({}) != null", quote(&p[0])),
+        },
+        remember: None,
+    },
+    Preset {
+        id: "field",
+        parameters: &[
+            ("resource", "configmaps"),
+            ("namespace", "default"),
+            ("name", "demo"),
+            ("field", "data.color"),
+            ("value", "blue"),
+        ],
+        cel: |p| {
+            let object = format!("object({}, {}, {})", quote(&p[0]), quote(&p[1]), quote(&p[2]));
+            format!("{object} != null && string({object}{}) == {}", selector(&p[3]), quote(&p[4]))
+        },
+        remember: None,
+    },
+    Preset {
+        id: "encrypted",
+        parameters: &[("key", "/registry/secrets/default/demo"), ("provider", "aescbc")],
+        cel: |p| format!("readable({0}) && key({0}).provider == {1}", quote(&p[0]), quote(&p[1])),
+        remember: None,
+    },
+    Preset {
+        id: "cache",
+        parameters: &[("resource", "pods")],
+        cel: |p| {
+            format!(
+                r#"new_requests.exists(r, r.resource == {} && r.code == 200 && r.served_by == "cache")"#,
+                quote(&p[0])
+            )
+        },
+        remember: None,
+    },
+    Preset {
+        id: "leader",
+        parameters: &[],
+        cel: |_| r#"leader != "" && leader != was.leader"#.into(),
+        remember: Some("leader"),
+    },
+    Preset {
+        id: "cel",
+        parameters: &[("cel", r#"keys("/registry/pods/default/").size() >= 2"#)],
+        cel: |p| p[0].clone(),
+        remember: None,
+    },
+];
+
+/// Returns a CEL string literal.
+fn quote(text: &str) -> String {
+    format!("\"{}\"", text.replace('\\', r"\\").replace('"', "\\\""))
+}
+
+/// Converts a field path such as `data.log-level` to CEL, in which only identifiers can follow a dot.
+fn selector(path: &str) -> String {
+    // The keys of these maps can contain dots, as `app.kubernetes.io/name` does.
+    const MAPS: [&str; 6] = ["data", "binaryData", "labels", "annotations", "matchLabels", "nodeSelector"];
+    let (mut out, mut rest, mut in_map) = (String::new(), path.trim_start_matches('.'), false);
+    while !rest.is_empty() {
+        let end = match rest.starts_with('[') {
+            true => rest.find(']').map(|bracket| bracket + 1),
+            false => rest.find(|c| c == '[' || c == '.' && !in_map),
+        };
+        let (name, after) = rest.split_at(end.unwrap_or(rest.len()));
+        let is_identifier = name.starts_with(|c: char| c.is_ascii_alphabetic())
+            && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
+        out += &match name {
+            _ if name.starts_with('[') => name.to_owned(),
+            _ if is_identifier => format!(".{name}"),
+            _ => format!("[{}]", quote(name)),
+        };
+        (rest, in_map) = (after.trim_start_matches('.'), MAPS.contains(&name));
+    }
+    out
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_goal_about_an_object_needs_a_readable_one() {
+        let cel = |index: usize, key: &str| (PRESETS[index].cel)(&[key.into(), "aescbc".into()]);
+        assert_eq!(
+            [cel(0, "/a"), cel(0, "/registry/a")],
+            [r#"key("/a") != null"#, r#"readable("/registry/a")"#]
+        );
+        assert_eq!(cel(2, "/a"), r#"readable("/a") && key("/a").provider == "aescbc""#);
+    }
+
+    #[test]
+    fn parameters_become_cel() {
+        assert_eq!(quote(r#"a"b\"#), r#""a\"b\\""#);
+        assert_eq!(selector("data.log-level"), r#".data["log-level"]"#);
+        assert_eq!(selector(".spec.containers[0].image"), ".spec.containers[0].image");
+        assert_eq!(
+            selector("metadata.labels.app.kubernetes.io/name"),
+            r#".metadata.labels["app.kubernetes.io/name"]"#
+        );
+        assert_eq!(selector(r#"spec["a.b"].c-d"#), r#".spec["a.b"]["c-d"]"#);
+    }
+}

@@ -1,0 +1,77 @@
+//! The state of the teacher's tools.
+
+pub mod class;
+pub mod goal_presets;
+pub mod library;
+pub mod names;
+pub mod problems;
+pub mod results;
+
+use std::rc::Rc;
+
+use protocol::teach::Replay;
+
+/// The time limit of a job, in seconds. It is the default of `etcdscope grade`.
+pub const TIMEOUT: u32 = 60;
+
+/// Why a job has no result.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum JobError {
+    /// It was stopped after [`TIMEOUT`].
+    Timeout,
+    /// The engine panicked or ran out of memory, or the worker did not load.
+    Crashed(String),
+}
+
+/// One of the teacher's tools.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TeachTab {
+    /// The learners' results.
+    Results,
+    /// The exercise editor.
+    Editor,
+}
+
+impl TeachTab {
+    /// Every tool, in the order of the tabs.
+    pub const ALL: [TeachTab; 2] = [TeachTab::Results, TeachTab::Editor];
+
+    /// Returns the name used in the URL, in CSS and in locale keys.
+    pub fn id(self) -> &'static str {
+        match self {
+            TeachTab::Results => "results",
+            TeachTab::Editor => "editor",
+        }
+    }
+}
+
+/// A learner's work that runs in place of the teacher's cluster.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Replaying {
+    /// The value of [`crate::session::Session::cluster_number`] while that cluster runs.
+    pub cluster: u32,
+    /// `None` when a step is shown to the class.
+    pub learner: Option<String>,
+    /// The inputs, and where each step starts.
+    pub replay: Rc<Replay>,
+}
+
+/// Returns the event at which the learner's next action has had its effect: just before the one after it.
+pub fn after_next_action(replay: &Replay, event: u64) -> Option<u64> {
+    let stops = replay.actions.iter().skip(1).map(|(at, _)| at.saturating_sub(1)).chain([replay.end]);
+    let first = replay.actions.first().map_or(0, |(at, _)| *at);
+    stops.filter(|stop| *stop >= first).find(|stop| *stop > event)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use protocol::Input;
+
+    #[test]
+    fn each_press_shows_one_action_and_its_effect() {
+        let actions = [10, 10, 50].map(|event| (event, Input::TermEof { term: 1 })).to_vec();
+        let replay = Replay { actions, end: 90, ..Replay::default() };
+        assert_eq!([3, 49, 90].map(|event| after_next_action(&replay, event)), [Some(49), Some(90), None]);
+    }
+}

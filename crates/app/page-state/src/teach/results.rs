@@ -1,0 +1,268 @@
+//! The result files that the teacher has added, and their grades.
+
+use std::rc::Rc;
+
+use protocol::teach::table::{Row, mark_duplicates};
+use protocol::teach::{FileError, Grade, JobResult, MarkingSchemes, Replay, Work};
+use serde::Deserialize;
+use serde_bytes::ByteBuf;
+use yew::Reducible;
+
+use super::{JobError, TIMEOUT};
+
+/// One of the files that a teacher chose or dropped, or a file in such a folder or archive.
+#[derive(Debug, Deserialize)]
+pub struct ClassFile {
+    /// Its path in the folder or archive.
+    pub name: String,
+    /// Empty if there is an `error`.
+    #[serde(default)]
+    pub bytes: ByteBuf,
+    /// Why it was not read.
+    pub error: Option<FileError>,
+}
+
+/// Files that were added together, or loaded from the browser's storage.
+#[derive(Debug, Deserialize)]
+pub struct Batch {
+    /// The files, in any order.
+    pub files: Vec<ClassFile>,
+    /// Whether they will still be there after a reload.
+    pub stored: bool,
+}
+
+/// A graded result.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Entry {
+    /// The file's ID, and the position of the result in it.
+    pub id: (u32, usize),
+    /// The file's name.
+    pub file: String,
+    /// What the replay found.
+    pub grade: Grade,
+    /// The replay and the text of its exercise; `None` if the result was rejected.
+    pub replay: Option<(Rc<Replay>, Rc<str>)>,
+    /// See [`Work::needs_exercise`].
+    pub needs_exercise: bool,
+}
+
+impl Entry {
+    /// Returns the locale key of each status that needs the teacher's attention, with the reason or the other file.
+    pub fn flags(&self) -> Vec<(&'static str, &String)> {
+        let Grade { unverified, same_inputs, same_name, .. } = &self.grade;
+        let all = [
+            ("results.unverified", unverified),
+            ("results.copy", same_inputs),
+            ("results.same-name", same_name),
+        ];
+        all.into_iter().filter_map(|(key, detail)| Some((key, detail.as_ref()?))).collect()
+    }
+
+    /// Returns the learner's name, or else the file's.
+    pub fn name(&self) -> &str {
+        if self.grade.learner.is_empty() { &self.file } else { &self.grade.learner }
+    }
+}
+
+/// A result file, and its grades once it has them.
+#[derive(Clone, Debug, PartialEq)]
+pub struct File {
+    /// Identifies it until the page is reloaded.
+    pub id: u32,
+    name: String,
+    /// The contents.
+    pub bytes: Rc<[u8]>,
+    /// `None` until it has been graded.
+    entries: Option<Vec<Entry>>,
+    /// Whether a job for it has been queued.
+    queued: bool,
+}
+
+/// The added files, and what is selected among them.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Results {
+    /// Sorted by name, as `etcdscope grade` does.
+    files: Vec<File>,
+    next_id: u32,
+    /// The teacher's copies that the files are graded against.
+    pub library: Vec<String>,
+    /// The browser refused to store some of the files.
+    pub unsaved: bool,
+    /// The ID and digest of the exercise shown.
+    pub shown: Option<(String, String)>,
+    /// The [`Entry::id`] of the selected result.
+    pub selected: Option<(u32, usize)>,
+}
+
+/// A change to the [`Results`].
+pub enum Action {
+    /// Adds files, all of them as results.
+    Add(Batch),
+    /// Replaces the teacher's copies. If they have changed, everything is graded again.
+    Library(Vec<String>),
+    /// Jobs for the files with these IDs have been queued.
+    Queued(Vec<u32>),
+    /// The job for the file with this ID has ended. It used these exercises.
+    Graded(u32, Result<JobResult, JobError>, Rc<MarkingSchemes>),
+    /// Shows the exercise with this ID and digest.
+    Show(String, String),
+    /// Sets [`Results::selected`].
+    Select((u32, usize)),
+    /// Removes all files.
+    Clear,
+}
+
+impl Results {
+    /// Returns the files that need a job.
+    pub fn unqueued(&self) -> Vec<File> {
+        self.files.iter().filter(|file| !file.queued).cloned().collect()
+    }
+
+    /// Returns the numbers of graded files and of all files.
+    pub fn progress(&self) -> (usize, usize) {
+        (self.files.iter().filter(|file| file.entries.is_some()).count(), self.files.len())
+    }
+
+    /// Returns the graded results, with duplicates marked.
+    pub fn entries(&self) -> Vec<Entry> {
+        let mut entries: Vec<Entry> =
+            self.files.iter().flat_map(|file| file.entries.clone().unwrap_or_default()).collect();
+        let mut rows = rows(&entries);
+        mark_duplicates(&mut rows);
+        for (entry, (_, grade)) in entries.iter_mut().zip(rows) {
+            entry.replay.take_if(|_| grade.refused.is_some());
+            entry.grade = grade;
+        }
+        entries
+    }
+
+    fn add(&mut self, ClassFile { name, bytes, error }: ClassFile) {
+        self.next_id += 1;
+        let mut file = File {
+            id: self.next_id,
+            name,
+            bytes: bytes.into_vec().into(),
+            entries: None,
+            queued: error.is_some(),
+        };
+        error.iter().for_each(|error| file.refuse(error.to_string()));
+        self.files.insert(self.files.partition_point(|other| other.name <= file.name), file);
+    }
+}
+
+impl File {
+    fn set(&mut self, work: Vec<Work>, exercises: &MarkingSchemes) {
+        let entry = |(index, Work { grade, replay, needs_exercise })| {
+            let replay = replay.and_then(|replay: Replay| {
+                Some((exercises.iter().nth(replay.exercise)?.as_str().into(), replay))
+            });
+            Entry {
+                id: (self.id, index),
+                file: self.name.clone(),
+                grade,
+                replay: replay.map(|(text, replay)| (Rc::new(replay), text)),
+                needs_exercise,
+            }
+        };
+        self.entries = Some(work.into_iter().enumerate().map(entry).collect());
+    }
+
+    fn refuse(&mut self, reason: String) {
+        self.set(vec![Work { grade: Grade::refused(reason), ..Work::default() }], &MarkingSchemes::default());
+    }
+}
+
+/// Returns the file name and the grade of each entry.
+pub fn rows(entries: &[Entry]) -> Vec<Row> {
+    entries.iter().map(|entry| (entry.file.clone(), entry.grade.clone())).collect()
+}
+
+impl Reducible for Results {
+    type Action = Action;
+
+    fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
+        let mut r = Rc::unwrap_or_clone(self);
+        match action {
+            Action::Add(Batch { files, stored }) => {
+                r.unsaved |= !stored && !files.is_empty();
+                files.into_iter().for_each(|file| r.add(file));
+            }
+            Action::Library(library) if library == r.library => {}
+            Action::Library(library) => {
+                r.library = library;
+                for file in r.files.iter_mut().filter(|file| file.entries.is_none() || !file.bytes.is_empty())
+                {
+                    (file.entries, file.queued) = (None, false);
+                }
+            }
+            Action::Graded(.., exercises) if exercises.assigned != r.library => {}
+            Action::Queued(ids) => {
+                r.files.iter_mut().filter(|file| ids.contains(&file.id)).for_each(|file| file.queued = true)
+            }
+            Action::Graded(id, outcome, exercises) => {
+                // The file is gone if the list has been cleared.
+                let Some(file) = r.files.iter_mut().find(|file| file.id == id) else { return r.into() };
+                match outcome {
+                    Ok(JobResult::Grade(work)) => file.set(work, &exercises),
+                    Ok(_) => unreachable!("a job's result is of the same kind"),
+                    Err(JobError::Timeout) => file.refuse(FileError::Timeout(TIMEOUT.into()).to_string()),
+                    Err(JobError::Crashed(detail)) => file.refuse(format!("the replay crashed ({detail})")),
+                }
+            }
+            Action::Show(id, digest) => (r.shown, r.selected) = (Some((id, digest)), None),
+            Action::Select(id) => r.selected = Some(id),
+            Action::Clear => r = Results { next_id: r.next_id, library: r.library, ..Results::default() },
+        }
+        r.into()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn add(results: Rc<Results>, name: &str) -> Rc<Results> {
+        let file = ClassFile { name: name.into(), bytes: ByteBuf::from("id: a"), error: None };
+        results.reduce(Action::Add(Batch { files: vec![file], stored: true }))
+    }
+
+    fn graded(results: Rc<Results>, outcome: Result<JobResult, JobError>) -> Rc<Results> {
+        results.reduce(Action::Queued(vec![1])).reduce(Action::Graded(1, outcome, Rc::default()))
+    }
+
+    #[test]
+    fn a_dropped_exercise_is_not_a_marking_scheme() {
+        let results = add(Rc::default(), "week.yaml");
+        assert_eq!((results.library.len(), results.progress()), (0, (0, 1)));
+    }
+
+    #[test]
+    fn everything_is_graded_again_when_the_teachers_copies_change() {
+        let outcome = || Ok(JobResult::Grade(vec![Work::default()]));
+        let results = graded(add(Rc::default(), "a.json"), outcome()).reduce(Action::Library(Vec::new()));
+        assert_eq!((results.progress(), results.unqueued().len()), ((1, 1), 0));
+        let results = results.reduce(Action::Library(vec!["id: a".into()]));
+        assert_eq!(results.unqueued().len(), 1);
+        assert_eq!(graded(results, outcome()).progress(), (0, 1), "a job with the old copies does not count");
+    }
+
+    #[test]
+    fn the_csv_names_its_columns_as_the_table_does() {
+        let steps = vec![protocol::teach::Claim { goals: vec![true], ..Default::default() }; 2];
+        let row = (String::new(), Grade { steps, right: vec![Some(1); 2], ..Grade::default() });
+        let header = protocol::teach::table::cells(&[row]).remove(0);
+        for column in ["file", "learner", "exercise", "status", "reason", "goals", "goal", "question"] {
+            let name = i18n::T(i18n::Lang::En).say(&format!("results.{column}"), &[("n", &2)]);
+            assert!(header.contains(&name), "{name}");
+        }
+    }
+
+    #[test]
+    fn a_never_ending_result_gets_a_row() {
+        let entries = graded(add(Rc::default(), "a.json"), Err(JobError::Timeout)).entries();
+        assert_eq!(
+            (entries[0].name(), entries[0].grade.refused.as_deref()),
+            ("a.json", Some("the replay took longer than 60 s"))
+        );
+    }
+}

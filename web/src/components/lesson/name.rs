@@ -1,0 +1,110 @@
+//! The learner's name: the form that saves a result under it, and the dialog that asks for it before a variant starts.
+
+use web_sys::HtmlDialogElement;
+use yew::prelude::*;
+
+use crate::actions::{assignment, lesson};
+use crate::state::Ptr;
+use crate::state::assignment::Assignment;
+use crate::state::course::{Course, CourseAction};
+use crate::state::session::SessionAction;
+use crate::ui::{Ui, typed};
+
+fn field(ui: &Ui, id: String, value: &str, oninput: impl Fn(String) + 'static) -> Html {
+    html! {
+        <input
+            class="learner-name"
+            data-do={id}
+            aria-label={ui.t.s("lesson.name")}
+            placeholder={ui.t.s("lesson.name")}
+            required=true
+            pattern=r".*\S.*"
+            maxlength="100"
+            autocomplete="off"
+            value={value.to_owned()}
+            oninput={move |e: InputEvent| oninput(typed(&e))}
+        />
+    }
+}
+
+/// Renders the form that downloads the results of the assignment `at` one of its exercises, or else that of the running
+/// lesson. `prefix` starts each `data-do`.
+pub fn save_form(ui: &Ui, course: &Course, at: Option<(&Assignment, usize)>, prefix: &str) -> Html {
+    let (t, owner, learner, of) = (ui.t, ui.clone(), course.learner.clone(), at.map(|(of, _)| of.clone()));
+    let label = if of.as_ref().is_some_and(|of| of.exercises.len() > 1) {
+        "assignment.save"
+    } else {
+        "lesson.result"
+    };
+    let name = match of.clone().filter(Assignment::has_variables).zip(at) {
+        Some((of, _)) if of.needs_name() => return Html::default(),
+        Some((of, (_, index))) => {
+            let (name, onclick) = (of.learner.clone(), move |_| assignment::ask_name(&owner, &of, index));
+            html! {
+                <span class="sp">
+                    <bdi>{ name }</bdi>
+                    { " " }
+                    <button type="button" class="l lab" data-do="rename" {onclick}>
+                        { t.s("name.change") }
+                    </button>
+                </span>
+            }
+        }
+        None => {
+            field(ui, format!("{prefix}learner"), &learner, move |name| lesson::set_learner(&owner, name))
+        }
+    };
+    let onsubmit = move |e: SubmitEvent| {
+        e.prevent_default();
+        lesson::export_result(&learner, of.as_ref());
+    };
+    html! {
+        <form class="row wrap" {onsubmit}>
+            { name }
+            <button class="btn sm" data-do={format!("{prefix}result")}>{ t.s(label) }</button>
+        </form>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    /// See [`Course::naming`].
+    pub naming: (Ptr<Assignment>, usize),
+}
+
+#[component(NameDialog)]
+pub fn name_dialog(Props { ui, naming }: &Props) -> Html {
+    let (t, node, (of, index)) = (ui.t, use_node_ref(), naming.clone());
+    use_effect_with(node.clone(), |node| {
+        _ = node.cast::<HtmlDialogElement>().map(|dialog| dialog.show_modal())
+    });
+    let is_first = of.needs_name();
+    let name = use_state(|| if is_first { lesson::learner() } else { of.learner.clone() });
+    let (owner, learner, setter) = (ui.clone(), name.trim().to_owned(), name.setter());
+    let onsubmit = move |_| {
+        lesson::set_learner(&owner, learner.clone());
+        assignment::begin(
+            &owner,
+            &Assignment { learner: learner.clone(), exercises: of.exercises.clone() },
+            index,
+            true,
+        );
+    };
+    let (session, dialog) = (ui.session.clone(), node.clone());
+    let onclose = move |_| session.dispatch(SessionAction::Course(CourseAction::Naming(None)));
+    let cancel = move |_| dialog.cast::<HtmlDialogElement>().iter().for_each(HtmlDialogElement::close);
+    html! {
+        <dialog class="file-dialog name-dialog" ref={node} aria-labelledby="name-title" {onclose}>
+            <form method="dialog" {onsubmit}>
+                <h2 id="name-title">{ t.s(if is_first { "name.ask" } else { "name.change" }) }</h2>
+                <p>{ t.s(if is_first { "name.ask.text" } else { "name.change.text" }) }</p>
+                { field(ui, "variant-name".into(), &name, move |name| setter.set(name)) }
+                <div class="dialog-buttons">
+                    <button type="button" class="btn" onclick={cancel}>{ t.s("course.reset.cancel") }</button>
+                    <button class="btn primary" data-do="start-variant">{ t.s("name.start") }</button>
+                </div>
+            </form>
+        </dialog>
+    }
+}
