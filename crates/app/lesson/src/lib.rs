@@ -30,6 +30,7 @@ pub mod result;
 mod target;
 mod variables;
 mod view;
+mod worksheet;
 
 pub use attempt::Attempt;
 pub use engine_session::EngineSession;

@@ -9,11 +9,13 @@ use yew::prelude::*;
 use super::Resources;
 use super::drafts::Drafts;
 use super::fields::focus;
+use super::worksheet::Print;
 use crate::host::exercise::Tools;
 use crate::host::{self, jobs};
 use crate::state::teach::names::file_name;
 use crate::state::teach::problems::found;
 use crate::teach::library;
+use crate::ui::Ui;
 use i18n::{T, num};
 
 /// Mail and chat programs may cut a link with more characters than this.
@@ -21,7 +23,7 @@ const LONG_LINK: usize = 8000;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
-    pub t: T,
+    pub ui: Ui,
     pub drafts: Drafts,
     pub resources: Resources,
     /// Whether the open draft has failed its check.
@@ -101,8 +103,8 @@ async fn prepare(t: T, tools: Tools, items: Vec<Item>, choice: &Choice) -> Resul
 }
 
 #[component(Handout)]
-pub(super) fn handout(Props { t, drafts, resources, failed_check, onclose }: &Props) -> Html {
-    let (t, tools, node) = (*t, &resources.tools, use_node_ref());
+pub(super) fn handout(Props { ui, drafts, resources, failed_check, onclose }: &Props) -> Html {
+    let (t, tools, node) = (ui.t, &resources.tools, use_node_ref());
     use_effect_with(node.clone(), |node| {
         _ = node.cast::<HtmlDialogElement>().map(|dialog| dialog.show_modal())
     });
@@ -198,6 +200,7 @@ pub(super) fn handout(Props { t, drafts, resources, failed_check, onclose }: &Pr
             }
             if let Some(Some(Ok(assignment))) = outcome {
                 <Links {t} assignment={assignment.clone()} />
+                <Print ui={ui.clone()} assignment={assignment.teachers_copy.clone()} />
             } else {
                 <p class="ink2">{ t.s("handout.choose") }</p>
                 <div class="handout-items scroll">

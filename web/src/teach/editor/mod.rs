@@ -14,6 +14,7 @@ mod recording;
 mod source;
 mod toolbar;
 mod variables;
+mod worksheet;
 
 use std::rc::Rc;
 
@@ -189,7 +190,7 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                 { problems.render(t, &go_to_line) }
                 if *handing_out {
                     <Handout
-                        {t}
+                        ui={ui.clone()}
                         drafts={(*drafts).clone()}
                         resources={resources.clone()}
                         failed_check={problems.failed_check()}

@@ -84,7 +84,17 @@ pub fn class_results(props: &Props) -> Html {
                 <div class="ph">
                     { props.children.clone() }
                     <span class="sp" />
-                    if class.is_some() { { exercise_select(props, &classes, chosen) } }
+                    if class.is_some() {
+                        { exercise_select(props, &classes, chosen) }
+                        <button
+                            class="btn sm"
+                            data-do="print-results"
+                            disabled={graded < all}
+                            onclick={|_| _ = gloo::utils::window().print()}
+                        >
+                            { t.s("print.results") }
+                        </button>
+                    }
                     <button
                         class="btn sm primary"
                         data-do="export-csv"
@@ -97,8 +107,15 @@ pub fn class_results(props: &Props) -> Html {
                 { drop_area(props, refused.len()) }
                 <div role="alert">if results.unsaved { <p class="err">{ t.s("results.unsaved") }</p> }</div>
                 <div class="scroll fill" tabindex="0" role="group" aria-label={t.s("teach.results")}>
-                    if let Some(class) = class { { table::learners(props, class, selected) } }
-                    if !refused.is_empty() { { table::refused(t, &refused) } }
+                    if let Some(class) = class {
+                        { table::learners(props, class, selected) }
+                        <ol class="print-only goal-legend">
+                            for (.., text) in class.goals() { <li>{ plain(text) }</li> }
+                        </ol>
+                    }
+                    if !refused.is_empty() {
+                        { table::refused(t, &refused) }
+                    }
                     if all == 0 {
                         <ol class="teach-steps">
                             for key in ["results.how.write", "results.how.solve", "results.how.drop"] {

@@ -20,9 +20,9 @@ pub fn goal_state(t: T, entry: &Entry, step: usize, goal: usize) -> Html {
                     <span class="vh">{ t.s("goal.met") }</span>
                 </span>
             } else if entry.grade.reached(step) {
-                <span class="bad">{ "✕ " }{ t.s("results.unmet") }</span>
+                <span class="bad">{ "✕ " }<span class="screen-only">{ t.s("results.unmet") }</span></span>
             } else {
-                <span class="dimtext">{ t.s("results.unreached") }</span>
+                <span class="dimtext screen-only">{ t.s("results.unreached") }</span>
             }
             if last && claim.solution {
                 { " " }
@@ -107,6 +107,7 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
     let correct = |step| class.count(step, |answer| Some(answer) == class.right(step));
     html! {
         <table class="grades">
+            <caption class="print-only">{ plain(&class.outline.about.title) }</caption>
             <thead>
                 <tr>
                     <th scope="col">{ t.s("results.learner") }</th>

@@ -1,10 +1,10 @@
-//! Variables: each learner's values, and their checking and grading.
+//! Variables: each learner's values, their checking and grading, and how they are printed.
 
 use crate::results::assigned;
 use lesson::result::ResultFile;
 use lesson::{Lesson, Player, Rules, Variant};
 use protocol::lesson::{Lang, Run};
-use protocol::teach::{MarkingSchemes, Work};
+use protocol::teach::{Block, Job, JobResult, MarkingSchemes, Work};
 
 const EXERCISE: &str = r#"format: 1
 id: own-key
@@ -118,4 +118,22 @@ fn mistakes_in_variables_are_reported_by_line() {
     ] {
         assert_eq!(problems(from, to), expected);
     }
+}
+
+#[test]
+fn only_the_answer_key_has_the_answers() {
+    let blocks = |exercise: &str, answers| match lesson::job::run(Job::Worksheet {
+        exercise: exercise.into(),
+        lang: Lang::En,
+        answers,
+    }) {
+        JobResult::Worksheet(blocks) => blocks.unwrap(),
+        other => panic!("{other:?}"),
+    };
+    let [sheet, key] = [false, true].map(|answers| format!("{:?}", blocks(EXERCISE, answers)));
+    for answer in [r#"It holds")], true"#, "Two run.", "etcdctl put /demo", "secret", r#"Value("1")"#] {
+        assert_eq!((sheet.contains(answer), key.contains(answer)), (false, true), "{answer}");
+    }
+    assert!(sheet.contains("/‹key›") && sheet.contains("____"), "{sheet}");
+    assert_eq!(blocks(&EXERCISE.replace("etcdctl put", "echo"), true).last(), Some(&Block::Unsolved));
 }

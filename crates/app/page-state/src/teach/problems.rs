@@ -37,7 +37,8 @@ impl State {
 pub fn found(outcome: Result<JobResult, JobError>) -> Vec<Problem> {
     let message = match outcome {
         Ok(JobResult::Parse(problems) | JobResult::Check(problems)) => return problems,
-        Ok(JobResult::Solve(Err(reason))) | Err(JobError::Crashed(reason)) => reason,
+        Ok(JobResult::Solve(Err(reason)) | JobResult::Worksheet(Err(reason)))
+        | Err(JobError::Crashed(reason)) => reason,
         Ok(_) => return Vec::new(),
         Err(JobError::Timeout) => format!("did not finish within {TIMEOUT} seconds"),
     };

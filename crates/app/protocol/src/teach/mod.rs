@@ -6,7 +6,7 @@
 pub mod table;
 
 use crate::Input;
-use crate::lesson::{Lang, LessonSummary, Line};
+use crate::lesson::{Lang, LessonSummary, Line, Selected};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -87,6 +87,8 @@ pub enum Job {
     Parse { exercise: String },
     /// Plays the set-up of an exercise, and the solution of its first `steps` steps.
     Solve { exercise: String, steps: usize },
+    /// Lays an exercise out for paper. For the `answers`, plays its solution.
+    Worksheet { exercise: String, lang: Lang, answers: bool },
 }
 
 /// The result of the [`Job`] of the same name.
@@ -98,6 +100,30 @@ pub enum JobResult {
     Parse(Vec<Problem>),
     /// The inputs, like [`Replay::log`], or why the exercise cannot start. They end where the solution gets stuck.
     Solve(Result<Vec<u8>, String>),
+    Worksheet(Result<Vec<Block>, String>),
+}
+
+/// A part of a worksheet or of its answer key.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Block {
+    Title(Line),
+    /// The variables, each with the value that the key assumes; empty on a worksheet.
+    Variables(Vec<(String, String)>),
+    /// The number and the title of a step.
+    Step(usize, Line),
+    Text(Line),
+    /// An option of a question, counted from 1, and whether it is marked as correct.
+    Option(u16, Line, bool),
+    /// An action or a goal.
+    Task(Line),
+    /// Room for the learner's notes.
+    Notes,
+    /// In the key: what to enter or to press, what to select, and the explanation.
+    Solution(Vec<Input>),
+    Selected(Box<Selected>),
+    Explanation(Line),
+    /// In the key: the step has no solution that works, or follows such a step.
+    Unsolved,
 }
 
 /// A problem in an exercise.

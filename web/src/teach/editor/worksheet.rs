@@ -1,0 +1,99 @@
+//! Prints the worksheet or the answer key of an assignment.
+
+use protocol::teach::{Block, Job, JobResult, table::letter};
+use yew::prelude::*;
+
+use crate::actions::lesson::language;
+use crate::components::lesson::text;
+use crate::host::jobs;
+use crate::state::Ptr;
+use crate::state::course::split;
+use crate::state::teach::problems::found;
+use crate::ui::Ui;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    /// The teacher's copy.
+    pub assignment: String,
+}
+
+async fn lay_out(assignment: String, lang: i18n::Lang, answers: bool) -> Result<Vec<Block>, String> {
+    let mut all = Vec::new();
+    for exercise in split(&assignment) {
+        match jobs::outcome(&Job::Worksheet { exercise, lang: language(lang), answers }).await {
+            Ok(JobResult::Worksheet(Ok(blocks))) => all.extend(blocks),
+            failed => return Err(found(failed).into_iter().map(|problem| problem.message).collect()),
+        }
+    }
+    Ok(all)
+}
+
+/// The two buttons. The sheet is outside the page's frame, and replaces it on paper.
+#[component(Print)]
+pub fn print(Props { ui, assignment }: &Props) -> Html {
+    let (t, sheet) = (ui.t, use_state(|| None::<(bool, Option<Result<Ptr<Vec<Block>>, String>>)>));
+    use_effect_with((*sheet).clone(), |sheet| {
+        if let Some((_, Some(Ok(_)))) = sheet {
+            crate::host::timeout(0, || _ = gloo::utils::window().print()).forget();
+        }
+    });
+    let button = |(name, label, answers)| {
+        let (sheet, assignment) = (sheet.setter(), assignment.clone());
+        let onclick = move |_| {
+            let (sheet, blocks) = (sheet.clone(), lay_out(assignment.clone(), t.0, answers));
+            sheet.set(Some((answers, None)));
+            wasm_bindgen_futures::spawn_local(async move {
+                sheet.set(Some((answers, Some(blocks.await.map(Ptr::new)))))
+            });
+        };
+        html! { <button class="btn sm" data-do={name} {onclick}>{ t.s(label) }</button> }
+    };
+    let status = match &*sheet {
+        Some((is_key, Some(Ok(blocks)))) => {
+            let all = blocks.iter().map(|each| block(ui, each, *is_key));
+            create_portal(
+                html! { <div class="worksheet print-only">{ for all }</div> },
+                gloo::utils::body().into(),
+            )
+        }
+        Some((_, Some(Err(reason)))) => html! { <code class="bad" lang="en">{ reason }</code> },
+        Some(_) => t.s("print.preparing").into(),
+        None => Html::default(),
+    };
+    let buttons = [("print-worksheet", "print.worksheet", false), ("print-key", "print.key", true)];
+    html! { <p class="row wrap">{ for buttons.map(button) }<span role="status">{ status }</span></p> }
+}
+
+fn block(ui: &Ui, block: &Block, is_key: bool) -> Html {
+    let (t, line) = (ui.t, |line| text::line(ui, &Default::default(), line));
+    let label = t.s(if is_key { "print.key.title" } else { "lesson.name" });
+    match block {
+        Block::Title(title) => html! { <h1>{ line(title) }<small>{ label }</small></h1> },
+        Block::Variables(all) => html! {
+            if !all.is_empty() {
+                <p>{ t.s(if is_key { "print.variables.key" } else { "print.variables" }) }</p>
+                for (name, value) in all { <p><code>{ format!("‹{name}› = {value}") }</code></p> }
+            }
+        },
+        Block::Step(n, title) => html! { <h2>{ format!("{n}. ") }{ line(title) }</h2> },
+        Block::Text(text) => html! { <p>{ line(text) }</p> },
+        Block::Option(n, text, right) => {
+            html! { <p data-right={right.to_string()}>{ letter(*n) }{ ". " }{ line(text) }</p> }
+        }
+        Block::Task(text) => html! { <p class="task">{ line(text) }</p> },
+        Block::Notes => html! { <hr /> },
+        Block::Solution(inputs) => {
+            html! {
+                <ul class="keyed">{ for i18n::lesson::controls(t, inputs).iter().map(text::control) }</ul>
+            }
+        }
+        Block::Selected(item) => {
+            html! {
+                <p class="keyed">{ t.say("print.select", &[("item", &i18n::lesson::selected(t, item))]) }</p>
+            }
+        }
+        Block::Explanation(text) => html! { <p class="keyed">{ line(text) }</p> },
+        Block::Unsolved => html! { <p class="keyed">{ t.s("print.unsolved") }</p> },
+    }
+}
