@@ -7,6 +7,8 @@ question:
   en: Since last night's maintenance, an application cannot load its Secrets. Can you get them all back?
   ko: 어젯밤 유지 보수 작업 이후 애플리케이션이 시크릿을 읽지 못합니다. 모두 되살릴 수 있을까요?
   ja: 昨夜のメンテナンス以降、アプリケーションがSecretを読み込めません。すべて取り戻せるでしょうか。
+variables:
+- {name: namespace, kind: name, default: shop}
 world:
   members: 1
   nodes: 0
@@ -30,10 +32,10 @@ files:
     22:15 edited encryption.yaml, restarted kube-apiserver
 # A rotation that rewrites the default namespace only, and then removes the old key.
 setup:
-- kubectl create namespace shop
+- kubectl create namespace <<namespace>>
 - kubectl create secret generic registry --from-literal=token=r7Qw2m
-- kubectl -n shop create secret generic db --from-literal=password=x4Tn9c
-- kubectl -n shop create secret generic payments --from-literal=token=p8Lz3v
+- kubectl -n <<namespace>> create secret generic db --from-literal=password=x4Tn9c
+- kubectl -n <<namespace>> create secret generic payments --from-literal=token=p8Lz3v
 - mkdir -p /var/backups && cp /etc/kubernetes/enc/encryption.yaml /var/backups/
 - encryption: |
     apiVersion: apiserver.config.k8s.io/v1
@@ -48,7 +50,7 @@ setup:
       - identity: {}
 - sleep: 2s
 - kubectl get secrets -o json | kubectl replace -f -
-- for name in mail cart search; do kubectl -n shop create secret generic $name --from-literal=password=m5Hd6k; done
+- for name in mail cart search; do kubectl -n <<namespace>> create secret generic $name --from-literal=password=m5Hd6k; done
 - encryption: |
     apiVersion: apiserver.config.k8s.io/v1
     kind: EncryptionConfiguration
@@ -63,13 +65,13 @@ setup:
 steps:
 - title: {en: "Where does the read fail?", ko: "읽기는 어디서 실패할까요?", ja: 読み込みはどこで失敗するか}
   text:
-    en: Since last night's maintenance, the application in `shop` can load only some of its Secrets.
-    ko: 어젯밤 유지 보수 작업 이후 `shop` 네임스페이스의 애플리케이션이 일부 시크릿을 읽지 못합니다.
-    ja: 昨夜のメンテナンス以降、`shop`のアプリケーションが一部のSecretを読み込めません。
+    en: Since last night's maintenance, the application in `<<namespace>>` can load only some of its Secrets.
+    ko: 어젯밤 유지 보수 작업 이후 `<<namespace>>` 네임스페이스의 애플리케이션이 일부 시크릿을 읽지 못합니다.
+    ja: 昨夜のメンテナンス以降、`<<namespace>>`のアプリケーションが一部のSecretを読み込めません。
   stage: {view: overview}
   actions:
-  - run: kubectl -n shop get secret mail
-  - run: kubectl -n shop get secret db
+  - run: kubectl -n <<namespace>> get secret mail
+  - run: kubectl -n <<namespace>> get secret db
     fails: true
   - find: {phase: range}
     text:
@@ -87,9 +89,9 @@ steps:
     en: "`mail` can be read and `db` cannot. The history of a key shows when its value was written, and how it starts."
     ko: "`mail` 시크릿은 읽히고 `db` 시크릿은 읽히지 않습니다. 키의 이력에서 값을 쓴 시점과 값의 앞부분을 볼 수 있습니다."
     ja: "`mail`は読めますが、`db`は読めません。キーの履歴には、値を書き込んだ時点と値の先頭が表示されます。"
-  stage: {view: keys, key: /registry/secrets/shop/mail}
+  stage: {view: keys, key: /registry/secrets/<<namespace>>/mail}
   actions:
-  - find: {key: /registry/secrets/shop/payments}
+  - find: {key: /registry/secrets/<<namespace>>/payments}
     text:
       en: Compare the two, then select the other Secret that has the problem of `db`
       ko: 둘을 비교한 뒤 `db` 시크릿과 같은 문제가 있는 다른 시크릿을 선택하세요
@@ -116,9 +118,9 @@ steps:
   - goal: >-
       apiservers[0].ready
       && object("secrets", "default", "registry").data.token == "cjdRdzJt"
-      && object("secrets", "shop", "db").data.password == "eDRUbjlj"
-      && object("secrets", "shop", "payments").data.token == "cDhMejN2"
-      && ["mail", "cart", "search"].all(n, object("secrets", "shop", n).data.password == "bTVIZDZr")
+      && object("secrets", "<<namespace>>", "db").data.password == "eDRUbjlj"
+      && object("secrets", "<<namespace>>", "payments").data.token == "cDhMejN2"
+      && ["mail", "cart", "search"].all(n, object("secrets", "<<namespace>>", n).data.password == "bTVIZDZr")
       && keys("/registry/secrets/").all(k, key(k).provider != "")
     text:
       en: Make every Secret readable, and keep them encrypted
@@ -152,7 +154,7 @@ steps:
               - {name: key1, secret: pkg+jc1SvE1/KuLAomCEWlXLSYaZwBMQewpNbw0O9g8=}
           - identity: {}
     - sleep: 3s
-  - run: kubectl -n shop get secret db
+  - run: kubectl -n <<namespace>> get secret db
     stage: {view: encryption, tab: values}
   evidence: {view: encryption, tab: values, part: counts}
   after:

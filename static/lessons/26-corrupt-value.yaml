@@ -7,26 +7,28 @@ question:
   en: etcd is healthy, but listing ConfigMaps fails with an error that names no object. Where is the fault?
   ko: etcd는 정상인데 컨피그맵 목록 조회가 실패하고, 오류에는 오브젝트 이름도 없습니다. 어디가 문제일까요?
   ja: etcdは正常なのにConfigMapのリストが失敗し、エラーにはオブジェクト名もありません。問題はどこにあるでしょうか。
+variables:
+- {name: namespace, kind: name, default: shop}
 # Compaction is off, so that the history is still there however long the learner takes.
 world: {members: 1, nodes: 0, controllers: false, apiserver_flags: --etcd-compaction-interval=0}
 # A write that bypasses kube-apiserver truncates one value.
 setup:
-- kubectl create namespace shop
-- kubectl -n shop create configmap cart --from-literal=limit=50
-- kubectl -n shop create configmap mail --from-literal=port=587
-- kubectl -n shop create configmap payments --from-literal=url=https://pay.example.com --from-literal=timeout=5s
-- "kubectl -n shop patch configmap payments -p '{\"data\":{\"timeout\":\"45s\"}}'"
-- kubectl -n shop create configmap search --from-literal=shards=4
-- etcdctl get /registry/configmaps/shop/payments --print-value-only | head -c 90 | etcdctl put /registry/configmaps/shop/payments
+- kubectl create namespace <<namespace>>
+- kubectl -n <<namespace>> create configmap cart --from-literal=limit=50
+- kubectl -n <<namespace>> create configmap mail --from-literal=port=587
+- kubectl -n <<namespace>> create configmap payments --from-literal=url=https://pay.example.com --from-literal=timeout=5s
+- "kubectl -n <<namespace>> patch configmap payments -p '{\"data\":{\"timeout\":\"45s\"}}'"
+- kubectl -n <<namespace>> create configmap search --from-literal=shards=4
+- etcdctl get /registry/configmaps/<<namespace>>/payments --print-value-only | head -c 90 | etcdctl put /registry/configmaps/<<namespace>>/payments
 steps:
 - title: {en: "What fails?", ko: "무엇이 실패할까요?", ja: 何が失敗するか}
   text:
-    en: The deployment pipeline for `shop` has stopped. The first thing it does is list the ConfigMaps there.
-    ko: "`shop` 네임스페이스의 배포 파이프라인이 멈췄습니다. 파이프라인은 가장 먼저 컨피그맵 목록을 조회합니다."
-    ja: "`shop`のデプロイパイプラインが止まりました。パイプラインは、最初にConfigMapのリストを取得します。"
+    en: The deployment pipeline for `<<namespace>>` has stopped. The first thing it does is list the ConfigMaps there.
+    ko: "`<<namespace>>` 네임스페이스의 배포 파이프라인이 멈췄습니다. 파이프라인은 가장 먼저 컨피그맵 목록을 조회합니다."
+    ja: "`<<namespace>>`のデプロイパイプラインが止まりました。パイプラインは、最初にConfigMapのリストを取得します。"
   stage: {view: overview}
   actions:
-  - run: kubectl -n shop get configmaps
+  - run: kubectl -n <<namespace>> get configmaps
     fails: true
   - find: {phase: range}
     text:
@@ -36,42 +38,42 @@ steps:
     hints:
     - {en: Find where etcd returns the keys., ko: etcd가 키를 반환하는 곳을 찾으세요., ja: etcdがキーを返す場所を探してください。}
   after:
-    en: etcd returned all {keys("/registry/configmaps/shop/").size()} values without an error. kube-apiserver then failed to decode one of them.
-    ko: etcd는 값 {keys("/registry/configmaps/shop/").size()}개를 모두 오류 없이 반환했습니다. 그 뒤 kube-apiserver가 그중 하나의 디코딩에 실패했습니다.
-    ja: etcdは{keys("/registry/configmaps/shop/").size()}個の値をすべてエラーなしで返しました。その後、kube-apiserverがそのうち1個のデコードに失敗しています。
+    en: etcd returned all {keys("/registry/configmaps/<<namespace>>/").size()} values without an error. kube-apiserver then failed to decode one of them.
+    ko: etcd는 값 {keys("/registry/configmaps/<<namespace>>/").size()}개를 모두 오류 없이 반환했습니다. 그 뒤 kube-apiserver가 그중 하나의 디코딩에 실패했습니다.
+    ja: etcdは{keys("/registry/configmaps/<<namespace>>/").size()}個の値をすべてエラーなしで返しました。その後、kube-apiserverがそのうち1個のデコードに失敗しています。
 - title: {en: "Which object is it?", ko: "어느 오브젝트일까요?", ja: どのオブジェクトか}
   text:
     en: kubectl cannot list them, but this view reads etcd directly.
     ko: kubectl로는 목록을 볼 수 없지만 이 보기는 etcd를 직접 읽습니다.
     ja: kubectlではリストを取得できませんが、このビューはetcdから直接読み込みます。
-  stage: {view: keys, key: /registry/configmaps/shop/cart}
+  stage: {view: keys, key: /registry/configmaps/<<namespace>>/cart}
   actions:
-  - find: {key: /registry/configmaps/shop/payments}
+  - find: {key: /registry/configmaps/<<namespace>>/payments}
     text:
-      en: The list worked until recently. Select the most likely culprit in `shop`.
-      ko: 얼마 전까지는 목록 조회가 되었습니다. `shop`에서 가장 의심스러운 키를 선택하세요.
-      ja: 少し前まではリストを取得できていました。`shop`の中で最も疑わしいキーを選択してください。
+      en: The list worked until recently. Select the most likely culprit in `<<namespace>>`.
+      ko: 얼마 전까지는 목록 조회가 되었습니다. `<<namespace>>`에서 가장 의심스러운 키를 선택하세요.
+      ja: 少し前まではリストを取得できていました。`<<namespace>>`の中で最も疑わしいキーを選択してください。
     hints:
     - en: The column `mod` has the revision of each key's last write.
       ko: "`mod` 열은 각 키를 마지막으로 쓴 리비전입니다."
       ja: "`mod`列は、各キーに最後に書き込んだリビジョンです。"
-  evidence: {key: /registry/configmaps/shop/payments, part: history}
+  evidence: {key: /registry/configmaps/<<namespace>>/payments, part: history}
   after:
     en: >-
-      A write with etcdctl cut the value to {key("/registry/configmaps/shop/payments").size} bytes. etcd does not interpret values, so it stays healthy. But
+      A write with etcdctl cut the value to {key("/registry/configmaps/<<namespace>>/payments").size} bytes. etcd does not interpret values, so it stays healthy. But
       one value that cannot be decoded fails the whole list.
-    ko: etcdctl로 쓴 값이 {key("/registry/configmaps/shop/payments").size}바이트에서 잘려 있습니다. etcd는 값을 해석하지 않으므로 계속 정상입니다. 하지만 디코딩할 수 없는 값이 하나만 있어도 목록 전체가 실패합니다.
-    ja: etcdctlによる書き込みで、値が{key("/registry/configmaps/shop/payments").size}バイトに切れています。etcdは値を解釈しないため、正常なままです。しかし、デコードできない値が1個あるだけでリスト全体が失敗します。
+    ko: etcdctl로 쓴 값이 {key("/registry/configmaps/<<namespace>>/payments").size}바이트에서 잘려 있습니다. etcd는 값을 해석하지 않으므로 계속 정상입니다. 하지만 디코딩할 수 없는 값이 하나만 있어도 목록 전체가 실패합니다.
+    ja: etcdctlによる書き込みで、値が{key("/registry/configmaps/<<namespace>>/payments").size}バイトに切れています。etcdは値を解釈しないため、正常なままです。しかし、デコードできない値が1個あるだけでリスト全体が失敗します。
 - title: {en: "Is there a good copy?", ko: "온전한 사본이 있을까요?", ja: 壊れていないコピーはあるか}
   text:
     en: The team has no manifest for `payments`, and needs the settings that it last gave it.
     ko: 담당 팀에는 `payments` 매니페스트가 없고, 마지막으로 지정한 설정이 필요합니다.
     ja: 担当チームは`payments`のマニフェストを持っておらず、最後に指定した設定を必要としています。
-  stage: {view: keys, key: /registry/configmaps/shop/payments}
+  stage: {view: keys, key: /registry/configmaps/<<namespace>>/payments}
   remember:
-    good: key("/registry/configmaps/shop/search").create_revision - 1
+    good: key("/registry/configmaps/<<namespace>>/search").create_revision - 1
   actions:
-  - find: {key: /registry/configmaps/shop/payments, revision: "{was.good}"}
+  - find: {key: /registry/configmaps/<<namespace>>/payments, revision: "{was.good}"}
     text: {en: Select the revision to go back to, ko: 되돌아갈 리비전을 선택하세요, ja: 戻す先のリビジョンを選択してください}
     hints:
     - en: Two revisions are intact, but only one has the latest `timeout`.
@@ -86,13 +88,13 @@ steps:
     en: A normal `kubectl delete` fails too, because kube-apiserver decodes the object first. Use etcdctl.
     ko: kube-apiserver가 오브젝트를 먼저 디코딩하므로 일반적인 `kubectl delete` 명령도 실패합니다. etcdctl을 사용하세요.
     ja: kube-apiserverが先にオブジェクトをデコードするため、通常の`kubectl delete`も失敗します。etcdctlを使ってください。
-  stage: {view: keys, key: /registry/configmaps/shop/payments}
+  stage: {view: keys, key: /registry/configmaps/<<namespace>>/payments}
   remember:
-    good: key("/registry/configmaps/shop/search").create_revision - 1
+    good: key("/registry/configmaps/<<namespace>>/search").create_revision - 1
   actions:
   - goal: >-
-      object("configmaps", "shop", "payments").data.url == "https://pay.example.com"
-      && object("configmaps", "shop", "payments").data.timeout == "45s"
+      object("configmaps", "<<namespace>>", "payments").data.url == "https://pay.example.com"
+      && object("configmaps", "<<namespace>>", "payments").data.timeout == "45s"
     text:
       en: Make `payments` readable, with the settings of revision {was.good}
       ko: "`payments` 컨피그맵을 리비전 {was.good}의 설정으로 읽을 수 있게 하세요"
@@ -108,14 +110,14 @@ steps:
     - en: etcdctl prints a newline after the value. Remove it with `head -c -1`.
       ko: etcdctl은 값 뒤에 줄 바꿈을 출력합니다. `head -c -1` 명령으로 제거하세요.
       ja: etcdctlは値の後に改行を出力します。`head -c -1`で取り除いてください。
-    - en: "`K=/registry/configmaps/shop/payments; etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`"
-      ko: "`K=/registry/configmaps/shop/payments; etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`"
-      ja: "`K=/registry/configmaps/shop/payments; etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`"
+    - en: "`K=/registry/configmaps/<<namespace>>/payments; etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`"
+      ko: "`K=/registry/configmaps/<<namespace>>/payments; etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`"
+      ja: "`K=/registry/configmaps/<<namespace>>/payments; etcdctl get $K --rev={was.good} --print-value-only | head -c -1 | etcdctl put $K`"
     solution:
-    - K=/registry/configmaps/shop/payments
+    - K=/registry/configmaps/<<namespace>>/payments
     - REV=$(etcdctl get $K -w json | jq '.kvs[0].mod_revision - 1')
     - etcdctl get $K --rev=$REV --print-value-only | head -c -1 | etcdctl put $K
-  - run: kubectl -n shop get configmaps
+  - run: kubectl -n <<namespace>> get configmaps
     stage: {view: overview}
   evidence: {view: overview, part: outcome}
   after:
@@ -126,13 +128,13 @@ also:
 # Delete the key, and create the ConfigMap again.
 - step: 4
   moves:
-  - etcdctl del /registry/configmaps/shop/payments
-  - kubectl -n shop create configmap payments --from-literal=url=https://pay.example.com --from-literal=timeout=45s
-  - kubectl -n shop get configmaps
+  - etcdctl del /registry/configmaps/<<namespace>>/payments
+  - kubectl -n <<namespace>> create configmap payments --from-literal=url=https://pay.example.com --from-literal=timeout=45s
+  - kubectl -n <<namespace>> get configmaps
 refused:
 # Deleting the key makes the list work, but loses the ConfigMap.
 - step: 4
   goal: 1
   moves:
-  - etcdctl del /registry/configmaps/shop/payments
-  - kubectl -n shop get configmaps
+  - etcdctl del /registry/configmaps/<<namespace>>/payments
+  - kubectl -n <<namespace>> get configmaps

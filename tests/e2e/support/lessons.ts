@@ -72,7 +72,10 @@ export class Learner {
     id: string,
     private readonly options: LearnerOptions = {},
   ) {
-    this.lesson = parse(lessonText(id));
+    let text = lessonText(id);
+    for (const variable of parse(text).variables ?? [])
+      text = text.replaceAll(`<<${variable.name}>>`, variable.default);
+    this.lesson = parse(text);
   }
 
   /** Starts the lesson from the list of lessons. */
