@@ -56,3 +56,14 @@ test("reading can be cancelled, and a damaged file names its page", async ({ ope
   await app.upload(OPEN, "backup.db", SNAPSHOT.subarray(0, 50_000));
   await app.expectText('.snapshot-bar[data-state="failed"]', "page 12: the file is truncated");
 });
+
+test("gzip and k3s's zip open", async ({ open }) => {
+  const app = await open({ view: "storage" });
+  await app.upload(OPEN, "cut.gz", recording("kubernetes.db.gz").subarray(0, -1));
+  await app.expectText(".snapshot-bar", "truncated or corrupt");
+  for (const type of ["gz", "zip"]) {
+    await app.drop(".listing", localFiles({ [`backup-${type}`]: recording(`kubernetes.db.${type}`) }));
+    await app.expectText('.snapshot-bar[data-state="shown"]', `backup-${type}`);
+    await app.expectText('[data-cell="keys"]', "400");
+  }
+});

@@ -83,9 +83,9 @@ test("each bad file gets a row, and the others are graded", async ({ open }) => 
   expect(refused.map(([file, , reason]) => `${file}: ${reason.split(/[:,]/)[0]}`)).toEqual([
     "Ann_2/r.json: duplicate of Ann_1/r.json",
     "Cy/r.json: not a result file",
+    "big.json: too large",
     "cut.zip: the file or archive could not be read",
     "endless.json: the replay took longer than 60 s",
-    "large.zip: too large",
     "two-keys.yaml: not a result file",
   ]);
   await app.click("[data-learner] th button");

@@ -1,6 +1,7 @@
 // Reads the files that a teacher chooses or drops: single files, folders, and zip archives as learning platforms export
 // them. They are kept in IndexedDB, and graded again after a reload.
 
+import { isMetadata } from "./os-metadata";
 import { track } from "./pending";
 import { ignore, update } from "./worker/storage";
 
@@ -12,9 +13,6 @@ type Batch = { files: ClassFile[]; stored: boolean };
 const MAX_FILE = 64 << 20;
 const MAX_TOTAL = 256 << 20;
 const MAX_COUNT = 2000;
-
-// Operating systems add these to folders and archives.
-const isMetadata = (path: string) => /(^|\/)(\.[^/]|__MACOSX\/|Thumbs\.db$|desktop\.ini$)/.test(path);
 
 class Reader {
   readonly files: ClassFile[] = [];
@@ -33,29 +31,26 @@ class Reader {
     if (isMetadata(name)) return;
     if (!this.reserve(file.size)) return void this.files.push({ name, error: "too-large" });
     try {
-      const bytes = new Uint8Array(await file.arrayBuffer());
-      if (/\.zip$/i.test(name)) await this.archive(name, bytes);
-      else this.files.push({ name, bytes });
+      if (/\.zip$/i.test(name)) await this.archive(name, file);
+      else this.files.push({ name, bytes: new Uint8Array(await file.arrayBuffer()) });
     } catch {
       this.files.push({ name, error: "unreadable" });
     }
   }
 
   // An entry is inflated into a buffer of its declared size, so checking those sizes first bounds the memory.
-  private async archive(name: string, zip: Uint8Array) {
-    const { unzipSync } = await import("./unzip");
-    const isFile = (entry: { name: string }) => !entry.name.endsWith("/") && !isMetadata(entry.name);
-    const before = [this.bytesLeft, this.countLeft];
-    let fits = true;
-    unzipSync(zip, {
-      filter: (entry) => ((fits &&= !isFile(entry) || this.reserve(Math.max(entry.size, entry.originalSize))), false),
-    });
-    if (!fits) {
-      [this.bytesLeft, this.countLeft] = before;
-      return void this.files.push({ name, error: "too-large" });
+  private async archive(name: string, file: File) {
+    const zip = await import("./unzip");
+    const entries = await zip.entries(file);
+    if (entries.length > this.countLeft) return void this.files.push({ name, error: "too-large" });
+    for (const entry of entries) {
+      if (!this.reserve(Math.max(entry.compressedSize, entry.uncompressedSize))) {
+        this.files.push({ name: entry.filename, error: "too-large" });
+        continue;
+      }
+      const bytes = zip.isSupported(entry) && (await zip.extract(entry).catch(ignore));
+      this.files.push({ name: entry.filename, ...(bytes ? { bytes } : { error: "unreadable" }) });
     }
-    for (const [path, bytes] of Object.entries(unzipSync(zip, { filter: isFile })))
-      this.files.push({ name: path, bytes });
   }
 
   async entry(entry: FileSystemEntry) {

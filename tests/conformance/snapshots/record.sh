@@ -66,6 +66,7 @@ trap 'rm -r "$work"' EXIT
 if [ "$name" = kubernetes ]; then
   go run ./cmd/playground -c "$(declare -f describe kubernetes); kubernetes ${3:-400} >/dev/null; tar c db facts.json *.yaml" | tar x -C "$work"
   cp "$work"/*.yaml "$out"
+  go run snapshots/zip.go <"$work/db" >"$out/$name.db.zip"
 else
   export PATH=${ORACLE_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/etcdscope/oracle}/bin:$PATH ETCDCTL_ENDPOINTS=127.0.0.1:42379
   "$3" --data-dir "$work/data" --listen-peer-urls http://127.0.0.1:42380 \

@@ -2,10 +2,12 @@
 // defines the responses.
 
 import { Op, type SnapshotMessage, type SnapshotRequest, errorMessage } from "../messages";
+import { decompress } from "./decompress";
 import { Engine } from "./engine";
 
 export class SnapshotReader {
-  private opened: { engine: Engine; file: File } | undefined;
+  private opened: { engine: Engine; file: File; extracted?: Uint8Array } | undefined;
+  private percent = 0;
   private buffer = new ArrayBuffer(0);
 
   constructor(private readonly post: (message: SnapshotMessage) => void) {}
@@ -14,8 +16,11 @@ export class SnapshotReader {
   async handle(request: SnapshotRequest) {
     try {
       if (request.type === "snapshot-request") return await this.run(Op.SnapshotRequest, request.bytes);
-      this.opened = { engine: new Engine(request.module), file: request.file };
-      await this.run(Op.SnapshotOpen, new Uint8Array(BigUint64Array.of(BigInt(request.file.size)).buffer));
+      const { module, file } = request;
+      // Decompressing counts as the first half of the work.
+      const extracted = await decompress(file, (done) => this.report(50 * done));
+      this.opened = { engine: new Engine(module), file, extracted };
+      await this.run(Op.SnapshotOpen, new Uint8Array(BigUint64Array.of(BigInt(extracted?.length ?? file.size)).buffer));
     } catch (error) {
       this.post({ type: "failed", error: errorMessage(error) });
     }
@@ -23,15 +28,21 @@ export class SnapshotReader {
 
   // Calls the engine, and reads what it wants until it has a reply.
   private async run(op: Op, body: Uint8Array) {
-    const { engine, file } = this.opened!;
+    const { engine, file, extracted } = this.opened!;
     let step = engine.query(op, body);
-    for (let reported = 0; step[0] === 0; ) {
-      if (op === Op.SnapshotOpen && step[1] !== reported)
-        this.post({ type: "progress", percent: (reported = step[1]) });
+    while (step[0] === 0) {
+      if (op === Op.SnapshotOpen) this.report(extracted ? 50 + step[1] / 2 : step[1]);
       const [start, end] = [2, 10].map((at) => Number(new DataView(step.buffer).getBigUint64(at, true)));
-      step = engine.query(Op.SnapshotData, await this.read(file.slice(start, end)));
+      step = engine.query(
+        Op.SnapshotData,
+        extracted?.subarray(start, end) ?? (await this.read(file.slice(start, end))),
+      );
     }
     this.post({ type: "reply", bytes: step.slice(1) });
+  }
+
+  private report(percent: number) {
+    if (percent >= this.percent + 1) this.post({ type: "progress", percent: (this.percent = Math.floor(percent)) });
   }
 
   // Reads a slice into the same buffer each time. With a new one for each, hundreds of megabytes would await garbage

@@ -1,18 +1,18 @@
 //! `etcdscope inspect`: summarizes a snapshot or a member's database file, or decodes one of its values.
 
+mod source;
 mod summary;
 mod table;
 
 use apimachinery::json::Json;
 use inspect::snapshot::{Decrypter, Scan, Snapshot, decode_row};
 use protocol::snapshot::Checksum;
-use std::fs::File;
-use std::io::{ErrorKind, Read, Seek, SeekFrom, Write};
-use std::ops::Range;
+use source::Source;
+use std::io::{ErrorKind, Write};
 
 #[derive(clap::Args)]
 pub struct Options {
-    /// A snapshot of etcd 3.4 to 3.6, or a copy of member/snap/db
+    /// A snapshot of etcd 3.4 to 3.6, or a copy of member/snap/db: plain, gzip or zip. Use - for standard input
     file: String,
     /// Print the decoded value of this key instead of a summary
     #[arg(long, value_name = "KEY", allow_hyphen_values = true)]
@@ -26,6 +26,13 @@ pub struct Options {
     /// The default is table for a summary and yaml for a value. With --key, table also lists the key's revisions
     #[arg(long)]
     format: Option<Format>,
+}
+
+impl Options {
+    /// Returns what messages call the input.
+    fn input_name(&self) -> &str {
+        if self.file == "-" { "standard input" } else { &self.file }
+    }
 }
 
 #[derive(clap::ValueEnum, Clone, Copy)]
@@ -49,7 +56,7 @@ pub fn run(options: &Options) -> Result<i32, String> {
         Ok((text, checksum)) => match std::io::stdout().write_all(text.as_bytes()) {
             Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error.to_string()),
             _ if checksum == Checksum::Mismatch => {
-                eprintln!("etcdscope: {}: the SHA-256 checksum does not match", options.file);
+                eprintln!("etcdscope: {}: the SHA-256 checksum does not match", options.input_name());
                 Ok(1)
             }
             _ => Ok(0),
@@ -71,13 +78,16 @@ fn output(options: &Options) -> Result<(String, Checksum), Failure> {
             .map_err(|e| Failure::Input(format!("{path}: {e}")))?,
         None => Decrypter::default(),
     };
-    let path = &options.file;
+    let path = options.input_name();
     let unreadable = |e: std::io::Error| Failure::Input(format!("{path}: {e}"));
     let damaged = |e| Failure::Data(format!("{path}: {e}"));
-    let file = File::open(path).map_err(unreadable)?;
-    let mut scan = Scan::new(size(&file).map_err(unreadable)?);
+    let file = Source::open(&options.file).map_err(|e| match e {
+        source::Error::Damaged | source::Error::Empty => Failure::Data(format!("{path}: {e}")),
+        _ => Failure::Input(format!("{path}: {e}")),
+    })?;
+    let mut scan = Scan::new(file.size().map_err(unreadable)?);
     while let Some(range) = scan.wanted() {
-        scan.feed(&read(&file, range).map_err(unreadable)?.into()).map_err(damaged)?;
+        scan.feed(&file.read(range).map_err(unreadable)?.into()).map_err(damaged)?;
     }
     let snapshot = scan.finish().map_err(damaged)?;
     let checksum = snapshot.info.checksum;
@@ -85,7 +95,7 @@ fn output(options: &Options) -> Result<(String, Checksum), Failure> {
 
     let failed = |error: &dyn std::fmt::Display| Failure::Data(format!("{key}: {error}"));
     let (history, row) = snapshot.find(key.as_bytes(), options.revision).map_err(|e| failed(&e))?;
-    let data = read(&file, snapshot.range_of(row)).map_err(unreadable)?;
+    let data = file.read(snapshot.range_of(row)).map_err(unreadable)?;
     let object = decode_row(row, data.into()).and_then(|kv| decrypter.object(&kv)).map_err(|e| failed(&e))?;
     let text = match options.format {
         Some(Format::Json) => object.pretty("    ") + "\n",
@@ -105,17 +115,4 @@ fn format_summary(snapshot: &Snapshot, format: Option<Format>) -> String {
             apimachinery::yaml::from_json(&Json::parse(json().as_bytes()).expect("serde_json writes JSON"))
         }
     }
-}
-
-/// Returns the length of a file. A pipe has none, and cannot be read out of order.
-fn size(file: &File) -> std::io::Result<u64> {
-    let metadata = file.metadata()?;
-    if metadata.is_file() { Ok(metadata.len()) } else { Err(std::io::Error::other("not a regular file")) }
-}
-
-fn read(mut file: &File, range: Range<u64>) -> std::io::Result<Vec<u8>> {
-    let mut data = Vec::with_capacity((range.end - range.start) as usize);
-    file.seek(SeekFrom::Start(range.start))?;
-    file.take(range.end - range.start).read_to_end(&mut data)?;
-    Ok(data)
 }

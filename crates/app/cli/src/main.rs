@@ -7,6 +7,7 @@ mod inspect;
 mod lessons;
 mod run;
 mod size;
+mod zip;
 
 use clap::{CommandFactory, Parser, Subcommand};
 

@@ -47,9 +47,12 @@ impl Target {
     }
 
     /// Returns the target of a file that starts with `head`. Every control passes a bbolt file to the snapshot viewer.
+    /// The same goes for gzip and zip, except in the decoder, because a stored value can be either.
     pub fn for_contents(self, head: &[u8]) -> Target {
         // The magic number follows the header of page 0.
-        if head.get(16..20) == Some(&0xED0C_DAED_u32.to_le_bytes()) { Target::Snapshot } else { self }
+        let is_bbolt = head.get(16..20) == Some(&0xED0C_DAED_u32.to_le_bytes());
+        let is_compressed = head.starts_with(b"\x1f\x8b") || head.starts_with(b"PK\x03\x04");
+        if is_bbolt || (is_compressed && self != Target::DecoderValue) { Target::Snapshot } else { self }
     }
 
     /// Reports whether the user must confirm before this target gets a file, because it would save the keys in it.
@@ -102,6 +105,15 @@ mod tests {
         let bbolt = b"\0\0\0\0\0\0\0\0\x04\0\0\0\0\0\0\0\xed\xda\x0c\xed";
         assert_eq!(Target::Editor.for_contents(bbolt), Target::Snapshot);
         assert_eq!(Target::DecoderValue.for_contents(&bbolt[..19]), Target::DecoderValue);
+    }
+
+    #[test]
+    fn a_compressed_file_opens_as_a_snapshot() {
+        for head in [b"\x1f\x8b\x08\0", b"PK\x03\x04"] {
+            assert_eq!(Target::SnapshotConfig.for_contents(head), Target::Snapshot);
+            assert_eq!(Target::DecoderValue.for_contents(head), Target::DecoderValue);
+        }
+        assert_eq!(Target::Editor.for_contents(b"PKI: x"), Target::Editor);
     }
 
     #[test]

@@ -1,9 +1,10 @@
 //! `etcdscope inspect` on files that upstream etcd wrote (`tests/conformance/snapshots/record.sh`).
 
+use crate::archives::{CRC, FLAGS, METHOD, SIZE, gzip, with_field, zip};
 use serde_json::{Value, json};
-use std::io::Read;
+use std::io::{Read, Write};
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, Output, Stdio};
 
 /// Set `SNAPSHOTS` to check a larger recording of `kubernetes`.
 fn recording(name: &str) -> PathBuf {
@@ -28,8 +29,12 @@ fn inspect(data: &[u8], args: &[&str]) -> Result<String, (i32, String)> {
     let name = format!("inspect-{}.db", std::thread::current().name().unwrap());
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     std::fs::write(&path, data).unwrap();
-    let output =
-        Command::new(env!("CARGO_BIN_EXE_etcdscope")).arg("inspect").arg(&path).args(args).output().unwrap();
+    outcome(
+        Command::new(env!("CARGO_BIN_EXE_etcdscope")).arg("inspect").arg(&path).args(args).output().unwrap(),
+    )
+}
+
+fn outcome(output: Output) -> Result<String, (i32, String)> {
     match output.status.code().unwrap() {
         0 => Ok(String::from_utf8(output.stdout).unwrap()),
         status => Err((status, String::from_utf8(output.stderr).unwrap())),
@@ -143,4 +148,63 @@ fn reports_damaged_files() {
     assert_fails(b"a picture of a cat", &[], "neither page 0 nor page 1");
     *data.last_mut().unwrap() ^= 1;
     assert_fails(&data, &[], "the SHA-256 checksum does not match");
+}
+
+/// Like [`inspect`], with the data in a pipe.
+fn piped(data: &[u8], args: &[&str]) -> Result<String, (i32, String)> {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_etcdscope"));
+    command.arg("inspect").args(args).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    let mut child = command.spawn().unwrap();
+    child.stdin.take().unwrap().write_all(data).unwrap();
+    outcome(child.wait_with_output().unwrap())
+}
+
+#[test]
+fn compressed_and_piped_snapshots_give_the_same_output() {
+    let plain = database("kubernetes");
+    let summary = Ok(inspect(&plain, &[]).unwrap());
+    let [gz, k3s] =
+        ["kubernetes.db.gz", "kubernetes.db.zip"].map(|name| std::fs::read(recording(name)).unwrap());
+    let concatenated = [gzip(&plain[..5000]), gzip(&plain[5000..])].concat();
+    let from_macos = zip(&[("db", &plain), ("__MACOSX/._db", b"x")]);
+    for data in [&plain, &gz, &k3s, &concatenated, &from_macos] {
+        assert_eq!(inspect(data, &[]), summary);
+        assert_eq!(
+            piped(data, &["-", "--key", "/registry/deployments/shop/web"]),
+            Ok(text("deployment.yaml"))
+        );
+    }
+    #[cfg(unix)]
+    assert_eq!(piped(&plain, &["/dev/stdin"]), summary);
+}
+
+#[test]
+fn reports_bad_archives() {
+    let (gz, one) = (gzip(b"some text"), zip(&[("db", b"some text")]));
+    let mut wrong_crc = gz.clone();
+    wrong_crc[gz.len() - 8] ^= 1;
+    let damaged = "the compressed file is truncated or corrupt";
+    let unsupported = "the archive is encrypted or does not use deflate";
+    let cases = [
+        (gz[..gz.len() - 1].to_vec(), 1, damaged),
+        (wrong_crc, 1, damaged),
+        (one[..50].to_vec(), 1, damaged),
+        (with_field(&one, CRC, &[0; 4]), 1, damaged),
+        (with_field(&one, SIZE, &[8]), 1, damaged),
+        (with_field(&one, SIZE, &[10]), 1, damaged),
+        (with_field(&one, FLAGS, &[9]), 2, unsupported),
+        (with_field(&one, METHOD, &[93]), 2, unsupported),
+        (zip(&[("a", b"1"), ("b", b"2")]), 2, "the archive has 2 files"),
+        (zip(&[]), 1, "it contains no data"),
+        (gzip(b""), 1, "it contains no data"),
+        (Vec::new(), 1, "it contains no data"),
+        (gzip(&gz), 1, "invalid database"),
+    ];
+    for (n, (data, expected, message)) in cases.into_iter().enumerate() {
+        let (status, error) = piped(&data, &["-"]).unwrap_err();
+        assert!(
+            status == expected && error.contains(&format!("standard input: {message}")),
+            "case {n}: {status}: {error}"
+        );
+    }
 }

@@ -1,5 +1,6 @@
 //! Tests of the `etcdscope` program, in one binary.
 
+mod archives;
 mod arguments;
 mod changes;
 mod explain;

@@ -1,0 +1,151 @@
+//! Opens a database that is in a file, in a pipe, or compressed with gzip or zip.
+//!
+//! bbolt pages are read out of order, which only a plain file allows. Anything else is held in memory: a temporary file
+//! would put the cluster's Secrets on a disk. `web/js/worker/decompress.ts` is the page's counterpart.
+
+use crate::zip;
+use flate2::bufread::MultiGzDecoder;
+use std::fs::File;
+use std::io::{self, IsTerminal, Read, Seek, SeekFrom};
+use std::ops::Range;
+
+/// The most bytes that are taken from a pipe or a compressed file: twice etcd's default quota.
+const LIMIT: u64 = 4 << 30;
+
+/// Why there is no database to scan.
+#[derive(Debug, thiserror::Error)]
+pub enum Error {
+    #[error(transparent)]
+    Io(#[from] io::Error),
+    #[error("the limit for a compressed or piped snapshot is {} GiB; save it as an uncompressed file first", LIMIT >> 30)]
+    TooLarge,
+    #[error("the archive is encrypted or does not use deflate; extract the snapshot first")]
+    Unsupported,
+    #[error("the archive has {0} files; extract the snapshot first")]
+    Several(usize),
+    #[error("the compressed file is truncated or corrupt")]
+    Damaged,
+    #[error("it contains no data")]
+    Empty,
+}
+
+/// The bytes of a database.
+pub enum Source {
+    File(File),
+    Memory(Vec<u8>),
+}
+
+impl Source {
+    /// Opens a path, or standard input for `-`.
+    pub fn open(path: &str) -> Result<Source, Error> {
+        if path == "-" {
+            if io::stdin().is_terminal() {
+                return Err(io::Error::other("it is a terminal; pipe a snapshot into it").into());
+            }
+            return load(io::stdin(), LIMIT).map(Source::Memory);
+        }
+        let (file, mut head) = (File::open(path)?, Vec::new());
+        let metadata = file.metadata()?;
+        if metadata.is_dir() {
+            return Err(io::Error::other("not a regular file").into());
+        }
+        (&file).take(4).read_to_end(&mut head)?;
+        match Compression::of(&head) {
+            None if metadata.is_file() => Ok(Source::File(file)),
+            _ if metadata.len() > LIMIT => Err(Error::TooLarge),
+            _ => load(head.chain(file), LIMIT).map(Source::Memory),
+        }
+    }
+
+    /// Returns the length in bytes.
+    pub fn size(&self) -> io::Result<u64> {
+        match self {
+            Source::File(file) => Ok(file.metadata()?.len()),
+            Source::Memory(data) => Ok(data.len() as u64),
+        }
+    }
+
+    /// Reads as much of a range as exists.
+    pub fn read(&self, range: Range<u64>) -> io::Result<Vec<u8>> {
+        match self {
+            Source::File(file) => read_range(file, range),
+            Source::Memory(data) => read_range(io::Cursor::new(data), range),
+        }
+    }
+}
+
+fn read_range(mut input: impl Read + Seek, range: Range<u64>) -> io::Result<Vec<u8>> {
+    let mut data = Vec::with_capacity((range.end - range.start) as usize);
+    input.seek(SeekFrom::Start(range.start))?;
+    input.take(range.end - range.start).read_to_end(&mut data)?;
+    Ok(data)
+}
+
+enum Compression {
+    Gzip,
+    Zip,
+}
+
+impl Compression {
+    /// Recognizes a format by its first bytes. A bbolt file starts with zeros.
+    fn of(head: &[u8]) -> Option<Compression> {
+        match head {
+            [0x1f, 0x8b, ..] => Some(Compression::Gzip),
+            [b'P', b'K', 3, 4, ..] | [b'P', b'K', 5, 6, ..] => Some(Compression::Zip),
+            _ => None,
+        }
+    }
+}
+
+/// Reads and, if necessary, decompresses the input. Neither form may exceed `limit` bytes.
+fn load(input: impl Read, limit: u64) -> Result<Vec<u8>, Error> {
+    let mut data = Vec::new();
+    if input.take(limit + 1).read_to_end(&mut data)? as u64 > limit {
+        return Err(Error::TooLarge);
+    }
+    let data = match Compression::of(&data) {
+        Some(Compression::Gzip) => gunzip(&data, limit)?,
+        Some(Compression::Zip) => unzip(&data, limit)?,
+        None => data,
+    };
+    if data.is_empty() { Err(Error::Empty) } else { Ok(data) }
+}
+
+/// Decompresses twice. gzip does not declare its size, and measuring it first refuses a bomb without filling memory.
+fn gunzip(data: &[u8], limit: u64) -> Result<Vec<u8>, Error> {
+    let size = io::copy(&mut MultiGzDecoder::new(data).take(limit + 1), &mut io::sink());
+    if size.map_err(|_| Error::Damaged)? > limit {
+        return Err(Error::TooLarge);
+    }
+    let mut plain = Vec::new();
+    MultiGzDecoder::new(data).read_to_end(&mut plain)?;
+    Ok(plain)
+}
+
+/// Extracts the only file of an archive.
+fn unzip(data: &[u8], limit: u64) -> Result<Vec<u8>, Error> {
+    match &zip::entries(data).ok_or(Error::Damaged)?[..] {
+        [] => Err(Error::Empty),
+        [entry] if !entry.is_supported() => Err(Error::Unsupported),
+        [entry] if entry.declared.uncompressed_size > limit => Err(Error::TooLarge),
+        [entry] => entry.extract().ok_or(Error::Damaged),
+        several => Err(Error::Several(several.len())),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_limit_applies_to_every_form() {
+        let gzip = include_bytes!("../../../../../tests/golden/snapshots/kubernetes.db.gz");
+        let zip = include_bytes!("../../../../../tests/golden/snapshots/kubernetes.db.zip");
+        let plain = load(&gzip[..], LIMIT).unwrap();
+        for input in [&plain[..], gzip, zip] {
+            assert!(load(input, plain.len() as u64).unwrap() == plain);
+            assert!(matches!(load(input, plain.len() as u64 - 1), Err(Error::TooLarge)));
+        }
+        assert!(matches!(load(io::repeat(0), 1000), Err(Error::TooLarge)));
+    }
+}

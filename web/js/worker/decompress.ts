@@ -1,0 +1,79 @@
+// Decompresses a snapshot that is in gzip or zip, as crates/app/cli/src/inspect/source.rs does for the command line.
+//
+// The result is an array, not a Blob: a browser may move a large Blob to disk, and with it the cluster's Secrets.
+
+import * as zip from "../unzip";
+
+const LIMIT = 2 ** 30;
+
+const TOO_LARGE = `the limit for a compressed snapshot is ${LIMIT / 2 ** 30} GiB when extracted; extract it first`;
+const DAMAGED = "the compressed file is truncated or corrupt";
+const EMPTY = "it contains no data";
+
+// Receives the share of the work that is done, from 0 to 1.
+type Progress = (done: number) => void;
+
+// Returns the contents of a compressed file, or `undefined` for any other.
+export async function decompress(file: Blob, progress: Progress, limit = LIMIT): Promise<Uint8Array | undefined> {
+  const head = String.fromCharCode(...new Uint8Array(await file.slice(0, 4).arrayBuffer()));
+  if (head.startsWith("\x1f\x8b")) return gunzip(file, progress, limit);
+  if (head === "PK\x03\x04" || head === "PK\x05\x06") return unzip(file, progress, limit);
+}
+
+// Decompresses twice. gzip does not declare its size, and measuring it first refuses a bomb without filling the memory.
+async function gunzip(file: Blob, progress: Progress, limit: number) {
+  const pass = (n: number) => chunks(file, (done) => progress((n + done) / 2));
+  let size = 0;
+  try {
+    for await (const chunk of pass(0)) if ((size += chunk.length) > limit) break;
+  } catch (error) {
+    // Concatenated gzip files are valid, but browsers reject them in the same way.
+    throw error instanceof DOMException ? error : new Error(`${DAMAGED}, or has several gzip members; try gunzip`);
+  }
+  checkSize(size, limit);
+  const data = new Uint8Array(size);
+  let filled = 0;
+  for await (const chunk of pass(1)) {
+    data.set(chunk, filled);
+    filled += chunk.length;
+  }
+  return data;
+}
+
+// Extracts the only file of an archive.
+async function unzip(file: Blob, progress: Progress, limit: number) {
+  const files = await zip.entries(file).catch(damaged);
+  const [entry] = files;
+  if (!entry) throw new Error(EMPTY);
+  if (files.length > 1) throw new Error(`the archive has ${files.length} files; extract the snapshot first`);
+  if (!zip.isSupported(entry))
+    throw new Error("the archive is encrypted or does not use deflate; extract the snapshot first");
+  checkSize(entry.uncompressedSize, limit);
+  return zip.extract(entry, progress).catch(damaged);
+}
+
+// The browser inflates all that it is given at once, up to a thousand times the size, so it gets small slices.
+const SLICE = 64 << 10;
+
+async function* chunks(blob: Blob, progress: Progress) {
+  let at = 0;
+  const slices = new ReadableStream<Uint8Array<ArrayBuffer>>({
+    async pull(controller) {
+      if (at >= blob.size) return controller.close();
+      progress(at / blob.size);
+      controller.enqueue(new Uint8Array(await blob.slice(at, (at += SLICE)).arrayBuffer()));
+    },
+  });
+  const reader = slices.pipeThrough(new DecompressionStream("gzip")).getReader();
+  for (let next; !(next = await reader.read().catch(damaged)).done; ) yield next.value;
+}
+
+function checkSize(size: number, limit: number) {
+  if (size > limit) throw new Error(TOO_LARGE);
+  if (size === 0) throw new Error(EMPTY);
+}
+
+// Reports bad contents, unless the cause is that the browser could not read the file.
+function damaged(cause?: unknown): never {
+  throw cause instanceof DOMException ? cause : new Error(DAMAGED);
+}
