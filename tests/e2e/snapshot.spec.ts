@@ -57,13 +57,21 @@ test("reading can be cancelled, and a damaged file names its page", async ({ ope
   await app.expectText('.snapshot-bar[data-state="failed"]', "page 12: the file is truncated");
 });
 
-test("gzip and k3s's zip open", async ({ open }) => {
+test("gzip and k3s's zip open, and the terminal says what it queries", async ({ open }) => {
   const app = await open({ view: "storage" });
   await app.upload(OPEN, "cut.gz", recording("kubernetes.db.gz").subarray(0, -1));
   await app.expectText(".snapshot-bar", "truncated or corrupt");
+  await app.expectAbsent('.terminal [role="note"]');
   for (const type of ["gz", "zip"]) {
     await app.drop(".listing", localFiles({ [`backup-${type}`]: recording(`kubernetes.db.${type}`) }));
     await app.expectText('.snapshot-bar[data-state="shown"]', `backup-${type}`);
     await app.expectText('[data-cell="keys"]', "400");
   }
+  await app.expectText('.terminal:not(.inactive) [role="note"]', "simulated cluster, not the snapshot");
+
+  // The current value of this Secret is encrypted.
+  await app.select('[data-do="listing"]', "Unencrypted Secrets");
+  await expect(app.locator(".listing li", "shop/rewritten")).toContainText("old revisions only");
+  await app.click(app.locator(".listing button", "shop/rewritten"));
+  expect((await app.download('[data-do="snapshot-export"]')).text).toContain("name: rewritten");
 });

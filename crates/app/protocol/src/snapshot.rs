@@ -65,6 +65,7 @@ pub fn supports(query: &Query) -> bool {
             | Query::Page { .. }
             | Query::Keys { .. }
             | Query::Key { .. }
+            | Query::Compare { .. }
             | Query::Axis { .. }
             | Query::Value { source: crate::query::Source::Stored { .. }, .. }
     )

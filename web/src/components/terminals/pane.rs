@@ -21,6 +21,7 @@ pub struct Props {
     /// A command is running.
     pub busy: bool,
     pub paused: bool,
+    pub beside_snapshot: bool,
     /// The command waits for a document that the editor is not showing.
     pub waits_for_editor: bool,
     /// Another member's endpoint, while etcdctl's default endpoint is stopped.
@@ -42,7 +43,9 @@ pub fn terminal_pane(props: &Props) -> Html {
             aria-label={name.clone()}
         >
             <div class="terminal-scroll"><Screen ui={props.ui.clone()} {id} label={name} /></div>
-            if let Some(totals) = writes {
+            if props.beside_snapshot {
+                <p class="command-writes" role="note">{ t.s("terminal.simulated") }</p>
+            } else if let Some(totals) = writes {
                 <p class="command-writes">
                     { i18n::changes::after_command(t, &totals) }
                     { " " }
@@ -55,9 +58,7 @@ pub fn terminal_pane(props: &Props) -> Html {
                     </button>
                 </p>
             }
-            if let Some(note) = note(props) {
-                { note }
-            }
+            if let Some(note) = note(props) { { note } }
         </div>
     }
 }

@@ -100,6 +100,7 @@ fn usage(ui: &Ui, item: &Usage, largest: u64, listing: Listing) -> Html {
     let is_group = matches!(listing, Listing::Resources | Listing::Namespaces);
     let count = match is_group {
         true => t.f("storage.by.keys", &[("n", num(item.keys))]),
+        false if item.keys == 0 && listing == Listing::UnencryptedSecrets => t.s("storage.by.old").into(),
         false if item.keys == 0 => t.s("storage.by.deleted").into(),
         false => t.f("storage.by.revisions", &[("n", num(item.rows))]),
     };
@@ -108,7 +109,7 @@ fn usage(ui: &Ui, item: &Usage, largest: u64, listing: Listing) -> Html {
     html! {
         <li>
             if !is_group {
-                { key_link(ui, &item.name, None) }
+                { key_link(ui, &item.name, item.last_value) }
             } else if item.name.is_empty() {
                 <span class="name">{ t.s("storage.by.unnamed") }</span>
             } else {

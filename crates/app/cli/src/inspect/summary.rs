@@ -77,7 +77,7 @@ fn text(key: &[u8]) -> String {
 }
 
 fn usages(list: &[storage::Usage]) -> Vec<Usage> {
-    let usage = |&storage::Usage { ref name, keys, rows, current_bytes, old_bytes }| Usage {
+    let usage = |&storage::Usage { ref name, keys, rows, current_bytes, old_bytes, .. }| Usage {
         name: text(name),
         keys,
         rows,

@@ -6,13 +6,16 @@ use protocol::query::storage::{Database, Examples, MAX_LISTED, Usage};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// Sums rows of one key. The result has no name.
+/// Sums rows of one key, oldest first. The result has no name.
 fn sum<'a>(rows: impl Iterator<Item = &'a Row>) -> Usage {
     let mut usage = Usage::default();
     for row in rows {
         usage.rows += 1;
         usage.keys += u64::from(row.current);
         *if row.current { &mut usage.current_bytes } else { &mut usage.old_bytes } += u64::from(row.size);
+        if !row.is_tombstone() {
+            usage.last_value = (!row.current).then_some(row.revision);
+        }
     }
     usage
 }
@@ -56,7 +59,7 @@ impl Groups {
     fn add(&mut self, name: &[u8], usage: &Usage) {
         match self.0.get_mut(name) {
             Some(total) => add(total, usage),
-            None => drop(self.0.insert(name.to_vec(), usage.clone())),
+            None => drop(self.0.insert(name.to_vec(), Usage { last_value: None, ..usage.clone() })),
         }
     }
 
@@ -91,7 +94,7 @@ pub(super) fn summarize(index: &Index) -> Database {
             }
         }
     }
-    let total = sum(index.rows().iter());
+    let total = Usage { last_value: None, ..sum(index.rows().iter()) };
     Database {
         keys: total.keys,
         rows: total.rows,

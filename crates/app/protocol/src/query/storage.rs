@@ -117,6 +117,8 @@ pub struct Usage {
     pub current_bytes: u64,
     /// Superseded revisions and tombstones.
     pub old_bytes: u64,
+    /// For a key whose current value is not among the rows, the revision of the last value that is.
+    pub last_value: Option<i64>,
 }
 
 impl Usage {

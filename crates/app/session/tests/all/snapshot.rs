@@ -47,6 +47,7 @@ impl Worker {
     }
 
     fn query(&mut self, query: Query) -> QueryResult {
+        assert!(protocol::snapshot::supports(&query), "the page would send {query:?} to the cluster");
         let Reply::Query { result, .. } = self.request(Request::Query { id: SubscriptionId(1), query })
         else {
             panic!()
@@ -144,4 +145,27 @@ fn damage_ends_in_a_summary_or_names_a_page() {
             Err(error) => assert!(error.contains("page "), "{error}"),
         }
     }
+}
+
+#[test]
+fn a_listed_key_leads_to_the_value_that_it_is_listed_for() {
+    let (mut worker, _) = Worker::open(recording()).unwrap();
+    let QueryResult::Database(db) = worker.query(Query::Database { member: 0 }) else { panic!() };
+    let [plain, since_encrypted] = &db.unencrypted_secrets.items[..] else { panic!() };
+    assert_eq!(plain.last_value, None);
+    let deleted = db.most_rewritten_keys.iter().find(|key| key.name.ends_with(b"/shop/deleted")).unwrap();
+    for usage in [since_encrypted, deleted] {
+        let reply =
+            worker.request(Request::Export { key: usage.name.clone(), revision: usage.last_value.unwrap() });
+        assert!(matches!(reply, Reply::Export(Ok(_))), "{reply:?}");
+    }
+}
+
+#[test]
+fn compares_revisions_of_the_file() {
+    let (mut worker, _) = Worker::open(recording()).unwrap();
+    let QueryResult::Key(key) = worker.query(Query::Key { key: BIG.to_vec() }) else { panic!() };
+    let query = Query::Compare { key: BIG.to_vec(), from: None, to: key.history[1].mod_revision };
+    let QueryResult::Compare(comparison) = worker.query(query) else { panic!() };
+    assert!(format!("{comparison:?}").contains("labels"), "{comparison:?}");
 }
