@@ -212,10 +212,12 @@ test("a lesson result from the module gets the same grade natively", async () =>
   try {
     await writeFile(join(folder, "lesson.yaml"), lesson);
     await writeFile(join(folder, "result.json"), file);
-    const args = ["grade", "--replay", join(folder, "result.json"), "--lessons", folder];
+    const args = ["grade", "--format=json", join(folder, "result.json"), "--lessons", folder];
     const [{ fingerprint, version, ...grade }] = JSON.parse(execFileSync(native, args, { encoding: "utf8" }));
     const steps = [{ answer: 2, hints: 0, solution: false, goals: [true, true, true], done: true }];
     assert.deepEqual(grade, {
+      file: "result.json",
+      done: true,
       learner: "",
       lesson: "new",
       refused: null,

@@ -26,7 +26,7 @@ enum Command {
     /// Check or solve lesson files
     #[command(subcommand)]
     Lesson(lessons::Command),
-    /// Replay a directory of lesson results and write a table of grades
+    /// Replay a directory or zip archive of lesson results and write a table of grades
     Grade(grade::Options),
     /// Summarize an etcd snapshot or database file, or decode one of its values
     Inspect(inspect::Options),

@@ -6,6 +6,8 @@ use std::io::Read;
 
 /// A file in an archive.
 pub struct Entry<'a> {
+    /// Its path in the archive.
+    pub name: String,
     /// The size and CRC-32 that the archive claims for the contents.
     pub declared: ZipVerification,
     /// The contents as they are stored.
@@ -54,7 +56,7 @@ pub fn entries(bytes: &[u8]) -> Option<Vec<Entry<'_>>> {
         let name = String::from_utf8_lossy(header.file_path().as_ref()).into_owned();
         if !name.ends_with('/') && !is_metadata(&name) {
             let (data, is_encrypted) = (&bytes[start as usize..end as usize], header.flags().is_encrypted());
-            entries.push(Entry { declared: entry.claim_verifier(), data, is_encrypted, method });
+            entries.push(Entry { name, declared: entry.claim_verifier(), data, is_encrypted, method });
         }
     }
     Some(entries)

@@ -5,6 +5,7 @@ mod arguments;
 mod changes;
 mod explain;
 mod grade;
+mod grade_files;
 mod inspect;
 mod size;
 mod trace;
