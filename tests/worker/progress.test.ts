@@ -145,6 +145,31 @@ test("another name restarts a variant, and the work stays under the first", asyn
   );
 });
 
+test("the furthest attempt of two tabs is resumed, whichever was saved last", async () => {
+  // Only the first key meets a goal.
+  for (const key of ["/a", "/b"]) {
+    clearStorage();
+    const [owner, other] = [await start(await listed()), await start(await new Tab().load({ ownerIsOpen: true }))];
+    for (const value of [1, 2, 3]) await other.send(line(`etcdctl put ${key} ${value}`));
+    await owner.send(line("ls"));
+    assert.equal(owner.last("progress").running?.behind, true);
+    const next = await listed();
+    await next.send({ type: "start-lesson", boot: boots[0], keepRunning: true });
+    assert.equal(await next.keys(), key);
+  }
+});
+
+test("progress that cannot be stored is reported, and guards the tab until it can", async (t) => {
+  const tab = await listed();
+  const put = t.mock.method(IDBObjectStore.prototype, "put", () => assert.fail("full"));
+  await (await start(tab)).send(answer(2), line("etcdctl put /a 1"));
+  assert.deepEqual([tab.notices, tab.last("at-risk").atRisk], [["progress-unsaved"], true]);
+  put.mock.restore();
+  await tab.send({ type: "advance", ms: 1000 });
+  assert.deepEqual([tab.last("resolved").kind, tab.last("at-risk").atRisk], ["progress-unsaved", false]);
+  assert.deepEqual((await listed()).last("progress").lessons, HALF_DONE);
+});
+
 test("a preview is never saved", async () => {
   const tab = await listed();
   await tab.send({ type: "preview", boot: boots[0] });

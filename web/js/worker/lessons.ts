@@ -29,7 +29,6 @@ export class Lessons {
   // The exercises whose progress the page shows.
   private listed: { boot: Bytes; hash: string; text: string }[] = [];
   private reported = "";
-  private wasUnsaved = false;
   private attempt: { timeline: Timeline; id: number; hash: string } | undefined;
 
   constructor(
@@ -50,10 +49,16 @@ export class Lessons {
       all.versions[running.hash] = progress.versionOf(result);
       progress.add(all, result, running.id);
     });
-    if (this.store.unsaved && !this.wasUnsaved) this.outbox.notice("progress-unsaved");
-    this.wasUnsaved = this.store.unsaved;
     this.report(all);
     return all;
+  }
+
+  // Reports whether another tab has got further in the running lesson, with an attempt that can be resumed.
+  async isOvertaken(): Promise<boolean> {
+    const all = await this.save();
+    const running = this.running();
+    const entry = running && progress.find(all, all.versions[running.hash]);
+    return !!entry && entry.attempt !== running.id && progress.canResume(entry.result);
   }
 
   // Replays the stored result of the lesson that has just started, unless it is finished or from another version.

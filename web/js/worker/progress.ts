@@ -2,7 +2,7 @@
 // can be resumed from it.
 
 import { RESULT_FORMAT, RESULT_VERSION, type AttemptLog, type ResultFile } from "../generated/result";
-import type { Bytes, FirstTry } from "../messages";
+import { type Bytes, type FirstTry, REPLAY_VERSION } from "../messages";
 import { update } from "./storage";
 import type { Unreadable } from "./unreadable";
 
@@ -26,8 +26,12 @@ export const find = (all: Progress, version?: string) =>
 export const completedSteps = (r: Result) => r.claims.filter((c) => c.done).length;
 export const finished = (r: Result) => completedSteps(r) === r.claims.length;
 const goalsMet = (r: Result) => r.claims.flatMap((c) => c.goals).filter(Boolean).length;
-// Positive if `a` got further than `b`.
-const compare = (a: Result, b: Result) => completedSteps(a) - completedSteps(b) || goalsMet(a) - goalsMet(b);
+// Positive if `a` got further than `b`. Of two that can be resumed and meet as many goals, that with more inputs did.
+const compare = (a: Result, b: Result) =>
+  completedSteps(a) - completedSteps(b) ||
+  goalsMet(a) - goalsMet(b) ||
+  (canResume(a) && canResume(b) ? a.inputs.length - b.inputs.length : 0);
+export const canResume = (r: Result) => !finished(r) && r.replay_version === REPLAY_VERSION;
 
 // Returns the first answers and the most help of a result's attempts.
 export function firstTries(result: Result): FirstTry[] {

@@ -111,9 +111,12 @@ export class Saver {
   // Starts to store the progress of the running lesson, if any.
   saveLesson() {
     if (this.cluster.guest !== "lesson") return;
-    this.lessonSaved = this.cluster.lessons
-      .save()
-      .catch((error) => this.report("progress-unsaved", errorMessage(error)));
+    const { lessons } = this.cluster;
+    const failure = lessons.save().then(() => (lessons.store.unsaved ? "" : undefined), errorMessage);
+    this.lessonSaved = failure.then((detail) => {
+      this.report("progress-unsaved", detail);
+      this.reportRisk();
+    });
   }
 
   saveNow() {
@@ -200,6 +203,7 @@ export class Saver {
 
   // The failure of the last save. A lesson reports its own, because its work is in the progress and not in the cluster.
   private get error() {
+    if (this.cluster.guest === "lesson" && !this.hasUnstoredEdits) return undefined;
     return this.errors.saved ?? (this.cluster.guest === "link" ? this.errors.guest : undefined);
   }
 
@@ -222,7 +226,8 @@ export class Saver {
     // A command can go on writing after the save that followed its input.
     const isBehind = guest ? guest === "link" : this.error !== undefined;
     const hasWork = this.hasUnstoredEdits || (isBehind && timeline.edited);
-    const atRisk = this.store.persistent && hasWork && (!this.store.isOwner || this.error !== undefined);
+    const isUnsaved = hasWork && (!this.store.isOwner || this.error !== undefined);
+    const atRisk = this.store.persistent && (isUnsaved || this.reported.has("progress-unsaved"));
     if (atRisk !== this.atRisk) this.outbox.post({ type: "at-risk", atRisk });
     this.atRisk = atRisk;
   }

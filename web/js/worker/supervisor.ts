@@ -152,9 +152,10 @@ export class Supervisor implements RunningCluster {
     if (kind === "link") this.outbox.post({ type: "guest" });
   }
 
-  // Starts or resumes a lesson. With `keepRunning`, does nothing if that lesson is already running.
+  // Starts or resumes a lesson. With `keepRunning`, does nothing if its furthest attempt is already running.
   async startLesson(boot: Bytes, keepRunning: boolean) {
-    if (keepRunning && this.guest === "lesson" && String(boot) === String(this.timeline.origin.boot)) return;
+    const isRunning = this.guest === "lesson" && String(boot) === String(this.timeline.origin.boot);
+    if (keepRunning && isRunning && !(await this.lessons.isOvertaken())) return;
     this.prepareSwitch();
     const stored = await this.lessons.store.load();
     // The set-up of a linked exercise has the budgets of any link.

@@ -112,9 +112,6 @@ fn save(ui: &Ui, course: &Course) -> Html {
         <div class="hand-in">
             { super::name::save_form(ui, course, course.position(), "") }
             <p class="lab">{ description }</p>
-            if course.running.as_ref().is_some_and(|running| running.behind) {
-                <p class="lab" data-cell="earlier-result">{ t.s("lesson.result.earlier") }</p>
-            }
         </div>
     }
 }

@@ -89,6 +89,9 @@ pub fn lesson_panel(props: &Props) -> Html {
             >
                 { progress(t, number, all) }
                 { course.and_then(|course| assignment_link(ui, course)) }
+                if course.and_then(|course| course.running.as_ref()).is_some_and(|running| running.behind) {
+                    <p class="lab" data-cell="earlier-result">{ t.s("lesson.result.earlier") }</p>
+                }
                 if let Some(step) = step {
                     if !step.title.is_empty() { <h3 class="step-title">{ render(&step.title) }</h3> }
                     for paragraph in &step.text { <p>{ render(paragraph) }</p> }
