@@ -60,6 +60,7 @@ fn summary((file, g): &Row) -> [String; 11] {
     let verdict = match (&g.refused, &g.unverified) {
         (Some(_), _) => "not graded",
         (_, Some(_)) => "unverified",
+        _ if g.same_name.is_some() => "not counted",
         _ if g.done() => "done",
         _ => "not done",
     };
@@ -175,6 +176,7 @@ mod tests {
         mark_duplicates(&mut rows);
         let marks = rows.each_ref().map(|(_, grade)| (grade.goals().0, grade.same_name.as_deref()));
         assert_eq!(marks, [(0, Some("late")), (1, Some("late")), (1, None)]);
+        assert_eq!(rows.map(|row| summary(&row)[4].clone()), ["not counted", "unverified", "not done"]);
     }
 
     #[test]
