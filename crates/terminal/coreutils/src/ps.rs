@@ -1,11 +1,13 @@
-//! `ps`. CPU time and memory are not modelled, and are shown as zero.
+//! `ps`. CPU time and memory are not modelled, and are shown as `-`.
 
 use shell::{Cmd, CommandResult, ProcessInfo, signal::Group, strftime};
 
 /// Lists the programs of this terminal and, with `x`, `-e` or `-A`, the control plane.
 pub(crate) async fn ps(cmd: Cmd) -> CommandResult {
     let letters: String = cmd.args.iter().map(|arg| arg.strip_prefix('-').unwrap_or(arg)).collect();
-    if !letters.chars().all(|letter| "Aaefuwx".contains(letter)) {
+    // Beside the BSD options, `f` draws a tree.
+    let is_tree = letters.contains('f') && (letters.contains(['u', 'x']) || !cmd.args[0].starts_with('-'));
+    if is_tree || !letters.chars().all(|letter| "Aaefuwx".contains(letter)) {
         cmd.err(format!("not modelled here: {} (use ps aux, ps -ef or pgrep -a)\n", cmd.line())).await?;
         return Ok(1);
     }
@@ -28,11 +30,11 @@ pub(crate) async fn ps(cmd: Cmd) -> CommandResult {
         let start = strftime::format("%H:%M", started, 0);
         out += &match format {
             Some('u') => {
-                format!("root {pid:>11}  0.0  0.0      0     0 {tty:8} {state:4} {start}   0:00 {line}\n")
+                format!("root {pid:>11}    -    -      -     - {tty:8} {state:4} {start}      - {line}\n")
             }
-            Some('x') => format!("{pid:>7} {tty:8} {state:4}   0:00 {line}\n"),
-            Some(_) => format!("root {pid:>11} {parent:>7}  0 {start} {tty:8} 00:00:00 {line}\n"),
-            None => format!("{pid:>7} {tty:8} 00:00:00 {name:.15}\n"),
+            Some('x') => format!("{pid:>7} {tty:8} {state:4}      - {line}\n"),
+            Some(_) => format!("root {pid:>11} {parent:>7}  - {start} {tty:8}        - {line}\n"),
+            None => format!("{pid:>7} {tty:8}        - {name:.15}\n"),
         };
     }
     cmd.out(out).await?;

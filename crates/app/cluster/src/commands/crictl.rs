@@ -8,16 +8,18 @@ use gocompat::pflag::{Flag, FlagSet, FlagType, Flags};
 use shell::{Cmd, CommandResult, regexp};
 use std::rc::Rc;
 
-const FLAGS: &[Flag] = &[
+const GLOBAL: &[Flag] = &[("runtime-endpoint", 'r', FlagType::String)];
+const PS: &[Flag] = &[
     ("all", 'a', FlagType::Bool),
-    ("follow", 'f', FlagType::Bool),
     ("latest", 'l', FlagType::Bool),
     ("name", ' ', FlagType::String),
     ("quiet", 'q', FlagType::Bool),
-    ("runtime-endpoint", 'r', FlagType::String),
-    ("tail", ' ', FlagType::Int),
-    ("timestamps", 't', FlagType::Bool),
 ];
+const LOGS: &[Flag] =
+    &[("follow", 'f', FlagType::Bool), ("tail", ' ', FlagType::Int), ("timestamps", 't', FlagType::Bool)];
+/// The addresses of containerd, which is the only runtime.
+const ENDPOINTS: [&str; 2] =
+    ["unix:///run/containerd/containerd.sock", "unix:///var/run/containerd/containerd.sock"];
 const USAGE: &str = "use crictl ps [-a] [-l] [-q] [--name NAME] or crictl logs [-f] [-t] [--tail N] ID";
 const COLUMNS: [&str; 9] =
     ["CONTAINER", "IMAGE", "CREATED", "STATE", "NAME", "ATTEMPT", "POD ID", "POD", "NAMESPACE"];
@@ -35,13 +37,18 @@ pub(super) async fn crictl(cmd: Cmd) -> CommandResult {
     };
     let mut containers: Vec<_> = control_plane.pods.iter().flat_map(|pod| pod.attempts()).collect();
     containers.sort_by_key(|container| -container.started);
-    let flags = FlagSet { local: FLAGS, global: &[], normalize: false }.parse(&cmd.args).unwrap_or_default();
+    let root = FlagSet { local: &[], global: GLOBAL, normalize: false };
+    let is_ps = root.first_positional(&cmd.args).is_some_and(|verb| cmd.args[verb] == "ps");
+    let flags = FlagSet { local: if is_ps { PS } else { LOGS }, ..root }.parse(&cmd.args).unwrap_or_default();
+    if let Some(endpoint) = flags.global("runtime-endpoint").filter(|given| !ENDPOINTS.contains(given)) {
+        return not_modelled(&cmd, &format!("a runtime at {endpoint} (use {})", ENDPOINTS[0])).await;
+    }
     match flags.args.iter().map(String::as_str).collect::<Vec<_>>()[..] {
         ["ps"] => ps(&cmd, &flags, containers).await,
         ["logs"] => {
             cmd.fail(1, "ID cannot be empty (crictl ps -a also lists containers that have exited)").await
         }
-        ["logs", id, ..] => logs(&cmd, &flags, id, containers).await,
+        ["logs", id] => logs(&cmd, &flags, id, containers).await,
         [verb @ ("stop" | "rm" | "stopp" | "rmp"), ..] => {
             not_modelled(
                 &cmd,

@@ -266,3 +266,21 @@ fn the_commands_around_the_tasks_work_or_say_what_to_do() {
         "1\n1\n"
     );
 }
+
+#[test]
+fn arguments_that_would_have_no_effect_are_reported() {
+    let page = &mut Page::new(Config { controllers: false, ..Config::page() }, 0);
+    assert_has(&run(page, "crictl -r unix:///run/containerd/containerd.sock ps"), "etcd-cp1");
+    for line in [
+        "crictl -r unix:///run/crio/crio.sock ps",
+        "crictl ps --tail 1",
+        "crictl logs -a $(crictl ps -lq)",
+        "crictl logs $(crictl ps -q)",
+        "ps axf",
+        "kubectl -n kube-system logs etcd-cp1 --insecure-skip-tls-verify-backend",
+    ] {
+        assert_has(&run(page, &format!("! {line}")), "not modelled here: ");
+    }
+    let negative = run(page, "! kubectl -n kube-system logs etcd-cp1 --since=-1m");
+    assert_has(&negative, "error: --since must be greater than 0");
+}

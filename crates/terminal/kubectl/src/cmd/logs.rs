@@ -12,7 +12,7 @@ pub(crate) const LOGS: &[Flag] = &[
     ("container", 'c', FlagType::String),
     ("follow", 'f', FlagType::Bool),
     ("ignore-errors", ' ', FlagType::NotModelledBool),
-    ("insecure-skip-tls-verify-backend", ' ', FlagType::Bool),
+    ("insecure-skip-tls-verify-backend", ' ', FlagType::NotModelledBool),
     ("limit-bytes", ' ', FlagType::NotModelled),
     ("max-log-requests", ' ', FlagType::NotModelled),
     ("pod-running-timeout", ' ', FlagType::NotModelled),
@@ -39,8 +39,12 @@ pub(crate) async fn logs(call: &Call) -> RunResult {
     }
     let tail =
         flags.int("tail").or(has_selector.then_some(10)).filter(|lines| *lines >= 0).map(|n| n.to_string());
-    let since = flags.duration("since").filter(|nanos| *nanos > 0);
-    let since = since.map(|nanos| nanos.unsigned_abs().div_ceil(1_000_000_000).to_string());
+    let since = flags.duration("since").filter(|nanos| *nanos != 0);
+    let since = since.map(|nanos| (nanos as f64 / 1e9).round() as i64);
+    if since.is_some_and(i64::is_negative) {
+        return Err(ExitError::error("--since must be greater than 0"));
+    }
+    let since = since.map(|seconds| seconds.to_string());
     let switches = ["follow", "previous", "timestamps"].into_iter().filter(|flag| flags.on(flag));
     let mut query: Vec<_> = switches.map(|flag| (flag, "true")).collect();
     query.extend(
