@@ -39,6 +39,9 @@ test("a pasted command with backslashes runs whole, on the host and in etcd's Po
   expect(await app.terminal()).toContain("echo a \\\n> b \\\n> c\na b c\n");
   await app.enter("sleep 3\necho d \\\ne");
   expect(await app.finish()).toMatch(/\nd e$/);
+  await app.paste("true\necho h \\\ni\n");
+  await app.finish();
+  expect(await app.terminal()).toContain("$ echo h \\\n> i\nh i\n");
   await app.type("echo f \\\n");
   await app.type("g\n");
   expect(await app.finish()).toMatch(/\nf g$/);

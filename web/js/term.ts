@@ -148,6 +148,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
   }
 
   let prompt = "";
+  let firstPrompt = ""; // That of the current command's first line.
   let editing = false; // True at a prompt; otherwise typing is input to the running command.
   let line: string[] = []; // By code point.
   let cursor = 0;
@@ -453,6 +454,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       editing = true;
       programPrompts = false;
       if (!more) {
+        firstPrompt = text;
         echoedLines = 0;
         if (entered) announce();
         entered = false;
@@ -476,6 +478,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
         cursor = line.length;
         // Nothing is left to echo if Enter came before the prompts for a paste.
         if (lines.length === 0) prompt = "";
+        else if (echoedLines === 0) prompt = firstPrompt;
         redraw();
         if (lines.length > 0) below();
       }
