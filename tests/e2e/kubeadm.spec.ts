@@ -53,3 +53,13 @@ test("a pasted command with backslashes runs whole, on the host and in etcd's Po
   // The Pod's continuation prompts can arrive after Enter.
   expect(await app.terminal()).toMatch(/\n(> )*a b c \/\nsh-5.2# exit\n/);
 });
+
+test("the Raft view makes no claims across separate clusters", async ({ app }) => {
+  await app.run("etcdctl snapshot save b; etcdutl snapshot restore b --data-dir /srv/new");
+  await app.run("sed -i 's#path: /var/lib/etcd$#path: /srv/new#' /etc/kubernetes/manifests/etcd.yaml; sleep 8");
+  await app.run("etcdctl put a b");
+  await app.showView("raft");
+  await app.expectText(".raft h2", "2 separate clusters");
+  await app.expectText(".write-outcome", "only in the cluster that received it");
+  await expect(app.locator(".topology")).not.toContainText(/steps down|stale/i);
+});

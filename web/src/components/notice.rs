@@ -97,8 +97,8 @@ fn outages(ui: &Ui, session: &Session) -> Html {
                 <>
                     <p>
                         <b>{ t.s("notice.cluster-id") }</b>
-                        for (id, members) in clusters {
-                            { " " }
+                        for (i, (id, members)) in clusters.iter().enumerate() {
+                            { if i == 0 { " " } else { " · " } }
                             <code lang="en">{ format!("{id:x} ({})", members.join(", ")) }</code>
                         }
                     </p>

@@ -72,7 +72,11 @@ impl<'a> Network<'a> {
     fn round_trip(self, from: &Member, to: &Member, request: &str) -> bool {
         let passes =
             |from, to, kind| self.is_running(from) && !self.is_cut(from, to) && !self.is_held(from, to, kind);
-        passes(from, to, request) && passes(to, from, &format!("{request}Resp"))
+        let separates =
+            |(_, names): &(u64, Vec<String>)| names.contains(&from.name) != names.contains(&to.name);
+        !self.cluster.separate_clusters().iter().any(separates)
+            && passes(from, to, request)
+            && passes(to, from, &format!("{request}Resp"))
     }
 
     /// Reports whether two members can exchange heartbeats or entries. Raft does not relay through a third member.

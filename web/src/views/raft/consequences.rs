@@ -12,6 +12,7 @@ fn outlook(t: T, network: Network, faults: &[Fault]) -> String {
     let mut args = vec![("all", network.voters().to_string()), ("quorum", network.quorum().to_string())];
     let degraded = network.depends_on_degraded_links(faults);
     let key = match network.outlook_after(faults) {
+        _ if !network.cluster.separate_clusters().is_empty() => "raft.then.separate",
         Outlook::Commits { leader, reached } => {
             args.extend([("leader", leader), ("n", reached.to_string())]);
             if degraded { "raft.then.commits.degraded" } else { "raft.then.commits" }

@@ -197,10 +197,14 @@ fn raft_view(props: &Props) -> Html {
         },
     };
     let counts = [("n", props.cluster.members.len().to_string()), ("quorum", network.quorum().to_string())];
+    let title = match props.cluster.separate_clusters().len() {
+        0 => t.f("raft.title", &counts),
+        n => t.f("raft.title.separate", &[("n", n.to_string())]),
+    };
     html! {
         <div class="raft">
             <div class="ph">
-                <h2>{ t.f("raft.title", &counts) }</h2>
+                <h2>{ title }</h2>
                 <span class="sp" />
                 if chosen != 3 && props.workload.as_ref().is_some_and(|run| run.phase.is_active()) {
                     <span class="tag">{ t.s("workload.active") }</span>
@@ -263,7 +267,9 @@ fn topology_and_logs(props: &Props, size: Size) -> Html {
                 }
             </div>
             <div>
-                { logs::logs(&props.ui, network, &props.replication, columns.max(0) as usize) }
+                if props.cluster.separate_clusters().is_empty() {
+                    { logs::logs(&props.ui, network, &props.replication, columns.max(0) as usize) }
+                }
                 { write_outcome::summary(t, network, &props.replication) }
             </div>
         </div>

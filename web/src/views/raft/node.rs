@@ -35,7 +35,10 @@ fn election_timer(props: &Props, m: &Member) -> Option<(u64, u64)> {
 /// Returns a member's role, and a line about its timer or its election.
 pub fn caption(props: &Props, m: &Member) -> (&'static str, String) {
     let (t, network) = (props.ui.t, props.network());
+    // The terms and quorums of separate clusters are unrelated.
+    let leads_apart = m.role == RaftRole::Leader && !props.cluster.separate_clusters().is_empty();
     let stale = m.role == RaftRole::Leader
+        && !leads_apart
         && network.others(m).any(|peer| peer.role == RaftRole::Leader && peer.term > m.term);
     let role = match m.role {
         _ if stale => t.s("raft.role.stale"),
@@ -45,6 +48,8 @@ pub fn caption(props: &Props, m: &Member) -> (&'static str, String) {
     let replica = props.replication.members.iter().find(|replica| replica.name == m.name);
     let detail = if network.is_paused(m) {
         t.s("process.paused").to_string()
+    } else if leads_apart {
+        String::new()
     } else if network.keeps_leadership(m) {
         let voters = props.cluster.members.iter().filter(|peer| (peer.term, peer.vote) == (m.term, m.id));
         // A member that has lost its disk no longer knows how it voted.

@@ -54,7 +54,7 @@ pub fn topology(props: &Props, width: f64, height: f64) -> Html {
             role="group"
             aria-label={t.s("raft.tab.topology")}
         >
-            if groups.len() > 1 { <div>{ for sides }</div> }
+            if groups.len() > 1 && props.cluster.separate_clusters().is_empty() { <div>{ for sides }</div> }
             <div>
                 for x in walls.iter() {
                     <div class="wall" style={format!("left:{x:.0}px")}>

@@ -58,6 +58,9 @@ pub fn of(replication: &Replication) -> Option<WriteOutcome> {
 
 /// Renders the outcome of the write, and what its client knows.
 pub fn summary(t: T, network: Network, replication: &Replication) -> Html {
+    if !network.cluster.separate_clusters().is_empty() {
+        return html! { <p class="write-outcome">{ t.s("raft.outcome.separate") }</p> };
+    }
     let Some((write, outcome)) = replication.write.as_ref().zip(of(replication)) else {
         return html! {
             <section class="write-outcome">

@@ -31,6 +31,15 @@ pub struct Cluster {
 }
 
 impl Cluster {
+    /// Returns the IDs and members of the clusters that the members form, or none if they form only one.
+    pub fn separate_clusters(&self) -> &[(u64, Vec<String>)] {
+        let clusters = self.outages.iter().find_map(|outage| match &outage.cause {
+            OutageCause::ClusterIdMismatch { clusters } => Some(clusters.as_slice()),
+            _ => None,
+        });
+        clusters.unwrap_or_default()
+    }
+
     /// Returns the host that a process runs on.
     pub fn host_of(&self, process: &str) -> Option<&Host> {
         self.hosts.iter().find(|host| host.processes.iter().any(|name| name == process))

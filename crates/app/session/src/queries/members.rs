@@ -98,7 +98,7 @@ pub(crate) fn slots(world: &World) -> Vec<(etcd_server::Cluster, usize)> {
 }
 
 /// Reports running members that belong to different clusters, under the name of one in the smallest.
-fn cluster_id_mismatch(etcd: &etcd_server::Cluster) -> Option<Outage> {
+pub(super) fn cluster_id_mismatch(etcd: &etcd_server::Cluster) -> Option<Outage> {
     let mut members: BTreeMap<(u64, usize), Vec<String>> = BTreeMap::new();
     let running = || (0..etcd.len()).filter(|index| etcd.applied(*index).is_some());
     let ids = |index| (etcd.cluster_id(index), etcd.member_id(index));

@@ -66,6 +66,12 @@ pub(super) fn replication(world: &World, faults: &FaultInjector) -> Replication 
         terms().next().is_some() && terms().all(|term| term != entry.term)
     });
     overwritten.reverse();
+    // An index and a term identify an entry only within one cluster, and a restore creates another.
+    let is_split = members::cluster_id_mismatch(world.etcd()).is_some();
+    let write = write.filter(|UserWrite { entry, .. }| {
+        let mut copies = members.iter().filter_map(|replica| replica.entry_at_write.as_ref());
+        !is_split && copies.all(|copy| copy.term != entry.term || copy.key == entry.key)
+    });
     Replication { members, write, overwritten, messages: raft_messages::newest_per_link(world) }
 }
 

@@ -3,7 +3,7 @@
 use crate::common::Page;
 use crate::hosts::cluster;
 use protocol::query::{Outage, OutageCause, RaftRole};
-use protocol::{Config, Fault, Profile};
+use protocol::{Config, Fault, Profile, Query, QueryResult};
 
 const RUNBOOK: &str = include_str!("../../../../../docs/OPERATIONS.md");
 const BUMP: &str = "--bump-revision 1000000000 --mark-compacted";
@@ -120,8 +120,18 @@ fn a_partial_restore_is_reported_until_it_is_undone() {
         cluster(page).outages,
         [Outage { process: "m1".into(), cause: OutageCause::ClusterIdMismatch { clusters } }]
     );
+    // The other cluster has an entry with the same index and term, which is not a copy of this write.
+    let has_write = |page: &mut Page| {
+        let QueryResult::Replication(logs) = page.query(Query::Replication) else { panic!("the logs") };
+        logs.write.is_some()
+    };
+    assert_eq!(run(page, "etcdctl put only-m1 x"), "OK\n");
+    assert!(!has_write(page));
     run(page, &format!("cp old {ETCD}; sleep 5"));
     assert_eq!(cluster(page).outages, []);
+    assert!(!has_write(page));
+    run(page, "etcdctl put everywhere x");
+    assert!(has_write(page));
 }
 
 #[test]
