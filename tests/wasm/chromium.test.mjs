@@ -87,7 +87,7 @@ test(`a cluster is the same in Chromium and natively, for ${SEEDS} seeds`, async
         const varint = (n) => (n < 128 ? [n] : [(n & 127) | 128, ...varint(Math.floor(n / 128))]);
         const text = new TextEncoder().encode(script);
         // crates/app/protocol: Config { seed, members, nodes, hollow, controllers, kube, encryption, two flag strings,
-        // samples, apiservers, profile, topology }, then the script.
+        // samples, apiservers, profile, topology, start_date }, then the script.
         const body = [
           7,
           ...varint(seed),
@@ -102,6 +102,7 @@ test(`a cluster is the same in Chromium and natively, for ${SEEDS} seeds`, async
           0,
           1,
           kubeadm,
+          0,
           0,
           ...varint(text.length),
           ...text,

@@ -112,7 +112,8 @@ impl World {
         let etcd_config = ClusterConfig { members, ..ClusterConfig::default() }
             .with_flags(&config.etcd_flags)
             .map_err(|e| e.to_string())?;
-        let sim = Sim::new(config.seed);
+        let epoch = config.start_date.map_or(sim::EPOCH_UNIX_NANOS, |date| i64::from(date) * 1_000_000_000);
+        let sim = Sim::starting_at(config.seed, epoch);
         let fs = Fs::new();
         let restored = saved.is_some();
         let saved_apiservers = saved.as_ref().filter(|s| s.config.kube).map_or(0, |s| s.config.apiservers);

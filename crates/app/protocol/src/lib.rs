@@ -78,6 +78,8 @@ pub struct Config {
     pub profile: Profile,
     /// Which processes share a host. See [`Config::effective_topology`] for the default.
     pub topology: Option<Topology>,
+    /// The date at which the cluster starts, in seconds since the Unix epoch. The default is 2026-01-01.
+    pub start_date: Option<u32>,
 }
 
 /// The largest number of API servers.
@@ -119,6 +121,7 @@ impl Default for Config {
             apiservers: 1,
             profile: Profile::Basic,
             topology: None,
+            start_date: None,
         }
     }
 }

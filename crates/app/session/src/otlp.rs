@@ -6,7 +6,7 @@
 //! [OTLP file format]: https://opentelemetry.io/docs/specs/otel/protocol/file-exporter/
 
 use apimachinery::json::append_string;
-use sim::{Ctx, Sim, SpanRecord, Time, TraceId, TraceRecord, Trigger};
+use sim::{Ctx, Sim, SpanRecord, TraceId, TraceRecord, Trigger};
 use std::collections::BTreeMap;
 use std::io::{Result, Write};
 
@@ -43,20 +43,20 @@ fn separate(out: &mut Vec<u8>) {
 }
 
 /// Writes a span with the lengths of its payloads and, up to 4 KiB, their base64 content. OTLP requires an end
-/// time, so an open span ends at `now`.
+/// time, so an open span ends at the present time.
 fn span(
     out: &mut Vec<u8>,
     t: &TraceRecord,
     s: &SpanRecord,
     causes: &[(Trigger, Ctx)],
-    now: Time,
+    sim: &Sim,
 ) -> Result<()> {
     separate(out);
     write!(out, r#"{{"traceId":"{:032x}","spanId":"{:016x}","#, t.id.0, s.id.0)?;
     if let Some(parent) = s.parent {
         write!(out, r#""parentSpanId":"{:016x}","#, parent.0)?;
     }
-    let (start, end) = (s.start.unix_nanos(), s.end.unwrap_or(now).unix_nanos());
+    let (start, end) = (sim.unix_nanos_at(s.start), sim.unix_nanos_at(s.end.unwrap_or(sim.now())));
     write!(out, r#""kind":1,"startTimeUnixNano":"{start}","endTimeUnixNano":"{end}","name":"#)?;
     append_string(s.name, out);
     write!(out, r#","attributes":["#)?;
@@ -97,12 +97,12 @@ fn causes(sim: &Sim) -> BTreeMap<TraceId, Vec<(Trigger, Ctx)>> {
     causes
 }
 
-fn line(out: &mut Vec<u8>, t: &TraceRecord, mut causes: &[(Trigger, Ctx)], now: Time) -> Result<()> {
+fn line(out: &mut Vec<u8>, t: &TraceRecord, mut causes: &[(Trigger, Ctx)], sim: &Sim) -> Result<()> {
     write!(out, r#"{{"resourceSpans":[{{"resource":{{"attributes":["#)?;
     attribute(out, "service.name", &[t.client.name()]);
     attribute(out, "request", &[&t.request.to_string()]);
     write!(out, r#"]}},"scopeSpans":[{{"scope":{{"name":"etcdscope"}},"spans":["#)?;
-    t.spans.iter().try_for_each(|s| span(out, t, s, core::mem::take(&mut causes), now))?;
+    t.spans.iter().try_for_each(|s| span(out, t, s, core::mem::take(&mut causes), sim))?;
     writeln!(out, "]}}]}}]}}")
 }
 
@@ -111,7 +111,7 @@ pub fn traces_data(sim: &Sim) -> String {
     let (mut out, causes) = (Vec::new(), causes(sim));
     sim.trace().for_each(|t| {
         let causes = causes.get(&t.id).map_or(&[][..], Vec::as_slice);
-        line(&mut out, t, causes, sim.now()).expect("writing to a Vec cannot fail");
+        line(&mut out, t, causes, sim).expect("writing to a Vec cannot fail");
     });
     String::from_utf8(out).expect("JSON is UTF-8")
 }

@@ -63,6 +63,8 @@ fn lock<T>(m: &Mutex<T>) -> std::sync::MutexGuard<'_, T> {
 
 pub(crate) struct Inner {
     seed: u64,
+    /// The Unix time of [`Time::ZERO`], in nanoseconds.
+    epoch: i64,
     now: Cell<Time>,
     event: Cell<u64>,
     sequence: Cell<u64>,
@@ -94,8 +96,14 @@ pub struct Sim(pub(crate) Rc<Inner>);
 impl Sim {
     /// Creates an empty simulation at virtual time 0. All randomness derives from `seed`.
     pub fn new(seed: u64) -> Sim {
+        Sim::starting_at(seed, crate::EPOCH_UNIX_NANOS)
+    }
+
+    /// Like [`Sim::new`], but virtual time 0 is `epoch`, in nanoseconds since the Unix epoch.
+    pub fn starting_at(seed: u64, epoch: i64) -> Sim {
         Sim(Rc::new(Inner {
             seed,
+            epoch,
             now: Cell::new(Time::ZERO),
             event: Cell::new(0),
             sequence: Cell::new(0),
@@ -142,7 +150,12 @@ impl Sim {
 
     /// Returns the simulated wall-clock time in nanoseconds since the Unix epoch.
     pub fn unix_nanos(&self) -> i64 {
-        self.now().unix_nanos()
+        self.unix_nanos_at(self.now())
+    }
+
+    /// Converts a virtual time to nanoseconds since the Unix epoch.
+    pub fn unix_nanos_at(&self, time: Time) -> i64 {
+        self.0.epoch.saturating_add_unsigned(time.0)
     }
 
     /// Returns the index of the last event, or 0 before the first.

@@ -4,7 +4,7 @@ use core::fmt;
 use core::ops::{Add, Sub};
 use core::time::Duration;
 
-/// The Unix time in nanoseconds at which every simulation starts: 2026-01-01T00:00:00Z.
+/// The Unix time in nanoseconds at which a simulation starts by default: 2026-01-01T00:00:00Z.
 pub const EPOCH_UNIX_NANOS: i64 = 1_767_225_600_000_000_000;
 
 /// An instant of virtual time, in nanoseconds since the start of the simulation.
@@ -14,11 +14,6 @@ pub struct Time(pub u64);
 impl Time {
     /// The start of the simulation.
     pub const ZERO: Time = Time(0);
-
-    /// Converts to nanoseconds since the Unix epoch.
-    pub fn unix_nanos(self) -> i64 {
-        EPOCH_UNIX_NANOS.saturating_add_unsigned(self.0)
-    }
 
     /// Returns the time elapsed since `earlier`, saturating at zero.
     pub fn since(self, earlier: Time) -> Duration {

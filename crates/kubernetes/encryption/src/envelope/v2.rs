@@ -90,8 +90,8 @@ impl Envelope {
             let key_id_hash = seed.key_id_hash.clone();
             return Err(TransformError::SeedExpired {
                 key_id_hash,
-                expired: rfc3339(expires),
-                now: rfc3339(now),
+                expired: rfc3339(self.env.sim(), expires),
+                now: rfc3339(self.env.sim(), now),
             });
         }
         self.remember(seed.envelope.encode_to_vec(), &seed.plaintext);
@@ -215,7 +215,9 @@ impl Envelope {
             Err(error) => (error, String::new()),
         };
         let (state, old_hash, old_expiry) = match old {
-            Some((seed, expires)) => ("<nil>".to_owned(), seed.key_id_hash.clone(), rfc3339(expires)),
+            Some((seed, expires)) => {
+                ("<nil>".to_owned(), seed.key_id_hash.clone(), rfc3339(self.env.sim(), expires))
+            }
             None => (TransformError::NoSeed.to_string(), String::new(), "0001-01-01T00:00:00Z".to_owned()),
         };
         Err(format!(
@@ -295,6 +297,6 @@ fn derive(seed: &[u8], info: &[u8]) -> Result<Vec<u8>, TransformError> {
     Ok(dek)
 }
 
-fn rfc3339(time: Time) -> String {
-    apimachinery::time::Time::from_unix_nanos(sim::EPOCH_UNIX_NANOS + time.0 as i64).to_rfc3339()
+fn rfc3339(sim: &sim::Sim, time: Time) -> String {
+    apimachinery::time::Time::from_unix_nanos(sim.unix_nanos_at(time)).to_rfc3339()
 }
