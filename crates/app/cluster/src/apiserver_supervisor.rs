@@ -11,6 +11,7 @@ use apiserver::{ApiServer, Files, Flags, StartError};
 use etcd_server::Cluster;
 use kube_client::jwt;
 use protocol::Config;
+use protocol::external::ADMIN_TOKEN;
 use protocol::query::OutageCause;
 use shell::Fs;
 use sim::{Duration, Process, Sim};
@@ -20,7 +21,6 @@ use std::rc::Rc;
 /// The start of the manifest's line that enables encryption at rest.
 const ENCRYPTION_FLAG: &str = "- --encryption-provider-config=";
 const HOME: &str = "/root";
-const ADMIN_TOKEN: &str = "etcdscope-admin";
 /// How long kube-apiserver waits for its first connection to etcd (`storagebackend/factory/etcd3.go`).
 const ETCD_DIAL_TIMEOUT: Duration = Duration::from_secs(20);
 

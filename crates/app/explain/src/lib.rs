@@ -30,6 +30,7 @@ mod summary;
 mod walk;
 
 pub use context::Context;
+pub use subject::request_key;
 
 use cluster::World;
 use protocol::explanation::{DiskSummary, Explanation, Outcome, PhaseReport, PhaseState};

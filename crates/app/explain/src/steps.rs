@@ -18,7 +18,7 @@ use protocol::explanation::Failure;
 use protocol::query::{Pipeline, RequestStep, Steps};
 use sim::{Duration, SpanId, SpanRecord, Time, TraceRecord};
 use std::collections::BTreeMap;
-use trace::{Attribute, MvccResult, Phase, Request, Stage, StorageResult, find};
+use trace::{Attribute, MvccResult, Phase, Stage, StorageResult, find};
 use wire::Message;
 use wire::etcdserverpb::{MemberListRequest, RangeRequest, TxnRequest};
 
@@ -41,7 +41,7 @@ pub fn of(t: &TraceRecord, now: Time) -> Steps {
         false => undecided.map(stage_of).or_else(|| next_on_main_line(t, last, open, now)),
     };
     // Only an error response says why the request failed, so it becomes known together with the step before it.
-    next.take_if(|stage| *stage == Stage::Response && !is_direct(t) && !has_result(t, &line));
+    next.take_if(|stage| *stage == Stage::Response && !t.request.is_direct() && !has_result(t, &line));
     let over = next.is_none() && last.is_some() && (responded || !open);
     if over && !responded && last.is_some_and(|last| !has_failed(last) || is_caller(last)) {
         line.extend(abandoned(t, None, last));
@@ -103,14 +103,9 @@ fn has_result(t: &TraceRecord, line: &[&SpanRecord]) -> bool {
     }
 }
 
-/// Reports whether the client calls etcd itself, as etcdctl and the soak workload do.
-fn is_direct(t: &TraceRecord) -> bool {
-    matches!(t.request, Request::Etcdctl { .. })
-}
-
 /// Returns the pipeline of a request. Of etcdctl's calls, it is that of the last.
 fn pipeline(t: &TraceRecord) -> Pipeline {
-    if !is_direct(t) {
+    if !t.request.is_direct() {
         return if t.request.is_write() { Pipeline::Write } else { Pipeline::Read };
     }
     let call = t.spans_of(Stage::Etcdctl).next_back();

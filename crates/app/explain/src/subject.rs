@@ -27,6 +27,15 @@ pub(crate) fn of(walk: &Walk) -> Subject {
             }
         };
     }
+    if let Request::Grpc { method, .. } = request {
+        let commands = [("Put", "put"), ("Range", "get"), ("DeleteRange", "del"), ("Watch", "watch")];
+        return match commands.iter().find(|(name, _)| name == method).zip(sent_key(walk)) {
+            Some(((_, command), key)) => {
+                Subject::Etcd { command: (*command).to_owned(), key: crate::diff::shorten(&key, MAX_KEY) }
+            }
+            None => Subject::Etcd { command: method.clone(), key: String::new() },
+        };
+    }
     match info(walk.t).and_then(|info| Some((info, action(info)?))) {
         Some((info, action)) => Subject::Object(action, object(walk, info, action)),
         None => Subject::Url(format!("{} {}", request.verb(), request.path())),
@@ -36,8 +45,14 @@ pub(crate) fn of(walk: &Walk) -> Subject {
 /// Returns the key in etcdctl's request message. The operands do not show where a key with a space ends.
 fn sent_key(walk: &Walk) -> Option<String> {
     let call = walk.last(Phase::Request, Stage::Etcdctl)?;
-    let message = call.output()?.clone();
-    let key = match find!(call.attributes, Attribute::Etcdctl { method } => method.rsplit('/').next())?? {
+    let method = find!(call.attributes, Attribute::Etcdctl { method } => method.rsplit('/').next())??;
+    request_key(method, call.output()?.clone())
+}
+
+/// Returns the key in the request `message` of an etcd method such as `Put`, if it names one. For `Watch`, the message
+/// is the create request.
+pub fn request_key(method: &str, message: bytes::Bytes) -> Option<String> {
+    let key = match method {
         "Put" => PutRequest::decode(message).ok()?.key,
         "Range" => RangeRequest::decode(message).ok()?.key,
         "DeleteRange" => DeleteRangeRequest::decode(message).ok()?.key,

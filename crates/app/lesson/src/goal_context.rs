@@ -113,7 +113,7 @@ fn request(a: &RequestSummary) -> Value {
         Client::Kubectl => "kubectl",
         Client::Etcdctl => "etcdctl",
         Client::Terminal(_) => "curl",
-        Client::Component(name) => name,
+        Client::Component(name) | Client::External(name) => name,
     };
     let served_by = match a.source {
         Some(ReadSource::WatchCache) => "cache",

@@ -13,6 +13,7 @@
 
 mod deployment;
 pub mod explanation;
+pub mod external;
 pub mod host;
 pub mod lesson;
 pub mod query;
@@ -181,6 +182,8 @@ pub enum Input {
     Safeguard { safeguard: Safeguard, enabled: bool },
     /// Starts or stops the workload whose history the guarantees are checked on.
     Workload(WorkloadAction),
+    /// A message from a program outside the simulation.
+    External(external::CallId, external::Message),
 }
 
 /// Controls the run that [`Query::Guarantees`] describes.

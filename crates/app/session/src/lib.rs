@@ -13,6 +13,7 @@
 
 mod command_log;
 mod faults;
+mod gateway;
 mod guarantees;
 pub mod input_log;
 mod otlp;

@@ -1,6 +1,7 @@
 //! Dispatches the page's commands and runs the simulation in slices.
 
 use crate::faults::FaultInjector;
+use crate::gateway::Gateway;
 use crate::guarantees::WorkloadRunner;
 use crate::outbox::Outbox;
 use crate::queries::requests::{RequestCache, RequestQueries};
@@ -14,6 +15,7 @@ use crate::trace_eviction::TraceEvictor;
 use crate::{CommandLog, Probe};
 use cluster::{SavedCluster, World};
 use encryption::EncryptionConfiguration;
+use protocol::external::{CallId, Reply};
 use protocol::host::Boot;
 use protocol::query::guarantees::Check;
 use protocol::view::Breakpoint;
@@ -27,6 +29,7 @@ pub struct Session {
     outbox: Rc<Outbox>,
     stepper: Stepper,
     terminals: Terminals,
+    gateway: Gateway,
     faults: FaultInjector,
     tamperer: Tamperer,
     workload: WorkloadRunner,
@@ -58,6 +61,7 @@ impl Session {
             outbox: Rc::default(),
             stepper: Stepper::new(),
             terminals: Terminals::default(),
+            gateway: Gateway::default(),
             faults: FaultInjector::default(),
             tamperer: Tamperer::default(),
             workload: WorkloadRunner::default(),
@@ -182,6 +186,7 @@ impl Session {
                 let hold = Hold { trace: trace.map(TraceId), stage: Some(stage), process };
                 self.world.sim().trace().release(&hold);
             }
+            Input::External(id, message) => self.gateway.handle(id, message, &self.world),
             Input::Lesson(_) => self.outbox.reject("lesson", "no lesson is running"),
         }
     }
@@ -325,6 +330,11 @@ impl Session {
         };
         self.subscriptions.refresh(&context, &self.outbox);
         self.outbox.take()
+    }
+
+    /// Returns the pending replies to [`Input::External`], oldest first.
+    pub fn take_replies(&mut self) -> Vec<(CallId, Reply)> {
+        self.gateway.take_replies()
     }
 
     /// Returns the next chunk of a [`SavedCluster`] file; an empty chunk ends it. The first chunk clears

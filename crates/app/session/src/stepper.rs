@@ -208,6 +208,6 @@ fn is_from(term: TermId, t: &TraceRecord) -> bool {
     match &t.client {
         Client::Kubectl | Client::Etcdctl => true,
         Client::Terminal(name) => *name == format!("terminal {term}"),
-        Client::Component(_) => false,
+        Client::Component(_) | Client::External(_) => false,
     }
 }

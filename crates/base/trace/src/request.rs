@@ -10,6 +10,8 @@ pub enum Request {
     Http { method: String, target: String },
     /// An etcdctl command. `operands` are separated by spaces and include the subcommand, if any.
     Etcdctl { command: String, operands: String },
+    /// An external program's call to etcd. `method` is a name such as `Put`, and `key` is empty if it has none.
+    Grpc { method: String, key: String },
 }
 
 impl Request {
@@ -23,15 +25,19 @@ impl Request {
         Request::Etcdctl { command: command.to_owned(), operands: operands.to_owned() }
     }
 
-    /// Returns the HTTP method or the etcdctl command.
+    /// Returns the HTTP method, the etcdctl command or the gRPC method.
     pub fn verb(&self) -> &str {
-        let (Request::Http { method: verb, .. } | Request::Etcdctl { command: verb, .. }) = self;
+        let (Request::Http { method: verb, .. }
+        | Request::Etcdctl { command: verb, .. }
+        | Request::Grpc { method: verb, .. }) = self;
         verb
     }
 
-    /// Returns the HTTP request target or the etcdctl operands.
+    /// Returns the HTTP request target, the etcdctl operands or the key.
     pub fn target(&self) -> &str {
-        let (Request::Http { target, .. } | Request::Etcdctl { operands: target, .. }) = self;
+        let (Request::Http { target, .. }
+        | Request::Etcdctl { operands: target, .. }
+        | Request::Grpc { key: target, .. }) = self;
         target
     }
 
@@ -40,11 +46,17 @@ impl Request {
         self.target().split('?').next().unwrap_or_default()
     }
 
+    /// Reports whether the client calls etcd itself, without an API server.
+    pub fn is_direct(&self) -> bool {
+        !matches!(self, Request::Http { .. })
+    }
+
     /// Reports whether the request can modify stored data.
     pub fn is_write(&self) -> bool {
         match self {
             Request::Http { method, .. } => matches!(&**method, "POST" | "PUT" | "PATCH" | "DELETE"),
             Request::Etcdctl { command, .. } => matches!(&**command, "put" | "del" | "txn" | "compaction"),
+            Request::Grpc { method, .. } => matches!(&**method, "Put" | "DeleteRange" | "Txn" | "Compact"),
         }
     }
 }
@@ -61,6 +73,8 @@ pub enum Client {
     Terminal(String),
     /// The named cluster component, such as `kube-scheduler`.
     Component(String),
+    /// The named program outside the simulation, such as `Helm`.
+    External(String),
 }
 
 impl Client {
@@ -78,11 +92,11 @@ impl Client {
         match self {
             Client::Kubectl => "kubectl",
             Client::Etcdctl => "etcdctl",
-            Client::Terminal(name) | Client::Component(name) => name,
+            Client::Terminal(name) | Client::Component(name) | Client::External(name) => name,
         }
     }
 
-    /// Reports whether the client is a command that the user ran.
+    /// Reports whether the client is a command or a program that the user ran.
     pub fn is_user(&self) -> bool {
         !matches!(self, Client::Component(_))
     }

@@ -285,6 +285,7 @@ impl Display for Request {
             Request::Http { method, target } => write!(f, "{method} {target}"),
             Request::Etcdctl { command, operands } if operands.is_empty() => write!(f, "etcdctl {command}"),
             Request::Etcdctl { command, operands } => write!(f, "etcdctl {command} {operands}"),
+            Request::Grpc { method, key } => f.write_str(format!("{method} {key}").trim_end()),
         }
     }
 }

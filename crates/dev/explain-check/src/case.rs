@@ -8,7 +8,7 @@ use mvcc::Row;
 use protocol::explanation::{Explanation, Failure, Summary};
 use protocol::query::Steps;
 use sim::{SpanRecord, TraceRecord};
-use trace::{Attribute, Request, Stage, find};
+use trace::{Attribute, Stage, find};
 use wire::Message;
 use wire::etcdserverpb::CompactionResponse;
 
@@ -37,7 +37,7 @@ impl<'a> Case<'a> {
         t: &'a TraceRecord,
         e: &'a Explanation,
     ) -> Case<'a> {
-        let is_direct = matches!(t.request, Request::Etcdctl { .. });
+        let is_direct = t.request.is_direct();
         let is_allocation = |row: &Row| {
             let key = String::from_utf8_lossy(&row.kv.key);
             !is_direct

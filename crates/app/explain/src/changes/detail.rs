@@ -45,7 +45,7 @@ pub(super) fn of(
     let traced = change.request.as_deref();
     let request = traced.map(|traced| match &traced.request {
         Request::Http { method, .. } => format!("{method} {}", traced.request.path()),
-        Request::Etcdctl { command, operands } => format!("etcdctl {command} {operands}"),
+        direct => direct.to_string(),
     });
     Detail {
         key: change.subject.key.to_vec(),
