@@ -1,11 +1,14 @@
 //! `etcdscope`: runs the simulated cluster from the command line.
 
 mod changes;
+mod cluster_flags;
 mod explain;
 mod grade;
 mod inspect;
 mod lessons;
+mod output;
 mod run;
+mod serve;
 mod size;
 mod zip;
 
@@ -23,6 +26,10 @@ struct Cli {
 enum Command {
     /// Run a shell script in a new cluster and exit with its status
     Run(Box<run::Options>),
+    /// Run a cluster in real time, on loopback ports for real kubectl, Helm, etcdctl and controllers
+    Serve(Box<serve::Options>),
+    /// Run a recording of `serve` again without its clients, and check that the responses are the same
+    Replay(serve::replay::Options),
     /// Check or solve lesson files
     #[command(subcommand)]
     Lesson(lessons::Command),
@@ -37,6 +44,8 @@ enum Command {
 fn main() {
     let status = match Cli::parse().command {
         Some(Command::Run(options)) => run::run(*options),
+        Some(Command::Serve(options)) => serve::run(&options).map(|()| 0),
+        Some(Command::Replay(options)) => serve::replay::run(&options),
         Some(Command::Lesson(command)) => Ok(lessons::run(command)),
         Some(Command::Grade(options)) => grade::run(&options).map(|()| 0),
         Some(Command::Inspect(options)) => inspect::run(&options),

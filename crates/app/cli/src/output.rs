@@ -1,0 +1,46 @@
+//! What a run writes: its terminal's output, and the files that describe its requests and revisions.
+
+use cluster::World;
+use std::io::Write;
+
+#[derive(clap::Args)]
+pub struct Reports {
+    /// Write the trace of every request, in the OTLP file format
+    #[arg(long, value_name = "FILE", allow_hyphen_values = true)]
+    trace: Option<String>,
+    /// Write the outcome and phases of each request of a command or program, as one JSON object per line
+    #[arg(long, value_name = "FILE", allow_hyphen_values = true)]
+    explain: Option<String>,
+    /// Write the writer and the causes of every revision, as one JSON object per changed key
+    #[arg(long, value_name = "FILE", allow_hyphen_values = true)]
+    changes: Option<String>,
+}
+
+impl Reports {
+    /// Returns whether any file is requested. Fails if two have the same name.
+    pub fn are_requested(&self) -> Result<bool, String> {
+        let files = [("--changes", &self.changes), ("--explain", &self.explain), ("--trace", &self.trace)];
+        for (i, (flag, file)) in files.iter().enumerate().filter(|(_, (_, file))| file.is_some()) {
+            if let Some((other, _)) = files[i + 1..].iter().find(|(_, other)| other == file) {
+                return Err(format!("{flag} and {other} need different files"));
+            }
+        }
+        Ok(files.iter().any(|(_, file)| file.is_some()))
+    }
+
+    /// Writes the requested files. That can advance the cluster.
+    pub fn write(&self, world: &World) -> Result<(), String> {
+        let write = |file: &Option<String>, text: fn(&World) -> String| {
+            file.iter().try_for_each(|f| std::fs::write(f, text(world)).map_err(|e| format!("{f}: {e}")))
+        };
+        write(&self.trace, |world| session::traces_data(world.sim()))?;
+        write(&self.changes, crate::changes::lines)?;
+        write(&self.explain, crate::explain::lines)
+    }
+}
+
+/// Writes to standard output at once, and ignores a closed pipe.
+pub fn print(data: &[u8]) {
+    let mut out = std::io::stdout();
+    let _ = out.write_all(data).and_then(|()| out.flush());
+}

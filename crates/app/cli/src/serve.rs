@@ -1,0 +1,149 @@
+//! `etcdscope serve`: runs a cluster in real time, behind the relay's ports.
+//!
+//! One thread alternates between the sockets and the simulation. As in the page, an input enters at the last event, so
+//! a run depends on the wall clock only through the event indexes of its inputs.
+
+#![expect(clippy::disallowed_methods, reason = "virtual time follows the wall clock here")]
+
+mod engine;
+mod recording;
+pub mod replay;
+
+use crate::cluster_flags::ClusterFlags;
+use crate::output::print;
+use engine::Engine;
+use protocol::{Config, Input};
+use recording::Recorder;
+use relay::{Ports, Relay};
+use std::io::BufRead;
+use std::path::PathBuf;
+use std::time::{Duration, SystemTime};
+use tokio::sync::mpsc;
+use tokio::time::Instant;
+
+/// A cluster needs up to this much virtual time to start, and less real time. Its date begins that much earlier, so
+/// that no timestamp is in the clients' future.
+const STARTUP: Duration = Duration::from_secs(3);
+/// The most events that run before the sockets get a turn.
+const SLICE: u64 = 2000;
+const TERMINAL: protocol::TermId = 1;
+
+#[derive(clap::Args)]
+pub struct Options {
+    /// Write the kubeconfig, etcd.env and the client certificate here
+    #[arg(long)]
+    dir: PathBuf,
+    /// Port of the first API server, which the others follow; 0 picks free ones
+    #[arg(long, default_value_t = 0)]
+    port: u16,
+    /// Port of the first etcd member, which the others follow; 0 picks free ones
+    #[arg(long, value_name = "PORT", default_value_t = 0)]
+    etcd_port: u16,
+    /// Serve etcd without TLS, for test suites; any local user can then connect
+    #[arg(long)]
+    etcd_plaintext: bool,
+    /// Write every request, including its secrets, for `etcdscope replay`
+    #[arg(long, value_name = "FILE")]
+    record: Option<PathBuf>,
+    /// Run the lines of standard input in the cluster's own terminal, for example to kill a member
+    #[arg(long)]
+    terminal: bool,
+    #[command(flatten)]
+    cluster: ClusterFlags,
+}
+
+/// Serves until the process is interrupted or terminated.
+pub fn run(options: &Options) -> Result<(), String> {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
+    runtime.map_err(|e| e.to_string())?.block_on(serve(options))
+}
+
+async fn serve(options: &Options) -> Result<(), String> {
+    let date = || SystemTime::now().duration_since(SystemTime::UNIX_EPOCH).unwrap_or_default();
+    let start = date().saturating_sub(STARTUP).as_secs();
+    let config = Config { start_date: start.try_into().ok(), ..options.cluster.config()? };
+    let mut engine = Engine::start(config.clone(), false)?;
+    let relay = Relay::start(&relay::Options {
+        dir: options.dir.clone(),
+        apiservers: Ports { count: if config.kube { config.apiservers } else { 0 }, first: options.port },
+        members: Ports { count: config.members, first: options.etcd_port },
+        etcd_plaintext: options.etcd_plaintext,
+    })
+    .await;
+    let mut relay = relay.map_err(|e| e.to_string())?;
+    let mut recorder = options.record.as_deref().map(|path| Recorder::create(path, &config)).transpose()?;
+    let mut record = |engine: &Engine, input: Option<&Input>| {
+        recorder.as_mut().map_or(Ok(()), |recorder| recorder.append(engine.position(), input))
+    };
+    let mut stopped = std::pin::pin!(stop_signal().map_err(|e| e.to_string())?);
+    let mut typed = read_terminal(options.terminal);
+    if options.etcd_plaintext {
+        eprintln!("etcdscope: warning: with --etcd-plaintext, any local user can read and write this etcd");
+    }
+    print((serde_json::to_string(&relay.addresses).map_err(|e| e.to_string())? + "\n").as_bytes());
+
+    let origin = Instant::now();
+    let at_origin = date().saturating_sub(Duration::from_secs(start)).max(engine.now());
+    loop {
+        let next = engine.run(SLICE, at_origin + origin.elapsed());
+        engine.take_replies().into_iter().for_each(|(id, reply)| relay.router.deliver(id, reply));
+        let next_event = async {
+            match next.map(|next| origin + next.saturating_sub(at_origin)) {
+                // A timer would add up to a millisecond to each slice.
+                Some(due) if due <= Instant::now() => tokio::task::yield_now().await,
+                Some(due) => tokio::time::sleep_until(due).await,
+                None => std::future::pending().await,
+            }
+        };
+        let mut messages = Vec::new();
+        let line = tokio::select! {
+            biased;
+            () = &mut stopped => return record(&engine, None),
+            Some(input) = typed.recv() => Some(input),
+            _ = relay.messages.recv_many(&mut messages, usize::MAX) => None,
+            () = next_event => None,
+        };
+        let external = messages.into_iter().map(|(id, message)| Input::External(id, message));
+        for input in engine.close_editor().into_iter().chain(line).chain(external) {
+            // Recording comes first, so that an input that causes a panic can be replayed.
+            record(&engine, Some(&input))?;
+            engine.handle(input);
+        }
+    }
+}
+
+/// Returns the inputs of a terminal that reads standard input, or none unless it is `enabled`.
+fn read_terminal(enabled: bool) -> mpsc::Receiver<Input> {
+    let (sender, receiver) = mpsc::channel(1);
+    if enabled {
+        std::thread::spawn(move || {
+            let lines =
+                std::io::stdin().lock().split(b'\n').map_while(Result::ok).map(|line| Input::TermLine {
+                    term: TERMINAL,
+                    line: String::from_utf8_lossy(&line).trim_end_matches('\r').into(),
+                });
+            let open = Input::TermOpen { term: TERMINAL, cols: 80, rows: 24 };
+            std::iter::once(open).chain(lines).all(|input| sender.blocking_send(input).is_ok())
+        });
+    }
+    receiver
+}
+
+/// Installs the signal handlers, and returns a future that ends at SIGINT or SIGTERM.
+#[cfg(unix)]
+fn stop_signal() -> std::io::Result<impl Future<Output = ()>> {
+    use tokio::signal::unix::{SignalKind, signal};
+    let (mut interrupt, mut terminate) = (signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?);
+    Ok(async move {
+        tokio::select! {
+            _ = interrupt.recv() => {}
+            _ = terminate.recv() => {}
+        }
+    })
+}
+
+#[cfg(windows)]
+fn stop_signal() -> std::io::Result<impl Future<Output = ()>> {
+    let mut interrupt = tokio::signal::windows::ctrl_c()?;
+    Ok(async move { interrupt.recv().await.unwrap_or_default() })
+}

@@ -1,0 +1,90 @@
+//! A session without a page. `serve` and `replay` both drive it through this type, so that they cannot differ.
+
+use super::recording::Position;
+use crate::{cluster_flags, output};
+use cluster::World;
+use protocol::external::{CallId, Reply};
+use protocol::host::Boot;
+use protocol::{Command, Config, Event, Input};
+use session::Session;
+use std::time::Duration;
+
+pub struct Engine {
+    session: Session,
+    /// See [`Position::checksum`].
+    checksum: u32,
+    unanswered_edits: Vec<u64>,
+}
+
+impl Engine {
+    /// Starts a cluster that keeps every trace or none. Fails if it does not become ready.
+    pub fn start(config: Config, traced: bool) -> Result<Engine, String> {
+        let mut session = Session::boot(Boot { config, ..Boot::default() })?;
+        session.disable_metrics();
+        let world = session.world();
+        for pod in world.static_pods() {
+            let name = pod.name().to_owned();
+            pod.on_not_modelled(move |setting| cluster_flags::warn(&name, setting));
+        }
+        if !world.ready() {
+            let reason =
+                world.static_pods().find_map(|pod| Some(format!(": {}: {}", pod.name(), pod.error()?)));
+            return Err(format!("the cluster did not become ready{}", reason.unwrap_or_default()));
+        }
+        match traced {
+            true => world.sim().trace().keep_all(),
+            false => world.sim().trace().set_detail(sim::Detail::Off),
+        }
+        Ok(Engine { session, checksum: 0, unanswered_edits: Vec::new() })
+    }
+
+    pub fn world(&self) -> &World {
+        self.session.world()
+    }
+
+    /// Returns the virtual time of the last event.
+    pub fn now(&self) -> Duration {
+        Duration::from_nanos(self.world().sim().now().0)
+    }
+
+    pub fn position(&self) -> Position {
+        Position { event: self.world().sim().event(), checksum: self.checksum }
+    }
+
+    pub fn handle(&mut self, input: Input) {
+        self.session.handle(Command::Input(input));
+    }
+
+    /// Runs at most `max` events, none later than the virtual time `until`, and prints the terminal's output. Returns
+    /// the time of the next event.
+    pub fn run(&mut self, max: u64, until: Duration) -> Option<Duration> {
+        let progress = self.session.run(max, until.as_nanos().try_into().unwrap_or(u64::MAX), true);
+        if progress.pending_events {
+            for event in self.session.take_events() {
+                match event {
+                    Event::Term { data, .. } => output::print(&data),
+                    Event::Edit { effect, .. } => {
+                        output::print(b"not modelled here: an editor outside the page (use sed or cat)\n");
+                        self.unanswered_edits.push(effect);
+                    }
+                    _ => {}
+                }
+            }
+        }
+        progress.next.map(Duration::from_nanos)
+    }
+
+    /// Returns an input that closes the editor, if a command is waiting for that.
+    pub fn close_editor(&mut self) -> Option<Input> {
+        self.unanswered_edits.pop().map(|effect| Input::Edited { effect, text: None })
+    }
+
+    /// Returns the pending replies, and adds them to the checksum.
+    pub fn take_replies(&mut self) -> Vec<(CallId, Reply)> {
+        let replies = self.session.take_replies();
+        for reply in &replies {
+            self.checksum = crc32c::crc32c_append(self.checksum, &protocol::encode(reply));
+        }
+        replies
+    }
+}

@@ -1,0 +1,63 @@
+//! `etcdscope replay`: applies a recording's inputs at the same events, and compares the replies.
+
+use super::SLICE;
+use super::engine::Engine;
+use super::recording::Reader;
+use crate::output::{Reports, print};
+use protocol::Input;
+use protocol::external::Message;
+use std::time::Duration;
+
+/// How long the cluster runs after the last input of a recording without an end. It outlasts a request's timeout, so
+/// that a panic happens again.
+const AFTERMATH: Duration = Duration::from_secs(65);
+
+#[derive(clap::Args)]
+pub struct Options {
+    #[command(flatten)]
+    reports: Reports,
+    /// The file that `serve --record` wrote
+    file: String,
+}
+
+/// Replays the recording. Returns the exit status: 1 if a response differs, and otherwise 0.
+pub fn run(Options { reports, file }: &Options) -> Result<i32, String> {
+    let bytes = std::fs::read(file).map_err(|e| format!("{file}: {e}"))?;
+    let (config, mut reader) = Reader::open(&bytes).map_err(|e| format!("{file}: {e}"))?;
+    let mut engine = Engine::start(config, reports.are_requested()?)?;
+    let mut requests = 0;
+    loop {
+        let Some((at, input)) = reader.next_entry().map_err(|e| format!("{file}: {e}"))? else {
+            eprintln!(
+                "etcdscope: warning: {file} ends early, so the responses after its last input are not checked"
+            );
+            engine.run(u64::MAX, engine.now() + AFTERMATH);
+            break;
+        };
+        while let left @ 1.. = at.event.saturating_sub(engine.position().event) {
+            let next = engine.run(left.min(SLICE), Duration::MAX);
+            engine.take_replies();
+            if next.is_none() {
+                break;
+            }
+        }
+        if engine.position() != at {
+            eprintln!(
+                "etcdscope: a response differs from the recording, within the first {requests} requests"
+            );
+            return reports.write(engine.world()).map(|()| 1);
+        }
+        let Some(input) = input else { break };
+        requests +=
+            u64::from(matches!(input, Input::External(_, Message::Http { .. } | Message::GrpcOpen { .. })));
+        engine.handle(input);
+    }
+    print(
+        format!(
+            "The responses are the same. Requests: {requests}. Revision: {}.\n",
+            engine.world().revision()
+        )
+        .as_bytes(),
+    );
+    reports.write(engine.world()).map(|()| 0)
+}

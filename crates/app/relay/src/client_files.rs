@@ -1,0 +1,116 @@
+//! The files with which clients connect: a kubeconfig, etcdctl's environment, and the certificates.
+
+use crate::pki::Credentials;
+use crate::{Error, private_file};
+use base64::prelude::{BASE64_STANDARD, Engine};
+use protocol::external::ADMIN_TOKEN;
+use std::fs::{File, TryLockError};
+use std::io;
+use std::path::{Path, PathBuf};
+
+/// Identifies our files. It is also the kubeconfig's user name, because `kubectl config` removes comments.
+const MARKER: &str = "etcdscope-generated";
+
+/// Where clients connect. Paths are absolute.
+#[derive(serde::Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Addresses {
+    /// The kubeconfig for the first API server; `None` if only etcd runs.
+    pub kubeconfig: Option<PathBuf>,
+    /// A shell script that points etcdctl at the first member.
+    pub etcd_env: PathBuf,
+    /// The URL of each API server.
+    pub apiservers: Vec<String>,
+    /// The URL of each member.
+    pub members: Vec<String>,
+}
+
+impl Addresses {
+    pub(crate) fn new(dir: &Path, apiservers: Vec<String>, members: Vec<String>) -> Addresses {
+        let kubeconfig = apiservers.first().map(|_| dir.join("kubeconfig"));
+        Addresses { kubeconfig, etcd_env: dir.join("etcd.env"), apiservers, members }
+    }
+}
+
+/// Creates and locks the directory. Returns its absolute path and the lock.
+pub fn lock(dir: &Path) -> io::Result<(PathBuf, File)> {
+    let dir = std::path::absolute(dir)?;
+    dir.to_str().ok_or_else(|| io::Error::other("the path is not UTF-8"))?;
+    let mut builder = std::fs::DirBuilder::new();
+    #[cfg(unix)]
+    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
+    builder.recursive(true).create(&dir)?;
+    let file = File::options().append(true).create(true).open(dir.join(".etcdscope.lock"))?;
+    match file.try_lock() {
+        Ok(()) => Ok((dir, file)),
+        Err(TryLockError::WouldBlock) => Err(io::Error::other("another etcdscope serve is using it")),
+        Err(TryLockError::Error(error)) => Err(error),
+    }
+}
+
+/// Writes the files, unless one of them would replace a file of the user's.
+pub fn write(
+    dir: &Path,
+    addresses: &Addresses,
+    credentials: &Credentials,
+    plaintext: bool,
+) -> Result<(), Error> {
+    let mut env = export("ETCDCTL_ENDPOINTS", addresses.members.first().map_or("", String::as_str));
+    let mut files = Vec::new();
+    for (variable, name, pem) in [
+        ("ETCDCTL_CACERT", "ca.crt", &credentials.authority),
+        ("ETCDCTL_CERT", "client.crt", &credentials.certificate),
+        ("ETCDCTL_KEY", "client.key", &credentials.key),
+    ] {
+        if !plaintext {
+            env += &export(variable, &dir.join(name).to_string_lossy());
+        }
+        files.push((dir.join(name), pem.clone()));
+    }
+    files.push((addresses.etcd_env.clone(), env));
+    files.extend(
+        addresses
+            .kubeconfig
+            .clone()
+            .zip(addresses.apiservers.first().map(|url| kubeconfig(url, credentials))),
+    );
+    for (path, _) in &files {
+        private_file::check_replaceable(path, MARKER).map_err(|error| Error::File(path.clone(), error))?;
+    }
+    for (path, text) in files {
+        let text = format!("# {MARKER}: this file is replaced at each start.\n{text}");
+        private_file::create(&path, MARKER, text.as_bytes()).map_err(|error| Error::File(path, error))?;
+    }
+    Ok(())
+}
+
+fn export(variable: &str, value: &str) -> String {
+    format!("export {variable}='{}'\n", value.replace('\'', r"'\''"))
+}
+
+/// The certificate opens the port, and the token identifies the user inside the cluster.
+fn kubeconfig(url: &str, Credentials { authority, certificate, key }: &Credentials) -> String {
+    let [authority, certificate, key] = [authority, certificate, key].map(|pem| BASE64_STANDARD.encode(pem));
+    format!(
+        "apiVersion: v1
+kind: Config
+clusters:
+- name: etcdscope
+  cluster:
+    certificate-authority-data: {authority}
+    server: {url}
+contexts:
+- name: etcdscope
+  context:
+    cluster: etcdscope
+    user: {MARKER}
+current-context: etcdscope
+users:
+- name: {MARKER}
+  user:
+    client-certificate-data: {certificate}
+    client-key-data: {key}
+    token: {ADMIN_TOKEN}
+"
+    )
+}
