@@ -8,6 +8,7 @@
 mod database;
 mod encryption_config;
 mod etcd;
+mod external;
 mod framing;
 mod lesson;
 mod replay;
@@ -30,7 +31,7 @@ pub struct Target {
 }
 
 /// All targets.
-pub const TARGETS: [Target; 10] = [
+pub const TARGETS: [Target; 11] = [
     Target { name: "yaml", run: yaml::run, seeds: yaml::seeds },
     Target { name: "value", run: value::run, seeds: value::seeds },
     Target { name: "encryption-config", run: encryption_config::run, seeds: encryption_config::seeds },
@@ -41,4 +42,5 @@ pub const TARGETS: [Target; 10] = [
     Target { name: "saved-cluster", run: saved_cluster::run, seeds: saved_cluster::seeds },
     Target { name: "lesson", run: lesson::run, seeds: lesson::seeds },
     Target { name: "result", run: replay::run_result, seeds: replay::result_seeds },
+    Target { name: "external", run: external::run, seeds: external::seeds },
 ];

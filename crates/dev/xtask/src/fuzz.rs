@@ -10,7 +10,7 @@ use crate::sh::{self, Result};
 const CARGO_FUZZ: &str = "cargo-fuzz@0.13.2";
 
 /// The names in `fuzz::TARGETS`.
-const TARGETS: [&str; 10] = [
+const TARGETS: [&str; 11] = [
     "yaml",
     "value",
     "encryption-config",
@@ -21,6 +21,7 @@ const TARGETS: [&str; 10] = [
     "saved-cluster",
     "lesson",
     "result",
+    "external",
 ];
 
 /// An input that takes 20 seconds or raises the memory in use to 4 GB, the most that the engine can have, is a finding.
