@@ -15,6 +15,7 @@ use engine::Engine;
 use protocol::{Config, Input};
 use recording::Recorder;
 use relay::{Ports, Relay};
+use sim::Detail;
 use std::io::BufRead;
 use std::path::PathBuf;
 use std::time::{Duration, SystemTime};
@@ -45,7 +46,7 @@ pub struct Options {
     /// Write every request, including its secrets, for `etcdscope replay`
     #[arg(long, value_name = "FILE")]
     record: Option<PathBuf>,
-    /// Run the lines of standard input in the cluster's own terminal, for example to kill a member
+    /// Run the lines of standard input in the cluster's own terminal, where `kill` crashes a member of --profile kubeadm
     #[arg(long)]
     terminal: bool,
     #[command(flatten)]
@@ -62,7 +63,9 @@ async fn serve(options: &Options) -> Result<(), String> {
     let date = || SystemTime::now().duration_since(SystemTime::UNIX_EPOCH).unwrap_or_default();
     let start = date().saturating_sub(STARTUP).as_secs();
     let config = Config { start_date: start.try_into().ok(), ..options.cluster.config()? };
-    let mut engine = Engine::start(config.clone(), false)?;
+    // Without traces, Raft's stages take no events, so the run could not be replayed with them.
+    let detail = if options.record.is_some() { Detail::Summary } else { Detail::Off };
+    let mut engine = Engine::start(config.clone(), detail)?;
     let relay = Relay::start(&relay::Options {
         dir: options.dir.clone(),
         apiservers: Ports { count: if config.kube { config.apiservers } else { 0 }, first: options.port },

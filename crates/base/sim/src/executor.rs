@@ -411,6 +411,17 @@ impl Sim {
         self.0.timers.borrow().first_key_value().map(|((at, _), _)| *at)
     }
 
+    /// Makes [`Sim::next_event_at`] ignore tasks that were woken and have since ended. With only those in the queue,
+    /// it reports the present time although the next event is a later timer. The order of events does not change.
+    pub fn skip_ended_tasks(&self) {
+        let (tasks, mut ready) = (self.0.tasks.borrow(), lock(&self.0.ready));
+        let has_ended = |TaskId { index, generation }| {
+            let slot = &tasks[index as usize];
+            slot.generation != generation || slot.task.is_none()
+        };
+        while ready.pop_front_if(|waker| has_ended(waker.id)).is_some() {}
+    }
+
     /// Makes [`Sim::run`] return after the current event. Used by breakpoints.
     pub fn request_stop(&self) {
         self.0.stop.set(true);

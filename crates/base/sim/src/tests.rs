@@ -277,3 +277,13 @@ fn the_oldest_link_is_evicted_whatever_its_id() {
     (1..=5000).rev().for_each(|id| trace.link(id, ctx));
     assert_eq!([trace.linked(1), trace.linked(5000)], [Some(ctx), None]);
 }
+
+#[test]
+fn an_ended_task_is_not_the_next_event() {
+    let sim = Sim::new(1);
+    sim.process("a").spawn(sim.sleep(Duration::from_nanos(7)));
+    sim.step();
+    sim.process("a").spawn(async {}).abort();
+    sim.skip_ended_tasks();
+    assert_eq!(sim.next_event_at(), Some(Time(7)));
+}

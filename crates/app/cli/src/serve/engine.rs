@@ -7,6 +7,7 @@ use protocol::external::{CallId, Reply};
 use protocol::host::Boot;
 use protocol::{Command, Config, Event, Input};
 use session::Session;
+use sim::Detail;
 use std::time::Duration;
 
 pub struct Engine {
@@ -17,8 +18,9 @@ pub struct Engine {
 }
 
 impl Engine {
-    /// Starts a cluster that keeps every trace or none. Fails if it does not become ready.
-    pub fn start(config: Config, traced: bool) -> Result<Engine, String> {
+    /// Starts a cluster that records traces in this `detail`, and keeps all of them if that is [`Detail::Full`]. Fails
+    /// if it does not become ready.
+    pub fn start(config: Config, detail: Detail) -> Result<Engine, String> {
         let mut session = Session::boot(Boot { config, ..Boot::default() })?;
         session.disable_metrics();
         let world = session.world();
@@ -31,9 +33,9 @@ impl Engine {
                 world.static_pods().find_map(|pod| Some(format!(": {}: {}", pod.name(), pod.error()?)));
             return Err(format!("the cluster did not become ready{}", reason.unwrap_or_default()));
         }
-        match traced {
-            true => world.sim().trace().keep_all(),
-            false => world.sim().trace().set_detail(sim::Detail::Off),
+        world.sim().trace().set_detail(detail);
+        if detail == Detail::Full {
+            world.sim().trace().keep_all();
         }
         Ok(Engine { session, checksum: 0, unanswered_edits: Vec::new() })
     }
@@ -58,7 +60,11 @@ impl Engine {
     /// Runs at most `max` events, none later than the virtual time `until`, and prints the terminal's output. Returns
     /// the time of the next event.
     pub fn run(&mut self, max: u64, until: Duration) -> Option<Duration> {
-        let progress = self.session.run(max, until.as_nanos().try_into().unwrap_or(u64::MAX), true);
+        // Running past `until` would make the next request wait for the wall clock to catch up.
+        let mut skip = |session: &Session| session.world().sim().skip_ended_tasks();
+        skip(&self.session);
+        let progress =
+            self.session.run_observed(max, until.as_nanos().try_into().unwrap_or(u64::MAX), true, &mut skip);
         if progress.pending_events {
             for event in self.session.take_events() {
                 match event {

@@ -6,6 +6,7 @@ use super::recording::Reader;
 use crate::output::{Reports, print};
 use protocol::Input;
 use protocol::external::Message;
+use sim::Detail;
 use std::time::Duration;
 
 /// How long the cluster runs after the last input of a recording without an end. It outlasts a request's timeout, so
@@ -24,7 +25,8 @@ pub struct Options {
 pub fn run(Options { reports, file }: &Options) -> Result<i32, String> {
     let bytes = std::fs::read(file).map_err(|e| format!("{file}: {e}"))?;
     let (config, mut reader) = Reader::open(&bytes).map_err(|e| format!("{file}: {e}"))?;
-    let mut engine = Engine::start(config, reports.are_requested()?)?;
+    let detail = if reports.are_requested()? { Detail::Full } else { Detail::Summary };
+    let mut engine = Engine::start(config, detail)?;
     let mut requests = 0;
     loop {
         let Some((at, input)) = reader.next_entry().map_err(|e| format!("{file}: {e}"))? else {

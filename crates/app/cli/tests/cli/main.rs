@@ -7,6 +7,7 @@ mod explain;
 mod grade;
 mod grade_files;
 mod inspect;
+mod serve;
 mod size;
 mod trace;
 mod warnings;

@@ -5,6 +5,7 @@ mod changes;
 mod common;
 mod database;
 mod explanations;
+mod gateway;
 mod guarantees;
 mod guests;
 mod hosts;
