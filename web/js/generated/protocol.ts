@@ -172,7 +172,7 @@ export enum Op {
   OpenLink = 18,
   LinesSinceCommand = 19,
 }
-export const REPLAY_VERSION = 3;
+export const REPLAY_VERSION = 4;
 export const HEAD = 40;
 export const PASS_STOPS = 1;
 export const KEEP_EVENTS = 2;
