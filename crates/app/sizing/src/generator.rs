@@ -2,6 +2,7 @@
 
 use crate::histogram::Histogram;
 use crate::workload::{Action, Step, Workload};
+use apimachinery::codec::{json, proto};
 use apimachinery::json::Json;
 use cluster::ApiServerInstance;
 use kube_client::transport::HttpClient;
@@ -44,7 +45,10 @@ pub struct Generator {
 
 /// Returns the message of a Status.
 fn status_message(response: &Response) -> String {
-    let status = Json::parse(&response.body).ok();
+    let status = match proto::decode(&response.body) {
+        Ok((_, status)) => Some(json::encode(&status)),
+        Err(_) => Json::parse(&response.body).ok(),
+    };
     let message = status.as_ref().and_then(|status| status.get("message")?.as_str());
     message.map_or_else(|| format!("HTTP {}", response.status), str::to_owned)
 }

@@ -7,13 +7,23 @@ use crate::schema::{Field, Kind, ProtoStep, Type, schema};
 
 /// Encodes an object for storage: the magic bytes, then a `runtime.Unknown` envelope around the message.
 pub fn encode(gvk: &Gvk, s: &Struct) -> Vec<u8> {
+    encode_with(gvk, |out| steps(out, &s.ty().steps, s))
+}
+
+/// Appends a struct as a field.
+pub fn put_struct(out: &mut Vec<u8>, number: u32, s: &Struct) {
+    put_message(out, number, |out| steps(out, &s.ty().steps, s));
+}
+
+/// Like [`encode`], for a kind without a schema, whose fields `message` appends.
+pub fn encode_with(gvk: &Gvk, message: impl FnOnce(&mut Vec<u8>)) -> Vec<u8> {
     let mut out = Vec::with_capacity(512);
     out.extend_from_slice(&MAGIC);
-    len_field(&mut out, 1, |out| {
-        str_field(out, 1, gvk.api_version().as_bytes());
-        str_field(out, 2, gvk.kind.as_bytes());
+    put_message(&mut out, 1, |out| {
+        put_bytes(out, 1, gvk.api_version().as_bytes());
+        put_bytes(out, 2, gvk.kind.as_bytes());
     });
-    len_field(&mut out, 2, |out| steps(out, &s.ty().steps, s));
+    put_message(&mut out, 2, message);
     out.extend_from_slice(&[0x1a, 0, 0x22, 0]);
     out
 }
@@ -31,7 +41,8 @@ fn tag(out: &mut Vec<u8>, number: u32, wire: u64) {
     put_varint(out, u64::from(number) << 3 | wire);
 }
 
-fn str_field(out: &mut Vec<u8>, number: u32, b: &[u8]) {
+/// Appends a string or bytes field.
+pub fn put_bytes(out: &mut Vec<u8>, number: u32, b: &[u8]) {
     tag(out, number, LEN);
     put_varint(out, b.len() as u64);
     out.extend_from_slice(b);
@@ -43,7 +54,7 @@ fn int_field(out: &mut Vec<u8>, number: u32, v: i64) {
 }
 
 /// Writes a length-delimited field in place, then backfills its length.
-fn len_field(out: &mut Vec<u8>, number: u32, body: impl FnOnce(&mut Vec<u8>)) {
+pub fn put_message(out: &mut Vec<u8>, number: u32, body: impl FnOnce(&mut Vec<u8>)) {
     tag(out, number, LEN);
     let at = out.len();
     out.push(0);
@@ -68,7 +79,7 @@ fn steps(out: &mut Vec<u8>, list: &[ProtoStep], s: &Struct) {
     for step in list {
         match step {
             ProtoStep::Wrapper { number, steps: inner, .. } => {
-                len_field(out, *number, |out| steps(out, inner, s))
+                put_message(out, *number, |out| steps(out, inner, s))
             }
             ProtoStep::Field { id, .. } => field(out, t.field_by_id(*id), s.get_id(*id)),
         }
@@ -80,7 +91,7 @@ fn zero_steps(out: &mut Vec<u8>, list: &[ProtoStep], t: &Type) {
     for step in list {
         match step {
             ProtoStep::Wrapper { number, steps, .. } => {
-                len_field(out, *number, |out| zero_steps(out, steps, t))
+                put_message(out, *number, |out| zero_steps(out, steps, t))
             }
             ProtoStep::Field { id, .. } => field(out, t.field_by_id(*id), None),
         }
@@ -97,8 +108,8 @@ fn field(out: &mut Vec<u8>, f: &Field, v: Option<&Value>) {
         }
         (Kind::Map(e), Some(Value::Map(m))) => {
             for (k, v) in m {
-                len_field(out, f.number, |out| {
-                    str_field(out, 1, k.as_bytes());
+                put_message(out, f.number, |out| {
+                    put_bytes(out, 1, k.as_bytes());
                     // Only a nil byte slice is left out; other nil elements are empty messages.
                     if !matches!((v, &**e), (Value::Null, Kind::Bytes)) {
                         value(out, 2, e, v);
@@ -115,10 +126,10 @@ fn zero(out: &mut Vec<u8>, number: u32, kind: &Kind) {
     match kind {
         Kind::Struct(t) => {
             let t = schema().ty(*t);
-            len_field(out, number, |out| zero_steps(out, &t.steps, t));
+            put_message(out, number, |out| zero_steps(out, &t.steps, t));
         }
         Kind::Time | Kind::MicroTime | Kind::RawExtension | Kind::FieldsV1 | Kind::Json => {
-            len_field(out, number, |_| {});
+            put_message(out, number, |_| {});
         }
         k => value(out, number, k, &Value::zero(k)),
     }
@@ -134,65 +145,67 @@ fn value(out: &mut Vec<u8>, number: u32, kind: &Kind, v: &Value) {
             tag(out, number, FIXED64);
             out.extend_from_slice(&d.to_bits().to_le_bytes());
         }
-        (Kind::Str, Value::Str(s)) => str_field(out, number, s.as_bytes()),
-        (Kind::Bytes, Value::Bytes(b)) => str_field(out, number, b),
-        (Kind::Time, Value::Time(t)) => len_field(out, number, |out| {
+        (Kind::Str, Value::Str(s)) => put_bytes(out, number, s.as_bytes()),
+        (Kind::Bytes, Value::Bytes(b)) => put_bytes(out, number, b),
+        (Kind::Time, Value::Time(t)) => put_message(out, number, |out| {
             if !t.is_zero() {
                 int_field(out, 1, t.secs);
                 int_field(out, 2, 0);
             }
         }),
-        (Kind::MicroTime, Value::Time(t)) => len_field(out, number, |out| {
+        (Kind::MicroTime, Value::Time(t)) => put_message(out, number, |out| {
             if !t.is_zero() {
                 int_field(out, 1, t.secs);
                 int_field(out, 2, i64::from(t.nanos / 1000 * 1000));
             }
         }),
-        (Kind::Duration, Value::Int(n)) => len_field(out, number, |out| int_field(out, 1, *n)),
+        (Kind::Duration, Value::Int(n)) => put_message(out, number, |out| int_field(out, 1, *n)),
         (Kind::Quantity, Value::Quantity(q)) => {
-            len_field(out, number, |out| str_field(out, 1, q.as_str().as_bytes()));
+            put_message(out, number, |out| put_bytes(out, 1, q.as_str().as_bytes()));
         }
-        (Kind::IntOrString, v) => len_field(out, number, |out| {
+        (Kind::IntOrString, v) => put_message(out, number, |out| {
             let (ty, int, text) = match v {
                 Value::Str(s) => (1, 0, s.as_str()),
                 v => (0, v.as_int().unwrap_or(0), ""),
             };
             int_field(out, 1, ty);
             int_field(out, 2, int);
-            str_field(out, 3, text.as_bytes());
+            put_bytes(out, 3, text.as_bytes());
         }),
-        (Kind::RawExtension | Kind::FieldsV1 | Kind::Json, Value::Raw(r)) => len_field(out, number, |out| {
-            if !r.is_empty() {
-                str_field(out, 1, r);
-            }
-        }),
-        (Kind::Struct(_), Value::Struct(s)) => len_field(out, number, |out| steps(out, &s.ty().steps, s)),
-        (Kind::WrappedList(e), v) => len_field(out, number, |out| {
+        (Kind::RawExtension | Kind::FieldsV1 | Kind::Json, Value::Raw(r)) => {
+            put_message(out, number, |out| {
+                if !r.is_empty() {
+                    put_bytes(out, 1, r);
+                }
+            })
+        }
+        (Kind::Struct(_), Value::Struct(s)) => put_message(out, number, |out| steps(out, &s.ty().steps, s)),
+        (Kind::WrappedList(e), v) => put_message(out, number, |out| {
             for v in v.as_list().unwrap_or(&[]) {
                 value(out, 1, e, v);
             }
         }),
-        (Kind::PropsOrArray(_), v) => len_field(out, number, |out| match v {
-            Value::Struct(s) => len_field(out, 1, |out| steps(out, &s.ty().steps, s)),
+        (Kind::PropsOrArray(_), v) => put_message(out, number, |out| match v {
+            Value::Struct(s) => put_message(out, 1, |out| steps(out, &s.ty().steps, s)),
             v => {
                 for v in v.as_list().unwrap_or(&[]) {
                     if let Value::Struct(s) = v {
-                        len_field(out, 2, |out| steps(out, &s.ty().steps, s));
+                        put_message(out, 2, |out| steps(out, &s.ty().steps, s));
                     }
                 }
             }
         }),
-        (Kind::PropsOrBool(_), v) => len_field(out, number, |out| {
+        (Kind::PropsOrBool(_), v) => put_message(out, number, |out| {
             int_field(out, 1, i64::from(!matches!(v, Value::Bool(false))));
             if let Value::Struct(s) = v {
-                len_field(out, 2, |out| steps(out, &s.ty().steps, s));
+                put_message(out, 2, |out| steps(out, &s.ty().steps, s));
             }
         }),
-        (Kind::PropsOrStrings(_), v) => len_field(out, number, |out| match v {
-            Value::Struct(s) => len_field(out, 1, |out| steps(out, &s.ty().steps, s)),
+        (Kind::PropsOrStrings(_), v) => put_message(out, number, |out| match v {
+            Value::Struct(s) => put_message(out, 1, |out| steps(out, &s.ty().steps, s)),
             v => {
                 for v in v.as_list().unwrap_or(&[]) {
-                    str_field(out, 2, v.as_str().unwrap_or("").as_bytes());
+                    put_bytes(out, 2, v.as_str().unwrap_or("").as_bytes());
                 }
             }
         }),

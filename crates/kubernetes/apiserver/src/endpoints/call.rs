@@ -1,7 +1,7 @@
 //! The state of one request while it is being handled.
 
 use super::HandlerDeps;
-use super::negotiation::{self, Output};
+use super::negotiation::{self, Content, Output};
 use super::scope::Scope;
 use crate::admission::{Attributes, Verb};
 use crate::authentication::User;
@@ -80,8 +80,8 @@ impl Call {
 
     /// Negotiates the response format.
     pub fn output(&self, scope: &Scope) -> Result<Output, ApiError> {
-        let custom = scope.registry.crd.is_some();
-        negotiation::output(&self.req, &self.query, custom, &self.info.verb)
+        let content = if scope.registry.crd.is_some() { Content::Custom } else { Content::BuiltIn };
+        negotiation::output(&self.req, &self.query, content, &self.info.verb)
     }
 
     /// Parses the selectors of a list or watch.

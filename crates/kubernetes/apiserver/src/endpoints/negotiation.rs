@@ -11,6 +11,31 @@ pub enum Representation {
     Object,
     Table,
     PartialMetadata,
+    PartialMetadataList,
+}
+
+/// What a response holds, which limits its formats (`EndpointRestrictions`).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Content {
+    BuiltIn,
+    /// Only its metadata has a protobuf form.
+    Custom,
+    /// A review, which has no Table.
+    Review,
+    /// A failure Status, which has no other representation.
+    Error,
+}
+
+impl Content {
+    fn allows(self, media: MediaType, representation: Representation) -> bool {
+        match representation {
+            Representation::Object => self != Content::Custom || media != MediaType::Protobuf,
+            Representation::Table => {
+                matches!(self, Content::BuiltIn | Content::Custom) && media != MediaType::Protobuf
+            }
+            Representation::PartialMetadata | Representation::PartialMetadataList => self != Content::Error,
+        }
+    }
 }
 
 /// The negotiated response format.
@@ -51,11 +76,16 @@ pub fn pretty(req: &Request, query: &Query) -> bool {
     }
 }
 
-/// Chooses the response format, or fails with 406. Custom resources have no protobuf, and watches no YAML.
-pub fn output(req: &Request, query: &Query, custom: bool, verb: &str) -> Result<Output, ApiError> {
-    let accept = req.header("accept").filter(|a| !a.trim().is_empty()).unwrap_or("*/*");
+/// Returns the `Accept` header, which defaults to any type.
+pub fn accept(req: &Request) -> &str {
+    req.header("accept").filter(|a| !a.trim().is_empty()).unwrap_or("*/*")
+}
+
+/// Chooses the response format, or fails with 406. Watches have no YAML.
+pub fn output(req: &Request, query: &Query, content: Content, verb: &str) -> Result<Output, ApiError> {
+    let accept = accept(req);
     let pretty = pretty(req, query);
-    if !routed(accept, custom) {
+    if !routed(accept, content == Content::Custom) {
         let collection = matches!(verb, "list" | "watch");
         return Err(ApiError::no_representation(if collection { &LIST_MEDIA_TYPES } else { &ACCEPTED }));
     }
@@ -67,7 +97,8 @@ pub fn output(req: &Request, query: &Query, custom: bool, verb: &str) -> Result<
         let convert = match param("as") {
             None => Representation::Object,
             Some("Table") => Representation::Table,
-            Some("PartialObjectMetadata" | "PartialObjectMetadataList") => Representation::PartialMetadata,
+            Some("PartialObjectMetadata") => Representation::PartialMetadata,
+            Some("PartialObjectMetadataList") => Representation::PartialMetadataList,
             Some(_) => continue,
         };
         if convert != Representation::Object
@@ -75,12 +106,12 @@ pub fn output(req: &Request, query: &Query, custom: bool, verb: &str) -> Result<
         {
             continue;
         }
-        if custom && media == MediaType::Protobuf || verb == "watch" && media == MediaType::Yaml {
+        if !content.allows(media, convert) || verb == "watch" && media == MediaType::Yaml {
             continue;
         }
         return Ok(Output { media, convert, pretty });
     }
-    Err(ApiError::not_acceptable(if custom { &ACCEPTED[..2] } else { &ACCEPTED }))
+    Err(ApiError::not_acceptable(&ACCEPTED))
 }
 
 /// Returns whether upstream's router, which ignores media type parameters, would find a route.
@@ -110,7 +141,12 @@ mod tests {
     use super::*;
 
     fn of(accept: &str) -> Result<Output, ApiError> {
-        output(&Request::new("GET", "/").with_header("Accept", accept), &Query::default(), false, "get")
+        output(
+            &Request::new("GET", "/").with_header("Accept", accept),
+            &Query::default(),
+            Content::BuiltIn,
+            "get",
+        )
     }
 
     #[test]

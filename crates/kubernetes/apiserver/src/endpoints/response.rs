@@ -5,11 +5,15 @@ use super::negotiation::{Output, Representation};
 use super::scope::Scope;
 use api::printers;
 use apimachinery::catalog::Gvk;
+use apimachinery::codec::{json, proto};
 use apimachinery::errors::ApiError;
 use apimachinery::json::{Json, append_string, indent_text};
 use apimachinery::object::{Struct, Value};
+use apimachinery::schema::Kind;
+use apimachinery::view::ObjectMeta;
 use bytes::Bytes;
 use gocompat::strconv::quote;
+use std::borrow::Cow;
 use std::rc::Rc;
 use storage::{EventType, ListResult, MediaType, Object, OptionalSpan, WatchEvent};
 use trace::{Attribute, Stage};
@@ -33,6 +37,7 @@ fn encode_items<T>(
     list.items.iter().map(|obj| versioned(scope, obj).map(&encode)).collect()
 }
 
+/// Formats JSON text for a response that is not protobuf.
 fn finish(output: Output, json: Vec<u8>) -> Vec<u8> {
     match output.media {
         MediaType::Yaml => {
@@ -59,17 +64,64 @@ pub fn page_not_found() -> Response {
         .with_header("X-Content-Type-Options", "nosniff")
 }
 
+/// Encodes a Status, given as JSON text.
+fn encode_status(output: Output, text: Vec<u8>) -> Vec<u8> {
+    if output.media != MediaType::Protobuf {
+        return finish(output, text);
+    }
+    let gvk = Gvk::new("", "v1", "Status");
+    let (status, _) =
+        json::decode_text(&gvk, &text, json::FieldValidation::Ignore).expect("the server wrote a Status");
+    proto::encode(&gvk, &status)
+}
+
+/// Encodes an object or its metadata. A Table needs a [`Scope`]; see [`object`].
+///
+/// # Errors
+/// Fails if the metadata of a list was requested.
+pub fn encode_object(output: Output, obj: &Object) -> Result<Vec<u8>, ApiError> {
+    let bytes = serialize(output, obj)?;
+    Ok(if output.media == MediaType::Protobuf { bytes } else { finish(output, bytes) })
+}
+
+/// Serializes an object or its metadata as protobuf or compact JSON.
+fn serialize(output: Output, obj: &Object) -> Result<Vec<u8>, ApiError> {
+    let protobuf = output.media == MediaType::Protobuf;
+    match (output.convert, obj) {
+        // An unstructured object passes upstream's test for a list, and fails later.
+        (Representation::PartialMetadataList, Object::Custom(_)) => {
+            Err(ApiError::raw("content is not a list"))
+        }
+        (Representation::PartialMetadataList, Object::Typed(s)) => {
+            Err(wrong_representation("PartialObjectMetadataList", "not a list", &internal_type(&s.gvk())))
+        }
+        (Representation::PartialMetadata, _) if protobuf => {
+            let gvk = Gvk::new("meta.k8s.io", "v1", "PartialObjectMetadata");
+            Ok(proto::encode_with(&gvk, |out| put_metadata(out, obj)))
+        }
+        (Representation::PartialMetadata, _) => Ok(partial(obj)),
+        (_, Object::Typed(s)) if protobuf => Ok(proto::encode(&s.gvk(), s)),
+        (_, Object::Custom(_)) if protobuf => Err(ApiError::not_acceptable(&["application/json"])),
+        _ => Ok(obj.to_text()),
+    }
+}
+
+/// Returns the Go type of a built-in kind's internal version, such as `core.Pod`.
+fn internal_type(gvk: &Gvk) -> String {
+    let package = gvk.group.split('.').next().filter(|name| !["", "events"].contains(name));
+    format!("{}.{}", package.unwrap_or("core"), gvk.kind)
+}
+
+fn wrong_representation(requested: &str, actual: &str, go_type: &str) -> ApiError {
+    let message = format!("you requested {requested}, but the requested object is {actual} (*{go_type})");
+    ApiError::new(406, "NotAcceptable", message)
+}
+
 /// Encodes an error as a Status. `output` is `None` if negotiation failed.
 pub fn error_response(output: Option<Output>, e: &ApiError) -> Response {
-    let Some(output) = output else {
-        return raw_response(e.code, MediaType::Json.name(), indent_text(&e.to_json(), "  "));
-    };
-    let output = if output.media == MediaType::Protobuf {
-        Output { media: MediaType::Json, ..output }
-    } else {
-        output
-    };
-    let mut resp = raw_response(e.code, output.media.name(), finish(output, e.to_json()));
+    let output =
+        output.unwrap_or(Output { media: MediaType::Json, convert: Representation::Object, pretty: true });
+    let mut resp = raw_response(e.code, output.media.name(), encode_status(output, e.to_json()));
     if let Some(s) = e.retry_after() {
         resp.headers.push(("Retry-After".into(), s.to_string()));
     }
@@ -85,7 +137,7 @@ pub async fn status_body(
 ) -> Result<Response, ApiError> {
     let span = call.deps.env.stage(call.ctx, Stage::Response).await;
     span.record(|| Attribute::Response { code: status, content_type: None });
-    let body: Bytes = finish(output, json).into();
+    let body: Bytes = encode_status(output, json).into();
     span.record_output(|| body.clone());
     Ok(raw_response(status, output.media.name(), body))
 }
@@ -104,18 +156,14 @@ pub async fn object(
     let displayed =
         versioned(scope, obj).inspect_err(|e| span.record(|| Attribute::Failed(e.message.clone())))?;
     let body: Bytes = match output.convert {
-        Representation::Object if output.media == MediaType::Protobuf => match &displayed {
-            Object::Typed(s) => apimachinery::codec::proto::encode(&s.gvk(), s),
-            Object::Custom(_) => return Err(ApiError::not_acceptable(&["application/json"])),
-        },
-        Representation::Object => finish(output, displayed.to_text()),
         Representation::Table => {
             let rv = obj.str_at("metadata.resourceVersion").to_owned();
             let item = Rc::new(obj.clone());
             let text = table(call, scope, &[item], &ListMeta { revision: rv, ..ListMeta::default() }, true)?;
             finish(output, text)
         }
-        Representation::PartialMetadata => finish(output, partial(&displayed)),
+        _ => encode_object(output, &displayed)
+            .inspect_err(|e| span.record(|| Attribute::Failed(e.message.clone())))?,
     }
     .into();
     span.record_output(|| body.clone());
@@ -130,6 +178,16 @@ struct ListMeta {
 }
 
 impl ListMeta {
+    fn to_struct(&self) -> Struct {
+        let mut s = Struct::named("meta/v1.ListMeta").expect("ListMeta is in the schema");
+        s.set("resourceVersion", self.revision.as_str());
+        s.set("continue", self.continue_token.as_str());
+        if let Some(n) = self.remaining {
+            s.set("remainingItemCount", n);
+        }
+        s
+    }
+
     fn text(&self) -> Vec<u8> {
         let mut out = b"{\"resourceVersion\":".to_vec();
         append_string(&self.revision, &mut out);
@@ -164,6 +222,11 @@ pub async fn list(
     output: Output,
     list: &ListResult,
 ) -> Result<Response, ApiError> {
+    if output.convert == Representation::PartialMetadata {
+        let custom = scope.registry.crd.is_some();
+        let item = if custom { "unstructured.Unstructured".into() } else { internal_type(&scope.gvk) };
+        return Err(wrong_representation("PartialObjectMetadata", "a list", &format!("{item}List")));
+    }
     let span = call.deps.env.stage(call.ctx, Stage::Response).await;
     span.record(|| Attribute::Response { code: 200, content_type: Some(output.media.name().into()) });
     let meta = ListMeta {
@@ -177,7 +240,16 @@ pub async fn list(
     };
     let body: Vec<u8> = match output.convert {
         Representation::Table => finish(output, table(call, scope, &list.items, &meta, true)?),
-        Representation::PartialMetadata => {
+        Representation::PartialMetadataList if output.media == MediaType::Protobuf => {
+            let items = encode_items(scope, list, |item| item)?;
+            proto::encode_with(&Gvk::new("meta.k8s.io", "v1", "PartialObjectMetadataList"), |out| {
+                proto::put_struct(out, 1, &meta.to_struct());
+                for item in &items {
+                    proto::put_message(out, 2, |out| put_metadata(out, item));
+                }
+            })
+        }
+        Representation::PartialMetadata | Representation::PartialMetadataList => {
             let texts = encode_items(scope, list, |o| partial(&o))?;
             let mut out =
                 b"{\"kind\":\"PartialObjectMetadataList\",\"apiVersion\":\"meta.k8s.io/v1\",\"metadata\":"
@@ -187,7 +259,9 @@ pub async fn list(
             out.push(b'}');
             finish(output, out)
         }
-        Representation::Object if output.media == MediaType::Protobuf => protobuf_list(scope, &kind, list)?,
+        Representation::Object if output.media == MediaType::Protobuf => {
+            protobuf_list(scope, &kind, &meta, list)?
+        }
         Representation::Object if scope.registry.crd.is_some() => {
             let mut out = b"{\"apiVersion\":".to_vec();
             append_string(&scope.gvk.api_version(), &mut out);
@@ -235,14 +309,10 @@ fn join_items(out: &mut Vec<u8>, items: &[Vec<u8>]) {
     out.push(b']');
 }
 
-fn protobuf_list(scope: &Scope, kind: &str, list: &ListResult) -> Result<Vec<u8>, ApiError> {
+fn protobuf_list(scope: &Scope, kind: &str, meta: &ListMeta, list: &ListResult) -> Result<Vec<u8>, ApiError> {
     let gvk = Gvk::new(&scope.gvk.group, &scope.gvk.version, kind);
     let Some(mut s) = Struct::of_kind(&gvk) else { return Ok(Vec::new()) };
-    s.set_at("metadata.resourceVersion", list.revision.to_string());
-    s.set_at("metadata.continue", list.continue_token.as_str());
-    if let Some(n) = list.remaining {
-        s.set_at("metadata.remainingItemCount", n);
-    }
+    s.set("metadata", meta.to_struct());
     let items: Vec<Value> = encode_items(scope, list, item)?
         .into_iter()
         .filter_map(|o| match o {
@@ -251,36 +321,32 @@ fn protobuf_list(scope: &Scope, kind: &str, list: &ListResult) -> Result<Vec<u8>
         })
         .collect();
     s.set("items", items);
-    Ok(apimachinery::codec::proto::encode(&gvk, &s))
+    Ok(proto::encode(&gvk, &s))
 }
 
 /// Encodes an object as `PartialObjectMetadata`.
 fn partial(obj: &Object) -> Vec<u8> {
     let mut out =
         b"{\"kind\":\"PartialObjectMetadata\",\"apiVersion\":\"meta.k8s.io/v1\",\"metadata\":".to_vec();
-    out.extend(metadata_text(obj));
+    out.extend(json::to_text(&metadata(obj)));
     out.push(b'}');
     out
 }
 
-fn metadata_text(obj: &Object) -> Vec<u8> {
-    match obj {
-        Object::Typed(s) => {
-            s.struct_at("metadata").map_or_else(|| b"{}".to_vec(), apimachinery::codec::json::to_text)
-        }
-        Object::Custom(j) => {
-            // Decode as ObjectMeta to get Go's field order.
-            let meta = j.get("metadata").cloned().unwrap_or_else(Json::obj);
-            let ty = apimachinery::schema::schema().by_name("meta/v1.ObjectMeta").map(|t| t.id);
-            let decoded = ty.and_then(|t| {
-                apimachinery::codec::json::decode_kind(&apimachinery::schema::Kind::Struct(t), &meta).ok()
-            });
-            match decoded {
-                Some(Value::Struct(s)) => apimachinery::codec::json::to_text(&s),
-                _ => meta.to_vec(),
-            }
-        }
-    }
+/// Appends the only protobuf field of a `PartialObjectMetadata`.
+fn put_metadata(out: &mut Vec<u8>, obj: &Object) {
+    proto::put_struct(out, 1, &metadata(obj));
+}
+
+fn metadata(obj: &Object) -> Cow<'_, Struct> {
+    let found = match obj {
+        Object::Typed(s) => s.struct_at("metadata").map(Cow::Borrowed),
+        Object::Custom(j) => j.get("metadata").and_then(|meta| {
+            let decoded = json::decode_kind(&Kind::Struct(ObjectMeta::TYPE), meta).ok()?;
+            decoded.as_struct().cloned().map(Cow::Owned)
+        }),
+    };
+    found.unwrap_or_else(|| Cow::Owned(Struct::new(ObjectMeta::TYPE)))
 }
 
 /// Encodes objects as a Table, with the column definitions if `columns` is set.
@@ -362,15 +428,7 @@ pub fn watch_event(
         None => Rc::new(bookmark(scope, e)),
     };
     let displayed = versioned(scope, &obj)?;
-    if output.media == MediaType::Protobuf
-        && output.convert == Representation::Object
-        && let Object::Typed(s) = &displayed
-    {
-        return Ok(protobuf_event(event_name(e.kind), &apimachinery::codec::proto::encode(&s.gvk(), s)));
-    }
-    let text = match output.convert {
-        Representation::Object => displayed.to_text(),
-        Representation::PartialMetadata => partial(&displayed),
+    let object = match output.convert {
         Representation::Table => {
             let meta = ListMeta {
                 revision: obj.str_at("metadata.resourceVersion").to_owned(),
@@ -378,8 +436,12 @@ pub fn watch_event(
             };
             table(call, scope, std::slice::from_ref(&obj), &meta, first)?
         }
+        _ => serialize(output, &displayed)?,
     };
-    Ok(event_text(event_name(e.kind), &text).into())
+    Ok(match output.media {
+        MediaType::Protobuf => protobuf_event(event_name(e.kind), &object),
+        _ => event_text(event_name(e.kind), &object).into(),
+    })
 }
 
 fn event_text(kind: &str, object: &[u8]) -> Vec<u8> {
@@ -390,16 +452,9 @@ fn event_text(kind: &str, object: &[u8]) -> Vec<u8> {
 }
 
 fn protobuf_event(kind: &str, object: &[u8]) -> Bytes {
-    use apimachinery::codec::proto::put_varint;
-    let mut raw = vec![0x0a];
-    put_varint(&mut raw, object.len() as u64);
-    raw.extend_from_slice(object);
-    let mut body = vec![0x0a];
-    put_varint(&mut body, kind.len() as u64);
-    body.extend_from_slice(kind.as_bytes());
-    body.push(0x12);
-    put_varint(&mut body, raw.len() as u64);
-    body.extend(raw);
+    let mut body = Vec::new();
+    proto::put_bytes(&mut body, 1, kind.as_bytes());
+    proto::put_message(&mut body, 2, |raw| proto::put_bytes(raw, 1, object));
     let mut out = u32::try_from(body.len()).unwrap_or(u32::MAX).to_be_bytes().to_vec();
     out.extend(body);
     out.into()
@@ -435,16 +490,7 @@ fn bookmark(scope: &Scope, e: &WatchEvent) -> Object {
 /// Encodes an ERROR event.
 pub fn watch_error(output: Output, e: &ApiError) -> Bytes {
     if output.media == MediaType::Protobuf {
-        let gvk = Gvk::new("", "v1", "Status");
-        let json = Json::parse(&e.to_json()).unwrap_or_default();
-        let decoded = apimachinery::codec::json::decode(
-            &gvk,
-            &json,
-            apimachinery::codec::json::FieldValidation::Ignore,
-        );
-        if let Ok((s, _)) = decoded {
-            return protobuf_event("ERROR", &apimachinery::codec::proto::encode(&gvk, &s));
-        }
+        return protobuf_event("ERROR", &encode_status(output, e.to_json()));
     }
     event_text("ERROR", &e.to_json()).into()
 }

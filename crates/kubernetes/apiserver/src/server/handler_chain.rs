@@ -120,7 +120,7 @@ pub(super) async fn handle(
     let mut reply = match reply {
         Ok(reply) => reply,
         Err(e) => {
-            let output = negotiation::output(&call.req, &call.query, false, "get").ok();
+            let output = negotiation::output(&call.req, &call.query, negotiation::Content::Error, "get").ok();
             let span = env.stage(Some(ctx), Stage::Response).await;
             span.record(|| Attribute::ErrorResponse {
                 code: e.code,

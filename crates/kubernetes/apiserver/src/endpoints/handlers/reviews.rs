@@ -3,7 +3,7 @@
 use super::decode;
 use crate::authentication::{User, user_json};
 use crate::authorization::{Action, rbac};
-use crate::endpoints::response::raw_response;
+use crate::endpoints::response::{self, raw_response};
 use crate::endpoints::{Call, negotiation};
 use crate::registry::track_unstored;
 use apimachinery::catalog::Gvk;
@@ -12,7 +12,7 @@ use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::Json;
 use apimachinery::object::Struct;
 use gocompat::strconv::quote;
-use storage::MediaType;
+use storage::{MediaType, Object};
 use wire::http::Response;
 
 /// Serves a review. Returns `None` for any other resource.
@@ -38,6 +38,7 @@ pub async fn review(call: &Call) -> Result<Option<Response>, ApiError> {
     if info.verb != "create" {
         return Err(ApiError::method_not_allowed());
     }
+    let output = negotiation::output(&call.req, &call.query, negotiation::Content::Review, "create")?;
     decode::check_body_size(&call.req.body)?;
     let gvk = Gvk::new(&info.group, "v1", kind);
     let mut s = read(call, &gvk)?;
@@ -103,14 +104,7 @@ pub async fn review(call: &Call) -> Result<Option<Response>, ApiError> {
         }
     }
     s.set_gvk(&gvk);
-    let output = negotiation::output(&call.req, &call.query, false, "get")?;
-    let body = if output.media == MediaType::Protobuf {
-        apimachinery::codec::proto::encode(&gvk, &s)
-    } else {
-        let mut text = apimachinery::codec::json::to_vec(&gvk, &s);
-        text.push(b'\n');
-        text
-    };
+    let body = response::encode_object(output, &Object::Typed(s))?;
     Ok(Some(raw_response(201, output.media.name(), body)))
 }
 
