@@ -18,26 +18,27 @@ pub struct GroupVersions {
     pub versions: Vec<String>,
 }
 
-struct Entry {
-    name: String,
+/// A built-in or custom resource in one version.
+pub(super) struct Entry {
+    pub name: String,
     singular: String,
-    namespaced: bool,
-    group: String,
-    version: String,
-    kind: String,
-    verbs: Vec<String>,
+    pub namespaced: bool,
+    pub group: String,
+    pub version: String,
+    pub kind: String,
+    pub verbs: Vec<String>,
     short_names: Vec<String>,
     categories: Vec<String>,
     storage_hash: String,
-    subresources: Vec<Subresource>,
+    pub subresources: Vec<Subresource>,
 }
 
-struct Subresource {
-    name: String,
-    group: String,
-    version: String,
-    kind: String,
-    verbs: Vec<String>,
+pub(super) struct Subresource {
+    pub name: String,
+    pub group: String,
+    pub version: String,
+    pub kind: String,
+    pub verbs: Vec<String>,
 }
 
 fn built_in(r: &Resource) -> Entry {
@@ -69,7 +70,8 @@ fn built_in(r: &Resource) -> Entry {
     }
 }
 
-fn entries(registries: &Registries, group: &str, version: &str) -> Vec<Entry> {
+/// Returns the resources of a group version.
+pub(super) fn entries(registries: &Registries, group: &str, version: &str) -> Vec<Entry> {
     let mut out: Vec<Entry> =
         catalog::enabled().filter(|r| r.group == group && r.version == version).map(built_in).collect();
     for crd in registries.crds() {

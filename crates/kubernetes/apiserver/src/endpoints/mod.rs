@@ -31,4 +31,5 @@ pub(crate) struct HandlerDeps {
     pub admission: Rc<admission::Chain>,
     pub hooks: Rc<WriteHooks>,
     pub events: event_cache::EventCache,
+    pub openapi: openapi::OpenApi,
 }

@@ -104,6 +104,7 @@ impl ApiServer {
             admission,
             hooks,
             events: Default::default(),
+            openapi: Default::default(),
         };
         let server = Rc::new(ApiServer {
             deps: Rc::new(deps),

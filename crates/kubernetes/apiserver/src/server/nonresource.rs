@@ -2,7 +2,7 @@
 
 use crate::apiextensions::Crd;
 use crate::endpoints::response::raw_response;
-use crate::endpoints::{Call, discovery, openapi};
+use crate::endpoints::{Call, discovery};
 use crate::healthz::{Endpoint, Health};
 use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
@@ -11,7 +11,7 @@ use wire::http::Response;
 
 pub const VERSION: &str = "{\n  \"major\": \"1\",\n  \"minor\": \"36\",\n  \"emulationMajor\": \"1\",\n  \"emulationMinor\": \"36\",\n  \"minCompatibilityMajor\": \"1\",\n  \"minCompatibilityMinor\": \"35\",\n  \"gitVersion\": \"v1.36.2\",\n  \"gitCommit\": \"\",\n  \"gitTreeState\": \"clean\",\n  \"buildDate\": \"1970-01-01T00:00:00Z\",\n  \"goVersion\": \"\",\n  \"compiler\": \"gc\",\n  \"platform\": \"linux/amd64\"\n}";
 
-const NOT_MODELLED: [&str; 4] = ["/flagz", "/metrics/slis", "/openapi/v2", "/statusz"];
+const NOT_MODELLED: [&str; 3] = ["/flagz", "/metrics/slis", "/statusz"];
 
 /// Serves a non-resource path. Returns `None` for an unknown one.
 pub(super) async fn handle(health: &Health, call: &Call) -> Result<Option<Response>, ApiError> {
@@ -32,8 +32,9 @@ pub(super) async fn handle(health: &Health, call: &Call) -> Result<Option<Respon
             let body = super::metrics::scrape(&call.deps).await;
             raw_response(200, "text/plain; version=0.0.4; charset=utf-8; escaping=underscores", body)
         }
+        "/openapi/v2" => call.deps.openapi.serve_v2(&call.deps.registries, &call.req),
         p if p == "/openapi/v3" || p.starts_with("/openapi/v3/") => {
-            raw_response(200, "application/json", openapi::serve(&call.deps.registries.crds(), p)?)
+            call.deps.openapi.serve_v3(&call.deps.registries, &call.req)?
         }
         "/.well-known/openid-configuration" => {
             let flags = &call.deps.flags;
