@@ -15,6 +15,7 @@ use bytes::Bytes;
 use gocompat::strconv::quote;
 use std::borrow::Cow;
 use std::rc::Rc;
+use storage::conversion::internal_type;
 use storage::{EventType, ListResult, MediaType, Object, OptionalSpan, WatchEvent};
 use trace::{Attribute, Stage};
 use wire::http::Response;
@@ -104,12 +105,6 @@ fn serialize(output: Output, obj: &Object) -> Result<Vec<u8>, ApiError> {
         (_, Object::Custom(_)) if protobuf => Err(ApiError::not_acceptable(&["application/json"])),
         _ => Ok(obj.to_text()),
     }
-}
-
-/// Returns the Go type of a built-in kind's internal version, such as `core.Pod`.
-fn internal_type(gvk: &Gvk) -> String {
-    let package = gvk.group.split('.').next().filter(|name| !["", "events"].contains(name));
-    format!("{}.{}", package.unwrap_or("core"), gvk.kind)
 }
 
 fn wrong_representation(requested: &str, actual: &str, go_type: &str) -> ApiError {

@@ -1,9 +1,9 @@
 //! Server-side apply. A missing object is created.
 
 use super::create::forbid_while_terminating;
-use super::decode;
 use super::patch::decode_patched;
 use super::update::check_name;
+use super::{decode, strict};
 use crate::admission::{Attributes, Verb};
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
@@ -12,6 +12,7 @@ use crate::registry::{
 };
 use crate::request::WriteOptions;
 use apimachinery::catalog::Gvk;
+use apimachinery::codec::json::FieldValidation;
 use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::Json;
 use storage::{Object, OptionalSpan};
@@ -63,8 +64,13 @@ impl Apply<'_> {
         let version = call.info.group_version();
         let manager = FieldManager::new(&scope.registry, &version, &call.info.subresource);
         let (json, entries) = manager.apply(&scope.gvk, existing, self.manifest, self.options)?;
+        let (validation, duplicates) = (self.options.field_validation, strict::in_yaml(&call.req.body));
+        if let (FieldValidation::Strict, Some(text)) = (validation, duplicates.first()) {
+            let message = format!("error strict decoding YAML: error converting YAML to JSON: {text}");
+            return Err(ApiError::bad_request(message));
+        }
         let displayed = || json.to_text();
-        let mut obj = decode_patched(call, scope, &json, self.options.field_validation, &displayed)?;
+        let mut obj = decode_patched(call, scope, &json, validation, duplicates, &displayed)?;
         store_entries(&mut obj, &entries);
         if existing.is_none() && !obj.uid().is_empty() {
             let text = format!(

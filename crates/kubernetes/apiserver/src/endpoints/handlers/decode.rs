@@ -1,5 +1,6 @@
 //! Decodes and defaults request bodies.
 
+use super::strict;
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, negotiation};
 use apimachinery::catalog::Gvk;
@@ -164,10 +165,13 @@ pub fn decode_typed(
         return Err(decode_error(Some(&actual), expected, &detail, body));
     }
     check_kind(&actual, expected, body)?;
-    let (mut s, warnings) = apimachinery::codec::json::decode_node(expected, &node, &text, validation)
-        .map_err(|e| decode_error(Some(&actual), expected, &e.to_string(), body))?;
+    let rejected = |e: DecodeError| decode_error(Some(&actual), expected, &e.to_string(), body);
+    let (mut s, unknown) =
+        apimachinery::codec::json::decode_node(expected, &node, &text, FieldValidation::Warn)
+            .map_err(rejected)?;
     s.set_gvk(expected);
-    Ok((s, if validation == FieldValidation::Warn { warnings } else { Vec::new() }))
+    let duplicates = if media == MediaType::Yaml { strict::in_yaml(body) } else { Vec::new() };
+    Ok((s, strict::enforce(validation, [duplicates, unknown].concat()).map_err(rejected)?))
 }
 
 /// A failure to determine a body's kind.
@@ -302,17 +306,12 @@ fn custom(
     }
     if let Some(crd) = &scope.registry.crd {
         // This only checks. The default stage changes the object, so that its trace shows how.
-        let texts = crd
-            .coerce_request(&expected.version, &mut json.clone())
+        let unknown = crd.coerce_request(&expected.version, &mut json.clone());
+        let duplicates = if media == MediaType::Yaml { strict::in_yaml(body) } else { strict::in_json(body) };
+        let warnings = unknown
+            .and_then(|unknown| strict::enforce(validation, [duplicates, unknown].concat()))
             .map_err(|e| decode_error(Some(&actual), expected, &e.to_string(), body))?;
-        match validation {
-            FieldValidation::Strict if !texts.is_empty() => {
-                let detail = format!("strict decoding error: {}", texts.join(", "));
-                return Err(decode_error(Some(&actual), expected, &detail, body));
-            }
-            FieldValidation::Warn => texts.into_iter().for_each(|t| call.warn(t)),
-            _ => {}
-        }
+        warnings.into_iter().for_each(|warning| call.warn(warning));
     }
     Ok(Object::Custom(json))
 }

@@ -11,6 +11,7 @@ mod patch;
 mod pod_streams;
 mod reviews;
 mod scale;
+mod strict;
 mod subresources;
 mod token;
 mod unsafe_delete;

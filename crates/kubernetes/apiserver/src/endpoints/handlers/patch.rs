@@ -1,13 +1,13 @@
 //! PATCH with a JSON patch, merge patch or strategic merge patch. Each attempt patches the current object.
 
-use super::decode;
+use super::{decode, strict};
 use crate::admission::{Attributes, Verb};
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
 use crate::registry::{UpdateParams, UpdatedObjectInfo, dedup_owner_references, match_namespace};
 use crate::request::WriteOptions;
 use apimachinery::catalog::Gvk;
-use apimachinery::codec::json::FieldValidation;
+use apimachinery::codec::json::{DecodeError, FieldValidation};
 use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::{Json, append_string};
 use apimachinery::object::Value;
@@ -77,7 +77,8 @@ impl UpdatedObjectInfo for Patch<'_> {
                 _ => patched_text(&current, &json),
             };
             let validation = self.options.field_validation;
-            decode_patched(self.call, self.scope, &json, validation, &displayed).map_err(|e| {
+            let violations = strict::in_patch(&self.call.req.body, self.kind);
+            decode_patched(self.call, self.scope, &json, validation, violations, &displayed).map_err(|e| {
                 // Upstream uses the unstructured converter here, which has different type errors.
                 let ty = apimachinery::schema::schema().kind(
                     &self.scope.gvk.group,
@@ -157,7 +158,7 @@ fn patched_text(current: &Object, patched: &Json) -> String {
         }
         append_string(name, &mut out);
         out.push(b':');
-        write_patched(&mut out, value, s.get(name));
+        write_patched(&mut out, value, s.ty().field(name).and_then(|field| s.get(field.name)));
     }
     out.push(b'}');
     String::from_utf8_lossy(&out).into_owned()
@@ -183,7 +184,7 @@ fn write_patched(out: &mut Vec<u8>, patched: &Json, current: Option<&Value>) {
         append_string(name, out);
         out.push(b':');
         let before = match current {
-            Some(Value::Struct(s)) => s.get(name),
+            Some(Value::Struct(s)) => s.ty().field(name).and_then(|field| s.get(field.name)),
             Some(Value::Map(m)) => m.get(name),
             _ => None,
         };
@@ -198,24 +199,18 @@ pub(super) fn decode_patched(
     scope: &Scope,
     json: &Json,
     validation: FieldValidation,
+    violations_in_patch: Vec<String>,
     displayed: &dyn Fn() -> String,
 ) -> Result<Object, ApiError> {
     let gvk: &Gvk = &scope.gvk;
+    let rejected = |e: DecodeError| strict_error(&displayed(), &e.to_string());
+    let enforce = |unknown: Vec<String>| {
+        let warnings = strict::enforce(validation, [violations_in_patch, unknown].concat());
+        warnings.map(|all| all.into_iter().for_each(|warning| call.warn(warning))).map_err(rejected)
+    };
     if let Some(crd) = &scope.registry.crd {
         let mut j = json.clone();
-        let texts = crd
-            .coerce_request(&gvk.version, &mut j)
-            .map_err(|e| strict_error(&displayed(), &e.to_string()))?;
-        match validation {
-            FieldValidation::Strict if !texts.is_empty() => {
-                return Err(strict_error(
-                    &displayed(),
-                    &format!("strict decoding error: {}", texts.join(", ")),
-                ));
-            }
-            FieldValidation::Warn => texts.into_iter().for_each(|t| call.warn(t)),
-            _ => {}
-        }
+        enforce(crd.coerce_request(&gvk.version, &mut j).map_err(rejected)?)?;
         return Ok(Object::Custom(j));
     }
     let found = Gvk::from_api_version(json.str_at("apiVersion"), json.str_at("kind"));
@@ -226,17 +221,11 @@ pub(super) fn decode_patched(
             gvk.api_version()
         )));
     }
-    match apimachinery::codec::json::decode(gvk, json, validation) {
-        Ok((mut s, warnings)) => {
-            if validation == FieldValidation::Warn {
-                warnings.into_iter().for_each(|w| call.warn(w));
-            }
-            s.set_gvk(gvk);
-            Ok(Object::Typed(s))
-        }
-
-        Err(e) => Err(strict_error(&displayed(), &e.to_string())),
-    }
+    let (mut s, unknown) =
+        apimachinery::codec::json::decode(gvk, json, FieldValidation::Warn).map_err(rejected)?;
+    enforce(unknown)?;
+    s.set_gvk(gvk);
+    Ok(Object::Typed(s))
 }
 
 /// Builds the 422 for a patch whose result cannot be decoded.
