@@ -72,7 +72,7 @@ impl<'a> Shape<'a> {
             Shape::Struct(ty) => ty.field(name).map_or(Shape::Deduced, Shape::of_field),
             Shape::Map(elem) => Shape::of_kind(elem),
             Shape::Custom(s) => {
-                if name == "metadata" && s.get("x-root").is_some() {
+                if name == "metadata" && is_resource(s) {
                     return meta();
                 }
                 s.get("properties")
@@ -96,7 +96,7 @@ impl<'a> Shape<'a> {
             Shape::Struct(ty) => ty.field(name).is_some(),
             Shape::Custom(s) => {
                 let own = s.get("properties").and_then(|p| p.get(name)).is_some();
-                own || s.get("x-root").is_some() && ["apiVersion", "kind", "metadata"].contains(&name)
+                own || is_resource(s) && ["apiVersion", "kind", "metadata"].contains(&name)
             }
             _ => false,
         }
@@ -143,6 +143,11 @@ impl<'a> Shape<'a> {
             _ => ListRule::Atomic,
         }
     }
+}
+
+/// Returns whether a structural schema describes an object with `apiVersion`, `kind` and `metadata`.
+pub(super) fn is_resource(schema: &Json) -> bool {
+    schema.get("x-root").is_some() || schema.get("x-kubernetes-embedded-resource") == Some(&Json::Bool(true))
 }
 
 fn meta() -> Shape<'static> {

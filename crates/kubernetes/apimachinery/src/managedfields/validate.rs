@@ -2,10 +2,11 @@
 
 use super::compare::item_key;
 use super::set::PathElement;
-use super::shape::{ListRule, Shape};
+use super::shape::{ListRule, Shape, is_resource};
 use crate::json::Json;
 use crate::patch::go_value;
 use crate::schema::{Field, Kind, schema};
+use crate::view::ObjectMeta;
 use gocompat::strconv::quote;
 use std::collections::BTreeSet;
 
@@ -13,6 +14,7 @@ use std::collections::BTreeSet;
 type Errors = Vec<(String, String)>;
 
 const ROOT: [&str; 2] = ["apiVersion", "kind"];
+static METADATA: Kind = Kind::Struct(ObjectMeta::TYPE);
 
 /// Validates `object` against `shape`.
 ///
@@ -76,16 +78,17 @@ fn check(v: &Json, value_schema: &ValueSchema<'_>) -> Errors {
 fn custom(v: &Json, s: &Json) -> Errors {
     match s.str_at("type") {
         "object" => {
-            let open = s.bool_at("x-kubernetes-preserve-unknown-fields") == Some(true)
-                || s.bool_at("x-kubernetes-embedded-resource") == Some(true);
+            let open = s.bool_at("x-kubernetes-preserve-unknown-fields") == Some(true);
             let other = match s.get("additionalProperties") {
                 Some(a @ Json::Obj(_)) => Some(a),
                 _ => None,
             };
-            let root = s.get("x-root").is_some();
+            let resource = is_resource(s);
             members(v, |name| {
-                if root && (ROOT.contains(&name) || name == "metadata") {
-                    return Some(ValueSchema::Any);
+                if resource && ROOT.contains(&name) {
+                    return Some(ValueSchema::Kind(&Kind::Str));
+                } else if resource && name == "metadata" {
+                    return Some(ValueSchema::Kind(&METADATA));
                 }
                 let own = s.get("properties").and_then(|p| p.get(name)).or(other).map(ValueSchema::Custom);
                 own.or_else(|| (open || s.get("properties").is_none()).then_some(ValueSchema::Any))

@@ -7,8 +7,8 @@
 //! | read | malformed fields are dropped | by the stored version | by the stored version |
 //! | conversion | | by the target version | |
 
-use super::Crd;
 use super::pruning::{apply_defaults, prune};
+use super::{Crd, embedded};
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::{self, DecodeError, FieldValidation};
 use apimachinery::json::Json;
@@ -27,6 +27,9 @@ impl Crd {
         object.set_at("metadata", metadata.struct_at("metadata").map_or_else(Json::obj, json::encode));
         let pruned = self.prune(version, object);
         unknown.extend(pruned.iter().map(|path| format!("unknown field {}", gocompat::strconv::quote(path))));
+        unknown.extend(
+            embedded::coerce(object, self.schema(version)).map_err(|e| DecodeError::Value(e.to_string()))?,
+        );
         apply_defaults(object, self.schema(version));
         Ok(unknown)
     }
@@ -58,6 +61,7 @@ impl CustomDefinition for Crd {
         object.set_at("metadata", metadata);
         if from.kind == self.kind {
             self.prune(&from.version, object);
+            let _ = embedded::coerce(object, self.schema(&from.version)); // a read only drops fields
             apply_defaults(object, self.schema(&from.version));
         }
         Ok(())
@@ -86,7 +90,7 @@ pub(super) fn decode_metadata(metadata: Json) -> Result<(Struct, Vec<String>), D
 }
 
 /// Returns the fields of `metadata` that are known and well-formed.
-fn repair_metadata(metadata: Json) -> Json {
+pub(super) fn repair_metadata(metadata: Json) -> Json {
     let known = |metadata: Json| Some(json::encode(decode_metadata(metadata).ok()?.0.struct_at("metadata")?));
     let field_by_field = || {
         let fields =

@@ -4,6 +4,7 @@
 pub mod cel_rules;
 mod coercion;
 pub mod conditions;
+mod embedded;
 mod formats;
 mod list_type;
 mod pruning;
@@ -204,6 +205,7 @@ impl Crd {
         if !schema.is_null() {
             let old = old.and_then(|o| if let Object::Custom(j) = o { Some(j) } else { None });
             let mut found = schema_validation::check(j, old, schema);
+            found.extend(embedded::validate(j.clone(), schema).into_iter().map(StatusCause::from));
             // An object that already has duplicates can still be updated.
             if old.is_none_or(|old| list_type::check(old, schema).is_empty()) {
                 found.extend(list_type::check(j, schema));

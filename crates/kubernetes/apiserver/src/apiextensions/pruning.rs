@@ -9,7 +9,7 @@ pub(super) fn member_schema<'a>(schema: &'a Json, name: &str) -> Option<&'a Json
     property.or_else(|| schema.get("additionalProperties").filter(|additional| additional.as_obj().is_some()))
 }
 
-fn is_set(schema: &Json, flag: &str) -> bool {
+pub(super) fn is_set(schema: &Json, flag: &str) -> bool {
     schema.get(flag) == Some(&Json::Bool(true))
 }
 
