@@ -73,15 +73,10 @@ async fn sync(client: &LoopbackClient, obj: &Object) {
     client.registries.set_crd(obj.name(), if established { Crd::from_object(obj) } else { None });
     let now = Time::from_unix(client.env.unix_seconds()).to_rfc3339();
     let mut next = j.clone();
-    if !is_true(&j, "NamesAccepted") {
+    if j.at("spec.names") != j.at("status.acceptedNames") {
         match conflict(client, &j) {
             None => {
-                let mut names = j.at("spec.names").cloned().unwrap_or_else(Json::obj);
-                if names.str_at("singular").is_empty() {
-                    let singular = names.str_at("kind").to_lowercase();
-                    names.set_at("singular", Json::Str(singular));
-                }
-                next.set_at("status.acceptedNames", names);
+                next.set_at("status.acceptedNames", j.at("spec.names").cloned());
                 set_condition(&mut next, &now, "NamesAccepted", "True", "NoConflicts", "no conflicts found");
                 if !established {
                     let text = "the initial names have been accepted";
@@ -90,11 +85,13 @@ async fn sync(client: &LoopbackClient, obj: &Object) {
             }
             Some((reason, text)) => {
                 set_condition(&mut next, &now, "NamesAccepted", "False", reason, &text);
-                let text = "not all names are accepted";
-                set_condition(&mut next, &now, "Established", "False", "NotAccepted", text);
+                if !established {
+                    let text = "not all names are accepted";
+                    set_condition(&mut next, &now, "Established", "False", "NotAccepted", text);
+                }
             }
         }
-    } else if !established {
+    } else if !established && is_true(&j, "NamesAccepted") {
         let text = "the initial names have been accepted";
         set_condition(&mut next, &now, "Established", "True", "InitialNamesAccepted", text);
     }
