@@ -49,6 +49,8 @@ impl<'a> Shape<'a> {
                 };
                 Shape::List(elem, rule)
             }
+            // The marker of a field overrides that of its type.
+            Kind::Struct(id) if field.list_type == "granular" => Shape::Struct(schema().ty(*id)),
             kind => Shape::of_kind(kind),
         }
     }

@@ -186,7 +186,7 @@ fn field_schema(ty: &Type, f: &Field, references: &mut References) -> Json {
             out.set_at(name, text(value));
         }
     }
-    if f.kind.elem().is_some() && !f.kind.is_list() && ["atomic", "granular"].contains(&f.list_type) {
+    if matches!(f.kind, Kind::Map(_) | Kind::Struct(_)) && ["atomic", "granular"].contains(&f.list_type) {
         out.set_at("x-kubernetes-map-type", text(f.list_type));
     }
     if !f.list_keys.is_empty() {
