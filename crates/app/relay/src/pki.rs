@@ -38,6 +38,7 @@ pub fn generate() -> Result<(Credentials, TlsAcceptor), Box<dyn std::error::Erro
 
     let mut roots = RootCertStore::empty();
     roots.add(authority.der().clone())?;
+    #[expect(deprecated, reason = "loopback needs no post-quantum key exchange, and ring is a small build")]
     let provider = Arc::new(tokio_rustls::rustls::crypto::ring::default_provider());
     let mut config = ServerConfig::builder_with_provider(provider.clone())
         .with_safe_default_protocol_versions()?

@@ -52,6 +52,7 @@ impl Server {
     pub async fn tls(&self, identity: Option<&Server>, protocol: &str) -> TlsStream<TcpStream> {
         let mut roots = RootCertStore::empty();
         roots.add(CertificateDer::from_pem_file(self.dir.join("ca.crt")).unwrap()).unwrap();
+        #[expect(deprecated, reason = "it is the provider of the relay")]
         let builder = ClientConfig::builder_with_provider(crypto::ring::default_provider().into());
         let builder = builder.with_safe_default_protocol_versions().unwrap().with_root_certificates(roots);
         let mut config = match identity {
