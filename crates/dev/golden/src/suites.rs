@@ -4,8 +4,9 @@
 const INTRODUCTION: &str = "
 ## Upstream test suites
 
-These cases were written by other projects. [suites.sh](../tests/conformance/README.md#upstream-test-suites) runs them from the Go module
-cache, outside `cargo xtask test`, and these are the [verdicts](../tests/golden/suites) of its last run.
+[suites.sh](../tests/conformance/README.md#upstream-test-suites) runs other projects' tests and programs, outside
+`cargo xtask test`, and these are the [verdicts](../tests/golden/suites) of its last run. A case that uses
+`etcdscope serve` is counted only if it passes against upstream's servers on the same machine.
 ";
 
 const RAFT: &str = "\
@@ -20,12 +21,38 @@ Our linearizability checker must return the verdict that Porcupine's tests asser
 *Unknown* counts as a difference. `etcd_095.log` is empty and has no verdict.
 ";
 
+const STORAGE: &str = "\
+The tests of `pkg/storage/etcd3` run upstream's Go store on our etcd, so they say nothing about our `storage` crate.
+";
+
+const APIMACHINERY: &str = "\
+The sig-api-machinery tests of Kubernetes' conformance suite run on our API server and controllers, except for the 26
+that deploy a webhook or an aggregated API server. This is a small part of that suite: etcdscope is not a conformant
+Kubernetes.
+";
+
+const APISERVER: &str = "\
+A real kube-apiserver runs on our three members. We wrote the cases: start, apply, watch, compaction and a leader crash.
+";
+
+const CLIENTS: &str = "\
+Real kubectl, etcdctl and Helm use a served cluster, without flags that work around it. We wrote the cases.
+";
+
+/// The detail of a storage test that passes without reaching our code.
+const STARTS_NO_ETCD: &str = "starts no etcd";
+
 /// Renders the section. Fails if a file of verdicts cannot be read or is malformed.
 pub fn section() -> Result<String, String> {
     let mut out = INTRODUCTION.to_owned();
-    for (file, title, method) in
-        [("raft.tsv", "Raft transcripts", RAFT), ("porcupine.tsv", "Porcupine's histories", PORCUPINE)]
-    {
+    for (file, title, method) in [
+        ("raft.tsv", "Raft transcripts", RAFT),
+        ("porcupine.tsv", "Porcupine's histories", PORCUPINE),
+        ("storage.tsv", "Kubernetes' storage tests", STORAGE),
+        ("apimachinery.tsv", "Kubernetes' API machinery tests", APIMACHINERY),
+        ("apiserver.tsv", "kube-apiserver on our etcd", APISERVER),
+        ("clients.tsv", "Real clients", CLIENTS),
+    ] {
         let path = crate::folder().join("suites").join(file);
         let verdicts = std::fs::read_to_string(&path).map_err(|e| e.to_string());
         let tables =
@@ -41,6 +68,7 @@ fn tables(verdicts: &str) -> Result<String, String> {
     let mut lines = verdicts.lines();
     let module = lines.next().and_then(|line| line.strip_prefix("# ")).ok_or("the module is missing")?;
     let (mut agree, mut differ, mut not_modelled) = (0, 0, 0);
+    let mut without_etcd = Vec::new();
     let mut cases = String::new();
     for line in lines {
         let invalid = || format!("invalid verdict: {line}");
@@ -49,19 +77,34 @@ fn tables(verdicts: &str) -> Result<String, String> {
             "agrees" => agree += 1,
             "differs" => differ += 1,
             "not modelled" => not_modelled += 1,
+            "not counted" => {}
             _ => return Err(invalid()),
         }
         if result != "agrees" {
             cases += &format!("| `{name}` | {result} | {detail} |\n");
+        } else if detail == STARTS_NO_ETCD {
+            without_etcd.push(format!("`{name}`"));
         }
     }
     if !cases.is_empty() {
         cases.insert_str(0, "\n| case | result | reason |\n|---|---|---|\n");
     }
+    if !without_etcd.is_empty() {
+        let (with_etcd, names) = (agree - without_etcd.len(), without_etcd.join(", "));
+        cases += &format!("\nOf the tests that agree, {with_etcd} start an etcd. These do not: {names}.\n");
+    }
     Ok(format!(
         "| module | agree | differ | not modelled |\n|---|---|---|---|\n\
          | {module} | {agree} | {differ} | {not_modelled} |\n{cases}"
     ))
+}
+
+#[test]
+fn cases_that_say_nothing_about_our_code_are_named() {
+    let text = tables("# m v1\na\tagrees\tx\nb\tagrees\tstarts no etcd\nc\tnot counted\ty\n").unwrap();
+    assert!(text.contains("| m v1 | 2 | 0 | 0 |\n"), "{text}");
+    assert!(text.contains("| `c` | not counted | y |\n"), "{text}");
+    assert!(text.ends_with("1 start an etcd. These do not: `b`.\n"), "{text}");
 }
 
 #[test]
