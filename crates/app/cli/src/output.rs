@@ -28,6 +28,12 @@ impl Reports {
         Ok(files.iter().any(|(_, file)| file.is_some()))
     }
 
+    /// Reports whether one of the requested files is the existing file `path`.
+    pub fn would_replace(&self, path: &str) -> bool {
+        let real = |path: &str| std::fs::canonicalize(path).ok();
+        [&self.changes, &self.explain, &self.trace].into_iter().flatten().any(|file| real(file) == real(path))
+    }
+
     /// Writes the requested files. That can advance the cluster.
     pub fn write(&self, world: &World) -> Result<(), String> {
         let write = |file: &Option<String>, text: fn(&World) -> String| {

@@ -63,6 +63,9 @@ async fn serve(options: &Options) -> Result<(), String> {
     let date = || SystemTime::now().duration_since(SystemTime::UNIX_EPOCH).unwrap_or_default();
     let start = date().saturating_sub(STARTUP).as_secs();
     let config = Config { start_date: start.try_into().ok(), ..options.cluster.config()? };
+    if options.port != 0 && !config.kube {
+        return Err("--port: this cluster runs only etcd (use --etcd-port)".into());
+    }
     // Without traces, Raft's stages take no events, so the run could not be replayed with them.
     let detail = if options.record.is_some() { Detail::Summary } else { Detail::Off };
     let mut engine = Engine::start(config.clone(), detail)?;

@@ -4,7 +4,7 @@ use crate::pki::Credentials;
 use crate::{Error, private_file};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use protocol::external::ADMIN_TOKEN;
-use std::fs::{File, TryLockError};
+use std::fs::File;
 use std::io;
 use std::path::{Path, PathBuf};
 
@@ -41,11 +41,7 @@ pub fn lock(dir: &Path) -> io::Result<(PathBuf, File)> {
     std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
     builder.recursive(true).create(&dir)?;
     let file = File::options().append(true).create(true).open(dir.join(".etcdscope.lock"))?;
-    match file.try_lock() {
-        Ok(()) => Ok((dir, file)),
-        Err(TryLockError::WouldBlock) => Err(io::Error::other("another etcdscope serve is using it")),
-        Err(TryLockError::Error(error)) => Err(error),
-    }
+    private_file::lock(&file).map(|()| (dir, file))
 }
 
 /// Writes the files, unless one of them would replace a file of the user's.

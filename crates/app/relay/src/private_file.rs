@@ -19,11 +19,12 @@ pub fn check_replaceable(path: &Path, marker: &str) -> io::Result<()> {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
         Err(error) => Err(error),
         Ok(metadata) if metadata.is_file() && has_marker()? => Ok(()),
-        Ok(_) => Err(io::Error::other("it exists, and was not written by etcdscope serve")),
+        Ok(_) => Err(io::Error::other("it exists, and has other contents")),
     }
 }
 
-/// Creates a file with mode 0600, and writes `content`, which should contain `marker`.
+/// Creates a file with mode 0600, and writes `content`, which should contain `marker`. It cannot be replaced
+/// until it is closed.
 ///
 /// # Errors
 /// [`check_replaceable`] fails, or the file cannot be written.
@@ -31,12 +32,22 @@ pub fn create(path: &Path, marker: &str, content: &[u8]) -> io::Result<File> {
     check_replaceable(path, marker)?;
     // An existing file could have another mode, or be open in another user's process.
     if path.exists() {
+        lock(&File::open(path)?)?;
         fs::remove_file(path)?;
     }
     let mut options = File::options();
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
     let mut file = options.write(true).create_new(true).open(path)?;
+    lock(&file)?;
     file.write_all(content)?;
     Ok(file)
+}
+
+/// Locks a file until it is closed.
+pub(crate) fn lock(file: &File) -> io::Result<()> {
+    file.try_lock().map_err(|error| match error {
+        fs::TryLockError::WouldBlock => io::Error::other("another etcdscope serve is using it"),
+        fs::TryLockError::Error(error) => error,
+    })
 }

@@ -70,7 +70,9 @@ impl Engine {
                 match event {
                     Event::Term { data, .. } => output::print(&data),
                     Event::Edit { effect, .. } => {
-                        output::print(b"not modelled here: an editor outside the page (use sed or cat)\n");
+                        output::print(
+                            b"not modelled here: an editor without the page, so it was closed (use sed)\n",
+                        );
                         self.unanswered_edits.push(effect);
                     }
                     _ => {}

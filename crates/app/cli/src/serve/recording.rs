@@ -2,9 +2,10 @@
 //!
 //! ```text
 //!   "etcdscope recording" LF   record: replay version   record: Config   record: Position, Option<Input> …
-//!   record: u32 length   u32 CRC-32C   postcard
+//!   record: u32 length   u32 inverted length   u32 CRC-32C   postcard
 //! ```
-//! Integers are little-endian. The last record has no input, unless the process was killed or panicked.
+//! Integers are little-endian. The last record has no input, unless the process was killed or panicked. The inverted
+//! length tells damage from such an early end.
 
 use protocol::{Config, Input, REPLAY_VERSION};
 use serde::de::DeserializeOwned;
@@ -47,7 +48,8 @@ impl Recorder {
 
 fn record(value: &impl Serialize) -> Vec<u8> {
     let body = protocol::encode(value);
-    [&(body.len() as u32).to_le_bytes()[..], &crc32c::crc32c(&body).to_le_bytes(), &body].concat()
+    let length = body.len() as u32;
+    [[length, !length, crc32c::crc32c(&body)].map(u32::to_le_bytes).as_flattened(), &body].concat()
 }
 
 /// The unread part of a recording.
@@ -74,17 +76,15 @@ impl Reader<'_> {
     }
 
     fn read<T: DeserializeOwned>(&mut self) -> Result<Option<T>, String> {
-        let split = || {
-            let (length, rest) = self.0.split_first_chunk()?;
-            let (checksum, rest) = rest.split_first_chunk()?;
-            Some((
-                u32::from_le_bytes(*checksum),
-                rest.split_at_checked(u32::from_le_bytes(*length) as usize)?,
-            ))
-        };
-        let Some((checksum, (body, rest))) = split() else { return Ok(None) };
+        const DAMAGED: &str = "the recording is damaged";
+        let Some((head, rest)) = self.0.split_at_checked(12) else { return Ok(None) };
+        let [length, inverted, checksum] = [0, 1, 2].map(|i| u32::from_le_bytes(head.as_chunks().0[i]));
+        if length != !inverted {
+            return Err(DAMAGED.into());
+        }
+        let Some((body, rest)) = rest.split_at_checked(length as usize) else { return Ok(None) };
         if checksum != crc32c::crc32c(body) {
-            return Err("the recording is damaged".into());
+            return Err(DAMAGED.into());
         }
         self.0 = rest;
         protocol::decode(body).map(Some)

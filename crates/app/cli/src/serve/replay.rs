@@ -10,7 +10,7 @@ use sim::Detail;
 use std::time::Duration;
 
 /// How long the cluster runs after the last input of a recording without an end. It outlasts a request's timeout, so
-/// that a panic happens again.
+/// that a panic happens again. Nothing else of it is reported, because the recorded cluster may not have run so far.
 const AFTERMATH: Duration = Duration::from_secs(65);
 
 #[derive(clap::Args)]
@@ -25,16 +25,16 @@ pub struct Options {
 pub fn run(Options { reports, file }: &Options) -> Result<i32, String> {
     let bytes = std::fs::read(file).map_err(|e| format!("{file}: {e}"))?;
     let (config, mut reader) = Reader::open(&bytes).map_err(|e| format!("{file}: {e}"))?;
+    if reports.would_replace(file) {
+        return Err(format!("{file}: the output would replace the recording"));
+    }
     let detail = if reports.are_requested()? { Detail::Full } else { Detail::Summary };
     let mut engine = Engine::start(config, detail)?;
     let mut requests = 0;
-    loop {
+    let is_complete = loop {
         let Some((at, input)) = reader.next_entry().map_err(|e| format!("{file}: {e}"))? else {
-            eprintln!(
-                "etcdscope: warning: {file} ends early, so the responses after its last input are not checked"
-            );
-            engine.run(u64::MAX, engine.now() + AFTERMATH);
-            break;
+            eprintln!("etcdscope: warning: {file} ends early, so the result stops at its last input");
+            break false;
         };
         while let left @ 1.. = at.event.saturating_sub(engine.position().event) {
             let next = engine.run(left.min(SLICE), Duration::MAX);
@@ -49,11 +49,11 @@ pub fn run(Options { reports, file }: &Options) -> Result<i32, String> {
             );
             return reports.write(engine.world()).map(|()| 1);
         }
-        let Some(input) = input else { break };
+        let Some(input) = input else { break true };
         requests +=
             u64::from(matches!(input, Input::External(_, Message::Http { .. } | Message::GrpcOpen { .. })));
         engine.handle(input);
-    }
+    };
     print(
         format!(
             "The responses are the same. Requests: {requests}. Revision: {}.\n",
@@ -61,5 +61,10 @@ pub fn run(Options { reports, file }: &Options) -> Result<i32, String> {
         )
         .as_bytes(),
     );
-    reports.write(engine.world()).map(|()| 0)
+    reports.write(engine.world())?;
+    if !is_complete {
+        let sim = engine.world().sim();
+        sim.run_until_time(sim.now() + AFTERMATH);
+    }
+    Ok(0)
 }

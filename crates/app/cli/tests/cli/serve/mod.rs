@@ -110,7 +110,8 @@ async fn a_plaintext_port_does_not_respond_to_a_browser() {
 
 #[test]
 fn a_port_a_directory_or_a_file_in_use_is_an_error() {
-    let (server, dir) = (Server::start(empty_dir("first"), ETCD), empty_dir("second"));
+    let (server, dir) =
+        (Server::start(empty_dir("first"), &format!("{ETCD} --record run")), empty_dir("second"));
     let fails = |dir: &Path, flags: &str, reason: &str| {
         let (status, text) = run(dir, &format!("serve --dir . {flags}"));
         assert_has(&text, reason);
@@ -119,8 +120,9 @@ fn a_port_a_directory_or_a_file_in_use_is_an_error() {
     let port = server.address.split_once(':').unwrap().1;
     fails(&dir, &format!("{ETCD} --etcd-port {port}"), &format!("cannot listen on {}: ", server.address));
     fails(&server.dir, ETCD, "another etcdscope serve is using it");
+    fails(&dir, &format!("{ETCD} --record ../serve-first/run"), "run: another etcdscope serve is using it");
     std::fs::write(dir.join("client.key"), "mine").unwrap();
-    fails(&dir, ETCD, "client.key: it exists, and was not written by etcdscope serve");
+    fails(&dir, ETCD, "client.key: it exists, and has other contents");
     assert_eq!(std::fs::read(dir.join("client.key")).unwrap(), b"mine");
     // The files of an earlier start are replaced.
     let dir = server.dir.clone();
@@ -147,26 +149,32 @@ async fn a_recording_is_private_and_replays_without_its_client() {
     assert_eq!(explained["command"], "my-operator");
     assert_eq!(created["metadata"]["resourceVersion"], explained["revision"].to_string());
 
+    assert_has(&run(dir, "replay run --changes ./run").1, "would replace the recording");
     let bytes = std::fs::read(dir.join("run")).unwrap();
     let replay = |bytes: &[u8], expected, reason| {
         std::fs::write(dir.join("edited"), bytes).unwrap();
         let (status, text) = run(dir, "replay edited");
         assert_has(&text, reason);
         assert_eq!(status, expected, "{text}");
+        text
     };
-    replay(&bytes[..bytes.len() - 1], 0, "ends early");
+    // An early end adds no revisions that the recorded cluster did not have.
+    let revision =
+        |text: &str| -> u64 { text.split(": ").nth(2).unwrap().split('.').next().unwrap().parse().unwrap() };
+    assert!(revision(&replay(&bytes[..bytes.len() - 1], 0, "ends early")) <= revision(&text));
     replay(&bytes[1..], 2, "not a recording");
     // Changes the first byte of a record, with or without correcting its checksum.
     let edit = |record: usize, corrected: bool| {
-        let (mut bytes, body) = (bytes.clone(), record + 8..record + 8 + usize::from(bytes[record]));
+        let (mut bytes, body) = (bytes.clone(), record + 12..record + 12 + usize::from(bytes[record]));
         bytes[body.start] += 1;
         if corrected {
             let checksum = crc32c::crc32c(&bytes[body]);
-            bytes[record + 4..record + 8].copy_from_slice(&checksum.to_le_bytes());
+            bytes[record + 8..record + 12].copy_from_slice(&checksum.to_le_bytes());
         }
         bytes
     };
-    let (version, seed) = (20, 29);
+    let (version, seed) = (20, 33);
+    replay(&[&bytes[..seed + 3], &[1], &bytes[seed + 4..]].concat(), 2, "the recording is damaged");
     replay(&edit(version, true), 2, "recorded with replay version");
     replay(&edit(seed, false), 2, "the recording is damaged");
     replay(&edit(seed, true), 1, "a response differs");
