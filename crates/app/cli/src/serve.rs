@@ -46,7 +46,7 @@ pub struct Options {
     /// Write every request, including its secrets, for `etcdscope replay`
     #[arg(long, value_name = "FILE")]
     record: Option<PathBuf>,
-    /// Run the lines of standard input in the cluster's own terminal, where `kill` crashes a member of --profile kubeadm
+    /// Run standard input in the cluster's own terminal, where `kill` crashes a member of --profile kubeadm
     #[arg(long)]
     terminal: bool,
     #[command(flatten)]

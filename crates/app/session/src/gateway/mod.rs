@@ -35,7 +35,7 @@ struct Call {
 }
 
 impl Gateway {
-    /// Starts, continues or closes a call. Data for an unknown call is ignored, and a new call replaces one with its ID.
+    /// Starts, continues or closes a call. Data for an unknown call is ignored. A new call replaces one with its ID.
     pub fn handle(&mut self, id: CallId, message: Message, world: &World) {
         let (requests, incoming) = mpsc::unbounded();
         let (caller, work);
