@@ -39,6 +39,10 @@ const CLIENTS: &str = "\
 Real kubectl, etcdctl and Helm use a served cluster, without flags that work around it. We wrote the cases.
 ";
 
+const CONTROLLER: &str = "\
+Our [example controller](examples/controller) reconciles a custom resource on a served cluster. We wrote the cases.
+";
+
 /// The detail of a storage test that passes without reaching our code.
 const STARTS_NO_ETCD: &str = "starts no etcd";
 
@@ -52,6 +56,7 @@ pub fn section() -> Result<String, String> {
         ("apimachinery.tsv", "Kubernetes' API machinery tests", APIMACHINERY),
         ("apiserver.tsv", "kube-apiserver on our etcd", APISERVER),
         ("clients.tsv", "Real clients", CLIENTS),
+        ("controller.tsv", "A controller on controller-runtime", CONTROLLER),
     ] {
         let path = crate::folder().join("suites").join(file);
         let verdicts = std::fs::read_to_string(&path).map_err(|e| e.to_string());
