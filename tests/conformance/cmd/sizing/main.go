@@ -17,8 +17,6 @@ import (
 	"os"
 	"os/exec"
 	"slices"
-	"strconv"
-	"strings"
 	"syscall"
 	"text/tabwriter"
 	"time"
@@ -38,17 +36,11 @@ type resource struct {
 	Keys, Bytes  int64
 }
 
-// usage is the cost of one process since it started.
-type usage struct {
-	CPUSeconds float64
-	PeakKiB    int64
-}
-
 // input is passed into the sandbox, where the simulation's program is not visible.
 type input struct {
 	Load      load
 	Simulated result
-	Usage     usage
+	Usage     world.Usage
 }
 
 var speed = flag.Int("speed", 1, "send the steady load this many times faster than real time")
@@ -65,15 +57,16 @@ func main() {
 	}
 }
 
-func simulation(mode string, out any) (usage, error) {
+func simulation(mode string, out any) (world.Usage, error) {
 	c := exec.Command(flag.Arg(0), mode)
 	c.Stderr = os.Stderr
 	text, err := c.Output()
 	if err != nil {
-		return usage{}, err
+		return world.Usage{}, err
 	}
 	cpu := c.ProcessState.UserTime() + c.ProcessState.SystemTime()
-	return usage{cpu.Seconds(), c.ProcessState.SysUsage().(*syscall.Rusage).Maxrss}, json.Unmarshal(text, out)
+	peak := c.ProcessState.SysUsage().(*syscall.Rusage).Maxrss
+	return world.Usage{CPUSeconds: cpu.Seconds(), PeakKiB: peak}, json.Unmarshal(text, out)
 }
 
 func outside() (err error) {
@@ -120,37 +113,17 @@ func inside(work string) error {
 	if err != nil {
 		return err
 	}
-	usages := map[string]usage{"etcdscope (all components)": in.Usage}
+	usages := map[string]world.Usage{"etcdscope (all components)": in.Usage}
 	for name, pid := range servers.PIDs() {
-		if usages[name], err = usageOf(pid); err != nil {
+		if usages[name], err = world.UsageOf(pid); err != nil {
 			return err
 		}
 	}
 	return report(in.Simulated, upstream, usages)
 }
 
-func usageOf(pid int) (usage, error) {
-	stat, err1 := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
-	status, err2 := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
-	if err := errors.Join(err1, err2); err != nil {
-		return usage{}, err
-	}
-	var u usage
-	// utime and stime, in ticks of 10 ms.
-	for _, field := range strings.Fields(string(stat))[13:15] {
-		ticks, err := strconv.ParseFloat(field, 64)
-		if err != nil {
-			return u, err
-		}
-		u.CPUSeconds += ticks / 100
-	}
-	_, peak, _ := strings.Cut(string(status), "VmHWM:")
-	_, err := fmt.Sscan(peak, &u.PeakKiB)
-	return u, err
-}
-
 // report prints both sides, and returns an error if a difference exceeds its tolerance.
-func report(simulated, upstream result, usages map[string]usage) error {
+func report(simulated, upstream result, usages map[string]world.Usage) error {
 	w := tabwriter.NewWriter(os.Stdout, 0, 0, 3, ' ', 0)
 	defer w.Flush()
 	var errs []error
