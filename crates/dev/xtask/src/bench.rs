@@ -23,6 +23,8 @@ pub enum Part {
     Native,
     /// Opening a 1 GB snapshot, natively and in Chromium
     Snapshot,
+    /// `etcdscope serve` next to kube-apiserver and etcd, if tests/conformance/build.sh has built them
+    Serve,
     /// A cold build, in an empty target directory
     Build,
 }
@@ -30,7 +32,7 @@ pub enum Part {
 /// Measures `parts`, or all but the cold build if it is empty.
 pub fn bench(parts: &[Part]) -> Result {
     let parts = if parts.is_empty() {
-        &[Part::Load, Part::Page, Part::Engine, Part::Native, Part::Snapshot]
+        &[Part::Load, Part::Page, Part::Engine, Part::Native, Part::Snapshot, Part::Serve]
     } else {
         parts
     };
@@ -76,6 +78,7 @@ fn measure(part: Part, table: &mut Table) -> Result {
             table.collect(command.arg("snapshot.bench").env("SNAPSHOT", file).env("ETCDSCOPE", program))?;
             sh::recreate_dir(&dir)
         }
+        Part::Serve => serve(table),
         Part::Build => {
             let dir = target().join("xtask/cold");
             sh::recreate_dir(&dir)?;
@@ -85,6 +88,17 @@ fn measure(part: Part, table: &mut Table) -> Result {
             sh::recreate_dir(&dir)
         }
     }
+}
+
+/// Compares a served cluster with upstream's servers. The Go program skips this if they are not built.
+fn serve(table: &mut Table) -> Result {
+    if !cfg!(target_os = "linux") || sh::output(&mut cmd("go", &["version"])).is_err() {
+        eprintln!("skipped: upstream's servers need Linux, Go and tests/conformance/build.sh");
+        return Ok(());
+    }
+    sh::run(&mut cargo(&["build", "--release", "--quiet", "-p", "etcdscope-cli"]))?;
+    let program = target().join("release/etcdscope");
+    table.collect(cmd("go", &["-C", "tests/conformance", "run", "./cmd/bench"]).arg(program))
 }
 
 fn grading(table: &mut Table) -> Result {
