@@ -75,6 +75,10 @@ impl Reader<'_> {
         self.read()
     }
 
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
     fn read<T: DeserializeOwned>(&mut self) -> Result<Option<T>, String> {
         const DAMAGED: &str = "the recording is damaged";
         let Some((head, rest)) = self.0.split_at_checked(12) else { return Ok(None) };

@@ -54,6 +54,9 @@ pub fn run(Options { reports, file }: &Options) -> Result<i32, String> {
             u64::from(matches!(input, Input::External(_, Message::Http { .. } | Message::GrpcOpen { .. })));
         engine.handle(input);
     };
+    if is_complete && !reader.is_empty() {
+        return Err(format!("{file}: there is data after the end of the recording"));
+    }
     print(
         format!(
             "The responses are the same. Requests: {requests}. Revision: {}.\n",
