@@ -36,6 +36,7 @@ pub mod notice;
 pub mod page_scale;
 pub mod query;
 pub mod quorum;
+pub mod raft_layout;
 pub mod raft_log;
 pub mod recording;
 pub mod scenario;

@@ -2,7 +2,6 @@
 
 mod consequences;
 mod faults;
-mod geometry;
 mod guarantees;
 mod links;
 mod logs;

@@ -4,9 +4,9 @@ use protocol::query::{Member, RaftRole};
 use yew::prelude::*;
 
 use super::faults::{self, Action};
-use super::geometry::{Point, Rect, Space, text_width};
 use super::topology::at;
 use super::{Props, consequences, member, role_key, term_color};
+use crate::state::raft_layout::{Point, Rect, Space, text_width};
 use crate::state::view::{Select, ViewAction};
 
 /// The number of fault buttons beside a member.

@@ -1,4 +1,4 @@
-//! Places the members of the topology. Each side of a partition gets its own column.
+//! Places the members of the Raft view's topology. Each side of a partition gets its own column.
 
 use std::f64::consts::TAU;
 
@@ -72,8 +72,11 @@ pub fn between(a: Point, b: Point, fraction: f64) -> Point {
 /// An axis-aligned rectangle, in px.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Rect {
+    /// Its centre.
     pub centre: Point,
+    /// In px.
     pub width: f64,
+    /// In px.
     pub height: f64,
 }
 
@@ -87,8 +90,11 @@ impl Rect {
 
 /// The area of the topology, and the parts of it that are occupied.
 pub struct Space {
+    /// In px.
     pub width: f64,
+    /// In px.
     pub height: f64,
+    /// What has been placed.
     pub occupied: Vec<Rect>,
 }
 
