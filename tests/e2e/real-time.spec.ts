@@ -1,4 +1,4 @@
-// The only tests that depend on the wall clock: the pace of virtual time, saving while it runs, and Play.
+// What depends on the wall clock: the pace of virtual time, saving while it runs, and Play.
 
 import { PRIMARY } from "./support/app";
 import { JOURNEY, expect, test } from "./support/fixtures";

@@ -9,6 +9,7 @@ import { type Clock, manualClock } from "../../web/js/worker/clock";
 import { Dispatcher } from "../../web/js/worker/dispatcher";
 import { parseHead } from "../../web/js/worker/engine";
 import { Outbox } from "../../web/js/worker/outbox";
+import { openSocket } from "../../web/js/worker/socket";
 
 export const engine = new WebAssembly.Module(readFileSync(process.env.ENGINE_WASM!));
 
@@ -18,7 +19,7 @@ beforeEach(clearStorage);
 
 // What the page's Rust code would encode: `Boot` (three members without Kubernetes) and `Command`.
 const varint = (n: number): number[] => (n < 128 ? [n] : [(n & 127) | 128, ...varint(n >> 7)]);
-const string = (text: string) => [...varint(Buffer.byteLength(text)), ...Buffer.from(text)];
+export const string = (text: string) => [...varint(Buffer.byteLength(text)), ...Buffer.from(text)];
 const optional = (text?: string) => (text ? [1, ...string(text)] : [0]);
 export const boot = (lesson?: string, learner?: string) =>
   Uint8Array.of(1, 3, 1, 0, 1, 0, 0, 0, 0, 0, 1, 0, 0, 0, ...optional(lesson), 0, ...optional(learner));
@@ -61,8 +62,8 @@ export class Tab {
   private nextId = 0;
   private listener = (_: FromWorker) => {};
 
-  constructor({ clock = manualClock, downloadEngine = async () => engine } = {}) {
-    this.dispatcher = new Dispatcher(this.outbox, clock, { downloadEngine });
+  constructor({ clock = manualClock, downloadEngine = async () => engine, open = openSocket } = {}) {
+    this.dispatcher = new Dispatcher(this.outbox, clock, { downloadEngine, openSocket: open });
   }
 
   // Loads the page, which starts a cluster, opens a terminal and lets the cluster run.

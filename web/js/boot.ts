@@ -16,6 +16,7 @@ import { nextFrame, setPending, settled, track, watchRenderer } from "./pending"
 import { startSizing } from "./sizing-run";
 import { SnapshotFile } from "./snapshot-file";
 import type { Term, TermHooks } from "./term";
+import { takeToken } from "./token";
 import { WorkerClient } from "./worker-client";
 
 // A test's init script selects the manual clock, under which virtual time moves only on demand (worker/runner.ts).
@@ -29,6 +30,7 @@ function reload() {
   location.reload();
 }
 
+const token = takeToken();
 const workerUrl = assetUrl("worker-js") ?? "parts/worker.js";
 const worker = new WorkerClient(workerUrl, manualClock, () => {
   history.replaceState(null, "", "#timed-out");
@@ -91,7 +93,7 @@ const api = {
   start(boot: Uint8Array, persistent: boolean) {
     const engine = embedded?.["engine-wasm"]?.blob;
     const [link, timedOut] = [api.param("world") ?? undefined, api.param("timed-out") !== null];
-    void track(worker.start({ boot: boot.slice(), persistent, link, timedOut, offline, engine }));
+    void track(worker.start({ boot: boot.slice(), persistent, link, token, timedOut, offline, engine }));
     setPending(api, false);
   },
   // Reads a parameter from the URL's fragment or query.
@@ -216,10 +218,11 @@ addEventListener("pageshow", (e) => {
   reload();
 });
 
-// Reload when a share or lesson link is pasted into the address bar. URLs written by the page always name a view.
+// Reload when a link to a cluster or a lesson is pasted into the address bar. The page's own URLs name a view.
 addEventListener("hashchange", () => {
   const params = new URLSearchParams(location.hash.slice(1));
-  if (params.has("world") || params.has("pack") || (params.has("lesson") && !params.has("view"))) reload();
+  const isLink = ["world", "pack", "connect"].some((name) => params.has(name));
+  if (isLink || (params.has("lesson") && !params.has("view"))) reload();
 });
 
 if (offline) {

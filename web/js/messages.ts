@@ -16,6 +16,8 @@ export interface StartOptions {
   timedOut?: boolean;
   // The payload of a share link.
   link?: string;
+  // The token with which to connect to `etcdscope serve --page`.
+  token?: string;
   // Whether a service worker will cache the page.
   offline: boolean;
   // The engine module of the single file. In Chromium, a worker of a local file cannot fetch the page's blob URLs.
@@ -53,6 +55,8 @@ export type FromWorker =
   // Whether a link's cluster runs, which the watchdog then checks.
   | { type: "watchdog"; enabled: boolean }
   | { type: "pong" }
+  // The cluster is not the connected one, so a reload must not connect.
+  | { type: "forget-token" }
   // Whether leaving the page would lose the user's work.
   | { type: "at-risk"; atRisk: boolean }
   // The compiled engine, which the page's JavaScript keeps for the other workers.

@@ -3,6 +3,7 @@
 import type { Call, ClusterRequest, FromWorker, Message, StartOptions, ToWorker } from "./messages";
 import { nextFrame, setPending } from "./pending";
 import { Tabs } from "./tabs";
+import { forgetToken } from "./token";
 import { Watchdog } from "./watchdog";
 
 // The interval between background updates, in ms, is longer for a hidden page or with reduced motion.
@@ -59,6 +60,7 @@ export class WorkerClient {
           if (message.type === "compiled") compiled(message.module);
           else if (message.type === "watchdog") watchdog.setEnabled(message.enabled);
           else if (message.type === "pong") watchdog.reset();
+          else if (message.type === "forget-token") forgetToken();
           else if (message.type === "at-risk") onbeforeunload = message.atRisk ? confirmLeaving : null;
           else this.messages.push(message);
         }

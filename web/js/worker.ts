@@ -16,6 +16,7 @@ import { Engine, MEMORY_LIMIT } from "./worker/engine";
 import { Outbox } from "./worker/outbox";
 import { runSizing } from "./worker/sizing";
 import { SnapshotReader } from "./worker/snapshot";
+import { openSocket } from "./worker/socket";
 
 const snapshot = new SnapshotReader((message) => postMessage(message));
 const outbox = new Outbox((messages) => {
@@ -39,7 +40,10 @@ onmessage = ({ data: message }: MessageEvent<ToWorker | JobRequest | SizingReque
     case "acknowledge":
       return outbox.acknowledge(message.count, message.interval);
     case "batch":
-      dispatcher ??= new Dispatcher(outbox, message.manualClock ? manualClock : systemClock(), { downloadEngine });
+      dispatcher ??= new Dispatcher(outbox, message.manualClock ? manualClock : systemClock(), {
+        downloadEngine,
+        openSocket,
+      });
       return dispatcher.receive(message.calls);
   }
 };

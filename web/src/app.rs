@@ -101,7 +101,8 @@ fn frame(props: &Props) -> Html {
 
     // Only the user's own cluster is saved: not that of an embedded view, a lesson or a second tab.
     let preview = session.owner == Owner::Preview;
-    let own = !embedded && session.lesson.is_none() && !preview && !session.is_copy();
+    let is_unsaved = preview || session.owner == Owner::Connected;
+    let own = !embedded && session.lesson.is_none() && !is_unsaved && !session.is_copy();
     let live = session.is_usable() && session.owner != Owner::Guest && !session.is_rewound();
     effects::browser::use_worker(&ui, own && live);
     effects::browser::use_theme(&prefs);

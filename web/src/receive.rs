@@ -45,6 +45,11 @@ fn receive(session: &Dispatcher, message: Message) {
         }
         Message::Guest => session.dispatch(SessionAction::Owner(Owner::Guest)),
         Message::Preview => session.dispatch(SessionAction::Owner(Owner::Preview)),
+        Message::Connected { info } => {
+            session.dispatch(SessionAction::Owner(Owner::Connected));
+            session.dispatch(SessionAction::Relay(Some(info)));
+        }
+        Message::Disconnected => session.dispatch(SessionAction::Relay(None)),
         Message::Saved { revision } => session.dispatch(SessionAction::Saved(revision)),
         Message::Loaded { revision } => {
             terminals::restore_screens();

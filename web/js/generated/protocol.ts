@@ -9,6 +9,7 @@ export type Request = { "type": "command", bytes: Bytes, }
   | { "type": "rewind-to-time", time: number, }
   | { "type": "undo", event: number, inputs: number, }
   | { "type": "undo-command" }
+  | { "type": "catch-up", time: number, }
   | { "type": "take-over" }
   | { "type": "switch-timeline" }
   | { "type": "reset", boot: Bytes, }
@@ -33,6 +34,8 @@ export type Message = { "type": "response" } & Response
   | { "type": "switching" }
   | { "type": "guest" }
   | { "type": "preview" }
+  | { "type": "connected", info: RelayInfo, }
+  | { "type": "disconnected" }
   | { "type": "saved", revision: number, }
   | { "type": "loaded", revision: number, }
   | { "type": "forked", end: number, firstLine: string, }
@@ -90,8 +93,16 @@ export type NoticeKind = "rejected"
   | "link-timeout"
   | "link-out-of-memory"
   | "lesson-restarted"
-  | "progress-unreadable";
-export enum CommandKind { "Run" = 0, "View" = 1, "Follow" = 2, "TerminalSetup" = 3, "TerminalLine" = 4, "TerminalControl" = 5, "Edited" = 6, "LessonAction" = 7, "OtherInput" = 8 }
+  | "progress-unreadable"
+  | "relay-refused"
+  | "relay-busy"
+  | "relay-incompatible"
+  | "relay-stopped"
+  | "relay-left"
+  | "relay-log-full"
+  | "relay-reset"
+  | "relay-private";
+export enum CommandKind { "Run" = 0, "View" = 1, "Follow" = 2, "TerminalSetup" = 3, "TerminalLine" = 4, "TerminalControl" = 5, "Edited" = 6, "LessonAction" = 7, "OtherInput" = 8, "External" = 9 }
 export type RunningLesson = {
 /**
  * Its index in [`Request::LoadProgress`].
@@ -150,6 +161,24 @@ export type SnapshotMessage = { "type": "opening", name: string, }
   | { "type": "progress", percent: number, }
   | { "type": "reply", bytes: Bytes, }
   | { "type": "failed", error: string, };
+export type Welcome = {
+/**
+ * The relay's [`crate::REPLAY_VERSION`], which decides how its inputs are encoded.
+ */
+replayVersion: number,
+/**
+ * An encoded [`crate::host::Boot`].
+ */
+boot: Array<number>, info: RelayInfo, };
+export type RelayInfo = {
+/**
+ * A shell command that points the user's programs at the cluster.
+ */
+setup: string,
+/**
+ * The date at virtual time 0, in seconds since the Unix epoch.
+ */
+startDate: number, };
 export enum Op {
   Boot = 0,
   Command = 1,
@@ -171,8 +200,13 @@ export enum Op {
   Seed = 17,
   OpenLink = 18,
   LinesSinceCommand = 19,
+  TakeReplies = 20,
 }
 export const REPLAY_VERSION = 4;
 export const HEAD = 40;
 export const PASS_STOPS = 1;
 export const KEEP_EVENTS = 2;
+export const SOCKET_PATH = "/connect";
+export const OTHER_TAB = 4409;
+export const RESET = "reset";
+export const CLOSE_ALL = [0, 18, 0, 5];

@@ -71,6 +71,8 @@ export class Dispatcher {
       }
       case "advance":
         return runner.advance(request.ms);
+      case "catch-up":
+        return runner.catchUp(BigInt(request.time));
       case "rewind":
         return supervisor.move(() => timeline.rewind(BigInt(request.event)));
       case "rewind-before-input":

@@ -14,6 +14,9 @@ const SLICE_MS = 8;
 // Minimum time between updates to the page, each of which is rendered, and the same while the engine is saturated.
 const UPDATE_MS = 50;
 const BUSY_UPDATE_MS = 125;
+// The shortest sleep between slices, and the same while a real program may be waiting for its response.
+const SLEEP_MS = 16;
+const CONNECTED_SLEEP_MS = 2;
 const CHECKPOINT_MS = 250;
 // If the simulation falls further behind the wall clock than this, the backlog is dropped.
 const MAX_LAG_MS = 250;
@@ -35,7 +38,10 @@ export class Runner {
   private workSinceCheckpointMs = 0;
   private checkpointCostMs = 0;
   private lastResponseAt = 0;
-  private scheduled = false;
+  // The next slice. A timer whose slice has been replaced does nothing.
+  private scheduled: { delayMs: number } | undefined;
+  // Whether the backlog is intended, and must not be dropped.
+  private catchingUp = false;
   private readonly awaitingStep: (() => void)[] = [];
   // Under the manual clock: the virtual time reached, which can be after the last event, and that up to which the last
   // command may run.
@@ -89,6 +95,19 @@ export class Runner {
   resume(speed: number) {
     this.send(this.cluster.timeline.engine.setSpeed(speed));
     this.resetOrigin();
+    this.schedule();
+  }
+
+  // Runs as fast as possible up to a virtual time, and from there in real time.
+  catchUp(time: bigint) {
+    this.resume(1000);
+    if (time > this.head.now) this.origin.virtual = time;
+    this.catchingUp = true;
+  }
+
+  // Ends the sleep between slices, because a real program has sent a message.
+  hurry() {
+    if (this.scheduled?.delayMs) this.scheduled = undefined;
     this.schedule();
   }
 
@@ -159,12 +178,12 @@ export class Runner {
 
   private schedule(delayMs = 0) {
     if (this.scheduled) return;
-    this.scheduled = true;
-    this.clock.after(delayMs, () => this.wake());
+    const slice = (this.scheduled = { delayMs });
+    this.clock.after(delayMs, () => this.scheduled === slice && this.wake());
   }
 
   private wake() {
-    this.scheduled = false;
+    this.scheduled = undefined;
     try {
       if (this.head.mode !== "paused") this.cluster.guarded(() => this.slice());
     } finally {
@@ -175,6 +194,7 @@ export class Runner {
 
   private resetOrigin() {
     this.origin = { wall: this.clock.now(), virtual: this.head.now };
+    this.catchingUp = false;
   }
 
   // Returns the virtual time that the simulation should have reached.
@@ -194,17 +214,22 @@ export class Runner {
   }
 
   private slice() {
+    const { connection, timeline } = this.cluster;
+    // While the cluster catches up, a new request would get an old timestamp.
+    if (!this.catchingUp) connection?.admit(timeline);
     const spentMs = this.simulate();
     this.workSinceCheckpointMs += spentMs;
     const { mode, now, next } = this.head;
-    if (mode === "real-time" && this.hasDueEvent() && this.wallMs(this.deadline() - now) > MAX_LAG_MS)
-      this.resetOrigin();
+    const lags = mode === "real-time" && this.hasDueEvent() && this.wallMs(this.deadline() - now) > MAX_LAG_MS;
+    this.catchingUp &&= lags;
+    if (lags && !this.catchingUp) this.resetOrigin();
     if (mode === "paused" || next === undefined || this.isUpdateDue(spentMs > SLICE_MS)) this.sendUpdate();
     if (this.isCheckpointDue()) this.checkpoint();
     this.saver.saveSoon();
     if (mode === "real-time") {
       const waitMs = next === undefined ? UPDATE_MS : this.wallMs(next - this.deadline());
-      this.schedule(Math.min(UPDATE_MS, Math.max(waitMs, spentMs > SLICE_MS / 2 ? 0 : 16)));
+      const sleepMs = connection ? CONNECTED_SLEEP_MS : SLEEP_MS;
+      this.schedule(Math.min(UPDATE_MS, Math.max(waitMs, spentMs > SLICE_MS / 2 ? 0 : sleepMs)));
     } else if (mode === "fast" && next !== undefined) this.schedule();
   }
 
@@ -213,12 +238,12 @@ export class Runner {
     const start = this.clock.now();
     for (;;) {
       const [callStart, event] = [this.clock.now(), this.head.event];
-      this.runChunk(this.chunk, this.deadline());
+      const progressed = this.runChunk(this.chunk, this.deadline());
       const [callMs, events] = [this.clock.now() - callStart, this.head.event - event];
       if (callMs > SLICE_MS) this.chunk = this.chunk > 16n ? this.chunk / 2n : 16n;
       else if (callMs < SLICE_MS / 4 && events === this.chunk && this.chunk < 1_000_000n) this.chunk *= 2n;
       const spentMs = this.clock.now() - start;
-      if (events === 0n || !this.hasDueEvent() || this.head.mode === "paused" || spentMs > SLICE_MS) return spentMs;
+      if (!progressed || !this.hasDueEvent() || this.head.mode === "paused" || spentMs > SLICE_MS) return spentMs;
     }
   }
 

@@ -4,6 +4,7 @@
 import { type NoticeKind, REPLAY_VERSION, errorMessage } from "../messages";
 import type { Clock } from "./clock";
 import type { ClusterStore } from "./cluster-store";
+import type { Connection } from "./connection";
 import type { Lessons } from "./lessons";
 import type { Outbox } from "./outbox";
 import type * as storage from "./storage";
@@ -13,6 +14,8 @@ export interface RunningCluster {
   readonly timeline: Timeline;
   // Undefined while the user's own cluster runs.
   readonly guest: storage.GuestKind | undefined;
+  // Set for a connected guest.
+  readonly connection: Connection | undefined;
   readonly lessons: Lessons;
   // Runs `work`, reporting an engine error and recovering from a panic.
   guarded<T>(work: () => T): T | undefined;
@@ -149,7 +152,7 @@ export class Saver {
 
   private needsSave(): boolean {
     const { timeline, guest } = this.cluster;
-    if (guest === "replay" || guest === "preview") return false;
+    if (guest === "replay" || guest === "preview" || guest === "connected") return false;
     const { event, mode, dirty } = timeline.head;
     const isDue = mode === "paused" || this.clock.manual || this.clock.now() - this.last.at > SLOW_INTERVAL_MS;
     const guestMoved = event !== this.saved.event && isDue;

@@ -28,6 +28,7 @@ function linkRequest(focus: Bytes, runs: Run[]): Uint8Array {
 // Sends the page what it needs for a link to the running cluster or lesson.
 export function share(outbox: Outbox, { timeline, guest }: RunningCluster, focus: Bytes) {
   if (guest === "lesson") return outbox.post({ type: "share-lesson", boot: timeline.origin.boot });
+  if (guest === "connected") return outbox.notice("relay-private");
   if (!timeline.earlierRuns) return outbox.post({ type: "share-unavailable" });
   const text = timeline.engine.query(Op.Link, linkRequest(focus, [...timeline.earlierRuns, timeline.run()]));
   return pack(text).then((payload) => outbox.post({ type: "share-link", payload }));

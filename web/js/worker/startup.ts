@@ -3,16 +3,19 @@
 import { REPLAY_VERSION, type StartOptions, errorMessage } from "../messages";
 import type { Clock } from "./clock";
 import { ClusterStore } from "./cluster-store";
+import { Connection } from "./connection";
 import type { DownloadOptions } from "./download";
 import { EngineError, EnginePanic, OutOfMemory } from "./engine";
 import type { Outbox } from "./outbox";
 import { openLink } from "./share";
+import type { openSocket } from "./socket";
 import type { Guest } from "./storage";
 import { Supervisor } from "./supervisor";
 
 // The services that only a browser has.
 export interface Platform {
   downloadEngine(options: DownloadOptions): Promise<WebAssembly.Module>;
+  openSocket: typeof openSocket;
 }
 
 export class Startup {
@@ -33,9 +36,9 @@ export class Startup {
       .catch((error) => void outbox.notice("fatal", errorMessage(error)));
   }
 
-  // Starts the share link if there is one, and otherwise an unfinished guest cluster. Falls back to the user's own.
+  // Starts the first that there is of a share link, a connected cluster, an unfinished guest and the user's own.
   private async startFirstCluster(options: StartOptions): Promise<Supervisor> {
-    const { boot, persistent, ownerIsOpen, link, timedOut, offline, engine } = options;
+    const { boot, persistent, ownerIsOpen, link, token, timedOut, offline, engine } = options;
     const { outbox } = this;
     const download = this.download(offline, engine);
     const store = new ClusterStore(outbox, persistent);
@@ -46,6 +49,8 @@ export class Startup {
     const module = await download;
     const supervisor = new Supervisor(module, outbox, this.clock, boot, store);
     if (store.isOwner) await supervisor.unreadable.load();
+    if (token && !link && (await this.connect(supervisor, token))) return supervisor;
+    if (token) outbox.post({ type: "forget-token" });
     if (timedOut) {
       if (guest?.edited) await supervisor.unreadable.setAside("guest", guest, "its replay may take too long");
       await store.forget("guest");
@@ -60,6 +65,14 @@ export class Startup {
     }
     await supervisor.startOwn(saved);
     return supervisor;
+  }
+
+  // Starts the cluster that the relay describes. If that refuses, reports why and returns false.
+  private async connect(supervisor: Supervisor, token: string) {
+    const connection = new Connection(this.platform.openSocket, token, this.outbox);
+    const welcome = await connection.welcome;
+    if (welcome) this.outbox.batch(() => supervisor.startConnected(connection, welcome));
+    return welcome !== undefined;
   }
 
   // Starts the cluster of a link. If that fails, reports why and returns false.

@@ -88,8 +88,9 @@ export const load = <K extends keyof Clusters>(key: K): Promise<Clusters[K] | un
 export const withOwner = (work: (store: IDBObjectStore, owner: number | undefined) => void): Promise<unknown> =>
   run("readwrite", (s) => s.get("owner"), work);
 
-// A "replay" shows a learner's work to the teacher. It is never saved.
-export type GuestKind = "lesson" | "link" | "replay" | "preview";
+// A "replay" shows a learner's work to the teacher. It is never saved, and neither is a "preview" or a cluster that is
+// "connected" to real programs.
+export type GuestKind = "lesson" | "link" | "replay" | "preview" | "connected";
 
 // A running cluster of a lesson or share link: its origin and inputs.
 export interface Guest {

@@ -1,11 +1,12 @@
 // Owns the running cluster: replaces it on request and recovers it after a panic.
 //
-// A guest cluster belongs to a lesson or a share link. The user's own cluster stays saved while a guest runs.
+// A guest cluster belongs to a lesson, a share link or a relay. The user's own cluster stays saved while a guest runs.
 
 import { type Run, decodeLog } from "../input-log";
-import { type Bytes, type Cause, CommandKind, REPLAY_VERSION, errorMessage } from "../messages";
+import { type Bytes, type Cause, CommandKind, REPLAY_VERSION, type Welcome, errorMessage } from "../messages";
 import type { Clock } from "./clock";
 import type { ClusterStore } from "./cluster-store";
+import type { Connection } from "./connection";
 import { Engine, EngineError, EnginePanic, MEMORY_LIMIT, OutOfMemory } from "./engine";
 import { Lessons } from "./lessons";
 import type { Outbox } from "./outbox";
@@ -20,6 +21,7 @@ export class Supervisor implements RunningCluster {
   // Set by the first successful start.
   timeline!: Timeline;
   guest: storage.GuestKind | undefined;
+  connection: Connection | undefined;
   readonly runner: Runner;
   readonly lessons: Lessons;
   readonly unreadable: Unreadable;
@@ -190,6 +192,15 @@ export class Supervisor implements RunningCluster {
     this.outbox.post({ type: "preview" });
   }
 
+  // Starts a cluster for real programs. It can receive their secrets, so it is never saved, shared or exported.
+  startConnected(connection: Connection, { boot, info }: Welcome) {
+    this.start({ boot: Uint8Array.from(boot) }, undefined);
+    this.guest = "connected";
+    this.connection = this.timeline.peer = connection;
+    connection.onMessage = () => this.runner.hurry();
+    this.outbox.post({ type: "connected", info });
+  }
+
   // Returns to the user's own cluster.
   async leaveGuest() {
     this.outbox.announceSwitch();
@@ -230,6 +241,7 @@ export class Supervisor implements RunningCluster {
   }
 
   exportCluster() {
+    if (this.guest === "connected") return this.outbox.notice("relay-private");
     // Serializing clears the engine's dirty flag.
     if (this.timeline.head.dirty) this.saver.markUnsaved();
     this.outbox.post({ type: "file", name: "world.etcdscope", bytes: this.timeline.engine.saved() });
@@ -247,6 +259,9 @@ export class Supervisor implements RunningCluster {
   // Replaces the running cluster. If the engine rejects the boot message, throws and changes nothing.
   private start(origin: Origin, earlierRuns: Run[] | undefined, cause: Cause = "started") {
     this.timeline = new Timeline(this.module, this.outbox, origin, earlierRuns, cause);
+    if (this.connection) this.outbox.post({ type: "forget-token" });
+    this.connection?.close("relay-left");
+    this.connection = undefined;
     this.saver.start();
     this.runner.start();
   }

@@ -23,6 +23,14 @@ export interface Origin {
   memoryLimit?: number;
 }
 
+// The real programs that are connected to a cluster.
+export interface Peer {
+  // Receives each result of `Op.TakeReplies` once, however often the events are replayed.
+  reply(replies: Bytes): void;
+  // Called when history that they may have seen is discarded.
+  historyChanged(): void;
+}
+
 const ALL_INPUTS = Number.MAX_SAFE_INTEGER;
 // The number of events that can be replayed within a frame or two.
 const SHORT_REPLAY = 5000n;
@@ -39,6 +47,7 @@ export class Timeline {
   truncations = 0;
   // Whether the user has added an input to those that were replayed.
   edited = false;
+  peer: Peer | undefined;
   // The virtual time after booting.
   private readonly began: bigint;
   private log: LoggedInput[] = [];
@@ -77,6 +86,11 @@ export class Timeline {
     return this.head.event < this.newest;
   }
 
+  // Whether an input would fork the timeline.
+  get hasFuture(): boolean {
+    return this.inPast || this.applied < this.log.length;
+  }
+
   // Whether the user has entered anything.
   get hasUserInput(): boolean {
     return !this.log.every((input) => this.is(CommandKind.TerminalSetup, input.bytes));
@@ -102,7 +116,7 @@ export class Timeline {
   execute(command: Bytes): Bytes {
     if (this.describe(command).isInput) {
       const hasLaterInputs = this.applied < this.log.length;
-      if (hasLaterInputs || this.inPast) {
+      if (this.hasFuture) {
         const hasLaterRevisions = this.head.revision < (this.revisions.at(-1)?.revision ?? 0n);
         if (hasLaterInputs || (this.is(CommandKind.TerminalLine, command) && hasLaterRevisions))
           this.abandon(this.applied);
@@ -131,6 +145,9 @@ export class Timeline {
     if (next) max = min(max, next.event - this.head.event);
     else if (this.inPast) max = min(max, this.newest - this.head.event);
     const response = this.engine.run(max, until, flags);
+    // A run ends at `newest`, so its events are either all replayed or all new.
+    const replies = this.peer && this.engine.query(Op.TakeReplies);
+    if (replies?.length && this.head.event > this.newest) this.peer?.reply(replies);
     if (this.head.event > this.newest) this.newest = this.head.event;
     this.recordRevision();
     return response;
@@ -202,6 +219,7 @@ export class Timeline {
     this.forgetAfter({ event: fork, inputs: shared });
     [this.log, this.newest] = [inputs, end];
     this.moveTo({ event: end, inputs: ALL_INPUTS }, { newInstance: true });
+    this.peer?.historyChanged();
     return true;
   }
 
@@ -257,6 +275,7 @@ export class Timeline {
   // Discards the history after the current position.
   private truncate() {
     this.truncations++;
+    this.peer?.historyChanged();
     this.log.length = this.applied;
     this.newest = this.head.event;
     this.forgetAfter({ event: this.newest, inputs: this.applied });
@@ -352,8 +371,11 @@ export class Timeline {
       const inputIsDue =
         applied < target.inputs && applied < this.log.length && this.log[applied].event <= target.event;
       if (event >= target.event && !inputIsDue) return;
-      responses.push(this.advance(target.event - event, FOREVER, { passStops: true }));
-      spare -= responses.at(-1)!.length;
+      // Real programs send thousands of inputs, and the page needs no update for each.
+      const keepEvents = this.peer && inputIsDue && this.is(CommandKind.External, this.log[applied].bytes);
+      const response = this.advance(target.event - event, FOREVER, { passStops: true, keepEvents });
+      if (!keepEvents) responses.push(response);
+      spare -= response.length;
       if (spare < 0) throw new OutOfMemory("too much output");
       if (this.head.event === event && this.applied === applied) return;
     }

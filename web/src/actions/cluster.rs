@@ -1,12 +1,15 @@
 //! Actions on the whole cluster: replacing, sharing and resuming it, and injecting faults.
 
 use protocol::host::Boot;
+use protocol::socket::RelayInfo;
 use protocol::{Config, Fault, Input, Run, WorkloadAction};
 use serde_bytes::Bytes;
 use trace::Safeguard;
 
 use crate::host::{self, messages::Request};
+use crate::state::connection;
 use crate::state::session::{Guidance, Session, SessionAction, Share};
+use crate::state::view::ViewAction;
 use crate::ui::Ui;
 
 /// Starts a new cluster with this configuration.
@@ -69,6 +72,17 @@ pub fn copy_link(session: yew::UseReducerDispatcher<Session>, link: String) {
 /// Runs the cluster at `speed`/1000 times real time.
 pub fn run(speed: u32) {
     host::run(Run::Go { speed });
+}
+
+/// Brings a connected cluster to the present date, and runs it in real time.
+pub fn catch_up(ui: &Ui, relay: &RelayInfo) {
+    ui.view.dispatch(ViewAction::Speed(1000));
+    host::post(Request::CatchUp { time: connection::virtual_time(relay, host::date()) });
+}
+
+/// Delays the watches of a real program.
+pub fn delay_watches(program: &str, seconds: u64) {
+    host::input(Input::DelayWatches { program: program.into(), delay: seconds * 1_000_000_000 });
 }
 
 /// Stops virtual time.

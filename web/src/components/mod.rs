@@ -3,6 +3,7 @@
 pub mod api_servers;
 pub mod cells;
 pub mod chart;
+pub mod connection;
 pub mod diff;
 pub mod dock;
 pub mod editor;

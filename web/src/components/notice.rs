@@ -20,6 +20,7 @@ pub fn notices(ui: &Ui, session: &Session, extra: Html) -> Html {
             { not_modelled(ui, session) }
             { for session.visible_notices().map(|(topic, detail)| notice(ui, session, *topic, detail)) }
             if guest { { self::guest(ui) } }
+            if session.owner == Owner::Connected { { super::connection::bar(ui, session) } }
             { fork(ui, session) }
             { share(ui, session) }
             { extra }

@@ -149,7 +149,7 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     }
     if props.session.lesson.is_some() {
         add(t.s("lesson.leave").to_string(), "", Box::new(cluster::leave_guest));
-    } else if props.session.owner == Owner::Guest {
+    } else if matches!(props.session.owner, Owner::Guest | Owner::Connected) {
         add(t.s("cluster.own").to_string(), "", Box::new(cluster::leave_guest));
     }
     for lang in Lang::ALL.into_iter().filter(|l| *l != props.prefs.lang) {

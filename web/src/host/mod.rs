@@ -240,3 +240,8 @@ pub fn then(promise: Promise, done: impl FnOnce(JsValue) + 'static) {
         }
     });
 }
+
+/// Returns the real date, in seconds since the Unix epoch.
+pub fn date() -> u64 {
+    (js_sys::Date::now() / 1000.0) as u64
+}

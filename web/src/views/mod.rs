@@ -31,7 +31,7 @@ use crate::components::size::Size;
 use crate::query::{self, QueryState, use_query};
 use crate::state::Ptr;
 use crate::state::inspected::Inspected;
-use crate::state::session::Session;
+use crate::state::session::{Owner, Session};
 use crate::state::view::{ValueFormat, View, ViewKind};
 use crate::ui::Ui;
 
@@ -75,6 +75,7 @@ pub fn main(
                 {ui}
                 selection={view.changes.selection.clone()}
                 awaits_result={view.changes.awaits_result()}
+                connected={session.owner == Owner::Connected}
                 cluster={session.cluster.clone()}
                 has_api_server={session.has_api_server()}
                 {table}

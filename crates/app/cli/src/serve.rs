@@ -6,6 +6,7 @@
 #![expect(clippy::disallowed_methods, reason = "virtual time follows the wall clock here")]
 
 mod engine;
+mod page;
 mod recording;
 pub mod replay;
 
@@ -49,6 +50,12 @@ pub struct Options {
     /// Run standard input in the cluster's own terminal, where `kill` crashes a member of --profile kubeadm
     #[arg(long)]
     terminal: bool,
+    /// Serve the built site in this directory, and run the cluster in the browser tab that opens it
+    #[arg(long, value_name = "DIR", conflicts_with_all = ["record", "terminal"])]
+    page: Option<PathBuf>,
+    /// Port of the page; 0 picks a free one
+    #[arg(long, value_name = "PORT", default_value_t = 0, requires = "page")]
+    page_port: u16,
     #[command(flatten)]
     cluster: ClusterFlags,
 }
@@ -56,40 +63,63 @@ pub struct Options {
 /// Serves until the process is interrupted or terminated.
 pub fn run(options: &Options) -> Result<(), String> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
-    runtime.map_err(|e| e.to_string())?.block_on(serve(options))
-}
-
-async fn serve(options: &Options) -> Result<(), String> {
-    let date = || SystemTime::now().duration_since(SystemTime::UNIX_EPOCH).unwrap_or_default();
-    let start = date().saturating_sub(STARTUP).as_secs();
-    let config = Config { start_date: start.try_into().ok(), ..options.cluster.config()? };
+    let config = options.cluster.config()?;
     if options.port != 0 && !config.kube {
         return Err("--port: this cluster runs only etcd (use --etcd-port)".into());
     }
-    // Without traces, Raft's stages take no events, so the run could not be replayed with them.
-    let detail = if options.record.is_some() { Detail::Summary } else { Detail::Off };
-    let mut engine = Engine::start(config.clone(), detail)?;
-    let relay = Relay::start(&relay::Options {
+    runtime.map_err(|e| e.to_string())?.block_on(async {
+        match &options.page {
+            Some(site) => page::serve(options, config, site).await,
+            None => serve(options, config).await,
+        }
+    })
+}
+
+fn date() -> Duration {
+    SystemTime::now().duration_since(SystemTime::UNIX_EPOCH).unwrap_or_default()
+}
+
+/// Returns the [`Config::start_date`] of a cluster that starts now.
+fn start_date() -> u32 {
+    date().saturating_sub(STARTUP).as_secs().try_into().unwrap_or(u32::MAX)
+}
+
+async fn start_relay(options: &Options, config: &Config) -> Result<Relay, String> {
+    let options = relay::Options {
         dir: options.dir.clone(),
         apiservers: Ports { count: if config.kube { config.apiservers } else { 0 }, first: options.port },
         members: Ports { count: config.members, first: options.etcd_port },
         etcd_plaintext: options.etcd_plaintext,
-    })
-    .await;
-    let mut relay = relay.map_err(|e| e.to_string())?;
+    };
+    Relay::start(&options).await.map_err(|e| e.to_string())
+}
+
+/// Prints the line that says that the ports are ready.
+fn announce(options: &Options, relay: &Relay) -> Result<(), String> {
+    if options.etcd_plaintext {
+        eprintln!("etcdscope: warning: with --etcd-plaintext, any local user can read and write this etcd");
+    }
+    print((serde_json::to_string(&relay.addresses).map_err(|e| e.to_string())? + "\n").as_bytes());
+    Ok(())
+}
+
+async fn serve(options: &Options, config: Config) -> Result<(), String> {
+    let start = start_date();
+    let config = Config { start_date: Some(start), ..config };
+    // Without traces, Raft's stages take no events, so the run could not be replayed with them.
+    let detail = if options.record.is_some() { Detail::Summary } else { Detail::Off };
+    let mut engine = Engine::start(config.clone(), detail)?;
+    let mut relay = start_relay(options, &config).await?;
     let mut recorder = options.record.as_deref().map(|path| Recorder::create(path, &config)).transpose()?;
     let mut record = |engine: &Engine, input: Option<&Input>| {
         recorder.as_mut().map_or(Ok(()), |recorder| recorder.append(engine.position(), input))
     };
     let mut stopped = std::pin::pin!(stop_signal().map_err(|e| e.to_string())?);
     let mut typed = read_terminal(options.terminal);
-    if options.etcd_plaintext {
-        eprintln!("etcdscope: warning: with --etcd-plaintext, any local user can read and write this etcd");
-    }
-    print((serde_json::to_string(&relay.addresses).map_err(|e| e.to_string())? + "\n").as_bytes());
+    announce(options, &relay)?;
 
     let origin = Instant::now();
-    let at_origin = date().saturating_sub(Duration::from_secs(start)).max(engine.now());
+    let at_origin = date().saturating_sub(Duration::from_secs(start.into())).max(engine.now());
     loop {
         let next = engine.run(SLICE, at_origin + origin.elapsed());
         engine.take_replies().into_iter().for_each(|(id, reply)| relay.router.deliver(id, reply));

@@ -3,7 +3,7 @@
 use lesson::EngineSession;
 use protocol::host::{self, Boot, Op};
 use protocol::sizing::Update;
-use protocol::{Command, Config, Event, Run, RunProgress};
+use protocol::{Command, Config, Event, Input, Run, RunProgress};
 use session::SnapshotSession;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -64,8 +64,14 @@ fn dispatch(state: &mut State, request: &[u8]) -> Result<(RunProgress, Vec<u8>),
         }
         (_, None) => return Err("the cluster has not been started".into()),
         (Op::Command, Some(session)) => {
-            session.handle(protocol::decode(body)?);
-            protocol::encode(&session.take_events())
+            let command = protocol::decode(body)?;
+            let is_external = matches!(command, Command::Input(Input::External(..)));
+            session.handle(command);
+            protocol::encode(&if is_external { Vec::new() } else { session.take_events() })
+        }
+        (Op::TakeReplies, Some(session)) => {
+            let replies = session.take_replies();
+            if replies.is_empty() { Vec::new() } else { protocol::encode(&replies) }
         }
         (Op::SetSpeed, Some(session)) => {
             let speed = u32::from_le_bytes(body.try_into().map_err(|_| "speed: expected 4 bytes")?);

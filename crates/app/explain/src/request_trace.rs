@@ -2,7 +2,7 @@
 
 use protocol::query::ResponseStatus;
 use sim::TraceRecord;
-use trace::{Attribute, RequestInfo, Stage, StorageResult, find};
+use trace::{Attribute, Client, Request, RequestInfo, Stage, StorageResult, find};
 use wire::Message;
 use wire::mvccpb::KeyValue;
 
@@ -24,11 +24,22 @@ pub fn is_continuation(t: &TraceRecord) -> bool {
     info(t).is_some_and(|info| info.query.split('&').any(|pair| pair.starts_with("continue=")))
 }
 
-/// Reports whether the request is a component's lease renewal.
+/// Reports whether the request is the lease renewal of a component or an external controller.
 pub fn renews_lease(t: &TraceRecord) -> bool {
-    !t.client.is_user()
-        && matches!(t.request.verb(), "GET" | "PUT")
-        && t.request.target().contains("/leases/")
+    is_lease_renewal(&t.client, &t.request)
+}
+
+/// Like [`renews_lease`], for a request that has no trace yet.
+pub fn is_lease_renewal(client: &Client, request: &Request) -> bool {
+    let is_controller = match client {
+        Client::Component(_) => true,
+        Client::External(name) => {
+            !["kubectl", "curl"].contains(&name.as_str())
+                && request.path().starts_with("/apis/coordination.k8s.io/")
+        }
+        Client::Kubectl | Client::Etcdctl | Client::Terminal(_) => false,
+    };
+    is_controller && matches!(request.verb(), "GET" | "PUT") && request.target().contains("/leases/")
 }
 
 /// Reports whether kubectl sent the request only to support its command.
@@ -38,7 +49,8 @@ pub fn is_auxiliary(t: &TraceRecord) -> bool {
 
 /// Reports whether the request was served and names no resource, like `/apis` and `/version`.
 pub fn is_discovery(t: &TraceRecord) -> bool {
-    is_auxiliary(t) && info(t).is_some_and(|info| info.resource.is_empty())
+    (is_auxiliary(t) || matches!(t.client, Client::External(_)))
+        && info(t).is_some_and(|info| info.resource.is_empty())
 }
 
 /// Returns the status of the response, or the error with which the client gave up.

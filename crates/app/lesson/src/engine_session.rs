@@ -7,6 +7,7 @@ use crate::reader::Rules;
 use crate::render::about;
 use crate::result::ResultFile;
 use crate::variables::Variant;
+use protocol::external::{CallId, Reply};
 use protocol::host::Boot;
 use protocol::lesson::{Lang, LessonAction};
 use protocol::query::{Query, QueryResult, SubscriptionId};
@@ -223,6 +224,11 @@ impl EngineSession {
         let result = ResultFile::parse(text)?.attempt;
         share_link::check_replay_version(result.replay_version)?;
         share_link::replay_message(&[], vec![share_link::Run { end: result.end, inputs: result.inputs }])
+    }
+
+    /// See [`Session::take_replies`].
+    pub fn take_replies(&mut self) -> Vec<(CallId, Reply)> {
+        self.session.take_replies()
     }
 
     /// See [`Session::save`].

@@ -11,6 +11,7 @@ pub mod bytes;
 pub mod changes;
 pub mod changes_arrow;
 pub mod cluster_changes;
+pub mod connection;
 pub mod course;
 pub mod diagram;
 pub mod documents;

@@ -56,6 +56,14 @@ impl Topic {
             Topic::Worker(NoticeKind::LinkIncompatible) => "notice.link-incompatible",
             Topic::Worker(NoticeKind::LessonRestarted) => "notice.restarted",
             Topic::Worker(NoticeKind::ProgressUnreadable) => "notice.progress-unreadable",
+            Topic::Worker(NoticeKind::RelayRefused) => "notice.relay-refused",
+            Topic::Worker(NoticeKind::RelayBusy) => "notice.relay-busy",
+            Topic::Worker(NoticeKind::RelayIncompatible) => "notice.relay-incompatible",
+            Topic::Worker(NoticeKind::RelayStopped) => "notice.relay-stopped",
+            Topic::Worker(NoticeKind::RelayLeft) => "notice.relay-left",
+            Topic::Worker(NoticeKind::RelayLogFull) => "notice.relay-log-full",
+            Topic::Worker(NoticeKind::RelayReset) => "notice.relay-reset",
+            Topic::Worker(NoticeKind::RelayPrivate) => "notice.relay-private",
             Topic::OtherTab => "notice.other-tab",
             Topic::UnsavedCopy => "notice.unsaved-copy",
             Topic::LeaderTransferFailed => "notice.leader-transfer-failed",
@@ -81,10 +89,21 @@ impl Topic {
         }
     }
 
-    /// Whether the notice says how the running cluster was started, and so does not apply to the next.
+    /// Whether the notice is about the running cluster, and so does not apply to the next.
     pub(crate) fn ends_with_cluster(self) -> bool {
         use NoticeKind::*;
-        matches!(self, Topic::Worker(ClusterReplaced | CopySaved | LinkApproximate))
+        matches!(
+            self,
+            Topic::Worker(
+                ClusterReplaced
+                    | CopySaved
+                    | LinkApproximate
+                    | RelayLeft
+                    | RelayStopped
+                    | RelayLogFull
+                    | RelayReset
+            )
+        )
     }
 
     /// Whether the notice says that this tab runs a copy.
@@ -96,7 +115,8 @@ impl Topic {
     pub fn class(self) -> &'static str {
         use NoticeKind::*;
         match self {
-            Topic::Worker(ClusterReplaced | CopySaved | NothingToUndo) => "left",
+            Topic::Worker(ClusterReplaced | CopySaved | NothingToUndo | RelayLeft | RelayPrivate) => "left",
+            Topic::Worker(RelayBusy | RelayStopped | RelayReset) => "warning",
             Topic::OtherTab | Topic::UnsavedCopy | Topic::Worker(ClusterLarge | LinkApproximate) => "warning",
             _ => "err",
         }
@@ -112,7 +132,7 @@ impl Topic {
             Topic::Worker(SaveFailed) => &[EXPORT],
             Topic::Worker(ClusterLarge) => &[(Remedy::UndoCommand, "undo.command"), EXPORT],
             Topic::Worker(ProgressUnsaved) => &[(Remedy::ExportProgress, "notice.progress-unsaved.download")],
-            Topic::Worker(ScriptUnavailable) => &[(Remedy::Reload, "do.reload")],
+            Topic::Worker(ScriptUnavailable | RelayLogFull) => &[(Remedy::Reload, "do.reload")],
             Topic::Worker(ClusterReplaced) => &[(Remedy::RestoreBackup, "cluster.restore_backup")],
             Topic::Worker(CopySaved) => &[(Remedy::RestoreBackup, "tabs.restore")],
             Topic::Worker(SavedClusterDamaged | SavedProgressDamaged) => {
@@ -157,7 +177,9 @@ pub struct Notices {
 
 impl Notices {
     pub(crate) fn push(&mut self, topic: Topic, detail: String) {
-        self.list.retain(|(other, _)| other.is_persistent() && *other != topic);
+        // It can follow a crash, whose report must stay.
+        let is_consequence = topic == Topic::Worker(NoticeKind::RelayReset);
+        self.list.retain(|(other, _)| (is_consequence || other.is_persistent()) && *other != topic);
         self.list.push((topic, detail));
     }
 

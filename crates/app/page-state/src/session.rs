@@ -7,6 +7,7 @@ use protocol::lesson::{Lesson, Track};
 use protocol::query::net::Messages;
 use protocol::query::replication::Replication;
 use protocol::query::{Cluster, Now, Path};
+use protocol::socket::RelayInfo;
 use protocol::view::Focus;
 use protocol::worker::{Cause, NoticeKind, Ownership};
 use protocol::{Diagnostic, Event, Mode, RunProgress, TermId, TraceId};
@@ -48,6 +49,8 @@ pub enum Owner {
     Guest,
     /// The preview of a draft in the exercise editor.
     Preview,
+    /// A cluster that real programs can reach, or could. It can hold their secrets, so nothing of it is saved.
+    Connected,
 }
 
 /// How far a lesson decides what the views offer and explain.
@@ -129,6 +132,8 @@ pub struct Session {
     pub cluster_number: u32,
     /// Whose cluster it is.
     pub owner: Owner,
+    /// Set while real programs can reach it.
+    pub relay: Option<RelayInfo>,
     /// The cluster's position in its timeline.
     pub progress: RunProgress,
     /// The extent of that timeline.
@@ -198,6 +203,8 @@ pub enum SessionAction {
     Rewinding(Option<u64>),
     /// Sets the owner of the cluster that has just started.
     Owner(Owner),
+    /// Sets [`Session::relay`].
+    Relay(Option<RelayInfo>),
     /// The cluster was saved, or has just been loaded, at this revision.
     Saved(u64),
     /// Records an abandoned branch, or closes its notice.
@@ -328,9 +335,10 @@ impl Session {
         self.persistence.saved_revision.filter(|_| !self.is_copy())
     }
 
-    /// Returns the notices to show. Every tab saves its progress, so a lesson does not ask which saves the cluster.
+    /// Returns the notices to show. Which tab saves the user's cluster does not matter to a lesson or a connected one.
     pub fn visible_notices(&self) -> impl Iterator<Item = &(Topic, String)> {
-        self.notices.list.iter().filter(|(topic, _)| self.lesson.is_none() || !topic.is_about_copy())
+        let matters = self.lesson.is_none() && self.owner != Owner::Connected;
+        self.notices.list.iter().filter(move |(topic, _)| matters || !topic.is_about_copy())
     }
 
     /// Whether a command is running in a terminal.
@@ -432,6 +440,7 @@ impl Reducible for Session {
             SessionAction::Rewinding(to) if s.is_usable() => s.lifecycle = Lifecycle::Rewinding { to },
             SessionAction::Rewinding(_) => {}
             SessionAction::Owner(owner) => s.owner = owner,
+            SessionAction::Relay(relay) => s.relay = relay,
             SessionAction::Saved(revision) => s.persistence.saved_revision = Some(revision),
             SessionAction::Forked(fork) => s.timeline.fork = fork,
             SessionAction::Shared(share) => s.persistence.share = Some(share),

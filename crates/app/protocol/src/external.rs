@@ -19,6 +19,11 @@ pub type CallId = u64;
 /// Header fields in order, without HTTP/2's pseudo-headers. A request's names are in lower case.
 pub type Headers = Vec<(String, String)>;
 
+/// Returns the name of the simulated process that stands for a program.
+pub fn process_name(program: &str) -> String {
+    format!("external {program}")
+}
+
 /// A server, by its zero-based index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Server {
@@ -51,6 +56,8 @@ pub enum Message {
     },
     /// Forgets the call, and cancels it if it is still running.
     Close,
+    /// Closes every call, whatever the ID of this message.
+    CloseAll,
 }
 
 /// What the cluster sends back.

@@ -82,15 +82,18 @@ pub enum Op {
     OpenLink = 18,
     /// Returns the number of terminal lines since the last command began, including its own, u32. No body.
     LinesSinceCommand = 19,
+    /// Returns the pending [`crate::external::Reply`]s, each after its call's ID, as a postcard list. Without any,
+    /// it returns nothing. No body.
+    TakeReplies = 20,
 }
 
 impl Op {
     /// Every operation.
     #[rustfmt::skip]
-    pub const ALL: [Op; 20] = [
+    pub const ALL: [Op; 21] = [
         Op::Boot, Op::Command, Op::Run, Op::Save, Op::Result, Op::Link, Op::Open, Op::Script, Op::Job,
         Op::SnapshotOpen, Op::SnapshotData, Op::SnapshotRequest, Op::SizingStart, Op::SizingAdvance,
-        Op::Restore, Op::SetSpeed, Op::Describe, Op::Seed, Op::OpenLink, Op::LinesSinceCommand,
+        Op::Restore, Op::SetSpeed, Op::Describe, Op::Seed, Op::OpenLink, Op::LinesSinceCommand, Op::TakeReplies,
     ];
 
     /// Decodes the first byte of a request.
@@ -120,8 +123,10 @@ pub enum CommandKind {
     Edited = 6,
     /// An action in the running lesson.
     LessonAction = 7,
-    /// Any other input.
+    /// Any other input of the user.
     OtherInput = 8,
+    /// A message from a program outside the simulation. These are frequent, so the response has no events.
+    External = 9,
 }
 
 /// Returns the kind of a command, and the line that it enters or the path that it writes, if any.
@@ -140,6 +145,7 @@ pub fn describe(command: &Command) -> (CommandKind, &str) {
         }
         Input::Edited { .. } => (CommandKind::Edited, ""),
         Input::Lesson(_) => (CommandKind::LessonAction, ""),
+        Input::External(..) => (CommandKind::External, ""),
         Input::WriteFile { path, .. } => (CommandKind::OtherInput, path),
         _ => (CommandKind::OtherInput, ""),
     }

@@ -20,6 +20,7 @@ pub mod query;
 pub mod samples;
 pub mod sizing;
 pub mod snapshot;
+pub mod socket;
 pub mod teach;
 pub mod view;
 pub mod worker;
@@ -184,6 +185,8 @@ pub enum Input {
     Workload(WorkloadAction),
     /// A message from a program outside the simulation.
     External(external::CallId, external::Message),
+    /// Delays what the servers send to the watches of a [`query::Program`] by `delay` ns, at most one minute.
+    DelayWatches { program: String, delay: u64 },
 }
 
 /// Controls the run that [`Query::Guarantees`] describes.

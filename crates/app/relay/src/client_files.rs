@@ -23,12 +23,24 @@ pub struct Addresses {
     pub apiservers: Vec<String>,
     /// The URL of each member.
     pub members: Vec<String>,
+    /// The link that runs the cluster in a browser, with its token.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub page: Option<String>,
 }
 
 impl Addresses {
     pub(crate) fn new(dir: &Path, apiservers: Vec<String>, members: Vec<String>) -> Addresses {
         let kubeconfig = apiservers.first().map(|_| dir.join("kubeconfig"));
-        Addresses { kubeconfig, etcd_env: dir.join("etcd.env"), apiservers, members }
+        Addresses { kubeconfig, etcd_env: dir.join("etcd.env"), apiservers, members, page: None }
+    }
+
+    /// Returns a shell command that points kubectl and etcdctl at the cluster.
+    pub fn setup_command(&self) -> String {
+        let kube = self
+            .kubeconfig
+            .as_ref()
+            .map(|path| format!("export KUBECONFIG={}; ", quote(&path.to_string_lossy())));
+        format!("{}. {}", kube.unwrap_or_default(), quote(&self.etcd_env.to_string_lossy()))
     }
 }
 
@@ -81,7 +93,11 @@ pub fn write(
 }
 
 fn export(variable: &str, value: &str) -> String {
-    format!("export {variable}='{}'\n", value.replace('\'', r"'\''"))
+    format!("export {variable}={}\n", quote(value))
+}
+
+fn quote(value: &str) -> String {
+    format!("'{}'", value.replace('\'', r"'\''"))
 }
 
 /// The certificate opens the port, and the token identifies the user inside the cluster.

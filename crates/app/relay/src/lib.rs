@@ -7,18 +7,20 @@
 //! ```
 //!
 //! The simulation's own credentials are public. A port is therefore protected by a client certificate, from an
-//! authority that is created at each start.
+//! authority that is created at each start. The gateway is either in this process or, behind a [`Page`], in a browser.
 
 #![warn(missing_docs)]
 
 mod client_files;
 mod listener;
+mod page;
 mod pki;
 pub mod private_file;
 mod router;
 mod service;
 
 pub use client_files::Addresses;
+pub use page::{Page, Tab};
 pub use router::Router;
 
 use protocol::external::{CallId, Message, Server};
@@ -61,6 +63,9 @@ pub enum Error {
     /// The keys or certificates cannot be generated.
     #[error("cannot create certificates: {0}")]
     Certificates(Box<dyn std::error::Error>),
+    /// The operating system provides no randomness.
+    #[error("cannot create a token: {0}")]
+    Token(getrandom::Error),
 }
 
 /// Listening ports. Their tasks run on the current Tokio runtime until it ends.
@@ -91,12 +96,10 @@ impl Relay {
                 let port = if ports.first == 0 { 0 } else { u32::from(ports.first) + u32::from(index) };
                 let (socket, address) = bind(port).await.map_err(|error| Error::Listen(port, error))?;
                 urls.push(format!("{}://{address}", if secure { "https" } else { "http" }));
-                tokio::spawn(listener::accept(
-                    socket,
-                    secure.then(|| tls.clone()),
-                    server(index),
-                    router.clone(),
-                ));
+                let (tls, router) = (secure.then(|| tls.clone()), router.clone());
+                tokio::spawn(listener::accept(socket, move |stream| {
+                    listener::negotiate(stream, tls.clone(), server(index), router.clone())
+                }));
             }
             Ok(urls)
         };

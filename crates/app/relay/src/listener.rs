@@ -19,12 +19,16 @@ pub const MAX_CONNECTIONS: usize = 4096;
 const MAX_STREAMS: u32 = 2048;
 /// The most bytes that hyper buffers for one response, and the largest request head.
 const BUFFER: u32 = 64 << 10;
-const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(10);
+/// How long a client has to identify itself.
+pub const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(10);
 /// The pause after `accept` fails, which it does while there is no free file descriptor.
 const ACCEPT_BACKOFF: Duration = Duration::from_millis(100);
 
 /// Serves a port forever.
-pub async fn accept(socket: TcpListener, tls: Option<TlsAcceptor>, server: Server, router: Arc<Router>) {
+pub async fn accept<F: Future<Output = ()> + Send + 'static>(
+    socket: TcpListener,
+    serve: impl Fn(TcpStream) -> F,
+) {
     let slots = Arc::new(Semaphore::new(MAX_CONNECTIONS));
     loop {
         let Ok((stream, _)) = socket.accept().await else {
@@ -32,7 +36,8 @@ pub async fn accept(socket: TcpListener, tls: Option<TlsAcceptor>, server: Serve
             continue;
         };
         let Ok(slot) = slots.clone().try_acquire_owned() else { continue };
-        let connection = negotiate(stream, tls.clone(), server, router.clone());
+        let _ = stream.set_nodelay(true); // This only affects latency.
+        let connection = serve(stream);
         tokio::spawn(async move {
             connection.await;
             drop(slot);
@@ -40,8 +45,8 @@ pub async fn accept(socket: TcpListener, tls: Option<TlsAcceptor>, server: Serve
     }
 }
 
-async fn negotiate(stream: TcpStream, tls: Option<TlsAcceptor>, server: Server, router: Arc<Router>) {
-    let _ = stream.set_nodelay(true); // This only affects latency.
+/// Serves a client's connection to a server.
+pub async fn negotiate(stream: TcpStream, tls: Option<TlsAcceptor>, server: Server, router: Arc<Router>) {
     // Browsers do not use HTTP/2 without TLS, so no web page can reach a plaintext port.
     let Some(tls) = tls else { return serve(stream, true, server, router).await };
     if let Ok(Ok(stream)) = tokio::time::timeout(HANDSHAKE_TIMEOUT, tls.accept(stream)).await {

@@ -74,6 +74,14 @@ impl Router {
         }
     }
 
+    /// Aborts every call, and with that closes every connection.
+    pub(crate) fn abort_all(&self) {
+        let state = &mut *self.state();
+        while let Some(&id) = state.queues.keys().next() {
+            self.close(state, id);
+        }
+    }
+
     /// Starts a call with its first message.
     pub(crate) async fn call(self: &Arc<Self>, message: Message) -> Call {
         let call = {
@@ -95,6 +103,7 @@ impl Router {
     fn close(&self, state: &mut State, id: CallId) {
         let Some(queue) = state.queues.remove(&id) else { return };
         state.bytes -= queue.bytes;
+        queue.waker.into_iter().for_each(Waker::wake);
         if let Err(mpsc::error::TrySendError::Full(close)) = self.messages.try_send((id, Message::Close)) {
             let messages = self.messages.clone();
             tokio::spawn(async move { messages.send(close).await });

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use trace::ClusterEventKind;
 
 /// The longest delay that can be added to a link or a disk, in nanoseconds.
-const MAX_DELAY: u64 = 60_000_000_000;
+pub const MAX_DELAY: u64 = 60_000_000_000;
 
 #[derive(Default)]
 pub struct FaultInjector {

@@ -4,7 +4,7 @@ use crate::faults::FaultInjector;
 use crate::gateway::Gateway;
 use crate::guarantees::WorkloadRunner;
 use crate::outbox::Outbox;
-use crate::queries::requests::{RequestCache, RequestQueries};
+use crate::queries::requests::{LastCommand, RequestCache, RequestQueries};
 use crate::queries::{QueryContext, diagnostics, manifest_completion, metrics, shell_completion, storage};
 use crate::saver::Saver;
 use crate::stepper::Stepper;
@@ -39,8 +39,7 @@ pub struct Session {
     metrics: metrics::History,
     request_cache: RequestCache,
     analyses: storage::AnalysisCache,
-    /// The newest trace when the last command was entered.
-    before_last_command: Option<TraceId>,
+    last_command: Option<LastCommand>,
     /// User-supplied input for the value decoder.
     decoder_input: Vec<u8>,
     /// The index of the API server that queries describe.
@@ -71,7 +70,7 @@ impl Session {
             metrics: metrics::History::default(),
             request_cache: RequestCache::default(),
             analyses: storage::AnalysisCache::default(),
-            before_last_command: None,
+            last_command: None,
             decoder_input: Vec::new(),
             selected_apiserver: 0,
         })
@@ -104,7 +103,7 @@ impl Session {
 
     /// Forgets the finished requests of the terminals, so that the page does not present them as the user's.
     pub fn forget_commands(&mut self) {
-        self.before_last_command = None;
+        self.last_command = None;
         self.terminals.lines_since_command = None;
         self.world.sim().journal().forget_commands();
         self.world.sim().trace().evict(&|t| t.client.is_user() && !t.is_open());
@@ -135,7 +134,7 @@ impl Session {
             Input::TermResize { .. } => {} // No command depends on the terminal size.
             Input::TermLine { term, line } => {
                 if !self.terminals.is_busy(term) {
-                    self.before_last_command = Some(self.world.sim().trace().newest());
+                    self.begin_command(None);
                 }
                 self.terminals.enter(term, &line);
             }
@@ -186,9 +185,24 @@ impl Session {
                 let hold = Hold { trace: trace.map(TraceId), stage: Some(stage), process };
                 self.world.sim().trace().release(&hold);
             }
-            Input::External(id, message) => self.gateway.handle(id, message, &self.world),
+            Input::External(id, message) => {
+                self.gateway.handle(id, message, &self.world);
+                self.gateway.keep_pace(self.world.sim());
+                if let Some(program) = self.gateway.take_started() {
+                    self.begin_command(Some(program));
+                }
+            }
+            Input::DelayWatches { program, delay } => {
+                if !self.gateway.delay_watches(&program, delay, &self.world) {
+                    self.outbox.reject(&program, "no such program");
+                }
+            }
             Input::Lesson(_) => self.outbox.reject("lesson", "no lesson is running"),
         }
+    }
+
+    fn begin_command(&mut self, program: Option<String>) {
+        self.last_command = Some(LastCommand { after: self.world.sim().trace().newest(), program });
     }
 
     fn inject(&mut self, faults: Vec<Fault>) {
@@ -272,6 +286,7 @@ impl Session {
                 break;
             }
             sim.step();
+            self.gateway.keep_pace(&sim);
             let faults = self.workload.advance(&self.world);
             self.inject(faults);
             self.subscriptions.invalidate();
@@ -317,10 +332,11 @@ impl Session {
                 world: &self.world,
                 followed: self.stepper.followed(),
                 mode: self.stepper.mode(),
-                before_last_command: self.before_last_command,
+                last_command: self.last_command.as_ref(),
                 cache: &self.request_cache,
             },
             terminals: &self.terminals,
+            gateway: &self.gateway,
             faults: &self.faults,
             tamperer: &self.tamperer,
             workload: &self.workload,

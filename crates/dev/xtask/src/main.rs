@@ -129,6 +129,8 @@ mod tests {
         assert!(parse("xtask test --quick --browser keys").is_some());
         assert!(parse("xtask build --single-file --quick").is_some());
         assert!(parse("xtask serve --single-file").is_none());
+        assert!(parse("xtask serve --connect -- --members 5").is_some());
+        assert!(parse("xtask serve -- --members 5").is_none());
         assert!(parse("xtask test typo").is_none());
         let record = parse("xtask record -only etcd/* -check");
         assert!(matches!(record, Some(Task::Record { flags }) if flags == ["-only", "etcd/*", "-check"]));

@@ -20,6 +20,12 @@ pub struct Options {
     /// Serve the existing dist/
     #[arg(long)]
     no_build: bool,
+    /// Let real kubectl, Helm, etcdctl and controllers connect to the cluster in the tab
+    #[arg(long, conflicts_with = "watch")]
+    connect: bool,
+    /// With --connect: flags for `etcdscope serve`
+    #[arg(last = true, requires = "connect")]
+    flags: Vec<String>,
     #[command(flatten)]
     build: dist::Options,
 }
@@ -28,6 +34,12 @@ pub struct Options {
 pub fn serve(options: Options) -> Result {
     if !options.no_build {
         dist::build(options.build)?;
+    }
+    if options.connect {
+        // The cluster runs in the browser, so an unoptimized program is enough.
+        let mut command = sh::cargo(&["run", "-p", "etcdscope-cli", "--", "serve", "--profile", "kubeadm"]);
+        command.arg("--dir").arg(sh::target().join("cluster")).arg("--page").arg(dist::dir());
+        return sh::run(command.args(["--page-port", &options.port.to_string()]).args(options.flags));
     }
     println!("etcdscope: {}", start(options.port)?);
     let mut built = last_source_change();

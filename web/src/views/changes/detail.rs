@@ -71,7 +71,11 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
                 <dl key={format!("facts-{}", write.id)}>
                     <dt>{ t.s("changes.because") }</dt>
                     <dd>
-                        if detail.causes.is_empty() { { words::because(t, detail.origin, false) } }
+                        if detail.is_external && detail.command.is_some() {
+                            { t.s("changes.because.external") }
+                        } else if detail.causes.is_empty() {
+                            { words::because(t, detail.origin, false) }
+                        }
                         if let Some(line) = &detail.command { { " " }<code lang="en">{ line }</code> }
                         { first_few(t, causes.collect(), detail.more_causes) }
                     </dd>

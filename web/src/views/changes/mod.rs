@@ -34,6 +34,8 @@ pub struct Props {
     pub cluster: Ptr<Cluster>,
     pub awaits_result: bool,
     pub has_api_server: bool,
+    /// Whether real programs can have written.
+    pub connected: bool,
     pub table: bool,
     pub paused: bool,
     pub size: Size,
@@ -72,6 +74,9 @@ pub fn changes_view(props: &Props) -> Html {
             </header>
             { stopped(t, &props.cluster, &changes) }
             if let Some(gap) = changes.gap { <p class="gap lab">{ i18n::changes::gap(t, gap) }</p> }
+            if props.connected && changes.totals.is_some_and(|totals| totals.scope != Scope::Everything) {
+                <p class="gap lab">{ t.s("changes.external") }</p>
+            }
             if let Some(detail) = &changes.detail {
                 if props.table || narrow {
                     <table::Table ui={ui.clone()} changes={changes.clone()} />

@@ -60,11 +60,7 @@ impl Engine {
     /// Runs at most `max` events, none later than the virtual time `until`, and prints the terminal's output. Returns
     /// the time of the next event.
     pub fn run(&mut self, max: u64, until: Duration) -> Option<Duration> {
-        // Running past `until` would make the next request wait for the wall clock to catch up.
-        let mut skip = |session: &Session| session.world().sim().skip_ended_tasks();
-        skip(&self.session);
-        let progress =
-            self.session.run_observed(max, until.as_nanos().try_into().unwrap_or(u64::MAX), true, &mut skip);
+        let progress = self.session.run(max, until.as_nanos().try_into().unwrap_or(u64::MAX), true);
         if progress.pending_events {
             for event in self.session.take_events() {
                 match event {

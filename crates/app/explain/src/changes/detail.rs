@@ -56,6 +56,7 @@ pub(super) fn of(
         write,
         origin: change.cause.origin(),
         command: change.cause.command().map(|command| command.line.clone()),
+        is_external: *change.writer.process == protocol::external::process_name(&change.writer.name),
         causes: causes.collect(),
         more_causes: triggers.len().saturating_sub(NAMED),
         more_effects: effects.len().saturating_sub(NAMED),

@@ -291,6 +291,8 @@ pub struct Detail {
     pub origin: Origin,
     /// The line of the command, if that wrote it itself.
     pub command: Option<String>,
+    /// Whether the writer is a program outside the simulation, whose reasons are unknown.
+    pub is_external: bool,
     /// Its most direct causes.
     pub causes: Vec<Reason>,
     /// The number of further causes.

@@ -28,6 +28,17 @@ pub struct Cluster {
     pub outages: Vec<Outage>,
     /// The safeguards that are switched off.
     pub safeguards: trace::Safeguards,
+    /// The programs outside the simulation that have a watch or a delay, sorted by name.
+    pub programs: Vec<Program>,
+}
+
+/// A program outside the simulation.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Program {
+    /// The first word of its User-Agent.
+    pub name: String,
+    /// The delay that [`crate::Input::DelayWatches`] has set, in ns.
+    pub watch_delay: u64,
 }
 
 impl Cluster {

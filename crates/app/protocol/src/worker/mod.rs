@@ -1,10 +1,11 @@
 //! The messages between the page and its workers. `web/js/generated/protocol.ts` is generated from them.
 //!
-//! A *guest* cluster belongs to a lesson or a share link. The user's own cluster stays saved while it runs.
+//! A *guest* cluster belongs to a lesson, a share link or a relay. The user's own cluster stays saved while it runs.
 
 #[cfg(test)]
 mod typescript;
 
+use crate::socket::RelayInfo;
 use crate::teach::FirstTry;
 use serde::{Deserialize, Serialize};
 #[cfg(not(test))]
@@ -33,6 +34,8 @@ pub enum Request<'a> {
     Undo { event: u64, inputs: u32 },
     /// Returns to before the last command that was entered in a terminal. Sends a [`Message::Undone`].
     UndoCommand,
+    /// Runs a connected cluster as fast as possible up to a virtual time in ns, and from there in real time.
+    CatchUp { time: u64 },
     /// Makes this tab the one that saves the cluster.
     TakeOver,
     /// Switches to the timeline that the last [`Message::Forked`] abandoned.
@@ -94,6 +97,10 @@ pub enum Message {
     Guest,
     /// The cluster that has just started is the preview of a draft.
     Preview,
+    /// The cluster that has just started is a guest that real programs can reach through a relay.
+    Connected { info: RelayInfo },
+    /// They can no longer reach it. A notice says why.
+    Disconnected,
     /// The cluster was saved at this revision.
     Saved { revision: u64 },
     /// The cluster that has just started was loaded at this revision.
@@ -212,6 +219,22 @@ pub enum NoticeKind {
     /// The stored progress is from another version of the engine. It is kept, but cannot be resumed.
     LessonRestarted,
     ProgressUnreadable,
+    /// No relay has accepted the link's token.
+    RelayRefused,
+    /// The relay is connected to another tab.
+    RelayBusy,
+    /// The relay has another replay version.
+    RelayIncompatible,
+    /// The relay has closed the socket.
+    RelayStopped,
+    /// Another cluster has replaced the connected one.
+    RelayLeft,
+    /// The programs' requests have filled the input log.
+    RelayLogFull,
+    /// The programs' connections were closed, because history was discarded.
+    RelayReset,
+    /// A connected cluster was not shared or exported.
+    RelayPrivate,
 }
 
 /// What is stored of the lesson that the learner is taking.

@@ -2,7 +2,9 @@
 
 use super::*;
 use crate::host::{self, CommandKind, Op};
+use crate::socket::{self, Welcome};
 use crate::teach::Claim;
+use crate::{Command, Input, external};
 use ts_rs::{Config, TS};
 
 const REGENERATE: &str = "UPDATE_TYPES=1 cargo test -p etcdscope-protocol typescript";
@@ -20,13 +22,18 @@ fn generate() -> String {
     }
     let cluster = declare!(Bytes, Request, Message, Response, Cause, Ownership, NoticeKind, CommandKind);
     let progress = declare!(RunningLesson, LessonProgress, FirstTry, Claim);
-    let others = declare!(JobOutcome, SizingMessage, SnapshotMessage);
+    let others = declare!(JobOutcome, SizingMessage, SnapshotMessage, Welcome, RelayInfo);
     let ops = Op::ALL.map(|op| format!("  {op:?} = {},\n", op as u8)).concat();
+    let close_all = crate::encode(&Command::Input(Input::External(0, external::Message::CloseAll)));
     let constants = [
-        ("REPLAY_VERSION", crate::REPLAY_VERSION as usize),
-        ("HEAD", host::HEAD),
-        ("PASS_STOPS", host::PASS_STOPS.into()),
-        ("KEEP_EVENTS", host::KEEP_EVENTS.into()),
+        ("REPLAY_VERSION", crate::REPLAY_VERSION.to_string()),
+        ("HEAD", host::HEAD.to_string()),
+        ("PASS_STOPS", host::PASS_STOPS.to_string()),
+        ("KEEP_EVENTS", host::KEEP_EVENTS.to_string()),
+        ("SOCKET_PATH", format!("{:?}", socket::PATH)),
+        ("OTHER_TAB", socket::OTHER_TAB.to_string()),
+        ("RESET", format!("{:?}", socket::RESET)),
+        ("CLOSE_ALL", format!("{close_all:?}")),
     ]
     .map(|(name, value)| format!("export const {name} = {value};\n"))
     .concat();

@@ -1,7 +1,6 @@
 //! What every external call has: its program, its server and the queue for its replies.
 
 use cluster::World;
-use core::pin::pin;
 use protocol::external::{CallId, Reply, Server};
 use sim::{Attribution, Conn, Ctx, Process};
 use std::cell::RefCell;
@@ -46,6 +45,7 @@ pub struct Caller {
     pub id: CallId,
     pub program: String,
     pub process: Process,
+    pub attribution: Attribution,
     pub endpoint: Option<Endpoint>,
     pub replies: Replies,
 }
@@ -62,14 +62,5 @@ impl Caller {
 
     pub fn begin_trace(&self, request: trace::Request) -> Ctx {
         self.process.sim().trace().begin(request, trace::Client::External(self.program.clone()))
-    }
-
-    /// Runs `work` as a command of the program. Why a real program sends a request is unknown, so each one starts a
-    /// chain of causes.
-    pub async fn as_command<T>(&self, request: &str, work: impl Future<Output = T>) -> T {
-        let sim = self.process.sim();
-        let cause = sim.new_command(&format!("{}: {request}", self.program));
-        sim.attribute(Attribution { writer: Some(self.process.writer(&self.program)), cause }, pin!(work))
-            .await
     }
 }

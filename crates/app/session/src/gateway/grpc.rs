@@ -30,7 +30,7 @@ pub async fn call(
         return None;
     }
     let mut trace = CallTrace::new(&caller, &path);
-    let result = caller.as_command(&path, forward(&caller, headers, requests, &mut trace)).await;
+    let result = forward(&caller, headers, requests, &mut trace).await;
     if result.is_none() {
         trace.finish(Err(Status::new(Code::Unavailable, "error reading from server: EOF"))).await;
     }

@@ -23,9 +23,7 @@ pub async fn call(caller: Caller, mut request: Request) -> Option<()> {
     } else {
         request.headers = end_to_end(request.headers);
         request.headers.retain(|(name, _)| name != "content-length");
-        caller
-            .as_command(&format!("{} {}", request.method, request.path()), forward(&caller, request))
-            .await?;
+        forward(&caller, request).await?;
     }
     caller.reply(Reply::End { trailers: Vec::new() });
     Some(())

@@ -7,40 +7,61 @@ mod caller;
 mod grpc;
 mod grpc_trace;
 mod http;
+mod program;
 
+use crate::faults::MAX_DELAY;
 use caller::{Caller, Endpoint, Replies};
 use cluster::World;
+use explain::request_trace::is_lease_renewal;
 use futures::FutureExt;
 use futures::channel::mpsc;
+use program::{Program, UNNAMED, program_name};
 use protocol::external::{CallId, Headers, Message, Reply, Server};
-use std::collections::{BTreeMap, BTreeSet};
+use protocol::query;
+use sim::{Attribution, Cause, Duration, LinkState, Origin, Sim};
+use std::collections::BTreeMap;
+use trace::{Client, Request};
 
-/// Processes are never removed, so the programs beyond this many share one.
+/// Processes are never removed, so the programs beyond this many share one name.
 const MAX_PROGRAMS: usize = 64;
-const MAX_NAME: usize = 32;
-/// The name of a program that gives none.
-const UNNAMED: &str = "client";
+const ETCD_WATCH: &str = "/etcdserverpb.Watch/Watch";
+const KEEP_ALIVE: &str = "/etcdserverpb.Lease/LeaseKeepAlive";
 
 #[derive(Default)]
 pub struct Gateway {
     calls: BTreeMap<CallId, Call>,
-    programs: BTreeSet<String>,
+    programs: BTreeMap<String, Program>,
     replies: Replies,
+    started: Option<String>,
 }
 
 struct Call {
     task: sim::Task<()>,
     /// Only a gRPC call receives from it.
     requests: mpsc::UnboundedSender<grpc::Data>,
+    /// The program, if the call is a watch.
+    watcher: Option<String>,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Purpose {
+    /// An idle connection or a lease renewal, which belongs to no command.
+    Background,
+    Watch,
+    Request,
 }
 
 impl Gateway {
     /// Starts, continues or closes a call. Data for an unknown call is ignored. A new call replaces one with its ID.
     pub fn handle(&mut self, id: CallId, message: Message, world: &World) {
         let (requests, incoming) = mpsc::unbounded();
+        let purpose = Purpose::of(&message);
         let (caller, work);
         match message {
             Message::Close => return self.close(id),
+            Message::CloseAll => {
+                return core::mem::take(&mut self.calls).into_values().for_each(|call| call.task.abort());
+            }
             Message::GrpcData { data, end } => {
                 if let Some(call) = self.calls.get(&id) {
                     let _ = call.requests.unbounded_send((data.into(), end)); // The call may have ended.
@@ -48,30 +69,73 @@ impl Gateway {
                 return;
             }
             Message::Connect(server) => {
-                caller = self.caller(id, server, &Headers::new(), world);
+                caller = self.caller(id, server, &Headers::new(), purpose, world);
                 work = hold_connection(caller.clone()).boxed_local();
             }
             Message::Http { server, method, target, headers, body } => {
-                caller = self.caller(id, server, &headers, world);
+                caller = self.caller(id, server, &headers, purpose, world);
                 let request = wire::http::Request { method, target, headers, ..Default::default() };
                 work = http::call(caller.clone(), request.with_body(body)).boxed_local();
             }
             Message::GrpcOpen { member, path, headers } => {
-                caller = self.caller(id, Server::Member(member), &headers, world);
+                caller = self.caller(id, Server::Member(member), &headers, purpose, world);
                 work = grpc::call(caller.clone(), path, headers, incoming).boxed_local();
             }
         }
         self.close(id);
+        let watcher = (purpose == Purpose::Watch).then(|| caller.program.clone());
         let task = caller.process.clone().spawn(async move {
-            if work.await.is_none() {
+            if caller
+                .process
+                .sim()
+                .attribute(caller.attribution.clone(), core::pin::pin!(work))
+                .await
+                .is_none()
+            {
                 caller.reply(Reply::Aborted);
             }
         });
-        self.calls.insert(id, Call { task, requests });
+        self.calls.insert(id, Call { task, requests, watcher });
     }
 
     pub fn take_replies(&mut self) -> Vec<(CallId, Reply)> {
         self.replies.take()
+    }
+
+    /// Returns the program that the user has run since the last call, if any.
+    pub fn take_started(&mut self) -> Option<String> {
+        self.started.take()
+    }
+
+    /// Delays what every server sends to a program's watches by `delay` ns. Returns false if it is unknown.
+    pub fn delay_watches(&mut self, name: &str, delay: u64, world: &World) -> bool {
+        let Some(program) = self.programs.get_mut(name) else { return false };
+        program.watch_delay = Duration::from_nanos(delay.min(MAX_DELAY));
+        let members = (0..world.etcd().len()).map(|index| world.etcd().process(index));
+        for server in world.static_pods().map(|pod| pod.process().clone()).chain(members) {
+            let state = LinkState { delay: program.watch_delay, ..LinkState::default() };
+            world.sim().net().set_link(server.name(), program.watches.name(), state);
+        }
+        true
+    }
+
+    /// Returns the programs that have a watch or a delay.
+    pub fn watching_programs(&self) -> Vec<query::Program> {
+        let listed = self.programs.values().filter(|p| !p.watch_delay.is_zero() || self.is_watching(&p.name));
+        listed
+            .map(|p| query::Program { name: p.name.clone(), watch_delay: p.watch_delay.as_nanos() as u64 })
+            .collect()
+    }
+
+    /// Keeps a run from passing its deadline, which would make the next request wait for the wall clock to catch up.
+    pub fn keep_pace(&self, sim: &Sim) {
+        if !self.programs.is_empty() {
+            sim.skip_ended_tasks();
+        }
+    }
+
+    fn is_watching(&self, program: &str) -> bool {
+        self.calls.values().any(|call| call.watcher.as_deref() == Some(program))
     }
 
     fn close(&mut self, id: CallId) {
@@ -80,20 +144,67 @@ impl Gateway {
         }
     }
 
-    fn caller(&mut self, id: CallId, server: Server, headers: &Headers, world: &World) -> Caller {
-        let name = program_name(wire::http::header(headers, "user-agent").unwrap_or_default());
-        if self.programs.len() < MAX_PROGRAMS {
-            self.programs.insert(name.to_owned());
-        }
-        let program = if self.programs.contains(name) { name } else { UNNAMED };
-        Caller {
+    fn caller(
+        &mut self,
+        id: CallId,
+        server: Server,
+        headers: &Headers,
+        purpose: Purpose,
+        world: &World,
+    ) -> Caller {
+        let name = name_in(headers);
+        let name = if self.programs.len() < MAX_PROGRAMS || self.programs.contains_key(name) {
+            name
+        } else {
+            UNNAMED
+        };
+        let program = self.programs.entry(name.to_owned()).or_insert_with(|| Program::new(name, world.sim()));
+        let (cause, is_new) = match purpose {
+            Purpose::Background => (Cause::from_origin(Origin::Periodic), false),
+            Purpose::Watch | Purpose::Request => program.join_burst(headers),
+        };
+        let caller = Caller {
             id,
-            program: program.to_owned(),
-            process: world.sim().process(&format!("external {program}")),
+            program: name.to_owned(),
+            process: if purpose == Purpose::Watch { &program.watches } else { &program.requests }.clone(),
+            attribution: Attribution { writer: Some(program.watches.writer(name)), cause },
             endpoint: Endpoint::of(server, world),
             replies: self.replies.clone(),
+        };
+        // A program that already watches is a controller at work. kubectl and etcdctl can run beside their own watch.
+        let is_tool = program::session(headers).is_some() || matches!(server, Server::Member(_));
+        if is_new && (is_tool || !self.is_watching(name)) {
+            self.started = Some(name.to_owned());
+        }
+        caller
+    }
+}
+
+impl Purpose {
+    fn of(message: &Message) -> Purpose {
+        match message {
+            Message::Http { method, target, headers, .. } => {
+                let query = target.split_once('?').unwrap_or_default().1;
+                if method == "GET" && apiserver::Query::parse(query).flag("watch") {
+                    Purpose::Watch
+                } else if is_lease_renewal(
+                    &Client::External(name_in(headers).into()),
+                    &Request::http(method, target),
+                ) {
+                    Purpose::Background
+                } else {
+                    Purpose::Request
+                }
+            }
+            Message::GrpcOpen { path, .. } if path == ETCD_WATCH => Purpose::Watch,
+            Message::GrpcOpen { path, .. } if path != KEEP_ALIVE => Purpose::Request,
+            _ => Purpose::Background,
         }
     }
+}
+
+fn name_in(headers: &Headers) -> &str {
+    program_name(wire::http::header(headers, "user-agent").unwrap_or_default())
 }
 
 /// Connects, and returns `None` once the server has closed the connection.
@@ -102,23 +213,4 @@ async fn hold_connection(caller: Caller) -> Option<()> {
     caller.reply(Reply::Connected);
     while conn.recv().await.is_some() {}
     None
-}
-
-/// Returns the first word of a User-Agent, such as `Helm` for `Helm/4.2.0`.
-fn program_name(user_agent: &str) -> &str {
-    let is_safe = |byte: &u8| byte.is_ascii_alphanumeric() || b"-_.".contains(byte);
-    match user_agent.bytes().take(MAX_NAME).take_while(is_safe).count() {
-        0 => UNNAMED,
-        length => &user_agent[..length],
-    }
-}
-
-#[test]
-fn a_program_is_named_after_its_user_agent() {
-    let agents = ["kubectl/v1.36.2 (linux/amd64)", "e2e.test/v0", "my-operator", "<b>", "é", ""];
-    assert_eq!(
-        agents.map(program_name),
-        ["kubectl", "e2e.test", "my-operator", "client", "client", "client"]
-    );
-    assert_eq!(program_name(&"x".repeat(99)).len(), 32);
 }

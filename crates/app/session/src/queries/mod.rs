@@ -23,6 +23,7 @@ pub(crate) mod value;
 pub mod watch_cache;
 
 use crate::faults::FaultInjector;
+use crate::gateway::Gateway;
 use crate::guarantees::WorkloadRunner;
 use crate::store;
 use crate::tamper::Tamperer;
@@ -32,7 +33,7 @@ use explain::compare::Values;
 use inspect::decode::{decode_input, decode_manifest};
 use protocol::Mode;
 use protocol::explanation::changes::Scope;
-use protocol::query::{File, Query, QueryResult, Source};
+use protocol::query::{Cluster, File, Query, QueryResult, Source};
 use requests::RequestQueries;
 use sim::{Time, TraceId};
 use std::rc::Rc;
@@ -44,6 +45,7 @@ pub struct QueryContext<'a> {
     pub server: Option<&'a ApiServerSupervisor>,
     pub requests: RequestQueries<'a>,
     pub terminals: &'a Terminals,
+    pub gateway: &'a Gateway,
     pub faults: &'a FaultInjector,
     pub tamperer: &'a Tamperer,
     pub workload: &'a WorkloadRunner,
@@ -181,9 +183,10 @@ impl QueryContext<'_> {
                 totals.map_or_else(not_found, QueryResult::CommandWrites)
             }
             Query::Value { source, at, len } => self.value(source, (*at, *len)),
-            Query::Cluster => {
-                QueryResult::Cluster(members::cluster(world, server, &self.faults.crashed_members))
-            }
+            Query::Cluster => QueryResult::Cluster(Cluster {
+                programs: self.gateway.watching_programs(),
+                ..members::cluster(world, server, &self.faults.crashed_members)
+            }),
             Query::Replication => {
                 QueryResult::Replication(Box::new(replication::replication(world, self.faults)))
             }

@@ -18,7 +18,7 @@ use protocol::query::{
 use sim::{Duration, SpanId, SpanRecord, TraceId, TraceRecord};
 use std::cell::{LazyCell, RefCell};
 use std::collections::BTreeMap;
-use trace::{Attribute, Stage, StorageOp, find};
+use trace::{Attribute, Client, Stage, StorageOp, find};
 
 const MAX_CACHED_SPANS: usize = 2000;
 const MAX_WATCH_EVENTS: usize = 8;
@@ -34,13 +34,20 @@ pub struct RequestCache {
     explanation: RefCell<Option<(TraceId, explain::Progress, Explanation)>>,
 }
 
+/// The command that the user ran last.
+pub struct LastCommand {
+    /// The newest trace when it began.
+    pub after: TraceId,
+    /// Its program, if it runs outside the simulation.
+    pub program: Option<String>,
+}
+
 /// The state that queries about requests read.
 pub struct RequestQueries<'a> {
     pub world: &'a World,
     pub followed: Option<TraceId>,
     pub mode: protocol::Mode,
-    /// The newest trace when the last command was entered.
-    pub before_last_command: Option<TraceId>,
+    pub last_command: Option<&'a LastCommand>,
     pub cache: &'a RequestCache,
 }
 
@@ -117,12 +124,26 @@ impl RequestQueries<'_> {
 
     /// Returns the last main request since the last command was entered, or else the last auxiliary one.
     /// A paginated list is represented by its first page.
+    ///
+    /// An external program does not mark its auxiliary requests and may never end, so it is represented by its first
+    /// write, or else its first read.
     fn typed_request(&self) -> Option<TraceId> {
-        let (recorder, after) = (self.world.sim().trace(), self.before_last_command?);
+        let (recorder, LastCommand { after, program }) = (self.world.sim().trace(), self.last_command?);
+        let sent = |t: &&TraceRecord| {
+            let is_own = match &t.client {
+                Client::External(name) => {
+                    Some(name) == program.as_ref() && !is_discovery(t) && !renews_lease(t)
+                }
+                client => client.is_user() && program.is_none(),
+            };
+            is_own && t.spans.first().is_some_and(|span| span.passed)
+        };
+        if program.is_some() {
+            return recorder
+                .scan(*after, |all| all.filter(sent).min_by_key(|t| !t.request.is_write()).map(|t| t.id));
+        }
         let last = |wanted: fn(&TraceRecord) -> bool| {
-            let sent =
-                |t: &&TraceRecord| t.client.is_user() && t.spans.first().is_some_and(|span| span.passed);
-            recorder.scan(after, |all| all.rev().filter(sent).find(|t| wanted(t)).map(|t| t.id))
+            recorder.scan(*after, |all| all.rev().filter(sent).find(|t| wanted(t)).map(|t| t.id))
         };
         last(|t| !is_auxiliary(t) && !is_continuation(t))
             .or_else(|| last(|t| outcome(t).is_some() && !is_discovery(t)))

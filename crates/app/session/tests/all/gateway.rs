@@ -3,7 +3,9 @@
 use crate::common::Page;
 use explain_check::{Checker, Scope};
 use protocol::external::{CallId, Message, Reply, Server};
-use protocol::{Config, Fault, Input};
+use protocol::query::{ClientFilter, Program};
+use protocol::{Config, Fault, Input, Query, QueryResult};
+use std::collections::BTreeMap;
 use wire::etcdserverpb::{
     PutRequest, RangeRequest, WatchCreateRequest, WatchRequest, watch_request::RequestUnion,
 };
@@ -13,8 +15,12 @@ const CONFIGMAPS: &str = "/api/v1/namespaces/default/configmaps";
 const GREETING: &str = r#"{"metadata":{"name":"greeting"}}"#;
 
 fn http(method: &str, target: &str, body: &str) -> Vec<Message> {
-    let headers = [("user-agent", "Helm/4.2.0"), ("authorization", "Bearer etcdscope-admin")];
-    let headers = headers.map(|(name, value)| (name.into(), value.into())).into();
+    http_with(&[("user-agent", "Helm/4.2.0")], method, target, body)
+}
+
+fn http_with(headers: &[(&str, &str)], method: &str, target: &str, body: &str) -> Vec<Message> {
+    let headers = headers.iter().chain(&[("authorization", "Bearer etcdscope-admin")]);
+    let headers = headers.map(|&(name, value)| (name.into(), value.into())).collect();
     vec![Message::Http {
         server: API,
         method: method.into(),
@@ -100,8 +106,89 @@ fn a_crash_aborts_calls_and_invents_no_status() {
 fn closing_a_call_removes_its_watcher() {
     let page = &mut Page::new(Config { kube: false, ..Config::default() }, 1);
     let count = "curl -s 127.0.0.1:2379/metrics | grep ^etcd_debugging_mvcc_watcher_total | cut -d' ' -f2";
-    send(page, 1, etcd_watch());
-    assert_eq!(page.enter(1, count), "1\n");
-    assert_eq!(send(page, 1, vec![Message::Close]), []);
-    assert_eq!(page.enter(1, count), "0\n");
+    for (id, close) in [(1, Message::Close), (0, Message::CloseAll)] {
+        send(page, 1, etcd_watch());
+        assert_eq!(page.enter(1, count), "1\n");
+        assert_eq!(send(page, id, vec![close]), []);
+        assert_eq!(page.enter(1, count), "0\n");
+    }
+}
+
+/// Returns the method and the target of the request that the page follows by itself.
+fn followed(page: &mut Page) -> String {
+    let QueryResult::Now(now) = page.query(Query::Now) else { panic!() };
+    let request = page.path(now.typed).request;
+    format!("{} {}", request.verb, request.target.trim_start_matches(CONFIGMAPS))
+}
+
+fn commands(page: &Page) -> Vec<String> {
+    page.session.world().sim().journal().records().commands().iter().map(|c| c.line.clone()).collect()
+}
+
+#[test]
+fn a_burst_of_requests_is_one_command_whose_first_write_is_followed() {
+    let page = &mut Page::bare(1, 0);
+    let create = |name| http("POST", &format!("{CONFIGMAPS}?{name}"), &GREETING.replace("greeting", name));
+    let burst = [http("GET", "/apis", ""), http("GET", CONFIGMAPS, ""), create("a"), create("b")];
+    (1..).zip(burst.concat()).for_each(|(id, message)| page.input(Input::External(id, message)));
+    page.pass(2);
+    send(page, 5, http("GET", "/apis/coordination.k8s.io/v1/namespaces/default/leases/helm", ""));
+    assert_eq!(followed(page), "POST ?a");
+    assert_eq!(commands(page), ["Helm #1"]);
+    let QueryResult::Changes(changes) = page.query(Query::Changes(Default::default())) else { panic!() };
+    assert_eq!((changes.totals.unwrap().own, changes.detail.unwrap().is_external), (2, true));
+    let listed = page.query(Query::Requests { count: 9, writes: false, by: ClientFilter::Users });
+    assert!(
+        matches!(listed, QueryResult::Requests(list) if list.len() == 3),
+        "without discovery and the lease"
+    );
+
+    // kubectl names each of its runs, however close together they are.
+    for (id, session) in (6..).zip(["x", "y", "y"]) {
+        let headers =
+            [("user-agent", "kubectl"), ("kubectl-command", "kubectl get"), ("kubectl-session", session)];
+        page.input(Input::External(id, http_with(&headers, "GET", CONFIGMAPS, "").remove(0)));
+    }
+    page.pass(1);
+    assert_eq!(commands(page), ["Helm #1", "kubectl get #1", "kubectl get #2"]);
+}
+
+#[test]
+fn a_controller_at_work_does_not_replace_the_request_on_screen() {
+    let page = &mut Page::bare(1, 1);
+    send(page, 1, http("GET", &format!("{CONFIGMAPS}?watch=1"), ""));
+    page.enter(1, "sleep 1; kubectl get cm none");
+    send(page, 2, http("POST", CONFIGMAPS, GREETING));
+    assert_eq!(followed(page), "GET /none");
+    assert_eq!(commands(page).last().unwrap(), "Helm #2");
+}
+
+#[test]
+fn a_delay_holds_back_only_the_watches_of_one_program() {
+    const DELAY: u64 = 10_000_000_000;
+    let page = &mut Page::bare(1, 0);
+    let watch = format!("{CONFIGMAPS}?watch=true");
+    send(page, 1, http("GET", &watch, ""));
+    send(page, 2, http_with(&[("user-agent", "k9s")], "GET", &watch, ""));
+    send(page, 3, etcd_watch());
+    for program in ["Helm", "client"] {
+        page.input(Input::DelayWatches { program: program.into(), delay: DELAY });
+    }
+    let QueryResult::Cluster(cluster) = page.query(Query::Cluster) else { panic!() };
+    let programs = [("Helm", DELAY), ("client", DELAY), ("k9s", 0)];
+    assert_eq!(
+        cluster.programs,
+        programs.map(|(name, watch_delay)| Program { name: name.into(), watch_delay })
+    );
+
+    let calls = |replies: Vec<(CallId, Reply)>| Vec::from_iter(BTreeMap::from_iter(replies).into_keys());
+    assert_eq!(calls(send(page, 4, http("POST", CONFIGMAPS, GREETING))), [2, 4]);
+    assert_eq!(
+        calls(send(page, 5, grpc("KV/Put", &PutRequest { key: "a".into(), ..Default::default() }))),
+        [5]
+    );
+    page.pass(7);
+    assert_eq!(page.session.take_replies(), []);
+    page.pass(3);
+    assert_eq!(calls(page.session.take_replies()), [1, 3]);
 }

@@ -1,5 +1,6 @@
 //! `etcdscope serve` and `replay`, through real sockets. The tests wait only for responses, never for the clock.
 
+mod page;
 mod server;
 
 use bytes::Bytes;
@@ -81,6 +82,7 @@ async fn a_member_serves_grpc_until_it_is_killed() {
     let watch = client.grpc("Watch/Watch", Bytes::from_static(b"\0\0\0\0\x05\x0a\x03\x0a\x01a")).await;
     writeln!(server.process.stdin.as_mut().unwrap(), "pkill -9 etcd").unwrap();
     assert!(watch.collect().await.is_err());
+    assert!(TcpStream::connect(&server.address).await.is_ok(), "only the member has ended");
 }
 
 #[tokio::test]

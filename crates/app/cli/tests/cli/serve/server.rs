@@ -36,6 +36,8 @@ pub struct Server {
     pub dir: PathBuf,
     /// The `host:port` of the first API server, or of the first member if there is none.
     pub address: String,
+    /// The link to the page, with `--page`.
+    pub link: Option<String>,
 }
 
 impl Server {
@@ -45,7 +47,12 @@ impl Server {
         let line = BufReader::new(process.stdout.take().unwrap()).lines().next().unwrap().unwrap();
         let ready: serde_json::Value = serde_json::from_str(&line).unwrap();
         let url = ready["apiservers"][0].as_str().or(ready["members"][0].as_str()).unwrap();
-        Server { process, dir, address: url.split_once("://").unwrap().1.to_owned() }
+        Server {
+            process,
+            dir,
+            link: ready["page"].as_str().map(Into::into),
+            address: url.split_once("://").unwrap().1.to_owned(),
+        }
     }
 
     /// Connects with the client certificate of `identity`, and offers one application protocol.

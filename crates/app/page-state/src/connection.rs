@@ -1,0 +1,84 @@
+//! How the cluster in the tab appears to the real programs that connect to it.
+
+use protocol::socket::RelayInfo;
+
+use crate::session::Session;
+
+const SECOND: u64 = 1_000_000_000;
+/// How long the page delays a program's watches, in seconds. That is enough to type a second command.
+pub const WATCH_DELAY: u64 = 10;
+/// A smaller difference between the cluster's clock and the date is not reported, in seconds.
+const TOLERANCE: u64 = 10;
+
+/// What a real program would notice.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Status {
+    /// Its requests are served.
+    Serving,
+    /// The same, but timestamps are this many seconds old.
+    Behind(u64),
+    /// The same, but timestamps are this many seconds in the future.
+    Ahead(u64),
+    /// Its requests wait until the cluster runs.
+    Paused,
+    /// They wait until the cluster is back in the present, and an input closes its connections.
+    Rewound,
+    /// It cannot connect.
+    Disconnected,
+}
+
+/// Returns the virtual time in ns that corresponds to a `date` in seconds since the Unix epoch.
+pub fn virtual_time(relay: &RelayInfo, date: u64) -> u64 {
+    date.saturating_sub(relay.start_date.into()) * SECOND
+}
+
+impl Status {
+    /// Returns the status at a `date` in seconds since the Unix epoch.
+    pub fn of(session: &Session, date: u64) -> Status {
+        let Some(relay) = &session.relay else { return Status::Disconnected };
+        let (now, due) = (session.progress.now, virtual_time(relay, date));
+        match now.abs_diff(due) / SECOND {
+            _ if session.is_rewound() => Status::Rewound,
+            _ if !session.in_real_time() => Status::Paused,
+            ..TOLERANCE => Status::Serving,
+            seconds if now < due => Status::Behind(seconds),
+            seconds => Status::Ahead(seconds),
+        }
+    }
+
+    /// Returns the locale key of its sentence, and the value of `{n}` in it.
+    pub fn sentence(self) -> (&'static str, u64) {
+        match self {
+            Status::Serving => ("connection.serving", 0),
+            Status::Behind(seconds) => ("connection.behind", seconds),
+            Status::Ahead(seconds) => ("connection.ahead", seconds),
+            Status::Paused => ("connection.paused", 0),
+            Status::Rewound => ("connection.rewound", 0),
+            Status::Disconnected => ("connection.closed", 0),
+        }
+    }
+
+    /// Returns the locale key of the button that brings the cluster to the present date, if it is not there.
+    pub fn remedy(self) -> Option<&'static str> {
+        match self {
+            Status::Behind(_) => Some("connection.catch-up"),
+            Status::Paused | Status::Rewound => Some("connection.resume"),
+            Status::Serving | Status::Ahead(_) | Status::Disconnected => None,
+        }
+    }
+}
+
+#[test]
+fn the_status_follows_the_clock() {
+    let mut session = Session::default();
+    assert_eq!(Status::of(&session, 1000), Status::Disconnected);
+    session.relay = Some(RelayInfo { setup: String::new(), start_date: 1000 });
+    assert_eq!(Status::of(&session, 1000), Status::Paused);
+    (session.progress.mode, session.progress.now) = (protocol::Mode::RealTime { speed: 1000 }, 60 * SECOND);
+    assert_eq!(
+        [1020, 1069, 1070].map(|date| Status::of(&session, date)),
+        [Status::Ahead(40), Status::Serving, Status::Behind(10)]
+    );
+    session.timeline.newest = 1;
+    assert_eq!(Status::of(&session, 1060), Status::Rewound);
+}

@@ -1,0 +1,54 @@
+// A real program connects to the cluster in the tab. It needs the real clock.
+
+import { finished } from "node:stream/promises";
+import { PRIMARY } from "./support/app";
+import { expect } from "./support/fixtures";
+import { test } from "./support/relay";
+
+const CONFIGMAPS = "/api/v1/namespaces/default/configmaps";
+const GREETING = { metadata: { name: "greeting" } };
+
+test("a real request appears in Overview and Changes, and stepping does not disturb it", async ({ open, relay }) => {
+  const app = await open({ path: relay.page, realTime: true });
+  expect(app.page.url()).not.toContain("connect");
+  await app.click(".connection .setup button");
+  const copied = await app.page.evaluate(() => navigator.clipboard.readText());
+  expect(copied).toContain(`export KUBECONFIG='${relay.kubeconfig}'`);
+
+  expect((await relay.send("POST", CONFIGMAPS, GREETING)).statusCode).toBe(201);
+  await expect(app.locator(".following select")).toHaveAttribute("title", "POST configmaps · my-operator · 201");
+  await app.click(PRIMARY);
+  await app.do("back");
+  expect((await relay.send("GET", `${CONFIGMAPS}?watch=1`)).statusCode).toBe(200);
+  await app.click(app.locator(".delays button", "my-operator"));
+  await app.expectVisible('.delays [aria-pressed="true"]');
+  await app.showView("changes");
+  await app.expectText(".changes", "my-operator created ConfigMap greeting");
+  await app.expectText(".changes", "A real program sent it");
+
+  await app.pause();
+  await app.expectText(".connection", "your programs wait");
+  await app.expectAccessible();
+  const waiting = relay.send("POST", CONFIGMAPS, GREETING);
+  await app.do("catch-up");
+  expect((await waiting).statusCode).toBe(409);
+});
+
+test("one tab is connected, and a reload starts an empty cluster", async ({ open, relay }) => {
+  const app = await open({ path: relay.page, realTime: true });
+  const second = await open({ path: relay.page });
+  await second.expectText(".notice", "connected to another tab");
+
+  await relay.send("POST", CONFIGMAPS, GREETING);
+  await app.enter("kubectl get cm -o name");
+  await app.untilPrinted("configmap/greeting");
+  const watch = await relay.send("GET", `${CONFIGMAPS}?watch=1`);
+  await Promise.all([expect(finished(watch.resume())).rejects.toThrow("aborted"), app.reload()]);
+  expect((await relay.send("GET", `${CONFIGMAPS}/greeting`)).statusCode).toBe(404);
+  expect(await app.page.evaluate(() => JSON.stringify(localStorage))).not.toContain("greeting");
+
+  relay.stop();
+  await app.expectText(".connection", "Disconnected");
+  await app.do("own");
+  await app.expectAbsent(".notice");
+});

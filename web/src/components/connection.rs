@@ -1,0 +1,82 @@
+//! The bar of a cluster that real programs connect to.
+
+use protocol::query::Program;
+use yew::prelude::*;
+
+use crate::actions::cluster;
+use crate::host;
+use crate::state::connection::{Status, WATCH_DELAY};
+use crate::state::session::Session;
+use crate::ui::Ui;
+
+/// Says how to connect or why programs wait, and offers to delay each one's watches.
+pub fn bar(ui: &Ui, session: &Session) -> Html {
+    let (t, status) = (ui.t, Status::of(session, host::date()));
+    let (key, seconds) = status.sentence();
+    let catch_up = status.remedy().zip(session.relay.clone()).map(|(label, relay)| {
+        let ui = ui.clone();
+        let onclick = move |_| cluster::catch_up(&ui, &relay);
+        html! { <button class="btn sm" data-do="catch-up" {onclick}>{ t.s(label) }</button> }
+    });
+    let relay = session.relay.as_ref().filter(|_| status != Status::Rewound);
+    // A number that changes every second must not be announced each time.
+    let live = if seconds == 0 { "polite" } else { "off" };
+    html! {
+        <section
+            class={classes!("notice", "connection", if status == Status::Serving { "left" } else { "warning" })}
+            aria-label={t.s("connection.label")}
+        >
+            <b aria-live={live}>{ t.say(key, &[("n", &seconds)]) }</b>
+            { catch_up }
+            if let Some(relay) = relay {
+                <Setup ui={ui.clone()} command={relay.setup.clone()} />
+                if !session.cluster.programs.is_empty() {
+                    <div class="delays" role="group" aria-labelledby="delay-watches">
+                        <span id="delay-watches">{ t.say("connection.delay", &[("n", &WATCH_DELAY)]) }</span>
+                        { for session.cluster.programs.iter().map(delay) }
+                    </div>
+                }
+            } else if status == Status::Disconnected {
+                <span class="sp" />
+                <button class="btn sm" data-do="own" onclick={|_| cluster::leave_guest()}>
+                    { t.s("cluster.own") }
+                </button>
+            }
+        </section>
+    }
+}
+
+fn delay(Program { name, watch_delay }: &Program) -> Html {
+    let (program, is_delayed) = (name.clone(), *watch_delay > 0);
+    let onclick = move |_| cluster::delay_watches(&program, if is_delayed { 0 } else { WATCH_DELAY });
+    html! {
+        <button key={&**name} class="btn sm" lang="en" aria-pressed={is_delayed.to_string()} {onclick}>
+            { name }
+        </button>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct SetupProps {
+    ui: Ui,
+    command: AttrValue,
+}
+
+#[component(Setup)]
+fn setup(SetupProps { ui, command }: &SetupProps) -> Html {
+    let copied = use_state_eq(|| false);
+    let (text, set, reset) = (command.clone(), copied.setter(), copied.setter());
+    let onclick = move |_| {
+        let set = set.clone();
+        host::then(host::copy(&text), move |_| set.set(true));
+    };
+    html! {
+        <div class="setup">
+            <label for="setup-command">{ ui.t.s("connection.setup") }</label>
+            <input id="setup-command" class="mono" lang="en" readonly=true value={command} />
+            <button class="btn sm" {onclick} onblur={move |_| reset.set(false)}>
+                { ui.t.s(if *copied { "handout.copied" } else { "connection.copy" }) }
+            </button>
+        </div>
+    }
+}
