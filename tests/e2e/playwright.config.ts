@@ -31,6 +31,7 @@ export default defineConfig<ProjectOptions>({
     { name: "journeys", testMatch: "*.spec.ts", grep: /@journey/ },
     // Every test, including the journeys.
     { name: "full", testMatch: "*.spec.ts", use: { axe: true } },
+    { name: "controller", testMatch: "controller.ts", timeout: 180_000 },
     { name: "shots", testMatch: "shots.ts", timeout: 0 },
     {
       name: "bench",

@@ -68,9 +68,17 @@ simulated() {
   "$ETCDSCOPE" replay "$served/recording" >&2
 }
 
+# Upstream has no page, so this has no baseline and no verdict. It only fails the suite.
+in_page() (
+  cd ../..
+  cargo xtask build
+  ETCDSCOPE=$ETCDSCOPE node node_modules/@playwright/test/cli.js test --config=tests/e2e --project=controller
+)
+
 main() {
   use_upstream_programs
   go -C "$example" build -trimpath -ldflags '-s -w' -o "$tmp/bin/greeting-controller" .
   cp "$example"/*.yaml "$tmp" # The sandbox may hide the repository.
   compare "$(go -C "$example" list -m sigs.k8s.io/controller-runtime)"
+  in_page
 }

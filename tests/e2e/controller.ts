@@ -1,0 +1,46 @@
+// The documentation's example controller on the cluster in a tab. tests/conformance/suites/controller.sh builds it, and
+// puts it and the real kubectl on the path.
+
+import { execFile, spawn } from "node:child_process";
+import { dirname, join } from "node:path";
+import { createInterface } from "node:readline";
+import { promisify } from "node:util";
+import { test } from "./support/relay";
+
+test("the controller's write appears, and delaying its watches produces a 409", async ({ open, relay }, { config }) => {
+  const app = await open({ path: relay.page, realTime: true, view: "changes" });
+  const options = {
+    cwd: join(config.rootDir, "../../docs/examples/controller"),
+    env: { ...process.env, KUBECONFIG: relay.kubeconfig, KUBECACHEDIR: dirname(relay.kubeconfig) },
+  };
+  const kubectl = (words: string) => promisify(execFile)("kubectl", words.split(" "), options);
+  const setMessage = (text: string) => kubectl(`patch greeting hello --type merge -p {"spec":{"message":"${text}"}}`);
+  await kubectl("apply -f crd.yaml");
+  await kubectl("wait --for condition=Established -f crd.yaml");
+  const controller = spawn("greeting-controller", options);
+  const log = createInterface(controller.stderr)[Symbol.asyncIterator]();
+  async function untilLogged(pattern: RegExp) {
+    for (let line; !(line = await log.next()).done; ) if (pattern.test(line.value)) return;
+    throw new Error(`the controller has exited without logging ${pattern}`);
+  }
+
+  try {
+    await untilLogged(/Starting workers/);
+    await kubectl("apply -f hello.yaml");
+    await untilLogged(/Updated the status/);
+    await app.select('[data-do="changes-scope"]', "all");
+    await app.expectVisible('.changes [aria-label*="greeting-controller created ConfigMap hello"]');
+
+    await app.click(app.locator(".delays button", "greeting-controller"));
+    await setMessage("Hi");
+    // The watch delivers the second edit after the controller has handled the first.
+    await app.enter("sleep 2; echo $((6 * 7))");
+    await app.untilPrinted("42");
+    await setMessage("Hey");
+    await untilLogged(/409 Conflict.*generation=2/);
+    await app.expectVisible('.changes [aria-label*="greeting-controller lost a conflict on Greeting hello"]');
+    await untilLogged(/Updated the status.*generation=3/);
+  } finally {
+    controller.kill();
+  }
+});
