@@ -20,11 +20,17 @@ test("a real request appears in Overview and Changes, and stepping does not dist
   await app.click(PRIMARY);
   await app.do("back");
   expect((await relay.send("GET", `${CONFIGMAPS}?watch=1`)).statusCode).toBe(200);
-  await app.click(app.locator(".delays button", "my-operator"));
-  await app.expectVisible('.delays [aria-pressed="true"]');
+  await app.click(app.locator(".delays label", "my-operator"));
+  await app.expectVisible(".delays :checked");
   await app.showView("changes");
   await app.expectText(".changes", "my-operator created ConfigMap greeting");
   await app.expectText(".changes", "A real program sent it");
+
+  await app.showView("overview");
+  await app.enter("kubectl create cm late");
+  await expect(app.locator(".following select")).toHaveAttribute("title", "POST configmaps · kubectl · 201");
+  await app.click(app.locator(".phase", "Notify"));
+  await app.expectText(".fan-out li", /my-operator: ADDED\s+While its watches are delayed/);
 
   await app.pause();
   await app.expectText(".connection", "your programs wait");

@@ -5,6 +5,7 @@ import { execFile, spawn } from "node:child_process";
 import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
+import { expect } from "./support/fixtures";
 import { test } from "./support/relay";
 
 test("the controller's write appears, and delaying its watches produces a 409", async ({ open, relay }, { config }) => {
@@ -20,7 +21,7 @@ test("the controller's write appears, and delaying its watches produces a 409", 
   const controller = spawn("greeting-controller", options);
   const log = createInterface(controller.stderr)[Symbol.asyncIterator]();
   async function untilLogged(pattern: RegExp) {
-    for (let line; !(line = await log.next()).done; ) if (pattern.test(line.value)) return;
+    for (let line; !(line = await log.next()).done; ) if (pattern.test(line.value)) return line.value;
     throw new Error(`the controller has exited without logging ${pattern}`);
   }
 
@@ -31,13 +32,14 @@ test("the controller's write appears, and delaying its watches produces a 409", 
     await app.select('[data-do="changes-scope"]', "all");
     await app.expectVisible('.changes [aria-label*="greeting-controller created ConfigMap hello"]');
 
-    await app.click(app.locator(".delays button", "greeting-controller"));
+    await app.click(app.locator(".delays label", "greeting-controller"));
     await setMessage("Hi");
     // The watch delivers the second edit after the controller has handled the first.
     await app.enter("sleep 2; echo $((6 * 7))");
     await app.untilPrinted("42");
     await setMessage("Hey");
-    await untilLogged(/409 Conflict.*generation=2/);
+    // Without the delay, the first attempt would succeed.
+    expect(await untilLogged(/generation=2/)).toContain("409 Conflict");
     await app.expectVisible('.changes [aria-label*="greeting-controller lost a conflict on Greeting hello"]');
     await untilLogged(/Updated the status.*generation=3/);
   } finally {

@@ -20,6 +20,8 @@ const CONNECTED_SLEEP_MS = 2;
 const CHECKPOINT_MS = 250;
 // If the simulation falls further behind the wall clock than this, the backlog is dropped.
 const MAX_LAG_MS = 250;
+// Real programs compare timestamps with the date, so a connected cluster makes up for longer stalls.
+const CONNECTED_MAX_LAG_MS = 10_000;
 
 // Under the manual clock, a command runs for at most this long (ns), or until its output has filled the engine's queue
 // this many times: in a virtual second, `yes` prints 100 MB.
@@ -220,9 +222,9 @@ export class Runner {
     const spentMs = this.simulate();
     this.workSinceCheckpointMs += spentMs;
     const { mode, now, next } = this.head;
-    const lags = mode === "real-time" && this.hasDueEvent() && this.wallMs(this.deadline() - now) > MAX_LAG_MS;
-    this.catchingUp &&= lags;
-    if (lags && !this.catchingUp) this.resetOrigin();
+    const lagMs = mode === "real-time" && this.hasDueEvent() ? this.wallMs(this.deadline() - now) : 0;
+    this.catchingUp &&= lagMs > MAX_LAG_MS;
+    if (!this.catchingUp && lagMs > (connection ? CONNECTED_MAX_LAG_MS : MAX_LAG_MS)) this.resetOrigin();
     if (mode === "paused" || next === undefined || this.isUpdateDue(spentMs > SLICE_MS)) this.sendUpdate();
     if (this.isCheckpointDue()) this.checkpoint();
     this.saver.saveSoon();

@@ -198,6 +198,7 @@ export class Supervisor implements RunningCluster {
     this.guest = "connected";
     this.connection = this.timeline.peer = connection;
     connection.onMessage = () => this.runner.hurry();
+    this.runner.resume(1000);
     this.outbox.post({ type: "connected", info });
   }
 

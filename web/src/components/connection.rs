@@ -48,11 +48,12 @@ pub fn bar(ui: &Ui, session: &Session) -> Html {
 
 fn delay(Program { name, watch_delay }: &Program) -> Html {
     let (program, is_delayed) = (name.clone(), *watch_delay > 0);
-    let onclick = move |_| cluster::delay_watches(&program, if is_delayed { 0 } else { WATCH_DELAY });
+    let onchange = move |_| cluster::delay_watches(&program, if is_delayed { 0 } else { WATCH_DELAY });
     html! {
-        <button key={&**name} class="btn sm" lang="en" aria-pressed={is_delayed.to_string()} {onclick}>
+        <label key={&**name} class="row" lang="en">
+            <input type="checkbox" checked={is_delayed} {onchange} />
             { name }
-        </button>
+        </label>
     }
 }
 

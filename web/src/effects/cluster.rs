@@ -3,7 +3,7 @@
 use protocol::Run;
 use yew::prelude::*;
 
-use crate::actions::step;
+use crate::actions::{cluster, step};
 use crate::host;
 use crate::state::highlight::HighlightAction;
 use crate::state::key_list::KeyListAction;
@@ -20,12 +20,15 @@ pub fn use_lifecycle(ui: &Ui, session: &Session, view: &View) {
     // selection, which came from the URL.
     let (target, replay) = (ui.clone(), view.replay(session.cluster_number).is_some());
     let focus = session.following.linked.unwrap_or_default();
+    let relay = session.relay.clone();
     use_effect_with(session.cluster_number, move |number| {
         if let Some(trace) = focus.request {
             step::follow(&target, trace);
             target.stepper(StepperAction::Go(Some(trace), share::position(focus)));
         }
-        if *number > 0 && !replay && !focus.paused {
+        if let Some(relay) = &relay {
+            cluster::catch_up(&target, relay);
+        } else if *number > 0 && !replay && !focus.paused {
             host::run(Run::Go { speed: 1000 });
         }
         if *number > 1 {

@@ -1,5 +1,7 @@
 //! How the cluster in the tab appears to the real programs that connect to it.
 
+use protocol::external::process_name;
+use protocol::query::Cluster;
 use protocol::socket::RelayInfo;
 
 use crate::session::Session;
@@ -30,6 +32,12 @@ pub enum Status {
 /// Returns the virtual time in ns that corresponds to a `date` in seconds since the Unix epoch.
 pub fn virtual_time(relay: &RelayInfo, date: u64) -> u64 {
     date.saturating_sub(relay.start_date.into()) * SECOND
+}
+
+/// Returns by how many seconds the watches of a process are delayed at present, if they are.
+pub fn watch_delay(cluster: &Cluster, process: &str) -> Option<u64> {
+    let program = cluster.programs.iter().find(|program| process_name(&program.name) == process)?;
+    (program.watch_delay > 0).then_some(program.watch_delay / SECOND)
 }
 
 impl Status {
@@ -81,4 +89,16 @@ fn the_status_follows_the_clock() {
     );
     session.timeline.newest = 1;
     assert_eq!(Status::of(&session, 1060), Status::Rewound);
+}
+
+#[test]
+fn only_the_process_of_a_delayed_program_has_a_delay() {
+    let program =
+        |(name, watch_delay): (&str, u64)| protocol::query::Program { name: name.into(), watch_delay };
+    let cluster =
+        Cluster { programs: [("Helm", 10 * SECOND), ("k9s", 0)].map(program).into(), ..Cluster::default() };
+    assert_eq!(
+        ["external Helm", "external k9s", "Helm"].map(|p| watch_delay(&cluster, p)),
+        [Some(10), None, None]
+    );
 }

@@ -123,7 +123,7 @@ fn picture(props: &Props, highlight: &FieldHighlight, report: &PhaseReport) -> H
         Summary::Respond(respond) => html! {
             <>{ request::response(t, respond, message) }{ watch_events(ui, &scene.path.watch_events) }</>
         },
-        Summary::Notify(notify) => notify::notify(ui, notify),
+        Summary::Notify(notify) => notify::notify(ui, notify, &props.scene.cluster),
         Summary::Route(route) => error.unwrap_or_else(|| read::route(ui, highlight, route)),
         Summary::Range(range) => read::range(t, range, error),
         Summary::Cache(cache) => html! { <>{ read::cache(t, cache) }{ error }</> },

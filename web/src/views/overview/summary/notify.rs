@@ -1,13 +1,15 @@
 //! Notify: one event from etcd, and the clients that receive it.
 
 use protocol::explanation::NotifySummary;
+use protocol::query::Cluster;
 use yew::prelude::*;
 
 use crate::actions::changes;
 use crate::state::changes::ChangesAction;
+use crate::state::connection::watch_delay;
 use crate::ui::Ui;
 
-pub fn notify(ui: &Ui, notify: &NotifySummary) -> Html {
+pub fn notify(ui: &Ui, notify: &NotifySummary, cluster: &Cluster) -> Html {
     let t = ui.t;
     let event = format!("etcd: {} {}", if notify.deleted { "DELETE" } else { "PUT" }, notify.revision);
     let count = |key, n: usize| t.say(key, &[("n", &i18n::num(n as u64))]);
@@ -28,6 +30,9 @@ pub fn notify(ui: &Ui, notify: &NotifySummary) -> Html {
                                 { ": " }
                                 <b>{ &receiver.event_type }</b>
                             </span>
+                            if let Some(seconds) = watch_delay(cluster, &receiver.client) {
+                                <span class="reason">{ t.say("notify.delayed", &[("n", &seconds)]) }</span>
+                            }
                             if let Some(write) = &receiver.effect {
                                 <span class="reason">
                                     <button
