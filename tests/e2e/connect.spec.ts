@@ -40,7 +40,7 @@ test("a real request appears in Overview and Changes, and stepping does not dist
   expect((await waiting).statusCode).toBe(409);
 });
 
-test("one tab is connected, and a reload starts an empty cluster", async ({ open, relay }) => {
+test("one tab is connected, and nothing of its cluster outlasts a reload", async ({ open, relay }) => {
   const app = await open({ path: relay.page, realTime: true });
   const second = await open({ path: relay.page });
   await second.expectText(".notice", "connected to another tab");
@@ -53,8 +53,17 @@ test("one tab is connected, and a reload starts an empty cluster", async ({ open
   expect((await relay.send("GET", `${CONFIGMAPS}/greeting`)).statusCode).toBe(404);
   expect(await app.page.evaluate(() => JSON.stringify(localStorage))).not.toContain("greeting");
 
+  await app.enter("echo top-secret");
+  await app.showTab("editor");
+  await app.fill(".cm-content", "# top-secret");
   relay.stop();
   await app.expectText(".connection", "Disconnected");
   await app.do("own");
   await app.expectAbsent(".notice");
+  await app.expectText(".cm-content", "kind: Pod");
+  // Leaving saves the terminals. There is no server left to reload from.
+  await app.page.evaluate(() => dispatchEvent(new Event("pagehide")));
+  const stored = await app.page.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
+  expect(stored).toContain("etcdscope.terminals");
+  expect(stored).not.toMatch(/secret|connect/);
 });

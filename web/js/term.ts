@@ -32,6 +32,8 @@ export interface Term {
   clear(): void;
   // Clears the screen. With `keep`, the line being edited is preserved.
   reset(keep: boolean): void;
+  // Clears the screen, the line being edited and the history.
+  forget(): void;
   // Turns input buffering on or off while the cluster is being replaced.
   hold(on: boolean): void;
   cols(): number;
@@ -491,6 +493,10 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     clear() {
       put("\x1b[H\x1b[2J\x1b[3J");
       column = 0;
+    },
+    forget() {
+      at = history.length = 0;
+      this.reset(false);
     },
     reset(keep) {
       const typed = keep ? early + line.join("") + rest : "";

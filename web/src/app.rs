@@ -2,7 +2,6 @@
 
 use std::cell::RefCell;
 
-use protocol::samples::SAMPLES;
 use yew::prelude::*;
 
 use crate::actions::{edit, lesson, upload};
@@ -64,14 +63,9 @@ struct Props {
 
 #[component(Frame)]
 fn frame(props: &Props) -> Html {
-    let (name, text) = SAMPLES[0];
     let prefs = use_reducer(Prefs::load);
     let session = use_reducer(Session::default);
-    let view = use_reducer_eq(move || {
-        let stored = edit::stored().filter(|_| !address::embedded());
-        let view = stored.unwrap_or_else(|| View::new(&format!("~/{name}"), text));
-        address::read(View { frame: prefs::saved_frame(), ..view })
-    });
+    let view = use_reducer_eq(|| address::read(View { frame: prefs::saved_frame(), ..edit::initial_view() }));
     let window = use_window_size();
     prefs::use_saved_sizes(&view.frame);
     let t = T(prefs.lang);
@@ -183,6 +177,7 @@ fn frame(props: &Props) -> Html {
                             word={view.glossary_term.clone()}
                             cluster={session.cluster.clone()}
                             messages={session.messages.clone()}
+                            connected={session.owner == Owner::Connected}
                             paused={!session.in_real_time()}
                             files={html! { <FileList ui={ui.clone()} view={view.clone()} /> }}
                             lessons={html! { <LessonList ui={ui.clone()} course={session.course.clone()} /> }}

@@ -1,9 +1,11 @@
 //! Applies the worker's messages to the page's state.
 
+use std::cell::Cell;
+
 use protocol::Event;
 use yew::UseReducerDispatcher;
 
-use crate::actions::{cluster, lesson};
+use crate::actions::{cluster, edit, lesson};
 use crate::components::{editor, terminals};
 use crate::host;
 use crate::host::messages::{Cause, Message, NoticeKind, Response};
@@ -11,12 +13,15 @@ use crate::query::{self, Origin};
 use crate::state::course::CourseAction;
 use crate::state::notice::Topic;
 use crate::state::session::{self, Fork, Owner, Session, SessionAction, Share};
+use crate::state::view::{DocumentAction, ViewAction};
+use crate::ui::Ui;
 
 type Dispatcher = UseReducerDispatcher<Session>;
 
 /// Handles messages for the lifetime of the page. `shows_own_cluster` reports whether the user's own cluster
 /// is on screen at its newest event, in which case its terminals are saved before anything replaces them.
-pub fn listen(session: Dispatcher, shows_own_cluster: impl Fn() -> bool + 'static) {
+pub fn listen(Ui { session, view, .. }: Ui, shows_own_cluster: impl Fn() -> bool + 'static) {
+    let is_connected = Cell::new(false);
     host::listen(move |message| {
         let replaces_terminals = matches!(
             &message,
@@ -24,6 +29,19 @@ pub fn listen(session: Dispatcher, shows_own_cluster: impl Fn() -> bool + 'stati
         );
         if replaces_terminals && shows_own_cluster() {
             terminals::save_screens();
+        }
+        match message {
+            Message::Connected { .. } => is_connected.set(true),
+            // The editor's text and the terminals' history would be saved with the next cluster.
+            Message::Response(Response { cause: Cause::Started | Cause::Replaying, .. })
+                if is_connected.take() =>
+            {
+                view.dispatch(ViewAction::Editor(DocumentAction::Replace(
+                    edit::initial_view().editor.into(),
+                )));
+                terminals::forget();
+            }
+            _ => {}
         }
         receive(&session, message);
     });

@@ -6,9 +6,11 @@ use std::rc::Rc;
 use js_sys::{Array, JSON};
 use protocol::Input;
 use protocol::query::Stride;
+use protocol::samples::SAMPLES;
 use wasm_bindgen::JsCast;
 
 use crate::host;
+use crate::state::address;
 use crate::state::view::{Doc, DocumentAction, View, ViewAction};
 use crate::ui::Ui;
 
@@ -80,6 +82,12 @@ pub fn stored() -> Option<View> {
     view.editor.doc.edited = edited;
     view.editor.drafts = texts.map(|(path, text, _)| (path, text.into())).collect();
     Some(view)
+}
+
+/// Returns the view of a page that has just loaded: with the stored texts, or else with the first sample.
+pub fn initial_view() -> View {
+    let (name, text) = SAMPLES[0];
+    stored().filter(|_| !address::embedded()).unwrap_or_else(|| View::new(&format!("~/{name}"), text))
 }
 
 /// Closes a document without saving. The waiting command continues as if nothing was changed.

@@ -27,6 +27,8 @@ pub struct Props {
     pub messages: Ptr<Messages>,
     /// The cluster is not running in real time.
     pub paused: bool,
+    /// The cluster is for real programs, so no backup of it is kept.
+    pub connected: bool,
     /// The list of lessons.
     pub lessons: Html,
 }
@@ -54,7 +56,10 @@ pub fn sheet(props: &Props) -> Html {
         Panel::Cluster => {
             let hosts = hosts::hosts(t, &props.cluster, &props.messages);
             let processes = processes::processes(&props.ui, &props.cluster, props.paused);
-            (t.s("cluster.title"), html! { <ClusterPanel ui={props.ui.clone()} {processes} {hosts} /> })
+            (
+                t.s("cluster.title"),
+                html! { <ClusterPanel ui={props.ui.clone()} {processes} {hosts} connected={props.connected} /> },
+            )
         }
         Panel::Help => (t.s("help.title"), help::help(&props.ui)),
         Panel::Glossary => (
@@ -93,6 +98,7 @@ struct ClusterPanelProps {
     ui: Ui,
     processes: Html,
     hosts: Html,
+    connected: bool,
 }
 
 #[component(ClusterPanel)]
@@ -208,7 +214,9 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
             <div class="row gap wrap">
                 <button class="btn" onclick={begin} data-do="reset">{ t.s("cluster.reset") }</button>
             </div>
-            <p class="lab">{ t.s("cluster.reset.text") }</p>
+            <p class="lab">
+                { t.s(if props.connected { "cluster.reset.connected" } else { "cluster.reset.text" }) }
+            </p>
             { props.processes.clone() }
             { props.hosts.clone() }
             <h3>{ t.s("cluster.file") }</h3>

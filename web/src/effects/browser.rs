@@ -22,10 +22,10 @@ use crate::{host, receive};
 pub fn use_worker(ui: &Ui, save_terminals: bool) {
     let save = use_mut_ref(|| false);
     save.replace(save_terminals);
-    let session = ui.session.clone();
+    let ui = ui.clone();
     use_effect_with((), move |()| {
         let save = move || *save.borrow();
-        receive::listen(session, save.clone());
+        receive::listen(ui, save.clone());
         let listener = EventListener::new(&window(), "pagehide", move |_| {
             if save() {
                 terminals::save_screens();

@@ -116,6 +116,8 @@ extern "C" {
     #[wasm_bindgen(method)]
     pub fn hold(this: &Term, on: bool);
     #[wasm_bindgen(method)]
+    pub fn forget(this: &Term);
+    #[wasm_bindgen(method)]
     pub fn cols(this: &Term) -> u16;
     #[wasm_bindgen(method)]
     pub fn rows(this: &Term) -> u16;

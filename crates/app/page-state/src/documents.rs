@@ -82,6 +82,8 @@ pub enum DocumentAction {
     /// Another tab has changed the stored [`Documents::unsaved`] from the first to the second. Its changes apply to
     /// the files that this tab has not changed.
     Merge(Drafts, Drafts),
+    /// Discards every document, and continues with these.
+    Replace(Box<Documents>),
 }
 
 impl Documents {
@@ -102,6 +104,10 @@ impl Documents {
             DocumentAction::Text(text) => {
                 self.doc.edited |= self.doc.text != text;
                 self.doc.text = text;
+            }
+            DocumentAction::Replace(mut documents) => {
+                documents.doc.version = self.doc.version + 1;
+                *self = *documents;
             }
             DocumentAction::Written => self.doc.edited = false,
             DocumentAction::Changed(path, text) => {

@@ -245,6 +245,11 @@ pub fn hold(on: bool) {
         .with(|terms| terms.borrow().values().filter_map(|slot| slot.term.as_ref()).for_each(|t| t.hold(on)));
 }
 
+/// Clears every terminal, with its history and the line being edited.
+pub fn forget() {
+    TERMS.with_borrow(|terms| terms.values().filter_map(|slot| slot.term.as_ref()).for_each(|t| t.forget()));
+}
+
 /// Saves the screens for the next visit.
 pub fn save_screens() {
     let rows: Array = TERMS.with(|terms| {
