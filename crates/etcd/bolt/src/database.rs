@@ -77,6 +77,8 @@ impl<V: Value> Database<V> {
     }
 
     /// Copies all rows to a new database with pages that are 90% full (etcd's `defragdb`).
+    ///
+    /// A copy is the only way to shrink the file, because commits never lower the high-water mark.
     pub fn defragmented(&self) -> Database<V> {
         let mut copy = Database { strategy: Strategy::Array, ..Database::with_page_size(self.page_size()) };
         let mut tx = copy.begin();
@@ -110,6 +112,7 @@ impl<V: Value> Database<V> {
         let newer = self.meta();
         let repeated = Meta { txid: newer.txid.saturating_sub(1), ..newer };
         let older = self.previous.as_ref().map_or(repeated, |version| version.meta);
+        // Commits alternate between the two, so a torn write cannot damage the last good one (`Meta.Write`).
         if newer.txid.is_multiple_of(2) { [newer, older] } else { [older, newer] }
     }
 

@@ -1,4 +1,7 @@
 //! Page allocation (bbolt `internal/freelist`).
+//!
+//! A node larger than a page needs consecutive pages, because bbolt reads it in place from the memory-mapped file.
+//! The file can therefore grow while it has many free pages, if they are scattered.
 
 use crate::format::{Extent, PageId};
 use std::collections::{BTreeMap, BTreeSet};
@@ -107,6 +110,8 @@ impl Allocator<'_> {
     }
 
     /// Frees a node's pages, if it has any. This commit cannot reuse them.
+    ///
+    /// Until the new meta page is written, they belong to the version that a crash would return to.
     pub fn free(&mut self, extent: Extent) {
         if extent.count > 0 {
             self.freed.push(extent);

@@ -1,4 +1,7 @@
 //! Builds a database from the pages of an existing file, keeping their IDs (bbolt `db.freepages`, `tx_check.go`).
+//!
+//! Every page that the trees do not reach is free, apart from the meta pages and a stored freelist. etcd relies on
+//! this: it walks the trees when it opens the file, and saves writing the freelist in every commit.
 
 use crate::database::{Database, Version};
 use crate::format::{Extent, META_PAGES, Meta, PageId};

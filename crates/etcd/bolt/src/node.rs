@@ -51,6 +51,7 @@ pub(crate) fn search<T>(rows: &[Row<T>], key: &[u8]) -> Result<usize, usize> {
 
 /// Returns the position of the child that covers `key`.
 fn child_index<V>(children: &[Child<V>], key: &[u8]) -> usize {
+    // A branch key is its child's lower bound. A key below all of them goes to the first child.
     search(children, key).unwrap_or_else(|after| after.saturating_sub(1))
 }
 

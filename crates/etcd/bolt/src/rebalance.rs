@@ -1,6 +1,9 @@
 //! The first step of a commit: merges the nodes that deletions left too small (bbolt `node.rebalance`).
 //!
 //! A merged node may be too large for a page; [`crate::spill`] splits it again.
+//!
+//! etcd's compaction leaves scattered survivors among the old rows. Without merging, each could keep a whole page
+//! in use. Nodes above the threshold stay partly empty, so defragmentation can reduce even `dbSizeInUse`.
 
 use crate::freelist::Allocator;
 use crate::node::{Child, Entries, Node};
@@ -41,6 +44,7 @@ fn rebalance_children<V: Value>(parent: &mut Node<V>, min_bytes: usize, pages: &
             rebalance_child(children, i, min_bytes, pages);
         }
     }
+    // Each merge takes an entry from the parent, which may now be too small itself.
     parent.unbalanced |= children.len() < before;
 }
 
@@ -63,6 +67,8 @@ fn rebalance_child<V: Value>(
     if node.bytes() > min_bytes && node.len() > min_entries {
         return;
     }
+    // Merge with the left sibling, or with the right one for a first child. The left node survives, so its key in
+    // the parent stays valid.
     let left = i.saturating_sub(1);
     let right = Rc::unwrap_or_clone(children.remove(left + 1).value);
     pages.free(right.extent);

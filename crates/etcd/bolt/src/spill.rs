@@ -21,6 +21,7 @@ pub(crate) fn spill<V: Value>(root: Rc<Node<V>>, fill_bytes: usize, pages: &mut 
         if parts.len() == 1 {
             return parts.remove(0).value;
         }
+        // The tree gains levels only at the root, which keeps all leaves at the same depth.
         root = Node::new(Entries::Branch(parts));
     }
 }
@@ -30,6 +31,7 @@ fn spill_node<V: Value>(node: Node<V>, fill_bytes: usize, pages: &mut Allocator,
     match node.entries {
         Entries::Leaf(rows) => split(rows, Entries::Leaf, fill_bytes, pages, out),
         Entries::Branch(children) => {
+            // A branch's contents and size are known only once its children are split and have page IDs.
             let mut written = Vec::with_capacity(children.len() + 1);
             for child in children {
                 if child.value.dirty {
@@ -76,6 +78,7 @@ fn first_part<T: Value>(rows: &[Row<T>], fill_bytes: usize, page_size: usize) ->
         };
         rows.iter().take_while(fits).count()
     };
+    // The page size decides whether to split (`node.splitTwo`); `fill_bytes` only decides where (`node.splitIndex`).
     if rows.len() <= 2 * MIN_ENTRIES || fitting(page_size - 1) == rows.len() {
         return rows.len();
     }

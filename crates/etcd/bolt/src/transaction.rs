@@ -1,4 +1,19 @@
 //! Write transactions (bbolt `tx.go`, `bucket.go`).
+//!
+//! A modified leaf moves to a new page, which changes the page ID in its parent, and so on up to the meta page. The
+//! rest of the tree is shared with the previous version:
+//!
+//! ```text
+//! meta 0 (txid 8) ─▶ root bucket 3 ─▶ branch 4 ─┬─▶ leaf 6     3, 4 and 6 become pending
+//!                                               ▼
+//!                                             leaf 5           unchanged
+//!                                               ▲
+//! meta 1 (txid 9) ─▶ root bucket 9 ─▶ branch 8 ─┴─▶ leaf 7     leaf 6 with the new row
+//! ```
+//!
+//! bbolt syncs the new pages before it writes the meta page (`Tx.Commit`). A crash at any point therefore leaves
+//! one complete version, and bbolt needs no log of its own. Changing one row rewrites a whole path, which is one
+//! reason that etcd commits in batches.
 
 use crate::database::{Database, Version};
 use crate::format::{Extent, Meta};
@@ -46,6 +61,8 @@ impl<V: Value> BucketMut<V> {
 
     /// Like [`BucketMut::put`], for keys that arrive in order: this transaction's splits fill the bucket's pages
     /// to 90% instead of 50% (etcd's `UnsafeSeqPut`).
+    ///
+    /// Space left in a page is for later inserts, and ascending keys never return to an earlier page.
     pub fn put_sequential(&mut self, key: &[u8], value: V) {
         self.fill_percent = SEQUENTIAL_FILL_PERCENT;
         self.put(key, value);
@@ -61,6 +78,7 @@ impl<V: Value> BucketMut<V> {
         let fill_bytes = pages.page_size * self.fill_percent / 100;
         rebalance(&mut self.root, fill_bytes / 2, pages);
         let is_leaf = matches!(self.root.entries, Entries::Leaf(_));
+        // Most of etcd's buckets have a few small rows, and would otherwise take a page each (`Bucket.inlineable`).
         if is_leaf && self.root.bytes() <= pages.page_size * INLINE_PERCENT / 100 {
             pages.free(self.root.extent);
             return Node::stored(Extent::default(), Rc::unwrap_or_clone(self.root).entries);
@@ -86,6 +104,8 @@ impl<'a, V: Value> Transaction<'a, V> {
     /// Writes the modified pages and a meta page.
     pub fn commit(self) -> Commit {
         let Transaction { db, opened } = self;
+        // Only the older meta page leads to these pages, and this commit replaces it. bbolt releases them when the
+        // transaction begins, unless a reader still needs them (`ReleasePendingPages`).
         db.release_pending();
         let Version { meta, mut root, mut buckets } = Version::clone(&db.current);
         let mut pages = Allocator {

@@ -1,5 +1,8 @@
 //! Compaction makes old revisions unreadable immediately, then deletes their rows in batches (etcd
 //! `server/storage/mvcc/kvstore.go`, `kvstore_compaction.go`).
+//!
+//! Every write adds a row, even a delete, so without compaction the database only grows. The batches let client
+//! writes run in between. The freed pages are reused, but only defragmentation shrinks the file.
 
 use crate::backend::{Bucket, Write, meta};
 use crate::hash::{KeyValueHash, KvHasher};
@@ -59,6 +62,8 @@ impl Store {
         let previous_completed = self.scheduled_compact == self.finished_compact;
         let previous = std::mem::replace(&mut self.compact_rev, rev);
         self.scheduled_compact = Some(rev);
+        // This marker must reach the disk no later than the first deletion. Otherwise a member that crashed halfway
+        // would serve old revisions with rows missing (`store.updateCompactRev`).
         self.tx.put(Bucket::Meta, meta::SCHEDULED_COMPACT, marker(rev));
         self.tx.force_commit();
         self.compactions.push_back(Compaction {
@@ -86,6 +91,8 @@ impl Store {
     /// ones.
     pub fn compaction_step(&mut self, limit: u32) -> CompactionStep {
         let Some(job) = self.compactions.front_mut() else { return CompactionStep::Idle };
+        // A row does not show whether a later one supersedes it; only the index does. Compacting the index first
+        // also means that it never points to a deleted row (`store.scheduleCompaction`).
         let keep = job.keep.get_or_insert_with(|| self.index.compact(job.rev));
         let hasher = job.hasher.get_or_insert_with(|| KvHasher::new(job.previous, job.rev));
         let limit = limit.max(1) as usize;

@@ -2,6 +2,9 @@
 //!
 //! The hash is a CRC-32C over the bucket name `key` and the rows up to a revision. It excludes rows that a
 //! scheduled compaction will delete.
+//!
+//! Raft makes the members' logs agree, but does not check what they store after applying them. Comparing hashes
+//! does. Members delete compacted rows at their own pace, so including those rows would raise false alarms.
 
 use crate::revision::{BucketKey, Revision};
 use crate::store::{Row, Store};

@@ -1,4 +1,7 @@
 //! The in-memory B-tree that maps each key to its revisions (etcd `server/storage/mvcc/index.go`).
+//!
+//! The backend is ordered by revision, which suits appends and watches. Without this index, finding a key in it
+//! would take a scan of the whole history.
 
 use crate::key_index::{KeyIndex, KeyVersion};
 use crate::range::KeyRange;
@@ -113,6 +116,8 @@ impl TreeIndex {
         }
         let mut revs = Vec::new();
         let mut total = 0;
+        // The response reports the total, so a limit saves fetching rows but not walking the range
+        // (`treeIndex.Revisions`).
         for found in self.visit(range).filter_map(|(_, ki)| ki.get(at)) {
             if limit <= 0 || total < limit {
                 revs.push(found.modified);

@@ -3,6 +3,15 @@
 //! Puts at revisions 2 and 3, a delete at 4 and a put at 5 produce two generations: {2, 3, 4(t)} and {5}. A
 //! tombstone closes a generation and opens an empty one. The generation determines a key's create revision
 //! and version.
+//!
+//! Compaction keeps what a read or a watch at the compact revision still needs:
+//!
+//! ```text
+//! compact at   remaining     reason
+//! 3            {3, 4t} {5}   a read at 3 returns the put at 3
+//! 4            {4t} {5}      a watch from 4 must receive the deletion
+//! 5 or later   {5}           the current value stays, however old it is
+//! ```
 
 use crate::revision::Revision;
 use std::collections::BTreeSet;
@@ -97,6 +106,7 @@ impl KeyIndex {
     pub(crate) fn get(&self, at: i64) -> Option<KeyVersion> {
         let g = self.generation_at(at)?;
         let n = g.last_at(at)?;
+        // Count back from the newest revision, because compaction removes the oldest ones.
         let version = g.ver - (g.revs.len() - n - 1) as i64;
         Some(KeyVersion { modified: g.revs[n], created: g.created, version })
     }
@@ -106,6 +116,7 @@ impl KeyIndex {
         let last = self.generations.len().checked_sub(1)?;
         for (i, g) in self.generations.iter().enumerate().rev() {
             let (Some(first), Some(tomb)) = (g.revs.first(), g.revs.last()) else { continue };
+            // `at` is between a deletion and the next creation, if any (`keyIndex.findGeneration`).
             if i != last && tomb.main <= at {
                 return None;
             }

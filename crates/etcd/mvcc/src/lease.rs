@@ -170,6 +170,9 @@ impl Lessor {
 
     /// Makes this lessor the primary and restarts every TTL, adding `extend` nanoseconds (one election
     /// timeout). Expiries are spread out if too many fall within one second.
+    ///
+    /// Renewals are not replicated, so a new leader cannot know how much time a lease has left. It errs on the long
+    /// side, since an early expiry could take a lock from a client that still relies on it (`lessor.Promote`).
     pub fn promote(&mut self, now: u64, extend: u64) {
         self.primary = true;
         let ids: Vec<i64> = self.leases.keys().copied().collect();
@@ -179,6 +182,7 @@ impl Lessor {
         if (self.leases.len() as i64) < REVOKE_RATE {
             return;
         }
+        // Leases with equal TTLs now share one expiry time, and each revocation is a Raft proposal.
         let all: Vec<(i64, i64)> = self.leases().iter().map(|l| (l.id, l.remaining(now))).collect();
         let mut base = all[0].1;
         let mut next = base + SECOND;
@@ -238,6 +242,7 @@ impl Lessor {
             return Renewal::NotPrimary;
         }
         let Some(l) = self.leases.get_mut(&id) else { return Renewal::NotFound };
+        // Its revocation may already be in the log, and would break the promise of a new TTL (`lessor.Renew`).
         if l.remaining(now) <= 0 {
             return Renewal::Expired;
         }
@@ -260,6 +265,7 @@ impl Lessor {
                 break;
             }
             let expired = l.remaining(now) <= 0;
+            // The lease stays scheduled because the proposal to revoke it can be lost.
             self.schedule_check(id, now.saturating_add(retry.max(1)));
             if expired {
                 out.push(id);
@@ -307,6 +313,7 @@ impl Store {
         let Some(l) = self.lessor.get(r.id) else { return Err(errors::LEASE_NOT_FOUND.into()) };
         let keys: Vec<Bytes> = l.keys().cloned().collect();
         let mut txn = WriteTxn::begin(self);
+        // The order sets the sub revisions, which are part of the rows and must be the same on every member.
         for key in keys {
             txn.delete_range(&KeyRange::Single(key));
         }

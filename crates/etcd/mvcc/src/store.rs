@@ -1,4 +1,7 @@
 //! The store's state and its recovery from the backend (etcd `server/storage/mvcc/kvstore.go`).
+//!
+//! Only rows are persisted. The index, the current revision and the keys of each lease are derived from them, so
+//! they cannot disagree with the rows after a crash. The price is that startup reads all uncompacted history.
 
 use crate::backend::{Backend, BatchTx, Bucket, Write, meta};
 use crate::compaction::Compaction;
@@ -36,7 +39,7 @@ impl Default for Config {
     }
 }
 
-/// Puts a row in the `key` bucket.
+/// A row of the `key` bucket.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
     /// The key-value pair. A tombstone has only the key.
@@ -71,6 +74,7 @@ pub struct Counters {
 pub struct Store {
     pub(crate) config: Config,
     pub(crate) index: TreeIndex,
+    /// The `key` bucket, including uncommitted writes. Reads use this where etcd uses bbolt and a read buffer.
     pub(crate) rows: BTreeMap<Revision, Row>,
     pub(crate) current_rev: i64,
     pub(crate) compact_rev: i64,
@@ -129,10 +133,12 @@ impl Store {
         s.watchers = watchers;
         s.load(backend);
         s.lessor.set_primary(primary);
+        // The snapshot's writes never passed through `notify` on this member (`watchableStore.Restore`).
         s.watchers.mark_all_unsynced();
         *self = s;
     }
 
+    /// Replays the backend's rows in revision order (`store.restore`).
     fn load(&mut self, backend: &Backend) {
         for (_, row) in backend.bucket(Bucket::Lease) {
             self.lessor.recover(row);
@@ -166,6 +172,7 @@ impl Store {
                 }
                 (None, true) => self.index.insert(&kv.key, KeyIndex::restored_tombstone(k.rev)),
                 (None, false) => {
+                    // Earlier rows may be compacted, which is why each put stores its create revision and version.
                     let created = Revision::new(kv.create_revision, 0);
                     self.index.insert(&kv.key, KeyIndex::restored(created, k.rev, kv.version));
                     self.counters.keys += 1;
@@ -174,6 +181,8 @@ impl Store {
             self.rows.insert(k.rev, Row { kv: kv.clone(), tombstone: k.tombstone });
         }
         let scheduled = self.scheduled_compact.unwrap_or(0);
+        // The revision can be ahead of the last row, as after a restore with `--bump-revision`. Going back would
+        // give two different writes the same revision.
         self.current_rev = self.current_rev.max(self.compact_rev).max(scheduled);
         for (key, id) in leases {
             // As in etcd, keys whose lease no longer exists are kept.
@@ -264,6 +273,7 @@ impl Store {
             return Err(errors::FUTURE_REV);
         }
         let at = if rev <= 0 { current } else { rev };
+        // Some rows of that time may remain, but a result built from them could silently lack keys.
         if at < self.compact_rev {
             return Err(errors::COMPACTED);
         }

@@ -2,6 +2,15 @@
 //!
 //! Requests must have passed [`crate::validate`]. Response headers contain only the revision; the server adds
 //! the cluster ID, member ID and term.
+//!
+//! Writes are applied one at a time in log order, so nothing can come between a transaction's comparisons and its
+//! operations. Kubernetes builds its optimistic concurrency on that:
+//!
+//! ```text
+//! if mod_revision(key) == 7    nobody has written the key since it was read at 7
+//! then put(key, value)
+//! else range(key)              the current value, to retry with
+//! ```
 
 use crate::range::KeyRange;
 use crate::store::{RangeResult, Store};
@@ -71,7 +80,7 @@ impl Store {
         Ok(resp)
     }
 
-    /// Appends the branch taken by each transaction to `path`, in pre-order.
+    /// Appends the branch taken by each transaction to `path`, in pre-order (`compareToPath`).
     fn compare_to_path(&self, r: &TxnRequest, path: &mut Vec<bool>) {
         let holds = r.compare.iter().all(|c| self.compare(c));
         path.push(holds);
@@ -86,13 +95,15 @@ impl Store {
         let range = KeyRange::new(&c.key, &c.range_end);
         let Ok(found) = self.range_keys(&range, self.current_rev, 0, 0, false) else { return false };
         if found.kvs.is_empty() {
-            // A value comparison on a missing key fails for every operator.
+            // A value comparison on a missing key fails for every operator. The other targets count as 0, so
+            // `mod_revision == 0` means "does not exist", which is how Kubernetes creates objects (`applyCompare`).
             return c.target != CompareTarget::Value as i32 && compare_kv(c, &KeyValue::default());
         }
         found.kvs.iter().all(|kv| compare_kv(c, kv))
     }
 
-    /// Checks that the selected operations can succeed before any of them runs.
+    /// Checks that the selected operations can succeed before any of them runs (`checkTxn`). A failure halfway
+    /// could not be rolled back.
     fn check_path(&self, r: &TxnRequest, path: &mut impl Iterator<Item = bool>) -> Result<(), Error> {
         for op in branch(r, path.next().unwrap_or(false)) {
             match &op.request {

@@ -1,4 +1,7 @@
 //! Request validation that runs before a request is proposed (etcd `server/etcdserver/api/v3rpc/key.go`).
+//!
+//! These checks do not depend on the stored data, so a bad request can fail without costing a log entry. Checks
+//! that do, such as whether a lease exists, must wait until the entry is applied; see [`crate::txn`].
 
 use bytes::Bytes;
 use std::collections::BTreeSet;
@@ -93,6 +96,8 @@ impl Deletes {
     }
 }
 
+/// Rejects a put that overlaps another write, and returns the branch's puts and deletes (`checkIntervals`). Both
+/// changes would have the same mod revision, so clients could not tell them apart by it.
 fn check_intervals(ops: &[RequestOp]) -> Result<(BTreeSet<Bytes>, Deletes), Status> {
     let mut dels = Deletes::default();
     for op in ops {

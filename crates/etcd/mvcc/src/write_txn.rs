@@ -1,4 +1,7 @@
 //! One write transaction: all its changes share a main revision (etcd `server/storage/mvcc/kvstore_txn.go`).
+//!
+//! A read names only a main revision, so it sees all of a transaction or none of it. There is no rollback: callers
+//! check a request before they write.
 
 use crate::backend::Write;
 use crate::range::KeyRange;
@@ -67,6 +70,7 @@ impl<'a> WriteTxn<'a> {
         }
         self.write(rev, &kv, false);
         let old = if before.is_some() { self.s.lessor.lease_of(&kv.key) } else { 0 };
+        // A put replaces the lease too. Left on its old lease, the new value would be deleted when that expires.
         if old != lease {
             if old != 0 {
                 self.s.lessor.detach(old, &kv.key);
@@ -97,6 +101,8 @@ impl<'a> WriteTxn<'a> {
         }
         self.s.counters.keys -= 1;
         let kv = Rc::new(KeyValue { key: key.clone(), ..KeyValue::default() });
+        // The earlier rows stay for reads of the past. The tombstone is how a lagging watcher, or the index after a
+        // restart, learns of the deletion.
         self.write(rev, &kv, true);
         let old = self.s.lessor.lease_of(key);
         if old != 0 {

@@ -26,6 +26,9 @@
 //! `raft/read_index.rs`. Log messages match upstream's. Not modelled here: joint consensus and asynchronous
 //! storage writes.
 //!
+//! Comments cite the *Raft paper* (Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm",
+//! extended version) and the *thesis* (Ongaro, "Consensus: Bridging Theory and Practice").
+//!
 //! # Example
 //!
 //! Two of three nodes are a quorum, so they elect a leader and commit a write while node 3 is down.

@@ -4,6 +4,9 @@
 //!   first ……… applied ……… applying ……… committed ……… last
 //!      executed  │ in a Ready │ on a quorum │ uncommitted
 //! ```
+//!
+//! The rules here rest on the Log Matching Property: if two logs have an entry with the same index and term, they
+//! are identical up to it (Raft paper, section 5.3). Comparing one entry therefore compares a whole prefix.
 
 use crate::storage::limit_size;
 use crate::unstable::Unstable;
@@ -51,6 +54,7 @@ impl RaftLog {
                 logger,
             },
             storage,
+            // Only applied entries are compacted, so everything before the first entry is committed.
             committed: first - 1,
             applying: first - 1,
             applied: first - 1,
@@ -85,6 +89,7 @@ impl RaftLog {
     }
 
     pub(crate) fn term(&self, index: u64) -> Result<u64, StorageError> {
+        // The unstable entries take precedence: the storage may still hold the ones that they replace.
         if let Some(t) = self.unstable.term(index) {
             return Ok(t);
         }
@@ -113,10 +118,13 @@ impl RaftLog {
         committed: u64,
         entries: &[Entry],
     ) -> Option<u64> {
+        // The consistency check. Appending only to a matching prefix is what preserves Log Matching.
         if !self.matches(prev.0, prev.1) {
             return None;
         }
         let last_new = prev.0 + entries.len() as u64;
+        // Truncate only at a conflict. Cutting the log after `prev` every time would let a delayed append remove
+        // entries that this node has since acknowledged (Raft paper, figure 2, AppendEntries step 3).
         if let Some(conflict) = self.find_conflict(entries) {
             assert!(
                 conflict > self.committed,
@@ -125,6 +133,7 @@ impl RaftLog {
             );
             self.append(&entries[(conflict - prev.0 - 1) as usize..]);
         }
+        // Entries after `last_new` have not been compared, and may be an old leader's (step 5).
         self.commit_to(committed.min(last_new));
         Some(last_new)
     }
@@ -173,6 +182,7 @@ impl RaftLog {
         (0, 0)
     }
 
+    /// Raises the commit index. It never falls, although a heartbeat or a new leader can report a lower one.
     pub(crate) fn commit_to(&mut self, to: u64) {
         if self.committed < to {
             let last = self.last_index();
@@ -186,6 +196,17 @@ impl RaftLog {
 
     /// Commits up to `index` if that entry is from `term`. A leader may count replicas only for entries of
     /// its own term (Raft paper, section 5.4.2).
+    ///
+    /// An older entry can be on a quorum and still be overwritten (figure 8):
+    ///
+    /// ```text
+    /// index    1  2
+    /// node A   1  2    leads term 4, and has just copied its entry of term 2 to B
+    /// node B   1  2
+    /// node C   1  3    led term 3; if A fails, C gets B's vote and replaces entry 2
+    /// ```
+    ///
+    /// Once B also has an entry of term 4, C cannot win, and both entries commit together.
     pub(crate) fn maybe_commit(&mut self, index: u64, term: u64) -> bool {
         if term != 0 && index > self.committed && self.matches(index, term) {
             self.commit_to(index);
@@ -194,6 +215,8 @@ impl RaftLog {
         false
     }
 
+    /// Returns whether a log that ends at (`index`, `term`) is at least as up to date as this one (Raft paper,
+    /// section 5.4.1). The term decides first, because an isolated leader can build a long log that never commits.
     pub(crate) fn is_up_to_date(&self, index: u64, term: u64) -> bool {
         let (our_index, our_term) = self.last_id();
         term > our_term || (term == our_term && index >= our_index)
@@ -211,6 +234,7 @@ impl RaftLog {
         if lo < offset {
             let stop = hi.min(offset);
             out = self.storage.entries(lo, stop, max)?;
+            // The size limit cut the stable part short, so adding unstable entries would leave a gap.
             if (out.len() as u64) < stop - lo {
                 return Ok(out);
             }
@@ -235,6 +259,7 @@ impl RaftLog {
         self.slice(from, self.last_index() + 1, max)
     }
 
+    /// Returns whether entries can be applied. A pending snapshot goes first: they build on its state.
     pub(crate) fn has_next_committed(&self) -> bool {
         self.unstable.snapshot.is_none()
             && self.applying < self.committed

@@ -1,4 +1,7 @@
 //! The application's interface to Raft (upstream: `rawnode.go`).
+//!
+//! Inputs change only memory, and their effects collect until the next [`Ready`]. Proposals that arrive during one
+//! disk write therefore share the next one (thesis, section 10.2.2).
 
 use crate::raft::Raft;
 use crate::storage::payload_size;
@@ -105,6 +108,7 @@ impl RawNode {
         let entries: Vec<Entry> = peers.iter().enumerate().map(entry).collect();
         self.raft.log.append(&entries);
         self.raft.log.committed = entries.len() as u64;
+        // Until it is a voter in its own configuration, the node cannot campaign (`RawNode.Bootstrap`).
         for peer in peers {
             self.raft.apply_conf_change(&change(peer));
         }
@@ -181,6 +185,8 @@ impl RawNode {
                 | MessageType::MsgReadIndexResp
                 | MessageType::MsgPreVoteResp
         );
+        // Requests from unknown nodes pass: a new or lagging node may not know of its leader's membership yet
+        // (thesis, section 4.1).
         if response && !self.raft.tracker.progress.contains_key(&m.from) {
             return Err(Error::StepPeerNotFound);
         }
@@ -241,9 +247,13 @@ impl RawNode {
         let snapshot = r.log.unstable.next_snapshot().cloned();
         let committed_entries = r.log.next_committed();
         let mut messages = core::mem::take(&mut r.msgs);
+        // A leader counts toward a quorum like any other node, once its write is durable. That is what lets it
+        // write and replicate in parallel (thesis, section 10.2.1).
         for m in core::mem::take(&mut r.msgs_after_append) {
             if m.to == r.id { self.on_advance.push(m) } else { messages.push(m) }
         }
+        // A commit index lost in a crash can be learned again; a vote or an entry cannot (`MustSync`; thesis,
+        // section 3.8).
         let must_sync =
             !entries.is_empty() || hard.term != self.prev_hard.term || hard.vote != self.prev_hard.vote;
         let ready = Ready {

@@ -5,6 +5,9 @@
 //!   1 ────────────┼──────────────┼──────────▶
 //!    acknowledged     in flight     not sent
 //! ```
+//!
+//! These are `matchIndex` and `nextIndex` of the Raft paper's figure 2. `next` is a guess, and moves back when it
+//! is wrong. `matched` is confirmed and only grows within a term, so commits are counted from it alone.
 
 use std::collections::VecDeque;
 use std::fmt;
@@ -32,6 +35,8 @@ impl fmt::Display for ProgressState {
 }
 
 /// The last entry index of each unacknowledged `MsgApp`, oldest first.
+///
+/// Limiting them keeps the leader from queueing its whole log for a slow follower.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Inflights {
     size: usize,
@@ -134,12 +139,14 @@ impl Progress {
         match self.state {
             ProgressState::Replicate => {
                 if n > 0 {
+                    // Pipelining: assume delivery, so that the next append need not wait (thesis, section 10.2.2).
                     self.next += n;
                     self.inflights.add(self.next - 1);
                 }
                 self.flow_paused = self.inflights.full();
             }
             ProgressState::Probe => {
+                // If the guess is wrong, further appends would only be rejected too.
                 if n > 0 {
                     self.flow_paused = true;
                 }
@@ -170,6 +177,7 @@ impl Progress {
             self.clamp_sent_commit();
             return true;
         }
+        // Only the current probe counts. Rejections of appends pipelined before it may still be arriving.
         if self.next - 1 != rejected {
             return false;
         }

@@ -1,4 +1,8 @@
 //! Majority quorums (upstream: `quorum.MajorityConfig`).
+//!
+//! Any two majorities share a node, so every election includes a node that took part in each earlier commit. A
+//! fourth voter raises the quorum from 2 to 3 and tolerates no additional failure, which is why clusters have odd
+//! sizes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,6 +24,7 @@ pub fn committed_index(voters: &BTreeSet<u64>, acked: impl Fn(u64) -> u64) -> u6
         return u64::MAX;
     }
     acks.sort_unstable();
+    // With [3, 5, 7, 8, 9], three of the five voters have 7 or more (`MajorityConfig.CommittedIndex`).
     acks[acks.len() - (acks.len() / 2 + 1)]
 }
 

@@ -67,6 +67,8 @@ impl MemoryStorage {
     }
 
     /// Returns the term of the entry at `index`, which may be the last compacted entry.
+    ///
+    /// That term is kept for the consistency check of the entry after it (Raft paper, section 7).
     pub fn term(&self, index: u64) -> Result<u64, StorageError> {
         let s = self.0.borrow();
         if index < s.offset {
@@ -152,6 +154,7 @@ pub(crate) fn limit_size(entries: impl Iterator<Item = Entry>, max: u64) -> Vec<
     let mut out = Vec::new();
     for e in entries {
         size += e.encoded_len() as u64;
+        // An entry larger than the limit would otherwise block the log forever.
         if size > max && !out.is_empty() {
             break;
         }

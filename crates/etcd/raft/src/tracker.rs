@@ -50,6 +50,8 @@ impl Tracker {
     /// Clears the votes and all progress on a change of term or role.
     pub(crate) fn reset(&mut self, self_id: u64, last_index: u64) {
         self.votes.clear();
+        // Earlier acknowledgements are void, since another leader may have overwritten those entries. The first
+        // guess is that every node is up to date (Raft paper, figure 2, volatile state on leaders).
         for (id, p) in &mut self.progress {
             *p = Progress {
                 matched: if *id == self_id { last_index } else { 0 },
@@ -87,6 +89,7 @@ impl Tracker {
         quorum::committed_index(&self.voters, |v| self.progress.get(&v).map_or(0, |p| p.matched))
     }
 
+    /// Returns whether a quorum has responded since the last check (`ProgressTracker.QuorumActive`).
     pub(crate) fn quorum_active(&self) -> bool {
         let active = |(id, p): (&u64, &Progress)| (!p.is_learner).then_some((*id, p.recent_active));
         quorum::vote_result(&self.voters, &self.progress.iter().filter_map(active).collect())

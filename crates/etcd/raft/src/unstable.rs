@@ -76,6 +76,7 @@ impl Unstable {
             None => {
                 (self.logger)("INFO", format!("entry at index {index} missing from unstable log; ignoring"))
             }
+            // A new leader replaced the entry during the write. What reached the disk is the old one.
             Some(t) if t != term => (self.logger)(
                 "INFO",
                 format!(
@@ -90,6 +91,8 @@ impl Unstable {
         }
     }
 
+    /// Appends entries in place of any at or after their first index (`truncateAndAppend`). `in_progress` moves
+    /// back with the cut, so that the replacements are persisted too.
     pub(crate) fn truncate_and_append(&mut self, entries: &[Entry]) {
         let from = entries[0].index;
         if from == self.offset + self.entries.len() as u64 {

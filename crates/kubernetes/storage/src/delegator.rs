@@ -6,6 +6,10 @@
 //! | `0` | the cache as it is | the cache as it is, ignoring `limit` |
 //! | not older than N | the cache, once it has reached N | the same |
 //! | exactly N, or a continue token | | the cache if it has a snapshot at N, otherwise etcd |
+//!
+//! The cache trails etcd by an unknown amount, so it can serve a read only if the client accepts stale data or
+//! there is a revision to wait for. A consistent list gets that revision from one small etcd read, which costs far
+//! less than fetching and decoding every object. For a get, that round trip may as well fetch the object.
 
 use crate::cacher::{CacheListOptions, CacheWatch, Cacher};
 use crate::env::OptionalSpan;
@@ -67,6 +71,8 @@ impl CacheDelegator {
     }
 
     /// Returns the possibly stale object at `key`, if there is an initialized cache that has it.
+    ///
+    /// A write can safely start from it: if it is stale, the transaction's `mod_revision` comparison fails.
     pub fn cached(&self, key: &str) -> Option<Rc<Object>> {
         self.cacher.as_ref().filter(|c| c.ready())?.peek(key)
     }
@@ -99,6 +105,7 @@ impl CacheDelegator {
         let reason = match &self.cacher {
             None => RouteReason::NoCache,
             Some(_) if resource_version.is_empty() => RouteReason::ConsistentGet,
+            // One key is little work for etcd, so a get needs no 429 (`CacheDelegator.Get`).
             Some(cacher) if !cacher.ready() => RouteReason::CacheNotReady,
             Some(_) if rv == 0 => RouteReason::AnyVersion,
             Some(_) => RouteReason::NotOlderThan(rv),
@@ -116,6 +123,7 @@ impl CacheDelegator {
         };
         let object =
             found.ok_or_else(|| ApiError::not_found(&self.store.group, &self.store.resource, name))?;
+        // "Not older than N" constrains the store's revision, not the object's, which may not have changed since.
         if cacher.is_none() && rv > object.resource_version() {
             let current = self.store.current_revision(ctx).await.unwrap_or(0).unsigned_abs();
             if rv > current {
@@ -157,6 +165,7 @@ impl CacheDelegator {
                 }
                 return Ok(list);
             }
+            // Both reasons route to etcd, so the loop runs at most twice.
             fallback = Some(match reason {
                 RouteReason::Snapshot(rv) => RouteReason::NoSnapshot(rv),
                 _ => RouteReason::CacheTimeout,
@@ -164,12 +173,17 @@ impl CacheDelegator {
         }
     }
 
+    /// Chooses between the cache and etcd for a list (`ShouldDelegateList`).
     fn route_list(&self, options: &ListOptions<'_>, range: &RangeOptions) -> Result<RouteReason, ApiError> {
         let Some(cacher) = &self.cacher else { return Ok(RouteReason::NoCache) };
         if let Some(e) = cacher.not_ready() {
+            // After a restart, many clients list at once, and passing them all on could overload etcd. A limit
+            // bounds the work only without selectors: with one, filling a page can take a scan of every key
+            // (`shouldDelegateListOnNotReadyCache`).
             let cheap = options.limit > 0 && options.predicate.is_empty();
             return if cheap { Ok(RouteReason::CacheNotReady) } else { Err(e) };
         }
+        // Such a token comes with the 410 for a compacted list: it continues at the latest revision.
         let token_latest = range.from.as_ref().is_some_and(|t| t.revision < 0);
         Ok(match range.at {
             ReadAt::Exact(rv) if range.recursive && cacher.can_list_at(rv) => RouteReason::Snapshot(rv),
@@ -199,6 +213,7 @@ impl CacheDelegator {
             }
             RouteReason::NotOlderThan(rv) => cacher.wait_until_fresh(ctx, rv).await?,
             RouteReason::ConsistentList => match cacher.wait_until_consistent(ctx).await {
+                // The client named no revision, so a lagging cache is no reason to fail its request.
                 Err(e) if e.code == 504 => return Ok(None),
                 result => result?,
             },
@@ -207,6 +222,7 @@ impl CacheDelegator {
         let list = CacheListOptions {
             key: range.key.clone(),
             recursive: range.recursive,
+            // `computeListLimit`: a list at resourceVersion 0 is returned whole, however large it is.
             limit: if options.resource_version == "0" && range.from.is_none() { 0 } else { options.limit },
             from: range
                 .from

@@ -35,6 +35,9 @@ pub(super) struct MetaPage {
 
 impl MetaPage {
     /// Returns the valid meta page with the higher transaction ID, given the start of a file.
+    ///
+    /// This is bbolt's crash recovery (`DB.meta`): a torn meta page fails its checksum, and the other one leads to
+    /// the previous commit.
     pub fn newest(head: &[u8]) -> Result<MetaPage, Error> {
         let second =
             |size: u32| MetaPage::parse(1, head.get(size as usize..)?).filter(|m| m.meta.page_size == size);

@@ -3,6 +3,11 @@
 //! etcd stores rows in a bbolt file and commits every 100 ms or 10,000 operations. Here a [`BatchTx`] buffers
 //! [`Write`]s and a [`Backend`] commits them to a [`bolt::Database`]. Rows of the `key` bucket are encoded on
 //! demand, so their values share memory with the Raft entry.
+//!
+//! A write can be acknowledged before its batch is committed, because its Raft entry is already in the write-ahead
+//! log. The member stores [`meta::CONSISTENT_INDEX`] in the same commit as the rows, so after a crash it applies
+//! exactly the entries that the backend lacks. Applying a put twice would create a revision that no other member
+//! has.
 
 mod preview;
 mod value;
@@ -122,6 +127,8 @@ impl BatchTx {
     }
 
     pub(crate) fn push(&mut self, w: Write) {
+        // etcd's read buffer holds only puts, so a deleted row would stay visible until the next commit
+        // (`batchTxBuffered.Unlock`).
         self.force |= matches!(w, Write::Delete(..) | Write::DeleteRow(_));
         self.writes.push(w);
     }

@@ -7,6 +7,16 @@
 //!
 //! Upstream: `server/storage/mvcc/watchable_store.go`. etcd notifies watchers in random order; here the order
 //! is by stream and watch ID.
+//!
+//! ```text
+//!          buffer full, or snapshot restored              next revision compacted
+//!  Synced ──────────────────────────────────▶ Unsynced ──────────────────────────▶ Compacted
+//!         ◀──────────────────────────────────
+//!                      caught up
+//! ```
+//!
+//! etcd has one more state: a *victim* holds the response that did not fit and retries it (`moveVictims`). Here
+//! those events are read from the history again.
 
 mod group;
 mod stream;
@@ -50,6 +60,7 @@ enum WatcherState {
 struct Watcher {
     range: KeyRange,
     start_rev: i64,
+    // Where a replay starts. Every matching event from the watch's start to just below it has been queued.
     min_rev: i64,
     no_put: bool,
     no_delete: bool,
@@ -108,6 +119,8 @@ impl Batch {
             return;
         }
         let last = self.events.last().and_then(|e| e.kv.as_ref()).map_or(0, |kv| kv.mod_revision);
+        // A batch ends only between revisions. Watches resume by revision, so the rest of a split transaction would
+        // be lost or its start repeated (`eventBatch.add`).
         if rev > last {
             if self.revs == WATCH_BATCH_MAX_REVS {
                 self.more_rev = rev;
@@ -208,6 +221,7 @@ impl Store {
         }
         for (key, events) in batches {
             let Some(w) = self.watchers.watcher(key) else { continue };
+            // The watch starts at a future revision.
             if rev < w.min_rev {
                 continue;
             }
@@ -244,6 +258,7 @@ impl Store {
                 let Some(kv) = &e.kv else { continue };
                 let created = e.r#type == EventType::Put as i32 && kv.create_revision == kv.mod_revision;
                 if !created && kv.mod_revision > 1 {
+                    // This is an ordinary read of the past, so an event at the compact revision gets no `prev_kv`.
                     e.prev_kv = self.get_at(&kv.key, kv.mod_revision - 1);
                 }
             }
@@ -277,6 +292,8 @@ impl Store {
         let mut min_rev = i64::MAX;
         for key in self.watchers.choose(max_watchers) {
             let Some(w) = self.watchers.watcher(key) else { continue };
+            // Events may be gone, and skipping them would leave the client with a wrong state. It has to read the
+            // keys again and watch from there (`watcherGroup.chooseAll`).
             if w.min_rev < compacted {
                 if self.watchers.has_capacity(key.0, buffer) {
                     let response = WatchResponse {
@@ -297,6 +314,8 @@ impl Store {
         }
         let from: BTreeMap<WatcherKey, i64> = keys.iter().copied().collect();
         let mut batches: BTreeMap<WatcherKey, Batch> = BTreeMap::new();
+        // One scan serves all chosen watchers. The rows are in revision order, so it also passes over the changes
+        // to every other key (`watchableStore.syncWatchers`).
         if min_rev <= current {
             for (rev, row) in self.rows.range(Revision::new(min_rev, 0)..) {
                 let mut e = None;
@@ -316,6 +335,7 @@ impl Store {
                 self.watchers.set_state(key, WatcherState::Synced);
                 continue;
             };
+            // If the buffer is full, `min_rev` stays, and a later pass collects these events again.
             if !self.send_events(key, batch.events, current) {
                 continue;
             }

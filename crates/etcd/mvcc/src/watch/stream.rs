@@ -89,6 +89,7 @@ impl Store {
         } else {
             r.watch_id
         };
+        // The start revision is inclusive, so even the current one needs a replay (`watchableStore.watch`).
         let synced = r.start_revision == 0 || r.start_revision > self.current_rev;
         let filter = |f: FilterType| r.filters.contains(&(f as i32));
         let w = Watcher {
@@ -141,6 +142,9 @@ impl Store {
 
     /// Responds to a progress request, unless a watcher on the stream is unsynced or starts at a future
     /// revision.
+    ///
+    /// The response promises that every event up to its revision has been sent (`progressIfSync`). If it came
+    /// early, the Kubernetes watch cache would serve a consistent list that lacks those events.
     fn progress_all(&mut self, stream: StreamId) {
         let Some(s) = self.watchers.streams.get(&stream) else { return };
         let all = s.watchers.values().all(|w| self.is_caught_up(w));

@@ -1,4 +1,18 @@
 //! The leader role: proposals, replication, commits, heartbeats and leadership transfer.
+//!
+//! A leader never changes its own entries. It finds the last entry that a follower shares with it, and overwrites
+//! the rest of that follower's log (Raft paper, section 5.3). Here a new leader of term 4 repairs a follower:
+//!
+//! ```text
+//! index       1  2  3  4  5  6
+//! leader      1  1  3  3  3  4     (the term of each entry)
+//! follower    1  1  2  2
+//!
+//! MsgApp      entry 6, after (index 5, term 3)
+//! MsgAppResp  rejected, hint (index 4, term 2)       the leader's 3 and 4 have a later term, so it skips them
+//! MsgApp      entries 3-6, after (index 2, term 1)   the follower replaces its 3 and 4
+//! MsgAppResp  accepted up to 6
+//! ```
 
 use super::Raft;
 use crate::progress::ProgressState;
@@ -8,14 +22,18 @@ use bytes::Bytes;
 use wire::raftpb::{ENTRY_NORMAL, Entry, Message, MessageType};
 
 impl Raft {
+    /// Handles a message as the leader (`stepLeader`).
     pub(super) fn step_leader(&mut self, m: Message) -> Result<(), Error> {
         match m.kind() {
             MessageType::MsgBeat => {
+                // Repeating the newest read's context confirms the reads whose own heartbeats were lost.
                 let ctx = self.read_only.last_context();
                 self.broadcast_heartbeat(ctx);
                 return Ok(());
             }
             MessageType::MsgCheckQuorum => {
+                // An isolated leader never sees the term that replaced it. It would go on accepting proposals that
+                // it cannot commit, and keep its clients waiting (thesis, section 6.2).
                 if !self.tracker.quorum_active() {
                     self.warn(format!("{:x} stepped down to follower since quorum is not active", self.id));
                     self.become_follower(self.term, NONE);
@@ -46,6 +64,7 @@ impl Raft {
             MessageType::MsgSnapStatus => self.handle_snapshot_status(&m),
             MessageType::MsgUnreachable => {
                 let p = self.tracker.progress.get_mut(&m.from).expect("checked above");
+                // After one lost append, the follower would reject all those pipelined behind it.
                 if p.state == ProgressState::Replicate {
                     p.become_probe();
                 }
@@ -66,6 +85,7 @@ impl Raft {
         if !self.tracker.progress.contains_key(&self.id) {
             return Err(Error::ProposalDropped); // removed from the configuration while leading
         }
+        // The target has to catch up, which it might never do if the log kept growing (thesis, section 3.10).
         if self.lead_transferee != NONE {
             self.debug(format!(
                 "{:x} [term {}] transfer leadership to {:x} is in progress; dropping proposal",
@@ -77,6 +97,8 @@ impl Raft {
             if e.r#type == ENTRY_NORMAL {
                 continue;
             }
+            // One change at a time (thesis, section 4.1). Going from {1,2,3} straight to {1,2,3,4,5} would let
+            // {1,2} and {3,4,5} each elect a leader. The refused change becomes an empty entry.
             if self.pending_conf_index > self.log.applied {
                 (self.logger)(
                     "INFO",
@@ -124,6 +146,7 @@ impl Raft {
         true
     }
 
+    /// Commits the highest index that a quorum has persisted, if it is of this term. Returns whether that is new.
     pub(super) fn maybe_commit(&mut self) -> bool {
         self.log.maybe_commit(self.tracker.committed(), self.term)
     }
@@ -135,6 +158,9 @@ impl Raft {
     }
 
     /// Sends the entries or the snapshot that `to` needs next. Returns whether a message was sent.
+    ///
+    /// An append without entries still carries the commit index and tests whether the logs match; `send_if_empty`
+    /// allows one (`maybeSendAppend`).
     pub(super) fn maybe_send_append(&mut self, to: u64, send_if_empty: bool) -> bool {
         let Some(p) = self.tracker.progress.get_mut(&to) else { return false };
         if p.is_paused() {
@@ -143,6 +169,8 @@ impl Raft {
         let prev = p.next - 1;
         let full = p.state == ProgressState::Replicate && p.inflights.full();
         let prev_term = self.log.term(prev);
+        // If everything in a full window was lost, no acknowledgement will free it. An empty append takes no slot,
+        // and the response to it restarts replication.
         let entries = if full { Ok(Vec::new()) } else { self.log.entries(prev + 1, self.max_msg_size) };
         let (Ok(log_term), Ok(entries)) = (prev_term, entries) else {
             // The entries have been compacted.
@@ -167,6 +195,7 @@ impl Raft {
 
     fn maybe_send_snapshot(&mut self, to: u64) -> bool {
         let Some(p) = self.tracker.progress.get(&to) else { return false };
+        // A snapshot is the whole state machine: too much to send to a node that is probably down.
         if !p.recent_active {
             self.debug(format!("ignore sending snapshot to {to:x} since it is not recently active"));
             return false;
@@ -198,7 +227,8 @@ impl Raft {
 
     pub(super) fn broadcast_heartbeat(&mut self, context: Option<Bytes>) {
         for to in self.peer_ids() {
-            // A follower must not commit beyond the index known to match.
+            // A follower must not commit beyond the index known to match: past it, the follower may hold an old
+            // leader's entries, and would apply those (`sendHeartbeat`).
             let Some(p) = self.tracker.progress.get_mut(&to) else { continue };
             let commit = p.matched.min(self.log.committed);
             p.sent_commit = commit;
@@ -220,6 +250,8 @@ impl Raft {
                 "{:x} received MsgAppResp(rejected, hint: (index {}, term {})) from {:x} for index {}",
                 self.id, m.reject_hint, m.log_term, m.from, m.index
             ));
+            // Terms never decrease along a log, so up to the hint the follower has none above `m.log_term`. The
+            // leader's entries of later terms cannot match, and skipping them saves a round trip for each.
             let probe = if m.log_term > 0 {
                 self.log.find_conflict_by_term(m.reject_hint, m.log_term).0
             } else {
@@ -236,11 +268,13 @@ impl Raft {
             }
             return;
         }
+        // An acknowledgement of nothing new is ignored, unless it shows that a probe has found the match.
         if !(p.maybe_update(m.index) || (p.matched == m.index && p.state == ProgressState::Probe)) {
             return;
         }
         match p.state {
             ProgressState::Probe => p.become_replicate(),
+            // The follower's next entry is in the log again, so appends can take over.
             ProgressState::Snapshot if p.matched + 1 >= first => {
                 let text = p.to_string();
                 p.become_probe();
@@ -261,6 +295,7 @@ impl Raft {
             self.maybe_send_append(m.from, true);
         }
         if m.from != self.id {
+            // Refill the window, so that a lagging follower gets more than one message per round trip.
             while self.maybe_send_append(m.from, false) {}
         }
         if m.from == self.lead_transferee && self.tracker.progress[&m.from].matched == last {
@@ -273,6 +308,7 @@ impl Raft {
         let last = self.log.last_index();
         let p = self.tracker.progress.get_mut(&m.from).expect("checked by the caller");
         p.recent_active = true;
+        // Appends have no retransmission timer. Each heartbeat response permits one more attempt instead.
         p.flow_paused = false;
         if p.matched < last || p.state == ProgressState::Probe {
             self.maybe_send_append(m.from, true);
@@ -286,6 +322,7 @@ impl Raft {
             return;
         }
         let outcome = if m.reject {
+            // Otherwise probing would resume after a snapshot that the follower does not have.
             p.pending_snapshot = 0;
             "failed"
         } else {
@@ -293,6 +330,7 @@ impl Raft {
         };
         p.become_probe();
         let text = p.to_string();
+        // Without a pause, the next proposal would send a failed snapshot again at once.
         p.flow_paused = true;
         self.debug(format!(
             "{:x} snapshot {outcome}, resumed sending replication messages to {:x} [{text}]",
@@ -300,6 +338,8 @@ impl Raft {
         ));
     }
 
+    /// Hands leadership to `to` without waiting for an election timeout (thesis, section 3.10). The target must
+    /// still win an election, so it gets `MsgTimeoutNow` only when its log is complete.
     fn transfer_leader(&mut self, to: u64) {
         if self.tracker.progress[&to].is_learner {
             return self.debug(format!("{:x} is learner. Ignored transferring leadership", self.id));

@@ -1,4 +1,19 @@
 //! Raft state, role transitions and elections (upstream: `raft.go`). Message handling starts in `step`.
+//!
+//! ```text
+//!            election                  quorum of               quorum of
+//!            timeout                   pre-votes               votes
+//!  Follower ─────────▶ PreCandidate ─────────────▶ Candidate ───────────▶ Leader
+//!     ▲                     │           term + 1       │                    │
+//!     └─────────────────────┴──────────────────────────┴────────────────────┘
+//!       a higher term, another leader, a lost election or a failed quorum check
+//! ```
+//!
+//! A term has at most one leader, because a node votes once per term and any two quorums share a node (Raft paper,
+//! section 5.2). An undecided election starts over at the next timeout.
+//!
+//! The pre-vote is a trial election (thesis, section 9.6). Without it, a node that is cut off raises its term at
+//! every timeout, and on its return that term deposes a healthy leader.
 
 mod leader;
 mod read_index;
@@ -86,6 +101,7 @@ enum Campaign {
 pub(crate) struct Raft {
     pub(crate) id: u64,
     pub(crate) term: u64,
+    /// The candidate that got this node's vote in `term`. It is persisted, or a restart would allow a second vote.
     pub(crate) vote: u64,
     pub(crate) role: StateRole,
     pub(crate) lead: u64,
@@ -98,12 +114,15 @@ pub(crate) struct Raft {
     /// Messages that must wait until the next `Ready` is durable.
     pub(crate) msgs_after_append: Vec<Message>,
     pub(crate) lead_transferee: u64,
+    /// Ticks since the election timer was reset. A leader uses it to time quorum checks and transfers.
     pub(crate) election_elapsed: u32,
     pub(crate) heartbeat_elapsed: u32,
     pub(crate) randomized_election_timeout: u32,
     /// Whether a vote requires an up-to-date log. Raft is unsafe without it.
     pub(crate) compare_logs: bool,
+    /// The leader accepts no configuration change until it has applied this index.
     pending_conf_index: u64,
+    /// Payload bytes that this leader has appended but not applied. Without a quorum, it only grows.
     uncommitted_size: u64,
     read_only: ReadOnly,
     pending_reads: VecDeque<Message>,
@@ -189,6 +208,7 @@ impl Raft {
         if c.applied > 0 {
             r.log.applied_to(c.applied, 0);
         }
+        // Even a former leader restarts as a follower: the others may have replaced it while it was down.
         r.become_follower(r.term, NONE);
         let peers = r.tracker.voters.iter().map(|v| format!("{v:x}")).collect::<Vec<_>>().join(",");
         let (last, last_term) = r.log.last_id();
@@ -219,12 +239,16 @@ impl Raft {
         HardState { term: self.term, vote: self.vote, commit: self.log.committed }
     }
 
+    /// Returns whether this node may campaign: it is a voter, and is not in the middle of installing a snapshot.
     fn promotable(&self) -> bool {
         self.log.unstable.snapshot.is_none()
             && self.tracker.progress.get(&self.id).is_some_and(|p| !p.is_learner)
     }
 
     /// Queues a message. Votes and append responses wait until the state that they report is durable.
+    ///
+    /// Both are promises (Raft paper, figure 2, persistent state). A vote forgotten in a crash could give a term
+    /// two leaders, and a forgotten entry could leave a committed write on less than a quorum.
     fn send(&mut self, mut m: Message) {
         if m.from == NONE {
             m.from = self.id;
@@ -235,8 +259,10 @@ impl Raft {
             | MessageType::MsgVoteResp
             | MessageType::MsgPreVote
             | MessageType::MsgPreVoteResp => {
+                // The caller chooses the term, because a pre-vote is about a term that has not begun.
                 assert!(m.term != 0, "term should be set when sending {}", kind.name());
             }
+            // A forwarded client request is valid in any term, so it carries none.
             MessageType::MsgProp | MessageType::MsgReadIndex => {}
             _ => {
                 assert!(m.term == 0, "term should not be set when sending {} (was {})", kind.name(), m.term);
@@ -255,6 +281,7 @@ impl Raft {
     }
 
     fn reset(&mut self, term: u64) {
+        // The vote outlives a change of role within the term, or a failed candidate could vote again.
         if self.term != term {
             self.term = term;
             self.vote = NONE;
@@ -262,6 +289,8 @@ impl Raft {
         self.lead = NONE;
         self.election_elapsed = 0;
         self.heartbeat_elapsed = 0;
+        // Nodes with equal timeouts would campaign together and split the vote again and again (Raft paper,
+        // section 5.2).
         self.randomized_election_timeout =
             self.election_timeout + (self.random)(u64::from(self.election_timeout)) as u32;
         self.lead_transferee = NONE;
@@ -309,12 +338,16 @@ impl Raft {
         let p = self.tracker.progress.get_mut(&self.id).expect("a leader is in its configuration");
         p.become_replicate();
         p.recent_active = true;
+        // The previous leader may have left a configuration change unfinished anywhere in the inherited entries.
         self.pending_conf_index = self.log.last_index();
+        // Inherited entries commit only together with one of this term (see `RaftLog::maybe_commit`). Without this
+        // empty entry, they and linearizable reads would wait for the next write (Raft paper, section 8).
         let ok = self.append_entries(vec![Entry::default()]);
         assert!(ok, "empty entry was dropped");
         self.report_role("leader");
     }
 
+    /// Advances the timers (`tickElection`, or `tickHeartbeat` on a leader).
     pub(crate) fn tick(&mut self) {
         self.election_elapsed += 1;
         if self.role != StateRole::Leader {
@@ -331,6 +364,7 @@ impl Raft {
                 let _ =
                     self.step(Message { from: self.id, ..Message::new(MessageType::MsgCheckQuorum, NONE) });
             }
+            // A transfer blocks proposals, so one that is still unfinished is abandoned (thesis, section 3.10).
             if self.role == StateRole::Leader {
                 self.lead_transferee = NONE;
             }
@@ -341,6 +375,7 @@ impl Raft {
         }
     }
 
+    /// Starts an election if this node is eligible.
     fn hup(&mut self, campaign: Campaign) {
         if self.role == StateRole::Leader {
             return self.debug(format!("{:x} ignoring MsgHup because already leader", self.id));
@@ -348,6 +383,7 @@ impl Raft {
         if !self.promotable() {
             return self.warn(format!("{:x} is unpromotable and can not campaign", self.id));
         }
+        // This node would count votes by an outdated member list, whose quorums need not overlap the current ones.
         if self.has_unapplied_conf_changes() {
             return self.warn(format!(
                 "{:x} cannot campaign at term {} since there are still pending configuration changes to apply",
@@ -364,6 +400,7 @@ impl Raft {
         entries.iter().any(|e| e.r#type != wire::raftpb::ENTRY_NORMAL)
     }
 
+    /// Requests a vote or pre-vote from every voter, with the last entry's index and term for them to compare.
     fn campaign(&mut self, campaign: Campaign) {
         let (kind, term) = if campaign == Campaign::PreElection {
             self.become_pre_candidate();
@@ -390,6 +427,7 @@ impl Raft {
         }
     }
 
+    /// Records a vote and returns the tally. Votes are kept by node, so a duplicated response counts once.
     fn poll(&mut self, from: u64, kind: MessageType, granted: bool) -> (usize, usize, VoteResult) {
         let response = if granted { kind.name().to_owned() } else { format!("{} rejection", kind.name()) };
         self.info(format!("{:x} received {response} from {from:x} at term {}", self.id, self.term));
@@ -398,6 +436,10 @@ impl Raft {
     }
 
     /// Applies a single-node configuration change and returns the new configuration.
+    ///
+    /// Nodes switch at different times. That is safe because, with one voter added or removed, every old quorum
+    /// overlaps every new one (thesis, section 4.1). In the thesis a change takes effect when it is appended; here,
+    /// as upstream, when it is applied (`applyConfChange`, `switchToConfig`).
     pub(crate) fn apply_conf_change(&mut self, cc: &ConfChange) -> ConfState {
         let id = cc.node_id;
         let last = self.log.last_index();
@@ -407,6 +449,7 @@ impl Raft {
                 self.tracker.voters.insert(id);
                 self.tracker.add_progress(id, last);
             }
+            // A learner counts toward no quorum, so commits do not wait while it catches up (thesis, section 4.2.1).
             CONF_CHANGE_ADD_LEARNER_NODE if id != NONE && !self.tracker.learners.contains(&id) => {
                 self.tracker.voters.remove(&id);
                 self.tracker.learners.insert(id);
@@ -422,6 +465,7 @@ impl Raft {
         self.info(format!("{:x} switched to configuration {}", self.id, self.tracker.config_text()));
         let cs = self.tracker.conf_state();
         if self.role == StateRole::Leader && self.tracker.voters.contains(&self.id) {
+            // After a removal, the acknowledgements already received may be a quorum.
             if self.maybe_commit() {
                 self.broadcast_append();
             } else {

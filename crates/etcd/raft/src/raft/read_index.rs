@@ -5,6 +5,9 @@
 //! 2. It sends heartbeats tagged with the request's context.
 //! 3. Responses from a quorum prove that no newer leader existed when the request arrived.
 //! 4. The requester gets a [`ReadState`], and serves the read once it has applied that index.
+//!
+//! Without step 3, a leader that was replaced during a partition would miss its successor's writes. Without the
+//! wait in step 4, a node would miss writes that are committed but that it has not applied yet.
 
 use super::{Raft, ReadQuorum, ReadState};
 use crate::quorum::{self, VoteResult};
@@ -16,6 +19,7 @@ use wire::raftpb::{Message, MessageType};
 impl Raft {
     /// Handles `MsgReadIndex` on the leader.
     pub(super) fn read_index(&mut self, m: Message) {
+        // With a single voter, no other node can have been elected.
         if self.tracker.is_singleton() {
             let committed = self.log.committed;
             return self.respond_to_read(m, committed, vec![self.id]);
@@ -37,12 +41,15 @@ impl Raft {
                 self.read_only.ack(self.id, &ctx);
                 self.broadcast_heartbeat(Some(ctx));
             }
+            // Saves the round trip, but returns stale data if this node's clock stalls while the others elect a new
+            // leader (thesis, section 6.4.1).
             ReadOnlyOption::LeaseBased => self.respond_to_read(m, committed, vec![self.id]),
         }
     }
 
     /// Counts a heartbeat response, and completes the reads that a quorum has now confirmed.
     pub(super) fn acknowledge_read(&mut self, m: &Message) {
+        // The context shows that the heartbeat was sent after the read arrived. An earlier one proves nothing.
         let ctx = m.context.clone().unwrap_or_default();
         if self.read_only_option != ReadOnlyOption::Safe || ctx.is_empty() {
             return;
@@ -52,6 +59,7 @@ impl Raft {
         if quorum::vote_result(&self.tracker.voters, &votes) != VoteResult::Won {
             return;
         }
+        // The heartbeat was also sent after all earlier reads, so it confirms them too (`readOnly.advance`).
         for read in self.read_only.advance(&ctx) {
             self.respond_to_read(read.request, read.index, votes.keys().copied().collect());
         }

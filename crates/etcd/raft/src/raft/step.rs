@@ -1,4 +1,13 @@
 //! Message handling: term checks, voting, and the follower and candidate roles.
+//!
+//! Messages can be lost, delayed or duplicated. The term shows which side is out of date, so it is checked before
+//! anything else (Raft paper, section 5.1; upstream: `raft.Step`):
+//!
+//! | Term of the message | General rule |
+//! |---|---|
+//! | higher | Adopt the term as a follower, then handle the message |
+//! | equal, or 0 for a local message or forwarded request | Handle it in the current role |
+//! | lower | Do not act on it: the sender has missed an election |
 
 use super::{CAMPAIGN_TRANSFER, Campaign, Raft, ReadState, StateRole, read_index, vote_response};
 use crate::{Error, NONE, ReadOnlyOption, quorum::VoteResult};
@@ -35,6 +44,8 @@ impl Raft {
     fn step_higher_term(&mut self, m: &Message) -> bool {
         let kind = m.kind();
         if matches!(kind, MessageType::MsgVote | MessageType::MsgPreVote) {
+            // The leader lease: a node with an active leader ignores candidates. Otherwise one that gets no
+            // heartbeats, such as a removed member, could keep deposing a working leader (thesis, section 4.2.3).
             let force = m.context.as_deref() == Some(CAMPAIGN_TRANSFER);
             let in_lease =
                 self.check_quorum && self.lead != NONE && self.election_elapsed < self.election_timeout;
@@ -63,6 +74,7 @@ impl Raft {
                     m.from,
                     m.term
                 ));
+                // Only a leader sends these. A vote request or a response shows the term, but not who won it.
                 let from_leader =
                     matches!(kind, MessageType::MsgApp | MessageType::MsgHeartbeat | MessageType::MsgSnap);
                 self.become_follower(m.term, if from_leader { m.from } else { NONE });
@@ -80,6 +92,8 @@ impl Raft {
             // rejoin.
             self.send(Message::new(MessageType::MsgAppResp, m.from));
         } else if kind == MessageType::MsgPreVote {
+            // The rejection carries the current term. The sender may have the only log that can win, and would
+            // otherwise keep campaigning for a term that is over.
             self.log_vote("rejected", m, "");
             self.send(Message {
                 term: self.term,
@@ -113,15 +127,22 @@ impl Raft {
         ));
     }
 
+    /// Grants or rejects a vote or pre-vote (Raft paper, figure 2, RequestVote).
     fn step_vote(&mut self, m: &Message) {
         let kind = m.kind();
+        // One vote per term, which the same candidate may request again. A pre-vote for a later term binds the node
+        // to nothing, so several candidates can get one.
         let can_vote = self.vote == m.from
             || (self.vote == NONE && self.lead == NONE)
             || (kind == MessageType::MsgPreVote && m.term > self.term);
+        // The election restriction (Raft paper, section 5.4.1). Every quorum includes a holder of each committed
+        // entry, so a candidate that lacks one cannot win and then overwrite it.
         if can_vote && (!self.compare_logs || self.log.is_up_to_date(m.index, m.log_term)) {
             self.log_vote("cast", m, "");
+            // A pre-vote leaves this node's term unchanged, and the candidate would discard a term below its own.
             self.send(Message { term: m.term, ..Message::new(vote_response(kind), m.from) });
             if kind == MessageType::MsgVote {
+                // Give the candidate time to win before competing with it.
                 self.election_elapsed = 0;
                 self.vote = m.from;
             }
@@ -131,8 +152,10 @@ impl Raft {
         }
     }
 
+    /// Handles a message as a candidate or pre-candidate (`stepCandidate`).
     fn step_candidate(&mut self, m: Message) -> Result<(), Error> {
         let kind = m.kind();
+        // A late pre-vote must not count as a vote: its sender is still free to vote for another node.
         let awaited = match self.role {
             StateRole::PreCandidate => MessageType::MsgPreVoteResp,
             _ => MessageType::MsgVoteResp,
@@ -144,6 +167,7 @@ impl Raft {
                     self.id, self.term
                 ));
             }
+            // Each of the next three shows that this term already has a leader (Raft paper, section 5.2).
             MessageType::MsgApp => {
                 self.become_follower(m.term, m.from);
                 self.handle_append(&m);
@@ -184,6 +208,8 @@ impl Raft {
         Ok(())
     }
 
+    /// Handles a message as a follower (`stepFollower`). Appends, heartbeats and snapshots restart the election
+    /// timer. Client requests go to the leader, so a client can use any node (thesis, section 6.2).
     fn step_follower(&mut self, mut m: Message) -> Result<(), Error> {
         match m.kind() {
             MessageType::MsgProp => {
@@ -230,6 +256,7 @@ impl Raft {
                 }
             }
             MessageType::MsgForgetLeader => {
+                // The leader serves such reads on the assumption that no follower votes before the lease ends.
                 if self.read_only_option == ReadOnlyOption::LeaseBased {
                     (self.logger)("ERROR", "ignoring MsgForgetLeader due to ReadOnlyLeaseBased".to_owned());
                 } else if self.lead != NONE {
@@ -279,7 +306,11 @@ impl Raft {
         Ok(())
     }
 
+    /// Accepts or rejects the leader's entries (Raft paper, figure 2, AppendEntries; `handleAppendEntries`).
+    /// `m.index` and `m.log_term` identify the entry just before them.
     fn handle_append(&mut self, m: &Message) {
+        // The log matches the leader's up to the commit index, and the entry to compare may have been compacted.
+        // Have the leader continue from the commit index.
         if m.index < self.log.committed {
             let index = self.log.committed;
             return self.send(Message { index, ..Message::new(MessageType::MsgAppResp, m.from) });
@@ -309,6 +340,7 @@ impl Raft {
     }
 
     fn handle_heartbeat(&mut self, m: &Message) {
+        // No consistency check is needed: the leader caps `m.commit` at what this node has acknowledged.
         self.log.commit_to(m.commit);
         self.send(Message {
             context: m.context.clone(),
@@ -316,6 +348,8 @@ impl Raft {
         });
     }
 
+    /// Handles a snapshot (Raft paper, section 7 and figure 13). The response is an ordinary `MsgAppResp`, since
+    /// the leader only needs to know where to continue.
     fn handle_snapshot(&mut self, m: Message) {
         let snapshot = m.snapshot.unwrap_or_default();
         let (index, term) = (snapshot.metadata.index, snapshot.metadata.term);
@@ -333,6 +367,7 @@ impl Raft {
     /// configuration.
     fn restore(&mut self, snapshot: Snapshot) -> bool {
         let meta = snapshot.metadata.clone();
+        // A delayed snapshot must not take the state machine backwards.
         if meta.index <= self.log.committed {
             return false;
         }
@@ -344,6 +379,8 @@ impl Raft {
             ));
             return false;
         }
+        // The log has everything that the snapshot covers. Replacing it would drop the later entries, which this
+        // node may already have acknowledged.
         if self.log.term(meta.index) == Ok(meta.term) {
             let (last, last_term) = self.log.last_id();
             self.info(format!(
@@ -354,6 +391,7 @@ impl Raft {
             return false;
         }
         self.log.restore(snapshot);
+        // This node will never see the configuration changes among the entries that it skipped.
         self.tracker = self.tracker.restored(&meta.conf_state, self.log.last_index());
         self.info(format!("{:x} switched to configuration {}", self.id, self.tracker.config_text()));
         let (last, last_term) = self.log.last_id();

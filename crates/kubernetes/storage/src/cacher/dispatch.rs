@@ -1,4 +1,8 @@
 //! Dispatches events to watchers, and terminates watchers that do not keep up.
+//!
+//! One task serves all watchers of a resource (`Cacher.dispatchEvent`), so waiting for a full queue delays
+//! everyone. Skipping the event would leave that client with a wrong state and no way to notice. Closing the watch
+//! is safe: the client watches again from the last resourceVersion that it received.
 
 use super::Cacher;
 use super::reflector::Incoming;
@@ -39,9 +43,11 @@ pub(super) async fn run(cacher: Rc<Cacher>, mut events: mpsc::Receiver<Incoming>
     while let Some(event) = events.next().await {
         let candidates = cacher.watchers.borrow().in_scope(&event, cacher.trigger_field);
         cacher.env.metrics.inc("apiserver_watch_cache_events_dispatched_total", cacher.labels());
+        // Watchers with space get the event before any waiting starts.
         let blocked: Vec<_> = candidates.into_iter().filter(|w| !w.try_add(&event)).collect();
         if !blocked.is_empty() {
             let now = cacher.env.sim.now();
+            // The deadline is shared, so a hundred slow watchers cost no more time than one.
             let deadline = now + budget.take(now);
             for w in blocked {
                 let remaining = deadline.since(cacher.env.sim.now());

@@ -2,6 +2,12 @@
 //!
 //! Upstream keeps a snapshot for the initial list and for each event in the ring buffer. A list at revision N
 //! uses the newest snapshot that is not newer than N, and goes to etcd if there is none.
+//!
+//! ```text
+//! objects at 13    a@11  c@13
+//! ring buffer      11: a modified (was a@7)   12: b deleted (was b@9)   13: c added
+//! list at 11       a@11  b@9                  (12 and 13 undone)
+//! ```
 
 use super::objects::{Entry, KeyRange};
 use super::{CachedObject, Cacher, State};
@@ -36,6 +42,7 @@ impl State {
         let mut earlier: BTreeMap<&Rc<str>, Option<&Rc<CachedObject>>> = BTreeMap::new();
         let is_listed = |key: &str| range.contains(key) && key >= range.first();
         for event in self.ring.after(revision).filter(|event| is_listed(&event.key)) {
+            // Only a key's first event after `revision` has the state at `revision` as its previous object.
             earlier.entry(&event.key).or_insert(event.previous.as_ref());
         }
         let mut earlier = earlier.into_iter().peekable();
@@ -67,6 +74,8 @@ impl Cacher {
     }
 
     /// Drops the snapshots before `revision`, to which etcd has been compacted. Watches are not affected.
+    ///
+    /// Without this, the same list would succeed from the cache and fail with 410 from etcd.
     pub fn compact(&self, revision: u64) {
         // A value beyond the cache's revision must not expire the snapshots of future events.
         let mut state = self.state.borrow_mut();
@@ -94,6 +103,8 @@ impl Cacher {
         while let Some((key, c)) = in_scope.next() {
             if options.limit > 0 && out.items.len() as i64 >= options.limit {
                 let prefix = options.key.trim_end_matches('/');
+                // The smallest key after `last`. The token holds only a key and a revision, so etcd or another API
+                // server can serve the next page.
                 let next = format!("{last}\0");
                 out.continue_token = continue_token::encode(&next, prefix, out.revision).unwrap_or_default();
                 out.remaining = options.predicate.is_empty().then(|| 1 + in_scope.count() as i64);
@@ -121,6 +132,7 @@ impl Cacher {
     /// # Errors
     /// 504 after three seconds; the caller then falls back to etcd.
     pub async fn wait_until_consistent(&self, ctx: Option<sim::Ctx>) -> Result<(), ApiError> {
+        // This read is linearizable, so its revision covers every write acknowledged before the list began.
         let current = self
             .store
             .current_revision(ctx)

@@ -134,7 +134,10 @@ impl Cacher {
     /// Creates a cache and spawns its background tasks.
     pub fn start(store: Rc<Store>, config: CacherConfig) -> Rc<Cacher> {
         let env = store.env.clone();
+        // A client lists, then watches from the list's revision. If the history were shorter than a slow list
+        // takes, that watch would get 410 and the client would have to list again.
         let window = (config.request_timeout + Duration::from_secs(15)).max(Duration::from_secs(75));
+        // Each node watches only its own objects. Without an index, every event would visit every node's watcher.
         let trigger_field = match (store.group.as_str(), store.resource.as_str()) {
             ("", "pods") | ("resource.k8s.io", "resourceslices") => Some("spec.nodeName"),
             _ => None,
@@ -213,6 +216,7 @@ impl Cacher {
             return None;
         }
         let seconds = self.env.sim.now().since(state.since).as_nanos() as f64 / 1e9;
+        // The longer the cache is down, the less often clients retry (`calculateRetryAfterForUnreadyCache`).
         let retry = libm::floor(libm::exp(0.06 * seconds).clamp(1.0, 30.0)) as i64;
         let text = match state.last_error.as_str() {
             "" => "storage is (re)initializing".to_owned(),
@@ -302,7 +306,7 @@ impl Cacher {
         self.store.codec.encode(&obj).into()
     }
 
-    /// Applies an etcd event to the ring buffer and the objects, and wakes waiting reads.
+    /// Applies an etcd event to the ring buffer and the objects, and wakes waiting reads (`watchCache.processEvent`).
     fn apply(&self, e: &RawEvent) -> Rc<RingEvent> {
         let key: Rc<str> =
             e.object.as_ref().map_or_else(|| e.key.clone(), |o| self.store.object_key(o)).into();
@@ -311,6 +315,8 @@ impl Cacher {
             e.object.as_ref().map(|o| self.cached(o, Bytes::copy_from_slice(&e.data), e.stored_size));
         let now = self.env.sim.now();
         let event = {
+            // The objects, the history and the revision change together. Otherwise a watch from a list's revision
+            // could miss this event or repeat it.
             let mut state = self.state.borrow_mut();
             let previous =
                 state.objects.replace(&key, current.as_ref().filter(|_| e.kind != EventType::Deleted));
@@ -360,7 +366,11 @@ impl Cacher {
         self.waiters.borrow().iter().any(|(_, tx)| !tx.is_canceled())
     }
 
-    /// Waits until the cache has reached the revision `wanted`.
+    /// Waits until the cache has reached the revision `wanted` (`waitUntilFreshAndBlock`).
+    ///
+    /// Revisions count the writes to all of etcd, but the cache receives events for one resource only. If the last
+    /// Pod changed at 90 and a Lease at 100, no event takes the Pod cache to 100. The reflector therefore requests
+    /// a progress notification, by which etcd confirms that the watch has had every event up to 100.
     ///
     /// # Errors
     /// 504 "Too large resource version" after three seconds.

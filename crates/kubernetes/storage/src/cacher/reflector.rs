@@ -46,6 +46,8 @@ pub(super) async fn run(
                 state.since = cacher.env.sim.now();
             }
         }
+        // The next list yields the new state but not the events that led to it. A watcher that stayed open would
+        // miss them without knowing (`terminateAllWatchers`).
         cacher.terminate_all();
         cacher.env.sim.sleep(Duration::from_secs(1)).await;
     }
@@ -75,6 +77,7 @@ async fn list_and_replace(cacher: &Rc<Cacher>) -> Result<RawWatch, String> {
             break page.revision;
         }
         let token = continue_token::decode(&page.continue_token, &full).map_err(|e| e.to_string())?;
+        // Pages from different revisions would add up to a state that never existed.
         options.at = ReadAt::Exact(page.revision.unsigned_abs());
         options.from = Some(token);
     };
@@ -82,6 +85,8 @@ async fn list_and_replace(cacher: &Rc<Cacher>) -> Result<RawWatch, String> {
     {
         let mut state = cacher.state.borrow_mut();
         state.objects = objects;
+        // There may be a gap between the old events and this list, so no watch may resume from them
+        // (`watchCache.Replace`).
         state.ring.reset();
         state.compact_revision = 0;
         state.list_resource_version = revision.unsigned_abs();
@@ -134,6 +139,7 @@ async fn process_events(
         };
         match next {
             Next::RequestProgress => {
+                // The request is repeated because etcd ignores it while the watch is still catching up.
                 if cacher.has_waiters() {
                     due = sim.now() + PROGRESS_PERIOD;
                     watch.request_progress();

@@ -3,6 +3,10 @@
 //! A watch can resume from any revision that the buffer covers. When the buffer is full, its capacity doubles
 //! if even the oldest event is within the history window, and halves if less than a quarter of the events
 //! are.
+//!
+//! The capacity follows the write rate because a disconnected client needs a span of time to come back, not a
+//! number of events. The gap between the two thresholds keeps a steady rate from resizing the buffer back and
+//! forth.
 
 use super::CachedObject;
 use crate::interface::EventType;
@@ -138,6 +142,7 @@ impl RingBuffer {
     pub fn oldest(&self, list_revision: u64) -> u64 {
         match self.events.front() {
             Some(e) if self.dropped => e.revision,
+            // Until an eviction, the history is complete since the list, even if its first event came much later.
             _ => list_revision + 1,
         }
     }

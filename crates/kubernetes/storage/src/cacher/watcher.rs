@@ -3,6 +3,9 @@
 //!
 //! A bookmark is due every minute and two seconds before the deadline. It is sent only if the cache has moved past
 //! the watch's start and its replayed events, through any event of the resource or a progress notification.
+//!
+//! Bookmarks matter to a client whose selector rarely matches. Without them, its last resourceVersion would fall
+//! out of the ring buffer, and reconnecting would cost it a 410 and a full list.
 
 use super::{CachedObject, Cacher, KeyRange, RingEvent, record_read};
 use crate::env::OptionalSpan;
@@ -62,6 +65,7 @@ impl WatcherState {
 
     /// Returns whether the event matches the watcher's key range, name and trigger value.
     pub(super) fn is_in_scope(&self, e: &RingEvent) -> bool {
+        // The previous state counts too: a watcher must learn that an object has left its scope.
         let has = |field, value: &str| {
             e.object.iter().chain(&e.previous).any(|c| c.attributes.field(field) == value)
         };
@@ -150,6 +154,8 @@ impl Cacher {
     /// 429 while the cache is initializing, 410 if the resourceVersion is older than the ring buffer, and 504
     /// if initial events are requested at a revision that the cache does not reach in time.
     pub async fn watch(self: &Rc<Cacher>, start: WatchOptions) -> Result<CacheWatch, ApiError> {
+        // With `sendInitialEvents`, an unset resourceVersion means the latest revision, which only etcd knows
+        // (`getWatchCacheResourceVersion`).
         let wanted = match (start.resource_version, start.send_initial_events) {
             (None, Some(_)) => {
                 let current = self.store.current_revision(start.ctx).await;
@@ -189,6 +195,7 @@ impl Cacher {
             reader: RefCell::default(),
             writer: RefCell::default(),
         });
+        // Nothing is awaited between reading the history and registering the watcher, so no event falls in between.
         let (initial, revision) =
             self.interval(&start, initial_events, wanted, &state).inspect_err(failed)?;
         let part = if initial_events { CachePart::Store } else { CachePart::RingBuffer };
@@ -231,12 +238,15 @@ impl Cacher {
                 }
             }
             let revision = cache.resource_version;
+            // Initial events look like any other ADDED event. This bookmark marks the state as complete.
             if start.bookmarks && start.send_initial_events == Some(true) {
                 out.push_back(WatchEvent::bookmark(revision, true));
             }
             return Ok((out, revision));
         }
         let oldest = cache.ring.oldest(cache.list_resource_version);
+        // The client has seen `wanted` and needs everything after it. If some of that may be gone, only a new list
+        // can make its state right (`getAllEventsSinceLocked`).
         if wanted.saturating_add(1) < oldest {
             return Err(ApiError::expired(format!("too old resource version: {wanted} ({})", oldest - 1)));
         }
@@ -256,11 +266,14 @@ impl Cacher {
         Some((field, predicate.exact_match(field)?))
     }
 
+    /// Returns the capacity of a watcher's queue (`suggestedWatchChannelSize`). The ring buffer grows with the
+    /// write rate, so its capacity divided by its window approximates the events per second.
     fn channel_size(&self, triggered: bool) -> usize {
         let state = self.state.borrow();
         let window = state.ring.window().as_secs().max(1);
         let size = state.ring.capacity().div_ceil(window);
         let max = match (triggered, self.trigger_field.is_some()) {
+            // There is such a watcher for every node, and each gets a small share of the events.
             (true, _) => 10,
             (false, true) => 1000,
             (false, false) => 100,
@@ -269,6 +282,8 @@ impl Cacher {
     }
 
     /// Filters an event. An object that starts or stops matching appears as added or deleted.
+    ///
+    /// This keeps the client's copy equal to a list with the same selector (`convertToWatchEvent`).
     pub(super) fn select(&self, e: &RingEvent, predicate: &SelectionPredicate) -> Option<WatchEvent> {
         let matches =
             |c: &Option<Rc<CachedObject>>| c.as_ref().is_some_and(|c| predicate.matches(&c.attributes));
@@ -279,6 +294,7 @@ impl Cacher {
             (true, true) => (EventType::Modified, self.object(e.object.as_ref()?)),
             (true, false) => {
                 let mut last = (*self.object(e.previous.as_ref()?)).clone();
+                // Clients resume from the last object's resourceVersion. The old one would move them backwards.
                 last.set_resource_version(i64::try_from(e.revision).unwrap_or(i64::MAX));
                 (EventType::Deleted, Rc::new(last))
             }
@@ -294,6 +310,8 @@ impl Cacher {
     }
 }
 
+/// Returns when the next bookmark is due (`nextBookmarkTime`). The one just before the deadline gives the client a
+/// recent resourceVersion to reconnect with.
 fn next_bookmark(now: Time, deadline: Time) -> Time {
     let before = Time(deadline.0.saturating_sub(BOOKMARK_BEFORE_DEADLINE.as_nanos() as u64));
     let due = now + BOOKMARK_PERIOD;
@@ -316,6 +334,7 @@ impl CacheWatch {
             let wake_at = if self.bookmarks { self.next_bookmark.min(self.deadline) } else { self.deadline };
             match sim.timeout(wake_at.since(now), self.state.take()).await {
                 Ok(Some(e)) => {
+                    // The dispatcher trails the cache, so it can deliver what the start of the watch already covered.
                     if e.revision <= self.revision {
                         continue;
                     }
@@ -333,6 +352,8 @@ impl CacheWatch {
                     let is_behind = dispatched < self.cacher.latest_event();
                     let rv = if is_behind { dispatched } else { self.cacher.resource_version() };
                     let rv = rv.max(self.state.read.get());
+                    // A bookmark must not overtake a queued event: a client that resumed from it would lose that
+                    // event.
                     if rv > self.revision && self.state.queue.borrow().is_empty() {
                         return Some(WatchEvent::bookmark(rv, false));
                     }
