@@ -1,33 +1,40 @@
-//! Generates the typed views of `src/view` from `data/schema.tsv`.
+//! Generates the types and accessors of `src/types` from `data/schema.tsv`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::path::Path;
 
-/// The types that get a view, as do the types of their fields.
-const ROOTS: [&str; 5] =
-    ["core/v1.Pod", "core/v1.Node", "coordination/v1.Lease", "apps/v1.Deployment", "apps/v1.ReplicaSet"];
+/// A `T` line with its `F` and `K` lines. Types and fields are numbered as in `src/schema.rs`.
+struct Type<'a> {
+    id: usize,
+    fields: Vec<Field<'a>>,
+    gvk: Option<[&'a str; 3]>,
+}
 
-/// The columns of an `F` line that a view needs.
 struct Field<'a> {
     name: &'a str,
     pointer: bool,
     kind: &'a str,
+    /// Whether this is the `apiVersion` or `kind` of a whole object.
+    type_meta: bool,
 }
 
-/// Returns each type's index and fields, which are numbered as in `src/schema.rs`.
-fn parse(table: &str) -> BTreeMap<&str, (usize, Vec<Field<'_>>)> {
+fn parse(table: &str) -> BTreeMap<&str, Type<'_>> {
     let mut types = BTreeMap::new();
     let mut current = "";
     for line in table.lines() {
         match line.split('\t').collect::<Vec<_>>()[..] {
             ["T", name, ..] => {
                 current = name;
-                types.insert(name, (types.len(), Vec::new()));
+                types.insert(name, Type { id: types.len(), fields: Vec::new(), gvk: None });
             }
             ["F", _, name, flags, kind, ..] => {
-                let (_, fields) = types.get_mut(current).expect("a T line comes first");
-                fields.push(Field { name, pointer: flags.contains('p'), kind });
+                let field =
+                    Field { name, pointer: flags.contains('p'), kind, type_meta: line.contains(":TypeMeta") };
+                types.get_mut(current).expect("a T line comes first").fields.push(field);
+            }
+            ["K", group, version, kind, name] => {
+                types.get_mut(name).expect("K lines come last").gvk = Some([group, version, kind]);
             }
             _ => {}
         }
@@ -35,9 +42,9 @@ fn parse(table: &str) -> BTreeMap<&str, (usize, Vec<Field<'_>>)> {
     types
 }
 
-/// Converts a JSON name to a method name: `podIPs` to `pod_ips`, and `type` to `r#type`.
-fn method_name(name: &str) -> String {
-    let letters: Vec<char> = name.chars().collect();
+/// Converts a JSON name to snake case: `podIPs` to `pod_ips`, and `$ref` to `ref`.
+fn snake_case(name: &str) -> String {
+    let letters: Vec<char> = name.trim_start_matches('$').replace('-', "_").chars().collect();
     let mut out = String::new();
     for (i, c) in letters.iter().enumerate() {
         let ends_acronym =
@@ -47,54 +54,132 @@ fn method_name(name: &str) -> String {
         }
         out.push(c.to_ascii_lowercase());
     }
-    if out == "type" { "r#type".to_owned() } else { out }
+    out
 }
 
-fn view_name(qualified: &str) -> &str {
-    qualified.rsplit('.').next().expect("a split is not empty")
+/// Splits `core/v1.Pod` into the module `corev1` and the name `Pod`.
+fn split(qualified: &str) -> (String, &str) {
+    let (package, name) = qualified.split_once('.').expect("a type has a package");
+    (package.replace('/', ""), name)
 }
 
-/// Returns the Rust type that a field is read as.
-fn rust_type(kind: &str, pointer: bool) -> String {
-    if let Some(element) = kind.strip_prefix("[]") {
-        return format!("List<'a, {}>", rust_type(element, false));
+/// Returns the `Element` that holds a value of `kind`, and the type that it is read as.
+fn element(kind: &str) -> (String, String) {
+    if let Some(qualified) = kind.strip_prefix('@') {
+        let (module, name) = split(qualified);
+        return (format!("{module}::{name}"), format!("&{module}::{name}"));
     }
-    if let Some(element) = kind.strip_prefix("map:") {
-        return format!("Map<'a, {}>", rust_type(element, false));
-    }
-    if let Some(name) = kind.strip_prefix('@') {
-        return format!("{}<'a>", view_name(name));
-    }
-    let scalar = match kind {
-        "bool" => "bool",
-        "int32" | "int64" => "i64",
-        "string" | "quantity" => "&'a str",
-        "time" | "microtime" => return "Option<Time>".to_owned(),
-        "intorstring" | "fieldsv1" => return "Source<'a>".to_owned(),
-        other => panic!("views cannot read the kind {other}"),
+    let (owned, read) = match kind {
+        "bool" => ("bool", "bool"),
+        "int32" | "int64" => ("i64", "i64"),
+        "float64" => ("f64", "f64"),
+        "string" => ("String", "&str"),
+        "~[]string" => ("Vec<String>", "List<'_, String>"),
+        "bytes" => ("Vec<u8>", "&[u8]"),
+        "quantity" => ("Quantity", "&Quantity"),
+        "time" | "microtime" => ("Time", "Time"),
+        "intorstring" => ("IntOrString", "IntOrString"),
+        "rawextension" | "fieldsv1" | "json" => ("RawJson", "&[u8]"),
+        union if union.starts_with("props-or-") => ("Value", "&Value"),
+        other => panic!("the kind {other} has no Rust type"),
     };
-    if pointer { format!("Option<{scalar}>") } else { scalar.to_owned() }
+    (owned.to_owned(), read.to_owned())
+}
+
+/// How a field is accessed. Each pair is a Rust type and the method of `Struct` in `src/types/access.rs`.
+struct Accessors {
+    get: (String, String),
+    set: (String, String),
+    get_mut: Option<(String, &'static str)>,
+}
+
+fn accessors(field: &Field<'_>) -> Accessors {
+    if let Some((item, _)) = field.kind.trim_start_matches('~').strip_prefix("[]").map(element) {
+        return Accessors {
+            get: (format!("List<'_, {item}>"), "read_list".into()),
+            set: (format!("impl IntoIterator<Item: Into<{item}>>"), format!("write_list::<{item}>")),
+            get_mut: Some((format!("ListMut<'_, {item}>"), "edit_list")),
+        };
+    }
+    if let Some((item, _)) = field.kind.strip_prefix("map:").map(element) {
+        let entries = format!("impl IntoIterator<Item = (impl Into<String>, impl Into<{item}>)>");
+        return Accessors {
+            get: (format!("Map<'_, {item}>"), "read_map".into()),
+            set: (entries, format!("write_map::<{item}>")),
+            get_mut: Some((format!("MapMut<'_, {item}>"), "edit_map")),
+        };
+    }
+    let (owned, read) = element(field.kind);
+    let get = match (owned.as_str(), field.pointer) {
+        ("Time", _) => ("Option<Time>".into(), "read_time".into()),
+        (_, true) => (format!("Option<{read}>"), format!("read_optional::<{owned}>")),
+        (_, false) => (read, format!("read::<{owned}>")),
+    };
+    let set = match (owned.as_str(), field.pointer) {
+        ("Time", _) => ("impl Into<Option<Time>>".into(), "write_time".into()),
+        ("String", true) => ("impl Into<Option<&'a str>>".into(), "write_optional_str".into()),
+        (_, true) => (format!("impl Into<Option<{owned}>>"), format!("write_optional::<{owned}>")),
+        ("bool" | "i64", false) => (owned.clone(), format!("write::<{owned}>")),
+        (_, false) => (format!("impl Into<{owned}>"), format!("write::<{owned}>")),
+    };
+    let get_mut = field.kind.starts_with('@').then(|| (format!("&mut {owned}"), "edit_struct"));
+    Accessors { get, set, get_mut }
+}
+
+fn write_field(out: &mut String, id: usize, field: &Field<'_>) {
+    let Accessors { get: (read, reader), set: (value, writer), get_mut } = accessors(field);
+    let name = snake_case(field.name);
+    let raw = if ["continue", "enum", "ref", "type"].contains(&name.as_str()) { "r#" } else { "" };
+    let lifetime = if value.contains("'a") { "<'a>" } else { "" };
+    let mut method = |verb: &str, code: String| {
+        let must_use = if code.starts_with("with_") { "#[must_use] " } else { "" };
+        writeln!(out, "    /// {verb} `{}`.\n    #[inline] {must_use}pub fn {code}", field.name).unwrap();
+    };
+    method("Returns", format!("{raw}{name}(&self) -> {read} {{ self.0.{reader}({id}) }}"));
+    let write = format!("self.0.{writer}({id}, value);");
+    method("Sets", format!("set_{name}{lifetime}(&mut self, value: {value}) {{ {write} }}"));
+    method("Sets", format!("with_{name}{lifetime}(mut self, value: {value}) -> Self {{ {write} self }}"));
+    if let Some((edit, editor)) = get_mut {
+        method("Edits", format!("{name}_mut(&mut self) -> {edit} {{ self.0.{editor}({id}) }}"));
+    }
+}
+
+fn write_type(out: &mut String, qualified: &str, ty: &Type<'_>) {
+    let (name, id, gvk) = (split(qualified).1, ty.id, ty.gvk);
+    writeln!(out, "/// `{qualified}`\npub type {name} = Typed<{name}Marker>;").unwrap();
+    writeln!(out, "#[doc(hidden)] pub enum {name}Marker {{}}").unwrap();
+    let constants = format!("const TYPE: TypeId = TypeId({id}); const GVK: Option<[&str; 3]> = {gvk:?};");
+    writeln!(out, "impl Marker for {name}Marker {{ {constants} }}").unwrap();
+    if gvk.is_some() {
+        writeln!(out, "impl KindMarker for {name}Marker {{}}").unwrap();
+    }
+    writeln!(out, "impl {name} {{").unwrap();
+    for (id, field) in ty.fields.iter().enumerate().filter(|(_, field)| !field.type_meta) {
+        write_field(out, id, field);
+    }
+    out.push_str("}\n");
 }
 
 fn main() {
-    println!("cargo::rerun-if-changed=data/schema.tsv");
-    let table = std::fs::read_to_string("data/schema.tsv").expect("the schema is readable");
+    let [table, roots] = ["data/schema.tsv", "data/typed.txt"].map(|file| {
+        println!("cargo::rerun-if-changed={file}");
+        std::fs::read_to_string(file).expect("the data is readable")
+    });
     let types = parse(&table);
-    let (mut pending, mut done) = (ROOTS.to_vec(), BTreeSet::new());
-    let mut out = String::new();
+    let mut pending: Vec<&str> = roots.lines().filter(|line| !line.starts_with('#')).collect();
+    let (mut done, mut modules) = (BTreeSet::new(), BTreeMap::new());
     while let Some(qualified) = pending.pop() {
-        if !done.insert(qualified) {
-            continue;
+        if done.insert(qualified) {
+            let ty = types.get(qualified).unwrap_or_else(|| panic!("{qualified} is not in the schema"));
+            write_type(modules.entry(split(qualified).0).or_default(), qualified, ty);
+            pending.extend(ty.fields.iter().filter_map(|field| Some(field.kind.split_once('@')?.1)));
         }
-        let (index, fields) = &types[qualified];
-        writeln!(out, "view! {{ {}, {qualified:?}, {index},", view_name(qualified)).unwrap();
-        for (id, field) in fields.iter().enumerate() {
-            let (method, ty) = (method_name(field.name), rust_type(field.kind, field.pointer));
-            writeln!(out, "    {method}({id}, {:?}) -> {ty};", field.name).unwrap();
-            pending.extend(field.kind.split_once('@').map(|(_, name)| name));
-        }
-        out.push_str("}\n");
+    }
+    let mut out = String::new();
+    for (module, code) in modules {
+        writeln!(out, "/// The types of the Go package that upstream imports as `{module}`.").unwrap();
+        writeln!(out, "#[allow(clippy::all)]\npub mod {module} {{\nuse super::*;\n{code}}}").unwrap();
     }
     let directory = std::env::var_os("OUT_DIR").expect("Cargo sets OUT_DIR");
-    std::fs::write(Path::new(&directory).join("views.rs"), out).expect("OUT_DIR is writable");
+    std::fs::write(Path::new(&directory).join("types.rs"), out).expect("OUT_DIR is writable");
 }

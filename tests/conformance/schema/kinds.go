@@ -11,6 +11,7 @@ import (
 	imagepolicyv1alpha1 "k8s.io/api/imagepolicy/v1alpha1"
 	apiextv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apiextv1beta1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1beta1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	runtimeschema "k8s.io/apimachinery/pkg/runtime/schema"
 	clientscheme "k8s.io/client-go/kubernetes/scheme"
@@ -51,6 +52,12 @@ func kinds() []kind {
 			continue
 		}
 		all = append(all, kind{gvk, t})
+	}
+	// Any resource can be requested in these forms.
+	for _, t := range []reflect.Type{
+		reflect.TypeFor[metav1.PartialObjectMetadata](), reflect.TypeFor[metav1.PartialObjectMetadataList](),
+	} {
+		all = append(all, kind{metav1.SchemeGroupVersion.WithKind(t.Name()), t})
 	}
 	sort.Slice(all, func(i, j int) bool {
 		a, b := all[i].gvk, all[j].gvk

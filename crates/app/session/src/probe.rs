@@ -368,7 +368,7 @@ fn object(r: &apiserver::registry::Registry, kv: &KeyValue) -> Result<Json, Stri
     };
     let mut object = r.storage.store.codec.decode(&plain)?;
     object.set_resource_version(kv.mod_revision);
-    object.remove_at("metadata.managedFields");
+    object.set_managed_fields(&[]);
     let object = object.to_json();
     let own = r.key(object.str_at("metadata.namespace"), object.str_at("metadata.name"));
     match own.is_ok_and(|own| r.storage.store.etcd_key(&own).as_bytes() == kv.key) {

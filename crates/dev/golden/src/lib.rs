@@ -15,7 +15,6 @@ mod fork;
 mod hexdump;
 mod kinds;
 pub mod mask;
-mod paths;
 pub mod profiles;
 pub mod replay;
 pub mod scorecard;

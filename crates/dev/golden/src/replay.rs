@@ -2,7 +2,6 @@
 
 use crate::commands::{self, Invocation};
 use crate::mask::Rules;
-use crate::paths;
 use crate::script::Script;
 use cluster::World;
 use explain_check::{Checker, Report, Scope};
@@ -64,7 +63,7 @@ impl StepResult {
 pub struct Replay {
     /// The commands that ran.
     pub steps: Vec<StepResult>,
-    /// Why the replay ended early: a startup failure, a timeout or a panic. Also the misspelled paths that it met.
+    /// Why the replay ended early: a startup failure, a timeout or a panic.
     pub stopped: Option<String>,
     /// How many commands the script has.
     pub commands: usize,
@@ -244,7 +243,6 @@ pub(crate) fn replay(runner: &Runner, script: &Script, rules: &Rules) -> Replay 
                 .expect("the home directory is empty");
         }
     }
-    apimachinery::path_check::start();
     let world = script.get("world");
     let (mut was, mut is) = (rules.begin(world), rules.begin(world));
     for step in &script.steps {
@@ -271,7 +269,6 @@ pub(crate) fn replay(runner: &Runner, script: &Script, rules: &Rules) -> Replay 
             return replay;
         }
     }
-    replay.stopped = paths::check(&apimachinery::path_check::finish()).err();
     match catch_unwind(AssertUnwindSafe(|| runner.checker.borrow_mut().finish(&runner.world))) {
         Ok(report) => replay.explanations = report,
         Err(p) => replay.explanations.violations.push(panic_text(&*p)),

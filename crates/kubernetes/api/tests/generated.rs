@@ -164,7 +164,7 @@ fn result_of(case: &Json, gvk: &Gvk) -> Outcome<Struct> {
 
 /// A Status without its kind, which the recordings leave out.
 fn without_kind(s: &ApiError) -> Json {
-    let mut j = s.to_value();
+    let mut j = s.to_status().to_json();
     j.remove_at("kind");
     j.remove_at("apiVersion");
     j
@@ -196,7 +196,7 @@ fn check(case: &Json) -> Option<Result<(), String>> {
         (Err(s), _, Some(w)) => {
             let (ours, want) = (s.message.as_str(), w.str_at("message"));
             if ours == want {
-                Err(format!("status\n ours {}\n want {}", s.to_value().to_text(), w.to_text()))
+                Err(format!("status\n ours {}\n want {}", s.to_status().to_json().to_text(), w.to_text()))
             } else {
                 Err(format!("status\n ours {ours}\n want {want}"))
             }

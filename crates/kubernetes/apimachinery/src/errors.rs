@@ -1,8 +1,83 @@
 //! API errors and their `metav1.Status` encoding (`k8s.io/apimachinery/pkg/api/errors`).
 
-use crate::json::{Json, append_string};
+use crate::json::Json;
+use crate::types::metav1::{self, ListMeta, Status};
 use gocompat::strconv::quote;
 use std::fmt;
+
+macro_rules! reasons {
+    ($($(#[$doc:meta])* $name:ident,)*) => {
+        /// Why a request failed (`metav1.StatusReason`).
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum StatusReason {
+            /// The error is not classified, and the Status has no `reason`.
+            Unknown,
+            $($(#[$doc])* $name,)*
+        }
+
+        impl StatusReason {
+            /// Returns the `reason` of the Status.
+            pub fn as_str(self) -> &'static str {
+                match self {
+                    StatusReason::Unknown => "",
+                    $(StatusReason::$name => stringify!($name),)*
+                }
+            }
+
+            /// Parses the `reason` of a Status. Any other text is [`StatusReason::Unknown`].
+            pub fn parse(text: &str) -> StatusReason {
+                match text {
+                    $(stringify!($name) => StatusReason::$name,)*
+                    _ => StatusReason::Unknown,
+                }
+            }
+        }
+    };
+}
+
+reasons! {
+    /// The request is malformed (400).
+    BadRequest,
+    /// The credentials are missing or invalid (401).
+    Unauthorized,
+    /// Authorization or admission denied the request (403).
+    Forbidden,
+    /// The object or resource does not exist (404).
+    NotFound,
+    /// The resource does not support the verb (405).
+    MethodNotAllowed,
+    /// The response is not available in any accepted format (406).
+    NotAcceptable,
+    /// The name of a new object is taken (409).
+    AlreadyExists,
+    /// The resourceVersion is stale, a precondition failed, or another manager owns a field (409).
+    Conflict,
+    /// The resourceVersion or continue token is older than the retained history (410).
+    Expired,
+    /// The body exceeds a limit (413).
+    RequestEntityTooLarge,
+    /// The body has an unsupported format (415).
+    UnsupportedMediaType,
+    /// Validation failed (422).
+    Invalid,
+    /// The client should retry later (429).
+    TooManyRequests,
+    /// The server failed unexpectedly (500).
+    InternalError,
+    /// A stored value cannot be decrypted or decoded (500).
+    StorageReadError,
+    /// The server cannot handle the request at present (503).
+    ServiceUnavailable,
+    /// The request did not finish in time, and may still take effect (504).
+    Timeout,
+}
+
+impl StatusReason {
+    /// Returns the reason of a Status in JSON.
+    pub fn of(status: &Json) -> StatusReason {
+        StatusReason::parse(status.str_at("reason"))
+    }
+}
 
 /// One cause in `details.causes`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -37,8 +112,8 @@ pub struct StatusDetails {
 pub struct ApiError {
     /// HTTP status code.
     pub code: u16,
-    /// The `StatusReason`, such as `NotFound`; empty for unclassified errors.
-    pub reason: &'static str,
+    /// The machine-readable class of the error.
+    pub reason: StatusReason,
     /// Human-readable description, which kubectl prints.
     pub message: String,
     /// Omitted from the encoding when `None`.
@@ -128,7 +203,7 @@ pub fn aggregate(texts: impl IntoIterator<Item = String>) -> String {
 
 impl ApiError {
     /// Creates an error without details.
-    pub fn new(code: u16, reason: &'static str, message: impl Into<String>) -> ApiError {
+    pub fn new(code: u16, reason: StatusReason, message: impl Into<String>) -> ApiError {
         ApiError { code, reason, message: message.into(), details: None, continue_token: None }
     }
 
@@ -149,26 +224,29 @@ impl ApiError {
     /// Returns 404 for a missing object.
     pub fn not_found(group: &str, resource: &str, name: &str) -> ApiError {
         let text = format!("{} {} not found", qualified(group, resource), quote(name));
-        ApiError::new(404, "NotFound", text).with_details(Self::object_details(group, resource, name))
+        ApiError::new(404, StatusReason::NotFound, text)
+            .with_details(Self::object_details(group, resource, name))
     }
 
     /// Returns 404 for a resource that is not served.
     pub fn no_such_resource() -> ApiError {
-        ApiError::new(404, "NotFound", "the server could not find the requested resource")
+        ApiError::new(404, StatusReason::NotFound, "the server could not find the requested resource")
             .with_details(StatusDetails::default())
     }
 
     /// Returns 409 for a create whose name is taken.
     pub fn already_exists(group: &str, resource: &str, name: &str) -> ApiError {
         let text = format!("{} {} already exists", qualified(group, resource), quote(name));
-        ApiError::new(409, "AlreadyExists", text).with_details(Self::object_details(group, resource, name))
+        ApiError::new(409, StatusReason::AlreadyExists, text)
+            .with_details(Self::object_details(group, resource, name))
     }
 
     /// Returns 409 for a stale resourceVersion or a failed precondition.
     pub fn conflict(group: &str, resource: &str, name: &str, detail: &str) -> ApiError {
         let text =
             format!("Operation cannot be fulfilled on {} {name:?}: {detail}", qualified(group, resource));
-        ApiError::new(409, "Conflict", text).with_details(Self::object_details(group, resource, name))
+        ApiError::new(409, StatusReason::Conflict, text)
+            .with_details(Self::object_details(group, resource, name))
     }
 
     /// Returns 403 for a denial by authorization or admission.
@@ -179,7 +257,8 @@ impl ApiError {
             (false, true) => format!("{subject} is forbidden: {detail}"),
             (false, false) => format!("{subject} {name:?} is forbidden: {detail}"),
         };
-        ApiError::new(403, "Forbidden", text).with_details(Self::object_details(group, resource, name))
+        ApiError::new(403, StatusReason::Forbidden, text)
+            .with_details(Self::object_details(group, resource, name))
     }
 
     /// Returns 422 for validation errors. Some upstream callers pass a resource name as `kind`.
@@ -187,25 +266,25 @@ impl ApiError {
         let causes = errors.to_vec();
         let subject = qualified(group, kind);
         let text = aggregate(errors.iter().map(StatusCause::to_string));
-        ApiError::new(422, "Invalid", format!("{subject} {} is invalid: {text}", quote(name)))
+        ApiError::new(422, StatusReason::Invalid, format!("{subject} {} is invalid: {text}", quote(name)))
             .with_details(StatusDetails { causes, ..Self::object_details(group, kind, name) })
     }
 
     /// Returns 400 for a malformed request.
     pub fn bad_request(message: impl Into<String>) -> ApiError {
-        ApiError::new(400, "BadRequest", message)
+        ApiError::new(400, StatusReason::BadRequest, message)
     }
 
     /// Returns 401 for a failed authentication.
     pub fn unauthorized() -> ApiError {
-        ApiError::new(401, "Unauthorized", "Unauthorized")
+        ApiError::new(401, StatusReason::Unauthorized, "Unauthorized")
     }
 
     /// Returns 405 for an unsupported method.
     pub fn method_not_allowed() -> ApiError {
         ApiError::new(
             405,
-            "MethodNotAllowed",
+            StatusReason::MethodNotAllowed,
             "the server does not allow this method on the requested resource",
         )
         .with_details(StatusDetails::default())
@@ -214,7 +293,7 @@ impl ApiError {
     /// Returns 406 when the client accepts none of `media_types`.
     pub fn not_acceptable(media_types: &[&str]) -> ApiError {
         let text = format!("only the following media types are accepted: {}", media_types.join(", "));
-        ApiError::new(406, "NotAcceptable", text)
+        ApiError::new(406, StatusReason::NotAcceptable, text)
     }
 
     /// Returns 415 when the request body has none of `media_types`.
@@ -223,41 +302,42 @@ impl ApiError {
             "the body of the request was in an unknown format - accepted media types include: {}",
             media_types.join(", ")
         );
-        ApiError::new(415, "UnsupportedMediaType", text)
+        ApiError::new(415, StatusReason::UnsupportedMediaType, text)
     }
 
     /// Returns the router's 406, which precedes content negotiation.
     pub fn no_representation(media_types: &[&str]) -> ApiError {
         let text = format!("406: Not Acceptable\n\nAvailable representations: {}", media_types.join(", "));
-        ApiError::new(406, "NotAcceptable", text).with_details(StatusDetails::default())
+        ApiError::new(406, StatusReason::NotAcceptable, text).with_details(StatusDetails::default())
     }
 
     /// Returns the router's 415, which precedes content negotiation.
     pub fn route_unsupported_media_type() -> ApiError {
-        ApiError::new(415, "UnsupportedMediaType", "415: Unsupported Media Type")
+        ApiError::new(415, StatusReason::UnsupportedMediaType, "415: Unsupported Media Type")
             .with_details(StatusDetails::default())
     }
 
     /// Returns 413 for a body over 3 MiB or a patch with too many operations.
     pub fn request_entity_too_large(text: &str) -> ApiError {
-        ApiError::new(413, "RequestEntityTooLarge", format!("Request entity too large: {text}"))
+        ApiError::new(413, StatusReason::RequestEntityTooLarge, format!("Request entity too large: {text}"))
     }
 
     /// Returns 500 with the reason `InternalError`.
     pub fn internal(text: &str) -> ApiError {
         let causes = vec![StatusCause { message: text.into(), ..StatusCause::default() }];
-        ApiError::new(500, "InternalError", format!("Internal error occurred: {text}"))
+        ApiError::new(500, StatusReason::InternalError, format!("Internal error occurred: {text}"))
             .with_details(StatusDetails { causes, ..StatusDetails::default() })
     }
 
     /// Returns 500 without a reason, as upstream does for errors that are not a Status.
     pub fn raw(text: impl Into<String>) -> ApiError {
-        ApiError::new(500, "", text)
+        ApiError::new(500, StatusReason::Unknown, text)
     }
 
     /// Returns 504 for an exceeded request deadline.
     pub fn timeout(text: &str) -> ApiError {
-        ApiError::new(504, "Timeout", format!("Timeout: {text}")).with_details(StatusDetails::default())
+        ApiError::new(504, StatusReason::Timeout, format!("Timeout: {text}"))
+            .with_details(StatusDetails::default())
     }
 
     /// Returns 504 for a resourceVersion that storage has not reached. `retry` is in seconds.
@@ -268,7 +348,7 @@ impl ApiError {
             field: String::new(),
         }];
         let text = format!("Timeout: Too large resource version: {requested}, current: {current}");
-        ApiError::new(504, "Timeout", text).with_details(StatusDetails {
+        ApiError::new(504, StatusReason::Timeout, text).with_details(StatusDetails {
             causes,
             retry_after_seconds: retry,
             ..StatusDetails::default()
@@ -277,12 +357,12 @@ impl ApiError {
 
     /// Returns 410 for a resourceVersion or continue token older than the retained history.
     pub fn expired(text: impl Into<String>) -> ApiError {
-        ApiError::new(410, "Expired", text)
+        ApiError::new(410, StatusReason::Expired, text)
     }
 
     /// Returns 429, as for a blocked eviction or a watch cache that is not ready.
     pub fn too_many_requests(text: &str, retry_after_seconds: i64) -> ApiError {
-        ApiError::new(429, "TooManyRequests", text)
+        ApiError::new(429, StatusReason::TooManyRequests, text)
             .with_details(StatusDetails { retry_after_seconds, ..StatusDetails::default() })
     }
 
@@ -294,42 +374,51 @@ impl ApiError {
         name: &str,
         server_message: &str,
     ) -> ApiError {
-        let plain = |r: &'static str, m: &str| (r, m.to_string());
+        let plain = |r: StatusReason, m: &str| (r, m.to_string());
         let (reason, mut message) = match code {
-            409 if verb == "POST" => plain("AlreadyExists", "the server reported a conflict"),
-            409 => plain("Conflict", "the server reported a conflict"),
-            404 => plain("NotFound", "the server could not find the requested resource"),
-            400 => plain("BadRequest", "the server rejected our request for an unknown reason"),
-            401 => plain("Unauthorized", "the server has asked for the client to provide credentials"),
-            403 => plain("Forbidden", server_message),
+            409 if verb == "POST" => plain(StatusReason::AlreadyExists, "the server reported a conflict"),
+            409 => plain(StatusReason::Conflict, "the server reported a conflict"),
+            404 => plain(StatusReason::NotFound, "the server could not find the requested resource"),
+            400 => plain(StatusReason::BadRequest, "the server rejected our request for an unknown reason"),
+            401 => plain(
+                StatusReason::Unauthorized,
+                "the server has asked for the client to provide credentials",
+            ),
+            403 => plain(StatusReason::Forbidden, server_message),
             406 if server_message.is_empty() || server_message == "unknown" => plain(
-                "NotAcceptable",
+                StatusReason::NotAcceptable,
                 "the server was unable to respond with a content type that the client supports",
             ),
-            406 => plain("NotAcceptable", server_message),
-            415 => plain("UnsupportedMediaType", server_message),
-            405 => {
-                plain("MethodNotAllowed", "the server does not allow this method on the requested resource")
+            406 => plain(StatusReason::NotAcceptable, server_message),
+            415 => plain(StatusReason::UnsupportedMediaType, server_message),
+            405 => plain(
+                StatusReason::MethodNotAllowed,
+                "the server does not allow this method on the requested resource",
+            ),
+            422 => {
+                plain(StatusReason::Invalid, "the server rejected our request due to an error in our request")
             }
-            422 => plain("Invalid", "the server rejected our request due to an error in our request"),
-            503 => plain("ServiceUnavailable", "the server is currently unable to handle the request"),
+            503 => plain(
+                StatusReason::ServiceUnavailable,
+                "the server is currently unable to handle the request",
+            ),
             504 => plain(
-                "Timeout",
+                StatusReason::Timeout,
                 "the server was unable to return a response in the time allotted, but may still be processing the request",
             ),
             429 => plain(
-                "TooManyRequests",
+                StatusReason::TooManyRequests,
                 "the server has received too many requests and has asked us to try again later",
             ),
             c if c >= 500 => (
-                "InternalError",
+                StatusReason::InternalError,
                 format!(
                     "an error on the server ({}) has prevented the request from succeeding",
                     quote(server_message)
                 ),
             ),
             c => (
-                "",
+                StatusReason::Unknown,
                 format!("the server responded with the status code {c} but did not return more information"),
             ),
         };
@@ -346,109 +435,44 @@ impl ApiError {
             .with_details(StatusDetails { causes, ..Self::object_details(group, resource, name) })
     }
 
-    /// Returns the Status object as a JSON tree.
-    pub fn to_value(&self) -> Json {
-        Json::parse(&self.to_json()).unwrap_or_default()
-    }
-
     /// Returns the `Retry-After` delay in seconds.
     pub fn retry_after(&self) -> Option<i64> {
         self.details.as_ref().map(|d| d.retry_after_seconds).filter(|s| *s > 0)
     }
 
-    /// Encodes the Status as JSON in Go field order, without a trailing newline.
-    pub fn to_json(&self) -> Vec<u8> {
-        let mut out = Vec::with_capacity(256);
-        out.extend_from_slice(b"{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{");
-        if let Some(token) = &self.continue_token {
-            out.extend_from_slice(b"\"continue\":");
-            append_string(token, &mut out);
-        }
-        out.extend_from_slice(b"},\"status\":\"Failure\"");
-        member(&mut out, "message", &self.message);
-        member(&mut out, "reason", self.reason);
-        if let Some(d) = &self.details {
-            out.extend_from_slice(b",\"details\":");
-            d.print(&mut out);
-        }
-        out.extend_from_slice(format!(",\"code\":{}}}", self.code).as_bytes());
-        out
-    }
-}
-
-/// Encodes the success Status returned after an object is deleted.
-pub fn deleted_status(group: &str, resource: &str, name: &str, uid: &str) -> Vec<u8> {
-    let mut out =
-        b"{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{},\"status\":\"Success\",\"details\":"
-            .to_vec();
-    let details = StatusDetails {
-        name: name.into(),
-        group: group.into(),
-        kind: resource.into(),
-        uid: uid.into(),
-        ..StatusDetails::default()
-    };
-    details.print(&mut out);
-    out.push(b'}');
-    out
-}
-
-impl StatusDetails {
-    fn print(&self, out: &mut Vec<u8>) {
-        let start = out.len();
-        member(out, "name", &self.name);
-        member(out, "group", &self.group);
-        member(out, "kind", &self.kind);
-        member(out, "uid", &self.uid);
-        if !self.causes.is_empty() {
-            out.extend_from_slice(b",\"causes\":[");
-            for (i, c) in self.causes.iter().enumerate() {
-                if i > 0 {
-                    out.push(b',');
-                }
-                let at = out.len();
-                member(out, "reason", &c.reason);
-                member(out, "message", &c.message);
-                member(out, "field", &c.field);
-                wrap_in_braces(out, at);
-            }
-            out.push(b']');
-        }
-        if self.retry_after_seconds != 0 {
-            out.extend_from_slice(format!(",\"retryAfterSeconds\":{}", self.retry_after_seconds).as_bytes());
-        }
-        wrap_in_braces(out, start);
-    }
-}
-
-/// Appends `,"name":"value"` unless the value is empty.
-fn member(out: &mut Vec<u8>, name: &str, value: &str) {
-    if value.is_empty() {
-        return;
-    }
-    out.extend_from_slice(format!(",\"{name}\":").as_bytes());
-    append_string(value, out);
-}
-
-/// Turns the members written since `start` into an object.
-fn wrap_in_braces(out: &mut Vec<u8>, start: usize) {
-    if out.len() == start {
-        out.extend_from_slice(b"{}");
-    } else {
-        out[start] = b'{';
-        out.push(b'}');
+    /// Returns the Status that reports the error.
+    pub fn to_status(&self) -> Status {
+        let details = self.details.as_ref().map(|d| {
+            let causes = d.causes.iter().map(|c| {
+                metav1::StatusCause::new()
+                    .with_reason(&c.reason)
+                    .with_message(&c.message)
+                    .with_field(&c.field)
+            });
+            let subject =
+                metav1::StatusDetails::new().with_name(&d.name).with_group(&d.group).with_kind(&d.kind);
+            subject.with_uid(&d.uid).with_causes(causes).with_retry_after_seconds(d.retry_after_seconds)
+        });
+        Status::new()
+            .with_metadata(ListMeta::new().with_continue(self.continue_token.as_deref().unwrap_or("")))
+            .with_status("Failure")
+            .with_message(&self.message)
+            .with_reason(self.reason.as_str())
+            .with_details(details)
+            .with_code(self.code.into())
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::codec::json::to_text;
 
     #[test]
     fn status_of_a_missing_object() {
         let e = ApiError::not_found("apps", "deployments", "x");
         assert_eq!(
-            String::from_utf8(e.to_json()).unwrap(),
+            String::from_utf8(to_text(&e.to_status())).unwrap(),
             r#"{"kind":"Status","apiVersion":"v1","metadata":{},"status":"Failure","message":"deployments.apps \"x\" not found","reason":"NotFound","details":{"name":"x","group":"apps","kind":"deployments"},"code":404}"#
         );
     }
@@ -458,7 +482,7 @@ mod tests {
         let cause = StatusCause::invalid("metadata.resourceVersion", "0", "must be specified for an update");
         let e = ApiError::invalid("coordination.k8s.io", "leases", "new", &[cause]);
         assert_eq!(
-            String::from_utf8(e.to_json()).unwrap(),
+            String::from_utf8(to_text(&e.to_status())).unwrap(),
             r#"{"kind":"Status","apiVersion":"v1","metadata":{},"status":"Failure","message":"leases.coordination.k8s.io \"new\" is invalid: metadata.resourceVersion: Invalid value: 0: must be specified for an update","reason":"Invalid","details":{"name":"new","group":"coordination.k8s.io","kind":"leases","causes":[{"reason":"FieldValueInvalid","message":"Invalid value: 0: must be specified for an update","field":"metadata.resourceVersion"}]},"code":422}"#
         );
     }
@@ -471,9 +495,10 @@ mod tests {
 
     #[test]
     fn empty_details_print_as_an_object() {
-        let text = String::from_utf8(ApiError::no_such_resource().to_json()).unwrap();
+        let text = String::from_utf8(to_text(&ApiError::no_such_resource().to_status())).unwrap();
         assert!(text.ends_with(r#""reason":"NotFound","details":{},"code":404}"#), "{text}");
-        let text = String::from_utf8(ApiError::raw("etcdserver: request is too large").to_json()).unwrap();
+        let text = String::from_utf8(to_text(&ApiError::raw("etcdserver: request is too large").to_status()))
+            .unwrap();
         assert!(text.ends_with(r#""message":"etcdserver: request is too large","code":500}"#), "{text}");
     }
 }

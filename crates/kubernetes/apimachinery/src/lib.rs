@@ -4,9 +4,9 @@
 //! YAML ─▶ Json ◀─ codec::json ─▶ Struct ◀─ codec::proto ─▶ k8s\0…
 //! ```
 //!
-//! There is no Rust type per kind. One [`schema`] table, generated from the released Go types, drives the
-//! codecs, patches and field management. An object is an [`object::Struct`], accessed through a typed [`view`]
-//! or by paths such as `spec.containers[0].image`. The [`catalog`] maps resources to kinds and etcd key prefixes.
+//! One [`schema`] table, generated from the released Go types, drives the codecs, patches and field management. An
+//! object is an [`object::Struct`], accessed through the generated [`types`] or by paths such as
+//! `spec.containers[0].image`. The [`catalog`] maps resources to kinds and etcd key prefixes.
 
 #![warn(missing_docs)]
 
@@ -23,10 +23,9 @@ pub mod managedfields;
 pub mod meta;
 pub mod object;
 pub mod patch;
-pub mod path_check;
 pub mod quantity;
 pub mod schema;
 pub mod selector;
 pub mod time;
-pub mod view;
+pub mod types;
 pub mod yaml;

@@ -114,6 +114,12 @@ impl Quantity {
     }
 }
 
+impl From<&Quantity> for Quantity {
+    fn from(quantity: &Quantity) -> Quantity {
+        quantity.clone()
+    }
+}
+
 impl std::fmt::Display for Quantity {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str(&self.text)

@@ -5,7 +5,6 @@
 //! registered kind. Fields of inlined structs (`VolumeSource` in `Volume`) are flattened into their parent,
 //! as in JSON; [`Field::wrappers`] lists the messages that enclose them in protobuf.
 
-use crate::view::ObjectMeta;
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
@@ -357,7 +356,8 @@ fn parse_type(id: TypeId, text: &'static str, names: &BTreeMap<&'static str, Typ
     let numbered: Vec<&Field> = fields.iter().filter(|f| f.number != 0).collect();
     let steps = steps(&numbered, 0);
     let go_name = go_type.rsplit('.').next().unwrap_or(go_type);
-    let is_object_meta = |f: &&Field| f.name == "metadata" && f.kind == Kind::Struct(ObjectMeta::TYPE);
+    let is_object_meta =
+        |f: &&Field| f.name == "metadata" && f.kind == Kind::Struct(names["meta/v1.ObjectMeta"]);
     let object_meta = fields.iter().find(is_object_meta).map(|f| f.id);
     Type { id, name, go_type, go_name, atomic, object_meta, names: FieldIndex::of(&fields), steps, fields }
 }

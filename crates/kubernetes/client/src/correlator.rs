@@ -5,7 +5,7 @@
 //! So a ReplicaSet that creates 1,000 Pods stores ten Events.
 
 use crate::rate_limit::{RateLimit, TokenBucket};
-use apimachinery::json::Json;
+use apimachinery::types::corev1::Event;
 use sim::{Duration, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -37,27 +37,29 @@ pub(crate) struct Correlator {
 
 impl Correlator {
     /// Sets the name, count and message with which a new event is stored. Returns false if it must be dropped.
-    pub fn correlate(&mut self, event: &mut Json, now: Time) -> bool {
-        let subject = event.get("involvedObject").unwrap_or(&Json::Null);
-        let object = ["apiVersion", "kind", "namespace", "name", "uid"].map(|f| subject.str_at(f)).join("/");
-        let spam_key = format!("{object}\n{}", event.str_at("type"));
-        let mut key = format!("{spam_key}\n{}", event.str_at("reason"));
-        let message = event.str_at("message").to_owned();
+    pub fn correlate(&mut self, event: &mut Event, now: Time) -> bool {
+        let subject = event.involved_object();
+        let object =
+            [subject.api_version(), subject.kind(), subject.namespace(), subject.name(), subject.uid()]
+                .join("/");
+        let spam_key = format!("{object}\n{}", event.r#type());
+        let mut key = format!("{spam_key}\n{}", event.reason());
+        let message = event.message().to_owned();
         let (messages, last) = cached(&mut self.similar, key.clone(), Default::default);
         if now.since(core::mem::replace(last, now)) > AGGREGATE_INTERVAL {
             messages.clear();
         }
         messages.insert(message.clone());
         if messages.len() < AGGREGATE_MESSAGES {
-            key = format!("{key}\n{}\n{message}", subject.str_at("fieldPath"));
+            key = format!("{key}\n{}\n{message}", subject.field_path());
         } else {
             messages.pop_first();
-            event.set_at("message", format!("(combined from similar events): {message}"));
+            event.set_message(format!("(combined from similar events): {message}"));
         }
-        let (name, count) = cached(&mut self.observed, key, || (event.metadata().name().to_owned(), 0));
+        let (name, count) = cached(&mut self.observed, key, || (event.name().to_owned(), 0));
         *count += 1;
-        event.set_at("metadata.name", name.as_str());
-        event.set_at("count", *count);
+        event.metadata_mut().set_name(name.as_str());
+        event.set_count(*count);
         cached(&mut self.spam, spam_key, || TokenBucket::new(SPAM_LIMIT)).try_accept(now)
     }
 }
@@ -70,12 +72,11 @@ mod tests {
     fn similar_events_are_combined_and_then_dropped() {
         let mut correlator = Correlator::default();
         let mut record = |n: u32, seconds| {
-            let mut event = apimachinery::json!({
-                "metadata": {"name": (format!("e{n}"))}, "involvedObject": {"name": "web"}, "message": (format!("m{n}"))
-            });
+            let mut event = Event::new().with_message(format!("m{n}"));
+            event.metadata_mut().set_name(format!("e{n}"));
             let written = correlator.correlate(&mut event, Time::ZERO + Duration::from_secs(seconds));
-            let count = event.int_at("count").unwrap_or(0);
-            written.then(|| format!("{} x{count} {}", event.metadata().name(), event.str_at("message")))
+            let count = event.count();
+            written.then(|| format!("{} x{count} {}", event.name(), event.message()))
         };
         let written: Vec<String> = (1..=100).filter_map(|n| record(n, 0)).collect();
         assert_eq!(written.len(), 25);

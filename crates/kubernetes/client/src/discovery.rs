@@ -2,6 +2,8 @@
 
 use crate::resource::Resource;
 use crate::rest::{Client, RequestError};
+use apimachinery::types::OrZero;
+use apimachinery::types::apidiscoveryv2::APIGroupDiscoveryList;
 
 const AGGREGATED: &str = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
 
@@ -26,24 +28,23 @@ impl Client {
     pub async fn discover(&self) -> Result<Vec<ApiResource>, RequestError> {
         let mut found: Vec<ApiResource> = Vec::new();
         for root in ["/api", "/apis"] {
-            let response = self.get_as(root, AGGREGATED).await?;
-            for group in response.items_at("items") {
-                let name = group.str_at("metadata.name");
-                for version in group.items_at("versions") {
-                    for r in version.items_at("resources") {
+            let response: APIGroupDiscoveryList = self.send_accepting("GET", root, None, AGGREGATED).await?;
+            for group in response.items() {
+                let name = group.name();
+                for version in group.versions() {
+                    for r in version.resources() {
                         let resource = Resource {
                             group: name.to_owned(),
-                            version: version.str_at("version").to_owned(),
-                            plural: r.str_at("resource").to_owned(),
-                            kind: r.str_at("responseKind.kind").to_owned(),
-                            namespaced: r.str_at("scope") == "Namespaced",
+                            version: version.version().to_owned(),
+                            plural: r.resource().to_owned(),
+                            kind: r.response_kind().or_zero().kind().to_owned(),
+                            namespaced: r.scope() == "Namespaced",
                         };
                         let same = |d: &ApiResource| {
                             d.resource.group == resource.group && d.resource.plural == resource.plural
                         };
                         if !found.iter().any(same) {
-                            let verbs = r.items_at("verbs").iter().filter_map(|v| v.as_str());
-                            found.push(ApiResource { resource, verbs: verbs.map(str::to_owned).collect() });
+                            found.push(ApiResource { resource, verbs: r.verbs().to_vec() });
                         }
                     }
                 }

@@ -1,10 +1,13 @@
 //! Event recorders for `core/v1` (controllers and kubelets) and `events.k8s.io/v1` (the scheduler).
 
 use crate::correlator::{Correlator, cached};
-use crate::resource::resources;
+use crate::now;
 use crate::rest::Client;
-use crate::{now_micro, now_text, object};
-use apimachinery::json::Json;
+use apimachinery::json;
+use apimachinery::object::Struct;
+use apimachinery::types::corev1::{Event, EventSource, ObjectReference};
+use apimachinery::types::eventsv1;
+use apimachinery::types::metav1::ObjectMeta;
 use futures::StreamExt;
 use futures::channel::mpsc;
 use sim::{Cause, Duration, Time};
@@ -19,16 +22,16 @@ const MAX_QUEUED: usize = 1000;
 
 /// The events that wait for a recorder's task, each with the cause of the work that it reports.
 #[derive(Clone)]
-struct EventQueue(Rc<RefCell<mpsc::Sender<(Json, Cause)>>>);
+struct EventQueue<E>(Rc<RefCell<mpsc::Sender<(E, Cause)>>>);
 
-impl EventQueue {
-    fn new() -> (EventQueue, mpsc::Receiver<(Json, Cause)>) {
+impl<E> EventQueue<E> {
+    fn new() -> (Self, mpsc::Receiver<(E, Cause)>) {
         let (sender, receiver) = mpsc::channel(MAX_QUEUED);
         (EventQueue(Rc::new(RefCell::new(sender))), receiver)
     }
 
     /// Queues an event, or drops it if the queue is full or the process has ended.
-    fn push(&self, event: Json, cause: Cause) {
+    fn push(&self, event: E, cause: Cause) {
         let _ = self.0.borrow_mut().try_send((event, cause));
     }
 }
@@ -38,39 +41,29 @@ impl EventQueue {
 struct NameClock(Rc<Cell<i64>>);
 
 impl NameClock {
-    fn next(&self, api: &Client) -> i64 {
+    /// Returns the name and namespace of the next event.
+    fn next(&self, api: &Client, regarding: &ObjectReference) -> ObjectMeta {
         self.0.set(api.sim().unix_nanos().max(self.0.get() + 1));
-        self.0.get()
+        let namespace = if regarding.namespace().is_empty() { "default" } else { regarding.namespace() };
+        ObjectMeta::named(namespace, &format!("{}.{:x}", regarding.name(), self.0.get()))
     }
 }
 
-/// Builds the `ObjectReference` for the subject of an event.
-pub fn reference(obj: &Json, api_version: &str, kind: &str) -> Json {
-    let text = |path: &str| match obj.str_at(path) {
-        "" => Json::Null,
-        s => s.into(),
-    };
-    object([
-        ("kind", kind.into()),
-        ("namespace", text("metadata.namespace")),
-        ("name", text("metadata.name")),
-        ("uid", text("metadata.uid")),
-        ("apiVersion", api_version.into()),
-        ("resourceVersion", text("metadata.resourceVersion")),
-    ])
-}
-
-fn namespace_of(reference: &Json) -> String {
-    match reference.str_at("namespace") {
-        "" => "default".to_owned(),
-        ns => ns.to_owned(),
-    }
+/// Builds a reference to an object, such as the subject of an event (`reference.GetReference`).
+pub fn reference(object: &Struct) -> ObjectReference {
+    ObjectReference::new()
+        .with_kind(object.kind())
+        .with_namespace(object.namespace())
+        .with_name(object.name())
+        .with_uid(object.uid())
+        .with_api_version(object.gvk().api_version())
+        .with_resource_version(object.resource_version())
 }
 
 /// Records `core/v1` events, counting repeats (`client-go/tools/record`).
 #[derive(Clone)]
 pub struct CoreRecorder {
-    queue: EventQueue,
+    queue: EventQueue<Event>,
     api: Client,
     component: String,
     host: String,
@@ -101,47 +94,38 @@ impl CoreRecorder {
     }
 
     /// Records an event about an object.
-    pub fn event(&self, regarding: Json, normal: bool, reason: &str, message: &str) {
+    pub fn event(&self, regarding: ObjectReference, normal: bool, reason: &str, message: &str) {
         let sim = self.api.sim();
-        let name = format!("{}.{:x}", regarding.str_at("name"), self.clock.next(&self.api));
-        let namespace = namespace_of(&regarding);
-        let now = now_text(sim);
-        let host = if self.host.is_empty() { Json::Null } else { self.host.as_str().into() };
-        let event = object([
-            ("kind", "Event".into()),
-            ("apiVersion", "v1".into()),
-            ("metadata", object([("name", name.into()), ("namespace", namespace.into())])),
-            ("involvedObject", regarding),
-            ("reason", reason.into()),
-            ("message", message.into()),
-            ("source", object([("component", self.component.as_str().into()), ("host", host)])),
-            ("firstTimestamp", now.as_str().into()),
-            ("lastTimestamp", now.into()),
-            ("count", 1.into()),
-            ("type", if normal { "Normal" } else { "Warning" }.into()),
-            ("reportingComponent", self.component.as_str().into()),
-            ("reportingInstance", self.host.as_str().into()),
-        ]);
+        let event = Event::new()
+            .with_metadata(self.clock.next(&self.api, &regarding))
+            .with_involved_object(regarding)
+            .with_reason(reason)
+            .with_message(message)
+            .with_source(EventSource::new().with_component(&self.component).with_host(&self.host))
+            .with_first_timestamp(now(sim))
+            .with_last_timestamp(now(sim))
+            .with_count(1)
+            .with_type(if normal { "Normal" } else { "Warning" })
+            .with_reporting_component(&self.component)
+            .with_reporting_instance(&self.host);
         self.queue.push(event, sim.cause());
     }
 }
 
 /// Updates a repeated event, or creates one that is new or has expired. A failed write is not retried.
-async fn record(api: &Client, event: &Json) {
-    let (events, metadata) = (resources::events(), event.metadata());
-    if event.int_at("count") > Some(1) {
-        let patch = object(["count", "lastTimestamp", "message"].map(|f| (f, event.get(f).cloned().into())));
-        let patched = api.patch(&events, metadata.namespace(), metadata.name(), "", &patch).await;
-        if !patched.is_err_and(|e| e.is_not_found()) {
+async fn record(api: &Client, event: &Event) {
+    if event.count() > 1 {
+        let last = event.last_timestamp().map(|time| time.to_rfc3339());
+        let patch = json!({"count": (event.count()), "lastTimestamp": last, "message": (event.message())});
+        if !api.patch(event, "", &patch).await.is_err_and(|e| e.is_not_found()) {
             return;
         }
     }
-    let _ = api.create(&events, metadata.namespace(), event).await;
+    let _ = api.create(event.namespace(), event).await;
 }
 
 struct Series {
-    namespace: String,
-    name: String,
+    first: eventsv1::Event,
     count: i64,
     last_write: Time,
 }
@@ -149,7 +133,7 @@ struct Series {
 /// Records `events.k8s.io/v1` events, grouping repeats into a series (`client-go/tools/events`).
 #[derive(Clone)]
 pub struct SeriesRecorder {
-    queue: EventQueue,
+    queue: EventQueue<eventsv1::Event>,
     api: Client,
     controller: String,
     instance: String,
@@ -162,10 +146,10 @@ impl SeriesRecorder {
         let (queue, mut events) = EventQueue::new();
         let sink = api.clone();
         api.process().spawn(async move {
-            let cache: Rc<RefCell<BTreeMap<String, Series>>> = Rc::default();
+            let mut cache = BTreeMap::new();
             while let Some((event, cause)) = events.next().await {
                 sink.sim().set_cause(cause);
-                record_series(&sink, &cache, event).await;
+                record_series(&sink, &mut cache, event).await;
             }
         });
         SeriesRecorder {
@@ -178,64 +162,41 @@ impl SeriesRecorder {
     }
 
     /// Records an event about an object.
-    pub fn event(&self, regarding: Json, normal: bool, reason: &str, action: &str, note: &str) {
+    pub fn event(&self, regarding: ObjectReference, normal: bool, reason: &str, action: &str, note: &str) {
         let sim = self.api.sim();
-        let name = format!("{}.{:x}", regarding.str_at("name"), self.clock.next(&self.api));
-        let namespace = namespace_of(&regarding);
-        let event = object([
-            ("kind", "Event".into()),
-            ("apiVersion", "events.k8s.io/v1".into()),
-            ("metadata", object([("name", name.into()), ("namespace", namespace.into())])),
-            ("eventTime", now_micro(sim).into()),
-            ("reportingController", self.controller.as_str().into()),
-            ("reportingInstance", self.instance.as_str().into()),
-            ("action", action.into()),
-            ("reason", reason.into()),
-            ("regarding", regarding),
-            ("note", note.into()),
-            ("type", if normal { "Normal" } else { "Warning" }.into()),
-        ]);
+        let event = eventsv1::Event::new()
+            .with_metadata(self.clock.next(&self.api, &regarding))
+            .with_event_time(now(sim))
+            .with_reporting_controller(&self.controller)
+            .with_reporting_instance(&self.instance)
+            .with_action(action)
+            .with_reason(reason)
+            .with_regarding(regarding)
+            .with_note(note)
+            .with_type(if normal { "Normal" } else { "Warning" });
         self.queue.push(event, sim.cause());
     }
 }
 
-async fn record_series(api: &Client, cache: &RefCell<BTreeMap<String, Series>>, event: Json) {
-    let key: String = ["regarding", "type", "reason", "action"]
-        .iter()
-        .filter_map(|p| event.get(p).map(Json::to_text))
-        .collect::<Vec<_>>()
-        .join("\n");
-    let events = resources::events_v1();
+async fn record_series(api: &Client, cache: &mut BTreeMap<String, Series>, event: eventsv1::Event) {
+    let key =
+        [&event.regarding().to_json().to_text(), event.r#type(), event.reason(), event.action()].join("\n");
     let now = api.sim().now();
-    let patch = {
-        let mut cache = cache.borrow_mut();
-        match cache.get_mut(&key) {
-            None => None,
-            Some(s) => {
-                s.count += 1;
-                if s.count > 2 && now.since(s.last_write) < SERIES_REFRESH {
-                    return;
-                }
-                s.last_write = now;
-                let series = object([
-                    ("count", s.count.into()),
-                    ("lastObservedTime", event.str_at("eventTime").into()),
-                ]);
-                Some((s.namespace.clone(), s.name.clone(), object([("series", series)])))
-            }
+    if let Some(series) = cache.get_mut(&key) {
+        series.count += 1;
+        if series.count > 2 && now.since(series.last_write) < SERIES_REFRESH {
+            return;
         }
-    };
-    if let Some((namespace, name, patch)) = patch {
-        match api.patch(&events, &namespace, &name, "", &patch).await {
-            Err(e) if e.is_not_found() => {
-                cache.borrow_mut().remove(&key); // it expired
-            }
-            _ => return,
+        series.last_write = now;
+        let new =
+            eventsv1::EventSeries::new().with_count(series.count).with_last_observed_time(event.event_time());
+        let patched = api.patch(&series.first, "", &json!({"series": (new.to_json())})).await;
+        if !patched.is_err_and(|e| e.is_not_found()) {
+            return;
         }
+        cache.remove(&key); // it expired
     }
-    let namespace = event.str_at("metadata.namespace").to_owned();
-    if api.create(&events, &namespace, &event).await.is_ok() {
-        let name = event.str_at("metadata.name").to_owned();
-        cached(&mut cache.borrow_mut(), key, || Series { namespace, name, count: 1, last_write: now });
+    if api.create(event.namespace(), &event).await.is_ok() {
+        cached(cache, key, || Series { first: event, count: 1, last_write: now });
     }
 }

@@ -12,38 +12,37 @@ mod events;
 mod informer;
 pub mod jwt;
 mod rate_limit;
+mod reflector;
 pub mod remotecommand;
 mod resource;
 mod rest;
 mod signal;
 mod store;
 pub mod transport;
+mod typed;
 pub mod url;
+mod watch;
 mod workqueue;
 
 pub use discovery::ApiResource;
 pub use events::reference;
 pub use events::{CoreRecorder, SeriesRecorder};
-pub use informer::{Change, Informer};
+pub use informer::Informer;
 pub use rate_limit::RateLimit;
-pub use resource::{Resource, key_of, owner_reference, resources, split_key};
-pub use rest::{Client, Identity, RequestError};
+pub use resource::{Resource, key_of, owner_reference, split_key};
+pub use rest::{Body, Client, Identity, Pending, RequestError};
 pub use signal::Signal;
-pub use store::Index;
+pub use store::{Change, Index};
+pub use typed::MetadataClient;
 pub use workqueue::WorkQueue;
 
 use apimachinery::json::Json;
 use apimachinery::time::Time;
 use sim::Sim;
 
-/// Returns the current time formatted as a `metav1.Time`.
-pub fn now_text(sim: &Sim) -> String {
-    Time::from_unix_nanos(sim.unix_nanos()).to_rfc3339()
-}
-
-/// Returns the current time formatted as a `metav1.MicroTime`.
-pub fn now_micro(sim: &Sim) -> String {
-    Time::from_unix_nanos(sim.unix_nanos()).to_rfc3339_micro()
+/// Returns the current time.
+pub fn now(sim: &Sim) -> Time {
+    Time::from_unix_nanos(sim.unix_nanos())
 }
 
 /// Builds a JSON object, omitting null members.

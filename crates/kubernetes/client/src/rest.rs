@@ -1,17 +1,32 @@
-//! A JSON REST client with one identity. Every request starts a trace.
+//! A REST client with one identity. Every request starts a trace.
 //!
 //! With a ServiceAccount identity (`--use-service-account-credentials`), a parent client creates the account
 //! and requests its token. As upstream, the token is requested on first use. It is renewed once after a 401.
 
 use crate::rate_limit::{RateLimit, TokenBucket};
-use crate::resource::{Resource, resources};
-use crate::transport::{ClientError, HttpClient, ResponseStream};
-use apimachinery::json::{Json, Map};
+use crate::resource::Resource;
+use crate::transport::{HttpClient, ResponseStream};
+use apimachinery::catalog::Gvk;
+use apimachinery::codec::{json, proto};
+use apimachinery::errors::StatusReason;
+use apimachinery::json::Json;
+use apimachinery::object::Struct;
+use apimachinery::types::authenticationv1::TokenRequest;
+use apimachinery::types::corev1::ServiceAccount;
+use apimachinery::types::metav1::{DeleteOptions, ObjectMeta, Status};
+use apimachinery::types::{ApiKind, ApiType};
+use bytes::Bytes;
+use futures::FutureExt;
+use futures::future::{LocalBoxFuture, Map};
 use futures::lock::Mutex;
 use sim::{Process, Sim, Writer};
 use std::pin::pin;
 use std::rc::Rc;
 use wire::http::Request;
+
+const PROTOBUF: &str = "application/vnd.kubernetes.protobuf";
+/// What client-go accepts when its content type is protobuf, which is the default of every Kubernetes component.
+pub(crate) const ACCEPT_PROTOBUF: &str = "application/vnd.kubernetes.protobuf, */*";
 
 /// A transport failure or an error response.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -20,7 +35,7 @@ pub struct RequestError {
     /// HTTP status code, or 0 if there was no response.
     pub code: u16,
     /// The Status reason, such as `Conflict`.
-    pub reason: String,
+    pub reason: StatusReason,
     /// The Status message, or a description of the client-side failure.
     pub message: String,
 }
@@ -33,12 +48,12 @@ impl RequestError {
 
     /// Returns whether a write had a stale resourceVersion or failed a precondition.
     pub fn is_conflict(&self) -> bool {
-        self.code == 409 && self.reason == "Conflict"
+        self.reason == StatusReason::Conflict
     }
 
     /// Returns whether a create failed because the name is taken.
     pub fn is_already_exists(&self) -> bool {
-        self.code == 409 && self.reason == "AlreadyExists"
+        self.reason == StatusReason::AlreadyExists
     }
 
     /// Returns whether a create was denied because the namespace is terminating.
@@ -47,14 +62,61 @@ impl RequestError {
     }
 
     /// Creates an error that did not come from the server.
-    pub fn client_side(message: impl Into<String>) -> RequestError {
-        RequestError { code: 0, reason: String::new(), message: message.into() }
-    }
-
-    fn transport(e: &ClientError) -> RequestError {
-        RequestError::client_side(e.to_string())
+    pub fn client_side(message: impl ToString) -> RequestError {
+        RequestError { code: 0, reason: StatusReason::Unknown, message: message.to_string() }
     }
 }
+
+impl From<&Status> for RequestError {
+    fn from(status: &Status) -> RequestError {
+        RequestError {
+            code: status.code().try_into().unwrap_or(500),
+            reason: StatusReason::parse(status.reason()),
+            message: status.message().to_owned(),
+        }
+    }
+}
+
+/// An encoded request body.
+pub struct Body {
+    /// The `Content-Type` header.
+    pub content_type: &'static str,
+    /// The payload.
+    pub bytes: Bytes,
+}
+
+impl Body {
+    /// Encodes an object as protobuf.
+    pub fn protobuf<T: ApiKind>(object: &T) -> Body {
+        Body { content_type: PROTOBUF, bytes: proto::encode(&T::registered_gvk(), object).into() }
+    }
+
+    /// Encodes an object as JSON.
+    pub fn json<T: ApiKind>(object: &T) -> Body {
+        Body { content_type: "application/json", bytes: json::to_vec(&T::registered_gvk(), object).into() }
+    }
+
+    /// Encodes a JSON merge patch.
+    pub fn merge_patch(patch: &Json) -> Body {
+        Body { content_type: "application/merge-patch+json", bytes: patch.to_vec().into() }
+    }
+
+    /// Encodes a strategic merge patch.
+    pub fn strategic_merge_patch(patch: &Json) -> Body {
+        Body { content_type: "application/strategic-merge-patch+json", bytes: patch.to_vec().into() }
+    }
+
+    /// Encodes options in the version of the resource, as a typed client does.
+    pub(crate) fn delete_options(resource: &Resource, options: &DeleteOptions) -> Body {
+        let gvk = Gvk::new(&resource.group, &resource.version, "DeleteOptions");
+        Body { content_type: PROTOBUF, bytes: proto::encode(&gvk, options).into() }
+    }
+}
+
+type Decoded<T> = Result<T, RequestError>;
+
+/// A request that is sent when it is awaited. Its work is boxed, so that it is compiled once for all kinds.
+pub type Pending<T> = Map<LocalBoxFuture<'static, Decoded<Struct>>, fn(Decoded<Struct>) -> Decoded<T>>;
 
 /// The credentials of a client.
 #[derive(Clone)]
@@ -87,10 +149,7 @@ impl Client {
     /// Creates a client in `process` for the server at `addr`, with `agent` as its User-Agent.
     pub fn new(process: &Process, addr: &str, agent: &str, identity: Identity) -> Client {
         let sim = process.sim().clone();
-        let mut http = HttpClient::new(&sim, process, addr)
-            .with_tls()
-            .with_header("Accept", "application/json")
-            .with_header("User-Agent", agent);
+        let mut http = HttpClient::new(&sim, process, addr).with_tls().with_header("User-Agent", agent);
         match &identity {
             Identity::Certificate(subject) => http = http.with_certificate(subject),
             Identity::Token(token) => http = http.with_header("Authorization", &format!("Bearer {token}")),
@@ -140,22 +199,16 @@ impl Client {
     /// Creates the client's ServiceAccount if it does not exist. Does nothing for other identities.
     pub async fn ensure_account(&self) -> Result<(), RequestError> {
         let Identity::ServiceAccount(name, parent) = &self.0.identity else { return Ok(()) };
-        let accounts = resources::service_accounts();
-        match Box::pin(parent.get(&accounts, "kube-system", name)).await {
+        match parent.get::<ServiceAccount>("kube-system", name).await {
             Err(e) if e.is_not_found() => {
-                let mut account = apimachinery::json!({"kind": "ServiceAccount", "apiVersion": "v1"});
-                account.set_at("metadata.name", name);
-                account.set_at("metadata.namespace", "kube-system");
-                match Box::pin(parent.create(&accounts, "kube-system", &account)).await {
-                    Err(e) if !e.is_already_exists() => return Err(e),
-                    _ => {}
+                let account = ServiceAccount::new().with_metadata(ObjectMeta::named("kube-system", name));
+                match parent.create("kube-system", &account).await {
+                    Err(e) if !e.is_already_exists() => Err(e),
+                    _ => Ok(()),
                 }
             }
-            other => {
-                other?;
-            }
+            other => other.map(drop),
         }
-        Ok(())
     }
 
     /// Returns the ServiceAccount's token, requesting one if needed, or `None` for other identities.
@@ -163,70 +216,75 @@ impl Client {
         let Identity::ServiceAccount(name, parent) = &self.0.identity else { return Ok(None) };
         let mut token = self.0.token.lock().await;
         if token.is_none() {
-            let path = resources::service_accounts().path("kube-system", name, "token");
-            let mut request = apimachinery::json!({"kind": "TokenRequest", "apiVersion": "authentication.k8s.io/v1",
-                "spec": {"expirationSeconds": 3600}});
-            request.set_at("metadata.name", name);
-            request.set_at("metadata.namespace", "kube-system");
+            let path = Resource::of::<ServiceAccount>().path("kube-system", name, "token");
+            let mut request = TokenRequest::new().with_metadata(ObjectMeta::named("kube-system", name));
+            request.spec_mut().set_expiration_seconds(3600);
             self.ensure_account().await?;
-            let response = Box::pin(parent.send("POST", &path, Some(("application/json", &request)))).await?;
-            *token = Some(response.str_at("status.token").to_owned());
+            let response: TokenRequest = parent.send("POST", &path, Some(Body::protobuf(&request))).await?;
+            *token = Some(response.status().token().to_owned());
         }
         Ok(token.clone())
     }
 
-    async fn request(
-        &self,
-        method: &str,
-        target: &str,
-        body: Option<(&str, &Json)>,
-    ) -> Result<Request, RequestError> {
-        let mut req = Request::new(method, target);
-        if let Some(token) = Box::pin(self.token()).await? {
+    async fn request(&self, method: &str, target: &str, accept: &str) -> Result<Request, RequestError> {
+        let mut req = Request::new(method, target).with_header("Accept", accept);
+        if let Some(token) = self.token().await? {
             req = req.with_header("Authorization", format!("Bearer {token}"));
-        }
-        if let Some((content_type, body)) = body {
-            req = req.with_header("Content-Type", content_type).with_body(body.to_vec());
         }
         Ok(req)
     }
 
-    /// Sends a request and decodes the response. `body` holds the content type and payload.
-    pub async fn send(
+    /// Sends a request and decodes the response, which must be a `T`.
+    pub fn send<T: ApiType>(&self, method: &'static str, target: &str, body: Option<Body>) -> Pending<T> {
+        self.send_accepting(method, target, body, ACCEPT_PROTOBUF)
+    }
+
+    pub(crate) fn send_accepting<T: ApiType>(
+        &self,
+        method: &'static str,
+        target: &str,
+        body: Option<Body>,
+        accept: &'static str,
+    ) -> Pending<T> {
+        self.send_untyped(method, target, body, accept).map(|response| {
+            let object = response?;
+            object.downcast().cloned().ok_or_else(|| unexpected_kind(&object))
+        })
+    }
+
+    fn send_untyped(
+        &self,
+        method: &'static str,
+        target: &str,
+        body: Option<Body>,
+        accept: &'static str,
+    ) -> LocalBoxFuture<'static, Decoded<Struct>> {
+        let (client, target) = (self.clone(), target.to_owned());
+        Box::pin(async move { decode(&client.exchange(method, &target, body, accept).await?) })
+    }
+
+    /// Sends a request with the given `Accept` header, and returns the body of the response.
+    pub async fn exchange(
         &self,
         method: &str,
         target: &str,
-        body: Option<(&str, &Json)>,
-    ) -> Result<Json, RequestError> {
-        self.exchange(method, target, body, None).await
-    }
-
-    /// Sends a GET with a custom `Accept` header.
-    pub async fn get_as(&self, target: &str, accept: &str) -> Result<Json, RequestError> {
-        self.exchange("GET", target, None, Some(accept)).await
-    }
-
-    async fn exchange(
-        &self,
-        method: &str,
-        target: &str,
-        body: Option<(&str, &Json)>,
-        accept: Option<&str>,
-    ) -> Result<Json, RequestError> {
+        body: Option<Body>,
+        accept: &str,
+    ) -> Result<Bytes, RequestError> {
         let delay = self.1.as_ref().map(|bucket| bucket.reserve(self.0.sim.now())).unwrap_or_default();
         if !delay.is_zero() {
             self.0.sim.sleep(delay).await;
         }
         let mut renewed = false;
         loop {
-            let mut req = self.request(method, target, body).await?;
-            if let Some(accept) = accept {
-                req = req.with_header("Accept", accept);
+            let mut req = self.request(method, target, accept).await?;
+            if let Some(body) = &body {
+                req = req.with_header("Content-Type", body.content_type).with_body(body.bytes.clone());
             }
             let send = async {
                 let client = trace::Client::Component(self.0.process.name().to_owned());
                 let ctx = self.0.sim.trace().begin(trace::Request::http(method, target), client);
-                self.0.http.request(Some(ctx), req).await.map_err(|e| RequestError::transport(&e))
+                self.0.http.request(Some(ctx), req).await.map_err(RequestError::client_side)
             };
             let resp = self.0.sim.write_as(self.0.writer.clone(), pin!(send)).await?;
             if resp.status == 401 && !renewed && matches!(self.0.identity, Identity::ServiceAccount(..)) {
@@ -234,24 +292,20 @@ impl Client {
                 self.0.token.lock().await.take();
                 continue;
             }
-            let json = Json::parse(&resp.body).unwrap_or_default();
             return if resp.status >= 400 {
-                Err(response_error(resp.status, &json, &resp.body))
+                Err(response_error(resp.status, &resp.body))
             } else {
-                Ok(json)
+                Ok(resp.body)
             };
         }
     }
 
-    /// Starts a watch request, optionally with a custom `Accept` header.
-    pub async fn watch(&self, target: &str, accept: Option<&str>) -> Result<ResponseStream, RequestError> {
-        let mut req = self.request("GET", target, None).await?;
-        if let Some(accept) = accept {
-            req = req.with_header("Accept", accept);
-        }
+    /// Starts a watch request with the given `Accept` header.
+    pub async fn watch(&self, target: &str, accept: &str) -> Result<ResponseStream, RequestError> {
+        let req = self.request("GET", target, accept).await?;
         let client = trace::Client::Component(self.0.process.name().to_owned());
         let ctx = self.0.sim.trace().begin(trace::Request::http("GET", target), client);
-        let mut stream = self.0.http.stream(Some(ctx), req).await.map_err(|e| RequestError::transport(&e))?;
+        let mut stream = self.0.http.stream(Some(ctx), req).await.map_err(RequestError::client_side)?;
         if stream.head.status < 400 {
             return Ok(stream);
         }
@@ -259,100 +313,31 @@ impl Client {
         while let Ok(Some(part)) = stream.next().await {
             body.extend_from_slice(&part);
         }
-        let json = Json::parse(&body).unwrap_or_default();
         if stream.head.status == 401 && matches!(self.0.identity, Identity::ServiceAccount(..)) {
             self.0.token.lock().await.take(); // the reflector tries again
         }
-        Err(response_error(stream.head.status, &json, &body))
-    }
-
-    /// Gets an object.
-    pub async fn get(&self, r: &Resource, namespace: &str, name: &str) -> Result<Json, RequestError> {
-        self.send("GET", &r.path(namespace, name, ""), None).await
-    }
-
-    /// Lists a namespace, or all namespaces if `namespace` is empty.
-    pub async fn list(&self, r: &Resource, namespace: &str) -> Result<Json, RequestError> {
-        self.send("GET", &r.collection(namespace), None).await
-    }
-
-    /// Creates an object.
-    pub async fn create(&self, r: &Resource, namespace: &str, obj: &Json) -> Result<Json, RequestError> {
-        self.send("POST", &r.collection(namespace), Some(("application/json", obj))).await
-    }
-
-    /// Replaces the object named in `obj`'s metadata, or its subresource.
-    pub async fn update(&self, r: &Resource, obj: &Json, subresource: &str) -> Result<Json, RequestError> {
-        let (ns, name) = (obj.str_at("metadata.namespace"), obj.str_at("metadata.name"));
-        let mut body = obj.clone();
-        body.set_at("apiVersion", r.api_version());
-        body.set_at("kind", r.kind.as_str());
-        self.send("PUT", &r.path(ns, name, subresource), Some(("application/json", &body))).await
-    }
-
-    /// Applies a JSON merge patch.
-    pub async fn merge(
-        &self,
-        r: &Resource,
-        ns: &str,
-        name: &str,
-        patch: &Json,
-    ) -> Result<Json, RequestError> {
-        self.send("PATCH", &r.path(ns, name, ""), Some(("application/merge-patch+json", patch))).await
-    }
-
-    /// Applies a strategic merge patch.
-    pub async fn patch(
-        &self,
-        r: &Resource,
-        ns: &str,
-        name: &str,
-        sub: &str,
-        patch: &Json,
-    ) -> Result<Json, RequestError> {
-        let path = r.path(ns, name, sub);
-        self.send("PATCH", &path, Some(("application/strategic-merge-patch+json", patch))).await
-    }
-
-    /// Deletes an object. Null members of `options` are omitted.
-    pub async fn delete(
-        &self,
-        r: &Resource,
-        namespace: &str,
-        name: &str,
-        options: Json,
-    ) -> Result<Json, RequestError> {
-        let path = r.path(namespace, name, "");
-        self.send("DELETE", &path, Some(("application/json", &delete_options(options)))).await
-    }
-
-    /// Deletes all objects of a resource in a namespace.
-    pub async fn delete_collection(
-        &self,
-        r: &Resource,
-        namespace: &str,
-        options: Json,
-    ) -> Result<Json, RequestError> {
-        let path = r.collection(namespace);
-        self.send("DELETE", &path, Some(("application/json", &delete_options(options)))).await
+        Err(response_error(stream.head.status, &body))
     }
 }
 
-fn delete_options(options: Json) -> Json {
-    let mut body: Map = match options {
-        Json::Obj(m) => m,
-        _ => Map::new(),
-    };
-    body.retain(|_, v| !v.is_null());
-    body.insert("kind".to_owned(), "DeleteOptions".into());
-    body.insert("apiVersion".to_owned(), "v1".into());
-    Json::Obj(body)
+/// Decodes an object of a built-in kind from protobuf or JSON.
+fn decode(body: &[u8]) -> Decoded<Struct> {
+    if body.starts_with(&proto::MAGIC) {
+        return Ok(proto::decode(body).map_err(RequestError::client_side)?.1);
+    }
+    let object = Json::parse(body).map_err(RequestError::client_side)?;
+    let gvk = Gvk::from_api_version(object.str_at("apiVersion"), object.str_at("kind"));
+    Ok(json::decode(&gvk, &object, json::FieldValidation::Ignore).map_err(RequestError::client_side)?.0)
 }
 
-fn response_error(code: u16, status: &Json, body: &[u8]) -> RequestError {
-    let message = match status.str_at("message") {
-        "" => String::from_utf8_lossy(body).trim().to_owned(),
-        m => m.to_owned(),
-    };
-    RequestError { code, reason: status.str_at("reason").to_owned(), message }
+fn unexpected_kind(object: &Struct) -> RequestError {
+    RequestError::client_side(format!("unexpected kind in the response: {}", object.kind()))
+}
+
+fn response_error(code: u16, body: &[u8]) -> RequestError {
+    let status = decode(body).ok().and_then(|object| object.downcast::<Status>().map(RequestError::from));
+    RequestError {
+        code,
+        ..status.unwrap_or_else(|| RequestError::client_side(String::from_utf8_lossy(body).trim()))
+    }
 }

@@ -1,11 +1,37 @@
 //! An informer's objects and their secondary indexes (`cache.Indexer`).
 
-use apimachinery::json::Json;
+use apimachinery::object::Struct;
 use std::collections::BTreeMap;
-use std::rc::Rc;
 
 /// Objects by key (`namespace/name`).
-pub(crate) type Objects = BTreeMap<String, Rc<Json>>;
+pub(crate) type Objects = BTreeMap<String, Struct>;
+
+/// A notification delivered to event handlers.
+pub enum Change<T = Struct> {
+    /// An object was added to the cache.
+    Added(T),
+    /// An object changed; holds the old and new states.
+    Updated(T, T),
+    /// An object was deleted; holds its last known state.
+    Deleted(T),
+}
+
+impl<T> Change<T> {
+    /// Returns the latest known state of the object.
+    pub fn object(&self) -> &T {
+        match self {
+            Change::Added(o) | Change::Updated(_, o) | Change::Deleted(o) => o,
+        }
+    }
+
+    pub(crate) fn map<U>(&self, convert: fn(&T) -> U) -> Change<U> {
+        match self {
+            Change::Added(new) => Change::Added(convert(new)),
+            Change::Updated(old, new) => Change::Updated(convert(old), convert(new)),
+            Change::Deleted(old) => Change::Deleted(convert(old)),
+        }
+    }
+}
 
 /// Defines a secondary index. An informer builds it on first use and then updates it with each change.
 #[derive(Clone, Copy)]
@@ -13,7 +39,7 @@ pub struct Index {
     /// Identifies the index among those of one informer.
     pub name: &'static str,
     /// Returns the values under which an object is found.
-    pub values: fn(&Json) -> Vec<String>,
+    pub values: fn(&Struct) -> Vec<String>,
 }
 
 struct BuiltIndex {
@@ -22,8 +48,8 @@ struct BuiltIndex {
 }
 
 impl BuiltIndex {
-    fn update(&mut self, key: &str, old: Option<&Json>, new: Option<&Rc<Json>>) {
-        let values = new.map(|new| (self.index.values)(new)).unwrap_or_default();
+    fn update(&mut self, key: &str, old: Option<&Struct>, new: Option<&Struct>) {
+        let values = new.map(self.index.values).unwrap_or_default();
         for value in old.into_iter().flat_map(self.index.values).filter(|v| !values.contains(v)) {
             let Some(objects) = self.by_value.get_mut(&value) else { continue };
             objects.remove(key);
@@ -49,13 +75,18 @@ impl Store {
         &self.objects
     }
 
+    pub fn in_namespace(&self, namespace: &str) -> impl Iterator<Item = &Struct> {
+        // `0` is the character after `/`.
+        self.objects.range(format!("{namespace}/")..format!("{namespace}0")).map(|(_, object)| object)
+    }
+
     /// Stores an object, or removes it if `new` is `None`. Returns the previous one.
-    pub fn set(&mut self, key: &str, new: Option<&Rc<Json>>) -> Option<Rc<Json>> {
+    pub fn set(&mut self, key: &str, new: Option<&Struct>) -> Option<Struct> {
         let old = match new {
             Some(new) => self.objects.insert(key.to_owned(), new.clone()),
             None => self.objects.remove(key),
         };
-        self.indexes.iter_mut().for_each(|index| index.update(key, old.as_deref(), new));
+        self.indexes.iter_mut().for_each(|index| index.update(key, old.as_ref(), new));
         old
     }
 
@@ -74,21 +105,31 @@ impl Store {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use apimachinery::types::corev1::Pod;
+    use apimachinery::types::metav1::ObjectMeta;
+
+    fn named(name: &str) -> Struct {
+        Pod::new().with_metadata(ObjectMeta::named("", name)).into()
+    }
 
     #[test]
     fn an_index_follows_additions_updates_and_removals() {
-        let words = Index {
-            name: "words",
-            values: |text| text.as_str().unwrap_or_default().split(' ').map(str::to_owned).collect(),
-        };
+        let words =
+            Index { name: "words", values: |text| text.name().split(' ').map(str::to_owned).collect() };
         let find = |store: &mut Store, word| -> Vec<String> {
-            store.index(words).get(word).into_iter().flatten().map(|(key, o)| format!("{key}={o}")).collect()
+            store
+                .index(words)
+                .get(word)
+                .into_iter()
+                .flatten()
+                .map(|(key, o)| format!("{key}={:?}", o.name()))
+                .collect()
         };
         let mut store = Store::default();
-        store.set("b", Some(&Rc::new("x y".into())));
+        store.set("b", Some(&named("x y")));
         assert_eq!(find(&mut store, "x"), [r#"b="x y""#]);
-        store.set("a", Some(&Rc::new("y".into())));
-        store.set("b", Some(&Rc::new("y z".into())));
+        store.set("a", Some(&named("y")));
+        store.set("b", Some(&named("y z")));
         assert_eq!(find(&mut store, "y"), [r#"a="y""#, r#"b="y z""#]);
         store.set("b", None);
         assert_eq!(find(&mut store, "y"), [r#"a="y""#]);

@@ -1,21 +1,24 @@
 //! Builds status patches.
 
+use apimachinery::json;
 use apimachinery::json::Json;
-use kube_client::object;
+use apimachinery::time::Time;
+use apimachinery::types::corev1::Pod;
+use apimachinery::types::{Marker, Typed};
 
-/// Returns a strategic merge patch that sets one field of a Pod's or Node's status.
-pub fn status(old: &Json, field: &str, value: Json) -> Json {
-    let old = old.get("status").cloned().unwrap_or_default();
-    let mut new = if old.is_null() { Json::obj() } else { old.clone() };
-    new.set_at(field, value);
-    object([("status", diff(&old, &new))])
+/// Returns a strategic merge patch with the whole fields of a Pod's or Node's `new` status that differ from `old`.
+pub fn status<M: Marker>(old: &Typed<M>, new: &Typed<M>) -> Json {
+    let (old, mut changed) = (old.to_json(), new.to_json());
+    if let Json::Obj(fields) = &mut changed {
+        fields.retain(|name, value| old.get(name) != Some(value));
+    }
+    json!({"status": changed})
 }
 
-/// Returns the members of a status that differ, whole.
-pub fn diff(old: &Json, new: &Json) -> Json {
-    let (Json::Obj(new), old) = (new, old.as_obj()) else { return Json::obj() };
-    new.iter()
-        .filter(|(k, v)| old.and_then(|o| o.get(*k)) != Some(v))
-        .map(|(k, v)| (k.clone(), v.clone()))
-        .collect()
+/// Returns the `DisruptionTarget` condition of a status patch, which tells why a Pod is about to be deleted.
+pub fn disruption_target(pod: &Pod, reason: &str, message: &str, now: Time) -> Json {
+    json!({
+        "type": "DisruptionTarget", "status": "True", "reason": reason, "message": message,
+        "observedGeneration": (pod.metadata().generation()), "lastTransitionTime": (now.to_rfc3339())
+    })
 }

@@ -5,7 +5,8 @@ use crate::secret::{self, COLLECTION};
 use crate::servers::{self, Servers};
 use crate::{Operation, Outcome, Reached, Request, Secret};
 use apimachinery::json;
-use kube_client::{Client, Identity, RequestError};
+use apimachinery::json::Json;
+use kube_client::{Body, Client, Identity, RequestError};
 use sim::{Duration, Process};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -23,6 +24,8 @@ pub(crate) struct History {
     /// The number of operations that have not failed.
     pub succeeded: Cell<u32>,
 }
+
+pub(crate) const JSON: &str = "application/json";
 
 /// Creates an administrator's client of one server.
 pub(crate) fn client(process: &Process, server: u32) -> Client {
@@ -67,28 +70,29 @@ impl History {
 }
 
 async fn send(client: &Client, name: &str, request: &Request) -> Result<Outcome, RequestError> {
-    const JSON: &str = "application/json";
     let path = format!("{COLLECTION}/{name}");
     let object = match request {
-        Request::Get => client.send("GET", &path, None).await?,
+        Request::Get => send_json(client, "GET", &path, None).await?,
         Request::Create(data) => {
-            client.send("POST", COLLECTION, Some((JSON, &secret::manifest(name, data)))).await?
+            send_json(client, "POST", COLLECTION, Some((JSON, &secret::manifest(name, data)))).await?
         }
         Request::Update(Secret { revision, data }) => {
             let mut body = secret::manifest(name, data);
             body.set_at("metadata.resourceVersion", revision.to_string());
-            client.send("PUT", &path, Some((JSON, &body))).await?
+            send_json(client, "PUT", &path, Some((JSON, &body))).await?
         }
         Request::Patch(data) => {
             let body = secret::manifest(name, data);
-            client.send("PATCH", &path, Some(("application/merge-patch+json", &body))).await?
+            send_json(client, "PATCH", &path, Some(("application/merge-patch+json", &body))).await?
         }
         Request::Delete(revision) => {
             let mut options = json!({"apiVersion": "v1", "kind": "DeleteOptions"});
             if let Some(revision) = revision {
                 options.set_at("preconditions.resourceVersion", revision.to_string());
             }
-            return client.send("DELETE", &path, Some((JSON, &options))).await.map(|_| Outcome::Deleted);
+            return send_json(client, "DELETE", &path, Some((JSON, &options)))
+                .await
+                .map(|_| Outcome::Deleted);
         }
         Request::List(limit) => return list(client, &format!("limit={limit}")).await,
         Request::ListCached => return list(client, "resourceVersion=0").await,
@@ -96,9 +100,20 @@ async fn send(client: &Client, name: &str, request: &Request) -> Result<Outcome,
     Ok(Outcome::Secret(Secret::from_json(&object)))
 }
 
+/// Sends a request as kubectl does, in JSON. `body` has the content type and the payload.
+async fn send_json(
+    client: &Client,
+    method: &str,
+    target: &str,
+    body: Option<(&'static str, &Json)>,
+) -> Result<Json, RequestError> {
+    let body = body.map(|(content_type, json)| Body { content_type, bytes: json.to_vec().into() });
+    Json::parse(&client.exchange(method, target, body, JSON).await?).map_err(RequestError::client_side)
+}
+
 /// Reads every page of a list. They all belong to the resourceVersion of the first.
 async fn list(client: &Client, query: &str) -> Result<Outcome, RequestError> {
-    let mut page = client.send("GET", &format!("{COLLECTION}?{query}"), None).await?;
+    let mut page = send_json(client, "GET", &format!("{COLLECTION}?{query}"), None).await?;
     let (revision, mut secrets) = (secret::resource_version(&page), BTreeMap::new());
     loop {
         for item in page.items_at("items") {
@@ -108,6 +123,6 @@ async fn list(client: &Client, query: &str) -> Result<Outcome, RequestError> {
             "" => return Ok(Outcome::List(revision, secrets)),
             token => format!("{COLLECTION}?{query}&continue={token}"),
         };
-        page = client.send("GET", &target, None).await?;
+        page = send_json(client, "GET", &target, None).await?;
     }
 }

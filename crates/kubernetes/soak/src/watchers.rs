@@ -58,7 +58,9 @@ impl Watcher {
     /// Records the events after `revision` until the stream ends.
     async fn watch(&self, process: &Process, history: &History, server: u32, revision: i64) {
         let target = format!("{COLLECTION}?{QUERY}&resourceVersion={revision}");
-        let Ok(mut stream) = history::client(process, server).watch(&target, None).await else { return };
+        let Ok(mut stream) = history::client(process, server).watch(&target, history::JSON).await else {
+            return;
+        };
         let mut is_resuming = self.histories.borrow().last().is_some_and(|last| !last.events.is_empty());
         let mut buffer = Vec::new();
         while let Ok(Some(part)) = stream.next().await {

@@ -28,7 +28,7 @@ impl Preconditions {
             _ => Ok(()),
         };
         check("UID", &self.uid, obj.uid())?;
-        check("ResourceVersion", &self.resource_version, obj.str_at("metadata.resourceVersion"))
+        check("ResourceVersion", &self.resource_version, obj.resource_version_text())
     }
 }
 

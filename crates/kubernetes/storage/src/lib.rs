@@ -72,7 +72,7 @@
 //!         let increment = async |current: Option<Rc<Object>>, attempt: u32| {
 //!             attempts.push(attempt);
 //!             let mut object = Object::clone(&current.unwrap());
-//!             object.set_int("metadata.generation", object.generation() + 1);
+//!             object.set_generation(object.generation() + 1);
 //!             Ok(UpdatedObject { object, ttl: 0 })
 //!         };
 //!         store.guaranteed_update(None, key, options, increment).await?;

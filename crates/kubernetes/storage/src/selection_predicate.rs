@@ -4,6 +4,7 @@ use crate::object::Object;
 use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use apimachinery::selector::{fields, labels};
+use apimachinery::types::corev1::Event;
 use gocompat::strconv::quote;
 use std::borrow::Cow;
 
@@ -39,9 +40,9 @@ impl Attributes {
                 fields.push(((*name).into(), value.into_boxed_str()));
             }
         }
-        if resource == "events" && (group.is_empty() || group == "events.k8s.io") {
-            let source = match obj.str_at("source.component") {
-                "" => obj.str_at("reportingComponent"),
+        if let Some(event) = obj.downcast::<Event>() {
+            let source = match event.source().component() {
+                "" => event.reporting_component(),
                 c => c,
             };
             if !source.is_empty() {
@@ -56,7 +57,7 @@ impl Attributes {
         }
         fields.shrink_to_fit();
         Attributes {
-            labels: obj.metadata().labels().iter().map(|(k, v)| (k.into(), v.into())).collect(),
+            labels: obj.iter_labels().map(|(k, v)| (k.into(), v.into())).collect(),
             fields,
             name: obj.name().into(),
             namespace: obj.namespace().into(),

@@ -3,6 +3,7 @@
 
 use crate::http::status_text;
 use crate::{ExitError, RunResult};
+use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use gocompat::strconv::quote;
 use shell::Exit;
@@ -60,14 +61,14 @@ impl KubectlError {
     }
 
     /// Reports whether this is a Status with the given reason.
-    pub(crate) fn is(&self, reason: &str) -> bool {
-        matches!(self, KubectlError::Status(s) if s.str_at("reason") == reason)
+    pub(crate) fn is(&self, reason: StatusReason) -> bool {
+        matches!(self, KubectlError::Status(s) if StatusReason::of(s) == reason)
     }
 
     /// Formats the error on its own.
     pub(crate) fn alone(&self) -> String {
         match self {
-            KubectlError::Status(s) if s.str_at("reason") == "Invalid" => status_text(s, ""),
+            KubectlError::Status(s) if StatusReason::of(s) == StatusReason::Invalid => status_text(s, ""),
             KubectlError::Text(t) | KubectlError::Printed(_, t) if !t.starts_with("error: ") => {
                 format!("error: {t}")
             }
@@ -78,7 +79,7 @@ impl KubectlError {
     /// Formats the error as part of an aggregate.
     pub(crate) fn among(&self) -> String {
         match self {
-            KubectlError::Status(s) if s.str_at("reason") == "Unauthorized" => {
+            KubectlError::Status(s) if StatusReason::of(s) == StatusReason::Unauthorized => {
                 format!("error: You must be logged in to the server ({})", s.str_at("message"))
             }
             KubectlError::Status(s) => match s.str_at("reason") {

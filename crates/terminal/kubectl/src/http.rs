@@ -438,7 +438,7 @@ fn refused(req: &Request, response: &Response, about: Option<&Info>) -> KubectlE
     });
     let s =
         ApiError::generic_server_response(response.status, &req.method, (group, resource), name, text.trim());
-    KubectlError::Status(s.to_value())
+    KubectlError::Status(s.to_status().to_json())
 }
 
 /// Formats a Status like kubectl's `CheckErr`. `doing` is `error when creating "x.yaml": ` or empty.

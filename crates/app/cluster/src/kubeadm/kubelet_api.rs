@@ -8,7 +8,6 @@ use super::exec;
 use crate::static_pod::{Attempt, LogOptions, StaticPod};
 use apiserver::Query;
 use futures::StreamExt;
-use kube_client::key_of;
 use shell::Fs;
 use sim::{Closed, Conn, Process};
 use std::rc::Rc;
@@ -50,7 +49,10 @@ impl Api {
         else {
             return Err(format!("not modelled here: {}", request.path()));
         };
-        let is_named = |attempt: &Rc<Attempt>| key_of(&attempt.pod) == format!("{namespace}/{name}");
+        let is_named = |attempt: &Rc<Attempt>| {
+            attempt.pod.str_at("metadata.namespace") == namespace
+                && attempt.pod.str_at("metadata.name") == name
+        };
         let pod = self.pods.iter().find(|pod| pod.attempts().first().is_some_and(is_named));
         let pod = pod.ok_or_else(|| format!("pod {name:?} does not exist"))?;
         let (attempts, query) = (pod.attempts(), Query::parse(request.query()));

@@ -6,6 +6,7 @@ use super::{MAX_MEMBERS, kubelet_api};
 use crate::ApiServerInstance;
 use crate::static_pod::{Attempt, StaticPod};
 use apimachinery::time::Time;
+use apimachinery::types::corev1::Pod;
 use controllers::Controllers;
 use controllers::kubelet::{ContainerState, Host, PodRuntime, RestartHistory, StaticPodStatus};
 use kube_client::Signal;
@@ -52,7 +53,7 @@ impl Host for ControlPlaneHost {
 fn status(pod: &StaticPod) -> Option<StaticPodStatus> {
     let attempts = pod.attempts();
     let (latest, is_backing_off) = (attempts.first()?, pod.error().is_some());
-    let time = |nanos| Time::from_unix_nanos(nanos).to_rfc3339();
+    let time = Time::from_unix_nanos;
     let run = |attempt: &Rc<Attempt>| {
         attempt.exit().map(|(end, code)| (time(attempt.started), time(end), code.into()))
     };
@@ -63,13 +64,14 @@ fn status(pod: &StaticPod) -> Option<StaticPodStatus> {
         Some((from, to, code)) => (ContainerState::Terminated(from, to, code), previous),
     };
     let runtime = PodRuntime {
-        started: time(latest.pod_started),
+        started: Some(time(latest.pod_started)),
         sandbox: true,
         containers: vec![state],
         past: vec![RestartHistory { restarts: latest.number, last, ..RestartHistory::default() }],
         ..PodRuntime::default()
     };
-    Some(StaticPodStatus { pod: latest.pod.clone(), hash: latest.hash.clone(), runtime, is_backing_off })
+    let pod = Pod::from_json(&latest.pod).ok()?;
+    Some(StaticPodStatus { pod, hash: latest.hash.clone(), runtime, is_backing_off })
 }
 
 /// Starts the kubelets of the initial hosts. Another host gets one with its first manifest.

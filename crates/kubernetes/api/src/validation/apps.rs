@@ -77,7 +77,7 @@ fn selector_and_template(out: &mut Errors, s: &Struct, opts: &Options) {
             }
         }
     }
-    match Selector::from_label_selector(selector) {
+    match Selector::from_label_selector(selector.and_then(Struct::downcast)) {
         Err(_) => {
             let v = selector.map_or(BadValue::Raw("null".into()), BadValue::from);
             out.push(FieldError::invalid(&p, v, "invalid label selector"));

@@ -9,7 +9,7 @@
 //! unknown fields.
 
 pub use super::proto_check::check;
-pub use super::proto_encode::{encode, encode_with, put_bytes, put_message, put_struct, put_varint};
+pub use super::proto_encode::{encode, put_bytes, put_message, put_varint};
 
 use crate::catalog::Gvk;
 use crate::object::{Struct, Value};

@@ -7,23 +7,13 @@ use crate::schema::{Field, Kind, ProtoStep, Type, schema};
 
 /// Encodes an object for storage: the magic bytes, then a `runtime.Unknown` envelope around the message.
 pub fn encode(gvk: &Gvk, s: &Struct) -> Vec<u8> {
-    encode_with(gvk, |out| steps(out, &s.ty().steps, s))
-}
-
-/// Appends a struct as a field.
-pub fn put_struct(out: &mut Vec<u8>, number: u32, s: &Struct) {
-    put_message(out, number, |out| steps(out, &s.ty().steps, s));
-}
-
-/// Like [`encode`], for a kind without a schema, whose fields `message` appends.
-pub fn encode_with(gvk: &Gvk, message: impl FnOnce(&mut Vec<u8>)) -> Vec<u8> {
     let mut out = Vec::with_capacity(512);
     out.extend_from_slice(&MAGIC);
     put_message(&mut out, 1, |out| {
         put_bytes(out, 1, gvk.api_version().as_bytes());
         put_bytes(out, 2, gvk.kind.as_bytes());
     });
-    put_message(&mut out, 2, message);
+    put_message(&mut out, 2, |out| steps(out, &s.ty().steps, s));
     out.extend_from_slice(&[0x1a, 0, 0x22, 0]);
     out
 }

@@ -14,12 +14,10 @@ mod tests;
 pub use ast::{JsonLike, Node, NodeKind, View};
 pub use parse::{JsonError, parse_node};
 pub(crate) use parse::{MAX_TREE_DEPTH, parse_prefix};
-pub(crate) use path::Elem;
-pub use path::{PathElem, append_path};
+pub use path::{Elem, PathElem, append_path};
 pub(crate) use print::append_go_float;
 pub use print::{append_logged, append_string, indent_text};
 
-use crate::path_check::check_json;
 use std::collections::BTreeMap;
 
 /// An object's members, sorted by key bytes.
@@ -148,18 +146,13 @@ impl Json {
 
     /// Returns the value at a path such as `spec.containers[0].image` or `metadata.labels["a.b/c"]`.
     pub fn at(&self, path: &str) -> Option<&Json> {
-        let found = Elem::iter(path).try_fold(self, |value, step| match step {
+        Elem::iter(path).try_fold(self, |value, step| match step {
             Elem::Key(k) => value.get(&k),
             Elem::Index(i) => value.idx(i),
-        });
-        if found.is_none() {
-            check_json(self, path);
-        }
-        found
+        })
     }
     /// Returns the value at `path` mutably, if it exists.
     pub fn at_mut(&mut self, path: &str) -> Option<&mut Json> {
-        check_json(self, path);
         let mut cur = self;
         for e in Elem::iter(path) {
             cur = match e {
@@ -188,7 +181,6 @@ impl Json {
         self.set_value_at(path, value.into())
     }
     fn set_value_at(&mut self, path: &str, value: Json) -> bool {
-        check_json(self, path);
         let mut cur = self;
         for e in Elem::iter(path) {
             cur = match e {
@@ -221,7 +213,6 @@ impl Json {
     }
     /// Removes and returns the value at `path`.
     pub fn remove_at(&mut self, path: &str) -> Option<Json> {
-        check_json(self, path);
         let (parents, last) = Elem::split_last(path)?;
         let mut cur = self;
         for e in parents {

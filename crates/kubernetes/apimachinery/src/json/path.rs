@@ -19,7 +19,9 @@ pub enum PathElem {
 /// One step of a path, borrowed from its text where possible.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Elem<'a> {
+    /// A field or a map key.
     Key(Cow<'a, str>),
+    /// A list index.
     Index(usize),
 }
 

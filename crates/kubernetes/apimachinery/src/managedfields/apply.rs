@@ -82,7 +82,7 @@ pub fn apply(a: &Apply<'_>) -> Result<(Json, Vec<Entry>), Conflicts> {
     let r = &a.request;
     let mut live = r.live.clone();
     live.remove_at("metadata.managedFields");
-    let mut managers = decode(r.live.metadata().managed_fields()).unwrap_or_default();
+    let mut managers = decode(r.live).unwrap_or_default();
     if managers.is_empty() {
         // Fields present in an empty object, such as `selector: null`, have no owner.
         let empty = match r.shape {

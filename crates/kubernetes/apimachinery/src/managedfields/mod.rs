@@ -19,9 +19,9 @@ pub use shape::{ListRule, Shape};
 pub use validate::validate;
 
 use crate::json::{Json, parse_node};
-use crate::object::{Struct, Value};
+use crate::object::Struct;
 use crate::time::Time;
-use crate::view::{List, ManagedFieldsEntry, ObjectMeta, Source};
+use crate::types::metav1::ManagedFieldsEntry;
 use std::collections::BTreeMap;
 use std::mem::take;
 use std::sync::LazyLock;
@@ -87,9 +87,9 @@ static NEVER_TRACKED: LazyLock<Set> = LazyLock::new(|| {
 });
 
 /// Decodes `metadata.managedFields`, or returns `None` if an entry is invalid.
-fn decode(list: List<'_, ManagedFieldsEntry<'_>>) -> Option<Managers> {
+fn decode(object: &dyn Tracked) -> Option<Managers> {
     let mut out = Managers::new();
-    for e in list.iter() {
+    for e in object.entries()? {
         let (operation, api_version) = (e.operation(), e.api_version().to_owned());
         if !["Apply", "Update"].contains(&operation)
             || e.fields_type() != "FieldsV1"
@@ -104,29 +104,12 @@ fn decode(list: List<'_, ManagedFieldsEntry<'_>>) -> Option<Managers> {
             subresource: e.subresource().to_owned(),
         };
         let set = match e.fields_v1() {
-            Source::Json(json) => Set::from_json(json)?,
-            Source::Value(Value::Raw(text)) if !text.is_empty() => Set::from_json(&parse_node(text).ok()?)?,
+            Some(text) if !text.is_empty() => Set::from_json(&parse_node(text).ok()?)?,
             _ => Set::default(),
         };
-        let time = e.time().map(|time| Time::from_unix(time.secs));
-        out.insert(id, VersionedSet { api_version, time, set });
+        out.insert(id, VersionedSet { api_version, time: e.time(), set });
     }
     Some(out)
-}
-
-/// Returns whether the client requests a reset by sending `[{}]` or, in a custom resource, `[]`.
-fn is_reset(list: Source<'_>) -> bool {
-    match list {
-        Source::Json(Json::Arr(entries)) => match &entries[..] {
-            [] => true,
-            [Json::Obj(entry)] => entry.values().all(|v| v.is_null() || v.as_str() == Some("")),
-            _ => false,
-        },
-        Source::Value(Value::List(entries)) => {
-            matches!(&entries[..], [Value::Struct(entry)] if entry.iter().all(|(f, v)| v.is_zero(&f.kind)))
-        }
-        _ => false,
-    }
 }
 
 /// A request that updates an object, which is a [`Json`] or a [`Struct`].
@@ -151,40 +134,78 @@ pub struct Update<'a, T = Json> {
 
 /// An in-memory form of an object whose fields can be tracked.
 pub trait Tracked {
-    /// Returns the whole object and its metadata.
-    fn parts(&self) -> (Node<'_>, ObjectMeta<'_>);
+    /// Returns the whole object.
+    fn node(&self) -> Node<'_>;
+    /// Returns whether the object has a UID, which is false before it is created.
+    fn has_uid(&self) -> bool;
+    /// Returns `metadata.managedFields`, or `None` if an entry is malformed.
+    fn entries(&self) -> Option<Vec<ManagedFieldsEntry>>;
+    /// Returns whether the client requests a reset by sending `[{}]` or, in a custom resource, `[]`.
+    fn requests_reset(&self) -> bool;
 }
 
 impl Tracked for Json {
-    fn parts(&self) -> (Node<'_>, ObjectMeta<'_>) {
-        (self.into(), self.metadata())
+    fn node(&self) -> Node<'_> {
+        self.into()
+    }
+
+    fn has_uid(&self) -> bool {
+        !self.str_at("metadata.uid").is_empty()
+    }
+
+    fn entries(&self) -> Option<Vec<ManagedFieldsEntry>> {
+        self.items_at("metadata.managedFields")
+            .iter()
+            .map(|e| ManagedFieldsEntry::from_json(e).ok())
+            .collect()
+    }
+
+    fn requests_reset(&self) -> bool {
+        match self.at("metadata.managedFields").and_then(Json::as_arr).map(Vec::as_slice) {
+            Some([]) => true,
+            Some([Json::Obj(entry)]) => entry.values().all(|v| v.is_null() || v.as_str() == Some("")),
+            _ => false,
+        }
     }
 }
 
 impl Tracked for Struct {
-    fn parts(&self) -> (Node<'_>, ObjectMeta<'_>) {
-        (self.into(), self.metadata())
+    fn node(&self) -> Node<'_> {
+        self.into()
+    }
+
+    fn has_uid(&self) -> bool {
+        !self.uid().is_empty()
+    }
+
+    fn entries(&self) -> Option<Vec<ManagedFieldsEntry>> {
+        Some(self.metadata().managed_fields().to_vec())
+    }
+
+    fn requests_reset(&self) -> bool {
+        let entries = self.metadata().managed_fields();
+        entries.len() == 1
+            && entries.iter().flat_map(|e| e.as_struct().iter()).all(|(f, v)| v.is_zero(&f.kind))
     }
 }
 
 /// Returns the managedFields after a create or update, or `None` if the object is not tracked.
 pub fn update<T: Tracked>(update: &Update<'_, T>) -> Option<Vec<Entry>> {
-    let (live, new) = (update.live.parts().1, update.new.parts().1);
-    let managers = if update.subresource.is_empty() && is_reset(new.managed_fields().source()) {
+    let (live, new) = (update.live, update.new);
+    let managers = if update.subresource.is_empty() && new.requests_reset() {
         Managers::new()
     } else {
-        let own = if update.subresource.is_empty() { decode(new.managed_fields()) } else { None };
-        own.filter(|m| !m.is_empty()).or_else(|| decode(live.managed_fields())).unwrap_or_default()
+        let own = if update.subresource.is_empty() { decode(new) } else { None };
+        own.filter(|m| !m.is_empty()).or_else(|| decode(live)).unwrap_or_default()
     };
-    let creating = live.uid().is_empty();
-    if managers.is_empty() && !creating {
+    if managers.is_empty() && live.has_uid() {
         return None;
     }
     Some(encode(cap_update_managers(apply_update(managers, update))))
 }
 
 fn apply_update<T: Tracked>(mut managers: Managers, u: &Update<'_, T>) -> Managers {
-    let diff = compare(u.live.parts().0, u.new.parts().0, u.shape).without(u.reset_fields);
+    let diff = compare(u.live.node(), u.new.node(), u.shape).without(u.reset_fields);
     let changed = diff.modified.union(diff.added);
     for owned in managers.values_mut() {
         owned.set = take(&mut owned.set).difference(&changed).difference(&diff.removed);

@@ -6,7 +6,7 @@ use super::shape::{ListRule, Shape, is_resource};
 use crate::json::Json;
 use crate::patch::go_value;
 use crate::schema::{Field, Kind, schema};
-use crate::view::ObjectMeta;
+use crate::types::metav1::ObjectMeta;
 use gocompat::strconv::quote;
 use std::collections::BTreeSet;
 

@@ -9,7 +9,7 @@ pub use names::*;
 use crate::field::{BadValue, FieldError, Path};
 use crate::json::Json;
 use crate::object::{Struct, Value};
-use crate::view::ObjectMeta;
+use crate::types::metav1::ObjectMeta;
 use gocompat::strconv::quote;
 use std::collections::BTreeMap;
 
@@ -220,8 +220,8 @@ pub fn validate_object_meta(obj: &Struct, namespaced: bool, name_fn: NameFn, pat
             "must be greater than or equal to 0",
         ));
     }
-    out.extend(label_errors(ObjectMeta::of(meta).labels().iter(), &path.child("labels")));
-    out.extend(annotation_errors(ObjectMeta::of(meta).annotations().iter(), &path.child("annotations")));
+    out.extend(label_errors(obj.metadata().labels().iter(), &path.child("labels")));
+    out.extend(annotation_errors(obj.metadata().annotations().iter(), &path.child("annotations")));
     out.extend(validate_owner_references(meta.list_at("ownerReferences"), &path.child("ownerReferences")));
     out.extend(validate_finalizers(meta.list_at("finalizers"), &path.child("finalizers")));
     out.extend(validate_managed_fields(meta, &path.child("managedFields")));
@@ -237,6 +237,7 @@ fn metadata(obj: &Struct) -> Option<Struct> {
 
 /// Validates a metadata change against the old object.
 pub fn validate_object_meta_update(new: &Struct, old: &Struct, path: &Path) -> Vec<FieldError> {
+    let typed = new.metadata();
     let (Some(new), Some(old)) = (metadata(new), metadata(old)) else { return Vec::new() };
     let mut out = Vec::new();
     if old.has("deletionTimestamp") {
@@ -271,8 +272,8 @@ pub fn validate_object_meta_update(new: &Struct, old: &Struct, path: &Path) -> V
         }
         out.extend(error);
     }
-    out.extend(label_errors(ObjectMeta::of(&new).labels().iter(), &path.child("labels")));
-    out.extend(annotation_errors(ObjectMeta::of(&new).annotations().iter(), &path.child("annotations")));
+    out.extend(label_errors(typed.labels().iter(), &path.child("labels")));
+    out.extend(annotation_errors(typed.annotations().iter(), &path.child("annotations")));
     out.extend(validate_owner_references(new.list_at("ownerReferences"), &path.child("ownerReferences")));
     out.extend(validate_managed_fields(&new, &path.child("managedFields")));
     out

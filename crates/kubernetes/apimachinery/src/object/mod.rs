@@ -11,7 +11,6 @@ mod tests;
 pub(crate) use convert::coerce;
 
 use crate::catalog::Gvk;
-use crate::path_check::check_struct;
 use crate::quantity::Quantity;
 use crate::schema::{Field, FieldId, Kind, Type, TypeId, schema};
 use crate::time::Time;
@@ -92,13 +91,6 @@ impl Struct {
     pub fn field(&self, name: &str) -> Option<&'static Field> {
         self.ty().field(name)
     }
-    fn checked_field(&self, name: &str) -> Option<&'static Field> {
-        let field = self.field(name);
-        if field.is_none() {
-            check_struct(self.ty.id, name);
-        }
-        field
-    }
     fn fields(&self) -> &[(FieldId, Value)] {
         self.fields.as_ref().map_or(&[], |f| f.as_slice())
     }
@@ -161,11 +153,11 @@ impl Struct {
     }
     /// Returns the direct field `name`, if it is set.
     pub fn get(&self, name: &str) -> Option<&Value> {
-        self.get_id(self.checked_field(name)?.id)
+        self.get_id(self.field(name)?.id)
     }
     /// Returns the direct field `name` mutably. The caller must preserve its kind.
     pub fn get_mut(&mut self, name: &str) -> Option<&mut Value> {
-        self.get_id_mut(self.checked_field(name)?.id)
+        self.get_id_mut(self.field(name)?.id)
     }
     /// Sets a field without checking its kind. `Null` or a zero non-pointer scalar removes the entry.
     pub fn set_id(&mut self, id: FieldId, v: Value) {
@@ -186,7 +178,7 @@ impl Struct {
     /// Sets the direct field `name`, converting the value. Returns false for an unknown field or an
     /// incompatible value.
     pub fn set(&mut self, name: &str, v: impl Into<Value>) -> bool {
-        let Some(f) = self.checked_field(name) else { return false };
+        let Some(f) = self.field(name) else { return false };
         match coerce(&f.kind, v.into()) {
             Some(v) => {
                 self.set_id(f.id, v);
@@ -206,7 +198,7 @@ impl Struct {
     }
     /// Resets the field `name` to its zero value and returns the previous value.
     pub fn remove(&mut self, name: &str) -> Option<Value> {
-        self.remove_id(self.checked_field(name)?.id)
+        self.remove_id(self.field(name)?.id)
     }
 
     /// Returns a field mutably, inserting its zero value if it is unset.
@@ -229,32 +221,20 @@ impl Struct {
         };
         Gvk::from_api_version(text("apiVersion"), text("kind"))
     }
+    /// Returns the object's `kind`.
+    pub fn kind(&self) -> &str {
+        self.str_at("kind")
+    }
     /// Returns whether `apiVersion` and `kind` are those of `gvk`.
     pub fn has_gvk(&self, gvk: &Gvk) -> bool {
         let api_version = self.str_at("apiVersion");
         let (group, version) = api_version.split_once('/').unwrap_or(("", api_version));
-        self.str_at("kind") == gvk.kind && group == gvk.group && version == gvk.version
+        self.kind() == gvk.kind && group == gvk.group && version == gvk.version
     }
     /// Sets apiVersion and kind.
     pub fn set_gvk(&mut self, gvk: &Gvk) {
         self.set("kind", gvk.kind.as_str());
         self.set("apiVersion", gvk.api_version());
-    }
-    /// Returns `metadata.name`.
-    pub fn name(&self) -> &str {
-        self.metadata().name()
-    }
-    /// Returns `metadata.namespace`.
-    pub fn namespace(&self) -> &str {
-        self.metadata().namespace()
-    }
-    /// Returns `metadata.uid`.
-    pub fn uid(&self) -> &str {
-        self.metadata().uid()
-    }
-    /// Returns `metadata.resourceVersion`.
-    pub fn resource_version(&self) -> &str {
-        self.str_at("metadata.resourceVersion")
     }
     /// Returns a copy of `metadata.labels`.
     pub fn labels(&self) -> BTreeMap<String, String> {

@@ -2,7 +2,6 @@
 
 use super::{Struct, Value, coerce};
 use crate::json::Elem;
-use crate::path_check::check_struct;
 use crate::quantity::Quantity;
 use crate::schema::{Field, Kind, schema};
 use crate::time::Time;
@@ -28,11 +27,7 @@ impl Struct {
         if let Some(field) = self.ty.field(path) {
             return self.step(field);
         }
-        let found = self.walk_steps(Elem::iter(path));
-        if found.is_none() {
-            check_struct(self.ty.id, path);
-        }
-        found
+        self.walk_steps(Elem::iter(path))
     }
 
     fn walk_steps<'p>(&self, steps: impl Iterator<Item = Elem<'p>>) -> Option<Cursor<'_>> {
@@ -194,7 +189,6 @@ impl Struct {
     }
 
     fn set_value_at(&mut self, path: &str, v: Value) -> bool {
-        check_struct(self.ty.id, path);
         let Some((parents, last)) = Elem::split_last(path) else { return false };
         let Some((slot, kind)) = self.ensure_container(parents) else { return false };
         match (slot, last) {
@@ -226,7 +220,6 @@ impl Struct {
     /// Returns the struct at `path`, creating it and its parents if needed; `None` if the field is not a
     /// struct.
     pub fn ensure_struct(&mut self, path: &str) -> Option<&mut Struct> {
-        check_struct(self.ty.id, path);
         match self.ensure_container(Elem::iter(path))? {
             (Slot::Struct(s), _) => Some(s),
             _ => None,
@@ -234,7 +227,6 @@ impl Struct {
     }
     /// Returns the map at `path`, creating it if it is nil.
     pub fn ensure_map(&mut self, path: &str) -> Option<&mut BTreeMap<String, Value>> {
-        check_struct(self.ty.id, path);
         match self.ensure_container(Elem::iter(path))? {
             (Slot::Value(Value::Map(m)), _) => Some(m),
             _ => None,

@@ -2,7 +2,8 @@
 
 use crate::json::Json;
 use crate::meta::{is_qualified_name, is_valid_label_value};
-use crate::object::Struct;
+use crate::types::Map;
+use crate::types::metav1::LabelSelector;
 use gocompat::strconv::quote;
 use std::collections::BTreeMap;
 
@@ -179,41 +180,29 @@ impl Selector {
     }
     /// Converts a `LabelSelector`: nil matches nothing and empty matches everything. The error is upstream's
     /// message text.
-    pub fn from_label_selector(s: Option<&Struct>) -> Result<Selector, String> {
+    pub fn from_label_selector(s: Option<&LabelSelector>) -> Result<Selector, String> {
         let Some(s) = s else { return Ok(Selector::nothing()) };
         let mut requirements = Vec::new();
-        for (k, v) in s.str_map_at("matchLabels") {
-            requirements.push(Requirement::new(&k, Operator::Equals, vec![v])?);
+        for (k, v) in s.match_labels() {
+            requirements.push(Requirement::new(k, Operator::Equals, vec![v.to_owned()])?);
         }
-        for e in s.structs_at("matchExpressions") {
-            let op = match e.str_at("operator") {
+        for e in s.match_expressions() {
+            let op = match e.operator() {
                 "In" => Operator::In,
                 "NotIn" => Operator::NotIn,
                 "Exists" => Operator::Exists,
                 "DoesNotExist" => Operator::DoesNotExist,
                 o => return Err(format!("{} is not a valid label selector operator", quote(o))),
             };
-            requirements.push(Requirement::new(
-                e.str_at("key"),
-                op,
-                e.strs_at("values").map(Into::into).collect(),
-            )?);
+            requirements.push(Requirement::new(e.key(), op, e.values().to_vec())?);
         }
         requirements.sort_by(|a, b| a.key.cmp(&b.key));
         Ok(Selector { requirements, nothing: false })
     }
     /// Converts an unstructured `LabelSelector`, like [`Selector::from_label_selector`].
     pub fn from_json(s: Option<&Json>) -> Result<Selector, String> {
-        let ty = crate::schema::schema().by_name("meta/v1.LabelSelector").map(|t| t.id);
-        match (s, ty) {
-            (Some(v), Some(ty)) if !v.is_null() => {
-                let (s, _) =
-                    crate::codec::json::decode_type(ty, v, None, crate::codec::json::FieldValidation::Ignore)
-                        .map_err(|e| e.to_string())?;
-                Selector::from_label_selector(Some(&s))
-            }
-            _ => Ok(Selector::nothing()),
-        }
+        let typed = s.filter(|s| !s.is_null()).map(LabelSelector::from_json).transpose();
+        Selector::from_label_selector(typed.map_err(|e| e.to_string())?.as_ref())
     }
     /// Returns whether it selects everything.
     pub fn is_empty(&self) -> bool {
@@ -222,6 +211,10 @@ impl Selector {
     /// Returns whether the labels looked up by `get` match.
     pub fn matches_with<'a>(&self, get: impl Fn(&str) -> Option<&'a str>) -> bool {
         !self.nothing && self.requirements.iter().all(|r| r.matches(&get))
+    }
+    /// Returns whether the labels of a built-in object are selected.
+    pub fn selects(&self, labels: Map<'_, String>) -> bool {
+        self.matches_with(|key| labels.get(key))
     }
     /// Returns whether an object with these labels is selected.
     pub fn matches(&self, labels: &BTreeMap<String, String>) -> bool {

@@ -1,16 +1,15 @@
 //! Checks every path literal in the workspace's sources against the schema, including those that no test reaches.
 //!
-//! The source does not say which type a path starts from, so any type may match. `path_check` is exact, but sees only
-//! the code that runs.
+//! The source does not say which type a path starts from, so any type may match.
 
-use apimachinery::path_check::names_field;
-use apimachinery::schema::schema;
+use apimachinery::json::Elem;
+use apimachinery::schema::{Kind, TypeId, schema};
 use std::collections::BTreeMap;
 use std::path::Path;
 
-/// The methods of `Json`, `Struct` and `storage::Object` whose first argument is a path.
+/// The methods of `Json` and `Struct` whose first argument is a path.
 const METHODS: &str = "at at_mut bool_at ensure_map ensure_struct has int_at items_at list_at map_at push_at \
-    quantity_at remove_at set_at set_int set_str set_strs set_time str_at str_map_at strs_at struct_at struct_at_mut \
+    quantity_at remove_at set_at str_at str_map_at strs_at struct_at struct_at_mut \
     structs_at structs_at_mut time_at";
 
 /// Directories under `crates` that hold no Kubernetes objects, or only tests.
@@ -54,6 +53,24 @@ fn literals(code: &str) -> Vec<&str> {
         }
     });
     paths.collect()
+}
+
+/// Returns whether `path` leads to a field or element of the type. Anything may be inside raw JSON.
+fn names_field(ty: TypeId, path: &str) -> bool {
+    let mut kind = &Kind::Struct(ty);
+    for step in Elem::iter(path) {
+        kind = match (kind, step) {
+            (Kind::Struct(ty), Elem::Key(name)) => match schema().ty(*ty).field(&name) {
+                Some(field) => &field.kind,
+                None => return false,
+            },
+            (Kind::List(item) | Kind::WrappedList(item), Elem::Index(_)) | (Kind::Map(item), _) => item,
+            (Kind::RawExtension | Kind::FieldsV1 | Kind::Json, _) => return true,
+            (Kind::PropsOrArray(_) | Kind::PropsOrBool(_) | Kind::PropsOrStrings(_), _) => return true,
+            _ => return false,
+        };
+    }
+    true
 }
 
 fn is_known(path: &str) -> bool {

@@ -2,7 +2,7 @@
 
 use super::{
     Attributes, QuotaAccessor, default_class, limit_ranger, namespace_lifecycle, plugins, pod_security,
-    resource_quota, runtime_class, scheduling, service_account, validating_policy, volumes,
+    resource_quota, runtime_class, scheduling, service_account, validating_policy, volumes, webhook,
 };
 use crate::lister::Lister;
 use apimachinery::errors::ApiError;
@@ -51,8 +51,7 @@ impl Chain {
                 "DefaultIngressClass" => default_class::default_ingress_class(lister, a, obj),
                 "StorageObjectInUseProtection" => volumes::protect(a, obj),
                 "MutatingAdmissionWebhook" => {
-                    self.call_webhooks(ctx, "mutatingwebhookconfigurations", a, (Some(&*obj), old), warn)
-                        .await
+                    self.call_webhooks(ctx, webhook::mutating(lister), a, (Some(&*obj), old), warn).await
                 }
                 _ => Ok(()),
             };
@@ -100,7 +99,7 @@ impl Chain {
                     validating_policy::validate(lister, ctx, a, obj, old, warn).await
                 }
                 ("ValidatingAdmissionWebhook", _) => {
-                    self.call_webhooks(ctx, "validatingwebhookconfigurations", a, (obj, old), warn).await
+                    self.call_webhooks(ctx, webhook::validating(lister), a, (obj, old), warn).await
                 }
                 ("ResourceQuota", Some(obj)) => {
                     resource_quota::validate(env, lister, &*self.quotas, ctx, a, obj, old).await

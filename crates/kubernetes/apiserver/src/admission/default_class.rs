@@ -1,21 +1,18 @@
 //! The DefaultStorageClass and DefaultIngressClass plugins.
 
-use super::{Attributes, Verb};
+use super::Attributes;
 use crate::lister::Lister;
 use apimachinery::errors::ApiError;
-use std::rc::Rc;
+use apimachinery::types::ApiKind;
+use apimachinery::types::corev1::PersistentVolumeClaim;
+use apimachinery::types::networkingv1::{Ingress, IngressClass};
+use apimachinery::types::storagev1::StorageClass;
 use storage::Object;
 
 /// Returns the newest class that `annotation` marks as the default.
-fn newest(lister: &dyn Lister, group: &str, resource: &str, annotation: &str) -> Option<Rc<Object>> {
-    lister
-        .list(group, resource, "")
-        .into_iter()
-        .filter(|c| c.map_at("metadata.annotations").get(annotation).is_some_and(|v| v == "true"))
-        .max_by_key(|c| {
-            let created = c.time_at("metadata.creationTimestamp").map_or(0, |t| t.unix_nanos());
-            (created, std::cmp::Reverse(c.name().to_owned()))
-        })
+fn newest<T: ApiKind>(lister: &dyn Lister, annotation: &str) -> Option<T> {
+    let defaults = lister.all::<T>("").into_iter().filter(|c| c.annotation(annotation) == Some("true"));
+    defaults.max_by_key(|c| (c.metadata().creation_timestamp(), std::cmp::Reverse(c.name().to_owned())))
 }
 
 /// Sets the default class on a new claim that has none.
@@ -24,12 +21,12 @@ pub(super) fn default_storage_class(
     a: &Attributes,
     obj: &mut Object,
 ) -> Result<(), ApiError> {
-    if !a.core("persistentvolumeclaims") || a.verb != Verb::Create || obj.has("spec.storageClassName") {
-        return Ok(());
-    }
-    let annotation = "storageclass.kubernetes.io/is-default-class";
-    if let Some(c) = newest(lister, "storage.k8s.io", "storageclasses", annotation) {
-        obj.set_str("spec.storageClassName", c.name());
+    if let Some(claim) = obj.downcast_mut::<PersistentVolumeClaim>()
+        && a.creates_object()
+        && claim.spec().storage_class_name().is_none()
+        && let Some(class) = newest::<StorageClass>(lister, "storageclass.kubernetes.io/is-default-class")
+    {
+        claim.spec_mut().set_storage_class_name(class.name());
     }
     Ok(())
 }
@@ -40,17 +37,13 @@ pub(super) fn default_ingress_class(
     a: &Attributes,
     obj: &mut Object,
 ) -> Result<(), ApiError> {
-    let group = "networking.k8s.io";
-    let new = a.group == group && a.resource == "ingresses" && a.verb == Verb::Create;
-    let chosen = obj.has("spec.ingressClassName")
-        || obj.map_at("metadata.annotations").contains_key("kubernetes.io/ingress.class");
-    if new
-        && a.subresource.is_empty()
-        && !chosen
-        && let Some(c) =
-            newest(lister, group, "ingressclasses", "ingressclass.kubernetes.io/is-default-class")
+    if let Some(ingress) = obj.downcast_mut::<Ingress>()
+        && a.creates_object()
+        && ingress.spec().ingress_class_name().is_none()
+        && ingress.annotation("kubernetes.io/ingress.class").is_none()
+        && let Some(class) = newest::<IngressClass>(lister, "ingressclass.kubernetes.io/is-default-class")
     {
-        obj.set_str("spec.ingressClassName", c.name());
+        ingress.spec_mut().set_ingress_class_name(class.name());
     }
     Ok(())
 }

@@ -1,12 +1,16 @@
 //! Matches requests against the rules and selectors of admission policies and webhooks.
 
 use super::Attributes;
+use crate::authorization::rbac::includes;
 use crate::lister::Lister;
-use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
+use apimachinery::types::List;
+use apimachinery::types::admissionregistrationv1::{
+    MatchResources, NamedRuleWithOperations, ValidatingWebhook,
+};
+use apimachinery::types::metav1::LabelSelector;
 use cel::Value;
 use sim::Ctx;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 use storage::Object;
 
@@ -18,8 +22,8 @@ pub(super) struct AdmissionRequest<'a> {
     pub namespace: Option<Rc<Object>>,
 }
 
-fn selects(selector: Option<&Json>, labels: &BTreeMap<String, String>) -> bool {
-    selector.is_none_or(|s| Selector::from_json(Some(s)).is_ok_and(|s| s.matches(labels)))
+fn selects(selector: Option<&LabelSelector>, obj: &Object) -> bool {
+    selector.is_none() || Selector::from_label_selector(selector).is_ok_and(|s| s.matches(&obj.labels()))
 }
 
 impl<'a> AdmissionRequest<'a> {
@@ -38,47 +42,41 @@ impl<'a> AdmissionRequest<'a> {
         AdmissionRequest { a, obj, old, namespace }
     }
 
-    /// Returns whether one of `rules` matches and `constraints` select the request.
-    pub fn matches(&self, constraints: &Json, rules: &[Json]) -> bool {
-        rules.iter().any(|r| self.rule(r)) && self.selected(constraints)
+    /// Returns whether the constraints of a policy or binding match. Without rules, any resource does.
+    pub fn matches(&self, constraints: &MatchResources) -> bool {
+        let matches = |r: &NamedRuleWithOperations| {
+            self.rule([r.api_groups(), r.operations(), r.resources()], r.scope())
+                && (r.resource_names().is_empty() || r.resource_names().contains(&self.a.name))
+        };
+        (constraints.resource_rules().is_empty() || constraints.resource_rules().iter().any(matches))
+            && !constraints.exclude_resource_rules().iter().any(matches)
+            && self.selected(constraints.object_selector(), constraints.namespace_selector())
     }
 
-    /// Returns whether the object and namespace selectors match and no exclusion rule does.
-    pub fn selected(&self, constraints: &Json) -> bool {
-        if constraints.items_at("excludeResourceRules").iter().any(|r| self.rule(r)) {
-            return false;
-        }
-        let namespace_labels = match (&self.namespace, self.a.core("namespaces")) {
-            (Some(n), _) => Some(n.labels()),
-            (None, true) => self.obj.or(self.old).map(Object::labels),
-            _ => None,
-        };
-        let object_matches = [self.obj, self.old]
-            .into_iter()
-            .flatten()
-            .any(|o| selects(constraints.get("objectSelector"), &o.labels()));
-        object_matches
-            && namespace_labels.is_none_or(|labels| selects(constraints.get("namespaceSelector"), &labels))
+    /// Returns whether a rule and the selectors of a webhook match.
+    pub fn matches_webhook(&self, hook: &ValidatingWebhook) -> bool {
+        hook.rules().iter().any(|r| self.rule([r.api_groups(), r.operations(), r.resources()], r.scope()))
+            && self.selected(hook.object_selector(), hook.namespace_selector())
     }
 
-    fn rule(&self, rule: &Json) -> bool {
-        let has = |list: &str, value: &str| {
-            rule.items_at(list).iter().filter_map(Json::as_str).any(|v| v == "*" || v == value)
-        };
+    fn selected(&self, objects: Option<&LabelSelector>, namespaces: Option<&LabelSelector>) -> bool {
+        let itself = self.obj.or(self.old).filter(|_| self.a.core("namespaces"));
+        [self.obj, self.old].into_iter().flatten().any(|obj| selects(objects, obj))
+            && self.namespace.as_deref().or(itself).is_none_or(|namespace| selects(namespaces, namespace))
+    }
 
+    fn rule(&self, [groups, operations, resources]: [List<'_, String>; 3], scope: Option<&str>) -> bool {
         let (name, sub) = (self.a.resource.as_str(), self.a.subresource.as_str());
         let resource = |r: &str| match r.split_once('/') {
             None => sub.is_empty() && (r == "*" || r == name),
             Some((n, s)) => (n == "*" || n == name) && (s == "*" || s == sub),
         };
-        let names = rule.items_at("resourceNames");
-        has("apiGroups", &self.a.group)
-            && has("operations", self.a.verb.name())
-            && rule.items_at("resources").iter().filter_map(Json::as_str).any(resource)
-            && (names.is_empty() || names.iter().any(|n| n.as_str() == Some(&self.a.name)))
-            && match rule.str_at("scope") {
-                "Namespaced" => !self.a.namespace.is_empty(),
-                "Cluster" => self.a.namespace.is_empty(),
+        includes(groups, &self.a.group)
+            && includes(operations, self.a.verb.name())
+            && resources.iter().any(resource)
+            && match scope {
+                Some("Namespaced") => !self.a.namespace.is_empty(),
+                Some("Cluster") => self.a.namespace.is_empty(),
                 _ => true,
             }
     }

@@ -60,4 +60,9 @@ impl Attributes {
     fn core(&self, resource: &str) -> bool {
         self.group.is_empty() && self.resource == resource
     }
+
+    /// Returns whether the request creates an object, as opposed to a subresource.
+    fn creates_object(&self) -> bool {
+        self.verb == Verb::Create && self.subresource.is_empty()
+    }
 }

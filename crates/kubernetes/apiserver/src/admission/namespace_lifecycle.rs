@@ -4,6 +4,7 @@
 use super::{Attributes, Verb};
 use crate::lister::Lister;
 use apimachinery::errors::{ApiError, StatusCause};
+use apimachinery::types::corev1::Namespace;
 use sim::Ctx;
 
 const IMMORTAL: [&str; 3] = ["default", "kube-system", "kube-public"];
@@ -19,10 +20,10 @@ pub(super) async fn lifecycle(lister: &dyn Lister, ctx: Option<Ctx>, a: &Attribu
     if a.resource == "localsubjectaccessreviews" {
         return Ok(());
     }
-    let Some(ns) = lister.find(ctx, "", "namespaces", "", &a.namespace).await else {
+    let Some(ns) = lister.get::<Namespace>(ctx, "", &a.namespace).await else {
         return Err(ApiError::not_found("", "namespaces", &a.namespace));
     };
-    if a.verb == Verb::Create && ns.str_at("status.phase") == "Terminating" {
+    if a.verb == Verb::Create && ns.status().phase() == "Terminating" {
         let detail = format!(
             "unable to create new content in namespace {} because it is being terminated",
             a.namespace

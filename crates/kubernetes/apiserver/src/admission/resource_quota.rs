@@ -6,11 +6,13 @@
 use super::{Attributes, Verb};
 use crate::lister::Lister;
 use api::quota;
-use api::resources::{ResourceList, list_at};
+use api::resources::ResourceList;
 use apimachinery::errors::ApiError;
-use apimachinery::object::{Struct, Value};
+use apimachinery::object::Struct;
 use apimachinery::quantity::{Format, Quantity};
 use apimachinery::time::Time;
+use apimachinery::types::Map;
+use apimachinery::types::corev1::{Pod, ResourceQuota};
 use futures::future::LocalBoxFuture;
 use sim::Ctx;
 use storage::{Env, Object};
@@ -32,8 +34,8 @@ fn handles(a: &Attributes, obj: &Object, old: Option<&Object>) -> bool {
     match (a.group.as_str(), a.resource.as_str(), a.subresource.as_str()) {
         ("", "pods", "resize") => updates,
         ("", "pods", "") if updates => {
-            let has_deadline = |o: &Object| o.int_at("spec.activeDeadlineSeconds").is_some_and(|s| s >= 0);
-            old.is_some_and(|old| has_deadline(old) != has_deadline(obj))
+            let has_deadline = |pod: &Pod| pod.spec().active_deadline_seconds().is_some_and(|s| s >= 0);
+            old.is_some_and(|old| old.downcast().map(has_deadline) != obj.downcast().map(has_deadline))
         }
         ("", "services" | "persistentvolumeclaims", "") => updates || a.verb == Verb::Create,
         (_, _, "") => a.verb == Verb::Create,
@@ -56,14 +58,13 @@ pub(super) async fn validate(
     let now = Time::from_unix(env.unix_seconds());
     let usage = |o: &Object| quota::usage(&a.group, &a.resource, o.typed(), now);
     let mut charges = Vec::new();
-    for found in lister.list("", "resourcequotas", &a.namespace) {
-        let Some(q) = found.typed() else { continue };
+    for q in &lister.all::<ResourceQuota>(&a.namespace) {
         let mut delta = usage(obj);
         if let Some(old) = old.filter(|o| matches(q, a, o)) {
             delta = subtract(&delta, &usage(old));
         }
         if let Some(charge) = check(q, a, obj, delta)? {
-            charges.push((found.name().to_owned(), charge));
+            charges.push((q.name().to_owned(), charge));
         }
     }
     if a.dry_run {
@@ -84,13 +85,13 @@ fn subtract(from: &ResourceList, other: &ResourceList) -> ResourceList {
 }
 
 /// Returns the names in `hard` that the request's resource counts towards.
-fn counted<'a>(hard: &'a ResourceList, a: &Attributes) -> Vec<&'a str> {
-    hard.keys().map(String::as_str).filter(|n| quota::tracks(&a.group, &a.resource, n)).collect()
+fn counted<'a>(hard: Map<'a, Quantity>, a: &Attributes) -> Vec<&'a str> {
+    hard.keys().filter(|n| quota::tracks(&a.group, &a.resource, n)).collect()
 }
 
-fn matches(q: &Struct, a: &Attributes, obj: &Object) -> bool {
-    let scoped = q.struct_at("spec").is_none_or(|s| quota::in_scope(s, &a.resource, obj.typed()));
-    scoped && !counted(&list_at(q, "status.hard"), a).is_empty()
+fn matches(q: &ResourceQuota, a: &Attributes, obj: &Object) -> bool {
+    quota::in_scope(q.spec().as_struct(), &a.resource, obj.typed())
+        && !counted(q.status().hard(), a).is_empty()
 }
 
 fn text(list: &ResourceList, names: &[&str]) -> String {
@@ -100,28 +101,27 @@ fn text(list: &ResourceList, names: &[&str]) -> String {
 
 /// Returns the usage to add to a quota, if any, or 403 if the quota would be exceeded.
 fn check(
-    q: &Struct,
+    q: &ResourceQuota,
     a: &Attributes,
     obj: &Object,
-    delta: ResourceList,
+    mut delta: ResourceList,
 ) -> Result<Option<ResourceList>, ApiError> {
     if !matches(q, a, obj) {
         return Ok(None);
     }
     let reject = |detail: String| Err(ApiError::forbidden(&a.group, &a.resource, obj.name(), &detail));
-    let (hard, used) = (list_at(q, "status.hard"), list_at(q, "status.used"));
-    let names = counted(&hard, a);
+    let (hard, used) = (q.status().hard(), q.status().used());
+    let names = counted(hard, a);
     if let Some(pod) = obj.typed().filter(|_| a.core("pods"))
         && let Some(detail) = quota::missing_constraints(pod, &names)
     {
         return reject(format!("failed quota: {}: {detail}", q.name()));
     }
-    if names.iter().any(|n| !used.contains_key(*n)) {
+    if names.iter().any(|n| !used.contains_key(n)) {
         return reject(format!("status unknown for quota: {}, resources: {}", q.name(), names.join(",")));
     }
-    let delta: ResourceList =
-        delta.into_iter().filter(|(n, q)| hard.contains_key(n) && q.sign() > 0).collect();
-    let above = |n: &&str| match (delta.get(*n), used.get(*n), hard.get(*n)) {
+    delta.retain(|name, amount| hard.contains_key(name) && amount.sign() > 0);
+    let above = |n: &&str| match (delta.get(*n), used.get(n), hard.get(n)) {
         (Some(d), Some(u), Some(h)) => u.add(d) > *h,
         _ => false,
     };
@@ -131,8 +131,8 @@ fn check(
             "exceeded quota: {}, requested: {}, used: {}, limited: {}",
             q.name(),
             text(&delta, &exceeded),
-            text(&used, &exceeded),
-            text(&hard, &exceeded)
+            text(&used.to_map(), &exceeded),
+            text(&hard.to_map(), &exceeded)
         ));
     }
     Ok((!delta.is_empty()).then_some(delta))
@@ -140,14 +140,12 @@ fn check(
 
 /// Adds `delta` to `status.used`, checking again because a concurrent request may have used the remainder.
 fn add_usage(s: &Struct, a: &Attributes, obj: &Object, delta: &ResourceList) -> Result<Struct, ApiError> {
-    check(s, a, obj, delta.clone())?;
-    let mut s = s.clone();
-    if let Some(used) = s.ensure_map("status.used") {
-        for (name, amount) in delta {
-            let zero = || Quantity::from_int(0, Format::DecimalSI);
-            let now = used.get(name).and_then(Value::as_quantity).cloned().unwrap_or_else(zero);
-            used.insert(name.clone(), Value::Quantity(now.add(amount)));
-        }
+    let Some(mut quota) = s.downcast::<ResourceQuota>().cloned() else { return Ok(s.clone()) };
+    check(&quota, a, obj, delta.clone())?;
+    let zero = Quantity::from_int(0, Format::DecimalSI);
+    for (name, amount) in delta {
+        let used = quota.status().used().get(name).unwrap_or(&zero).add(amount);
+        quota.status_mut().used_mut().insert(name, used);
     }
-    Ok(s)
+    Ok(quota.into())
 }

@@ -1,15 +1,17 @@
 //! The RuntimeClass plugin: applies a runtime's overhead and scheduling constraints to Pods.
 
-use super::{Attributes, Verb};
+use super::Attributes;
 use crate::lister::Lister;
 use apimachinery::errors::ApiError;
-use apimachinery::object::Struct;
+use apimachinery::types::OrZero;
+use apimachinery::types::corev1::{Pod, Toleration};
+use apimachinery::types::nodev1::RuntimeClass;
 use sim::Ctx;
-use std::rc::Rc;
 use storage::Object;
 
-fn applies(a: &Attributes) -> bool {
-    a.core("pods") && a.verb == Verb::Create && a.subresource.is_empty()
+/// Returns whether the overhead is not nil. An empty one counts, which the getter cannot tell.
+fn has_overhead(pod: &Pod) -> bool {
+    pod.has("spec.overhead")
 }
 
 fn reject(a: &Attributes, detail: &str) -> ApiError {
@@ -21,14 +23,10 @@ async fn class(
     lister: &dyn Lister,
     ctx: Option<Ctx>,
     a: &Attributes,
-    pod: &Struct,
-) -> Result<Option<Rc<Object>>, ApiError> {
-    let name = pod.str_at("spec.runtimeClassName");
-    if name.is_empty() {
-        return Ok(None);
-    }
-    let found = lister.find(ctx, "node.k8s.io", "runtimeclasses", "", name).await;
-    match found {
+    pod: &Pod,
+) -> Result<Option<RuntimeClass>, ApiError> {
+    let Some(name) = pod.spec().runtime_class_name().filter(|name| !name.is_empty()) else { return Ok(None) };
+    match lister.get(ctx, "", name).await {
         Some(class) => Ok(Some(class)),
         None => Err(reject(a, &format!("pod rejected: RuntimeClass \"{name}\" not found"))),
     }
@@ -41,38 +39,29 @@ pub(super) async fn mutate(
     a: &Attributes,
     obj: &mut Object,
 ) -> Result<(), ApiError> {
-    let Object::Typed(pod) = obj else { return Ok(()) };
-    if !applies(a) {
-        return Ok(());
-    }
-    let class = class(lister, ctx, a, pod).await?;
-    let Some(class) = class.as_ref().and_then(|c| c.typed()) else { return Ok(()) };
-    if let Some(overhead) = class.map_at("overhead.podFixed") {
-        if pod.map_at("spec.overhead").is_some_and(|given| given != overhead) {
-            return Err(reject(
-                a,
-                "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead",
-            ));
+    let Some(pod) = obj.downcast_mut::<Pod>().filter(|_| a.creates_object()) else { return Ok(()) };
+    let Some(class) = class(lister, ctx, a, pod).await? else { return Ok(()) };
+    let overhead = class.overhead().or_zero().pod_fixed();
+    if !overhead.is_empty() {
+        if has_overhead(pod) && pod.spec().overhead() != overhead {
+            let detail = "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead";
+            return Err(reject(a, detail));
         }
-        pod.set_at("spec.overhead", overhead.clone());
+        pod.spec_mut().set_overhead(overhead.to_map());
     }
-    let mut selector = pod.str_map_at("spec.nodeSelector");
-    for (key, wanted) in class.str_map_at("scheduling.nodeSelector") {
-        let given = selector.entry(key.clone()).or_insert_with(|| wanted.clone());
-        if *given != wanted {
+    let (spec, scheduling) = (pod.spec_mut(), class.scheduling().or_zero());
+    for (key, wanted) in scheduling.node_selector() {
+        if let Some(given) = spec.node_selector().get(key).filter(|given| *given != wanted) {
             let detail = format!(
                 "conflict: runtimeClass.scheduling.nodeSelector[{key}] = {wanted}; pod.spec.nodeSelector[{key}] = {given}"
             );
             return Err(reject(a, &detail));
         }
     }
-    if !selector.is_empty() {
-        pod.set_at("spec.nodeSelector", selector);
-    }
-    let more: Vec<Struct> = class.structs_at("scheduling.tolerations").cloned().collect();
-    if !more.is_empty() {
-        let all: Vec<Struct> = pod.structs_at("spec.tolerations").cloned().chain(more).collect();
-        pod.set_at("spec.tolerations", merged(&all));
+    spec.node_selector_mut().extend(scheduling.node_selector());
+    if !scheduling.tolerations().is_empty() {
+        spec.tolerations_mut().extend(scheduling.tolerations());
+        spec.set_tolerations(merged(&spec.tolerations().to_vec()));
     }
     Ok(())
 }
@@ -84,10 +73,9 @@ pub(super) async fn validate(
     a: &Attributes,
     obj: &Object,
 ) -> Result<(), ApiError> {
-    let Some(pod) = obj.typed().filter(|_| applies(a)) else { return Ok(()) };
+    let Some(pod) = obj.downcast::<Pod>().filter(|_| a.creates_object()) else { return Ok(()) };
     let class = class(lister, ctx, a, pod).await?;
-    let defined = class.as_ref().and_then(|c| c.typed()).is_some_and(|c| c.has("overhead"));
-    if pod.has("spec.overhead") && !defined {
+    if has_overhead(pod) && class.is_none_or(|class| class.overhead().is_none()) {
         let detail = "pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead";
         return Err(reject(a, detail));
     }
@@ -95,8 +83,8 @@ pub(super) async fn validate(
 }
 
 /// Removes the tolerations that another one covers.
-fn merged(all: &[Struct]) -> Vec<Struct> {
-    let mut out: Vec<Struct> = Vec::new();
+fn merged(all: &[Toleration]) -> Vec<Toleration> {
+    let mut out: Vec<Toleration> = Vec::new();
     for (i, t) in all.iter().enumerate() {
         let later = all[i + 1..].iter().any(|other| other != t && covers(other, t));
         if !later && !out.iter().any(|other| covers(other, t)) {
@@ -107,23 +95,23 @@ fn merged(all: &[Struct]) -> Vec<Struct> {
 }
 
 /// Returns whether `other` tolerates everything that `t` does.
-fn covers(other: &Struct, t: &Struct) -> bool {
+fn covers(other: &Toleration, t: &Toleration) -> bool {
     if other == t {
         return true;
     }
-    let exists = other.str_at("operator") == "Exists";
-    let (key, effect) = (other.str_at("key"), other.str_at("effect"));
-    if key != t.str_at("key") && !(key.is_empty() && exists) {
+    let exists = other.operator() == "Exists";
+    let (key, effect) = (other.key(), other.effect());
+    if key != t.key() && !(key.is_empty() && exists) {
         return false;
     }
-    if effect != t.str_at("effect") && !effect.is_empty() {
+    if effect != t.effect() && !effect.is_empty() {
         return false;
     }
     if effect == "NoExecute"
-        && let Some(limit) = other.int_at("tolerationSeconds")
-        && t.int_at("tolerationSeconds").is_none_or(|s| s > limit)
+        && let Some(limit) = other.toleration_seconds()
+        && t.toleration_seconds().is_none_or(|s| s > limit)
     {
         return false;
     }
-    exists || t.str_at("operator") == "Equal" && t.str_at("value") == other.str_at("value")
+    exists || t.operator() == "Equal" && t.value() == other.value()
 }

@@ -3,7 +3,9 @@
 use super::{Attributes, Verb};
 use crate::lister::Lister;
 use apimachinery::errors::ApiError;
-use apimachinery::object::Struct;
+use apimachinery::types::OrZero;
+use apimachinery::types::corev1::{Node, Pod, Taint, Toleration};
+use apimachinery::types::schedulingv1::PriorityClass;
 use sim::Ctx;
 use storage::Object;
 
@@ -12,39 +14,25 @@ const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
 
 /// Taints a new Node as not ready.
 pub(super) fn taint_node(a: &Attributes, obj: &mut Object) -> Result<(), ApiError> {
-    let Object::Typed(node) = obj else { return Ok(()) };
-    if !a.core("nodes") || a.verb != Verb::Create || !a.subresource.is_empty() {
-        return Ok(());
-    }
-    let has = node
-        .structs_at("spec.taints")
-        .any(|t| t.str_at("key") == NOT_READY && t.str_at("effect") == "NoSchedule");
-    if !has && let Some(mut taint) = Struct::named("core/v1.Taint") {
-        taint.set("key", NOT_READY);
-        taint.set("effect", "NoSchedule");
-        node.push_at("spec.taints", taint);
+    let Some(node) = obj.downcast_mut::<Node>().filter(|_| a.creates_object()) else { return Ok(()) };
+    if !node.spec().taints().iter().any(|t| t.key() == NOT_READY && t.effect() == "NoSchedule") {
+        node.spec_mut().taints_mut().push(Taint::new().with_key(NOT_READY).with_effect("NoSchedule"));
     }
     Ok(())
 }
 
 /// Adds five-minute tolerations for unready and unreachable nodes, unless the Pod has its own.
 pub(super) fn tolerations(a: &Attributes, obj: &mut Object) -> Result<(), ApiError> {
-    let Object::Typed(pod) = obj else { return Ok(()) };
-    if !a.core("pods") || a.verb == Verb::Delete || !a.subresource.is_empty() {
+    let Some(pod) = obj.downcast_mut::<Pod>() else { return Ok(()) };
+    if a.verb == Verb::Delete || !a.subresource.is_empty() {
         return Ok(());
     }
     for key in [NOT_READY, UNREACHABLE] {
-        let tolerated = pod.structs_at("spec.tolerations").any(|t| {
-            let effect = t.str_at("effect");
-            (t.str_at("key") == key || t.str_at("key").is_empty())
-                && (effect == "NoExecute" || effect.is_empty())
-        });
-        if !tolerated && let Some(mut t) = Struct::named("core/v1.Toleration") {
-            t.set("key", key);
-            t.set("operator", "Exists");
-            t.set("effect", "NoExecute");
-            t.set("tolerationSeconds", 300i64);
-            pod.push_at("spec.tolerations", t);
+        let tolerates =
+            |t: &Toleration| [key, ""].contains(&t.key()) && matches!(t.effect(), "NoExecute" | "");
+        if !pod.spec().tolerations().iter().any(tolerates) {
+            let toleration = Toleration::new().with_key(key).with_operator("Exists").with_effect("NoExecute");
+            pod.spec_mut().tolerations_mut().push(toleration.with_toleration_seconds(300));
         }
     }
     Ok(())
@@ -58,82 +46,57 @@ pub(super) async fn priority(
     obj: &mut Object,
     old: Option<&Object>,
 ) -> Result<(), ApiError> {
-    let Object::Typed(pod) = obj else { return Ok(()) };
-    if !a.core("pods") || !a.subresource.is_empty() {
-        return Ok(());
-    }
+    let Some(pod) = obj.downcast_mut::<Pod>().filter(|_| a.subresource.is_empty()) else { return Ok(()) };
+    let spec = pod.spec_mut();
     // An update may omit the computed fields.
-    if let Some(old) = old.and_then(Object::typed) {
-        for path in ["spec.priority", "spec.preemptionPolicy"] {
-            if let (None, Some(value)) = (pod.at(path), old.at(path)) {
-                pod.set_at(path, value.clone());
-            }
+    if let Some(old) = old.and_then(Object::downcast::<Pod>) {
+        spec.set_priority(spec.priority().or(old.spec().priority()));
+        if spec.preemption_policy().is_none() {
+            spec.set_preemption_policy(old.spec().preemption_policy());
         }
     }
     if a.verb != Verb::Create {
         return Ok(());
     }
-    let class = pod.str_at("spec.priorityClassName").to_owned();
-    let found = if class.is_empty() {
-        let default = lister
-            .list("scheduling.k8s.io", "priorityclasses", "")
-            .into_iter()
-            .filter(|c| c.typed().and_then(|s| s.bool_at("globalDefault")) == Some(true))
-            .min_by_key(|c| c.int_at("value").unwrap_or(0));
-        if let Some(d) = &default {
-            pod.set_at("spec.priorityClassName", d.name());
-        }
-        default
+    let reject = |detail: String| ApiError::forbidden("", "pods", &a.name, &detail);
+    let name = spec.priority_class_name();
+    let class = if name.is_empty() {
+        let default = default_classes(lister).min_by_key(PriorityClass::value);
+        default.inspect(|class| spec.set_priority_class_name(class.name()))
     } else {
-        let found = lister.find(ctx, "scheduling.k8s.io", "priorityclasses", "", &class).await;
-        if found.is_none() {
-            let detail = format!("no PriorityClass with name {class} was found");
-            return Err(ApiError::forbidden("", "pods", &a.name, &detail));
-        }
-        found
+        let found = lister.get(ctx, "", name).await;
+        Some(found.ok_or_else(|| reject(format!("no PriorityClass with name {name} was found")))?)
     };
-    let value = found.as_ref().and_then(|c| c.int_at("value")).unwrap_or(0);
-    if let Some(given) = pod.int_at("spec.priority")
-        && given != value
-    {
-        let detail = format!(
+    let class = class.as_ref().or_zero();
+    let value = class.value();
+    if let Some(given) = spec.priority().filter(|given| *given != value) {
+        return Err(reject(format!(
             "the integer value of priority ({given}) must not be provided in pod spec; priority admission controller \
              computed {value} from the given PriorityClass name"
-        );
-        return Err(ApiError::forbidden("", "pods", &a.name, &detail));
+        )));
     }
-    pod.set_at("spec.priority", value);
-    let policy = found
-        .as_ref()
-        .map(|c| c.str_at("preemptionPolicy"))
-        .filter(|p| !p.is_empty())
-        .unwrap_or("PreemptLowerPriority")
-        .to_owned();
-    let given = pod.str_at("spec.preemptionPolicy");
-    if !given.is_empty() && given != policy {
-        let detail = format!(
+    spec.set_priority(value);
+    let policy = class.preemption_policy().filter(|p| !p.is_empty()).unwrap_or("PreemptLowerPriority");
+    if let Some(given) = spec.preemption_policy().filter(|given| !given.is_empty() && *given != policy) {
+        return Err(reject(format!(
             "the string value of PreemptionPolicy ({given}) must not be provided in pod spec; priority admission \
              controller computed {policy} from the given PriorityClass name"
-        );
-        return Err(ApiError::forbidden("", "pods", &a.name, &detail));
+        )));
     }
-    pod.set_at("spec.preemptionPolicy", policy);
+    spec.set_preemption_policy(policy);
     Ok(())
+}
+
+fn default_classes(lister: &dyn Lister) -> impl Iterator<Item = PriorityClass> {
+    lister.all("").into_iter().filter(PriorityClass::global_default)
 }
 
 /// Rejects a second default PriorityClass.
 pub(super) fn validate_priority(lister: &dyn Lister, a: &Attributes, obj: &Object) -> Result<(), ApiError> {
-    if a.resource != "priorityclasses" || a.group != "scheduling.k8s.io" {
+    if !obj.downcast().is_some_and(PriorityClass::global_default) {
         return Ok(());
     }
-    if obj.typed().and_then(|s| s.bool_at("globalDefault")) != Some(true) {
-        return Ok(());
-    }
-    let other = lister
-        .list("scheduling.k8s.io", "priorityclasses", "")
-        .into_iter()
-        .find(|c| c.name() != obj.name() && c.typed().and_then(|s| s.bool_at("globalDefault")) == Some(true));
-    match other {
+    match default_classes(lister).find(|class| class.name() != obj.name()) {
         Some(o) => Err(ApiError::forbidden(
             &a.group,
             &a.resource,

@@ -1,21 +1,19 @@
 //! The ServiceAccount plugin: defaults a Pod's ServiceAccount and mounts its token.
 
-use super::{Attributes, Verb};
+use super::Attributes;
 use crate::lister::Lister;
 use apimachinery::errors::ApiError;
-use apimachinery::json::Json;
-use apimachinery::object::{Struct, Value};
+use apimachinery::types::corev1::{
+    ConfigMapProjection, Container, DownwardAPIProjection, DownwardAPIVolumeFile, KeyToPath,
+    ObjectFieldSelector, Pod, PodSpec, ProjectedVolumeSource, ServiceAccount, ServiceAccountTokenProjection,
+    Volume, VolumeMount, VolumeProjection,
+};
 use sim::Ctx;
-use std::rc::Rc;
 use std::time::Duration;
 use storage::{Env, Object};
 
 const MOUNT_PATH: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
 const MIRROR: &str = "kubernetes.io/config.mirror";
-
-fn applies(a: &Attributes) -> bool {
-    a.core("pods") && a.subresource.is_empty() && a.verb == Verb::Create
-}
 
 pub(super) async fn mutate(
     env: &Env,
@@ -24,29 +22,22 @@ pub(super) async fn mutate(
     a: &Attributes,
     obj: &mut Object,
 ) -> Result<(), ApiError> {
-    let Object::Typed(pod) = obj else { return Ok(()) };
-    if !applies(a) || pod.metadata().annotations().contains_key(MIRROR) {
+    let Some(pod) = obj.downcast_mut::<Pod>().filter(|_| a.creates_object()) else { return Ok(()) };
+    if pod.annotation(MIRROR).is_some() {
         return Ok(());
     }
-    if pod.str_at("spec.serviceAccountName").is_empty() {
-        pod.set_at("spec.serviceAccountName", "default");
+    let spec = pod.spec_mut();
+    if spec.service_account_name().is_empty() {
+        spec.set_service_account_name("default");
     }
-    let name = pod.str_at("spec.serviceAccountName").to_owned();
-    pod.set_at("spec.serviceAccount", name.as_str());
+    let name = spec.service_account_name().to_owned();
+    spec.set_service_account(&name);
     let account = account(env, lister, ctx, a, &name).await?;
-    if pod.list_at("spec.imagePullSecrets").is_empty() {
-        let secrets: Vec<Struct> =
-            account.typed().into_iter().flat_map(|s| s.structs_at("imagePullSecrets")).cloned().collect();
-        if !secrets.is_empty() {
-            pod.set_at("spec.imagePullSecrets", secrets);
-        }
+    if spec.image_pull_secrets().is_empty() {
+        spec.image_pull_secrets_mut().extend(account.image_pull_secrets());
     }
-    let wanted = pod
-        .bool_at("spec.automountServiceAccountToken")
-        .or_else(|| account.typed().and_then(|s| s.bool_at("automountServiceAccountToken")))
-        .unwrap_or(true);
-    if wanted {
-        mount_token(env, pod);
+    if spec.automount_service_account_token().or(account.automount_service_account_token()).unwrap_or(true) {
+        mount_token(env, spec);
     }
     Ok(())
 }
@@ -57,14 +48,14 @@ async fn account(
     ctx: Option<Ctx>,
     a: &Attributes,
     name: &str,
-) -> Result<Rc<Object>, ApiError> {
+) -> Result<ServiceAccount, ApiError> {
     // In a new namespace, the controller may not have created `default` yet.
     let attempts = if name == "default" { 10 } else { 1 };
     for attempt in 0..attempts {
         if attempt > 0 {
             env.sim.sleep(Duration::from_millis(150)).await;
         }
-        if let Some(found) = lister.find(ctx, "", "serviceaccounts", &a.namespace, name).await {
+        if let Some(found) = lister.get(ctx, &a.namespace, name).await {
             return Ok(found);
         }
     }
@@ -73,47 +64,36 @@ async fn account(
     Err(ApiError::forbidden("", "pods", &a.name, &detail))
 }
 
-fn mount_token(env: &Env, pod: &mut Struct) {
-    let mut volume = None;
-    for v in pod.structs_at("spec.volumes") {
-        if v.str_at("name").starts_with("kube-api-access-") {
-            volume = Some(v.str_at("name").to_owned());
+fn mount_token(env: &Env, spec: &mut PodSpec) {
+    let existing = spec.volumes().iter().map(Volume::name).rfind(|name| name.starts_with("kube-api-access-"));
+    let has_volume = existing.is_some();
+    let name = existing.map_or_else(|| format!("kube-api-access-{}", env.name_suffix()), str::to_owned);
+    let mount = VolumeMount::new().with_name(&name).with_read_only(true).with_mount_path(MOUNT_PATH);
+    let mut needs_volume = false;
+    let mut add_mount = |container: &mut Container| {
+        if !container.volume_mounts().iter().any(|m| m.mount_path() == MOUNT_PATH) {
+            container.volume_mounts_mut().push(&mount);
+            needs_volume = true;
         }
+    };
+    spec.init_containers_mut().iter_mut().for_each(&mut add_mount);
+    spec.containers_mut().iter_mut().for_each(add_mount);
+    if needs_volume && !has_volume {
+        spec.volumes_mut().push(Volume::new().with_name(name).with_projected(token_volume_source()));
     }
-    let known = volume.is_some();
-    let volume = volume.unwrap_or_else(|| format!("kube-api-access-{}", env.name_suffix()));
-    let mut needed = false;
-    for list in ["spec.initContainers", "spec.containers"] {
-        let count = pod.list_at(list).len();
-        for i in 0..count {
-            let path = format!("{list}[{i}].volumeMounts");
-            let taken = pod.structs_at(&path).any(|m| m.str_at("mountPath") == MOUNT_PATH);
-            if taken {
-                continue;
-            }
-            needed = true;
-            if let Some(mut mount) = Struct::named("core/v1.VolumeMount") {
-                mount.set("name", volume.as_str());
-                mount.set("readOnly", true);
-                mount.set("mountPath", MOUNT_PATH);
-                pod.push_at(&path, mount);
-            }
-        }
-    }
-    if needed && !known {
-        let text = format!(
-            r#"{{"name":"{volume}","projected":{{"sources":[{{"serviceAccountToken":{{"expirationSeconds":3607,"path":"token"}}}},{{"configMap":{{"name":"kube-root-ca.crt","items":[{{"key":"ca.crt","path":"ca.crt"}}]}}}},{{"downwardAPI":{{"items":[{{"path":"namespace","fieldRef":{{"apiVersion":"v1","fieldPath":"metadata.namespace"}}}}]}}}}],"defaultMode":420}}}}"#
-        );
-        let json = Json::parse(text.as_bytes()).unwrap_or_default();
-        let mut volumes: Vec<Value> = pod.list_at("spec.volumes").to_vec();
-        if let Some(kind) = pod.struct_at("spec").and_then(|s| s.field("volumes")).map(|f| &f.kind)
-            && let Some(elem) = kind.elem()
-            && let Ok(v) = apimachinery::codec::json::decode_kind(elem, &json)
-        {
-            volumes.push(v);
-            pod.set_at("spec.volumes", volumes);
-        }
-    }
+}
+
+fn token_volume_source() -> ProjectedVolumeSource {
+    let token = ServiceAccountTokenProjection::new().with_expiration_seconds(3607).with_path("token");
+    let certificate = KeyToPath::new().with_key("ca.crt").with_path("ca.crt");
+    let root_ca = ConfigMapProjection::new().with_name("kube-root-ca.crt").with_items([certificate]);
+    let field = ObjectFieldSelector::new().with_api_version("v1").with_field_path("metadata.namespace");
+    let namespace = DownwardAPIVolumeFile::new().with_path("namespace").with_field_ref(field);
+    ProjectedVolumeSource::new().with_default_mode(0o644).with_sources([
+        VolumeProjection::new().with_service_account_token(token),
+        VolumeProjection::new().with_config_map(root_ca),
+        VolumeProjection::new().with_downward_api(DownwardAPIProjection::new().with_items([namespace])),
+    ])
 }
 
 pub(super) async fn validate(
@@ -123,20 +103,10 @@ pub(super) async fn validate(
     a: &Attributes,
     obj: &Object,
 ) -> Result<(), ApiError> {
-    let Object::Typed(pod) = obj else { return Ok(()) };
-    if !applies(a) {
-        return Ok(());
+    let Some(pod) = obj.downcast::<Pod>().filter(|_| a.creates_object()) else { return Ok(()) };
+    match pod.spec().service_account_name() {
+        name if pod.annotation(MIRROR).is_none() => account(env, lister, ctx, a, name).await.map(drop),
+        "" => Ok(()),
+        _ => Err(ApiError::forbidden("", "pods", &a.name, "a mirror pod may not reference service accounts")),
     }
-    if pod.metadata().annotations().contains_key(MIRROR) {
-        if !pod.str_at("spec.serviceAccountName").is_empty() {
-            return Err(ApiError::forbidden(
-                "",
-                "pods",
-                &a.name,
-                "a mirror pod may not reference service accounts",
-            ));
-        }
-        return Ok(());
-    }
-    account(env, lister, ctx, a, pod.str_at("spec.serviceAccountName")).await.map(|_| ())
 }

@@ -7,8 +7,10 @@ use super::matching::AdmissionRequest;
 use crate::apiextensions::cel_rules::{Variables, error_message};
 use crate::lister::Lister;
 use apimachinery::catalog::Gvk;
-use apimachinery::errors::{ApiError, StatusCause};
-use apimachinery::json::Json;
+use apimachinery::errors::{ApiError, StatusCause, StatusReason};
+use apimachinery::types::admissionregistrationv1::{
+    MatchCondition, ParamKind, ParamRef, ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding,
+};
 use cel::{EvalError, Program, Value};
 use sim::Ctx;
 use std::collections::BTreeMap;
@@ -28,37 +30,32 @@ pub(super) async fn validate(
     if a.group == GROUP {
         return Ok(()); // exempt, so that a broken policy can be fixed
     }
-    let bindings = lister.list(GROUP, "validatingadmissionpolicybindings", "");
+    let bindings = lister.all::<ValidatingAdmissionPolicyBinding>("");
     if bindings.is_empty() {
         return Ok(());
     }
     let request = AdmissionRequest::new(lister, ctx, a, obj, old).await;
-    let policies = lister.list(GROUP, "validatingadmissionpolicies", "");
     let mut first = None;
-    for policy in &policies {
-        let spec = policy.to_json().get("spec").cloned().unwrap_or_default();
-        if !spec.get("matchConstraints").is_none_or(|m| request.matches(m, m.items_at("resourceRules"))) {
+    for policy in lister.all::<ValidatingAdmissionPolicy>("") {
+        let constraints = policy.spec().match_constraints();
+        if constraints.is_some_and(|m| m.resource_rules().is_empty() || !request.matches(m)) {
             continue;
         }
-        for binding in &bindings {
-            let bound = binding.to_json().get("spec").cloned().unwrap_or_default();
-            let resources = bound.get("matchResources").is_none_or(|m| match m.items_at("resourceRules") {
-                [] => request.selected(m),
-                rules => request.matches(m, rules),
-            });
-            if bound.str_at("policyName") != policy.name() || !resources {
+        for binding in bindings.iter().filter(|binding| binding.spec().policy_name() == policy.name()) {
+            if !binding.spec().match_resources().is_none_or(|m| request.matches(m)) {
                 continue;
             }
-            let Some(params) = params(lister, ctx, a, &spec, &bound).await else { continue };
-            let actions = || bound.items_at("validationActions").iter().filter_map(Json::as_str);
+            let source = policy.spec().param_kind().zip(binding.spec().param_ref());
+            let Some(params) = params(lister, ctx, a, source).await else { continue };
+            let actions = binding.spec().validation_actions();
             let names = format!("'{}' with binding '{}'", policy.name(), binding.name());
-            for (text, reason) in request.failures(&spec, params) {
-                if actions().any(|x| x == "Warn") {
+            for (text, reason) in request.failures(&policy, params) {
+                if actions.contains("Warn") {
                     warn(format!("Validation failed for ValidatingAdmissionPolicy {names}: {text}"));
                 }
-                if first.is_none() && actions().any(|x| x == "Deny") {
+                if first.is_none() && actions.contains("Deny") {
                     let text = format!("ValidatingAdmissionPolicy {names} denied request: {text}");
-                    first = Some(denied(a, text, &reason));
+                    first = Some(denied(a, text, reason));
                 }
             }
         }
@@ -66,13 +63,13 @@ pub(super) async fn validate(
     first.map_or(Ok(()), Err)
 }
 
-fn denied(a: &Attributes, text: String, reason: &str) -> ApiError {
+fn denied(a: &Attributes, text: String, reason: StatusReason) -> ApiError {
     let mut e = ApiError::forbidden(&a.group, &a.resource, &a.name, &text);
     (e.code, e.reason) = match reason {
-        "Unauthorized" => (401, "Unauthorized"),
-        "Forbidden" => (403, "Forbidden"),
-        "RequestEntityTooLarge" => (413, "RequestEntityTooLarge"),
-        _ => (422, "Invalid"),
+        StatusReason::Unauthorized => (401, reason),
+        StatusReason::Forbidden => (403, reason),
+        StatusReason::RequestEntityTooLarge => (413, reason),
+        _ => (422, StatusReason::Invalid),
     };
     if let Some(d) = &mut e.details {
         d.causes.push(StatusCause { reason: String::new(), message: text, field: String::new() });
@@ -85,29 +82,26 @@ async fn params(
     lister: &dyn Lister,
     ctx: Option<Ctx>,
     a: &Attributes,
-    policy: &Json,
-    binding: &Json,
+    source: Option<(&ParamKind, &ParamRef)>,
 ) -> Option<Value> {
-    let (Some(kind), Some(named)) = (policy.get("paramKind"), binding.get("paramRef")) else {
-        return Some(Value::Null);
-    };
-    let gvk = Gvk::from_api_version(kind.str_at("apiVersion"), kind.str_at("kind"));
+    let Some((kind, named)) = source else { return Some(Value::Null) };
+    let gvk = Gvk::from_api_version(kind.api_version(), kind.kind());
     let (resource, namespaced) = lister.resource_for(&gvk)?;
-    let namespace = match (namespaced, named.str_at("namespace")) {
+    let namespace = match (namespaced, named.namespace()) {
         (false, _) => "",
         (true, "") => a.namespace.as_str(),
         (true, n) => n,
     };
-    match lister.find(ctx, &gvk.group, &resource, namespace, named.str_at("name")).await {
+    match lister.find(ctx, &gvk.group, &resource, namespace, named.name()).await {
         Some(found) => Some(Value::from(&found.to_json())),
-        None if named.str_at("parameterNotFoundAction") == "Allow" => None,
+        None if named.parameter_not_found_action() == Some("Allow") => None,
         None => Some(Value::Null),
     }
 }
 
 impl AdmissionRequest<'_> {
     /// Evaluates a policy, and returns the message and reason of each failed validation.
-    fn failures(&self, spec: &Json, params: Value) -> Vec<(String, String)> {
+    fn failures(&self, policy: &ValidatingAdmissionPolicy, params: Value) -> Vec<(String, StatusReason)> {
         let object = |o: Option<&Object>| o.map_or(Value::Null, |o| Value::from(&o.to_json()));
         let mut names = Variables(BTreeMap::from([
             ("object", object(self.obj)),
@@ -120,12 +114,12 @@ impl AdmissionRequest<'_> {
             Ok(p) => p.eval(names),
             Err(e) => Err(EvalError::Failed(e.to_string())),
         };
-        let strict = spec.str_at("failurePolicy") != "Ignore";
+        let strict = policy.spec().failure_policy() != Some("Ignore");
         let failed = |source: &str, e: &EvalError| {
             let text = format!("expression '{}' resulted in error: {}", source.trim(), error_message(e));
-            strict.then(|| (text, String::new()))
+            strict.then_some((text, StatusReason::Invalid))
         };
-        for condition in spec.items_at("matchConditions").iter().map(|c| c.str_at("expression")) {
+        for condition in policy.spec().match_conditions().iter().map(MatchCondition::expression) {
             match evaluate(condition, &names) {
                 Ok(Value::Bool(true)) => {}
                 Ok(_) => return Vec::new(),
@@ -133,29 +127,29 @@ impl AdmissionRequest<'_> {
             }
         }
         let mut variables = BTreeMap::new();
-        for v in spec.items_at("variables") {
+        for v in policy.spec().variables() {
             // A variable that fails to evaluate is an error only where it is used.
-            if let Ok(value) = evaluate(v.str_at("expression"), &names) {
-                variables.insert(v.str_at("name").into(), value);
+            if let Ok(value) = evaluate(v.expression(), &names) {
+                variables.insert(v.name().into(), value);
                 names.0.insert("variables", Value::Map(Rc::new(variables.clone())));
             }
         }
         let mut found = Vec::new();
-        for v in spec.items_at("validations") {
-            let source = v.str_at("expression");
+        for v in policy.spec().validations() {
+            let source = v.expression();
             match evaluate(source, &names) {
                 Ok(Value::Bool(true)) => {}
                 Ok(_) => {
-                    let computed = match evaluate(v.str_at("messageExpression"), &names) {
+                    let computed = match evaluate(v.message_expression(), &names) {
                         Ok(Value::Text(t)) if !t.contains('\n') => t.trim().to_owned(),
                         _ => String::new(),
                     };
-                    let text = match (computed.as_str(), v.str_at("message").trim()) {
+                    let text = match (computed.as_str(), v.message().trim()) {
                         ("", "") => format!("failed expression: {}", source.trim()),
                         ("", message) => message.to_owned(),
                         _ => computed,
                     };
-                    found.push((text, v.str_at("reason").to_owned()));
+                    found.push((text, StatusReason::parse(v.reason().unwrap_or_default())));
                 }
                 Err(e) => found.extend(failed(source, &e)),
             }

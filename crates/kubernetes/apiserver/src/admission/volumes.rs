@@ -1,16 +1,14 @@
 //! The StorageObjectInUseProtection and PersistentVolumeClaimResize plugins.
 
-use super::{Attributes, Verb};
+use super::Attributes;
 use crate::lister::Lister;
 use apimachinery::errors::ApiError;
-use apimachinery::object::Struct;
+use apimachinery::types::corev1::PersistentVolumeClaim;
+use apimachinery::types::storagev1::StorageClass;
 use storage::Object;
 
 /// Adds the protection finalizer to new claims and volumes.
 pub(super) fn protect(a: &Attributes, obj: &mut Object) -> Result<(), ApiError> {
-    if a.verb != Verb::Create || !a.subresource.is_empty() {
-        return Ok(());
-    }
     let finalizer = if a.core("persistentvolumeclaims") {
         "kubernetes.io/pvc-protection"
     } else if a.core("persistentvolumes") {
@@ -18,10 +16,11 @@ pub(super) fn protect(a: &Attributes, obj: &mut Object) -> Result<(), ApiError> 
     } else {
         return Ok(());
     };
-    let mut list = obj.finalizers();
-    if !list.iter().any(|f| f == finalizer) {
-        list.push(finalizer.to_owned());
-        obj.set_strs("metadata.finalizers", list);
+    if a.creates_object()
+        && let Some(metadata) = obj.typed_mut().and_then(|s| s.object_meta_mut())
+        && !metadata.finalizers().contains(finalizer)
+    {
+        metadata.finalizers_mut().push(finalizer);
     }
     Ok(())
 }
@@ -33,25 +32,18 @@ pub(super) fn resize(
     obj: &Object,
     old: Option<&Object>,
 ) -> Result<(), ApiError> {
-    let (Some(new), Some(old)) = (obj.typed(), old.and_then(Object::typed)) else { return Ok(()) };
-    if !a.core("persistentvolumeclaims") || !a.subresource.is_empty() {
-        return Ok(());
-    }
-    let request = |o: &Struct| api::resources::list_at(o, "spec.resources.requests").remove("storage");
-    if request(new) <= request(old) {
+    let (Some(new), Some(old)) = (obj.downcast(), old.and_then(Object::downcast)) else { return Ok(()) };
+    let request = |c: &PersistentVolumeClaim| c.spec().resources().requests().get("storage").cloned();
+    if !a.subresource.is_empty() || request(new) <= request(old) {
         return Ok(());
     }
     let reject = |detail: &str| Err(ApiError::forbidden("", &a.resource, &a.name, detail));
-    if old.str_at("status.phase") != "Bound" {
+    if old.status().phase() != "Bound" {
         return reject("Only bound persistent volume claims can be expanded");
     }
-    let class = new.str_at("spec.storageClassName");
-    let expandable = !class.is_empty()
-        && class == old.str_at("spec.storageClassName")
-        && lister.list("storage.k8s.io", "storageclasses", "").iter().any(|c| {
-            c.name() == class && c.typed().is_some_and(|c| c.bool_at("allowVolumeExpansion") == Some(true))
-        });
-    if expandable {
+    let class = new.spec().storage_class_name();
+    let expandable = |c: &StorageClass| Some(c.name()) == class && c.allow_volume_expansion() == Some(true);
+    if class == old.spec().storage_class_name() && lister.all("").iter().any(expandable) {
         return Ok(());
     }
     reject(

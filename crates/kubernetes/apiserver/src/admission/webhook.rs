@@ -6,8 +6,12 @@
 
 use super::matching::AdmissionRequest;
 use super::{Attributes, Chain};
+use crate::lister::Lister;
 use apimachinery::errors::ApiError;
-use apimachinery::json::Json;
+use apimachinery::types::admissionregistrationv1::{
+    MutatingWebhook, MutatingWebhookConfiguration, ValidatingWebhook, ValidatingWebhookConfiguration,
+};
+use apimachinery::types::corev1::Service;
 use gocompat::strconv::quote;
 use kube_client::transport::ClientError;
 use sim::Ctx;
@@ -24,65 +28,78 @@ enum CallError {
     NotModelled(&'static str),
 }
 
+/// Returns the validating webhooks of all configurations.
+pub(super) fn validating(lister: &dyn Lister) -> Vec<ValidatingWebhook> {
+    lister.all("").iter().flat_map(ValidatingWebhookConfiguration::webhooks).cloned().collect()
+}
+
+/// Returns the mutating webhooks as validating ones. The two differ only after a successful call.
+pub(super) fn mutating(lister: &dyn Lister) -> Vec<ValidatingWebhook> {
+    let convert = |hook: &MutatingWebhook| {
+        ValidatingWebhook::new()
+            .with_name(hook.name())
+            .with_client_config(hook.client_config())
+            .with_rules(hook.rules())
+            .with_failure_policy(hook.failure_policy())
+            .with_namespace_selector(hook.namespace_selector().cloned())
+            .with_object_selector(hook.object_selector().cloned())
+            .with_timeout_seconds(hook.timeout_seconds())
+            .with_match_conditions(hook.match_conditions())
+    };
+    lister.all("").iter().flat_map(MutatingWebhookConfiguration::webhooks).map(convert).collect()
+}
+
 impl Chain {
-    /// Calls the matching webhooks of `resource`, such as `validatingwebhookconfigurations`, for the new and the
-    /// old object. `warn` receives a warning for each call that is not modelled and whose failure is ignored.
+    /// Calls those of `hooks` that match the new or the old object. `warn` receives a warning for each call that is
+    /// not modelled and whose failure is ignored.
     pub(super) async fn call_webhooks(
         &self,
         ctx: Option<Ctx>,
-        resource: &str,
+        hooks: Vec<ValidatingWebhook>,
         a: &Attributes,
         (obj, old): (Option<&Object>, Option<&Object>),
         warn: &dyn Fn(String),
     ) -> Result<(), ApiError> {
-        let configurations = self.lister.list(GROUP, resource, "");
         // Webhook configurations are exempt, so that a broken one can be fixed.
-        if configurations.is_empty() || a.group == GROUP {
+        if hooks.is_empty() || a.group == GROUP {
             return Ok(());
         }
         let request = AdmissionRequest::new(&*self.lister, ctx, a, obj, old).await;
-        for configuration in configurations {
-            let json = configuration.to_json();
-            for hook in json.items_at("webhooks").iter().filter(|h| request.matches(h, h.items_at("rules"))) {
-                let name = quote(hook.str_at("name"));
-                let ignored = hook.str_at("failurePolicy") == "Ignore";
-                let cause = match self.call(ctx, hook).await {
-                    CallError::Unreachable(_) if ignored => continue,
-                    CallError::Unreachable(cause) => format!("failed to call webhook: {cause}"),
-                    CallError::NotModelled(feature) => format!("not modelled here: {feature}"),
-                };
-                if !ignored {
-                    return Err(ApiError::internal(&format!("failed calling webhook {name}: {cause}")));
-                }
-                warn(format!("skipped webhook {name}: {cause}"));
+        for hook in hooks.iter().filter(|hook| request.matches_webhook(hook)) {
+            let name = quote(hook.name());
+            let ignored = hook.failure_policy() == Some("Ignore");
+            let cause = match self.call(ctx, hook).await {
+                CallError::Unreachable(_) if ignored => continue,
+                CallError::Unreachable(cause) => format!("failed to call webhook: {cause}"),
+                CallError::NotModelled(feature) => format!("not modelled here: {feature}"),
+            };
+            if !ignored {
+                return Err(ApiError::internal(&format!("failed calling webhook {name}: {cause}")));
             }
+            warn(format!("skipped webhook {name}: {cause}"));
         }
         Ok(())
     }
 
-    async fn call(&self, ctx: Option<Ctx>, hook: &Json) -> CallError {
-        if !hook.items_at("matchConditions").is_empty() {
+    async fn call(&self, ctx: Option<Ctx>, hook: &ValidatingWebhook) -> CallError {
+        if !hook.match_conditions().is_empty() {
             return CallError::NotModelled("matchConditions of admission webhooks");
         }
-        let (host, path, error) = match hook.at("clientConfig.service") {
+        let (host, path, error) = match hook.client_config().service() {
             Some(service) => {
-                let (namespace, name) = (service.str_at("namespace"), service.str_at("name"));
-                let port = service.int_at("port").unwrap_or(HTTPS_PORT);
-                let found = self.lister.find(ctx, "", "services", namespace, name).await;
-                let error = resolution_error(found.as_deref(), name, port);
-                (
-                    format!("{name}.{namespace}.svc:{port}"),
-                    service.str_at("path").trim_start_matches('/'),
-                    error,
-                )
+                let (namespace, name) = (service.namespace(), service.name());
+                let port = service.port().unwrap_or(HTTPS_PORT);
+                let found = self.lister.get(ctx, namespace, name).await;
+                let path = service.path().unwrap_or_default().trim_start_matches('/');
+                (format!("{name}.{namespace}.svc:{port}"), path, resolution_error(found, name, port))
             }
             None => {
-                let url = hook.str_at("clientConfig.url").trim_start_matches("https://");
+                let url = hook.client_config().url().unwrap_or_default().trim_start_matches("https://");
                 let (host, path) = url.split_once('/').unwrap_or((url, ""));
                 (host.to_owned(), path, self.connection_error(host).await)
             }
         };
-        let seconds = hook.int_at("timeoutSeconds").unwrap_or(10);
+        let seconds = hook.timeout_seconds().unwrap_or(10);
         match error {
             Some(error) => {
                 CallError::Unreachable(format!("Post \"https://{host}/{path}?timeout={seconds}s\": {error}"))
@@ -101,14 +118,12 @@ impl Chain {
 }
 
 /// Returns the error of resolving a port of the Service `name` to an address (`proxy.ResolveCluster`).
-fn resolution_error(service: Option<&Object>, name: &str, port: i64) -> Option<String> {
-    let Some(service) = service.map(Object::to_json) else {
-        return Some(format!("service {} not found", quote(name)));
-    };
-    if service.str_at("spec.clusterIP") == "None" {
+fn resolution_error(service: Option<Service>, name: &str, port: i64) -> Option<String> {
+    let Some(service) = service else { return Some(format!("service {} not found", quote(name))) };
+    if service.spec().cluster_ip() == "None" {
         return Some("cannot route to service with ClusterIP \"None\"".to_owned());
     }
-    let has_port = service.items_at("spec.ports").iter().any(|p| p.int_at("port") == Some(port));
-    (!has_port && service.str_at("spec.type") != "ExternalName")
+    let has_port = service.spec().ports().iter().any(|p| p.port() == port);
+    (!has_port && service.spec().r#type() != "ExternalName")
         .then(|| format!("no service port {port} found for service {}", quote(name)))
 }

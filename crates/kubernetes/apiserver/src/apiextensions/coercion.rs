@@ -23,8 +23,8 @@ impl Crd {
     /// # Errors
     /// Fails if a metadata field has the wrong type.
     pub fn coerce_request(&self, version: &str, object: &mut Json) -> Result<Vec<String>, DecodeError> {
-        let (metadata, mut unknown) = decode_metadata(object.get("metadata").cloned().unwrap_or_default())?;
-        object.set_at("metadata", metadata.struct_at("metadata").map_or_else(Json::obj, json::encode));
+        let (carrier, mut unknown) = decode_metadata(object.get("metadata").cloned().unwrap_or_default())?;
+        object.set_at("metadata", carrier.metadata().to_json());
         let pruned = self.prune(version, object);
         unknown.extend(pruned.iter().map(|path| format!("unknown field {}", gocompat::strconv::quote(path))));
         unknown.extend(
@@ -91,7 +91,7 @@ pub(super) fn decode_metadata(metadata: Json) -> Result<(Struct, Vec<String>), D
 
 /// Returns the fields of `metadata` that are known and well-formed.
 pub(super) fn repair_metadata(metadata: Json) -> Json {
-    let known = |metadata: Json| Some(json::encode(decode_metadata(metadata).ok()?.0.struct_at("metadata")?));
+    let known = |metadata: Json| Some(decode_metadata(metadata).ok()?.0.metadata().to_json());
     let field_by_field = || {
         let fields =
             metadata.as_obj().into_iter().flatten().map(|(name, value)| (name.clone(), value.clone()));

@@ -79,8 +79,8 @@ pub(super) fn validate(mut object: Json, schema: &Json) -> Vec<FieldError> {
             );
         }
         if let Some(Ok((mut carrier, _))) = resource.get("metadata").cloned().map(decode_metadata) {
-            if carrier.name().is_empty() {
-                carrier.set_at("metadata.name", "unnamed");
+            if let Some(metadata) = carrier.object_meta_mut().filter(|metadata| metadata.name().is_empty()) {
+                metadata.set_name("unnamed");
             }
             let namespaced = !carrier.namespace().is_empty();
             errors.extend(validate_object_meta(

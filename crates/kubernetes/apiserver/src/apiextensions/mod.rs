@@ -12,6 +12,10 @@ mod schema_validation;
 
 use apimachinery::errors::StatusCause;
 use apimachinery::json::Json;
+use apimachinery::types::apiextensionsv1::{
+    CustomResourceDefinition, CustomResourceDefinitionSpec, CustomResourceSubresourceScale,
+};
+use apimachinery::types::{OrZero, Typed};
 use storage::Object;
 
 /// The finalizer that keeps a CustomResourceDefinition until its objects are deleted.
@@ -27,8 +31,8 @@ pub struct CrdVersion {
     pub schema: Json,
     /// Whether `/status` exists.
     pub status: bool,
-    /// `subresources.scale` as JSON, or null.
-    pub scale: Json,
+    /// The paths of `/scale`, if it exists.
+    pub scale: Option<CustomResourceSubresourceScale>,
     /// `additionalPrinterColumns`
     pub columns: Vec<Json>,
     /// The `selectableFields` as field labels, such as `spec.color`.
@@ -59,58 +63,45 @@ pub struct Crd {
 
 impl Crd {
     /// Parses a definition. Returns `None` if it has no kind or plural name.
-    pub fn from_object(obj: &Object) -> Option<Crd> {
-        let j = obj.to_json();
-        let names = j.at("spec.names")?;
-        let strings = |v: Option<&Json>| -> Vec<String> {
-            v.and_then(Json::as_arr)
-                .into_iter()
-                .flatten()
-                .filter_map(Json::as_str)
-                .map(str::to_owned)
-                .collect()
-        };
-        let kind = names.str_at("kind").to_owned();
-        let plural = names.str_at("plural").to_owned();
+    pub fn new(definition: &CustomResourceDefinition) -> Option<Crd> {
+        let (spec, names) = (definition.spec(), definition.spec().names());
+        let (kind, plural) = (names.kind().to_owned(), names.plural().to_owned());
         if kind.is_empty() || plural.is_empty() {
             return None;
         }
         let or = |given: &str, default: String| if given.is_empty() { default } else { given.to_owned() };
-        let versions = j.items_at("spec.versions").iter().map(|v| {
-            let mut schema = v.at("schema.openAPIV3Schema").cloned().unwrap_or_default();
+        let versions = spec.versions().iter().map(|v| {
+            let mut schema = v.schema().or_zero().open_apiv3_schema().map_or(Json::Null, Typed::to_json);
             if let Json::Obj(m) = &mut schema {
                 m.insert("x-root".into(), Json::Bool(true));
             }
+            let selectable = v.selectable_fields().iter().map(|field| field.json_path());
             CrdVersion {
-                name: v.str_at("name").to_owned(),
-                served: v.bool_at("served").unwrap_or(false),
-                storage: v.bool_at("storage").unwrap_or(false),
+                name: v.name().to_owned(),
+                served: v.served(),
+                storage: v.storage(),
                 schema,
-                status: v.at("subresources.status").is_some_and(|s| !s.is_null()),
-                scale: v.at("subresources.scale").cloned().unwrap_or_default(),
-                columns: v.items_at("additionalPrinterColumns").to_vec(),
-                selectable: v
-                    .items_at("selectableFields")
-                    .iter()
-                    .map(|f| f.str_at("jsonPath").trim_start_matches('.').to_owned())
-                    .collect(),
-                warning: match (v.bool_at("deprecated"), v.str_at("deprecationWarning")) {
-                    (Some(true), "") => deprecation_warning(&j, v.str_at("name")),
-                    (Some(true), text) => text.to_owned(),
-                    _ => String::new(),
+                status: v.subresources().or_zero().status().is_some(),
+                scale: v.subresources().or_zero().scale().cloned(),
+                columns: v.additional_printer_columns().iter().map(Typed::to_json).collect(),
+                selectable: selectable.map(|path| path.trim_start_matches('.').to_owned()).collect(),
+                warning: match v.deprecation_warning() {
+                    _ if !v.deprecated() => String::new(),
+                    None | Some("") => deprecation_warning(spec, v.name()),
+                    Some(text) => text.to_owned(),
                 },
             }
         });
         Some(Crd {
-            name: obj.name().to_owned(),
-            group: j.str_at("spec.group").to_owned(),
-            singular: or(names.str_at("singular"), kind.to_lowercase()),
-            list_kind: or(names.str_at("listKind"), format!("{kind}List")),
-            short_names: strings(names.get("shortNames")),
-            categories: strings(names.get("categories")),
-            namespaced: j.str_at("spec.scope") == "Namespaced",
-            preserve_unknown: j.bool_at("spec.preserveUnknownFields").unwrap_or(false),
-            conversion_webhook: j.str_at("spec.conversion.strategy") == "Webhook",
+            name: definition.name().to_owned(),
+            group: spec.group().to_owned(),
+            singular: or(names.singular(), kind.to_lowercase()),
+            list_kind: or(names.list_kind(), format!("{kind}List")),
+            short_names: names.short_names().to_vec(),
+            categories: names.categories().to_vec(),
+            namespaced: spec.scope() == "Namespaced",
+            preserve_unknown: spec.preserve_unknown_fields(),
+            conversion_webhook: spec.conversion().or_zero().strategy() == "Webhook",
             versions: versions.collect(),
             plural,
             kind,
@@ -143,44 +134,34 @@ impl Crd {
 
     /// Implements `PrepareForCreate`.
     pub fn prepare_for_create(&self, obj: &mut Object) {
-        if self.has_status(obj) {
-            obj.remove_at("status");
+        if self.has_status(obj)
+            && let Object::Custom(json) = obj
+        {
+            json.remove_at("status");
         }
-        obj.set_int("metadata.generation", 1);
+        obj.set_generation(1);
     }
 
     /// Implements `PrepareForUpdate`.
     pub fn prepare_for_update(&self, new: &mut Object, old: &Object, subresource: &str) {
         if subresource == "status" {
-            if let (Object::Custom(n), Object::Custom(o)) = (&mut *new, old) {
-                let status = n.get("status").cloned();
-                let meta = n.get("metadata").cloned();
-                let mut out = o.clone();
-                match status {
-                    Some(s) => out.set_at("status", s),
-                    None => out.remove_at("status").is_some(),
-                };
-                if let Some(m) = meta.as_ref().and_then(|m| m.get("managedFields")) {
-                    out.set_at("metadata.managedFields", m.clone());
-                }
-                *n = out;
+            let requested = std::mem::replace(new, old.clone());
+            new.copy_status(&requested);
+            if !requested.metadata().managed_fields().is_empty() {
+                new.copy_managed_fields(&requested);
             }
             return;
         }
         if self.has_status(old) {
-            new.copy_from(old, "status");
+            new.copy_status(old);
         }
         // The generation counts changes outside of the metadata and of a status subresource.
         let content = |o: &Object| {
             let mut json = o.to_json();
             json.remove_at("metadata");
-            if self.has_status(old) {
-                json.remove_at("status");
-            }
             json
         };
-        let changed = content(new) != content(old);
-        new.set_int("metadata.generation", old.generation() + i64::from(changed));
+        new.set_generation(old.generation() + i64::from(content(new) != content(old)));
     }
 
     /// Validates a new object's metadata, schema and CEL rules.
@@ -191,9 +172,10 @@ impl Crd {
     fn validate_object(&self, obj: &Object, old: Option<&Object>) -> Vec<StatusCause> {
         let mut errors = Vec::new();
         let Object::Custom(j) = obj else { return errors };
-        if j.str_at("kind") != self.kind {
+        let gvk = obj.gvk();
+        if gvk.kind != self.kind {
             let (path, detail) = (apimachinery::field::Path::new("kind"), format!("must be {}", self.kind));
-            return vec![apimachinery::field::FieldError::invalid(&path, j.str_at("kind"), detail).into()];
+            return vec![apimachinery::field::FieldError::invalid(&path, gvk.kind.as_str(), detail).into()];
         }
         if let Some(m) = metadata_of(j) {
             let path = apimachinery::field::Path::new("metadata");
@@ -201,7 +183,7 @@ impl Crd {
             let found = apimachinery::meta::validate_object_meta(&m, self.namespaced, name, &path);
             errors.extend(found.into_iter().map(StatusCause::from));
         }
-        let schema = self.schema(&obj.gvk().version);
+        let schema = self.schema(&gvk.version);
         if !schema.is_null() {
             let old = old.and_then(|o| if let Object::Custom(j) = o { Some(j) } else { None });
             let mut found = schema_validation::check(j, old, schema);
@@ -237,13 +219,11 @@ impl Crd {
 }
 
 /// Builds the default deprecation warning, which recommends the highest current version.
-fn deprecation_warning(definition: &Json, version: &str) -> String {
-    let (group, kind) = (definition.str_at("spec.group"), definition.str_at("spec.names.kind"));
-    let current = definition.items_at("spec.versions").iter();
-    let current =
-        current.filter(|v| v.bool_at("served") == Some(true) && v.bool_at("deprecated") != Some(true));
+fn deprecation_warning(spec: &CustomResourceDefinitionSpec, version: &str) -> String {
+    let (group, kind) = (spec.group(), spec.names().kind());
+    let current = spec.versions().iter().filter(|v| v.served() && !v.deprecated());
     let text = format!("{group}/{version} {kind} is deprecated");
-    match current.map(|v| v.str_at("name")).max_by_key(|v| version_priority(v)) {
+    match current.map(|v| v.name()).max_by_key(|v| version_priority(v)) {
         Some(v) => format!("{text}; use {group}/{v} {kind}"),
         None => text,
     }

@@ -6,7 +6,7 @@
 pub mod service_account;
 
 use crate::lister::Lister;
-use apimachinery::json::Json;
+use apimachinery::types::authenticationv1::UserInfo;
 use service_account::{ServiceAccountTokens, TokenError};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -217,19 +217,15 @@ fn csv(line: &str) -> Vec<String> {
     out
 }
 
-/// Converts a user to `UserInfo` JSON.
-pub fn user_json(user: &User) -> Json {
-    let mut j = Json::obj();
-    j.set_at("username", Json::Str(user.name.clone()));
-    if !user.uid.is_empty() {
-        j.set_at("uid", Json::Str(user.uid.clone()));
+impl From<&User> for UserInfo {
+    fn from(user: &User) -> UserInfo {
+        let extra = user.extra.iter().map(|(key, value)| (key, vec![value.clone()]));
+        UserInfo::new()
+            .with_username(&user.name)
+            .with_uid(&user.uid)
+            .with_groups(&user.groups)
+            .with_extra(extra)
     }
-    j.set_at("groups", Json::Arr(user.groups.iter().cloned().map(Json::Str).collect()));
-    if !user.extra.is_empty() {
-        let extra = user.extra.iter().map(|(k, v)| (k.as_str(), Json::Arr(vec![Json::from(v.as_str())])));
-        j.set_at("extra", Json::from_iter(extra));
-    }
-    j
 }
 
 #[cfg(test)]

@@ -7,10 +7,9 @@ use super::{TokenIdentity, User};
 use crate::lister::Lister;
 use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
-use apimachinery::object::Value;
+use apimachinery::types::corev1::{Secret, ServiceAccount};
 use gocompat::strconv::quote;
 use kube_client::jwt::{SigningKey, Token, VerifyingKey};
-use storage::Object;
 
 /// The issuer of the tokens in Secrets, which do not expire.
 const LEGACY_ISSUER: &str = "kubernetes/serviceaccount";
@@ -139,7 +138,7 @@ async fn account_user(
     name: &str,
     uid: &str,
 ) -> Result<User, TokenError> {
-    match lister.find(None, "", "serviceaccounts", namespace, name).await {
+    match lister.get::<ServiceAccount>(None, namespace, name).await {
         None => Err(TokenError::AccountNotFound(name.to_owned())),
         Some(account) if account.uid() == uid => Ok(User::service_account(namespace, name, uid)),
         Some(account) => {
@@ -179,9 +178,8 @@ async fn legacy_user(lister: &dyn Lister, claims: &Json, token: &str) -> Result<
     let claim = |name: &str| {
         claims.get(&format!("kubernetes.io/serviceaccount/{name}")).and_then(Json::as_str).unwrap_or_default()
     };
-    let secret = lister.find(None, "", "secrets", claim("namespace"), claim("secret.name")).await;
-    let stored = secret.as_deref().and_then(Object::typed).and_then(|s| s.map_at("data")?.get("token"));
-    if !matches!(stored, Some(Value::Bytes(bytes)) if bytes == token.as_bytes()) {
+    let secret = lister.get::<Secret>(None, claim("namespace"), claim("secret.name")).await;
+    if secret.is_none_or(|secret| secret.data().get("token") != Some(token.as_bytes())) {
         return Err(TokenError::SecretGone);
     }
     account_user(lister, claim("namespace"), claim("service-account.name"), claim("service-account.uid"))

@@ -8,7 +8,8 @@ pub mod rbac;
 use crate::authentication::User;
 use crate::lister::Lister;
 use crate::request::RequestInfo;
-use apimachinery::errors::ApiError;
+use apimachinery::errors::{ApiError, StatusReason};
+use apimachinery::types::rbacv1::ClusterRole;
 use std::rc::Rc;
 
 /// The action to authorize (`authorizer.Attributes`).
@@ -70,8 +71,8 @@ impl Authorizer {
             return Decision { allowed: true, reason: "AlwaysAllow".to_owned() };
         }
         if has("Node") && user.groups.iter().any(|g| g == "system:nodes") {
-            let role = lister.find(None, rbac::GROUP, "clusterroles", "", "system:node").await;
-            if role.is_some_and(|r| rbac::rules_allow(&r, action)) {
+            let role = lister.get::<ClusterRole>(None, "", "system:node").await;
+            if role.is_some_and(|role| role.rules().iter().any(|rule| rbac::rule_allows(rule, action))) {
                 return Decision { allowed: true, reason: "rules of system:node".to_owned() };
             }
         }
@@ -110,7 +111,7 @@ pub fn forbidden(user: &User, action: &Action, reason: &str) -> ApiError {
     }
     match &action.path {
         Some(_) => {
-            let mut e = ApiError::new(403, "Forbidden", format!("forbidden: {detail}"));
+            let mut e = ApiError::new(403, StatusReason::Forbidden, format!("forbidden: {detail}"));
             e.details = Some(Box::default());
             e
         }

@@ -3,47 +3,37 @@
 use super::{Action, Decision};
 use crate::authentication::User;
 use crate::lister::Lister;
-use apimachinery::object::Struct;
-use std::rc::Rc;
-use storage::Object;
+use apimachinery::types::List;
+use apimachinery::types::rbacv1::{
+    ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding, RoleRef, Subject,
+};
 
 pub const GROUP: &str = "rbac.authorization.k8s.io";
 
 pub(super) async fn authorize(lister: &dyn Lister, user: &User, action: &Action) -> Decision {
     let mut missing = Vec::new();
-    for binding in lister.list(GROUP, "clusterrolebindings", "") {
-        if let Some(subject) = matching_subject(&binding, user, "") {
-            match role(lister, &binding, "").await {
-                Ok(role) if rules_allow(&role, action) => {
-                    let reason = format!(
-                        "RBAC: allowed by ClusterRoleBinding {:?} of ClusterRole {:?} to {subject}",
-                        binding.name(),
-                        binding.str_at("roleRef.name")
-                    );
-                    return Decision { allowed: true, reason };
-                }
-                Ok(_) => {}
-                Err(text) => missing.push(text),
-            }
+    let allows = |rule: &PolicyRule| rule_allows(rule, action);
+    let mut check = async |role: &RoleRef, namespace: &str| {
+        let rules = role_rules(lister, role, namespace).await;
+        rules.map_err(|error| missing.push(error)).is_ok_and(|rules| rules.iter().any(allows))
+    };
+    let allowed = |binding: String, role: &RoleRef, subject: String| Decision {
+        allowed: true,
+        reason: format!("RBAC: allowed by {binding} of {} {:?} to {subject}", role.kind(), role.name()),
+    };
+    for binding in lister.all::<ClusterRoleBinding>("") {
+        if let Some(subject) = matching_subject(binding.subjects(), user, "")
+            && check(binding.role_ref(), "").await
+        {
+            return allowed(format!("ClusterRoleBinding {:?}", binding.name()), binding.role_ref(), subject);
         }
     }
-    if !action.namespace.is_empty() {
-        for binding in lister.list(GROUP, "rolebindings", &action.namespace) {
-            if let Some(subject) = matching_subject(&binding, user, &action.namespace) {
-                match role(lister, &binding, &action.namespace).await {
-                    Ok(role) if rules_allow(&role, action) => {
-                        let reason = format!(
-                            "RBAC: allowed by RoleBinding {:?} of {} {:?} to {subject}",
-                            format!("{}/{}", binding.name(), action.namespace),
-                            binding.str_at("roleRef.kind"),
-                            binding.str_at("roleRef.name")
-                        );
-                        return Decision { allowed: true, reason };
-                    }
-                    Ok(_) => {}
-                    Err(text) => missing.push(text),
-                }
-            }
+    for binding in role_bindings(lister, &action.namespace) {
+        if let Some(subject) = matching_subject(binding.subjects(), user, &action.namespace)
+            && check(binding.role_ref(), &action.namespace).await
+        {
+            let name = format!("{}/{}", binding.name(), action.namespace);
+            return allowed(format!("RoleBinding {name:?}"), binding.role_ref(), subject);
         }
     }
     let reason = if missing.is_empty() {
@@ -54,37 +44,37 @@ pub(super) async fn authorize(lister: &dyn Lister, user: &User, action: &Action)
     Decision { allowed: false, reason }
 }
 
-/// Resolves a binding's `roleRef`. The error is upstream's message for a missing role.
-pub(crate) async fn role(
+fn role_bindings(lister: &dyn Lister, namespace: &str) -> Vec<RoleBinding> {
+    if namespace.is_empty() { Vec::new() } else { lister.all(namespace) }
+}
+
+/// Returns the rules of a binding's role. The error is upstream's message for a missing role.
+pub(crate) async fn role_rules(
     lister: &dyn Lister,
-    binding: &Object,
+    role: &RoleRef,
     namespace: &str,
-) -> Result<Rc<Object>, String> {
-    let name = binding.str_at("roleRef.name");
-    let (resource, ns) = match binding.str_at("roleRef.kind") {
-        "Role" => ("roles", namespace),
-        _ => ("clusterroles", ""),
+) -> Result<Vec<PolicyRule>, String> {
+    let name = role.name();
+    let (kind, rules) = match role.kind() {
+        "Role" => ("role", lister.get::<Role>(None, namespace, name).await.map(|r| r.rules().to_vec())),
+        _ => ("clusterrole", lister.get::<ClusterRole>(None, "", name).await.map(|r| r.rules().to_vec())),
     };
-    lister.find(None, GROUP, resource, ns, name).await.ok_or_else(|| {
-        let kind = if resource == "roles" { "role" } else { "clusterrole" };
-        format!("{kind}.{GROUP} {name:?} not found")
-    })
+    rules.ok_or_else(|| format!("{kind}.{GROUP} {name:?} not found"))
 }
 
 /// Describes the binding's subject that matches the user, if any.
-fn matching_subject(binding: &Object, user: &User, namespace: &str) -> Option<String> {
-    let s = binding.typed()?;
-    s.structs_at("subjects").find_map(|subject| {
-        let name = subject.str_at("name");
+fn matching_subject(subjects: List<'_, Subject>, user: &User, namespace: &str) -> Option<String> {
+    subjects.iter().find_map(|subject| {
+        let name = subject.name();
         // Fast path: most subjects do not match.
         if !user.name.ends_with(name) && !user.groups.iter().any(|g| g == name) {
             return None;
         }
-        match subject.str_at("kind") {
+        match subject.kind() {
             "User" if user.name == name => Some(format!("User {name:?}")),
             "Group" if user.groups.iter().any(|g| g == name) => Some(format!("Group {name:?}")),
             "ServiceAccount" => {
-                let ns = match subject.str_at("namespace") {
+                let ns = match subject.namespace() {
                     "" => namespace,
                     n => n,
                 };
@@ -97,17 +87,17 @@ fn matching_subject(binding: &Object, user: &User, namespace: &str) -> Option<St
     })
 }
 
-pub fn rules_allow(role: &Object, action: &Action) -> bool {
-    role.typed().is_some_and(|s| s.structs_at("rules").any(|r| rule_allows(r, action)))
+/// Returns whether a list in a rule has `value` or the wildcard.
+pub fn includes(list: List<'_, String>, value: &str) -> bool {
+    list.iter().any(|item| item == "*" || item == value)
 }
 
-fn rule_allows(rule: &Struct, action: &Action) -> bool {
-    let has = |list: &str, wanted: &str| rule.strs_at(list).any(|v| v == "*" || v == wanted);
-    if !has("verbs", &action.verb) {
+pub(super) fn rule_allows(rule: &PolicyRule, action: &Action) -> bool {
+    if !includes(rule.verbs(), &action.verb) {
         return false;
     }
     if let Some(path) = &action.path {
-        return rule.strs_at("nonResourceURLs").any(|p| {
+        return rule.non_resource_urls().iter().any(|p| {
             p == "*" || p == path || p.strip_suffix('*').is_some_and(|prefix| path.starts_with(prefix))
         });
     }
@@ -116,28 +106,24 @@ fn rule_allows(rule: &Struct, action: &Action) -> bool {
     } else {
         format!("{}/{}", action.resource, action.subresource)
     };
-    let resource = rule.strs_at("resources").any(|r| {
+    let resource = rule.resources().iter().any(|r| {
         r == "*"
             || r == combined
             || !action.subresource.is_empty() && r.strip_prefix("*/") == Some(&action.subresource)
     });
-    let mut names = rule.strs_at("resourceNames").peekable();
-    let named = names.peek().is_none() || names.any(|n| n == action.name);
-    has("apiGroups", &action.group) && resource && named
+    let named = rule.resource_names().is_empty() || rule.resource_names().contains(&action.name);
+    includes(rule.api_groups(), &action.group) && resource && named
 }
 
 /// Returns the user's cluster-wide rules, and those in `namespace` unless it is empty.
-pub async fn rules_for(lister: &dyn Lister, user: &User, namespace: &str) -> Vec<Struct> {
+pub async fn rules_for(lister: &dyn Lister, user: &User, namespace: &str) -> Vec<PolicyRule> {
     let mut out = Vec::new();
-    let cluster = lister.list(GROUP, "clusterrolebindings", "");
-    let local = if namespace.is_empty() { Vec::new() } else { lister.list(GROUP, "rolebindings", namespace) };
-    let bindings = cluster.iter().map(|b| (b, "")).chain(local.iter().map(|b| (b, namespace)));
-    for (binding, ns) in bindings {
-        if matching_subject(binding, user, ns).is_some()
-            && let Ok(role) = role(lister, binding, ns).await
-            && let Some(s) = role.typed()
-        {
-            out.extend(s.structs_at("rules").cloned());
+    let (cluster, local) = (lister.all::<ClusterRoleBinding>(""), role_bindings(lister, namespace));
+    let cluster = cluster.iter().map(|binding| (binding.subjects(), binding.role_ref(), ""));
+    let local = local.iter().map(|binding| (binding.subjects(), binding.role_ref(), namespace));
+    for (subjects, role, namespace) in cluster.chain(local) {
+        if matching_subject(subjects, user, namespace).is_some() {
+            out.extend(role_rules(lister, role, namespace).await.unwrap_or_default());
         }
     }
     out

@@ -9,14 +9,18 @@ use super::{
     service_cidr,
 };
 use crate::request::ListQuery;
-use apimachinery::catalog::Gvk;
-use apimachinery::codec::json::FieldValidation;
+use apimachinery::catalog::{self, Gvk, Resource};
+use apimachinery::codec::json::{FieldValidation, decode};
 use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
-use std::collections::BTreeMap;
+use apimachinery::object::Struct;
+use apimachinery::time::Time;
+use apimachinery::types::OrZero;
+use apimachinery::types::corev1::ConfigMap;
+use apimachinery::types::flowcontrolv1::FlowSchema;
 use std::rc::Rc;
 use std::time::Duration;
-use storage::{Object, SelectionPredicate, conversion};
+use storage::SelectionPredicate;
 
 /// The ConfigMap that holds the date on which legacy token tracking started.
 const TOKEN_TRACKING: &str = "kube-apiserver-legacy-service-account-token-tracking";
@@ -42,19 +46,19 @@ struct Line {
     hook: String,
     manager: String,
     status_manager: String,
-    object: Json,
+    resource: &'static Resource,
+    object: Struct,
 }
 
-fn lines() -> Vec<Line> {
-    DATA.lines()
-        .filter_map(|l| Json::parse(l.as_bytes()).ok())
-        .map(|j| Line {
-            hook: j.str_at("hook").to_owned(),
-            manager: j.str_at("manager").to_owned(),
-            status_manager: j.str_at("statusManager").to_owned(),
-            object: j.get("object").cloned().unwrap_or_default(),
-        })
-        .collect()
+fn parse_line(text: &str) -> Option<Line> {
+    let line = Json::parse(text.as_bytes()).ok()?;
+    let [hook, manager, status_manager] =
+        ["hook", "manager", "statusManager"].map(|name| line.str_at(name).to_owned());
+    let gvk = Gvk::from_api_version(line.str_at("object.apiVersion"), line.str_at("object.kind"));
+    let (mut object, _) = decode(&gvk, line.get("object")?, FieldValidation::Ignore).ok()?;
+    object.set_gvk(&gvk);
+    api::defaults::apply(&mut object);
+    Some(Line { hook, manager, status_manager, resource: catalog::by_kind(&gvk)?, object })
 }
 
 /// Runs the hooks, which create the missing objects and start the periodic loops.
@@ -66,7 +70,7 @@ pub(crate) async fn run(plane: Rc<ControlPlane>) {
     while !health.etcd_checked.get() || !health.can_run_hooks() {
         client.env.sim.sleep(Duration::from_millis(20)).await;
     }
-    let all = lines();
+    let all: Vec<_> = DATA.lines().filter_map(parse_line).collect();
     for hook in HOOKS {
         if hook == "rbac/bootstrap-roles" {
             // Upstream lists these first.
@@ -106,8 +110,7 @@ async fn restore_periodically(client: Rc<LoopbackClient>, lines: Vec<Line>) {
 
 /// Returns whether the server knows which objects of the line's kind exist.
 fn is_listed(client: &LoopbackClient, line: &Line) -> bool {
-    let gvk = Gvk::from_api_version(line.object.str_at("apiVersion"), line.object.str_at("kind"));
-    apimachinery::catalog::by_kind(&gvk).is_some_and(|r| client.registries.has_listed(&r.group, &r.resource))
+    client.registries.has_listed(&line.resource.group, &line.resource.resource)
 }
 
 /// Publishes this server's address and starts renewing its leases. Errors do not block the startup.
@@ -141,37 +144,19 @@ async fn ensure_with_retry(client: &LoopbackClient, line: &Line) {
 }
 
 async fn ensure(client: &LoopbackClient, line: &Line) -> Result<(), ApiError> {
-    let gvk = Gvk::from_api_version(line.object.str_at("apiVersion"), line.object.str_at("kind"));
-    let Some(resource) = apimachinery::catalog::by_kind(&gvk) else {
-        return Err(ApiError::no_such_resource());
-    };
-    let Some(registry) = client.registries.get(&resource.group, &resource.resource) else {
-        return Err(ApiError::no_such_resource());
-    };
-    let (ns, name) = (line.object.str_at("metadata.namespace"), line.object.str_at("metadata.name"));
-    if client.registries.cached_in(&resource.group, &resource.resource, ns, name).is_some() {
+    let (Resource { group, resource, .. }, mut obj) = (line.resource, line.object.clone());
+    if client.registries.cached_in(group, resource, obj.namespace(), obj.name()).is_some() {
         return Ok(());
     }
-    let decoded = apimachinery::codec::json::decode(&gvk, &line.object, FieldValidation::Ignore);
-    let (mut s, _) = decoded.map_err(|e| ApiError::bad_request(e.to_string()))?;
-    s.set_gvk(&gvk);
-    api::defaults::apply(&mut s);
-    if s.name() == TOKEN_TRACKING {
-        let now = apimachinery::time::Time::from_unix(client.env.unix_seconds()).to_rfc3339();
-        s.set("data", BTreeMap::from([("since".to_owned(), now[..10].to_owned())]));
+    let now = || Time::from_unix(client.env.unix_seconds());
+    if let Some(tracking) = obj.downcast_mut::<ConfigMap>().filter(|map| map.name() == TOKEN_TRACKING) {
+        tracking.set_data([("since", &now().to_rfc3339()[..10])]);
     }
-    let obj = Object::Typed(conversion::to_version(s, &registry.info.hub)?);
-    let created = client.create(&registry, &gvk, obj.clone(), &line.manager).await?;
-    if !line.status_manager.is_empty() {
-        let mut with_status = created;
-        with_status.copy_from(&obj, "status");
-        let now = apimachinery::time::Time::from_unix(client.env.unix_seconds());
-        if let Some(s) = with_status.typed_mut() {
-            for c in s.structs_at_mut("status.conditions") {
-                c.set("lastTransitionTime", now);
-            }
-        }
-        client.update(&registry, &gvk, with_status, &line.status_manager, "status").await?;
+    let created = client.create(obj, &line.manager).await?;
+    if let Some(wanted) = line.object.downcast::<FlowSchema>() {
+        let mut schema = created.downcast::<FlowSchema>().or_zero().clone().with_status(wanted.status());
+        schema.status_mut().conditions_mut().iter_mut().for_each(|c| c.set_last_transition_time(now()));
+        client.update(schema.into(), &line.status_manager, "status").await?;
     }
     Ok(())
 }
@@ -182,13 +167,13 @@ mod tests {
 
     #[test]
     fn bootstrap_data_is_valid() {
-        let all = lines();
-        assert!(all.len() > 150, "{}", all.len());
-        for l in &all {
-            assert!(HOOKS.contains(&l.hook.as_str()), "{}", l.hook);
-            let gvk = Gvk::from_api_version(l.object.str_at("apiVersion"), l.object.str_at("kind"));
-            assert!(apimachinery::catalog::by_kind(&gvk).is_some(), "{gvk}");
-            assert!(l.object.at("metadata.uid").is_none());
+        assert!(DATA.lines().count() > 150);
+        for text in DATA.lines() {
+            let line = parse_line(text).expect(text);
+            assert!(HOOKS.contains(&line.hook.as_str()), "{}", line.hook);
+            assert_eq!(line.object.uid(), "");
+            assert_eq!(line.status_manager.is_empty(), line.object.kind() != "FlowSchema");
+            assert_eq!(line.object.gvk(), crate::registry::ResourceInfo::builtin(line.resource).hub);
         }
     }
 }

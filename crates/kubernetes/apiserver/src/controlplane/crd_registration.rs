@@ -2,16 +2,17 @@
 //! `crdregistration` and `autoregister` controllers).
 
 use super::LoopbackClient;
-use super::loopback::{MANAGER, typed};
+use super::loopback::MANAGER;
 use apimachinery::errors::ApiError;
-use apimachinery::json;
-use apimachinery::json::Json;
+use apimachinery::types::apiextensionsv1::CustomResourceDefinition;
+use apimachinery::types::apiregistrationv1::{APIService, APIServiceSpec};
+use apimachinery::types::metav1::ObjectMeta;
 use sim::{Cause, Origin};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
+use storage::Operation;
 use storage::etcd3::Received;
 use storage::etcd3::{RangeOptions, RawWatch};
-use storage::{Object, Operation};
 
 const GROUP: &str = "apiregistration.k8s.io";
 const RESOURCE: &str = "apiservices";
@@ -39,11 +40,10 @@ impl Registration {
     }
 
     /// Records the served versions of a new or changed definition.
-    pub fn insert(&mut self, definition: &Object) {
-        let Some(s) = definition.typed() else { return };
-        let served = s.structs_at("spec.versions").filter(|version| version.bool_at("served") == Some(true));
-        let names = served.map(|version| format!("{}.{}", version.str_at("name"), s.str_at("spec.group")));
-        self.wanted.insert(s.name().to_owned(), names.collect());
+    pub fn insert(&mut self, definition: &CustomResourceDefinition) {
+        let served = definition.spec().versions().iter().filter(|version| version.served());
+        let names = served.map(|version| format!("{}.{}", version.name(), definition.spec().group()));
+        self.wanted.insert(definition.name().to_owned(), names.collect());
     }
 
     pub fn remove(&mut self, definition: &str) {
@@ -92,32 +92,29 @@ impl Registration {
         self.watch.get_or_insert_with(|| store.watch_raw(&root, true, existing.revision, false));
         for name in wanted.iter().filter(|name| existing.items.iter().all(|service| service.name() != *name))
         {
-            client.ensure(GROUP, RESOURCE, api_service(name).to_text()).await?;
+            let metadata = ObjectMeta::named("", name).with_labels([(AUTOMANAGED, "true")]);
+            client
+                .ensure(APIService::new().with_metadata(metadata).with_spec(local_spec(name)).into())
+                .await?;
         }
-        let is_managed =
-            |service: &Object| service.labels().get(AUTOMANAGED).is_some_and(|value| value == "true");
-        for service in existing.items.iter().filter(|service| is_managed(service)) {
-            let (name, desired) = (service.name(), api_service(service.name()));
-            if !wanted.contains(name) {
-                client.delete(GROUP, RESOURCE, service).await?;
-            } else if service.to_json().get("spec") != desired.get("spec")
-                && let Some((gvk, desired)) = typed(&desired)
-            {
-                let mut restored = (**service).clone();
-                restored.copy_from(&Object::Typed(desired), "spec");
-                client.update(&registry, &gvk, restored, MANAGER, "").await?;
+        let services = existing.items.iter().filter_map(|obj| obj.downcast::<APIService>());
+        for service in services.filter(|service| service.label(AUTOMANAGED) == Some("true")) {
+            let spec = local_spec(service.name());
+            if !wanted.contains(service.name()) {
+                client.delete(service).await?;
+            } else if *service.spec() != spec {
+                client.update(service.clone().with_spec(spec).into(), MANAGER, "").await?;
             }
         }
         Ok(())
     }
 }
 
-fn api_service(name: &str) -> Json {
+fn local_spec(name: &str) -> APIServiceSpec {
     let (version, group) = name.split_once('.').unwrap_or((name, ""));
-    json!({
-        "apiVersion": "apiregistration.k8s.io/v1",
-        "kind": "APIService",
-        "metadata": {"name": name, "labels": {AUTOMANAGED: "true"}},
-        "spec": {"group": group, "version": version, "groupPriorityMinimum": 1000, "versionPriority": 100},
-    })
+    APIServiceSpec::new()
+        .with_group(group)
+        .with_version(version)
+        .with_group_priority_minimum(1000)
+        .with_version_priority(100)
 }

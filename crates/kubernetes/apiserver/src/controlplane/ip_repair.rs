@@ -3,11 +3,15 @@
 //! An object is checked when it changes, and every three minutes. A deletion does not lead to a check of the other
 //! object of the pair, so it is repaired only at the next resync.
 
-use super::{ControlPlane, LoopbackClient, REPAIR_INTERVAL, kubernetes_service, reference};
+use super::{ControlPlane, LoopbackClient, REPAIR_INTERVAL, kubernetes_service};
 use crate::lister::Lister;
 use crate::registry::service::{Cidr, IP_LABELS};
 use apimachinery::errors::ApiError;
-use kube_client::{RequestError, SeriesRecorder, WorkQueue, split_key};
+use apimachinery::object::Struct;
+use apimachinery::types::OrZero;
+use apimachinery::types::corev1::Service;
+use apimachinery::types::networkingv1::IPAddress;
+use kube_client::{RequestError, SeriesRecorder, WorkQueue, reference, split_key};
 use sim::{Cause, Origin};
 use std::net::IpAddr;
 use std::rc::Rc;
@@ -31,7 +35,7 @@ struct Repair {
     queue: WorkQueue,
 }
 
-fn key(obj: &Object) -> String {
+fn key(obj: &Struct) -> String {
     format!("{}/{}", obj.namespace(), obj.name())
 }
 
@@ -49,6 +53,7 @@ pub(super) async fn run(plane: Rc<ControlPlane>) {
     for (group, resource) in WATCHED {
         let (sim, queue) = (env.sim.clone(), repair.queue.clone());
         let enqueue = move |obj: &Object, revision| {
+            let Some(obj) = obj.typed() else { return };
             sim.with_cause(sim.caused_by(revision, Origin::Watch), || queue.add(&key(obj)));
         };
         registries.add_handler(group, resource, Box::new(enqueue));
@@ -59,33 +64,30 @@ pub(super) async fn run(plane: Rc<ControlPlane>) {
     env.sim.set_cause(Cause::from_origin(Origin::Relist));
     loop {
         for (group, resource) in WATCHED {
-            registries.list(group, resource, "").iter().for_each(|obj| repair.queue.add(&key(obj)));
+            let objects = registries.list(group, resource, "");
+            objects.iter().filter_map(|obj| obj.typed()).for_each(|obj| repair.queue.add(&key(obj)));
         }
         env.sim.tick(REPAIR_INTERVAL).await;
     }
 }
 
 /// Returns the namespace and name of an address's parent, if that is a Service.
-fn parent(address: &Object) -> Option<(&str, &str)> {
-    let is_service = address.str_at("spec.parentRef.group").is_empty()
-        && address.str_at("spec.parentRef.resource") == "services";
-    is_service.then(|| (address.str_at("spec.parentRef.namespace"), address.str_at("spec.parentRef.name")))
-}
-
-fn has_label(obj: &Object, (name, value): (&str, &str)) -> bool {
-    obj.labels().get(name).is_some_and(|found| found == value)
+fn parent(address: &IPAddress) -> Option<(&str, &str)> {
+    let parent = address.spec().parent_ref()?;
+    (parent.group().is_empty() && parent.resource() == "services")
+        .then(|| (parent.namespace(), parent.name()))
 }
 
 /// Returns a Service's addresses. One that an old version stored has only `clusterIP`.
-fn cluster_ips(service: &Object) -> Vec<String> {
-    match (service.str_at("spec.clusterIP"), service.strs_at("spec.clusterIPs")) {
+fn cluster_ips(service: &Service) -> Vec<String> {
+    match (service.spec().cluster_ip(), service.spec().cluster_ips().to_vec()) {
         ("" | "None", _) => Vec::new(),
         (ip, all) if all.is_empty() => vec![ip.to_owned()],
         (_, all) => all,
     }
 }
 
-fn uses(service: &Object, ip: &str) -> bool {
+fn uses(service: &Service, ip: &str) -> bool {
     cluster_ips(service).iter().any(|own| own == ip)
 }
 
@@ -98,8 +100,12 @@ impl Repair {
         result.map_err(|e| RequestError::client_side(e.message))
     }
 
-    fn service(&self, (namespace, name): (&str, &str)) -> Option<Rc<Object>> {
-        self.client.registries.cached_in("", "services", namespace, name)
+    fn service(&self, (namespace, name): (&str, &str)) -> Option<Service> {
+        self.client.registries.cached_in("", "services", namespace, name)?.downcast().cloned()
+    }
+
+    fn address(&self, ip: &str) -> Option<IPAddress> {
+        self.client.registries.cached(GROUP, ADDRESSES, ip)?.downcast().cloned()
     }
 
     /// Creates or replaces the IPAddresses of a Service (`syncService`).
@@ -125,24 +131,24 @@ impl Repair {
         Ok(())
     }
 
-    fn report(&self, service: &Object, reason: &str, note: &str) {
+    fn report(&self, service: &Service, reason: &str, note: &str) {
         self.events.event(reference(service), false, reason, "ClusterIPAllocation", note);
     }
 
-    fn report_out_of_range(&self, service: &Object, family: &str, ip: &str) {
+    fn report_out_of_range(&self, service: &Service, family: &str, ip: &str) {
         let note = format!(
             "Cluster IP [{family}]: {ip} is not within any configured Service CIDR; please recreate service"
         );
         self.report(service, "ClusterIPOutOfRange", &note);
     }
 
-    async fn sync_cluster_ip(&self, service: &Object, ip: &str) -> Result<(), ApiError> {
+    async fn sync_cluster_ip(&self, service: &Service, ip: &str) -> Result<(), ApiError> {
         let cidrs = self.client.registries.list(GROUP, "servicecidrs", "");
-        if !cidrs.iter().filter_map(|cidr| Cidr::of(cidr)).any(|cidr| cidr.contains(ip)) {
+        if !cidrs.iter().filter_map(|cidr| Cidr::of(cidr.downcast()?)).any(|cidr| cidr.contains(ip)) {
             self.report_out_of_range(service, "IPv4", ip);
             return Ok(());
         }
-        let Some(address) = self.client.registries.cached(GROUP, ADDRESSES, ip) else {
+        let Some(address) = self.address(ip) else {
             let note = format!("Cluster IP [IPv4]: {ip} is not allocated; repairing");
             self.report(service, "ClusterIPNotAllocated", &note);
             return self.allocate(service, ip).await;
@@ -155,7 +161,7 @@ impl Repair {
                 );
                 self.report(service, "ClusterIPAlreadyAllocated", &note);
             }
-            if IP_LABELS.into_iter().all(|label| has_label(&address, label)) {
+            if IP_LABELS.into_iter().all(|(key, value)| address.label(key) == Some(value)) {
                 return Ok(());
             }
         } else {
@@ -163,11 +169,11 @@ impl Repair {
                 format!("the ClusterIP [IPv4]: {ip} for Service {name} has a wrong reference; repairing");
             self.report(service, "ClusterIPNotAllocated", &note);
         }
-        self.client.delete(GROUP, ADDRESSES, &address).await?;
+        self.client.delete(&address).await?;
         self.allocate(service, ip).await
     }
 
-    async fn allocate(&self, service: &Object, ip: &str) -> Result<(), ApiError> {
+    async fn allocate(&self, service: &Service, ip: &str) -> Result<(), ApiError> {
         let created =
             self.client.hooks.allocator.store_ip(None, ip, service.namespace(), service.name()).await?;
         if created { Ok(()) } else { Err(ApiError::already_exists(GROUP, ADDRESSES, ip)) }
@@ -175,25 +181,25 @@ impl Repair {
 
     /// Deletes one of the allocator's IPAddresses unless its Service uses it, or may be about to (`syncIPAddress`).
     async fn sync_address(&self, ip: &str) -> Result<(), ApiError> {
-        let [_, managed] = IP_LABELS;
-        let cached = self.client.registries.cached(GROUP, ADDRESSES, ip);
-        let Some(address) = cached.filter(|address| has_label(address, managed)) else { return Ok(()) };
+        let [_, (managed_by, allocator)] = IP_LABELS;
+        let managed = self.address(ip).filter(|address| address.label(managed_by) == Some(allocator));
+        let Some(address) = managed else { return Ok(()) };
         let Some((namespace, name)) = parent(&address) else {
-            let [group, resource, namespace, name] = ["group", "resource", "namespace", "name"]
-                .map(|field| address.str_at(&format!("spec.parentRef.{field}")));
+            let to = address.spec().parent_ref().or_zero();
+            let (group, resource, namespace, name) = (to.group(), to.resource(), to.namespace(), to.name());
             let note = format!(
                 "IPAddress {ip} appears to have been modified, not referencing a Service \
                  &ParentReference{{Group:{group},Resource:{resource},Namespace:{namespace},Name:{name},}}: cleaning up"
             );
             return self.release(&address, "IPAddressNotAllocated", &note).await;
         };
-        let created = |obj: &Object| obj.time_at("metadata.creationTimestamp").map_or(0, |t| t.unix_nanos());
+        let created = |obj: &Struct| obj.metadata().creation_timestamp().map_or(0, |t| t.unix_nanos());
         let age = self.client.env.sim.unix_nanos().saturating_sub(created(&address));
         let age = Duration::from_nanos(u64::try_from(age).unwrap_or(0));
         let service = self.service((namespace, name));
         let wait = match &service {
             Some(service) if uses(service, ip) => return Ok(()),
-            Some(service) if service.str_at("spec.type") != "ExternalName" => {
+            Some(service) if service.spec().r#type() != "ExternalName" => {
                 let is_new = created(&address) > created(service) && age < CACHE_GRACE;
                 if is_new { CACHE_GRACE } else { Duration::ZERO }
             }
@@ -211,8 +217,8 @@ impl Repair {
         self.release(&address, reason, &note).await
     }
 
-    async fn release(&self, address: &Object, reason: &str, note: &str) -> Result<(), ApiError> {
+    async fn release(&self, address: &IPAddress, reason: &str, note: &str) -> Result<(), ApiError> {
         self.events.event(reference(address), false, reason, "IPAddressAllocation", note);
-        self.client.delete(GROUP, ADDRESSES, address).await
+        self.client.delete(address).await
     }
 }

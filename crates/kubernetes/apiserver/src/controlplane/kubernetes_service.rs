@@ -1,28 +1,42 @@
 //! The `kubernetes` Service and its endpoints (`pkg/controlplane/controller/kubernetesservice`).
 
 use super::LoopbackClient;
+use super::loopback::MANAGER;
 use crate::options::Flags;
 use crate::registry::service::Cidr;
 use apimachinery::errors::ApiError;
-use apimachinery::json;
-use apimachinery::json::Json;
+use apimachinery::types::corev1::{
+    EndpointAddress, EndpointPort, EndpointSubset, Endpoints, Service, ServicePort, ServiceSpec,
+};
+use apimachinery::types::discoveryv1::{self, Endpoint, EndpointConditions, EndpointSlice};
+use apimachinery::types::metav1::ObjectMeta;
+use apimachinery::types::{IntOrString, OrZero};
 
 /// The name of the default ServiceCIDR, and of the Service and its endpoints.
 pub const NAME: &str = "kubernetes";
 
-const SKIP_MIRROR: &str = "metadata.labels[\"endpointslice.kubernetes.io/skip-mirror\"]";
+const SKIP_MIRROR: &str = "endpointslice.kubernetes.io/skip-mirror";
 
 /// Creates the Service if it is missing. That fails for as long as its previous IPAddress exists.
 pub async fn ensure_service(client: &LoopbackClient, flags: &Flags) -> Result<(), ApiError> {
     if client.registries.cached_in("", "services", "default", NAME).is_some() {
         return Ok(());
     }
-    let first = Cidr::from_flags(flags).address(0);
-    let port = flags.secure_port;
-    let text = format!(
-        r#"{{"apiVersion":"v1","kind":"Service","metadata":{{"name":"kubernetes","namespace":"default","labels":{{"component":"apiserver","provider":"kubernetes"}}}},"spec":{{"ports":[{{"name":"https","protocol":"TCP","port":443,"targetPort":{port}}}],"clusterIP":"{first}","type":"ClusterIP","sessionAffinity":"None","ipFamilyPolicy":"SingleStack"}}}}"#
-    );
-    client.ensure("", "services", text).await.map(|_| ())
+    let labels = [("component", "apiserver"), ("provider", "kubernetes")];
+    let metadata = ObjectMeta::named("default", NAME).with_labels(labels);
+    let port = ServicePort::new().with_name("https").with_protocol("TCP").with_port(443);
+    let spec = ServiceSpec::new()
+        .with_ports([port.with_target_port(IntOrString::Int(flags.secure_port.into()))])
+        .with_cluster_ip(Cidr::from_flags(flags).address(0))
+        .with_type("ClusterIP")
+        .with_session_affinity("None")
+        .with_ip_family_policy("SingleStack");
+    client.ensure(Service::new().with_metadata(metadata).with_spec(spec).into()).await.map(drop)
+}
+
+/// Returns the port on which the server listens.
+pub fn https_port(flags: &Flags) -> EndpointPort {
+    EndpointPort::new().with_name("https").with_port(flags.secure_port.into()).with_protocol("TCP")
 }
 
 /// Creates the Service's Endpoints or restores their addresses, and copies them to its EndpointSlice
@@ -30,43 +44,34 @@ pub async fn ensure_service(client: &LoopbackClient, flags: &Flags) -> Result<()
 pub async fn reconcile_endpoints(
     client: &LoopbackClient,
     flags: &Flags,
-    ips: &[String],
+    ips: &[&str],
 ) -> Result<(), ApiError> {
-    let ports = json!([{"name": "https", "port": (i64::from(flags.secure_port)), "protocol": "TCP"}]);
-    let addresses = Json::Arr(ips.iter().map(|ip| json!({"ip": (ip.as_str())})).collect());
-    let endpoints = json!({
-        "apiVersion": "v1",
-        "kind": "Endpoints",
-        "metadata": {"name": "kubernetes", "namespace": "default",
-            "labels": {"endpointslice.kubernetes.io/skip-mirror": "true"}},
-        "subsets": [{"addresses": (addresses.clone()), "ports": ports}]
-    });
-    let restore = |stored: &mut Json| {
-        stored.set_at(SKIP_MIRROR, "true");
-        if stored.items_at("subsets").len() == 1 {
-            stored.set_at("subsets[0].addresses", addresses);
-        } else {
-            stored.set_at("subsets", endpoints.items_at("subsets").to_vec());
-        }
-    };
-    let stored = client.reconcile("", "endpoints", &endpoints, restore).await?;
-    let endpoint = |ip: &String| json!({"addresses": [(ip.as_str())], "conditions": {"ready": true}});
-    let port =
-        |p: &Json| kube_client::object(["name", "port", "protocol"].map(|f| (f, p.get(f).cloned().into())));
-    let ports = Json::Arr(stored.items_at("subsets[0].ports").iter().map(port).collect());
-    let slice = json!({
-        "apiVersion": "discovery.k8s.io/v1",
-        "kind": "EndpointSlice",
-        "metadata": {"name": "kubernetes", "namespace": "default",
-            "labels": {"kubernetes.io/service-name": "kubernetes"}},
-        "addressType": "IPv4",
-        "endpoints": (Json::Arr(ips.iter().map(endpoint).collect())),
-        "ports": ports
-    });
-    let restore = |stored: &mut Json| {
-        for path in ["metadata.labels", "endpoints", "ports"] {
-            stored.set_at(path, slice.at(path).cloned().unwrap_or_default());
-        }
-    };
-    client.reconcile("discovery.k8s.io", "endpointslices", &slice, restore).await.map(drop)
+    let addresses = ips.iter().map(|ip| EndpointAddress::new().with_ip(*ip));
+    let mut subset = EndpointSubset::new().with_addresses(addresses).with_ports([https_port(flags)]);
+    let metadata = ObjectMeta::named("default", NAME).with_labels([(SKIP_MIRROR, "true")]);
+    let stored =
+        client.ensure(Endpoints::new().with_metadata(metadata).with_subsets([&subset]).into()).await?;
+    let mut endpoints = stored.downcast::<Endpoints>().or_zero().clone();
+    endpoints.metadata_mut().labels_mut().insert(SKIP_MIRROR, "true");
+    if let Some(only) = endpoints.subsets().first().filter(|_| endpoints.subsets().len() == 1) {
+        subset = only.clone().with_addresses(subset.addresses());
+    }
+    client.update_if_changed(&stored, endpoints.with_subsets([&subset]).into(), MANAGER).await?;
+
+    let slice =
+        EndpointSlice::new().with_metadata(ObjectMeta::named("default", NAME)).with_address_type("IPv4");
+    let stored = client.ensure(mirror(&subset, slice).into()).await?;
+    let slice = stored.downcast::<EndpointSlice>().or_zero().clone();
+    client.update_if_changed(&stored, mirror(&subset, slice).into(), MANAGER).await
+}
+
+/// Replaces the labels, endpoints and ports of the Service's EndpointSlice.
+fn mirror(subset: &EndpointSubset, mut slice: EndpointSlice) -> EndpointSlice {
+    let ready = Endpoint::new().with_conditions(EndpointConditions::new().with_ready(true));
+    slice.metadata_mut().set_labels([("kubernetes.io/service-name", NAME)]);
+    slice
+        .set_endpoints(subset.addresses().iter().map(|address| ready.clone().with_addresses([address.ip()])));
+    slice.with_ports(subset.ports().iter().map(|p| {
+        discoveryv1::EndpointPort::new().with_name(p.name()).with_port(p.port()).with_protocol(p.protocol())
+    }))
 }

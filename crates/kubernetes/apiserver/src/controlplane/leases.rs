@@ -5,16 +5,19 @@ use super::{ControlPlane, LoopbackClient, kubernetes_service};
 use crate::options::Flags;
 use crate::registry::StorageFactory;
 use crate::request::ListQuery;
-use apimachinery::catalog::Gvk;
 use apimachinery::errors::ApiError;
-use apimachinery::object::Struct;
 use apimachinery::time::Time;
+use apimachinery::types::OrZero;
+use apimachinery::types::coordinationv1::{Lease, LeaseSpec};
+use apimachinery::types::corev1::{EndpointAddress, EndpointSubset, Endpoints};
+use apimachinery::types::metav1::ObjectMeta;
 use std::rc::Rc;
 use std::time::Duration;
 use storage::etcd3::{RangeOptions, Store};
 use storage::{Env, Object, SelectionPredicate, StorageError, UpdateOptions, UpdatedObject};
 
 const LEASE_TTL: i64 = 15;
+const IDENTITY_LABEL: &str = "apiserver.kubernetes.io/identity";
 
 const RENEW_INTERVAL: Duration = Duration::from_secs(10);
 /// `IdentityLeaseGCPeriod`
@@ -45,30 +48,17 @@ pub(crate) fn identity(hostname: &str) -> String {
     out
 }
 
-/// Builds a lease's Endpoints object. The generation is incremented so that a renewal is never a no-op.
-fn lease_object(existing: Option<&Object>, ip: &str) -> Option<Object> {
-    let mut s = Struct::of_kind(&Gvk::new("", "v1", "Endpoints"))?;
-    let generation = existing.map_or(0, Object::generation) + 1;
-    s.set_at("metadata.generation", generation);
-    let mut subset = Struct::named("core/v1.EndpointSubset")?;
-    let mut address = Struct::named("core/v1.EndpointAddress")?;
-    address.set("ip", ip);
-    subset.set("addresses", vec![address]);
-    s.set("subsets", vec![subset]);
-    Some(Object::Typed(s))
+/// Returns a subset with only this server's address.
+fn own_subset(flags: &Flags) -> EndpointSubset {
+    EndpointSubset::new().with_addresses([EndpointAddress::new().with_ip(&flags.advertise_address)])
 }
 
-/// Creates or updates an object with a TTL.
-async fn put_internal(
-    store: &Store,
-    key: &str,
-    ttl: i64,
-    mut fill: impl FnMut(Option<&Object>) -> Option<Object>,
-) -> Result<(), StorageError> {
+/// Stores a lease with a TTL. The generation is incremented so that a renewal is never a no-op.
+async fn put_lease(store: &Store, key: &str, lease: Endpoints) -> Result<(), StorageError> {
     let try_update = async |existing: Option<Rc<Object>>, _: u32| {
-        fill(existing.as_deref())
-            .map(|object| UpdatedObject { object, ttl })
-            .ok_or_else(|| StorageError::from(ApiError::raw("no schema")))
+        let mut lease = lease.clone();
+        lease.metadata_mut().set_generation(existing.map_or(0, |old| old.generation()) + 1);
+        Ok(UpdatedObject { object: lease.into(), ttl: LEASE_TTL })
     };
     let options = UpdateOptions { ignore_not_found: true, ..Default::default() };
     store.guaranteed_update(None, key, options, try_update).await.map(|_| ())
@@ -79,30 +69,18 @@ fn master_leases(factory: &StorageFactory) -> Store {
 }
 
 async fn renew_master_lease(factory: &StorageFactory) -> Result<(), StorageError> {
-    let ip = factory.flags.advertise_address.clone();
-    let leases = master_leases(factory);
-    put_internal(&leases, &format!("/masterleases/{ip}"), LEASE_TTL, |old| lease_object(old, &ip)).await
+    let key = format!("/masterleases/{}", factory.flags.advertise_address);
+    put_lease(&master_leases(factory), &key, Endpoints::new().with_subsets([own_subset(&factory.flags)]))
+        .await
 }
 
 pub async fn renew_peer_lease(factory: &StorageFactory, hostname: &str) -> Result<(), StorageError> {
-    let (ip, id) = (factory.flags.advertise_address.clone(), identity(hostname));
+    let (flags, id) = (&factory.flags, identity(hostname));
     let leases = factory.internal("Endpoints", "apiServerPeerIPInfo", "/peerserverleases");
-    let port = i64::from(factory.flags.secure_port);
-    put_internal(&leases, &format!("/peerserverleases/{id}"), LEASE_TTL, |old| {
-        let mut obj = lease_object(old, &ip)?;
-        let s = obj.typed_mut()?;
-        s.set_at(
-            "metadata.labels",
-            std::collections::BTreeMap::from([("apiserverIdentity".to_owned(), id.clone())]),
-        );
-        let mut p = Struct::named("core/v1.EndpointPort")?;
-        p.set("name", "https");
-        p.set("protocol", "TCP");
-        p.set("port", port);
-        s.set_at("subsets[0].ports", vec![p]);
-        Some(obj)
-    })
-    .await
+    let lease = Endpoints::new()
+        .with_metadata(ObjectMeta::new().with_labels([("apiserverIdentity", &id)]))
+        .with_subsets([own_subset(flags).with_ports([kubernetes_service::https_port(flags)])]);
+    put_lease(&leases, &format!("/peerserverleases/{id}"), lease).await
 }
 
 /// Renews the master lease, and publishes the holders of all master leases as the endpoints of the `kubernetes` Service
@@ -111,8 +89,8 @@ pub async fn advertise(ControlPlane { factory, loopback, .. }: &ControlPlane) {
     let _ = renew_master_lease(factory).await;
     let listed = master_leases(factory).get_list(None, &RangeOptions::all("/masterleases", true)).await;
     let leases = listed.map(|list| list.items).unwrap_or_default();
-    let ips: Vec<_> =
-        leases.iter().map(|lease| lease.str_at("subsets[0].addresses[0].ip").to_owned()).collect();
+    let subsets = leases.iter().map(|lease| lease.downcast::<Endpoints>().or_zero().subsets().first());
+    let ips: Vec<_> = subsets.map(|subset| subset.or_zero().addresses().first().or_zero().ip()).collect();
     if !ips.is_empty() {
         let _ = kubernetes_service::reconcile_endpoints(loopback, &factory.flags, &ips).await;
     }
@@ -133,41 +111,28 @@ pub async fn run_endpoint_leases(plane: Rc<ControlPlane>, mut was_ready: bool) {
 }
 
 /// The contents of this server's Lease in kube-system.
-pub struct Identity {
-    id: String,
-    hostname: String,
-    holder: String,
-    peer: String,
-}
+pub struct Identity(Lease);
 
 impl Identity {
     pub fn new(env: &Env, flags: &Flags, hostname: &str) -> Identity {
         let id = identity(hostname);
-        Identity {
-            holder: format!("{id}_{}", env.uuid()),
-            peer: format!("{}:{}", flags.advertise_address, flags.secure_port),
-            hostname: hostname.to_owned(),
-            id,
-        }
+        let holder = format!("{id}_{}", env.uuid());
+        let peer = format!("{}:{}", flags.advertise_address, flags.secure_port);
+        let metadata = ObjectMeta::named("kube-system", &id)
+            .with_labels([(IDENTITY_LABEL, MANAGER), ("kubernetes.io/hostname", hostname)])
+            .with_annotations([("kubernetes.io/peer-advertise-address", peer)]);
+        let spec = LeaseSpec::new().with_holder_identity(holder.as_str()).with_lease_duration_seconds(3600);
+        Identity(Lease::new().with_metadata(metadata).with_spec(spec))
     }
 
     pub async fn renew(&self, client: &LoopbackClient) -> Result<(), ApiError> {
-        let Identity { id, hostname, holder, peer } = self;
-        let now = Time::from_unix_nanos(client.env.sim.unix_nanos()).to_rfc3339_micro();
-        let text = format!(
-            r#"{{"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{{"name":"{id}","namespace":"kube-system","labels":{{"apiserver.kubernetes.io/identity":"kube-apiserver","kubernetes.io/hostname":"{hostname}"}},"annotations":{{"kubernetes.io/peer-advertise-address":"{peer}"}}}},"spec":{{"holderIdentity":"{holder}","leaseDurationSeconds":3600,"renewTime":"{now}"}}}}"#
-        );
-        let mut lease = client.ensure("coordination.k8s.io", "leases", text).await?;
-        let Some(registry) = client.registries.get("coordination.k8s.io", "leases") else { return Ok(()) };
-        if lease.str_at("spec.renewTime") != now
-            && let Some(s) = lease.typed_mut()
-        {
-            s.set_at("spec.holderIdentity", holder.as_str());
-            s.set_at("spec.renewTime", now.as_str());
-            let gvk = Gvk::new("coordination.k8s.io", "v1", "Lease");
-            client.update(&registry, &gvk, lease, MANAGER, "").await?;
-        }
-        Ok(())
+        let now = Time::from_unix_nanos(client.env.sim.unix_nanos());
+        let renewed = |lease: &Lease| {
+            let spec = lease.spec().clone().with_holder_identity(self.0.spec().holder_identity());
+            lease.clone().with_spec(spec.with_renew_time(now)).into()
+        };
+        let stored = client.ensure(renewed(&self.0)).await?;
+        client.update(renewed(stored.downcast().or_zero()), MANAGER, "").await.map(drop)
     }
 }
 
@@ -182,18 +147,21 @@ pub async fn run_identity_lease_gc(client: Rc<LoopbackClient>) {
 async fn delete_expired_identities(client: &LoopbackClient) -> Result<(), ApiError> {
     let (group, resource) = ("coordination.k8s.io", "leases");
     let registry = client.registries.get(group, resource).ok_or_else(ApiError::no_such_resource)?;
-    let is_expired = |lease: &Object| {
-        let term = lease.time_at("spec.renewTime").zip(lease.int_at("spec.leaseDurationSeconds"));
+    let is_expired = |lease: &Lease| {
+        let term = lease.spec().renew_time().zip(lease.spec().lease_duration_seconds());
         let now = client.env.unix_seconds();
-        lease.labels().get("apiserver.kubernetes.io/identity").is_some_and(|name| name == MANAGER)
+        lease.label(IDENTITY_LABEL) == Some(MANAGER)
             && term.is_none_or(|(renewed, seconds)| renewed < Time::from_unix(now - seconds))
     };
     let cached = ListQuery { resource_version: "0".to_owned(), ..ListQuery::default() };
     let leases = registry.list(None, "kube-system", &cached, SelectionPredicate::default()).await?;
-    for lease in leases.items.iter().filter(|lease| is_expired(lease)) {
+    for lease in
+        leases.items.iter().filter_map(|obj| obj.downcast::<Lease>()).filter(|lease| is_expired(lease))
+    {
         // The cache may not have the latest renewal.
-        if registry.get(None, "kube-system", lease.name(), "").await.is_ok_and(|latest| is_expired(&latest)) {
-            client.delete(group, resource, lease).await?;
+        let latest = registry.get(None, "kube-system", lease.name(), "").await;
+        if latest.is_ok_and(|latest| latest.downcast().is_some_and(is_expired)) {
+            client.delete(lease).await?;
         }
     }
     Ok(())

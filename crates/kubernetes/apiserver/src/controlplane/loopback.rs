@@ -6,10 +6,8 @@ use crate::registry::{
     CreateParams, DeleteOptions, FieldManager, Registries, Registry, UpdateParams, UpdatedObjectInfo,
     WriteHooks,
 };
-use apimachinery::catalog::Gvk;
-use apimachinery::codec::json::FieldValidation;
+use apimachinery::catalog::{self, Gvk};
 use apimachinery::errors::ApiError;
-use apimachinery::json::Json;
 use apimachinery::object::Struct;
 use std::rc::Rc;
 use storage::{Env, Object};
@@ -25,14 +23,15 @@ pub(crate) struct LoopbackClient {
 }
 
 impl LoopbackClient {
+    fn registry(&self, gvk: &Gvk) -> Result<Rc<Registry>, ApiError> {
+        let registry = catalog::by_kind(gvk).and_then(|r| self.registries.get(&r.group, &r.resource));
+        registry.ok_or_else(ApiError::no_such_resource)
+    }
+
     /// Creates an object, with `manager` as its field manager.
-    pub async fn create(
-        &self,
-        registry: &Registry,
-        gvk: &Gvk,
-        mut obj: Object,
-        manager: &str,
-    ) -> Result<Object, ApiError> {
+    pub async fn create(&self, obj: Struct, manager: &str) -> Result<Object, ApiError> {
+        let (gvk, mut obj) = (obj.gvk(), Object::Typed(obj));
+        let registry = &self.registry(&gvk)?;
         let a = attributes(registry, &obj, Verb::Create, "");
         FieldManager::new(registry, &gvk.api_version(), "").update(None, &mut obj, manager);
         self.hooks.admission.mutate(None, &a, &mut obj, None, 1, &drop).await?;
@@ -41,14 +40,9 @@ impl LoopbackClient {
     }
 
     /// Replaces an object or its subresource. It conflicts if the resourceVersion of `obj` is outdated.
-    pub async fn update(
-        &self,
-        registry: &Registry,
-        gvk: &Gvk,
-        obj: Object,
-        manager: &str,
-        subresource: &str,
-    ) -> Result<Object, ApiError> {
+    pub async fn update(&self, obj: Struct, manager: &str, subresource: &str) -> Result<Object, ApiError> {
+        let (gvk, obj) = (obj.gvk(), Object::Typed(obj));
+        let registry = &self.registry(&gvk)?;
         let a = attributes(registry, &obj, Verb::Update, subresource);
         let params = UpdateParams {
             ctx: None,
@@ -67,8 +61,8 @@ impl LoopbackClient {
     }
 
     /// Deletes an object by its name. It is not an error if it is already gone.
-    pub async fn delete(&self, group: &str, resource: &str, obj: &Object) -> Result<(), ApiError> {
-        let registry = self.registries.get(group, resource).ok_or_else(ApiError::no_such_resource)?;
+    pub async fn delete(&self, obj: &Struct) -> Result<(), ApiError> {
+        let (registry, obj) = (self.registry(&obj.gvk())?, &Object::Typed(obj.clone()));
         let (a, options) = (attributes(&registry, obj, Verb::Delete, ""), DeleteOptions::default());
         match registry.delete(&self.hooks, None, &a, obj.namespace(), obj.name(), &options).await {
             Err(e) if e.code != 404 => Err(e),
@@ -76,73 +70,41 @@ impl LoopbackClient {
         }
     }
 
-    /// Returns the stored object that the JSON `text` names, creating it if it is missing.
-    pub async fn ensure(&self, group: &str, resource: &str, text: String) -> Result<Object, ApiError> {
-        let json = Json::parse(text.as_bytes()).map_err(|e| ApiError::internal(&e.to_string()))?;
-        let registry = self.registries.get(group, resource).ok_or_else(ApiError::no_such_resource)?;
-        let (gvk, s) = typed(&json).ok_or_else(|| ApiError::internal("no schema"))?;
-        let (ns, name) = (s.namespace().to_owned(), s.name().to_owned());
-        match registry.get(None, &ns, &name, "").await {
+    /// Returns the stored object with the name of `wanted`, which is defaulted and created if there is none.
+    pub async fn ensure(&self, mut wanted: Struct) -> Result<Object, ApiError> {
+        api::defaults::apply(&mut wanted);
+        match self.registry(&wanted.gvk())?.get(None, wanted.namespace(), wanted.name(), "").await {
             Ok(found) => Ok((*found).clone()),
-            Err(e) if e.code == 404 => self.create(&registry, &gvk, Object::Typed(s), MANAGER).await,
+            Err(e) if e.code == 404 => self.create(wanted, MANAGER).await,
             Err(e) => Err(e),
         }
     }
 
-    /// Creates `wanted` if it is missing, then [edits](LoopbackClient::edit) the stored object.
-    pub async fn reconcile(
+    /// Writes `new` if it differs from `stored`.
+    pub async fn update_if_changed(
         &self,
-        group: &str,
-        resource: &str,
-        wanted: &Json,
-        change: impl FnOnce(&mut Json),
-    ) -> Result<Json, ApiError> {
-        let stored = self.ensure(group, resource, wanted.to_text()).await?;
-        self.edit(group, resource, &stored, MANAGER, change).await
-    }
-
-    /// Applies `change` to a copy of `stored`, writes the copy if it differs, and returns it.
-    pub async fn edit(
-        &self,
-        group: &str,
-        resource: &str,
         stored: &Object,
+        new: Struct,
         manager: &str,
-        change: impl FnOnce(&mut Json),
-    ) -> Result<Json, ApiError> {
-        let old = stored.to_json();
-        let mut new = old.clone();
-        change(&mut new);
-        if new != old {
-            let registry = self.registries.get(group, resource).ok_or_else(ApiError::no_such_resource)?;
-            let (gvk, s) = typed(&new).ok_or_else(|| ApiError::internal("no schema"))?;
-            self.update(&registry, &gvk, Object::Typed(s), manager, "").await?;
+    ) -> Result<(), ApiError> {
+        if stored.typed() != Some(&new) {
+            self.update(new, manager, "").await?;
         }
-        Ok(new)
+        Ok(())
     }
 }
 
-pub(crate) fn attributes(registry: &Registry, obj: &Object, verb: Verb, subresource: &str) -> Attributes {
+fn attributes(registry: &Registry, obj: &Object, verb: Verb, subresource: &str) -> Attributes {
     Attributes {
         verb,
         group: registry.info.group.clone(),
         resource: registry.info.resource.clone(),
-
         subresource: subresource.to_owned(),
         namespace: obj.namespace().to_owned(),
         name: obj.name().to_owned(),
         user: User::apiserver(),
         dry_run: false,
     }
-}
-
-/// Decodes and defaults a built-in object.
-pub(super) fn typed(text: &Json) -> Option<(Gvk, Struct)> {
-    let gvk = Gvk::from_api_version(text.str_at("apiVersion"), text.str_at("kind"));
-    let (mut s, _) = apimachinery::codec::json::decode(&gvk, text, FieldValidation::Ignore).ok()?;
-    s.set_gvk(&gvk);
-    api::defaults::apply(&mut s);
-    Some((gvk, s))
 }
 
 struct Replacement<'a> {

@@ -17,11 +17,9 @@ pub(crate) use loopback::LoopbackClient;
 
 use crate::healthz::Health;
 use crate::registry::{Registries, StorageFactory};
-use apimachinery::json::Json;
 use kube_client::SeriesRecorder;
 use std::rc::Rc;
 use std::time::Duration;
-use storage::Object;
 use storage::etcd3::{Compactor, HealthCheck};
 
 /// The User-Agent of the server's requests to itself.
@@ -64,12 +62,6 @@ impl ControlPlane {
     fn recorder(&self, controller: &str) -> SeriesRecorder {
         SeriesRecorder::new(&self.event_sink, controller, &format!("{controller}-{}", self.hostname))
     }
-}
-
-/// Builds the reference to the subject of an event.
-fn reference(obj: &Object) -> Json {
-    let gvk = obj.gvk();
-    kube_client::reference(&obj.to_json(), &gvk.api_version(), &gvk.kind)
 }
 
 /// Probes etcd until it has responded once.

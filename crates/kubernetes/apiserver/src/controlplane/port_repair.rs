@@ -3,15 +3,16 @@
 //! The bitmap and a Service are written in separate transactions, so a port without a Service may belong to a request
 //! in progress. It is freed only in the third round that finds it unused.
 
-use super::{ControlPlane, REPAIR_INTERVAL, reference};
+use super::{ControlPlane, REPAIR_INTERVAL};
 use crate::registry::service::PortSnapshot;
 use crate::request::ListQuery;
 use apimachinery::errors::ApiError;
-use kube_client::SeriesRecorder;
+use apimachinery::types::corev1::{Service, ServiceSpec};
+use kube_client::{SeriesRecorder, reference};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::time::Duration;
-use storage::{Object, SelectionPredicate};
+use storage::SelectionPredicate;
 
 /// `numRepairsBeforeLeakCleanup`
 const ROUNDS_BEFORE_CLEANUP: u8 = 3;
@@ -62,8 +63,8 @@ impl Repair {
         let services = registry.list(None, "", &ListQuery::default(), SelectionPredicate::default()).await?;
         let (first, last) = factory.flags.service_node_port_range;
         let mut ports = BTreeSet::new();
-        for service in &services.items {
-            for number in node_ports(service) {
+        for service in services.items.iter().filter_map(|obj| obj.downcast::<Service>()) {
+            for number in node_ports(service.spec()) {
                 let warn = |reason: &str, problem: &str| {
                     let note = format!("Port {number} {problem}");
                     self.events.event(reference(service), false, reason, "PortAllocation", &note);
@@ -97,13 +98,11 @@ impl Repair {
 }
 
 /// Returns a Service's node ports. Different protocols may share one; any other repetition is kept, to be reported.
-fn node_ports(service: &Object) -> Vec<i64> {
-    let Some(s) = service.typed() else { return Vec::new() };
-    let declared = s.structs_at("spec.ports").map(|p| (p.int_at("nodePort"), p.str_at("protocol")));
+fn node_ports(spec: &ServiceSpec) -> Vec<i64> {
+    let declared = spec.ports().iter().map(|port| (port.node_port(), port.protocol()));
     let (mut ports, mut seen) = (Vec::new(), BTreeSet::new());
-    for (port, protocol) in declared.chain([(s.int_at("spec.healthCheckNodePort"), "TCP")]) {
-        let Some(port) = port.filter(|port| *port != 0) else { continue };
-        if !seen.insert((port, protocol)) || !ports.contains(&port) {
+    for (port, protocol) in declared.chain([(spec.health_check_node_port(), "TCP")]) {
+        if port != 0 && (!seen.insert((port, protocol)) || !ports.contains(&port)) {
             ports.push(port);
         }
     }

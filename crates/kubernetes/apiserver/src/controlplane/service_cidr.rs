@@ -2,13 +2,14 @@
 //! applies only when the object is created.
 
 use super::kubernetes_service::NAME;
-use super::{ControlPlane, LoopbackClient, reference};
+use super::{ControlPlane, LoopbackClient};
 use crate::registry::service::Cidr;
 use apimachinery::errors::ApiError;
-use apimachinery::json;
-use apimachinery::object::Struct;
 use apimachinery::time::Time;
-use kube_client::CoreRecorder;
+use apimachinery::types::metav1::{Condition, ManagedFieldsEntry, ObjectMeta};
+use apimachinery::types::networkingv1::{ServiceCIDR, ServiceCIDRSpec};
+use apimachinery::types::{OrZero, RawJson};
+use kube_client::{CoreRecorder, reference};
 use std::rc::Rc;
 use std::time::Duration;
 use storage::{Object, Operation, UpdateOptions, UpdatedObject};
@@ -36,68 +37,61 @@ async fn sync(plane: &ControlPlane, reported_mismatch: &mut bool) -> Result<(), 
     let obj = match client.registries.cached(GROUP, RESOURCE, NAME) {
         Some(cached) => cached,
         None => {
-            let wanted = json!({"apiVersion": "networking.k8s.io/v1", "kind": "ServiceCIDR",
-                "metadata": {"name": NAME}, "spec": {"cidrs": [(range.as_str())]}});
-            Rc::new(client.ensure(GROUP, RESOURCE, wanted.to_text()).await?)
+            let wanted = ServiceCIDR::new().with_metadata(ObjectMeta::named("", NAME));
+            Rc::new(
+                client.ensure(wanted.with_spec(ServiceCIDRSpec::new().with_cidrs([&range])).into()).await?,
+            )
         }
     };
-    if obj.deletion_timestamp().is_some() {
+    let cidr = obj.downcast::<ServiceCIDR>().or_zero();
+    if cidr.is_terminating() {
         return Ok(());
     }
-    let stored = obj.strs_at("spec.cidrs").join(" ");
+    let stored = cidr.spec().cidrs().to_vec().join(" ");
     if stored == range {
-        return mark_ready(client, &obj).await;
+        return mark_ready(client, cidr).await;
     }
     if !std::mem::replace(reported_mismatch, true) {
         let message = format!(
             "The default ServiceCIDR [{stored}] does not match the controller flag configurations [{range}]"
         );
         let events = CoreRecorder::new(&plane.event_sink, CONTROLLER, "");
-        events.event(reference(&obj), false, "KubernetesDefaultServiceCIDRInconsistent", &message);
+        events.event(reference(cidr), false, "KubernetesDefaultServiceCIDRInconsistent", &message);
     }
     Ok(())
 }
 
 /// Adds the Ready condition if there is no condition yet.
-async fn mark_ready(client: &LoopbackClient, obj: &Object) -> Result<(), ApiError> {
-    if obj.typed().is_none_or(|s| !s.list_at("status.conditions").is_empty()) {
+async fn mark_ready(client: &LoopbackClient, cidr: &ServiceCIDR) -> Result<(), ApiError> {
+    if !cidr.status().conditions().is_empty() {
         return Ok(());
     }
     // Upstream sets the condition with server-side apply; write the resulting managedFields entry directly.
     let registry = client.registries.get(GROUP, RESOURCE).ok_or_else(ApiError::no_such_resource)?;
     let now = Time::from_unix(client.env.unix_seconds());
     let try_update = async |existing: Option<Rc<Object>>, _: u32| {
-        let mut obj = existing.map(|o| (*o).clone()).unwrap_or_else(|| obj.clone());
+        let mut cidr = existing.as_deref().and_then(Object::downcast).unwrap_or(cidr).clone();
         // Another API server may have set it in the meantime.
-        if let Some(s) = obj.typed_mut().filter(|s| s.list_at("status.conditions").is_empty())
-            && let (Some(mut c), Some(mut m)) =
-                (Struct::named("meta/v1.Condition"), Struct::named("meta/v1.ManagedFieldsEntry"))
-        {
-            c.set("type", "Ready");
-            c.set("status", "True");
-            c.set("message", "Kubernetes default Service CIDR is ready");
-            c.set("lastTransitionTime", now);
-            s.push_at("status.conditions", c);
-            m.set("manager", CONTROLLER);
-            m.set("operation", "Apply");
-            m.set("apiVersion", "networking.k8s.io/v1");
-            m.set("time", now);
-            m.set("fieldsType", "FieldsV1");
-            m.set("fieldsV1", apimachinery::object::Value::Raw(CONDITION_FIELDS.as_bytes().to_vec()));
-            m.set("subresource", "status");
-            let mut list = s.list_at("metadata.managedFields").to_vec();
-            list.insert(0, apimachinery::object::Value::from(m));
-            s.set_at("metadata.managedFields", list);
+        if cidr.status().conditions().is_empty() {
+            let ready =
+                Condition::new().with_type("Ready").with_status("True").with_last_transition_time(now);
+            cidr.status_mut()
+                .set_conditions([ready.with_message("Kubernetes default Service CIDR is ready")]);
+            let entry = ManagedFieldsEntry::new()
+                .with_manager(CONTROLLER)
+                .with_operation("Apply")
+                .with_api_version("networking.k8s.io/v1")
+                .with_time(now)
+                .with_fields_type("FieldsV1")
+                .with_fields_v1(RawJson(CONDITION_FIELDS.into()))
+                .with_subresource("status");
+            let mut entries = cidr.metadata().managed_fields().to_vec();
+            entries.insert(0, entry);
+            cidr.metadata_mut().set_managed_fields(entries);
         }
-        Ok(UpdatedObject { object: obj, ttl: 0 })
+        Ok(UpdatedObject { object: cidr.into(), ttl: 0 })
     };
     let key = registry.key("", NAME)?;
-    let options = UpdateOptions::default();
-    registry
-        .storage
-        .store
-        .guaranteed_update(None, &key, options, try_update)
-        .await
-        .map(|_| ())
-        .map_err(|e| e.interpret(Operation::Update, GROUP, RESOURCE, NAME))
+    let updated = registry.storage.store.guaranteed_update(None, &key, UpdateOptions::default(), try_update);
+    updated.await.map(drop).map_err(|e| e.interpret(Operation::Update, GROUP, RESOURCE, NAME))
 }

@@ -93,7 +93,7 @@ pub(super) fn entries(registries: &Registries, group: &str, version: &str) -> Ve
                 verbs: rw.clone(),
             });
         }
-        if !v.scale.is_null() {
+        if v.scale.is_some() {
             subresources.push(Subresource {
                 name: "scale".into(),
                 group: "autoscaling".into(),

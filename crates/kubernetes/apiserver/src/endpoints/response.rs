@@ -6,14 +6,15 @@ use super::scope::Scope;
 use api::printers;
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::{json, proto};
-use apimachinery::errors::ApiError;
-use apimachinery::json::{Json, append_string, indent_text};
+use apimachinery::errors::{ApiError, StatusReason};
+use apimachinery::json::{Json, indent_text};
 use apimachinery::object::{Struct, Value};
-use apimachinery::schema::Kind;
-use apimachinery::view::ObjectMeta;
+use apimachinery::types::flowcontrolv1::FlowSchema;
+use apimachinery::types::metav1::{
+    ListMeta, ObjectMeta, PartialObjectMetadata, PartialObjectMetadataList, Status,
+};
 use bytes::Bytes;
 use gocompat::strconv::quote;
-use std::borrow::Cow;
 use std::rc::Rc;
 use storage::conversion::internal_type;
 use storage::{EventType, ListResult, MediaType, Object, OptionalSpan, WatchEvent};
@@ -24,32 +25,23 @@ use wire::http::Response;
 fn versioned(scope: &Scope, obj: &Object) -> Result<Object, ApiError> {
     match obj {
         // A subresource may respond with another kind.
-        Object::Typed(s) if s.str_at("kind") != scope.gvk.kind => Ok(obj.clone()),
+        Object::Typed(s) if s.kind() != scope.gvk.kind => Ok(obj.clone()),
         _ => Ok(scope.registry.convert(obj, &scope.gvk)?),
     }
 }
 
-/// Converts each item to the request's version and passes it to `encode`.
-fn encode_items<T>(
-    scope: &Scope,
-    list: &ListResult,
-    encode: impl Fn(Object) -> T,
-) -> Result<Vec<T>, ApiError> {
-    list.items.iter().map(|obj| versioned(scope, obj).map(&encode)).collect()
-}
-
-/// Formats JSON text for a response that is not protobuf.
-fn finish(output: Output, json: Vec<u8>) -> Vec<u8> {
+/// Gives serialized JSON its negotiated form, and leaves protobuf as it is.
+fn finish(output: Output, mut body: Vec<u8>) -> Vec<u8> {
     match output.media {
+        MediaType::Protobuf => body,
         MediaType::Yaml => {
-            let j = Json::parse(&json).unwrap_or_default();
+            let j = Json::parse(&body).unwrap_or_default();
             apimachinery::yaml::from_json(&j).into_bytes()
         }
-        _ if output.pretty => indent_text(&json, "  "),
+        _ if output.pretty => indent_text(&body, "  "),
         _ => {
-            let mut json = json;
-            json.push(b'\n');
-            json
+            body.push(b'\n');
+            body
         }
     }
 }
@@ -65,15 +57,14 @@ pub fn page_not_found() -> Response {
         .with_header("X-Content-Type-Options", "nosniff")
 }
 
-/// Encodes a Status, given as JSON text.
-fn encode_status(output: Output, text: Vec<u8>) -> Vec<u8> {
-    if output.media != MediaType::Protobuf {
-        return finish(output, text);
-    }
-    let gvk = Gvk::new("", "v1", "Status");
-    let (status, _) =
-        json::decode_text(&gvk, &text, json::FieldValidation::Ignore).expect("the server wrote a Status");
-    proto::encode(&gvk, &status)
+/// Returns a Status that reports success.
+pub fn success() -> Status {
+    Status::new().with_status("Success")
+}
+
+/// Serializes a built-in kind as protobuf or compact JSON.
+fn serialize_typed(output: Output, s: &Struct) -> Vec<u8> {
+    if output.media == MediaType::Protobuf { proto::encode(&s.gvk(), s) } else { json::to_text(s) }
 }
 
 /// Encodes an object or its metadata. A Table needs a [`Scope`]; see [`object`].
@@ -81,8 +72,7 @@ fn encode_status(output: Output, text: Vec<u8>) -> Vec<u8> {
 /// # Errors
 /// Fails if the metadata of a list was requested.
 pub fn encode_object(output: Output, obj: &Object) -> Result<Vec<u8>, ApiError> {
-    let bytes = serialize(output, obj)?;
-    Ok(if output.media == MediaType::Protobuf { bytes } else { finish(output, bytes) })
+    Ok(finish(output, serialize(output, obj)?))
 }
 
 /// Serializes an object or its metadata as protobuf or compact JSON.
@@ -96,12 +86,8 @@ fn serialize(output: Output, obj: &Object) -> Result<Vec<u8>, ApiError> {
         (Representation::PartialMetadataList, Object::Typed(s)) => {
             Err(wrong_representation("PartialObjectMetadataList", "not a list", &internal_type(&s.gvk())))
         }
-        (Representation::PartialMetadata, _) if protobuf => {
-            let gvk = Gvk::new("meta.k8s.io", "v1", "PartialObjectMetadata");
-            Ok(proto::encode_with(&gvk, |out| put_metadata(out, obj)))
-        }
-        (Representation::PartialMetadata, _) => Ok(partial(obj)),
-        (_, Object::Typed(s)) if protobuf => Ok(proto::encode(&s.gvk(), s)),
+        (Representation::PartialMetadata, _) => Ok(serialize_typed(output, &partial(obj))),
+        (_, Object::Typed(s)) => Ok(serialize_typed(output, s)),
         (_, Object::Custom(_)) if protobuf => Err(ApiError::not_acceptable(&["application/json"])),
         _ => Ok(obj.to_text()),
     }
@@ -109,14 +95,15 @@ fn serialize(output: Output, obj: &Object) -> Result<Vec<u8>, ApiError> {
 
 fn wrong_representation(requested: &str, actual: &str, go_type: &str) -> ApiError {
     let message = format!("you requested {requested}, but the requested object is {actual} (*{go_type})");
-    ApiError::new(406, "NotAcceptable", message)
+    ApiError::new(406, StatusReason::NotAcceptable, message)
 }
 
 /// Encodes an error as a Status. `output` is `None` if negotiation failed.
 pub fn error_response(output: Option<Output>, e: &ApiError) -> Response {
     let output =
         output.unwrap_or(Output { media: MediaType::Json, convert: Representation::Object, pretty: true });
-    let mut resp = raw_response(e.code, output.media.name(), encode_status(output, e.to_json()));
+    let body = finish(output, serialize_typed(output, &e.to_status()));
+    let mut resp = raw_response(e.code, output.media.name(), body);
     if let Some(s) = e.retry_after() {
         resp.headers.push(("Retry-After".into(), s.to_string()));
     }
@@ -124,17 +111,12 @@ pub fn error_response(output: Option<Output>, e: &ApiError) -> Response {
 }
 
 /// Responds with a success Status.
-pub async fn status_body(
-    call: &Call,
-    output: Output,
-    status: u16,
-    json: Vec<u8>,
-) -> Result<Response, ApiError> {
+pub async fn status(call: &Call, output: Output, code: u16, status: Status) -> Result<Response, ApiError> {
     let span = call.deps.env.stage(call.ctx, Stage::Response).await;
-    span.record(|| Attribute::Response { code: status, content_type: None });
-    let body: Bytes = encode_status(output, json).into();
+    span.record(|| Attribute::Response { code, content_type: None });
+    let body: Bytes = finish(output, serialize_typed(output, &status)).into();
     span.record_output(|| body.clone());
-    Ok(raw_response(status, output.media.name(), body))
+    Ok(raw_response(code, output.media.name(), body))
 }
 
 /// Responds with one object.
@@ -152,10 +134,8 @@ pub async fn object(
         versioned(scope, obj).inspect_err(|e| span.record(|| Attribute::Failed(e.message.clone())))?;
     let body: Bytes = match output.convert {
         Representation::Table => {
-            let rv = obj.str_at("metadata.resourceVersion").to_owned();
-            let item = Rc::new(obj.clone());
-            let text = table(call, scope, &[item], &ListMeta { revision: rv, ..ListMeta::default() }, true)?;
-            finish(output, text)
+            let meta = ListMeta::new().with_resource_version(obj.resource_version_text());
+            finish(output, table(call, scope, &[Rc::new(obj.clone())], &meta, true)?)
         }
         _ => encode_object(output, &displayed)
             .inspect_err(|e| span.record(|| Attribute::Failed(e.message.clone())))?,
@@ -163,51 +143,6 @@ pub async fn object(
     .into();
     span.record_output(|| body.clone());
     Ok(raw_response(status, output.media.name(), body))
-}
-
-#[derive(Default)]
-struct ListMeta {
-    revision: String,
-    continue_token: String,
-    remaining: Option<i64>,
-}
-
-impl ListMeta {
-    fn to_struct(&self) -> Struct {
-        let mut s = Struct::named("meta/v1.ListMeta").expect("ListMeta is in the schema");
-        s.set("resourceVersion", self.revision.as_str());
-        s.set("continue", self.continue_token.as_str());
-        if let Some(n) = self.remaining {
-            s.set("remainingItemCount", n);
-        }
-        s
-    }
-
-    fn text(&self) -> Vec<u8> {
-        let mut out = b"{\"resourceVersion\":".to_vec();
-        append_string(&self.revision, &mut out);
-        if !self.continue_token.is_empty() {
-            out.extend_from_slice(b",\"continue\":");
-            append_string(&self.continue_token, &mut out);
-        }
-        if let Some(n) = self.remaining {
-            out.extend_from_slice(format!(",\"remainingItemCount\":{n}").as_bytes());
-        }
-        out.push(b'}');
-        out
-    }
-}
-
-/// Removes `kind` and `apiVersion`, which list items of built-in kinds omit.
-fn item(obj: Object) -> Object {
-    match obj {
-        Object::Typed(mut s) => {
-            s.remove("kind");
-            s.remove("apiVersion");
-            Object::Typed(s)
-        }
-        other => other,
-    }
 }
 
 /// Responds with a list.
@@ -224,124 +159,58 @@ pub async fn list(
     }
     let span = call.deps.env.stage(call.ctx, Stage::Response).await;
     span.record(|| Attribute::Response { code: 200, content_type: Some(output.media.name().into()) });
-    let meta = ListMeta {
-        revision: list.revision.to_string(),
-        continue_token: list.continue_token.clone(),
-        remaining: list.remaining,
+    let meta = ListMeta::new()
+        .with_resource_version(list.revision.to_string())
+        .with_continue(&list.continue_token)
+        .with_remaining_item_count(list.remaining);
+    let body = match output.convert {
+        Representation::Table => table(call, scope, &list.items, &meta, true)?,
+        _ => serialize_list(scope, output, &list.items, meta)?,
     };
-    let kind = match &scope.registry.crd {
-        Some(crd) => crd.list_kind.clone(),
-        None => format!("{}List", scope.gvk.kind),
-    };
-    let body: Vec<u8> = match output.convert {
-        Representation::Table => finish(output, table(call, scope, &list.items, &meta, true)?),
-        Representation::PartialMetadataList if output.media == MediaType::Protobuf => {
-            let items = encode_items(scope, list, |item| item)?;
-            proto::encode_with(&Gvk::new("meta.k8s.io", "v1", "PartialObjectMetadataList"), |out| {
-                proto::put_struct(out, 1, &meta.to_struct());
-                for item in &items {
-                    proto::put_message(out, 2, |out| put_metadata(out, item));
-                }
-            })
-        }
-        Representation::PartialMetadata | Representation::PartialMetadataList => {
-            let texts = encode_items(scope, list, |o| partial(&o))?;
-            let mut out =
-                b"{\"kind\":\"PartialObjectMetadataList\",\"apiVersion\":\"meta.k8s.io/v1\",\"metadata\":"
-                    .to_vec();
-            out.extend(meta.text());
-            join_items(&mut out, &texts);
-            out.push(b'}');
-            finish(output, out)
-        }
-        Representation::Object if output.media == MediaType::Protobuf => {
-            protobuf_list(scope, &kind, &meta, list)?
-        }
-        Representation::Object if scope.registry.crd.is_some() => {
-            let mut out = b"{\"apiVersion\":".to_vec();
-            append_string(&scope.gvk.api_version(), &mut out);
-            let texts = encode_items(scope, list, |o| o.to_text())?;
-            join_items(&mut out, &texts);
-            out.extend_from_slice(b",\"kind\":");
-            append_string(&kind, &mut out);
-            out.extend_from_slice(b",\"metadata\":{\"continue\":");
-            append_string(&meta.continue_token, &mut out);
-            if let Some(n) = meta.remaining {
-                out.extend_from_slice(format!(",\"remainingItemCount\":{n}").as_bytes());
-            }
-            out.extend_from_slice(b",\"resourceVersion\":");
-            append_string(&meta.revision, &mut out);
-            out.extend_from_slice(b"}}");
-            finish(output, out)
-        }
-        Representation::Object => {
-            let mut out = b"{\"kind\":".to_vec();
-            append_string(&kind, &mut out);
-            out.extend_from_slice(b",\"apiVersion\":");
-            append_string(&scope.gvk.api_version(), &mut out);
-            out.extend_from_slice(b",\"metadata\":");
-            out.extend(meta.text());
-            let texts = encode_items(scope, list, |o| item(o).to_text())?;
-            join_items(&mut out, &texts);
-            out.push(b'}');
-            finish(output, out)
-        }
-    };
-    let body: Bytes = body.into();
+    let body: Bytes = finish(output, body).into();
     span.record(|| Attribute::ResponseSize(body.len()));
     span.record_output(|| body.clone());
     Ok(raw_response(200, output.media.name(), body))
 }
 
-fn join_items(out: &mut Vec<u8>, items: &[Vec<u8>]) {
-    out.extend_from_slice(b",\"items\":[");
-    for (i, text) in items.iter().enumerate() {
-        if i > 0 {
-            out.push(b',');
-        }
-        out.extend_from_slice(text);
+/// Serializes a list of objects or of their metadata as protobuf or compact JSON.
+fn serialize_list(
+    scope: &Scope,
+    output: Output,
+    items: &[Rc<Object>],
+    meta: ListMeta,
+) -> Result<Vec<u8>, ApiError> {
+    let mut items = items.iter().map(|obj| versioned(scope, obj)).collect::<Result<Vec<_>, _>>()?;
+    if output.convert == Representation::PartialMetadataList {
+        let list = PartialObjectMetadataList::new().with_metadata(meta).with_items(items.iter().map(partial));
+        return Ok(serialize_typed(output, &list));
     }
-    out.push(b']');
+    if let Some(crd) = &scope.registry.crd {
+        let mut list = apimachinery::json!({
+            "apiVersion": (scope.gvk.api_version()),
+            "kind": (crd.list_kind.as_str()),
+            "metadata": (meta.to_json()),
+            "items": (Json::Arr(items.iter().map(Object::to_json).collect())),
+        });
+        list.set_at("metadata.continue", meta.r#continue()); // even if it is empty
+        return Ok(list.to_vec());
+    }
+    if output.media != MediaType::Protobuf {
+        // The items of a built-in kind have no `kind` and `apiVersion`. Protobuf omits them anyway.
+        items.iter_mut().filter_map(Object::typed_mut).for_each(|item| item.set_gvk(&Gvk::new("", "", "")));
+    }
+    let gvk = Gvk::new(&scope.gvk.group, &scope.gvk.version, &format!("{}List", scope.gvk.kind));
+    let mut list = Struct::of_kind(&gvk).ok_or_else(ApiError::no_such_resource)?;
+    list.set("metadata", meta);
+    list.set(
+        "items",
+        Value::List(items.iter().filter_map(Object::typed).cloned().map(Value::from).collect()),
+    );
+    Ok(serialize_typed(output, &list))
 }
 
-fn protobuf_list(scope: &Scope, kind: &str, meta: &ListMeta, list: &ListResult) -> Result<Vec<u8>, ApiError> {
-    let gvk = Gvk::new(&scope.gvk.group, &scope.gvk.version, kind);
-    let Some(mut s) = Struct::of_kind(&gvk) else { return Ok(Vec::new()) };
-    s.set("metadata", meta.to_struct());
-    let items: Vec<Value> = encode_items(scope, list, item)?
-        .into_iter()
-        .filter_map(|o| match o {
-            Object::Typed(t) => Some(Value::from(t)),
-            Object::Custom(_) => None,
-        })
-        .collect();
-    s.set("items", items);
-    Ok(proto::encode(&gvk, &s))
-}
-
-/// Encodes an object as `PartialObjectMetadata`.
-fn partial(obj: &Object) -> Vec<u8> {
-    let mut out =
-        b"{\"kind\":\"PartialObjectMetadata\",\"apiVersion\":\"meta.k8s.io/v1\",\"metadata\":".to_vec();
-    out.extend(json::to_text(&metadata(obj)));
-    out.push(b'}');
-    out
-}
-
-/// Appends the only protobuf field of a `PartialObjectMetadata`.
-fn put_metadata(out: &mut Vec<u8>, obj: &Object) {
-    proto::put_struct(out, 1, &metadata(obj));
-}
-
-fn metadata(obj: &Object) -> Cow<'_, Struct> {
-    let found = match obj {
-        Object::Typed(s) => s.struct_at("metadata").map(Cow::Borrowed),
-        Object::Custom(j) => j.get("metadata").and_then(|meta| {
-            let decoded = json::decode_kind(&Kind::Struct(ObjectMeta::TYPE), meta).ok()?;
-            decoded.as_struct().cloned().map(Cow::Owned)
-        }),
-    };
-    found.unwrap_or_else(|| Cow::Owned(Struct::new(ObjectMeta::TYPE)))
+fn partial(obj: &Object) -> PartialObjectMetadata {
+    PartialObjectMetadata::new().with_metadata(obj.metadata().into_owned())
 }
 
 /// Encodes objects as a Table, with the column definitions if `columns` is set.
@@ -358,7 +227,7 @@ fn table(
     };
     let now = call.deps.env.unix_seconds();
     let mut out = b"{\"kind\":\"Table\",\"apiVersion\":\"meta.k8s.io/v1\",\"metadata\":".to_vec();
-    out.extend(meta.text());
+    out.extend(json::to_text(meta.as_struct()));
     out.extend_from_slice(b",\"columnDefinitions\":");
     if columns {
         printer.columns_text(&mut out);
@@ -369,7 +238,7 @@ fn table(
     let include = call.query.text("includeObject");
     let mut items: Vec<&Rc<Object>> = items.iter().collect();
     if scope.gvk.kind == "FlowSchema" {
-        items.sort_by_key(|o| o.to_json().int_at("spec.matchingPrecedence")); // matching order
+        items.sort_by_key(|o| o.downcast::<FlowSchema>().map(|schema| schema.spec().matching_precedence()));
     }
     for (i, obj) in items.into_iter().enumerate() {
         if i > 0 {
@@ -392,7 +261,7 @@ fn table(
             }
             _ => {
                 out.extend_from_slice(b",\"object\":");
-                out.extend(partial(&displayed));
+                out.extend(json::to_text(&partial(&displayed)));
             }
         }
         out.push(b'}');
@@ -425,28 +294,19 @@ pub fn watch_event(
     let displayed = versioned(scope, &obj)?;
     let object = match output.convert {
         Representation::Table => {
-            let meta = ListMeta {
-                revision: obj.str_at("metadata.resourceVersion").to_owned(),
-                ..ListMeta::default()
-            };
+            let meta = ListMeta::new().with_resource_version(obj.resource_version_text());
             table(call, scope, std::slice::from_ref(&obj), &meta, first)?
         }
         _ => serialize(output, &displayed)?,
     };
-    Ok(match output.media {
-        MediaType::Protobuf => protobuf_event(event_name(e.kind), &object),
-        _ => event_text(event_name(e.kind), &object).into(),
-    })
+    Ok(frame_event(output, event_name(e.kind), &object))
 }
 
-fn event_text(kind: &str, object: &[u8]) -> Vec<u8> {
-    let mut out = format!("{{\"type\":\"{kind}\",\"object\":").into_bytes();
-    out.extend_from_slice(object);
-    out.extend_from_slice(b"}\n");
-    out
-}
-
-fn protobuf_event(kind: &str, object: &[u8]) -> Bytes {
+/// Wraps a serialized object in a WatchEvent: a line of JSON, or a protobuf message after its length.
+fn frame_event(output: Output, kind: &str, object: &[u8]) -> Bytes {
+    if output.media != MediaType::Protobuf {
+        return [format!(r#"{{"type":"{kind}","object":"#).as_bytes(), object, b"}\n"].concat().into();
+    }
     let mut body = Vec::new();
     proto::put_bytes(&mut body, 1, kind.as_bytes());
     proto::put_message(&mut body, 2, |raw| proto::put_bytes(raw, 1, object));
@@ -456,38 +316,24 @@ fn protobuf_event(kind: &str, object: &[u8]) -> Bytes {
 }
 
 fn bookmark(scope: &Scope, e: &WatchEvent) -> Object {
-    let end = "k8s.io/initial-events-end";
-    if scope.registry.crd.is_some() {
-        let mut j = Json::obj();
-        j.set_at("apiVersion", Json::Str(scope.gvk.api_version()));
-        j.set_at("kind", Json::Str(scope.gvk.kind.clone()));
-        j.set_at("metadata.resourceVersion", Json::Str(e.revision.to_string()));
-        if e.initial_events_end {
-            let mut a = Json::obj();
-            if let Some(m) = a.as_obj_mut() {
-                m.insert(end.into(), Json::Str("true".into()));
-            }
-            j.set_at("metadata.annotations", a);
-        }
-        return Object::Custom(j);
+    let metadata = ObjectMeta::new()
+        .with_resource_version(e.revision.to_string())
+        .with_annotations(e.initial_events_end.then_some(("k8s.io/initial-events-end", "true")));
+    if scope.registry.crd.is_none()
+        && let Some(mut s) = Struct::of_kind(&scope.registry.info.hub)
+        && let Some(empty) = s.object_meta_mut()
+    {
+        *empty = metadata;
+        return Object::Typed(s);
     }
-    let Some(mut s) = Struct::of_kind(&scope.registry.info.hub) else {
-        return Object::Custom(Json::obj());
-    };
-    s.set_at("metadata.resourceVersion", e.revision.to_string());
-    if e.initial_events_end {
-        let map = std::collections::BTreeMap::from([(end.to_owned(), "true".to_owned())]);
-        s.set_at("metadata.annotations", map);
-    }
-    Object::Typed(s)
+    let mut custom = PartialObjectMetadata::new().with_metadata(metadata);
+    custom.set_gvk(&scope.gvk);
+    Object::Custom(custom.to_json())
 }
 
 /// Encodes an ERROR event.
 pub fn watch_error(output: Output, e: &ApiError) -> Bytes {
-    if output.media == MediaType::Protobuf {
-        return protobuf_event("ERROR", &encode_status(output, e.to_json()));
-    }
-    event_text("ERROR", &e.to_json()).into()
+    frame_event(output, "ERROR", &serialize_typed(output, &e.to_status()))
 }
 
 /// Adds the headers that every response carries.

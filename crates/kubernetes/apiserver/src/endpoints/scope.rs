@@ -3,7 +3,7 @@
 use crate::registry::{Registries, Registry};
 use crate::request::RequestInfo;
 use apimachinery::catalog::{self, Gvk, StorageForm};
-use apimachinery::errors::ApiError;
+use apimachinery::errors::{ApiError, StatusReason};
 use std::rc::Rc;
 
 /// The resource that a request addresses.
@@ -47,7 +47,8 @@ pub fn resolve(registries: &Registries, info: &RequestInfo) -> Result<Scope, Api
             return Err(ApiError::method_not_allowed());
         }
         let Some(registry) = registries.get(&r.group, &r.resource) else {
-            return Err(ApiError::new(501, "", format!("not modelled here: {}", r.resource)));
+            let message = format!("not modelled here: {}", r.resource);
+            return Err(ApiError::new(501, StatusReason::Unknown, message));
         };
         let (subresource_gvk, verbs) = match info.subresource.as_str() {
             "" => (None, r.verbs.clone()),
@@ -69,7 +70,7 @@ pub fn resolve(registries: &Registries, info: &RequestInfo) -> Result<Scope, Api
     let verbs: &[&str] = match info.subresource.as_str() {
         "" => &["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"],
         "status" if version.status => &["get", "patch", "update"],
-        "scale" if !version.scale.is_null() => &["get", "patch", "update"],
+        "scale" if version.scale.is_some() => &["get", "patch", "update"],
         _ => return Err(ApiError::not_found(&info.group, &info.resource, &info.name)),
     };
     Ok(Scope {

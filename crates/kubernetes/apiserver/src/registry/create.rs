@@ -1,8 +1,8 @@
 //! Create: system fields, strategy, validation, validating admission, storage.
 
-use super::{Registry, WriteHooks, csr, meta, rbac_escalation, service, strategy, warnings};
+use super::{Registry, WriteHooks, meta, rbac_escalation, strategy, warnings};
 use crate::admission::Attributes;
-use apimachinery::errors::ApiError;
+use apimachinery::errors::{ApiError, StatusReason};
 use sim::Ctx;
 use storage::{Object, Operation, OptionalSpan, StorageError};
 use trace::{Attribute, Stage, StrategyStep};
@@ -29,12 +29,12 @@ impl Registry {
         obj: Object,
     ) -> Result<Object, ApiError> {
         rbac_escalation::check(&hooks.authorizer, params.attributes, &obj, None).await?;
-        let generated = obj.name().is_empty() && !obj.str_at("metadata.generateName").is_empty();
+        let generated = obj.name().is_empty() && !obj.generate_name().is_empty();
         let mut attempts = 0;
         loop {
             attempts += 1;
             match self.create_once(hooks, params, obj.clone()).await {
-                Err(e) if generated && e.reason == "AlreadyExists" => {
+                Err(e) if generated && e.reason == StatusReason::AlreadyExists => {
                     if attempts < MAX_NAME_ATTEMPTS {
                         continue;
                     }
@@ -56,40 +56,26 @@ impl Registry {
         params: &CreateParams<'_>,
         mut obj: Object,
     ) -> Result<Object, ApiError> {
-        let info = &self.info;
         let span = self.env.stage(params.ctx, Stage::Strategy).await;
         span.record_input_object(&obj);
         meta::wipe_system_fields(&mut obj);
         meta::fill_system_fields(&self.env, &mut obj);
         if obj.name().is_empty() {
-            let base = obj.str_at("metadata.generateName");
+            let base = obj.generate_name();
             if !base.is_empty() {
                 let cut: String = base.chars().take(MAX_NAME_BASE).collect();
                 let name = format!("{cut}{}", self.env.name_suffix());
                 span.record(|| Attribute::Strategy(StrategyStep::GeneratedName(name.clone())));
-                obj.set_str("metadata.name", &name);
+                obj.set_name(&name);
             }
         }
-        let mut pool = None;
-        if info.is_service()
-            && let Object::Typed(s) = &mut obj
-        {
-            let mut p = hooks.allocator.begin(span.inside(params.ctx), params.dry_run);
-            if let Err(e) = service::begin_create(&mut p, s).await {
-                span.record(|| Attribute::Rejected(e.message.clone()));
-                p.finish(false).await;
-                return Err(e);
-            }
-            span.record(|| Attribute::Strategy(StrategyStep::ClusterIp(s.str_at("spec.clusterIP").into())));
-            pool = Some(p);
-        }
+        let pool = hooks.allocator.begin(span.inside(params.ctx), params.dry_run);
+        let pool = strategy::begin_create(pool, &span, &mut obj).await?;
         let result = match self.prepare_and_validate(params, span, obj).await {
             Ok(obj) => self.admit_and_store(hooks, params, obj).await,
             Err(e) => Err(e),
         };
-        if let Some(pool) = pool {
-            pool.finish(result.is_ok()).await;
-        }
+        pool.finish(result.is_ok()).await;
         result
     }
 
@@ -101,11 +87,7 @@ impl Registry {
         mut obj: Object,
     ) -> Result<Object, ApiError> {
         let info = &self.info;
-        match &self.crd {
-            Some(crd) => crd.prepare_for_create(&mut obj),
-            None => strategy::prepare_for_create(info, &mut obj, self.env.unix_seconds()),
-        }
-        csr::created(info, &mut obj, &params.attributes.user);
+        self.prepare_for_create(&mut obj, &params.attributes.user);
         span.record(|| {
             Attribute::Strategy(StrategyStep::Create { uid: obj.uid().into(), generation: obj.generation() })
         });
@@ -114,22 +96,19 @@ impl Registry {
 
         let span = self.env.stage(params.ctx, Stage::Validate).await;
         span.record_input_object(&obj);
-        let errors = match &self.crd {
-            Some(crd) => crd.validate(&obj),
-            None => strategy::validate_create(info, &params.attributes.group, &obj),
-        };
+        let errors = self.validate_create(&params.attributes.group, &obj);
         span.record(|| Attribute::Validate { errors: errors.len() });
         if let Err(e) = strategy::reject_invalid(info, obj.name(), &errors) {
             span.record(|| Attribute::Rejected(e.message.clone()));
             return Err(e);
         }
         if let Object::Typed(s) = &obj {
-            for w in warnings::on_create(info, s) {
+            for w in warnings::on_create(s) {
                 span.record(|| Attribute::Warning(w.clone()));
                 (params.warn)(w);
             }
         }
-        strategy::canonicalize(info, &mut obj);
+        strategy::canonicalize(&mut obj);
         Ok(obj)
     }
 

@@ -1,12 +1,15 @@
 //! Delete: checks preconditions, and either marks the object or removes it from storage (`Store.Delete`).
 
-use super::deletion_marks::{self, Marking};
-use super::{Registry, ResourceInfo, WriteHooks};
+use super::deletion_marks::Marking;
+use super::{Registry, ResourceInfo, WriteHooks, strategy};
 use crate::admission::Attributes;
 use crate::request::validate_dry_run;
 use apimachinery::errors::{ApiError, StatusCause, StatusDetails};
+use apimachinery::json;
 use apimachinery::json::Json;
 use apimachinery::object::Struct;
+use apimachinery::time::Time;
+use apimachinery::types::{OrZero, metav1};
 use gocompat::strconv::quote;
 use sim::Ctx;
 use std::cell::Cell;
@@ -37,10 +40,10 @@ pub struct DeleteOptions {
 }
 
 impl DeleteOptions {
-    /// Parses and validates the options.
-    pub fn from_json(j: &Json) -> Result<DeleteOptions, ApiError> {
+    /// Validates the options.
+    pub fn validate(given: &metav1::DeleteOptions) -> Result<DeleteOptions, ApiError> {
         let mut errors = Vec::new();
-        let propagation = match j.get("propagationPolicy").and_then(Json::as_str) {
+        let propagation = match given.propagation_policy() {
             None | Some("") => None,
             Some("Orphan") => Some(Propagation::Orphan),
             Some("Background") => Some(Propagation::Background),
@@ -52,25 +55,25 @@ impl DeleteOptions {
                 None
             }
         };
-        let orphan_dependents = j.bool_at("orphanDependents");
-        if let (Some(p), Some(_)) = (j.get("propagationPolicy"), orphan_dependents) {
+        let orphan_dependents = given.orphan_dependents();
+        if let (Some(p), Some(_)) = (given.propagation_policy(), orphan_dependents) {
             errors.push(StatusCause::invalid(
                 "propagationPolicy",
-                &p.to_text(),
+                &Json::from(p).to_text(),
                 "orphanDependents and deletionPropagation cannot be both set",
             ));
         }
-        let dry_run: Vec<&str> = j.items_at("dryRun").iter().filter_map(Json::as_str).collect();
+        let dry_run: Vec<&str> = given.dry_run().iter().collect();
         errors.extend(validate_dry_run(&dry_run));
         if !errors.is_empty() {
             return Err(ApiError::invalid("meta.k8s.io", "DeleteOptions", "", &errors));
         }
-        let text = |path: &str| j.at(path).and_then(Json::as_str).map(str::to_owned);
+        let preconditions = given.preconditions().or_zero();
         Ok(DeleteOptions {
-            grace_period_seconds: j.int_at("gracePeriodSeconds"),
+            grace_period_seconds: given.grace_period_seconds(),
             preconditions: Preconditions {
-                uid: text("preconditions.uid"),
-                resource_version: text("preconditions.resourceVersion"),
+                uid: preconditions.uid().map(str::to_owned),
+                resource_version: preconditions.resource_version().map(str::to_owned),
             },
             propagation,
             orphan_dependents,
@@ -97,7 +100,7 @@ impl DeleteResult {
         DeleteResult {
             object,
             removed: true,
-            as_status: !returns_deleted_object(&info.group, &info.resource),
+            as_status: !strategy::returns_deleted_object(&info.group, &info.resource),
         }
     }
 }
@@ -133,12 +136,9 @@ impl Registry {
     ) -> Result<DeleteResult, ApiError> {
         let params = DeleteParams { hooks, ctx, attributes: Some(attributes), namespace, name };
         let info = &self.info;
-        let terminate: fn(&mut Object, &DeleteOptions, i64) =
-            match (info.group.as_str(), info.resource.as_str()) {
-                ("", "namespaces") => deletion_marks::terminate_namespace,
-                ("apiextensions.k8s.io", "customresourcedefinitions") => deletion_marks::terminate_crd,
-                _ => return self.delete_generic(&params, options).await,
-            };
+        let Some(terminate) = strategy::terminator(info) else {
+            return self.delete_generic(&params, options).await;
+        };
         let object = self.read_for_delete(&params).await?;
         if let Err(StorageError::InvalidObject { reason, .. }) = options.preconditions.check(name, &object) {
             return Err(ApiError::conflict(&info.group, &info.resource, name, &reason));
@@ -147,14 +147,15 @@ impl Registry {
         options.preconditions.uid = Some(object.uid().to_owned());
         if object.deletion_timestamp().is_none() {
             let change = |obj: &mut Object| {
-                terminate(obj, &options, self.env.unix_seconds());
+                let now = Time::from_unix(self.env.unix_seconds());
+                obj.set_deletion_timestamp(obj.deletion_timestamp().or(Some(now)));
+                terminate(obj, &options, now);
                 Marking::Marked { grace: None }
             };
             let (object, _) = self.mark(&params, &options, &change).await?;
             return Ok(DeleteResult::kept(object));
         }
-        // Only the namespace controller may end this wait, or the contents would be left behind.
-        if self.has_namespace_finalizers(&object) {
+        if strategy::delays_removal(&object) {
             return Ok(DeleteResult::kept(object));
         }
         self.delete_generic(&params, &options).await
@@ -194,7 +195,7 @@ impl Registry {
         }
         let mut preconditions = options.preconditions.clone();
         if let Some(version) = &mut preconditions.resource_version {
-            written.str_at("metadata.resourceVersion").clone_into(version);
+            written.resource_version_text().clone_into(version);
         }
         let object = match self.remove(params, &preconditions).await {
             // Another client saw the mark and was faster.
@@ -227,9 +228,7 @@ impl Registry {
             .delete(ctx, &key, preconditions, cached, validate)
             .await
             .map_err(|e| e.interpret(Operation::Delete, &info.group, &info.resource, params.name))?;
-        if info.is_service() {
-            params.hooks.allocator.release_service(ctx, &removed).await;
-        }
+        strategy::after_delete(params, &removed).await;
         Ok(removed)
     }
 
@@ -251,21 +250,14 @@ impl Registry {
                 obj.uid()
             )));
         }
-        let rv = obj.str_at("metadata.resourceVersion");
+        let rv = obj.resource_version_text();
         if let Some(wanted) = p.resource_version.as_ref().filter(|w| *w != rv) {
             return Err(conflict(format!(
-                "the ResourceVersion in the precondition ({wanted}) does not match the ResourceVersion in record ({rv}). \
-                 The object might have been modified"
+                "the ResourceVersion in the precondition ({wanted}) does not match the ResourceVersion in record \
+                 ({rv}). The object might have been modified"
             )));
         }
         Ok(())
-    }
-
-    /// Returns whether `obj` is a Namespace that still has `spec.finalizers`.
-    pub(super) fn has_namespace_finalizers(&self, obj: &Object) -> bool {
-        self.info.group.is_empty()
-            && self.info.resource == "namespaces"
-            && !obj.strs_at("spec.finalizers").is_empty()
     }
 
     /// Admits the deletion and applies `change` to the current object, which is stored if that marks it
@@ -320,34 +312,6 @@ fn empty_like(obj: &Object) -> Object {
             empty.set_gvk(&gvk);
             Object::Typed(empty)
         }
-        Object::Custom(_) => {
-            let mut empty = Json::obj();
-            empty.set_at("apiVersion", Json::Str(gvk.api_version()));
-            empty.set_at("kind", Json::Str(gvk.kind));
-            Object::Custom(empty)
-        }
-    }
-}
-
-/// Returns whether a completed deletion responds with the object instead of a Status.
-fn returns_deleted_object(group: &str, resource: &str) -> bool {
-    match group {
-        "" => matches!(
-            resource,
-            "pods"
-                | "namespaces"
-                | "persistentvolumes"
-                | "persistentvolumeclaims"
-                | "podtemplates"
-                | "resourcequotas"
-                | "services"
-                | "serviceaccounts"
-        ),
-        "storage.k8s.io" => matches!(
-            resource,
-            "storageclasses" | "csidrivers" | "csinodes" | "volumeattachments" | "volumeattributesclasses"
-        ),
-        "resource.k8s.io" => true,
-        _ => false,
+        Object::Custom(_) => Object::Custom(json!({"apiVersion": (gvk.api_version()), "kind": (gvk.kind)})),
     }
 }

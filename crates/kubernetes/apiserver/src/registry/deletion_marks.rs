@@ -6,11 +6,12 @@
 //! | has finalizers | replaces the garbage collector's finalizer, and removes the object if none remains |
 //! | has neither | removes it |
 
-use super::Registry;
 use super::delete::{DeleteOptions, Propagation};
+use super::{Registry, strategy};
 use crate::apiextensions::CLEANUP_FINALIZER;
-use crate::apiextensions::conditions::{set_condition, with_status};
+use crate::apiextensions::conditions::set_condition;
 use apimachinery::time::Time;
+use apimachinery::types::corev1::Namespace;
 use storage::Object;
 
 const ORPHAN: &str = "orphan";
@@ -31,16 +32,13 @@ impl Registry {
     /// Marks `obj` as being deleted, if anything delays its removal (`rest.BeforeDelete` and `markAsDeleting`).
     pub(super) fn apply_deletion_marks(&self, obj: &mut Object, options: &DeleteOptions) -> Marking {
         let now = self.env.unix_seconds();
-        let is_pod = self.info.group.is_empty() && self.info.resource == "pods";
         let requested = options.grace_period_seconds.map(non_negative);
+        let first_grace = strategy::grace_period(obj, requested).map(non_negative);
         let current = obj.deletion_grace().map_or(0, non_negative);
         let old_end = obj.deletion_timestamp().map(|t| t.unix_nanos().div_euclid(1_000_000_000));
-        let (end, grace) = match old_end {
-            None if is_pod => {
-                let grace = first_grace_period(obj, requested);
-                (now.saturating_add(grace), Some(grace))
-            }
-            Some(end) if is_pod && current > 0 => {
+        let (end, grace) = match (old_end, first_grace) {
+            (None, Some(grace)) => (now.saturating_add(grace), Some(grace)),
+            (Some(end), Some(_)) if current > 0 => {
                 let Some(grace) = requested.filter(|grace| *grace < current) else { return Marking::Pending };
                 // The shorter period counts from the first deletion. If it is already over, it must not become
                 // zero, which would remove the Pod without its kubelet.
@@ -56,21 +54,21 @@ impl Registry {
             return Marking::Unneeded;
         }
         if old_end.is_none() && obj.generation() > 0 {
-            obj.set_int("metadata.generation", obj.generation().saturating_add(1));
+            obj.set_generation(obj.generation().saturating_add(1));
         }
-        obj.set_time("metadata.deletionTimestamp", end);
-        obj.set_int("metadata.deletionGracePeriodSeconds", grace.unwrap_or(0));
+        obj.set_deletion_timestamp(Some(Time::from_unix(end)));
+        obj.set_deletion_grace(grace.or(Some(0)));
         Marking::Marked { grace }
     }
 
     /// Returns the policy of the request, or else of the finalizers, or else of the resource. Returns `None` if garbage
     /// collection is disabled (`deletionFinalizersForGarbageCollection`).
     fn propagation(&self, obj: &Object, options: &DeleteOptions) -> Option<Propagation> {
-        let default = match (self.info.group.as_str(), self.info.resource.as_str()) {
-            _ if !self.garbage_collection => return None,
-            ("", "events") => return Some(Propagation::Background),
-            ("", "replicationcontrollers") | ("batch", "jobs") => Propagation::Orphan,
-            _ => Propagation::Background,
+        if !self.garbage_collection {
+            return None;
+        }
+        let Some(default) = strategy::default_propagation(&self.info) else {
+            return Some(Propagation::Background);
         };
         let stored = obj.finalizers().iter().find_map(|finalizer| match finalizer.as_str() {
             ORPHAN => Some(Propagation::Orphan),
@@ -84,15 +82,6 @@ impl Registry {
 /// Treats a negative grace period as one second.
 fn non_negative(seconds: i64) -> i64 {
     if seconds < 0 { 1 } else { seconds }
-}
-
-/// Returns the grace period of a Pod that is not terminating yet (`CheckGracefulDelete`).
-fn first_grace_period(pod: &Object, requested: Option<i64>) -> i64 {
-    if pod.str_at("spec.nodeName").is_empty() || ["Succeeded", "Failed"].contains(&pod.str_at("status.phase"))
-    {
-        return 0;
-    }
-    requested.or(pod.int_at("spec.terminationGracePeriodSeconds")).map_or(0, non_negative)
 }
 
 /// Returns the policy that the request names. `cascading` is the meaning of `orphanDependents: false`.
@@ -115,28 +104,23 @@ fn set_finalizer(obj: &mut Object, name: &str, wanted: bool) {
         (true, false) => list.retain(|f| f != name),
         _ => return,
     }
-    obj.set_strs("metadata.finalizers", list);
+    obj.set_finalizers(list);
 }
 
 /// Starts the termination of a Namespace.
-pub(super) fn terminate_namespace(obj: &mut Object, options: &DeleteOptions, now: i64) {
-    if obj.deletion_timestamp().is_none() {
-        obj.set_time("metadata.deletionTimestamp", now);
+pub(super) fn terminate_namespace(obj: &mut Object, options: &DeleteOptions, _: Time) {
+    if let Some(namespace) = obj.downcast_mut::<Namespace>() {
+        namespace.status_mut().set_phase("Terminating");
     }
-    obj.set_str("status.phase", "Terminating");
     if let Some(policy) = requested_propagation(options, Propagation::Foreground) {
         set_propagation(obj, policy);
     }
 }
 
 /// Starts the termination of a CustomResourceDefinition, which ignores the propagation policy.
-pub(super) fn terminate_crd(obj: &mut Object, _: &DeleteOptions, now: i64) {
-    if obj.deletion_timestamp().is_none() {
-        obj.set_time("metadata.deletionTimestamp", now);
-    }
+pub(super) fn terminate_crd(obj: &mut Object, _: &DeleteOptions, now: Time) {
     set_finalizer(obj, CLEANUP_FINALIZER, true);
-    let (mut json, now) = (obj.to_json(), Time::from_unix(now).to_rfc3339());
+    let Some(crd) = obj.downcast_mut() else { return };
     let message = "CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon";
-    set_condition(&mut json, &now, "Terminating", "True", "InstanceDeletionPending", message);
-    *obj = with_status(obj, &json);
+    set_condition(crd, now, "Terminating", "True", "InstanceDeletionPending", message);
 }

@@ -3,12 +3,13 @@
 use super::{Registry, strategy};
 use crate::request::WriteOptions;
 use apimachinery::catalog::Gvk;
-use apimachinery::errors::{ApiError, StatusCause, StatusDetails};
+use apimachinery::errors::{ApiError, StatusCause, StatusDetails, StatusReason};
 use apimachinery::json::Json;
 use apimachinery::managedfields::{self, Entry, Set, Shape, Tracked, Update};
-use apimachinery::object::{Struct, Value};
+use apimachinery::object::Struct;
 use apimachinery::time::Time;
-use apimachinery::view::ManagedFieldsEntry;
+use apimachinery::types::RawJson;
+use apimachinery::types::metav1::ManagedFieldsEntry;
 use storage::conversion::{self, ConversionError};
 use storage::{Env, Object};
 
@@ -90,7 +91,7 @@ impl<'a> FieldManager<'a> {
             force: options.force,
         };
         managedfields::apply(&apply).map_err(|c| {
-            let mut e = ApiError::new(409, "Conflict", c.message());
+            let mut e = ApiError::new(409, StatusReason::Conflict, c.message());
             let cause =
                 |(message, field)| StatusCause { reason: "FieldManagerConflict".into(), message, field };
             let causes = c.causes().into_iter().map(cause).collect();
@@ -101,11 +102,11 @@ impl<'a> FieldManager<'a> {
 
     /// Converts to the request's version, whose field names managedFields use.
     fn in_request_version(&self, s: &Struct) -> Result<Struct, ConversionError> {
-        let kind = s.str_at("kind");
-        if s.str_at("apiVersion") == self.api_version || kind != self.registry.info.hub.kind {
+        let gvk = s.gvk();
+        if gvk.api_version() == self.api_version || gvk.kind != self.registry.info.hub.kind {
             return Ok(s.clone());
         }
-        conversion::to_version(s.clone(), &Gvk::from_api_version(self.api_version, kind))
+        conversion::to_version(s.clone(), &Gvk::from_api_version(self.api_version, &gvk.kind))
     }
 
     fn json(&self, obj: &Object) -> Result<Json, ConversionError> {
@@ -158,56 +159,23 @@ pub fn track_unstored(env: &Env, s: &mut Struct, manager: &str, api_version: &st
         now: Some(Time::from_unix(env.unix_seconds())),
         reset_fields: &Set::default(),
     });
-    let mut obj = Object::Typed(s.clone());
-    store_entries(&mut obj, &entries.unwrap_or_default());
-    if let Object::Typed(tracked) = obj {
-        *s = tracked;
+    if let Some(metadata) = s.object_meta_mut() {
+        metadata.set_managed_fields(entries.iter().flatten().map(encode_entry));
     }
 }
 
 /// Sets `metadata.managedFields`.
 pub fn store_entries(obj: &mut Object, list: &[Entry]) {
-    if list.is_empty() {
-        return obj.remove_at("metadata.managedFields");
-    }
-    match obj {
-        Object::Typed(s) => {
-            let entries: Vec<Struct> = list
-                .iter()
-                .map(|e| {
-                    let mut m = Struct::new(ManagedFieldsEntry::TYPE);
-                    m.set("manager", e.id.manager.as_str());
-                    m.set("operation", e.id.operation.as_str());
-                    m.set("apiVersion", e.api_version.as_str());
-                    if let Some(time) = e.time {
-                        m.set("time", time);
-                    }
-                    m.set("fieldsType", "FieldsV1");
-                    m.set("fieldsV1", Value::Raw(e.fields_v1.clone()));
-                    m.set("subresource", e.id.subresource.as_str());
-                    m
-                })
-                .collect();
-            s.set_at("metadata.managedFields", entries);
-        }
-        Object::Custom(j) => {
-            let entries = list.iter().map(|e| {
-                let mut m = Json::obj();
-                let mut text = |name: &str, v: &str| {
-                    if !v.is_empty() {
-                        m.set_at(name, Json::Str(v.to_owned()));
-                    }
-                };
-                text("manager", &e.id.manager);
-                text("operation", &e.id.operation);
-                text("apiVersion", &e.api_version);
-                text("time", &e.time.map(|time| time.to_rfc3339()).unwrap_or_default());
-                text("fieldsType", "FieldsV1");
-                text("subresource", &e.id.subresource);
-                m.set_at("fieldsV1", Json::parse(&e.fields_v1).unwrap_or_default());
-                m
-            });
-            j.set_at("metadata.managedFields", Json::Arr(entries.collect()));
-        }
-    }
+    obj.set_managed_fields(&list.iter().map(encode_entry).collect::<Vec<_>>());
+}
+
+fn encode_entry(entry: &Entry) -> ManagedFieldsEntry {
+    ManagedFieldsEntry::new()
+        .with_manager(&entry.id.manager)
+        .with_operation(&entry.id.operation)
+        .with_api_version(&entry.api_version)
+        .with_time(entry.time)
+        .with_fields_type("FieldsV1")
+        .with_fields_v1(RawJson(entry.fields_v1.clone()))
+        .with_subresource(&entry.id.subresource)
 }

@@ -3,62 +3,50 @@
 use super::ResourceInfo;
 use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
-use apimachinery::object::Value;
+use apimachinery::time::Time;
 use storage::{Env, Object};
 
 /// Sets the UID and the creation timestamp.
 pub fn fill_system_fields(env: &Env, obj: &mut Object) {
-    obj.set_time("metadata.creationTimestamp", env.unix_seconds());
-    let uid = env.uuid();
-    obj.set_str("metadata.uid", &uid);
+    obj.set_creation_timestamp(Some(Time::from_unix(env.unix_seconds())));
+    obj.set_uid(&env.uuid());
 }
 
 /// Clears the fields that only the server may set.
 pub fn wipe_system_fields(obj: &mut Object) {
-    for path in [
-        "metadata.uid",
-        "metadata.creationTimestamp",
-        "metadata.deletionTimestamp",
-        "metadata.deletionGracePeriodSeconds",
-        "metadata.selfLink",
-        "metadata.resourceVersion",
-    ] {
-        obj.remove_at(path);
-    }
+    obj.set_uid("");
+    obj.set_creation_timestamp(None);
+    obj.set_deletion_timestamp(None);
+    obj.set_deletion_grace(None);
+    obj.clear_self_link();
+    obj.set_resource_version(0);
 }
 
 /// Removes duplicate owner references, and returns whether there were any.
 pub fn dedup_owner_references(obj: &mut Object) -> bool {
     match obj {
         Object::Typed(s) => {
-            let list = s.list_at("metadata.ownerReferences");
-            let mut kept: Vec<Value> = Vec::new();
-            for o in list {
-                if !kept.contains(o) {
-                    kept.push(o.clone());
-                }
+            let mut owners = s.metadata().owner_references().to_vec();
+            let changed = dedup(&mut owners);
+            if changed && let Some(metadata) = s.object_meta_mut() {
+                metadata.set_owner_references(owners);
             }
-            if kept.len() == list.len() {
-                return false;
-            }
-            s.set_at("metadata.ownerReferences", kept);
-            true
+            changed
         }
         Object::Custom(j) => {
-            let list = j.items_at("metadata.ownerReferences");
-            let mut kept: Vec<Json> = Vec::new();
-            for o in list {
-                if !kept.contains(o) {
-                    kept.push(o.clone());
-                }
-            }
-            if kept.len() == list.len() {
-                return false;
-            }
-            j.set_at("metadata.ownerReferences", Json::Arr(kept));
-            true
+            j.at_mut("metadata.ownerReferences").and_then(Json::as_arr_mut).is_some_and(dedup)
         }
     }
+}
+
+fn dedup<T: PartialEq>(list: &mut Vec<T>) -> bool {
+    let before = list.len();
+    for item in std::mem::take(list) {
+        if !list.contains(&item) {
+            list.push(item);
+        }
+    }
+    list.len() < before
 }
 
 /// Sets the object's namespace to the request's, or clears it for a cluster-scoped resource.
@@ -69,12 +57,8 @@ pub fn match_namespace(info: &ResourceInfo, namespace: &str, obj: &mut Object) -
     let expected = if info.namespaced { namespace } else { "" };
     match obj.namespace() {
         ns if ns == expected => Ok(()),
-        "" => {
-            obj.set_str("metadata.namespace", expected);
-            Ok(())
-        }
-        _ if expected.is_empty() => {
-            obj.set_str("metadata.namespace", "");
+        ns if ns.is_empty() || expected.is_empty() => {
+            obj.set_namespace(expected);
             Ok(())
         }
         _ => Err(ApiError::bad_request(

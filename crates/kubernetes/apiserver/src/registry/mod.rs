@@ -57,11 +57,6 @@ impl ResourceInfo {
         let hub = if r.resource == "events" { Gvk::new("", "v1", "Event") } else { r.gvk() };
         ResourceInfo { group: hub.group.clone(), resource: r.resource.clone(), hub, namespaced: r.namespaced }
     }
-
-    /// Returns whether this is the core `services` resource.
-    pub fn is_service(&self) -> bool {
-        self.group.is_empty() && self.resource == "services"
-    }
 }
 
 /// The REST storage of one resource (upstream's `registry.Store`).

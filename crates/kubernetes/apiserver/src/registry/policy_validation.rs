@@ -6,6 +6,7 @@
 
 use apimachinery::errors::StatusCause;
 use apimachinery::object::Struct;
+use apimachinery::types::admissionregistrationv1::ValidatingAdmissionPolicy;
 use cel::Program;
 use gocompat::strconv::quote;
 
@@ -34,29 +35,24 @@ const OPERAND: &str = "{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', N
 
 /// Returns the compilation errors of a policy; none for other kinds.
 pub(super) fn compile(s: &Struct) -> Vec<StatusCause> {
-    if s.gvk().kind != "ValidatingAdmissionPolicy" {
-        return Vec::new();
-    }
-    let parameters = s.struct_at("spec.paramKind").is_some();
+    let Some(spec) = s.downcast().map(ValidatingAdmissionPolicy::spec) else { return Vec::new() };
     let mut errors = Vec::new();
-    for (list, field, expected) in [
-        ("matchConditions", "expression", "bool"),
-        ("variables", "expression", ""),
-        ("validations", "expression", "bool"),
-        ("validations", "messageExpression", "string"),
-        ("auditAnnotations", "valueExpression", "string"),
-    ] {
-        for (i, item) in s.structs_at(&format!("spec.{list}")).enumerate() {
-            let source = item.str_at(field);
-            if source.is_empty() {
-                continue;
-            }
-            if let Some(detail) = compile_error(source, expected, parameters) {
+    let mut check = |list: &str, field: &str, expected: &str, sources: &mut dyn Iterator<Item = &str>| {
+        for (i, source) in sources.enumerate().filter(|(_, source)| !source.is_empty()) {
+            if let Some(detail) = compile_error(source, expected, spec.param_kind().is_some()) {
                 let path = format!("spec.{list}[{i}].{field}");
                 errors.push(StatusCause::invalid(&path, &quote(source), &detail));
             }
         }
-    }
+    };
+    let (conditions, validations) = (spec.match_conditions(), spec.validations());
+    check("matchConditions", "expression", "bool", &mut conditions.iter().map(|c| c.expression()));
+    check("variables", "expression", "", &mut spec.variables().iter().map(|v| v.expression()));
+    check("validations", "expression", "bool", &mut validations.iter().map(|v| v.expression()));
+    let mut messages = validations.iter().map(|v| v.message_expression());
+    check("validations", "messageExpression", "string", &mut messages);
+    let mut values = spec.audit_annotations().iter().map(|a| a.value_expression());
+    check("auditAnnotations", "valueExpression", "string", &mut values);
     errors
 }
 

@@ -2,13 +2,13 @@
 //! `escalate` or `bind` (`pkg/registry/rbac`).
 
 use crate::admission::{Attributes, Verb};
-use crate::authorization::rbac::{self, GROUP};
+use crate::authorization::rbac::{self, GROUP, includes};
 use crate::authorization::{Action, Authorizer};
 use apimachinery::errors::ApiError;
-use apimachinery::object::Struct;
+use apimachinery::types::OrZero;
+use apimachinery::types::rbacv1::{ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding};
 use gocompat::strconv::quote;
 use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
 use storage::Object;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -18,46 +18,44 @@ enum Target {
 }
 
 /// Expands a rule into pairs of target and verb.
-fn permissions(rule: &Struct) -> Vec<(Target, String)> {
-    let list = |field: &str| rule.strs_at(field).map(str::to_owned).collect::<Vec<_>>();
-    let mut names: Vec<Option<String>> = list("resourceNames").into_iter().map(Some).collect();
+fn permissions(rule: &PolicyRule) -> Vec<(Target, String)> {
+    let mut names: Vec<Option<String>> = rule.resource_names().to_vec().into_iter().map(Some).collect();
     if names.is_empty() {
         names.push(None);
     }
-    let (resources, verbs) = (list("resources"), list("verbs"));
     let mut out = Vec::new();
-    for group in list("apiGroups") {
-        for resource in &resources {
-            for verb in &verbs {
+    for group in rule.api_groups() {
+        for resource in rule.resources() {
+            for verb in rule.verbs() {
                 out.extend(names.iter().map(|name| {
-                    let (group, resource, name) = (group.clone(), resource.clone(), name.clone());
-                    (Target::Resource { group, resource, name }, verb.clone())
+                    let (group, resource, name) = (group.to_owned(), resource.to_owned(), name.clone());
+                    (Target::Resource { group, resource, name }, verb.to_owned())
                 }));
             }
         }
     }
-    for path in list("nonResourceURLs") {
-        out.extend(verbs.iter().map(|verb| (Target::Path(path.clone()), verb.clone())));
+    for path in rule.non_resource_urls() {
+        out.extend(rule.verbs().iter().map(|verb| (Target::Path(path.to_owned()), verb.to_owned())));
     }
     out
 }
 
 /// Returns whether `rule` grants a permission.
-fn covers(rule: &Struct, (target, verb): &(Target, String)) -> bool {
-    let has = |list: &str, wanted: &str| rule.strs_at(list).any(|v| v == "*" || v == wanted);
+fn covers(rule: &PolicyRule, (target, verb): &(Target, String)) -> bool {
     let target = match target {
         Target::Path(path) => rule
-            .strs_at("nonResourceURLs")
+            .non_resource_urls()
+            .iter()
             .any(|p| p == path || p.ends_with('*') && path.starts_with(p.trim_end_matches('*'))),
         Target::Resource { group, resource, name } => {
+            let (resources, names) = (rule.resources(), rule.resource_names());
             let wildcard =
-                resource.split_once('/').is_some_and(|(_, sub)| has("resources", &format!("*/{sub}")));
-            let mut names = rule.strs_at("resourceNames").peekable();
-            let named = names.peek().is_none() || names.any(|n| name.as_deref() == Some(n));
-            has("apiGroups", group) && (has("resources", resource) || wildcard) && named
+                resource.split_once('/').is_some_and(|(_, sub)| resources.contains(&format!("*/{sub}")));
+            let named = names.is_empty() || name.as_ref().is_some_and(|name| names.contains(name));
+            includes(rule.api_groups(), group) && (includes(resources, resource) || wildcard) && named
         }
     };
-    target && has("verbs", verb)
+    target && includes(rule.verbs(), verb)
 }
 
 /// Formats a list like Go's `%q`.
@@ -93,18 +91,17 @@ pub(crate) async fn check(
     obj: &Object,
     old: Option<&Object>,
 ) -> Result<(), ApiError> {
-    let binds = match a.resource.as_str() {
-        _ if a.group != GROUP => return Ok(()),
-        "roles" | "clusterroles" => false,
-        "rolebindings" | "clusterrolebindings" => true,
-        _ => return Ok(()),
-    };
+    let rules = obj.downcast().map(Role::rules).or(obj.downcast().map(ClusterRole::rules));
+    let role_ref =
+        obj.downcast().map(RoleBinding::role_ref).or(obj.downcast().map(ClusterRoleBinding::role_ref));
+    if rules.is_none() && role_ref.is_none() {
+        return Ok(());
+    }
     let mut action = Action { group: GROUP.to_owned(), namespace: a.namespace.clone(), ..Action::default() };
-    if binds {
-        let local = obj.str_at("roleRef.kind") == "Role";
+    if let Some(role) = role_ref {
         action.verb = "bind".to_owned();
-        action.resource = if local { "roles" } else { "clusterroles" }.to_owned();
-        action.name = obj.str_at("roleRef.name").to_owned();
+        action.resource = if role.kind() == "Role" { "roles" } else { "clusterroles" }.to_owned();
+        action.name = role.name().to_owned();
     } else {
         action.verb = "escalate".to_owned();
         action.resource = a.resource.clone();
@@ -115,17 +112,16 @@ pub(crate) async fn check(
     {
         return Ok(());
     }
-    let role = if binds {
+    let rules = if let Some(role) = role_ref {
         let kind = action.resource.trim_end_matches('s');
-        let found = rbac::role(&*authorizer.lister, obj, &a.namespace).await;
+        let found = rbac::role_rules(&*authorizer.lister, role, &a.namespace).await;
         found.map_err(|_| ApiError::not_found(GROUP, kind, &action.name))?
     } else {
-        Rc::new(obj.clone())
+        rules.unwrap_or_default().to_vec()
     };
     let held = rbac::rules_for(&*authorizer.lister, &a.user, &a.namespace).await;
     let lacks = |permission: &(Target, String)| !held.iter().any(|rule| covers(rule, permission));
-    let granted = role.typed().into_iter().flat_map(|r| r.structs_at("rules")).flat_map(permissions);
-    let missing: Vec<_> = granted.filter(lacks).collect();
+    let missing: Vec<_> = rules.iter().flat_map(permissions).filter(lacks).collect();
     let reject = |detail: &str| Err(ApiError::forbidden(GROUP, &a.resource, obj.name(), detail));
     if !missing.is_empty() {
         let lines: Vec<String> = lines(missing).into_iter().collect();
@@ -142,9 +138,9 @@ pub(crate) async fn check(
         (Target::Resource { group: any(), resource: any(), name: None }, any()),
         (Target::Path(any()), any()),
     ];
-    let aggregates =
-        |o: &Object| o.typed().is_some_and(|r| !r.list_at("aggregationRule.clusterRoleSelectors").is_empty());
-    if (aggregates(obj) || old.is_some_and(aggregates)) && everything.iter().any(lacks) {
+    let aggregates = |r: &ClusterRole| !r.aggregation_rule().or_zero().cluster_role_selectors().is_empty();
+    let mut roles = old.into_iter().chain([obj]).filter_map(Object::downcast);
+    if roles.any(aggregates) && everything.iter().any(lacks) {
         return reject("must have cluster-admin privileges to use the aggregationRule");
     }
     Ok(())
@@ -153,8 +149,10 @@ pub(crate) async fn check(
 /// Returns whether the update changes only the fields that the garbage collector writes.
 fn only_gc_fields_changed(new: &Object, old: &Object) -> bool {
     let mut new = new.clone();
-    for path in ["metadata.ownerReferences", "metadata.finalizers", "metadata.managedFields"] {
-        new.copy_from(old, path);
+    if let Some(metadata) = new.typed_mut().and_then(|s| s.object_meta_mut()) {
+        metadata.set_owner_references(old.metadata().owner_references());
+        metadata.set_finalizers(old.metadata().finalizers());
+        metadata.set_managed_fields(old.metadata().managed_fields());
     }
     new == *old
 }

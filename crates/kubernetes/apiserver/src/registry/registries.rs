@@ -9,6 +9,7 @@ use crate::lister::Lister;
 use apimachinery::catalog::{self, Gvk};
 use apimachinery::errors::ApiError;
 use apimachinery::object::Struct;
+use apimachinery::types::apiextensionsv1::CustomResourceDefinition;
 use futures::future::LocalBoxFuture;
 use sim::Ctx;
 use std::cell::RefCell;
@@ -133,9 +134,8 @@ impl Registries {
     /// Returns whether the possibly stale definition of `crd` has the Terminating condition.
     pub fn is_terminating(&self, crd: &Crd) -> bool {
         let definition = self.cached("apiextensions.k8s.io", "customresourcedefinitions", &crd.name);
-        definition.as_deref().and_then(Object::typed).is_some_and(|s| {
-            s.structs_at("status.conditions")
-                .any(|c| c.str_at("type") == "Terminating" && c.str_at("status") == "True")
+        definition.as_deref().and_then(Object::downcast::<CustomResourceDefinition>).is_some_and(|s| {
+            s.status().conditions().iter().any(|c| c.r#type() == "Terminating" && c.status() == "True")
         })
     }
 

@@ -1,12 +1,105 @@
-//! The create and update strategies of built-in resources. The per-kind rules are in the `api` crate.
+//! The create, update and delete strategies: the hooks through which a kind departs from the generic registry.
+//! The rules that need only the object are in the `api` crate.
 
-use super::{ResourceInfo, policy_validation};
+use super::delete::{DeleteOptions, DeleteParams, Propagation};
+use super::service::{self, EtcdPool};
+use super::{Registry, ResourceInfo, csr, deletion_marks, policy_validation};
+use crate::authentication::User;
 use apimachinery::catalog::Gvk;
 use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::object::Struct;
+use apimachinery::time::Time;
+use apimachinery::types::batchv1::Job;
+use apimachinery::types::corev1::{Namespace, Pod};
+use sim::Span;
 use std::borrow::Cow;
-use std::collections::BTreeMap;
-use storage::{Object, conversion};
+use storage::{Object, OptionalSpan, conversion};
+use trace::{Attribute, StrategyStep};
+
+impl Registry {
+    /// Runs `PrepareForCreate` of a built-in or custom resource.
+    pub(super) fn prepare_for_create(&self, obj: &mut Object, user: &User) {
+        match &self.crd {
+            Some(crd) => crd.prepare_for_create(obj),
+            None => prepare_for_create(&self.info, obj, self.env.unix_seconds()),
+        }
+        csr::created(&self.info, obj, user);
+    }
+
+    /// Runs `PrepareForUpdate` of a built-in or custom resource.
+    pub(super) fn prepare_for_update(&self, subresource: &str, new: &mut Object, old: &Object) {
+        match &self.crd {
+            Some(crd) => {
+                new.set_generation(old.generation());
+                crd.prepare_for_update(new, old, subresource);
+                keep_metadata(new, old);
+            }
+            None => before_update(&self.info, subresource, new, old),
+        }
+        csr::updated(&self.info, new, old, subresource, Time::from_unix(self.env.unix_seconds()));
+    }
+
+    /// Validates a prepared new object. `group` is the request's API group.
+    pub(super) fn validate_create(&self, group: &str, obj: &Object) -> Vec<StatusCause> {
+        match &self.crd {
+            Some(crd) => crd.validate(obj),
+            None => validate_create(&self.info, group, obj),
+        }
+    }
+}
+
+/// Returns the warning for a POST of a kind that has no effect in the simulation.
+pub(crate) fn not_modelled_warning(gvk: &Gvk) -> Option<&'static str> {
+    (gvk.kind == "MutatingAdmissionPolicyBinding")
+        .then_some("not modelled here: mutating admission policies are stored, not applied")
+}
+
+/// Clears the labels that a Job has only by default, so that `PrepareForCreate` copies them again. Upstream's
+/// defaulting shares the template's label map, so the generated labels end up in both.
+pub(crate) fn reset_defaulted_labels(obj: &mut Object, request_has_labels: impl FnOnce() -> bool) {
+    if let Some(job) = obj.downcast_mut::<Job>()
+        && !request_has_labels()
+    {
+        job.metadata_mut().labels_mut().clear();
+    }
+}
+
+/// Allocates what a new object needs (`BeginCreate`). The caller must finish the returned pool.
+pub(super) async fn begin_create<'a>(
+    mut pool: EtcdPool<'a>,
+    span: &Option<Span>,
+    obj: &mut Object,
+) -> Result<EtcdPool<'a>, ApiError> {
+    if let Some(new) = obj.downcast_mut() {
+        if let Err(error) = service::begin_create(&mut pool, new).await {
+            return Err(revert(pool, span, error).await);
+        }
+        span.record(|| Attribute::Strategy(StrategyStep::ClusterIp(new.spec().cluster_ip().into())));
+    }
+    Ok(pool)
+}
+
+/// Adjusts the allocations of an updated object (`BeginUpdate`). The caller must finish the returned pool.
+pub(super) async fn begin_update<'a>(
+    mut pool: EtcdPool<'a>,
+    span: &Option<Span>,
+    subresource: &str,
+    new: &mut Object,
+    old: &Object,
+) -> Result<EtcdPool<'a>, ApiError> {
+    if let ("", Some(new), Some(old)) = (subresource, new.downcast_mut(), old.downcast())
+        && let Err(error) = service::begin_update(&mut pool, new, old).await
+    {
+        return Err(revert(pool, span, error).await);
+    }
+    Ok(pool)
+}
+
+async fn revert(pool: EtcdPool<'_>, span: &Option<Span>, error: ApiError) -> ApiError {
+    span.record(|| Attribute::Rejected(error.message.clone()));
+    pool.finish(false).await;
+    error
+}
 
 /// Returns whether a PUT creates a missing object.
 pub fn allow_create_on_update(info: &ResourceInfo) -> bool {
@@ -51,7 +144,7 @@ fn has_status(info: &ResourceInfo) -> bool {
 /// Runs the kind's `PrepareForCreate`.
 pub fn prepare_for_create(info: &ResourceInfo, obj: &mut Object, unix_seconds: i64) {
     if let Object::Typed(s) = obj {
-        api::strategy::prepare_for_create(&info.hub, s, apimachinery::time::Time::from_unix(unix_seconds));
+        api::strategy::prepare_for_create(&info.hub, s, Time::from_unix(unix_seconds));
     }
 }
 
@@ -63,29 +156,22 @@ pub fn before_update(info: &ResourceInfo, subresource: &str, new: &mut Object, o
 }
 
 /// Copies server-owned metadata from the old object.
-pub fn keep_metadata(new: &mut Object, old: &Object) {
+fn keep_metadata(new: &mut Object, old: &Object) {
     if new.uid().is_empty() {
-        new.copy_from(old, "metadata.uid");
+        new.set_uid(old.uid());
     }
-    for path in ["metadata.creationTimestamp", "metadata.deletionTimestamp"] {
-        if old.time_at(path).is_some() {
-            new.copy_from(old, path);
-        }
+    if let Some(created) = old.creation_timestamp() {
+        new.set_creation_timestamp(Some(created));
     }
-    if old.deletion_grace().is_some() && new.deletion_grace().is_none() {
-        new.copy_from(old, "metadata.deletionGracePeriodSeconds");
-    }
+    new.set_deletion_timestamp(old.deletion_timestamp().or(new.deletion_timestamp()));
+    new.set_deletion_grace(new.deletion_grace().or(old.deletion_grace()));
 }
 
 /// Normalizes an object after validation.
-pub fn canonicalize(info: &ResourceInfo, obj: &mut Object) {
-    if info.group.is_empty()
-        && info.resource == "namespaces"
-        && let Object::Typed(s) = obj
-    {
-        let mut labels: BTreeMap<String, String> = s.labels();
-        labels.insert("kubernetes.io/metadata.name".into(), s.name().to_owned());
-        s.set_at("metadata.labels", labels);
+pub fn canonicalize(obj: &mut Object) {
+    if let Some(namespace) = obj.downcast_mut::<Namespace>() {
+        let name = namespace.name().to_owned();
+        namespace.metadata_mut().labels_mut().insert("kubernetes.io/metadata.name", name);
     }
 }
 
@@ -148,4 +234,67 @@ pub fn reject_invalid(info: &ResourceInfo, name: &str, errors: &[StatusCause]) -
         return Ok(());
     }
     Err(ApiError::invalid(&info.hub.group, &info.hub.kind, name, errors))
+}
+
+/// Returns the function that starts the termination of a kind whose first deletion only marks the object.
+pub(super) fn terminator(info: &ResourceInfo) -> Option<fn(&mut Object, &DeleteOptions, Time)> {
+    match (info.group.as_str(), info.resource.as_str()) {
+        ("", "namespaces") => Some(deletion_marks::terminate_namespace),
+        ("apiextensions.k8s.io", "customresourcedefinitions") => Some(deletion_marks::terminate_crd),
+        _ => None,
+    }
+}
+
+/// Returns whether `obj` is a Namespace that still has `spec.finalizers`. Only the namespace controller may end this
+/// wait, or the contents would be left behind.
+pub(super) fn delays_removal(obj: &Object) -> bool {
+    obj.downcast::<Namespace>().is_some_and(|namespace| !namespace.spec().finalizers().is_empty())
+}
+
+/// Returns the grace period of a first deletion, or `None` if the kind has none (`CheckGracefulDelete`).
+pub(super) fn grace_period(obj: &Object, requested: Option<i64>) -> Option<i64> {
+    let pod: &Pod = obj.downcast()?;
+    if pod.spec().node_name().is_empty() || ["Succeeded", "Failed"].contains(&pod.status().phase()) {
+        return Some(0);
+    }
+    requested.or(pod.spec().termination_grace_period_seconds()).or(Some(0))
+}
+
+/// Returns the default policy, or `None` if the kind supports none (`DefaultGarbageCollectionPolicy`).
+pub(super) fn default_propagation(info: &ResourceInfo) -> Option<Propagation> {
+    match (info.group.as_str(), info.resource.as_str()) {
+        ("", "events") => None,
+        ("", "replicationcontrollers") | ("batch", "jobs") => Some(Propagation::Orphan),
+        _ => Some(Propagation::Background),
+    }
+}
+
+/// Releases the allocations of a removed object (`AfterDelete`).
+pub(super) async fn after_delete(params: &DeleteParams<'_>, removed: &Object) {
+    if let Some(service) = removed.downcast() {
+        params.hooks.allocator.release_service(params.ctx, service).await;
+    }
+}
+
+/// Returns whether a completed deletion responds with the object instead of a Status.
+pub(super) fn returns_deleted_object(group: &str, resource: &str) -> bool {
+    match group {
+        "" => matches!(
+            resource,
+            "pods"
+                | "namespaces"
+                | "persistentvolumes"
+                | "persistentvolumeclaims"
+                | "podtemplates"
+                | "resourcequotas"
+                | "services"
+                | "serviceaccounts"
+        ),
+        "storage.k8s.io" => matches!(
+            resource,
+            "storageclasses" | "csidrivers" | "csinodes" | "volumeattachments" | "volumeattributesclasses"
+        ),
+        "resource.k8s.io" => true,
+        _ => false,
+    }
 }

@@ -1,9 +1,10 @@
 //! Update: the resourceVersion check, strategy, validation and admission that run in each attempt of
 //! `guaranteed_update`.
 
-use super::{DeleteParams, Registry, WriteHooks, csr, meta, rbac_escalation, service, strategy, warnings};
+use super::{DeleteParams, Registry, WriteHooks, meta, rbac_escalation, strategy, warnings};
 use crate::admission::{Attributes, Verb};
 use apimachinery::errors::{ApiError, StatusCause};
+use apimachinery::types::metav1::ManagedFieldsEntry;
 use sim::Ctx;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -85,7 +86,7 @@ impl Registry {
             };
             if let Some(old) = &existing
                 && delete_during_update(&obj, old)
-                && !self.has_namespace_finalizers(&obj)
+                && !strategy::delays_removal(&obj)
             {
                 deleted.set(Some(obj.clone()));
                 return Err(StorageError::Aborted);
@@ -93,7 +94,7 @@ impl Registry {
             if params.dry_run {
                 let mut displayed = obj;
                 if let Some(old) = &existing {
-                    displayed.copy_from(old, "metadata.resourceVersion");
+                    displayed.set_resource_version_text(old.resource_version_text());
                 }
                 dry_run.set(Some(displayed));
                 return Err(StorageError::Aborted);
@@ -138,42 +139,22 @@ impl Registry {
         let info = &self.info;
         meta::fill_system_fields(&self.env, &mut obj);
         obj.set_resource_version(0);
-        let mut pool = None;
-        if info.is_service()
-            && let Object::Typed(s) = &mut obj
-        {
-            let mut p = hooks.allocator.begin(params.ctx, params.dry_run);
-            if let Err(e) = service::begin_create(&mut p, s).await {
-                p.finish(false).await;
-                return Err(e);
-            }
-            pool = Some(p);
-        }
-        let errors = match &self.crd {
-            Some(crd) => {
-                crd.prepare_for_create(&mut obj);
-                crd.validate(&obj)
-            }
-            None => {
-                strategy::prepare_for_create(info, &mut obj, self.env.unix_seconds());
-                csr::created(info, &mut obj, &params.attributes.user);
-                strategy::validate_create(info, &params.attributes.group, &obj)
-            }
-        };
+        let pool = hooks.allocator.begin(params.ctx, params.dry_run);
+        let pool = strategy::begin_create(pool, &None, &mut obj).await?;
+        self.prepare_for_create(&mut obj, &params.attributes.user);
+        let errors = self.validate_create(&params.attributes.group, &obj);
         let result = match strategy::reject_invalid(info, obj.name(), &errors) {
             Ok(()) => {
                 if let Object::Typed(s) = &obj {
-                    warnings::on_create(info, s).into_iter().for_each(params.warn);
+                    warnings::on_create(s).into_iter().for_each(params.warn);
                 }
-                strategy::canonicalize(info, &mut obj);
+                strategy::canonicalize(&mut obj);
                 let creation = Attributes { verb: Verb::Create, ..params.attributes.clone() };
                 hooks.admission.validate(params.ctx, &creation, Some(&obj), None, params.warn).await
             }
             Err(e) => Err(e),
         };
-        if let Some(pool) = pool {
-            pool.finish(result.is_ok()).await;
-        }
+        pool.finish(result.is_ok()).await;
         result.map(|()| obj)
     }
 
@@ -189,7 +170,7 @@ impl Registry {
         let span = self.env.stage(params.ctx, Stage::Strategy).await;
         span.record(|| Attribute::Attempt(attempt));
         span.record_input_object(&obj);
-        let given = match obj.str_at("metadata.resourceVersion") {
+        let given = match obj.resource_version_text() {
             "" => 0,
             text => gocompat::strconv::parse_uint(text, 10).map_err(ApiError::raw)?,
         };
@@ -200,7 +181,7 @@ impl Registry {
                     StatusCause::invalid("metadata.resourceVersion", "0", "must be specified for an update");
                 return Err(ApiError::invalid(&info.group, &info.resource, old.name(), &[error]));
             }
-            obj.copy_from(old, "metadata.resourceVersion");
+            obj.set_resource_version_text(old.resource_version_text());
             span.record(|| Attribute::Strategy(StrategyStep::UnconditionalUpdate));
         } else if given != current {
             span.record(|| Attribute::Strategy(StrategyStep::Conflict { given, current }));
@@ -214,36 +195,14 @@ impl Registry {
             span.record(|| Attribute::Strategy(StrategyStep::Binding));
             return Ok(obj);
         }
-        let mut pool = None;
-        if info.is_service()
-            && params.subresource.is_empty()
-            && let (Object::Typed(new), Object::Typed(before)) = (&mut obj, old)
-        {
-            let mut p = hooks.allocator.begin(span.inside(params.ctx), params.dry_run);
-            if let Err(e) = service::begin_update(&mut p, new, before).await {
-                span.record(|| Attribute::Rejected(e.message.clone()));
-                p.finish(false).await;
-                return Err(e);
-            }
-            pool = Some(p);
-        }
-        match &self.crd {
-            Some(crd) => {
-                obj.copy_from(old, "metadata.generation");
-                crd.prepare_for_update(&mut obj, old, params.subresource);
-                strategy::keep_metadata(&mut obj, old);
-            }
-            None => strategy::before_update(info, params.subresource, &mut obj, old),
-        }
-        let now = apimachinery::time::Time::from_unix(self.env.unix_seconds());
-        csr::updated(info, &mut obj, old, params.subresource, now);
+        let pool = hooks.allocator.begin(span.inside(params.ctx), params.dry_run);
+        let pool = strategy::begin_update(pool, &span, params.subresource, &mut obj, old).await?;
+        self.prepare_for_update(params.subresource, &mut obj, old);
         span.record(|| Attribute::Strategy(StrategyStep::Update { generation: obj.generation() }));
         span.record_output_object(&obj);
         drop(span);
         let result = self.validate_and_admit(hooks, params, obj, old, attempt).await;
-        if let Some(pool) = pool {
-            pool.finish(result.is_ok()).await;
-        }
+        pool.finish(result.is_ok()).await;
         result
     }
 
@@ -261,8 +220,6 @@ impl Registry {
         span.record_input_object(&obj);
         let errors = match &self.crd {
             Some(crd) => crd.validate_update(&obj, old),
-            // A binding bypasses the Pod's strategy and validation.
-            None if params.subresource == "binding" => Vec::new(),
             None => strategy::validate_update(info, &params.attributes.group, params.subresource, &obj, old),
         };
         span.record(|| Attribute::Validate { errors: errors.len() });
@@ -274,12 +231,12 @@ impl Registry {
             return Err(e);
         }
         if let (Object::Typed(new), Object::Typed(before)) = (&obj, old) {
-            for w in warnings::on_update(info, new, before, params.subresource) {
+            for w in warnings::on_update(new, before, params.subresource) {
                 span.record(|| Attribute::Warning(w.clone()));
                 (params.warn)(w);
             }
         }
-        strategy::canonicalize(info, &mut obj);
+        strategy::canonicalize(&mut obj);
         drop(span);
         restore_timestamps(&mut obj, old);
         hooks.admission.validate(params.ctx, params.attributes, Some(&obj), Some(old), params.warn).await?;
@@ -297,17 +254,13 @@ fn delete_during_update(new: &Object, old: &Object) -> bool {
 /// Keeps the old managedFields timestamps if nothing else changed, so that the update is a no-op.
 fn restore_timestamps(new: &mut Object, old: &Object) {
     let mut probe = new.clone();
-    probe.copy_from(old, "metadata.managedFields");
-    if probe != *old || new.same_at(old, "metadata.managedFields") {
+    probe.copy_managed_fields(old);
+    if probe != *old || *new == *old {
         return;
     }
-    let strip = |o: &Object| {
-        let mut list = o.to_json().at("metadata.managedFields").cloned().unwrap_or_default();
-        for e in list.as_arr_mut().into_iter().flatten() {
-            e.remove_at("time");
-        }
-        list
-    };
+    // In JSON, the formatting of `fieldsV1` makes no difference.
+    let without_time = |entry: &ManagedFieldsEntry| entry.clone().with_time(None).to_json();
+    let strip = |obj: &Object| obj.metadata().managed_fields().iter().map(without_time).collect::<Vec<_>>();
     if strip(new) == strip(old) {
         *new = probe;
     }

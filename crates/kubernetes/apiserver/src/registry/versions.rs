@@ -43,7 +43,7 @@ impl Registry {
         let codec = &self.storage.store.codec;
         let mut read =
             codec.decode(&codec.encode(&codec.to_storage_version(&obj)?)).map_err(ApiError::raw)?;
-        read.copy_from(&obj, "metadata.resourceVersion");
+        read.set_resource_version_text(obj.resource_version_text());
         Ok(read)
     }
 }

@@ -1,190 +1,206 @@
 //! Warnings about valid but probably unintended values, sent in `Warning` headers.
 
-use super::ResourceInfo;
 use apimachinery::meta::is_dns1123_label;
-use apimachinery::object::{Struct, Value};
+use apimachinery::object::Struct;
+use apimachinery::quantity::Quantity;
+use apimachinery::types::appsv1::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
+use apimachinery::types::batchv1::{CronJob, Job};
+use apimachinery::types::corev1::{
+    Container, HostAlias, LocalObjectReference, NodeSelectorTerm, PersistentVolume, PersistentVolumeClaim,
+    Pod, PodSpec, PodTemplate, PodTemplateSpec, ReplicationController, Secret, Service,
+};
+use apimachinery::types::metav1::{LabelSelector, ObjectMeta};
+use apimachinery::types::networkingv1::Ingress;
+use apimachinery::types::{Map, OrZero};
 use gocompat::strconv::quote;
-use std::collections::BTreeMap;
 
 /// Returns the warnings for a new object.
-pub fn on_create(info: &ResourceInfo, s: &Struct) -> Vec<String> {
-    warnings(info, s, None)
+pub fn on_create(s: &Struct) -> Vec<String> {
+    warnings(s, None)
 }
 
 /// Returns the warnings for an update.
-pub fn on_update(info: &ResourceInfo, new: &Struct, old: &Struct, subresource: &str) -> Vec<String> {
-    if subresource.is_empty() { warnings(info, new, Some(old)) } else { Vec::new() }
+pub fn on_update(new: &Struct, old: &Struct, subresource: &str) -> Vec<String> {
+    if subresource.is_empty() { warnings(new, Some(old)) } else { Vec::new() }
 }
 
-fn warnings(info: &ResourceInfo, s: &Struct, old: Option<&Struct>) -> Vec<String> {
+fn warnings(s: &Struct, old: Option<&Struct>) -> Vec<String> {
     let mut out = Vec::new();
+    if old.is_none() {
+        pod_names(&mut out, s);
+    }
     // Check templates only if the spec changed.
-    let generation = |s: &Struct| s.int_at("metadata.generation").unwrap_or(0);
-    let changed = old.is_none_or(|o| generation(o) != generation(s));
-    match (info.group.as_str(), info.resource.as_str()) {
-        ("", "pods") => {
-            if old.is_none() {
-                let bad = is_dns1123_label(s.name());
-                if !bad.is_empty() {
-                    out.push(format!(
-                        "metadata.name: this is used in the Pod's hostname, which can result in surprising behavior; a DNS \
-                         label is recommended: [{}]",
-                        bad.join(" ")
-                    ));
-                }
-            }
-            pod(&mut out, "", s);
+    if old.is_none_or(|old| old.metadata().generation() != s.metadata().generation())
+        && let Some((prefix, template)) = pod_template(s)
+    {
+        pod(&mut out, prefix, template.metadata(), template.spec());
+    }
+    if let Some(new) = s.downcast::<Pod>() {
+        pod(&mut out, "", new.metadata(), new.spec());
+    } else if let Some(set) = s.downcast::<StatefulSet>()
+        && set.spec().revision_history_limit().unwrap_or(0) < 0
+    {
+        let detail = "a negative value retains all historical revisions; a value >= 0 is recommended";
+        out.push(format!("spec.revisionHistoryLimit: {detail}"));
+    } else if let Some(job) = s.downcast::<CronJob>()
+        && old.is_some()
+        && job.spec().schedule().contains("TZ")
+    {
+        let url = "https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/";
+        out.push(format!(
+            "cannot use TZ or CRON_TZ in spec.spec.schedule, use timeZone instead, see {url} for more details"
+        ));
+    } else if let Some(claim) = s.downcast::<PersistentVolumeClaim>() {
+        fractional(&mut out, "spec.", "resources.requests", claim.spec().resources().requests(), "storage");
+        fractional(&mut out, "spec.", "resources.limits", claim.spec().resources().limits(), "storage");
+    } else if let Some(volume) = s.downcast::<PersistentVolume>()
+        && volume.spec().persistent_volume_reclaim_policy() == "Recycle"
+    {
+        let advice = "Instead, the recommended approach is to use dynamic provisioning.";
+        out.push(format!(
+            "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. {advice}"
+        ));
+    } else if let Some(new) = s.downcast::<Service>() {
+        service(&mut out, new);
+    } else if let Some(new) = s.downcast::<Secret>() {
+        secret(&mut out, new);
+    } else if let Some(ingress) = s.downcast::<Ingress>() {
+        let key = "kubernetes.io/ingress.class";
+        if old.is_none() && s.annotation(key).is_some() && ingress.spec().ingress_class_name().is_none() {
+            out.push(format!("annotation {key:?} is deprecated, please use 'spec.ingressClassName' instead"));
         }
-        ("apps", "deployments" | "replicasets") | ("", "replicationcontrollers") | ("batch", "jobs") => {
-            pod_names(&mut out, s, old);
-            template(&mut out, s, "spec.template", changed);
-        }
-        ("apps", "daemonsets" | "statefulsets") => {
-            template(&mut out, s, "spec.template", changed);
-            if info.resource == "statefulsets" && s.int_at("spec.revisionHistoryLimit").unwrap_or(0) < 0 {
-                out.push(
-                    "spec.revisionHistoryLimit: a negative value retains all historical revisions; a value >= 0 is recommended"
-                        .to_owned(),
-                );
-            }
-        }
-        ("batch", "cronjobs") => {
-            pod_names(&mut out, s, old);
-            template(&mut out, s, "spec.jobTemplate.spec.template", changed);
-            if old.is_some() && s.str_at("spec.schedule").contains("TZ") {
-                out.push(
-                    "cannot use TZ or CRON_TZ in spec.spec.schedule, use timeZone instead, see https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/ for more details"
-                        .to_owned(),
-                );
-            }
-        }
-        ("", "persistentvolumeclaims") => {
-            let spec = s.struct_at("spec");
-            for side in ["requests", "limits"] {
-                let v =
-                    spec.and_then(|s| s.map_at(&format!("resources.{side}"))).and_then(|m| m.get("storage"));
-                if let Some(Value::Quantity(q)) =
-                    v.filter(|v| v.as_quantity().is_some_and(|q| q.milli_value() % 1000 != 0))
-                {
-                    out.push(fraction(&format!("spec.resources.{side}[storage]"), q.as_str()));
-                }
-            }
-        }
-        ("", "persistentvolumes") if s.str_at("spec.persistentVolumeReclaimPolicy") == "Recycle" => {
-            out.push("spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended approach is to use dynamic provisioning.".to_owned());
-        }
-        ("", "podtemplates") => template(&mut out, s, "template", changed),
-        ("", "services") => service(&mut out, s),
-        ("", "secrets") => secret(&mut out, s),
-        ("networking.k8s.io", "ingresses") => {
-            let key = "kubernetes.io/ingress.class";
-            if old.is_none()
-                && s.metadata().annotations().contains_key(key)
-                && !s.has("spec.ingressClassName")
-            {
-                out.push(format!(
-                    "annotation {key:?} is deprecated, please use 'spec.ingressClassName' instead"
-                ));
-            }
-        }
-        _ => {}
     }
     out
 }
 
-/// Warns about a workload name that is unsuitable as a prefix of Pod names.
-fn pod_names(out: &mut Vec<String>, s: &Struct, old: Option<&Struct>) {
+/// Warns about a name that is unsuitable as a hostname or as a prefix of Pod names.
+fn pod_names(out: &mut Vec<String>, s: &Struct) {
+    let usage = match s.kind() {
+        "Pod" => "the Pod's hostname",
+        "Deployment" | "ReplicaSet" | "ReplicationController" | "Job" | "CronJob" => {
+            "Pod names and hostnames"
+        }
+        _ => return,
+    };
     let bad = is_dns1123_label(s.name());
-    if old.is_none() && !bad.is_empty() {
+    if !bad.is_empty() {
         out.push(format!(
-            "metadata.name: this is used in Pod names and hostnames, which can result in surprising behavior; a DNS label is \
+            "metadata.name: this is used in {usage}, which can result in surprising behavior; a DNS label is \
              recommended: [{}]",
             bad.join(" ")
         ));
     }
 }
 
-fn template(out: &mut Vec<String>, s: &Struct, path: &str, changed: bool) {
-    if changed && let Some(t) = s.struct_at(path) {
-        pod(out, &format!("{path}."), t);
-    }
+/// Returns the Pod template of a workload, after the prefix of its field paths.
+fn pod_template(s: &Struct) -> Option<(&'static str, &PodTemplateSpec)> {
+    Some(match s.kind() {
+        "Deployment" => ("spec.template.", s.downcast::<Deployment>()?.spec().template()),
+        "ReplicaSet" => ("spec.template.", s.downcast::<ReplicaSet>()?.spec().template()),
+        "DaemonSet" => ("spec.template.", s.downcast::<DaemonSet>()?.spec().template()),
+        "StatefulSet" => ("spec.template.", s.downcast::<StatefulSet>()?.spec().template()),
+        "ReplicationController" => {
+            ("spec.template.", s.downcast::<ReplicationController>()?.spec().template()?)
+        }
+        "Job" => ("spec.template.", s.downcast::<Job>()?.spec().template()),
+        "CronJob" => (
+            "spec.jobTemplate.spec.template.",
+            s.downcast::<CronJob>()?.spec().job_template().spec().template(),
+        ),
+        _ => ("template.", s.downcast::<PodTemplate>()?.template()),
+    })
 }
 
 /// Returns the init, regular and ephemeral containers with their field paths.
-fn containers<'a>(s: &'a Struct, prefix: &str) -> Vec<(String, &'a Struct)> {
+fn containers(spec: &PodSpec, prefix: &str) -> Vec<(String, Container)> {
     let mut out = Vec::new();
-    for list in ["initContainers", "containers", "ephemeralContainers"] {
-        for (i, c) in s.structs_at(&format!("spec.{list}")).enumerate() {
-            out.push((format!("{prefix}spec.{list}[{i}]"), c));
-        }
+    for (field, list) in [("initContainers", spec.init_containers()), ("containers", spec.containers())] {
+        out.extend(list.iter().enumerate().map(|(i, c)| (format!("{prefix}spec.{field}[{i}]"), c.clone())));
+    }
+    // An ephemeral container may have neither ports nor resources.
+    for (i, c) in spec.ephemeral_containers().iter().enumerate() {
+        let mut common = Container::new().with_name(c.name()).with_env(c.env());
+        common.set_security_context(c.security_context().cloned());
+        out.push((format!("{prefix}spec.ephemeralContainers[{i}]"), common));
     }
     out
 }
 
 /// Checks a Pod or Pod template whose field paths start with `prefix`.
-fn pod(out: &mut Vec<String>, prefix: &str, p: &Struct) {
-    node_labels(out, prefix, p);
-    spread(out, prefix, p);
-    annotations(out, prefix, p);
-    volumes(out, prefix, p);
-    overlaps(out, p);
-    duplicates(out, prefix, p, "hostAliases", "ip");
-    duplicates(out, prefix, p, "imagePullSecrets", "name");
-    for (i, s) in p.structs_at("spec.imagePullSecrets").enumerate() {
-        if s.str_at("name").is_empty() {
-            out.push(format!("{prefix}spec.imagePullSecrets[{i}].name: invalid empty name \"\""));
-        }
+fn pod(out: &mut Vec<String>, prefix: &str, metadata: &ObjectMeta, spec: &PodSpec) {
+    const IN_BYTES: [&str; 2] = ["memory", "ephemeral-storage"];
+    let annotated = metadata.annotations();
+    node_labels(out, prefix, spec);
+    spread(out, prefix, spec);
+    annotations(out, prefix, annotated);
+    volumes(out, prefix, spec);
+    overlaps(out, spec);
+    let ips: Vec<&str> = spec.host_aliases().iter().map(HostAlias::ip).collect();
+    duplicates(out, prefix, &ips, "hostAliases", "ip");
+    let secrets: Vec<&str> = spec.image_pull_secrets().iter().map(LocalObjectReference::name).collect();
+    duplicates(out, prefix, &secrets, "imagePullSecrets", "name");
+    for (i, _) in secrets.iter().enumerate().filter(|(_, name)| name.is_empty()) {
+        out.push(format!("{prefix}spec.imagePullSecrets[{i}].name: invalid empty name \"\""));
     }
-    fractional(out, &format!("{prefix}spec.overhead"), p.map_at("spec.overhead"));
+    for resource in IN_BYTES {
+        fractional(out, prefix, "spec.overhead", spec.overhead(), resource);
+    }
     let unused = "non-functional in v1.27+; use the \"seccompProfile\" field instead";
-    let annotated = p.annotations();
     let seccomp = "seccomp.security.alpha.kubernetes.io/";
     let key = format!("{seccomp}pod");
-    if annotated.contains_key(&key) && !p.has("spec.securityContext.seccompProfile") {
+    if annotated.contains_key(&key) && spec.security_context().or_zero().seccomp_profile().is_none() {
         out.push(format!("{prefix}metadata.annotations[{key}]: {unused}"));
     }
-    let all = containers(p, prefix);
+    let all = containers(spec, prefix);
     for (path, c) in &all {
-        let key = format!("container.{seccomp}{}", c.str_at("name"));
-        if annotated.contains_key(&key) && !c.has("securityContext.seccompProfile") {
+        let key = format!("container.{seccomp}{}", c.name());
+        if annotated.contains_key(&key) && c.security_context().or_zero().seccomp_profile().is_none() {
             out.push(format!("{prefix}metadata.annotations[{key}]: {unused}"));
         }
         // The order of the warnings is upstream's.
-        for resource in ["memory", "ephemeral-storage"] {
-            for side in ["limits", "requests"] {
-                let map = c.map_at(&format!("resources.{side}"));
-                if let Some(Value::Quantity(q)) = map.and_then(|m| m.get(resource))
-                    && q.milli_value() % 1000 != 0
-                {
-                    out.push(fraction(&format!("{path}.resources.{side}[{resource}]"), &q.to_string()));
-                }
-            }
+        for resource in IN_BYTES {
+            fractional(out, path, ".resources.limits", c.resources().limits(), resource);
+            fractional(out, path, ".resources.requests", c.resources().requests(), resource);
         }
         hidden_env(out, path, c);
     }
     ports(out, &all);
-    if p.int_at("spec.terminationGracePeriodSeconds").unwrap_or(0) < 0 {
+    if spec.termination_grace_period_seconds().unwrap_or(0) < 0 {
         out.push(format!(
-            "{prefix}spec.terminationGracePeriodSeconds: must be >= 0; negative values are invalid and will be treated as 1"
+            "{prefix}spec.terminationGracePeriodSeconds: must be >= 0; negative values are invalid and will be \
+             treated as 1"
         ));
     }
-    for kind in ["podAffinity", "podAntiAffinity"] {
-        for (list, term) in [
-            ("requiredDuringSchedulingIgnoredDuringExecution", ""),
-            ("preferredDuringSchedulingIgnoredDuringExecution", "podAffinityTerm."),
-        ] {
-            let path = format!("spec.affinity.{kind}.{list}");
-            for (i, t) in p.structs_at(&path).enumerate() {
-                let prefix = format!("{prefix}{path}[{i}].{term}labelSelector");
-                no_selector(out, t.struct_at(&format!("{term}labelSelector")), &prefix);
-            }
+    let affinity = spec.affinity().or_zero();
+    let (near, apart) = (affinity.pod_affinity().or_zero(), affinity.pod_anti_affinity().or_zero());
+    for (kind, required, preferred) in [
+        (
+            "podAffinity",
+            near.required_during_scheduling_ignored_during_execution(),
+            near.preferred_during_scheduling_ignored_during_execution(),
+        ),
+        (
+            "podAntiAffinity",
+            apart.required_during_scheduling_ignored_during_execution(),
+            apart.preferred_during_scheduling_ignored_during_execution(),
+        ),
+    ] {
+        for (i, term) in required.iter().enumerate() {
+            no_selector(out, term.label_selector(), &format!("{prefix}spec.affinity.{kind}.{REQUIRED}[{i}]"));
+        }
+        for (i, term) in preferred.iter().enumerate() {
+            let path = format!("{prefix}spec.affinity.{kind}.{PREFERRED}[{i}].podAffinityTerm");
+            no_selector(out, term.pod_affinity_term().label_selector(), &path);
         }
     }
 }
 
-fn no_selector(out: &mut Vec<String>, selector: Option<&Struct>, path: &str) {
+const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
+const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
+
+fn no_selector(out: &mut Vec<String>, selector: Option<&LabelSelector>, path: &str) {
     if selector.is_none() {
-        out.push(format!("{path}: a null labelSelector results in matching no pod"));
+        out.push(format!("{path}.labelSelector: a null labelSelector results in matching no pod"));
     }
 }
 
@@ -216,66 +232,59 @@ fn label_deprecation(key: &str) -> Option<&'static str> {
 }
 
 /// Warns about deprecated node labels.
-fn node_labels(out: &mut Vec<String>, prefix: &str, p: &Struct) {
-    for key in p.str_map_at("spec.nodeSelector").keys() {
+fn node_labels(out: &mut Vec<String>, prefix: &str, spec: &PodSpec) {
+    for key in spec.node_selector().keys() {
         if let Some(detail) = label_deprecation(key) {
             out.push(format!("{prefix}spec.nodeSelector[{key}]: {detail}"));
         }
     }
-    let node = "spec.affinity.nodeAffinity";
-    let required = format!("{node}.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms");
-    let preferred = format!("{node}.preferredDuringSchedulingIgnoredDuringExecution");
-    for (list, term) in [(required, ""), (preferred, "preference.")] {
-        for (i, t) in p.structs_at(&list).enumerate() {
-            for (j, e) in t.structs_at(&format!("{term}matchExpressions")).enumerate() {
-                let key = e.str_at("key");
-                if let Some(detail) = label_deprecation(key) {
-                    out.push(format!(
-                        "{prefix}{list}[{i}].{term}matchExpressions[{j}].key: {key} is {detail}"
-                    ));
-                }
+    let mut check = |path: String, term: &NodeSelectorTerm| {
+        for (j, expression) in term.match_expressions().iter().enumerate() {
+            let key = expression.key();
+            if let Some(detail) = label_deprecation(key) {
+                out.push(format!(
+                    "{prefix}spec.affinity.nodeAffinity.{path}.matchExpressions[{j}].key: {key} is {detail}"
+                ));
             }
         }
+    };
+    let Some(affinity) = spec.affinity().or_zero().node_affinity() else { return };
+    let required = affinity.required_during_scheduling_ignored_during_execution().or_zero();
+    for (i, term) in required.node_selector_terms().iter().enumerate() {
+        check(format!("{REQUIRED}.nodeSelectorTerms[{i}]"), term);
+    }
+    for (i, term) in affinity.preferred_during_scheduling_ignored_during_execution().iter().enumerate() {
+        check(format!("{PREFERRED}[{i}].preference"), term.preference());
     }
 }
 
 /// Warns about overlapping file paths within a volume.
-fn overlaps(out: &mut Vec<String>, p: &Struct) {
-    for v in p.structs_at("spec.volumes") {
-        let volume = quote(v.str_at("name"));
+fn overlaps(out: &mut Vec<String>, spec: &PodSpec) {
+    for v in spec.volumes() {
+        let volume = quote(v.name());
         let mut seen: Vec<(String, String)> = Vec::new();
-        let mut add = |s: &Struct, list: &str, kind: &str, source: &str| {
-            for path in s.structs_at(list).map(|i| i.str_at("path")) {
-                check_overlap(out, &volume, kind, &mut seen, path, source);
-            }
-        };
-        if let Some(s) = v.struct_at("configMap") {
-            add(s, "items", &format!("ConfigMap {}", quote(s.str_at("name"))), "");
+        let mut add = |path, kind: &str| check_overlap(out, &volume, kind, &mut seen, path, "");
+        if let Some(s) = v.config_map() {
+            s.items().iter().for_each(|item| add(item.path(), &format!("ConfigMap {}", quote(s.name()))));
         }
-        if let Some(s) = v.struct_at("secret") {
-            add(s, "items", &format!("Secret {}", quote(s.str_at("secretName"))), "");
+        if let Some(s) = v.secret() {
+            s.items().iter().for_each(|item| add(item.path(), &format!("Secret {}", quote(s.secret_name()))));
         }
-        if let Some(s) = v.struct_at("downwardAPI") {
-            add(s, "items", "DownwardAPI", "");
-        }
-        for s in v.structs_at("projected.sources") {
-            if s.is_empty() {
+        v.downward_api().or_zero().items().iter().for_each(|item| add(item.path(), "DownwardAPI"));
+        for source in v.projected().or_zero().sources() {
+            if source.as_struct().is_empty() {
                 out.push(format!("volume {volume} (Projected) has no sources provided"));
             }
-            for (member, name) in
-                [("configMap", "ConfigMap"), ("secret", "Secret"), ("downwardAPI", "DownwardAPI")]
-            {
-                let Some(m) = s.struct_at(member) else { continue };
-                let source = match member {
-                    "downwardAPI" => name.to_owned(),
-                    _ => format!("{name} {}", quote(m.str_at("name"))),
-                };
-                for path in m.structs_at("items").map(|i| i.str_at("path")) {
-                    check_overlap(out, &volume, "Projected", &mut seen, path, &source);
-                }
+            let mut add = |path, from: &str| check_overlap(out, &volume, "Projected", &mut seen, path, from);
+            if let Some(s) = source.config_map() {
+                s.items().iter().for_each(|item| add(item.path(), &format!("ConfigMap {}", quote(s.name()))));
             }
-            if let Some(t) = s.struct_at("serviceAccountToken") {
-                check_overlap(out, &volume, "Projected", &mut seen, t.str_at("path"), "ServiceAccountToken");
+            if let Some(s) = source.secret() {
+                s.items().iter().for_each(|item| add(item.path(), &format!("Secret {}", quote(s.name()))));
+            }
+            source.downward_api().or_zero().items().iter().for_each(|item| add(item.path(), "DownwardAPI"));
+            if let Some(token) = source.service_account_token() {
+                add(token.path(), "ServiceAccountToken");
             }
         }
     }
@@ -307,33 +316,26 @@ fn check_overlap(
     seen.push((path.to_owned(), source.to_owned()));
 }
 
-fn fraction(path: &str, value: &str) -> String {
-    format!("{path}: fractional byte value {value:?} is invalid, must be an integer")
-}
-
-fn fractional(out: &mut Vec<String>, path: &str, map: Option<&BTreeMap<String, Value>>) {
-    for resource in ["memory", "ephemeral-storage"] {
-        if let Some(Value::Quantity(q)) = map.and_then(|m| m.get(resource))
-            && q.milli_value() % 1000 != 0
-        {
-            out.push(fraction(&format!("{path}[{resource}]"), &q.to_string()));
-        }
+fn fractional(out: &mut Vec<String>, prefix: &str, field: &str, list: Map<'_, Quantity>, resource: &str) {
+    if let Some(value) = list.get(resource).filter(|q| q.milli_value() % 1000 != 0).map(Quantity::as_str) {
+        out.push(format!(
+            "{prefix}{field}[{resource}]: fractional byte value {value:?} is invalid, must be an integer"
+        ));
     }
 }
 
-fn spread(out: &mut Vec<String>, prefix: &str, p: &Struct) {
-    for (i, t) in p.structs_at("spec.topologySpreadConstraints").enumerate() {
+fn spread(out: &mut Vec<String>, prefix: &str, spec: &PodSpec) {
+    for (i, t) in spec.topology_spread_constraints().iter().enumerate() {
         let path = format!("{prefix}spec.topologySpreadConstraints[{i}]");
-        let key = t.str_at("topologyKey");
+        let key = t.topology_key();
         if let Some(detail) = label_deprecation(key) {
             out.push(format!("{path}.topologyKey: {key} is {detail}"));
         }
-        no_selector(out, t.struct_at("labelSelector"), &format!("{path}.labelSelector"));
+        no_selector(out, t.label_selector(), &path);
     }
 }
 
-fn annotations(out: &mut Vec<String>, prefix: &str, p: &Struct) {
-    let current = p.annotations();
+fn annotations(out: &mut Vec<String>, prefix: &str, current: Map<'_, String>) {
     for (key, detail) in [
         (
             "scheduler.alpha.kubernetes.io/critical-pod",
@@ -354,7 +356,7 @@ fn annotations(out: &mut Vec<String>, prefix: &str, p: &Struct) {
     }
 }
 
-fn volumes(out: &mut Vec<String>, prefix: &str, p: &Struct) {
+fn volumes(out: &mut Vec<String>, prefix: &str, spec: &PodSpec) {
     const DEPRECATED: [(&str, &str); 9] = [
         ("photonPersistentDisk", "deprecated in v1.11, non-functional in v1.16+"),
         ("gitRepo", "deprecated in v1.11, and disabled by default in v1.33+"),
@@ -366,9 +368,9 @@ fn volumes(out: &mut Vec<String>, prefix: &str, p: &Struct) {
         ("cephfs", "deprecated in v1.28, non-functional in v1.31+"),
         ("rbd", "deprecated in v1.28, non-functional in v1.31+"),
     ];
-    for (i, v) in p.structs_at("spec.volumes").enumerate() {
+    for (i, v) in spec.volumes().iter().enumerate() {
         for (field, detail) in DEPRECATED {
-            if v.get(field).is_some() {
+            if v.as_struct().get(field).is_some() {
                 let displayed = if field == "storageos" { "storageOS" } else { field };
                 out.push(format!("{prefix}spec.volumes[{i}].{displayed}: {detail}"));
             }
@@ -376,29 +378,25 @@ fn volumes(out: &mut Vec<String>, prefix: &str, p: &Struct) {
     }
 }
 
-fn duplicates(out: &mut Vec<String>, prefix: &str, p: &Struct, list: &str, key: &str) {
-    let mut seen: Vec<&str> = Vec::new();
-    for (i, item) in p.structs_at(&format!("spec.{list}")).enumerate() {
-        let value = item.str_at(key);
-        if seen.contains(&value) {
+fn duplicates(out: &mut Vec<String>, prefix: &str, values: &[&str], list: &str, key: &str) {
+    for (i, value) in values.iter().enumerate() {
+        if values[..i].contains(value) {
             out.push(format!("{prefix}spec.{list}[{i}].{key}: duplicate {key} {}", quote(value)));
-        } else {
-            seen.push(value);
         }
     }
 }
 
-fn hidden_env(out: &mut Vec<String>, path: &str, c: &Struct) {
+fn hidden_env(out: &mut Vec<String>, path: &str, c: &Container) {
     let mut seen: Vec<&str> = Vec::new();
-    for (i, e) in c.structs_at("env").enumerate() {
-        let name = e.str_at("name");
+    for (i, e) in c.env().iter().enumerate() {
+        let name = e.name();
         if !seen.contains(&name) {
             seen.push(name);
             continue;
         }
         let reference = format!("$({name})");
-        let value = e.str_at("value");
-        if e.get("valueFrom").is_some() || value == reference || !value.contains(&reference) {
+        let value = e.value();
+        if e.value_from().is_some() || value == reference || !value.contains(&reference) {
             out.push(format!(
                 "{path}.env[{i}]: hides previous definition of {}, which may be dropped when using apply",
                 quote(name)
@@ -407,13 +405,13 @@ fn hidden_env(out: &mut Vec<String>, path: &str, c: &Struct) {
     }
 }
 
-fn ports(out: &mut Vec<String>, all: &[(String, &Struct)]) {
+fn ports(out: &mut Vec<String>, all: &[(String, Container)]) {
     let mut seen: Vec<(String, String, String, i64)> = Vec::new(); // port and protocol, path, host IP, host port
     for (path, c) in all {
-        for (i, p) in c.structs_at("ports").enumerate() {
+        for (i, p) in c.ports().iter().enumerate() {
             let here = format!("{path}.ports[{i}]");
-            let key = format!("{}/{}", p.int_at("containerPort").unwrap_or(0), p.str_at("protocol"));
-            let (ip, port) = (p.str_at("hostIP"), p.int_at("hostPort").unwrap_or(0));
+            let key = format!("{}/{}", p.container_port(), p.protocol());
+            let (ip, port) = (p.host_ip(), p.host_port());
             for (_, other, other_ip, other_port) in seen.iter().filter(|(k, ..)| *k == key) {
                 let kind = if ip == other_ip && port == *other_port {
                     "duplicate port definition"
@@ -431,15 +429,15 @@ fn ports(out: &mut Vec<String>, all: &[(String, &Struct)]) {
     }
     let mut names: Vec<(&str, String)> = Vec::new();
     for (path, c) in all {
-        for (i, p) in c.structs_at("ports").enumerate() {
-            let (name, here) = (p.str_at("name"), format!("{path}.ports[{i}]"));
+        for (i, p) in c.ports().iter().enumerate() {
+            let (name, here) = (p.name(), format!("{path}.ports[{i}]"));
             if name.is_empty() {
                 continue;
             }
             match names.iter().find(|(n, _)| *n == name) {
                 Some((_, other)) => out.push(format!(
-                    "{here}: duplicate port name {} with {other}, services and probes that select ports by name will use \
-                     {other}",
+                    "{here}: duplicate port name {} with {other}, services and probes that select ports by name \
+                     will use {other}",
                     quote(name)
                 )),
                 None => names.push((name, here)),
@@ -448,10 +446,10 @@ fn ports(out: &mut Vec<String>, all: &[(String, &Struct)]) {
     }
 }
 
-fn service(out: &mut Vec<String>, s: &Struct) {
-    let kind = s.str_at("spec.type");
-    let headless = kind == "ClusterIP" && s.str_at("spec.clusterIP") == "None";
-    let external = !s.list_at("spec.externalIPs").is_empty();
+fn service(out: &mut Vec<String>, s: &Service) {
+    let kind = s.spec().r#type();
+    let headless = kind == "ClusterIP" && s.spec().cluster_ip() == "None";
+    let external = !s.spec().external_ips().is_empty();
     let old = "service.kubernetes.io/topology-aware-hints";
     if s.metadata().annotations().contains_key(old) {
         out.push(format!(
@@ -459,13 +457,13 @@ fn service(out: &mut Vec<String>, s: &Struct) {
         ));
     }
     if headless {
-        if !s.str_at("spec.loadBalancerIP").is_empty() {
+        if !s.spec().load_balancer_ip().is_empty() {
             out.push("spec.loadBalancerIP is ignored for headless services".into());
         }
         if external {
             out.push("spec.externalIPs is ignored for headless services".into());
         }
-        if s.str_at("spec.sessionAffinity") != "None" {
+        if s.spec().session_affinity() != "None" {
             out.push("spec.SessionAffinity is ignored for headless services".into());
         }
     }
@@ -475,25 +473,21 @@ fn service(out: &mut Vec<String>, s: &Struct) {
     if kind == "ExternalName" && external {
         out.push("spec.externalIPs is ignored when spec.type is \"ExternalName\"".into());
     }
-    if kind != "ExternalName" && !s.str_at("spec.externalName").is_empty() {
+    if kind != "ExternalName" && !s.spec().external_name().is_empty() {
         out.push("spec.externalName is ignored when spec.type is not \"ExternalName\"".into());
     }
-    if s.str_at("spec.trafficDistribution") == "PreferClose" {
+    if s.spec().traffic_distribution() == Some("PreferClose") {
         out.push("spec.trafficDistribution: \"PreferClose\" is deprecated; use \"PreferSameZone\"".into());
     }
 }
 
 /// Warns about a TLS Secret without PEM data. The PEM contents are not parsed.
-fn secret(out: &mut Vec<String>, s: &Struct) {
-    if s.str_at("type") != "kubernetes.io/tls" {
+fn secret(out: &mut Vec<String>, s: &Secret) {
+    if s.r#type() != "kubernetes.io/tls" {
         return;
     }
-    let data = |key: &str| match s.map_at("data").and_then(|m| m.get(key)) {
-        Some(Value::Bytes(b)) => b.clone(),
-        _ => Vec::new(),
-    };
     for (key, kind) in [("tls.crt", "certificate"), ("tls.key", "key")] {
-        if !has_pem(&data(key)) {
+        if !has_pem(s.data().get(key).unwrap_or_default()) {
             out.push(format!("tls: failed to find any PEM data in {kind} input"));
             return;
         }

@@ -124,7 +124,7 @@ pub(super) async fn handle(
             let span = env.stage(Some(ctx), Stage::Response).await;
             span.record(|| Attribute::ErrorResponse {
                 code: e.code,
-                reason: e.reason.into(),
+                reason: e.reason.as_str().into(),
                 message: e.message.clone(),
             });
             let mut resp = response::error_response(output, &e);

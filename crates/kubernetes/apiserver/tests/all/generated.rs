@@ -83,7 +83,7 @@ fn outcome(c: &Json) -> Json {
         }
         Ok(_) => unreachable!("built-in kinds"),
         Err(e) => {
-            let mut status = Json::parse(&e.to_json()).expect("JSON");
+            let mut status = e.to_status().to_json();
             status.remove_at("kind");
             status.remove_at("apiVersion");
             out.set_at("status", status);

@@ -3,6 +3,8 @@
 use apimachinery::catalog::{self, Gvk};
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::errors::ApiError;
+use apimachinery::time::Time;
+use apimachinery::types::corev1::Service;
 use apiserver::decode_typed;
 use apiserver::registry::service::{self, AllocationError, Pool};
 use apiserver::registry::{ResourceInfo, match_namespace, strategy, warnings, wipe_system_fields};
@@ -48,36 +50,32 @@ pub fn create(
     let info = catalog::by_kind(gvk).map(ResourceInfo::builtin).ok_or_else(ApiError::no_such_resource)?;
     match_namespace(&info, namespace, &mut obj)?;
     wipe_system_fields(&mut obj);
-    obj.set_time("metadata.creationTimestamp", fixed.unix_seconds);
-    obj.set_str("metadata.uid", &fixed.uid);
-    if obj.name().is_empty() && !obj.str_at("metadata.generateName").is_empty() {
-        let name = format!("{}{}", obj.str_at("metadata.generateName"), fixed.suffix);
-        obj.set_str("metadata.name", &name);
+    obj.set_creation_timestamp(Some(Time::from_unix(fixed.unix_seconds)));
+    obj.set_uid(&fixed.uid);
+    if obj.name().is_empty() && !obj.generate_name().is_empty() {
+        obj.set_name(&format!("{}{}", obj.generate_name(), fixed.suffix));
     }
-    if info.is_service()
-        && let Object::Typed(s) = &mut obj
-    {
-        let requested: Vec<bool> =
-            s.structs_at("spec.ports").map(|p| p.int_at("nodePort").unwrap_or(0) == 0).collect();
-        let health_check_requested = s.int_at("spec.healthCheckNodePort").unwrap_or(0) == 0;
+    if let Some(s) = obj.downcast_mut::<Service>() {
+        let requested: Vec<bool> = s.spec().ports().iter().map(|p| p.node_port() == 0).collect();
+        let health_check_requested = s.spec().health_check_node_port() == 0;
         let mut pool = FixedPool { fixed, allocated: Vec::new(), next: 0 };
         match service::begin_create(&mut pool, s).now_or_never() {
             Some(r) => r?,
             None => return Err(ApiError::internal("FixedPool must not block")),
         }
-        for (i, p) in s.structs_at_mut("spec.ports").enumerate() {
-            if requested.get(i) == Some(&true) && p.int_at("nodePort").unwrap_or(0) != 0 {
-                p.set("nodePort", fixed.node_port + i as i64);
+        for (i, p) in s.spec_mut().ports_mut().iter_mut().enumerate() {
+            if requested.get(i) == Some(&true) && p.node_port() != 0 {
+                p.set_node_port(fixed.node_port + i as i64);
             }
         }
-        if health_check_requested && s.int_at("spec.healthCheckNodePort").unwrap_or(0) != 0 {
-            s.set_at("spec.healthCheckNodePort", fixed.health_check_node_port);
+        if health_check_requested && s.spec().health_check_node_port() != 0 {
+            s.spec_mut().set_health_check_node_port(fixed.health_check_node_port);
         }
     }
     strategy::prepare_for_create(&info, &mut obj, fixed.now);
     strategy::reject_invalid(&info, obj.name(), &strategy::validate_create(&info, &gvk.group, &obj))?;
-    let warnings = obj.typed().map(|s| warnings::on_create(&info, s)).unwrap_or_default();
-    strategy::canonicalize(&info, &mut obj);
+    let warnings = obj.typed().map(warnings::on_create).unwrap_or_default();
+    strategy::canonicalize(&mut obj);
     Ok((obj, warnings))
 }
 
@@ -97,10 +95,10 @@ pub fn update(
         &strategy::validate_update(&info, &gvk.group, "", &obj, old),
     )?;
     let warnings = match (&obj, old) {
-        (Object::Typed(new), Object::Typed(old)) => warnings::on_update(&info, new, old, ""),
+        (Object::Typed(new), Object::Typed(old)) => warnings::on_update(new, old, ""),
         _ => Vec::new(),
     };
-    strategy::canonicalize(&info, &mut obj);
+    strategy::canonicalize(&mut obj);
     Ok((obj, warnings))
 }
 

@@ -31,7 +31,7 @@ fn bind(w: &World, name: &str, node: &str) {
 }
 
 fn names(list: &Json) -> Vec<&str> {
-    list.items_at("items").iter().map(|pod| pod.metadata().name()).collect()
+    list.items_at("items").iter().map(|pod| pod.str_at("metadata.name")).collect()
 }
 
 fn events(w: &World, selector: &str, count: usize, change: fn(&World)) -> Vec<String> {

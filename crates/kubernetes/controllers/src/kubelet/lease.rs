@@ -1,8 +1,11 @@
 //! The node's lease in kube-node-lease, renewed every ten seconds.
 
 use super::Kubelet;
-use apimachinery::json::Json;
-use kube_client::{RequestError, now_micro, object, resources};
+use super::node::TIMEOUT;
+use apimachinery::types::coordinationv1::{Lease, LeaseSpec};
+use apimachinery::types::corev1::Node;
+use apimachinery::types::metav1::ObjectMeta;
+use kube_client::{Body, RequestError, Resource, now};
 use sim::Duration;
 use std::rc::Rc;
 
@@ -14,7 +17,7 @@ const RENEW: Duration = Duration::from_secs(10);
 impl Kubelet {
     pub(super) async fn run_lease(self: Rc<Kubelet>) {
         let rng = self.api.sim().rng(&format!("{} lease", self.api.process().name()));
-        let mut latest: Option<Json> = None;
+        let mut latest: Option<Lease> = None;
         loop {
             latest = match latest.take() {
                 Some(lease) => self.renew(lease).await.ok(),
@@ -26,46 +29,28 @@ impl Kubelet {
     }
 
     /// Creates or renews the lease once the Node exists.
-    async fn ensure(&self) -> Result<Json, RequestError> {
-        let leases = resources::leases();
-        let path = format!("{}?timeout=10s", leases.path(NAMESPACE, &self.name, ""));
-        match self.api.send("GET", &path, None).await {
+    async fn ensure(&self) -> Result<Lease, RequestError> {
+        let leases = Resource::of::<Lease>();
+        match self.api.send("GET", &(leases.path(NAMESPACE, &self.name, "") + TIMEOUT), None).await {
             Ok(lease) => self.renew(lease).await,
             Err(f) if f.is_not_found() => {
-                let node = resources::nodes().path("", &self.name, "");
-                let node = self.api.send("GET", &format!("{node}?timeout=10s"), None).await?;
-                let owner = object([
-                    ("apiVersion", "v1".into()),
-                    ("kind", "Node".into()),
-                    ("name", self.name.as_str().into()),
-                    ("uid", node.str_at("metadata.uid").into()),
-                ]);
-                let metadata = object([
-                    ("name", self.name.as_str().into()),
-                    ("namespace", NAMESPACE.into()),
-                    ("ownerReferences", Json::Arr(vec![owner])),
-                ]);
-                let spec = object([
-                    ("holderIdentity", self.name.as_str().into()),
-                    ("leaseDurationSeconds", LEASE_SECONDS.into()),
-                    ("renewTime", now_micro(self.api.sim()).into()),
-                ]);
-                let lease = object([
-                    ("kind", "Lease".into()),
-                    ("apiVersion", "coordination.k8s.io/v1".into()),
-                    ("metadata", metadata),
-                    ("spec", spec),
-                ]);
-                let target = format!("{}?timeout=10s", leases.collection(NAMESPACE));
-                self.api.send("POST", &target, Some(("application/json", &lease))).await
+                let target = Resource::of::<Node>().path("", &self.name, "") + TIMEOUT;
+                let owner = self.node_owner(self.api.send::<Node>("GET", &target, None).await?.uid());
+                let metadata = ObjectMeta::named(NAMESPACE, &self.name).with_owner_references([owner]);
+                let spec = LeaseSpec::new()
+                    .with_holder_identity(self.name.as_str())
+                    .with_lease_duration_seconds(LEASE_SECONDS)
+                    .with_renew_time(now(self.api.sim()));
+                let lease = Body::protobuf(&Lease::new().with_metadata(metadata).with_spec(spec));
+                self.api.send("POST", &(leases.collection(NAMESPACE) + TIMEOUT), Some(lease)).await
             }
             Err(f) => Err(f),
         }
     }
 
-    async fn renew(&self, mut lease: Json) -> Result<Json, RequestError> {
-        lease.set_at("spec.renewTime", now_micro(self.api.sim()));
-        let target = format!("{}?timeout=10s", resources::leases().path(NAMESPACE, &self.name, ""));
-        self.api.send("PUT", &target, Some(("application/json", &lease))).await
+    async fn renew(&self, mut lease: Lease) -> Result<Lease, RequestError> {
+        lease.spec_mut().set_renew_time(now(self.api.sim()));
+        let target = Resource::of::<Lease>().path(NAMESPACE, &self.name, "") + TIMEOUT;
+        self.api.send("PUT", &target, Some(Body::protobuf(&lease))).await
     }
 }

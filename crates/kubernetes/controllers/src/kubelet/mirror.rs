@@ -9,7 +9,9 @@
 
 use super::{Kubelet, PodRuntime};
 use apimachinery::json::Json;
-use kube_client::{RequestError, Signal, key_of, object, owner_reference, reference, resources};
+use apimachinery::types::OrZero;
+use apimachinery::types::corev1::{Node, Pod, Toleration};
+use kube_client::{RequestError, Signal, key_of, reference};
 use sha2::{Digest, Sha256};
 use sim::{Cause, Duration, Origin, Process};
 use std::collections::BTreeMap;
@@ -36,7 +38,7 @@ pub trait Host {
 /// A static Pod and the state of its container.
 pub struct StaticPodStatus {
     /// The manifest, with the Node's name appended to the Pod's.
-    pub pod: Json,
+    pub pod: Pod,
     /// The Pod's UID on the host, from [`static_pod_hash`].
     pub hash: String,
     /// Its addresses are left empty.
@@ -46,8 +48,8 @@ pub struct StaticPodStatus {
 }
 
 /// Returns 32 hexadecimal digits that identify a manifest. Upstream hashes a dump of the Go value, so they differ.
-pub fn static_pod_hash(pod: &Json) -> String {
-    sha256(&pod.to_text())[..32].to_owned()
+pub fn static_pod_hash(manifest: &Json) -> String {
+    sha256(&manifest.to_text())[..32].to_owned()
 }
 
 /// Returns the ID of a static Pod's container after `attempt` restarts: 64 hexadecimal digits.
@@ -60,8 +62,8 @@ fn sha256(text: &str) -> String {
 }
 
 /// Returns the hash of the static Pod that `pod` mirrors, if it is a mirror Pod.
-pub(super) fn mirrored_hash(pod: &Json) -> Option<&str> {
-    pod.at("metadata.annotations")?.get(MIRROR)?.as_str()
+pub(super) fn mirrored_hash(pod: &Pod) -> Option<&str> {
+    pod.annotation(MIRROR)
 }
 
 impl Kubelet {
@@ -102,11 +104,8 @@ impl Kubelet {
 
     /// Creates a mirror Pod, or replaces one that is outdated or being deleted, and updates its status.
     async fn sync_mirror_pod(&self, wanted: &StaticPodStatus) -> Result<(), RequestError> {
-        let (namespace, name) = (wanted.pod.str_at("metadata.namespace"), wanted.pod.str_at("metadata.name"));
-        let is_current = |pod: &Json| {
-            mirrored_hash(pod) == Some(&wanted.hash) && pod.at("metadata.deletionTimestamp").is_none()
-        };
-        let mirror = match self.api.get(&resources::pods(), namespace, name).await {
+        let is_current = |pod: &Pod| mirrored_hash(pod) == Some(&wanted.hash) && !pod.is_terminating();
+        let mirror = match self.api.get::<Pod>(wanted.pod.namespace(), wanted.pod.name()).await {
             Ok(mirror) if is_current(&mirror) => mirror,
             Ok(outdated) => {
                 self.delete_mirror_pod(&outdated).await?;
@@ -120,31 +119,26 @@ impl Kubelet {
         self.patch_status(&mirror, &runtime).await
     }
 
-    async fn create_mirror_pod(&self, wanted: &StaticPodStatus) -> Result<Json, RequestError> {
-        let node = self.api.get(&resources::nodes(), "", &self.name).await?;
-        let mut owner = owner_reference(&node, &resources::nodes());
-        owner.remove_at("blockOwnerDeletion");
+    async fn create_mirror_pod(&self, wanted: &StaticPodStatus) -> Result<Pod, RequestError> {
+        let node: Node = self.api.get("", &self.name).await?;
+        let seen = wanted.runtime.started.map(|time| time.to_rfc3339()).unwrap_or_default();
         let mut pod = wanted.pod.clone();
-        let mut annotations =
-            pod.at("metadata.annotations").and_then(Json::as_obj).cloned().unwrap_or_default();
-        for (name, value) in [
+        pod.metadata_mut().annotations_mut().extend([
             ("kubernetes.io/config.hash", wanted.hash.as_str()),
             (MIRROR, &wanted.hash),
-            ("kubernetes.io/config.seen", &wanted.runtime.started),
+            ("kubernetes.io/config.seen", &seen),
             ("kubernetes.io/config.source", "file"),
-        ] {
-            annotations.insert(name.into(), value.into());
-        }
-        pod.set_at("metadata.annotations", Json::Obj(annotations));
-        pod.set_at("metadata.ownerReferences", vec![owner]);
-        pod.set_at("spec.nodeName", self.name.as_str());
+        ]);
+        pod.metadata_mut().set_owner_references([self.node_owner(node.uid()).with_controller(true)]);
+        pod.spec_mut().set_node_name(&self.name);
         // A static Pod is never evicted because of its Node's condition.
-        let toleration = object([("operator", "Exists".into()), ("effect", "NoExecute".into())]);
-        pod.set_at("spec.tolerations", [pod.items_at("spec.tolerations"), &[toleration]].concat());
-        self.api.create(&resources::pods(), pod.str_at("metadata.namespace"), &pod).await
+        pod.spec_mut()
+            .tolerations_mut()
+            .push(Toleration::new().with_operator("Exists").with_effect("NoExecute"));
+        self.api.create(pod.namespace(), &pod).await
     }
 
-    async fn delete_mirror_pod(&self, mirror: &Json) -> Result<(), RequestError> {
+    async fn delete_mirror_pod(&self, mirror: &Pod) -> Result<(), RequestError> {
         match self.delete_now(mirror).await {
             Err(error) if !error.is_not_found() && !error.is_conflict() => Err(error),
             _ => Ok(()),
@@ -153,11 +147,9 @@ impl Kubelet {
 
     /// Records an Event. As upstream, it refers to the static Pod's UID and not to the mirror Pod's.
     fn report_back_off(&self, StaticPodStatus { pod, hash, .. }: &StaticPodStatus) {
-        let [container, name, namespace] =
-            ["spec.containers[0].name", "metadata.name", "metadata.namespace"].map(|path| pod.str_at(path));
-        let mut about = reference(pod, "v1", "Pod");
-        about.set_at("uid", hash.as_str());
-        about.set_at("fieldPath", format!("spec.containers{{{container}}}"));
+        let (name, namespace) = (pod.name(), pod.namespace());
+        let container = pod.spec().containers().first().or_zero().name();
+        let about = reference(pod).with_uid(hash).with_field_path(format!("spec.containers{{{container}}}"));
         let text =
             format!("Back-off restarting failed container {container} in pod {name}_{namespace}({hash})");
         if let Some(recorder) = &self.recorder {

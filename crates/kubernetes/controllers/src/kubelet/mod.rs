@@ -18,9 +18,8 @@ mod volumes;
 pub use mirror::{Host, StaticPodStatus, container_id, static_pod_hash};
 pub use status::{ContainerState, Containers, PodRuntime, RestartHistory, pod_status};
 
-use apimachinery::json::Json;
-use apimachinery::view::Pod;
-use kube_client::{Change, Client, CoreRecorder, Informer, RateLimit, Signal, resources};
+use apimachinery::types::corev1::Pod;
+use kube_client::{Change, Client, CoreRecorder, Informer, RateLimit, Signal};
 use sim::{Cause, Duration};
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
@@ -54,7 +53,7 @@ pub type Images = Rc<RefCell<BTreeSet<String>>>;
 
 /// The state of one Pod worker.
 pub(crate) struct Worker {
-    pod: RefCell<Rc<Json>>,
+    pod: RefCell<Pod>,
     gone: Cell<bool>,
     signal: Signal,
     /// The latest event that changed the Pod's spec or began its deletion. The worker ignores all others.
@@ -75,7 +74,7 @@ pub struct Kubelet {
     pulls: RefCell<Cause>,
     workers: RefCell<BTreeMap<String, Rc<Worker>>>,
     pod_addresses: RefCell<addresses::PodAddresses>,
-    pods: Rc<Informer>,
+    pods: Informer<Pod>,
     node_uid: RefCell<String>,
     registered: Cell<bool>,
     /// Set on a control plane node.
@@ -106,7 +105,7 @@ impl Kubelet {
             pulls: RefCell::default(),
             workers: RefCell::default(),
             pod_addresses: RefCell::new(addresses::PodAddresses::new(index)),
-            pods: Informer::new(api, resources::pods(), &format!("spec.nodeName={name}")),
+            pods: Informer::new(api, &format!("spec.nodeName={name}")),
             node_uid: RefCell::default(),
             registered: Cell::new(false),
             host: host.clone(),
@@ -138,14 +137,14 @@ impl Kubelet {
         self.settings.profile == Profile::Full
     }
 
-    fn pod_changed(self: &Rc<Kubelet>, change: &Change) {
+    fn pod_changed(self: &Rc<Kubelet>, change: &Change<Pod>) {
         let pod = change.object();
         if let Some(host) = self.host.as_ref().filter(|_| mirror::mirrored_hash(pod).is_some()) {
             self.mirror_event.replace(Some(self.api.sim().cause()));
             return host.changed().raise();
         }
-        let uid = pod.str_at("metadata.uid").to_owned();
-        let status = Pod::of(pod).status();
+        let uid = pod.uid().to_owned();
+        let status = pod.status();
         if matches!(change, Change::Deleted(_)) || matches!(status.phase(), "Succeeded" | "Failed") {
             self.pod_addresses.borrow_mut().release(&uid);
         } else if let Change::Added(_) = change {
@@ -162,8 +161,8 @@ impl Kubelet {
         let known = self.workers.borrow().get(&uid).cloned();
         if let Some(w) = known {
             let old = w.pod.replace(pod.clone());
-            if ["metadata.generation", "metadata.deletionTimestamp"].iter().any(|at| old.at(at) != pod.at(at))
-            {
+            let (old, new) = (old.metadata(), pod.metadata());
+            if old.generation() != new.generation() || old.deletion_timestamp() != new.deletion_timestamp() {
                 w.instruction.replace(self.api.sim().cause());
             }
             w.signal.raise();
@@ -188,13 +187,13 @@ impl Kubelet {
     }
 
     /// Returns an address for a Pod that starts, or `None` if the node's range is exhausted.
-    fn pod_address(&self, pod: &Json) -> Option<String> {
+    fn pod_address(&self, pod: &Pod) -> Option<String> {
         if !self.full() {
             return Some("192.168.192.168".to_owned());
         }
-        if Pod::of(pod).spec().host_network() {
+        if pod.spec().host_network() {
             return Some(self.node_address());
         }
-        self.pod_addresses.borrow_mut().allocate(pod.metadata().uid()).map(|address| address.to_string())
+        self.pod_addresses.borrow_mut().allocate(pod.uid()).map(|address| address.to_string())
     }
 }

@@ -1,8 +1,14 @@
 //! Node registration and status reporting.
 
 use super::Kubelet;
-use apimachinery::json::Json;
-use kube_client::{RequestError, now_text, object, resources};
+use apimachinery::quantity::Quantity;
+use apimachinery::time::Time;
+use apimachinery::types::corev1::{
+    ContainerImage, Node, NodeAddress, NodeCondition, NodeStatus, NodeSystemInfo, Taint,
+};
+use apimachinery::types::metav1::{ObjectMeta, OwnerReference};
+use apimachinery::types::storagev1::CSINode;
+use kube_client::{Body, RequestError, Resource, now};
 use sim::{Cause, Duration, Origin};
 use std::rc::Rc;
 
@@ -15,23 +21,35 @@ const RETRY: Duration = Duration::from_millis(100);
 const MAX_RETRY: Duration = Duration::from_secs(7);
 /// Delay between startup and the first Pod sync.
 const START: Duration = Duration::from_millis(400);
+/// The query of the requests that carry heartbeats.
+pub(super) const TIMEOUT: &str = "?timeout=10s";
 
 const CONTROL_PLANE: &str = "node-role.kubernetes.io/control-plane";
 const MIGRATED: &str = "kubernetes.io/aws-ebs,kubernetes.io/azure-disk,kubernetes.io/azure-file,kubernetes.io/cinder,\
                         kubernetes.io/gce-pd,kubernetes.io/portworx-volume,kubernetes.io/vsphere-volume";
 
-fn condition(kind: &str, status: &str, reason: &str, message: &str, now: &str) -> Json {
-    object([
-        ("type", kind.into()),
-        ("status", status.into()),
-        ("lastHeartbeatTime", now.into()),
-        ("lastTransitionTime", now.into()),
-        ("reason", reason.into()),
-        ("message", message.into()),
-    ])
+/// The type, reason and message of the conditions that are false on a healthy node.
+const PRESSURES: [[&str; 3]; 3] = [
+    ["MemoryPressure", "KubeletHasSufficientMemory", "kubelet has sufficient memory available"],
+    ["DiskPressure", "KubeletHasNoDiskPressure", "kubelet has no disk pressure"],
+    ["PIDPressure", "KubeletHasSufficientPID", "kubelet has sufficient PID available"],
+];
+
+fn condition(kind: &str, status: &str, reason: &str, message: &str, now: Time) -> NodeCondition {
+    NodeCondition::new()
+        .with_type(kind)
+        .with_status(status)
+        .with_last_heartbeat_time(now)
+        .with_last_transition_time(now)
+        .with_reason(reason)
+        .with_message(message)
 }
 
-fn ready(is: bool, now: &str) -> Json {
+fn no_pressure(now: Time) -> impl Iterator<Item = NodeCondition> {
+    PRESSURES.iter().map(move |[kind, reason, message]| condition(kind, "False", reason, message, now))
+}
+
+fn ready(is: bool, now: Time) -> NodeCondition {
     if is {
         condition("Ready", "True", "KubeletReady", "kubelet is posting ready status", now)
     } else {
@@ -50,7 +68,7 @@ impl Kubelet {
         while self.make_csi_node().await.is_err() {
             self.api.sim().sleep(TICK).await;
         }
-        while self.report(false).await.is_err() {
+        while self.report().await.is_err() {
             self.api.sim().sleep(TICK).await;
         }
         self.registered.set(self.host.is_none());
@@ -58,14 +76,13 @@ impl Kubelet {
         let mut last_report = self.api.sim().now();
         loop {
             let left = REPORT.saturating_sub(self.api.sim().now().since(last_report));
-            let images = self.api.sim().timeout(left, self.images_changed.wait()).await.is_ok();
-            if images {
+            if self.api.sim().timeout(left, self.images_changed.wait()).await.is_ok() {
                 self.api.sim().sleep(TICK).await;
             }
             let mut cause = Cause::from_origin(Origin::Periodic);
             cause.merge(&self.pulls.take().deferred(Origin::Timer));
             self.api.sim().set_cause(cause.clone());
-            if self.report(images).await.is_err() {
+            if self.report().await.is_err() {
                 self.pulls.borrow_mut().merge(&cause);
                 self.images_changed.raise(); // again after a tick
             } else {
@@ -75,181 +92,115 @@ impl Kubelet {
     }
 
     async fn register(&self) -> Result<(), RequestError> {
-        let nodes = resources::nodes();
-        let there = match self.api.get(&nodes, "", &self.name).await {
+        let there = match self.api.get("", &self.name).await {
             Ok(node) => node,
-            Err(f) if f.is_not_found() => match self.api.create(&nodes, "", &self.node()).await {
+            Err(f) if f.is_not_found() => match self.api.create("", &self.node()).await {
                 Ok(node) => node,
-                Err(f) if f.is_already_exists() => self.api.get(&nodes, "", &self.name).await?,
+                Err(f) if f.is_already_exists() => self.api.get("", &self.name).await?,
                 Err(f) => return Err(f),
             },
             Err(f) => return Err(f),
         };
-        *self.node_uid.borrow_mut() = there.str_at("metadata.uid").to_owned();
+        *self.node_uid.borrow_mut() = there.uid().to_owned();
         Ok(())
     }
 
-    fn node(&self) -> Json {
-        let now = now_text(self.api.sim());
-        let mut spec = object([("providerID", format!("kubemark://{}", self.name).into())]);
-        let mut roles = Vec::new();
-        // kubeadm adds these after the kubelet has registered (`phases/markcontrolplane`).
-        if self.host.is_some() {
-            roles =
-                vec![(CONTROL_PLANE, ""), ("node.kubernetes.io/exclude-from-external-load-balancers", "")];
-            let taint = object([("key", CONTROL_PLANE.into()), ("effect", "NoSchedule".into())]);
-            spec = object([("taints", vec![taint].into())]);
-        }
-        let labels: Json = [
+    fn node(&self) -> Node {
+        let metadata = ObjectMeta::named("", &self.name).with_labels([
             ("beta.kubernetes.io/arch", "amd64"),
             ("beta.kubernetes.io/os", "linux"),
             ("kubernetes.io/arch", "amd64"),
             ("kubernetes.io/hostname", self.name.as_str()),
             ("kubernetes.io/os", "linux"),
-        ]
-        .into_iter()
-        .chain(roles)
-        .map(|(k, v)| (k.to_owned(), Json::from(v)))
-        .collect();
-        let capacity =
-            apimachinery::json!({"cpu": "1", "ephemeral-storage": "0", "memory": "3840Mi", "pods": "110"});
-        let conditions = vec![
-            condition(
-                "MemoryPressure",
-                "False",
-                "KubeletHasSufficientMemory",
-                "kubelet has sufficient memory available",
-                &now,
-            ),
-            condition(
-                "DiskPressure",
-                "False",
-                "KubeletHasNoDiskPressure",
-                "kubelet has no disk pressure",
-                &now,
-            ),
-            condition(
-                "PIDPressure",
-                "False",
-                "KubeletHasSufficientPID",
-                "kubelet has sufficient PID available",
-                &now,
-            ),
-            ready(false, &now),
-        ];
-        let addresses = if self.full() {
-            Json::Arr(vec![
-                object([("type", "InternalIP".into()), ("address", self.node_address().into())]),
-                object([("type", "Hostname".into()), ("address", self.name.as_str().into())]),
-            ])
-        } else {
-            Json::Null
-        };
-        let info = apimachinery::json!({
-            "machineID": "", "systemUUID": "", "bootID": "", "kernelVersion": "3.16.0-0.bpo.4-amd64",
-            "osImage": "Debian GNU/Linux 7 (wheezy)", "containerRuntimeVersion": "fakeRuntime://0.1.0",
-            "kubeletVersion": "v1.36.2", "kubeProxyVersion": "", "operatingSystem": "linux", "architecture": "amd64"
-        });
-        let features = [
-            "ExtendWebSocketsToKubelet",
-            "InPlacePodLevelResourcesVerticalScaling",
-            "InPlacePodVerticalScalingInitContainers",
-            "RestartAllContainersOnContainerExits",
-        ];
-        let endpoints = apimachinery::json!({"kubeletEndpoint": {"Port": 10250}});
-        let status = object([
-            ("capacity", capacity.clone()),
-            ("allocatable", capacity),
-            ("conditions", Json::Arr(conditions)),
-            ("addresses", addresses),
-            ("daemonEndpoints", endpoints),
-            ("nodeInfo", info),
-            ("declaredFeatures", features.into_iter().map(Json::from).collect()),
         ]);
-        object([
-            ("kind", "Node".into()),
-            ("apiVersion", "v1".into()),
-            ("metadata", object([("name", self.name.as_str().into()), ("labels", labels)])),
-            ("spec", spec),
-            ("status", status),
-        ])
+        let mut node = Node::new().with_metadata(metadata).with_status(self.initial_status());
+        if self.host.is_some() {
+            // kubeadm adds these after the kubelet has registered (`phases/markcontrolplane`).
+            let roles =
+                [(CONTROL_PLANE, ""), ("node.kubernetes.io/exclude-from-external-load-balancers", "")];
+            node.metadata_mut().labels_mut().extend(roles);
+            node.spec_mut().set_taints([Taint::new().with_key(CONTROL_PLANE).with_effect("NoSchedule")]);
+        } else {
+            node.spec_mut().set_provider_id(format!("kubemark://{}", self.name));
+        }
+        node
+    }
+
+    fn initial_status(&self) -> NodeStatus {
+        let now = now(self.api.sim());
+        let capacity = [("cpu", "1"), ("ephemeral-storage", "0"), ("memory", "3840Mi"), ("pods", "110")]
+            .map(|(name, amount)| (name, Quantity::from_canonical(amount.into())));
+        let info = NodeSystemInfo::new()
+            .with_kernel_version("3.16.0-0.bpo.4-amd64")
+            .with_os_image("Debian GNU/Linux 7 (wheezy)")
+            .with_container_runtime_version("fakeRuntime://0.1.0")
+            .with_kubelet_version("v1.36.2")
+            .with_operating_system("linux")
+            .with_architecture("amd64");
+        let mut status = NodeStatus::new()
+            .with_capacity(capacity.clone())
+            .with_allocatable(capacity)
+            .with_conditions(no_pressure(now).chain([ready(false, now)]))
+            .with_node_info(info)
+            .with_declared_features([
+                "ExtendWebSocketsToKubelet",
+                "InPlacePodLevelResourcesVerticalScaling",
+                "InPlacePodVerticalScalingInitContainers",
+                "RestartAllContainersOnContainerExits",
+            ]);
+        status.daemon_endpoints_mut().kubelet_endpoint_mut().set_port(10250);
+        if self.full() {
+            status.set_addresses([
+                NodeAddress::new().with_type("InternalIP").with_address(self.node_address()),
+                NodeAddress::new().with_type("Hostname").with_address(&self.name),
+            ]);
+        }
+        status
+    }
+
+    /// Returns an owner reference to the kubelet's Node.
+    pub(super) fn node_owner(&self, uid: &str) -> OwnerReference {
+        OwnerReference::new().with_api_version("v1").with_kind("Node").with_name(&self.name).with_uid(uid)
     }
 
     async fn make_csi_node(&self) -> Result<(), RequestError> {
-        let csi = resources::csi_nodes();
-        let owner = object([
-            ("apiVersion", "v1".into()),
-            ("kind", "Node".into()),
-            ("name", self.name.as_str().into()),
-            ("uid", self.node_uid.borrow().as_str().into()),
-        ]);
-        let annotations: Json =
-            [("storage.alpha.kubernetes.io/migrated-plugins".to_owned(), Json::from(MIGRATED))]
-                .into_iter()
-                .collect();
-        let metadata = object([
-            ("name", self.name.as_str().into()),
-            ("annotations", annotations),
-            ("ownerReferences", Json::Arr(vec![owner])),
-        ]);
-        let mut node = object([
-            ("kind", "CSINode".into()),
-            ("apiVersion", "storage.k8s.io/v1".into()),
-            ("metadata", metadata),
-        ]);
-        node.set_at("spec.drivers", Json::Null);
-        match self.api.create(&csi, "", &node).await {
+        let metadata = ObjectMeta::named("", &self.name)
+            .with_annotations([("storage.alpha.kubernetes.io/migrated-plugins", MIGRATED)])
+            .with_owner_references([self.node_owner(&self.node_uid.borrow())]);
+        match self.api.create("", &CSINode::new().with_metadata(metadata)).await {
             Err(f) if !f.is_already_exists() => Err(f),
             _ => Ok(()),
         }
     }
 
     /// Reports that the node is ready, with its images if they changed.
-    async fn report(&self, images: bool) -> Result<(), RequestError> {
-        let nodes = resources::nodes();
-        let node = match self.api.get(&nodes, "", &self.name).await {
+    async fn report(&self) -> Result<(), RequestError> {
+        let node: Node = match self.api.get("", &self.name).await {
             Err(f) if f.is_not_found() => {
                 self.register().await?;
-                self.api.get(&nodes, "", &self.name).await?
+                self.api.get("", &self.name).await?
             }
             other => other?,
         };
-        let now = now_text(self.api.sim());
-        let mut conditions = node.items_at("status.conditions").to_vec();
-        for c in &mut conditions {
-            let was = c.str_at("status").to_owned();
-            if c.str_at("type") == "Ready" {
-                let since = c.str_at("lastTransitionTime").to_owned();
-                *c = ready(true, &now);
-                if was == "True" {
-                    c.set_at("lastTransitionTime", since);
-                }
-            } else if was == "Unknown" {
+        let now = now(self.api.sim());
+        let mut status = node.status().clone();
+        for c in status.conditions_mut().iter_mut() {
+            if c.r#type() == "Ready" {
+                let since = if c.status() == "True" { c.last_transition_time() } else { Some(now) };
+                *c = ready(true, now).with_last_transition_time(since);
+            } else if c.status() != "Unknown" {
+                c.set_last_heartbeat_time(now);
+            } else if let Some(fresh) = no_pressure(now).find(|fresh| fresh.r#type() == c.r#type()) {
                 // Pick up changes made by the node lifecycle controller.
-                let fresh = self.node();
-                let mine = fresh.items_at("status.conditions").iter();
-                if let Some(f) = mine.into_iter().find(|f| f.str_at("type") == c.str_at("type")) {
-                    *c = f.clone();
-                }
-            } else {
-                c.set_at("lastHeartbeatTime", now.as_str());
+                *c = fresh;
             }
         }
-        let mut new = node.get("status").cloned().unwrap_or_default();
-        new.set_at("conditions", Json::Arr(conditions));
-        if images || !self.images.borrow().is_empty() {
-            let list: Vec<Json> = self
-                .images
-                .borrow()
-                .iter()
-                .map(|i| object([("names", Json::Arr(vec![i.as_str().into()]))]))
-                .collect();
-            new.set_at("images", Json::Arr(list));
+        if !self.images.borrow().is_empty() {
+            status
+                .set_images(self.images.borrow().iter().map(|name| ContainerImage::new().with_names([name])));
         }
-        let old = node.get("status").cloned().unwrap_or_default();
-        let path = format!("{}?timeout=10s", nodes.path("", &self.name, "status"));
-        let patch = object([("status", crate::patch::diff(&old, &new))]);
-        let kind = "application/strategic-merge-patch+json";
-        self.api.send("PATCH", &path, Some((kind, &patch))).await.map(|_| ())
+        let path = Resource::of::<Node>().path("", &self.name, "status") + TIMEOUT;
+        let patch = Body::strategic_merge_patch(&crate::patch::status(node.status(), &status));
+        self.api.send::<Node>("PATCH", &path, Some(patch)).await.map(drop)
     }
 }

@@ -2,10 +2,13 @@
 
 use super::status::{ContainerState, PodRuntime, full_image_name, pod_status};
 use super::{Kubelet, Profile, Worker, program};
-use apimachinery::catalog::Gvk;
-use apimachinery::json::Json;
+use apimachinery::json;
 use apimachinery::patch::create_two_way;
-use kube_client::{RequestError, now_text, object, reference, resources};
+use apimachinery::time::Time;
+use apimachinery::types::corev1::{Container, Pod};
+use apimachinery::types::metav1::{DeleteOptions, Preconditions};
+use apimachinery::types::{ApiKind, OrZero};
+use kube_client::{RequestError, now, reference};
 use sim::{Duration, Origin};
 use std::rc::Rc;
 
@@ -30,24 +33,24 @@ const RETRY: Duration = Duration::from_secs(10);
 pub(super) struct Interrupted;
 
 impl Worker {
-    pub(super) fn pod(&self) -> Rc<Json> {
+    pub(super) fn pod(&self) -> Pod {
         self.pod.borrow().clone()
     }
 
     fn ending(&self) -> bool {
-        self.gone.get() || self.pod().at("metadata.deletionTimestamp").is_some()
+        self.gone.get() || self.pod().is_terminating()
     }
 }
 
 impl Kubelet {
     pub(super) async fn run_pod_worker(self: Rc<Kubelet>, w: Rc<Worker>) {
         let pod = w.pod();
-        if matches!(pod.str_at("status.phase"), "Succeeded" | "Failed") && !w.ending() {
+        if matches!(pod.status().phase(), "Succeeded" | "Failed") && !w.ending() {
             return self.until_ending_then_remove(&w).await;
         }
         let resumed = PodRuntime::from_status(&pod);
         let fresh = resumed.is_none();
-        let mut rt = resumed.unwrap_or_else(|| PodRuntime::new(&pod, &now_text(self.api.sim())));
+        let mut rt = resumed.unwrap_or_else(|| PodRuntime::new(&pod, now(self.api.sim())));
         if self.full() {
             rt.host = self.node_address();
         }
@@ -66,19 +69,13 @@ impl Kubelet {
             }
             self.timer_fired();
             if let Some(ContainerState::Running(from)) = rt.containers.get(i).cloned() {
-                rt.containers[i] = ContainerState::Terminated(from, now_text(self.api.sim()), code);
+                rt.containers[i] = ContainerState::Terminated(from, now(self.api.sim()), code);
             }
             let pod = w.pod();
-            if code != 0 && pod.str_at("spec.restartPolicy") == "OnFailure" {
-                let c = pod.items_at("spec.containers").get(i).cloned().unwrap_or_default();
-                self.event(
-                    &pod,
-                    &c,
-                    "containers",
-                    false,
-                    "BackOff",
-                    "not modelled here: restarts of containers",
-                );
+            if code != 0 && pod.spec().restart_policy() == "OnFailure" {
+                let c = pod.spec().containers().get(i).or_zero();
+                let text = "not modelled here: restarts of containers";
+                self.event(&pod, c, "containers", false, "BackOff", text);
             } else if rt.containers.iter().all(|c| matches!(c, ContainerState::Terminated(..))) {
                 rt.stopped = true;
                 self.push(&w, &rt).await;
@@ -91,12 +88,12 @@ impl Kubelet {
 
     /// Handles spec changes until the Pod terminates.
     async fn live(&self, w: &Worker, rt: &mut PodRuntime) {
-        let mut generation = w.pod().int_at("metadata.generation");
+        let mut generation = w.pod().metadata().generation();
         while !w.ending() {
             w.signal.wait().await;
-            let now = w.pod().int_at("metadata.generation");
-            if now != generation && !w.ending() {
-                generation = now;
+            let latest = w.pod().metadata().generation();
+            if latest != generation && !w.ending() {
+                generation = latest;
                 self.follow_instruction(w);
                 // An interruption means that the Pod is terminating.
                 let _ = self.restart_changed(w, rt).await;
@@ -108,8 +105,8 @@ impl Kubelet {
     /// Restarts containers whose image changed.
     async fn restart_changed(&self, w: &Worker, rt: &mut PodRuntime) -> Result<(), Interrupted> {
         let pod = w.pod();
-        for (i, c) in pod.items_at("spec.containers").iter().enumerate() {
-            let image = full_image_name(c.str_at("image"));
+        for (i, c) in pod.spec().containers().iter().enumerate() {
+            let image = full_image_name(c.image());
             let (Some(ContainerState::Running(from)), Some(past)) =
                 (rt.containers.get(i), rt.past.get_mut(i))
             else {
@@ -118,14 +115,14 @@ impl Kubelet {
             if past.image == image {
                 continue;
             }
-            let text = format!("Container {} definition changed, will be restarted", c.str_at("name"));
+            let text = format!("Container {} definition changed, will be restarted", c.name());
             self.event(&pod, c, "containers", true, "Killing", &text);
-            past.last = Some((from.clone(), now_text(self.api.sim()), 0));
+            past.last = Some((*from, now(self.api.sim()), 0));
             past.restarts += 1;
             past.image = image;
             self.pull(w, &pod, c, "containers").await?;
             self.created_and_started(&pod, c, "containers");
-            rt.containers[i] = ContainerState::Running(now_text(self.api.sim()));
+            rt.containers[i] = ContainerState::Running(now(self.api.sim()));
         }
         Ok(())
     }
@@ -134,12 +131,13 @@ impl Kubelet {
     fn next_end(&self, w: &Worker, rt: &PodRuntime) -> Option<(usize, Duration, i64)> {
         let pod = w.pod();
         let now = self.api.sim().unix_nanos();
-        let containers = pod.items_at("spec.containers").iter().zip(&rt.containers).enumerate();
+        let containers = pod.spec().containers().iter().zip(&rt.containers).enumerate();
         let ends = containers.filter_map(|(i, (c, state))| {
             let ContainerState::Running(from) = state else { return None };
             let end = program::end(&pod, c)?;
-            let since = apimachinery::time::Time::parse(from).map_or(now, |t| t.unix_nanos());
-            let passed = Duration::from_nanos(u64::try_from(now - since).unwrap_or(0));
+            // Whole seconds, as in the status, so that a kubelet restart does not move the exit.
+            let since = if from.is_zero() { now } else { Time { nanos: 0, ..*from }.unix_nanos() };
+            let passed = Duration::from_nanos(u64::try_from(now.saturating_sub(since)).unwrap_or(0));
             Some((i, end.after.saturating_sub(passed), end.code))
         });
         ends.min_by_key(|(_, left, _)| *left)
@@ -191,12 +189,12 @@ impl Kubelet {
         self.push(w, rt).await;
         let pod = w.pod();
         rt.address = address;
-        for (i, c) in pod.items_at("spec.initContainers").iter().enumerate() {
+        for (i, c) in pod.spec().init_containers().iter().enumerate() {
             self.pull(w, &pod, c, "initContainers").await?;
             self.created_and_started(&pod, c, "initContainers");
             self.step(w, START).await?;
-            let from = now_text(self.api.sim());
-            rt.init[i] = ContainerState::Running(from.clone());
+            let from = now(self.api.sim());
+            rt.init[i] = ContainerState::Running(from);
             self.push(w, rt).await;
             if self.settings.profile == Profile::Hollow {
                 // Containers never exit on a fake runtime.
@@ -204,19 +202,19 @@ impl Kubelet {
                     self.step(w, Duration::from_secs(86_400)).await?;
                 }
             }
-            if c.str_at("restartPolicy") == "Always" {
+            if c.restart_policy() == Some("Always") {
                 continue;
             }
             self.step(w, INIT).await?;
-            rt.init[i] = ContainerState::Terminated(from, now_text(self.api.sim()), 0);
+            rt.init[i] = ContainerState::Terminated(from, now(self.api.sim()), 0);
             self.push(w, rt).await;
         }
-        for (i, c) in pod.items_at("spec.containers").iter().enumerate() {
+        for (i, c) in pod.spec().containers().iter().enumerate() {
             self.pull(w, &pod, c, "containers").await?;
             self.created_and_started(&pod, c, "containers");
             if let (Some(s), Some(past)) = (rt.containers.get_mut(i), rt.past.get_mut(i)) {
-                *s = ContainerState::Running(now_text(self.api.sim()));
-                past.image = full_image_name(c.str_at("image"));
+                *s = ContainerState::Running(now(self.api.sim()));
+                past.image = full_image_name(c.image());
             }
         }
         self.step(w, START).await?;
@@ -231,24 +229,23 @@ impl Kubelet {
             }
             if let Some(recorder) = &self.recorder {
                 let text = "Failed to create pod sandbox: no IP addresses available in the node's range";
-                recorder.event(reference(&w.pod(), "v1", "Pod"), false, "FailedCreatePodSandBox", text);
+                recorder.event(reference(&w.pod()), false, "FailedCreatePodSandBox", text);
             }
             self.step(w, RETRY).await?;
         }
     }
 
-    fn event(&self, pod: &Json, c: &Json, list: &str, normal: bool, reason: &str, message: &str) {
+    fn event(&self, pod: &Pod, c: &Container, list: &str, normal: bool, reason: &str, message: &str) {
         let Some(recorder) = &self.recorder else { return };
-        let mut about = reference(pod, "v1", "Pod");
-        about.set_at("fieldPath", format!("spec.{list}{{{}}}", c.str_at("name")));
+        let about = reference(pod).with_field_path(format!("spec.{list}{{{}}}", c.name()));
         recorder.event(about, normal, reason, message);
     }
 
-    async fn pull(&self, w: &Worker, pod: &Json, c: &Json, list: &str) -> Result<(), Interrupted> {
-        let image = c.str_at("image");
+    async fn pull(&self, w: &Worker, pod: &Pod, c: &Container, list: &str) -> Result<(), Interrupted> {
+        let image = c.image();
         let full = full_image_name(image);
         let cached = self.images.borrow().contains(&full);
-        let policy = match c.str_at("imagePullPolicy") {
+        let policy = match c.image_pull_policy() {
             "" if full.ends_with(":latest") => "Always",
             "" => "IfNotPresent",
             p => p,
@@ -276,7 +273,7 @@ impl Kubelet {
         Ok(())
     }
 
-    fn created_and_started(&self, pod: &Json, c: &Json, list: &str) {
+    fn created_and_started(&self, pod: &Pod, c: &Container, list: &str) {
         self.event(pod, c, list, true, "Created", "Container created");
         self.event(pod, c, list, true, "Started", "Container started");
     }
@@ -287,21 +284,21 @@ impl Kubelet {
         if !w.gone.get() {
             self.push(w, rt).await;
         }
-        for (c, s) in pod.items_at("spec.containers").iter().zip(&rt.containers) {
+        for (c, s) in pod.spec().containers().iter().zip(&rt.containers) {
             if matches!(s, ContainerState::Running(_)) {
-                let text = format!("Stopping container {}", c.str_at("name"));
+                let text = format!("Stopping container {}", c.name());
                 self.event(&pod, c, "containers", true, "Killing", &text);
             }
         }
         self.api.sim().defer(STOP, Origin::Timer).await;
-        let now = now_text(self.api.sim());
+        let now = now(self.api.sim());
         for s in rt.containers.iter_mut().chain(&mut rt.init) {
             let from = match s {
-                ContainerState::Running(from) => from.clone(),
-                ContainerState::Waiting(_) => now.clone(),
+                ContainerState::Running(from) => *from,
+                ContainerState::Waiting(_) => now,
                 ContainerState::Terminated(..) => continue,
             };
-            *s = ContainerState::Terminated(from, now.clone(), 0);
+            *s = ContainerState::Terminated(from, now, 0);
         }
         rt.stopped = true;
         if w.gone.get() {
@@ -313,13 +310,10 @@ impl Kubelet {
     }
 
     /// Deletes a Pod with a zero grace period.
-    pub(super) async fn delete_now(&self, pod: &Json) -> Result<(), RequestError> {
-        let (ns, name) = (pod.str_at("metadata.namespace"), pod.str_at("metadata.name"));
-        let options = object([
-            ("gracePeriodSeconds", 0.into()),
-            ("preconditions", object([("uid", pod.str_at("metadata.uid").into())])),
-        ]);
-        self.api.delete(&resources::pods(), ns, name, options).await.map(drop)
+    pub(super) async fn delete_now(&self, pod: &Pod) -> Result<(), RequestError> {
+        let preconditions = Preconditions::new().with_uid(pod.uid());
+        let options = DeleteOptions::new().with_grace_period_seconds(0).with_preconditions(preconditions);
+        self.api.delete(pod, &options).await.map(drop)
     }
 
     /// Deletes the Pod, retrying until it is gone.
@@ -349,28 +343,23 @@ impl Kubelet {
 
     async fn try_push(&self, w: &Worker, rt: &PodRuntime) -> Result<(), RequestError> {
         let seen = w.pod();
-        let (ns, name) = (seen.str_at("metadata.namespace"), seen.str_at("metadata.name"));
-        let pod = self.api.get(&resources::pods(), ns, name).await?;
-        if pod.str_at("metadata.uid") != seen.str_at("metadata.uid") {
+        let pod: Pod = self.api.get(seen.namespace(), seen.name()).await?;
+        if pod.uid() != seen.uid() {
             return Ok(());
         }
         self.patch_status(&pod, rt).await
     }
 
     /// Writes the status for `rt`, unless `pod` has it already.
-    pub(super) async fn patch_status(&self, pod: &Json, rt: &PodRuntime) -> Result<(), RequestError> {
-        let [ns, name, uid] =
-            ["metadata.namespace", "metadata.name", "metadata.uid"].map(|path| pod.str_at(path));
-        let new = pod_status(pod, rt, self.settings.profile, &now_text(self.api.sim()));
-        let old = pod.get("status").cloned().unwrap_or_default();
-        if old == new {
+    pub(super) async fn patch_status(&self, pod: &Pod, rt: &PodRuntime) -> Result<(), RequestError> {
+        let new = pod_status(pod, rt, self.settings.profile, now(self.api.sim()));
+        if *pod.status() == new {
             return Ok(());
         }
-        let before = object([("status", old)]);
-        let after = object([("metadata", object([("uid", uid.into())])), ("status", new)]);
-        let gvk = Gvk::new("", "v1", "Pod");
+        let before = json!({"status": (pod.status().to_json())});
+        let after = json!({"metadata": {"uid": (pod.uid())}, "status": (new.to_json())});
         let patch =
-            create_two_way(&gvk, &before, &after).map_err(|e| RequestError::client_side(e.to_string()))?;
-        self.api.patch(&resources::pods(), ns, name, "status", &patch).await.map(|_| ())
+            create_two_way(&Pod::registered_gvk(), &before, &after).map_err(RequestError::client_side)?;
+        self.api.patch(pod, "status", &patch).await.map(drop)
     }
 }

@@ -4,7 +4,7 @@
 //! `exit` or `false`. Blocking commands (`sleep infinity`, `tail -f`) never exit, nor does an image's
 //! entrypoint outside a Job.
 
-use apimachinery::json::Json;
+use apimachinery::types::corev1::{Container, Pod};
 use sim::Duration;
 
 /// Run time apart from sleeping.
@@ -18,14 +18,10 @@ pub(super) struct End {
 }
 
 /// Infers how the container's command exits; `None` if it runs forever.
-pub(super) fn end(pod: &Json, container: &Json) -> Option<End> {
-    let policy = pod.str_at("spec.restartPolicy");
-    let words: Vec<&str> = ["command", "args"]
-        .iter()
-        .flat_map(|list| container.items_at(list))
-        .filter_map(Json::as_str)
-        .collect();
-    let job = pod.items_at("metadata.ownerReferences").iter().any(|r| r.str_at("kind") == "Job");
+pub(super) fn end(pod: &Pod, container: &Container) -> Option<End> {
+    let policy = pod.spec().restart_policy();
+    let words: Vec<&str> = container.command().iter().chain(container.args()).collect();
+    let job = pod.metadata().owner_references().iter().any(|r| r.kind() == "Job");
     if !matches!(policy, "Never" | "OnFailure") || words.is_empty() && !job {
         return None;
     }
@@ -55,10 +51,9 @@ mod tests {
     use super::*;
 
     fn of(policy: &str, command: &str) -> Option<(u64, i64)> {
-        let mut pod = Json::obj();
-        pod.set_at("spec.restartPolicy", policy);
-        let mut container = Json::obj();
-        container.set_at("command", command.split(' ').map(Json::from).collect::<Vec<_>>());
+        let mut pod = Pod::new();
+        pod.spec_mut().set_restart_policy(policy);
+        let container = Container::new().with_command(command.split(' '));
         end(&pod, &container).map(|e| (e.after.as_secs(), e.code))
     }
 

@@ -2,8 +2,13 @@
 
 use super::Profile;
 use super::mirror::{container_id, mirrored_hash};
-use apimachinery::json::Json;
-use kube_client::object;
+use apimachinery::quantity::Quantity;
+use apimachinery::time::Time;
+use apimachinery::types::List;
+use apimachinery::types::corev1::{
+    Container, ContainerStateTerminated, ContainerStatus, HostIP, Pod, PodCondition, PodIP, PodStatus,
+    ResourceRequirements, VolumeMountStatus,
+};
 
 /// The state of a container.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,9 +16,9 @@ pub enum ContainerState {
     /// Waiting, with the reason.
     Waiting(&'static str),
     /// Running, with the start time.
-    Running(String),
+    Running(Time),
     /// Terminated, with the start time, finish time and exit code.
-    Terminated(String, String, i64),
+    Terminated(Time, Time, i64),
 }
 
 /// The containers of a Pod, in the order of its spec.
@@ -25,7 +30,7 @@ pub struct RestartHistory {
     /// The restart count.
     pub restarts: i64,
     /// Start time, finish time and exit code of the previous run.
-    pub last: Option<(String, String, i64)>,
+    pub last: Option<(Time, Time, i64)>,
     /// The image that it runs now.
     pub image: String,
 }
@@ -34,7 +39,7 @@ pub struct RestartHistory {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PodRuntime {
     /// The Pod's start time.
-    pub started: String,
+    pub started: Option<Time>,
     /// Whether it has its sandbox, and so its address.
     pub sandbox: bool,
     /// The Pod IP, or empty.
@@ -53,12 +58,12 @@ pub struct PodRuntime {
 
 impl PodRuntime {
     /// Creates the state of a Pod that has not started.
-    pub fn new(pod: &Json, now: &str) -> PodRuntime {
-        let init = pod.items_at("spec.initContainers").len();
+    pub fn new(pod: &Pod, now: Time) -> PodRuntime {
+        let init = pod.spec().init_containers().len();
         let reason = if init > 0 { "PodInitializing" } else { "ContainerCreating" };
-        let containers = pod.items_at("spec.containers").len();
+        let containers = pod.spec().containers().len();
         PodRuntime {
-            started: now.to_owned(),
+            started: Some(now),
             containers: vec![ContainerState::Waiting(reason); containers],
             past: vec![RestartHistory::default(); containers],
             init: vec![ContainerState::Waiting("PodInitializing"); init],
@@ -67,49 +72,33 @@ impl PodRuntime {
     }
 
     /// Recovers a running Pod's state from its status after a kubelet restart.
-    pub fn from_status(pod: &Json) -> Option<PodRuntime> {
-        if pod.str_at("status.phase") != "Running" {
+    pub fn from_status(pod: &Pod) -> Option<PodRuntime> {
+        let status = pod.status();
+        if status.phase() != "Running" {
             return None;
         }
-        let read = |path: &str| -> Option<Containers> {
-            pod.items_at(path)
-                .iter()
-                .map(|c| {
-                    let at = |p: &str| c.str_at(p).to_owned();
-                    if c.at("state.running").is_some() {
-                        Some(ContainerState::Running(at("state.running.startedAt")))
-                    } else if c.at("state.terminated").is_some() {
-                        let from = at("state.terminated.startedAt");
-                        let code = c.int_at("state.terminated.exitCode").unwrap_or(0);
-                        Some(ContainerState::Terminated(from, at("state.terminated.finishedAt"), code))
-                    } else {
-                        None
-                    }
-                })
-                .collect()
-        };
-        let past = |c: &Json| {
-            let last = c.at("lastState.terminated");
-            RestartHistory {
-                restarts: c.int_at("restartCount").unwrap_or(0),
-                last: last.map(|l| {
-                    (
-                        l.str_at("startedAt").to_owned(),
-                        l.str_at("finishedAt").to_owned(),
-                        l.int_at("exitCode").unwrap_or(0),
-                    )
-                }),
-                image: c.str_at("image").to_owned(),
+        let time = |time: Option<Time>| time.unwrap_or(Time::ZERO);
+        let run = |t: &ContainerStateTerminated| (time(t.started_at()), time(t.finished_at()), t.exit_code());
+        let state = |c: &ContainerStatus| {
+            if let Some(running) = c.state().running() {
+                return Some(ContainerState::Running(time(running.started_at())));
             }
+            let (from, to, code) = run(c.state().terminated()?);
+            Some(ContainerState::Terminated(from, to, code))
+        };
+        let past = |c: &ContainerStatus| RestartHistory {
+            restarts: c.restart_count(),
+            last: c.last_state().terminated().map(run),
+            image: c.image().to_owned(),
         };
         Some(PodRuntime {
-            past: pod.items_at("status.containerStatuses").iter().map(past).collect(),
-            started: pod.str_at("status.startTime").to_owned(),
+            past: status.container_statuses().iter().map(past).collect(),
+            started: status.start_time(),
             sandbox: true,
-            address: pod.str_at("status.podIP").to_owned(),
-            host: pod.str_at("status.hostIP").to_owned(),
-            containers: read("status.containerStatuses")?,
-            init: read("status.initContainerStatuses")?,
+            address: status.pod_ip().to_owned(),
+            host: status.host_ip().to_owned(),
+            containers: status.container_statuses().iter().map(state).collect::<Option<_>>()?,
+            init: status.init_container_statuses().iter().map(state).collect::<Option<_>>()?,
             stopped: false,
         })
     }
@@ -150,228 +139,166 @@ pub fn full_image_name(image: &str) -> String {
 }
 
 /// Builds the Pod status, preserving foreign conditions and unchanged transition times.
-pub fn pod_status(pod: &Json, rt: &PodRuntime, profile: Profile, now: &str) -> Json {
-    let mut status = match pod.get("status") {
-        Some(s @ Json::Obj(_)) => s.clone(),
-        _ => Json::obj(),
-    };
-    let generation = pod.int_at("metadata.generation").map_or(Json::Null, Json::from);
-    status.set_at("conditions", conditions(pod, rt, profile, now, &generation));
-    status.set_at("containerStatuses", containers(pod, "spec.containers", &rt.containers, rt, profile));
+pub fn pod_status(pod: &Pod, rt: &PodRuntime, profile: Profile, now: Time) -> PodStatus {
+    let (hollow, resources, no_history) =
+        (profile == Profile::Hollow, resources(pod), RestartHistory::default());
+    let mut status = pod.status().clone().with_phase(rt.phase()).with_start_time(rt.started);
+    status.set_conditions(conditions(pod, rt, hollow, now));
+    let containers = pod.spec().containers().iter().zip(&rt.containers).enumerate();
+    status.set_container_statuses(containers.map(|(i, (container, state))| {
+        container_status(pod, container, state, rt.past.get(i).unwrap_or(&no_history), hollow)
+            .with_ready(hollow || matches!(state, ContainerState::Running(_)) && !rt.stopped)
+    }));
     if !rt.init.is_empty() {
-        status.set_at("initContainerStatuses", containers(pod, "spec.initContainers", &rt.init, rt, profile));
+        let containers = pod.spec().init_containers().iter().zip(&rt.init);
+        status.set_init_container_statuses(containers.map(|(container, state)| {
+            container_status(pod, container, state, &no_history, hollow)
+                .with_ready(!hollow && matches!(state, ContainerState::Terminated(..)))
+        }));
     }
-    if !generation.is_null() {
-        status.set_at("observedGeneration", generation);
-    }
-    status.set_at("phase", rt.phase());
-    status.set_at("startTime", rt.started.as_str());
+    status.set_observed_generation(pod.metadata().generation());
     if !rt.host.is_empty() {
-        status.set_at("hostIP", rt.host.as_str());
-        status.set_at("hostIPs", Json::Arr(vec![object([("ip", rt.host.as_str().into())])]));
+        status.set_host_ip(&rt.host);
+        status.set_host_ips([HostIP::new().with_ip(&rt.host)]);
     }
     if !rt.address.is_empty() {
-        status.set_at("podIP", rt.address.as_str());
-        status.set_at("podIPs", Json::Arr(vec![object([("ip", rt.address.as_str().into())])]));
+        status.set_pod_ip(&rt.address);
+        status.set_pod_ips([PodIP::new().with_ip(&rt.address)]);
     }
-    resources(pod, &mut status);
-    status
+    if !resources.requests().is_empty() {
+        status.set_allocated_resources(resources.requests());
+    }
+    status.with_resources(resources)
 }
 
-/// Computes the Pod-level `resources` and `allocatedResources`.
-fn resources(pod: &Json, status: &mut Json) {
-    let requests = crate::scheduler::pod_requests(pod);
-    let all = pod.items_at("spec.containers");
-    let mut out = Json::obj();
-    for (list, field) in [("requests", "resources.requests"), ("limits", "resources.limits")] {
-        // A single container's quantity is kept verbatim; sums use the smallest unit.
-        let with: Vec<&Json> =
-            all.iter().filter_map(|c| c.at(field)).filter(|r| r.as_obj().is_some()).collect();
-        match with.as_slice() {
-            [] => {}
-            [one] => {
-                out.set_at(list, (*one).clone());
-            }
-            _ if list == "requests" => {
-                let sum: Json = requests
-                    .iter()
-                    .map(|(k, v)| {
-                        (k.clone(), Json::from(if k == "cpu" { format!("{v}m") } else { v.to_string() }))
-                    })
-                    .collect();
-                out.set_at(list, sum);
-            }
-            _ => {}
+/// Computes the Pod-level `resources`. A single container's quantity is kept verbatim; sums are decimal.
+fn resources(pod: &Pod) -> ResourceRequirements {
+    let containers = pod.spec().containers();
+    let mut total = ResourceRequirements::new();
+    let mut limits = containers.iter().map(|c| c.resources().limits()).filter(|list| !list.is_empty());
+    if let (Some(only), None) = (limits.next(), limits.next()) {
+        total.set_limits(only);
+    }
+    let mut requests = containers.iter().map(|c| c.resources().requests()).filter(|list| !list.is_empty());
+    match (requests.next(), requests.next()) {
+        (None, _) => total,
+        (Some(only), None) => total.with_requests(only),
+        _ => {
+            total.with_requests(crate::scheduler::pod_requests(pod).into_iter().filter_map(|(name, sum)| {
+                let suffix = if name == "cpu" { "m" } else { "" };
+                Some((name, Quantity::parse(&format!("{sum}{suffix}")).ok()?))
+            }))
         }
     }
-    if let Some(r) = out.get("requests") {
-        status.set_at("allocatedResources", r.clone());
-    }
-    status.set_at("resources", out);
 }
 
-fn conditions(pod: &Json, rt: &PodRuntime, profile: Profile, now: &str, generation: &Json) -> Json {
-    let hollow = profile == Profile::Hollow;
-    let old = pod.items_at("status.conditions");
-    let names = |path: &str, states: &Containers, bad: fn(&ContainerState) -> bool| {
-        let list: Vec<&str> = pod
-            .items_at(path)
-            .iter()
-            .zip(states)
-            .filter(|(_, s)| bad(s))
-            .map(|(c, _)| c.str_at("name"))
-            .collect();
-        list.join(" ")
+fn conditions(pod: &Pod, rt: &PodRuntime, hollow: bool, now: Time) -> Vec<PodCondition> {
+    let (spec, old, generation) = (pod.spec(), pod.status().conditions(), pod.metadata().generation());
+    let names = |containers: List<Container>, states: &Containers, bad: fn(&ContainerState) -> bool| {
+        let found = containers.iter().zip(states).filter(|(_, state)| bad(state));
+        found.map(|(c, _)| c.name()).collect::<Vec<_>>().join(" ")
     };
-    let make = |kind: &str, is: bool, reason: &str, message: String| {
+    let unchanged =
+        |kind: &str, status: &str| old.iter().find(|c| c.r#type() == kind).filter(|c| c.status() == status);
+    let make = |kind: &str, is: bool| {
         let status = if is { "True" } else { "False" };
-        let before = old.iter().find(|c| c.str_at("type") == kind);
-        let since = before
-            .filter(|c| c.str_at("status") == status)
-            .map_or(now, |c| c.str_at("lastTransitionTime"))
-            .to_owned();
-        let text = |s: &str| if s.is_empty() { Json::Null } else { s.into() };
-        let mut c = object([
-            ("type", kind.into()),
-            ("status", status.into()),
-            ("lastTransitionTime", since.into()),
-            ("reason", text(reason)),
-            ("message", text(&message)),
-            ("observedGeneration", generation.clone()),
-        ]);
-        c.set_at("lastProbeTime", Json::Null);
-        c
+        let since = unchanged(kind, status).map_or(Some(now), PodCondition::last_transition_time);
+        PodCondition::new()
+            .with_type(kind)
+            .with_status(status)
+            .with_last_transition_time(since)
+            .with_observed_generation(generation)
     };
-    let initialized = rt.initialized() || rt.stopped;
-    let incomplete = names("spec.initContainers", &rt.init, |s| !matches!(s, ContainerState::Terminated(..)));
-    let unready = names("spec.containers", &rt.containers, |s| !matches!(s, ContainerState::Running(_)));
-    let ready = if rt.stopped { false } else { hollow || rt.running() };
-    let (why, what) = if rt.failed() {
-        ("PodFailed", String::new())
-    } else if rt.stopped {
-        ("PodCompleted", String::new())
+    let ready = !rt.stopped && (hollow || rt.running());
+    let (reason, message) = if rt.stopped {
+        (if rt.failed() { "PodFailed" } else { "PodCompleted" }, String::new())
     } else if ready {
         ("", String::new())
     } else {
+        let unready = names(spec.containers(), &rt.containers, |s| !matches!(s, ContainerState::Running(_)));
         ("ContainersNotReady", format!("containers with unready status: [{unready}]"))
     };
+    let initialized = if rt.stopped {
+        make("Initialized", true).with_reason(if rt.failed() { "" } else { "PodCompleted" })
+    } else if rt.initialized() {
+        make("Initialized", true)
+    } else {
+        let incomplete =
+            names(spec.init_containers(), &rt.init, |s| !matches!(s, ContainerState::Terminated(..)));
+        let text = format!("containers with incomplete status: [{incomplete}]");
+        make("Initialized", false).with_reason("ContainersNotInitialized").with_message(text)
+    };
+    let scheduled = unchanged("PodScheduled", "True").cloned().unwrap_or_else(|| make("PodScheduled", true));
     let mut out = vec![
-        make("PodReadyToStartContainers", rt.sandbox && !rt.stopped, "", String::new()),
-        if rt.stopped {
-            make("Initialized", true, if rt.failed() { "" } else { "PodCompleted" }, String::new())
-        } else if initialized {
-            make("Initialized", true, "", String::new())
-        } else {
-            let text = format!("containers with incomplete status: [{incomplete}]");
-            make("Initialized", false, "ContainersNotInitialized", text)
-        },
-        make("Ready", ready, why, what.clone()),
-        make("ContainersReady", ready, why, what),
+        make("PodReadyToStartContainers", rt.sandbox && !rt.stopped),
+        initialized,
+        make("Ready", ready).with_reason(reason).with_message(&message),
+        make("ContainersReady", ready).with_reason(reason).with_message(message),
+        scheduled.with_observed_generation(generation),
     ];
-    match old.iter().find(|c| c.str_at("type") == "PodScheduled") {
-        Some(c) if c.str_at("status") == "True" => {
-            let mut c = c.clone();
-            if !generation.is_null() {
-                c.set_at("observedGeneration", generation.clone());
-            }
-            out.push(c);
-        }
-        _ => out.push(make("PodScheduled", true, "", String::new())),
-    }
     let mine = ["PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled"];
-    out.extend(old.iter().filter(|c| !mine.contains(&c.str_at("type"))).cloned());
-    Json::Arr(out)
+    out.extend(old.iter().filter(|c| !mine.contains(&c.r#type())).cloned());
+    out
 }
 
-fn containers(pod: &Json, path: &str, states: &Containers, rt: &PodRuntime, profile: Profile) -> Json {
-    let hollow = profile == Profile::Hollow;
-    let init = path == "spec.initContainers";
-    pod.items_at(path)
-        .iter()
-        .zip(states)
-        .enumerate()
-        .map(|(i, (c, state))| {
-            let (name, image) = (c.str_at("name"), c.str_at("image"));
-            let past = rt.past.get(i).filter(|_| !init).cloned().unwrap_or_default();
-            let id = |attempt: i64| {
-                if let Some(hash) = mirrored_hash(pod) {
-                    return format!("fakeRuntime://{}", container_id(hash, attempt));
-                }
-                format!(
-                    "fakeRuntime://{}_{}_{}_0_{name}_{attempt}",
-                    pod.str_at("metadata.name"),
-                    pod.str_at("metadata.namespace"),
-                    pod.str_at("metadata.uid")
-                )
-            };
-            let terminated = |from: &str, to: &str, code: i64, attempt: i64| {
-                let reason = match code {
-                    _ if hollow => Json::Null,
-                    0 => "Completed".into(),
-                    _ => "Error".into(),
-                };
-                let t = object([
-                    ("exitCode", code.into()),
-                    ("reason", reason),
-                    ("startedAt", from.into()),
-                    ("finishedAt", to.into()),
-                    ("containerID", id(attempt).into()),
-                ]);
-                object([("terminated", t)])
-            };
-            let waits = matches!(state, ContainerState::Waiting(_));
-            let runs = matches!(state, ContainerState::Running(_));
-            let ended = matches!(state, ContainerState::Terminated(..));
-            let shown = match state {
-                ContainerState::Waiting(reason) => {
-                    object([("waiting", object([("reason", (*reason).into())]))])
-                }
-                ContainerState::Running(at) => {
-                    object([("running", object([("startedAt", at.as_str().into())]))])
-                }
-                ContainerState::Terminated(from, to, code) => terminated(from, to, *code, past.restarts),
-            };
-            // During a back-off, the last run is that of the current attempt.
-            let attempt = past.restarts - i64::from(!waits);
-            let last = past.last.as_ref().map(|(from, to, code)| terminated(from, to, *code, attempt));
-            let ready = if init { ended && !hollow } else { hollow || runs && !rt.stopped };
-            let image = if waits { image.to_owned() } else { full_image_name(image) };
-            let mut out = object([
-                ("name", name.into()),
-                ("state", shown),
-                ("lastState", last.unwrap_or_else(Json::obj)),
-                ("ready", ready.into()),
-                ("restartCount", past.restarts.into()),
-                ("image", image.as_str().into()),
-                ("imageID", if waits { "" } else { image.as_str() }.into()),
-            ]);
-            if !hollow {
-                out.set_at("started", runs);
-            }
-            if !waits {
-                out.set_at("containerID", id(past.restarts));
-                out.set_at("resources", c.get("resources").cloned().unwrap_or_else(Json::obj));
-                if let Some(r) = c.at("resources.requests").filter(|r| r.as_obj().is_some()) {
-                    out.set_at("allocatedResources", r.clone());
-                }
-            }
-            let mounts: Vec<Json> = c
-                .items_at("volumeMounts")
-                .iter()
-                .map(|m| {
-                    let read_only = m.bool_at("readOnly") == Some(true);
-                    object([
-                        ("mountPath", m.str_at("mountPath").into()),
-                        ("name", m.str_at("name").into()),
-                        ("readOnly", if read_only { true.into() } else { Json::Null }),
-                        ("recursiveReadOnly", if read_only { "Disabled".into() } else { Json::Null }),
-                    ])
-                })
-                .collect();
-            if !mounts.is_empty() {
-                out.set_at("volumeMounts", Json::Arr(mounts));
-            }
-            out
-        })
-        .collect()
+/// Builds a container's status, except for `ready`.
+fn container_status(
+    pod: &Pod,
+    container: &Container,
+    state: &ContainerState,
+    past: &RestartHistory,
+    hollow: bool,
+) -> ContainerStatus {
+    let name = container.name();
+    let id = |attempt: i64| match mirrored_hash(pod) {
+        Some(hash) => format!("fakeRuntime://{}", container_id(hash, attempt)),
+        None => format!("fakeRuntime://{}_{}_{}_0_{name}_{attempt}", pod.name(), pod.namespace(), pod.uid()),
+    };
+    let terminated = |(from, to, code): (Time, Time, i64), attempt: i64| {
+        let reason = match code {
+            _ if hollow => "",
+            0 => "Completed",
+            _ => "Error",
+        };
+        ContainerStateTerminated::new()
+            .with_exit_code(code)
+            .with_reason(reason)
+            .with_started_at(from)
+            .with_finished_at(to)
+            .with_container_id(id(attempt))
+    };
+    let mounts = container.volume_mounts().iter().map(|mount| {
+        VolumeMountStatus::new()
+            .with_name(mount.name())
+            .with_mount_path(mount.mount_path())
+            .with_read_only(mount.read_only())
+            .with_recursive_read_only(mount.read_only().then_some("Disabled"))
+    });
+    let mut status = ContainerStatus::new()
+        .with_name(name)
+        .with_restart_count(past.restarts)
+        .with_started((!hollow).then_some(matches!(state, ContainerState::Running(_))))
+        .with_volume_mounts(mounts);
+    match *state {
+        ContainerState::Waiting(reason) => status.state_mut().waiting_mut().set_reason(reason),
+        ContainerState::Running(from) => status.state_mut().running_mut().set_started_at(from),
+        ContainerState::Terminated(from, to, code) => {
+            status.state_mut().set_terminated(terminated((from, to, code), past.restarts));
+        }
+    }
+    let waiting = matches!(state, ContainerState::Waiting(_));
+    if let Some(last) = past.last {
+        // During a back-off, the last run is that of the current attempt.
+        status.last_state_mut().set_terminated(terminated(last, past.restarts - i64::from(!waiting)));
+    }
+    if waiting {
+        return status.with_image(container.image());
+    }
+    let image = full_image_name(container.image());
+    status
+        .with_image(&image)
+        .with_image_id(image)
+        .with_container_id(id(past.restarts))
+        .with_resources(container.resources().clone())
+        .with_allocated_resources(container.resources().requests())
 }

@@ -1,29 +1,32 @@
 use super::*;
+use apimachinery::json::Json;
+use apimachinery::time::Time;
+use apimachinery::types::OrZero;
 
-fn pod() -> Json {
-    Json::parse(
+fn pod() -> Pod {
+    let json = Json::parse(
         br#"{"metadata":{"name":"a","namespace":"default","uid":"u1","generation":1},
         "spec":{"containers":[{"name":"a","image":"nginx","resources":{},
             "volumeMounts":[{"mountPath":"/m","name":"v","readOnly":true}]}]},
         "status":{"phase":"Pending","qosClass":"BestEffort",
-            "conditions":[{"type":"PodScheduled","status":"True","lastTransitionTime":"t0","lastProbeTime":null}]}}"#,
-    )
-    .expect("JSON")
+            "conditions":[{"type":"PodScheduled","status":"True","lastTransitionTime":"1970-01-01T00:00:00Z"}]}}"#,
+    );
+    Pod::from_json(&json.expect("JSON")).expect("a Pod")
 }
 
 #[test]
 fn a_hollow_kubelets_first_status_as_recorded() {
     let pod = pod();
-    let rt = PodRuntime::new(&pod, "t1");
-    let s = pod_status(&pod, &rt, Profile::Hollow, "t1");
+    let rt = PodRuntime::new(&pod, Time::from_unix(1));
+    let s = pod_status(&pod, &rt, Profile::Hollow, Time::from_unix(1));
     assert_eq!(
-        s.get("containerStatuses").map(Json::to_text).unwrap_or_default(),
+        s.to_json().get("containerStatuses").map(Json::to_text).unwrap_or_default(),
         r#"[{"image":"nginx","imageID":"","lastState":{},"name":"a","ready":true,"restartCount":0,"state":{"waiting":{"reason":"ContainerCreating"}},"volumeMounts":[{"mountPath":"/m","name":"v","readOnly":true,"recursiveReadOnly":"Disabled"}]}]"#
     );
     let conditions: Vec<String> = s
-        .items_at("conditions")
+        .conditions()
         .iter()
-        .map(|c| format!("{}={} {}", c.str_at("type"), c.str_at("status"), c.str_at("lastTransitionTime")))
+        .map(|c| format!("{}={} t{}", c.r#type(), c.status(), c.last_transition_time().unwrap().secs))
         .collect();
     assert_eq!(
         conditions,
@@ -35,29 +38,29 @@ fn a_hollow_kubelets_first_status_as_recorded() {
             "PodScheduled=True t0"
         ]
     );
-    assert_eq!(s.str_at("phase"), "Pending");
+    assert_eq!(s.phase(), "Pending");
 }
 
 #[test]
 fn a_kubelet_with_a_runtime_is_ready_when_its_containers_run() {
     let pod = pod();
-    let mut rt = PodRuntime::new(&pod, "t1");
-    let s = pod_status(&pod, &rt, Profile::Full, "t1");
-    let ready = s.items_at("conditions").iter().find(|c| c.str_at("type") == "Ready").expect("Ready").clone();
-    assert_eq!(ready.str_at("message"), "containers with unready status: [a]");
-    assert_eq!(ready.str_at("reason"), "ContainersNotReady");
+    let mut rt = PodRuntime::new(&pod, Time::from_unix(1));
+    let s = pod_status(&pod, &rt, Profile::Full, Time::from_unix(1));
+    let ready = s.conditions().iter().find(|c| c.r#type() == "Ready").expect("Ready").clone();
+    assert_eq!(ready.message(), "containers with unready status: [a]");
+    assert_eq!(ready.reason(), "ContainersNotReady");
     rt.sandbox = true;
     rt.address = "10.244.0.2".into();
-    rt.containers[0] = ContainerState::Running("t2".into());
-    let s = pod_status(&pod, &rt, Profile::Full, "t2");
-    assert_eq!(s.str_at("phase"), "Running");
-    assert_eq!(s.str_at("podIP"), "10.244.0.2");
-    assert_eq!(s.str_at("containerStatuses[0].image"), "nginx:latest");
-    assert_eq!(s.str_at("containerStatuses[0].containerID"), "fakeRuntime://a_default_u1_0_a_0");
-    rt.containers[0] = ContainerState::Terminated("t2".into(), "t3".into(), 0);
+    rt.containers[0] = ContainerState::Running(Time::from_unix(2));
+    let s = pod_status(&pod, &rt, Profile::Full, Time::from_unix(2));
+    assert_eq!(s.phase(), "Running");
+    assert_eq!(s.pod_ip(), "10.244.0.2");
+    assert_eq!(s.container_statuses().first().or_zero().image(), "nginx:latest");
+    assert_eq!(s.container_statuses().first().or_zero().container_id(), "fakeRuntime://a_default_u1_0_a_0");
+    rt.containers[0] = ContainerState::Terminated(Time::from_unix(2), Time::from_unix(3), 0);
     rt.stopped = true;
-    let s = pod_status(&pod, &rt, Profile::Full, "t3");
-    assert_eq!(s.str_at("phase"), "Succeeded");
+    let s = pod_status(&pod, &rt, Profile::Full, Time::from_unix(3));
+    assert_eq!(s.phase(), "Succeeded");
 }
 
 #[test]

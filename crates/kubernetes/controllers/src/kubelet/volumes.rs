@@ -2,32 +2,34 @@
 
 use super::pod::Interrupted;
 use super::{Kubelet, Worker};
-use apimachinery::json::Json;
-use kube_client::{Resource, reference, resources};
+use apimachinery::object::Struct;
+use apimachinery::types::OrZero;
+use apimachinery::types::corev1::{ConfigMap, Pod, Secret};
+use kube_client::{Resource, reference};
 use sim::Duration;
 
 const INITIAL_BACKOFF: Duration = Duration::from_millis(500);
 const MAX_BACKOFF: Duration = Duration::from_secs(122);
 
 /// Returns the required Secrets and ConfigMaps as (volume, resource, name).
-fn needed(pod: &Json) -> Vec<(String, Resource, String)> {
+fn needed(pod: &Pod) -> Vec<(&str, Resource, &str)> {
     let mut all = Vec::new();
-    for volume in pod.items_at("spec.volumes") {
-        let name = volume.str_at("name");
+    for volume in pod.spec().volumes() {
+        let name = volume.name();
         // The token volume's ConfigMap is published in every namespace.
         if name.starts_with("kube-api-access-") {
             continue;
         }
-        let mut need = |source: Option<&Json>, resource: Resource, named: &str| {
-            if let Some(s) = source.filter(|s| s.at("optional") != Some(&Json::Bool(true))) {
-                all.push((name.to_owned(), resource, s.str_at(named).to_owned()));
+        let mut need = |resource: fn() -> Resource, source| {
+            if let Some((source, None | Some(false))) = source {
+                all.push((name, resource(), source));
             }
         };
-        need(volume.get("secret"), resources::secrets(), "secretName");
-        need(volume.get("configMap"), resources::config_maps(), "name");
-        for source in volume.items_at("projected.sources") {
-            need(source.get("secret"), resources::secrets(), "name");
-            need(source.get("configMap"), resources::config_maps(), "name");
+        need(Resource::of::<Secret>, volume.secret().map(|s| (s.secret_name(), s.optional())));
+        need(Resource::of::<ConfigMap>, volume.config_map().map(|s| (s.name(), s.optional())));
+        for source in volume.projected().or_zero().sources() {
+            need(Resource::of::<Secret>, source.secret().map(|s| (s.name(), s.optional())));
+            need(Resource::of::<ConfigMap>, source.config_map().map(|s| (s.name(), s.optional())));
         }
     }
     all
@@ -41,7 +43,7 @@ impl Kubelet {
             if let Some(recorder) = &self.recorder {
                 let text =
                     format!("MountVolume.SetUp failed for volume {volume:?} : {kind} {name:?} not found");
-                recorder.event(reference(&w.pod(), "v1", "Pod"), false, "FailedMount", &text);
+                recorder.event(reference(&w.pod()), false, "FailedMount", &text);
             }
             self.step(w, wait).await?;
             wait = (wait * 2).min(MAX_BACKOFF);
@@ -49,9 +51,9 @@ impl Kubelet {
         Ok(())
     }
 
-    async fn missing(&self, pod: &Json) -> Option<(String, String, String)> {
+    async fn missing<'a>(&self, pod: &'a Pod) -> Option<(&'a str, String, &'a str)> {
         for (volume, resource, name) in needed(pod) {
-            let found = self.api.get(&resource, pod.str_at("metadata.namespace"), &name).await;
+            let found = self.api.send::<Struct>("GET", &resource.path(pod.namespace(), name, ""), None).await;
             if found.is_err_and(|f| f.is_not_found()) {
                 return Some((volume, resource.kind.to_lowercase(), name));
             }

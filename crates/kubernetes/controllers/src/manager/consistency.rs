@@ -1,14 +1,13 @@
 //! Keeps a controller from syncing until its informers reflect its own writes
 //! (`pkg/controller/util/consistency`).
 
-use apimachinery::json::Json;
+use apimachinery::object::Struct;
 use kube_client::{Informer, RequestError};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
-use std::rc::Rc;
 
 /// An informer and the version that it must have seen.
-type PendingWrite = (Rc<Informer>, u64);
+type PendingWrite = (Informer, u64);
 
 /// Writes that the informers have yet to observe, by owner key.
 #[derive(Default)]
@@ -16,9 +15,9 @@ pub(super) struct ConsistencyStore(RefCell<BTreeMap<String, Vec<PendingWrite>>>)
 
 impl ConsistencyStore {
     /// Records the resourceVersion of a write made for an owner.
-    pub fn wrote(&self, owner: &str, informer: &Rc<Informer>, response: &Json) {
-        let version = response.str_at("metadata.resourceVersion").parse().unwrap_or(0);
-        self.0.borrow_mut().entry(owner.to_owned()).or_default().push((informer.clone(), version));
+    pub fn wrote(&self, owner: &str, informer: Informer, response: &Struct) {
+        let version = response.resource_version().parse().unwrap_or(0);
+        self.0.borrow_mut().entry(owner.to_owned()).or_default().push((informer, version));
     }
 
     /// Fails if an informer is still behind, so that the sync is retried.

@@ -1,57 +1,53 @@
 //! Adopts orphans that match an owner's selector and releases objects that no longer do
 //! (`controller_ref_manager.go`).
 
-use super::pods::{controller_uid, deleting, selected};
+use super::pods::{controller_uid, selected};
+use apimachinery::json;
 use apimachinery::json::Json;
+use apimachinery::object::Struct;
 use apimachinery::selector::labels::Selector;
+use apimachinery::types::ApiKind;
 use kube_client::{Client, RequestError, Resource, object, owner_reference};
-use std::rc::Rc;
 
 pub(super) struct Owner<'a> {
-    pub api: &'a Client,
-    pub object: &'a Json,
-    pub resource: &'a Resource,
-    pub selector: &'a Selector,
+    api: &'a Client,
+    object: &'a Struct,
+    resource: Resource,
+    selector: &'a Selector,
 }
 
-impl Owner<'_> {
-    fn failure(message: String) -> RequestError {
-        RequestError::client_side(message)
+impl<'a> Owner<'a> {
+    pub fn new<T: ApiKind>(api: &'a Client, object: &'a T, selector: &'a Selector) -> Self {
+        Owner { api, object, resource: Resource::of::<T>(), selector }
     }
 
     /// Rereads the owner, so that a deleted one does not adopt.
     async fn may_adopt(&self) -> Result<(), RequestError> {
-        let (ns, name) = (self.object.str_at("metadata.namespace"), self.object.str_at("metadata.name"));
-        let fresh = self.api.get(self.resource, ns, name).await?;
-        if fresh.str_at("metadata.uid") != self.object.str_at("metadata.uid") {
-            return Err(Self::failure(format!("original {} {ns}/{name} is gone", self.resource.kind)));
+        let (ns, name) = (self.object.namespace(), self.object.name());
+        let fresh: Struct = self.api.send("GET", &self.resource.path(ns, name, ""), None).await?;
+        if fresh.uid() != self.object.uid() {
+            return Err(RequestError::client_side(format!(
+                "original {} {ns}/{name} is gone",
+                self.resource.kind
+            )));
         }
-        if deleting(&fresh) {
-            return Err(Self::failure(format!("{ns}/{name} has just been deleted")));
+        if fresh.is_terminating() {
+            return Err(RequestError::client_side(format!("{ns}/{name} has just been deleted")));
         }
         Ok(())
     }
 
-    /// Adopts and releases objects, and returns those now owned. Fails on a patch error other than NotFound.
-    pub async fn claim(
+    /// Adopts and releases objects, and returns those now owned. The finalizer is added on adoption and removed on
+    /// release. Fails on a patch error other than NotFound.
+    pub async fn claim<T: ApiKind>(
         &self,
-        resource: &Resource,
-        objects: Vec<Rc<Json>>,
-    ) -> Result<Vec<Rc<Json>>, RequestError> {
-        self.claim_with(resource, objects, None).await
-    }
-
-    /// Claims like [`Owner::claim`], adding the finalizer on adoption and removing it on release.
-    pub async fn claim_with(
-        &self,
-        resource: &Resource,
-        objects: Vec<Rc<Json>>,
+        objects: Vec<T>,
         finalizer: Option<&str>,
-    ) -> Result<Vec<Rc<Json>>, RequestError> {
+    ) -> Result<Vec<T>, RequestError> {
         let mut claimed = Vec::new();
         let mut failed = None;
         let mut checked = false;
-        let uid = self.object.str_at("metadata.uid");
+        let uid = self.object.uid();
         for o in objects {
             let matches = selected(self.selector, &o);
             let reference = match controller_uid(&o) {
@@ -60,11 +56,11 @@ impl Owner<'_> {
                     claimed.push(o);
                     continue;
                 }
-                Some(_) => object([("$patch", "delete".into()), ("uid", uid.into())]),
-                None if !matches || deleting(&o) => continue,
-                None => owner_reference(self.object, self.resource),
+                Some(_) => json!({"$patch": "delete", "uid": uid}),
+                None if !matches || o.is_terminating() => continue,
+                None => owner_reference(self.object).to_json(),
             };
-            if deleting(self.object) {
+            if self.object.is_terminating() {
                 continue;
             }
             if matches && !checked {
@@ -73,12 +69,11 @@ impl Owner<'_> {
             }
             let finalizers = finalizer.map_or(Json::Null, |f| vec![Json::from(f)].into());
             let meta = object([
-                ("uid", o.str_at("metadata.uid").into()),
+                ("uid", o.uid().into()),
                 ("ownerReferences", vec![reference].into()),
                 (if matches { "finalizers" } else { "$deleteFromPrimitiveList/finalizers" }, finalizers),
             ]);
-            let (ns, name) = (o.str_at("metadata.namespace"), o.str_at("metadata.name"));
-            match self.api.patch(resource, ns, name, "", &object([("metadata", meta)])).await {
+            match self.api.patch(&o, "", &json!({"metadata": meta})).await {
                 Ok(_) if matches => claimed.push(o),
                 Ok(_) => {}
                 Err(f) if f.is_not_found() || (!matches && f.code == 422) => {}

@@ -2,21 +2,21 @@
 
 use super::job::outcome;
 use super::owners::Owners;
-use super::pods::{controlled_by, controller_of, deleting, seconds};
+use super::pods::{controlled_by, seconds};
 use super::{Context, spawn};
 use api::cron::Schedule;
-use apimachinery::json::Json;
 use apimachinery::time::Time;
+use apimachinery::types::List;
+use apimachinery::types::batchv1::{CronJob, Job};
+use apimachinery::types::corev1::ObjectReference;
+use apimachinery::types::metav1::{DeleteOptions, ObjectMeta};
 use jiff::Timestamp;
 use jiff::tz::{TimeZone, TimeZoneDatabase};
-use kube_client::{
-    Change, Client, CoreRecorder, Informer, RequestError, key_of, object, owner_reference, reference,
-    resources, split_key,
-};
+use kube_client::{Change, Client, CoreRecorder, Informer, RequestError, key_of, owner_reference, reference};
 use sim::Duration;
 use std::rc::Rc;
 
-const SCHEDULED: &str = "metadata.annotations[\"batch.kubernetes.io/cronjob-scheduled-timestamp\"]";
+const SCHEDULED: &str = "batch.kubernetes.io/cronjob-scheduled-timestamp";
 /// Added to requeue delays to allow for clock skew.
 const DELTA: Duration = Duration::from_millis(100);
 /// Number of missed schedules that triggers a warning.
@@ -25,30 +25,28 @@ const MANY_MISSED: i64 = 100;
 /// Jobs by the namespace and name of their controller.
 const BY_CONTROLLER_NAME: kube_client::Index = kube_client::Index {
     name: "controller name",
-    values: |job| {
-        Vec::from_iter(controller_of(job).map(|r| [job.metadata().namespace(), r.str_at("name")].join("/")))
-    },
+    values: |job| Vec::from_iter(job.metadata().controller().map(|r| [job.namespace(), r.name()].join("/"))),
 };
 
 struct Controller {
-    cron_jobs: Owners,
-    jobs: Rc<Informer>,
+    cron_jobs: Owners<CronJob>,
+    jobs: Informer<Job>,
 }
 
 pub(super) fn start(context: &Rc<Context>) {
     let me = Rc::new(Controller {
-        cron_jobs: Owners::new(context, resources::cron_jobs(), Duration::ZERO),
-        jobs: context.informer(resources::jobs()),
+        cron_jobs: Owners::new(context, Duration::ZERO, |_| None),
+        jobs: context.informer(),
     });
     let c = me.clone();
     me.cron_jobs.all.add_handler(move |change| c.cron_job_changed(change));
     let c = me.clone();
     me.jobs.add_handler(move |change| {
-        if controller_of(change.object()).is_some() {
+        if change.object().metadata().controller().is_some() {
             c.cron_jobs.wake(change);
         }
     });
-    let informers = vec![me.cron_jobs.all.clone(), me.jobs.clone()];
+    let informers = vec![me.cron_jobs.all.untyped(), me.jobs.untyped()];
     spawn(context, "cronjob-controller", informers, |_, api| async move {
         let events = CoreRecorder::new(&api, "cronjob-controller", "");
         let queue = me.cron_jobs.queue.clone();
@@ -57,13 +55,8 @@ pub(super) fn start(context: &Rc<Context>) {
                 let (me, api, events) = (me.clone(), api.clone(), events.clone());
                 async move {
                     let Some(cron_job) = me.cron_jobs.all.get(&key) else { return Ok(()) };
-                    let reconciler = Reconciler {
-                        me: &me,
-                        api: &api,
-                        events: &events,
-                        cron_job: (*cron_job).clone(),
-                        changed: false,
-                    };
+                    let reconciler =
+                        Reconciler { me: &me, api: &api, events: &events, cron_job, changed: false };
                     if let Some(wait) = reconciler.run().await? {
                         me.cron_jobs.queue.add_after(&key, wait);
                     }
@@ -116,8 +109,8 @@ impl Clock {
 }
 
 /// Returns the schedule's time zone, or `None` if it is unknown.
-fn zone(cron_job: &Json) -> Option<TimeZone> {
-    match cron_job.str_at("spec.timeZone") {
+fn zone(cron_job: &CronJob) -> Option<TimeZone> {
+    match cron_job.spec().time_zone().unwrap_or("") {
         "" => Some(TimeZone::UTC),
         name => TimeZoneDatabase::bundled().get(name).ok(),
     }
@@ -135,16 +128,14 @@ struct MissedSchedules {
 const INTERVAL_TOO_SHORT: &str = "time difference between two schedules is less than 1 second";
 
 fn missed(
-    cron_job: &Json,
+    cron_job: &CronJob,
     now: i64,
     clock: &Clock,
     with_deadline: bool,
 ) -> Result<MissedSchedules, &'static str> {
-    let mut earliest = match cron_job.str_at("status.lastScheduleTime") {
-        "" => seconds(cron_job.str_at("metadata.creationTimestamp")),
-        at => seconds(at),
-    };
-    if let Some(deadline) = cron_job.int_at("spec.startingDeadlineSeconds").filter(|_| with_deadline) {
+    let created = cron_job.metadata().creation_timestamp();
+    let mut earliest = seconds(cron_job.status().last_schedule_time().or(created));
+    if let Some(deadline) = cron_job.spec().starting_deadline_seconds().filter(|_| with_deadline) {
         earliest = earliest.max(now - deadline);
     }
     let first = clock.next(earliest).ok_or(INTERVAL_TOO_SHORT)?;
@@ -167,7 +158,7 @@ fn missed(
 }
 
 /// Returns the time until the next run (`nextScheduleTimeDuration`).
-fn until_next(cron_job: &Json, now_nanos: i64, clock: &Clock) -> Duration {
+fn until_next(cron_job: &CronJob, now_nanos: i64, clock: &Clock) -> Duration {
     let now = now_nanos.div_euclid(1_000_000_000);
     let from = match missed(cron_job, now, clock, false) {
         Ok(MissedSchedules { last: Some(last), .. }) => last,
@@ -181,12 +172,13 @@ fn until_next(cron_job: &Json, now_nanos: i64, clock: &Clock) -> Duration {
 
 impl Controller {
     /// Requeues for the next activation if the schedule changed, and immediately otherwise.
-    fn cron_job_changed(&self, change: &Change) {
+    fn cron_job_changed(&self, change: &Change<CronJob>) {
         let new = change.object();
         let key = key_of(new);
         if let Change::Updated(old, _) = change
-            && ["spec.schedule", "spec.timeZone"].iter().any(|path| old.at(path) != new.at(path))
-            && let (Ok(schedule), Some(zone)) = (Schedule::parse(new.str_at("spec.schedule")), zone(new))
+            && (old.spec().schedule(), old.spec().time_zone())
+                != (new.spec().schedule(), new.spec().time_zone())
+            && let (Ok(schedule), Some(zone)) = (Schedule::parse(new.spec().schedule()), zone(new))
         {
             let now = self.cron_jobs.queue.sim().unix_nanos();
             return self.cron_jobs.queue.add_after(&key, until_next(new, now, &Clock { schedule, zone }));
@@ -201,27 +193,25 @@ struct Reconciler<'a> {
     api: &'a Client,
     events: &'a CoreRecorder,
     /// A working copy with the new status.
-    cron_job: Json,
+    cron_job: CronJob,
     changed: bool,
 }
 
 impl Reconciler<'_> {
     fn event(&self, normal: bool, reason: &str, message: &str) {
-        let about = reference(&self.cron_job, "batch/v1", "CronJob");
-        self.events.event(about, normal, reason, message);
+        self.events.event(reference(&self.cron_job), normal, reason, message);
     }
 
-    fn active(&self) -> Vec<Json> {
-        self.cron_job.items_at("status.active").to_vec()
+    fn active(&self) -> List<'_, ObjectReference> {
+        self.cron_job.status().active()
     }
 
-    fn is_active(&self, job: &Json) -> bool {
-        self.active().iter().any(|r| r.str_at("uid") == job.str_at("metadata.uid"))
+    fn is_active(&self, job: &Job) -> bool {
+        self.active().iter().any(|r| r.uid() == job.uid())
     }
 
     fn forget(&mut self, uid: &str) {
-        let left: Vec<Json> = self.active().into_iter().filter(|r| r.str_at("uid") != uid).collect();
-        self.cron_job.set_at("status.active", left);
+        self.cron_job.status_mut().active_mut().retain(|r| r.uid() != uid);
         self.changed = true;
     }
 
@@ -231,21 +221,21 @@ impl Reconciler<'_> {
         self.clean_up(&jobs).await;
         let next = self.step(&jobs).await;
         if self.changed {
-            self.api.update(&self.me.cron_jobs.resource, &self.cron_job, "status").await?;
+            self.api.update_status(&self.cron_job).await?;
         }
         next
     }
 
     /// Deletes finished Jobs beyond the history limits, oldest first.
-    async fn clean_up(&mut self, jobs: &[Rc<Json>]) {
-        for (how, limit) in [("Complete", "successfulJobsHistoryLimit"), ("Failed", "failedJobsHistoryLimit")]
-        {
-            let limit = self.cron_job.int_at(&format!("spec.{limit}")).and_then(|n| usize::try_from(n).ok());
-            let Some(limit) = limit else { continue };
-            let mut ended: Vec<&Rc<Json>> = jobs.iter().filter(|j| outcome(j) == Some(how)).collect();
+    async fn clean_up(&mut self, jobs: &[Job]) {
+        let successful = self.cron_job.spec().successful_jobs_history_limit();
+        let failed = self.cron_job.spec().failed_jobs_history_limit();
+        for (how, limit) in [("Complete", successful), ("Failed", failed)] {
+            let Some(limit) = limit.and_then(|n| usize::try_from(n).ok()) else { continue };
+            let mut ended: Vec<&Job> = jobs.iter().filter(|j| outcome(j) == Some(how)).collect();
             ended.sort_by_cached_key(|j| {
-                let started = j.str_at("status.startTime");
-                (started.is_empty(), seconds(started), j.str_at("metadata.name").to_owned())
+                let started = j.status().start_time();
+                (started.is_none(), seconds(started), j.name().to_owned())
             });
             let too_many = ended.len().saturating_sub(limit);
             for job in &ended[..too_many] {
@@ -254,13 +244,11 @@ impl Reconciler<'_> {
         }
     }
 
-    async fn delete(&mut self, job: &Json) -> bool {
-        let (ns, name) = (job.str_at("metadata.namespace"), job.str_at("metadata.name"));
-        let options = object([("propagationPolicy", "Background".into())]);
-        match self.api.delete(&resources::jobs(), ns, name, options).await {
+    async fn delete(&mut self, job: &Job) -> bool {
+        match self.api.delete(job, &DeleteOptions::new().with_propagation_policy("Background")).await {
             Ok(_) => {
-                self.forget(job.str_at("metadata.uid"));
-                self.event(true, "SuccessfulDelete", &format!("Deleted job {name}"));
+                self.forget(job.uid());
+                self.event(true, "SuccessfulDelete", &format!("Deleted job {}", job.name()));
                 true
             }
             Err(f) => {
@@ -271,16 +259,14 @@ impl Reconciler<'_> {
     }
 
     /// Brings the list of running Jobs up to date.
-    async fn compare(&mut self, jobs: &[Rc<Json>]) -> Result<(), RequestError> {
+    async fn compare(&mut self, jobs: &[Job]) -> Result<(), RequestError> {
         for job in jobs {
-            let name = job.str_at("metadata.name");
+            let name = job.name();
             let Some(how) = outcome(job) else {
                 if !self.is_active(job) {
-                    let key = key_of(&self.cron_job);
-                    let (ns, own_name) = split_key(&key);
-                    let fresh = self.api.get(&self.me.cron_jobs.resource, ns, own_name).await?;
-                    let mut known = fresh.items_at("status.active").iter();
-                    if known.any(|r| r.str_at("uid") == job.str_at("metadata.uid")) {
+                    let fresh: CronJob =
+                        self.api.get(self.cron_job.namespace(), self.cron_job.name()).await?;
+                    if fresh.status().active().iter().any(|r| r.uid() == job.uid()) {
                         self.cron_job = fresh;
                         continue;
                     }
@@ -290,24 +276,24 @@ impl Reconciler<'_> {
                 continue;
             };
             if self.is_active(job) {
-                self.forget(job.str_at("metadata.uid"));
+                self.forget(job.uid());
                 let text = format!("Saw completed job: {name}, condition: {how}");
                 self.event(true, "SawCompletedJob", &text);
             }
-            let (ended, last) = (job.str_at("status.completionTime"), "status.lastSuccessfulTime");
-            if how == "Complete" && seconds(ended) > seconds(self.cron_job.str_at(last)) {
-                self.cron_job.set_at(last, ended);
+            let ended = job.status().completion_time();
+            if how == "Complete" && seconds(ended) > seconds(self.cron_job.status().last_successful_time()) {
+                self.cron_job.status_mut().set_last_successful_time(ended);
                 self.changed = true;
             }
         }
-        for r in self.active() {
-            let uid = r.str_at("uid");
-            if jobs.iter().any(|j| j.str_at("metadata.uid") == uid) {
+        for r in self.active().to_vec() {
+            let uid = r.uid();
+            if jobs.iter().any(|j| j.uid() == uid) {
                 continue;
             }
-            match self.api.get(&resources::jobs(), r.str_at("namespace"), r.str_at("name")).await {
+            match self.api.get::<Job>(r.namespace(), r.name()).await {
                 Err(f) if f.is_not_found() => {
-                    self.event(true, "MissingJob", &format!("Active job went missing: {}", r.str_at("name")));
+                    self.event(true, "MissingJob", &format!("Active job went missing: {}", r.name()));
                     self.forget(uid);
                 }
                 other => {
@@ -318,20 +304,20 @@ impl Reconciler<'_> {
         Ok(())
     }
 
-    async fn step(&mut self, jobs: &[Rc<Json>]) -> Result<Option<Duration>, RequestError> {
+    async fn step(&mut self, jobs: &[Job]) -> Result<Option<Duration>, RequestError> {
         let now_nanos = self.api.sim().unix_nanos();
         let now = now_nanos.div_euclid(1_000_000_000);
         self.compare(jobs).await?;
-        if deleting(&self.cron_job) || self.cron_job.bool_at("spec.suspend") == Some(true) {
+        if self.cron_job.is_terminating() || self.cron_job.spec().suspend() == Some(true) {
             return Ok(None);
         }
         let Some(zone) = zone(&self.cron_job) else {
-            let name = self.cron_job.str_at("spec.timeZone");
+            let name = self.cron_job.spec().time_zone().unwrap_or("");
             let text = format!("invalid timeZone: {name:?}: unknown time zone {name}");
             self.event(false, "UnknownTimeZone", &text);
             return Ok(None);
         };
-        let text = self.cron_job.str_at("spec.schedule").to_owned();
+        let text = self.cron_job.spec().schedule().to_owned();
         let schedule = match Schedule::parse(&text) {
             Ok(schedule) => schedule,
             Err(e) => {
@@ -362,17 +348,17 @@ impl Reconciler<'_> {
     /// Creates the scheduled Job if it is due and allowed. Returns whether to requeue.
     async fn start(&mut self, at: i64, now: i64, clock: &Clock) -> Result<bool, RequestError> {
         let c = &self.cron_job;
-        if c.int_at("spec.startingDeadlineSeconds").is_some_and(|deadline| at + deadline < now) {
+        if c.spec().starting_deadline_seconds().is_some_and(|deadline| at + deadline < now) {
             let text = format!("Missed scheduled time to start a job: {}", rfc1123(at));
             self.event(false, "MissSchedule", &text);
             return Ok(true);
         }
-        let name = format!("{}-{}", c.str_at("metadata.name"), at / 60);
-        let known = self.active().iter().any(|r| r.str_at("name") == name);
-        if known || seconds(c.str_at("status.lastScheduleTime")) == at {
+        let name = format!("{}-{}", c.name(), at / 60);
+        let known = self.active().iter().any(|r| r.name() == name);
+        if known || seconds(c.status().last_schedule_time()) == at {
             return Ok(true);
         }
-        match c.str_at("spec.concurrencyPolicy") {
+        match c.spec().concurrency_policy() {
             "Forbid" if !self.active().is_empty() => {
                 let text =
                     "Not starting job because prior execution is running and concurrency policy is Forbid";
@@ -380,8 +366,8 @@ impl Reconciler<'_> {
                 return Ok(true);
             }
             "Replace" => {
-                for r in self.active() {
-                    let job = self.api.get(&resources::jobs(), r.str_at("namespace"), r.str_at("name")).await;
+                for r in self.active().to_vec() {
+                    let job = self.api.get::<Job>(r.namespace(), r.name()).await;
                     if let Err(f) = &job {
                         self.event(false, "FailedGet", &format!("Get job: {f}"));
                     }
@@ -395,14 +381,14 @@ impl Reconciler<'_> {
             _ => {}
         }
         let job = self.job(&name, clock.text(at));
-        let namespace = self.cron_job.str_at("metadata.namespace");
-        let job = match self.api.create(&resources::jobs(), namespace, &job).await {
+        let namespace = self.cron_job.namespace();
+        let job = match self.api.create(namespace, &job).await {
             Ok(job) => {
                 self.event(true, "SuccessfulCreate", &format!("Created job {name}"));
                 job
             }
             Err(f) if f.is_already_exists() => {
-                let there = self.api.get(&resources::jobs(), namespace, &name).await?;
+                let there = self.api.get::<Job>(namespace, &name).await?;
                 if !controlled_by(&there, &self.cron_job) || self.is_active(&there) {
                     return Ok(false);
                 }
@@ -415,36 +401,21 @@ impl Reconciler<'_> {
                 return Err(f);
             }
         };
-        let mut active = self.active();
-        active.push(reference(&job, "batch/v1", "Job"));
-        self.cron_job.set_at("status.active", active);
-        self.cron_job.set_at("status.lastScheduleTime", Time::from_unix(at).to_rfc3339());
+        self.cron_job.status_mut().active_mut().push(reference(&job));
+        self.cron_job.status_mut().set_last_schedule_time(Time::from_unix(at));
         self.changed = true;
         Ok(true)
     }
 
-    fn job(&self, name: &str, scheduled: String) -> Json {
-        let template = self.cron_job.at("spec.jobTemplate").cloned().unwrap_or_default();
-        let meta = |path: &str| template.at(&format!("metadata.{path}")).cloned().unwrap_or_default();
-        let mut job = object([
-            ("kind", "Job".into()),
-            ("apiVersion", "batch/v1".into()),
-            (
-                "metadata",
-                object([
-                    ("name", name.into()),
-                    ("labels", meta("labels")),
-                    ("annotations", meta("annotations")),
-                    (
-                        "ownerReferences",
-                        vec![owner_reference(&self.cron_job, &self.me.cron_jobs.resource)].into(),
-                    ),
-                ]),
-            ),
-            ("spec", template.get("spec").cloned().unwrap_or_default()),
-        ]);
-        job.set_at(SCHEDULED, scheduled);
-        job
+    fn job(&self, name: &str, scheduled: String) -> Job {
+        let template = self.cron_job.spec().job_template();
+        let mut metadata = ObjectMeta::new()
+            .with_name(name)
+            .with_labels(template.metadata().labels())
+            .with_annotations(template.metadata().annotations())
+            .with_owner_references([owner_reference(&self.cron_job)]);
+        metadata.annotations_mut().insert(SCHEDULED, scheduled);
+        Job::new().with_metadata(metadata).with_spec(template.spec())
     }
 }
 

@@ -1,13 +1,15 @@
 //! Computes the disruptions that each PodDisruptionBudget allows (`pkg/controller/disruption`).
 
-use super::pods::{condition, controller_of, deleting, ready_since, scaled, seconds, selected, strings};
+use super::pods::{ready_since, scaled, seconds, selected};
 use super::{Context, indexes, spawn};
-use apimachinery::json::{Json, Map};
+use apimachinery::object::Struct;
 use apimachinery::selector::labels::Selector;
-use kube_client::{
-    Change, Client, CoreRecorder, Informer, RequestError, WorkQueue, key_of, now_text, object, reference,
-    resources, split_key,
-};
+use apimachinery::types::appsv1::{Deployment, ReplicaSet, StatefulSet};
+use apimachinery::types::corev1::Pod;
+use apimachinery::types::metav1::{Condition, LabelSelector};
+use apimachinery::types::policyv1::{PodDisruptionBudget, PodDisruptionBudgetStatus};
+use apimachinery::types::{ApiKind, IntOrString, OrZero};
+use kube_client::{Change, Client, CoreRecorder, Informer, RequestError, WorkQueue, key_of, now, reference};
 use sim::Duration;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -16,20 +18,21 @@ use std::rc::Rc;
 const DELETION_TIMEOUT: i64 = 2 * 60;
 
 struct Controller {
-    budgets: Rc<Informer>,
-    pods: Rc<Informer>,
-    deployments: Rc<Informer>,
-    /// ReplicaSets and StatefulSets.
-    sets: [Rc<Informer>; 2],
+    budgets: Informer<PodDisruptionBudget>,
+    pods: Informer<Pod>,
+    deployments: Informer<Deployment>,
+    replica_sets: Informer<ReplicaSet>,
+    stateful_sets: Informer<StatefulSet>,
     queue: WorkQueue,
 }
 
 pub(super) fn start(context: &Rc<Context>) {
     let me = Rc::new(Controller {
-        budgets: context.informer(resources::disruption_budgets()),
-        pods: context.informer(resources::pods()),
-        deployments: context.informer(resources::deployments()),
-        sets: [context.informer(resources::replica_sets()), context.informer(resources::stateful_sets())],
+        budgets: context.informer(),
+        pods: context.informer(),
+        deployments: context.informer(),
+        replica_sets: context.informer(),
+        stateful_sets: context.informer(),
         queue: WorkQueue::new(&context.process),
     });
     let queue = me.queue.clone();
@@ -41,88 +44,79 @@ pub(super) fn start(context: &Rc<Context>) {
             pods.push(old);
         }
         for pod in pods {
-            let mut budgets = c.budgets.list_in(pod.str_at("metadata.namespace")).into_iter();
+            let mut budgets = c.budgets.list_in(pod.namespace()).into_iter();
             if let Some(budget) = budgets.find(|b| selects(b, pod)) {
                 c.queue.add(&key_of(&budget));
             }
         }
     });
-    let [replica_sets, stateful_sets] = me.sets.clone();
-    let informers =
-        vec![me.budgets.clone(), me.pods.clone(), me.deployments.clone(), replica_sets, stateful_sets];
+    let informers = vec![
+        me.budgets.untyped(),
+        me.pods.untyped(),
+        me.deployments.untyped(),
+        me.replica_sets.untyped(),
+        me.stateful_sets.untyped(),
+    ];
     spawn(context, "disruption-controller", informers, |_, api| async move {
         let events = CoreRecorder::new(&api, "controllermanager", "");
-        let queue = me.queue.clone();
-        queue
-            .work(|key| {
-                let (me, api, events) = (me.clone(), api.clone(), events.clone());
-                async move { me.sync(&api, &events, &key).await }
-            })
-            .await;
+        me.queue.work(async |key| me.sync(&api, &events, &key).await).await;
     });
 }
 
 /// A selector as Go prints it.
-fn go_text(selector: Option<&Json>) -> String {
-    let empty = Json::Null;
-    let selector = selector.unwrap_or(&empty);
-    let labels: String = strings(selector, "matchLabels").iter().map(|(k, v)| format!("{k}: {v},")).collect();
-    let expressions: String = selector
-        .items_at("matchExpressions")
-        .iter()
-        .map(|e| {
-            let values: Vec<&str> = e.items_at("values").iter().filter_map(Json::as_str).collect();
-            let (key, operator, values) = (e.str_at("key"), e.str_at("operator"), values.join(" "));
-            format!("LabelSelectorRequirement{{Key:{key},Operator:{operator},Values:[{values}],}},")
-        })
-        .collect();
+fn go_text(selector: &LabelSelector) -> String {
+    let labels: String = selector.match_labels().iter().map(|(k, v)| format!("{k}: {v},")).collect();
+    let expressions = selector.match_expressions().iter().map(|e| {
+        let (key, operator, values) = (e.key(), e.operator(), e.values().to_vec().join(" "));
+        format!("LabelSelectorRequirement{{Key:{key},Operator:{operator},Values:[{values}],}},")
+    });
+    let expressions: String = expressions.collect();
     format!(
-        "&LabelSelector{{MatchLabels:map[string]string{{{labels}}},MatchExpressions:[]LabelSelectorRequirement{{{expressions}}},}}"
+        "&LabelSelector{{MatchLabels:map[string]string{{{labels}}},\
+         MatchExpressions:[]LabelSelectorRequirement{{{expressions}}},}}"
     )
 }
 
-fn selects(budget: &Json, pod: &Json) -> bool {
-    let selector = Selector::from_json(budget.at("spec.selector"));
-    selector.is_ok_and(|s| selected(&s, pod))
+fn selects(budget: &PodDisruptionBudget, pod: &Pod) -> bool {
+    Selector::from_label_selector(budget.spec().selector()).is_ok_and(|s| selected(&s, pod))
+}
+
+/// Returns the controller of `object`, if it is one of `owners`.
+fn controller<T: ApiKind>(owners: &Informer<T>, object: &Struct) -> Option<T> {
+    let r = object.metadata().controller().filter(|r| r.kind() == owners.resource().kind)?;
+    owners.get(&[object.namespace(), r.name()].join("/")).filter(|owner| owner.uid() == r.uid())
 }
 
 impl Controller {
     /// Sums the owners' desired replicas (`getExpectedScale`). Fails with the name of a Pod whose owner has
     /// no scale.
-    fn scale(&self, pods: &[Rc<Json>]) -> Result<i64, String> {
+    fn scale(&self, pods: &[Pod]) -> Result<i64, String> {
         let mut owners: BTreeMap<String, i64> = BTreeMap::new();
-        for pod in pods {
-            let Some(r) = controller_of(pod) else { continue };
-            let namespace = pod.str_at("metadata.namespace");
-            let named = |all: &Informer, r: &Json| {
-                let o = all.get(&format!("{namespace}/{}", r.str_at("name")))?;
-                (o.str_at("metadata.uid") == r.str_at("uid")).then_some(o)
+        for pod in pods.iter().filter(|pod| pod.metadata().controller().is_some()) {
+            let (uid, replicas) = if let Some(set) = controller(&self.replica_sets, pod) {
+                match controller(&self.deployments, &set) {
+                    Some(deployment) => (deployment.uid().to_owned(), deployment.spec().replicas()),
+                    None => (set.uid().to_owned(), set.spec().replicas()),
+                }
+            } else if let Some(set) = controller(&self.stateful_sets, pod) {
+                (set.uid().to_owned(), set.spec().replicas())
+            } else {
+                return Err(format!("found no controllers for pod {:?}", pod.name()));
             };
-            let kind = |all: &&Rc<Informer>| all.resource().kind == r.str_at("kind");
-            let mut owner = self.sets.iter().find(kind).and_then(|all| named(all, r));
-            if let Some(above) =
-                owner.as_ref().and_then(|o| controller_of(o)).and_then(|r| named(&self.deployments, r))
-            {
-                owner = Some(above);
-            }
-            let Some(owner) = owner else {
-                return Err(format!("found no controllers for pod {:?}", pod.str_at("metadata.name")));
-            };
-            let wanted = owner.int_at("spec.replicas").unwrap_or(1);
-            owners.insert(owner.str_at("metadata.uid").to_owned(), wanted);
+            owners.insert(uid, replicas.unwrap_or(1));
         }
         Ok(owners.values().sum())
     }
 
     /// How many Pods there should be, and how many of them must be ready.
-    fn expected(&self, budget: &Json, pods: &[Rc<Json>]) -> Result<(i64, i64), String> {
+    fn expected(&self, budget: &PodDisruptionBudget, pods: &[Pod]) -> Result<(i64, i64), String> {
         let there = i64::try_from(pods.len()).unwrap_or(i64::MAX);
-        match (budget.at("spec.maxUnavailable"), budget.at("spec.minAvailable")) {
-            (Some(most @ (Json::Int(_) | Json::Str(_))), _) => {
+        match (budget.spec().max_unavailable(), budget.spec().min_available()) {
+            (Some(most), _) => {
                 let all = self.scale(pods)?;
                 Ok((all, (all - scaled(Some(most), all, true)).max(0)))
             }
-            (_, Some(Json::Int(least))) => Ok((there, *least)),
+            (_, Some(IntOrString::Int(least))) => Ok((there, least)),
             (_, Some(least)) => {
                 let all = self.scale(pods)?;
                 Ok((all, scaled(Some(least), all, true)))
@@ -134,69 +128,57 @@ impl Controller {
     async fn sync(&self, api: &Client, events: &CoreRecorder, key: &str) -> Result<(), RequestError> {
         let Some(budget) = self.budgets.get(key) else { return Ok(()) };
         let record_event = |normal: bool, reason: &str, message: &str| {
-            events.event(reference(&budget, "policy/v1", "PodDisruptionBudget"), normal, reason, message);
+            events.event(reference(&budget), normal, reason, message);
         };
         let selector =
-            Selector::from_json(budget.at("spec.selector")).unwrap_or_else(|_| Selector::nothing());
-        let mut pods = match strings(&budget, "spec.selector.matchLabels").first_key_value() {
-            Some((key, value)) => indexes::labelled(&self.pods, &budget, (key, value)),
-            None => self.pods.list_in(split_key(key).0),
+            Selector::from_label_selector(budget.spec().selector()).unwrap_or_else(|_| Selector::nothing());
+        let mut pods = match budget.spec().selector().or_zero().match_labels().iter().next() {
+            Some(label) => indexes::labelled(&self.pods, &budget, label),
+            None => self.pods.list_in(budget.namespace()),
         };
         pods.retain(|p| selected(&selector, p));
         if pods.is_empty() {
             record_event(true, "NoPods", "No matching pods found");
         }
-        let mut status = budget.get("status").cloned().unwrap_or_else(Json::obj);
+        let mut status = budget.status().clone();
         let (expected, wanted) = match self.expected(&budget, &pods) {
             Ok(counts) => counts,
             Err(why) => {
                 let text = format!("Failed to calculate the number of expected pods: {why}");
                 record_event(false, "CalculateExpectedPodCountFailed", &text);
-                status.set_at("disruptionsAllowed", 0);
+                status.set_disruptions_allowed(0);
                 return write(api, &budget, status, "SyncFailed", &why).await;
             }
         };
-        let counts_owners = !matches!(budget.at("spec.minAvailable"), Some(Json::Int(_)));
-        if counts_owners && pods.iter().any(|p| controller_of(p).is_none()) {
+        let counts_owners = !matches!(budget.spec().min_available(), Some(IntOrString::Int(_)));
+        if counts_owners && pods.iter().any(|p| p.metadata().controller().is_none()) {
             let text = format!(
                 "Pods selected by this PodDisruptionBudget (selector: {}) were found to be unmanaged. As a result, the \
-                 status of the PDB cannot be calculated correctly, which may result in undefined behavior. To account for \
-                 these pods please set \".spec.minAvailable\" field of the PDB to an integer value.",
-                go_text(budget.at("spec.selector"))
+                 status of the PDB cannot be calculated correctly, which may result in undefined behavior. To \
+                 account for these pods please set \".spec.minAvailable\" field of the PDB to an integer value.",
+                go_text(budget.spec().selector().or_zero())
             );
             record_event(false, "UnmanagedPods", &text);
         }
         let now = api.sim().unix_nanos() / 1_000_000_000;
-        let evicted = budget.at("status.disruptedPods").and_then(Json::as_obj).cloned().unwrap_or_default();
-        let still: Map = evicted
-            .into_iter()
-            .filter(|(name, at)| {
-                let there = pods.iter().any(|p| p.str_at("metadata.name") == name && !deleting(p));
-                there && seconds(at.as_str().unwrap_or("")) + DELETION_TIMEOUT >= now
-            })
-            .collect();
-        let healthy = pods.iter().filter(|p| {
-            !deleting(p) && ready_since(p).is_some() && !still.contains_key(p.str_at("metadata.name"))
-        });
+        status.set_disrupted_pods(budget.status().disrupted_pods().iter().filter(|&(name, evicted)| {
+            let exists = pods.iter().any(|p| p.name() == name && !p.is_terminating());
+            exists && seconds(Some(evicted)) + DELETION_TIMEOUT >= now
+        }));
+        let disrupted = status.disrupted_pods();
+        let healthy = pods
+            .iter()
+            .filter(|p| !p.is_terminating() && ready_since(p).is_some() && !disrupted.contains_key(p.name()));
         let healthy = i64::try_from(healthy.count()).unwrap_or(i64::MAX);
         let allowed = if expected > 0 { (healthy - wanted).max(0) } else { 0 };
-        if !still.is_empty() {
+        if !disrupted.is_empty() {
             self.queue.add_after(key, Duration::from_secs(DELETION_TIMEOUT.unsigned_abs()));
         }
-        for (field, n) in [
-            ("currentHealthy", healthy),
-            ("desiredHealthy", wanted),
-            ("expectedPods", expected),
-            ("disruptionsAllowed", allowed),
-            ("observedGeneration", budget.int_at("metadata.generation").unwrap_or(0)),
-        ] {
-            status.set_at(field, n);
-        }
-        if still.is_empty() {
-            status.remove_at("disruptedPods");
-        } else {
-            status.set_at("disruptedPods", Json::Obj(still));
-        }
+        status.set_current_healthy(healthy);
+        status.set_desired_healthy(wanted);
+        status.set_expected_pods(expected);
+        status.set_disruptions_allowed(allowed);
+        status.set_observed_generation(budget.metadata().generation());
         write(api, &budget, status, if allowed > 0 { "SufficientPods" } else { "InsufficientPods" }, "").await
     }
 }
@@ -204,27 +186,24 @@ impl Controller {
 /// Writes a status that changed, with the condition DisruptionAllowed.
 async fn write(
     api: &Client,
-    budget: &Json,
-    mut status: Json,
+    budget: &PodDisruptionBudget,
+    mut status: PodDisruptionBudgetStatus,
     reason: &str,
     message: &str,
 ) -> Result<(), RequestError> {
-    let is = if reason == "SufficientPods" { "True" } else { "False" };
-    let old = condition(budget, "DisruptionAllowed");
-    let since = old.filter(|c| c.str_at("status") == is).map(|c| c.str_at("lastTransitionTime").to_owned());
-    let new = object([
-        ("type", "DisruptionAllowed".into()),
-        ("status", is.into()),
-        ("observedGeneration", status.at("observedGeneration").cloned().unwrap_or_default()),
-        ("lastTransitionTime", since.unwrap_or_else(|| now_text(api.sim())).into()),
-        ("reason", reason.into()),
-        ("message", message.into()),
-    ]);
-    status.set_at("conditions", vec![new]);
-    if budget.get("status") == Some(&status) {
+    let allowed = if reason == "SufficientPods" { "True" } else { "False" };
+    let old = status.conditions().iter().find(|c| c.r#type() == "DisruptionAllowed");
+    let since = old.filter(|c| c.status() == allowed).and_then(Condition::last_transition_time);
+    let new = Condition::new()
+        .with_type("DisruptionAllowed")
+        .with_status(allowed)
+        .with_observed_generation(status.observed_generation())
+        .with_last_transition_time(since.unwrap_or(now(api.sim())))
+        .with_reason(reason)
+        .with_message(message);
+    status.set_conditions([new]);
+    if *budget.status() == status {
         return Ok(());
     }
-    let mut copy = budget.clone();
-    copy.set_at("status", status);
-    api.update(&resources::disruption_budgets(), &copy, "status").await.map(|_| ())
+    api.update_status(&budget.clone().with_status(status)).await.map(drop)
 }

@@ -2,13 +2,18 @@
 //!
 //! Not modelled here: topology hints and EndpointSlice mirroring.
 
-use super::pods::{deleting, pod_prefix, ready_since, strings, terminal};
+use super::pods::{condition, pod_prefix, ready_since, terminal};
 use super::{Context, indexes, spawn};
 use api::hash::deep_hash;
-use apimachinery::json::{Json, Map};
-use kube_client::{
-    Change, Client, Informer, RequestError, WorkQueue, key_of, object, owner_reference, resources, split_key,
+use apimachinery::json::Json;
+use apimachinery::time::Time;
+use apimachinery::types::corev1::{
+    self, EndpointAddress, EndpointSubset, Endpoints, ObjectReference, Pod, Service, ServicePort,
 };
+use apimachinery::types::discoveryv1::{Endpoint, EndpointConditions, EndpointPort, EndpointSlice};
+use apimachinery::types::metav1::{DeleteOptions, ObjectMeta};
+use apimachinery::types::{IntOrString, OrZero};
+use kube_client::{Change, Client, Informer, RequestError, WorkQueue, key_of, owner_reference, split_key};
 use sim::Duration;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -19,12 +24,10 @@ const SERVICE_NAME: &str = "kubernetes.io/service-name";
 const MANAGED_BY: &str = "endpointslice.kubernetes.io/managed-by";
 const SLICE_CONTROLLER: &str = "endpointslice-controller.k8s.io";
 const HEADLESS: &str = "service.kubernetes.io/headless";
-
-/// Ports and the Pods that have them.
-type Groups = BTreeMap<String, (Json, Vec<Rc<Json>>)>;
+const TRIGGER_TIME: &str = "endpoints.kubernetes.io/last-change-trigger-time";
 
 /// A Service's creation time and each Pod's last readiness transition.
-type Changes = (String, BTreeMap<String, String>);
+type Changes = (Option<Time>, BTreeMap<String, Time>);
 
 /// Trigger times from each Service's previous sync (`TriggerTimeTracker`).
 #[derive(Default)]
@@ -32,53 +35,33 @@ struct Triggers(RefCell<BTreeMap<String, Changes>>);
 
 impl Triggers {
     /// Returns the earliest change since the last sync, or the Service's creation time on the first one.
-    fn trigger_time(&self, key: &str, service: &Json, pods: &Informer) -> String {
-        let created = service.str_at("metadata.creationTimestamp").to_owned();
-        let ready = |pod: &Json| {
-            let condition = pod.items_at("status.conditions").iter().find(|c| c.str_at("type") == "Ready")?;
-            Some(condition.str_at("lastTransitionTime").to_owned()).filter(|t| !t.is_empty())
-        };
-        let now: BTreeMap<String, String> = indexes::pods_of_service(pods, service)
-            .into_iter()
-            .filter_map(|pod| Some((pod.str_at("metadata.name").to_owned(), ready(&pod)?)))
-            .collect();
-        let mut known = self.0.borrow_mut();
-        let Some((service_was, pods_were)) = known.insert(key.to_owned(), (created.clone(), now.clone()))
-        else {
-            return created;
-        };
-        // These timestamps sort chronologically as strings.
+    fn trigger_time(&self, key: &str, service: Option<&Service>, pods: &Informer<Pod>) -> Option<Time> {
+        let previous = self.0.borrow_mut().remove(key);
+        let service = service?;
+        let created = service.metadata().creation_timestamp();
+        let transition =
+            |pod: &Pod| Some((pod.name().to_owned(), condition(pod, "Ready")?.last_transition_time()?));
+        let mut now = BTreeMap::new();
+        now.extend(indexes::pods_of_service(pods, service).iter().filter_map(transition));
+        self.0.borrow_mut().insert(key.to_owned(), (created, now.clone()));
+        let Some((service_was, pods_were)) = previous else { return created };
         let changed = now.into_iter().filter(|(name, t)| pods_were.get(name).is_none_or(|was| t > was));
-        let service = (created > service_was).then_some(created);
-        changed.map(|(_, t)| t).chain(service).min().unwrap_or_default()
-    }
-
-    fn forget(&self, key: &str) {
-        self.0.borrow_mut().remove(key);
+        changed.map(|(_, t)| t).chain(created.filter(|_| created > service_was)).min()
     }
 }
 
-/// Updates the last-change-trigger-time annotation.
-fn triggered(object: &mut Json, time: &str) {
-    const CHANGED: &str = "endpoints.kubernetes.io/last-change-trigger-time";
-    let mut notes = object.at("metadata.annotations").and_then(Json::as_obj).cloned().unwrap_or_default();
-    notes.remove(CHANGED);
-    if !time.is_empty() {
-        notes.insert(CHANGED.into(), time.into());
-    }
-    if notes.is_empty() {
-        object.remove_at("metadata.annotations");
-    } else {
-        object.set_at("metadata.annotations", Json::Obj(notes));
+fn set_trigger_time(metadata: &mut ObjectMeta, time: Option<Time>) {
+    match time {
+        Some(time) => metadata.annotations_mut().insert(TRIGGER_TIME, time.to_rfc3339()),
+        None => metadata.annotations_mut().remove(TRIGGER_TIME),
     }
 }
 
 pub(super) fn start(context: &Rc<Context>) {
-    let services = context.informer(resources::services());
-    let pods = context.informer(resources::pods());
+    let (services, pods) = (context.informer::<Service>(), context.informer::<Pod>());
     let both = [
-        ("endpoint-controller", context.informer(resources::endpoints())),
-        ("endpointslice-controller", context.informer(resources::endpoint_slices())),
+        ("endpoint-controller", context.informer::<Endpoints>().untyped()),
+        ("endpointslice-controller", context.informer::<EndpointSlice>().untyped()),
     ];
     for (account, own) in both {
         let queue = WorkQueue::new(&context.process);
@@ -99,287 +82,213 @@ pub(super) fn start(context: &Rc<Context>) {
         let q = queue.clone();
         own.add_handler(move |change| {
             if let Change::Deleted(gone) = change {
-                let labels = strings(gone, "metadata.labels");
-                let name = labels.get(SERVICE_NAME).map_or(gone.str_at("metadata.name"), String::as_str);
-                q.add(&format!("{}/{name}", gone.str_at("metadata.namespace")));
+                let name = gone.label(SERVICE_NAME).unwrap_or(gone.name());
+                q.add(&format!("{}/{name}", gone.namespace()));
             }
         });
-        let informers = vec![services.clone(), pods.clone(), own.clone()];
+        let informers = vec![services.untyped(), pods.untyped(), own];
         let (services, pods) = (services.clone(), pods.clone());
-        let triggers = Rc::new(Triggers::default());
-        spawn(context, account, informers, move |_, api| async move {
-            queue
-                .work(|key| {
-                    let (services, pods, own, api) =
-                        (services.clone(), pods.clone(), own.clone(), api.clone());
-                    let triggers = triggers.clone();
-                    async move {
-                        let service = services.get(&key);
-                        let time = match &service {
-                            Some(s) => triggers.trigger_time(&key, s, &pods),
-                            None => String::new(),
-                        };
-                        if service.is_none() {
-                            triggers.forget(&key);
-                        }
-                        let result = if own.resource().plural == "endpoints" {
-                            endpoints(&api, &own, &key, service, &pods, &time).await
-                        } else {
-                            slices(&api, &own, &key, service, &pods, &time).await
-                        };
-                        match result {
-                            Err(f) if f.is_namespace_terminating() => Ok(()),
-                            other => other,
-                        }
-                    }
-                })
-                .await;
+        spawn(context, account, informers, move |context, api| async move {
+            let (triggers, endpoints, slices) = (Triggers::default(), context.informer(), context.informer());
+            let sync = async |key: String| {
+                let service = services.get(&key);
+                let time = triggers.trigger_time(&key, service.as_ref(), &pods);
+                let result = if account == "endpoint-controller" {
+                    sync_endpoints(&api, &endpoints, &key, service, &pods, time).await
+                } else {
+                    sync_slices(&api, &slices, service, &pods, time).await
+                };
+                match result {
+                    Err(f) if f.is_namespace_terminating() => Ok(()),
+                    other => other,
+                }
+            };
+            queue.work(sync).await;
         });
     }
 }
 
 /// Returns the parts of a Pod that can change its endpoints (`podEndpointsChanged`).
-fn endpoint_state(pod: &Json) -> impl PartialEq {
-    (pod.metadata().uid(), address(pod), ready_since(pod).is_some(), deleting(pod), pod.at("metadata.labels"))
+fn endpoint_state(pod: &Pod) -> impl PartialEq {
+    (pod.uid(), address(pod), ready_since(pod).is_some(), pod.is_terminating(), pod.metadata().labels())
 }
 
-fn headless(service: &Json) -> bool {
-    matches!(service.str_at("spec.clusterIP"), "" | "None")
+fn headless(service: &Service) -> bool {
+    matches!(service.spec().cluster_ip(), "" | "None")
 }
 
 /// The address of a Pod that may be an endpoint.
-fn address(pod: &Json) -> Option<&str> {
-    Some(pod.str_at("status.podIP")).filter(|ip| !ip.is_empty() && !terminal(pod))
+fn address(pod: &Pod) -> Option<&str> {
+    Some(pod.status().pod_ip()).filter(|ip| !ip.is_empty() && !terminal(pod))
 }
 
 /// A Service's port on a Pod (`FindPort`): a number, or the name of a container's port.
-fn target(pod: &Json, port: &Json) -> Option<i64> {
-    let protocol = |p: &Json| match p.str_at("protocol") {
-        "" => "TCP".to_owned(),
-        p => p.to_owned(),
-    };
-    match port.get("targetPort") {
-        Some(Json::Str(name)) => pod
-            .items_at("spec.containers")
-            .iter()
-            .flat_map(|c| c.items_at("ports"))
-            .find(|p| p.str_at("name") == name && protocol(p) == protocol(port))
-            .and_then(|p| p.int_at("containerPort")),
-        other => other.and_then(Json::as_int),
+fn find_port(pod: &Pod, port: &ServicePort) -> Option<i64> {
+    match port.target_port() {
+        IntOrString::Int(number) => Some(number),
+        IntOrString::Str(name) => {
+            let mut ports = pod.spec().containers().iter().flat_map(|c| c.ports());
+            Some(ports.find(|p| p.name() == name && p.protocol() == port.protocol())?.container_port())
+        }
     }
 }
 
-/// Groups a Service's Pods by port set. Slices (`named`) include Pods without ports.
-fn groups(service: &Json, pods: &Informer, terminating: bool, named: bool) -> Groups {
-    let mut out = Groups::new();
+/// Groups a Service's Pods by the ports that they have, which may be none.
+fn groups(service: &Service, pods: &Informer<Pod>, terminating: bool) -> Vec<(Vec<EndpointPort>, Vec<Pod>)> {
+    let mut groups = BTreeMap::new();
     for pod in indexes::pods_of_service(pods, service) {
-        if address(&pod).is_none() || (deleting(&pod) && !terminating) {
+        if address(&pod).is_none() || (pod.is_terminating() && !terminating) {
             continue;
         }
-        let ports: Vec<Json> = service
-            .items_at("spec.ports")
-            .iter()
-            .filter_map(|p| {
-                let name = p.str_at("name");
-                Some(object([
-                    ("name", if name.is_empty() && !named { Json::Null } else { name.into() }),
-                    ("port", target(&pod, p)?.into()),
-                    ("protocol", p.at("protocol").cloned().unwrap_or_default()),
-                    ("appProtocol", p.at("appProtocol").cloned().unwrap_or_default()),
-                ]))
-            })
-            .collect();
-        if ports.is_empty() && !named && !(headless(service) && service.items_at("spec.ports").is_empty()) {
-            continue;
-        }
-        let ports = Json::from(ports);
-        out.entry(ports.to_text()).or_insert_with(|| (ports, Vec::new())).1.push(pod);
+        let resolve = |p: &ServicePort| {
+            let port = EndpointPort::new().with_name(p.name()).with_port(find_port(&pod, p)?);
+            Some(port.with_protocol(p.protocol()).with_app_protocol(p.app_protocol()))
+        };
+        let ports: Vec<EndpointPort> = service.spec().ports().iter().filter_map(resolve).collect();
+        let key = ports.iter().map(EndpointPort::to_json).collect::<Json>().to_text();
+        groups.entry(key).or_insert((ports, Vec::new())).1.push(pod);
     }
-    out
+    groups.into_values().collect()
 }
 
-/// The reference to a Pod, and its host name if the Service gives it one.
-fn about(pod: &Json, service: &Json) -> (Json, Json) {
-    let text = |path: &str| pod.at(path).cloned().unwrap_or_default();
-    let reference = object([
-        ("kind", "Pod".into()),
-        ("namespace", text("metadata.namespace")),
-        ("name", text("metadata.name")),
-        ("uid", text("metadata.uid")),
-    ]);
-    let named = pod.str_at("spec.subdomain") == service.str_at("metadata.name");
-    (reference, if named { text("spec.hostname") } else { Json::Null })
+/// Returns the address of a Pod, with its host name if the Service gives it one (`podToEndpointAddressForService`).
+fn endpoint_address(pod: &Pod, service: &Service) -> EndpointAddress {
+    let target = ObjectReference::new().with_kind("Pod").with_namespace(pod.namespace());
+    EndpointAddress::new()
+        .with_ip(pod.status().pod_ip())
+        .with_hostname(if pod.spec().subdomain() == service.name() { pod.spec().hostname() } else { "" })
+        .with_node_name(Some(pod.spec().node_name()).filter(|node| !node.is_empty()))
+        .with_target_ref(target.with_name(pod.name()).with_uid(pod.uid()))
 }
 
-fn labels(service: &Json, own: &[(&str, &str)]) -> Json {
-    let mut labels: Map = service.at("metadata.labels").and_then(Json::as_obj).cloned().unwrap_or_default();
-    labels.remove(HEADLESS);
+/// Returns a Pod's entry in an EndpointSlice (`podToEndpoint`).
+fn endpoint(pod: &Pod, service: &Service) -> Endpoint {
+    let (address, serving) = (endpoint_address(pod, service), ready_since(pod).is_some());
+    let conditions = EndpointConditions::new()
+        .with_ready(service.spec().publish_not_ready_addresses() || (serving && !pod.is_terminating()))
+        .with_serving(serving)
+        .with_terminating(pod.is_terminating());
+    Endpoint::new()
+        .with_addresses([address.ip()])
+        .with_conditions(conditions)
+        .with_hostname(Some(address.hostname()).filter(|name| !name.is_empty()))
+        .with_target_ref(address.target_ref().cloned())
+        .with_node_name(address.node_name())
+}
+
+fn subset(service: &Service, ports: &[EndpointPort], mut pods: Vec<Pod>) -> EndpointSubset {
+    let convert = |p: &EndpointPort| {
+        corev1::EndpointPort::new()
+            .with_name(p.name().unwrap_or(""))
+            .with_port(p.port().unwrap_or(0))
+            .with_protocol(p.protocol().unwrap_or(""))
+            .with_app_protocol(p.app_protocol())
+    };
+    let mut ports: Vec<_> = ports.iter().map(convert).collect();
+    ports.sort_by_cached_key(|port| deep_hash("core/v1.EndpointPort", &port.to_json()));
+    pods.sort_by_cached_key(|pod| pod.status().pod_ip().parse::<std::net::IpAddr>().ok());
+    let mut subset = EndpointSubset::new().with_ports(ports);
+    for pod in &pods {
+        let ready = service.spec().publish_not_ready_addresses() || ready_since(pod).is_some();
+        let mut addresses = if ready { subset.addresses_mut() } else { subset.not_ready_addresses_mut() };
+        addresses.push(endpoint_address(pod, service));
+    }
+    subset
+}
+
+/// Sets the Service's labels and the controller's `own`.
+fn set_labels(metadata: &mut ObjectMeta, service: &Service, own: &[(&str, &str)]) {
+    metadata.set_labels(service.metadata().labels());
+    metadata.labels_mut().remove(HEADLESS);
     if headless(service) {
-        labels.insert(HEADLESS.to_owned(), "".into());
+        metadata.labels_mut().insert(HEADLESS, "");
     }
-    labels.extend(own.iter().map(|(k, v)| ((*k).to_owned(), Json::from(*v))));
-    Json::Obj(labels)
+    metadata.labels_mut().extend(own.iter().copied());
+}
+
+fn selects_pods(service: &Service) -> bool {
+    service.spec().r#type() != "ExternalName" && !service.spec().selector().is_empty()
 }
 
 /// Writes the Endpoints of one Service.
-async fn endpoints(
+async fn sync_endpoints(
     api: &Client,
-    own: &Informer,
+    own: &Informer<Endpoints>,
     key: &str,
-    service: Option<Rc<Json>>,
-    pods: &Informer,
-    time: &str,
+    service: Option<Service>,
+    pods: &Informer<Pod>,
+    time: Option<Time>,
 ) -> Result<(), RequestError> {
     let (namespace, name) = split_key(key);
-    let Some(service) = service else {
-        return match api.delete(own.resource(), namespace, name, Json::Null).await {
+    let empty = Endpoints::new().with_metadata(ObjectMeta::named(namespace, name));
+    let Some(service) = &service else {
+        return match api.delete(&empty, &DeleteOptions::new()).await {
             Err(f) if !f.is_not_found() => Err(f),
             _ => Ok(()),
         };
     };
-    if service.str_at("spec.type") == "ExternalName" || service.at("spec.selector").is_none() {
+    if !selects_pods(service) {
         return Ok(());
     }
-    let unready = service.bool_at("spec.publishNotReadyAddresses") == Some(true);
-    let subset = |(mut ports, pods): (Json, Vec<Rc<Json>>)| {
-        if let Json::Arr(list) = &mut ports {
-            list.sort_by_key(|p| deep_hash("core/v1.EndpointPort", p));
-        }
-        let (ready, not): (Vec<_>, Vec<_>) =
-            pods.into_iter().partition(|p| unready || ready_since(p).is_some());
-        let addresses = |pods: Vec<Rc<Json>>| {
-            let mut list: Vec<Json> = pods
-                .iter()
-                .map(|p| {
-                    let (reference, hostname) = about(p, &service);
-                    object([
-                        ("ip", address(p).unwrap_or("").into()),
-                        ("hostname", hostname),
-                        ("nodeName", p.at("spec.nodeName").cloned().unwrap_or_default()),
-                        ("targetRef", reference),
-                    ])
-                })
-                .collect();
-            list.sort_by_cached_key(|a| a.str_at("ip").parse::<std::net::IpAddr>().ok());
-            if list.is_empty() { Json::Null } else { list.into() }
-        };
-        object([
-            ("addresses", addresses(ready)),
-            ("notReadyAddresses", addresses(not)),
-            ("ports", if ports.as_arr().is_none_or(Vec::is_empty) { Json::Null } else { ports }),
-        ])
-    };
-    let mut subsets: Vec<Json> = groups(&service, pods, unready, false).into_values().map(subset).collect();
-    subsets.sort_by_cached_key(|s| deep_hash("core/v1.EndpointSubset", s));
-    let labels = labels(&service, &[("endpoints.kubernetes.io/managed-by", "endpoint-controller")]);
-    let there = own.get(key);
-    if let Some(old) = &there
-        && old.items_at("subsets") == subsets
-        && old.at("metadata.labels") == Some(&labels)
-    {
+    let mut groups = groups(service, pods, service.spec().publish_not_ready_addresses());
+    groups.retain(|(ports, _)| !ports.is_empty() || (headless(service) && service.spec().ports().is_empty()));
+    let mut subsets: Vec<_> = groups.into_iter().map(|(ports, pods)| subset(service, &ports, pods)).collect();
+    subsets.sort_by_cached_key(|subset| deep_hash("core/v1.EndpointSubset", &subset.to_json()));
+    let old = own.get(key);
+    let mut new = old.clone().unwrap_or(empty).with_subsets(subsets);
+    set_labels(new.metadata_mut(), service, &[("endpoints.kubernetes.io/managed-by", "endpoint-controller")]);
+    if old.as_ref() == Some(&new) {
         return Ok(());
     }
-    let mut new = there.as_ref().map_or_else(
-        || {
-            let meta = object([("name", name.into()), ("namespace", namespace.into())]);
-            object([("kind", "Endpoints".into()), ("apiVersion", "v1".into()), ("metadata", meta)])
-        },
-        |old| (**old).clone(),
-    );
-    new.set_at("metadata.labels", labels);
-    new.set_at("subsets", subsets);
-    triggered(&mut new, time);
-    match there {
-        Some(_) => api.update(own.resource(), &new, "").await,
-        None => api.create(own.resource(), namespace, &new).await,
-    }
-    .map(|_| ())
+    set_trigger_time(new.metadata_mut(), time);
+    let request = if old.is_some() { api.update(&new) } else { api.create(namespace, &new) };
+    request.await.map(drop)
 }
 
 /// Syncs a Service's EndpointSlices; those of a deleted Service are garbage-collected.
-async fn slices(
+async fn sync_slices(
     api: &Client,
-    own: &Informer,
-    key: &str,
-    service: Option<Rc<Json>>,
-    pods: &Informer,
-    time: &str,
+    own: &Informer<EndpointSlice>,
+    service: Option<Service>,
+    pods: &Informer<Pod>,
+    time: Option<Time>,
 ) -> Result<(), RequestError> {
-    let (namespace, name) = split_key(key);
-    let Some(service) = service.filter(|s| !deleting(s)) else { return Ok(()) };
-    if service.str_at("spec.type") == "ExternalName" || service.at("spec.selector").is_none() {
-        return Ok(());
-    }
-    let unready = service.bool_at("spec.publishNotReadyAddresses") == Some(true);
-    let endpoint = |p: &Rc<Json>| {
-        let (reference, hostname) = about(p, &service);
-        let (serving, terminating) = (ready_since(p).is_some(), deleting(p));
-        let conditions = object([
-            ("ready", (unready || (serving && !terminating)).into()),
-            ("serving", serving.into()),
-            ("terminating", terminating.into()),
-        ]);
-        object([
-            ("addresses", vec![Json::from(address(p).unwrap_or(""))].into()),
-            ("conditions", conditions),
-            ("hostname", hostname),
-            ("targetRef", reference),
-            ("nodeName", p.at("spec.nodeName").cloned().unwrap_or_default()),
-        ])
-    };
-    let mut there = indexes::labelled(own, &service, (SERVICE_NAME, name));
-    there.retain(|s| s.metadata().labels().get(MANAGED_BY) == Some(SLICE_CONTROLLER) && !deleting(s));
+    let Some(service) = &service.filter(|s| !s.is_terminating() && selects_pods(s)) else { return Ok(()) };
+    let (namespace, name) = (service.namespace(), service.name());
+    let mut existing = indexes::labelled(own, service, (SERVICE_NAME, name));
+    existing.retain(|s| s.label(MANAGED_BY) == Some(SLICE_CONTROLLER) && !s.is_terminating());
     let mut wanted = Vec::new();
-    for (ports, pods) in groups(&service, pods, true, true).into_values() {
-        let ports = if ports.as_arr().is_none_or(Vec::is_empty) { Json::Null } else { ports };
-        let same_ports = there.iter().filter(|s| s.get("ports").unwrap_or(&Json::Null) == &ports);
-        for (old, pods) in distribute(&pods, same_ports) {
-            wanted.push((old, ports.clone(), pods.into_iter().map(endpoint).collect()));
+    for (ports, pods) in groups(service, pods, true) {
+        for (old, pods) in distribute(&pods, existing.iter().filter(|s| ports.iter().eq(s.ports()))) {
+            wanted.push((old, ports.clone(), pods.iter().map(|pod| endpoint(pod, service)).collect()));
         }
     }
     if wanted.is_empty() {
-        wanted.push((None, Json::Null, Json::Arr(Vec::new()))); // a Service has at least one slice
+        wanted.push((None, Vec::new(), Vec::new())); // a Service has at least one slice
     }
-    there.retain(|s| !wanted.iter().any(|(old, ..)| old.as_ref().is_some_and(|old| Rc::ptr_eq(old, s))));
-    let labels = labels(&service, &[(SERVICE_NAME, name), (MANAGED_BY, SLICE_CONTROLLER)]);
+    existing.retain(|s| !wanted.iter().any(|(old, ..)| old.as_ref().or_zero().name() == s.name()));
+    let metadata = ObjectMeta::new()
+        .with_generate_name(pod_prefix(name))
+        .with_namespace(namespace)
+        .with_owner_references([owner_reference(service)]);
+    let empty = EndpointSlice::new().with_metadata(metadata).with_address_type("IPv4");
     for (old, ports, endpoints) in wanted {
         // A leftover slice is reused before a new one is created.
-        let old = old.or_else(|| there.pop());
-        if let Some(old) = &old
-            && old.get("ports").unwrap_or(&Json::Null) == &ports
-            && old.items_at("endpoints") == endpoints.as_arr().map(Vec::as_slice).unwrap_or_default()
-            && old.at("metadata.labels") == Some(&labels)
-        {
+        let old = old.or_else(|| existing.pop());
+        let mut new = old.as_ref().unwrap_or(&empty).clone().with_endpoints(endpoints).with_ports(ports);
+        set_labels(new.metadata_mut(), service, &[(SERVICE_NAME, name), (MANAGED_BY, SLICE_CONTROLLER)]);
+        if old.as_ref() == Some(&new) {
             continue;
         }
-        let mut new = old.as_ref().map_or_else(
-            || {
-                let meta = object([
-                    ("generateName", pod_prefix(name).into()),
-                    ("namespace", namespace.into()),
-                    ("ownerReferences", vec![owner_reference(&service, &resources::services())].into()),
-                ]);
-                object([
-                    ("kind", "EndpointSlice".into()),
-                    ("apiVersion", "discovery.k8s.io/v1".into()),
-                    ("metadata", meta),
-                    ("addressType", "IPv4".into()),
-                ])
-            },
-            |old| (**old).clone(),
-        );
-        new.set_at("metadata.labels", labels.clone());
-        new.set_at("endpoints", endpoints);
-        new.set_at("ports", ports);
-        triggered(&mut new, time);
+        set_trigger_time(new.metadata_mut(), time);
         if old.is_some() {
-            api.update(own.resource(), &new, "").await?;
+            api.update(&new).await?;
         } else {
-            seen(api, own, &api.create(own.resource(), namespace, &new).await?).await;
+            seen(api, own, &api.create(namespace, &new).await?).await;
         }
     }
-    for left in there {
-        match api.delete(own.resource(), namespace, left.str_at("metadata.name"), Json::Null).await {
+    for leftover in existing {
+        match api.delete(&leftover, &DeleteOptions::new()).await {
             Err(f) if !f.is_not_found() => return Err(f),
             _ => {}
         }
@@ -388,16 +297,16 @@ async fn slices(
 }
 
 /// An existing EndpointSlice, or `None` for a new one, and its Pods.
-type Assignment<'a> = (Option<Rc<Json>>, Vec<&'a Rc<Json>>);
+type Assignment<'a> = (Option<EndpointSlice>, Vec<&'a Pod>);
 
 /// Assigns Pods to slices. A Pod stays in its slice, so that a change of one Pod rewrites one slice.
 fn distribute<'a, 's>(
-    pods: &'a [Rc<Json>],
-    slices: impl Iterator<Item = &'s Rc<Json>>,
+    pods: &'a [Pod],
+    slices: impl Iterator<Item = &'s EndpointSlice>,
 ) -> Vec<Assignment<'a>> {
-    let mut unassigned: BTreeMap<&str, &Rc<Json>> = pods.iter().map(|p| (p.metadata().name(), p)).collect();
-    let keep = |slice: &Rc<Json>| {
-        let names = slice.items_at("endpoints").iter().map(|e| e.str_at("targetRef.name"));
+    let mut unassigned: BTreeMap<&str, &Pod> = pods.iter().map(|p| (p.name(), p)).collect();
+    let keep = |slice: &EndpointSlice| {
+        let names = slice.endpoints().iter().map(|e| e.target_ref().or_zero().name());
         (Some(slice.clone()), names.filter_map(|name| unassigned.remove(name)).collect())
     };
     let mut assigned: Vec<Assignment> = slices.map(keep).collect();
@@ -408,12 +317,12 @@ fn distribute<'a, 's>(
         }
     }
     assigned.retain(|(_, pods)| !pods.is_empty());
-    assigned.iter_mut().for_each(|(_, pods)| pods.sort_by_key(|pod| pod.metadata().name()));
+    assigned.iter_mut().for_each(|(_, pods)| pods.sort_by_key(|pod| pod.name()));
     assigned
 }
 
 /// Waits, with a timeout, for the informer to observe a new slice, to avoid duplicates.
-async fn seen(api: &Client, own: &Informer, made: &Json) {
+async fn seen(api: &Client, own: &Informer<EndpointSlice>, made: &EndpointSlice) {
     for _ in 0..100 {
         if own.get(&key_of(made)).is_some() {
             return;

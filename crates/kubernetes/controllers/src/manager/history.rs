@@ -2,44 +2,48 @@
 
 use super::pods::seconds;
 use api::hash::{FNV32_BASIS, safe_encode};
+use apimachinery::json;
 use apimachinery::json::Json;
-use kube_client::{RequestError, Resource, object, owner_reference, resources};
-use std::rc::Rc;
+use apimachinery::object::Struct;
+use apimachinery::types::appsv1::ControllerRevision;
+use apimachinery::types::corev1::PodTemplateSpec;
+use apimachinery::types::metav1::ObjectMeta;
+use kube_client::owner_reference;
 
 /// The label of Pods that names their revision's hash.
 pub(super) const REVISION_LABEL: &str = "controller-revision-hash";
 /// Maximum length of the owner's name within a revision name.
 const NAME_CHARS: usize = 223;
 
+/// Returns the value of [`REVISION_LABEL`] for a Pod or a revision.
+pub(super) fn revision_label(object: &Struct) -> &str {
+    object.label(REVISION_LABEL).unwrap_or("")
+}
+
 /// Builds the strategic merge patch that restores the owner's template.
-pub(super) fn data(owner: &Json) -> Json {
-    let mut template = owner.at("spec.template").cloned().unwrap_or_else(Json::obj);
+pub(super) fn data(template: &PodTemplateSpec) -> Json {
+    let mut template = template.to_json();
     template.set_at("$patch", "replace");
-    object([("spec", object([("template", template)]))])
+    json!({"spec": {"template": template}})
 }
 
-/// The template that a revision keeps.
-pub(super) fn template(revision: &Json) -> Json {
-    let mut template = revision.at("data.spec.template").cloned().unwrap_or_default();
-    template.remove_at("$patch");
-    template
+/// Returns whether a revision holds this patch, however it is formatted.
+pub(super) fn matches(revision: &ControllerRevision, data: &Json) -> bool {
+    Json::parse(revision.data()).is_ok_and(|kept| kept == *data)
 }
 
-/// A revision's number.
-pub(super) fn number(revision: &Json) -> i64 {
-    revision.int_at("revision").unwrap_or(0)
-}
-
-/// Returns the highest revision number, or 0.
-pub(super) fn newest(revisions: &[Rc<Json>]) -> i64 {
-    revisions.iter().map(|r| number(r)).max().unwrap_or(0)
+/// The template that a revision keeps; empty if it cannot be decoded.
+pub(super) fn template(revision: &ControllerRevision) -> PodTemplateSpec {
+    let data = Json::parse(revision.data()).unwrap_or_default();
+    data.at("spec.template")
+        .and_then(|template| PodTemplateSpec::from_json(template).ok())
+        .unwrap_or_default()
 }
 
 /// Oldest first.
-pub(super) fn sort(revisions: &mut [Rc<Json>]) {
+pub(super) fn sort(revisions: &mut [ControllerRevision]) {
     revisions.sort_by_cached_key(|r| {
-        let created = seconds(r.str_at("metadata.creationTimestamp"));
-        (number(r), created, r.str_at("metadata.name").to_owned())
+        (r.revision(), seconds(r.metadata().creation_timestamp()), r.name().to_owned())
     });
 }
 
@@ -51,50 +55,21 @@ pub(super) fn hash(data: &Json, collisions: i64) -> String {
     safe_encode(&sum.to_string())
 }
 
-pub(super) fn name(owner: &Json, hash: &str) -> String {
-    let prefix: String = owner.str_at("metadata.name").chars().take(NAME_CHARS).collect();
+pub(super) fn name(owner: &Struct, hash: &str) -> String {
+    let prefix: String = owner.name().chars().take(NAME_CHARS).collect();
     format!("{prefix}-{hash}")
 }
 
 /// A revision of the owner's template, with the template's labels and one more.
 pub(super) fn revision(
-    owner: &Json,
-    resource: &Resource,
-    number: i64,
-    label: &str,
-    hash: &str,
-    data: Json,
-) -> Json {
-    let mut labels = owner.at("spec.template.metadata.labels").cloned().unwrap_or_else(Json::obj);
-    if let Some(labels) = labels.as_obj_mut() {
-        labels.insert(label.to_owned(), hash.into());
-    }
-    let annotations = owner.at("metadata.annotations").cloned().unwrap_or_default();
-    object([
-        ("kind", "ControllerRevision".into()),
-        ("apiVersion", "apps/v1".into()),
-        (
-            "metadata",
-            object([
-                ("name", name(owner, hash).into()),
-                ("namespace", owner.str_at("metadata.namespace").into()),
-                ("labels", labels),
-                ("annotations", annotations),
-                ("ownerReferences", vec![owner_reference(owner, resource)].into()),
-            ]),
-        ),
-        ("data", data),
-        ("revision", number.into()),
-    ])
-}
-
-/// Updates a ControllerRevision's revision number.
-pub(super) async fn renumber(
-    api: &kube_client::Client,
-    revision: &Json,
-    number: i64,
-) -> Result<Rc<Json>, RequestError> {
-    let mut copy = revision.clone();
-    copy.set_at("revision", number);
-    api.update(&resources::controller_revisions(), &copy, "").await.map(Rc::new)
+    owner: &Struct,
+    template: &PodTemplateSpec,
+    name: &str,
+    label: (&str, &str),
+) -> ControllerRevision {
+    let metadata = ObjectMeta::named(owner.namespace(), name)
+        .with_labels(template.metadata().labels().iter().chain([label]))
+        .with_annotations(owner.metadata().annotations())
+        .with_owner_references([owner_reference(owner)]);
+    ControllerRevision::new().with_metadata(metadata).with_data(&data(template))
 }

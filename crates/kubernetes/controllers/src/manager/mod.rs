@@ -30,10 +30,11 @@ mod ttl_after_finished;
 mod volumes;
 
 use crate::EnabledControllers;
-use kube_client::{Client, Identity, Informer, RateLimit, Resource, resources};
+use apimachinery::types::corev1::{ConfigMap, Namespace, ServiceAccount};
+use apimachinery::types::{ApiKind, ApiType};
+use kube_client::{Client, Identity, Informer, RateLimit, Resource};
 use sim::{Duration, Process};
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// Dependencies shared by the controllers.
@@ -42,7 +43,7 @@ pub(crate) struct Context {
     addr: String,
     root: Client,
     shared: Client,
-    informers: RefCell<BTreeMap<Resource, Rc<Informer>>>,
+    informers: RefCell<Vec<Informer>>,
 }
 
 /// A running controller manager.
@@ -71,23 +72,22 @@ fn agent(client: &str) -> String {
 }
 
 impl Context {
-    /// Returns the shared informer for a resource, starting it if needed.
-    pub fn informer(&self, resource: Resource) -> Rc<Informer> {
-        self.follow(resource, |r| Informer::new(&self.shared, r, ""))
+    /// Returns the shared informer for a kind, starting it if needed.
+    pub fn informer<T: ApiKind>(&self) -> Informer<T> {
+        let found = self.informers.borrow().iter().find_map(Informer::downcast);
+        found.unwrap_or_else(|| self.start_informer(Informer::new(&self.shared, "")))
     }
 
     /// Returns a shared informer that provides at least object metadata.
-    pub fn metadata_informer(&self, resource: Resource) -> Rc<Informer> {
-        self.follow(resource, |r| Informer::metadata_only(&self.shared, r))
+    pub fn metadata_informer(&self, resource: Resource) -> Informer {
+        let found = self.informers.borrow().iter().find(|informer| *informer.resource() == resource).cloned();
+        found.unwrap_or_else(|| self.start_informer(Informer::metadata_only(&self.shared, resource)))
     }
 
-    fn follow(&self, resource: Resource, make: impl FnOnce(Resource) -> Rc<Informer>) -> Rc<Informer> {
-        let start = || {
-            let informer = make(resource.clone());
-            informer.start();
-            informer
-        };
-        self.informers.borrow_mut().entry(resource.clone()).or_insert_with(start).clone()
+    fn start_informer<T: ApiType>(&self, informer: Informer<T>) -> Informer<T> {
+        informer.start();
+        self.informers.borrow_mut().push(informer.untyped());
+        informer
     }
 
     /// Returns a client for a controller's ServiceAccount, waiting until the account exists.
@@ -188,23 +188,20 @@ impl Manager {
 
     /// Returns the sum of [`Informer::objects_listed`] for the shared informers.
     pub fn objects_listed(&self) -> u64 {
-        self.context.informers.borrow().values().map(|informer| informer.objects_listed()).sum()
+        self.context.informers.borrow().iter().map(Informer::objects_listed).sum()
     }
 
     /// Returns whether every namespace has its default objects.
     pub fn settled(&self) -> bool {
         let c = &self.context;
-        let namespaces = c.informer(resources::namespaces());
-        let everywhere = |there: Rc<Informer>, name: &str| {
+        let namespaces = c.informer::<Namespace>();
+        let everywhere = |there: Informer, name: &str| {
             there.has_synced()
-                && namespaces
-                    .list()
-                    .iter()
-                    .all(|ns| there.get(&format!("{}/{name}", ns.str_at("metadata.name"))).is_some())
+                && namespaces.list().iter().all(|ns| there.get(&format!("{}/{name}", ns.name())).is_some())
         };
-        let accounts = !self.switches.service_account
-            || everywhere(c.informer(resources::service_accounts()), "default");
-        let roots = !self.switches.root_ca || everywhere(c.informer(resources::config_maps()), root_ca::NAME);
+        let accounts =
+            !self.switches.service_account || everywhere(c.informer::<ServiceAccount>().untyped(), "default");
+        let roots = !self.switches.root_ca || everywhere(c.informer::<ConfigMap>().untyped(), root_ca::NAME);
         let anything = self.switches.service_account || self.switches.root_ca;
         // The API server creates four system namespaces.
         let roles = !self.switches.role_aggregation || role_aggregation::settled(c);
@@ -229,7 +226,7 @@ const OTHER_ACCOUNTS: [&str; 12] = [
 ];
 
 /// Spawns a controller: it logs in, waits for its informers, then runs.
-fn spawn<F, Fut>(context: &Rc<Context>, account: &'static str, informers: Vec<Rc<Informer>>, run: F)
+fn spawn<F, Fut>(context: &Rc<Context>, account: &'static str, informers: Vec<Informer>, run: F)
 where
     F: FnOnce(Rc<Context>, Client) -> Fut + 'static,
     Fut: Future<Output = ()> + 'static,

@@ -1,10 +1,11 @@
 //! The namespace controller (`pkg/controller/namespace`): deletes Pods, then other content, then removes the
 //! `kubernetes` finalizer.
 
-use super::pods::{deleting, seconds, terminal};
+use super::pods::{seconds, terminal};
 use super::{Context, spawn};
-use apimachinery::json::Json;
-use kube_client::{ApiResource, Client, RequestError, WorkQueue, now_text, object, resources};
+use apimachinery::types::corev1::{Namespace, NamespaceCondition, Pod};
+use apimachinery::types::metav1::{DeleteOptions, PartialObjectMetadataList};
+use kube_client::{ApiResource, Client, RequestError, WorkQueue, now};
 use sim::Duration;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -36,29 +37,24 @@ const OK_CONDITIONS: [(&str, &str, &str); 5] = [
 
 pub(super) fn start(context: &Rc<Context>) {
     let queue = WorkQueue::new(&context.process);
-    let namespaces = context.informer(resources::namespaces());
+    let namespaces = context.informer::<Namespace>();
     let q = queue.clone();
-    let enqueue = move |namespace: &Json| {
-        if deleting(namespace) {
-            q.add_after(namespace.str_at("metadata.name"), GRACE);
+    let enqueue = move |namespace: &Namespace| {
+        if namespace.is_terminating() {
+            q.add_after(namespace.name(), GRACE);
         }
     };
     namespaces.add_resync_handler(RESYNC, enqueue.clone());
     namespaces.add_handler(move |change| enqueue(change.object()));
-    spawn(context, "namespace-controller", vec![namespaces], |_, api| async move {
-        let again = queue.clone();
-        queue
-            .work(|name| {
-                let (api, again) = (api.clone(), again.clone());
-                async move {
-                    let wait = empty(&api, &name).await?;
-                    if wait > 0 {
-                        again.add_after(&name, Duration::from_secs((wait / 2 + 1).unsigned_abs()));
-                    }
-                    Ok(())
-                }
-            })
-            .await;
+    spawn(context, "namespace-controller", vec![namespaces.untyped()], |_, api| async move {
+        let sync = async |name: String| {
+            let wait = empty(&api, &name).await?;
+            if wait > 0 {
+                queue.add_after(&name, Duration::from_secs((wait / 2 + 1).unsigned_abs()));
+            }
+            Ok(())
+        };
+        queue.work(sync).await;
     });
 }
 
@@ -82,19 +78,18 @@ struct Total {
 
 /// Deletes a namespace's content and returns the estimated seconds remaining, or 0 when done.
 async fn empty(api: &Client, name: &str) -> Result<i64, RequestError> {
-    let resource = resources::namespaces();
-    let mut ns = match api.get(&resource, "", name).await {
+    let mut ns = match api.get::<Namespace>("", name).await {
         Err(f) if f.is_not_found() => return Ok(0),
         other => other?,
     };
-    if !deleting(&ns) {
+    if !ns.is_terminating() {
         return Ok(0);
     }
-    if ns.str_at("status.phase") != "Terminating" {
-        ns.set_at("status.phase", "Terminating");
-        ns = api.update(&resource, &ns, "status").await?;
+    if ns.status().phase() != "Terminating" {
+        ns.status_mut().set_phase("Terminating");
+        ns = api.update_status(&ns).await?;
     }
-    if ns.items_at("spec.finalizers").is_empty() {
+    if ns.spec().finalizers().is_empty() {
         return Ok(0);
     }
     let mut total = Total::default();
@@ -120,10 +115,8 @@ async fn empty(api: &Client, name: &str) -> Result<i64, RequestError> {
     if total.estimate > 0 {
         return Ok(total.estimate);
     }
-    let mut finalizers = ns.items_at("spec.finalizers").to_vec();
-    finalizers.retain(|f| f.as_str() != Some(FINALIZER));
-    ns.set_at("spec.finalizers", finalizers);
-    match api.update(&resource, &ns, "finalize").await {
+    ns.spec_mut().finalizers_mut().retain(|f| f != FINALIZER);
+    match api.update_subresource(&ns, "finalize").await {
         Err(f) if !f.is_not_found() => Err(f),
         _ => Ok(0),
     }
@@ -149,39 +142,40 @@ impl Total {
 async fn delete_all(
     api: &Client,
     what: &ApiResource,
-    namespace: &Json,
+    namespace: &Namespace,
 ) -> Result<Remaining, (Remaining, RequestError)> {
-    let (resource, ns) = (&what.resource, namespace.str_at("metadata.name"));
+    let (resource, ns) = (&what.resource, namespace.name());
     let mut left = Remaining::default();
     let refused = |f: &RequestError| f.code == 404 || f.code == 405;
     if resource.group.is_empty() && resource.plural == "pods" {
-        let pods = api.list(resource, ns).await.map_err(|f| (Remaining::default(), f))?;
-        let grace = |p: &Json| p.int_at("spec.terminationGracePeriodSeconds").unwrap_or(0);
-        let longest = pods.items_at("items").iter().filter(|p| !terminal(p)).map(grace).max().unwrap_or(0);
+        let pods = api.list::<Pod>(ns).await.map_err(|f| (Remaining::default(), f))?;
+        let grace = |p: &Pod| p.spec().termination_grace_period_seconds().unwrap_or(0);
+        let longest = pods.iter().filter(|p| !terminal(p)).map(grace).max().unwrap_or(0);
         let since =
-            api.sim().unix_nanos() / 1_000_000_000 - seconds(namespace.str_at("metadata.deletionTimestamp"));
+            api.sim().unix_nanos() / 1_000_000_000 - seconds(namespace.metadata().deletion_timestamp());
         left.estimate = if since >= longest { 0 } else { longest };
     }
-    let background = || object([("propagationPolicy", "Background".into())]);
+    let client = api.metadata(resource, ns);
+    let background = DeleteOptions::new().with_propagation_policy("Background");
     let mut each = !what.supports(&["deletecollection"]);
     if !each {
-        match api.delete_collection(resource, ns, background()).await {
+        match client.delete_collection(&background).await {
             Err(f) if refused(&f) => each = true,
             Err(f) => return Err((left, f)),
-            Ok(_) => {}
+            Ok(()) => {}
         }
     }
     if !what.supports(&["list"]) {
         return Ok(left);
     }
-    let list = async || match api.list(resource, ns).await {
-        Err(f) if refused(&f) => Ok(Json::Null),
+    let list = async || match client.list().await {
+        Err(f) if refused(&f) => Ok(PartialObjectMetadataList::new()),
         other => other,
     };
     if each {
         let there = list().await.map_err(|f| (Remaining::default(), f))?;
-        for item in there.items_at("items") {
-            match api.delete(resource, ns, item.str_at("metadata.name"), background()).await {
+        for item in there.items() {
+            match client.delete(item.name(), &background).await {
                 Err(f) if !refused(&f) => return Err((left, f)),
                 _ => {}
             }
@@ -191,9 +185,9 @@ async fn delete_all(
         Ok(rest) => rest,
         Err(f) => return Err((left, f)),
     };
-    let items = rest.items_at("items");
+    let items = rest.items();
     left.count = items.len();
-    for finalizer in items.iter().flat_map(|i| i.items_at("metadata.finalizers")).filter_map(Json::as_str) {
+    for finalizer in items.iter().flat_map(|i| i.metadata().finalizers()) {
         *left.finalizers.entry(finalizer.to_owned()).or_default() += 1;
     }
     match (left.count, left.estimate) {
@@ -209,7 +203,7 @@ async fn delete_all(
 }
 
 /// Writes changed conditions, ignoring errors.
-async fn report(api: &Client, ns: &mut Json, total: &Total, whole: bool) {
+async fn report(api: &Client, ns: &mut Namespace, total: &Total, whole: bool) {
     let mut trouble: BTreeMap<&str, (&str, String)> = BTreeMap::new();
     if !total.failures.is_empty() {
         let mut texts: Vec<&str> = total.failures.iter().map(|f| f.message.as_str()).collect();
@@ -234,38 +228,27 @@ async fn report(api: &Client, ns: &mut Json, total: &Total, whole: bool) {
         );
         trouble.insert("NamespaceFinalizersRemaining", ("SomeFinalizersRemain", text));
     }
-    let now = now_text(api.sim());
-    let mut conditions = ns.items_at("status.conditions").to_vec();
-    let mut changed = false;
+    let mut conditions = ns.status().conditions().to_vec();
     for (kind, reason, message) in OK_CONDITIONS {
         let (status, reason, message) = match trouble.remove(kind) {
             Some((reason, text)) => ("True", reason, text),
             None => ("False", reason, message.to_owned()),
         };
-        let mut new = object([
-            ("type", kind.into()),
-            ("status", status.into()),
-            ("lastTransitionTime", now.as_str().into()),
-            ("reason", reason.into()),
-            ("message", message.into()),
-        ]);
-        match conditions.iter_mut().find(|c| c.str_at("type") == kind) {
+        let new = NamespaceCondition::new()
+            .with_type(kind)
+            .with_status(status)
+            .with_last_transition_time(now(api.sim()))
+            .with_reason(reason)
+            .with_message(message);
+        match conditions.iter_mut().find(|c| c.r#type() == kind) {
             None => conditions.push(new),
-            Some(old) => {
-                if old.str_at("status") == status {
-                    new.set_at("lastTransitionTime", old.str_at("lastTransitionTime"));
-                }
-                if *old == new {
-                    continue;
-                }
-                *old = new;
-            }
+            Some(old) if old.status() != status => *old = new,
+            Some(old) => *old = new.with_last_transition_time(old.last_transition_time()),
         }
-        changed = true;
     }
-    if changed {
-        ns.set_at("status.conditions", conditions);
-        if let Ok(written) = api.update(&resources::namespaces(), ns, "status").await {
+    if conditions.iter().ne(ns.status().conditions()) {
+        ns.status_mut().set_conditions(conditions);
+        if let Ok(written) = api.update_status(ns).await {
             *ns = written;
         }
     }

@@ -3,12 +3,11 @@
 //! Not modelled here: missed node heartbeats and the resulting evictions.
 
 use super::{Context, spawn};
-use apimachinery::catalog::Gvk;
+use apimachinery::json;
 use apimachinery::json::Json;
-use apimachinery::patch::create_two_way;
-use kube_client::{Change, Client, CoreRecorder, RequestError, WorkQueue, object, resources};
+use apimachinery::types::corev1::{Node, Taint};
+use kube_client::{Change, Client, CoreRecorder, RequestError, WorkQueue, now, reference};
 use sim::Duration;
-use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -32,8 +31,9 @@ pub(super) fn start(context: &Rc<Context>) {
     let ttl = WorkQueue::new(&context.process);
     let news = WorkQueue::new(&context.process);
     let (q, t, n) = (queue.clone(), ttl.clone(), news.clone());
-    context.informer(resources::nodes()).add_handler(move |c| {
-        let name = c.object().str_at("metadata.name");
+    let nodes = context.informer::<Node>();
+    nodes.add_handler(move |c| {
+        let name = c.object().name();
         match c {
             Change::Deleted(_) => return,
             Change::Added(_) => n.add_after(name, MONITOR),
@@ -42,46 +42,34 @@ pub(super) fn start(context: &Rc<Context>) {
         q.add(name);
         t.add(name);
     });
-    spawn(
-        context,
-        "node-controller",
-        vec![context.informer(resources::nodes()).clone()],
-        |context, api| async move {
-            let recorder = CoreRecorder::new(&api, "node-controller", "");
-            let process = api.process().clone();
-            let c = context.clone();
-            process.spawn(async move { announce(c, news, recorder).await });
-            queue
-                .work(|name| {
-                    let (context, api) = (context.clone(), api.clone());
-                    async move { taint(&context, &api, &name).await }
-                })
-                .await;
-        },
-    );
-    spawn(
-        context,
-        "ttl-controller",
-        vec![context.informer(resources::nodes()).clone()],
-        |context, api| async move {
-            ttl.work(|name| {
+    spawn(context, "node-controller", vec![nodes.untyped()], |context, api| async move {
+        let recorder = CoreRecorder::new(&api, "node-controller", "");
+        let process = api.process().clone();
+        let c = context.clone();
+        process.spawn(async move { announce(c, news, recorder).await });
+        queue
+            .work(|name| {
                 let (context, api) = (context.clone(), api.clone());
-                async move {
-                    let Some(node) = context.informer(resources::nodes()).get(&name) else { return Ok(()) };
-                    if node.at("metadata.annotations").and_then(|a| a.get(TTL)).is_some() {
-                        return Ok(());
-                    }
-                    let annotations: Json = [(TTL.to_owned(), Json::from("0"))].into_iter().collect();
-                    let patch = object([("metadata", object([("annotations", annotations)]))]);
-                    ignore_gone(api.patch(&resources::nodes(), "", &name, "", &patch).await)
-                }
+                async move { taint(&context, &api, &name).await }
             })
             .await;
-        },
-    );
+    });
+    spawn(context, "ttl-controller", vec![nodes.untyped()], |context, api| async move {
+        ttl.work(|name| {
+            let (context, api) = (context.clone(), api.clone());
+            async move {
+                let Some(node) = context.informer::<Node>().get(&name) else { return Ok(()) };
+                if node.annotation(TTL).is_some() {
+                    return Ok(());
+                }
+                ignore_gone(api.patch(&node, "", &json!({"metadata": {"annotations": {TTL: "0"}}})).await)
+            }
+        })
+        .await;
+    });
 }
 
-fn ignore_gone(r: Result<Json, RequestError>) -> Result<(), RequestError> {
+fn ignore_gone(r: Result<Node, RequestError>) -> Result<(), RequestError> {
     match r {
         Err(f) if !f.is_not_found() => Err(f),
         _ => Ok(()),
@@ -89,18 +77,13 @@ fn ignore_gone(r: Result<Json, RequestError>) -> Result<(), RequestError> {
 }
 
 async fn announce(context: Rc<Context>, news: WorkQueue, recorder: CoreRecorder) {
-    let known: RefCell<BTreeSet<String>> = RefCell::default();
+    let mut known = BTreeSet::new();
     loop {
         let name = news.next().await;
-        if let Some(node) = context.informer(resources::nodes()).get(&name)
-            && known.borrow_mut().insert(node.str_at("metadata.uid").to_owned())
+        if let Some(node) = context.informer::<Node>().get(&name)
+            && known.insert(node.uid().to_owned())
         {
-            let about = object([
-                ("kind", "Node".into()),
-                ("name", name.as_str().into()),
-                ("uid", node.str_at("metadata.uid").into()),
-                ("apiVersion", "v1".into()),
-            ]);
+            let about = reference(&node).with_resource_version("");
             let text = format!("Node {name} event: Registered Node {name} in Controller");
             recorder.event(about, true, "RegisteredNode", &text);
         }
@@ -110,38 +93,33 @@ async fn announce(context: Rc<Context>, news: WorkQueue, recorder: CoreRecorder)
 
 /// Reconciles the taints derived from a node's conditions and spec.
 async fn taint(context: &Context, api: &Client, name: &str) -> Result<(), RequestError> {
-    let Some(node) = context.informer(resources::nodes()).get(name) else { return Ok(()) };
+    let Some(node) = context.informer::<Node>().get(name) else { return Ok(()) };
     let status = |kind: &str| {
-        let c = node.items_at("status.conditions").iter().find(|c| c.str_at("type") == kind);
-        c.map_or("", |c| c.str_at("status"))
+        let c = node.status().conditions().iter().find(|c| c.r#type() == kind);
+        c.map_or("", |c| c.status())
     };
     let mut wanted: Vec<&str> =
         TAINTS.iter().filter(|(c, s, _)| status(c) == *s).map(|(_, _, taint)| *taint).collect();
-    if node.bool_at("spec.unschedulable") == Some(true) {
+    if node.spec().unschedulable() {
         wanted.push(UNSCHEDULABLE);
     }
-    let ours = |t: &Json| {
-        let key = t.str_at("key");
-        t.str_at("effect") == "NoSchedule"
-            && (key == UNSCHEDULABLE || TAINTS.iter().any(|(_, _, k)| *k == key))
+    let ours = |t: &Taint| {
+        let key = t.key();
+        t.effect() == "NoSchedule" && (key == UNSCHEDULABLE || TAINTS.iter().any(|(_, _, k)| *k == key))
     };
-    let old = node.items_at("spec.taints");
-    let has: Vec<&str> = old.iter().filter(|t| ours(t)).map(|t| t.str_at("key")).collect();
+    let old = node.spec().taints();
+    let has: Vec<&str> = old.iter().filter(|t| ours(t)).map(Taint::key).collect();
     if has.len() == wanted.len() && wanted.iter().all(|w| has.contains(w)) {
         return Ok(());
     }
     let mut taints: Vec<Json> =
-        old.iter().filter(|t| !ours(t) || wanted.contains(&t.str_at("key"))).cloned().collect();
+        old.iter().filter(|t| !ours(t) || wanted.contains(&t.key())).map(Taint::to_json).collect();
     for key in wanted.iter().filter(|k| !has.contains(*k)) {
-        let mut t = object([("key", (*key).into()), ("effect", "NoSchedule".into())]);
-        t.set_at("timeAdded", kube_client::now_text(api.sim()));
-        taints.push(t);
+        let taint = Taint::new().with_key(*key).with_effect("NoSchedule").with_time_added(now(api.sim()));
+        taints.push(taint.to_json());
     }
-    let mut new = (*node).clone();
-    new.set_at("spec.taints", if taints.is_empty() { Json::Null } else { Json::Arr(taints) });
-    let gvk = Gvk::new("", "v1", "Node");
-    let mut patch =
-        create_two_way(&gvk, &node, &new).map_err(|e| RequestError::client_side(e.to_string()))?;
-    patch.set_at("metadata.resourceVersion", node.str_at("metadata.resourceVersion"));
-    ignore_gone(api.patch(&resources::nodes(), "", name, "", &patch).await)
+    let taints = if taints.is_empty() { Json::Null } else { Json::Arr(taints) };
+    let patch =
+        json!({"metadata": {"resourceVersion": (node.resource_version())}, "spec": {"taints": taints}});
+    ignore_gone(api.patch(&node, "", &patch).await)
 }

@@ -1,61 +1,59 @@
 //! Maps changes of dependent objects to the work queue of their owners.
 
 use super::Context;
-use super::pods::{controller_of, selected};
-use apimachinery::json::Json;
+use super::pods::selected;
+use apimachinery::object::Struct;
 use apimachinery::selector::labels::Selector;
-use kube_client::{Change, Informer, Resource, WorkQueue, key_of};
+use apimachinery::types::ApiKind;
+use apimachinery::types::metav1::LabelSelector;
+use kube_client::{Change, Informer, WorkQueue, key_of};
 use sim::Duration;
-use std::rc::Rc;
 
 /// Owners of one kind.
-pub(super) struct Owners {
-    pub resource: Resource,
-    pub all: Rc<Informer>,
+pub(super) struct Owners<T> {
+    pub all: Informer<T>,
     pub queue: WorkQueue,
     /// Period over which events of owned objects are batched.
     pub delay: Duration,
+    selector: fn(&T) -> Option<&LabelSelector>,
 }
 
-impl Owners {
-    pub fn new(context: &Context, resource: Resource, delay: Duration) -> Owners {
-        let all = context.informer(resource.clone());
-        Owners { resource, all, queue: WorkQueue::new(&context.process), delay }
+impl<T: ApiKind> Owners<T> {
+    pub fn new(context: &Context, delay: Duration, selector: fn(&T) -> Option<&LabelSelector>) -> Self {
+        Owners { all: context.informer(), queue: WorkQueue::new(&context.process), delay, selector }
     }
 
     /// The owner that an object's controller reference names.
-    pub fn of(&self, owned: &Json) -> Option<Rc<Json>> {
-        let r = owned.metadata().owner_references().iter().find(|r| r.controller() == Some(true));
-        let r = r.filter(|r| r.kind() == self.resource.kind)?;
-        let owner = self.all.get(&[owned.metadata().namespace(), r.name()].join("/"))?;
-        (owner.metadata().uid() == r.uid()).then_some(owner)
+    pub fn of(&self, owned: &Struct) -> Option<T> {
+        let r = owned.metadata().controller().filter(|r| r.kind() == self.all.resource().kind)?;
+        self.all.get(&[owned.namespace(), r.name()].join("/")).filter(|owner| owner.uid() == r.uid())
     }
 
     /// Queues an owner after the delay.
-    pub fn add(&self, owner: &Json) {
+    pub fn add(&self, owner: &T) {
         self.queue.add_after(&key_of(owner), self.delay);
     }
 
     /// Queues the previous and current owners and returns the current one. For an orphan that is new,
     /// relabelled or just released, queues every owner that selects it.
-    pub fn wake(&self, change: &Change) -> Option<Rc<Json>> {
+    pub fn wake(&self, change: &Change<impl ApiKind>) -> Option<T> {
         let now = change.object();
         let mut news = true;
         if let Change::Updated(old, _) = change {
-            let other_owner = controller_of(old) != controller_of(now);
+            let other_owner = old.metadata().controller() != now.metadata().controller();
             if other_owner && let Some(former) = self.of(old) {
                 self.add(&former);
             }
-            news = other_owner || old.at("metadata.labels") != now.at("metadata.labels");
+            news = other_owner || old.metadata().labels() != now.metadata().labels();
         }
-        if controller_of(now).is_some() {
+        if now.metadata().controller().is_some() {
             let owner = self.of(now)?;
             self.add(&owner);
             return Some(owner);
         }
         if news && !matches!(change, Change::Deleted(_)) {
-            for owner in self.all.list_in(now.str_at("metadata.namespace")) {
-                let selector = Selector::from_json(owner.at("spec.selector"));
+            for owner in self.all.list_in(now.namespace()) {
+                let selector = Selector::from_label_selector((self.selector)(&owner));
                 if selector.is_ok_and(|s| !s.is_empty() && selected(&s, now)) {
                     self.add(&owner);
                 }

@@ -4,10 +4,14 @@
 //! Not modelled here: the taint `node.kubernetes.io/out-of-service`.
 
 use super::indexes::BY_NODE;
-use super::pods::{deleting, seconds, terminal};
+use super::pods::{seconds, terminal};
 use super::{Context, spawn};
-use apimachinery::json::Json;
-use kube_client::{Change, Client, Index, Informer, RequestError, WorkQueue, now_text, object, resources};
+use crate::patch::disruption_target;
+use apimachinery::json;
+use apimachinery::types::OrZero;
+use apimachinery::types::corev1::{Node, Pod};
+use apimachinery::types::metav1::DeleteOptions;
+use kube_client::{Change, Client, Index, Informer, RequestError, WorkQueue, now, object};
 use sim::{Duration, Time};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -23,6 +27,7 @@ const MAX_TERMINATED: usize = 12_500;
 const COLLECTABLE: Index = Index {
     name: "collectable",
     values: |pod| {
+        let pod = pod.downcast().or_zero();
         let states = [(TERMINATED, terminal(pod)), (NEVER_RAN, never_ran(pod))];
         states.into_iter().filter(|(_, holds)| *holds).map(|(state, _)| state.to_owned()).collect()
     },
@@ -31,8 +36,8 @@ const TERMINATED: &str = "terminated";
 const NEVER_RAN: &str = "never ran";
 
 struct Collector {
-    pods: Rc<Informer>,
-    nodes: Rc<Informer>,
+    pods: Informer<Pod>,
+    nodes: Informer<Node>,
     queue: WorkQueue,
     started: Time,
     /// Missing nodes, and since when.
@@ -41,17 +46,25 @@ struct Collector {
 
 pub(super) fn start(context: &Rc<Context>) {
     let me = Rc::new(Collector {
-        pods: context.informer(resources::pods()),
-        nodes: context.informer(resources::nodes()),
+        pods: context.informer(),
+        nodes: context.informer(),
         queue: WorkQueue::new(&context.process),
         started: context.process.sim().now(),
         missing: RefCell::default(),
     });
-    for informer in [&me.pods, &me.nodes] {
-        let c = me.clone();
-        informer.add_handler(move |change| c.changed(change));
-    }
-    let informers = vec![me.pods.clone(), me.nodes.clone()];
+    let c = me.clone();
+    me.pods.add_handler(move |change| {
+        if !matches!(change, Change::Deleted(_)) && c.is_garbage(change.object()) {
+            c.schedule_collection();
+        }
+    });
+    let c = me.clone();
+    me.nodes.add_handler(move |change| {
+        if matches!(change, Change::Deleted(_)) {
+            c.schedule_collection();
+        }
+    });
+    let informers = vec![me.pods.untyped(), me.nodes.untyped()];
     spawn(context, "pod-garbage-collector", informers, |_, api| async move {
         let queue = me.queue.clone();
         queue
@@ -64,8 +77,8 @@ pub(super) fn start(context: &Rc<Context>) {
 }
 
 /// Returns whether the Pod is terminating and unscheduled.
-fn never_ran(pod: &Json) -> bool {
-    deleting(pod) && pod.str_at("spec.nodeName").is_empty() && !terminal(pod)
+fn never_ran(pod: &Pod) -> bool {
+    pod.is_terminating() && pod.spec().node_name().is_empty() && !terminal(pod)
 }
 
 impl Collector {
@@ -76,24 +89,15 @@ impl Collector {
         self.queue.add_after("", Duration::from_nanos(u64::try_from(left).unwrap_or(0)));
     }
 
-    fn lost(&self, pod: &Json) -> bool {
-        let node = pod.str_at("spec.nodeName");
+    fn lost(&self, pod: &Pod) -> bool {
+        let node = pod.spec().node_name();
         !node.is_empty() && self.nodes.has_synced() && self.nodes.get(node).is_none()
     }
 
-    fn changed(&self, change: &Change) {
-        let o = change.object();
-        let work = match change {
-            Change::Deleted(_) => o.at("spec.containers").is_none(), // a node
-            _ => {
-                never_ran(o)
-                    || self.lost(o)
-                    || terminal(o) && self.pods.count_by_index(COLLECTABLE, TERMINATED) > MAX_TERMINATED
-            }
-        };
-        if work {
-            self.schedule_collection();
-        }
+    fn is_garbage(&self, pod: &Pod) -> bool {
+        never_ran(pod)
+            || self.lost(pod)
+            || terminal(pod) && self.pods.count_by_index(COLLECTABLE, TERMINATED) > MAX_TERMINATED
     }
 
     async fn collect(&self, api: &Client) -> Result<(), RequestError> {
@@ -101,11 +105,11 @@ impl Collector {
         let too_many = ended.len().saturating_sub(MAX_TERMINATED);
         if too_many > 0 {
             ended.sort_by_cached_key(|p| {
-                let created = seconds(p.str_at("metadata.creationTimestamp"));
-                (p.str_at("status.reason") != "Evicted", created, p.str_at("metadata.name").to_owned())
+                let created = seconds(p.metadata().creation_timestamp());
+                (p.status().reason() != "Evicted", created, p.name().to_owned())
             });
         }
-        let mut gone: Vec<(Rc<Json>, bool)> = ended.into_iter().take(too_many).map(|p| (p, false)).collect();
+        let mut gone: Vec<(Pod, bool)> = ended.into_iter().take(too_many).map(|p| (p, false)).collect();
         let mut lost = self.pods.index_values(BY_NODE);
         lost.retain(|node| !node.is_empty() && self.nodes.get(node).is_none());
         let now = api.sim().now();
@@ -114,7 +118,7 @@ impl Collector {
             let since = *self.missing.borrow_mut().entry(node.clone()).or_insert(now);
             if now.since(since) < QUARANTINE {
                 self.schedule_collection();
-            } else if api.get(&resources::nodes(), "", &node).await.is_err_and(|f| f.is_not_found()) {
+            } else if api.get::<Node>("", &node).await.is_err_and(|f| f.is_not_found()) {
                 gone.extend(self.pods.by_index(BY_NODE, &node).into_iter().map(|p| (p, true)));
             }
         }
@@ -130,26 +134,17 @@ impl Collector {
 }
 
 /// Marks the Pod as failed, since no kubelet will, and deletes it.
-async fn delete(api: &Client, pod: &Json, orphaned: bool) -> Result<(), RequestError> {
-    let (ns, name) = (pod.str_at("metadata.namespace"), pod.str_at("metadata.name"));
-    let pods = resources::pods();
+async fn delete(api: &Client, pod: &Pod, orphaned: bool) -> Result<(), RequestError> {
     if !terminal(pod) {
-        let generation = pod.int_at("metadata.generation").map_or(Json::Null, Json::from);
-        let disrupted = object([
-            ("type", "DisruptionTarget".into()),
-            ("observedGeneration", generation.clone()),
-            ("status", "True".into()),
-            ("lastTransitionTime", now_text(api.sim()).into()),
-            ("reason", "DeletionByPodGC".into()),
-            ("message", "PodGC: node no longer exists".into()),
-        ]);
+        let condition =
+            disruption_target(pod, "DeletionByPodGC", "PodGC: node no longer exists", now(api.sim()));
         let status = object([
             ("phase", "Failed".into()),
-            ("observedGeneration", generation),
-            ("conditions", if orphaned { vec![disrupted].into() } else { Json::Null }),
+            ("observedGeneration", pod.metadata().generation().into()),
+            ("conditions", orphaned.then_some(vec![condition]).into()),
         ]);
-        let uid = object([("uid", pod.str_at("metadata.uid").into())]);
-        api.patch(&pods, ns, name, "status", &object([("metadata", uid), ("status", status)])).await?;
+        let patch = json!({"metadata": {"uid": (pod.uid())}, "status": status});
+        api.patch(pod, "status", &patch).await?;
     }
-    api.delete(&pods, ns, name, object([("gracePeriodSeconds", 0.into())])).await.map(|_| ())
+    api.delete(pod, &DeleteOptions::new().with_grace_period_seconds(0)).await.map(drop)
 }

@@ -1,17 +1,15 @@
 //! Recalculates ResourceQuota usage periodically, and when a quota changes or resources are released
 //! (`pkg/controller/resourcequota`). Admission charges new objects.
 
+use super::pods::terminal;
 use super::{Context, spawn};
 use api::quota;
-use api::resources::{ResourceList, list_at};
-use apimachinery::codec::json::{FieldValidation, decode};
-use apimachinery::json::Json;
+use api::resources::ResourceList;
 use apimachinery::object::Struct;
 use apimachinery::quantity::{Format, Quantity};
-use apimachinery::time::Time;
-use kube_client::{
-    Change, Client, Informer, RequestError, Resource, WorkQueue, key_of, resources, split_key,
-};
+use apimachinery::types::OrZero;
+use apimachinery::types::corev1::{PersistentVolumeClaim, Pod, ResourceQuota, Service};
+use kube_client::{Change, Client, Informer, RequestError, Resource, WorkQueue, key_of, now};
 use sim::Duration;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -21,38 +19,31 @@ use std::rc::Rc;
 const RESYNC: Duration = Duration::from_secs(300);
 
 struct Controller {
-    quotas: Rc<Informer>,
+    quotas: Informer<ResourceQuota>,
     queue: WorkQueue,
     /// Informers for the resources that quotas count.
-    counted: RefCell<BTreeMap<Resource, Rc<Informer>>>,
+    counted: RefCell<BTreeMap<Resource, Informer>>,
 }
 
 pub(super) fn start(context: &Rc<Context>) {
-    let quotas = context.informer(resources::quotas());
+    let quotas = context.informer();
     let queue = WorkQueue::new(&context.process);
     let me = Rc::new(Controller { quotas, queue, counted: RefCell::default() });
     let queue = me.queue.clone();
     me.quotas.add_handler(move |change| {
         // Changes of the status come from here and from admission.
-        if !matches!(change, Change::Updated(old, new) if old.get("spec") == new.get("spec")) {
+        if !matches!(change, Change::Updated(old, new) if old.spec() == new.spec()) {
             queue.add(&key_of(change.object()));
         }
     });
     let queue = me.queue.clone();
     me.quotas.add_resync_handler(RESYNC, move |quota| queue.add(&key_of(quota)));
     // Usage of these depends on their contents, not only their count.
-    for r in [resources::pods(), resources::services(), resources::claims()] {
-        me.follow(context.informer(r));
-    }
-    let informers = vec![me.quotas.clone()];
-    spawn(context, "resourcequota-controller", informers, |context, api| async move {
-        let queue = me.queue.clone();
-        queue
-            .work(|key| {
-                let (me, context, api) = (me.clone(), context.clone(), api.clone());
-                async move { me.sync(&context, &api, &key).await }
-            })
-            .await;
+    me.follow(context.informer::<Pod>().untyped());
+    me.follow(context.informer::<Service>().untyped());
+    me.follow(context.informer::<PersistentVolumeClaim>().untyped());
+    spawn(context, "resourcequota-controller", vec![me.quotas.untyped()], |context, api| async move {
+        me.queue.work(async |key| me.sync(&context, &api, &key).await).await;
     });
 }
 
@@ -62,18 +53,19 @@ fn releases_quota(change: &Change) -> bool {
         Change::Added(_) => false,
         Change::Deleted(_) => true,
         Change::Updated(old, new) => {
-            let ended = |o: &Json| matches!(o.str_at("status.phase"), "Succeeded" | "Failed");
-            ended(old) != ended(new) || old.at("spec.type") != new.at("spec.type")
+            let ended = |object: &Struct| object.downcast().is_some_and(terminal);
+            let [old_type, new_type] = [old, new].map(|o| o.downcast::<Service>().or_zero().spec().r#type());
+            ended(old) != ended(new) || old_type != new_type
         }
     }
 }
 
 impl Controller {
-    fn follow(self: &Rc<Controller>, informer: Rc<Informer>) {
+    fn follow(self: &Rc<Controller>, informer: Informer) {
         let me = Rc::downgrade(self);
         informer.add_handler(move |change| {
             if let Some(me) = me.upgrade().filter(|_| releases_quota(change)) {
-                let namespace = change.object().str_at("metadata.namespace");
+                let namespace = change.object().namespace();
                 me.quotas.list_in(namespace).iter().for_each(|q| me.queue.add(&key_of(q)));
             }
         });
@@ -85,11 +77,11 @@ impl Controller {
         self: &Rc<Controller>,
         context: &Context,
         api: &Client,
-        names: &[&String],
+        names: &[&str],
     ) -> Result<(), RequestError> {
         let tracked = |r: &Resource, name: &str| quota::tracks(&r.group, &r.plural, name);
-        let known = |name: &&&String| self.counted.borrow().keys().any(|r| tracked(r, name));
-        if names.iter().all(|n| known(&n)) {
+        let known = |name: &&str| self.counted.borrow().keys().any(|r| tracked(r, name));
+        if names.iter().all(known) {
             return Ok(());
         }
         for found in api.discover().await? {
@@ -109,52 +101,41 @@ impl Controller {
         api: &Client,
         key: &str,
     ) -> Result<(), RequestError> {
-        let Some(stored) = self.quotas.get(key) else { return Ok(()) };
-        let Some(quota) = typed(&resources::quotas(), &stored) else { return Ok(()) };
-        let hard = list_at(&quota, "spec.hard");
+        let Some(quota) = self.quotas.get(key) else { return Ok(()) };
+        let hard = quota.spec().hard();
         self.follow_all(context, api, &hard.keys().collect::<Vec<_>>()).await?;
-        let counted: Vec<Rc<Informer>> = self.counted.borrow().values().cloned().collect();
-        let now = Time::from_unix_nanos(api.sim().unix_nanos());
-        let empty = Struct::new(quota.type_id());
-        let spec = quota.struct_at("spec").unwrap_or(&empty);
+        let counted: Vec<Informer> = self.counted.borrow().values().cloned().collect();
+        let now = now(api.sim());
         let mut used = ResourceList::new();
         for informer in counted {
             let r = informer.resource();
-            let names: Vec<&String> = hard.keys().filter(|n| quota::tracks(&r.group, &r.plural, n)).collect();
+            let names: Vec<&str> = hard.keys().filter(|n| quota::tracks(&r.group, &r.plural, n)).collect();
             if names.is_empty() {
                 continue;
             }
             informer.synced().await;
-            for name in &names {
-                used.entry((*name).clone()).or_insert_with(|| Quantity::from_int(0, Format::DecimalSI));
+            for name in names {
+                used.entry(name.to_owned()).or_insert_with(|| Quantity::from_int(0, Format::DecimalSI));
             }
-            for object in informer.list_in(split_key(key).0) {
-                let object = typed(r, &object);
-                if !quota::in_scope(spec, &r.plural, object.as_ref()) {
+            for object in informer.list_in(quota.namespace()) {
+                let object = r.group.is_empty().then_some(&object);
+                if !quota::in_scope(quota.spec().as_struct(), &r.plural, object) {
                     continue;
                 }
-                for (name, amount) in quota::usage(&r.group, &r.plural, object.as_ref(), now) {
+                for (name, amount) in quota::usage(&r.group, &r.plural, object, now) {
                     if let Some(sum) = used.get_mut(&name) {
                         *sum = sum.add(&amount);
                     }
                 }
             }
         }
-        let list = |l: &ResourceList| -> Json {
-            l.iter().map(|(name, q)| (name.clone(), Json::from(q.as_str()))).collect()
-        };
-        let mut new = (*stored).clone();
-        new.set_at("status.hard", list(&hard));
-        new.set_at("status.used", list(&used));
-        if new != *stored {
-            api.update(&resources::quotas(), &new, "status").await?;
+        let mut new = quota.clone();
+        new.status_mut().set_hard(hard);
+        new.status_mut().set_used(used);
+        // As upstream, a quota without usage counts as never synced.
+        if new != quota || quota.status().used().is_empty() {
+            api.update_status(&new).await?;
         }
         Ok(())
     }
-}
-
-/// An object of a built-in kind.
-fn typed(resource: &Resource, object: &Json) -> Option<Struct> {
-    let gvk = apimachinery::catalog::Gvk::new(&resource.group, &resource.version, &resource.kind);
-    decode(&gvk, object, FieldValidation::Ignore).ok().map(|(s, _)| s)
 }

@@ -2,8 +2,9 @@
 
 use super::service_account::terminating;
 use super::{Context, spawn};
-use apimachinery::json::Json;
-use kube_client::{Change, WorkQueue, object, resources};
+use apimachinery::types::corev1::{ConfigMap, Namespace};
+use apimachinery::types::metav1::ObjectMeta;
+use kube_client::{Change, WorkQueue};
 use std::rc::Rc;
 
 pub(super) const NAME: &str = "kube-root-ca.crt";
@@ -13,61 +14,40 @@ const DESCRIPTION: &str = "Contains a CA bundle that can be used to verify the k
 
 pub(super) fn start(context: &Rc<Context>, certificate: &str) {
     let queue = WorkQueue::new(&context.process);
+    let (namespaces, config_maps) = (context.informer::<Namespace>(), context.informer::<ConfigMap>());
     let q = queue.clone();
-    context.informer(resources::namespaces()).add_handler(move |c| {
+    namespaces.add_handler(move |c| {
         if !matches!(c, Change::Deleted(_)) {
-            q.add(c.object().str_at("metadata.name"));
+            q.add(c.object().name());
         }
     });
     let q = queue.clone();
-    context.informer(resources::config_maps()).add_handler(move |c| {
+    config_maps.add_handler(move |c| {
         let o = c.object();
-        if o.str_at("metadata.name") == NAME && !matches!(c, Change::Added(_)) {
-            q.add(o.str_at("metadata.namespace"));
+        if o.name() == NAME && !matches!(c, Change::Added(_)) {
+            q.add(o.namespace());
         }
     });
-    let data: Json = [("ca.crt".to_owned(), Json::from(certificate))].into_iter().collect();
-    let informers = vec![
-        context.informer(resources::namespaces()).clone(),
-        context.informer(resources::config_maps()).clone(),
-    ];
-    spawn(context, "root-ca-cert-publisher", informers, |context, api| async move {
-        queue
-            .work(|ns| {
-                let (context, api, data) = (context.clone(), api.clone(), data.clone());
-                async move {
-                    let annotations: Json =
-                        [("kubernetes.io/description".to_owned(), Json::from(DESCRIPTION))]
-                            .into_iter()
-                            .collect();
-                    let config_maps = resources::config_maps();
-                    let Some(there) = context.informer(resources::config_maps()).get(&format!("{ns}/{NAME}"))
-                    else {
-                        let map = object([
-                            ("kind", "ConfigMap".into()),
-                            ("apiVersion", "v1".into()),
-                            ("metadata", object([("name", NAME.into()), ("annotations", annotations)])),
-                            ("data", data),
-                        ]);
-                        return match api.create(&config_maps, &ns, &map).await {
-                            Err(f) if !f.is_already_exists() && !terminating(&f) => Err(f),
-                            _ => Ok(()),
-                        };
-                    };
-                    if there.get("data") == Some(&data) && there.str_at(PATH) == DESCRIPTION {
-                        return Ok(());
-                    }
-                    let mut map = (*there).clone();
-                    map.set_at("data", data);
-                    map.set_at(PATH, DESCRIPTION);
-                    match api.update(&config_maps, &map, "").await {
-                        Err(f) if !f.is_not_found() => Err(f),
-                        _ => Ok(()),
-                    }
-                }
-            })
-            .await;
+    let certificate = certificate.to_owned();
+    let informers = vec![namespaces.untyped(), config_maps.untyped()];
+    spawn(context, "root-ca-cert-publisher", informers, |_, api| async move {
+        let sync = async |namespace: String| {
+            let old = config_maps.get(&format!("{namespace}/{NAME}"));
+            let empty = || ConfigMap::new().with_metadata(ObjectMeta::new().with_name(NAME));
+            let mut new = old.clone().unwrap_or_else(empty).with_data([("ca.crt", &certificate)]);
+            new.metadata_mut().annotations_mut().insert("kubernetes.io/description", DESCRIPTION);
+            match old {
+                None => match api.create(&namespace, &new).await {
+                    Err(f) if !f.is_already_exists() && !terminating(&f) => Err(f),
+                    _ => Ok(()),
+                },
+                Some(old) if old == new => Ok(()),
+                Some(_) => match api.update(&new).await {
+                    Err(f) if !f.is_not_found() => Err(f),
+                    _ => Ok(()),
+                },
+            }
+        };
+        queue.work(sync).await;
     });
 }
-
-const PATH: &str = "metadata.annotations[\"kubernetes.io/description\"]";

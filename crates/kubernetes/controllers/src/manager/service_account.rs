@@ -1,56 +1,42 @@
 //! Creates the `default` ServiceAccount in every active namespace.
 
 use super::{Context, spawn};
-use kube_client::{Change, WorkQueue, object, resources};
+use apimachinery::types::corev1::{Namespace, ServiceAccount};
+use apimachinery::types::metav1::ObjectMeta;
+use kube_client::{Change, WorkQueue};
 use std::rc::Rc;
 
 const NAME: &str = "default";
 
 pub(super) fn start(context: &Rc<Context>) {
     let queue = WorkQueue::new(&context.process);
+    let (namespaces, accounts) = (context.informer::<Namespace>(), context.informer::<ServiceAccount>());
     let q = queue.clone();
-    context.informer(resources::namespaces()).add_handler(move |c| {
+    namespaces.add_handler(move |c| {
         if !matches!(c, Change::Deleted(_)) {
-            q.add(c.object().str_at("metadata.name"));
+            q.add(c.object().name());
         }
     });
     let q = queue.clone();
-    context.informer(resources::service_accounts()).add_handler(move |c| {
+    accounts.add_handler(move |c| {
         if let Change::Deleted(o) = c {
-            q.add(o.str_at("metadata.namespace"));
+            q.add(o.namespace());
         }
     });
-    let informers = vec![
-        context.informer(resources::namespaces()).clone(),
-        context.informer(resources::service_accounts()).clone(),
-    ];
-    spawn(context, "service-account-controller", informers, |context, api| async move {
-        queue
-            .work(|ns| {
-                let (context, api) = (context.clone(), api.clone());
-                async move {
-                    let Some(namespace) = context.informer(resources::namespaces()).get(&ns) else {
-                        return Ok(());
-                    };
-                    let there = context
-                        .informer(resources::service_accounts())
-                        .get(&format!("{ns}/{NAME}"))
-                        .is_some();
-                    if namespace.str_at("status.phase") == "Terminating" || there {
-                        return Ok(());
-                    }
-                    let account = object([
-                        ("kind", "ServiceAccount".into()),
-                        ("apiVersion", "v1".into()),
-                        ("metadata", object([("name", NAME.into()), ("namespace", ns.as_str().into())])),
-                    ]);
-                    match api.create(&resources::service_accounts(), &ns, &account).await {
-                        Err(f) if !f.is_already_exists() && !terminating(&f) => Err(f),
-                        _ => Ok(()),
-                    }
-                }
-            })
-            .await;
+    let informers = vec![namespaces.untyped(), accounts.untyped()];
+    spawn(context, "service-account-controller", informers, |_, api| async move {
+        let sync = async |namespace: String| {
+            let active = namespaces.get(&namespace).is_some_and(|ns| ns.status().phase() != "Terminating");
+            if !active || accounts.get(&format!("{namespace}/{NAME}")).is_some() {
+                return Ok(());
+            }
+            let account = ServiceAccount::new().with_metadata(ObjectMeta::named(&namespace, NAME));
+            match api.create(&namespace, &account).await {
+                Err(f) if !f.is_already_exists() && !terminating(&f) => Err(f),
+                _ => Ok(()),
+            }
+        };
+        queue.work(sync).await;
     });
 }
 

@@ -2,22 +2,21 @@
 //! (`pkg/controller/tainteviction`).
 
 use super::indexes::BY_NODE;
-use super::pods::deleting;
 use super::{Context, spawn};
+use crate::patch::disruption_target;
 use crate::scheduler::tolerates;
-use apimachinery::json::Json;
-use kube_client::{
-    Change, Client, CoreRecorder, Informer, RequestError, WorkQueue, key_of, now_text, object, resources,
-    split_key,
-};
+use apimachinery::json;
+use apimachinery::types::corev1::{Node, ObjectReference, Pod, PodSpec, Taint};
+use apimachinery::types::metav1::DeleteOptions;
+use kube_client::{Change, Client, CoreRecorder, Informer, RequestError, WorkQueue, key_of, now, split_key};
 use sim::{Duration, Time};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 struct Controller {
-    pods: Rc<Informer>,
-    nodes: Rc<Informer>,
+    pods: Informer<Pod>,
+    nodes: Informer<Node>,
     queue: WorkQueue,
     /// When each Pod's `tolerationSeconds` started.
     since: RefCell<BTreeMap<String, Time>>,
@@ -25,16 +24,18 @@ struct Controller {
 
 pub(super) fn start(context: &Rc<Context>) {
     let me = Rc::new(Controller {
-        pods: context.informer(resources::pods()),
-        nodes: context.informer(resources::nodes()),
+        pods: context.informer(),
+        nodes: context.informer(),
         queue: WorkQueue::new(&context.process),
         since: RefCell::default(),
     });
     let c = me.clone();
     me.pods.add_handler(move |change| {
         let pod = change.object();
-        let same = |path| matches!(change, Change::Updated(old, _) if old.at(path) == pod.at(path));
-        if !(same("spec.nodeName") && same("spec.tolerations")) {
+        let same = |old: &PodSpec| {
+            old.node_name() == pod.spec().node_name() && old.tolerations() == pod.spec().tolerations()
+        };
+        if !matches!(change, Change::Updated(old, _) if same(old.spec())) {
             c.queue.add(&key_of(pod));
         }
     });
@@ -42,10 +43,10 @@ pub(super) fn start(context: &Rc<Context>) {
     me.nodes.add_handler(move |change| {
         let node = change.object();
         if !matches!(change, Change::Updated(old, _) if evicting(old).eq(evicting(node))) {
-            c.pods.by_index(BY_NODE, node.metadata().name()).iter().for_each(|p| c.queue.add(&key_of(p)));
+            c.pods.by_index(BY_NODE, node.name()).iter().for_each(|p| c.queue.add(&key_of(p)));
         }
     });
-    spawn(context, "node-controller", vec![me.pods.clone(), me.nodes.clone()], |_, api| async move {
+    spawn(context, "node-controller", vec![me.pods.untyped(), me.nodes.untyped()], |_, api| async move {
         let events = CoreRecorder::new(&api, "taint-eviction-controller", "");
         let queue = me.queue.clone();
         queue
@@ -57,23 +58,18 @@ pub(super) fn start(context: &Rc<Context>) {
     });
 }
 
-fn evicting(node: &Json) -> impl Iterator<Item = &Json> {
-    node.items_at("spec.taints").iter().filter(|t| t.str_at("effect") == "NoExecute")
+fn evicting(node: &Node) -> impl Iterator<Item = &Taint> {
+    node.spec().taints().iter().filter(|t| t.effect() == "NoExecute")
 }
 
 /// How long a Pod stays on its node; `None` for ever.
-fn toleration_time(pod: &Json, node: &Json) -> Option<Duration> {
+fn toleration_time(pod: &Pod, node: &Node) -> Option<Duration> {
     let mut shortest = None;
     for taint in evicting(node) {
-        let tolerations = pod.items_at("spec.tolerations").iter().filter(|t| {
-            let mut alone = Json::obj();
-            alone.set_at("spec.tolerations", vec![(*t).clone()]);
-            tolerates(&alone, taint)
-        });
         let mut tolerated = false;
-        for t in tolerations {
+        for t in pod.spec().tolerations().iter().filter(|t| tolerates(t, taint)) {
             tolerated = true;
-            if let Some(s) = t.int_at("tolerationSeconds") {
+            if let Some(s) = t.toleration_seconds() {
                 let time = Duration::from_secs(u64::try_from(s).unwrap_or(0));
                 shortest = Some(shortest.map_or(time, |d: Duration| d.min(time)));
             }
@@ -87,16 +83,15 @@ fn toleration_time(pod: &Json, node: &Json) -> Option<Duration> {
 
 impl Controller {
     async fn sync(&self, api: &Client, events: &CoreRecorder, key: &str) -> Result<(), RequestError> {
-        let pod = self.pods.get(key).filter(|p| !deleting(p));
-        let node = pod.as_ref().and_then(|p| self.nodes.get(p.str_at("spec.nodeName")));
+        let pod = self.pods.get(key).filter(|p| !p.is_terminating());
+        let node = pod.as_ref().and_then(|p| self.nodes.get(p.spec().node_name()));
         let (namespace, name) = split_key(key);
         let record_event = |what: &str| {
-            let about = object([
-                ("kind", "Pod".into()),
-                ("apiVersion", "v1".into()),
-                ("namespace", namespace.into()),
-                ("name", name.into()),
-            ]);
+            let about = ObjectReference::new()
+                .with_kind("Pod")
+                .with_api_version("v1")
+                .with_namespace(namespace)
+                .with_name(name);
             events.event(about, true, "TaintManagerEviction", &format!("{what} Pod {key}"));
         };
         let stay = pod.as_ref().zip(node.as_ref()).and_then(|(p, n)| toleration_time(p, n));
@@ -122,20 +117,10 @@ impl Controller {
     }
 }
 
-async fn evict(api: &Client, pod: &Json) -> Result<(), RequestError> {
-    let (ns, name) = (pod.str_at("metadata.namespace"), pod.str_at("metadata.name"));
-    let reason = object([
-        ("type", "DisruptionTarget".into()),
-        ("observedGeneration", pod.at("metadata.generation").cloned().unwrap_or_default()),
-        ("status", "True".into()),
-        ("lastTransitionTime", now_text(api.sim()).into()),
-        ("reason", "DeletionByTaintManager".into()),
-        ("message", "Taint manager: deleting due to NoExecute taint".into()),
-    ]);
-    let patch = object([
-        ("metadata", object([("uid", pod.str_at("metadata.uid").into())])),
-        ("status", object([("conditions", vec![reason].into())])),
-    ]);
-    api.patch(&resources::pods(), ns, name, "status", &patch).await?;
-    api.delete(&resources::pods(), ns, name, Json::Null).await.map(|_| ())
+async fn evict(api: &Client, pod: &Pod) -> Result<(), RequestError> {
+    let message = "Taint manager: deleting due to NoExecute taint";
+    let condition = disruption_target(pod, "DeletionByTaintManager", message, now(api.sim()));
+    let patch = json!({"metadata": {"uid": (pod.uid())}, "status": {"conditions": [condition]}});
+    api.patch(pod, "status", &patch).await?;
+    api.delete(pod, &DeleteOptions::new()).await.map(drop)
 }

@@ -1,112 +1,86 @@
 //! Populates and deletes `kubernetes.io/service-account-token` Secrets (`pkg/controller/serviceaccount`).
 
 use super::Context;
-use apimachinery::codec::base64_encode;
-use apimachinery::json::Json;
+use apimachinery::json;
+use apimachinery::types::corev1::{Secret, ServiceAccount};
+use apimachinery::types::metav1::DeleteOptions;
 use kube_client::jwt::{KeyError, SigningKey};
-use kube_client::{Change, Client, RequestError, WorkQueue, key_of, object, resources, split_key};
+use kube_client::{Change, Client, RequestError, WorkQueue, key_of};
 use std::rc::Rc;
 
 const TYPE: &str = "kubernetes.io/service-account-token";
 const ACCOUNT: &str = "kubernetes.io/service-account.name";
 const UID: &str = "kubernetes.io/service-account.uid";
 
-fn annotation<'a>(secret: &'a Json, name: &str) -> &'a str {
-    secret.at("metadata.annotations").and_then(|a| a.get(name)).and_then(Json::as_str).unwrap_or_default()
-}
-
 pub(super) fn start(context: &Rc<Context>, certificate: &str, signing_key: &[u8]) {
-    let (secrets, accounts) =
-        (context.informer(resources::secrets()), context.informer(resources::service_accounts()));
+    let (secrets, accounts) = (context.informer::<Secret>(), context.informer::<ServiceAccount>());
     let queue = WorkQueue::new(&context.process);
     let q = queue.clone();
     secrets.add_handler(move |c| {
-        if !matches!(c, Change::Deleted(_)) && c.object().str_at("type") == TYPE {
+        if !matches!(c, Change::Deleted(_)) && c.object().r#type() == TYPE {
             q.add(&key_of(c.object()));
         }
     });
-    let (q, all) = (queue.clone(), Rc::downgrade(&secrets));
+    let (q, all) = (queue.clone(), secrets.clone());
     accounts.add_handler(move |c| {
-        let (Change::Deleted(account), Some(all)) = (c, all.upgrade()) else { return };
-        for s in all.list_in(account.str_at("metadata.namespace")) {
-            if s.str_at("type") == TYPE && annotation(&s, ACCOUNT) == account.str_at("metadata.name") {
+        let Change::Deleted(account) = c else { return };
+        for s in all.list_in(account.namespace()) {
+            if s.r#type() == TYPE && s.annotation(ACCOUNT) == Some(account.name()) {
                 q.add(&key_of(&s));
             }
         }
     });
     let (api, certificate) = (context.root.clone(), certificate.to_owned());
-    let signing_key: Rc<[u8]> = signing_key.into();
+    let signing_key = signing_key.to_vec();
     context.process.clone().spawn(async move {
         secrets.synced().await;
         accounts.synced().await;
-        queue
-            .work(|key| {
-                let (secrets, api, certificate) = (secrets.clone(), api.clone(), certificate.clone());
-                let signing_key = signing_key.clone();
-                async move {
-                    let Some(secret) = secrets.get(&key) else { return Ok(()) };
-                    match sync_secret(&api, &secret, &certificate, &signing_key).await {
-                        Err(f) if !f.is_not_found() && !f.is_conflict() => Err(f),
-                        _ => Ok(()),
-                    }
-                }
-            })
-            .await;
+        let sync = async |key: String| {
+            let Some(secret) = secrets.get(&key) else { return Ok(()) };
+            match sync_secret(&api, &secret, &certificate, &signing_key).await {
+                Err(f) if !f.is_not_found() && !f.is_conflict() => Err(f),
+                _ => Ok(()),
+            }
+        };
+        queue.work(sync).await;
     });
 }
 
 async fn sync_secret(
     api: &Client,
-    secret: &Json,
+    secret: &Secret,
     certificate: &str,
     signing_key: &[u8],
 ) -> Result<(), RequestError> {
-    let key = key_of(secret);
-    let (ns, name) = split_key(&key);
-    let account = match api.get(&resources::service_accounts(), ns, annotation(secret, ACCOUNT)).await {
+    let name = secret.annotation(ACCOUNT).unwrap_or("");
+    let account = match api.get::<ServiceAccount>(secret.namespace(), name).await {
         Ok(a) => Some(a),
         Err(f) if f.is_not_found() => None,
         Err(f) => return Err(f),
     };
-    let uid = annotation(secret, UID);
-    let Some(account) = account.filter(|a| uid.is_empty() || a.str_at("metadata.uid") == uid) else {
-        return api.delete(&resources::secrets(), ns, name, object([])).await.map(drop);
+    let uid = secret.annotation(UID).unwrap_or("");
+    let Some(account) = account.filter(|a| uid.is_empty() || a.uid() == uid) else {
+        return api.delete(secret, &DeleteOptions::new()).await.map(drop);
     };
-    let data = secret.get("data").and_then(Json::as_obj).cloned().unwrap_or_default();
     let mut new = secret.clone();
-    let mut all = data.clone();
-    all.insert("ca.crt".to_owned(), base64_encode(certificate.as_bytes()).into());
-    all.insert("namespace".to_owned(), base64_encode(ns.as_bytes()).into());
-    if !all.contains_key("token") {
-        let token =
-            token(signing_key, ns, name, &account).map_err(|e| RequestError::client_side(e.to_string()))?;
-        all.insert("token".to_owned(), base64_encode(token.as_bytes()).into());
+    new.data_mut().extend([("ca.crt", certificate), ("namespace", secret.namespace())]);
+    if !secret.data().contains_key("token") {
+        let token = token(signing_key, secret, &account).map_err(RequestError::client_side)?;
+        new.data_mut().insert("token", token);
     }
-    if all == data && !uid.is_empty() {
-        return Ok(());
-    }
-    new.set_at("data", all);
-    if let Some(annotations) = new.at_mut("metadata.annotations").and_then(Json::as_obj_mut) {
-        annotations.insert(UID.to_owned(), account.str_at("metadata.uid").into());
-    }
-    api.update(&resources::secrets(), &new, "").await.map(drop)
+    new.metadata_mut().annotations_mut().insert(UID, account.uid());
+    if new == *secret { Ok(()) } else { api.update(&new).await.map(drop) }
 }
 
 /// Signs a token that does not expire.
-fn token(signing_key: &[u8], ns: &str, secret: &str, account: &Json) -> Result<String, KeyError> {
-    let name = account.str_at("metadata.name");
-    let mut claims = Json::obj();
-    if let Some(c) = claims.as_obj_mut() {
-        c.insert("iss".to_owned(), "kubernetes/serviceaccount".into());
-        for (claim, value) in [
-            ("namespace", ns),
-            ("secret.name", secret),
-            ("service-account.name", name),
-            ("service-account.uid", account.str_at("metadata.uid")),
-        ] {
-            c.insert(format!("kubernetes.io/serviceaccount/{claim}"), value.into());
-        }
-        c.insert("sub".to_owned(), format!("system:serviceaccount:{ns}:{name}").into());
-    }
-    SigningKey::from_pem(signing_key)?.sign(&claims)
+fn token(signing_key: &[u8], secret: &Secret, account: &ServiceAccount) -> Result<String, KeyError> {
+    let (namespace, name) = (secret.namespace(), account.name());
+    SigningKey::from_pem(signing_key)?.sign(&json!({
+        "iss": "kubernetes/serviceaccount",
+        "kubernetes.io/serviceaccount/namespace": namespace,
+        "kubernetes.io/serviceaccount/secret.name": (secret.name()),
+        "kubernetes.io/serviceaccount/service-account.name": name,
+        "kubernetes.io/serviceaccount/service-account.uid": (account.uid()),
+        "sub": (format!("system:serviceaccount:{namespace}:{name}")),
+    }))
 }

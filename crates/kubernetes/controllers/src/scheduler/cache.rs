@@ -1,7 +1,7 @@
 //! The nodes and the Pods on them, updated with each watch event (`pkg/scheduler/backend/cache`).
 
 use super::node_info::{NodeInfo, PodInfo};
-use apimachinery::json::Json;
+use apimachinery::types::corev1::{Node, Pod};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -25,8 +25,8 @@ impl Cache {
     }
 
     /// Adds or updates a node.
-    pub fn set_node(&mut self, node: &Rc<Json>) {
-        let name = node.metadata().name();
+    pub fn set_node(&mut self, node: &Node) {
+        let name = node.name();
         let new = || self.missing.remove(name).unwrap_or_default();
         self.nodes.entry(name.to_owned()).or_insert_with(new).set_node(node);
     }
@@ -52,7 +52,7 @@ impl Cache {
     }
 
     /// Records a pending Pod's `status.nominatedNodeName`, which may be empty.
-    pub fn nominate(&mut self, key: &str, pod: &Rc<Json>, node: &str) {
+    pub fn nominate(&mut self, key: &str, pod: &Pod, node: &str) {
         if node.is_empty() || self.is_assigned(key) {
             self.nominated.remove(key);
         } else {

@@ -2,7 +2,10 @@
 
 use super::node_info::{NodeInfo, PodInfo};
 use super::preempt::Preemption;
-use apimachinery::json::Json;
+use apimachinery::types::OrZero;
+use apimachinery::types::corev1::{
+    Node, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, Pod, PodSpec, Taint, Toleration,
+};
 use std::collections::BTreeMap;
 
 /// Why a node cannot take a Pod.
@@ -34,8 +37,8 @@ pub enum FitError {
 }
 
 /// Names a feature that the Pod requires and that is not modelled.
-pub fn not_modelled(pod: &Json) -> Option<String> {
-    let claims = (!pod.items_at("spec.resourceClaims").is_empty()).then(|| "spec.resourceClaims".to_owned());
+pub fn not_modelled(pod: &Pod) -> Option<String> {
+    let claims = (!pod.spec().resource_claims().is_empty()).then(|| "spec.resourceClaims".to_owned());
     claims.or_else(|| super::placement::not_modelled(pod))
 }
 
@@ -44,19 +47,16 @@ pub fn filter(info: &PodInfo, node: &NodeInfo) -> Option<Rejection> {
     let refuse = |reasons: Vec<String>, resolvable: bool| {
         Some(Rejection { reasons, resolvable, victims: node.has_victims(info) })
     };
-    let pod = &*info.pod;
-    let cordon = || apimachinery::json!({"key": "node.kubernetes.io/unschedulable", "effect": "NoSchedule"});
-    if node.unschedulable && !tolerates(pod, &cordon()) {
+    let spec = info.pod.spec();
+    let cordon = || Taint::new().with_key("node.kubernetes.io/unschedulable").with_effect("NoSchedule");
+    if node.unschedulable && !pod_tolerates(spec, &cordon()) {
         return refuse(vec!["node(s) were unschedulable".into()], false);
     }
-    if node
-        .taints
-        .iter()
-        .any(|t| matches!(t.str_at("effect"), "NoSchedule" | "NoExecute") && !tolerates(pod, t))
+    if node.taints.iter().any(|t| matches!(t.effect(), "NoSchedule" | "NoExecute") && !pod_tolerates(spec, t))
     {
         return refuse(vec!["node(s) had untolerated taint(s)".into()], false);
     }
-    if info.selects_nodes && !matches_node(pod, &node.node) {
+    if info.selects_nodes && !matches_node(spec, &node.node) {
         return refuse(vec!["node(s) didn't match Pod's node affinity/selector".into()], false);
     }
     if info.ports.iter().any(|(ip, port, protocol)| {
@@ -82,7 +82,7 @@ pub fn filter(info: &PodInfo, node: &NodeInfo) -> Option<Rejection> {
 
 /// Builds upstream's message for an unschedulable Pod.
 pub fn fit_error(
-    pod: &Json,
+    pod: &Pod,
     nodes: usize,
     refusals: &[Rejection],
     preemption: Option<Preemption>,
@@ -100,7 +100,7 @@ pub fn fit_error(
     if let Some(p) = preemption {
         return FitError::Preempts(format!("0/{nodes} nodes are available: {why}."), p);
     }
-    let preemption = if pod.str_at("spec.preemptionPolicy") == "Never" {
+    let preemption = if pod.spec().preemption_policy() == Some("Never") {
         "not eligible due to preemptionPolicy=Never.".to_owned()
     } else {
         let help = histogram(&mut refusals.iter().flat_map(|r| match (r.resolvable, r.victims) {
@@ -117,71 +117,58 @@ pub fn fit_error(
 }
 
 /// Returns whether a Pod tolerates a taint.
-pub fn tolerates(pod: &Json, taint: &Json) -> bool {
-    pod.items_at("spec.tolerations").iter().any(|t| {
-        let (key, effect) = (t.str_at("key"), t.str_at("effect"));
-        (effect.is_empty() || effect == taint.str_at("effect"))
-            && (key.is_empty() || key == taint.str_at("key"))
-            && match t.str_at("operator") {
-                "Exists" => true,
-                "" | "Equal" => !key.is_empty() && t.str_at("value") == taint.str_at("value"),
-                op => {
-                    let number = |s: &str| s.parse::<i64>().ok();
-                    match (number(taint.str_at("value")), number(t.str_at("value"))) {
-                        (Some(a), Some(b)) => op == "Gt" && a > b || op == "Lt" && a < b,
-                        _ => false,
-                    }
-                }
-            }
-    })
+pub fn pod_tolerates(spec: &PodSpec, taint: &Taint) -> bool {
+    spec.tolerations().iter().any(|toleration| tolerates(toleration, taint))
+}
+
+/// Returns whether a toleration matches a taint (`ToleratesTaint`).
+pub fn tolerates(toleration: &Toleration, taint: &Taint) -> bool {
+    let (key, effect) = (toleration.key(), toleration.effect());
+    (effect.is_empty() || effect == taint.effect())
+        && (key.is_empty() || key == taint.key())
+        && match toleration.operator() {
+            "Exists" => true,
+            "" | "Equal" => !key.is_empty() && toleration.value() == taint.value(),
+            operator => compare_numbers(taint.value(), operator, toleration.value()),
+        }
+}
+
+/// Evaluates `Gt` or `Lt`. The result is false unless both sides are integers.
+fn compare_numbers(left: &str, operator: &str, right: &str) -> bool {
+    match (left.parse::<i64>(), operator, right.parse::<i64>()) {
+        (Ok(left), "Gt", Ok(right)) => left > right,
+        (Ok(left), "Lt", Ok(right)) => left < right,
+        _ => false,
+    }
 }
 
 /// `nodeSelector` and the required node affinity.
-pub fn matches_node(pod: &Json, node: &Json) -> bool {
-    let label = |k: &str| node.at("metadata.labels").and_then(|l| l.get(k)).and_then(Json::as_str);
-    if let Some(Json::Obj(wanted)) = pod.at("spec.nodeSelector")
-        && !wanted.iter().all(|(k, v)| label(k) == v.as_str())
-    {
-        return false;
-    }
-    let path = "spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution";
-    match pod.at(path) {
-        None | Some(Json::Null) => true,
-        Some(required) => required.items_at("nodeSelectorTerms").iter().any(|t| matches_term(t, node)),
-    }
+pub fn matches_node(spec: &PodSpec, node: &Node) -> bool {
+    let affinity = spec.affinity().or_zero().node_affinity().or_zero();
+    spec.node_selector().iter().all(|(key, value)| node.label(key) == Some(value))
+        && matches_selector(affinity.required_during_scheduling_ignored_during_execution(), node)
+}
+
+/// A node selector; a missing one matches every node.
+pub fn matches_selector(selector: Option<&NodeSelector>, node: &Node) -> bool {
+    selector.is_none_or(|selector| selector.node_selector_terms().iter().any(|term| matches_term(term, node)))
 }
 
 /// A node selector term; an empty one matches nothing.
-pub fn matches_term(term: &Json, node: &Json) -> bool {
-    let expressions = term.items_at("matchExpressions");
-    let fields = term.items_at("matchFields");
-    if expressions.is_empty() && fields.is_empty() {
-        return false;
-    }
-    let label = |k: &str| node.at("metadata.labels").and_then(|l| l.get(k)).and_then(Json::as_str);
-    expressions.iter().all(|e| matches_expression(e, label(e.str_at("key"))))
-        && fields.iter().all(|e| {
-            let value = (e.str_at("key") == "metadata.name").then(|| node.str_at("metadata.name"));
-            matches_expression(e, value)
-        })
+pub fn matches_term(term: &NodeSelectorTerm, node: &Node) -> bool {
+    let (expressions, fields) = (term.match_expressions(), term.match_fields());
+    !(expressions.is_empty() && fields.is_empty())
+        && expressions.iter().all(|e| matches_requirement(e, node.label(e.key())))
+        && fields.iter().all(|e| matches_requirement(e, (e.key() == "metadata.name").then(|| node.name())))
 }
 
-fn matches_expression(e: &Json, value: Option<&str>) -> bool {
-    let mut values = e.items_at("values").iter().filter_map(Json::as_str);
-    match e.str_at("operator") {
-        "In" => value.is_some_and(|v| values.any(|w| w == v)),
-        "NotIn" => value.is_none_or(|v| !values.any(|w| w == v)),
+fn matches_requirement(requirement: &NodeSelectorRequirement, value: Option<&str>) -> bool {
+    let values = requirement.values();
+    match requirement.operator() {
+        "In" => value.is_some_and(|value| values.contains(value)),
+        "NotIn" => value.is_none_or(|value| !values.contains(value)),
         "Exists" => value.is_some(),
         "DoesNotExist" => value.is_none(),
-        op @ ("Gt" | "Lt") => {
-            let (Some(a), Some(b)) = (
-                value.and_then(|v| v.parse::<i64>().ok()),
-                values.next().and_then(|v| v.parse::<i64>().ok()),
-            ) else {
-                return false;
-            };
-            if op == "Gt" { a > b } else { a < b }
-        }
-        _ => false,
+        operator => compare_numbers(value.unwrap_or(""), operator, values.first().unwrap_or("")),
     }
 }

@@ -17,16 +17,16 @@ mod score;
 mod tests;
 mod volumes;
 
-pub use filter::{matches_node, tolerates};
+pub use filter::{matches_node, pod_tolerates, tolerates};
 pub use resources::pod_requests;
 
-use apimachinery::json::Json;
-use apimachinery::view::Pod;
+use apimachinery::object::Struct;
+use apimachinery::types::corev1::{Binding, Node, ObjectReference, Pod, PodCondition, PodStatus};
+use apimachinery::types::metav1::ObjectMeta;
 use cache::Cache;
 use filter::{FitError, Rejection, filter, fit_error};
 use kube_client::{
-    Change, Client, Informer, RateLimit, RequestError, SeriesRecorder, key_of, now_text, object,
-    resources as known,
+    Body, Change, Client, Informer, RateLimit, RequestError, Resource, SeriesRecorder, key_of, now, reference,
 };
 use node_info::{NodeInfo, PodInfo};
 use placement::Placement;
@@ -44,8 +44,8 @@ const NAME: &str = "default-scheduler";
 /// A running scheduler's caches.
 pub struct Scheduler {
     api: Client,
-    pods: Rc<Informer>,
-    nodes: Rc<Informer>,
+    pods: Informer<Pod>,
+    nodes: Informer<Node>,
     volumes: Volumes,
     queue: Rc<SchedulingQueue>,
     cache: RefCell<Cache>,
@@ -60,8 +60,8 @@ impl Scheduler {
         let s = Rc::new(Scheduler {
             api: api.with_rate_limit(RATE_LIMIT),
             volumes: Volumes::start(api, move || q.retry_all()),
-            pods: Informer::new(api, known::pods(), "status.phase!=Succeeded,status.phase!=Failed"),
-            nodes: Informer::new(api, known::nodes(), ""),
+            pods: Informer::new(api, "status.phase!=Succeeded,status.phase!=Failed"),
+            nodes: Informer::new(api, ""),
             queue,
             cache: RefCell::default(),
             recorder: SeriesRecorder::new(&api.with_rate_limit(RATE_LIMIT), NAME, &format!("{NAME}-{host}")),
@@ -97,12 +97,14 @@ impl Scheduler {
         self.pods.objects_listed() + self.nodes.objects_listed()
     }
 
-    fn node_changed(&self, change: &Change) {
+    fn node_changed(&self, change: &Change<Node>) {
         let helps = match change {
-            Change::Deleted(node) => return self.cache.borrow_mut().remove_node(node.metadata().name()),
+            Change::Deleted(node) => return self.cache.borrow_mut().remove_node(node.name()),
             Change::Added(_) => true,
             Change::Updated(old, new) => {
-                ["spec", "status.allocatable", "metadata.labels"].iter().any(|p| old.at(p) != new.at(p))
+                old.spec() != new.spec()
+                    || old.status().allocatable() != new.status().allocatable()
+                    || old.metadata().labels() != new.metadata().labels()
             }
         };
         self.cache.borrow_mut().set_node(change.object());
@@ -111,13 +113,12 @@ impl Scheduler {
         }
     }
 
-    fn pod_changed(&self, change: &Change) {
+    fn pod_changed(&self, change: &Change<Pod>) {
         let pod = change.object();
-        let (key, spec) = (key_of(pod), Pod::of(pod).spec());
+        let (key, spec) = (key_of(pod), pod.spec());
         let mut cache = self.cache.borrow_mut();
         // After a relist, an update may stand for a deletion and a creation.
-        let replaced =
-            matches!(change, Change::Updated(old, _) if old.metadata().uid() != pod.metadata().uid());
+        let replaced = matches!(change, Change::Updated(old, _) if old.uid() != pod.uid());
         if replaced || matches!(change, Change::Deleted(_)) {
             self.queue.remove(&key);
             if cache.is_assigned(&key) {
@@ -128,7 +129,7 @@ impl Scheduler {
         match change {
             Change::Deleted(_) => return,
             _ if spec.node_name().is_empty() => {
-                cache.nominate(&key, pod, Pod::of(pod).status().nominated_node_name());
+                cache.nominate(&key, pod, pod.status().nominated_node_name());
             }
             _ => {
                 self.queue.remove(&key);
@@ -138,7 +139,7 @@ impl Scheduler {
         if responsible(pod) && spec.scheduling_gates().is_empty() {
             // A status-only update does not trigger a retry.
             let unchanged = matches!(change, Change::Updated(old, _)
-                if old.get("spec") == pod.get("spec") && old.at("metadata.labels") == pod.at("metadata.labels"));
+                if old.spec() == spec && old.metadata().labels() == pod.metadata().labels());
             if !unchanged || !self.queue.is_queued(&key) {
                 self.queue.add(&key, spec.priority().unwrap_or(0));
             }
@@ -155,7 +156,7 @@ impl Scheduler {
                 self.queue.remove(&key);
                 continue;
             };
-            if pod.metadata().deletion_timestamp().is_some() || self.cache.borrow().is_assigned(&key) {
+            if pod.is_terminating() || self.cache.borrow().is_assigned(&key) {
                 self.queue.remove(&key);
                 continue;
             }
@@ -176,7 +177,7 @@ impl Scheduler {
 
     /// Filters and scores the nodes, and returns the name of the best.
     fn choose(&self, info: &PodInfo, nodes: &[&NodeInfo]) -> Result<String, FitError> {
-        let pod = &*info.pod;
+        let pod = &info.pod;
         if nodes.is_empty() {
             return Err(FitError::NoNodes);
         }
@@ -216,39 +217,27 @@ impl Scheduler {
         }
     }
 
-    async fn bind(self: Rc<Scheduler>, key: String, pod: Rc<Json>, node: String) {
-        let (ns, name) = (pod.str_at("metadata.namespace"), pod.str_at("metadata.name"));
-        let binding = object([
-            ("kind", "Binding".into()),
-            ("apiVersion", "v1".into()),
-            (
-                "metadata",
-                object([
-                    ("name", name.into()),
-                    ("namespace", ns.into()),
-                    ("uid", pod.str_at("metadata.uid").into()),
-                ]),
-            ),
-            ("target", object([("kind", "Node".into()), ("name", node.as_str().into())])),
-        ]);
-        let path = known::pods().path(ns, name, "binding");
-        match self.api.send("POST", &path, Some(("application/json", &binding))).await {
+    async fn bind(self: Rc<Scheduler>, key: String, pod: Pod, node: String) {
+        let (ns, name) = (pod.namespace(), pod.name());
+        let binding = Binding::new()
+            .with_metadata(ObjectMeta::named(ns, name).with_uid(pod.uid()))
+            .with_target(ObjectReference::new().with_kind("Node").with_name(&node));
+        let path = Resource::of::<Pod>().path(ns, name, "binding");
+        match self.api.send::<Struct>("POST", &path, Some(Body::protobuf(&binding))).await {
             Ok(_) => {
                 self.queue.remove(&key);
                 let note = format!("Successfully assigned {ns}/{name} to {node}");
-                self.recorder.event(about(&pod), true, "Scheduled", "Binding", &note);
+                self.recorder.event(reference(&pod), true, "Scheduled", "Binding", &note);
             }
             Err(f) => {
                 // The informer may already show a binding whose response was lost, or another Pod of this name.
-                let assumed = |p: Rc<Json>| {
-                    p.metadata().uid() == pod.metadata().uid() && Pod::of(&p).spec().node_name().is_empty()
-                };
+                let assumed = |p: Pod| p.uid() == pod.uid() && p.spec().node_name().is_empty();
                 if self.pods.get(&key).is_some_and(assumed) {
                     self.cache.borrow_mut().remove_pod(&key);
                 }
                 if !f.is_not_found() {
                     let text = format!("binding rejected: {f}");
-                    self.recorder.event(about(&pod), false, "FailedScheduling", "Scheduling", &text);
+                    self.recorder.event(reference(&pod), false, "FailedScheduling", "Scheduling", &text);
                     self.queue.retry_later(&key);
                 } else {
                     self.queue.remove(&key);
@@ -257,13 +246,13 @@ impl Scheduler {
         }
     }
 
-    async fn failed(&self, key: &str, pod: &Json, e: &FitError) {
+    async fn failed(&self, key: &str, pod: &Pod, e: &FitError) {
         match e {
             FitError::NoNodes => self.queue.retry_later(key),
             _ => self.queue.unschedulable(key),
         }
         let text = e.to_string();
-        self.recorder.event(about(pod), false, "FailedScheduling", "Scheduling", &text);
+        self.recorder.event(reference(pod), false, "FailedScheduling", "Scheduling", &text);
         // The Pod is retried even if this update fails.
         let _ = self.report_unschedulable(pod, &text).await;
         if let FitError::Preempts(_, p) = e {
@@ -272,45 +261,34 @@ impl Scheduler {
         }
     }
 
-    async fn report_unschedulable(&self, pod: &Json, message: &str) -> Result<(), RequestError> {
-        let mut conditions = pod.items_at("status.conditions").to_vec();
-        let at = conditions.iter().position(|c| c.str_at("type") == "PodScheduled");
-        let old = at.map(|i| conditions[i].clone());
-        let mut since = now_text(self.api.sim());
-        if let Some(old) = &old {
-            if old.str_at("status") == "False"
-                && old.str_at("message") == message
-                && old.str_at("reason") == "Unschedulable"
-            {
-                return Ok(());
-            }
-            if old.str_at("status") == "False" {
-                since = old.str_at("lastTransitionTime").to_owned();
-            }
+    async fn report_unschedulable(&self, pod: &Pod, message: &str) -> Result<(), RequestError> {
+        let mut status = pod.status().clone();
+        let new =
+            self.condition(pod, "PodScheduled", "False").with_reason("Unschedulable").with_message(message);
+        let old = status.conditions_mut().iter_mut().find(|c| c.r#type() == "PodScheduled");
+        match old {
+            None => status.conditions_mut().push(new),
+            Some(old) if old.status() != "False" => *old = new,
+            Some(old) if old.reason() == new.reason() && old.message() == message => return Ok(()),
+            Some(old) => *old = new.with_last_transition_time(old.last_transition_time()),
         }
-        let mut new = object([
-            ("type", "PodScheduled".into()),
-            ("status", "False".into()),
-            ("lastTransitionTime", since.into()),
-            ("reason", "Unschedulable".into()),
-            ("message", message.into()),
-            ("observedGeneration", pod.int_at("metadata.generation").map_or(Json::Null, Json::from)),
-        ]);
-        new.set_at("lastProbeTime", Json::Null);
-        match at {
-            Some(i) => conditions[i] = new,
-            None => conditions.push(new),
-        }
-        let patch = crate::patch::status(pod, "conditions", Json::Arr(conditions));
-        let (ns, name) = (pod.str_at("metadata.namespace"), pod.str_at("metadata.name"));
-        self.api.patch(&known::pods(), ns, name, "status", &patch).await.map(|_| ())
+        self.patch_status(pod, &status).await
+    }
+
+    /// Returns a condition that has just changed.
+    fn condition(&self, pod: &Pod, kind: &str, status: &str) -> PodCondition {
+        PodCondition::new()
+            .with_type(kind)
+            .with_status(status)
+            .with_last_transition_time(now(self.api.sim()))
+            .with_observed_generation(pod.metadata().generation())
+    }
+
+    async fn patch_status(&self, pod: &Pod, status: &PodStatus) -> Result<(), RequestError> {
+        self.api.patch(pod, "status", &crate::patch::status(pod.status(), status)).await.map(drop)
     }
 }
 
-fn about(pod: &Json) -> Json {
-    kube_client::reference(pod, "v1", "Pod")
-}
-
-fn responsible(pod: &Json) -> bool {
-    matches!(pod.str_at("spec.schedulerName"), "" | NAME) && pod.at("metadata.deletionTimestamp").is_none()
+fn responsible(pod: &Pod) -> bool {
+    matches!(pod.spec().scheduler_name(), "" | NAME) && !pod.is_terminating()
 }

@@ -1,9 +1,9 @@
 //! What the scheduler knows about each Pod and node, parsed once (`framework.PodInfo` and `NodeInfo`).
 
-use super::placement::AffinityTerm;
+use super::placement::{AffinityTerm, anti_affinity_terms};
 use super::resources::{Requests, node_allocatable, pod_requests, scored_requests};
-use apimachinery::json::Json;
-use apimachinery::view::{Node, Pod};
+use apimachinery::types::OrZero;
+use apimachinery::types::corev1::{Node, Pod, Taint};
 use kube_client::key_of;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -14,7 +14,7 @@ pub type HostPort = (String, i64, String);
 /// A Pod and the values that the plugins derive from it.
 pub struct PodInfo {
     /// The Pod object.
-    pub pod: Rc<Json>,
+    pub pod: Pod,
     /// `namespace/name`.
     pub key: String,
     /// `spec.priority`.
@@ -39,8 +39,8 @@ fn cpu_and_memory(amounts: &Requests) -> [i64; 2] {
 
 impl PodInfo {
     /// Parses a Pod.
-    pub fn new(pod: &Rc<Json>) -> Rc<PodInfo> {
-        let spec = Pod::of(pod).spec();
+    pub fn new(pod: &Pod) -> Rc<PodInfo> {
+        let spec = pod.spec();
         let or = |s: &str, default: &str| if s.is_empty() { default } else { s }.to_owned();
         let ports = spec.containers().iter().flat_map(|c| c.ports().iter()).filter(|p| p.host_port() > 0);
         let mut owners = pod.metadata().owner_references().iter();
@@ -56,8 +56,9 @@ impl PodInfo {
                 .map(|p| (or(p.host_ip(), "0.0.0.0"), p.host_port(), or(p.protocol(), "TCP")))
                 .collect(),
             spread_owner: owner.map(|r| r.uid().to_owned()),
-            selects_nodes: !spec.node_selector().is_empty() || spec.affinity().node_affinity().is_set(),
-            anti_affinity: AffinityTerm::required(pod, "podAntiAffinity"),
+            selects_nodes: !spec.node_selector().is_empty()
+                || spec.affinity().or_zero().node_affinity().is_some(),
+            anti_affinity: AffinityTerm::parse_all(pod, anti_affinity_terms(pod)),
         })
     }
 }
@@ -97,11 +98,11 @@ impl<K: Ord + Clone> Totals<K> {
 #[derive(Clone, Default)]
 pub struct NodeInfo {
     /// The Node object.
-    pub node: Rc<Json>,
+    pub node: Node,
     /// `spec.unschedulable`.
     pub unschedulable: bool,
     /// `spec.taints`.
-    pub taints: Vec<Json>,
+    pub taints: Vec<Taint>,
     /// The node's allocatable resources.
     pub allocatable: Requests,
     /// Allocatable millicores and bytes of memory.
@@ -124,22 +125,22 @@ pub struct NodeInfo {
 
 impl NodeInfo {
     /// Replaces the Node object and keeps the Pods.
-    pub fn set_node(&mut self, node: &Rc<Json>) {
+    pub fn set_node(&mut self, node: &Node) {
         self.node = node.clone();
-        self.unschedulable = Node::of(node).spec().unschedulable();
-        self.taints = node.items_at("spec.taints").to_vec();
+        self.unschedulable = node.spec().unschedulable();
+        self.taints = node.spec().taints().to_vec();
         self.allocatable = node_allocatable(node);
         self.scored_allocatable = cpu_and_memory(&self.allocatable);
     }
 
     /// Returns the node's name.
     pub fn name(&self) -> &str {
-        self.node.metadata().name()
+        self.node.name()
     }
 
     /// Returns the value of one of the node's labels.
     pub fn label(&self, key: &str) -> Option<&str> {
-        self.node.metadata().labels().get(key)
+        self.node.label(key)
     }
 
     /// Returns whether the node has Pods of a lower priority than `pod`.

@@ -5,24 +5,33 @@
 
 use super::filter::matches_node;
 use super::node_info::{NodeInfo, PodInfo, Totals};
-use apimachinery::json::{Json, Map};
 use apimachinery::selector::labels::Selector;
+use apimachinery::types::corev1::{Pod, PodAffinityTerm};
+use apimachinery::types::metav1::LabelSelector;
+use apimachinery::types::{List, OrZero};
 use std::collections::BTreeMap;
 
 /// The only namespace label that this scheduler models.
 const NAME: &str = "kubernetes.io/metadata.name";
 
 /// Parses a label selector; one that is missing or invalid matches nothing.
-fn parse(selector: Option<&Json>) -> Selector {
-    Selector::from_json(selector).unwrap_or_else(|_| Selector::nothing())
+fn parse(selector: Option<&LabelSelector>) -> Selector {
+    Selector::from_label_selector(selector).unwrap_or_else(|_| Selector::nothing())
 }
 
-fn selects(selector: &Selector, pod: &Json) -> bool {
-    selector.matches_with(|key| pod.metadata().labels().get(key))
+fn selects(selector: &Selector, pod: &Pod) -> bool {
+    selector.selects(pod.metadata().labels())
 }
 
-fn terms<'a>(pod: &'a Json, kind: &str) -> &'a [Json] {
-    pod.items_at(&format!("spec.affinity.{kind}.requiredDuringSchedulingIgnoredDuringExecution"))
+fn affinity_terms(pod: &Pod) -> List<'_, PodAffinityTerm> {
+    let affinity = pod.spec().affinity().or_zero();
+    affinity.pod_affinity().or_zero().required_during_scheduling_ignored_during_execution()
+}
+
+/// Returns a Pod's required anti-affinity terms.
+pub fn anti_affinity_terms(pod: &Pod) -> List<'_, PodAffinityTerm> {
+    let affinity = pod.spec().affinity().or_zero();
+    affinity.pod_anti_affinity().or_zero().required_during_scheduling_ignored_during_execution()
 }
 
 /// A parsed `PodAffinityTerm`.
@@ -35,27 +44,25 @@ pub struct AffinityTerm {
 }
 
 impl AffinityTerm {
-    /// Returns a Pod's required terms of one `kind`: `podAffinity` or `podAntiAffinity`.
-    pub fn required(pod: &Json, kind: &str) -> Vec<AffinityTerm> {
-        let term = |term: &Json| {
-            let named = term.items_at("namespaces").iter().filter_map(Json::as_str);
-            let mut namespaces: Vec<String> = named.map(str::to_owned).collect();
-            let namespace_selector = term.get("namespaceSelector").filter(|s| !s.is_null());
-            if namespaces.is_empty() && namespace_selector.is_none() {
-                namespaces.push(pod.metadata().namespace().to_owned());
+    /// Parses terms that belong to `pod`.
+    pub fn parse_all(pod: &Pod, terms: List<PodAffinityTerm>) -> Vec<AffinityTerm> {
+        let term = |term: &PodAffinityTerm| {
+            let mut namespaces = term.namespaces().to_vec();
+            if namespaces.is_empty() && term.namespace_selector().is_none() {
+                namespaces.push(pod.namespace().to_owned());
             }
             AffinityTerm {
-                topology_key: term.str_at("topologyKey").to_owned(),
+                topology_key: term.topology_key().to_owned(),
                 namespaces,
-                namespace_selector: parse(namespace_selector),
-                selector: parse(term.get("labelSelector")),
+                namespace_selector: parse(term.namespace_selector()),
+                selector: parse(term.label_selector()),
             }
         };
-        terms(pod, kind).iter().map(term).collect()
+        terms.iter().map(term).collect()
     }
 
-    fn matches(&self, pod: &Json) -> bool {
-        let namespace = pod.metadata().namespace();
+    fn matches(&self, pod: &Pod) -> bool {
+        let namespace = pod.namespace();
         (self.namespaces.iter().any(|n| n == namespace)
             || self.namespace_selector.matches_with(|key| (key == NAME).then_some(namespace)))
             && selects(&self.selector, pod)
@@ -68,15 +75,13 @@ impl AffinityTerm {
 }
 
 /// Detects a namespace selector on labels that are not modelled.
-pub fn not_modelled(pod: &Json) -> Option<String> {
-    ["podAffinity", "podAntiAffinity"].iter().find_map(|kind| {
-        let unknown = |t: &Json| {
-            let s = t.get("namespaceSelector")?;
-            let labels = s.get("matchLabels").and_then(Json::as_obj).into_iter().flat_map(Map::keys);
-            let keys = s.items_at("matchExpressions").iter().map(|e| e.str_at("key"));
-            labels.map(String::as_str).chain(keys).find(|k| *k != NAME).map(str::to_owned)
-        };
-        let key = terms(pod, kind).iter().find_map(unknown)?;
+pub fn not_modelled(pod: &Pod) -> Option<String> {
+    let kinds = [("podAffinity", affinity_terms(pod)), ("podAntiAffinity", anti_affinity_terms(pod))];
+    kinds.iter().find_map(|(kind, terms)| {
+        let key = terms.iter().filter_map(PodAffinityTerm::namespace_selector).find_map(|selector| {
+            let keys = selector.match_expressions().iter().map(|e| e.key());
+            selector.match_labels().keys().chain(keys).find(|key| *key != NAME)
+        })?;
         Some(format!("the namespaceSelector of a {kind} by {key}"))
     })
 }
@@ -106,7 +111,7 @@ impl<'a> Spread<'a> {
         self.sizes.add(&size, 1);
     }
 
-    fn allows(&self, pod: &Json, domain: &str) -> bool {
+    fn allows(&self, pod: &Pod, domain: &str) -> bool {
         let enough = self.domains.len() as i64 >= self.min_domains;
         let fewest = self.sizes.keys().next().copied().filter(|_| enough).unwrap_or(0);
         let size = self.domains.get(domain).copied().unwrap_or(0) + i64::from(selects(&self.selector, pod));
@@ -131,20 +136,19 @@ pub struct Placement<'a> {
 impl<'a> Placement<'a> {
     /// Counts the Pods on `nodes` that constrain `pod`.
     pub fn new(pod: &'a PodInfo, nodes: &[&'a NodeInfo]) -> Placement<'a> {
-        let constraints = pod.pod.items_at("spec.topologySpreadConstraints").iter();
-        let spread =
-            constraints.filter(|c| c.str_at("whenUnsatisfiable") != "ScheduleAnyway").map(|c| Spread {
-                topology_key: c.str_at("topologyKey"),
-                selector: parse(c.get("labelSelector")),
-                max_skew: c.int_at("maxSkew").unwrap_or(1),
-                min_domains: c.int_at("minDomains").unwrap_or(1),
-                domains: BTreeMap::new(),
-                sizes: Totals::default(),
-            });
+        let constraints = pod.pod.spec().topology_spread_constraints().iter();
+        let spread = constraints.filter(|c| c.when_unsatisfiable() != "ScheduleAnyway").map(|c| Spread {
+            topology_key: c.topology_key(),
+            selector: parse(c.label_selector()),
+            max_skew: c.max_skew(),
+            min_domains: c.min_domains().unwrap_or(1),
+            domains: BTreeMap::new(),
+            sizes: Totals::default(),
+        });
         let mut me = Placement {
             pod,
             spread: spread.collect(),
-            affinity_terms: AffinityTerm::required(&pod.pod, "podAffinity"),
+            affinity_terms: AffinityTerm::parse_all(&pod.pod, affinity_terms(&pod.pod)),
             affinity: Totals::default(),
             anti_affinity: Totals::default(),
             existing_anti_affinity: Totals::default(),
@@ -160,15 +164,14 @@ impl<'a> Placement<'a> {
 
     /// Counts `pods` on `node` if `sign` is 1, or stops counting them if it is -1.
     pub fn count(&mut self, node: &'a NodeInfo, pods: &[&PodInfo], sign: i64) {
-        let pending = &*self.pod.pod;
+        let pending = &self.pod.pod;
         if self.spread.iter().all(|c| node.label(c.topology_key).is_some())
-            && matches_node(pending, &node.node)
+            && matches_node(pending.spec(), &node.node)
         {
             for c in &mut self.spread {
                 let matching = pods.iter().filter(|other| {
-                    let metadata = other.pod.metadata();
-                    metadata.namespace() == pending.metadata().namespace()
-                        && metadata.deletion_timestamp().is_none()
+                    other.pod.namespace() == pending.namespace()
+                        && !other.pod.is_terminating()
                         && selects(&c.selector, &other.pod)
                 });
                 let matching = matching.count() as i64;
@@ -193,7 +196,7 @@ impl<'a> Placement<'a> {
 
     /// Returns why these plugins reject a node, and whether preemption could help.
     pub fn rejection(&self, node: &NodeInfo) -> Option<(&'static str, bool)> {
-        let pod = &*self.pod.pod;
+        let pod = &self.pod.pod;
         for c in &self.spread {
             let Some(domain) = node.label(c.topology_key) else {
                 let text = "node(s) didn't match pod topology spread constraints (missing required label)";
@@ -226,25 +229,22 @@ impl<'a> Placement<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::scheduler::tests::decode;
     use std::rc::Rc;
 
-    fn json(text: &str) -> Json {
-        Json::parse(text.as_bytes()).expect("JSON")
-    }
-
     fn pod(labels: &str, spec: &str) -> Rc<PodInfo> {
-        PodInfo::new(&Rc::new(json(&format!(
+        PodInfo::new(&decode(&format!(
             r#"{{"metadata":{{"namespace":"d","labels":{labels}}},"spec":{spec}}}"#
-        ))))
+        )))
     }
 
     #[test]
     fn affinity_anti_affinity_and_spread() {
         let node = |zone: &str| {
             let mut node = NodeInfo::default();
-            node.set_node(&Rc::new(json(&format!(
+            node.set_node(&decode(&format!(
                 r#"{{"metadata":{{"name":"{zone}","labels":{{"zone":"{zone}"}}}}}}"#
-            ))));
+            )));
             node
         };
         let mut all = [node("a"), node("b")];
@@ -261,8 +261,8 @@ mod tests {
         };
         assert_eq!(fits(&with("podAffinity"), &all), [true, false]);
         assert_eq!(fits(&with("podAntiAffinity"), &all), [false, true]);
-        let even = r#"{"topologySpreadConstraints":[{"maxSkew":1,"topologyKey":"zone","whenUnsatisfiable":"DoNotSchedule",
-            "labelSelector":{"matchLabels":{"app":"db"}}}]}"#;
+        let even = r#"{"topologySpreadConstraints":[{"maxSkew":1,"topologyKey":"zone",
+            "whenUnsatisfiable":"DoNotSchedule","labelSelector":{"matchLabels":{"app":"db"}}}]}"#;
         assert_eq!(fits(&pod(r#"{"app":"db"}"#, even), &all), [false, true]);
         all[1].add(&with("podAntiAffinity"));
         assert_eq!(fits(&pod(r#"{"app":"db"}"#, "{}"), &all), [true, false]);

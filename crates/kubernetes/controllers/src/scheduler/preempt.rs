@@ -2,12 +2,12 @@
 //!
 //! Not modelled here: PodDisruptionBudgets in victim selection.
 
+use super::Scheduler;
 use super::node_info::{NodeInfo, PodInfo};
 use super::placement::Placement;
-use super::{Scheduler, about, known};
-use apimachinery::json::Json;
-use apimachinery::view::Pod;
-use kube_client::{RequestError, now_text, object};
+use apimachinery::types::corev1::Pod;
+use apimachinery::types::metav1::DeleteOptions;
+use kube_client::{RequestError, reference};
 use std::rc::Rc;
 
 /// A preemption candidate.
@@ -16,7 +16,7 @@ pub struct Preemption {
     /// The nominated node.
     pub node: String,
     /// The Pods to evict.
-    pub victims: Vec<Rc<Json>>,
+    pub victims: Vec<Pod>,
 }
 
 /// Picks the node with the least important victims. `fits` filters a node from which Pods have been removed.
@@ -28,10 +28,10 @@ pub fn choose<'a>(
 ) -> Option<Preemption> {
     let lower = |node: &'a NodeInfo| node.pods.values().filter(|p| p.priority < pod.priority);
     let candidates = || nodes.iter().copied().filter(|node| node.has_victims(pod));
-    let nominated = Pod::of(&pod.pod).status().nominated_node_name();
-    let terminating = |p: &Rc<PodInfo>| p.pod.metadata().deletion_timestamp().is_some();
+    let nominated = pod.pod.status().nominated_node_name();
+    let terminating = |p: &Rc<PodInfo>| p.pod.is_terminating();
     let waits = candidates().any(|node| node.name() == nominated && lower(node).any(terminating));
-    if Pod::of(&pod.pod).spec().preemption_policy() == Some("Never") || waits {
+    if pod.pod.spec().preemption_policy() == Some("Never") || waits {
         return None;
     }
     let select_victims = |node: &'a NodeInfo| {
@@ -44,7 +44,7 @@ pub fn choose<'a>(
         let mut victims = Vec::new();
         if fits(placement, &rest) {
             // Reprieve victims, most important first, while the Pod still fits.
-            lower.sort_by_key(|p| (-p.priority, p.pod.str_at("status.startTime")));
+            lower.sort_by_key(|p| (-p.priority, p.pod.status().start_time()));
             lower.retain(|p| {
                 rest.add(p);
                 placement.count(node, &[p], 1);
@@ -72,32 +72,19 @@ pub fn choose<'a>(
 
 impl Scheduler {
     /// Deletes the victims and nominates the node.
-    pub(super) async fn preempt(&self, pod: &Json, p: &Preemption) -> Result<(), RequestError> {
-        let pods = known::pods();
-        for v in &p.victims {
-            let (ns, name) = (v.str_at("metadata.namespace"), v.str_at("metadata.name"));
-            if v.at("metadata.deletionTimestamp").is_some() {
-                continue;
-            }
-            let mut conditions = v.items_at("status.conditions").to_vec();
-            let mut new = object([
-                ("type", "DisruptionTarget".into()),
-                ("status", "True".into()),
-                ("lastTransitionTime", now_text(self.api.sim()).into()),
-                ("reason", "PreemptionByScheduler".into()),
-                ("message", "default-scheduler: preempting to accommodate a higher priority pod".into()),
-                ("observedGeneration", v.int_at("metadata.generation").map_or(Json::Null, Json::from)),
-            ]);
-            new.set_at("lastProbeTime", Json::Null);
-            conditions.push(new);
-            let patch = crate::patch::status(v, "conditions", Json::Arr(conditions));
-            self.api.patch(&pods, ns, name, "status", &patch).await?;
-            self.api.delete(&pods, ns, name, object([])).await?;
-            let note = format!("Preempted by pod {} on node {}", pod.str_at("metadata.uid"), p.node);
-            self.recorder.event(about(v), true, "Preempted", "Preempting", &note);
+    pub(super) async fn preempt(&self, pod: &Pod, preemption: &Preemption) -> Result<(), RequestError> {
+        for victim in preemption.victims.iter().filter(|victim| !victim.is_terminating()) {
+            let condition = self
+                .condition(victim, "DisruptionTarget", "True")
+                .with_reason("PreemptionByScheduler")
+                .with_message("default-scheduler: preempting to accommodate a higher priority pod");
+            let mut status = victim.status().clone();
+            status.conditions_mut().push(condition);
+            self.patch_status(victim, &status).await?;
+            self.api.delete(victim, &DeleteOptions::new()).await?;
+            let note = format!("Preempted by pod {} on node {}", pod.uid(), preemption.node);
+            self.recorder.event(reference(victim), true, "Preempted", "Preempting", &note);
         }
-        let patch = crate::patch::status(pod, "nominatedNodeName", p.node.as_str().into());
-        let (ns, name) = (pod.str_at("metadata.namespace"), pod.str_at("metadata.name"));
-        self.api.patch(&pods, ns, name, "status", &patch).await.map(drop)
+        self.patch_status(pod, &pod.status().clone().with_nominated_node_name(&preemption.node)).await
     }
 }

@@ -1,7 +1,8 @@
 //! Pod requests and node capacity. CPU is in millicores; other resources are in their base unit.
 
-use apimachinery::json::Json;
 use apimachinery::quantity::Quantity;
+use apimachinery::types::Map;
+use apimachinery::types::corev1::{Container, Node, Pod};
 use std::collections::BTreeMap;
 
 /// Amounts by resource name.
@@ -12,18 +13,13 @@ const DEFAULT_MILLI_CPU: i64 = 100;
 /// Bytes assumed in scoring for a container without a request.
 const DEFAULT_MEMORY: i64 = 200 * 1024 * 1024;
 
-fn amount(name: &str, value: &Json) -> i64 {
-    let text = match value {
-        Json::Str(s) => s.clone(),
-        other => other.to_text(),
-    };
-    let Ok(q) = Quantity::parse(&text) else { return 0 };
-    if name == "cpu" { q.milli_value() } else { q.value() }
-}
-
-fn amounts(list: Option<&Json>) -> Requests {
-    let Some(Json::Obj(m)) = list else { return Requests::new() };
-    m.iter().map(|(k, v)| (k.clone(), amount(k, v))).collect()
+fn amounts(list: Map<Quantity>) -> Requests {
+    let mut amounts = Requests::new();
+    for (name, quantity) in list {
+        amounts
+            .insert(name.to_owned(), if name == "cpu" { quantity.milli_value() } else { quantity.value() });
+    }
+    amounts
 }
 
 fn add(to: &mut Requests, what: &Requests) {
@@ -41,19 +37,19 @@ fn raise(to: &mut Requests, what: &Requests) {
 }
 
 /// Requests of a container; limits count where there is no request.
-fn container(c: &Json) -> Requests {
-    let mut out = amounts(c.at("resources.limits"));
-    out.extend(amounts(c.at("resources.requests")));
+fn container(c: &Container) -> Requests {
+    let mut out = amounts(c.resources().limits());
+    out.extend(amounts(c.resources().requests()));
     out
 }
 
 /// Returns a Pod's effective requests, including init containers and overhead.
-pub fn pod_requests(pod: &Json) -> Requests {
+pub fn pod_requests(pod: &Pod) -> Requests {
     requests_by(pod, &container)
 }
 
 /// As [`pod_requests`], with the defaults that scores count with.
-pub fn scored_requests(pod: &Json) -> Requests {
+pub fn scored_requests(pod: &Pod) -> Requests {
     requests_by(pod, &|c| {
         let mut r = container(c);
         r.entry("cpu".to_owned()).or_insert(DEFAULT_MILLI_CPU);
@@ -62,16 +58,16 @@ pub fn scored_requests(pod: &Json) -> Requests {
     })
 }
 
-fn requests_by(pod: &Json, of: &dyn Fn(&Json) -> Requests) -> Requests {
+fn requests_by(pod: &Pod, of: &dyn Fn(&Container) -> Requests) -> Requests {
     let mut total = Requests::new();
-    for c in pod.items_at("spec.containers") {
+    for c in pod.spec().containers() {
         add(&mut total, &of(c));
     }
     let mut restartable = Requests::new();
     let mut init = Requests::new();
-    for c in pod.items_at("spec.initContainers") {
+    for c in pod.spec().init_containers() {
         let mut r = of(c);
-        if c.str_at("restartPolicy") == "Always" {
+        if c.restart_policy() == Some("Always") {
             add(&mut total, &r);
             add(&mut restartable, &r);
             r = restartable.clone();
@@ -81,11 +77,12 @@ fn requests_by(pod: &Json, of: &dyn Fn(&Json) -> Requests) -> Requests {
         raise(&mut init, &r);
     }
     raise(&mut total, &init);
-    add(&mut total, &amounts(pod.at("spec.overhead")));
+    add(&mut total, &amounts(pod.spec().overhead()));
     total
 }
 
 /// Returns a node's allocatable resources.
-pub fn node_allocatable(node: &Json) -> Requests {
-    amounts(node.at("status.allocatable").or_else(|| node.at("status.capacity")))
+pub fn node_allocatable(node: &Node) -> Requests {
+    let status = node.status();
+    amounts(if status.allocatable().is_empty() { status.capacity() } else { status.allocatable() })
 }

@@ -1,8 +1,9 @@
 //! The score plugins.
 
-use super::filter::{matches_term, tolerates};
+use super::filter::{matches_term, pod_tolerates};
 use super::node_info::{NodeInfo, PodInfo};
-use apimachinery::json::Json;
+use apimachinery::types::OrZero;
+use apimachinery::types::corev1::{Pod, PreferredSchedulingTerm};
 
 /// Weight of TaintToleration in the default profile.
 const TAINT_WEIGHT: i64 = 3;
@@ -39,19 +40,17 @@ fn least_allocated(pod: &PodInfo, node: &NodeInfo) -> i64 {
     if weights == 0 { 0 } else { sum / weights }
 }
 
-fn soft_taints(pod: &Json, node: &NodeInfo) -> i64 {
-    let avoided = node.taints.iter().any(|t| t.str_at("effect") == "PreferNoSchedule" && !tolerates(pod, t));
+fn soft_taints(pod: &Pod, node: &NodeInfo) -> i64 {
+    let avoided =
+        node.taints.iter().any(|t| t.effect() == "PreferNoSchedule" && !pod_tolerates(pod.spec(), t));
     if avoided { 0 } else { 100 }
 }
 
-fn preferred(pod: &Json, node: &NodeInfo) -> i64 {
-    let terms = pod.items_at("spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution");
-    let weight = |t: &Json| t.int_at("weight").unwrap_or(0).clamp(0, 100);
+fn preferred(pod: &Pod, node: &NodeInfo) -> i64 {
+    let affinity = pod.spec().affinity().or_zero().node_affinity().or_zero();
+    let terms = affinity.preferred_during_scheduling_ignored_during_execution();
+    let weight = |t: &PreferredSchedulingTerm| t.weight().clamp(0, 100);
     let total: i64 = terms.iter().map(weight).sum();
-    let met: i64 = terms
-        .iter()
-        .filter(|t| t.get("preference").is_some_and(|p| matches_term(p, &node.node)))
-        .map(weight)
-        .sum();
+    let met: i64 = terms.iter().filter(|t| matches_term(t.preference(), &node.node)).map(weight).sum();
     if total == 0 { 0 } else { met * 100 / total }
 }

@@ -1,11 +1,13 @@
 use super::*;
+use apimachinery::json::Json;
+use apimachinery::types::{Marker, Typed};
 
-fn json(text: &str) -> Json {
-    Json::parse(text.as_bytes()).expect("JSON")
+pub(super) fn decode<M: Marker>(text: &str) -> Typed<M> {
+    Typed::from_json(&Json::parse(text.as_bytes()).expect("JSON")).expect("an object")
 }
 
 fn info(pod: &str) -> Rc<PodInfo> {
-    PodInfo::new(&Rc::new(json(pod)))
+    PodInfo::new(&decode(pod))
 }
 
 fn node(extra: &str) -> NodeInfo {
@@ -14,7 +16,7 @@ fn node(extra: &str) -> NodeInfo {
             "status":{{"allocatable":{{"cpu":"1","memory":"3840Mi","pods":"110"}}}}{extra}}}"#
     );
     let mut node = NodeInfo::default();
-    node.set_node(&Rc::new(json(&text)));
+    node.set_node(&decode(&text));
     node
 }
 
@@ -76,7 +78,7 @@ fn resource_shortage_is_resolvable() {
 
 #[test]
 fn init_containers_count_as_the_largest() {
-    let pod = json(
+    let pod = decode(
         r#"{"spec":{"containers":[{"resources":{"requests":{"cpu":"100m"}}},{"resources":{"requests":{"cpu":"200m"}}}],
             "initContainers":[{"resources":{"requests":{"cpu":"1"}}},
                 {"restartPolicy":"Always","resources":{"requests":{"cpu":"50m"}}}]}}"#,

@@ -2,6 +2,7 @@
 
 use crate::common::World;
 use crate::workloads::{DEPLOYMENTS, PODS, deployment, names, rolled_out};
+use apimachinery::json::Json;
 use controllers::Config;
 
 fn world(nodes: u32) -> World {
@@ -62,8 +63,7 @@ fn removing_a_pod_rewrites_one_endpoint_slice() {
         w.sleep(5_000);
         let list =
             w.get("/apis/discovery.k8s.io/v1/endpointslices?labelSelector=kubernetes.io/service-name%3Dweb");
-        let summary =
-            |s: &apimachinery::json::Json| (s.items_at("endpoints").len(), s.metadata().generation() > 1);
+        let summary = |s: &Json| (s.items_at("endpoints").len(), s.int_at("metadata.generation") > Some(1));
         let mut slices: Vec<_> = list.items_at("items").iter().map(summary).collect();
         slices.sort_unstable();
         slices

@@ -5,6 +5,7 @@ use apimachinery::catalog::Gvk;
 use apimachinery::codec::json;
 use apimachinery::json::Json;
 use apimachinery::object::Struct;
+use apimachinery::types::apiextensionsv1::CustomResourceDefinition;
 
 /// Each of these fields moves up to `spec` in v1beta1 if all versions agree on it: (name in `spec`, name in a version).
 const SHARED: [(&str, &str); 4] = [
@@ -21,12 +22,13 @@ const WEBHOOK: [(&str, &str); 2] = [
 ];
 
 pub(super) fn to_v1beta1(s: &Struct, to: &Gvk) -> Option<Struct> {
+    let v1 = s.downcast::<CustomResourceDefinition>()?.spec();
     let mut object = json::encode(s);
     let spec = object.get_mut("spec")?;
     let mut versions = take_versions(spec);
     rename_column_paths(&mut versions, "jsonPath", "JSONPath");
-    if let Some(first) = versions.first() {
-        spec.set_at("version", first.str_at("name"));
+    if let Some(first) = v1.versions().first() {
+        spec.set_at("version", first.name());
     }
     for (shared, own) in SHARED {
         if versions.windows(2).all(|pair| pair[0].get(own) == pair[1].get(own)) {
@@ -36,7 +38,7 @@ pub(super) fn to_v1beta1(s: &Struct, to: &Gvk) -> Option<Struct> {
         }
     }
     spec.set_at("versions", versions);
-    spec.set_at("preserveUnknownFields", spec.bool_at("preserveUnknownFields").unwrap_or(false));
+    spec.set_at("preserveUnknownFields", v1.preserve_unknown_fields());
     WEBHOOK.iter().for_each(|(v1beta1, v1)| rename(spec, v1, v1beta1));
     spec.remove_at("conversion.webhook");
     from_json(&object, to)
@@ -60,9 +62,6 @@ pub(super) fn to_v1(s: &Struct, to: &Gvk) -> Option<Struct> {
     // The default of v1beta1 is the opposite of v1's.
     spec.set_at("preserveUnknownFields", spec.bool_at("preserveUnknownFields").unwrap_or(true));
     WEBHOOK.iter().for_each(|(v1beta1, v1)| rename(spec, v1beta1, v1));
-    if spec.bool_at("preserveUnknownFields") == Some(false) {
-        spec.remove_at("preserveUnknownFields");
-    }
     from_json(&object, to)
 }
 

@@ -10,6 +10,11 @@ use apimachinery::codec::json::value_text;
 use apimachinery::json;
 use apimachinery::json::Json;
 use apimachinery::object::{Struct, Value};
+use apimachinery::types::autoscalingv2::{
+    HorizontalPodAutoscaler, MetricSpec, MetricStatus, MetricTarget, ResourceMetricSource,
+    ResourceMetricStatus,
+};
+use apimachinery::types::{Marker, Typed, autoscalingv1};
 
 /// The fields that both versions have.
 const COMMON: [&str; 8] = [
@@ -67,40 +72,46 @@ const BEHAVIOR_FIELDS: [&[&str]; 3] = [
     &["type", "value", "periodSeconds"],
 ];
 
-fn annotation_path(name: &str) -> String {
-    format!("metadata.annotations[\"autoscaling.alpha.kubernetes.io/{name}\"]")
+fn annotation_key(name: &str) -> String {
+    format!("autoscaling.alpha.kubernetes.io/{name}")
 }
 
 /// Removes the annotations that only v1 has.
 pub(super) fn drop_annotations(s: &mut Struct) {
-    let removed = ANNOTATIONS.iter().filter_map(|name| s.remove_at(&annotation_path(name))).count();
-    if removed > 0 && s.annotations().is_empty() {
-        s.remove_at("metadata.annotations");
+    for key in ANNOTATIONS.map(annotation_key) {
+        if s.annotation(&key).is_some()
+            && let Some(metadata) = s.object_meta_mut()
+        {
+            metadata.annotations_mut().remove(&key);
+        }
     }
 }
 
 pub(super) fn to_v1(s: &Struct, to: &Gvk) -> Option<Struct> {
     let mut out = with_fields(s, to, COMMON.into_iter().zip(COMMON))?;
     drop_annotations(&mut out);
-    let targets = || s.structs_at("spec.metrics");
-    let current = || s.structs_at("status.currentMetrics");
-    if let Some(percent) = targets().find_map(|metric| cpu_utilization(metric, "target")) {
-        out.set_at("spec.targetCPUUtilizationPercentage", percent);
-    }
-    if let Some(percent) = current().filter_map(|metric| cpu_utilization(metric, "current")).next_back() {
-        out.set_at("status.currentCPUUtilizationPercentage", percent);
-    }
-    let other_targets = targets().filter(|metric| cpu_utilization(metric, "target").is_none());
+    let v1: &mut autoscalingv1::HorizontalPodAutoscaler = out.downcast_mut()?;
+    let v2: &HorizontalPodAutoscaler = s.downcast()?;
+    let (targets, current) = (v2.spec().metrics(), v2.status().current_metrics());
+    v1.spec_mut().set_target_cpu_utilization_percentage(targets.iter().find_map(target_cpu_utilization));
+    v1.status_mut()
+        .set_current_cpu_utilization_percentage(current.iter().rev().find_map(current_cpu_utilization));
+    let other_targets = targets.iter().filter(|metric| target_cpu_utilization(metric).is_none());
     let annotations = [
-        ("metrics", Some(array(other_targets.map(|metric| metric_text(metric, &TARGETS))))),
-        ("current-metrics", Some(array(current().map(|metric| metric_text(metric, &CURRENT))))),
-        ("conditions", s.at("status.conditions").map(value_text)),
-        ("behavior", s.at("spec.behavior").map(|behavior| behavior_text(behavior, &BEHAVIOR_FIELDS))),
+        ("metrics", Some(array(other_targets.map(|metric| metric_text(metric.as_struct(), &TARGETS))))),
+        (
+            "current-metrics",
+            Some(array(current.iter().map(|metric| metric_text(metric.as_struct(), &CURRENT)))),
+        ),
+        ("conditions", Some(array(v2.status().conditions().iter().map(|c| value_text(&c.clone().into()))))),
+        (
+            "behavior",
+            v2.spec().behavior().map(|behavior| behavior_text(&behavior.clone().into(), &BEHAVIOR_FIELDS)),
+        ),
     ];
     for (name, text) in annotations {
         if let Some(text) = text.filter(|text| text != "[]") {
-            out.ensure_map("metadata.annotations")?;
-            out.set_at(&annotation_path(name), text);
+            v1.metadata_mut().annotations_mut().insert(annotation_key(name), text);
         }
     }
     Some(out)
@@ -109,46 +120,56 @@ pub(super) fn to_v1(s: &Struct, to: &Gvk) -> Option<Struct> {
 pub(super) fn to_v2(s: &Struct, to: &Gvk) -> Option<Struct> {
     let mut out = with_fields(s, to, COMMON.into_iter().zip(COMMON))?;
     drop_annotations(&mut out);
-    let annotation = |name| Json::parse(s.str_at(&annotation_path(name)).as_bytes()).ok();
-    let metrics = |name, sources| -> Option<Vec<Json>> {
-        Some(annotation(name)?.as_arr()?.iter().map(|metric| metric_from_v1(metric, sources)).collect())
-    };
-    // `set_at` leaves the object unchanged if an annotation has a value of the wrong type.
-    if let Some(mut targets) = metrics("metrics", &TARGETS) {
-        targets.iter_mut().for_each(infer_target_types);
-        out.set_at("spec.metrics", Json::Arr(targets));
+    let v1: &autoscalingv1::HorizontalPodAutoscaler = s.downcast()?;
+    let v2: &mut HorizontalPodAutoscaler = out.downcast_mut()?;
+    let annotation = |name| Json::parse(s.annotation(&annotation_key(name))?.as_bytes()).ok();
+    let targets =
+        decode_list(annotation("metrics"), |metric| infer_target_types(metric_from_v1(metric, &TARGETS)));
+    v2.spec_mut().set_metrics(targets.unwrap_or_default());
+    let default = v2.spec().metrics().is_empty().then_some(DEFAULT_CPU_UTILIZATION);
+    if let Some(percent) = v1.spec().target_cpu_utilization_percentage().or(default) {
+        let target = MetricTarget::new().with_type("Utilization").with_average_utilization(percent);
+        let cpu = ResourceMetricSource::new().with_name("cpu").with_target(target);
+        v2.spec_mut().metrics_mut().push(MetricSpec::new().with_type("Resource").with_resource(cpu));
     }
-    let default = Some(DEFAULT_CPU_UTILIZATION).filter(|_| out.list_at("spec.metrics").is_empty());
-    if let Some(percent) = s.int_at("spec.targetCPUUtilizationPercentage").or(default) {
-        let target = json!({"type": "Utilization", "averageUtilization": percent});
-        out.push_at(
-            "spec.metrics",
-            json!({"type": "Resource", "resource": {"name": "cpu", "target": target}}),
-        );
+    if let Some(current) =
+        decode_list(annotation("current-metrics"), |metric| metric_from_v1(metric, &CURRENT))
+    {
+        v2.status_mut().set_current_metrics(current);
+    } else if let Some(percent) = v1.status().current_cpu_utilization_percentage() {
+        let mut cpu = ResourceMetricStatus::new().with_name("cpu");
+        cpu.current_mut().set_average_utilization(percent);
+        v2.status_mut().set_current_metrics([MetricStatus::new().with_type("Resource").with_resource(cpu)]);
     }
-    if let Some(percent) = s.int_at("status.currentCPUUtilizationPercentage") {
-        let resource = json!({"name": "cpu", "current": {"averageUtilization": percent}});
-        out.set_at("status.currentMetrics", json!([{"type": "Resource", "resource": resource}]));
-    }
-    if let Some(current) = metrics("current-metrics", &CURRENT) {
-        out.set_at("status.currentMetrics", Json::Arr(current));
-    }
-    if let Some(conditions @ Json::Arr(_)) = annotation("conditions") {
-        out.set_at("status.conditions", conditions);
-    }
+    v2.status_mut().set_conditions(decode_list(annotation("conditions"), Json::clone).unwrap_or_default());
     let behavior = annotation("behavior").map(|behavior| behavior_from_v1(&behavior, &BEHAVIOR_FIELDS));
     if let Some(behavior) =
         behavior.filter(|behavior| behavior.as_obj().is_some_and(|rules| !rules.is_empty()))
     {
-        out.set_at("spec.behavior", behavior);
+        v2.spec_mut().set_behavior(Typed::from_json(&behavior).ok());
     }
     Some(out)
 }
 
-/// Returns the percentage of a CPU metric. `side` is `target` or `current`.
-fn cpu_utilization(metric: &Struct, side: &str) -> Option<i64> {
-    let is_cpu = metric.str_at("type") == "Resource" && metric.str_at("resource.name") == "cpu";
-    metric.int_at(&format!("resource.{side}.averageUtilization")).filter(|_| is_cpu)
+/// Decodes the list in an annotation. Returns `None` if it has a value of the wrong type.
+fn decode_list<M: Marker>(list: Option<Json>, convert: fn(&Json) -> Json) -> Option<Vec<Typed<M>>> {
+    list?.as_arr()?.iter().map(|item| Typed::from_json(&convert(item)).ok()).collect()
+}
+
+fn target_cpu_utilization(metric: &MetricSpec) -> Option<i64> {
+    metric
+        .resource()
+        .filter(|r| metric.r#type() == "Resource" && r.name() == "cpu")?
+        .target()
+        .average_utilization()
+}
+
+fn current_cpu_utilization(metric: &MetricStatus) -> Option<i64> {
+    metric
+        .resource()
+        .filter(|r| metric.r#type() == "Resource" && r.name() == "cpu")?
+        .current()
+        .average_utilization()
 }
 
 fn array(items: impl Iterator<Item = String>) -> String {
@@ -187,7 +208,7 @@ fn metric_from_v1(metric: &Json, sources: &Sources) -> Json {
 }
 
 /// Sets `target.type`, which v1 lacks, from the values that are present.
-fn infer_target_types(metric: &mut Json) {
+fn infer_target_types(mut metric: Json) -> Json {
     for (name, _) in TARGETS {
         let Some(source) = metric.get_mut(name) else { continue };
         let has = |field: &str| source.get("target").is_some_and(|target| target.get(field).is_some());
@@ -202,6 +223,7 @@ fn infer_target_types(metric: &mut Json) {
         }
         source.set_at("target.type", target_type);
     }
+    metric
 }
 
 /// Encodes `behavior` as upstream encodes its internal type: with Go's field names, and with null for unset fields.

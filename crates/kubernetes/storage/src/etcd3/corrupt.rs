@@ -6,7 +6,7 @@
 use super::{Store, txn};
 use crate::env::OptionalSpan;
 use crate::error::StorageError;
-use apimachinery::errors::{ApiError, StatusCause, StatusDetails, qualified};
+use apimachinery::errors::{ApiError, StatusCause, StatusDetails, StatusReason, qualified};
 use bytes::Bytes;
 use sim::Ctx;
 use trace::{Attribute, Stage, StorageOp, StorageResult, TxnKind};
@@ -47,8 +47,11 @@ impl Store {
         };
         let message =
             format!("failed to read one or more {} from the storage", qualified(&self.group, &self.resource));
-        ApiError { details: Some(Box::new(details)), ..ApiError::new(500, "StorageReadError", message) }
-            .into()
+        ApiError {
+            details: Some(Box::new(details)),
+            ..ApiError::new(500, StatusReason::StorageReadError, message)
+        }
+        .into()
     }
 
     /// Deletes `key` without decrypting or decoding its value. A missing key is not an error.

@@ -5,6 +5,7 @@ use crate::options::{DryRun, shown};
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
+use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use apimachinery::time::Time;
 use gocompat::pflag::{Flag, FlagType};
@@ -109,7 +110,7 @@ async fn one(
         }
         csr.set_at("status.conditions", conditions);
         match call.http.put("PUT", &to.target(&[]), "application/json", &csr, &info.text, &info).await {
-            Err(p) if p.is("Conflict") && attempt < RETRIES => {}
+            Err(p) if p.is(StatusReason::Conflict) && attempt < RETRIES => {}
             r => {
                 r?;
                 break;

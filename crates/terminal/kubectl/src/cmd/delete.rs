@@ -5,6 +5,7 @@ use crate::options::DryRun;
 use crate::resource::builder::{Builder, Found, Info, bad_name};
 use crate::resource::type_name;
 use crate::{Call, ExitError, RunResult};
+use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use gocompat::pflag::{Flag, FlagType};
 use gocompat::strconv::quote;
@@ -187,7 +188,7 @@ impl Delete {
                 }
                 match self.one(call, &info).await {
                     Ok(uid) => gone.push((info, uid)),
-                    Err(p) if self.ignore_not_found && p.is("NotFound") => {}
+                    Err(p) if self.ignore_not_found && p.is(StatusReason::NotFound) => {}
                     Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
                     Err(p) => errors.push(p.sourced("deleting", &info.source)),
                 }
@@ -217,7 +218,7 @@ impl Delete {
                     for o in call.objects(vec![Ok(i)], false).await {
                         match o {
                             Ok(o) => out.push(o),
-                            Err(p) if self.ignore_not_found && p.is("NotFound") => {}
+                            Err(p) if self.ignore_not_found && p.is(StatusReason::NotFound) => {}
                             Err(p) => errors.push(p),
                         }
                     }
@@ -272,8 +273,8 @@ impl Delete {
             loop {
                 let live = match call.get_plain(&info).await {
                     Ok(o) => o,
-                    Err(p) if p.is("NotFound") => break,
-                    Err(p) if p.is("MethodNotAllowed") || p.is("Forbidden") => break,
+                    Err(p) if p.is(StatusReason::NotFound) => break,
+                    Err(p) if p.is(StatusReason::MethodNotAllowed) || p.is(StatusReason::Forbidden) => break,
                     Err(p) => return Err(p.into()),
                 };
                 if !uid.is_empty() && live.str_at("metadata.uid") != uid {

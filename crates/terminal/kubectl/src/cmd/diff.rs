@@ -4,6 +4,7 @@ use super::apply::dry_run_apply;
 use crate::errors::{KubectlError, done};
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
+use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use gocompat::pflag::{Flag, FlagType};
 use gocompat::strconv::quote;
@@ -69,7 +70,7 @@ async fn all(call: &Call, folders: &[String; 2]) -> Result<(), ExitError> {
         let info = info?;
         let live = match call.get_object(&info).await {
             Ok(o) => Some(o),
-            Err(p) if p.is("NotFound") => None,
+            Err(p) if p.is(StatusReason::NotFound) => None,
             Err(p) => return Err(p.into()),
         };
         let merged = dry_run_apply(call, &info, live.clone()).await?;

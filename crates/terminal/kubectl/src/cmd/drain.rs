@@ -7,6 +7,7 @@ use crate::resource::builder::with_query;
 use crate::resource::{escape, target};
 use crate::{Call, RunResult};
 use apimachinery::catalog::{self, Gvr};
+use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use futures::future::join_all;
 use gocompat::pflag::{Flag, FlagType};
@@ -138,7 +139,7 @@ async fn pod_action(call: &Call, p: &Json) -> Result<PodAction, KubectlError> {
                     "DaemonSet-managed Pods (use --ignore-daemonsets to ignore)".into(),
                 ));
             }
-            Err(e) if e.is("NotFound") && flags.on("force") => {
+            Err(e) if e.is(StatusReason::NotFound) && flags.on("force") => {
                 pod_action = PodAction::Warn(true, e.message())
             }
             Err(e) => return Ok(PodAction::Refuse(e.message())),
@@ -249,8 +250,8 @@ async fn evict(call: &Call, p: &Json, dry: DryRun, deadline: Option<i64>) -> Res
             .with_body(body.to_vec());
         match call.http.call(req, "", None).await {
             Ok(_) => break,
-            Err(e) if e.is("NotFound") => return Ok(()),
-            Err(e) if e.is("TooManyRequests") && !delete => {
+            Err(e) if e.is(StatusReason::NotFound) => return Ok(()),
+            Err(e) if e.is(StatusReason::TooManyRequests) && !delete => {
                 let why = e.message();
                 call.note(format!(
                     "error when evicting pods/{quoted} -n {space} (will retry after 5s): {why}"
@@ -283,7 +284,9 @@ async fn evict(call: &Call, p: &Json, dry: DryRun, deadline: Option<i64>) -> Res
                 }
             }
             Ok(_) => return Ok(call.line(format!("pod/{name} {verb}")).await?),
-            Err(e) if e.is("NotFound") => return Ok(call.line(format!("pod/{name} {verb}")).await?),
+            Err(e) if e.is(StatusReason::NotFound) => {
+                return Ok(call.line(format!("pod/{name} {verb}")).await?);
+            }
             Err(e) => return Err(e),
         }
         if late() {

@@ -10,6 +10,7 @@ use crate::resource::builder::{Builder, Info};
 use crate::resource::files::type_error;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::catalog;
+use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use gocompat::pflag::{Flag, FlagType};
 use gocompat::strconv::quote;
@@ -153,7 +154,7 @@ impl Results {
         let r = &info.resource;
         let group = if r.group.is_empty() { String::new() } else { format!(".{}", r.group) };
         let what = format!("{}{group} {}", r.resource, quote(&info.name));
-        if p.is("Invalid") {
+        if p.is(StatusReason::Invalid) {
             let causes = match p {
                 KubectlError::Status(s) => s.items_at("details.causes"),
                 _ => &[],
@@ -163,7 +164,7 @@ impl Results {
             self.reasons.push((format!("{what} was not valid"), causes.iter().map(cause).collect()));
             return format!("error: {what} is invalid");
         }
-        if p.is("NotFound") {
+        if p.is(StatusReason::NotFound) {
             self.not_found = true;
             return format!("error: {what} could not be found on the server");
         }

@@ -6,6 +6,7 @@ use crate::options::{DryRun, shown};
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
+use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use gocompat::pflag::{Flag, FlagType};
 use gocompat::strconv::quote;
@@ -120,7 +121,7 @@ async fn one(
             .with_body(body.map_or(data.as_bytes().to_vec(), Json::to_vec));
         match call.http.call(req, data, Some(&info)).await {
             Ok(new) => new,
-            Err(p) if p.is("UnsupportedMediaType") => {
+            Err(p) if p.is(StatusReason::UnsupportedMediaType) => {
                 return Err(KubectlError::text(format!(
                     "{content} is not supported by {}: {}",
                     info.resource.gvk(),

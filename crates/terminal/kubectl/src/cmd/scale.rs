@@ -5,6 +5,7 @@ use super::get::ObjectPrinter;
 use crate::http::status_text;
 use crate::resource::select::{Select, joined};
 use crate::{Call, ExitError, RunResult};
+use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use gocompat::pflag::{Flag, FlagType};
 use sim::Duration;
@@ -109,7 +110,7 @@ async fn scaled(
         };
         match response {
             Ok(_) => return Ok(()),
-            Err(s) if s.str_at("reason") == "Conflict" && call.cmd.sim().now() < deadline => {
+            Err(s) if StatusReason::of(&s) == StatusReason::Conflict && call.cmd.sim().now() < deadline => {
                 call.cmd.sim().sleep(Duration::from_secs(1)).await;
             }
             Err(s) => return Err(ExitError(1, status_text(&s, ""))),

@@ -6,6 +6,7 @@ use crate::http::status_text;
 use crate::resource::select::{Info, Select, Selection, joined};
 use crate::resource::{escape, target};
 use crate::{Call, ExitError, RunResult};
+use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use apimachinery::jsonpath::Template;
 use gocompat::pflag::{Flag, FlagType};
@@ -166,7 +167,7 @@ pub(crate) async fn wait(call: &Call) -> RunResult {
         let infos = match w {
             Selection::One(i) => match call.http.get(&i.path()).await? {
                 Ok(object) => vec![Info { object, ..i }],
-                Err(s) if deletes && s.str_at("reason") == "NotFound" => continue,
+                Err(s) if deletes && StatusReason::of(&s) == StatusReason::NotFound => continue,
                 Err(s) => {
                     errors.push(ExitError(1, status_text(&s, "")));
                     continue;
@@ -212,7 +213,7 @@ async fn created(call: &Call, deadline: Time) -> Result<(), ExitError> {
             match w {
                 Selection::One(i) => match call.http.get(&i.path()).await? {
                     Ok(_) => found = true,
-                    Err(s) if s.str_at("reason") == "NotFound" => absent = true,
+                    Err(s) if StatusReason::of(&s) == StatusReason::NotFound => absent = true,
                     Err(s) => return Err(ExitError(1, status_text(&s, ""))),
                 },
                 Selection::All(r) => found |= !call.list(&r).await?.is_empty(),
@@ -245,7 +246,7 @@ async fn one(
     if timeout.is_zero() {
         let now = call.http.get(&info.path()).await?;
         return match (now, until) {
-            (Err(s), WaitCondition::Delete) if s.str_at("reason") == "NotFound" => Ok(()),
+            (Err(s), WaitCondition::Delete) if StatusReason::of(&s) == StatusReason::NotFound => Ok(()),
             (Err(s), _) => Err(ExitError(1, status_text(&s, ""))),
             (Ok(o), u) if u.holds(&o)? => Ok(()),
             _ => Err(ExitError::error(format!("condition not met for {}/{}", info.r.resource, info.name))),

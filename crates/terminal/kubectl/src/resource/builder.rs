@@ -5,6 +5,7 @@ use super::{escape, gvr_text, target};
 use crate::Call;
 use crate::errors::KubectlError;
 use apimachinery::catalog::Resource;
+use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use gocompat::strconv::quote;
 use wire::http::Request;
@@ -104,7 +105,7 @@ impl Info {
     /// Adds the resource and selectors to a BadRequest or NotFound list error.
     fn unable(&self, p: KubectlError) -> KubectlError {
         let KubectlError::Status(mut s) = p else { return p };
-        if !matches!(s.str_at("reason"), "BadRequest" | "NotFound") {
+        if !matches!(StatusReason::of(&s), StatusReason::BadRequest | StatusReason::NotFound) {
             return KubectlError::Status(s);
         }
         let get = |k: &str| self.query.iter().find(|q| q.0 == k).map_or("", |q| q.1.as_str());
@@ -522,11 +523,11 @@ impl Call {
         let got = self.http.call(req, "", Some(info)).await;
         // NotFound may mean that the namespace is missing.
         let check_namespace = !matches!(info.namespace.as_str(), "" | "default");
-        if check_namespace && got.as_ref().is_err_and(|p| p.is("NotFound")) {
+        if check_namespace && got.as_ref().is_err_and(|p| p.is(StatusReason::NotFound)) {
             let to = format!("/api/v1/namespaces/{}", escape(&info.namespace));
             let req = Request::new("GET", to).with_header("Accept", accept);
             match self.http.call(req, "", None).await {
-                Err(p) if p.is("NotFound") => return Err(p),
+                Err(p) if p.is(StatusReason::NotFound) => return Err(p),
                 _ => {}
             }
         }

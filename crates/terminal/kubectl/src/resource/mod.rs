@@ -10,7 +10,7 @@ pub(crate) mod select;
 use crate::errors::KubectlError;
 use crate::{Call, ExitError};
 use apimachinery::catalog::{self, Gvk, Resource, StorageForm};
-use apimachinery::errors::ApiError;
+use apimachinery::errors::{ApiError, StatusReason};
 use apimachinery::json::Json;
 use files::Document;
 use gocompat::strconv::quote;
@@ -124,12 +124,18 @@ impl Call {
         let mut lists = Vec::new();
         for path in ["/api?timeout=32s", "/apis?timeout=32s"] {
             let req = Request::new("GET", path).with_header("Accept", AGGREGATED);
-            lists.push(self.http.call(req, "", None).await.map_err(|p| match p {
-                // Upstream does not decode a Status from this response.
-                KubectlError::Status(s) if s.str_at("reason") == "Unauthorized" => KubectlError::Status(
-                    ApiError::generic_server_response(401, "GET", ("", ""), "", "unknown").to_value(),
-                ),
-                p => p,
+            lists.push(self.http.call(req, "", None).await.map_err(|p| {
+                match p {
+                    // Upstream does not decode a Status from this response.
+                    KubectlError::Status(s) if StatusReason::of(&s) == StatusReason::Unauthorized => {
+                        KubectlError::Status(
+                            ApiError::generic_server_response(401, "GET", ("", ""), "", "unknown")
+                                .to_status()
+                                .to_json(),
+                        )
+                    }
+                    p => p,
+                }
             })?);
         }
         Ok(lists)

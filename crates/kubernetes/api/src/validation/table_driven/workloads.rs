@@ -85,7 +85,7 @@ pub(super) fn daemon_set(out: &mut Errors, s: &Struct, _: &Path) {
     let selector = s.struct_at("spec.selector");
     let p = path.child("selector");
     label_selector(out, selector, false, &p);
-    if let Ok(sel) = Selector::from_label_selector(selector) {
+    if let Ok(sel) = Selector::from_label_selector(selector.and_then(Struct::downcast)) {
         labels_of_template(out, s, &sel);
     }
     if let Some(sel) = selector.filter(|s| is_everything(s)) {
@@ -181,7 +181,7 @@ pub(super) fn stateful_set(out: &mut Errors, s: &Struct, _: &Path) {
         }
         _ => {}
     }
-    match Selector::from_label_selector(selector) {
+    match Selector::from_label_selector(selector.and_then(Struct::downcast)) {
         Err(_) => out.push(FieldError::invalid(&p, shown(s, "spec.selector"), "")),
         Ok(sel) => {
             if selector.is_none_or(|s| !is_everything(s)) {
@@ -282,7 +282,9 @@ pub(super) fn job_labels(out: &mut Errors, s: &Struct, _: &Path) {
         }
     }
     let expected: BTreeMap<String, String> = expected.map(|(k, v)| (k.to_owned(), v.to_owned())).into();
-    if Selector::from_label_selector(s.struct_at("spec.selector")).is_ok_and(|x| !x.matches(&expected)) {
+    if Selector::from_label_selector(s.struct_at("spec.selector").and_then(Struct::downcast))
+        .is_ok_and(|x| !x.matches(&expected))
+    {
         let p = Path::new("spec").child("selector");
         out.push(FieldError::invalid(&p, shown(s, "spec.selector"), "`selector` not auto-generated"));
     }
@@ -302,7 +304,7 @@ pub(super) fn job_selector(out: &mut Errors, s: &Struct, _: &Path) {
         out.push(FieldError::required(&p, ""));
     }
     label_selector(out, selector, false, &p);
-    if let Ok(sel) = Selector::from_label_selector(selector) {
+    if let Ok(sel) = Selector::from_label_selector(selector.and_then(Struct::downcast)) {
         labels_of_template(out, s, &sel);
     }
 }

@@ -1,8 +1,12 @@
 //! The checks of the Pod Security Standards, with the order and messages of
 //! `k8s.io/pod-security-admission/policy`.
 
-use apimachinery::object::Struct;
-use std::collections::{BTreeMap, BTreeSet};
+use apimachinery::types::corev1::{
+    Container, ContainerPort, EphemeralContainer, PodSpec, SecurityContext, Sysctl, Volume,
+};
+use apimachinery::types::metav1::ObjectMeta;
+use apimachinery::types::{Map, OrZero};
+use std::collections::BTreeSet;
 
 /// Checks a Pod against one control, as defined in a Kubernetes minor version.
 type Check = fn(&PodLike<'_>, u32) -> Option<Violation>;
@@ -10,8 +14,12 @@ type Check = fn(&PodLike<'_>, u32) -> Option<Violation>;
 /// A Pod or a Pod template.
 pub struct PodLike<'a> {
     /// May name AppArmor profiles and, before Kubernetes 1.19, seccomp profiles.
-    pub annotations: BTreeMap<String, String>,
-    pub spec: &'a Struct,
+    annotations: Map<'a, String>,
+    spec: &'a PodSpec,
+    /// The Pod's values of the settings that containers can override.
+    context: SecurityContext,
+    /// The init, regular and ephemeral containers.
+    containers: Vec<Container>,
 }
 
 /// A reason and its detail, which may be empty.
@@ -25,8 +33,8 @@ pub fn violations(pod: &PodLike<'_>, baseline: bool, minor: u32) -> Vec<Violatio
     let v = minor.min(LATEST_MINOR);
     let strict = !baseline;
     // Some checks exempt Windows Pods (since 1.25) and Pods with a user namespace (since 1.35).
-    let windows = v >= 25 && pod.spec.str_at("os.name") == "windows";
-    let user_namespace = v >= 35 && pod.spec.bool_at("hostUsers") == Some(false);
+    let windows = v >= 25 && pod.spec.os().or_zero().name() == "windows";
+    let user_namespace = v >= 35 && pod.spec.host_users() == Some(false);
     let checks: [(bool, Check); 19] = [
         (true, app_armor),
         (baseline || v < 22, capabilities),
@@ -51,16 +59,38 @@ pub fn violations(pod: &PodLike<'_>, baseline: bool, minor: u32) -> Vec<Violatio
     checks.iter().filter(|c| c.0).filter_map(|c| c.1(pod, v)).collect()
 }
 
-impl PodLike<'_> {
-    fn containers(&self) -> impl Iterator<Item = &Struct> {
-        ["initContainers", "containers", "ephemeralContainers"]
-            .into_iter()
-            .flat_map(|l| self.spec.structs_at(l))
+impl<'a> PodLike<'a> {
+    /// Collects the fields that the checks read.
+    pub fn new(metadata: &'a ObjectMeta, spec: &'a PodSpec) -> Self {
+        let own = spec.security_context().or_zero();
+        let context = SecurityContext::new()
+            .with_app_armor_profile(own.app_armor_profile().cloned())
+            .with_seccomp_profile(own.seccomp_profile().cloned())
+            .with_se_linux_options(own.se_linux_options().cloned())
+            .with_windows_options(own.windows_options().cloned())
+            .with_run_as_non_root(own.run_as_non_root())
+            .with_run_as_user(own.run_as_user());
+        let convert = |c: &EphemeralContainer| {
+            Container::new().with_name(c.name()).with_security_context(c.security_context().cloned())
+        };
+        let mut containers = [spec.init_containers().to_vec(), spec.containers().to_vec()].concat();
+        // Validation has rejected ports, probes and lifecycle hooks in ephemeral containers.
+        containers.extend(spec.ephemeral_containers().iter().map(convert));
+        PodLike { annotations: metadata.annotations(), spec, context, containers }
     }
 
-    /// Returns the names of the containers for which `bad` is true.
-    fn container_names(&self, mut bad: impl FnMut(&Struct) -> bool) -> Vec<&str> {
-        self.containers().filter(|c| bad(c)).map(|c| c.str_at("name")).collect()
+    /// Returns the names of the containers whose security context is `bad`.
+    fn container_names(&'a self, mut bad: impl FnMut(&'a SecurityContext) -> bool) -> Vec<&'a str> {
+        self.containers.iter().filter(|c| bad(c.security_context().or_zero())).map(Container::name).collect()
+    }
+
+    /// Formats `pod and container "a"` for the security contexts that are `bad`, if any are.
+    fn setters(&'a self, mut bad: impl FnMut(&'a SecurityContext) -> bool) -> Option<String> {
+        match (bad(&self.context), self.container_names(bad).as_slice()) {
+            (pod, []) => pod.then(|| "pod".to_owned()),
+            (true, names) => Some(format!("pod and {}", containers(names))),
+            (false, names) => Some(containers(names)),
+        }
     }
 }
 
@@ -78,29 +108,26 @@ fn containers(names: &[&str]) -> String {
     format!("{} {}", plural("container", names.len()), quoted(names.iter().copied()))
 }
 
-/// Formats `pod and container "a"`, or returns `None` if there is neither.
-fn setters(pod: bool, names: &[&str]) -> Option<String> {
-    let own = pod.then(|| "pod".to_owned());
-    let all: Vec<String> = own.into_iter().chain((!names.is_empty()).then(|| containers(names))).collect();
-    (!all.is_empty()).then(|| all.join(" and "))
-}
-
-/// Returns the type of the profile in a field of `securityContext`.
-fn profile(s: &Struct, field: &str) -> Option<String> {
-    s.struct_at(&format!("securityContext.{field}")).map(|p| p.str_at("type").to_owned())
+/// Adds the forbidden `values` to `found`, and returns whether there are any.
+fn record<T: Ord>(found: &mut BTreeSet<T>, values: impl IntoIterator<Item = T>) -> bool {
+    let mut any = false;
+    found.extend(values.into_iter().inspect(|_| any = true));
+    any
 }
 
 /// Returns where profiles other than RuntimeDefault and Localhost are set, and their types.
-fn forbidden_profiles(pod: &PodLike<'_>, field: &str) -> (Option<String>, BTreeSet<String>) {
-    let forbidden =
-        |s: &Struct| profile(s, field).filter(|t| !matches!(t.as_str(), "Localhost" | "RuntimeDefault"));
-    let subjects = setters(forbidden(pod.spec).is_some(), &pod.container_names(|c| forbidden(c).is_some()));
-    (subjects, std::iter::once(pod.spec).chain(pod.containers()).filter_map(forbidden).collect())
+fn forbidden_profiles<'a>(
+    pod: &'a PodLike<'_>,
+    profile: fn(&SecurityContext) -> Option<&str>,
+) -> (Option<String>, BTreeSet<&'a str>) {
+    let mut types = BTreeSet::new();
+    let forbidden = |s| profile(s).filter(|t| !matches!(*t, "Localhost" | "RuntimeDefault"));
+    (pod.setters(|s| record(&mut types, forbidden(s))), types)
 }
 
 fn app_armor(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
     const PREFIX: &str = "container.apparmor.security.beta.kubernetes.io/";
-    let (subjects, values) = forbidden_profiles(pod, "appArmorProfile");
+    let (subjects, values) = forbidden_profiles(pod, |s| Some(s.app_armor_profile()?.r#type()));
     let is_allowed = |v: &str| v.is_empty() || v == "runtime/default" || v.starts_with("localhost/");
     let bad = pod.annotations.iter().filter(|(k, v)| k.starts_with(PREFIX) && !is_allowed(v));
     let annotations: Vec<String> = bad.map(|(k, v)| format!("{k}={v:?}")).collect();
@@ -108,7 +135,7 @@ fn app_armor(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
     if !annotations.is_empty() {
         subjects.push(plural("annotation", annotations.len()));
     }
-    let detail: Vec<&str> = values.iter().chain(&annotations).map(String::as_str).collect();
+    let detail: Vec<&str> = values.into_iter().chain(annotations.iter().map(String::as_str)).collect();
     let reason = if detail.len() == 1 { "forbidden AppArmor profile" } else { "forbidden AppArmor profiles" };
     (!subjects.is_empty()).then(|| {
         (
@@ -119,25 +146,13 @@ fn app_armor(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
 }
 
 /// Describes the capabilities that containers add beyond `allowed`.
-fn added<'a>(pod: &'a PodLike<'_>, allowed: &[&str]) -> Option<String> {
-    let mut found: BTreeSet<&'a str> = BTreeSet::new();
-    let names: Vec<&str> = pod
-        .containers()
-        .filter(|c| {
-            let bad: Vec<&str> =
-                c.strs_at("securityContext.capabilities.add").filter(|a| !allowed.contains(a)).collect();
-            found.extend(&bad);
-            !bad.is_empty()
-        })
-        .map(|c| c.str_at("name"))
-        .collect();
-    (!names.is_empty()).then(|| {
-        format!(
-            "{} must not include {} in securityContext.capabilities.add",
-            containers(&names),
-            quoted(found)
-        )
-    })
+fn added(pod: &PodLike<'_>, allowed: &[&str]) -> Option<String> {
+    let mut found = BTreeSet::new();
+    let names = pod.container_names(|s| {
+        record(&mut found, s.capabilities().or_zero().add().iter().filter(|a| !allowed.contains(a)))
+    });
+    let text = format!("must not include {} in securityContext.capabilities.add", quoted(found));
+    (!names.is_empty()).then(|| format!("{} {text}", containers(&names)))
 }
 
 fn capabilities(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
@@ -160,7 +175,7 @@ fn capabilities(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
 }
 
 fn restricted_capabilities(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
-    let keeps = pod.container_names(|c| !c.strs_at("securityContext.capabilities.drop").any(|d| d == "ALL"));
+    let keeps = pod.container_names(|s| !s.capabilities().or_zero().drop().contains("ALL"));
     let drop = (!keeps.is_empty())
         .then(|| format!("{} must set securityContext.capabilities.drop=[\"ALL\"]", containers(&keeps)));
     let all: Vec<String> = drop.into_iter().chain(added(pod, &["NET_BIND_SERVICE"])).collect();
@@ -168,15 +183,16 @@ fn restricted_capabilities(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
 }
 
 fn host_namespaces(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
-    let on = |f: &&str| pod.spec.bool_at(f) == Some(true);
-    let found: Vec<String> =
-        ["hostNetwork", "hostPID", "hostIPC"].iter().filter(|f| on(f)).map(|f| format!("{f}=true")).collect();
+    let spec = pod.spec;
+    let all =
+        [("hostNetwork", spec.host_network()), ("hostPID", spec.host_pid()), ("hostIPC", spec.host_ipc())];
+    let found: Vec<String> = all.iter().filter(|(_, on)| *on).map(|(f, _)| format!("{f}=true")).collect();
     (!found.is_empty()).then(|| ("host namespaces", found.join(", ")))
 }
 
 fn host_path(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
     let names: Vec<&str> =
-        pod.spec.structs_at("volumes").filter(|v| v.has("hostPath")).map(|v| v.str_at("name")).collect();
+        pod.spec.volumes().iter().filter(|v| v.host_path().is_some()).map(Volume::name).collect();
     let text = || format!("{} {}", plural("volume", names.len()), quoted(names.iter().copied()));
     (!names.is_empty()).then(|| ("hostPath volumes", text()))
 }
@@ -187,12 +203,11 @@ fn uses(names: &[&str]) -> String {
 
 fn host_ports(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
     let mut ports: BTreeSet<String> = BTreeSet::new();
-    let names = pod.container_names(|c| {
-        let own = c.structs_at("ports").filter_map(|p| p.int_at("hostPort")).filter(|p| *p != 0);
-        let own: Vec<String> = own.map(|p| p.to_string()).collect();
-        ports.extend(own.iter().cloned());
-        !own.is_empty()
-    });
+    let has_host_port = |c: &&Container| {
+        let own = c.ports().iter().map(ContainerPort::host_port).filter(|port| *port != 0);
+        record(&mut ports, own.map(|port| port.to_string()))
+    };
+    let names: Vec<&str> = pod.containers.iter().filter(has_host_port).map(Container::name).collect();
     let list: Vec<String> = ports.iter().cloned().collect();
     let text = || format!("{} {} {}", uses(&names), plural("hostPort", ports.len()), list.join(", "));
     (!names.is_empty()).then(|| ("hostPort", text()))
@@ -201,16 +216,15 @@ fn host_ports(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
 fn host_probes(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
     let mut hosts: BTreeSet<&str> = BTreeSet::new();
     let mut names: BTreeSet<&str> = BTreeSet::new();
-    for c in pod.containers() {
-        for handler in
-            ["livenessProbe", "readinessProbe", "startupProbe", "lifecycle.postStart", "lifecycle.preStop"]
-        {
-            for host in ["httpGet", "tcpSocket"].map(|kind| c.str_at(&format!("{handler}.{kind}.host"))) {
-                if !host.is_empty() {
-                    hosts.insert(host);
-                    names.insert(c.str_at("name"));
-                }
-            }
+    for c in &pod.containers {
+        let lifecycle = c.lifecycle().or_zero();
+        let probes = [c.liveness_probe(), c.readiness_probe(), c.startup_probe()].into_iter().flatten();
+        let hooks = [lifecycle.post_start(), lifecycle.pre_stop()].into_iter().flatten();
+        let probes = probes.map(|probe| (probe.http_get(), probe.tcp_socket()));
+        let actions = probes.chain(hooks.map(|hook| (hook.http_get(), hook.tcp_socket())));
+        let own = actions.flat_map(|(http, tcp)| [http.or_zero().host(), tcp.or_zero().host()]);
+        if record(&mut hosts, own.filter(|host| !host.is_empty())) {
+            names.insert(c.name());
         }
     }
     let names: Vec<&str> = names.into_iter().collect();
@@ -220,17 +234,16 @@ fn host_probes(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
 }
 
 fn privileged(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
-    let names = pod.container_names(|c| c.bool_at("securityContext.privileged") == Some(true));
+    let names = pod.container_names(|s| s.privileged() == Some(true));
     let text = || format!("{} must not set securityContext.privileged=true", containers(&names));
     (!names.is_empty()).then(|| ("privileged", text()))
 }
 
 fn proc_mount(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
-    let mount = |c: &Struct| c.str_at("securityContext.procMount").to_owned();
-    let names = pod.container_names(|c| !matches!(mount(c).as_str(), "" | "Default"));
-    let types: BTreeSet<String> =
-        pod.containers().map(mount).filter(|m| !matches!(m.as_str(), "" | "Default")).collect();
-    let types = quoted(types.iter().map(String::as_str));
+    let mut types = BTreeSet::new();
+    let names =
+        pod.container_names(|s| record(&mut types, s.proc_mount().filter(|m| !matches!(*m, "" | "Default"))));
+    let types = quoted(types);
     let text = || format!("{} must not set securityContext.procMount to {types}", containers(&names));
     (!names.is_empty()).then(|| ("procMount", text()))
 }
@@ -241,23 +254,15 @@ fn se_linux(pod: &PodLike<'_>, minor: u32) -> Option<Violation> {
         allowed.push("container_engine_t");
     }
     let (mut types, mut user, mut role) = (BTreeSet::new(), false, false);
-    let mut bad = |s: &Struct| {
-        let Some(o) = s.struct_at("securityContext.seLinuxOptions") else { return false };
-        let ty = o.str_at("type");
-        let forbidden = !allowed.contains(&ty);
-        if forbidden {
-            types.insert(ty.to_owned());
-        }
-        let (u, r) = (!o.str_at("user").is_empty(), !o.str_at("role").is_empty());
-        (user, role) = (user || u, role || r);
-        forbidden || u || r
-    };
-    let pod_level = bad(pod.spec);
-    let names = pod.container_names(&mut bad);
-    let subjects = setters(pod_level, &names)?;
+    let subjects = pod.setters(|s| {
+        let options = s.se_linux_options().or_zero();
+        let (has_user, has_role) = (!options.user().is_empty(), !options.role().is_empty());
+        (user, role) = (user || has_user, role || has_role);
+        record(&mut types, Some(options.r#type()).filter(|t| !allowed.contains(t))) || has_user || has_role
+    })?;
     let mut detail = Vec::new();
     if !types.is_empty() {
-        detail.push(format!("{} {}", plural("type", types.len()), quoted(types.iter().map(String::as_str))));
+        detail.push(format!("{} {}", plural("type", types.len()), quoted(types)));
     }
     detail.extend(user.then(|| "user may not be set".to_owned()));
     detail.extend(role.then(|| "role may not be set".to_owned()));
@@ -273,15 +278,11 @@ fn seccomp(pod: &PodLike<'_>, minor: u32, strict: bool) -> Option<Violation> {
     if minor < 19 {
         return seccomp_annotations(pod);
     }
-    if let (Some(subjects), values) = forbidden_profiles(pod, REASON) {
-        let values = quoted(values.iter().map(String::as_str));
-        return Some((
-            REASON,
-            format!("{subjects} must not set securityContext.seccompProfile.type to {values}"),
-        ));
+    if let (Some(subjects), values) = forbidden_profiles(pod, |s| Some(s.seccomp_profile()?.r#type())) {
+        let text = "must not set securityContext.seccompProfile.type to";
+        return Some((REASON, format!("{subjects} {text} {}", quoted(values))));
     }
-    let without =
-        pod.container_names(|c| profile(pod.spec, REASON).is_none() && profile(c, REASON).is_none());
+    let without = pod.container_names(|s| s.seccomp_profile().or(pod.context.seccomp_profile()).is_none());
     (strict && !without.is_empty()).then(|| {
         let subjects = containers(&without);
         let text = "must set securityContext.seccompProfile.type to \"RuntimeDefault\" or \"Localhost\"";
@@ -290,9 +291,8 @@ fn seccomp(pod: &PodLike<'_>, minor: u32, strict: bool) -> Option<Violation> {
 }
 
 fn seccomp_annotations(pod: &PodLike<'_>) -> Option<Violation> {
-    let keys = pod
-        .containers()
-        .map(|c| format!("container.seccomp.security.alpha.kubernetes.io/{}", c.str_at("name")));
+    let keys =
+        pod.containers.iter().map(|c| format!("container.seccomp.security.alpha.kubernetes.io/{}", c.name()));
     let is_allowed =
         |v: &str| matches!(v, "runtime/default" | "docker/default") || v.starts_with("localhost/");
     let found: BTreeSet<String> = std::iter::once("seccomp.security.alpha.kubernetes.io/pod".to_owned())
@@ -323,41 +323,39 @@ fn sysctls(pod: &PodLike<'_>, minor: u32) -> Option<Violation> {
         ("net.ipv4.tcp_wmem", 32),
     ];
     let allowed = |n: &str| ALLOWED.iter().any(|(name, since)| *name == n && minor >= *since);
-    let all = pod.spec.structs_at("securityContext.sysctls").map(|s| s.str_at("name"));
+    let all = pod.spec.security_context().or_zero().sysctls().iter().map(Sysctl::name);
     let bad: Vec<&str> = all.filter(|n| !allowed(n)).collect();
     (!bad.is_empty()).then(|| ("forbidden sysctls", bad.join(", ")))
 }
 
 fn host_process(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
-    let bad = |s: &Struct| s.bool_at("securityContext.windowsOptions.hostProcess") == Some(true);
-    let subjects = setters(bad(pod.spec), &pod.container_names(bad))?;
+    let subjects = pod.setters(|s| s.windows_options().or_zero().host_process() == Some(true))?;
     Some(("hostProcess", format!("{subjects} must not set securityContext.windowsOptions.hostProcess=true")))
 }
 
 fn privilege_escalation(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
-    let names = pod.container_names(|c| c.bool_at("securityContext.allowPrivilegeEscalation") != Some(false));
+    let names = pod.container_names(|s| s.allow_privilege_escalation() != Some(false));
     let text = || format!("{} must set securityContext.allowPrivilegeEscalation=false", containers(&names));
     (!names.is_empty()).then(|| ("allowPrivilegeEscalation != false", text()))
 }
 
 fn volumes(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
-    const ALLOWED: [&str; 9] = [
-        "configMap",
-        "csi",
-        "downwardAPI",
-        "emptyDir",
-        "ephemeral",
-        "image",
-        "persistentVolumeClaim",
-        "projected",
-        "secret",
-    ];
-    let kind = |v: &Struct| v.iter().map(|(f, _)| f.name).find(|n| *n != "name").unwrap_or("unknown");
-    let bad: Vec<&Struct> =
-        pod.spec.structs_at("volumes").filter(|v| !ALLOWED.iter().any(|a| v.has(a))).collect();
-    let types: BTreeSet<&str> = bad.iter().map(|v| kind(v)).collect();
+    let allowed = |v: &Volume| {
+        v.config_map().is_some()
+            || v.csi().is_some()
+            || v.downward_api().is_some()
+            || v.empty_dir().is_some()
+            || v.ephemeral().is_some()
+            || v.image().is_some()
+            || v.persistent_volume_claim().is_some()
+            || v.projected().is_some()
+            || v.secret().is_some()
+    };
+    let kind = |v: &Volume| v.as_struct().iter().map(|(f, _)| f.name).find(|n| *n != "name");
+    let bad: Vec<&Volume> = pod.spec.volumes().iter().filter(|v| !allowed(v)).collect();
+    let types: BTreeSet<&str> = bad.iter().map(|v| kind(v).unwrap_or("unknown")).collect();
     (!bad.is_empty()).then(|| {
-        let names = quoted(bad.iter().map(|v| v.str_at("name")));
+        let names = quoted(bad.iter().map(|v| v.name()));
         let verb = if bad.len() == 1 { "uses" } else { "use" };
         let detail = plural("restricted volume type", types.len());
         let text = format!("{} {names} {verb} {detail} {}", plural("volume", bad.len()), quoted(types));
@@ -367,18 +365,15 @@ fn volumes(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
 
 fn non_root(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
     const REASON: &str = "runAsNonRoot != true";
-    let setting = |s: &Struct| s.bool_at("securityContext.runAsNonRoot");
-    let own = setting(pod.spec);
-    if let Some(subjects) = setters(own == Some(false), &pod.container_names(|c| setting(c) == Some(false))) {
+    if let Some(subjects) = pod.setters(|s| s.run_as_non_root() == Some(false)) {
         return Some((REASON, format!("{subjects} must not set securityContext.runAsNonRoot=false")));
     }
-    let unset = pod.container_names(|c| own != Some(true) && setting(c).is_none());
+    let unset = pod.container_names(|s| s.run_as_non_root().or(pod.context.run_as_non_root()).is_none());
     let text = || format!("pod or {} must set securityContext.runAsNonRoot=true", containers(&unset));
     (!unset.is_empty()).then(|| (REASON, text()))
 }
 
 fn root_user(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
-    let root = |s: &Struct| s.int_at("securityContext.runAsUser") == Some(0);
-    let subjects = setters(root(pod.spec), &pod.container_names(root))?;
+    let subjects = pod.setters(|s| s.run_as_user() == Some(0))?;
     Some(("runAsUser=0", format!("{subjects} must not set runAsUser=0")))
 }

@@ -6,7 +6,14 @@ mod checks;
 use super::{Attributes, Verb};
 use crate::lister::Lister;
 use apimachinery::errors::{ApiError, StatusCause};
-use apimachinery::object::Struct;
+use apimachinery::types::Map;
+use apimachinery::types::appsv1::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
+use apimachinery::types::batchv1::{CronJob, Job};
+use apimachinery::types::corev1::{
+    Container, EphemeralContainer, Namespace, Pod, PodSpec, PodTemplate, PodTemplateSpec,
+    ReplicationController,
+};
+use apimachinery::types::metav1::ObjectMeta;
 use checks::{PodLike, Violation, violations};
 use gocompat::strconv::quote;
 use sim::Ctx;
@@ -46,11 +53,15 @@ impl std::fmt::Display for LevelVersion {
 }
 
 impl LevelVersion {
-    fn violations(&self, pod: &PodLike<'_>) -> Vec<Violation> {
-        match self.level {
-            Level::Privileged => Vec::new(),
-            level => violations(pod, level == Level::Baseline, self.minor.unwrap_or(u32::MAX)),
+    fn violations(&self, metadata: &ObjectMeta, spec: &PodSpec) -> Vec<Violation> {
+        if self.level == Level::Privileged {
+            return Vec::new();
         }
+        violations(
+            &PodLike::new(metadata, spec),
+            self.level == Level::Baseline,
+            self.minor.unwrap_or(u32::MAX),
+        )
     }
 }
 
@@ -62,7 +73,7 @@ struct Policy {
 }
 
 impl Policy {
-    fn of(labels: &BTreeMap<String, String>) -> Policy {
+    fn of(labels: Map<'_, String>) -> Policy {
         let mut errors = Vec::new();
         let mut read = |mode: &str, fallback: Level| {
             let mut level_version = LevelVersion { level: Level::Privileged, minor: None };
@@ -71,7 +82,7 @@ impl Policy {
             };
             let key = format!("{PREFIX}{mode}");
             let level = labels.get(&key);
-            match level.map(String::as_str) {
+            match level {
                 None | Some("privileged") => {}
                 Some("baseline") => level_version.level = Level::Baseline,
                 Some("restricted") => level_version.level = Level::Restricted,
@@ -82,7 +93,7 @@ impl Policy {
             }
             let key = format!("{PREFIX}{mode}-version");
             let version = labels.get(&key);
-            match version.map(String::as_str) {
+            match version {
                 None | Some("latest") => {}
                 Some(v) => match v.strip_prefix("v1.").filter(|n| *n == "0" || !n.starts_with('0')) {
                     Some(n) if n.parse::<u32>().is_ok() => level_version.minor = n.parse().ok(),
@@ -114,25 +125,27 @@ fn detail(found: &[Violation]) -> String {
     found.iter().map(one).collect::<Vec<_>>().join(", ")
 }
 
-/// Returns the path of the resource's Pod template, which is empty for a Pod.
-fn template(a: &Attributes) -> Option<&'static str> {
-    Some(match (a.group.as_str(), a.resource.as_str()) {
-        ("", "pods") => "",
-        ("", "podtemplates") => "template",
-        ("", "replicationcontrollers")
-        | ("apps", "replicasets" | "deployments" | "statefulsets" | "daemonsets")
-        | ("batch", "jobs") => "spec.template",
-        ("batch", "cronjobs") => "spec.jobTemplate.spec.template",
+/// Returns the Pod template of a workload.
+fn template<'a>(resource: &str, obj: &'a Object) -> Option<&'a PodTemplateSpec> {
+    Some(match resource {
+        "podtemplates" => obj.downcast::<PodTemplate>()?.template(),
+        "replicationcontrollers" => obj.downcast::<ReplicationController>()?.spec().template()?,
+        "replicasets" => obj.downcast::<ReplicaSet>()?.spec().template(),
+        "deployments" => obj.downcast::<Deployment>()?.spec().template(),
+        "statefulsets" => obj.downcast::<StatefulSet>()?.spec().template(),
+        "daemonsets" => obj.downcast::<DaemonSet>()?.spec().template(),
+        "jobs" => obj.downcast::<Job>()?.spec().template(),
+        "cronjobs" => obj.downcast::<CronJob>()?.spec().job_template().spec().template(),
         _ => return None,
     })
 }
 
-fn images(pod: &Struct) -> Vec<(&str, &str)> {
-    let Some(spec) = pod.struct_at("spec") else { return Vec::new() };
-    ["containers", "initContainers", "ephemeralContainers"]
-        .into_iter()
-        .flat_map(|l| spec.structs_at(l).map(move |c| (l, c.str_at("image"))))
-        .collect()
+fn images(spec: &PodSpec) -> [Vec<&str>; 3] {
+    [
+        spec.containers().iter().map(Container::image).collect(),
+        spec.init_containers().iter().map(Container::image).collect(),
+        spec.ephemeral_containers().iter().map(EphemeralContainer::image).collect(),
+    ]
 }
 
 /// Validates a Namespace, Pod or workload. Workloads only cause warnings.
@@ -144,34 +157,27 @@ pub(super) async fn validate(
     old: Option<&Object>,
     warn: &dyn Fn(String),
 ) -> Result<(), ApiError> {
-    let Some(new) = obj.typed() else { return Ok(()) };
     if a.core("namespaces") {
         return if a.subresource.is_empty() { namespace(lister, a, obj, old, warn) } else { Ok(()) };
     }
-    let Some(path) = template(a) else { return Ok(()) };
-    let is_pod = path.is_empty();
-    if !(a.subresource.is_empty()
-        || is_pod && ["ephemeralcontainers", "resize"].contains(&a.subresource.as_str()))
-    {
+    let (metadata, spec) = match (obj.downcast::<Pod>(), template(&a.resource, obj), a.subresource.as_str()) {
+        (Some(pod), _, "" | "ephemeralcontainers" | "resize") => (pod.metadata(), pod.spec()),
+        (_, Some(template), "") => (template.metadata(), template.spec()),
+        _ => return Ok(()),
+    };
+    let Some(ns) = lister.get::<Namespace>(ctx, "", &a.namespace).await else { return Ok(()) };
+    let policy = Policy::of(ns.metadata().labels());
+    if old.and_then(Object::downcast::<Pod>).is_some_and(|old| images(old.spec()) == images(spec)) {
         return Ok(());
     }
-    let Some(ns) = lister.find(ctx, "", "namespaces", "", &a.namespace).await else { return Ok(()) };
-    let policy = Policy::of(&ns.labels());
-    let before = old.and_then(Object::typed);
-    if is_pod && before.is_some_and(|b| images(b) == images(new)) {
-        return Ok(());
-    }
-    let Some(template) = (if is_pod { Some(new) } else { new.struct_at(path) }) else { return Ok(()) };
-    let Some(spec) = template.struct_at("spec") else { return Ok(()) };
-    let pod = PodLike { annotations: template.annotations(), spec };
-    if is_pod {
-        let found = policy.enforce.violations(&pod);
+    if a.core("pods") {
+        let found = policy.enforce.violations(metadata, spec);
         if !found.is_empty() {
             let detail = format!("violates PodSecurity \"{}\": {}", policy.enforce, detail(&found));
             return Err(ApiError::forbidden("", "pods", obj.name(), &detail));
         }
     }
-    let found = policy.warn.violations(&pod);
+    let found = policy.warn.violations(metadata, spec);
     if !found.is_empty() {
         warn(format!("would violate PodSecurity \"{}\": {}", policy.warn, detail(&found)));
     }
@@ -186,8 +192,8 @@ fn namespace(
     old: Option<&Object>,
     warn: &dyn Fn(String),
 ) -> Result<(), ApiError> {
-    let new = Policy::of(&obj.labels());
-    let before = old.map(|o| Policy::of(&o.labels()));
+    let new = Policy::of(obj.metadata().labels());
+    let before = old.map(|o| Policy::of(o.metadata().labels()));
     if !new.errors.is_empty() && before.as_ref().is_none_or(|b| b.errors != new.errors) {
         return Err(ApiError::invalid("", "Namespace", obj.name(), &new.errors));
     }
@@ -201,20 +207,14 @@ fn namespace(
 }
 
 fn check_existing_pods(lister: &dyn Lister, namespace: &str, level_version: &LevelVersion) -> Vec<String> {
-    let pods = lister.list("", "pods", namespace);
+    let pods = lister.all::<Pod>(namespace);
     // Check one Pod of each controller first.
     let mut seen = BTreeSet::new();
-    let (first, rest): (Vec<_>, Vec<_>) = pods.iter().filter_map(|p| p.typed()).partition(|p| {
-        let owner = p
-            .structs_at("metadata.ownerReferences")
-            .find(|o| o.bool_at("controller") == Some(true))
-            .map(|o| o.str_at("uid").to_owned());
-        owner.is_none_or(|uid| seen.insert(uid))
-    });
+    let (first, rest): (Vec<_>, Vec<_>) =
+        pods.iter().partition(|pod| pod.metadata().controller().is_none_or(|owner| seen.insert(owner.uid())));
     let mut found: BTreeMap<String, Vec<&str>> = BTreeMap::new();
     for pod in first.iter().chain(&rest).take(MAX_PODS) {
-        let Some(spec) = pod.struct_at("spec") else { continue };
-        let bad = level_version.violations(&PodLike { annotations: pod.annotations(), spec });
+        let bad = level_version.violations(pod.metadata(), pod.spec());
         if !bad.is_empty() {
             let reasons: Vec<&str> = bad.iter().map(|v| v.0).collect();
             found.entry(reasons.join(", ")).or_default().push(pod.name());

@@ -5,8 +5,8 @@ use crate::endpoints::response::{self, page_not_found};
 use crate::endpoints::scope::Scope;
 use apimachinery::catalog::Gvk;
 use apimachinery::errors::ApiError;
-use apimachinery::json::Json;
-use apimachinery::object::Struct;
+use apimachinery::types::corev1::{ComponentCondition, ComponentStatus};
+use apimachinery::types::metav1::ObjectMeta;
 use std::rc::Rc;
 use storage::{ListResult, Object};
 use wire::etcdserverpb::RangeRequest;
@@ -14,15 +14,10 @@ use wire::http::Response;
 
 const PORTS: [(&str, u16); 2] = [("controller-manager", 10257), ("scheduler", 10259)];
 
-fn status(name: &str, healthy: bool, message: &str) -> Option<Object> {
-    let mut condition = Json::obj();
-    condition.set_at("type", Json::Str("Healthy".into()));
-    condition.set_at("status", Json::Str(if healthy { "True" } else { "False" }.into()));
-    condition.set_at("message", Json::Str(message.to_owned()));
-    let mut s = Struct::of_kind(&Gvk::new("", "v1", "ComponentStatus"))?;
-    s.set_at("metadata.name", name);
-    s.set("conditions", Json::Arr(vec![condition]));
-    Some(Object::Typed(s))
+fn status(name: &str, healthy: bool, message: &str) -> Object {
+    let status = if healthy { "True" } else { "False" };
+    let condition = ComponentCondition::new().with_type("Healthy").with_status(status).with_message(message);
+    ComponentStatus::new().with_metadata(ObjectMeta::named("", name)).with_conditions([condition]).into()
 }
 
 async fn all(call: &Call) -> Vec<Object> {
@@ -36,7 +31,7 @@ async fn all(call: &Call) -> Vec<Object> {
         } else {
             format!("Get \"https://{addr}/healthz\": dial tcp {addr}: connect: connection refused")
         };
-        out.extend(status(name, up, &message));
+        out.push(status(name, up, &message));
     }
     let probe = RangeRequest {
         key: format!("{}/health", call.deps.flags.etcd_prefix).into_bytes().into(),
@@ -44,7 +39,7 @@ async fn all(call: &Call) -> Vec<Object> {
     };
     let etcd = call.deps.etcd.range(call.ctx, probe).await;
     let message = etcd.as_ref().err().map_or_else(|| "ok".to_owned(), storage::etcd_error_message);
-    out.extend(status("etcd-0", etcd.is_ok(), &message));
+    out.push(status("etcd-0", etcd.is_ok(), &message));
     out
 }
 

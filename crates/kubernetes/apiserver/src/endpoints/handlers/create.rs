@@ -4,7 +4,7 @@ use super::decode;
 use crate::admission::Verb;
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
-use crate::registry::{CreateParams, dedup_owner_references, match_namespace, wipe_system_fields};
+use crate::registry::{CreateParams, dedup_owner_references, match_namespace, strategy, wipe_system_fields};
 use crate::request::WriteOptions;
 use apimachinery::errors::ApiError;
 use storage::is_too_large;
@@ -27,25 +27,20 @@ pub async fn create(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let mut obj = decode::body(call, scope, &scope.gvk, options.field_validation).await?;
     let versioned = obj.resource_version() != 0;
     wipe_system_fields(&mut obj);
-    if scope.gvk.kind == "MutatingAdmissionPolicyBinding" {
-        call.warn("not modelled here: mutating admission policies are stored, not applied");
+    if let Some(warning) = strategy::not_modelled_warning(&scope.gvk) {
+        call.warn(warning);
     }
     match_namespace(&scope.registry.info, &call.info.namespace, &mut obj)?;
     call.dedup_owner_references(&mut obj);
     let name = obj.name().to_owned();
     forbid_while_terminating(call, scope, &name)?;
     // Admission errors use `generateName` if the object has no name yet.
-    let display_name =
-        [&name, obj.str_at("metadata.generateName"), "Unknown"].into_iter().find(|n| !n.is_empty());
+    let display_name = [&name, obj.generate_name(), "Unknown"].into_iter().find(|n| !n.is_empty());
     let attributes = call.attributes(scope, Verb::Create, display_name.unwrap_or_default(), options.dry_run);
     call.track(&scope.registry, None, &mut obj, &options.field_manager);
     call.deps.admission.mutate(call.ctx, &attributes, &mut obj, None, 1, &|w| call.warn(w)).await?;
     dedup_owner_references(&mut obj);
-    if scope.gvk.group == "batch" && scope.gvk.kind == "Job" && !decode::body_has_map(call, "metadata.labels")
-    {
-        // Upstream's defaulting shares the template's label map, so the strategy's labels end up in both.
-        obj.remove_at("metadata.labels");
-    }
+    strategy::reset_defaulted_labels(&mut obj, || decode::body_has_labels(call, &scope.gvk));
     let params = CreateParams {
         ctx: call.ctx,
         attributes: &attributes,
@@ -58,7 +53,7 @@ pub async fn create(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let created = match scope.registry.create(&call.deps.hooks, &params, obj.clone()).await {
         Err(e) if is_too_large(&e) => {
             // Retry without managedFields.
-            obj.remove_at("metadata.managedFields");
+            obj.set_managed_fields(&[]);
             scope.registry.create(&call.deps.hooks, &params, obj).await?
         }
         other => other?,

@@ -95,15 +95,11 @@ pub async fn body(
     defaults(call, scope, expected, obj).await
 }
 
-/// Returns whether the body has a non-empty map at `path`. Protobuf bodies are assumed to have one.
-pub fn body_has_map(call: &Call, path: &str) -> bool {
-    let body = &call.req.body;
-    let json = match negotiation::input(&call.req) {
-        Ok(MediaType::Json) => Json::parse(body).ok(),
-        Ok(MediaType::Yaml) => apimachinery::yaml::to_json(body).ok(),
-        _ => None,
-    };
-    json.is_none_or(|j| j.at(path).and_then(Json::as_obj).is_some_and(|m| !m.is_empty()))
+/// Returns whether the object in the body has labels before it is defaulted.
+pub fn body_has_labels(call: &Call, gvk: &Gvk) -> bool {
+    negotiation::input(&call.req)
+        .and_then(|media| decode_typed(&call.req.body, media, gvk, FieldValidation::Ignore))
+        .is_ok_and(|(s, _)| !s.metadata().labels().is_empty())
 }
 
 /// Applies defaults, then converts a built-in kind to the hub version. Custom resources are also pruned.
@@ -121,7 +117,7 @@ pub async fn defaults(call: &Call, scope: &Scope, gvk: &Gvk, mut obj: Object) ->
     drop(span);
     if let Object::Typed(s) = obj {
         let hub = &scope.registry.info.hub;
-        let same_kind = s.str_at("kind") == hub.kind;
+        let same_kind = s.kind() == hub.kind;
         return Ok(Object::Typed(if same_kind { conversion::to_version(s, hub)? } else { s }));
     }
     Ok(obj)

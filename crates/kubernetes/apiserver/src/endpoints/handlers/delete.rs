@@ -6,56 +6,47 @@ use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, negotiation, response};
 use crate::registry::{DeleteOptions, DeleteParams};
 use crate::request::ListQuery;
-use apimachinery::errors::{ApiError, deleted_status};
+use apimachinery::codec::proto;
+use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
+use apimachinery::types::metav1::{self, Preconditions, StatusDetails};
+use gocompat::strconv::parse_int;
 use storage::{MediaType, Object};
 use wire::http::Response;
 
 /// Returns the DeleteOptions in the body. The query counts only if there is no body.
-fn raw_options(call: &Call) -> Result<Json, ApiError> {
+fn raw_options(call: &Call) -> Result<metav1::DeleteOptions, ApiError> {
     decode::check_body_size(&call.req.body)?;
     if !call.req.body.is_empty() {
-        return match negotiation::input(&call.req)? {
-            MediaType::Yaml => apimachinery::yaml::to_json(&call.req.body)
-                .map_err(|e| e.converting())
-                .map_err(ApiError::bad_request),
-            MediaType::Json => Json::parse(&call.req.body).map_err(|e| {
-                ApiError::bad_request(format!("couldn't get version/kind; json parse error: {e}"))
-            }),
-            MediaType::Protobuf => protobuf_options(&call.req.body),
-        };
+        return decode_options(&call.req.body, negotiation::input(&call.req)?).map_err(ApiError::bad_request);
     }
-    let mut json = Json::obj();
-    let q = &call.query;
-    if let Some(v) = q.get("gracePeriodSeconds").filter(|v| !v.is_empty()) {
-        let n = gocompat::strconv::parse_int(v, 10).map_err(ApiError::bad_request)?;
-        json.set_at("gracePeriodSeconds", Json::Int(n));
-    }
-    if let Some(v) = q.get("propagationPolicy").filter(|v| !v.is_empty()) {
-        json.set_at("propagationPolicy", Json::Str(v.to_owned()));
-    }
-    if q.get("orphanDependents").is_some() {
-        json.set_at("orphanDependents", Json::Bool(q.flag("orphanDependents")));
-    }
-    for name in ["uid", "resourceVersion"] {
-        if let Some(v) = q.get(name).filter(|v| !v.is_empty()) {
-            json.set_at(&format!("preconditions.{name}"), v);
-        }
-    }
-    let dry: Vec<Json> = q.all("dryRun").filter(|v| !v.is_empty()).map(|v| Json::Str(v.to_owned())).collect();
-    if !dry.is_empty() {
-        json.set_at("dryRun", Json::Arr(dry));
-    }
-    if q.get(unsafe_delete::OPTION).is_some() {
-        json.set_at(unsafe_delete::OPTION, q.flag(unsafe_delete::OPTION));
-    }
-    Ok(json)
+    let text = |name| call.query.get(name).filter(|value| !value.is_empty());
+    let flag = |name| call.query.get(name).map(|_| call.query.flag(name));
+    let grace = text("gracePeriodSeconds").map(|value| parse_int(value, 10)).transpose();
+    let preconditions =
+        Preconditions::new().with_uid(text("uid")).with_resource_version(text("resourceVersion"));
+    Ok(metav1::DeleteOptions::new()
+        .with_grace_period_seconds(grace.map_err(ApiError::bad_request)?)
+        .with_propagation_policy(text("propagationPolicy"))
+        .with_orphan_dependents(flag("orphanDependents"))
+        .with_preconditions((preconditions != Preconditions::new()).then_some(preconditions))
+        .with_dry_run(call.query.all("dryRun").filter(|value| !value.is_empty()))
+        .with_ignore_store_read_error_with_cluster_breaking_potential(flag(unsafe_delete::OPTION)))
 }
 
-fn protobuf_options(body: &[u8]) -> Result<Json, ApiError> {
-    apimachinery::codec::proto::decode(body)
-        .map(|(_, s)| apimachinery::codec::json::encode(&s))
-        .map_err(|e| ApiError::bad_request(e.to_string()))
+/// Decodes DeleteOptions of any group and version. The error is the message of a 400.
+fn decode_options(body: &[u8], media: MediaType) -> Result<metav1::DeleteOptions, String> {
+    let json = match media {
+        MediaType::Yaml => apimachinery::yaml::to_json(body).map_err(|e| e.converting())?,
+        MediaType::Json => {
+            Json::parse(body).map_err(|e| format!("couldn't get version/kind; json parse error: {e}"))?
+        }
+        MediaType::Protobuf => {
+            let (_, options) = proto::decode(body).map_err(|e| e.to_string())?;
+            return Ok(options.downcast().cloned().unwrap_or_default());
+        }
+    };
+    metav1::DeleteOptions::from_json(&json).map_err(|e| e.to_string())
 }
 
 /// Warns if a Job is deleted without a propagation policy.
@@ -72,7 +63,7 @@ fn warn_about_orphans(call: &Call, options: &DeleteOptions) {
 pub async fn delete(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
     let raw = raw_options(call)?;
-    let options = DeleteOptions::from_json(&raw)?;
+    let options = DeleteOptions::validate(&raw)?;
     if unsafe_delete::is_requested(call, &raw)? {
         return unsafe_delete::delete(call, scope, output).await;
     }
@@ -90,8 +81,9 @@ pub async fn delete(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     call.deps.admission.mutate(call.ctx, &attributes, &mut placeholder, None, 1, &|w| call.warn(w)).await?;
     let deletion = scope.registry.delete(&call.deps.hooks, call.ctx, &attributes, ns, name, &options).await?;
     if deletion.as_status {
-        let body = deleted_status(&info.group, &info.resource, name, deletion.object.uid());
-        return response::status_body(call, output, 200, body).await;
+        let details = StatusDetails::new().with_name(name).with_group(&info.group).with_kind(&info.resource);
+        let status = response::success().with_details(details.with_uid(deletion.object.uid()));
+        return response::status(call, output, 200, status).await;
     }
     let status = if !deletion.removed && options.orphan_dependents == Some(false) { 202 } else { 200 };
     response::object(call, scope, output, status, &deletion.object).await
@@ -100,7 +92,7 @@ pub async fn delete(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
 pub async fn collection(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
     let raw = raw_options(call)?;
-    let options = DeleteOptions::from_json(&raw)?;
+    let options = DeleteOptions::validate(&raw)?;
     unsafe_delete::is_requested(call, &raw)?; // rejects the option
     let query = ListQuery::parse_list(&call.query)?;
     let selectors = call.selectors(scope, &query)?;

@@ -24,7 +24,7 @@ pub use patch::APPLY;
 use super::response::page_not_found;
 use super::scope::{self, Scope};
 use super::{Call, Reply};
-use apimachinery::errors::ApiError;
+use apimachinery::errors::{ApiError, StatusReason};
 use sim::Conn;
 use wire::http::Response;
 
@@ -51,7 +51,7 @@ fn report_cbor(call: &Call) -> Result<(), ApiError> {
     let is_cbor = |media_type: &str| media_type.split(';').next().is_some_and(|name| name.contains("cbor"));
     let accepted = || call.req.header("accept").unwrap_or_default().split(',');
     if call.req.header("content-type").is_some_and(is_cbor) || accepted().all(is_cbor) {
-        return Err(ApiError::new(501, "", GAP));
+        return Err(ApiError::new(501, StatusReason::Unknown, GAP));
     }
     if accepted().any(is_cbor) {
         call.warn(GAP);

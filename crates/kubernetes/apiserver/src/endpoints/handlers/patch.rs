@@ -8,7 +8,7 @@ use crate::registry::{UpdateParams, UpdatedObjectInfo, dedup_owner_references, m
 use crate::request::WriteOptions;
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::{DecodeError, FieldValidation};
-use apimachinery::errors::{ApiError, StatusCause};
+use apimachinery::errors::{ApiError, StatusCause, StatusReason};
 use apimachinery::json::{Json, append_string};
 use apimachinery::object::Value;
 use apimachinery::patch::{PatchError, PatchType, go_value};
@@ -30,7 +30,11 @@ pub(super) fn patch_type(call: &Call, custom: bool) -> Result<PatchType, ApiErro
         JSON_PATCH => Ok(PatchType::Json),
         MERGE_PATCH => Ok(PatchType::Merge),
         STRATEGIC if !custom => Ok(PatchType::Strategic),
-        APPLY => Err(ApiError::new(501, "", "not modelled here: server-side apply of this subresource")),
+        APPLY => Err(ApiError::new(
+            501,
+            StatusReason::Unknown,
+            "not modelled here: server-side apply of this subresource",
+        )),
         _ if custom => Err(ApiError::unsupported_media_type(&[JSON_PATCH, MERGE_PATCH, APPLY])),
         _ => Err(ApiError::route_unsupported_media_type()),
     }
@@ -107,7 +111,7 @@ impl UpdatedObjectInfo for Patch<'_> {
         if self.track {
             self.call.track(&self.scope.registry, Some(old), &mut obj, &self.options.field_manager);
         } else {
-            obj.remove_at("metadata.managedFields");
+            obj.set_managed_fields(&[]);
         }
         dedup_owner_references(&mut obj);
         let a = self.attributes;
@@ -138,7 +142,7 @@ pub(super) fn patch_error(e: PatchError) -> ApiError {
         PatchError::Refused(_) => {
             let mut e = ApiError::new(
                 422,
-                "Invalid",
+                StatusReason::Invalid,
                 "the server rejected our request due to an error in our request",
             );
             e.details = Some(Box::default());

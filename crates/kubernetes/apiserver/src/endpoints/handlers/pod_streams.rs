@@ -6,7 +6,9 @@ use crate::authorization::{Action, forbidden};
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, Reply};
 use crate::lister::Lister;
-use apimachinery::errors::ApiError;
+use apimachinery::errors::{ApiError, StatusReason};
+use apimachinery::types::OrZero;
+use apimachinery::types::corev1::{Node, Pod};
 use core::pin::pin;
 use futures::future::select;
 use kube_client::transport::HttpClient;
@@ -57,21 +59,23 @@ pub async fn proxy(call: &Call, scope: &Scope, conn: &Conn) -> Result<Reply, Api
 /// Returns the kubelet's address, and the container as `NAMESPACE/POD/CONTAINER`.
 async fn locate(call: &Call, scope: &Scope) -> Result<(String, String), ApiError> {
     let (namespace, name) = (&call.info.namespace, &call.info.name);
-    let pod = scope.registry.get(call.ctx, namespace, name, "").await?.to_json();
-    if pod.at("metadata.annotations").and_then(|all| all.get("kubernetes.io/config.mirror")).is_none() {
-        return Err(ApiError::new(501, "", format!("not modelled here: pods/{}", call.info.subresource)));
+    let stored = scope.registry.get(call.ctx, namespace, name, "").await?;
+    let pod = stored.downcast::<Pod>().or_zero();
+    if pod.annotation("kubernetes.io/config.mirror").is_none() {
+        let message = format!("not modelled here: pods/{}", call.info.subresource);
+        return Err(ApiError::new(501, StatusReason::Unknown, message));
     }
-    let (container, node) = (pod.str_at("spec.containers[0].name"), pod.str_at("spec.nodeName"));
+    let (container, node) = (pod.spec().containers().first().or_zero().name(), pod.spec().node_name());
     if let Some(other) = call.query.get("container").filter(|wanted| !["", container].contains(wanted)) {
         return Err(ApiError::bad_request(format!("container {other} is not valid for pod {name}")));
     }
     let found = call.deps.registries.find(None, "", "nodes", "", node).await;
-    let node = found.ok_or_else(|| ApiError::not_found("", "nodes", node))?.to_json();
+    let node = found.ok_or_else(|| ApiError::not_found("", "nodes", node))?;
     let address =
-        node.items_at("status.addresses").iter().find(|address| address.str_at("type") == "InternalIP");
+        node.downcast::<Node>().or_zero().status().addresses().iter().find(|a| a.r#type() == "InternalIP");
     let address =
         address.ok_or_else(|| ApiError::raw("no preferred addresses found; known addresses: []"))?;
-    Ok((format!("{}:10250", address.str_at("address")), format!("{namespace}/{name}/{container}")))
+    Ok((format!("{}:10250", address.address()), format!("{namespace}/{name}/{container}")))
 }
 
 async fn copy(from: &Conn, to: &Conn) {

@@ -1,7 +1,7 @@
 //! TokenReview, SubjectAccessReview and related resources, which are evaluated but never stored.
 
 use super::decode;
-use crate::authentication::{User, user_json};
+use crate::authentication::User;
 use crate::authorization::{Action, rbac};
 use crate::endpoints::response::{self, raw_response};
 use crate::endpoints::{Call, negotiation};
@@ -9,8 +9,15 @@ use crate::registry::track_unstored;
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::errors::{ApiError, StatusCause};
-use apimachinery::json::Json;
 use apimachinery::object::Struct;
+use apimachinery::types::OrZero;
+use apimachinery::types::authenticationv1::{
+    SelfSubjectReview, TokenReview, TokenReviewSpec, TokenReviewStatus,
+};
+use apimachinery::types::authorizationv1::{
+    LocalSubjectAccessReview, NonResourceRule, ResourceRule, SelfSubjectAccessReview, SelfSubjectRulesReview,
+    SubjectAccessReview, SubjectAccessReviewSpec, SubjectAccessReviewStatus, SubjectRulesReviewStatus,
+};
 use gocompat::strconv::quote;
 use storage::{MediaType, Object};
 use wire::http::Response;
@@ -42,66 +49,27 @@ pub async fn review(call: &Call) -> Result<Option<Response>, ApiError> {
     decode::check_body_size(&call.req.body)?;
     let gvk = Gvk::new(&info.group, "v1", kind);
     let mut s = read(call, &gvk)?;
-    track_unstored(
-        &call.deps.env,
-        &mut s,
-        &call.manager(call.query.text("fieldManager")),
-        &gvk.api_version(),
-    );
-    match kind {
-        "SelfSubjectReview" => {
-            let now = apimachinery::time::Time::from_unix(call.deps.env.unix_seconds());
-            s.set_at("metadata.creationTimestamp", now);
-            s.remove("status");
-            let mut status = Json::obj();
-            status.set_at("userInfo", user_json(&call.user));
-            s.set("status", status);
-        }
-        "TokenReview" => {
-            let token = s.str_at("spec.token").to_owned();
-            s.remove("status");
-            let audiences: Vec<String> = s.strs_at("spec.audiences").map(str::to_owned).collect();
-            let (lister, now) = (&*call.deps.registries, call.deps.env.unix_seconds());
-            match call.deps.authenticator.authenticate_token(lister, &token, &audiences, now).await {
-                Ok(identity) => {
-                    let mut status = Json::obj();
-                    status.set_at("authenticated", Json::Bool(true));
-                    status.set_at("user", user_json(&identity.user));
-                    status.set_at(
-                        "audiences",
-                        Json::Arr(identity.audiences.into_iter().map(Json::Str).collect()),
-                    );
-                    s.set("status", status);
-                }
-                Err(e) => {
-                    s.set_at("status.error", e.to_string());
-                }
-            }
-        }
-        "SelfSubjectRulesReview" => {
-            let ns = s.str_at("spec.namespace").to_owned();
-            s = Struct::of_kind(&gvk).unwrap_or(s);
-            rules(call, &mut s, &ns).await;
-        }
-        _ => {
-            check(kind, &info.namespace, &s)?;
-            let user = if kind == "SelfSubjectAccessReview" {
-                call.user.clone()
-            } else {
-                User {
-                    name: s.str_at("spec.user").to_owned(),
-                    uid: s.str_at("spec.uid").to_owned(),
-                    groups: s.strs_at("spec.groups").map(str::to_owned).collect(),
-                    ..User::default()
-                }
-            };
-            let decision = call.deps.authorizer.authorize(&user, &action(&s)).await;
-            s.remove("status");
-            s.set_at("status.allowed", decision.allowed);
-            if !decision.reason.is_empty() && !user.is_privileged() {
-                s.set_at("status.reason", decision.reason);
-            }
-        }
+    let manager = call.manager(call.query.text("fieldManager"));
+    track_unstored(&call.deps.env, &mut s, &manager, &gvk.api_version());
+    if let Some(review) = s.downcast_mut::<SelfSubjectReview>() {
+        let now = apimachinery::time::Time::from_unix(call.deps.env.unix_seconds());
+        review.metadata_mut().set_creation_timestamp(now);
+        review.status_mut().set_user_info(&call.user);
+    } else if let Some(review) = s.downcast_mut::<TokenReview>() {
+        review.set_status(authenticate(call, review.spec()).await);
+    } else if let Some(review) = s.downcast_mut::<SelfSubjectRulesReview>() {
+        *review = SelfSubjectRulesReview::new().with_status(rules(call, review.spec().namespace()).await);
+    } else if let Some(review) = s.downcast_mut::<SubjectAccessReview>() {
+        review.set_status(authorize(call, kind, review.spec()).await?);
+    } else if let Some(review) = s.downcast_mut::<LocalSubjectAccessReview>() {
+        review.set_status(authorize(call, kind, review.spec()).await?);
+    } else if let Some(review) = s.downcast_mut::<SelfSubjectAccessReview>() {
+        let spec = SubjectAccessReviewSpec::new()
+            .with_user(&call.user.name)
+            .with_groups(&call.user.groups)
+            .with_resource_attributes(review.spec().resource_attributes().cloned())
+            .with_non_resource_attributes(review.spec().non_resource_attributes().cloned());
+        review.set_status(authorize(call, kind, &spec).await?);
     }
     s.set_gvk(&gvk);
     let body = response::encode_object(output, &Object::Typed(s))?;
@@ -126,18 +94,42 @@ fn read(call: &Call, gvk: &Gvk) -> Result<Struct, ApiError> {
                 .map_err(|e| bad(e.to_string()))?
         }
     };
+    // A protobuf body names its own kind, which the user may not be authorized to create.
+    if Struct::of_kind(gvk).is_none_or(|expected| expected.type_id() != s.type_id()) {
+        return Err(bad(format!("expected a {}", gvk.kind)));
+    }
     Ok(s)
 }
 
+async fn authenticate(call: &Call, spec: &TokenReviewSpec) -> TokenReviewStatus {
+    let (lister, now) = (&*call.deps.registries, call.deps.env.unix_seconds());
+    let (audiences, status) = (spec.audiences().to_vec(), TokenReviewStatus::new());
+    match call.deps.authenticator.authenticate_token(lister, spec.token(), &audiences, now).await {
+        Ok(found) => status.with_authenticated(true).with_user(&found.user).with_audiences(found.audiences),
+        Err(e) => status.with_error(e.to_string()),
+    }
+}
+
+async fn authorize(
+    call: &Call,
+    kind: &str,
+    spec: &SubjectAccessReviewSpec,
+) -> Result<SubjectAccessReviewStatus, ApiError> {
+    check(kind, &call.info.namespace, spec)?;
+    let user = User { name: spec.user().to_owned(), groups: spec.groups().to_vec(), ..User::default() };
+    let decision = call.deps.authorizer.authorize(&user, &action(spec)).await;
+    let status = SubjectAccessReviewStatus::new().with_allowed(decision.allowed);
+    Ok(if user.is_privileged() { status } else { status.with_reason(decision.reason) })
+}
+
 /// Validates an access review (`pkg/apis/authorization/validation`).
-fn check(kind: &str, namespace: &str, s: &Struct) -> Result<(), ApiError> {
-    let (resource, path) =
-        (s.struct_at("spec.resourceAttributes"), s.struct_at("spec.nonResourceAttributes"));
+fn check(kind: &str, namespace: &str, spec: &SubjectAccessReviewSpec) -> Result<(), ApiError> {
+    let (resource, path) = (spec.resource_attributes(), spec.non_resource_attributes());
     let local = kind == "LocalSubjectAccessReview";
     let mut errors = Vec::new();
     let mut invalid =
         |field: &str, value: &str, detail: &str| errors.push(StatusCause::invalid(field, value, detail));
-    let displayed = path.map_or_else(|| "null".to_owned(), api::internal::json);
+    let displayed = path.map_or_else(|| "null".to_owned(), |path| api::internal::json(path.as_struct()));
     if resource.is_some() && path.is_some() {
         invalid(
             "spec.nonResourceAttributes",
@@ -149,12 +141,11 @@ fn check(kind: &str, namespace: &str, s: &Struct) -> Result<(), ApiError> {
         let detail = "exactly one of nonResourceAttributes or resourceAttributes must be specified";
         invalid("spec.resourceAttributes", "null", detail);
     }
-    let no_subject = s.str_at("spec.user").is_empty() && s.list_at("spec.groups").is_empty();
-    if kind != "SelfSubjectAccessReview" && no_subject {
+    if spec.user().is_empty() && spec.groups().is_empty() {
         invalid("spec.user", "\"\"", "at least one of user or group must be specified");
     }
     if local {
-        if let Some(n) = resource.map(|r| r.str_at("namespace")).filter(|n| *n != namespace) {
+        if let Some(n) = resource.map(|r| r.namespace()).filter(|n| *n != namespace) {
             invalid("spec.resourceAttributes.namespace", &quote(n), "must match metadata.namespace");
         }
         if path.is_some() {
@@ -165,40 +156,34 @@ fn check(kind: &str, namespace: &str, s: &Struct) -> Result<(), ApiError> {
     if errors.is_empty() { Ok(()) } else { Err(ApiError::invalid("authorization.k8s.io", "", "", &errors)) }
 }
 
-fn action(s: &Struct) -> Action {
-    if s.has("spec.nonResourceAttributes") {
-        return Action {
-            verb: s.str_at("spec.nonResourceAttributes.verb").to_owned(),
-            path: Some(s.str_at("spec.nonResourceAttributes.path").to_owned()),
-            ..Action::default()
-        };
+fn action(spec: &SubjectAccessReviewSpec) -> Action {
+    if let Some(attributes) = spec.non_resource_attributes() {
+        let path = Some(attributes.path().to_owned());
+        return Action { verb: attributes.verb().to_owned(), path, ..Action::default() };
     }
-    let at = |f: &str| s.str_at(&format!("spec.resourceAttributes.{f}")).to_owned();
+    let attributes = spec.resource_attributes().or_zero();
     Action {
-        verb: at("verb"),
-        namespace: at("namespace"),
-        group: at("group"),
-        resource: at("resource"),
-        subresource: at("subresource"),
-        name: at("name"),
+        verb: attributes.verb().to_owned(),
+        namespace: attributes.namespace().to_owned(),
+        group: attributes.group().to_owned(),
+        resource: attributes.resource().to_owned(),
+        subresource: attributes.subresource().to_owned(),
+        name: attributes.name().to_owned(),
         path: None,
     }
 }
 
-async fn rules(call: &Call, s: &mut Struct, namespace: &str) {
+async fn rules(call: &Call, namespace: &str) -> SubjectRulesReviewStatus {
     let (mut resources, mut others) = (Vec::new(), Vec::new());
     for rule in rbac::rules_for(&*call.deps.registries, &call.user, namespace).await {
-        let j = apimachinery::codec::json::encode(&rule);
-        if j.items_at("resources").is_empty() {
-            others.push(j);
+        if rule.resources().is_empty() {
+            let urls = NonResourceRule::new().with_non_resource_urls(rule.non_resource_urls());
+            others.push(urls.with_verbs(rule.verbs()));
         } else {
-            resources.push(j);
+            let targets =
+                ResourceRule::new().with_api_groups(rule.api_groups()).with_resources(rule.resources());
+            resources.push(targets.with_resource_names(rule.resource_names()).with_verbs(rule.verbs()));
         }
     }
-    let mut status = Json::obj();
-    status.set_at("resourceRules", Json::Arr(resources));
-    status.set_at("nonResourceRules", Json::Arr(others));
-    status.set_at("incomplete", Json::Bool(false));
-    s.remove("status");
-    s.set("status", status);
+    SubjectRulesReviewStatus::new().with_resource_rules(resources).with_non_resource_rules(others)
 }

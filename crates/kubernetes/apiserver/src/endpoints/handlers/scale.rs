@@ -9,60 +9,62 @@ use crate::request::WriteOptions;
 use apimachinery::catalog::Gvk;
 use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::Json;
-use apimachinery::object::Struct;
 use apimachinery::patch::PatchType;
 use apimachinery::selector::labels::Selector;
+use apimachinery::types::OrZero;
+use apimachinery::types::appsv1::{Deployment, ReplicaSet, StatefulSet};
+use apimachinery::types::autoscalingv1::{Scale, ScaleSpec, ScaleStatus};
+use apimachinery::types::corev1::ReplicationController;
+use apimachinery::types::metav1::ObjectMeta;
 use storage::Object;
 use wire::http::Response;
 
-/// The field paths of the replica counts and the selector.
-struct Paths {
-    spec: String,
-    status: String,
-    selector: String,
-}
-
-fn paths(scope: &Scope) -> Paths {
-    if let Some(v) = scope.registry.crd.as_ref().and_then(|c| c.version(&scope.gvk.version)) {
-        let path = |name: &str| v.scale.str_at(name).trim_start_matches('.').to_owned();
-        return Paths {
-            spec: path("specReplicasPath"),
-            status: path("statusReplicasPath"),
-            selector: path("labelSelectorPath"),
-        };
-    }
-    Paths { spec: "spec.replicas".into(), status: "status.replicas".into(), selector: String::new() }
-}
-
-fn selector_text(obj: &Object) -> String {
-    match obj.typed() {
-        Some(s) if s.ty().name.ends_with("ReplicationController") => {
-            Selector::from_set(&s.str_map_at("spec.selector")).to_string()
-        }
-        Some(s) => {
-            Selector::from_label_selector(s.struct_at("spec.selector")).unwrap_or_default().to_string()
-        }
-        None => String::new(),
-    }
+/// Returns the paths of a custom resource's desired replicas, current replicas and selector.
+fn custom_paths(scope: &Scope) -> [&str; 3] {
+    let version = scope.registry.crd.as_ref().and_then(|crd| crd.version(&scope.gvk.version));
+    let scale = version.and_then(|version| version.scale.as_ref()).or_zero();
+    [scale.spec_replicas_path(), scale.status_replicas_path(), scale.label_selector_path().unwrap_or("")]
+        .map(|path| path.trim_start_matches('.'))
 }
 
 fn scale_of(scope: &Scope, obj: &Object) -> Object {
-    let gvk = Gvk::new("autoscaling", "v1", "Scale");
-    let Some(mut s) = Struct::of_kind(&gvk) else { return obj.clone() };
-    for field in ["name", "namespace", "uid", "resourceVersion"] {
-        let path = format!("metadata.{field}");
-        s.set_at(&path, obj.str_at(&path));
+    let text = |selector| Selector::from_label_selector(selector).unwrap_or_default().to_string();
+    let (desired, current, selector) = if let Object::Custom(json) = obj {
+        let [desired, current, selector] = custom_paths(scope);
+        (json.int_at(desired), json.int_at(current).unwrap_or(0), json.str_at(selector).to_owned())
+    } else if let Some(deployment) = obj.downcast::<Deployment>() {
+        (deployment.spec().replicas(), deployment.status().replicas(), text(deployment.spec().selector()))
+    } else if let Some(set) = obj.downcast::<ReplicaSet>() {
+        (set.spec().replicas(), set.status().replicas(), text(set.spec().selector()))
+    } else if let Some(set) = obj.downcast::<StatefulSet>() {
+        (set.spec().replicas(), set.status().replicas(), text(set.spec().selector()))
+    } else {
+        let controller = obj.downcast::<ReplicationController>().or_zero();
+        let selector = Selector::from_set(&controller.spec().selector().to_map());
+        (controller.spec().replicas(), controller.status().replicas(), selector.to_string())
+    };
+    let metadata = ObjectMeta::named(obj.namespace(), obj.name())
+        .with_uid(obj.uid())
+        .with_resource_version(obj.resource_version_text())
+        .with_creation_timestamp(obj.creation_timestamp());
+    let spec = ScaleSpec::new().with_replicas(desired.unwrap_or(0));
+    let status = ScaleStatus::new().with_replicas(current).with_selector(selector);
+    Scale::new().with_metadata(metadata).with_spec(spec).with_status(status).into()
+}
+
+fn set_replicas(scope: &Scope, obj: &mut Object, replicas: i64) {
+    if let Object::Custom(json) = obj {
+        let [desired, ..] = custom_paths(scope);
+        json.set_at(desired, replicas);
+    } else if let Some(deployment) = obj.downcast_mut::<Deployment>() {
+        deployment.spec_mut().set_replicas(replicas);
+    } else if let Some(set) = obj.downcast_mut::<ReplicaSet>() {
+        set.spec_mut().set_replicas(replicas);
+    } else if let Some(set) = obj.downcast_mut::<StatefulSet>() {
+        set.spec_mut().set_replicas(replicas);
+    } else if let Some(controller) = obj.downcast_mut::<ReplicationController>() {
+        controller.spec_mut().set_replicas(replicas);
     }
-    if let Some(t) = obj.time_at("metadata.creationTimestamp") {
-        s.set_at("metadata.creationTimestamp", t);
-    }
-    let p = paths(scope);
-    s.set_at("spec.replicas", obj.int_at(&p.spec).unwrap_or(0));
-    s.set_at("status.replicas", obj.int_at(&p.status).unwrap_or(0));
-    let selector =
-        if p.selector.is_empty() { selector_text(obj) } else { obj.str_at(&p.selector).to_owned() };
-    s.set_at("status.selector", selector);
-    Object::Typed(s)
 }
 
 /// Sets the replica count of the current object.
@@ -98,9 +100,8 @@ impl UpdatedObjectInfo for SetReplicas<'_> {
             }
         };
         let mut obj = old.clone();
-        let rv = scale.str_at("metadata.resourceVersion");
-        obj.set_str("metadata.resourceVersion", rv);
-        let wanted = scale.int_at("spec.replicas").unwrap_or(0);
+        obj.set_resource_version_text(scale.resource_version_text());
+        let wanted = scale.downcast::<Scale>().or_zero().spec().replicas();
         if wanted < 0 {
             let error = StatusCause::invalid(
                 "spec.replicas",
@@ -109,7 +110,7 @@ impl UpdatedObjectInfo for SetReplicas<'_> {
             );
             return Err(ApiError::invalid("autoscaling", "Scale", self.call.info.name.as_str(), &[error]));
         }
-        obj.set_int(&paths(self.scope).spec, wanted);
+        set_replicas(self.scope, &mut obj, wanted);
         let manager = self.call.manager(&self.options.field_manager);
         let version = self.scope.gvk.api_version();
         let registry = &self.scope.registry;

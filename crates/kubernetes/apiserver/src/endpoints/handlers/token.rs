@@ -7,9 +7,10 @@ use crate::endpoints::{Call, response};
 use crate::lister::Lister;
 use apimachinery::catalog::Gvk;
 use apimachinery::errors::{ApiError, StatusCause};
+use apimachinery::json;
 use apimachinery::json::Json;
-use apimachinery::object::Struct;
 use apimachinery::time::Time;
+use apimachinery::types::authenticationv1::TokenRequest;
 use storage::Object;
 use wire::http::Response;
 
@@ -31,27 +32,18 @@ fn check(seconds: i64) -> Result<(), ApiError> {
 async fn claims(
     call: &Call,
     account: &Object,
-    request: &Struct,
+    request: &TokenRequest,
     now: i64,
     seconds: i64,
 ) -> Result<Json, ApiError> {
     let (ns, name, uid) = (account.namespace(), account.name(), account.uid());
-    let mut claims = Json::obj();
-    let audiences: Vec<Json> = request.strs_at("spec.audiences").map(Json::from).collect();
-    claims.set_at("aud", audiences);
-    claims.set_at("exp", now.saturating_add(seconds));
-    claims.set_at("iat", now);
-    claims.set_at("jti", call.deps.env.uuid());
-    claims.set_at("nbf", now);
-    claims.set_at("sub", format!("system:serviceaccount:{ns}:{name}"));
-    let mut private = Json::obj();
-    private.set_at("namespace", ns);
-    private.set_at("serviceaccount.name", name);
-    private.set_at("serviceaccount.uid", uid);
-    if let Some(bound) = request.struct_at("spec.boundObjectRef") {
-        let (kind, name, uid) = (bound.str_at("kind"), bound.str_at("name"), bound.str_at("uid"));
+    let audiences: Vec<Json> = request.spec().audiences().iter().map(Json::from).collect();
+    let id = call.deps.env.uuid();
+    let mut private = json!({"namespace": ns, "serviceaccount": {"name": name, "uid": uid}});
+    if let Some(bound) = request.spec().bound_object_ref() {
+        let (kind, name, uid) = (bound.kind(), bound.name(), bound.uid());
         let Some((_, claim, resource)) = BOUND_KINDS.into_iter().find(|known| known.0 == kind) else {
-            let version = bound.str_at("apiVersion");
+            let version = bound.api_version();
             return Err(ApiError::bad_request(format!(
                 "cannot bind token to object of type /{version}, Kind={kind}"
             )));
@@ -59,13 +51,18 @@ async fn claims(
         let object =
             call.deps.registries.find(call.ctx, "", resource, if kind == "Node" { "" } else { ns }, name);
         let object = object.await.ok_or_else(|| ApiError::not_found("", resource, name))?;
-        private.set_at(&format!("{claim}.name"), name);
-        private.set_at(&format!("{claim}.uid"), if uid.is_empty() { object.uid() } else { uid });
+        let uid = if uid.is_empty() { object.uid() } else { uid };
+        private.set_at(claim, json!({"name": name, "uid": uid}));
     }
-    if let Some(c) = claims.as_obj_mut() {
-        c.insert("kubernetes.io".to_owned(), private);
-    }
-    Ok(claims)
+    Ok(json!({
+        "aud": audiences,
+        "exp": (now.saturating_add(seconds)),
+        "iat": now,
+        "jti": id,
+        "kubernetes.io": private,
+        "nbf": now,
+        "sub": (format!("system:serviceaccount:{ns}:{name}")),
+    }))
 }
 
 /// Serves a TokenRequest.
@@ -74,25 +71,23 @@ pub(super) async fn token(call: &Call, scope: &Scope) -> Result<Response, ApiErr
     let (request, _) = subresource_body(call, scope).await?;
     let (ns, name) = (call.info.namespace.as_str(), call.info.name.as_str());
     let account = scope.registry.get(call.ctx, ns, name, "").await?;
-    let Object::Typed(mut result) = request else {
+    let Some(mut result) = request.downcast::<TokenRequest>().cloned() else {
         return Err(ApiError::bad_request("expected a TokenRequest"));
     };
-    let seconds = result.int_at("spec.expirationSeconds").unwrap_or(DEFAULT_EXPIRATION);
+    let seconds = result.spec().expiration_seconds().unwrap_or(DEFAULT_EXPIRATION);
     check(seconds)?;
     let tokens = &call.deps.authenticator.service_accounts;
-    if result.list_at("spec.audiences").is_empty() {
-        for audience in tokens.api_audiences() {
-            result.push_at("spec.audiences", audience.as_str());
-        }
+    if result.spec().audiences().is_empty() {
+        result.spec_mut().set_audiences(tokens.api_audiences());
     }
     let now = call.deps.env.unix_seconds();
     let token = tokens.sign(claims(call, &account, &result, now, seconds).await?)?;
-    result.set_at("metadata.name", name);
-    result.set_at("metadata.namespace", ns);
-    result.set_at("metadata.creationTimestamp", Time::from_unix(now));
-    result.set_at("spec.expirationSeconds", seconds);
-    result.set_at("status.token", token);
-    result.set_at("status.expirationTimestamp", Time::from_unix(now.saturating_add(seconds)));
+    result.metadata_mut().set_name(name);
+    result.metadata_mut().set_namespace(ns);
+    result.metadata_mut().set_creation_timestamp(Time::from_unix(now));
+    result.spec_mut().set_expiration_seconds(seconds);
+    result.status_mut().set_token(token);
+    result.status_mut().set_expiration_timestamp(Time::from_unix(now.saturating_add(seconds)));
     let gvk = Gvk::new("authentication.k8s.io", "v1", "TokenRequest");
     result.set_gvk(&gvk);
     let token_scope = Scope {
@@ -101,5 +96,5 @@ pub(super) async fn token(call: &Call, scope: &Scope) -> Result<Response, ApiErr
         subresource_gvk: Some(gvk),
         verbs: Vec::new(),
     };
-    response::object(call, &token_scope, output, 201, &Object::Typed(result)).await
+    response::object(call, &token_scope, output, 201, &result.into()).await
 }

@@ -5,8 +5,8 @@ use crate::authorization::Action;
 use crate::endpoints::negotiation::Output;
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
-use apimachinery::errors::{ApiError, StatusCause, deleted_status};
-use apimachinery::json::Json;
+use apimachinery::errors::{ApiError, StatusCause};
+use apimachinery::types::metav1::{DeleteOptions, StatusDetails};
 use storage::{Operation, StorageError};
 use wire::http::Response;
 
@@ -23,19 +23,21 @@ fn invalid_option(detail: &str) -> StatusCause {
 ///
 /// # Errors
 /// 422 if it is combined with another option or used on a collection.
-pub(super) fn is_requested(call: &Call, options: &Json) -> Result<bool, ApiError> {
+pub(super) fn is_requested(call: &Call, options: &DeleteOptions) -> Result<bool, ApiError> {
     if !call.deps.flags.feature_gates.unsafe_malformed_object_deletion
-        || options.bool_at(OPTION) != Some(true)
+        || options.ignore_store_read_error_with_cluster_breaking_potential() != Some(true)
     {
         return Ok(false);
     }
-    let is_set = |name: &&str| options.get(name).is_some_and(|v| !v.is_null() && *v != Json::Arr(Vec::new()));
-    let others = ["dryRun", "propagationPolicy", "orphanDependents", "gracePeriodSeconds", "preconditions"];
-    let mut errors: Vec<_> = others
-        .into_iter()
-        .filter(is_set)
-        .map(|name| invalid_option(&format!("cannot be set together with .{name}")))
-        .collect();
+    let others = [
+        ("dryRun", !options.dry_run().is_empty()),
+        ("propagationPolicy", options.propagation_policy().is_some()),
+        ("orphanDependents", options.orphan_dependents().is_some()),
+        ("gracePeriodSeconds", options.grace_period_seconds().is_some()),
+        ("preconditions", options.preconditions().is_some()),
+    ];
+    let conflict = |(name, _)| invalid_option(&format!("cannot be set together with .{name}"));
+    let mut errors: Vec<_> = others.into_iter().filter(|(_, is_set)| *is_set).map(conflict).collect();
     if errors.is_empty() && call.info.name.is_empty() {
         errors.push(invalid_option(
             "is not allowed with DELETECOLLECTION, try again after removing the option",
@@ -70,8 +72,6 @@ pub(super) async fn delete(call: &Call, scope: &Scope, output: Output) -> Result
         .await
         .map_err(|error| store.api_error(error, Operation::Delete, name))?;
     // Unlike the Status of a normal deletion, this one has the kind instead of the resource, and a code.
-    let mut status = deleted_status("", &scope.gvk.kind, name, "");
-    status.pop();
-    status.extend_from_slice(br#","code":200}"#);
-    response::status_body(call, output, 200, status).await
+    let details = StatusDetails::new().with_name(name).with_kind(&scope.gvk.kind);
+    response::status(call, output, 200, response::success().with_details(details).with_code(200)).await
 }

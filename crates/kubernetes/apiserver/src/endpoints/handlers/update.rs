@@ -26,7 +26,7 @@ impl UpdatedObjectInfo for Replacement<'_> {
         if self.track {
             self.call.track(&self.scope.registry, existing, &mut obj, self.field_manager);
         } else {
-            obj.remove_at("metadata.managedFields");
+            obj.set_managed_fields(&[]);
         }
         let creation = Attributes { verb: Verb::Create, ..self.attributes.clone() };
         let a = if existing.is_some() { self.attributes } else { &creation };

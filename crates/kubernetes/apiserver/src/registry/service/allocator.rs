@@ -9,11 +9,12 @@ use super::{AllocationError, Pool};
 use crate::lister::Lister;
 use crate::options::Flags;
 use crate::registry::{FieldManager, Registries, StorageFactory, meta};
-use apimachinery::catalog::Gvk;
 use apimachinery::errors::ApiError;
-use apimachinery::object::Struct;
+use apimachinery::types::corev1::Service;
+use apimachinery::types::metav1::{Condition, ObjectMeta};
+use apimachinery::types::networkingv1::{IPAddress, ParentReference, ServiceCIDR};
 use sim::Ctx;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::pin::pin;
 use std::rc::Rc;
 use storage::{Env, Object, Operation, Preconditions, StorageError};
@@ -48,8 +49,8 @@ impl Cidr {
     }
 
     /// Returns the IPv4 range of a ServiceCIDR.
-    pub(crate) fn of(service_cidr: &Object) -> Option<Cidr> {
-        service_cidr.strs_at("spec.cidrs").iter().find_map(|text| Cidr::parse(text))
+    pub(crate) fn of(service_cidr: &ServiceCIDR) -> Option<Cidr> {
+        service_cidr.spec().cidrs().iter().find_map(Cidr::parse)
     }
 
     /// Returns the number of addresses, excluding the network and broadcast addresses.
@@ -121,12 +122,12 @@ impl EtcdPool<'_> {
 
     /// Returns the ranges of the ServiceCIDRs that are ready (`ipallocator.MetaAllocator`).
     fn cidrs(&self) -> Vec<Cidr> {
-        let not_ready = |c: &Struct| c.str_at("type") == "Ready" && c.str_at("status") != "True";
+        let not_ready = |c: &Condition| c.r#type() == "Ready" && c.status() != "True";
         let all = self.allocator.registries.list("networking.k8s.io", "servicecidrs", "");
         all.iter()
-            .filter(|cidr| cidr.deletion_timestamp().is_none())
-            .filter(|cidr| cidr.typed().is_some_and(|s| !s.structs_at("status.conditions").any(not_ready)))
-            .filter_map(|cidr| Cidr::of(cidr))
+            .filter_map(|cidr| cidr.downcast::<ServiceCIDR>())
+            .filter(|cidr| !cidr.is_terminating() && !cidr.status().conditions().iter().any(not_ready))
+            .filter_map(Cidr::of)
             .collect()
     }
 }
@@ -293,15 +294,11 @@ impl Allocator {
         let Some(registry) = self.registries.get("networking.k8s.io", "ipaddresses") else {
             return Err(ApiError::internal("ipaddresses are not served"));
         };
-        let Some(mut s) = Struct::of_kind(&Gvk::new("networking.k8s.io", "v1", "IPAddress")) else {
-            return Err(ApiError::internal("IPAddress has no schema"));
-        };
-        s.set_at("metadata.name", ip);
-        s.set_at("metadata.labels", BTreeMap::from(IP_LABELS.map(|(k, v)| (k.to_owned(), v.to_owned()))));
-        s.set_at("spec.parentRef.resource", "services");
-        s.set_at("spec.parentRef.namespace", namespace);
-        s.set_at("spec.parentRef.name", name);
-        let mut obj = Object::Typed(s);
+        let mut address = IPAddress::new().with_metadata(ObjectMeta::named("", ip).with_labels(IP_LABELS));
+        let parent =
+            ParentReference::new().with_resource("services").with_namespace(namespace).with_name(name);
+        address.spec_mut().set_parent_ref(parent);
+        let mut obj = Object::from(address);
         meta::fill_system_fields(&self.env, &mut obj);
         FieldManager::new(&registry, "networking.k8s.io/v1", "").update(None, &mut obj, "kube-apiserver");
         let key = registry.key("", ip)?;
@@ -331,8 +328,7 @@ impl Allocator {
     }
 
     /// Releases a deleted Service's addresses and ports, and deletes its Endpoints.
-    pub async fn release_service(&self, ctx: Option<Ctx>, deleted: &Object) {
-        let Some(s) = deleted.typed() else { return };
+    pub async fn release_service(&self, ctx: Option<Ctx>, deleted: &Service) {
         if let Some(endpoints) = self.registries.get("", "endpoints")
             && let Ok(key) = endpoints.key(deleted.namespace(), deleted.name())
         {
@@ -340,7 +336,7 @@ impl Allocator {
             let delete = endpoints.storage.store.delete(ctx, &key, &none, None, async |_| Ok(()));
             let _ = self.env.own_write(pin!(delete)).await; // there may be none
         }
-        let (ips, ports) = super::allocations(s);
+        let (ips, ports) = super::allocations(deleted);
         for ip in &ips {
             self.release_ip(ctx, ip).await;
         }

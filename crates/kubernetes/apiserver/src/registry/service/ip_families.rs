@@ -1,11 +1,8 @@
 //! Defaults and validates `ipFamilyPolicy` and `ipFamilies` against the cluster IPs.
 
-use super::{
-    family_of, headless_without_selector, invalid, keep, kind, list_text, needs_cluster_ip, same_strs,
-    set_strs, strs,
-};
+use super::{family_of, headless_without_selector, invalid, list_text, needs_cluster_ip};
 use apimachinery::errors::{ApiError, StatusCause};
-use apimachinery::object::Struct;
+use apimachinery::types::corev1::ServiceSpec;
 use gocompat::strconv::quote;
 
 fn valid_ip(ip: &str) -> bool {
@@ -13,14 +10,14 @@ fn valid_ip(ip: &str) -> bool {
 }
 
 /// Validates the interdependent IP fields before allocation.
-fn check_ip_fields(s: &Struct) -> Vec<StatusCause> {
+fn check_ip_fields(spec: &ServiceSpec) -> Vec<StatusCause> {
     let mut errors = Vec::new();
-    if !needs_cluster_ip(s) {
+    if !needs_cluster_ip(spec) {
         return errors;
     }
-    let ip = s.str_at("spec.clusterIP");
-    let ips = strs(s, "spec.clusterIPs");
-    let families = strs(s, "spec.ipFamilies");
+    let ip = spec.cluster_ip();
+    let ips = spec.cluster_ips().to_vec();
+    let families = spec.ip_families().to_vec();
     let field = "spec.clusterIPs";
     if !ip.is_empty() {
         match ips.first() {
@@ -52,9 +49,10 @@ fn check_ip_fields(s: &Struct) -> Vec<StatusCause> {
             });
         }
     }
-    let policy = s.str_at("spec.ipFamilyPolicy");
     let policies = ["PreferDualStack", "RequireDualStack", "SingleStack"];
-    if s.has("spec.ipFamilyPolicy") && !policies.contains(&policy) {
+    if let Some(policy) = spec.ip_family_policy()
+        && !policies.contains(&policy)
+    {
         errors.push(StatusCause::not_supported("spec.ipFamilyPolicy", &quote(policy), &policies));
     }
     let mut bad = false;
@@ -100,60 +98,52 @@ fn check_ip_fields(s: &Struct) -> Vec<StatusCause> {
 }
 
 /// Returns whether a PreferDualStack Service keeps its IP fields, so that its allocations stay as they are.
-pub(super) fn unchanged_preference(new: &Struct, old: &Struct) -> bool {
-    let prefers = |s: &Struct| s.str_at("spec.ipFamilyPolicy") == "PreferDualStack";
-    new.has("spec.ipFamilyPolicy")
-        && kind(new) == kind(old)
+pub(super) fn unchanged_preference(new: &ServiceSpec, old: &ServiceSpec) -> bool {
+    new.r#type() == old.r#type()
         && needs_cluster_ip(new)
-        && prefers(new)
-        && (prefers(old) || !old.has("spec.ipFamilyPolicy"))
-        && same_strs(old, new, "spec.clusterIPs")
-        && same_strs(old, new, "spec.ipFamilies")
+        && new.ip_family_policy() == Some("PreferDualStack")
+        && matches!(old.ip_family_policy(), None | Some("PreferDualStack"))
+        && old.cluster_ips() == new.cluster_ips()
+        && old.ip_families() == new.ip_families()
 }
 
-pub(super) fn init_families(s: &mut Struct, old: Option<&Struct>) -> Result<(), ApiError> {
-    if !needs_cluster_ip(s) || old.is_some_and(|o| unchanged_preference(s, o)) {
+pub(super) fn init_families(
+    name: &str,
+    spec: &mut ServiceSpec,
+    old: Option<&ServiceSpec>,
+) -> Result<(), ApiError> {
+    if !needs_cluster_ip(spec) || old.is_some_and(|o| unchanged_preference(spec, o)) {
         return Ok(());
     }
-    let name = s.name().to_owned();
-    if !s.has("spec.ipFamilyPolicy") {
-        match old.filter(|o| o.has("spec.ipFamilyPolicy")) {
-            Some(o) => keep(s, o, "spec.ipFamilyPolicy"),
-            None => {
-                let dual = headless_without_selector(s);
-                s.set_at("spec.ipFamilyPolicy", if dual { "RequireDualStack" } else { "SingleStack" });
-            }
-        }
-    }
-    invalid(&name, check_ip_fields(s))?;
-    let policy = s.str_at("spec.ipFamilyPolicy").to_owned();
+    let default = if headless_without_selector(spec) { "RequireDualStack" } else { "SingleStack" };
+    let policy =
+        spec.ip_family_policy().or(old.and_then(ServiceSpec::ip_family_policy)).unwrap_or(default).to_owned();
+    spec.set_ip_family_policy(policy.as_str());
+    invalid(name, check_ip_fields(spec))?;
     let single = policy == "SingleStack";
     let policy_error = |detail: &str| StatusCause::invalid("spec.ipFamilyPolicy", &quote(&policy), detail);
     let mut errors = Vec::new();
+    let (mut ips, mut families) = (spec.cluster_ips().to_vec(), spec.ip_families().to_vec());
     if let Some(old) = old {
-        for (path, what) in
-            [("spec.clusterIPs", "secondary cluster IP"), ("spec.ipFamilies", "secondary IP family")]
+        for (now, before, what) in
+            [(&mut ips, old.cluster_ips(), "cluster IP"), (&mut families, old.ip_families(), "IP family")]
         {
-            let (mut now, before) = (strs(s, path), old.strs_at(path).count());
-            if single && same_strs(old, s, path) && now.len() > 1 {
+            if single && *now == before.to_vec() {
                 now.truncate(1);
-                set_strs(s, path, now);
-            } else if !single && !now.is_empty() && now.len() < before {
-                errors.push(policy_error(&format!("must be 'SingleStack' to release the {what}")));
+            } else if !single && !now.is_empty() && now.len() < before.len() {
+                errors.push(policy_error(&format!("must be 'SingleStack' to release the secondary {what}")));
             }
         }
     }
     if single {
-        for (path, what) in [("spec.clusterIPs", "cluster IPs"), ("spec.ipFamilies", "IP families")] {
-            if s.list_at(path).len() == 2 {
+        for (list, what) in [(&ips, "cluster IPs"), (&families, "IP families")] {
+            if list.len() == 2 {
                 errors.push(policy_error(&format!(
                     "must be 'RequireDualStack' or 'PreferDualStack' when multiple {what} are specified"
                 )));
             }
         }
     }
-    let ips = strs(s, "spec.clusterIPs");
-    let mut families = strs(s, "spec.ipFamilies");
     for (i, ip) in ips.iter().enumerate() {
         if ip == "None" {
             break;
@@ -170,9 +160,10 @@ pub(super) fn init_families(s: &mut Struct, old: Option<&Struct>) -> Result<(), 
             }
         }
     }
-    set_strs(s, "spec.ipFamilies", families.clone());
-    invalid(&name, std::mem::take(&mut errors))?;
-    if headless_without_selector(s) {
+    spec.set_cluster_ips(ips);
+    spec.set_ip_families(families.clone());
+    invalid(name, std::mem::take(&mut errors))?;
+    if headless_without_selector(spec) {
         if families.is_empty() {
             families.push("IPv4".to_owned());
         }
@@ -180,7 +171,7 @@ pub(super) fn init_families(s: &mut Struct, old: Option<&Struct>) -> Result<(), 
             let other = if families[0] == "IPv4" { "IPv6" } else { "IPv4" };
             families.push(other.to_owned());
         }
-        set_strs(s, "spec.ipFamilies", families);
+        spec.set_ip_families(families);
         return Ok(());
     }
     if policy == "RequireDualStack" {
@@ -193,9 +184,9 @@ pub(super) fn init_families(s: &mut Struct, old: Option<&Struct>) -> Result<(), 
             "not configured on this cluster",
         ));
     }
-    invalid(&name, errors)?;
+    invalid(name, errors)?;
     if families.is_empty() {
-        s.set_at("spec.ipFamilies", vec!["IPv4".to_owned()]);
+        spec.set_ip_families(["IPv4"]);
     }
     Ok(())
 }

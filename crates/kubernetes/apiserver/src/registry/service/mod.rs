@@ -8,15 +8,14 @@ mod ip_families;
 mod port_bitmap;
 
 pub use allocator::Cidr;
-pub(crate) use allocator::{Allocator, IP_LABELS};
+pub(crate) use allocator::{Allocator, EtcdPool, IP_LABELS};
 pub(crate) use port_bitmap::PortSnapshot;
 
 use allocate::{allocate_health_check_port, allocate_ips, allocate_node_ports, update_node_ports};
 use apimachinery::errors::{ApiError, StatusCause};
-use apimachinery::object::Struct;
+use apimachinery::types::corev1::{Service, ServicePort, ServiceSpec};
 use gocompat::strconv::quote;
 use ip_families::{init_families, unchanged_preference};
-use std::collections::BTreeSet;
 
 /// A failed allocation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -45,64 +44,33 @@ pub trait Pool {
     fn release_port_later(&mut self, port: i64);
 }
 
-fn kind(s: &Struct) -> &str {
-    s.str_at("spec.type")
+fn needs_cluster_ip(spec: &ServiceSpec) -> bool {
+    spec.r#type() != "ExternalName"
 }
 
-fn strs(s: &Struct, path: &str) -> Vec<String> {
-    s.strs_at(path).map(str::to_owned).collect()
-}
-
-fn set_strs(s: &mut Struct, path: &str, list: Vec<String>) {
-    if list.is_empty() {
-        s.remove_at(path);
-    } else {
-        s.set_at(path, list);
-    }
-}
-
-fn needs_cluster_ip(s: &Struct) -> bool {
-    kind(s) != "ExternalName"
-}
-
-fn headless_without_selector(s: &Struct) -> bool {
-    s.str_at("spec.clusterIP") == "None" && s.map_at("spec.selector").is_none_or(|m| m.is_empty())
+fn headless_without_selector(spec: &ServiceSpec) -> bool {
+    spec.cluster_ip() == "None" && spec.selector().is_empty()
 }
 
 /// Returns whether node ports are allocated automatically.
-fn allocates_node_ports(s: &Struct) -> bool {
-    match kind(s) {
+fn allocates_node_ports(spec: &ServiceSpec) -> bool {
+    match spec.r#type() {
         "NodePort" => true,
-        "LoadBalancer" => s.bool_at("spec.allocateLoadBalancerNodePorts").unwrap_or(true),
+        "LoadBalancer" => spec.allocate_load_balancer_node_ports().unwrap_or(true),
         _ => false,
     }
 }
 
-fn has_node_ports(s: &Struct) -> bool {
-    ["NodePort", "LoadBalancer"].contains(&kind(s))
+fn has_node_ports(spec: &ServiceSpec) -> bool {
+    ["NodePort", "LoadBalancer"].contains(&spec.r#type())
 }
 
-fn needs_health_check_port(s: &Struct) -> bool {
-    kind(s) == "LoadBalancer" && s.str_at("spec.externalTrafficPolicy") == "Local"
+fn needs_health_check_port(spec: &ServiceSpec) -> bool {
+    spec.r#type() == "LoadBalancer" && spec.external_traffic_policy() == "Local"
 }
 
-fn node_ports(s: &Struct) -> Vec<i64> {
-    s.structs_at("spec.ports").map(|p| p.int_at("nodePort").unwrap_or(0)).filter(|n| *n != 0).collect()
-}
-
-fn same_strs(a: &Struct, b: &Struct, path: &str) -> bool {
-    a.strs_at(path).eq(b.strs_at(path))
-}
-
-fn keep(new: &mut Struct, old: &Struct, path: &str) {
-    match old.at(path).cloned() {
-        Some(v) => {
-            new.set_at(path, v);
-        }
-        None => {
-            new.remove_at(path);
-        }
-    }
+fn node_ports(spec: &ServiceSpec) -> Vec<i64> {
+    spec.ports().iter().map(ServicePort::node_port).filter(|n| *n != 0).collect()
 }
 
 fn family_of(ip: &str) -> &'static str {
@@ -110,88 +78,69 @@ fn family_of(ip: &str) -> &'static str {
 }
 
 /// Defaults the fields that older servers did not store.
-pub fn default_on_read(s: &mut Struct) {
-    normalize(s, None);
-    if needs_cluster_ip(s) && s.list_at("spec.ipFamilies").is_empty() {
-        if s.str_at("spec.clusterIP") == "None" {
-            let dual = headless_without_selector(s);
-            s.set_at("spec.ipFamilyPolicy", if dual { "RequireDualStack" } else { "SingleStack" });
-            let families = if dual { vec!["IPv4", "IPv6"] } else { vec!["IPv4"] };
-            set_strs(s, "spec.ipFamilies", families.into_iter().map(str::to_owned).collect());
+fn default_on_read(spec: &mut ServiceSpec) {
+    normalize(spec, None);
+    if needs_cluster_ip(spec) && spec.ip_families().is_empty() {
+        if spec.cluster_ip() == "None" {
+            let dual = headless_without_selector(spec);
+            spec.set_ip_family_policy(if dual { "RequireDualStack" } else { "SingleStack" });
+            spec.set_ip_families(if dual { vec!["IPv4", "IPv6"] } else { vec!["IPv4"] });
         } else {
-            let families: Vec<String> =
-                s.strs_at("spec.clusterIPs").map(|ip| family_of(ip).to_owned()).collect();
+            let families: Vec<&str> = spec.cluster_ips().iter().map(family_of).collect();
             match families.len() {
-                1 => {
-                    s.set_at("spec.ipFamilyPolicy", "SingleStack");
-                }
-                2 => {
-                    s.set_at("spec.ipFamilyPolicy", "RequireDualStack");
-                }
+                1 => spec.set_ip_family_policy("SingleStack"),
+                2 => spec.set_ip_family_policy("RequireDualStack"),
                 _ => {}
             }
-            set_strs(s, "spec.ipFamilies", families);
+            spec.set_ip_families(families);
         }
     }
-    if !needs_cluster_ip(s) {
-        s.remove_at("spec.internalTrafficPolicy");
+    if !needs_cluster_ip(spec) {
+        spec.set_internal_traffic_policy(None);
     }
 }
 
 /// Keeps `clusterIP` and `clusterIPs` consistent for clients that set only the former.
-fn normalize(new: &mut Struct, old: Option<&Struct>) {
-    let ip = new.str_at("spec.clusterIP").to_owned();
+fn normalize(new: &mut ServiceSpec, old: Option<&ServiceSpec>) {
+    let ip = new.cluster_ip().to_owned();
     let Some(old) = old else {
-        if !ip.is_empty() && new.list_at("spec.clusterIPs").is_empty() {
-            new.set_at("spec.clusterIPs", vec![ip]);
+        if !ip.is_empty() && new.cluster_ips().is_empty() {
+            new.set_cluster_ips(vec![ip]);
         }
         return;
     };
-    let before = old.str_at("spec.clusterIP");
-    if !old.list_at("spec.clusterIPs").is_empty() && new.list_at("spec.clusterIPs").is_empty() && before == ip
-    {
-        keep(new, old, "spec.clusterIPs");
+    let before = old.cluster_ip();
+    if !old.cluster_ips().is_empty() && new.cluster_ips().is_empty() && before == ip {
+        new.set_cluster_ips(old.cluster_ips());
     }
-    if before != ip && same_strs(old, new, "spec.clusterIPs") {
+    if before != ip && old.cluster_ips() == new.cluster_ips() {
         if !before.is_empty() && ip.is_empty() {
-            new.remove_at("spec.clusterIPs");
+            new.cluster_ips_mut().clear();
         } else {
-            new.set_at("spec.clusterIPs", vec![ip]);
+            new.set_cluster_ips(vec![ip]);
         }
     }
 }
 
 /// Preserves allocated values that the client omitted.
-fn keep_allocated(new: &mut Struct, old: &Struct) {
+fn keep_allocated(new: &mut ServiceSpec, old: &ServiceSpec) {
     if needs_cluster_ip(old) && needs_cluster_ip(new) {
-        if new.str_at("spec.clusterIP").is_empty() {
-            keep(new, old, "spec.clusterIP");
+        if new.cluster_ip().is_empty() {
+            new.set_cluster_ip(old.cluster_ip());
         }
-        if new.list_at("spec.clusterIPs").is_empty() {
-            keep(new, old, "spec.clusterIPs");
+        if new.cluster_ips().is_empty() {
+            new.set_cluster_ips(old.cluster_ips());
         }
     }
     if allocates_node_ports(old) && allocates_node_ports(new) {
-        let have: BTreeSet<i64> = node_ports(new).into_iter().collect();
-        let used: BTreeSet<i64> = node_ports(old).into_iter().filter(|n| have.contains(n)).collect();
-        let named: Vec<(String, i64)> = old
-            .structs_at("spec.ports")
-            .map(|p| (p.str_at("name").to_owned(), p.int_at("nodePort").unwrap_or(0)))
-            .collect();
-        for p in new.structs_at_mut("spec.ports") {
-            if p.int_at("nodePort").unwrap_or(0) == 0 {
-                let found = named.iter().rev().find(|(n, _)| n == p.str_at("name")).map(|(_, v)| *v);
-                if let Some(v) = found.filter(|v| *v != 0 && !used.contains(v)) {
-                    p.set("nodePort", v);
-                }
-            }
+        let used = node_ports(new);
+        for port in new.ports_mut().iter_mut().filter(|port| port.node_port() == 0) {
+            let previous = old.ports().iter().rfind(|p| p.name() == port.name()).map(ServicePort::node_port);
+            port.set_node_port(previous.filter(|n| !used.contains(n)).unwrap_or(0));
         }
     }
-    if needs_health_check_port(old)
-        && needs_health_check_port(new)
-        && new.int_at("spec.healthCheckNodePort").unwrap_or(0) == 0
-    {
-        keep(new, old, "spec.healthCheckNodePort");
+    if needs_health_check_port(old) && needs_health_check_port(new) && new.health_check_node_port() == 0 {
+        new.set_health_check_node_port(old.health_check_node_port());
     }
 }
 
@@ -200,7 +149,7 @@ fn invalid(name: &str, errors: Vec<StatusCause>) -> Result<(), ApiError> {
 }
 
 fn list_text(list: &[String]) -> String {
-    let quoted: Vec<String> = list.iter().map(|s| quote(s)).collect();
+    let quoted: Vec<String> = list.iter().map(|text| quote(text)).collect();
     format!("[{}]", quoted.join(","))
 }
 
@@ -208,57 +157,63 @@ fn list_text(list: &[String]) -> String {
 ///
 /// # Errors
 /// 422 for inconsistent IP fields or unavailable values.
-pub async fn begin_create(pool: &mut impl Pool, s: &mut Struct) -> Result<(), ApiError> {
-    normalize(s, None);
-    init_families(s, None)?;
-    allocate_ips(pool, s).await?;
-    if has_node_ports(s) {
-        allocate_node_ports(pool, s).await?;
+pub async fn begin_create(pool: &mut impl Pool, service: &mut Service) -> Result<(), ApiError> {
+    let (metadata, spec) = (&service.metadata().clone(), service.spec_mut());
+    normalize(spec, None);
+    init_families(metadata.name(), spec, None)?;
+    allocate_ips(pool, metadata, spec).await?;
+    if has_node_ports(spec) {
+        allocate_node_ports(pool, metadata.name(), spec).await?;
     }
-    if needs_health_check_port(s) {
-        allocate_health_check_port(pool, s).await?;
+    if needs_health_check_port(spec) {
+        allocate_health_check_port(pool, spec).await?;
     }
     Ok(())
 }
 
 /// Adjusts the allocations of an updated Service. Fails like [`begin_create`].
-pub async fn begin_update(pool: &mut impl Pool, s: &mut Struct, old: &Struct) -> Result<(), ApiError> {
-    let mut old = old.clone();
+pub async fn begin_update(
+    pool: &mut impl Pool,
+    service: &mut Service,
+    old: &Service,
+) -> Result<(), ApiError> {
+    let (metadata, spec) = (&service.metadata().clone(), service.spec_mut());
+    let mut old = old.spec().clone();
     default_on_read(&mut old);
-    keep_allocated(s, &old);
-    normalize(s, Some(&old));
-    init_families(s, Some(&old))?;
-    if !unchanged_preference(s, &old) {
-        let headless = old.strs_at("spec.clusterIPs").next() == Some("None");
-        if !needs_cluster_ip(&old) && needs_cluster_ip(s) {
-            allocate_ips(pool, s).await?;
-        } else if !headless && needs_cluster_ip(&old) && !needs_cluster_ip(s) {
-            old.strs_at("spec.clusterIPs").for_each(|ip| pool.release_ip_later(ip));
+    keep_allocated(spec, &old);
+    normalize(spec, Some(&old));
+    init_families(metadata.name(), spec, Some(&old))?;
+    if !unchanged_preference(spec, &old) {
+        let headless = old.cluster_ips().first() == Some("None");
+        if !needs_cluster_ip(&old) && needs_cluster_ip(spec) {
+            allocate_ips(pool, metadata, spec).await?;
+        } else if !headless && needs_cluster_ip(&old) && !needs_cluster_ip(spec) {
+            old.cluster_ips().iter().for_each(|ip| pool.release_ip_later(ip));
         }
     }
     let before = node_ports(&old);
-    if has_node_ports(&old) && !has_node_ports(s) {
+    if has_node_ports(&old) && !has_node_ports(spec) {
         before.iter().for_each(|p| pool.release_port_later(*p));
     }
-    if has_node_ports(s) {
-        update_node_ports(pool, s, &before).await?;
+    if has_node_ports(spec) {
+        update_node_ports(pool, metadata.name(), spec, &before).await?;
     }
-    match (needs_health_check_port(&old), needs_health_check_port(s)) {
-        (false, true) => allocate_health_check_port(pool, s).await?,
-        (true, false) => pool.release_port_later(old.int_at("spec.healthCheckNodePort").unwrap_or(0)),
+    match (needs_health_check_port(&old), needs_health_check_port(spec)) {
+        (false, true) => allocate_health_check_port(pool, spec).await?,
+        (true, false) => pool.release_port_later(old.health_check_node_port()),
         _ => {}
     }
     Ok(())
 }
 
 /// Returns the Service's allocated addresses and ports.
-pub fn allocations(s: &Struct) -> (Vec<String>, Vec<i64>) {
-    let mut s = s.clone();
-    default_on_read(&mut s);
-    let ips = if needs_cluster_ip(&s) { strs(&s, "spec.clusterIPs") } else { Vec::new() };
-    let mut ports = node_ports(&s);
-    if needs_health_check_port(&s) {
-        ports.extend(s.int_at("spec.healthCheckNodePort").filter(|n| *n != 0));
+pub fn allocations(service: &Service) -> (Vec<String>, Vec<i64>) {
+    let mut spec = service.spec().clone();
+    default_on_read(&mut spec);
+    let ips = if needs_cluster_ip(&spec) { spec.cluster_ips().to_vec() } else { Vec::new() };
+    let mut ports = node_ports(&spec);
+    if needs_health_check_port(&spec) && spec.health_check_node_port() != 0 {
+        ports.push(spec.health_check_node_port());
     }
     (ips.into_iter().filter(|ip| ip != "None").collect(), ports)
 }
@@ -266,7 +221,6 @@ pub fn allocations(s: &Struct) -> (Vec<String>, Vec<i64>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use apimachinery::catalog::Gvk;
     use apimachinery::json::Json;
     use futures::FutureExt;
 
@@ -289,28 +243,20 @@ mod tests {
         fn release_port_later(&mut self, _: i64) {}
     }
 
-    fn service(spec: &str) -> Struct {
-        let text = format!(r#"{{"metadata":{{"name":"s","namespace":"default"}},"spec":{spec}}}"#);
-        let gvk = Gvk::new("", "v1", "Service");
-        let json = Json::parse(text.as_bytes()).unwrap();
-        apimachinery::codec::json::decode(&gvk, &json, apimachinery::codec::json::FieldValidation::Ignore)
-            .unwrap()
-            .0
-    }
-
-    fn created(spec: &str) -> Result<Struct, ApiError> {
-        let mut s = service(spec);
-        begin_create(&mut Fixed(0), &mut s).now_or_never().unwrap().map(|()| s)
+    fn created(spec: &str) -> Result<ServiceSpec, ApiError> {
+        let mut s =
+            Service::new().with_spec(ServiceSpec::from_json(&Json::parse(spec.as_bytes()).unwrap()).unwrap());
+        begin_create(&mut Fixed(0), &mut s).now_or_never().unwrap().map(|()| s.spec().clone())
     }
 
     #[test]
     fn addresses_and_families() {
         let s = created(r#"{"type":"ClusterIP","selector":{"a":"b"}}"#).unwrap();
-        assert_eq!(s.str_at("spec.clusterIP"), "10.96.7.7");
-        assert_eq!(s.str_at("spec.ipFamilyPolicy"), "SingleStack");
+        assert_eq!(s.cluster_ip(), "10.96.7.7");
+        assert_eq!(s.ip_family_policy(), Some("SingleStack"));
         let s = created(r#"{"type":"ClusterIP","clusterIP":"None"}"#).unwrap();
-        assert_eq!(s.str_at("spec.ipFamilyPolicy"), "RequireDualStack");
-        assert_eq!(s.strs_at("spec.ipFamilies").collect::<Vec<_>>(), ["IPv4", "IPv6"]);
+        assert_eq!(s.ip_family_policy(), Some("RequireDualStack"));
+        assert_eq!(s.ip_families().iter().collect::<Vec<_>>(), ["IPv4", "IPv6"]);
         let e = created(r#"{"type":"ClusterIP","selector":{"a":"b"},"ipFamilyPolicy":"RequireDualStack"}"#);
         assert!(
             e.unwrap_err().message.ends_with("this cluster is not configured for dual-stack services"),

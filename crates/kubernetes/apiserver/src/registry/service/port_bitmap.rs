@@ -5,16 +5,15 @@
 
 use super::AllocationError;
 use crate::registry::StorageFactory;
-use apimachinery::catalog::Gvk;
 use apimachinery::errors::ApiError;
-use apimachinery::object::{Struct, Value};
+use apimachinery::types::corev1::RangeAllocation;
 use sim::Ctx;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::pin::pin;
 use std::rc::Rc;
 use storage::etcd3::Store;
-use storage::{Object, Operation, StorageError, UpdateOptions, UpdatedObject};
+use storage::{Object, Operation, UpdateOptions, UpdatedObject};
 
 const KEY: &str = "/ranges/servicenodeports";
 const RESOURCE: &str = "servicenodeportallocations";
@@ -46,15 +45,15 @@ impl PortBitmap {
         let stored =
             self.store.get(ctx, KEY).await.map_err(|e| e.interpret(Operation::Get, "", RESOURCE, ""))?;
         Ok(PortSnapshot {
-            ports: stored.as_deref().map(|stored| self.decode(stored)).unwrap_or_default(),
+            ports: stored.as_deref().and_then(Object::downcast).map(|s| self.decode(s)).unwrap_or_default(),
             revision: stored.map(|stored| stored.resource_version()),
         })
     }
 
     /// Stores a snapshot (`CreateOrUpdate`). It conflicts if the bitmap has changed since the snapshot's revision.
     pub async fn replace(&self, snapshot: &PortSnapshot) -> Result<(), ApiError> {
-        let replace = |stored: Option<&Object>| {
-            if stored.is_some_and(|stored| Some(stored.resource_version()) != snapshot.revision) {
+        let replace = |stored: Option<&RangeAllocation>| {
+            if stored.is_some_and(|stored| stored.resource_version().parse().ok() != snapshot.revision) {
                 let detail = "the provided resource version does not match";
                 return Err(ApiError::conflict("", RESOURCE, "", detail));
             }
@@ -71,9 +70,9 @@ impl PortBitmap {
         allocated: bool,
     ) -> Result<BTreeSet<u16>, AllocationError> {
         let before = RefCell::new(Ok(BTreeSet::new()));
-        let change = |stored: Option<&Object>| {
+        let change = |stored: Option<&RangeAllocation>| {
             let ports = match stored {
-                Some(stored) if stored.str_at("range") == self.range => Ok(self.decode(stored)),
+                Some(stored) if stored.range() == self.range => Ok(self.decode(stored)),
                 Some(_) => Err("the provided range does not match the current range".to_owned()),
                 None => Err(format!("cannot allocate resources of type {RESOURCE} at this time")),
             };
@@ -94,16 +93,13 @@ impl PortBitmap {
     async fn update(
         &self,
         ctx: Option<Ctx>,
-        ports: impl Fn(Option<&Object>) -> Result<BTreeSet<u16>, ApiError>,
+        ports: impl Fn(Option<&RangeAllocation>) -> Result<BTreeSet<u16>, ApiError>,
     ) -> Result<(), ApiError> {
         let try_update = async |existing: Option<Rc<Object>>, _: u32| {
-            let stored = existing.as_deref().and_then(Object::typed).cloned();
-            let mut s = stored
-                .or_else(|| Struct::of_kind(&Gvk::new("", "v1", "RangeAllocation")))
-                .ok_or_else(|| StorageError::from(ApiError::raw("RangeAllocation has no schema")))?;
-            s.set("range", self.range.as_str());
-            s.set("data", Value::Bytes(bits_of(&ports(existing.as_deref())?, self.first)));
-            Ok(UpdatedObject { object: Object::Typed(s), ttl: 0 })
+            let stored = existing.as_deref().and_then(Object::downcast);
+            let data = bits_of(&ports(stored)?, self.first);
+            let updated = stored.cloned().unwrap_or_default().with_range(&self.range).with_data(data);
+            Ok(UpdatedObject { object: updated.into(), ttl: 0 })
         };
         let options = UpdateOptions { ignore_not_found: true, ..UpdateOptions::default() };
         let update = self.store.guaranteed_update(ctx, KEY, options, try_update);
@@ -111,12 +107,9 @@ impl PortBitmap {
         updated.map(drop).map_err(|e| e.interpret(Operation::Update, "", RESOURCE, ""))
     }
 
-    fn decode(&self, stored: &Object) -> BTreeSet<u16> {
-        let first = stored.str_at("range").split('-').next().and_then(|first| first.parse().ok());
-        match stored.typed().and_then(|s| s.get("data")) {
-            Some(Value::Bytes(bits)) => ports_of(bits, first.unwrap_or(self.first)),
-            _ => BTreeSet::new(),
-        }
+    fn decode(&self, stored: &RangeAllocation) -> BTreeSet<u16> {
+        let first = stored.range().split('-').next().and_then(|first| first.parse().ok());
+        ports_of(stored.data(), first.unwrap_or(self.first))
     }
 }
 

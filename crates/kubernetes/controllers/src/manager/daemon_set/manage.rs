@@ -1,12 +1,12 @@
 //! Ensures one Pod on each eligible node (`podsShouldBeOnNode`, `syncNodes`).
 
-use super::{ByNode, Reconciler, nodes, revisions};
-use crate::manager::pods::{available, deleting, pod_prefix, ready_since};
-use apimachinery::json::Json;
+use super::{ByNode, Reconciler, nodes};
+use crate::manager::history::revision_label;
+use crate::manager::pods::{available, from_template, pod_prefix, ready_since};
+use apimachinery::types::corev1::{Node, Pod};
 use futures::future::join_all;
 use kube_client::{RequestError, key_of};
 use sim::{Duration, Time};
-use std::rc::Rc;
 
 /// Maximum Pod creations or deletions per sync.
 const BURST: usize = 250;
@@ -29,19 +29,12 @@ impl Reconciler<'_> {
         }
         // Unscheduled Pods whose target node no longer exists.
         let gone = pods.iter().filter(|(n, _)| self.me.nodes.get(n).is_none());
-        delete.extend(gone.flat_map(|(_, p)| p).filter(|p| p.str_at("spec.nodeName").is_empty()).cloned());
+        delete.extend(gone.flat_map(|(_, p)| p).filter(|p| p.spec().node_name().is_empty()).cloned());
         self.sync_nodes(create, delete, hash).await
     }
 
-    fn node(
-        &self,
-        node: &Json,
-        pods: &ByNode,
-        hash: &str,
-        create: &mut Vec<String>,
-        delete: &mut Vec<Rc<Json>>,
-    ) {
-        let name = node.str_at("metadata.name");
+    fn node(&self, node: &Node, pods: &ByNode, hash: &str, create: &mut Vec<String>, delete: &mut Vec<Pod>) {
+        let name = node.name();
         let (start, stay) = nodes::should_run(&self.daemon, node);
         let Some(pods) = pods.get(name) else {
             if start {
@@ -49,15 +42,15 @@ impl Reconciler<'_> {
             }
             return;
         };
-        let live = pods.iter().filter(|p| !deleting(p));
+        let live = pods.iter().filter(|p| !p.is_terminating());
         if !stay {
             delete.extend(live.cloned());
             return;
         }
-        let mut running: Vec<&Rc<Json>> = Vec::new();
+        let mut running: Vec<&Pod> = Vec::new();
         for pod in live {
-            let (ns, pod_name) = (pod.str_at("metadata.namespace"), pod.str_at("metadata.name"));
-            match pod.str_at("status.phase") {
+            let (ns, pod_name) = (pod.namespace(), pod.name());
+            match pod.status().phase() {
                 "Failed" => {
                     if self.backs_off(name) {
                         continue;
@@ -89,10 +82,10 @@ impl Reconciler<'_> {
             return;
         }
         // With surge, the old Pod runs until the new one is available.
-        let (new, old): (Vec<_>, Vec<_>) = running.into_iter().partition(|p| revisions::label(p) == hash);
+        let (new, old): (Vec<_>, Vec<_>) = running.into_iter().partition(|p| revision_label(p) == hash);
         delete.extend(new.iter().skip(1).chain(old.iter().skip(1)).map(|p| (*p).clone()));
         if let (Some(new), Some(old)) = (new.first(), old.first()) {
-            let wait = self.set.int_at("spec.minReadySeconds").unwrap_or(0);
+            let wait = self.set.spec().min_ready_seconds();
             if ready_since(old).is_none() || available(new, wait, self.control.api.sim().unix_nanos()) {
                 delete.push((*old).clone());
             }
@@ -102,8 +95,8 @@ impl Reconciler<'_> {
     /// Returns whether deleting a failed Pod must wait, to avoid a hot loop. Otherwise extends the backoff.
     fn backs_off(&self, node: &str) -> bool {
         let now = self.control.api.sim().now();
-        let generation = self.set.int_at("status.observedGeneration").unwrap_or(0);
-        let key = format!("{}/{generation}/{node}", self.set.str_at("metadata.uid"));
+        let generation = self.set.status().observed_generation();
+        let key = format!("{}/{generation}/{node}", self.set.uid());
         let mut all = self.me.backoff.borrow_mut();
         let delay = match all.get(&key).filter(|b| now.since(b.since) <= MAX_BACKOFF * 2) {
             Some(b) if now.since(b.since) < b.delay => {
@@ -121,26 +114,26 @@ impl Reconciler<'_> {
     pub(super) async fn sync_nodes(
         &self,
         mut create: Vec<String>,
-        mut delete: Vec<Rc<Json>>,
+        mut delete: Vec<Pod>,
         hash: &str,
     ) -> Result<(), RequestError> {
         create.truncate(BURST);
         delete.truncate(BURST);
-        let (expectations, resource) = (&self.me.expectations, &self.me.sets.resource);
+        let expectations = &self.me.expectations;
         let deletions = delete.iter().map(|p| key_of(p)).collect();
         expectations.expect(self.control.api.sim(), self.key, create.len(), deletions);
         let template = nodes::template(self.set, hash);
-        let prefix = pod_prefix(self.set.str_at("metadata.name"));
+        let pod = from_template(&template, self.set, &pod_prefix(self.set.name()));
         let mut failed = None;
         // Slow start: batches of 1, 2, 4, … stop at the first failure.
         let (mut rest, mut batch) = (create.as_slice(), 1);
         while !rest.is_empty() && failed.is_none() {
             let (now, later) = rest.split_at(batch.min(rest.len()));
-            let templates: Vec<Json> = now.iter().map(|node| nodes::bound_to(&template, node)).collect();
-            let creates = templates.iter().map(|t| self.control.create(t, self.set, resource, &prefix));
+            let pods: Vec<Pod> = now.iter().map(|node| nodes::bound_to(pod.clone(), node)).collect();
+            let creates = pods.iter().map(|pod| self.control.create(pod, self.set));
             for result in join_all(creates).await {
                 match result {
-                    Ok(pod) => self.me.written.wrote(self.key, &self.me.pods, &pod),
+                    Ok(pod) => self.me.written.wrote(self.key, self.me.pods.untyped(), &pod),
                     Err(f) if f.is_namespace_terminating() => {}
                     Err(f) => {
                         expectations.created(self.key);
@@ -153,7 +146,7 @@ impl Reconciler<'_> {
         }
         rest.iter().for_each(|_| expectations.created(self.key));
         let deletes = delete.iter().map(|p| async move {
-            let done = self.control.delete(p.str_at("metadata.name"), self.set, resource).await;
+            let done = self.control.delete(p, self.set).await;
             if done.is_err() {
                 expectations.deleted(self.key, &key_of(p));
             }

@@ -9,21 +9,22 @@ use super::consistency::ConsistencyStore;
 use super::controller_ref::Owner;
 use super::expectations::Expectations;
 use super::owners::Owners;
-use super::pods::{PodControl, controlled_by, controller_of, deleting, ready_since};
+use super::pods::{PodControl, controlled_by, ready_since};
 use super::{Context, indexes, spawn};
-use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
-use kube_client::{Change, CoreRecorder, Informer, RequestError, key_of, reference, resources};
+use apimachinery::types::appsv1::{ControllerRevision, DaemonSet};
+use apimachinery::types::corev1::{Node, Pod, PodSpec};
+use kube_client::{Change, CoreRecorder, Informer, RequestError, key_of, reference};
 use sim::Duration;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 struct Controller {
-    sets: Owners,
-    pods: Rc<Informer>,
-    nodes: Rc<Informer>,
-    revisions: Rc<Informer>,
+    sets: Owners<DaemonSet>,
+    pods: Informer<Pod>,
+    nodes: Informer<Node>,
+    revisions: Informer<ControllerRevision>,
     expectations: Expectations,
     written: ConsistencyStore,
     /// Failed-Pod backoff by DaemonSet and node.
@@ -32,10 +33,10 @@ struct Controller {
 
 pub(super) fn start(context: &Rc<Context>) {
     let me = Rc::new(Controller {
-        sets: Owners::new(context, resources::daemon_sets(), Duration::ZERO),
-        pods: context.informer(resources::pods()),
-        nodes: context.informer(resources::nodes()),
-        revisions: context.informer(resources::controller_revisions()),
+        sets: Owners::new(context, Duration::ZERO, |set| set.spec().selector()),
+        pods: context.informer(),
+        nodes: context.informer(),
+        revisions: context.informer(),
         expectations: Expectations::default(),
         written: ConsistencyStore::default(),
         backoff: RefCell::default(),
@@ -52,7 +53,7 @@ pub(super) fn start(context: &Rc<Context>) {
     let c = me.clone();
     me.revisions.add_handler(move |change| {
         // New objects were created by this controller.
-        if !matches!(change, Change::Added(r) if controller_of(r).is_some()) {
+        if !matches!(change, Change::Added(r) if r.metadata().controller().is_some()) {
             c.sets.wake(change);
         }
     });
@@ -63,7 +64,8 @@ pub(super) fn start(context: &Rc<Context>) {
         let news = match change {
             Change::Added(_) => true,
             Change::Updated(old, new) => {
-                ["metadata.labels", "spec.taints"].iter().any(|path| old.at(path) != new.at(path))
+                old.metadata().labels() != new.metadata().labels()
+                    || old.spec().taints() != new.spec().taints()
             }
             Change::Deleted(_) => false,
         };
@@ -71,7 +73,8 @@ pub(super) fn start(context: &Rc<Context>) {
             c.node_changed(change.object());
         }
     });
-    let informers = vec![me.sets.all.clone(), me.pods.clone(), me.nodes.clone(), me.revisions.clone()];
+    let informers =
+        vec![me.sets.all.untyped(), me.pods.untyped(), me.nodes.untyped(), me.revisions.untyped()];
     spawn(context, "daemon-set-controller", informers, |_, api| async move {
         let control = PodControl { events: CoreRecorder::new(&api, "daemonset-controller", ""), api };
         let queue = me.sets.queue.clone();
@@ -88,38 +91,38 @@ pub(super) fn start(context: &Rc<Context>) {
 struct Reconciler<'a> {
     me: &'a Controller,
     control: &'a PodControl,
-    set: &'a Json,
+    set: &'a DaemonSet,
     key: &'a str,
     selector: &'a Selector,
-    nodes: Vec<Rc<Json>>,
-    /// The Pod template with the tolerations of a daemon.
-    daemon: Json,
+    nodes: Vec<Node>,
+    /// The template's spec with the tolerations of a daemon.
+    daemon: PodSpec,
 }
 
 impl Controller {
     /// Enqueues the DaemonSets affected by a node's new labels or taints (`syncNodeUpdate`).
-    fn node_changed(&self, node: &Json) {
+    fn node_changed(&self, node: &Node) {
         for set in self.sets.all.list() {
             let (start, stay) = nodes::should_run(&nodes::with_tolerations(&set), node);
-            let here = self.pods.by_index(indexes::BY_NODE, node.metadata().name());
+            let here = self.pods.by_index(indexes::BY_NODE, node.name());
             let scheduled = here.iter().any(|pod| controlled_by(pod, &set));
-            let strays = set.int_at("status.numberMisscheduled").unwrap_or(0) > 0;
+            let strays = set.status().number_misscheduled() > 0;
             if if scheduled { !stay || strays } else { start } {
                 self.sets.add(&set);
             }
         }
     }
 
-    fn pod_changed(&self, change: &Change) {
+    fn pod_changed(&self, change: &Change<Pod>) {
         let pod = change.object();
         let Some(set) = self.sets.wake(change) else { return };
         let key = key_of(&set);
         match change {
             Change::Deleted(_) => self.expectations.deleted(&key, &key_of(pod)),
-            _ if deleting(pod) => self.expectations.deleted(&key, &key_of(pod)),
+            _ if pod.is_terminating() => self.expectations.deleted(&key, &key_of(pod)),
             Change::Added(_) => self.expectations.created(&key),
             Change::Updated(old, _) => {
-                let wait = set.int_at("spec.minReadySeconds").unwrap_or(0);
+                let wait = set.spec().min_ready_seconds();
                 if wait > 0 && ready_since(old).is_none() && ready_since(pod).is_some() {
                     self.sets.queue.add_after(&key, Duration::from_secs(wait.unsigned_abs() + 1));
                 }
@@ -130,7 +133,7 @@ impl Controller {
     async fn sync(&self, control: &PodControl, key: &str) -> Result<(), RequestError> {
         self.written.seen(key)?;
         let Some(set) = self.sets.all.get(key) else { return Ok(()) };
-        let Ok(selector) = Selector::from_json(set.at("spec.selector")) else { return Ok(()) };
+        let Ok(selector) = Selector::from_label_selector(set.spec().selector()) else { return Ok(()) };
         let nodes = self.nodes.list();
         let reconciler = Reconciler {
             me: self,
@@ -147,7 +150,7 @@ impl Controller {
             return Ok(());
         }
         // A terminating DaemonSet's revisions may already be deleted.
-        if deleting(&set) {
+        if set.is_terminating() {
             return Ok(());
         }
         let (hash, old) = reconciler.revisions().await?;
@@ -158,7 +161,7 @@ impl Controller {
         let updated = async {
             reconciler.manage(&hash).await?;
             if self.expectations.satisfied(sim, key)
-                && set.str_at("spec.updateStrategy.type") == "RollingUpdate"
+                && set.spec().update_strategy().r#type() == "RollingUpdate"
             {
                 reconciler.roll(&hash).await?;
             }
@@ -171,26 +174,23 @@ impl Controller {
 }
 
 /// Pods by assigned or target node.
-type ByNode = BTreeMap<String, Vec<Rc<Json>>>;
+type ByNode = BTreeMap<String, Vec<Pod>>;
 
 impl Reconciler<'_> {
     fn event(&self, normal: bool, reason: &str, message: &str) {
-        let resource = &self.me.sets.resource;
-        let about = reference(self.set, &resource.api_version(), &resource.kind);
-        self.control.events.event(about, normal, reason, message);
+        self.control.events.event(reference(self.set), normal, reason, message);
     }
 
     fn owner(&self) -> Owner<'_> {
-        let (object, resource) = (self.set, &self.me.sets.resource);
-        Owner { api: &self.control.api, object, resource, selector: self.selector }
+        Owner::new(&self.control.api, self.set, self.selector)
     }
 
     /// Groups the Pods by node, optionally including deleted terminal ones (`getNodesToDaemonPods`).
     async fn pods(&self, all: bool) -> Result<ByNode, RequestError> {
         let near = indexes::claimable(&self.me.pods, self.set);
         let mut nodes = ByNode::new();
-        for pod in self.owner().claim(&resources::pods(), near).await? {
-            if (all || !(super::pods::terminal(&pod) && deleting(&pod)))
+        for pod in self.owner().claim(near, None).await? {
+            if (all || !(super::pods::terminal(&pod) && pod.is_terminating()))
                 && let Some(node) = nodes::target(&pod)
             {
                 nodes.entry(node.to_owned()).or_default().push(pod);

@@ -1,58 +1,55 @@
 //! Deployment status: replica counts, availability and the progress deadline.
 
-use super::sets::{active, complete, deadline, max_unavailable, sum, wanted};
+use super::sets::{age, complete, deadline, desired, max_unavailable, revision, sum, wanted};
 use super::{Sets, Sync};
 use crate::manager::pods::seconds;
-use apimachinery::json::Json;
-use kube_client::{RequestError, key_of, now_text, object};
+use apimachinery::types::appsv1::{DeploymentCondition, DeploymentStatus, ReplicaSet, ReplicaSetStatus};
+use apimachinery::types::metav1::DeleteOptions;
+use kube_client::{RequestError, key_of, now};
 use sim::Duration;
-use std::rc::Rc;
 
-pub(super) use crate::manager::pods::condition;
+pub(super) fn condition<'a>(status: &'a DeploymentStatus, kind: &str) -> Option<&'a DeploymentCondition> {
+    status.conditions().iter().find(|c| c.r#type() == kind)
+}
 
-fn new_condition(kind: &str, status: &str, reason: &str, message: &str, now: &str) -> Json {
-    object([
-        ("type", kind.into()),
-        ("status", status.into()),
-        ("lastUpdateTime", now.into()),
-        ("lastTransitionTime", now.into()),
-        ("reason", reason.into()),
-        ("message", message.into()),
-    ])
+fn remove_condition(status: &mut DeploymentStatus, kind: &str) {
+    status.conditions_mut().retain(|c| c.r#type() != kind);
 }
 
 /// Sets a condition unless one with its status and reason is there.
-fn put(conditions: &mut Vec<Json>, mut new: Json) {
-    let kind = new.str_at("type").to_owned();
-    if let Some(old) = conditions.iter().find(|c| c.str_at("type") == kind)
-        && old.str_at("status") == new.str_at("status")
-    {
-        if old.str_at("reason") == new.str_at("reason") {
+fn set_condition(status: &mut DeploymentStatus, mut new: DeploymentCondition) {
+    if let Some(old) = condition(status, new.r#type()).filter(|old| old.status() == new.status()) {
+        if old.reason() == new.reason() {
             return;
         }
-        new.set_at("lastTransitionTime", old.str_at("lastTransitionTime"));
+        new.set_last_transition_time(old.last_transition_time());
     }
-    conditions.retain(|c| c.str_at("type") != kind);
-    conditions.push(new);
+    remove_condition(status, new.r#type());
+    status.conditions_mut().push(new);
 }
 
 impl Sync<'_> {
-    fn now(&self) -> String {
-        now_text(self.api.sim())
+    fn new_condition(&self, kind: &str, status: &str, reason: &str, message: &str) -> DeploymentCondition {
+        DeploymentCondition::new()
+            .with_type(kind)
+            .with_status(status)
+            .with_last_update_time(now(self.api.sim()))
+            .with_last_transition_time(now(self.api.sim()))
+            .with_reason(reason)
+            .with_message(message)
     }
 
     /// Sets a condition on the working copy.
     pub(super) fn set_condition(&mut self, kind: &str, status: &str, reason: &str, message: &str) {
-        let mut conditions = self.d.items_at("status.conditions").to_vec();
-        put(&mut conditions, new_condition(kind, status, reason, message, &self.now()));
-        self.d.set_at("status.conditions", conditions);
+        let new = self.new_condition(kind, status, reason, message);
+        set_condition(self.d.status_mut(), new);
     }
 
     /// Sets Progressing to Unknown while paused, so that resuming does not exceed the deadline.
     pub(super) async fn check_paused(&mut self) -> Result<(), RequestError> {
-        let reason = condition(&self.d, "Progressing").map_or("", |c| c.str_at("reason"));
+        let reason = condition(self.d.status(), "Progressing").map_or("", |c| c.reason());
         let was = reason == "DeploymentPaused";
-        let paused = self.d.bool_at("spec.paused") == Some(true);
+        let paused = self.d.spec().paused();
         if deadline(&self.d).is_none() || reason == "ProgressDeadlineExceeded" || was == paused {
             return Ok(());
         }
@@ -65,47 +62,37 @@ impl Sync<'_> {
     }
 
     /// Counts and availability (`calculateStatus`).
-    fn status(&self, all: &Sets, new: Option<&Rc<Json>>) -> Json {
+    fn status(&self, all: &Sets, new: Option<&ReplicaSet>) -> DeploymentStatus {
         let d = &self.d;
-        let count = |n: i64| if n == 0 { Json::Null } else { n.into() };
-        let ready_now = sum(all, "status.availableReplicas");
-        let total: i64 = all.iter().map(|s| wanted(s)).sum();
+        let available = sum(all, ReplicaSetStatus::available_replicas);
+        let total: i64 = all.iter().map(wanted).sum();
         // A ReplicaSet reports terminating replicas once its controller has synced it.
-        let seen = |s: &Json| s.int_at("status.observedGeneration").unwrap_or(0) != 0;
-        let known = all.iter().all(|s| !seen(s) || s.int_at("status.terminatingReplicas").is_some());
-        let mut conditions = d.items_at("status.conditions").to_vec();
-        let now = self.now();
-        put(
-            &mut conditions,
-            if ready_now >= wanted(d) - max_unavailable(d) {
-                let text = "Deployment has minimum availability.";
-                new_condition("Available", "True", "MinimumReplicasAvailable", text, &now)
-            } else {
-                let text = "Deployment does not have minimum availability.";
-                new_condition("Available", "False", "MinimumReplicasUnavailable", text, &now)
-            },
-        );
-        object([
-            ("observedGeneration", d.at("metadata.generation").cloned().unwrap_or_default()),
-            ("replicas", count(sum(all, "status.replicas"))),
-            ("updatedReplicas", count(new.and_then(|s| s.int_at("status.replicas")).unwrap_or(0))),
-            ("readyReplicas", count(sum(all, "status.readyReplicas"))),
-            ("availableReplicas", count(ready_now)),
-            ("unavailableReplicas", count((total - ready_now).max(0))),
-            (
-                "terminatingReplicas",
-                if known { sum(all, "status.terminatingReplicas").into() } else { Json::Null },
-            ),
-            ("collisionCount", d.at("status.collisionCount").cloned().unwrap_or_default()),
-            ("conditions", conditions.into()),
-        ])
+        let terminating =
+            |s: &ReplicaSetStatus| s.terminating_replicas().or((s.observed_generation() == 0).then_some(0));
+        let mut status = DeploymentStatus::new()
+            .with_observed_generation(d.metadata().generation())
+            .with_replicas(sum(all, ReplicaSetStatus::replicas))
+            .with_updated_replicas(new.map_or(0, |s| s.status().replicas()))
+            .with_ready_replicas(sum(all, ReplicaSetStatus::ready_replicas))
+            .with_available_replicas(available)
+            .with_unavailable_replicas((total - available).max(0))
+            .with_terminating_replicas(all.iter().map(|s| terminating(s.status())).sum::<Option<i64>>())
+            .with_collision_count(d.status().collision_count())
+            .with_conditions(d.status().conditions());
+        let (holds, reason, message) = if available >= desired(d) - max_unavailable(d) {
+            ("True", "MinimumReplicasAvailable", "Deployment has minimum availability.")
+        } else {
+            ("False", "MinimumReplicasUnavailable", "Deployment does not have minimum availability.")
+        };
+        set_condition(&mut status, self.new_condition("Available", holds, reason, message));
+        status
     }
 
-    async fn replace_status(&mut self, status: Json) -> Result<bool, RequestError> {
-        if self.d.get("status") == Some(&status) {
+    async fn replace_status(&mut self, status: DeploymentStatus) -> Result<bool, RequestError> {
+        if *self.d.status() == status {
             return Ok(false);
         }
-        self.d.set_at("status", status);
+        self.d.set_status(status);
         self.write_status().await?;
         Ok(true)
     }
@@ -114,7 +101,7 @@ impl Sync<'_> {
     pub(super) async fn sync_status(
         &mut self,
         all: &Sets,
-        new: Option<&Rc<Json>>,
+        new: Option<&ReplicaSet>,
     ) -> Result<(), RequestError> {
         let status = self.status(all, new);
         self.replace_status(status).await.map(|_| ())
@@ -124,88 +111,79 @@ impl Sync<'_> {
     pub(super) async fn sync_rollout(
         &mut self,
         all: &Sets,
-        new: Option<&Rc<Json>>,
+        new: Option<&ReplicaSet>,
     ) -> Result<(), RequestError> {
         let mut status = self.status(all, new);
-        let mut conditions = status.items_at("conditions").to_vec();
-        let count = |s: &Json, f: &str| s.int_at(f).unwrap_or(0);
-        let current = condition(&self.d, "Progressing").cloned();
-        let reason = current.as_ref().map_or("", |c| c.str_at("reason"));
-        let done = count(&status, "replicas") == count(&status, "updatedReplicas")
-            && reason == "NewReplicaSetAvailable";
+        let current = condition(self.d.status(), "Progressing");
+        let reason = current.map_or("", |c| c.reason());
+        let done = status.replicas() == status.updated_replicas() && reason == "NewReplicaSetAvailable";
         let who = match new {
-            Some(s) => format!("ReplicaSet \"{}\"", s.str_at("metadata.name")),
-            None => format!("Deployment \"{}\"", self.d.str_at("metadata.name")),
+            Some(s) => format!("ReplicaSet \"{}\"", s.name()),
+            None => format!("Deployment \"{}\"", self.d.name()),
         };
-        let now = self.now();
         let progressing = |status: &str, reason: &str, what: &str| {
-            new_condition("Progressing", status, reason, &format!("{who} {what}"), &now)
+            self.new_condition("Progressing", status, reason, &format!("{who} {what}"))
         };
         match deadline(&self.d) {
-            None => conditions.retain(|c| c.str_at("type") != "Progressing"),
+            None => remove_condition(&mut status, "Progressing"),
             Some(_) if done => {}
             Some(_) if complete(&self.d, &status) => {
                 let c = progressing("True", "NewReplicaSetAvailable", "has successfully progressed.");
-                put(&mut conditions, c);
+                set_condition(&mut status, c);
             }
             Some(_) if self.progressed(&status) => {
                 let mut c = progressing("True", "ReplicaSetUpdated", "is progressing.");
-                if let Some(old) = current.as_ref().filter(|c| c.str_at("status") == "True") {
-                    c.set_at("lastTransitionTime", old.str_at("lastTransitionTime"));
+                if let Some(old) = current.filter(|c| c.status() == "True") {
+                    c.set_last_transition_time(old.last_transition_time());
                 }
-                conditions.retain(|c| c.str_at("type") != "Progressing");
-                conditions.push(c);
+                remove_condition(&mut status, "Progressing");
+                status.conditions_mut().push(c);
             }
-            Some(limit) if self.late(&conditions, limit) => {
+            Some(limit) if current.is_some_and(|c| self.timed_out(c, limit)) => {
                 let c = progressing("False", "ProgressDeadlineExceeded", "has timed out progressing.");
-                put(&mut conditions, c);
+                set_condition(&mut status, c);
             }
             Some(_) => {}
         }
-        let failure = new.into_iter().chain(all).find_map(|s| condition(s, "ReplicaFailure"));
-        match failure {
+        let mut set_conditions = new.into_iter().chain(all).flat_map(|s| s.status().conditions());
+        match set_conditions.find(|c| c.r#type() == "ReplicaFailure") {
             Some(c) => {
-                let mut c = c.clone();
-                c.set_at("lastUpdateTime", c.str_at("lastTransitionTime").to_owned());
-                put(&mut conditions, c);
+                let at = c.last_transition_time();
+                let failure = self.new_condition(c.r#type(), c.status(), c.reason(), c.message());
+                set_condition(&mut status, failure.with_last_update_time(at).with_last_transition_time(at));
             }
-            None => conditions.retain(|c| c.str_at("type") != "ReplicaFailure"),
+            None => remove_condition(&mut status, "ReplicaFailure"),
         }
-        status.set_at("conditions", conditions);
         if !self.replace_status(status).await? {
-            self.requeue_stuck(&current);
+            self.requeue_stuck();
         }
         Ok(())
     }
 
-    fn progressed(&self, new: &Json) -> bool {
-        let old = self.d.get("status").cloned().unwrap_or_default();
-        let count = |s: &Json, f: &str| s.int_at(f).unwrap_or(0);
-        let former = |s: &Json| count(s, "replicas") - count(s, "updatedReplicas");
-        let more = |f: &str| count(new, f) > count(&old, f);
-        more("updatedReplicas")
-            || former(new) < former(&old)
-            || more("readyReplicas")
-            || more("availableReplicas")
+    fn progressed(&self, new: &DeploymentStatus) -> bool {
+        let old = self.d.status();
+        new.updated_replicas() > old.updated_replicas()
+            || new.replicas() - new.updated_replicas() < old.replicas() - old.updated_replicas()
+            || new.ready_replicas() > old.ready_replicas()
+            || new.available_replicas() > old.available_replicas()
     }
 
-    fn late(&self, conditions: &[Json], limit: i64) -> bool {
-        let Some(c) = conditions.iter().find(|c| c.str_at("type") == "Progressing") else { return false };
-        match c.str_at("reason") {
+    fn timed_out(&self, c: &DeploymentCondition, limit: i64) -> bool {
+        match c.reason() {
             "NewReplicaSetAvailable" => false,
             "ProgressDeadlineExceeded" => true,
-            _ => (seconds(c.str_at("lastUpdateTime")) + limit) * 1_000_000_000 < self.api.sim().unix_nanos(),
+            _ => (seconds(c.last_update_time()) + limit) * 1_000_000_000 < self.api.sim().unix_nanos(),
         }
     }
 
     /// Requeues the Deployment for its progress deadline.
-    fn requeue_stuck(&self, progressing: &Option<Json>) {
+    fn requeue_stuck(&self) {
+        let progressing = condition(self.d.status(), "Progressing");
         let (Some(limit), Some(c)) = (deadline(&self.d), progressing) else { return };
-        let status = self.d.get("status").cloned().unwrap_or_default();
-        if complete(&self.d, &status) || c.str_at("reason") == "ProgressDeadlineExceeded" {
+        if complete(&self.d, self.d.status()) || c.reason() == "ProgressDeadlineExceeded" {
             return;
         }
-        let due = (seconds(c.str_at("lastUpdateTime")) + limit) * 1_000_000_000;
+        let due = (seconds(c.last_update_time()) + limit) * 1_000_000_000;
         let left = due - self.api.sim().unix_nanos();
         let key = key_of(&self.d);
         if left < 1_000_000_000 {
@@ -218,19 +196,17 @@ impl Sync<'_> {
 
     /// Deletes old ReplicaSets beyond the history limit (`cleanupDeployment`).
     pub(super) async fn clean_up(&self, old: &Sets) -> Result<(), RequestError> {
-        let limit = self.d.int_at("spec.revisionHistoryLimit").filter(|n| *n != i64::from(i32::MAX));
+        let limit = self.d.spec().revision_history_limit().filter(|n| *n != i64::from(i32::MAX));
         let Some(limit) = limit.and_then(|n| usize::try_from(n).ok()) else { return Ok(()) };
-        let mut sets: Sets = old.iter().filter(|s| !crate::manager::pods::deleting(s)).cloned().collect();
+        let mut sets: Sets = old.iter().filter(|s| !s.is_terminating()).cloned().collect();
         let too_many = sets.len().saturating_sub(limit);
-        sets.sort_by_key(|s| (super::sets::revision(s), super::sets::age(s)));
+        sets.sort_by_key(|s| (revision(s), age(s)));
         for set in sets.iter().take(too_many) {
-            let at = |path: &str| set.int_at(path).unwrap_or(0);
-            let busy = at("status.replicas") != 0 || !active(&vec![set.clone()]).is_empty();
-            if busy || at("metadata.generation") > at("status.observedGeneration") {
+            let busy = set.status().replicas() != 0 || wanted(set) > 0;
+            if busy || set.metadata().generation() > set.status().observed_generation() {
                 continue;
             }
-            let (ns, name) = (set.str_at("metadata.namespace"), set.str_at("metadata.name"));
-            match self.api.delete(&self.me.set_resource, ns, name, Json::Null).await {
+            match self.api.delete(set, &DeleteOptions::new()).await {
                 Err(f) if !f.is_not_found() => return Err(f),
                 _ => {}
             }

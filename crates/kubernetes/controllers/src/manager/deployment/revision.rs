@@ -1,15 +1,15 @@
 //! Creates a Deployment's new ReplicaSet and maintains revision annotations.
 
 use super::sets::{
-    DESIRED_REPLICAS, MAX_REPLICAS, REVISION, REVISION_HISTORY, TEMPLATE_HASH, age, annotation, deadline,
-    max_surge, new_set_replicas, revision, same_template, wanted,
+    DESIRED_REPLICAS, MAX_REPLICAS, REVISION, REVISION_HISTORY, TEMPLATE_HASH, age, deadline, desired,
+    max_surge, new_set_replicas, revision, same_template,
 };
 use super::{Sets, Sync, progress};
-use crate::manager::pods::{controlled_by, strings};
+use crate::manager::pods::controlled_by;
 use api::hash::pod_template_hash;
-use apimachinery::json::Json;
-use kube_client::{RequestError, object, owner_reference};
-use std::rc::Rc;
+use apimachinery::types::appsv1::{Deployment, ReplicaSet, ReplicaSetSpec};
+use apimachinery::types::metav1::ObjectMeta;
+use kube_client::{RequestError, owner_reference};
 
 /// Annotations that a ReplicaSet does not get from its Deployment.
 const SKIPPED_ANNOTATIONS: [&str; 6] = [
@@ -24,51 +24,42 @@ const SKIPPED_ANNOTATIONS: [&str; 6] = [
 const HISTORY_CHARS: usize = 2000;
 const MAX_NAME: usize = 253;
 
+/// Sets an annotation and returns whether it changed.
+fn set_annotation(metadata: &mut ObjectMeta, name: &str, value: &str) -> bool {
+    let changed = metadata.annotations().get(name) != Some(value);
+    metadata.annotations_mut().insert(name, value);
+    changed
+}
+
 /// Copies the Deployment's annotations and bumps the revision. Returns whether anything changed.
-fn annotate(d: &Json, set: &mut Json, new_revision: i64) -> bool {
+fn annotate(d: &Deployment, set: &mut ReplicaSet, new_revision: i64) -> bool {
     let mut changed = false;
-    for (name, value) in strings(d, "metadata.annotations") {
-        let path = annotation(&name);
-        if !SKIPPED_ANNOTATIONS.contains(&name.as_str())
-            && set.at(&path).and_then(Json::as_str) != Some(value.as_str())
-        {
-            set.set_at(&path, value);
-            changed = true;
-        }
+    for (name, value) in d.metadata().annotations() {
+        changed |= !SKIPPED_ANNOTATIONS.contains(&name) && set_annotation(set.metadata_mut(), name, value);
     }
-    let path = annotation(REVISION);
-    let old = set.str_at(&path).to_owned();
+    let old = set.annotation(REVISION).unwrap_or("").to_owned();
     let Ok(number) = (if old.is_empty() { Ok(0) } else { old.parse::<i64>() }) else { return false };
     if number >= new_revision {
         return changed;
     }
-    set.set_at(&path, new_revision.to_string());
+    set.metadata_mut().annotations_mut().insert(REVISION, new_revision.to_string());
     if !old.is_empty() {
         // On rollback, record the ReplicaSet's previous revision.
-        let path = annotation(REVISION_HISTORY);
-        let mut history: Vec<String> =
-            set.str_at(&path).split(',').filter(|r| !r.is_empty()).map(str::to_owned).collect();
-        history.push(old);
+        let history = set.annotation(REVISION_HISTORY).unwrap_or("").to_owned();
+        let mut history: Vec<&str> = history.split(',').filter(|r| !r.is_empty()).collect();
+        history.push(&old);
         while history.len() > 1 && history.join(",").len() > HISTORY_CHARS {
             history.remove(0);
         }
-        set.set_at(&path, history.join(","));
+        set.metadata_mut().annotations_mut().insert(REVISION_HISTORY, history.join(","));
     }
     true
 }
 
 /// Sets the desired-replicas and max-replicas annotations.
-pub(super) fn annotate_replicas(d: &Json, set: &mut Json) -> bool {
-    let wanted = [(DESIRED_REPLICAS, wanted(d)), (MAX_REPLICAS, wanted(d) + max_surge(d))];
-    let mut changed = false;
-    for (name, n) in wanted {
-        let (path, text) = (annotation(name), n.to_string());
-        if set.str_at(&path) != text {
-            set.set_at(&path, text);
-            changed = true;
-        }
-    }
-    changed
+pub(super) fn annotate_replicas(d: &Deployment, set: &mut ReplicaSet) -> bool {
+    let changed = set_annotation(set.metadata_mut(), DESIRED_REPLICAS, &desired(d).to_string());
+    set_annotation(set.metadata_mut(), MAX_REPLICAS, &(desired(d) + max_surge(d)).to_string()) || changed
 }
 
 impl Sync<'_> {
@@ -77,12 +68,12 @@ impl Sync<'_> {
         &mut self,
         list: &Sets,
         create: bool,
-    ) -> Result<(Option<Rc<Json>>, Sets), RequestError> {
+    ) -> Result<(Option<ReplicaSet>, Sets), RequestError> {
         let mut list = list.clone();
-        list.sort_by_key(|s| age(s));
+        list.sort_by_key(age);
         let at = list.iter().position(|s| same_template(&self.d, s));
         let new = at.map(|i| list.remove(i));
-        let next = list.iter().map(|s| revision(s)).max().unwrap_or(0).max(0) + 1;
+        let next = list.iter().map(revision).max().unwrap_or(0).max(0) + 1;
         let new = match new {
             Some(set) => Some(self.renew(set, next).await?),
             None if create => Some(self.create(&list, next).await?),
@@ -92,17 +83,16 @@ impl Sync<'_> {
     }
 
     /// Updates the existing new ReplicaSet.
-    async fn renew(&mut self, set: Rc<Json>, next: i64) -> Result<Rc<Json>, RequestError> {
-        let mut copy = (*set).clone();
+    async fn renew(&mut self, set: ReplicaSet, next: i64) -> Result<ReplicaSet, RequestError> {
+        let mut copy = set.clone();
         let annotated = annotate(&self.d, &mut copy, next);
-        let wait = |o: &Json| o.int_at("spec.minReadySeconds").unwrap_or(0);
-        if annotated || wait(&copy) != wait(&self.d) {
-            copy.set_at("spec.minReadySeconds", wait(&self.d));
-            return self.api.update(&self.me.set_resource, &copy, "").await.map(Rc::new);
+        if annotated || copy.spec().min_ready_seconds() != self.d.spec().min_ready_seconds() {
+            copy.spec_mut().set_min_ready_seconds(self.d.spec().min_ready_seconds());
+            return self.api.update(&copy).await;
         }
-        let mut changed = self.set_revision(copy.str_at(&annotation(REVISION)));
-        if deadline(&self.d).is_some() && progress::condition(&self.d, "Progressing").is_none() {
-            let text = format!("Found new replica set \"{}\"", copy.str_at("metadata.name"));
+        let mut changed = self.set_revision(copy.annotation(REVISION).unwrap_or(""));
+        if deadline(&self.d).is_some() && progress::condition(self.d.status(), "Progressing").is_none() {
+            let text = format!("Found new replica set \"{}\"", copy.name());
             self.set_condition("Progressing", "True", "FoundNewReplicaSet", &text);
             changed = true;
         }
@@ -113,55 +103,40 @@ impl Sync<'_> {
     }
 
     fn set_revision(&mut self, revision: &str) -> bool {
-        let path = annotation(REVISION);
-        self.d.str_at(&path) != revision && self.d.set_at(&path, revision)
+        self.d.annotation(REVISION).unwrap_or("") != revision
+            && set_annotation(self.d.metadata_mut(), REVISION, revision)
     }
 
-    async fn create(&mut self, old: &Sets, next: i64) -> Result<Rc<Json>, RequestError> {
+    async fn create(&mut self, old: &Sets, next: i64) -> Result<ReplicaSet, RequestError> {
         let d = &self.d;
-        let (namespace, name) = (d.str_at("metadata.namespace"), d.str_at("metadata.name"));
-        let mut template = d.at("spec.template").cloned().unwrap_or_default();
-        let hash = pod_template_hash(&template, d.int_at("status.collisionCount"));
-        let label = format!("labels[\"{TEMPLATE_HASH}\"]");
-        template.set_at(&format!("metadata.{label}"), hash.as_str());
-        let mut selector = d.at("spec.selector").cloned().unwrap_or_default();
-        selector.set_at(&format!("matchLabels[\"{TEMPLATE_HASH}\"]"), hash.as_str());
+        let (namespace, name) = (d.namespace(), d.name());
+        let mut template = d.spec().template().clone();
+        let hash = pod_template_hash(&template.to_json(), d.status().collision_count());
+        template.metadata_mut().labels_mut().insert(TEMPLATE_HASH, &hash);
+        let mut selector = d.spec().selector().cloned().unwrap_or_default();
+        selector.match_labels_mut().insert(TEMPLATE_HASH, &hash);
         let keep: String = name.chars().take(MAX_NAME - 1 - hash.len()).collect();
         let set_name = format!("{keep}-{hash}");
-        let mut set = object([
-            ("kind", "ReplicaSet".into()),
-            ("apiVersion", "apps/v1".into()),
-            (
-                "metadata",
-                object([
-                    ("name", set_name.as_str().into()),
-                    ("namespace", namespace.into()),
-                    ("labels", template.at("metadata.labels").cloned().unwrap_or_default()),
-                    ("ownerReferences", vec![owner_reference(d, &self.me.deployments.resource)].into()),
-                ]),
-            ),
-            (
-                "spec",
-                object([
-                    ("minReadySeconds", d.at("spec.minReadySeconds").cloned().unwrap_or_default()),
-                    ("selector", selector),
-                    ("template", template),
-                ]),
-            ),
-        ]);
         let replicas = new_set_replicas(d, old, 0);
-        set.set_at("spec.replicas", replicas);
+        let metadata = ObjectMeta::named(namespace, &set_name)
+            .with_labels(template.metadata().labels())
+            .with_owner_references([owner_reference(d)]);
+        let spec = ReplicaSetSpec::new()
+            .with_replicas(replicas)
+            .with_min_ready_seconds(d.spec().min_ready_seconds())
+            .with_selector(selector)
+            .with_template(template);
+        let mut set = ReplicaSet::new().with_metadata(metadata).with_spec(spec);
         annotate(d, &mut set, next);
         annotate_replicas(d, &mut set);
-        let made = self.api.create(&self.me.set_resource, namespace, &set).await;
-        let (made, is_new) = match made {
-            Ok(set) => (Rc::new(set), true),
+        let (made, is_new) = match self.api.create(namespace, &set).await {
+            Ok(set) => (set, true),
             Err(f) if f.is_already_exists() => {
                 let there = self.me.sets.get(&format!("{namespace}/{set_name}")).ok_or_else(|| f.clone())?;
                 if !controlled_by(&there, d) || !same_template(d, &there) {
                     // Hash collision: the next sync uses a different hash.
-                    let n = d.int_at("status.collisionCount").unwrap_or(0) + 1;
-                    self.d.set_at("status.collisionCount", n);
+                    let n = d.status().collision_count().unwrap_or(0) + 1;
+                    self.d.status_mut().set_collision_count(n);
                     self.write_status().await?;
                     return Err(f);
                 }

@@ -2,33 +2,37 @@
 
 use super::revision::annotate_replicas;
 use super::sets::{
-    DESIRED_REPLICAS, active, age, all, complete, count_annotation, max_surge, max_unavailable,
+    DESIRED_REPLICAS, active, age, all, complete, count_annotation, desired, max_surge, max_unavailable,
     new_set_replicas, proportion, sum, wanted,
 };
 use super::{Sets, Sync};
-use apimachinery::json::Json;
+use apimachinery::types::appsv1::{ReplicaSet, ReplicaSetStatus};
 use kube_client::RequestError;
 use std::cmp::Reverse;
-use std::rc::Rc;
 
-fn available(set: &Json) -> i64 {
-    set.int_at("status.availableReplicas").unwrap_or(0)
+fn available(set: &ReplicaSet) -> i64 {
+    set.status().available_replicas()
 }
 
 impl Sync<'_> {
     /// Scales a ReplicaSet and returns whether its size changed. `force` updates annotations regardless.
-    async fn resize(&self, set: &Rc<Json>, to: i64, force: bool) -> Result<(bool, Rc<Json>), RequestError> {
+    async fn resize(
+        &self,
+        set: &ReplicaSet,
+        to: i64,
+        force: bool,
+    ) -> Result<(bool, ReplicaSet), RequestError> {
         let from = wanted(set);
-        let mut copy = (**set).clone();
+        let mut copy = set.clone();
         let annotated = annotate_replicas(&self.d, &mut copy);
         if from == to && !(force && annotated) {
             return Ok((false, set.clone()));
         }
-        copy.set_at("spec.replicas", to);
-        let set = Rc::new(self.api.update(&self.me.set_resource, &copy, "").await?);
+        copy.spec_mut().set_replicas(to);
+        let set = self.api.update(&copy).await?;
         if from != to {
             let way = if from < to { "up" } else { "down" };
-            let name = set.str_at("metadata.name");
+            let name = set.name();
             let text = format!("Scaled {way} replica set {name} from {from} to {to}");
             self.event(true, "ScalingReplicaSet", &text);
         }
@@ -40,28 +44,28 @@ impl Sync<'_> {
         let (new, old) = self.revisions(list, true).await?;
         let Some(new) = new else { return Ok(()) };
         let sets = all(&old, Some(&new));
-        let want = wanted(&self.d);
+        let want = desired(&self.d);
         let next = match wanted(&new) {
             n if n >= want => want,
             n => new_set_replicas(&self.d, &sets, n),
         };
         let moved = self.resize(&new, next, false).await?.0 || self.shrink(&sets, &active(&old), &new).await;
-        if !moved && self.d.get("status").is_some_and(|s| complete(&self.d, s)) {
+        if !moved && complete(&self.d, self.d.status()) {
             self.clean_up(&old).await?;
         }
         self.sync_rollout(&sets, Some(&new)).await
     }
 
     /// Scales down old ReplicaSets within `maxUnavailable`, unhealthy replicas first.
-    async fn shrink(&self, sets: &Sets, old: &Sets, new: &Rc<Json>) -> bool {
-        let least = wanted(&self.d) - max_unavailable(&self.d);
-        let there: i64 = sets.iter().map(|s| wanted(s)).sum();
+    async fn shrink(&self, sets: &Sets, old: &Sets, new: &ReplicaSet) -> bool {
+        let least = desired(&self.d) - max_unavailable(&self.d);
+        let there: i64 = sets.iter().map(wanted).sum();
         let most = there - least - (wanted(new) - available(new));
         if old.is_empty() || most <= 0 {
             return false;
         }
         let mut old = old.clone();
-        old.sort_by_key(|s| age(s));
+        old.sort_by_key(age);
         let mut taken = 0;
         for set in &mut old {
             let broken = (wanted(set) - available(set)).min(most - taken);
@@ -73,7 +77,7 @@ impl Sync<'_> {
                 taken += broken;
             }
         }
-        let mut spare = sum(&all(&old, Some(new)), "status.availableReplicas") - least;
+        let mut spare = sum(&all(&old, Some(new)), ReplicaSetStatus::available_replicas) - least;
         for set in &old {
             let less = wanted(set).min(spare);
             if less > 0 {
@@ -103,9 +107,9 @@ impl Sync<'_> {
             sets = all(&old, new.as_ref());
         }
         if let Some(set) = &new {
-            self.resize(set, wanted(&self.d), false).await?;
+            self.resize(set, desired(&self.d), false).await?;
         }
-        if self.d.get("status").is_some_and(|s| complete(&self.d, s)) {
+        if complete(&self.d, self.d.status()) {
             self.clean_up(&old).await?;
         }
         self.sync_rollout(&sets, new.as_ref()).await
@@ -115,14 +119,14 @@ impl Sync<'_> {
     pub(super) async fn scale_only(&mut self, list: &Sets) -> Result<(), RequestError> {
         let (new, old) = self.revisions(list, false).await?;
         self.scale(new.as_ref(), &old).await?;
-        if self.d.bool_at("spec.paused") == Some(true) {
+        if self.d.spec().paused() {
             self.clean_up(&old).await?;
         }
         self.sync_status(&all(&old, new.as_ref()), new.as_ref()).await
     }
 
-    async fn scale(&self, new: Option<&Rc<Json>>, old: &Sets) -> Result<(), RequestError> {
-        let want = wanted(&self.d);
+    async fn scale(&self, new: Option<&ReplicaSet>, old: &Sets) -> Result<(), RequestError> {
+        let want = desired(&self.d);
         let mut sets = active(&all(old, new));
         let single = match sets.as_slice() {
             [] => new.or_else(|| old.iter().max_by_key(|s| age(s))),
@@ -132,7 +136,7 @@ impl Sync<'_> {
         if let Some(set) = single {
             return self.resize(set, want, false).await.map(|_| ());
         }
-        let saturated = |s: &Rc<Json>| {
+        let saturated = |s: &ReplicaSet| {
             wanted(s) == want && count_annotation(s, DESIRED_REPLICAS) == Some(want) && available(s) == want
         };
         if new.is_some_and(saturated) {
@@ -141,13 +145,13 @@ impl Sync<'_> {
             }
             return Ok(());
         }
-        if self.d.str_at("spec.strategy.type") != "RollingUpdate" {
+        if self.d.spec().strategy().r#type() != "RollingUpdate" {
             return Ok(());
         }
         let allowed = if want > 0 { want + max_surge(&self.d) } else { 0 };
-        let to_add = allowed - sets.iter().map(|s| wanted(s)).sum::<i64>();
+        let to_add = allowed - sets.iter().map(wanted).sum::<i64>();
         // The larger first; among equals the newer ones grow and the older ones shrink.
-        sets.sort_by_key(|s| age(s));
+        sets.sort_by_key(age);
         if to_add > 0 {
             sets.reverse();
         }

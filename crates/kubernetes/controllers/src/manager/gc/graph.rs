@@ -1,8 +1,8 @@
 //! The ownership graph, keyed by UID.
 
-use crate::manager::pods::deleting;
-use apimachinery::json::Json;
-use kube_client::Resource;
+use apimachinery::object::Struct;
+use apimachinery::types::metav1::OwnerReference;
+use kube_client::{Client, MetadataClient, Resource};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Finalizer that waits for blocking dependents to be deleted.
@@ -16,12 +16,18 @@ pub(super) struct Node {
     pub resource: Resource,
     pub namespace: String,
     pub name: String,
-    /// Its owner references.
-    pub owners: Vec<Json>,
+    pub owners: Vec<OwnerReference>,
     pub deleting: bool,
     /// It is being deleted and waits for its dependents.
     pub waits: bool,
     orphans: bool,
+}
+
+impl Node {
+    /// Returns a client for the object's resource and namespace.
+    pub fn client<'a>(&'a self, api: &'a Client) -> MetadataClient<'a> {
+        api.metadata(&self.resource, &self.namespace)
+    }
 }
 
 /// Work to enqueue after a graph change.
@@ -39,13 +45,9 @@ pub(super) struct Graph {
     dependents: BTreeMap<String, BTreeSet<String>>,
 }
 
-fn has_finalizer(obj: &Json, name: &str) -> bool {
-    obj.items_at("metadata.finalizers").iter().any(|f| f.as_str() == Some(name))
-}
-
 /// Returns whether the reference sets `blockOwnerDeletion`.
-pub(super) fn blocks(reference: &Json) -> bool {
-    reference.bool_at("blockOwnerDeletion") == Some(true)
+pub(super) fn blocks(reference: &OwnerReference) -> bool {
+    reference.block_owner_deletion() == Some(true)
 }
 
 impl Graph {
@@ -62,46 +64,46 @@ impl Graph {
     pub fn blocking(&self, uid: &str) -> Vec<String> {
         let blocking = |d: &String| {
             let owners = self.nodes.get(d).map(|n| n.owners.as_slice()).unwrap_or_default();
-            owners.iter().any(|r| r.str_at("uid") == uid && blocks(r))
+            owners.iter().any(|r| r.uid() == uid && blocks(r))
         };
         self.dependents(uid).into_iter().filter(blocking).collect()
     }
 
     /// Records an added or updated object.
-    pub fn observe(&mut self, resource: &Resource, obj: &Json) -> PendingWork {
+    pub fn observe(&mut self, resource: &Resource, obj: &Struct) -> PendingWork {
         let mut todo = PendingWork::default();
-        let uid = obj.str_at("metadata.uid").to_owned();
-        let owners = obj.items_at("metadata.ownerReferences").to_vec();
-        let gone = deleting(obj);
+        let uid = obj.uid().to_owned();
+        let owners = obj.metadata().owner_references().to_vec();
+        let gone = obj.is_terminating();
         let node = Node {
             resource: resource.clone(),
-            namespace: obj.str_at("metadata.namespace").to_owned(),
-            name: obj.str_at("metadata.name").to_owned(),
+            namespace: obj.namespace().to_owned(),
+            name: obj.name().to_owned(),
             owners: owners.clone(),
             deleting: gone,
-            waits: gone && has_finalizer(obj, FOREGROUND),
-            orphans: gone && has_finalizer(obj, ORPHAN),
+            waits: gone && obj.metadata().finalizers().contains(FOREGROUND),
+            orphans: gone && obj.metadata().finalizers().contains(ORPHAN),
         };
         let (waits, orphans) = (node.waits, node.orphans);
         let old = self.nodes.insert(uid.clone(), node);
         let former = old.as_ref().map(|n| n.owners.clone()).unwrap_or_default();
         for r in &former {
-            let now = owners.iter().find(|o| o.str_at("uid") == r.str_at("uid"));
+            let now = owners.iter().find(|o| o.uid() == r.uid());
             if now.is_none() {
-                self.forget(r.str_at("uid"), &uid);
+                self.forget(r.uid(), &uid);
             }
-            if blocks(r) && !now.is_some_and(blocks) && self.nodes.contains_key(r.str_at("uid")) {
-                todo.delete.insert(r.str_at("uid").to_owned());
+            if blocks(r) && !now.is_some_and(blocks) && self.nodes.contains_key(r.uid()) {
+                todo.delete.insert(r.uid().to_owned());
             }
         }
         for r in &owners {
-            let owner = r.str_at("uid");
+            let owner = r.uid();
             let new = self.dependents.entry(owner.to_owned()).or_default().insert(uid.clone());
             // An owner that is unobserved or in another namespace may not exist.
             let known = self.nodes.get(owner).is_some_and(|o| {
-                o.name == r.str_at("name")
-                    && o.resource.kind == r.str_at("kind")
-                    && (o.namespace.is_empty() || o.namespace == obj.str_at("metadata.namespace"))
+                o.name == r.name()
+                    && o.resource.kind == r.kind()
+                    && (o.namespace.is_empty() || o.namespace == obj.namespace())
             });
             if new && !known {
                 todo.delete.insert(uid.clone());
@@ -131,7 +133,7 @@ impl Graph {
         let Some(node) = self.nodes.remove(uid) else { return todo };
         todo.delete.extend(self.dependents(uid));
         for r in &node.owners {
-            let owner = r.str_at("uid");
+            let owner = r.uid();
             self.forget(owner, uid);
             if self.nodes.get(owner).is_some_and(|o| o.waits) {
                 todo.delete.insert(owner.to_owned());

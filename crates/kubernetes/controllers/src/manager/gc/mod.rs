@@ -6,11 +6,13 @@
 mod graph;
 
 use super::{Context, spawn};
+use apimachinery::json;
 use apimachinery::json::Json;
+use apimachinery::types::apiextensionsv1::CustomResourceDefinition;
+use apimachinery::types::corev1::ObjectReference;
+use apimachinery::types::metav1::{DeleteOptions, OwnerReference, Preconditions};
 use graph::{FOREGROUND, Graph, Node, ORPHAN, PendingWork, blocks};
-use kube_client::{
-    Change, Client, CoreRecorder, Informer, RequestError, Resource, WorkQueue, object, resources,
-};
+use kube_client::{Body, Change, Client, CoreRecorder, Informer, RequestError, Resource, WorkQueue};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
@@ -24,9 +26,9 @@ struct Collector {
     orphan: WorkQueue,
     /// Every resource of the server by API version and kind.
     kinds: RefCell<BTreeMap<(String, String), Resource>>,
-    followed: RefCell<BTreeMap<Resource, Rc<Informer>>>,
+    followed: RefCell<BTreeMap<Resource, Informer>>,
     /// Namespaces and references of owners that do not exist, newest first (`absentOwnerCache`).
-    absent: RefCell<VecDeque<(String, Json)>>,
+    absent: RefCell<VecDeque<(String, OwnerReference)>>,
 }
 
 pub(super) fn start(context: &Rc<Context>) {
@@ -39,7 +41,7 @@ pub(super) fn start(context: &Rc<Context>) {
         absent: RefCell::default(),
     });
     let discover = WorkQueue::new(&context.process);
-    let definitions = context.informer(resources::definitions());
+    let definitions = context.informer::<CustomResourceDefinition>();
     let (q, d) = (discover.clone(), definitions.clone());
     definitions.add_handler(move |_| {
         if d.has_synced() {
@@ -47,48 +49,20 @@ pub(super) fn start(context: &Rc<Context>) {
         }
     });
     discover.add("");
-    spawn(context, "generic-garbage-collector", vec![definitions], |context, api| async move {
+    spawn(context, "generic-garbage-collector", vec![definitions.untyped()], |context, api| async move {
         let process = api.process().clone();
         let (c, a) = (me.clone(), api.clone());
-        process.spawn(async move {
-            discover
-                .work(|_| {
-                    let (c, context, api) = (c.clone(), context.clone(), a.clone());
-                    async move { c.follow(&context, &api).await }
-                })
-                .await;
-        });
+        process.spawn(async move { discover.work(|_| c.follow(&context, &a)).await });
         let (c, a) = (me.clone(), api.clone());
-        process.spawn(async move {
-            let queue = c.orphan.clone();
-            queue
-                .work(|uid| {
-                    let (c, api) = (c.clone(), a.clone());
-                    async move { c.orphan(&api, &uid).await }
-                })
-                .await;
-        });
+        process.spawn(async move { c.orphan.work(async |uid| c.orphan(&a, &uid).await).await });
         let events = CoreRecorder::new(&api, "garbage-collector-controller", "");
-        let queue = me.delete.clone();
-        queue
-            .work(|uid| {
-                let (c, api, events) = (me.clone(), api.clone(), events.clone());
-                async move { c.attempt(&api, &events, &uid).await }
-            })
-            .await;
+        me.delete.work(async |uid| me.attempt(&api, &events, &uid).await).await;
     });
 }
 
-fn remote(node: &Node) -> (&Resource, &str, &str) {
-    (&node.resource, &node.namespace, &node.name)
-}
-
-fn preconditioned_delete(uid: &str, version: Option<&str>, policy: &str) -> Json {
-    let version = version.map_or(Json::Null, Json::from);
-    object([
-        ("preconditions", object([("uid", uid.into()), ("resourceVersion", version)])),
-        ("propagationPolicy", policy.into()),
-    ])
+fn preconditioned_delete(uid: &str, version: Option<&str>, policy: &str) -> DeleteOptions {
+    let preconditions = Preconditions::new().with_uid(uid).with_resource_version(version);
+    DeleteOptions::new().with_preconditions(preconditions).with_propagation_policy(policy)
 }
 
 impl Collector {
@@ -116,15 +90,14 @@ impl Collector {
     }
 
     fn changed(&self, resource: &Resource, change: &Change) {
-        let uid = |o: &Json| o.str_at("metadata.uid").to_owned();
         if let Change::Updated(old, new) = change
-            && uid(old) != uid(new)
+            && old.uid() != new.uid()
         {
-            let todo = self.graph.borrow_mut().remove(&uid(old));
+            let todo = self.graph.borrow_mut().remove(old.uid());
             self.queue(todo);
         }
         let todo = match change {
-            Change::Deleted(o) => self.graph.borrow_mut().remove(&uid(o)),
+            Change::Deleted(o) => self.graph.borrow_mut().remove(o.uid()),
             Change::Added(o) | Change::Updated(_, o) => self.graph.borrow_mut().observe(resource, o),
         };
         self.queue(todo);
@@ -141,12 +114,12 @@ impl Collector {
         if node.deleting && !node.waits {
             return Ok(());
         }
-        let (resource, ns, name) = remote(&node);
-        let latest = match api.get(resource, ns, name).await {
+        let (client, name) = (node.client(api), &node.name);
+        let latest = match client.get(name).await {
             Err(f) if f.is_not_found() => return Ok(()), // the informer will say so
             other => other?,
         };
-        if latest.str_at("metadata.uid") != uid {
+        if latest.uid() != uid {
             return Ok(());
         }
         if node.waits {
@@ -158,12 +131,12 @@ impl Collector {
             blocking.iter().filter(idle).for_each(|d| self.delete.add(d));
             return Ok(());
         }
-        let owners = latest.items_at("metadata.ownerReferences").to_vec();
+        let owners = latest.metadata().owner_references();
         let (mut solid, mut dangling, mut waiting) = (0, Vec::new(), Vec::new());
-        for r in &owners {
+        for r in owners {
             match self.owner(api, events, &node, uid, r).await? {
-                None => dangling.push(r.str_at("uid")),
-                Some(true) => waiting.push(r.str_at("uid")),
+                None => dangling.push(r.uid()),
+                Some(true) => waiting.push(r.uid()),
                 Some(false) => solid += 1,
             }
         }
@@ -175,37 +148,33 @@ impl Collector {
             return self.remove_owner_refs(api, &node, uid, &dangling).await;
         }
         let dependents = self.graph.borrow().dependents(uid);
-        let has = |f: &str| latest.items_at("metadata.finalizers").iter().any(|x| x.as_str() == Some(f));
         let policy = if !waiting.is_empty() && !dependents.is_empty() {
             if dependents.iter().any(|d| self.graph.borrow().get(d).is_some_and(|n| n.waits)) {
                 self.unblock(api, &node, uid).await?; // they could wait for each other
             }
             "Foreground"
-        } else if has(ORPHAN) {
+        } else if latest.metadata().finalizers().contains(ORPHAN) {
             "Orphan"
-        } else if has(FOREGROUND) {
+        } else if latest.metadata().finalizers().contains(FOREGROUND) {
             "Foreground"
         } else {
             "Background"
         };
-        let version = latest.str_at("metadata.resourceVersion");
-        match api.delete(resource, ns, name, preconditioned_delete(uid, Some(version), policy)).await {
+        let version = latest.resource_version();
+        match client.delete(name, &preconditioned_delete(uid, Some(version), policy)).await {
             Err(f) if f.is_not_found() => Ok(()),
             // A conflict matters only if the owner references changed.
-            Err(f) if f.is_conflict() => match api.get(resource, ns, name).await {
+            Err(f) if f.is_conflict() => match client.get(name).await {
                 Err(f) if f.is_not_found() => Ok(()),
-                Ok(live)
-                    if live.str_at("metadata.uid") == uid
-                        && live.items_at("metadata.ownerReferences") == owners =>
-                {
-                    match api.delete(resource, ns, name, preconditioned_delete(uid, None, policy)).await {
+                Ok(live) if live.uid() == uid && live.metadata().owner_references() == owners => {
+                    match client.delete(name, &preconditioned_delete(uid, None, policy)).await {
                         Err(f) if !f.is_not_found() => Err(f),
                         _ => Ok(()),
                     }
                 }
                 _ => Err(f),
             },
-            other => other.map(|_| ()),
+            other => other,
         }
     }
 
@@ -216,9 +185,9 @@ impl Collector {
         events: &CoreRecorder,
         item: &Node,
         uid: &str,
-        reference: &Json,
+        reference: &OwnerReference,
     ) -> Result<Option<bool>, RequestError> {
-        let kind = (reference.str_at("apiVersion").to_owned(), reference.str_at("kind").to_owned());
+        let kind = (reference.api_version().to_owned(), reference.kind().to_owned());
         let failure = |message: String| RequestError::client_side(message);
         let Some(resource) = self.kinds.borrow().get(&kind).cloned() else {
             return Err(failure(format!("unable to get REST mapping for {}/{}.", kind.0, kind.1)));
@@ -226,20 +195,19 @@ impl Collector {
         if resource.namespaced && item.namespace.is_empty() {
             return Ok(Some(false)); // such a reference is invalid, and no reason to delete
         }
-        let (name, owner_uid) = (reference.str_at("name"), reference.str_at("uid"));
+        let (name, owner_uid) = (reference.name(), reference.uid());
         let elsewhere = self
             .graph
             .borrow()
             .get(owner_uid)
             .is_some_and(|o| !o.namespace.is_empty() && o.namespace != item.namespace);
         if elsewhere {
-            let about = object([
-                ("kind", item.resource.kind.as_str().into()),
-                ("namespace", item.namespace.as_str().into()),
-                ("name", item.name.as_str().into()),
-                ("uid", uid.into()),
-                ("apiVersion", item.resource.api_version().into()),
-            ]);
+            let about = ObjectReference::new()
+                .with_kind(&item.resource.kind)
+                .with_namespace(&item.namespace)
+                .with_name(&item.name)
+                .with_uid(uid)
+                .with_api_version(item.resource.api_version());
             let who = format!(
                 "[{}/{}, namespace: {}, name: {name}, uid: {owner_uid}]",
                 kind.0, kind.1, item.namespace
@@ -251,10 +219,9 @@ impl Collector {
         if self.absent.borrow().iter().any(|(namespace, r)| namespace == ns && r == reference) {
             return Ok(None);
         }
-        match api.get(&resource, ns, name).await {
-            Ok(o) if o.str_at("metadata.uid") == owner_uid => {
-                let waits = o.items_at("metadata.finalizers").iter().any(|f| f.as_str() == Some(FOREGROUND));
-                Ok(Some(waits && super::pods::deleting(&o)))
+        match api.metadata(&resource, ns).get(name).await {
+            Ok(o) if o.uid() == owner_uid => {
+                Ok(Some(o.is_terminating() && o.metadata().finalizers().contains(FOREGROUND)))
             }
             Err(f) if !f.is_not_found() => Err(f),
             _ => {
@@ -287,69 +254,53 @@ impl Collector {
         uid: &str,
         owners: &[&str],
     ) -> Result<(), RequestError> {
-        let gone = owners.iter().map(|o| object([("$patch", "delete".into()), ("uid", (*o).into())]));
-        let patch = gone.collect::<Json>();
-        self.references(api, node, uid, patch, |refs| {
-            refs.retain(|r| !owners.contains(&r.str_at("uid")));
-        })
-        .await
+        let patch = owners.iter().map(|owner| json!({"$patch": "delete", "uid": (*owner)})).collect();
+        self.references(api, node, uid, patch, &|r| (!owners.contains(&r.uid())).then(|| r.to_json())).await
     }
 
     /// Clears `blockOwnerDeletion` on the object's owner references.
     async fn unblock(&self, api: &Client, node: &Node, uid: &str) -> Result<(), RequestError> {
-        let freed = |r: &Json| {
-            let mut r = r.clone();
-            r.set_at("blockOwnerDeletion", false);
-            r
-        };
-        let patch = node.owners.iter().filter(|r| blocks(r)).map(freed).collect();
-        self.references(api, node, uid, patch, |refs| refs.iter_mut().for_each(|r| *r = freed(r))).await
+        let unblocked = |r: &OwnerReference| r.clone().with_block_owner_deletion(false).to_json();
+        let patch = node.owners.iter().filter(|r| blocks(r)).map(unblocked).collect();
+        self.references(api, node, uid, patch, &|r| Some(unblocked(r))).await
     }
 
     /// Changes owner references: by a strategic merge patch, or for custom resources, which have none, by a merge
-    /// patch.
+    /// patch of the references that `change` returns.
     async fn references(
         &self,
         api: &Client,
         node: &Node,
         uid: &str,
         patch: Json,
-        change: impl Fn(&mut Vec<Json>),
+        change: &dyn Fn(&OwnerReference) -> Option<Json>,
     ) -> Result<(), RequestError> {
-        let (resource, ns, name) = remote(node);
-        let patch = object([("metadata", object([("ownerReferences", patch), ("uid", uid.into())]))]);
-        match api.patch(resource, ns, name, "", &patch).await {
+        let client = node.client(api);
+        let patch = json!({"metadata": {"ownerReferences": patch, "uid": uid}});
+        match client.patch(&node.name, Body::strategic_merge_patch(&patch)).await {
             Err(f) if f.code == 415 => {}
-            other => return other.map(|_| ()),
+            other => return other.map(drop),
         }
-        let live = api.get(resource, ns, name).await?;
-        let mut references = live.items_at("metadata.ownerReferences").to_vec();
-        change(&mut references);
-        let mut patch = Json::obj();
-        patch.set_at("metadata.resourceVersion", live.str_at("metadata.resourceVersion"));
-        patch.set_at("metadata.ownerReferences", references);
-        api.merge(resource, ns, name, &patch).await.map(|_| ())
+        let live = client.get(&node.name).await?;
+        let owners: Json = live.metadata().owner_references().iter().filter_map(change).collect();
+        let patch =
+            json!({"metadata": {"resourceVersion": (live.resource_version()), "ownerReferences": owners}});
+        client.patch(&node.name, Body::merge_patch(&patch)).await.map(drop)
     }
 
     async fn remove_finalizer(&self, api: &Client, node: &Node, finalizer: &str) -> Result<(), RequestError> {
-        let (resource, ns, name) = remote(node);
-        let live = match api.get(resource, ns, name).await {
+        let live = match node.client(api).get(&node.name).await {
             Err(f) if f.is_not_found() => return Ok(()),
             other => other?,
         };
-        let mut finalizers = live.items_at("metadata.finalizers").to_vec();
-        let before = finalizers.len();
-        finalizers.retain(|f| f.as_str() != Some(finalizer));
-        if finalizers.len() == before {
+        let finalizers = live.metadata().finalizers();
+        if !finalizers.contains(finalizer) {
             return Ok(());
         }
-        let mut patch = Json::obj();
-        patch.set_at("metadata.resourceVersion", live.str_at("metadata.resourceVersion"));
-        patch.set_at(
-            "metadata.finalizers",
-            if finalizers.is_empty() { Json::Null } else { finalizers.into() },
-        );
-        match api.merge(resource, ns, name, &patch).await {
+        let rest: Vec<Json> = finalizers.iter().filter(|f| *f != finalizer).map(Json::from).collect();
+        let rest = (!rest.is_empty()).then_some(rest);
+        let patch = json!({"metadata": {"resourceVersion": (live.resource_version()), "finalizers": rest}});
+        match node.client(api).patch(&node.name, Body::merge_patch(&patch)).await {
             Err(f) if !f.is_not_found() => Err(f),
             _ => Ok(()),
         }

@@ -1,9 +1,9 @@
 //! The delay before replacing a Job's failed Pod (`backoff_utils.go`).
 
 use crate::manager::pods::{condition, seconds};
-use apimachinery::json::Json;
+use apimachinery::types::OrZero;
+use apimachinery::types::corev1::Pod;
 use sim::Duration;
-use std::rc::Rc;
 
 /// Initial backoff; doubles with each failure.
 const BASE: Duration = Duration::from_secs(10);
@@ -18,42 +18,34 @@ pub(super) struct Backoff {
 }
 
 /// Returns when the Pod terminated, became unready or was deleted, in Unix seconds.
-pub(super) fn finished(pod: &Json) -> i64 {
-    let sidecars: Vec<&str> = pod
-        .items_at("spec.initContainers")
-        .iter()
-        .filter(|c| c.str_at("restartPolicy") == "Always")
-        .map(|c| c.str_at("name"))
-        .collect();
-    let beside = pod.items_at("status.initContainerStatuses").iter();
-    let ends: Vec<i64> = pod
-        .items_at("status.containerStatuses")
-        .iter()
-        .chain(beside.filter(|c| sidecars.contains(&c.str_at("name"))))
-        .map(|c| seconds(c.str_at("state.terminated.finishedAt")))
-        .collect();
+pub(super) fn finished(pod: &Pod) -> i64 {
+    let sidecars = pod.spec().init_containers().iter().filter(|c| c.restart_policy() == Some("Always"));
+    let is_sidecar = |name| sidecars.clone().any(|c| c.name() == name);
+    let sidecar_statuses = pod.status().init_container_statuses().iter().filter(|c| is_sidecar(c.name()));
+    let statuses = pod.status().container_statuses().iter().chain(sidecar_statuses);
+    let ends: Vec<i64> = statuses.map(|c| seconds(c.state().terminated().or_zero().finished_at())).collect();
     if let Some(last) = ends.iter().max().filter(|_| !ends.contains(&0)) {
         return *last;
     }
-    if let Some(c) = condition(pod, "Ready").filter(|c| c.str_at("status") == "False") {
-        return seconds(c.str_at("lastTransitionTime"));
+    if let Some(c) = condition(pod, "Ready").filter(|c| c.status() == "False") {
+        return seconds(c.last_transition_time());
     }
-    match pod.str_at("metadata.deletionTimestamp") {
-        "" => seconds(pod.str_at("metadata.creationTimestamp")),
-        at => seconds(at) - pod.int_at("metadata.deletionGracePeriodSeconds").unwrap_or(0),
+    match pod.metadata().deletion_timestamp() {
+        None => seconds(pod.metadata().creation_timestamp()),
+        at => seconds(at) - pod.metadata().deletion_grace_period_seconds().unwrap_or(0),
     }
 }
 
 impl Backoff {
     /// Accounts for newly finished Pods.
-    pub fn with(self, succeeded: &[Rc<Json>], failed: &[Rc<Json>]) -> Backoff {
-        let last = |pods: &[Rc<Json>]| pods.iter().map(|p| finished(p)).max();
+    pub fn with(self, succeeded: &[Pod], failed: &[Pod]) -> Backoff {
+        let last = |pods: &[Pod]| pods.iter().map(finished).max();
         let count = |n: usize| i64::try_from(n).unwrap_or(i64::MAX);
         match (last(succeeded), last(failed)) {
             (None, None) => self,
             (None, Some(at)) => Backoff { failures: self.failures + count(failed.len()), last: at },
             (Some(success), _) => {
-                let later: Vec<i64> = failed.iter().map(|p| finished(p)).filter(|t| *t > success).collect();
+                let later: Vec<i64> = failed.iter().map(finished).filter(|t| *t > success).collect();
                 Backoff { failures: count(later.len()), last: later.into_iter().max().unwrap_or(0) }
             }
         }

@@ -1,6 +1,6 @@
 //! Sets of completion indexes as a Job's status writes them: `0-3,5` (`indexed_job_utils.go`).
 
-use apimachinery::json::Json;
+use apimachinery::types::corev1::Pod;
 
 pub(super) const INDEX: &str = "batch.kubernetes.io/job-completion-index";
 
@@ -46,7 +46,7 @@ impl Indexes {
         pairs.map(|(a, b)| (a.1.min(b.1) - a.0.max(b.0) + 1).max(0)).sum()
     }
 
-    pub fn has(&self, index: i64) -> bool {
+    pub fn contains(&self, index: i64) -> bool {
         let at = self.0.partition_point(|(_, last)| *last < index);
         self.0.get(at).is_some_and(|(first, _)| *first <= index)
     }
@@ -57,7 +57,7 @@ impl Indexes {
 
     /// Returns the lowest indexes below `completions` that are not in the set.
     pub fn missing(&self, completions: i64) -> impl Iterator<Item = i64> {
-        (0..completions).filter(|i| !self.has(*i))
+        (0..completions).filter(|i| !self.contains(*i))
     }
 }
 
@@ -76,12 +76,8 @@ impl std::fmt::Display for Indexes {
 }
 
 /// A Pod's completion index.
-pub(super) fn index(pod: &Json) -> Option<i64> {
-    annotation(pod, INDEX).parse().ok().filter(|i| *i >= 0)
-}
-
-pub(super) fn annotation<'a>(pod: &'a Json, name: &str) -> &'a str {
-    pod.at("metadata.annotations").and_then(|a| a.get(name)).and_then(Json::as_str).unwrap_or("")
+pub(super) fn index(pod: &Pod) -> Option<i64> {
+    pod.annotation(INDEX)?.parse().ok().filter(|i| *i >= 0)
 }
 
 #[cfg(test)]
@@ -96,7 +92,7 @@ mod tests {
         assert_eq!(done.with([3, 8]).to_string(), "0-3,5,6,8-11");
         assert_eq!(done.missing(12).collect::<Vec<_>>(), [3, 4, 7, 8]);
         assert_eq!(done.common(&Indexes::parse("2-5", 12)), 2);
-        assert!(done.has(10) && !done.has(12));
+        assert!(done.contains(10) && !done.contains(12));
         assert_eq!(Indexes::parse("", 5), Indexes::default());
     }
 }

@@ -3,14 +3,13 @@
 use super::indexes::{INDEX, Indexes, index};
 use super::policy::evaluate;
 use super::sync_job::{FAILURES, IGNORED_FAILURES, Reconciler, count, counted};
-use super::{TRACKING, backoff::Backoff, release};
-use crate::manager::pods::{deleting, pod_prefix, ready_since, sort_for_deletion, terminal};
-use apimachinery::json::Json;
+use super::{TRACKING, backoff::Backoff, release, tracked};
+use crate::manager::pods::{from_template, pod_prefix, ready_since, sort_for_deletion, terminal};
+use apimachinery::types::corev1::{Container, EnvVar, EnvVarSource, ObjectFieldSelector, Pod};
 use futures::future::join_all;
-use kube_client::{RequestError, key_of, object};
+use kube_client::{RequestError, key_of};
 use sim::Duration;
 use std::collections::BTreeSet;
-use std::rc::Rc;
 
 /// Maximum Pod creations or deletions per sync.
 const BURST: usize = 500;
@@ -18,25 +17,26 @@ const INDEX_VARIABLE: &str = "JOB_COMPLETION_INDEX";
 /// Maximum length of `generateName`.
 const MAX_PREFIX: usize = 58;
 
-fn annotation(name: &str) -> String {
-    format!("metadata.annotations[\"{name}\"]")
+/// Exposes the completion index to a container, unless it already defines the variable.
+fn add_index_variable(container: &mut Container) {
+    if container.env().iter().all(|variable| variable.name() != INDEX_VARIABLE) {
+        let field = ObjectFieldSelector::new().with_field_path(format!("metadata.labels['{INDEX}']"));
+        let source = EnvVarSource::new().with_field_ref(field);
+        container.env_mut().push(EnvVar::new().with_name(INDEX_VARIABLE).with_value_from(source));
+    }
 }
 
 impl Reconciler<'_> {
     /// Deletes Pods, removing the finalizer from those that need no counting. Returns the number deleted and
     /// the first error.
-    pub(super) async fn delete(
-        &mut self,
-        pods: &[Rc<Json>],
-        uncounted: bool,
-    ) -> (i64, Result<(), RequestError>) {
+    pub(super) async fn delete(&mut self, pods: &[Pod], uncounted: bool) -> (i64, Result<(), RequestError>) {
         let me = &*self;
         let deletes = pods.iter().map(|p| async move {
             let done = async {
                 if uncounted {
                     release(&me.control.api, p).await?;
                 }
-                me.control.delete(p.str_at("metadata.name"), &me.job, &me.me.jobs.resource).await
+                me.control.delete(p, &me.job).await
             };
             let done = done.await;
             if uncounted && done.is_err() {
@@ -55,7 +55,7 @@ impl Reconciler<'_> {
     }
 
     /// Picks Pods with invalid or duplicate indexes, then the lowest ranked (`activePodsForRemoval`).
-    fn pods_for_removal(&self, at_least: usize) -> Vec<Rc<Json>> {
+    fn pods_for_removal(&self, at_least: usize) -> Vec<Pod> {
         let now = self.control.api.sim().unix_nanos();
         let mut left = self.active.clone();
         sort_for_deletion(&mut left, &[], now);
@@ -84,8 +84,8 @@ impl Reconciler<'_> {
     /// Creates or deletes Pods and returns the active count.
     pub(super) async fn manage(&mut self) -> Result<i64, RequestError> {
         let running = count(self.active.len());
-        let parallelism = self.spec("parallelism").unwrap_or(1);
-        let wanted = match self.spec("completions") {
+        let parallelism = self.job.spec().parallelism().unwrap_or(1);
+        let wanted = match self.job.spec().completions() {
             _ if self.suspended() => 0,
             None if self.succeeded > 0 => running,
             None => parallelism,
@@ -105,9 +105,9 @@ impl Reconciler<'_> {
             return Ok(running);
         }
         let now = self.control.api.sim().unix_nanos();
-        let by_index = self.spec("backoffLimitPerIndex").is_some();
+        let by_index = self.job.spec().backoff_limit_per_index().is_some();
         let mut wait = if by_index { Duration::ZERO } else { self.backoff.left(now) };
-        let mut templates = Vec::new();
+        let mut pods = Vec::new();
         if wait.is_zero() && self.indexed() {
             let (ready, later): (Vec<i64>, Vec<i64>) =
                 self.pending().take(missing).partition(|i| self.index_wait(*i, now).is_zero());
@@ -115,16 +115,15 @@ impl Reconciler<'_> {
                 true => later.iter().map(|i| self.index_wait(*i, now)).min().unwrap_or_default(),
                 false => Duration::ZERO,
             };
-            templates = ready.into_iter().map(|i| self.indexed_template(i)).collect();
+            pods = ready.into_iter().map(|i| self.indexed_pod(i)).collect();
         } else if wait.is_zero() {
-            let prefix = pod_prefix(self.job.str_at("metadata.name"));
-            templates = vec![(self.template(), prefix); missing];
+            pods = vec![self.new_pod(&pod_prefix(self.job.name())); missing];
         }
         if !wait.is_zero() {
             self.me.jobs.queue.add_after(self.key, wait);
             return Ok(0);
         }
-        self.create(templates).await.map(|made| running + made)
+        self.create(&pods).await.map(|made| running + made)
     }
 
     /// Returns the remaining backoff of an index.
@@ -137,77 +136,60 @@ impl Reconciler<'_> {
 
     /// Indexes without a Pod that have neither succeeded nor failed.
     fn pending(&self) -> impl Iterator<Item = i64> {
-        let ending = self.pods.iter().filter(|p| self.replaces_ended_only() && deleting(p) && !terminal(p));
-        let taken = self.done[1].with(self.active.iter().chain(ending).filter_map(|p| index(p)));
+        let ending =
+            self.pods.iter().filter(|p| self.replaces_ended_only() && p.is_terminating() && !terminal(p));
+        let taken = self.done[1].with(self.active.iter().chain(ending).filter_map(index));
         let taken: Indexes = taken.union(self.failed_indexes.as_ref().unwrap_or(&Indexes::default()));
-        let all: Vec<i64> = taken.missing(self.spec("completions").unwrap_or(0)).take(BURST).collect();
+        let all: Vec<i64> = taken.missing(self.job.spec().completions().unwrap_or(0)).take(BURST).collect();
         all.into_iter()
     }
 
-    fn template(&self) -> Json {
-        let mut template = self.job.at("spec.template").cloned().unwrap_or_default();
-        let mut finalizers = template.items_at("metadata.finalizers").to_vec();
-        if !finalizers.iter().any(|f| f.as_str() == Some(TRACKING)) {
-            finalizers.push(TRACKING.into());
+    fn new_pod(&self, prefix: &str) -> Pod {
+        let mut pod = from_template(self.job.spec().template(), &self.job, prefix);
+        if !tracked(&pod) {
+            pod.metadata_mut().finalizers_mut().push(TRACKING);
         }
-        template.set_at("metadata.finalizers", finalizers);
-        template
+        pod
     }
 
-    /// Returns the Pod template and name prefix for an index.
-    fn indexed_template(&self, i: i64) -> (Json, String) {
-        let mut template = self.template();
-        let field = object([("fieldPath", format!("metadata.labels['{INDEX}']").into())]);
-        let variable =
-            object([("name", INDEX_VARIABLE.into()), ("valueFrom", object([("fieldRef", field)]))]);
-        for list in ["spec.initContainers", "spec.containers"] {
-            let mut containers = template.items_at(list).to_vec();
-            for c in &mut containers {
-                let mut env = c.items_at("env").to_vec();
-                if env.iter().all(|v| v.str_at("name") != INDEX_VARIABLE) {
-                    env.push(variable.clone());
-                    c.set_at("env", env);
-                }
-            }
-            if !containers.is_empty() {
-                template.set_at(list, containers);
-            }
-        }
-        let name = self.job.str_at("metadata.name");
-        template.set_at(&annotation(INDEX), i.to_string());
-        template.set_at(&format!("metadata.labels[\"{INDEX}\"]"), i.to_string());
-        template.set_at("spec.hostname", format!("{name}-{i}"));
-        if self.spec("backoffLimitPerIndex").is_some() {
+    /// Returns the Pod to create for an index.
+    fn indexed_pod(&self, i: i64) -> Pod {
+        let (name, suffix) = (self.job.name(), format!("-{i}-"));
+        let prefix: String = name.chars().take(MAX_PREFIX - suffix.len()).collect();
+        let mut pod = self.new_pod(&format!("{prefix}{suffix}"));
+        pod.spec_mut().init_containers_mut().iter_mut().for_each(add_index_variable);
+        pod.spec_mut().containers_mut().iter_mut().for_each(add_index_variable);
+        pod.spec_mut().set_hostname(format!("{name}-{i}"));
+        pod.metadata_mut().annotations_mut().insert(INDEX, i.to_string());
+        pod.metadata_mut().labels_mut().insert(INDEX, i.to_string());
+        if self.job.spec().backoff_limit_per_index().is_some() {
             let [mut failures, mut ignored] = [0, 0];
-            if let Some(pod) = self.kept.get(&i) {
-                let counts = evaluate(&self.job, pod).counts;
-                failures = counted(pod, FAILURES) + i64::from(counts);
-                ignored = counted(pod, IGNORED_FAILURES) + i64::from(!counts);
+            if let Some(replaced) = self.kept.get(&i) {
+                let counts = evaluate(&self.job, replaced).counts;
+                failures = counted(replaced, FAILURES) + i64::from(counts);
+                ignored = counted(replaced, IGNORED_FAILURES) + i64::from(!counts);
             }
-            template.set_at(&annotation(FAILURES), failures.to_string());
+            pod.metadata_mut().annotations_mut().insert(FAILURES, failures.to_string());
             if ignored > 0 {
-                template.set_at(&annotation(IGNORED_FAILURES), ignored.to_string());
+                pod.metadata_mut().annotations_mut().insert(IGNORED_FAILURES, ignored.to_string());
             }
         }
-        let end = format!("-{i}-");
-        let keep: String = name.chars().take(MAX_PREFIX - end.len()).collect();
-        (template, format!("{keep}{end}"))
+        pod
     }
 
     /// Creates Pods in slow-start batches and returns their number.
-    async fn create(&self, templates: Vec<(Json, String)>) -> Result<i64, RequestError> {
+    async fn create(&self, pods: &[Pod]) -> Result<i64, RequestError> {
         let (expectations, sim) = (&self.me.expectations, self.control.api.sim());
-        expectations.expect(sim, self.key, templates.len(), BTreeSet::new());
-        let (mut rest, mut batch, mut made) = (templates.as_slice(), 1, 0);
+        expectations.expect(sim, self.key, pods.len(), BTreeSet::new());
+        let (mut rest, mut batch, mut made) = (pods, 1, 0);
         while !rest.is_empty() {
             let (now, later) = rest.split_at(batch.min(rest.len()));
-            let resource = &self.me.jobs.resource;
-            let creates = now.iter().map(|(t, prefix)| self.control.create(t, &self.job, resource, prefix));
+            let creates = now.iter().map(|pod| self.control.create(pod, &self.job));
             let mut failed = None;
             for result in join_all(creates).await {
                 match result {
                     Ok(pod) => {
-                        self.me.written.wrote(self.key, &self.me.pods, &pod);
+                        self.me.written.wrote(self.key, self.me.pods.untyped(), &pod);
                         made += 1;
                     }
                     Err(f) if f.is_namespace_terminating() => made += 1,

@@ -13,14 +13,14 @@ use super::consistency::ConsistencyStore;
 use super::expectations::Expectations;
 use super::indexes::claimable;
 use super::owners::Owners;
-use super::pods::{PodControl, condition, controller_of, deleting, selected};
+use super::pods::{PodControl, selected};
 use super::{Context, spawn};
-use apimachinery::json::Json;
+use apimachinery::json;
 use apimachinery::selector::labels::Selector;
+use apimachinery::types::batchv1::{Job, JobCondition};
+use apimachinery::types::corev1::Pod;
 use backoff::Backoff;
-use kube_client::{
-    Change, Client, CoreRecorder, Informer, RequestError, WorkQueue, key_of, object, resources,
-};
+use kube_client::{Change, Client, CoreRecorder, Informer, RequestError, WorkQueue, key_of};
 use sim::Duration;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -32,8 +32,8 @@ const TRACKING: &str = "batch.kubernetes.io/job-tracking";
 const BATCH: Duration = Duration::from_secs(1);
 
 struct Controller {
-    jobs: Owners,
-    pods: Rc<Informer>,
+    jobs: Owners<Job>,
+    pods: Informer<Pod>,
     expectations: Expectations,
     written: ConsistencyStore,
     /// By Job: Pods whose finalizer was removed, which the informer has not shown.
@@ -45,31 +45,32 @@ struct Controller {
     orphans: WorkQueue,
 }
 
-fn tracked(pod: &Json) -> bool {
-    pod.items_at("metadata.finalizers").iter().any(|f| f.as_str() == Some(TRACKING))
+fn tracked(pod: &Pod) -> bool {
+    pod.metadata().finalizers().contains(TRACKING)
+}
+
+/// Returns the condition of that type, if it is true.
+pub(super) fn true_condition<'a>(job: &'a Job, kind: &str) -> Option<&'a JobCondition> {
+    job.status().conditions().iter().find(|c| c.r#type() == kind).filter(|c| c.status() == "True")
 }
 
 /// The type of the condition that ended a Job: `Complete` or `Failed`.
-pub(super) fn outcome(job: &Json) -> Option<&'static str> {
-    ["Complete", "Failed"]
-        .into_iter()
-        .find(|k| condition(job, k).is_some_and(|c| c.str_at("status") == "True"))
+pub(super) fn outcome(job: &Job) -> Option<&'static str> {
+    ["Complete", "Failed"].into_iter().find(|kind| true_condition(job, kind).is_some())
 }
 
-async fn release(api: &Client, pod: &Json) -> Result<(), RequestError> {
+async fn release(api: &Client, pod: &Pod) -> Result<(), RequestError> {
     if !tracked(pod) {
         return Ok(());
     }
-    let gone = vec![Json::from(TRACKING)];
-    let patch = object([("metadata", object([("$deleteFromPrimitiveList/finalizers", gone.into())]))]);
-    let (ns, name) = (pod.str_at("metadata.namespace"), pod.str_at("metadata.name"));
-    api.patch(&resources::pods(), ns, name, "", &patch).await.map(|_| ())
+    let patch = json!({"metadata": {"$deleteFromPrimitiveList/finalizers": [TRACKING]}});
+    api.patch(pod, "", &patch).await.map(|_| ())
 }
 
 pub(super) fn start(context: &Rc<Context>) {
     let me = Rc::new(Controller {
-        jobs: Owners::new(context, resources::jobs(), BATCH),
-        pods: context.informer(resources::pods()),
+        jobs: Owners::new(context, BATCH, |job| job.spec().selector()),
+        pods: context.informer(),
         expectations: Expectations::default(),
         written: ConsistencyStore::default(),
         released: RefCell::default(),
@@ -81,7 +82,7 @@ pub(super) fn start(context: &Rc<Context>) {
     me.jobs.all.add_handler(move |change| c.job_changed(change));
     let c = me.clone();
     me.pods.add_handler(move |change| c.pod_changed(change));
-    let informers = vec![me.jobs.all.clone(), me.pods.clone()];
+    let informers = vec![me.jobs.all.untyped(), me.pods.untyped()];
     spawn(context, "job-controller", informers, |_, api| async move {
         let control = PodControl { events: CoreRecorder::new(&api, "job-controller", ""), api };
         let (c, api) = (me.clone(), control.api.clone());
@@ -105,31 +106,31 @@ pub(super) fn start(context: &Rc<Context>) {
 }
 
 impl Controller {
-    fn job_changed(&self, change: &Change) {
+    fn job_changed(&self, change: &Change<Job>) {
         let job = change.object();
         let key = key_of(job);
         if matches!(change, Change::Deleted(_)) || outcome(job).is_some() {
             // A backup: normally no Pod has the finalizer any more.
             let selector =
-                Selector::from_json(job.at("spec.selector")).unwrap_or_else(|_| Selector::nothing());
-            let left = |p: &Rc<Json>| tracked(p) && selected(&selector, p);
+                Selector::from_label_selector(job.spec().selector()).unwrap_or_else(|_| Selector::nothing());
+            let left = |p: &Pod| tracked(p) && selected(&selector, p);
             let pods = claimable(&self.pods, job).into_iter();
             pods.filter(left).for_each(|p| self.orphans.add(&key_of(&p)));
         }
         match change {
-            Change::Updated(old, _) if old.at("metadata.generation") == job.at("metadata.generation") => {
+            Change::Updated(old, _) if old.metadata().generation() == job.metadata().generation() => {
                 self.jobs.add(job);
             }
             _ => self.jobs.queue.add(&key),
         }
     }
 
-    fn pod_changed(&self, change: &Change) {
+    fn pod_changed(&self, change: &Change<Pod>) {
         let pod = change.object();
         let job = self.jobs.wake(change);
-        let going = matches!(change, Change::Deleted(_)) || deleting(pod);
+        let going = matches!(change, Change::Deleted(_)) || pod.is_terminating();
         let counts = job.as_ref().is_some_and(|j| !going || outcome(j).is_none());
-        if tracked(pod) && !counts && (going || controller_of(pod).is_none()) {
+        if tracked(pod) && !counts && (going || pod.metadata().controller().is_none()) {
             self.orphans.add(&key_of(pod));
         }
         let Some(job) = job else { return };
@@ -137,7 +138,7 @@ impl Controller {
         if (matches!(change, Change::Deleted(_)) || !tracked(pod))
             && let Some(open) = self.released.borrow_mut().get_mut(&key)
         {
-            open.remove(pod.str_at("metadata.uid"));
+            open.remove(pod.uid());
         }
         if going {
             self.expectations.deleted(&key, &key_of(pod));
@@ -171,11 +172,11 @@ impl Controller {
             self.forget(key);
             return Ok(());
         };
-        let manager = job.str_at("spec.managedBy");
+        let manager = job.spec().managed_by().unwrap_or("");
         if !manager.is_empty() && manager != "kubernetes.io/job-controller" {
             return Ok(());
         }
-        let uid = job.str_at("metadata.uid").to_owned();
+        let uid = job.uid().to_owned();
         if outcome(&job).is_some() {
             self.backoff.borrow_mut().remove(key);
             self.written.forget(key);
@@ -185,6 +186,6 @@ impl Controller {
         if self.finished.borrow().contains(&uid) {
             return Ok(());
         }
-        sync_job::Reconciler::new(self, control, key, &job).await?.run().await
+        sync_job::Reconciler::new(self, control, key, job).await?.run().await
     }
 }

@@ -1,7 +1,9 @@
 //! Pod failure policies and success policies (`pod_failure_policy.go`, `success_policy.go`).
 
 use super::indexes::Indexes;
-use apimachinery::json::Json;
+use apimachinery::types::OrZero;
+use apimachinery::types::batchv1::{Job, PodFailurePolicyOnExitCodesRequirement};
+use apimachinery::types::corev1::{ContainerStatus, Pod};
 
 /// The action of the first rule that matches a failed Pod.
 pub(super) struct Verdict {
@@ -14,24 +16,24 @@ pub(super) struct Verdict {
 }
 
 /// Applies the Pod failure policy. A failure that matches no rule is counted.
-pub(super) fn evaluate(job: &Json, pod: &Json) -> Verdict {
+pub(super) fn evaluate(job: &Job, pod: &Pod) -> Verdict {
     let mut verdict = Verdict { fails_job: None, fails_index: false, counts: true };
-    let (ns, name) = (pod.str_at("metadata.namespace"), pod.str_at("metadata.name"));
-    for (i, rule) in job.items_at("spec.podFailurePolicy.rules").iter().enumerate() {
-        let action = rule.str_at("action");
-        let why = match (rule.get("onExitCodes"), rule.items_at("onPodConditions")) {
-            (Some(wanted @ Json::Obj(_)), _) => ended(pod, wanted).map(|c| {
-                let code = c.int_at("state.terminated.exitCode").unwrap_or(0);
-                let container = c.str_at("name");
+    let (ns, name) = (pod.namespace(), pod.name());
+    for (i, rule) in job.spec().pod_failure_policy().or_zero().rules().iter().enumerate() {
+        let action = rule.action();
+        let why = match rule.on_exit_codes() {
+            Some(wanted) => ended(pod, wanted).map(|c| {
+                let code = c.state().terminated().or_zero().exit_code();
+                let container = c.name();
                 format!("Container {container} for pod {ns}/{name} failed with exit code {code}")
             }),
-            (_, wanted) => {
-                let matches = |c: &&Json| {
-                    let same = |w: &Json| ["type", "status"].iter().all(|f| w.str_at(f) == c.str_at(f));
-                    wanted.iter().any(same)
-                };
-                let found = pod.items_at("status.conditions").iter().find(matches);
-                found.map(|c| format!("Pod {ns}/{name} has condition {}", c.str_at("type")))
+            None => {
+                let found = pod.status().conditions().iter().find(|c| {
+                    rule.on_pod_conditions()
+                        .iter()
+                        .any(|w| w.r#type() == c.r#type() && w.status() == c.status())
+                });
+                found.map(|c| format!("Pod {ns}/{name} has condition {}", c.r#type()))
             }
         };
         let Some(why) = why else { continue };
@@ -47,24 +49,22 @@ pub(super) fn evaluate(job: &Json, pod: &Json) -> Verdict {
 }
 
 /// Returns the container whose exit code matches the requirement.
-fn ended<'a>(pod: &'a Json, wanted: &Json) -> Option<&'a Json> {
-    let all =
-        pod.items_at("status.containerStatuses").iter().chain(pod.items_at("status.initContainerStatuses"));
-    let name = wanted.str_at("containerName");
-    all.filter(|c| name.is_empty() || c.str_at("name") == name).find(|c| {
-        let code = c.int_at("state.terminated.exitCode").filter(|code| *code != 0);
-        let listed = |code| wanted.items_at("values").iter().any(|v| v.as_int() == Some(code));
-        code.is_some_and(|code| listed(code) == (wanted.str_at("operator") == "In"))
+fn ended<'a>(pod: &'a Pod, wanted: &PodFailurePolicyOnExitCodesRequirement) -> Option<&'a ContainerStatus> {
+    let all = pod.status().container_statuses().iter().chain(pod.status().init_container_statuses());
+    let name = wanted.container_name().unwrap_or("");
+    all.filter(|c| name.is_empty() || c.name() == name).find(|c| {
+        let code = c.state().terminated().or_zero().exit_code();
+        code != 0 && wanted.values().iter().any(|value| value == code) == (wanted.operator() == "In")
     })
 }
 
 /// Returns the message for the success policy rule that is met, if any.
-pub(super) fn succeeded(job: &Json, done: &Indexes) -> Option<String> {
-    let completions = job.int_at("spec.completions").unwrap_or(0);
-    let rules = job.items_at("spec.successPolicy.rules");
+pub(super) fn succeeded(job: &Job, done: &Indexes) -> Option<String> {
+    let completions = job.spec().completions().unwrap_or(0);
+    let rules = job.spec().success_policy().or_zero().rules();
     let met = rules.iter().position(|rule| {
-        let count = rule.int_at("succeededCount");
-        let has = match rule.get("succeededIndexes").and_then(Json::as_str) {
+        let count = rule.succeeded_count();
+        let has = match rule.succeeded_indexes() {
             Some(text) => {
                 let wanted = Indexes::parse(text, completions);
                 if wanted.count() > 0 && wanted.common(done) == wanted.count() {

@@ -4,61 +4,44 @@
 use super::indexes::index;
 use super::policy::evaluate;
 use super::release;
-use super::sync_job::{Reconciler, count, uid};
-use crate::manager::pods::deleting;
-use apimachinery::json::Json;
+use super::sync_job::{Reconciler, count};
+use apimachinery::types::OrZero;
+use apimachinery::types::batchv1::JobCondition;
+use apimachinery::types::corev1::Pod;
 use futures::future::join_all;
 use kube_client::RequestError;
 use std::collections::BTreeSet;
-use std::rc::Rc;
 
 /// Maximum number of Pods counted per sync.
 const MAX_UNCOUNTED: usize = 500;
-const LISTS: [&str; 2] = ["succeeded", "failed"];
 
 impl Reconciler<'_> {
-    fn uncounted(&self, list: usize) -> Vec<Json> {
-        self.job.items_at(&format!("status.uncountedTerminatedPods.{}", LISTS[list])).to_vec()
-    }
-
-    fn set_uncounted(&mut self, list: usize, uids: Vec<Json>) {
-        let path = format!("status.uncountedTerminatedPods.{}", LISTS[list]);
-        if uids.is_empty() {
-            self.job.remove_at(&path);
-        } else {
-            self.job.set_at(&path, uids);
-        }
-    }
-
     /// Counts Pods that no longer have the finalizer.
     fn count_released(&mut self, with_finalizer: &BTreeSet<String>) -> bool {
-        let mut changed = false;
-        for (list, name) in LISTS.iter().enumerate() {
-            let (stay, counted): (Vec<Json>, Vec<Json>) = self
-                .uncounted(list)
-                .into_iter()
-                .partition(|u| u.as_str().is_some_and(|u| with_finalizer.contains(u)));
-            if !counted.is_empty() {
-                changed = true;
-                let total = self.status(name) + count(counted.len());
-                self.job.set_at(&format!("status.{name}"), total);
-                self.set_uncounted(list, stay);
-            }
-        }
-        changed
+        let status = self.job.status_mut();
+        let Some(before) = status.uncounted_terminated_pods() else { return false };
+        let mut left = before.clone();
+        left.succeeded_mut().retain(|uid| with_finalizer.contains(uid));
+        left.failed_mut().retain(|uid| with_finalizer.contains(uid));
+        let succeeded = count(before.succeeded().len() - left.succeeded().len());
+        let failed = count(before.failed().len() - left.failed().len());
+        status.set_succeeded(status.succeeded() + succeeded);
+        status.set_failed(status.failed() + failed);
+        status.set_uncounted_terminated_pods(left);
+        succeeded + failed > 0
     }
 
     /// A failed Pod keeps its finalizer until its index has a replacement.
-    fn can_release(&self, pod: &Json, failed: bool) -> bool {
-        deleting(&self.job)
+    fn can_release(&self, pod: &Pod, failed: bool) -> bool {
+        self.job.is_terminating()
             || self.end.is_some()
-            || pod.str_at("status.phase") == "Succeeded"
-            || failed && index(pod).is_none_or(|i| self.kept.get(&i).is_none_or(|k| uid(k) != uid(pod)))
+            || pod.status().phase() == "Succeeded"
+            || failed && index(pod).is_none_or(|i| self.kept.get(&i).is_none_or(|k| k.uid() != pod.uid()))
     }
 
     async fn flush(&mut self) -> Result<(), RequestError> {
-        self.job = self.control.api.update(&self.me.jobs.resource, &self.job, "status").await?;
-        self.me.written.wrote(self.key, &self.me.jobs.all, &self.job);
+        self.job = self.control.api.update_status(&self.job).await?;
+        self.me.written.wrote(self.key, self.me.jobs.all.untyped(), &self.job);
         Ok(())
     }
 
@@ -67,10 +50,10 @@ impl Reconciler<'_> {
             self.pods.sort_by_key(|p| index(p).unwrap_or(-1));
         }
         let mut with_finalizer: BTreeSet<String> =
-            self.pods.iter().filter(|p| self.open(p)).map(|p| uid(p).to_owned()).collect();
+            self.pods.iter().filter(|p| self.open(p)).map(|p| p.uid().to_owned()).collect();
         changed |= self.count_released(&with_finalizer);
-        let ends_badly = self.end.as_ref().is_some_and(|c| c.str_at("type") != "SuccessCriteriaMet");
-        let mut lists = [self.uncounted(0), self.uncounted(1)];
+        let ends_badly = self.end.as_ref().is_some_and(|c| c.r#type() != "SuccessCriteriaMet");
+        let mut uncounted = self.job.status().uncounted_terminated_pods().or_zero().clone();
         let (mut indexes, mut to_release) = (Vec::new(), Vec::new());
         let mut all = true;
         for pod in &self.pods {
@@ -80,29 +63,27 @@ impl Reconciler<'_> {
             }
             to_release.push(pod.clone());
             let valid = !self.indexed() || self.index(pod).is_some();
-            if pod.str_at("status.phase") == "Succeeded" && !self.uncounted[1].contains(uid(pod)) {
+            if pod.status().phase() == "Succeeded" && !self.uncounted.failed().contains(pod.uid()) {
                 if self.indexed() {
-                    indexes.extend(self.index(pod).filter(|i| !self.done[0].has(*i)));
-                } else if !self.uncounted[0].contains(uid(pod)) {
-                    lists[0].push(uid(pod).into());
+                    indexes.extend(self.index(pod).filter(|i| !self.done[0].contains(*i)));
+                } else if !self.uncounted.succeeded().contains(pod.uid()) {
+                    uncounted.succeeded_mut().push(pod.uid());
                     changed = true;
                 }
             } else if (failed || ends_badly)
                 && valid
-                && !self.uncounted[1].contains(uid(pod))
+                && !self.uncounted.failed().contains(pod.uid())
                 && evaluate(&self.job, pod).counts
             {
-                lists[1].push(uid(pod).into());
+                uncounted.failed_mut().push(pod.uid());
                 changed = true;
             }
-            if indexes.len() + lists[0].len() + lists[1].len() >= MAX_UNCOUNTED {
+            if indexes.len() + uncounted.succeeded().len() + uncounted.failed().len() >= MAX_UNCOUNTED {
                 all = false; // the next look goes on
                 break;
             }
         }
-        let [succeeded, failed] = lists;
-        self.set_uncounted(0, succeeded);
-        self.set_uncounted(1, failed);
+        self.job.status_mut().set_uncounted_terminated_pods(uncounted);
         changed |= self.write_indexes(indexes);
         changed |= self.set_interim_condition();
         if changed {
@@ -121,8 +102,8 @@ impl Reconciler<'_> {
         let end = self.end.take().filter(|_| all && self.settled());
         if let Some(end) = &end {
             self.put(end);
-            if end.str_at("type") == "Complete" {
-                self.job.set_at("status.completionTime", end.str_at("lastTransitionTime").to_owned());
+            if end.r#type() == "Complete" {
+                self.job.status_mut().set_completion_time(end.last_transition_time());
             }
         }
         if changed || end.is_some() {
@@ -141,13 +122,13 @@ impl Reconciler<'_> {
         let mut changed = !new.is_empty();
         let done = self.done[1].with(new);
         let text = done.to_string();
-        changed |= text != self.job.str_at("status.completedIndexes");
-        self.job.set_at("status.succeeded", done.count());
-        self.job.set_at("status.completedIndexes", text);
+        changed |= text != self.job.status().completed_indexes();
+        self.job.status_mut().set_succeeded(done.count());
+        self.job.status_mut().set_completed_indexes(text);
         if let Some(failed) = &self.failed_indexes {
             let text = failed.to_string();
-            changed |= self.job.at("status.failedIndexes").and_then(Json::as_str) != Some(text.as_str());
-            self.job.set_at("status.failedIndexes", text);
+            changed |= self.job.status().failed_indexes() != Some(text.as_str());
+            self.job.status_mut().set_failed_indexes(text.as_str());
         }
         changed
     }
@@ -155,30 +136,26 @@ impl Reconciler<'_> {
     /// Records the interim condition before any Pod is removed; the final one follows.
     fn set_interim_condition(&mut self) -> bool {
         let Some(interim) = self.end.clone() else { return false };
-        let last = match interim.str_at("type") {
+        let last = match interim.r#type() {
             "FailureTarget" => "Failed",
             "SuccessCriteriaMet" => "Complete",
             _ => return false,
         };
         let new = self.put_new(&interim);
-        self.end = Some(self.condition(last, "True", interim.str_at("reason"), interim.str_at("message")));
+        self.end = Some(self.condition(last, "True", interim.reason(), interim.message()));
         new
     }
 
-    fn put_new(&mut self, c: &Json) -> bool {
-        let kind = c.str_at("type");
-        self.job.items_at("status.conditions").iter().all(|o| o.str_at("type") != kind) && self.put(c)
+    fn put_new(&mut self, c: &JobCondition) -> bool {
+        let kind = c.r#type();
+        self.job.status().conditions().iter().all(|o| o.r#type() != kind) && self.put(c)
     }
 
-    async fn release(
-        &self,
-        pods: &[Rc<Json>],
-        with_finalizer: &mut BTreeSet<String>,
-    ) -> Result<(), RequestError> {
+    async fn release(&self, pods: &[Pod], with_finalizer: &mut BTreeSet<String>) -> Result<(), RequestError> {
         if pods.is_empty() {
             return Ok(());
         }
-        let uids = pods.iter().map(|p| uid(p).to_owned());
+        let uids = pods.iter().map(|p| p.uid().to_owned());
         self.me.released.borrow_mut().entry(self.key.to_owned()).or_default().extend(uids);
         let mut failed = Ok(());
         for (pod, done) in pods.iter().zip(join_all(pods.iter().map(|p| release(&self.control.api, p))).await)
@@ -186,12 +163,12 @@ impl Reconciler<'_> {
             if done.is_err()
                 && let Some(open) = self.me.released.borrow_mut().get_mut(self.key)
             {
-                open.remove(uid(pod));
+                open.remove(pod.uid());
             }
             match done {
                 Err(f) if !f.is_not_found() => failed = Err(f),
                 _ => {
-                    with_finalizer.remove(uid(pod));
+                    with_finalizer.remove(pod.uid());
                 }
             }
         }
@@ -200,15 +177,16 @@ impl Reconciler<'_> {
 
     /// Returns whether all Pods are counted and none is terminating.
     fn settled(&self) -> bool {
-        self.terminating <= 0 && self.uncounted(0).is_empty() && self.uncounted(1).is_empty()
+        let uncounted = self.job.status().uncounted_terminated_pods().or_zero();
+        self.terminating <= 0 && uncounted.succeeded().is_empty() && uncounted.failed().is_empty()
     }
 
-    fn record_finished(&self, end: &Json) {
-        self.me.finished.borrow_mut().insert(uid(&self.job).to_owned());
-        if end.str_at("type") != "Complete" {
-            return self.event(false, end.str_at("reason"), end.str_at("message"));
+    fn record_finished(&self, end: &JobCondition) {
+        self.me.finished.borrow_mut().insert(self.job.uid().to_owned());
+        if end.r#type() != "Complete" {
+            return self.event(false, end.reason(), end.message());
         }
-        if self.spec("completions").is_some_and(|n| self.status("succeeded") > n) {
+        if self.job.spec().completions().is_some_and(|n| self.job.status().succeeded() > n) {
             let text = "Too many succeeded pods running after completion count reached";
             self.event(false, "TooManySucceededPods", text);
         }

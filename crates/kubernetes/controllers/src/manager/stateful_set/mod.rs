@@ -8,11 +8,12 @@ mod update;
 use super::consistency::ConsistencyStore;
 use super::controller_ref::Owner;
 use super::owners::Owners;
-use super::pods::{controller_of, ready_since};
+use super::pods::ready_since;
 use super::{Context, indexes, spawn};
-use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
-use kube_client::{Change, Client, CoreRecorder, Informer, RequestError, key_of, resources};
+use apimachinery::types::appsv1::{ControllerRevision, StatefulSet};
+use apimachinery::types::corev1::{PersistentVolumeClaim, Pod};
+use kube_client::{Change, Client, CoreRecorder, Informer, RequestError, key_of};
 use sim::Duration;
 use std::rc::Rc;
 
@@ -20,19 +21,19 @@ use std::rc::Rc;
 const WORKERS: usize = 5;
 
 struct Controller {
-    sets: Owners,
-    pods: Rc<Informer>,
-    claims: Rc<Informer>,
-    revisions: Rc<Informer>,
+    sets: Owners<StatefulSet>,
+    pods: Informer<Pod>,
+    claims: Informer<PersistentVolumeClaim>,
+    revisions: Informer<ControllerRevision>,
     written: ConsistencyStore,
 }
 
 pub(super) fn start(context: &Rc<Context>) {
     let me = Rc::new(Controller {
-        sets: Owners::new(context, resources::stateful_sets(), Duration::ZERO),
-        pods: context.informer(resources::pods()),
-        claims: context.informer(resources::claims()),
-        revisions: context.informer(resources::controller_revisions()),
+        sets: Owners::new(context, Duration::ZERO, |set| set.spec().selector()),
+        pods: context.informer(),
+        claims: context.informer(),
+        revisions: context.informer(),
         written: ConsistencyStore::default(),
     });
     let queue = me.sets.queue.clone();
@@ -40,7 +41,7 @@ pub(super) fn start(context: &Rc<Context>) {
     let c = me.clone();
     me.pods.add_handler(move |change| {
         let Some(set) = c.sets.wake(change) else { return };
-        let wait = set.int_at("spec.minReadySeconds").unwrap_or(0);
+        let wait = set.spec().min_ready_seconds();
         if let Change::Updated(old, pod) = change
             && wait > 0
             && ready_since(old).is_none()
@@ -49,7 +50,8 @@ pub(super) fn start(context: &Rc<Context>) {
             c.sets.queue.add_after(&key_of(&set), Duration::from_secs(wait.unsigned_abs()));
         }
     });
-    let informers = vec![me.sets.all.clone(), me.pods.clone(), me.claims.clone(), me.revisions.clone()];
+    let informers =
+        vec![me.sets.all.untyped(), me.pods.untyped(), me.claims.untyped(), me.revisions.untyped()];
     spawn(context, "statefulset-controller", informers, |_, api| async move {
         let events = CoreRecorder::new(&api, "statefulset-controller", "");
         let queue = me.sets.queue.clone();
@@ -69,25 +71,21 @@ impl Controller {
             self.written.forget(key);
             return Ok(());
         };
-        let Ok(selector) = Selector::from_json(set.at("spec.selector")) else { return Ok(()) };
-        let owner = Owner { api, object: &set, resource: &self.sets.resource, selector: &selector };
-        let mut revisions = owner
-            .claim(&resources::controller_revisions(), indexes::claimable(&self.revisions, &set))
-            .await?;
+        let Ok(selector) = Selector::from_label_selector(set.spec().selector()) else { return Ok(()) };
+        let owner = Owner::new(api, &set, &selector);
+        let mut revisions = owner.claim(indexes::claimable(&self.revisions, &set), None).await?;
         super::history::sort(&mut revisions);
         // Only Pods that have the set's name can be adopted.
-        let name = set.str_at("metadata.name");
-        let near = indexes::claimable(&self.pods, &set).into_iter().filter(|p: &Rc<Json>| {
-            controller_of(p).is_some()
-                || identity::parent_and_ordinal(p).is_some_and(|(parent, _)| parent == name)
+        let near = indexes::claimable(&self.pods, &set).into_iter().filter(|p| {
+            p.metadata().controller().is_some()
+                || identity::parent_and_ordinal(p).is_some_and(|(parent, _)| parent == set.name())
         });
-        let pods = owner.claim(&resources::pods(), near.collect()).await?;
+        let pods = owner.claim(near.collect(), None).await?;
         let update = update::Update { me: self, api, events, set: &set, now: api.sim().unix_nanos() };
         let status = update.run(revisions, &pods).await?;
-        let wait = set.int_at("spec.minReadySeconds").unwrap_or(0);
-        if wait > 0 && status.int_at("readyReplicas") != status.int_at("availableReplicas") {
-            let due =
-                pods.iter().filter_map(|p| ready_since(p)).map(|t| (t + wait) * 1_000_000_000 - update.now);
+        let wait = set.spec().min_ready_seconds();
+        if wait > 0 && status.ready_replicas() != status.available_replicas() {
+            let due = pods.iter().filter_map(ready_since).map(|t| (t + wait) * 1_000_000_000 - update.now);
             let next = due.filter(|d| *d > 0).min().unwrap_or(wait * 1_000_000_000);
             self.sets.queue.add_after(key, Duration::from_nanos(next.unsigned_abs()));
         }

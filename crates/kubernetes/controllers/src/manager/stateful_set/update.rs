@@ -2,16 +2,16 @@
 //! not ready.
 
 use super::Controller;
-use super::identity::{self, in_range, ordinal, revision, start, wanted};
+use super::identity::{self, in_range, ordinal, start, wanted};
 use super::revisions::Revisions;
-use crate::manager::history;
-use crate::manager::pods::{available, deleting, ready_since};
-use apimachinery::json::Json;
-use kube_client::{
-    Client, CoreRecorder, Informer, RequestError, Resource, key_of, object, reference, resources,
-};
+use crate::manager::history::revision_label;
+use crate::manager::pods::{available, ready_since, terminal};
+use apimachinery::object::Struct;
+use apimachinery::types::appsv1::{ControllerRevision, StatefulSet, StatefulSetStatus};
+use apimachinery::types::corev1::Pod;
+use apimachinery::types::metav1::DeleteOptions;
+use kube_client::{Client, CoreRecorder, Informer, RequestError, key_of, reference};
 use std::collections::BTreeMap;
-use std::rc::Rc;
 
 const STATUS_RETRIES: u32 = 5;
 /// Maximum Pod creations per sync, so that a change of `replicas` is noticed in between.
@@ -21,37 +21,32 @@ pub(super) struct Update<'a> {
     pub me: &'a Controller,
     pub api: &'a Client,
     pub events: &'a CoreRecorder,
-    pub set: &'a Json,
+    pub set: &'a StatefulSet,
     /// Nanoseconds since 1970.
     pub now: i64,
 }
 
-fn created(pod: &Json) -> bool {
-    !pod.str_at("status.phase").is_empty()
+fn created(pod: &Pod) -> bool {
+    !pod.status().phase().is_empty()
 }
 
-fn running_and_ready(pod: &Json) -> bool {
-    pod.str_at("status.phase") == "Running" && ready_since(pod).is_some()
+fn running_and_ready(pod: &Pod) -> bool {
+    pod.status().phase() == "Running" && ready_since(pod).is_some()
 }
 
 impl Update<'_> {
-    pub(super) fn resource(&self) -> &Resource {
-        &self.me.sets.resource
-    }
-
     pub(super) fn event(&self, normal: bool, reason: &str, message: &str) {
-        let about = reference(self.set, &self.resource().api_version(), &self.resource().kind);
-        self.events.event(about, normal, reason, message);
+        self.events.event(reference(self.set), normal, reason, message);
     }
 
     /// Makes the next sync wait until the informer has observed this write.
-    pub(super) fn wrote(&self, informer: &Rc<Informer>, response: &Json) {
+    pub(super) fn wrote(&self, informer: Informer, response: &Struct) {
         self.me.written.wrote(&key_of(self.set), informer, response);
     }
 
     /// Records the outcome of a Pod operation (`recordPodEvent`).
-    fn record_event(&self, verb: &str, pod: &Json, failed: Option<&RequestError>) {
-        let (pod, set) = (pod.str_at("metadata.name"), self.set.str_at("metadata.name"));
+    fn record_event(&self, verb: &str, pod: &Pod, failed: Option<&RequestError>) {
+        let (pod, set) = (pod.name(), self.set.name());
         match failed {
             None => {
                 let text = format!("{verb} Pod {pod} in StatefulSet {set} successful");
@@ -64,82 +59,76 @@ impl Update<'_> {
         }
     }
 
-    fn available(&self, pod: &Json) -> bool {
-        available(pod, self.set.int_at("spec.minReadySeconds").unwrap_or(0), self.now)
+    fn available(&self, pod: &Pod) -> bool {
+        available(pod, self.set.spec().min_ready_seconds(), self.now)
     }
 
     /// Reconciles the StatefulSet and returns the status written.
-    pub(super) async fn run(&self, all: Vec<Rc<Json>>, pods: &[Rc<Json>]) -> Result<Json, RequestError> {
+    pub(super) async fn run(
+        &self,
+        all: Vec<ControllerRevision>,
+        pods: &[Pod],
+    ) -> Result<StatefulSetStatus, RequestError> {
         let revisions = self.revisions(&all).await?;
-        let mut status = Json::Null;
-        let mut done = self.step(&revisions, pods, &mut status).await;
-        if !status.is_null() {
-            let written = self.write_status(&mut status).await;
-            done = done.and(written);
-        }
+        let mut status = self.count(pods, &revisions);
+        let done = self.step(&revisions, pods, &mut status).await;
+        let written = self.write_status(&mut status).await;
         let truncated = self.truncate(&all, &revisions, pods).await;
-        done.and(truncated).map(|()| status)
+        done.and(written).and(truncated).map(|()| status)
     }
 
-    fn count(&self, pods: &[Rc<Json>], revisions: &Revisions) -> Json {
-        let name = |r: &Json| r.str_at("metadata.name").to_owned();
-        let (current, update) = (name(&revisions.current), name(&revisions.update));
-        let count = |holds: &dyn Fn(&Json) -> bool| -> Json {
-            i64::try_from(pods.iter().filter(|p| holds(p)).count()).unwrap_or(i64::MAX).into()
-        };
-        let lives = |p: &Json| created(p) && !deleting(p);
-        object([
-            ("observedGeneration", self.set.at("metadata.generation").cloned().unwrap_or_default()),
-            ("replicas", count(&created)),
-            ("readyReplicas", count(&running_and_ready)),
-            ("availableReplicas", count(&|p| running_and_ready(p) && self.available(p))),
-            ("currentReplicas", count(&|p| lives(p) && revision(p) == current)),
-            ("updatedReplicas", count(&|p| lives(p) && revision(p) == update)),
-            ("currentRevision", current.as_str().into()),
-            ("updateRevision", update.as_str().into()),
-            ("collisionCount", revisions.collisions.into()),
-        ])
+    fn count(&self, pods: &[Pod], revisions: &Revisions) -> StatefulSetStatus {
+        let (current, update) = (revisions.current.name(), revisions.update.name());
+        let count = |holds: &dyn Fn(&Pod) -> bool| pods.iter().filter(|p| holds(p)).count() as i64;
+        let lives = |p: &Pod| created(p) && !p.is_terminating();
+        StatefulSetStatus::new()
+            .with_observed_generation(self.set.metadata().generation())
+            .with_replicas(count(&created))
+            .with_ready_replicas(count(&running_and_ready))
+            .with_available_replicas(count(&|p| running_and_ready(p) && self.available(p)))
+            .with_current_replicas(count(&|p| lives(p) && revision_label(p) == current))
+            .with_updated_replicas(count(&|p| lives(p) && revision_label(p) == update))
+            .with_current_revision(current)
+            .with_update_revision(update)
+            .with_collision_count(revisions.collisions)
+    }
+
+    fn partition(&self) -> Option<i64> {
+        self.set.spec().update_strategy().rolling_update()?.partition()
     }
 
     /// Builds a missing Pod from the appropriate revision (`newVersionedStatefulSetPod`).
-    fn make(&self, revisions: &Revisions, n: i64) -> Json {
-        let before = match self.set.int_at("spec.updateStrategy.rollingUpdate.partition") {
-            Some(partition) => partition,
-            None if self.set.str_at("spec.updateStrategy.type") == "RollingUpdate" => {
-                self.set.int_at("status.currentReplicas").unwrap_or(0)
-            }
-            None => 0,
-        };
+    fn make(&self, revisions: &Revisions, n: i64) -> Pod {
+        let rolling = self.set.spec().update_strategy().r#type() == "RollingUpdate";
+        let before =
+            self.partition().unwrap_or(if rolling { self.set.status().current_replicas() } else { 0 });
         let from = if n < start(self.set) + before { &revisions.current } else { &revisions.update };
-        let template = history::template(from);
-        identity::make(self.set, self.resource(), &template, from.str_at("metadata.name"), n)
+        identity::make(self.set, from, n)
     }
 
     /// `updateStatefulSet`
     async fn step(
         &self,
         revisions: &Revisions,
-        pods: &[Rc<Json>],
-        status: &mut Json,
+        pods: &[Pod],
+        status: &mut StatefulSetStatus,
     ) -> Result<(), RequestError> {
         let set = self.set;
-        *status = self.count(pods, revisions);
-        let by_ordinal: BTreeMap<i64, &Rc<Json>> = pods.iter().map(|p| (ordinal(p), p)).collect();
-        let mut condemned: Vec<Rc<Json>> =
+        let by_ordinal: BTreeMap<i64, &Pod> = pods.iter().map(|p| (ordinal(p), p)).collect();
+        let mut condemned: Vec<Pod> =
             pods.iter().filter(|p| ordinal(p) >= 0 && !in_range(set, p)).cloned().collect();
         condemned.sort_by_key(|p| std::cmp::Reverse(ordinal(p)));
-        if deleting(set) {
+        if set.is_terminating() {
             return Ok(());
         }
-        let unavailable = |p: &&Rc<Json>| !self.available(p) || deleting(p);
-        let ordered = set.str_at("spec.podManagementPolicy") != "Parallel";
-        let members: Vec<Rc<Json>> = pods.iter().filter(|p| ordinal(p) >= 0).cloned().collect();
+        let unavailable = |p: &&Pod| !self.available(p) || p.is_terminating();
+        let ordered = set.spec().pod_management_policy() != "Parallel";
+        let members: Vec<Pod> = pods.iter().filter(|p| ordinal(p) >= 0).cloned().collect();
         *status = self.count(&members, revisions);
         // Missing Pods are built one at a time, because `replicas` may be huge.
         let (mut replicas, mut missing) = (Vec::new(), 0);
         for n in start(set)..start(set) + wanted(set) {
-            let pod =
-                by_ordinal.get(&n).map_or_else(|| Rc::new(self.make(revisions, n)), |pod| (*pod).clone());
+            let pod = by_ordinal.get(&n).map_or_else(|| self.make(revisions, n), |pod| (*pod).clone());
             missing += usize::from(!created(&pod));
             if missing > BURST || self.replica(&pod, ordered).await? && ordered {
                 return Ok(());
@@ -153,8 +142,8 @@ impl Update<'_> {
             }
         }
         for pod in &condemned {
-            let is_first = first.is_some_and(|f| Rc::ptr_eq(f, pod));
-            if deleting(pod) {
+            let is_first = first.is_some_and(|f| f.name() == pod.name());
+            if pod.is_terminating() {
                 if ordered {
                     return Ok(());
                 }
@@ -168,16 +157,14 @@ impl Update<'_> {
                 return Ok(());
             }
         }
-        if set.str_at("spec.updateStrategy.type") == "OnDelete" {
+        if set.spec().update_strategy().r#type() == "OnDelete" {
             return Ok(());
         }
-        let least = set.int_at("spec.updateStrategy.rollingUpdate.partition").unwrap_or(0);
-        let least = usize::try_from(least).unwrap_or(0);
+        let least = usize::try_from(self.partition().unwrap_or(0)).unwrap_or(0);
         for pod in replicas.iter().skip(least).rev() {
-            if revision(pod) != revisions.update.str_at("metadata.name") && !deleting(pod) {
+            if revision_label(pod) != revisions.update.name() && !pod.is_terminating() {
                 self.delete(pod).await?;
-                let current = status.int_at("currentReplicas").unwrap_or(0) - 1;
-                status.set_at("currentReplicas", current);
+                status.set_current_replicas(status.current_replicas() - 1);
                 return Ok(());
             }
             if unavailable(&pod) {
@@ -187,9 +174,8 @@ impl Update<'_> {
         Ok(())
     }
 
-    async fn delete(&self, pod: &Json) -> Result<(), RequestError> {
-        let (ns, name) = (pod.str_at("metadata.namespace"), pod.str_at("metadata.name"));
-        let done = match self.api.delete(&resources::pods(), ns, name, Json::Null).await {
+    async fn delete(&self, pod: &Pod) -> Result<(), RequestError> {
+        let done = match self.api.delete(pod, &DeleteOptions::new()).await {
             Err(f) if !f.is_not_found() => Err(f),
             _ => Ok(()),
         };
@@ -197,15 +183,15 @@ impl Update<'_> {
         done
     }
 
-    async fn create(&self, pod: &Json) -> Result<(), RequestError> {
+    async fn create(&self, pod: &Pod) -> Result<(), RequestError> {
         if let Err(f) = self.create_claims(pod).await {
             self.record_event("Create", pod, Some(&f));
             return Err(f);
         }
-        let made = self.api.create(&resources::pods(), pod.str_at("metadata.namespace"), pod).await;
+        let made = self.api.create(pod.namespace(), pod).await;
         match &made {
             Err(f) if f.is_already_exists() => return Err(f.clone()),
-            Ok(pod) => self.wrote(&self.me.pods, pod),
+            Ok(pod) => self.wrote(self.me.pods.untyped(), pod),
             Err(_) => {}
         }
         if let Err(f) = self.own_claims(pod).await {
@@ -217,9 +203,9 @@ impl Update<'_> {
     }
 
     /// Reconciles one replica and returns whether later ones must wait (`processReplica`).
-    async fn replica(&self, pod: &Rc<Json>, ordered: bool) -> Result<bool, RequestError> {
-        if matches!(pod.str_at("status.phase"), "Failed" | "Succeeded") {
-            if !deleting(pod) {
+    async fn replica(&self, pod: &Pod, ordered: bool) -> Result<bool, RequestError> {
+        if terminal(pod) {
+            if !pod.is_terminating() {
                 self.delete(pod).await?;
             }
             return Ok(true);
@@ -233,59 +219,60 @@ impl Update<'_> {
                 return Ok(true);
             }
         }
-        if pod.str_at("status.phase") == "Pending" {
+        if pod.status().phase() == "Pending" {
             self.create_claims(pod).await?;
             self.own_claims(pod).await?;
         }
-        if ordered && (deleting(pod) || !running_and_ready(pod) || !self.available(pod)) {
+        if ordered && (pod.is_terminating() || !running_and_ready(pod) || !self.available(pod)) {
             return Ok(true);
         }
         if identity::matches(self.set, pod) && self.claims_match(pod) {
             return Ok(false);
         }
-        let mut copy = (**pod).clone();
+        let mut copy = pod.clone();
         identity::renew(self.set, &mut copy, ordinal(pod));
         let updated = async {
             self.create_claims(pod).await?;
             self.own_claims(pod).await?;
-            self.api.update(&resources::pods(), &copy, "").await
+            self.api.update(&copy).await
         };
         let updated = updated.await;
         self.record_event("Update", pod, updated.as_ref().err());
-        self.wrote(&self.me.pods, &updated?);
+        self.wrote(self.me.pods.untyped(), &*updated?);
         Ok(false)
     }
 
     /// Writes a status whose counts changed; with all Pods new and ready, the update's revision is the current one.
-    async fn write_status(&self, status: &mut Json) -> Result<(), RequestError> {
-        let at = |s: &Json, f: &str| s.int_at(f).unwrap_or(0);
-        let all = |f: &str| at(status, f) == wanted(self.set);
-        let rolling = self.set.str_at("spec.updateStrategy.type") == "RollingUpdate";
-        if rolling && all("updatedReplicas") && all("readyReplicas") && all("replicas") {
-            status.set_at("currentReplicas", at(status, "updatedReplicas"));
-            status.set_at("currentRevision", status.str_at("updateRevision").to_owned());
+    async fn write_status(&self, status: &mut StatefulSetStatus) -> Result<(), RequestError> {
+        let rolling = self.set.spec().update_strategy().r#type() == "RollingUpdate";
+        let counts = [status.updated_replicas(), status.ready_replicas(), status.replicas()];
+        if rolling && counts == [wanted(self.set); 3] {
+            let revision = status.update_revision().to_owned();
+            status.set_current_replicas(status.updated_replicas());
+            status.set_current_revision(revision);
         }
-        let old = self.set.get("status").cloned().unwrap_or_default();
-        let counts = ["replicas", "currentReplicas", "readyReplicas", "updatedReplicas", "availableReplicas"];
-        let names = ["currentRevision", "updateRevision"];
-        if at(status, "observedGeneration") <= at(&old, "observedGeneration")
-            && counts.iter().all(|f| at(status, f) == at(&old, f))
-            && names.iter().all(|f| status.str_at(f) == old.str_at(f))
-        {
+        // Conditions, the collision count and an older generation are no reason to write (`inconsistentStatus`).
+        let old = self.set.status();
+        let compared = status
+            .clone()
+            .with_conditions(old.conditions())
+            .with_collision_count(old.collision_count())
+            .with_observed_generation(status.observed_generation().max(old.observed_generation()));
+        if compared == *old {
             return Ok(());
         }
         let mut set = self.set.clone();
         let mut tries = 0;
         loop {
-            set.set_at("status", status.clone());
-            match self.api.update(self.resource(), &set, "status").await {
+            set.set_status(status.clone());
+            match self.api.update_status(&set).await {
                 Ok(set) => {
-                    self.wrote(&self.me.sets.all, &set);
+                    self.wrote(self.me.sets.all.untyped(), &set);
                     return Ok(());
                 }
                 Err(f) if f.is_conflict() && tries < STATUS_RETRIES => {
                     tries += 1;
-                    set = self.me.sets.all.get(&key_of(self.set)).map_or(set, |s| (*s).clone());
+                    set = self.me.sets.all.get(&key_of(self.set)).unwrap_or(set);
                 }
                 Err(f) => return Err(f),
             }

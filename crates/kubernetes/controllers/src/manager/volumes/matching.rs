@@ -1,72 +1,64 @@
 //! Matches PersistentVolumes to claims (`storage/volume/pv_helpers.go`).
 
-use crate::manager::pods::{deleting, strings};
-use apimachinery::json::Json;
+use super::Claim;
+use crate::manager::pods::selected;
 use apimachinery::quantity::Quantity;
 use apimachinery::selector::labels::Selector;
+use apimachinery::types::corev1::PersistentVolume;
+use apimachinery::types::storagev1::StorageClass;
+use apimachinery::types::{Map, OrZero};
 use std::cmp::Reverse;
-use std::rc::Rc;
 
-const CLASS: &str = "metadata.annotations[\"volume.beta.kubernetes.io/storage-class\"]";
-const IS_DEFAULT: [&str; 2] = [
-    "metadata.annotations[\"storageclass.kubernetes.io/is-default-class\"]",
-    "metadata.annotations[\"storageclass.beta.kubernetes.io/is-default-class\"]",
-];
+const CLASS: &str = "volume.beta.kubernetes.io/storage-class";
+const IS_DEFAULT: [&str; 2] =
+    ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"];
 
-/// The storage class of a claim or a volume.
-pub(super) fn class(o: &Json) -> &str {
-    match o.str_at(CLASS) {
-        "" => o.str_at("spec.storageClassName"),
-        old => old,
-    }
+/// Returns the name of a claim's storage class (`GetPersistentVolumeClaimClass`).
+pub(super) fn claim_class(claim: &Claim) -> &str {
+    claim.annotation(CLASS).filter(|c| !c.is_empty()).or(claim.spec().storage_class_name()).unwrap_or("")
+}
+
+fn volume_class(volume: &PersistentVolume) -> &str {
+    volume.annotation(CLASS).filter(|c| !c.is_empty()).unwrap_or(volume.spec().storage_class_name())
 }
 
 /// Returns the newest default class if the claim's class is unset, not just empty (`assignDefaultStorageClass`).
-pub(super) fn default_class(classes: &[Rc<Json>], claim: &Json) -> Option<Rc<Json>> {
-    if claim.at(CLASS).is_some() || claim.at("spec.storageClassName").is_some() {
+pub(super) fn default_class(classes: &[StorageClass], claim: &Claim) -> Option<StorageClass> {
+    if claim.annotation(CLASS).is_some() || claim.spec().storage_class_name().is_some() {
         return None;
     }
-    let defaults = classes.iter().filter(|c| IS_DEFAULT.iter().any(|path| c.str_at(path) == "true"));
-    defaults.max_by_key(|c| (c.str_at("metadata.creationTimestamp"), Reverse(c.metadata().name()))).cloned()
+    let defaults = classes.iter().filter(|c| IS_DEFAULT.iter().any(|key| c.annotation(key) == Some("true")));
+    defaults.max_by_key(|c| (c.metadata().creation_timestamp(), Reverse(c.name()))).cloned()
 }
 
 /// Returns whether the volume is bound or pre-bound to the claim.
-pub(super) fn belongs(volume: &Json, claim: &Json) -> bool {
-    let at = |path: &str| volume.str_at(&format!("spec.claimRef.{path}"));
-    !at("name").is_empty()
-        && at("name") == claim.str_at("metadata.name")
-        && at("namespace") == claim.str_at("metadata.namespace")
-        && (at("uid").is_empty() || at("uid") == claim.str_at("metadata.uid"))
+pub(super) fn belongs(volume: &PersistentVolume, claim: &Claim) -> bool {
+    let bound = volume.spec().claim_ref().or_zero();
+    (bound.namespace(), bound.name()) == (claim.namespace(), claim.name())
+        && (bound.uid().is_empty() || bound.uid() == claim.uid())
 }
 
-fn size(o: &Json, path: &str) -> i64 {
-    Quantity::parse(o.str_at(path)).map_or(0, |q| q.value())
-}
-
-fn capacity(volume: &Json) -> i64 {
-    size(volume, "spec.capacity.storage")
+fn storage(resources: Map<'_, Quantity>) -> i64 {
+    resources.get("storage").map_or(0, Quantity::value)
 }
 
 /// Returns why the volume does not satisfy the claim.
-pub(super) fn mismatch(volume: &Json, claim: &Json) -> Option<String> {
-    let mode = |o: &Json| match o.str_at("spec.volumeMode") {
-        "" => "Filesystem".to_owned(),
-        m => m.to_owned(),
-    };
-    let modes = volume.items_at("spec.accessModes");
-    if deleting(volume) {
-        Some(format!("the volume is marked for deletion {:?}", volume.str_at("metadata.name")))
-    } else if capacity(volume) < size(claim, "spec.resources.requests.storage") {
+pub(super) fn mismatch(volume: &PersistentVolume, claim: &Claim) -> Option<String> {
+    let (offered, requested) = (volume.spec(), claim.spec());
+    if volume.is_terminating() {
+        Some(format!("the volume is marked for deletion {:?}", volume.name()))
+    } else if storage(offered.capacity()) < storage(requested.resources().requests()) {
         Some("requested PV is too small".to_owned())
-    } else if class(volume) != class(claim) {
+    } else if volume_class(volume) != claim_class(claim) {
         Some("storageClassName does not match".to_owned())
-    } else if volume.str_at("spec.volumeAttributesClassName")
-        != claim.str_at("spec.volumeAttributesClassName")
+    } else if offered.volume_attributes_class_name().unwrap_or("")
+        != requested.volume_attributes_class_name().unwrap_or("")
     {
         Some("volumeAttributesClassName does not match".to_owned())
-    } else if mode(volume) != mode(claim) {
+    } else if offered.volume_mode().unwrap_or("Filesystem") != requested.volume_mode().unwrap_or("Filesystem")
+    {
         Some("incompatible volumeMode".to_owned())
-    } else if !claim.items_at("spec.accessModes").iter().all(|m| modes.contains(m)) {
+    } else if !requested.access_modes().iter().all(|m| offered.access_modes().contains(m)) {
         Some("incompatible accessMode".to_owned())
     } else {
         None
@@ -75,22 +67,18 @@ pub(super) fn mismatch(volume: &Json, claim: &Json) -> Option<String> {
 
 /// Returns the pre-bound volume, else the smallest available one with the fewest access modes. A
 /// WaitForFirstConsumer claim only matches a pre-bound volume.
-pub(super) fn best(volumes: &[Rc<Json>], claim: &Json, waits: bool) -> Option<Rc<Json>> {
-    let selector = claim.at("spec.selector").map(|s| Selector::from_json(Some(s)));
-    let fits = |v: &&Rc<Json>| mismatch(v, claim).is_none();
-    let free = |v: &&Rc<Json>| {
-        v.str_at("status.phase") == "Available"
-            && v.at("spec.claimRef").is_none()
-            && selector
-                .as_ref()
-                .is_none_or(|s| s.as_ref().is_ok_and(|s| s.matches(&strings(v, "metadata.labels"))))
+pub(super) fn best(volumes: &[PersistentVolume], claim: &Claim, waits: bool) -> Option<PersistentVolume> {
+    let selector = claim.spec().selector().map(|s| Selector::from_label_selector(Some(s)));
+    let available = |v: &&PersistentVolume| {
+        v.status().phase() == "Available"
+            && v.spec().claim_ref().is_none()
+            && selector.as_ref().is_none_or(|s| s.as_ref().is_ok_and(|s| selected(s, v)))
     };
-    let mut all = volumes.iter().filter(fits);
-    let meant = all.clone().find(|v| belongs(v, claim));
-    meant
-        .or_else(|| {
-            let free = all.by_ref().filter(free).filter(|_| !waits);
-            free.min_by_key(|v| (v.items_at("spec.accessModes").len(), capacity(v)))
-        })
-        .cloned()
+    let matching = volumes.iter().filter(|v| mismatch(v, claim).is_none());
+    let pre_bound = matching.clone().find(|v| belongs(v, claim));
+    if pre_bound.is_some() || waits {
+        return pre_bound.cloned();
+    }
+    let size = |v: &&PersistentVolume| (v.spec().access_modes().len(), storage(v.spec().capacity()));
+    matching.filter(available).min_by_key(size).cloned()
 }

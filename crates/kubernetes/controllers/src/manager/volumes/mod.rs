@@ -8,10 +8,12 @@ mod protection;
 
 use super::consistency::ConsistencyStore;
 use super::{Context, spawn};
-use apimachinery::json::Json;
+use apimachinery::object::Struct;
+use apimachinery::types::corev1::{PersistentVolume, PersistentVolumeClaim as Claim};
+use apimachinery::types::storagev1::StorageClass;
+use apimachinery::types::{ApiKind, OrZero};
 use kube_client::{
-    Change, Client, CoreRecorder, Informer, RequestError, Resource, WorkQueue, key_of, reference, resources,
-    split_key,
+    Change, Client, CoreRecorder, Informer, RequestError, WorkQueue, key_of, reference, split_key,
 };
 use sim::Duration;
 use std::rc::Rc;
@@ -20,82 +22,69 @@ use std::rc::Rc;
 const RESYNC: Duration = Duration::from_secs(15);
 /// Delay before a new volume is Available, so a claim from the same manifest is synced first.
 const SETTLE: Duration = Duration::from_millis(15);
-const COMPLETED: &str = "metadata.annotations[\"pv.kubernetes.io/bind-completed\"]";
-const BY_CONTROLLER: &str = "metadata.annotations[\"pv.kubernetes.io/bound-by-controller\"]";
+const COMPLETED: &str = "pv.kubernetes.io/bind-completed";
+const BY_CONTROLLER: &str = "pv.kubernetes.io/bound-by-controller";
 
-const PROVISIONER: [&str; 2] = [
-    "metadata.annotations[\"volume.beta.kubernetes.io/storage-provisioner\"]",
-    "metadata.annotations[\"volume.kubernetes.io/storage-provisioner\"]",
-];
+const PROVISIONER: [&str; 2] =
+    ["volume.beta.kubernetes.io/storage-provisioner", "volume.kubernetes.io/storage-provisioner"];
 
 struct Binder {
-    claims: Rc<Informer>,
-    volumes: Rc<Informer>,
-    classes: Rc<Informer>,
-    /// Claims by namespace and name, volumes by their name: each kind has a worker of its own.
-    queues: [WorkQueue; 2],
+    claims: Informer<Claim>,
+    volumes: Informer<PersistentVolume>,
+    classes: Informer<StorageClass>,
+    volume_queue: WorkQueue,
+    claim_queue: WorkQueue,
     written: ConsistencyStore,
-}
-
-impl Binder {
-    fn queue(&self, key: &str) -> &WorkQueue {
-        &self.queues[usize::from(key.contains('/'))]
-    }
 }
 
 pub(super) fn start(context: &Rc<Context>) {
     protection::start(context);
     let me = Rc::new(Binder {
-        claims: context.informer(resources::claims()),
-        volumes: context.informer(resources::volumes()),
-        classes: context.informer(resources::storage_classes()),
-        queues: [WorkQueue::new(&context.process), WorkQueue::new(&context.process)],
+        claims: context.informer(),
+        volumes: context.informer(),
+        classes: context.informer(),
+        volume_queue: WorkQueue::new(&context.process),
+        claim_queue: WorkQueue::new(&context.process),
         written: ConsistencyStore::default(),
     });
     let c = me.clone();
     me.claims.add_handler(move |change| {
         let claim = change.object();
         match change {
-            Change::Deleted(_) if !claim.str_at("spec.volumeName").is_empty() => {
-                c.queues[0].add(claim.str_at("spec.volumeName"));
+            Change::Deleted(_) if !claim.spec().volume_name().is_empty() => {
+                c.volume_queue.add(claim.spec().volume_name());
             }
             Change::Deleted(_) => {}
-            _ => c.queues[1].add(&key_of(claim)),
+            _ => c.claim_queue.add(&key_of(claim)),
         }
     });
-    let [volumes, claims] = me.queues.clone();
+    let (volumes, claims) = (me.volume_queue.clone(), me.claim_queue.clone());
     me.volumes.add_handler(move |change| {
         let volume = change.object();
         if !matches!(change, Change::Deleted(_)) {
-            volumes.add(volume.str_at("metadata.name"));
-        } else if volume.at("spec.claimRef").is_some() {
+            volumes.add(volume.name());
+        } else if volume.spec().claim_ref().is_some() {
             claims.add(&owner_key(volume));
         }
     });
-    for (informer, queue) in [&me.volumes, &me.claims].into_iter().zip(me.queues.clone()) {
-        informer.add_resync_handler(RESYNC, move |object| queue.add(&key_of(object)));
-    }
-    let informers = vec![me.claims.clone(), me.volumes.clone(), me.classes.clone()];
+    let (volumes, claims) = (me.volume_queue.clone(), me.claim_queue.clone());
+    me.volumes.add_resync_handler(RESYNC, move |volume| volumes.add(volume.name()));
+    me.claims.add_resync_handler(RESYNC, move |claim| claims.add(&key_of(claim)));
+    let informers = vec![me.claims.untyped(), me.volumes.untyped(), me.classes.untyped()];
     spawn(context, "persistent-volume-binder", informers, |_, api| async move {
         let events = CoreRecorder::new(&api, "persistentvolume-controller", "");
-        let work = |queue: WorkQueue, owner: &'static str| {
-            let (me, api, events) = (me.clone(), api.clone(), events.clone());
-            async move {
-                let sync = |key: String| {
-                    let (me, api, events) = (me.clone(), api.clone(), events.clone());
-                    async move { Reconciler { me: &me, api: &api, events: &events, owner }.sync(&key).await }
-                };
-                queue.work(sync).await;
-            }
+        let work = async |queue: &WorkQueue, owner| {
+            let reconciler = Reconciler { me: &me, api: &api, events: &events, owner };
+            queue.work(async |key| reconciler.sync(&key).await).await;
         };
-        let [volumes, claims] = me.queues.clone();
-        futures::future::join(work(volumes, "volumes"), work(claims, "claims")).await;
+        futures::future::join(work(&me.volume_queue, "volumes"), work(&me.claim_queue, "claims")).await;
     });
 }
 
 /// The key of the claim that a volume belongs to.
-fn owner_key(volume: &Json) -> String {
-    format!("{}/{}", volume.str_at("spec.claimRef.namespace"), volume.str_at("spec.claimRef.name"))
+fn owner_key(volume: &PersistentVolume) -> String {
+    let claim = volume.spec().claim_ref().or_zero();
+    [claim.namespace(), claim.name()].join("/")
 }
 
 struct Reconciler<'a> {
@@ -107,18 +96,14 @@ struct Reconciler<'a> {
 }
 
 impl Reconciler<'_> {
-    fn event(&self, about: &Json, normal: bool, reason: &str, message: &str) {
-        let kind = if about.str_at("metadata.namespace").is_empty() {
-            resources::volumes()
-        } else {
-            resources::claims()
-        };
-        self.events.event(reference(about, "v1", &kind.kind), normal, reason, message);
+    fn event(&self, about: &Struct, normal: bool, reason: &str, message: &str) {
+        self.events.event(reference(about), normal, reason, message);
     }
 
-    async fn write(&self, resource: Resource, object: &Json, sub: &str) -> Result<Json, RequestError> {
-        let response = self.api.update(&resource, object, sub).await?;
-        let informer = if resource.namespaced { &self.me.claims } else { &self.me.volumes };
+    async fn write<T: ApiKind>(&self, object: &T, subresource: &str) -> Result<T, RequestError> {
+        let response = self.api.update_subresource(object, subresource).await?;
+        let informer =
+            if object.namespace().is_empty() { self.me.volumes.untyped() } else { self.me.claims.untyped() };
         self.me.written.wrote(self.owner, informer, &response);
         Ok(response)
     }
@@ -132,33 +117,38 @@ impl Reconciler<'_> {
             };
         }
         let Some(claim) = self.me.claims.get(key) else { return Ok(()) };
-        if claim.str_at(COMPLETED).is_empty() { self.unbound(&claim).await } else { self.bound(&claim).await }
+        let unbound = claim.annotation(COMPLETED).is_none_or(str::is_empty);
+        if unbound { self.unbound(&claim).await } else { self.bound(&claim).await }
     }
 
-    async fn volume_phase(&self, volume: &Json, phase: &str) -> Result<Json, RequestError> {
-        if volume.str_at("status.phase") == phase {
+    async fn volume_phase(
+        &self,
+        volume: &PersistentVolume,
+        phase: &str,
+    ) -> Result<PersistentVolume, RequestError> {
+        if volume.status().phase() == phase {
             return Ok(volume.clone());
         }
         let mut new = volume.clone();
-        new.set_at("status.phase", phase);
-        self.write(resources::volumes(), &new, "status").await
+        new.status_mut().set_phase(phase);
+        self.write(&new, "status").await
     }
 
-    async fn volume(&self, volume: &Json) -> Result<(), RequestError> {
-        let uid = volume.str_at("spec.claimRef.uid");
+    async fn volume(&self, volume: &PersistentVolume) -> Result<(), RequestError> {
+        let uid = volume.spec().claim_ref().or_zero().uid();
         if uid.is_empty() {
-            if matches!(volume.str_at("status.phase"), "" | "Pending") {
+            if matches!(volume.status().phase(), "" | "Pending") {
                 self.api.sim().sleep(SETTLE).await;
             }
-            return self.volume_phase(volume, "Available").await.map(|_| ());
+            return self.volume_phase(volume, "Available").await.map(drop);
         }
         let key = owner_key(volume);
-        let mut claim = self.me.claims.get(&key).filter(|c| c.str_at("metadata.uid") == uid);
-        let over = matches!(volume.str_at("status.phase"), "Released" | "Failed");
+        let mut claim = self.me.claims.get(&key).filter(|c| c.uid() == uid);
+        let over = matches!(volume.status().phase(), "Released" | "Failed");
         if claim.is_none() && !over {
             let (ns, name) = split_key(&key);
-            claim = match self.api.get(&resources::claims(), ns, name).await {
-                Ok(c) => Some(Rc::new(c)).filter(|c| c.str_at("metadata.uid") == uid),
+            claim = match self.api.get::<Claim>(ns, name).await {
+                Ok(c) => Some(c).filter(|c| c.uid() == uid),
                 Err(f) if f.is_not_found() => None,
                 Err(f) => return Err(f),
             };
@@ -166,7 +156,7 @@ impl Reconciler<'_> {
         let Some(claim) = claim else {
             if !over {
                 self.volume_phase(volume, "Released").await?;
-                let policy = volume.str_at("spec.persistentVolumeReclaimPolicy");
+                let policy = volume.spec().persistent_volume_reclaim_policy();
                 if policy != "Retain" {
                     let text = format!("not modelled here: persistentVolumeReclaimPolicy {policy}");
                     self.event(volume, false, "VolumeFailedDelete", &text);
@@ -174,45 +164,40 @@ impl Reconciler<'_> {
             }
             return Ok(());
         };
-        match claim.str_at("spec.volumeName") {
-            "" => self.me.queue(&key).add(&key),
-            name if name == volume.str_at("metadata.name") => {
-                self.volume_phase(volume, "Bound").await?;
-            }
+        match claim.spec().volume_name() {
+            "" => self.me.claim_queue.add(&key),
+            name if name == volume.name() => self.volume_phase(volume, "Bound").await.map(drop)?,
             // The claim is bound to another volume.
-            _ if !volume.str_at(BY_CONTROLLER).is_empty() => {
-                let mut free = volume.clone();
-                free.remove_at("spec.claimRef");
-                free.remove_at(BY_CONTROLLER);
-                let free = self.write(resources::volumes(), &free, "").await?;
-                self.volume_phase(&free, "Available").await?;
-            }
             _ => {
                 let mut free = volume.clone();
-                free.remove_at("spec.claimRef.uid");
-                let free = self.write(resources::volumes(), &free, "").await?;
+                if volume.annotation(BY_CONTROLLER).is_none_or(str::is_empty) {
+                    free.spec_mut().claim_ref_mut().set_uid("");
+                } else {
+                    free.spec_mut().set_claim_ref(None);
+                    free.metadata_mut().annotations_mut().remove(BY_CONTROLLER);
+                }
+                let free = self.write(&free, "").await?;
                 self.volume_phase(&free, "Available").await?;
             }
         }
         Ok(())
     }
 
-    async fn bound(&self, claim: &Json) -> Result<(), RequestError> {
-        let volume = self.me.volumes.get(claim.str_at("spec.volumeName"));
-        let uid = claim.metadata().uid();
+    async fn bound(&self, claim: &Claim) -> Result<(), RequestError> {
+        let volume = self.me.volumes.get(claim.spec().volume_name());
         match volume {
-            Some(v) if v.at("spec.claimRef").is_none() || v.str_at("spec.claimRef.uid") == uid => {
+            Some(v) if v.spec().claim_ref().is_none_or(|r| r.uid() == claim.uid()) => {
                 self.bind(&v, claim).await
             }
             other => {
                 let what = match other {
                     Some(_) => "Two claims are bound to the same volume, this one is bound incorrectly",
-                    None if claim.str_at("spec.volumeName").is_empty() => {
+                    None if claim.spec().volume_name().is_empty() => {
                         "Bound claim has lost reference to PersistentVolume. Data on the volume is lost!"
                     }
                     None => "Bound claim has lost its PersistentVolume. Data on the volume is lost!",
                 };
-                if claim.str_at("status.phase") != "Lost" {
+                if claim.status().phase() != "Lost" {
                     self.claim_status(claim, "Lost", None).await?;
                     let reason = if other.is_some() { "ClaimMisbound" } else { "ClaimLost" };
                     self.event(claim, false, reason, what);
@@ -222,22 +207,21 @@ impl Reconciler<'_> {
         }
     }
 
-    async fn unbound(&self, claim: &Json) -> Result<(), RequestError> {
-        let class = matching::class(claim);
-        let wanted = claim.str_at("spec.volumeName");
+    async fn unbound(&self, claim: &Claim) -> Result<(), RequestError> {
+        let class = matching::claim_class(claim);
+        let wanted = claim.spec().volume_name();
         let (normal, reason, message) = if wanted.is_empty() {
             let definition = self.me.classes.get(class);
-            let waits =
-                definition.as_ref().is_some_and(|c| c.str_at("volumeBindingMode") == "WaitForFirstConsumer");
+            let waits = definition.as_ref().or_zero().volume_binding_mode() == Some("WaitForFirstConsumer");
             if let Some(volume) = matching::best(&self.me.volumes.list(), claim, waits) {
                 return self.bind(&volume, claim).await;
             }
             if let Some(default) = matching::default_class(&self.me.classes.list(), claim) {
                 let mut new = claim.clone();
-                new.set_at("spec.storageClassName", default.metadata().name());
-                return self.write(resources::claims(), &new, "").await.map(drop);
+                new.spec_mut().set_storage_class_name(default.name());
+                return self.write(&new, "").await.map(drop);
             }
-            let provisioner = definition.as_ref().map_or("", |c| c.str_at("provisioner"));
+            let provisioner = definition.as_ref().or_zero().provisioner();
             match class {
                 _ if waits => {
                     let text = "waiting for first consumer to be created before binding";
@@ -265,7 +249,7 @@ impl Reconciler<'_> {
             }
         } else {
             let Some(volume) = self.me.volumes.get(wanted) else { return Ok(()) };
-            let free = volume.at("spec.claimRef").is_none();
+            let free = volume.spec().claim_ref().is_none();
             match matching::mismatch(&volume, claim).filter(|_| free) {
                 Some(why) => {
                     (false, "VolumeMismatch", format!("Cannot bind to requested volume {wanted:?}: {why}"))
@@ -281,57 +265,54 @@ impl Reconciler<'_> {
     }
 
     /// Sets the annotation by which a provisioner finds its claims.
-    async fn name_provisioner(&self, claim: &Json, provisioner: &str) -> Result<(), RequestError> {
-        if PROVISIONER.iter().all(|path| claim.str_at(path) == provisioner) {
+    async fn name_provisioner(&self, claim: &Claim, provisioner: &str) -> Result<(), RequestError> {
+        if PROVISIONER.iter().all(|key| claim.annotation(key) == Some(provisioner)) {
             return Ok(());
         }
         let mut new = claim.clone();
-        for path in PROVISIONER {
-            new.set_at(path, provisioner);
-        }
-        self.write(resources::claims(), &new, "").await.map(|_| ())
+        new.metadata_mut().annotations_mut().extend(PROVISIONER.map(|key| (key, provisioner)));
+        self.write(&new, "").await.map(drop)
     }
 
     async fn claim_status(
         &self,
-        claim: &Json,
+        claim: &Claim,
         phase: &str,
-        volume: Option<&Json>,
+        volume: Option<&PersistentVolume>,
     ) -> Result<(), RequestError> {
         let mut new = claim.clone();
-        let of = |path: &str| volume.and_then(|v| v.at(path)).cloned().unwrap_or_default();
-        if new.str_at("status.phase") != phase {
-            new.set_at("status.capacity", of("spec.capacity"));
+        if new.status().phase() != phase {
+            new.status_mut().set_capacity(volume.or_zero().spec().capacity());
         }
-        new.set_at("status.phase", phase);
-        new.set_at("status.accessModes", of("spec.accessModes"));
-        if new.get("status") != claim.get("status") {
-            self.write(resources::claims(), &new, "status").await?;
+        new.status_mut().set_phase(phase);
+        new.status_mut().set_access_modes(volume.or_zero().spec().access_modes());
+        if new.status() != claim.status() {
+            self.write(&new, "status").await?;
         }
         Ok(())
     }
 
     /// Updates the volume's `claimRef`, then the claim.
-    async fn bind(&self, volume: &Json, claim: &Json) -> Result<(), RequestError> {
+    async fn bind(&self, volume: &PersistentVolume, claim: &Claim) -> Result<(), RequestError> {
         let mut new = volume.clone();
         if !matching::belongs(volume, claim) {
-            new.set_at(BY_CONTROLLER, "yes");
+            new.metadata_mut().annotations_mut().insert(BY_CONTROLLER, "yes");
         }
-        if volume.str_at("spec.claimRef.uid") != claim.str_at("metadata.uid") {
-            new.set_at("spec.claimRef", reference(claim, "v1", "PersistentVolumeClaim"));
+        if volume.spec().claim_ref().or_zero().uid() != claim.uid() {
+            new.spec_mut().set_claim_ref(reference(claim));
         }
         if new != *volume {
-            new = self.write(resources::volumes(), &new, "").await?;
+            new = self.write(&new, "").await?;
         }
         let volume = self.volume_phase(&new, "Bound").await?;
         let mut new = claim.clone();
-        if claim.str_at("spec.volumeName").is_empty() {
-            new.set_at("spec.volumeName", volume.str_at("metadata.name"));
-            new.set_at(BY_CONTROLLER, "yes");
+        if claim.spec().volume_name().is_empty() {
+            new.spec_mut().set_volume_name(volume.name());
+            new.metadata_mut().annotations_mut().insert(BY_CONTROLLER, "yes");
         }
-        new.set_at(COMPLETED, "yes");
+        new.metadata_mut().annotations_mut().insert(COMPLETED, "yes");
         if new != *claim {
-            new = self.write(resources::claims(), &new, "").await?;
+            new = self.write(&new, "").await?;
         }
         self.claim_status(&new, "Bound", Some(&volume)).await
     }

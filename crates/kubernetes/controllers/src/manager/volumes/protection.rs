@@ -1,87 +1,70 @@
 //! Finalizers that keep a claim while a Pod uses it, and a volume while it is bound.
 
-use crate::manager::pods::deleting;
+use super::Claim;
 use crate::manager::{Context, spawn};
-use apimachinery::json::Json;
-use kube_client::{Client, Index, Informer, RequestError, Resource, WorkQueue, key_of, resources, split_key};
+use apimachinery::types::corev1::{PersistentVolume, Pod};
+use apimachinery::types::{ApiKind, OrZero};
+use kube_client::{Index, Informer, WorkQueue, key_of};
 use std::rc::Rc;
 
 const CLAIM: &str = "kubernetes.io/pvc-protection";
 const VOLUME: &str = "kubernetes.io/pv-protection";
 
 pub(super) fn start(context: &Rc<Context>) {
-    let pods = context.informer(resources::pods());
-    for (resource, account, finalizer) in [
-        (resources::claims(), "pvc-protection-controller", CLAIM),
-        (resources::volumes(), "pv-protection-controller", VOLUME),
-    ] {
-        let all = context.informer(resource);
-        let queue = WorkQueue::new(&context.process);
-        let q = queue.clone();
-        all.add_handler(move |change| {
-            if deleting(change.object()) {
-                q.add(&key_of(change.object()));
-            }
-        });
-        if finalizer == CLAIM {
-            let q = queue.clone();
-            pods.add_handler(move |change| {
-                let pod = change.object();
-                for claim in claims(pod) {
-                    q.add(&format!("{}/{claim}", pod.str_at("metadata.namespace")));
-                }
-            });
+    let pods = context.informer::<Pod>();
+    let used = |pods: &Informer<Pod>, claim: &Claim| pods.count_by_index(BY_CLAIM, &key_of(claim)) > 0;
+    let queue = protect(context, "pvc-protection-controller", CLAIM, used);
+    pods.add_handler(move |change| claim_keys(change.object()).for_each(|key| queue.add(&key)));
+    let bound = |_: &Informer<Pod>, volume: &PersistentVolume| volume.status().phase() == "Bound";
+    protect(context, "pv-protection-controller", VOLUME, bound);
+}
+
+/// Starts a controller that removes `finalizer` from terminating objects that are not in use. Returns its queue.
+fn protect<T: ApiKind>(
+    context: &Rc<Context>,
+    account: &'static str,
+    finalizer: &'static str,
+    in_use: fn(&Informer<Pod>, &T) -> bool,
+) -> WorkQueue {
+    let (pods, all) = (context.informer::<Pod>(), context.informer::<T>());
+    let queue = WorkQueue::new(&context.process);
+    let q = queue.clone();
+    all.add_handler(move |change| {
+        if change.object().is_terminating() {
+            q.add(&key_of(change.object()));
         }
-        let pods = pods.clone();
-        spawn(context, account, vec![all.clone(), pods.clone()], move |_, api| async move {
-            queue
-                .work(|key| {
-                    let (all, pods, api) = (all.clone(), pods.clone(), api.clone());
-                    async move {
-                        let Some(o) = all.get(&key).filter(|o| deleting(o)) else { return Ok(()) };
-                        if used(&pods, &key, &o) {
-                            return Ok(());
-                        }
-                        release(&api, all.resource(), &o, finalizer).await
-                    }
-                })
-                .await;
-        });
-    }
+    });
+    let q = queue.clone();
+    spawn(context, account, vec![all.untyped(), pods.untyped()], move |_, api| async move {
+        let sync = async |key: String| {
+            let Some(mut object) = all.get(&key).filter(|o| o.is_terminating()) else { return Ok(()) };
+            if in_use(&pods, &object) || !object.metadata().finalizers().contains(finalizer) {
+                return Ok(());
+            }
+            if let Some(metadata) = object.object_meta_mut() {
+                metadata.finalizers_mut().retain(|f| f != finalizer);
+            }
+            match api.update(&object).await {
+                Err(f) if !f.is_not_found() => Err(f),
+                _ => Ok(()),
+            }
+        };
+        q.work(sync).await;
+    });
+    queue
 }
 
 /// Scheduled Pods by the keys of their claims. Without a node, a Pod cannot start with a claim that is being deleted.
 const BY_CLAIM: Index = Index {
     name: "claim",
     values: |pod| {
-        let used = claims(pod).filter(|_| !pod.str_at("spec.nodeName").is_empty());
-        used.map(|claim| [pod.metadata().namespace(), claim].join("/")).collect()
+        let pod: &Pod = pod.downcast().or_zero();
+        claim_keys(pod).filter(|_| !pod.spec().node_name().is_empty()).collect()
     },
 };
 
-/// Names of the claims that a Pod uses.
-fn claims(pod: &Json) -> impl Iterator<Item = &str> {
-    let volumes = pod.items_at("spec.volumes").iter();
-    volumes.map(|v| v.str_at("persistentVolumeClaim.claimName")).filter(|name| !name.is_empty())
-}
-
-fn used(pods: &Informer, key: &str, o: &Json) -> bool {
-    match split_key(key) {
-        ("", _) => o.str_at("status.phase") == "Bound",
-        _ => pods.count_by_index(BY_CLAIM, key) > 0,
-    }
-}
-
-async fn release(api: &Client, resource: &Resource, o: &Json, finalizer: &str) -> Result<(), RequestError> {
-    let all = o.items_at("metadata.finalizers");
-    let left: Vec<Json> = all.iter().filter(|f| f.as_str() != Some(finalizer)).cloned().collect();
-    if left.len() == all.len() {
-        return Ok(());
-    }
-    let mut free = o.clone();
-    free.set_at("metadata.finalizers", left);
-    match api.update(resource, &free, "").await {
-        Err(f) if !f.is_not_found() => Err(f),
-        _ => Ok(()),
-    }
+/// Returns the keys of the claims that a Pod uses.
+fn claim_keys(pod: &Pod) -> impl Iterator<Item = String> {
+    let claims = pod.spec().volumes().iter().filter_map(|volume| volume.persistent_volume_claim());
+    claims.map(|claim| [pod.namespace(), claim.claim_name()].join("/"))
 }

@@ -9,6 +9,7 @@ use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::catalog;
+use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use apimachinery::patch::{Rules, create_three_way_with};
 use gocompat::pflag::{Flag, FlagType};
@@ -198,7 +199,7 @@ impl Apply<'_> {
         let wanted = modified(&info.object, true);
         let live = match self.call.get_object(info).await {
             Ok(live) => live,
-            Err(p) if p.is("NotFound") => return self.create(info, wanted).await,
+            Err(p) if p.is(StatusReason::NotFound) => return self.create(info, wanted).await,
             Err(p @ KubectlError::Closed(_)) => return Err(p),
             Err(p) => {
                 let what =
@@ -314,7 +315,7 @@ impl Apply<'_> {
             let to = info.target(&q);
             match self.call.http.put("PATCH", &to, content, &patch, &info.text, info).await {
                 Ok(new) => return (patch, Ok(new)),
-                Err(p) if p.is("Conflict") && attempt < RETRIES => {
+                Err(p) if p.is(StatusReason::Conflict) && attempt < RETRIES => {
                     attempt += 1;
                     if attempt > RETRIES_BEFORE_BACKOFF {
                         self.call.cmd.sim().sleep(sim::Duration::from_secs(1)).await;
@@ -324,7 +325,10 @@ impl Apply<'_> {
                         Err(p) => return (Json::Null, Err(p)),
                     };
                 }
-                Err(p) if (p.is("Conflict") || p.is("Invalid")) && self.call.flags.on("force") => {
+                Err(p)
+                    if (p.is(StatusReason::Conflict) || p.is(StatusReason::Invalid))
+                        && self.call.flags.on("force") =>
+                {
                     return (wanted.clone(), self.again(info, &live, wanted).await);
                 }
                 Err(p) => return (patch, Err(p.sourced("patching", &info.source))),
@@ -342,7 +346,7 @@ impl Apply<'_> {
         http.put("DELETE", &info.target(&[]), "application/json", &options, &info.text, info).await?;
         loop {
             match self.call.get_plain(info).await {
-                Err(p) if p.is("NotFound") => break,
+                Err(p) if p.is(StatusReason::NotFound) => break,
                 Err(p) => return Err(p),
                 Ok(_) => self.call.cmd.sim().sleep(sim::Duration::from_secs(1)).await,
             }

@@ -4,6 +4,7 @@ use super::Apply;
 use crate::errors::KubectlError;
 use crate::options::{LAST_APPLIED, last_applied};
 use crate::resource::builder::Info;
+use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use apimachinery::managedfields::{PathElement, Set};
 
@@ -50,7 +51,7 @@ impl Apply<'_> {
     pub(super) async fn on_server(&self, info: &mut Info) -> Result<(), KubectlError> {
         let manifest = info.object.clone();
         info.object = self.send_apply_patch(info).await.map_err(|p| {
-            if p.is("Conflict") { KubectlError::text(p.message() + HOW_TO_RESOLVE) } else { p }
+            if p.is(StatusReason::Conflict) { KubectlError::text(p.message() + HOW_TO_RESOLVE) } else { p }
         })?;
         if let Err(p) = self.keep_annotation(info).await {
             let text = format!(
@@ -141,7 +142,7 @@ impl Apply<'_> {
                     info.object = o;
                     return Ok(true);
                 }
-                Err(p) if p.is("Conflict") && attempt + 1 < RETRIES => {
+                Err(p) if p.is(StatusReason::Conflict) && attempt + 1 < RETRIES => {
                     attempt += 1;
                     info.object = self.call.get_object(info).await?;
                 }

@@ -5,6 +5,7 @@ use crate::options::{DryRun, shown};
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
+use apimachinery::errors::StatusReason;
 use apimachinery::json::{Json, Map};
 use gocompat::pflag::{Flag, FlagType};
 
@@ -217,7 +218,7 @@ async fn one(call: &Call, info: Info, form: Option<&ObjectPrinter>, dry: DryRun)
     }
     let live = match call.get_plain(&info).await {
         Ok(o) => Some(o),
-        Err(p) if p.is("NotFound") => None,
+        Err(p) if p.is(StatusReason::NotFound) => None,
         Err(p) => return Err(p),
     };
     let binding = info.resource.kind.ends_with("Binding");

@@ -3,6 +3,7 @@
 use super::review;
 use crate::printers::ObjectPrinter;
 use crate::{Call, ExitError, RunResult};
+use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use gocompat::pflag::{Flag, FlagType};
 use gocompat::tabwriter::TabWriter;
@@ -20,12 +21,12 @@ pub(crate) async fn whoami(call: &Call) -> RunResult {
         f.typed = true;
     }
     let response = match review(call, "authentication.k8s.io/v1", "SelfSubjectReview", None).await {
-        Err(p) if p.is("Forbidden") => {
+        Err(p) if p.is(StatusReason::Forbidden) => {
             return Err(ExitError::error(
                 "the selfsubjectreviews API is not enabled in the cluster or you do not have permission to call it",
             ));
         }
-        Err(p) if p.is("NotFound") => {
+        Err(p) if p.is(StatusReason::NotFound) => {
             return Err(ExitError::error("the selfsubjectreviews API is not enabled in the cluster"));
         }
         response => response?,

@@ -25,6 +25,7 @@ use crate::resource::builder::{Builder, Info, with_query};
 use crate::resource::target;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::catalog::{self, Gvr};
+use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use futures::future::LocalBoxFuture;
 use gocompat::pflag::{Flag, FlagType};
@@ -185,7 +186,7 @@ pub(crate) async fn describe(call: &Call) -> RunResult {
         errors.is_empty() && infos.len() <= 1
     };
     if let [missing] = errors.as_slice()
-        && missing.is("NotFound")
+        && missing.is(StatusReason::NotFound)
         && let [word, prefix] = flags.args.as_slice()
     {
         return by_prefix(call, word, prefix, missing.clone(), show_events, chunk).await;

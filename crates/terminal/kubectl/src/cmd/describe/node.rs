@@ -7,6 +7,7 @@ use crate::errors::KubectlError;
 use api::resources::{ResourceList, is_huge_page, of_pod};
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::FieldValidation;
+use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use apimachinery::quantity::Quantity;
 use std::collections::BTreeMap;
@@ -17,7 +18,7 @@ pub(crate) async fn node(a: &Describer<'_>) -> Result<String, KubectlError> {
     let fields = format!("spec.nodeName={name},status.phase!=Succeeded,status.phase!=Failed");
     let pods = match a.list("/v1/pods", "", &[("fieldSelector", fields)]).await {
         Ok(p) => Some(p),
-        Err(p) if p.is("Forbidden") => None,
+        Err(p) if p.is(StatusReason::Forbidden) => None,
         Err(p) => return Err(p),
     };
     // Controllers refer to the node by UID, the kubelet by name.

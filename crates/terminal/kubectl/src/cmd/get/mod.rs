@@ -11,6 +11,7 @@ use crate::resource::builder::{Builder, Found, Info, bad_name};
 use crate::resource::type_name;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::catalog::Resource;
+use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use gocompat::pflag::{Flag, FlagType};
 use gocompat::strconv::quote;
@@ -166,7 +167,7 @@ async fn tables(call: &Call, found: Found) -> RunResult {
         });
         match response {
             Ok((i, pages)) => tables.extend(pages.into_iter().map(|p| (i.clone(), p))),
-            Err(p) if ignore && p.is("NotFound") => {}
+            Err(p) if ignore && p.is(StatusReason::NotFound) => {}
             Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
             // Upstream nests file errors in an aggregate, which prints without a prefix.
             Err(KubectlError::Text(t)) if files => errors.push(KubectlError::Raw(t)),
@@ -275,7 +276,7 @@ async fn objects(call: &Call, found: Found) -> RunResult {
                     }
                 }
             }
-            Err(p) if ignore && p.is("NotFound") => {}
+            Err(p) if ignore && p.is(StatusReason::NotFound) => {}
             Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
             Err(p) if single => return Err(p.into()),
             Err(p) => errors.push(p),

@@ -7,6 +7,7 @@ use crate::printers::table::TablePrinter;
 use crate::resource::builder::{Found, Info};
 use crate::resource::type_name;
 use crate::{Call, ExitError, RunResult};
+use apimachinery::errors::StatusReason;
 use apimachinery::json::Json;
 use gocompat::tabwriter::TabWriter;
 use wire::http::Request;
@@ -97,7 +98,7 @@ pub(crate) async fn watch(call: &Call, mut found: Found) -> RunResult {
                 let text = p.text("ADDED", &o)?;
                 call.cmd.out(text).await?;
             }
-            Err(e) if e.is("NotFound") && call.flags.on("ignore-not-found") => return Ok(0),
+            Err(e) if e.is(StatusReason::NotFound) && call.flags.on("ignore-not-found") => return Ok(0),
             Err(e) => return Err(e.into()),
         }
         // Skip the synthetic ADDED event that starts a single-object watch.
