@@ -7,26 +7,13 @@
 use crate::backend::{Bucket, Write, meta};
 use crate::hash::{KeyValueHash, KvHasher};
 use crate::revision::{BucketKey, Revision};
-use crate::store::Store;
+use crate::store::{Compaction, Store};
 use bytes::Bytes;
-use std::collections::BTreeSet;
 use wire::etcdserverpb::{CompactionRequest, CompactionResponse, ResponseHeader};
 use wire::rpc::{Error, Status, errors};
 
-/// Rows scanned per batch: the default of `--compaction-batch-limit`.
-pub const COMPACTION_BATCH: u32 = 1000;
-
-/// A scheduled compaction that has not finished.
-#[derive(Debug)]
-pub(crate) struct Compaction {
-    rev: i64,
-    previous: i64,
-    // The hash is only valid if the previous compaction had finished when this one was scheduled.
-    previous_completed: bool,
-    keep: Option<BTreeSet<Revision>>,
-    last: Revision,
-    hasher: Option<KvHasher>,
-}
+/// Number of compaction hashes to keep.
+const MAX_STORED_HASHES: usize = 10;
 
 /// The result of [`Store::compaction_step`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -130,6 +117,13 @@ impl Store {
             });
         }
         CompactionStep::Finished(job.rev)
+    }
+
+    fn store_hash(&mut self, hash: KeyValueHash) {
+        self.hashes.push(hash);
+        self.hashes.sort_by_key(|h| h.revision);
+        let old = self.hashes.len().saturating_sub(MAX_STORED_HASHES);
+        self.hashes.drain(..old);
     }
 }
 

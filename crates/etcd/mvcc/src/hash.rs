@@ -7,14 +7,10 @@
 //! does. Members delete compacted rows at their own pace, so including those rows would raise false alarms.
 
 use crate::revision::{BucketKey, Revision};
-use crate::store::{Row, Store};
+use crate::row::Row;
 use bytes::BytesMut;
 use prost::Message;
 use std::collections::BTreeSet;
-use wire::rpc::{Status, errors};
-
-/// Number of compaction hashes to keep.
-const MAX_STORED_HASHES: usize = 10;
 
 /// A hash of the history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,39 +55,5 @@ impl KvHasher {
 
     pub(crate) fn sum(&self) -> u32 {
         self.crc
-    }
-}
-
-impl Store {
-    /// Returns the hash up to `rev` (0 for the latest) and the current revision. If `rev` was recently
-    /// compacted to, returns the hash computed during that compaction.
-    ///
-    /// # Errors
-    /// The revision is compacted or in the future.
-    pub fn hash_by_rev(&self, rev: i64) -> Result<(KeyValueHash, i64), Status> {
-        if let Some(h) = self.hashes.iter().find(|h| h.revision == rev) {
-            return Ok((*h, self.current_rev));
-        }
-        if rev > 0 && rev < self.compact_rev {
-            return Err(errors::COMPACTED.into());
-        }
-        if rev > 0 && rev > self.current_rev {
-            return Err(errors::FUTURE_REV.into());
-        }
-        let at = if rev == 0 { self.current_rev } else { rev };
-        let keep = self.index.keep(at);
-        let mut h = KvHasher::new(self.compact_rev, at);
-        for (rev, row) in &self.rows {
-            h.write(*rev, row, &keep);
-        }
-        let hash = KeyValueHash { hash: h.sum(), compact_revision: self.compact_rev, revision: at };
-        Ok((hash, self.current_rev))
-    }
-
-    pub(crate) fn store_hash(&mut self, hash: KeyValueHash) {
-        self.hashes.push(hash);
-        self.hashes.sort_by_key(|h| h.revision);
-        let old = self.hashes.len().saturating_sub(MAX_STORED_HASHES);
-        self.hashes.drain(..old);
     }
 }

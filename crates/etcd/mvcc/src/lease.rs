@@ -4,20 +4,11 @@
 //! expired leases through Raft, so their keys are deleted at the same revision on every member. Times are
 //! nanoseconds since a fixed epoch and are passed in by the caller.
 
-use crate::backend::{Bucket, Write};
-use crate::range::KeyRange;
-use crate::store::Store;
-use crate::txn::header;
-use crate::write_txn::WriteTxn;
+use crate::backend::{BatchTx, Bucket, Write};
 use bytes::Bytes;
 use prost::Message;
 use std::collections::{BTreeMap, BTreeSet};
-use wire::etcdserverpb::{
-    LeaseCheckpointRequest, LeaseCheckpointResponse, LeaseGrantRequest, LeaseGrantResponse,
-    LeaseRevokeRequest, LeaseRevokeResponse,
-};
 use wire::leasepb;
-use wire::rpc::{Status, errors};
 
 /// Maximum lease TTL in seconds.
 pub const MAX_LEASE_TTL: i64 = 9_000_000_000;
@@ -143,6 +134,33 @@ impl Lessor {
     /// Returns the ID of the lease that `key` is attached to, or 0.
     pub fn lease_of(&self, key: &[u8]) -> i64 {
         self.items.get(key).copied().unwrap_or(0)
+    }
+
+    /// Adds a lease and writes its row. Returns the granted TTL.
+    pub(crate) fn grant(&mut self, id: i64, ttl: i64, now: u64, tx: &mut BatchTx) -> i64 {
+        let ttl = ttl.max(self.min_ttl);
+        let lease = Lease { id, ttl, remaining_ttl: 0, expiry: None, items: BTreeSet::new() };
+        tx.push(lease.row());
+        self.leases.insert(id, lease);
+        if self.primary {
+            self.refresh(id, now, 0);
+        }
+        ttl
+    }
+
+    /// Removes a lease and deletes its row.
+    pub(crate) fn remove(&mut self, id: i64, tx: &mut BatchTx) {
+        self.leases.remove(&id);
+        self.cancel_check(id);
+        tx.push(Write::Delete(Bucket::Lease, row_key(id)));
+    }
+
+    /// Persists the remaining TTL of a lease, if it exists.
+    pub(crate) fn checkpoint(&mut self, id: i64, remaining_ttl: i64, tx: &mut BatchTx) {
+        if let Some(l) = self.leases.get_mut(&id) {
+            l.remaining_ttl = remaining_ttl;
+            tx.push(l.row());
+        }
     }
 
     pub(crate) fn attach(&mut self, id: i64, key: &Bytes) {
@@ -277,66 +295,6 @@ impl Lessor {
     /// Returns the earliest time at which [`Lessor::expired`] can return a lease.
     pub fn next_expiry(&self) -> Option<u64> {
         self.by_time.first().map(|(t, _)| *t)
-    }
-}
-
-impl Store {
-    /// Grants a lease. The ID must be assigned before the request is proposed.
-    ///
-    /// # Errors
-    /// The TTL is too large, or the ID is 0 or already in use.
-    pub fn lease_grant(&mut self, r: &LeaseGrantRequest, now: u64) -> Result<LeaseGrantResponse, Status> {
-        if r.id == 0 {
-            return Err(errors::LEASE_NOT_FOUND.into());
-        }
-        if r.ttl > MAX_LEASE_TTL {
-            return Err(errors::LEASE_TTL_TOO_LARGE.into());
-        }
-        if self.lessor.contains(r.id) {
-            return Err(errors::LEASE_EXIST.into());
-        }
-        let ttl = r.ttl.max(self.lessor.min_ttl);
-        let lease = Lease { id: r.id, ttl, remaining_ttl: 0, expiry: None, items: BTreeSet::new() };
-        self.tx.push(lease.row());
-        self.lessor.leases.insert(r.id, lease);
-        if self.lessor.primary {
-            self.lessor.refresh(r.id, now, 0);
-        }
-        Ok(LeaseGrantResponse { header: header(self.current_rev), id: r.id, ttl, error: String::new() })
-    }
-
-    /// Revokes a lease and deletes its keys, in key order and in one revision.
-    ///
-    /// # Errors
-    /// The lease does not exist.
-    pub fn lease_revoke(&mut self, r: &LeaseRevokeRequest) -> Result<LeaseRevokeResponse, Status> {
-        let Some(l) = self.lessor.get(r.id) else { return Err(errors::LEASE_NOT_FOUND.into()) };
-        let keys: Vec<Bytes> = l.keys().cloned().collect();
-        let mut txn = WriteTxn::begin(self);
-        // The order sets the sub revisions, which are part of the rows and must be the same on every member.
-        for key in keys {
-            txn.delete_range(&KeyRange::Single(key));
-        }
-        txn.s.lessor.leases.remove(&r.id);
-        txn.s.lessor.cancel_check(r.id);
-        txn.s.tx.push(Write::Delete(Bucket::Lease, row_key(r.id)));
-        txn.end();
-        Ok(LeaseRevokeResponse { header: header(self.current_rev) })
-    }
-
-    /// Persists the remaining TTLs of leases, ignoring unknown IDs. Never fails. etcd only proposes this if
-    /// the `LeaseCheckpoint` feature gate is enabled.
-    pub fn lease_checkpoint(
-        &mut self,
-        r: &LeaseCheckpointRequest,
-    ) -> Result<LeaseCheckpointResponse, Status> {
-        for c in &r.checkpoints {
-            if let Some(l) = self.lessor.leases.get_mut(&c.id) {
-                l.remaining_ttl = c.remaining_ttl;
-                self.tx.push(l.row());
-            }
-        }
-        Ok(LeaseCheckpointResponse { header: header(self.current_rev) })
     }
 }
 

@@ -4,19 +4,19 @@
 //! they cannot disagree with the rows after a crash. The price is that startup reads all uncompacted history.
 
 use crate::backend::{Backend, BatchTx, Bucket, Write, meta};
-use crate::compaction::Compaction;
-use crate::hash::KeyValueHash;
+use crate::hash::{KeyValueHash, KvHasher};
 use crate::index::TreeIndex;
 use crate::key_index::KeyIndex;
 use crate::lease::Lessor;
 use crate::range::KeyRange;
 use crate::revision::{BucketKey, Revision};
-use crate::watch::Watchers;
+use crate::row::Row;
+use crate::watchers::Watchers;
 use bytes::Bytes;
-use std::collections::{BTreeMap, VecDeque};
-use std::rc::Rc;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use wire::etcdserverpb::ResponseHeader;
 use wire::mvccpb::KeyValue;
-use wire::rpc::{Error, errors};
+use wire::rpc::{Error, Status, errors};
 
 /// Store settings, derived from the server's flags.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,15 +37,6 @@ impl Default for Config {
             watch_buffer: 128,
         }
     }
-}
-
-/// A row of the `key` bucket.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Row {
-    /// The key-value pair. A tombstone has only the key.
-    pub kv: Rc<KeyValue>,
-    /// The key was deleted at this revision.
-    pub tombstone: bool,
 }
 
 /// Counters behind etcd's MVCC metrics.
@@ -86,6 +77,18 @@ pub struct Store {
     pub(crate) finished_compact: Option<i64>,
     pub(crate) hashes: Vec<KeyValueHash>,
     pub(crate) counters: Counters,
+}
+
+/// A scheduled compaction that has not finished.
+#[derive(Debug)]
+pub(crate) struct Compaction {
+    pub rev: i64,
+    pub previous: i64,
+    // The hash is only valid if the previous compaction had finished when this one was scheduled.
+    pub previous_completed: bool,
+    pub keep: Option<BTreeSet<Revision>>,
+    pub last: Revision,
+    pub hasher: Option<KvHasher>,
 }
 
 /// The result of reading keys at a revision.
@@ -239,6 +242,31 @@ impl Store {
         self.rows.range(rev..).map(|(r, row)| (*r, row))
     }
 
+    /// Returns the hash up to `rev` (0 for the latest) and the current revision. If `rev` was recently
+    /// compacted to, returns the hash computed during that compaction.
+    ///
+    /// # Errors
+    /// The revision is compacted or in the future.
+    pub fn hash_by_rev(&self, rev: i64) -> Result<(KeyValueHash, i64), Status> {
+        if let Some(h) = self.hashes.iter().find(|h| h.revision == rev) {
+            return Ok((*h, self.current_rev));
+        }
+        if rev > 0 && rev < self.compact_rev {
+            return Err(errors::COMPACTED.into());
+        }
+        if rev > 0 && rev > self.current_rev {
+            return Err(errors::FUTURE_REV.into());
+        }
+        let at = if rev == 0 { self.current_rev } else { rev };
+        let keep = self.index.keep(at);
+        let mut h = KvHasher::new(self.compact_rev, at);
+        for (rev, row) in &self.rows {
+            h.write(*rev, row, &keep);
+        }
+        let hash = KeyValueHash { hash: h.sum(), compact_revision: self.compact_rev, revision: at };
+        Ok((hash, self.current_rev))
+    }
+
     /// Returns the uncommitted batch, so that the server can add its own rows (consistent index, members,
     /// alarms).
     pub fn batch_tx(&mut self) -> &mut BatchTx {
@@ -293,6 +321,10 @@ impl Store {
         let at = if rev <= 0 { self.current_rev } else { rev };
         Some(KeyValue::clone(&self.rows[&self.index.get(key, at)?.modified].kv))
     }
+}
+
+pub(crate) fn header(revision: i64) -> Option<ResponseHeader> {
+    Some(ResponseHeader { revision, ..ResponseHeader::default() })
 }
 
 #[cfg(test)]

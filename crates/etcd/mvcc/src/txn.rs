@@ -13,7 +13,7 @@
 //! ```
 
 use crate::range::KeyRange;
-use crate::store::{RangeResult, Store};
+use crate::store::{RangeResult, Store, header};
 use crate::write_txn::WriteTxn;
 use bytes::Bytes;
 use wire::etcdserverpb::compare::{CompareResult, CompareTarget, TargetUnion};
@@ -156,10 +156,6 @@ pub fn remove_needless_ranges(r: &mut TxnRequest) {
             }
         }
     }
-}
-
-pub(crate) fn header(revision: i64) -> Option<ResponseHeader> {
-    Some(ResponseHeader { revision, ..ResponseHeader::default() })
 }
 
 fn branch(r: &TxnRequest, holds: bool) -> &[RequestOp] {

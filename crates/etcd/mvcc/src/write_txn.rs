@@ -6,23 +6,18 @@
 use crate::backend::Write;
 use crate::range::KeyRange;
 use crate::revision::{BucketKey, Revision};
-use crate::store::{RangeResult, Row, Store};
+use crate::row::Row;
+use crate::store::{RangeResult, Store};
 use bytes::Bytes;
 use std::rc::Rc;
 use wire::mvccpb::KeyValue;
 use wire::rpc::Error;
 
-#[derive(Debug)]
-pub(crate) struct Change {
-    pub kv: Rc<KeyValue>,
-    pub tombstone: bool,
-}
-
 /// An open write transaction. It only creates a revision if it changes a key.
 pub(crate) struct WriteTxn<'a> {
     pub(crate) s: &'a mut Store,
     begin: i64,
-    changes: Vec<Change>,
+    changes: Vec<Row>,
     puts: u64,
     deletes: u64,
     ranges: u64,
@@ -79,7 +74,7 @@ impl<'a> WriteTxn<'a> {
                 self.s.lessor.attach(lease, &kv.key);
             }
         }
-        self.changes.push(Change { kv, tombstone: false });
+        self.changes.push(Row { kv, tombstone: false });
         main
     }
 
@@ -108,7 +103,7 @@ impl<'a> WriteTxn<'a> {
         if old != 0 {
             self.s.lessor.detach(old, key);
         }
-        self.changes.push(Change { kv, tombstone: true });
+        self.changes.push(Row { kv, tombstone: true });
     }
 
     fn write(&mut self, rev: Revision, kv: &Rc<KeyValue>, tombstone: bool) {

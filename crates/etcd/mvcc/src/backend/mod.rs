@@ -22,6 +22,9 @@ use prost::Message;
 use std::rc::Rc;
 use wire::mvccpb::KeyValue;
 
+/// Rows that a compaction scans per commit: the default of `--compaction-batch-limit`.
+pub const COMPACTION_BATCH: u32 = 1000;
+
 /// The buckets of etcd's backend, in the byte order of their names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Bucket {

@@ -1,7 +1,6 @@
 //! Predicts the effect of a compaction on a database file.
 
-use super::{Bucket, meta};
-use crate::COMPACTION_BATCH;
+use super::{Bucket, COMPACTION_BATCH, meta};
 use crate::revision::BucketKey;
 use bolt::{Database, Transaction, Value};
 

@@ -1,7 +1,10 @@
 use super::*;
 use crate::backend::Backend;
-use crate::store::Config;
-use wire::etcdserverpb::{LeaseCheckpoint, PutRequest};
+use crate::store::{Config, Store};
+use wire::etcdserverpb::{
+    LeaseCheckpoint, LeaseCheckpointRequest, LeaseGrantRequest, LeaseRevokeRequest, PutRequest,
+};
+use wire::rpc::{Status, errors};
 
 const S: u64 = 1_000_000_000;
 

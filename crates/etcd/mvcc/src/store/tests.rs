@@ -1,7 +1,8 @@
 //! Expected values are taken from etcd 3.6.14.
 
 use super::*;
-use crate::compaction::{COMPACTION_BATCH, CompactionStep};
+use crate::backend::COMPACTION_BATCH;
+use crate::compaction::CompactionStep;
 use crate::range::prefix_end;
 use wire::etcdserverpb::compare::{CompareResult, CompareTarget, TargetUnion};
 use wire::etcdserverpb::range_request::{SortOrder, SortTarget};

@@ -18,16 +18,14 @@
 //! etcd has one more state: a *victim* holds the response that did not fit and retries it (`moveVictims`). Here
 //! those events are read from the history again.
 
-mod group;
 mod stream;
 
-use crate::range::KeyRange;
 use crate::revision::Revision;
-use crate::store::Store;
-use crate::txn::header;
-use crate::write_txn::Change;
-use group::WatcherGroup;
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use crate::row::Row;
+use crate::store::{Store, header};
+use crate::watchers::group::WatcherGroup;
+use crate::watchers::{WatcherKey, WatcherState};
+use std::collections::BTreeMap;
 use wire::etcdserverpb::WatchResponse;
 use wire::mvccpb::event::EventType;
 use wire::mvccpb::{Event, KeyValue};
@@ -38,72 +36,6 @@ pub const MAX_WATCHERS_PER_SYNC: u32 = 512;
 pub const WATCH_BATCH_MAX_REVS: u32 = 1000;
 /// The watch ID of a response that applies to no watcher, or to the whole stream.
 pub const INVALID_WATCH_ID: i64 = -1;
-
-/// Identifies a watch stream within a store.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct StreamId(pub u64);
-
-/// Identifies a watcher by stream and watch ID.
-type WatcherKey = (StreamId, i64);
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum WatcherState {
-    /// Up to date.
-    Synced,
-    /// Catching up on past revisions.
-    Unsynced,
-    /// Canceled because its next revision was compacted.
-    Compacted,
-}
-
-#[derive(Debug)]
-struct Watcher {
-    range: KeyRange,
-    start_rev: i64,
-    // Where a replay starts. Every matching event from the watch's start to just below it has been queued.
-    min_rev: i64,
-    no_put: bool,
-    no_delete: bool,
-    prev_kv: bool,
-    fragment: bool,
-    // `Some` if progress notifications are enabled; true if no event was sent since the last tick.
-    progress: Option<bool>,
-    state: WatcherState,
-}
-
-impl Watcher {
-    fn filtered(&self, e: &Event) -> bool {
-        if e.r#type == EventType::Put as i32 { self.no_put } else { self.no_delete }
-    }
-}
-
-#[derive(Debug, Default)]
-struct Stream {
-    next_id: i64,
-    watchers: BTreeMap<i64, Watcher>,
-    out: VecDeque<Outgoing>,
-    // Number of non-control responses in `out`. Only these count against the buffer size.
-    queued: u32,
-}
-
-#[derive(Debug)]
-struct Outgoing {
-    response: WatchResponse,
-    fragment: bool,
-    control: bool,
-}
-
-/// All watch streams of a store.
-#[derive(Debug, Default)]
-pub(crate) struct Watchers {
-    streams: BTreeMap<StreamId, Stream>,
-    next_stream: u64,
-    synced: WatcherGroup,
-    unsynced: BTreeSet<WatcherKey>,
-    // Where the last pass over unsynced watchers ended.
-    cursor: Option<WatcherKey>,
-    ready: BTreeSet<StreamId>,
-}
 
 /// Past events collected for one unsynced watcher.
 #[derive(Default)]
@@ -132,69 +64,6 @@ impl Batch {
     }
 }
 
-impl Watchers {
-    fn watcher(&mut self, key: WatcherKey) -> Option<&mut Watcher> {
-        self.streams.get_mut(&key.0)?.watchers.get_mut(&key.1)
-    }
-
-    fn set_state(&mut self, key: WatcherKey, state: WatcherState) {
-        let Some(w) = self.streams.get_mut(&key.0).and_then(|s| s.watchers.get_mut(&key.1)) else { return };
-        if w.state == state {
-            return;
-        }
-        match w.state {
-            WatcherState::Synced => self.synced.remove(&w.range, key),
-            WatcherState::Unsynced => {
-                self.unsynced.remove(&key);
-            }
-            WatcherState::Compacted => {}
-        }
-        match state {
-            WatcherState::Synced => self.synced.add(&w.range, key),
-            WatcherState::Unsynced => {
-                self.unsynced.insert(key);
-            }
-            WatcherState::Compacted => {}
-        }
-        w.state = state;
-    }
-
-    /// Marks all synced watchers as unsynced after a snapshot restore.
-    pub(crate) fn mark_all_unsynced(&mut self) {
-        for key in self.synced.take() {
-            if let Some(w) = self.watcher(key) {
-                w.state = WatcherState::Unsynced;
-                self.unsynced.insert(key);
-            }
-        }
-    }
-
-    fn queue(&mut self, stream: StreamId, response: WatchResponse, fragment: bool, control: bool) {
-        let Some(s) = self.streams.get_mut(&stream) else { return };
-        s.out.push_back(Outgoing { response, fragment, control });
-        s.queued += u32::from(!control);
-        self.ready.insert(stream);
-    }
-
-    fn has_capacity(&self, stream: StreamId, buffer: u32) -> bool {
-        self.streams.get(&stream).is_some_and(|s| s.queued < buffer.max(1))
-    }
-
-    /// Selects the next watchers to sync, round-robin.
-    fn choose(&mut self, max: u32) -> Vec<WatcherKey> {
-        let max = max.max(1) as usize;
-        if self.unsynced.len() <= max {
-            return self.unsynced.iter().copied().collect();
-        }
-        let from = self.cursor.unwrap_or((StreamId(0), i64::MIN));
-        let after = (std::ops::Bound::Excluded(from), std::ops::Bound::Unbounded);
-        let chosen: Vec<WatcherKey> =
-            self.unsynced.range(after).chain(self.unsynced.range(..=from)).take(max).copied().collect();
-        self.cursor = chosen.last().copied();
-        chosen
-    }
-}
-
 /// Converts a row to an event. Tombstone rows store no mod revision, so it is set here.
 fn event(kv: &KeyValue, tombstone: bool, rev: i64) -> Event {
     let mut kv = kv.clone();
@@ -207,7 +76,7 @@ fn event(kv: &KeyValue, tombstone: bool, rev: i64) -> Event {
 
 impl Store {
     /// Notifies synced watchers of the changes in one write transaction.
-    pub(crate) fn notify(&mut self, rev: i64, changes: &[Change]) {
+    pub(crate) fn notify(&mut self, rev: i64, changes: &[Row]) {
         if self.watchers.synced.is_empty() {
             return;
         }

@@ -1,9 +1,10 @@
 //! Handles the create, cancel and progress requests of a watch stream (etcd
 //! `server/etcdserver/api/v3rpc/watch.go`).
 
-use super::{INVALID_WATCH_ID, Stream, StreamId, Watcher, WatcherKey, WatcherState, header};
+use super::INVALID_WATCH_ID;
 use crate::range::KeyRange;
-use crate::store::Store;
+use crate::store::{Store, header};
+use crate::watchers::{Stream, StreamId, Watcher, WatcherKey, WatcherState};
 use bytes::Bytes;
 use prost::Message;
 use prost::encoding::encoded_len_varint;

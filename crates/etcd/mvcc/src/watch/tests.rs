@@ -1,6 +1,7 @@
 use super::*;
 use crate::range::prefix_end;
 use crate::store::Config;
+use crate::watchers::StreamId;
 use bytes::Bytes;
 use wire::etcdserverpb::watch_create_request::FilterType;
 use wire::etcdserverpb::watch_request::RequestUnion;

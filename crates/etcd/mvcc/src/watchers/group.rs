@@ -7,24 +7,24 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Single keys are looked up directly. Ranges are scanned in order of their start key.
 #[derive(Debug, Default)]
-pub(super) struct WatcherGroup {
+pub(crate) struct WatcherGroup {
     single: BTreeMap<Bytes, BTreeSet<WatcherKey>>,
     ranges: BTreeMap<(Bytes, KeyRange), BTreeSet<WatcherKey>>,
 }
 
 impl WatcherGroup {
-    pub(super) fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.single.is_empty() && self.ranges.is_empty()
     }
 
-    pub(super) fn add(&mut self, range: &KeyRange, key: WatcherKey) {
+    pub(crate) fn add(&mut self, range: &KeyRange, key: WatcherKey) {
         match range {
             KeyRange::Single(k) => self.single.entry(k.clone()).or_default().insert(key),
             r => self.ranges.entry((r.key().clone(), r.clone())).or_default().insert(key),
         };
     }
 
-    pub(super) fn remove(&mut self, range: &KeyRange, key: WatcherKey) {
+    pub(crate) fn remove(&mut self, range: &KeyRange, key: WatcherKey) {
         match range {
             KeyRange::Single(k) => {
                 if let Some(set) = self.single.get_mut(k) {
@@ -47,7 +47,7 @@ impl WatcherGroup {
     }
 
     /// Iterates over the watchers whose range contains `key`, each exactly once.
-    pub(super) fn matching<'a>(&'a self, key: &'a Bytes) -> impl Iterator<Item = WatcherKey> + 'a {
+    pub(crate) fn matching<'a>(&'a self, key: &'a Bytes) -> impl Iterator<Item = WatcherKey> + 'a {
         let single = self.single.get(key).into_iter().flatten();
         let ranges = self.ranges.iter().take_while(move |((begin, _), _)| begin <= key);
         let ranges = ranges.filter(move |((_, r), _)| r.contains(key)).flat_map(|(_, set)| set);
@@ -55,7 +55,7 @@ impl WatcherGroup {
     }
 
     /// Removes and returns all watchers.
-    pub(super) fn take(&mut self) -> Vec<WatcherKey> {
+    pub(crate) fn take(&mut self) -> Vec<WatcherKey> {
         let g = std::mem::take(self);
         g.single.into_values().chain(g.ranges.into_values()).flatten().collect()
     }
