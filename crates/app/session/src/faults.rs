@@ -1,8 +1,7 @@
 //! Fault injection: crashes and pauses processes, degrades links and disks, and holds Raft messages.
 
 use crate::outbox::Outbox;
-use crate::queries::members;
-use crate::queries::replication::{self, EntryId};
+use crate::raft_state::{self, EntryId};
 use cluster::World;
 use protocol::query::Member;
 use protocol::query::replication::TermRange;
@@ -35,7 +34,7 @@ enum ProcessAction {
 }
 
 fn slot(world: &World, process: &str) -> Option<(etcd_server::Cluster, usize)> {
-    members::slots(world).into_iter().find(|(etcd, index)| etcd.process(*index).name() == process)
+    raft_state::slots(world).into_iter().find(|(etcd, index)| etcd.process(*index).name() == process)
 }
 
 /// Returns the affected process and the cluster event that a fault is recorded as, if any.
@@ -97,7 +96,9 @@ impl FaultInjector {
                 // The leader or the target may run in a terminal.
                 _ => match slot(world, &process).map(|(etcd, index)| etcd.member_id(index)) {
                     Some(id)
-                        if members::slots(world).iter().any(|(etcd, _)| etcd.transfer_leader_to_id(id)) => {}
+                        if raft_state::slots(world)
+                            .iter()
+                            .any(|(etcd, _)| etcd.transfer_leader_to_id(id)) => {}
                     Some(_) => outbox.reject(&process, "etcdserver: no leader"),
                     None => outbox.reject(&process, "no such process"),
                 },
@@ -160,8 +161,8 @@ impl FaultInjector {
                 self.crashed_terms.remove(&i);
                 self.changes_read.remove(&i);
             } else if self.changes_read.insert(i, disk.changes()) != Some(disk.changes()) {
-                self.crashed_members.insert(i, members::member_on_disk(world, i).unwrap_or_default());
-                self.crashed_terms.insert(i, replication::terms_on_disk(world, i).unwrap_or_default());
+                self.crashed_members.insert(i, raft_state::member_on_disk(world, i).unwrap_or_default());
+                self.crashed_terms.insert(i, raft_state::terms_on_disk(world, i).unwrap_or_default());
             }
         }
     }

@@ -20,6 +20,7 @@ mod otlp;
 mod outbox;
 mod probe;
 mod queries;
+mod raft_state;
 mod saver;
 mod script;
 mod session;

@@ -1,9 +1,11 @@
 //! Dispatches the page's commands and runs the simulation in slices.
 
+use crate::command_log::CommandLog;
 use crate::faults::FaultInjector;
 use crate::gateway::Gateway;
 use crate::guarantees::WorkloadRunner;
 use crate::outbox::Outbox;
+use crate::probe::Probe;
 use crate::queries::requests::{LastCommand, RequestCache, RequestQueries};
 use crate::queries::{QueryContext, diagnostics, manifest_completion, metrics, shell_completion, storage};
 use crate::saver::Saver;
@@ -12,7 +14,6 @@ use crate::subscriptions::Subscriptions;
 use crate::tamper::Tamperer;
 use crate::terminals::Terminals;
 use crate::trace_eviction::TraceEvictor;
-use crate::{CommandLog, Probe};
 use cluster::{SavedCluster, World};
 use encryption::EncryptionConfiguration;
 use protocol::external::{CallId, Reply};

@@ -6,8 +6,8 @@
 
 mod retime;
 
-use crate::Session;
 use crate::input_log::{self, LoggedInput};
+use crate::session::Session;
 use protocol::host::Boot;
 use protocol::view::Focus;
 use protocol::{Config, REPLAY_VERSION};

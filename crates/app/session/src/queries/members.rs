@@ -1,11 +1,10 @@
 //! Members, processes and links.
 
+use crate::raft_state::{MAX_LOG_ENTRIES, entry};
 use cluster::{ApiServerSupervisor, World};
-use protocol::query::{Cluster, Entry, Link, Member, Outage, OutageCause, Process, RaftRole, Setting};
+use protocol::query::{Cluster, Link, Member, Outage, OutageCause, Process, RaftRole, Setting};
 use raft::StateRole;
 use std::collections::BTreeMap;
-
-const MAX_LOG_ENTRIES: u64 = 40;
 
 pub(super) fn row(process: &sim::Process, ready: bool) -> Process {
     let state = match (process.alive(), process.paused()) {
@@ -26,31 +25,6 @@ pub(super) fn row(process: &sim::Process, ready: bool) -> Process {
 fn writing_providers(server: &apiserver::ApiServer) -> Vec<(String, String)> {
     let transformers = server.transformers();
     transformers.entries().map(|(resource, t)| (resource.to_string(), t.write_prefix())).collect()
-}
-
-pub(super) fn entry(e: &etcd_server::EntryView) -> Entry {
-    Entry {
-        index: e.index,
-        term: e.term,
-        summary: e.summary.clone(),
-        key: e.key.clone(),
-        value: e.value.clone(),
-        size: e.bytes as u32,
-    }
-}
-
-/// Reads the persisted Raft state of a stopped member.
-pub fn member_on_disk(world: &World, index: usize) -> Option<Member> {
-    let (state, log) = world.etcd().read_wal(index, MAX_LOG_ENTRIES as usize)?;
-    Some(Member {
-        term: state.term,
-        vote: state.vote,
-        commit: state.commit,
-        first_index: log.first().map_or(0, |e| e.index),
-        last_index: log.last().map_or(0, |e| e.index),
-        log: log.iter().map(entry).collect(),
-        ..Member::default()
-    })
 }
 
 /// Adds the member in slot `index` and its process. `on_disk` is its state while it is stopped.
@@ -89,12 +63,6 @@ fn add_member(out: &mut Cluster, etcd: &etcd_server::Cluster, index: usize, on_d
         db_size: s.db_size.0,
         log: s.log.iter().map(entry).collect(),
     });
-}
-
-/// Returns the cluster and slot of every member that has a process, including those in terminals.
-pub(crate) fn slots(world: &World) -> Vec<(etcd_server::Cluster, usize)> {
-    let own = (0..world.etcd().len()).map(|index| (world.etcd().clone(), index));
-    own.chain(world.guests().into_iter().filter_map(|guest| Some((guest.etcd?, 0)))).collect()
 }
 
 /// Reports running members that belong to different clusters, under the name of one in the smallest.

@@ -40,7 +40,7 @@ fn message(
 /// Returns the latest messages between the cluster's members. Terminals can run other clusters on the same network.
 fn message_log(world: &World, count: usize, heartbeats: bool) -> Vec<sim::MessageRecord> {
     let processes: Vec<_> =
-        super::members::slots(world).iter().map(|(etcd, index)| etcd.process(*index)).collect();
+        crate::raft_state::slots(world).iter().map(|(etcd, index)| etcd.process(*index)).collect();
     let is_member = |name: &str| processes.iter().any(|process| process.name() == name);
     world.sim().net().message_log(count, |m| {
         (heartbeats || !m.kind.starts_with("MsgHeartbeat")) && is_member(&m.from) && is_member(&m.to)
@@ -85,5 +85,5 @@ fn timers(world: &World) -> Vec<Timer> {
         let (elapsed, timeout) = if leads { (0, 1) } else { s.election_timer };
         Some(Timer { member: s.name, elapsed: time(elapsed), timeout: time(timeout) })
     };
-    super::members::slots(world).into_iter().filter_map(timer).collect()
+    crate::raft_state::slots(world).into_iter().filter_map(timer).collect()
 }

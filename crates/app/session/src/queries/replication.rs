@@ -2,10 +2,11 @@
 
 use super::{members, raft_messages};
 use crate::faults::FaultInjector;
+use crate::raft_state::{self, term_ranges};
 use cluster::World;
 use etcd_server::{Cluster, EntryView, MemberStatus};
 use explain::request_trace::outcome;
-use protocol::query::replication::{Replica, Replication, TermRange, UserWrite};
+use protocol::query::replication::{Replica, Replication, UserWrite};
 use sim::{TraceId, TraceRecord};
 use trace::{Attribute, Stage, find};
 use wire::Message;
@@ -14,13 +15,6 @@ use wire::raftpb::{ENTRY_CONF_CHANGE, ENTRY_NORMAL};
 
 /// The number of the user's writes that are checked for having been overwritten.
 const RECENT_WRITES: usize = 4;
-
-/// Identifies a log entry in all members.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub struct EntryId {
-    pub index: u64,
-    pub term: u64,
-}
 
 pub(super) fn replication(world: &World, faults: &FaultInjector) -> Replication {
     let write = world.sim().trace().scan(TraceId(0), |all| all.rev().find_map(user_write));
@@ -36,7 +30,7 @@ pub(super) fn replication(world: &World, faults: &FaultInjector) -> Replication 
             client_url,
             terms: term_ranges(status.first_index, status.last_index, term_at),
             highest_commit: status.commit,
-            entry_at_write: entry.map(|entry| members::entry(&EntryView::new(&entry))),
+            entry_at_write: entry.map(|entry| raft_state::entry(&EntryView::new(&entry))),
             steps_down_in: steps_down_in(etcd, i, &status),
         }
     };
@@ -75,29 +69,6 @@ pub(super) fn replication(world: &World, faults: &FaultInjector) -> Replication 
     Replication { members, write, overwritten, messages: raft_messages::newest_per_link(world) }
 }
 
-/// Reads the terms in the WAL of a stopped member.
-pub fn terms_on_disk(world: &World, member: usize) -> Option<Vec<TermRange>> {
-    let (_, log) = world.etcd().read_wal(member, usize::MAX)?;
-    let first = log.first()?.index;
-    Some(term_ranges(first, log.last()?.index, |index| log[(index - first) as usize].term))
-}
-
-/// Splits a log by term. Terms never decrease along a log, so each boundary is found by binary search.
-fn term_ranges(mut first: u64, end: u64, term_at: impl Fn(u64) -> u64) -> Vec<TermRange> {
-    let mut ranges = Vec::new();
-    while first <= end {
-        let term = term_at(first);
-        let (mut last, mut limit) = (first, end);
-        while last < limit {
-            let middle = (last + limit).div_ceil(2);
-            if term_at(middle) == term { last = middle } else { limit = middle - 1 }
-        }
-        ranges.push(TermRange { term, first, last });
-        first = last + 1;
-    }
-    ranges
-}
-
 /// A leader checks once per election timeout whether a majority has responded since the previous check.
 fn steps_down_in(etcd: &Cluster, member: usize, status: &MemberStatus) -> Option<u64> {
     let config = etcd.config(member)?;
@@ -132,21 +103,7 @@ fn user_write(t: &TraceRecord) -> Option<UserWrite> {
         client: t.client.clone(),
         proposer: proposal.process.to_string(),
         leader: appended.map(|(leader, ..)| leader.to_string()),
-        entry: members::entry(&EntryView::new(&entry)),
+        entry: raft_state::entry(&EntryView::new(&entry)),
         outcome: outcome(t),
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn splits_a_log_by_term() {
-        let terms = [0, 1, 1, 2, 5, 5, 5];
-        let ranges = term_ranges(2, 6, |index| terms[index as usize]);
-        let ranges: Vec<_> = ranges.iter().map(|r| (r.term, r.first, r.last)).collect();
-        assert_eq!(ranges, [(1, 2, 2), (2, 3, 3), (5, 4, 6)]);
-        assert!(term_ranges(7, 6, |_| 0).is_empty());
-    }
 }

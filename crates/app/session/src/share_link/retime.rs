@@ -1,7 +1,7 @@
 //! Replays the runs of another replay version by input order and virtual time, to find their event indexes in this one.
 
 use super::Run;
-use crate::Session;
+use crate::session::Session;
 use protocol::host::Boot;
 use protocol::{Command, Config, TraceId};
 use serde::{Deserialize, Serialize};

@@ -1,0 +1,84 @@
+//! Finds the members and reads their Raft state, for both fault injection and queries.
+
+use cluster::World;
+use protocol::query::replication::TermRange;
+use protocol::query::{Entry, Member};
+
+/// How many entries of a member's log are reported.
+pub const MAX_LOG_ENTRIES: u64 = 40;
+
+/// Identifies a log entry in all members.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct EntryId {
+    pub index: u64,
+    pub term: u64,
+}
+
+/// Returns the cluster and slot of every member that has a process, including those in terminals.
+pub fn slots(world: &World) -> Vec<(etcd_server::Cluster, usize)> {
+    let own = (0..world.etcd().len()).map(|index| (world.etcd().clone(), index));
+    own.chain(world.guests().into_iter().filter_map(|guest| Some((guest.etcd?, 0)))).collect()
+}
+
+/// Converts a log entry for the page.
+pub fn entry(e: &etcd_server::EntryView) -> Entry {
+    Entry {
+        index: e.index,
+        term: e.term,
+        summary: e.summary.clone(),
+        key: e.key.clone(),
+        value: e.value.clone(),
+        size: e.bytes as u32,
+    }
+}
+
+/// Reads the persisted Raft state of a stopped member.
+pub fn member_on_disk(world: &World, index: usize) -> Option<Member> {
+    let (state, log) = world.etcd().read_wal(index, MAX_LOG_ENTRIES as usize)?;
+    Some(Member {
+        term: state.term,
+        vote: state.vote,
+        commit: state.commit,
+        first_index: log.first().map_or(0, |e| e.index),
+        last_index: log.last().map_or(0, |e| e.index),
+        log: log.iter().map(entry).collect(),
+        ..Member::default()
+    })
+}
+
+/// Reads the terms in the WAL of a stopped member.
+pub fn terms_on_disk(world: &World, member: usize) -> Option<Vec<TermRange>> {
+    let (_, log) = world.etcd().read_wal(member, usize::MAX)?;
+    let first = log.first()?.index;
+    Some(term_ranges(first, log.last()?.index, |index| log[(index - first) as usize].term))
+}
+
+/// Splits a log by term. Terms never decrease along a log, so each boundary is found by binary search.
+pub fn term_ranges(mut first: u64, end: u64, term_at: impl Fn(u64) -> u64) -> Vec<TermRange> {
+    let mut ranges = Vec::new();
+    while first <= end {
+        let term = term_at(first);
+        let (mut last, mut limit) = (first, end);
+        while last < limit {
+            let middle = (last + limit).div_ceil(2);
+            if term_at(middle) == term { last = middle } else { limit = middle - 1 }
+        }
+        ranges.push(TermRange { term, first, last });
+        first = last + 1;
+    }
+    ranges
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn splits_a_log_by_term() {
+        let terms = [0, 1, 1, 2, 5, 5, 5];
+        let ranges = term_ranges(2, 6, |index| terms[index as usize]);
+        let ranges: Vec<_> = ranges.iter().map(|r| (r.term, r.first, r.last)).collect();
+        assert_eq!(ranges, [(1, 2, 2), (2, 3, 3), (5, 4, 6)]);
+        assert!(term_ranges(7, 6, |_| 0).is_empty());
+    }
+}
