@@ -1,15 +1,20 @@
 //! The page: Yew views of a cluster that runs in a worker. It reaches the engine only through `protocol`.
 
 mod actions;
+mod address;
 mod app;
 mod components;
+mod dom;
 mod effects;
+mod frame;
 mod host;
 mod keys;
+mod prefs;
 mod query;
 mod receive;
 mod state;
 mod teach;
+mod terminals;
 mod ui;
 mod views;
 
@@ -25,7 +30,7 @@ fn main() {
     drop(std::hint::black_box(Vec::<u8>::with_capacity(HEAP)));
     let boot = protocol::encode(&Boot { config: Config::page(), ..Boot::default() });
     host::pending::watch_renderer();
-    host::start(&boot, !state::address::embedded());
+    host::start(&boot, !host::embedded());
     // A new worker gets its messages only between this thread's tasks, so yield to start the cluster before rendering.
     host::timeout(0, draw).forget();
 }

@@ -6,7 +6,7 @@ use protocol::Event;
 use yew::UseReducerDispatcher;
 
 use crate::actions::{cluster, edit, lesson};
-use crate::components::{editor, terminals};
+use crate::components::editor;
 use crate::host;
 use crate::host::messages::{Cause, Message, NoticeKind, Response};
 use crate::query::{self, Origin};
@@ -14,6 +14,7 @@ use crate::state::course::CourseAction;
 use crate::state::notice::Topic;
 use crate::state::session::{self, Fork, Owner, Session, SessionAction, Share};
 use crate::state::view::{DocumentAction, ViewAction};
+use crate::terminals;
 use crate::ui::Ui;
 
 type Dispatcher = UseReducerDispatcher<Session>;

@@ -4,10 +4,10 @@ use protocol::Run;
 use protocol::query::Stride;
 
 use super::{command, edit, step};
-use crate::components::terminals;
 use crate::host;
 use crate::state::session::{Session, SessionAction};
 use crate::state::view::{Doc, View};
+use crate::terminals;
 use crate::ui::Ui;
 
 fn command(doc: &Doc) -> String {

@@ -30,7 +30,7 @@ pub fn open(ui: &Ui, action: ChangesAction) -> Callback<MouseEvent> {
     let view = ui.view.clone();
     Callback::from(move |_| {
         // The link is about to disappear.
-        crate::keys::focus_primary();
+        crate::dom::focus_primary();
         view.dispatch(ViewAction::Changes(action));
         view.dispatch(ViewAction::Open(ViewKind::Changes));
         // On a phone, the drawer would leave the table two rows.
@@ -41,7 +41,7 @@ pub fn open(ui: &Ui, action: ChangesAction) -> Callback<MouseEvent> {
 /// Shows a write's request in Overview, from its first phase.
 pub fn step_through(ui: &Ui, trace: TraceId) {
     // In a lesson, the transport has yet to appear.
-    crate::host::timeout(0, crate::keys::focus_primary).forget();
+    crate::host::timeout(0, crate::dom::focus_primary).forget();
     super::step::follow(ui, trace);
     ui.frame(FrameAction::ShowTransport);
     ui.view.dispatch(ViewAction::Show(ViewKind::Overview));

@@ -2,9 +2,9 @@
 
 use protocol::{Fault, Input, Run, TermId};
 
-use crate::components::terminals;
 use crate::host;
 use crate::state::api_server::SelectedServer;
+use crate::terminals;
 
 /// The terminal that the command is typed into.
 const TERMINAL: u32 = 1;

@@ -10,7 +10,6 @@ use protocol::samples::SAMPLES;
 use wasm_bindgen::JsCast;
 
 use crate::host;
-use crate::state::address;
 use crate::state::view::{Doc, DocumentAction, View, ViewAction};
 use crate::ui::Ui;
 
@@ -87,7 +86,7 @@ pub fn stored() -> Option<View> {
 /// Returns the view of a page that has just loaded: with the stored texts, or else with the first sample.
 pub fn initial_view() -> View {
     let (name, text) = SAMPLES[0];
-    stored().filter(|_| !address::embedded()).unwrap_or_else(|| View::new(&format!("~/{name}"), text))
+    stored().filter(|_| !host::embedded()).unwrap_or_else(|| View::new(&format!("~/{name}"), text))
 }
 
 /// Closes a document without saving. The waiting command continues as if nothing was changed.

@@ -4,14 +4,15 @@ use protocol::query::net::Messages;
 use protocol::{Fault, Run, TermId};
 
 use super::{cluster, encrypt, hold, scenario, step};
-use crate::components::terminals;
 use crate::state::example::{Action, Example, Observed, Progress};
+use crate::state::faults;
 use crate::state::frame::MAX_TERMINALS;
 use crate::state::notice::Topic;
+use crate::state::quorum::Network;
 use crate::state::session::{Session, SessionAction};
 use crate::state::view::ViewAction;
+use crate::terminals;
 use crate::ui::Ui;
-use crate::views::raft::{self, Network};
 
 /// Starts an example in the present. [`crate::effects::example`] takes its steps.
 pub fn start(ui: &Ui, session: &Session, example: Example) {
@@ -45,7 +46,7 @@ fn recover(ui: &Ui, session: &Session, messages: &Messages) {
         let process = p.name.clone();
         if p.alive { p.paused.then_some(Fault::Resume { process }) } else { Some(Fault::Restart { process }) }
     });
-    raft::recover(network).into_iter().chain(others).for_each(cluster::inject);
+    faults::recover(network).into_iter().chain(others).for_each(cluster::inject);
     session.now.holds.iter().for_each(hold::release);
     scenario::exit(ui);
 }

@@ -3,8 +3,8 @@
 use protocol::Input;
 use protocol::query::File;
 
+use crate::dom;
 use crate::host;
-use crate::keys;
 use crate::query::QueryState;
 use crate::state::Ptr;
 use crate::state::file_rules::{self, OpenError};
@@ -24,7 +24,7 @@ fn finish_prompt(ui: &Ui, selector: &'static str) {
 
 /// Completes [`finish_prompt`]. The dialog must have closed, because that returns the focus to where it was.
 pub fn take_focus(ui: &Ui, selector: &str) {
-    keys::focus(selector);
+    dom::focus(selector);
     dispatch(ui, FilesAction::Focus(None));
 }
 

@@ -13,7 +13,6 @@ use serde_bytes::ByteBuf;
 use yew::UseReducerDispatcher;
 
 use super::assignment::{self, start};
-use crate::components::terminals;
 use crate::host::{self, messages::Request};
 use crate::state::assignment::{Assignment, built_in};
 use crate::state::course::{CourseAction, NextLesson};
@@ -24,6 +23,7 @@ use crate::state::notice::Topic;
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::{KeysAction, View, ViewAction, ViewKind};
+use crate::terminals;
 use crate::ui::Ui;
 use i18n::Lang;
 

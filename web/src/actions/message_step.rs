@@ -7,14 +7,13 @@ use crate::host;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction, ViewKind};
 use crate::ui::Ui;
-use crate::views::raft;
 
 /// Whether the Raft view is shown for a cluster that can send messages.
 pub fn applies(session: &Session, view: &View) -> bool {
     let members = &session.cluster.members;
     view.view_kind == ViewKind::Raft
         && members.len() > 1
-        && members.iter().any(|m| raft::network(session).is_running(m))
+        && members.iter().any(|m| session.network().is_running(m))
 }
 
 /// Whether the cluster is paused at the moment at which a message is sent.

@@ -15,6 +15,7 @@ pub mod lesson;
 pub mod message_step;
 pub mod open;
 pub mod page;
+pub mod primary;
 pub mod scenario;
 pub mod snapshot;
 pub mod step;

@@ -4,13 +4,14 @@ use protocol::Run;
 use protocol::query::replication::Replication;
 
 use super::cluster;
-use crate::components::terminals;
+use crate::state::faults;
+use crate::state::quorum::Network;
 use crate::state::scenario::Progress;
 use crate::state::session::Session;
 use crate::state::stepper::StepperAction;
 use crate::state::view::ViewAction;
+use crate::terminals;
 use crate::ui::Ui;
-use crate::views::raft::{self, Network};
 
 /// Speeds of virtual time, in thousandths. The write is slowed so that the cluster pauses long before any timeout.
 const WRITE_SPEED: u32 = 100;
@@ -31,7 +32,7 @@ pub fn begin_step(ui: &Ui, network: Network, replication: &Replication, event: u
     };
     ui.stepper(StepperAction::Play(false));
     cluster::pause();
-    raft::scenario::step_faults(step, network, leader).into_iter().for_each(cluster::inject);
+    faults::step_faults(step, network, leader).into_iter().for_each(cluster::inject);
     if progress.index() == 0 {
         let command = progress.scenario.command(&replica.client_url);
         terminals::run_line(progress.terminal, &command, Some(Run::Go { speed: WRITE_SPEED }));
@@ -46,13 +47,9 @@ pub fn next(ui: &Ui, session: &Session, progress: &Progress) {
     match (progress.is_running(), progress.index()) {
         (true, 0) => cluster::run(WRITE_SPEED),
         (true, _) => run(ui),
-        _ => begin_step(
-            ui,
-            raft::network(session),
-            &session.replication,
-            session.progress.event,
-            progress.clone(),
-        ),
+        _ => {
+            begin_step(ui, session.network(), &session.replication, session.progress.event, progress.clone())
+        }
     }
 }
 

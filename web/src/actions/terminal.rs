@@ -1,6 +1,6 @@
-//! Sends a terminal's control keys and completion requests to its shell.
+//! Sends a terminal's control keys to its shell.
 
-use protocol::{Input, TermId, View};
+use protocol::{Input, TermId};
 
 use crate::host;
 use crate::state::frame::FrameAction;
@@ -14,11 +14,6 @@ pub fn interrupt(term: TermId) {
 /// Ctrl-D.
 pub fn end_input(term: TermId) {
     host::input(Input::TermEof { term });
-}
-
-/// Requests completions at a byte offset. The response carries the terminal's ID.
-pub fn complete(term: TermId, line: String, at: u32) {
-    host::view(View::Complete { request_id: term, term, line, at });
 }
 
 /// Ends the shell and removes the terminal's tab.

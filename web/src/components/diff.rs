@@ -76,7 +76,7 @@ pub fn diff_view(props: &Props) -> Html {
     };
     let onkeydown = |e: KeyboardEvent| {
         let by = [("ArrowDown", 1), ("ArrowUp", -1)].into_iter().find(|(key, _)| *key == e.key());
-        if by.is_some_and(|(_, by)| crate::keys::move_focus(&e, ".yaml-diff li button", by)) {
+        if by.is_some_and(|(_, by)| crate::dom::move_focus(&e, ".yaml-diff li button", by)) {
             e.prevent_default();
         }
     };

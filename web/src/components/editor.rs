@@ -93,7 +93,7 @@ pub fn manifest_editor(props: &Props) -> Html {
                     link.dispatch(HighlightAction::Toggle(path));
                 }
             });
-            let leave = Closure::<dyn FnMut(bool)>::new(crate::keys::next_region);
+            let leave = Closure::<dyn FnMut(bool)>::new(crate::dom::next_region);
             let suggest = Closure::<dyn FnMut(String, u32)>::new(edit::suggest);
             if let Some(element) = node.cast::<web_sys::HtmlElement>() {
                 let hooks = Hooks::new()

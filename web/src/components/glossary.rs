@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::actions::glossary::{self, Term};
-use crate::keys::reveal;
+use crate::dom::reveal;
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Ui, typed};
 

@@ -4,8 +4,8 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::popover::{MenuHandle, use_menu};
+use crate::prefs::{Prefs, PrefsAction};
 use crate::state::frame::FrameAction;
-use crate::state::prefs::{Prefs, PrefsAction};
 use crate::state::teach::TeachTab;
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Ui, icon};

@@ -1,11 +1,10 @@
-//! The frame and the components that several views share.
+//! The components that the views and the frame are built from.
 
 pub mod api_servers;
 pub mod cells;
 pub mod chart;
 pub mod connection;
 pub mod diff;
-pub mod dock;
 pub mod editor;
 pub mod editor_bar;
 pub mod editor_pane;
@@ -14,14 +13,10 @@ pub mod files;
 pub mod glossary;
 pub mod help;
 pub mod hex;
-pub mod hosts;
 pub mod inspector;
 pub mod lesson;
-pub mod main_area;
 pub mod menu;
 pub mod notice;
-pub mod palette;
-pub mod panels;
 pub mod placement;
 pub mod popover;
 pub mod presenter;
@@ -31,10 +26,9 @@ pub mod size;
 pub mod snapshot_bar;
 pub mod splitter;
 pub mod tabs;
-pub mod terminals;
+pub mod terminal_pane;
 pub mod text;
 pub mod timeline;
 pub mod top_bar;
-pub mod transport;
 pub mod tree;
 pub mod turn_on_encryption;

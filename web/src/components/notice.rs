@@ -11,7 +11,7 @@ use i18n::num;
 
 /// Renders all notices, followed by `extra`.
 pub fn notices(ui: &Ui, session: &Session, extra: Html) -> Html {
-    let guest = session.owner == Owner::Guest && !crate::state::address::embedded();
+    let guest = session.owner == Owner::Guest && !crate::host::embedded();
     html! {
         <div class="notices">
             { download_error(ui, session) }

@@ -5,7 +5,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, Node};
 use yew::prelude::*;
 
-use crate::keys::move_focus;
+use crate::dom::move_focus;
 
 /// Returns a state that becomes false when a click or the focus goes outside `root`.
 #[hook]

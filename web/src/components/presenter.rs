@@ -20,7 +20,7 @@ pub fn presenter(props: &Props) -> Html {
     let (ui, t) = (props.ui.clone(), props.ui.t);
     use_effect_with((), move |()| {
         let _ = document_element().request_fullscreen();
-        crate::keys::focus("#region-main");
+        crate::dom::focus("#region-main");
         // In full screen the browser handles Esc itself.
         let listener = EventListener::new(&document(), "fullscreenchange", move |_| {
             if document().fullscreen_element().is_none() {

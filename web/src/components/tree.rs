@@ -10,7 +10,6 @@ use super::scroll_to_field::use_scroll_to_field;
 use crate::state::Ptr;
 use crate::state::highlight::{FieldHighlight, HighlightAction, use_highlight};
 use crate::ui::Ui;
-use crate::views::bytes::icicle::label;
 
 /// Returns the CSS class of an origin's tint and texture.
 pub fn origin_class(origin: Origin) -> &'static str {
@@ -318,6 +317,14 @@ fn row(props: &RowProps) -> Html {
             </span>
             <span class="ln">{ range.map(|(a, b)| (b - a).to_string()).unwrap_or_default() }</span>
         </div>
+    }
+}
+
+/// Returns the label of a field. For a map entry such as `annotations["a.b/c"]`, that is its key.
+pub fn label(path: &str, name: &str) -> String {
+    match path.strip_suffix("\"]").and_then(|p| p.rsplit_once("[\"")) {
+        Some((_, key)) => key.to_string(),
+        None => name.to_string(),
     }
 }
 

@@ -6,13 +6,13 @@ use js_sys::Array;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use crate::components::terminals;
+use crate::address;
 use crate::keys::Keys;
-use crate::state::address;
-use crate::state::prefs::Prefs;
+use crate::prefs::Prefs;
 use crate::state::session::Session;
 use crate::state::sizing::{Form, SizingAction};
 use crate::state::view::{View, ViewAction, ViewKind};
+use crate::terminals;
 use crate::ui::Ui;
 use crate::{host, receive};
 

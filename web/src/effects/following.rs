@@ -7,13 +7,13 @@ use trace::Stage;
 use yew::prelude::*;
 
 use crate::actions::{apply, changes, hold, message_step, step};
-use crate::components::terminals;
 use crate::host;
 use crate::query::{self, use_query};
 use crate::state::api_server;
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::{Select, View, ViewAction};
+use crate::terminals;
 use crate::ui::Ui;
 
 /// A command's request is followed once no other has replaced it for this long, in ms.

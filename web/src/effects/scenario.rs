@@ -46,7 +46,7 @@ fn step_is_done(session: &Session, progress: &Progress) -> bool {
     step.is_some_and(|step| {
         raft::scenario::is_done(
             step,
-            raft::network(session),
+            session.network(),
             &session.replication,
             &progress.leader,
             session.busy(progress.terminal),

@@ -247,3 +247,8 @@ pub fn then(promise: Promise, done: impl FnOnce(JsValue) + 'static) {
 pub fn date() -> u64 {
     (js_sys::Date::now() / 1000.0) as u64
 }
+
+/// Whether the page is embedded in another site.
+pub fn embedded() -> bool {
+    param("embed").is_some()
+}

@@ -19,6 +19,7 @@ pub mod drafts;
 pub mod encryption;
 pub mod example;
 pub mod excerpt;
+pub mod faults;
 pub mod file_rules;
 pub mod files;
 #[doc(hidden)]

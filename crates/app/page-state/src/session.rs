@@ -17,6 +17,7 @@ use crate::Ptr;
 use crate::cluster_changes::ClusterChanges;
 use crate::course::{Course, CourseAction};
 use crate::notice::{Notices, Topic};
+use crate::quorum::Network;
 pub use crate::share::Share;
 use crate::terminals::{EditRequest, Terminals};
 
@@ -248,6 +249,11 @@ pub enum SessionAction {
 }
 
 impl Session {
+    /// Returns the members and the network between them.
+    pub fn network(&self) -> Network<'_> {
+        Network { cluster: &self.cluster, holds: &self.messages.rules }
+    }
+
     /// Whether there is a cluster that accepts commands.
     pub fn has_cluster(&self) -> bool {
         !matches!(self.lifecycle, Lifecycle::Loading | Lifecycle::Restoring)

@@ -5,8 +5,8 @@ use yew::prelude::*;
 
 use super::Props;
 use crate::actions::{cluster, lesson};
+use crate::dom;
 use crate::host::{self, recorder};
-use crate::keys;
 use crate::state::highlight::use_highlight;
 use crate::state::lesson_step::{has_progress, is_measuring};
 use crate::state::lesson_view::{Pick, outlined};
@@ -66,10 +66,10 @@ pub fn use_guide(props: &Props) -> Guide {
         (current, miss, has_result, step.hints.len(), step.solution.len(), step.found.is_some())
     });
     use_effect_with((key.clone(), additions), |_| {
-        keys::reveal(".lesson [data-status=current], .lesson-result");
+        dom::reveal(".lesson [data-status=current], .lesson-result");
         // The button that had the focus is gone with its action.
-        if !keys::exists("body :focus") {
-            _ = keys::focus(".lesson .btn.primary:enabled") || keys::focus(".lesson [data-status=current]");
+        if !dom::exists("body :focus") {
+            _ = dom::focus(".lesson .btn.primary:enabled") || dom::focus(".lesson [data-status=current]");
         }
     });
 

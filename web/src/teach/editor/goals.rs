@@ -71,7 +71,7 @@ fn picker(Props { form, step }: &Props) -> Html {
     let (t, step) = (form.t, *step);
     // The index of the chosen preset, and the values of its parameters.
     let chosen = use_state(|| None::<(usize, Vec<String>)>);
-    use_effect_with(chosen.as_ref().map(|(index, _)| *index), |_| crate::keys::reveal("[data-do=add-goal]"));
+    use_effect_with(chosen.as_ref().map(|(index, _)| *index), |_| crate::dom::reveal("[data-do=add-goal]"));
     let setter = chosen.setter();
     let onchange = move |e: Event| {
         let id = e.target_unchecked_into::<HtmlSelectElement>().value();

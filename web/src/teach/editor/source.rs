@@ -28,7 +28,7 @@ pub fn source(props: &Props) -> Html {
             let ignore = Closure::<dyn Fn()>::new(|| ()).into_js_value();
             let hooks = Hooks::new()
                 .value("changed", Closure::<dyn Fn(String)>::new(move |text| edit.emit(text)).into_js_value())
-                .value("leave", Closure::<dyn Fn(bool)>::new(crate::keys::next_region).into_js_value())
+                .value("leave", Closure::<dyn Fn(bool)>::new(crate::dom::next_region).into_js_value())
                 .value("label", label)
                 .value("wrap", true);
             // These concern manifests.

@@ -4,7 +4,7 @@ use protocol::query::{Form, Layer, Role, Value};
 use yew::prelude::*;
 
 use crate::components::size::Size;
-use crate::components::tree::origin_class;
+use crate::components::tree::{label, origin_class};
 use crate::state::Ptr;
 use crate::state::highlight::{FieldHighlight, HighlightAction, use_highlight};
 use crate::ui::Ui;
@@ -34,14 +34,6 @@ pub fn inner(layer: &Layer) -> u32 {
     }
     let holds = |p: &&protocol::query::Part| matches!(p.name.as_str(), "ciphertext" | "value");
     layer.parts.iter().find(holds).map_or(0, |p| p.start)
-}
-
-/// Returns the label of a field. For a map entry such as `annotations["a.b/c"]`, that is its key.
-pub fn label(path: &str, name: &str) -> String {
-    match path.strip_suffix("\"]").and_then(|p| p.rsplit_once("[\"")) {
-        Some((_, key)) => key.to_string(),
-        None => name.to_string(),
-    }
 }
 
 /// Returns the length of the outermost layer, and the rows with offsets relative to it.

@@ -32,7 +32,7 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
     });
     let (view, key, revision) = (ui.view.clone(), detail.key.clone(), detail.stored.map(|_| write.revision));
     let history = move |_| {
-        crate::keys::focus_primary();
+        crate::dom::focus_primary();
         view.dispatch(ViewAction::Show(ViewKind::Keys));
         view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
         view.dispatch(ViewAction::Keys(KeysAction::Revision(revision)));
@@ -140,7 +140,7 @@ fn link(ui: &Ui, write: &Write) -> Html {
     let (select, text) = (changes::on_click(ui, ChangesAction::Select(write.id)), words::brief(ui.t, write));
     // The link is about to be replaced.
     let onclick = select.reform(|e| {
-        crate::keys::focus(".write-body");
+        crate::dom::focus(".write-body");
         e
     });
     html! { <p><button class="l" {onclick}>{ words::label(ui.t, write) }</button>{ ": " }{ text }</p> }

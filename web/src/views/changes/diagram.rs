@@ -46,7 +46,7 @@ impl Grid {
 #[component(Diagram)]
 pub fn diagram(Props { ui, changes, width }: &Props) -> Html {
     let selected = changes.detail.as_ref().map(|detail| detail.write.id);
-    use_effect_with((selected, changes.cursor.number), |_| crate::keys::follow_selection(".lanes .write"));
+    use_effect_with((selected, changes.cursor.number), |_| crate::dom::follow_selection(".lanes .write"));
     let digits = changes.columns.iter().flatten().max().map_or(1, |last| last.ilog10() as i32 + 1);
     let count = changes.columns.len() as i32;
     // The labels take the width that a few columns leave, so that a whole key fits.

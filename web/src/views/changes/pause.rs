@@ -74,7 +74,7 @@ pub fn stopped(t: T, cluster: &Cluster, changes: &Changes) -> Html {
     let line = |process: &&Process| {
         let (fault, label) = toggle(t, process);
         let onclick = move |_| {
-            crate::keys::focus("[data-do=pause-menu]");
+            crate::dom::focus("[data-do=pause-menu]");
             cluster::inject(fault.clone());
         };
         html! {

@@ -18,8 +18,8 @@ pub struct Props {
 pub fn table(Props { ui, changes }: &Props) -> Html {
     let (t, selected) = (ui.t, changes.detail.as_ref().map(|detail| detail.write.id));
     use_effect_with(selected, |_| {
-        crate::keys::follow_selection(".writes button");
-        crate::keys::reveal(".writes .selr");
+        crate::dom::follow_selection(".writes button");
+        crate::dom::reveal(".writes .selr");
     });
     let row = |Mark { write, origin, causes, more_causes, is_waiting, .. }: &Mark| {
         let on = Some(write.id) == selected;

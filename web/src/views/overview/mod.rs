@@ -98,7 +98,7 @@ pub fn overview(props: &Props) -> Html {
     });
     use_effect_with((vertical, cursor.screen), |(vertical, _)| {
         if *vertical {
-            crate::keys::scroll_to_top(".phase.current, .phases > li:last-child > .phase-panel", PHASE_TOP);
+            crate::dom::scroll_to_top(".phase.current, .phases > li:last-child > .phase-panel", PHASE_TOP);
         }
     });
 

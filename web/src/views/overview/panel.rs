@@ -45,9 +45,9 @@ pub fn panel(props: &Props) -> Html {
     use_effect_with((loaded, props.vertical), |(loaded, vertical)| {
         if loaded.is_some() {
             if *vertical {
-                crate::keys::reveal(".phase-panel .panes");
+                crate::dom::reveal(".phase-panel .panes");
             }
-            crate::keys::reveal(
+            crate::dom::reveal(
                 ".phase-panel .err, .phase-panel .yaml .highlighted, .phase-panel .diffs .selr",
             );
         }

@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
+use crate::actions::primary::{self, Primary};
 use crate::actions::{apply, example, lesson, upload};
 use crate::components::popover::{MenuHandle, use_menu};
-use crate::components::transport::primary::{self, Primary};
-use crate::state::address;
+use crate::host;
 use crate::state::course::NextLesson;
 use crate::state::example::Example;
 use crate::state::session::Session;
@@ -33,7 +33,7 @@ pub struct Props {
 #[component(Start)]
 pub fn start(Props { ui }: &Props) -> Html {
     let state = use_context::<StartContext>().expect("the main area provides it");
-    let embedded = use_memo((), |()| address::embedded());
+    let embedded = use_memo((), |()| host::embedded());
     let t = ui.t;
     // A lesson, or the page that embeds the view, has its own instructions.
     if ui.in_lesson() {
@@ -105,7 +105,7 @@ fn learn(ui: &Ui, session: &Session) -> Html {
 
 /// Moves the keyboard focus to the transport, because the first request replaces the start screen.
 fn keep_focus() {
-    crate::keys::focus_primary();
+    crate::dom::focus_primary();
 }
 
 /// Renders the card that repeats the transport's primary button, or writes a key if no manifest can be applied.
@@ -137,7 +137,7 @@ fn open_menu(Props { ui }: &Props) -> Html {
     let decode = move |_| {
         view.dispatch(ViewAction::Subject(Subject::Pasted));
         view.dispatch(ViewAction::Show(ViewKind::Bytes));
-        crate::keys::focus("#region-main");
+        crate::dom::focus("#region-main");
     };
     html! {
         <div class="menu" ref={root} {onkeydown}>

@@ -3,7 +3,7 @@
 use protocol::Fault;
 use protocol::query::{Cluster, Host, Link, Member};
 
-use super::faults::Action;
+use crate::state::faults::Action;
 use crate::state::quorum::{Network, Outlook, is_degraded};
 use i18n::T;
 

@@ -4,10 +4,11 @@ use protocol::query::net::Messages;
 use protocol::query::{Cluster, Member, RaftRole};
 use yew::prelude::*;
 
-use super::faults::{self, Action};
+use super::faults;
 use super::{consequences, role_key};
 use crate::state::Ptr;
 use crate::state::cluster_changes::newest_leader;
+use crate::state::faults::Action;
 use crate::state::quorum::Network;
 use crate::ui::Ui;
 use i18n::num;

@@ -26,7 +26,6 @@ use protocol::query::replication::Replication;
 use yew::prelude::*;
 
 pub use self::consequences::of_host as describe_host_failure;
-pub use self::faults::recover;
 pub use self::member::MemberDetail;
 pub use self::scenario_controls::describe as describe_scenario;
 use self::scenario_controls::{ScenarioMenu, scenario_bar};
@@ -36,7 +35,7 @@ use crate::components::processes::role_key;
 use crate::components::size::{Size, use_size};
 use crate::query::{self, use_query};
 use crate::state::Ptr;
-pub use crate::state::quorum::Network;
+use crate::state::quorum::Network;
 use crate::state::scenario::{Progress, Step};
 use crate::state::session::Session;
 use crate::state::view::{Select, View, ViewAction};
@@ -86,11 +85,6 @@ impl Props {
     }
 }
 
-/// Returns the members and the network between them.
-pub fn network(session: &Session) -> Network<'_> {
-    Network { cluster: &session.cluster, holds: &session.messages.rules }
-}
-
 /// Restores every link. That is either the scenario's next step, or its end.
 fn heal(props: &Props) {
     match props.scenario.clone() {
@@ -98,7 +92,7 @@ fn heal(props: &Props) {
             actions::scenario::begin_step(&props.ui, props.network(), &props.replication, props.event, next);
         }
         scenario => {
-            faults::inject(&faults::heal(&props.cluster));
+            faults::inject(&crate::state::faults::heal(&props.cluster));
             if scenario.is_some() {
                 actions::scenario::exit(&props.ui);
             }

@@ -3,9 +3,10 @@
 use protocol::query::{Member, RaftRole};
 use yew::prelude::*;
 
-use super::faults::{self, Action};
+use super::faults;
 use super::topology::at;
 use super::{Props, consequences, member, role_key, term_color};
+use crate::state::faults::Action;
 use crate::state::raft_layout::{Point, Rect, Space, text_width};
 use crate::state::view::{Select, ViewAction};
 

@@ -1,31 +1,12 @@
 //! Scripted failures. Each step injects faults or types a command, and ends when the cluster reaches its goal state.
 
-use protocol::Fault;
 use protocol::query::replication::Replication;
 use protocol::query::{Member, RaftRole};
 
-use super::faults;
 use super::write_outcome::{self, WriteOutcome};
-use crate::state::quorum::{Network, Outlook, is_voter};
+use crate::state::faults;
+use crate::state::quorum::{Network, Outlook};
 use crate::state::scenario::Step;
-
-/// Returns the faults that begin the step. `leader` was the leader when the scenario started.
-pub fn step_faults(step: Step, network: Network, leader: &Member) -> Vec<Fault> {
-    // The leader loses a majority of the members and keeps the rest.
-    let followers: Vec<&Member> = network.others(leader).filter(|m| is_voter(m)).collect();
-    let (kept, lost) = followers.split_at(followers.len().saturating_sub(network.quorum()));
-    let crash = |m: &&Member| Fault::Crash { process: m.name.clone() };
-    match step {
-        Step::PartitionAndWrite => {
-            let minority = kept.iter().copied().chain([leader]);
-            minority.flat_map(|a| lost.iter().map(|b| faults::set_link(a, b, true))).collect()
-        }
-        Step::CrashFollowersAndWrite => lost.iter().map(crash).collect(),
-        Step::CrashLeader => vec![crash(&leader)],
-        Step::Heal | Step::Restart => faults::recover(network),
-        Step::Write | Step::AwaitElection | Step::AwaitTimeout => Vec::new(),
-    }
-}
 
 /// Reports whether the step has had its effect. `command_running` refers to the scenario's command.
 pub fn is_done(
@@ -68,24 +49,5 @@ pub fn healthy_leader(network: Network) -> Option<String> {
             Some(leader)
         }
         _ => None,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::state::fixtures::cluster;
-
-    #[test]
-    fn the_leader_loses_its_quorum_in_any_cluster_size() {
-        for size in 3..=5 {
-            let mut roles = vec![(RaftRole::Follower, 2); size];
-            roles[1].0 = RaftRole::Leader;
-            let cluster = cluster(&roles, &[]);
-            let network = Network { cluster: &cluster, holds: &[] };
-            let after = |step: Step| network.outlook_after(&step_faults(step, network, &cluster.members[1]));
-            assert_eq!(after(Step::CrashFollowersAndWrite), Outlook::NoQuorum, "{size} members");
-            assert_eq!(after(Step::PartitionAndWrite), Outlook::Election, "{size} members");
-        }
     }
 }

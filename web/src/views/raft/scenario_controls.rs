@@ -7,6 +7,7 @@ use super::scenario::healthy_leader;
 use super::{Props, faults};
 use crate::actions::scenario::{begin_step, exit};
 use crate::components::popover::{MenuHandle, use_menu};
+use crate::state::faults::recover;
 use crate::state::scenario::{Progress, Scenario};
 use crate::ui::{Ui, icon};
 use i18n::T;
@@ -16,7 +17,7 @@ pub fn scenario_menu(props: &Props) -> Html {
     let (t, network) = (props.ui.t, props.network());
     let MenuHandle { root, button, open, close, onkeydown } = use_menu(".scenarios button:enabled");
     let start = healthy_leader(network).zip([1, 2].into_iter().find(|id| !props.busy_terminals.contains(id)));
-    let recovery = faults::recover(network);
+    let recovery = recover(network);
     let obstacle = match &start {
         _ if props.is_rewound => Some(t.s("raft.scenarios.past")),
         Some(_) => None,

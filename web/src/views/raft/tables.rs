@@ -6,8 +6,9 @@ use protocol::Fault;
 use protocol::query::{Entry, Member, RaftRole};
 use yew::prelude::*;
 
-use super::faults::{self, Action};
+use super::faults;
 use super::{Props, consequences, node};
+use crate::state::faults::Action;
 use crate::state::raft_log::EntryState;
 use i18n::num;
 

@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use super::traffic::traffic;
 use super::{Props, consequences, faults, node};
+use crate::state::faults::set_link;
 use crate::state::quorum::{Network, Outlook, is_voter};
 use crate::state::raft_layout::{self, Point, Rect, Space, between, text_width};
 use i18n::T;
@@ -118,7 +119,7 @@ fn link(
 ) -> Html {
     let (forward, backward) = (network.is_cut(a, b), network.is_cut(b, a));
     let cut = forward || backward;
-    let toggle = faults::set_link(a, b, !cut);
+    let toggle = set_link(a, b, !cut);
     let wall = walls.iter().map(|x| (x - from.0) / (to.0 - from.0)).find(|f| (0.0..1.0).contains(f));
     // A link that is cut in one direction is marked near the member that receives nothing.
     let (x, y) = between(

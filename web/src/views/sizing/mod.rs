@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 use self::form::Fields;
 use self::results::Results;
-use crate::keys::focus;
+use crate::dom::focus;
 use crate::state::sizing::{Form, Interruption, Sizing, SizingAction, Status};
 use crate::state::sizing_answer::Question;
 use crate::state::view::ViewAction;

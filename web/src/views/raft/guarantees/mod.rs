@@ -11,9 +11,10 @@ use yew::prelude::*;
 
 use self::timeline::Violation;
 use super::Props;
-use super::faults::{self, Action};
+use super::faults;
 use crate::actions::{cluster, step};
-use crate::keys;
+use crate::dom;
+use crate::state::faults::Action;
 use crate::ui::{Ui, icon};
 use i18n::{T, num};
 
@@ -144,7 +145,7 @@ fn controls(props: &Props, run: Option<&WorkloadRun>) -> Html {
 }
 
 fn rewind(ui: &Ui, event: u64) {
-    keys::focus("[data-workload]");
+    dom::focus("[data-workload]");
     step::to_before_input(ui, event);
 }
 

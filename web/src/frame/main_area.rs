@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
-use super::api_servers;
-use super::size::use_size;
-use super::snapshot_bar::SnapshotBar;
 use crate::actions::upload;
+use crate::components::api_servers;
+use crate::components::size::use_size;
+use crate::components::snapshot_bar::SnapshotBar;
 use crate::query::{self, use_query};
 use crate::state::api_server;
 use crate::state::inspected::Inspected;

@@ -4,7 +4,7 @@ use protocol::TermId;
 use protocol::query::Stride;
 use trace::{Phase, Stage};
 
-use crate::actions::{apply, changes, hold, message_step, scenario, step};
+use super::{apply, changes, hold, message_step, scenario, step};
 use crate::state::scenario::Step;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::view::{View, ViewKind};

@@ -6,9 +6,10 @@ use protocol::{Config, Profile, Topology};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use super::glossary::{GlossaryPanel, Prose};
-use super::{help, hosts, processes};
+use super::hosts;
 use crate::actions::{cluster, upload};
+use crate::components::glossary::{GlossaryPanel, Prose};
+use crate::components::{help, processes};
 use crate::state::Ptr;
 use crate::state::upload::Target;
 use crate::state::view::{Panel, ViewAction};
@@ -40,7 +41,7 @@ pub fn sheet(props: &Props) -> Html {
     use_effect_with(props.panel, |_| {
         let active = || gloo::utils::document().active_element();
         let opener = active().and_then(|element| element.dyn_into::<web_sys::HtmlElement>().ok());
-        crate::keys::focus(".sheet");
+        crate::dom::focus(".sheet");
         move || {
             let unfocused =
                 active().is_none_or(|element| element.matches("body,.sheet,.sheet *") == Ok(true));

@@ -1,16 +1,13 @@
 //! The terminals. Engine output goes straight to xterm.js without passing through the page's state.
 
-mod pane;
-
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 
 use js_sys::{Array, JSON};
-use protocol::{Event, Input, Run, TermId};
+use protocol::{Event, Input, Run, TermId, View};
 use wasm_bindgen::prelude::*;
 use yew::Callback;
 
-pub use self::pane::TerminalPane;
 use crate::host::{self, Term};
 use crate::state::frame::FrameAction;
 use crate::ui::Ui;
@@ -42,6 +39,28 @@ struct Slot {
     running: Vec<String>,
     waiting: Option<PendingAction>,
     ready: bool,
+}
+
+/// Registers a terminal's screen and opens its shell.
+pub fn attach(id: TermId, term: Term) {
+    TERMS.with(|terms| {
+        let mut terms = terms.borrow_mut();
+        let slot = terms.entry(id).or_default();
+        if !slot.before.is_empty() {
+            term.restore(&slot.before);
+        }
+        slot.term = Some(term);
+    });
+    open_shell(id);
+    flush(id);
+}
+
+/// Removes a terminal and disposes of its screen.
+pub fn detach(id: TermId) {
+    let slot = TERMS.with(|terms| terms.borrow_mut().remove(&id));
+    if let Some(term) = slot.and_then(|slot| slot.term) {
+        term.dispose_term();
+    }
 }
 
 /// Records an event of response `seq` and writes it to its terminal.
@@ -127,11 +146,18 @@ pub fn before_command(listener: impl Fn((TermId, String)) -> Option<Run> + 'stat
 }
 
 /// Sends a line that was typed into a terminal.
-fn enter(term: TermId, line: String) {
+pub fn enter(term: TermId, line: String) {
+    TERMS.with(|terms| terms.borrow_mut().entry(term).or_default().ready = false);
     let listener = BEFORE_COMMAND.with(|listener| listener.borrow().clone());
     let run = listener.and_then(|listener| listener.emit((term, line.clone())));
     host::input(protocol::Input::TermLine { term, line });
     run.into_iter().for_each(host::run);
+}
+
+/// Requests completions at a byte offset. The response carries the terminal's ID.
+pub fn complete(term: TermId, line: String, at: u32) {
+    COMPLETING.set(term);
+    host::view(View::Complete { request_id: term, term, line, at });
 }
 
 /// Returns an idle terminal, opening another if all are busy.

@@ -4,13 +4,13 @@ use protocol::TermId;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
-use super::{COMPLETING, TERMS, flush, open_shell};
 use crate::actions::{changes, cluster, terminal};
-use crate::host::{self, Hooks, Term};
+use crate::host::{self, Hooks};
 use crate::query::{self, use_query};
 use crate::state::changes::ChangesAction;
 use crate::state::frame::FrameAction;
 use crate::state::view::{DocumentAction, ViewAction};
+use crate::terminals;
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]
@@ -116,17 +116,12 @@ fn screen(props: &ScreenProps) -> Html {
     {
         let (node, id, label, ui) = (node.clone(), props.id, props.label.clone(), props.ui.clone());
         use_effect_with((), move |_| {
-            let line = Closure::<dyn FnMut(String)>::new(move |line| {
-                TERMS.with(|terms| terms.borrow_mut().entry(id).or_default().ready = false);
-                super::enter(id, line);
-            });
+            let line = Closure::<dyn FnMut(String)>::new(move |line| terminals::enter(id, line));
             let interrupt = Closure::<dyn FnMut()>::new(move || terminal::interrupt(id));
             let eof = Closure::<dyn FnMut()>::new(move || terminal::end_input(id));
-            let complete = Closure::<dyn FnMut(String, u32)>::new(move |line: String, at: u32| {
-                COMPLETING.set(id);
-                terminal::complete(id, line, at);
-            });
-            let leave = Closure::<dyn FnMut(bool)>::new(crate::keys::next_region);
+            let complete =
+                Closure::<dyn FnMut(String, u32)>::new(move |line, at| terminals::complete(id, line, at));
+            let leave = Closure::<dyn FnMut(bool)>::new(crate::dom::next_region);
             let used = Closure::<dyn FnMut(u16)>::new(move |rows| ui.frame(FrameAction::Rows(id, rows)));
             if let Some(element) = node.cast::<web_sys::HtmlElement>() {
                 let hooks = Hooks::new()
@@ -141,17 +136,7 @@ fn screen(props: &ScreenProps) -> Html {
                     .value("ended", ended)
                     .js();
                 host::then(host::open_term(&element, &hooks), move |term| {
-                    let term: Term = term.unchecked_into();
-                    TERMS.with(|terms| {
-                        let mut terms = terms.borrow_mut();
-                        let slot = terms.entry(id).or_default();
-                        if !slot.before.is_empty() {
-                            term.restore(&slot.before);
-                        }
-                        slot.term = Some(term);
-                    });
-                    open_shell(id);
-                    flush(id);
+                    terminals::attach(id, term.unchecked_into())
                 });
             }
             *closures.borrow_mut() = Some(Closures {
@@ -163,10 +148,7 @@ fn screen(props: &ScreenProps) -> Html {
                 _used: used,
             });
             move || {
-                let slot = TERMS.with(|terms| terms.borrow_mut().remove(&id));
-                if let Some(term) = slot.and_then(|slot| slot.term) {
-                    term.dispose_term();
-                }
+                terminals::detach(id);
                 drop(closures.borrow_mut().take());
             }
         });

@@ -6,7 +6,8 @@ use protocol::query::{Cluster, Host};
 use yew::prelude::*;
 
 use crate::actions::cluster;
-use crate::views::raft::{Network, describe_host_failure};
+use crate::state::quorum::Network;
+use crate::views::raft::describe_host_failure;
 use i18n::T;
 
 /// Returns the label and the fault that stop a running host or start a stopped one.

@@ -20,11 +20,6 @@ pub fn named() -> Option<ViewKind> {
     host::param("view").and_then(|name| ViewKind::from_id(&name))
 }
 
-/// Whether the page is embedded in another site.
-pub fn embedded() -> bool {
-    host::param("embed").is_some()
-}
-
 /// Applies the URL to the initial state.
 pub fn read(view: View) -> View {
     let mut v = view;
@@ -72,7 +67,7 @@ pub fn read(view: View) -> View {
     v.panel =
         Panel::NAMES.into_iter().find(|(name, _)| panel.as_deref() == Some(name)).map(|(_, panel)| panel);
     let teach = host::param("teach");
-    v.teach = TeachTab::ALL.into_iter().find(|tab| teach.as_deref() == Some(tab.id()) && !embedded());
+    v.teach = TeachTab::ALL.into_iter().find(|tab| teach.as_deref() == Some(tab.id()) && !host::embedded());
     v.glossary_term = host::param("word");
     if let Some(stage) = host::param("stage").and_then(|id| Stage::from_id(&id)) {
         v.stepper.apply(StepperAction::Go(None, Position::Stage(stage)));

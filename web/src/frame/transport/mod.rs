@@ -1,7 +1,6 @@
 //! The transport bar: Back, Play and Next for the followed request, the status line, and the cluster's clock.
 
 mod breakpoints;
-pub mod primary;
 mod status;
 
 use protocol::query::Stride;
@@ -9,10 +8,10 @@ use web_sys::{HtmlElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use self::breakpoints::Breakpoints;
-use self::primary::Primary;
 use self::status::Tone;
-use super::popover::use_popover;
+use crate::actions::primary::{self, Primary};
 use crate::actions::{changes, message_step, step};
+use crate::components::popover::use_popover;
 use crate::state::frame::FrameAction;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::stepper::StepperAction;

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::frame::Frame;
 use crate::host;
+use crate::state::frame::Frame;
 use i18n::Lang;
 
 /// Names of the preferences that store the splitters' positions.

@@ -7,11 +7,11 @@ use protocol::Profile;
 use protocol::query::RaftRole;
 use yew::prelude::*;
 
-use super::editor_pane::EditorPane;
-use super::files::FileButtons;
-use super::splitter::Splitter;
-use super::tabs::{TabItem, TabList};
-use super::terminals::{self, TerminalPane};
+use crate::components::editor_pane::EditorPane;
+use crate::components::files::FileButtons;
+use crate::components::splitter::Splitter;
+use crate::components::tabs::{TabItem, TabList};
+use crate::components::terminal_pane::TerminalPane;
 use crate::state::frame::{FrameAction, MAX_TERMINALS, Tab};
 use crate::state::inspected::Inspected;
 use crate::state::layout::{Layout, Mode};
@@ -19,7 +19,7 @@ use crate::state::session::{Lifecycle, Session};
 use crate::state::view::{View, ViewKind};
 use crate::ui::{Ui, icon};
 use crate::views::raft::messages;
-use crate::{actions, keys, views};
+use crate::{actions, dom, terminals, views};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -62,8 +62,8 @@ pub fn dock(props: &Props) -> Html {
     // The focus follows `vi` or `kubectl edit` to the editor and back. In the drawer, the two swap places.
     let editing = use_mut_ref(|| None);
     use_effect_with(view.editor.doc.terminal(), move |now| match (editing.replace(*now), now) {
-        (_, Some(_)) if !column || keys::exists(".xterm:focus-within") => _ = keys::focus(".cm-content"),
-        (Some(id), None) if !column || keys::exists(".editor-pane:focus-within") => terminals::focus(id),
+        (_, Some(_)) if !column || dom::exists(".xterm:focus-within") => _ = dom::focus(".cm-content"),
+        (Some(id), None) if !column || dom::exists(".editor-pane:focus-within") => terminals::focus(id),
         _ => {}
     });
 
@@ -72,7 +72,7 @@ pub fn dock(props: &Props) -> Html {
     use_effect_with(other_object.then_some(session.path.request.trace), {
         let (ui, in_use) = (ui.clone(), view.editor.doc.edited || view.editor.doc.effect.is_some());
         move |request| {
-            if request.is_some() && column && !in_use && !keys::exists(".editor-pane:focus-within") {
+            if request.is_some() && column && !in_use && !dom::exists(".editor-pane:focus-within") {
                 ui.frame(FrameAction::Select(Tab::Detail));
             }
         }

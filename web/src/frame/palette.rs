@@ -5,12 +5,12 @@ use protocol::query::RaftRole;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use crate::actions::{cluster, command, encrypt, open, page, step, upload};
-use crate::components::transport::primary;
-use crate::keys::{self, Keys, reveal};
+use crate::actions::{cluster, command, encrypt, open, page, primary, step, upload};
+use crate::dom::{self, reveal};
+use crate::keys::Keys;
+use crate::prefs::{Prefs, PrefsAction, Theme};
 use crate::state::frame::FrameAction;
 use crate::state::highlight::use_highlight;
-use crate::state::prefs::{Prefs, PrefsAction, Theme};
 use crate::state::session::{Owner, Session};
 use crate::state::upload::Target;
 use crate::state::view::{Panel, Subject, View, ViewAction, ViewKind};
@@ -95,7 +95,7 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     add(t.f("key.terminal.next", &[]), "Ctrl `", Box::new(move || keys.terminal(Some(0))));
     let keys = props.keys.clone();
     add(t.f("key.escape", &[]), "Esc", Box::new(move || keys.escape()));
-    add(t.f("key.region", &[]), "F6", Box::new(|| keys::next_region(true)));
+    add(t.f("key.region", &[]), "F6", Box::new(|| dom::next_region(true)));
     add(t.s("source.own").to_string(), "", {
         let view = props.ui.view.clone();
         Box::new(move || {

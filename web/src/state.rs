@@ -1,0 +1,3 @@
+//! The page's state: the stores of `page_state`.
+
+pub use page_state::*;
