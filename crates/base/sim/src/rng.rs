@@ -6,6 +6,7 @@
 use rand_chacha::ChaCha8Rng;
 use rand_core::{Rng as _, SeedableRng};
 use std::cell::RefCell;
+use std::hash::Hasher;
 use std::rc::Rc;
 
 /// A handle to one component's stream. Clones share the stream.
@@ -17,8 +18,11 @@ impl Rng {
     pub fn new(seed: u64, component: &str) -> Rng {
         let mut key = [0u8; 32];
         key[..8].copy_from_slice(&seed.to_le_bytes());
-        key[8..16].copy_from_slice(&fnv1a(component.as_bytes(), 0xcbf2_9ce4_8422_2325).to_le_bytes());
-        key[16..24].copy_from_slice(&fnv1a(component.as_bytes(), 0x6c62_272e_07bb_0142).to_le_bytes());
+        for (part, basis) in [(8..16, 0xcbf2_9ce4_8422_2325), (16..24, 0x6c62_272e_07bb_0142)] {
+            let mut hasher = fnv::FnvHasher::with_key(basis);
+            hasher.write(component.as_bytes());
+            key[part].copy_from_slice(&hasher.finish().to_le_bytes());
+        }
         Rng(Rc::new(RefCell::new(ChaCha8Rng::from_seed(key))))
     }
 
@@ -55,9 +59,4 @@ impl Rng {
     pub fn fill(&self, out: &mut [u8]) {
         self.0.borrow_mut().fill_bytes(out);
     }
-}
-
-/// Computes 64-bit FNV-1a with the given offset basis.
-fn fnv1a(data: &[u8], basis: u64) -> u64 {
-    data.iter().fold(basis, |h, b| (h ^ u64::from(*b)).wrapping_mul(0x0000_0100_0000_01b3))
 }

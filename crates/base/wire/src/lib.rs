@@ -21,9 +21,11 @@ pub mod membershippb;
 pub mod mvccpb;
 #[allow(missing_docs)]
 pub mod raftpb;
+mod range_end;
 pub mod rpc;
 pub mod spans;
 #[allow(missing_docs)]
 pub mod walpb;
 
 pub use prost::Message;
+pub use range_end::prefix_end;

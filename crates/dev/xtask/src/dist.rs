@@ -155,13 +155,10 @@ fn styles() -> Result<String> {
     sh::output(esbuild(&[]).arg(path))
 }
 
-fn fnv1a(data: &[u8]) -> u64 {
-    data.iter().fold(0xcbf2_9ce4_8422_2325, |hash, b| (hash ^ u64::from(*b)).wrapping_mul(0x0100_0000_01b3))
-}
-
 /// Writes `NAME.EXT` as `NAME-HASH.EXT` and returns that name.
 fn write_hashed(dir: &Path, file: &str, data: impl AsRef<[u8]>) -> Result<String> {
-    let name = file.replacen('.', &format!("-{:016x}.", fnv1a(data.as_ref())), 1);
+    let hash: String = Sha256::digest(&data)[..8].iter().map(|byte| format!("{byte:02x}")).collect();
+    let name = file.replacen('.', &format!("-{hash}."), 1);
     sh::write(&dir.join(&name), data)?;
     Ok(name)
 }
@@ -230,13 +227,4 @@ pub fn build_for_trunk() -> Result {
     sh::recreate_dir(&parts)?;
     sh::write(&parts.join("etcdscope.css"), styles()?)?;
     write_engine_and_scripts(Options::default(), &parts, "[name]")
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn fnv1a_matches_test_vectors() {
-        assert_eq!(super::fnv1a(b""), 0xcbf29ce484222325);
-        assert_eq!(super::fnv1a(b"foobar"), 0x85944171f73967e8);
-    }
 }

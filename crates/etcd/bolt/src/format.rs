@@ -12,6 +12,8 @@
 //! The elements follow the page header, and the keys and values follow the elements. A key offset is relative to
 //! its element.
 
+use std::hash::Hasher;
+
 /// The position of a page in the file, in pages.
 pub type PageId = u64;
 
@@ -73,5 +75,7 @@ impl Extent {
 
 /// Computes the checksum of a meta page's fields: FNV-1a, 64 bits.
 pub fn checksum(fields: &[u8]) -> u64 {
-    fields.iter().fold(0xcbf2_9ce4_8422_2325, |h, b| (h ^ u64::from(*b)).wrapping_mul(0x0000_0100_0000_01b3))
+    let mut hasher = fnv::FnvHasher::default();
+    hasher.write(fields);
+    hasher.finish()
 }

@@ -2,6 +2,7 @@
 
 use bytes::Bytes;
 use std::ops::Bound;
+pub use wire::prefix_end;
 
 type Bounds<'a> = (Bound<&'a [u8]>, Bound<&'a [u8]>);
 
@@ -53,21 +54,6 @@ impl KeyRange {
     }
 }
 
-/// Returns the range end that selects all keys with `prefix` (clientv3 `GetPrefixRangeEnd`).
-///
-/// Drops trailing 0xFF bytes and increments the last remaining byte. If none remains, returns `\0`, which
-/// means no upper bound.
-pub fn prefix_end(prefix: &[u8]) -> Bytes {
-    for (i, b) in prefix.iter().enumerate().rev() {
-        if *b < 0xff {
-            let mut end = prefix[..=i].to_vec();
-            end[i] += 1;
-            return end.into();
-        }
-    }
-    Bytes::from_static(&[0])
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -82,13 +68,5 @@ mod tests {
         assert!(r(b"\0", b"\0").contains(b"a"));
         assert!(r(b"a", b"c").contains(b"b\xff") && !r(b"a", b"c").contains(b"c"));
         assert!(r(b"c", b"a").bounds().is_none() && !r(b"c", b"a").contains(b"b"));
-    }
-
-    #[test]
-    fn prefixes() {
-        assert_eq!(prefix_end(b"/registry/"), "/registry0");
-        assert_eq!(&prefix_end(b"a\xff\xff")[..], b"b");
-        assert_eq!(&prefix_end(b"\xff")[..], b"\0");
-        assert_eq!(&prefix_end(b"")[..], b"\0");
     }
 }

@@ -1,4 +1,6 @@
-//! Calendar arithmetic and `strftime`, for `printf` and `date`.
+//! `strftime`, for `printf` and `date`.
+
+pub use gocompat::time::days_from_civil;
 
 /// A calendar date and time at a UTC offset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,37 +42,18 @@ pub const MONTHS: [&str; 12] = [
 ];
 const DAYS: [&str; 7] = ["Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"];
 
-/// Returns the days from 1970-01-01 to a proleptic Gregorian date.
-pub fn days_from_civil(year: i64, month: u32, day: u32) -> i64 {
-    let y = if month <= 2 { year - 1 } else { year };
-    let era = y.div_euclid(400);
-    let yoe = y.rem_euclid(400);
-    let shifted = i64::from((month + 9) % 12);
-    let doy = (153 * shifted + 2) / 5 + i64::from(day) - 1;
-    era * 146_097 + yoe * 365 + yoe / 4 - yoe / 100 + doy - 719_468
-}
-
 /// Converts Unix nanoseconds to a calendar date and time.
 pub fn civil(nanos: i64, offset_seconds: i64) -> Civil {
     let total = nanos.div_euclid(1_000_000_000) + offset_seconds;
     let days = total.div_euclid(86_400);
-    let rest = total.rem_euclid(86_400);
-    let z = days + 719_468;
-    let era = z.div_euclid(146_097);
-    let doe = z.rem_euclid(146_097);
-    let yoe = (doe - doe / 1460 + doe / 36_524 - doe / 146_096) / 365;
-    let doy = doe - (365 * yoe + yoe / 4 - yoe / 100);
-    let mp = (5 * doy + 2) / 153;
-    let day = (doy - (153 * mp + 2) / 5 + 1) as u32;
-    let month = if mp < 10 { mp + 3 } else { mp - 9 } as u32;
-    let year = yoe + era * 400 + i64::from(month <= 2);
+    let (year, month, day, hour, minute, second) = gocompat::time::civil(total);
     Civil {
         year,
         month,
         day,
-        hour: (rest / 3600) as u32,
-        minute: (rest / 60 % 60) as u32,
-        second: (rest % 60) as u32,
+        hour,
+        minute,
+        second,
         nanos: nanos.rem_euclid(1_000_000_000) as u32,
         weekday: (days + 4).rem_euclid(7) as u32,
         yearday: (days - days_from_civil(year, 1, 1) + 1) as u32,

@@ -257,16 +257,10 @@ fn repeated(message: &str, field: &str) -> bool {
 }
 
 fn varint(b: &[u8], at: &mut usize) -> Option<u64> {
-    let mut v = 0u64;
-    for i in 0..10 {
-        let c = *b.get(*at)?;
-        *at += 1;
-        v |= u64::from(c & 0x7f) << (7 * i);
-        if c & 0x80 == 0 {
-            return if i == 9 && c > 1 { None } else { Some(v) };
-        }
-    }
-    None
+    let mut rest = b.get(*at..)?;
+    let value = prost::encoding::decode_varint(&mut rest).ok()?;
+    *at = b.len() - rest.len();
+    Some(value)
 }
 
 #[cfg(test)]

@@ -70,6 +70,7 @@ pub(super) struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
+    /// Reads a varint. Unlike prost, Go ignores excess bits in the tenth byte, and has two different errors.
     pub fn varint(&mut self) -> Result<u64, ProtoError> {
         let mut v = 0u64;
         for shift in (0..).step_by(7) {

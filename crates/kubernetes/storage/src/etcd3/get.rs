@@ -1,6 +1,5 @@
 //! Get, and the other reads that need a single range request.
 
-use super::txn::prefix_end;
 use super::{ObjectState, Store};
 use crate::env::OptionalSpan;
 use crate::error::StorageError;
@@ -11,6 +10,7 @@ use std::rc::Rc;
 use trace::{RouteReason, Stage, StorageOp};
 use wire::etcdserverpb::RangeRequest;
 use wire::mvccpb::KeyValue;
+use wire::prefix_end;
 
 impl Store {
     /// Reads the object at `key` with a linearizable range request. Returns `None` if there is none.
@@ -45,7 +45,7 @@ impl Store {
     pub async fn count(&self) -> Result<i64, StorageError> {
         let prefix = self.etcd_prefix();
         let req = RangeRequest {
-            range_end: prefix_end(&prefix),
+            range_end: prefix_end(prefix.as_bytes()),
             key: prefix.into_bytes().into(),
             count_only: true,
             ..RangeRequest::default()

@@ -1,7 +1,6 @@
 //! GetList: reads a key range in pages at one revision, and filters the decoded objects.
 
 use super::corrupt::MAX_REPORTED;
-use super::txn::prefix_end;
 use super::{ObjectState, Store};
 use crate::continue_token;
 use crate::error::StorageError;
@@ -13,6 +12,7 @@ use sim::Ctx;
 use std::ops::ControlFlow;
 use wire::etcdserverpb::RangeRequest;
 use wire::mvccpb::KeyValue;
+use wire::prefix_end;
 
 /// The revision that a list reads at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -120,7 +120,7 @@ impl Store {
             Some(t) => t.from_key.clone().into_bytes().into(),
             None => prefix.clone().into_bytes().into(),
         };
-        let range_end = if options.recursive { prefix_end(&prefix) } else { Bytes::new() };
+        let range_end = if options.recursive { prefix_end(prefix.as_bytes()) } else { Bytes::new() };
         let mut at = match options.at {
             ReadAt::Exact(rv) => i64::try_from(rv).unwrap_or(i64::MAX),
             _ => 0,

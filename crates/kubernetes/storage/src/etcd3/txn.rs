@@ -67,26 +67,3 @@ pub fn current_kv(resp: &TxnResponse) -> Option<KeyValue> {
         _ => None,
     }
 }
-
-/// Returns the `range_end` that selects all keys with `prefix`.
-pub fn prefix_end(prefix: &str) -> Bytes {
-    let mut end = prefix.as_bytes().to_vec();
-    while let Some(last) = end.pop() {
-        if last < 0xff {
-            end.push(last + 1);
-            return end.into();
-        }
-    }
-    Bytes::from_static(&[0])
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn prefix_ends() {
-        assert_eq!(prefix_end("/registry/pods/"), Bytes::from_static(b"/registry/pods0"));
-        assert_eq!(prefix_end(""), Bytes::from_static(&[0]));
-    }
-}

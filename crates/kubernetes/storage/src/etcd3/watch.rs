@@ -1,6 +1,5 @@
 //! Watches etcd and decodes its events (`storage/etcd3/watcher.go`).
 
-use super::txn::prefix_end;
 use super::{ObjectState, Store};
 use crate::env::OptionalSpan;
 use crate::error::{Operation, etcd_error_message};
@@ -16,6 +15,7 @@ use std::rc::Rc;
 use trace::{Attribute, Stage};
 use wire::mvccpb::Event;
 use wire::mvccpb::event::EventType as Kind;
+use wire::prefix_end;
 
 /// A decoded etcd event, before selectors are applied.
 #[derive(Clone, Debug)]
@@ -66,7 +66,7 @@ impl Store {
     ) -> RawWatch {
         let etcd_key = self.etcd_key(key);
         let options = etcd_client::WatchOptions {
-            range_end: if recursive { prefix_end(&etcd_key) } else { Bytes::new() },
+            range_end: if recursive { prefix_end(etcd_key.as_bytes()) } else { Bytes::new() },
             key: etcd_key.into_bytes().into(),
             start_revision: revision + 1,
             prev_kv: true,

@@ -264,7 +264,7 @@ fn permission_range(call: &Call, args: &[String]) -> Result<(Bytes, Bytes), Exit
         Some(_) if from_key => Err(bad("unexpected endkey argument with --from-key flag")),
         Some(end) => Ok((key, end.clone().into())),
         None if prefix && from_key => Err(exclusive()),
-        None if prefix => Ok((key.clone(), get::prefix_end(&key))),
+        None if prefix => Ok((key.clone(), wire::prefix_end(&key))),
         None => Ok((key, if from_key { open } else { Bytes::new() })),
     }
 }
@@ -287,7 +287,7 @@ async fn role_get(call: &Call, role: &str) -> RunResult {
     let fields = r.perm.iter().map(field).collect();
     let line = |p: &&Permission| {
         let (key, end) = (String::from_utf8_lossy(&p.key), String::from_utf8_lossy(&p.range_end));
-        let of_prefix = !p.key.is_empty() && get::prefix_end(&p.key) == p.range_end;
+        let of_prefix = !p.key.is_empty() && wire::prefix_end(&p.key) == p.range_end;
         let tail = if of_prefix { format!(" (prefix {key})") } else { String::new() };
         match &p.range_end[..] {
             [] => format!("\t{key}\n"),

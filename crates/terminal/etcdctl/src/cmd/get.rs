@@ -8,18 +8,6 @@ use prost::Message as _;
 use wire::etcdserverpb::range_request::{SortOrder, SortTarget};
 use wire::etcdserverpb::*;
 
-/// The end of the range of all keys with this prefix; `\0` (everything) if there is none.
-pub(super) fn prefix_end(prefix: &[u8]) -> Bytes {
-    let mut end = prefix.to_vec();
-    while let Some(last) = end.pop() {
-        if last < 0xff {
-            end.push(last + 1);
-            return end.into();
-        }
-    }
-    Bytes::from_static(&[0])
-}
-
 pub(super) fn bytes(s: &str) -> Bytes {
     Bytes::copy_from_slice(s.as_bytes())
 }
@@ -51,7 +39,7 @@ pub(super) fn range(
         }
         Bytes::from_static(&[0])
     } else if prefix {
-        prefix_end(&key)
+        wire::prefix_end(&key)
     } else {
         args.get(1).map(|e| bytes(e)).unwrap_or_default()
     };

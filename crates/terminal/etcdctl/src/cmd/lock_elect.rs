@@ -29,7 +29,7 @@ struct QueuedKey<'a> {
 fn by_age(prefix: &Bytes, order: SortOrder, upto: i64) -> RangeRequest {
     RangeRequest {
         key: prefix.clone(),
-        range_end: get::prefix_end(prefix),
+        range_end: wire::prefix_end(prefix),
         limit: 1,
         sort_order: order as i32,
         sort_target: SortTarget::Create as i32,
@@ -208,7 +208,7 @@ async fn observe(call: &Call, prefix: &Bytes) -> RunResult {
         let leader = match r.kvs.into_iter().next() {
             Some(kv) => (kv, revision + 1),
             None => {
-                let range_end = get::prefix_end(prefix);
+                let range_end = wire::prefix_end(prefix);
                 let first = first_put(call, prefix.clone(), range_end, revision).await.ok_or_else(lost)?;
                 let from = first.mod_revision + 1;
                 (first, from)

@@ -1,7 +1,6 @@
 //! `etcdctl make-mirror`: copies a prefix to another cluster, then replicates its changes (clientv3
 //! `mirror`).
 
-use super::get;
 use crate::connect::Connector;
 use crate::log::LIBRARY;
 use crate::{BAD_ARGS, Call, ExitError, GENERIC, RunResult};
@@ -87,7 +86,7 @@ impl Mirror<'_> {
         loop {
             let request = RangeRequest {
                 key,
-                range_end: get::prefix_end(self.prefix.as_bytes()),
+                range_end: wire::prefix_end(self.prefix.as_bytes()),
                 limit: BATCH,
                 revision,
                 sort_order: SortOrder::Ascend as i32,
@@ -113,7 +112,7 @@ impl Mirror<'_> {
             self.call.ctx,
             WatchOptions {
                 key: key.to_owned().into(),
-                range_end: get::prefix_end(self.prefix.as_bytes()),
+                range_end: wire::prefix_end(self.prefix.as_bytes()),
                 start_revision: after + 1,
                 ..WatchOptions::default()
             },

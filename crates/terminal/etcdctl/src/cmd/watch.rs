@@ -48,7 +48,7 @@ fn arguments(call: &Call, flags: &Flags) -> Result<(WatchOptions, Vec<String>), 
         key = Bytes::from_static(&[0]);
         Bytes::from_static(&[0])
     } else if prefix {
-        get::prefix_end(&key)
+        wire::prefix_end(&key)
     } else {
         Bytes::from(end.into_bytes())
     };
