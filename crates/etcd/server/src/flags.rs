@@ -216,6 +216,8 @@ mod tests {
         assert!(definitions().map(|d| d.name).is_sorted());
         for d in definitions() {
             assert!(["implemented", "irrelevant", "not modelled", "rejected", "alias"].contains(&d.support));
+            let types = ["bool", "duration", "ignored", "int", "state", "string", "uint", "urls"];
+            assert!(types.contains(&d.value_type), "{}", d.name);
             assert!(d.default.is_empty() || d.canonical(d.default).as_deref() == Ok(d.default), "{}", d.name);
             assert!(d.support != "alias" || definition(&d.effect[2..]).is_some(), "{}", d.name);
             assert!(!d.effect.is_empty(), "{}", d.name);

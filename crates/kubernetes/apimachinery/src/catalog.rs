@@ -184,7 +184,8 @@ fn load() -> Vec<Resource> {
         let storage_form = match col() {
             "protobuf" => StorageForm::Protobuf,
             "json" => StorageForm::Json,
-            _ => StorageForm::None,
+            "" => StorageForm::None,
+            other => panic!("catalog.tsv: unknown media type {other}"),
         };
         let etcd_prefix = col();
         let verbs = split_list(col());

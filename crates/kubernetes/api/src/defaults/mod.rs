@@ -195,3 +195,21 @@ fn reaches(t: &'static Type) -> bool {
 fn part<'a>(s: &'a mut Struct, name: &str) -> Option<&'a mut Struct> {
     s.get_mut(name)?.as_struct_mut()
 }
+
+#[test]
+fn the_tables_have_only_known_types_and_fields() {
+    use apimachinery::json::Json;
+
+    fn check(ty: TypeId, defaults: &Json) {
+        for (name, value) in defaults.as_obj().unwrap() {
+            if let Kind::Struct(nested) = schema().ty(ty).field(name).expect(name).kind {
+                check(nested, value);
+            }
+        }
+    }
+    let constant =
+        DATA.lines().filter(|line| !line.starts_with('#')).map(|line| line.split_once('\t').unwrap());
+    for (name, defaults) in constant.chain(COMPUTED.iter().map(|(name, _)| (*name, "{}"))) {
+        check(schema().by_name(name).expect(name).id, &Json::parse(defaults.as_bytes()).unwrap());
+    }
+}

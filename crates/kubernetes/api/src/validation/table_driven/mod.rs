@@ -91,8 +91,80 @@ const UPDATE_CHECKS: &[(&str, UpdateCheckFn)] = &[
     ("volume_again", config::volume_update),
 ];
 
-/// Field, check, argument.
-type Step = (&'static str, &'static str, &'static str);
+/// A line of the table.
+enum Step {
+    CrossField(CheckFn),
+    OnUpdate(UpdateCheckFn),
+    Metadata {
+        rule: NameFn,
+        on_update: bool,
+        definition: bool,
+    },
+    /// A field, and its path in the error.
+    Immutable(&'static str, &'static str),
+    Each(&'static str),
+    /// A field, its check and the check's argument.
+    Field(&'static str, Check, &'static str),
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Check {
+    Required,
+    In,
+    /// Like `In`, with the element's index in the error.
+    EachIn,
+    RequiredIn,
+    NonNegative,
+    Positive,
+    AtMost(i64),
+    Port,
+    Ip,
+    EndpointIp,
+    Label,
+    Subdomain,
+    PathSegment,
+    QualifiedName,
+    Selector,
+}
+
+/// Parses a line under the type `ty`. Returns `None` if it names an unknown field, check or function.
+fn parse_step(ty: TypeId, line: &'static str) -> Option<Step> {
+    let mut columns = line.splitn(3, '\t');
+    let (field, name, arg) = (columns.next()?, columns.next()?, columns.next().unwrap_or(""));
+    if field == "." {
+        let on_update = UPDATE_CHECKS.iter().find(|c| c.0 == name).map(|c| Step::OnUpdate(c.1));
+        return CHECKS.iter().find(|c| c.0 == name).map(|c| Step::CrossField(c.1)).or(on_update);
+    }
+    field.split('.').try_fold(&Kind::Struct(ty), |kind, name| match kind {
+        Kind::Struct(ty) => Some(&schema().ty(*ty).field(name)?.kind),
+        _ => None,
+    })?;
+    let check = match name {
+        "meta" | "name" => {
+            let (on_update, definition) = (name == "name", arg == "definition");
+            return Some(Step::Metadata { rule: name_rule(arg)?, on_update, definition });
+        }
+        "immutable" => return Some(Step::Immutable(field, if arg.is_empty() { field } else { arg })),
+        "each" => return Some(Step::Each(field)),
+        "required" => Check::Required,
+        "in" => Check::In,
+        "in[]" => Check::EachIn,
+        "one" => Check::RequiredIn,
+        ">=0" => Check::NonNegative,
+        ">0" => Check::Positive,
+        "<=" => Check::AtMost(arg.parse().ok()?),
+        "port" => Check::Port,
+        "ip" => Check::Ip,
+        "endpoint_ip" => Check::EndpointIp,
+        "label" => Check::Label,
+        "subdomain" => Check::Subdomain,
+        "segment" => Check::PathSegment,
+        "qualified" => Check::QualifiedName,
+        "selector" => Check::Selector,
+        _ => return None,
+    };
+    Some(Step::Field(field, check, arg))
+}
 
 fn steps(ty: TypeId) -> &'static [Step] {
     static STEPS: OnceLock<BTreeMap<TypeId, Vec<Step>>> = OnceLock::new();
@@ -103,9 +175,9 @@ fn steps(ty: TypeId) -> &'static [Step] {
             match line.strip_prefix('\t') {
                 None => ty = schema().by_name(line).expect("a type of the schema").id,
                 Some(step) => {
-                    let mut c = step.splitn(3, '\t');
-                    let mut col = || c.next().unwrap_or("");
-                    out.entry(ty).or_default().push((col(), col(), col()));
+                    let step =
+                        parse_step(ty, step).unwrap_or_else(|| panic!("checks.tsv: unknown name in{line}"));
+                    out.entry(ty).or_default().push(step);
                 }
             }
         }
@@ -152,39 +224,33 @@ fn part(out: &mut Errors, s: &Struct, path: &Path) {
 }
 
 fn run(out: &mut Errors, s: &Struct, path: &Path, target: Target) {
-    for (field, check, arg) in steps(s.type_id()) {
-        match (*field, *check, target) {
-            (".", name, _) => {
-                if let Some(code) = CHECKS.iter().find(|c| c.0 == name) {
-                    code.1(out, s, path);
-                } else if let (Some(change), Target::Update(old, _)) =
-                    (UPDATE_CHECKS.iter().find(|c| c.0 == name), target)
-                {
-                    change.1(out, s, old);
-                }
-            }
-            (_, "meta" | "name", Target::Create(namespaced)) | (_, "name", Target::Update(_, namespaced)) => {
-                object_meta(out, s, namespaced, name_rule(arg));
-                if *arg == "definition" {
+    for step in steps(s.type_id()) {
+        match (step, target) {
+            (Step::CrossField(check), _) => check(out, s, path),
+            (Step::OnUpdate(check), Target::Update(old, _)) => check(out, s, old),
+            (Step::Metadata { rule, definition, .. }, Target::Create(namespaced))
+            | (Step::Metadata { rule, definition, on_update: true }, Target::Update(_, namespaced)) => {
+                object_meta(out, s, namespaced, *rule);
+                if *definition {
                     config::definition_name(out, s);
                 }
             }
-            (_, "meta" | "name", _) => {}
-            (_, "immutable", Target::Update(old, _)) => {
-                immutable(out, s, old, field, &Path::new(if arg.is_empty() { field } else { arg }));
+            (Step::Immutable(field, shown), Target::Update(old, _)) => {
+                immutable(out, s, old, field, &Path::new(shown))
             }
-            (_, "immutable", _) => {}
-            (_, "each", _) => each(out, s, field, &path.child(field)),
-            _ => single(out, s, field, check, arg, &path.child(field)),
+            (Step::Each(field), _) => each(out, s, field, &path.child(field)),
+            (Step::Field(field, check, arg), _) => single(out, s, field, *check, arg, &path.child(field)),
+            (Step::OnUpdate(_) | Step::Metadata { .. } | Step::Immutable(..), _) => {}
         }
     }
 }
 
-fn name_rule(name: &str) -> NameFn {
+fn name_rule(name: &str) -> Option<NameFn> {
     match name {
-        "label" => meta::name_is_dns_label,
-        "segment" => meta::name_is_path_segment,
-        _ => meta::name_is_dns_subdomain,
+        "label" => Some(meta::name_is_dns_label),
+        "segment" => Some(meta::name_is_path_segment),
+        "subdomain" | "definition" => Some(meta::name_is_dns_subdomain),
+        _ => None,
     }
 }
 
@@ -214,16 +280,16 @@ fn nothing(v: Option<&Value>) -> bool {
     }
 }
 
-fn single(out: &mut Errors, s: &Struct, field: &str, check: &str, arg: &str, path: &Path) {
+fn single(out: &mut Errors, s: &Struct, field: &str, check: Check, arg: &str, path: &Path) {
     let v = s.at(field);
-    if check == "selector" {
+    if check == Check::Selector {
         return label_selector(out, s.struct_at(field), false, path);
     }
     // A pointer to an empty string counts as set.
     let given = s.field(field).is_some_and(|f| f.pointer) && s.has(field);
-    if nothing(v) && !matches!(check, "ip" | "endpoint_ip") && !(check == "in" && given) {
-        if matches!(check, "required" | "one") {
-            out.push(FieldError::required(path, if check == "required" { arg } else { "" }));
+    if nothing(v) && !matches!(check, Check::Ip | Check::EndpointIp) && !(check == Check::In && given) {
+        if matches!(check, Check::Required | Check::RequiredIn) {
+            out.push(FieldError::required(path, if check == Check::Required { arg } else { "" }));
         }
         return;
     }
@@ -234,29 +300,29 @@ fn single(out: &mut Errors, s: &Struct, field: &str, check: &str, arg: &str, pat
     let n = v.and_then(Value::as_int).unwrap_or(0);
     let text = texts.first().copied().unwrap_or("");
     match check {
-        "in" | "in[]" | "one" => {
+        Check::In | Check::EachIn | Check::RequiredIn => {
             let valid: Vec<&str> = arg.split('|').collect();
             for (i, t) in texts.iter().enumerate().filter(|(_, t)| !valid.contains(t)) {
-                let p = if check == "in[]" { path.index(i) } else { path.clone() };
+                let p = if check == Check::EachIn { path.index(i) } else { path.clone() };
                 out.push(FieldError::not_supported(&p, super::util::named(t), &valid));
             }
         }
-        ">=0" if n < 0 => {
+        Check::NonNegative if n < 0 => {
             let m = if arg.is_empty() { super::util::IS_NEGATIVE } else { arg };
             out.push(FieldError::invalid(path, n, m));
         }
-        ">0" => super::util::positive(out, n, path),
-        "<=" if arg.parse().is_ok_and(|most: i64| n > most) => {
+        Check::Positive => super::util::positive(out, n, path),
+        Check::AtMost(most) if n > most => {
             out.push(FieldError::invalid(path, n, format!("must be less than or equal to {arg}")));
         }
-        "port" => all_int(out, path, n, meta::is_valid_port_num(n)),
-        "ip" => ip(out, text, &[], path),
-        "endpoint_ip" => network::endpoint_ip(out, text, path),
-        "label" => all(out, path, text, meta::is_dns1123_label(text)),
-        "subdomain" => all(out, path, text, meta::is_dns1123_subdomain(text)),
-        "segment" => all(out, path, text, meta::is_path_segment_name(text)),
-        "qualified" => qualified_name(out, &text.to_lowercase(), path),
-        _ => {}
+        Check::Port => all_int(out, path, n, meta::is_valid_port_num(n)),
+        Check::Ip => ip(out, text, &[], path),
+        Check::EndpointIp => network::endpoint_ip(out, text, path),
+        Check::Label => all(out, path, text, meta::is_dns1123_label(text)),
+        Check::Subdomain => all(out, path, text, meta::is_dns1123_subdomain(text)),
+        Check::PathSegment => all(out, path, text, meta::is_path_segment_name(text)),
+        Check::QualifiedName => qualified_name(out, &text.to_lowercase(), path),
+        Check::Required | Check::NonNegative | Check::AtMost(_) | Check::Selector => {}
     }
 }
 
@@ -270,5 +336,15 @@ fn shown(s: &Struct, path: &str) -> BadValue {
     match s.struct_at(path) {
         Some(s) => BadValue::from(s),
         None => BadValue::from(s.at(path)),
+    }
+}
+
+#[test]
+fn the_table_has_only_known_names() {
+    let job = schema().by_name("batch/v1.JobSpec").unwrap().id;
+    assert!(has(job));
+    assert!(parse_step(job, "parallelism\t>=0").is_some());
+    for line in ["paralelism\t>=0", "parallelism\t>=1", "parallelism\t<=\tten", ".\tjob_pods"] {
+        assert!(parse_step(job, line).is_none(), "{line}");
     }
 }
