@@ -188,7 +188,6 @@ impl Session {
             }
             Input::External(id, message) => {
                 self.gateway.handle(id, message, &self.world);
-                self.gateway.keep_pace(self.world.sim());
                 if let Some(program) = self.gateway.take_started() {
                     self.begin_command(Some(program));
                 }
@@ -287,7 +286,6 @@ impl Session {
                 break;
             }
             sim.step();
-            self.gateway.keep_pace(&sim);
             let faults = self.workload.advance(&self.world);
             self.inject(faults);
             self.subscriptions.invalidate();

@@ -405,21 +405,17 @@ impl Sim {
 
     /// Returns the time of the next event, or `None` if the simulation is idle.
     pub fn next_event_at(&self) -> Option<Time> {
-        if !lock(&self.0.ready).is_empty() {
-            return Some(self.now());
-        }
-        self.0.timers.borrow().first_key_value().map(|((at, _), _)| *at)
-    }
-
-    /// Makes [`Sim::next_event_at`] ignore tasks that were woken and have since ended. With only those in the queue,
-    /// it reports the present time although the next event is a later timer. The order of events does not change.
-    pub fn skip_ended_tasks(&self) {
         let (tasks, mut ready) = (self.0.tasks.borrow(), lock(&self.0.ready));
         let has_ended = |TaskId { index, generation }| {
             let slot = &tasks[index as usize];
             slot.generation != generation || slot.task.is_none()
         };
+        // A task that was woken and then aborted is no event. Counting it would let a run pass its deadline.
         while ready.pop_front_if(|waker| has_ended(waker.id)).is_some() {}
+        if !ready.is_empty() {
+            return Some(self.now());
+        }
+        self.0.timers.borrow().first_key_value().map(|((at, _), _)| *at)
     }
 
     /// Makes [`Sim::run`] return after the current event. Used by breakpoints.

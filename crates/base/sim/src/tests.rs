@@ -284,6 +284,5 @@ fn an_ended_task_is_not_the_next_event() {
     sim.process("a").spawn(sim.sleep(Duration::from_nanos(7)));
     sim.step();
     sim.process("a").spawn(async {}).abort();
-    sim.skip_ended_tasks();
     assert_eq!(sim.next_event_at(), Some(Time(7)));
 }

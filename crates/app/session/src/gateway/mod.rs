@@ -18,7 +18,7 @@ use futures::channel::mpsc;
 use program::{Program, UNNAMED, program_name};
 use protocol::external::{CallId, Headers, Message, Reply, Server};
 use protocol::query;
-use sim::{Attribution, Cause, Duration, LinkState, Origin, Sim};
+use sim::{Attribution, Cause, Duration, LinkState, Origin};
 use std::collections::BTreeMap;
 use trace::{Client, Request};
 
@@ -125,13 +125,6 @@ impl Gateway {
         listed
             .map(|p| query::Program { name: p.name.clone(), watch_delay: p.watch_delay.as_nanos() as u64 })
             .collect()
-    }
-
-    /// Keeps a run from passing its deadline, which would make the next request wait for the wall clock to catch up.
-    pub fn keep_pace(&self, sim: &Sim) {
-        if !self.programs.is_empty() {
-            sim.skip_ended_tasks();
-        }
     }
 
     fn is_watching(&self, program: &str) -> bool {
