@@ -49,6 +49,7 @@ pub mod short_names;
 pub mod sizing;
 pub mod sizing_answer;
 pub mod snapshot;
+pub mod stage_source;
 pub mod stepper;
 pub mod storage;
 pub mod teach;

@@ -230,6 +230,8 @@ fn missing(scene: &Scene, stage: Stage) -> Html {
 }
 
 fn attributes(scene: &Scene, span: &StageSpan) -> Html {
+    let grpc = scene.path.spans.first().is_some_and(|first| first.stage == Stage::Etcdctl);
+    let source = page_state::stage_source::source_file(span.stage, grpc);
     let took = span.end.map(|end| duration(end.saturating_sub(span.start)));
     html! {
         <dl class="message">
@@ -239,6 +241,10 @@ fn attributes(scene: &Scene, span: &StageSpan) -> Html {
             if let Some(took) = took {
                 <div><dt>{ scene.ui.t.s("payload.duration") }</dt><dd>{ took }</dd></div>
             }
+            <div class="source-file">
+                <dt>{ scene.ui.t.s("payload.source") }</dt>
+                <dd lang="en">{ for source.split_inclusive(['/', ',']).map(|part| html! { <>{ part }<wbr /></> }) }</dd>
+            </div>
         </dl>
     }
 }
