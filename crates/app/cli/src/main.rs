@@ -14,6 +14,9 @@ mod zip;
 
 use clap::{CommandFactory, Parser, Subcommand};
 
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// The storage path of Kubernetes, simulated
 #[derive(Parser)]
 #[command(name = "etcdscope", version, args_override_self = true)]

@@ -4,6 +4,10 @@ use protocol::sizing::Tier;
 use std::process::Command;
 use std::time::Instant;
 
+/// As in the `etcdscope` command.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// Returns the peak resident memory of this process in MB. Linux only.
 fn peak_memory() -> Option<f64> {
     let status = std::fs::read_to_string("/proc/self/status").ok()?;

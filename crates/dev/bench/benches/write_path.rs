@@ -6,6 +6,10 @@ use sim::Detail;
 use std::time::{Duration, Instant};
 use workload::{CLIENTS, create, create_secrets, encrypting_world, rollout, rollout_world, world};
 
+/// As in the `etcdscope` command.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// Returns the result of `work` and its wall time in milliseconds.
 #[allow(clippy::disallowed_methods)]
 fn time<T>(work: impl FnOnce() -> T) -> (T, f64) {
