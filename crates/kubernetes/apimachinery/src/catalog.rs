@@ -161,7 +161,7 @@ impl Resource {
         match self.storage_gvk() {
             Some(g) => {
                 let h = Sha256::digest(format!("{}/{}/{}", g.group, g.version, g.kind).as_bytes());
-                crate::codec::base64_encode(&h[..8])
+                base64::Engine::encode(&base64::prelude::BASE64_STANDARD, &h[..8])
             }
             None => String::new(),
         }

@@ -191,9 +191,9 @@ impl StatusCause {
 }
 
 /// Joins messages like `utilerrors.NewAggregate`: drops duplicates and formats several as `[a, b]`.
-pub fn aggregate(texts: impl IntoIterator<Item = String>) -> String {
+pub fn aggregate(errors: impl IntoIterator<Item: ToString>) -> String {
     let mut list: Vec<String> = Vec::new();
-    for t in texts {
+    for t in errors.into_iter().map(|error| error.to_string()) {
         if !list.contains(&t) {
             list.push(t);
         }
@@ -265,7 +265,7 @@ impl ApiError {
     pub fn invalid(group: &str, kind: &str, name: &str, errors: &[StatusCause]) -> ApiError {
         let causes = errors.to_vec();
         let subject = qualified(group, kind);
-        let text = aggregate(errors.iter().map(StatusCause::to_string));
+        let text = aggregate(errors);
         ApiError::new(422, StatusReason::Invalid, format!("{subject} {} is invalid: {text}", quote(name)))
             .with_details(StatusDetails { causes, ..Self::object_details(group, kind, name) })
     }

@@ -260,14 +260,10 @@ impl fmt::Display for FieldError {
     }
 }
 
-/// Joins errors into one message, like `ErrorList.ToAggregate`.
-pub fn aggregate(errors: &[FieldError]) -> String {
-    crate::errors::aggregate(errors.iter().map(ToString::to_string))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::errors::aggregate;
 
     #[test]
     fn texts() {

@@ -23,6 +23,7 @@ pub mod managedfields;
 pub mod meta;
 pub mod object;
 pub mod patch;
+mod path;
 pub mod quantity;
 pub mod schema;
 pub mod selector;

@@ -56,7 +56,7 @@ pub fn reference(object: &Struct) -> ObjectReference {
         .with_namespace(object.namespace())
         .with_name(object.name())
         .with_uid(object.uid())
-        .with_api_version(object.gvk().api_version())
+        .with_api_version(object.api_version())
         .with_resource_version(object.resource_version())
 }
 

@@ -84,7 +84,7 @@ pub fn split_key(key: &str) -> (&str, &str) {
 /// Builds a controller owner reference to `owner`.
 pub fn owner_reference(owner: &Struct) -> OwnerReference {
     OwnerReference::new()
-        .with_api_version(owner.gvk().api_version())
+        .with_api_version(owner.api_version())
         .with_kind(owner.kind())
         .with_name(owner.name())
         .with_uid(owner.uid())

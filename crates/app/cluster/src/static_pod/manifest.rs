@@ -98,7 +98,7 @@ impl Container {
         api::defaults::apply(&mut pod);
         let errors = api::validation::validate_create(&gvk, &pod);
         if !errors.is_empty() {
-            return Err(format!("invalid pod: {}", apimachinery::field::aggregate(&errors)));
+            return Err(format!("invalid pod: {}", apimachinery::errors::aggregate(&errors)));
         }
         if self.pod.items_at("spec.containers").len() + self.pod.items_at("spec.initContainers").len() > 1 {
             return Err("not modelled here: a static Pod with several containers".into());

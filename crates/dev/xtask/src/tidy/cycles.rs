@@ -1,10 +1,17 @@
-//! Checks that no import cycle crosses the top-level modules of `apiserver` or `storage`.
+//! Checks that no import cycle crosses the top-level modules of the crates in [`CHECKED`].
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{File, Report};
 
-const CHECKED: [&str; 2] = ["crates/kubernetes/apiserver/src/", "crates/kubernetes/storage/src/"];
+const CHECKED: [&str; 6] = [
+    "crates/app/session/src/",
+    "crates/etcd/mvcc/src/",
+    "crates/kubernetes/apimachinery/src/",
+    "crates/kubernetes/apiserver/src/",
+    "crates/kubernetes/storage/src/",
+    "web/src/",
+];
 
 /// Reports each module that imports itself through others, and imports of re-exports from the crate root,
 /// which could hide a cycle. Test modules are ignored.

@@ -4,11 +4,6 @@
 //! entry. Equality matches upstream's `Semantic.DeepEqual`: nil and empty collections are equal.
 
 mod convert;
-mod path;
-#[cfg(test)]
-mod tests;
-
-pub(crate) use convert::coerce;
 
 use crate::catalog::Gvk;
 use crate::quantity::Quantity;
@@ -175,24 +170,6 @@ impl Struct {
             (Err(i), false) => self.fields_mut().insert(i, (id, v)),
         }
     }
-    /// Sets the direct field `name`, converting the value. Returns false for an unknown field or an
-    /// incompatible value.
-    pub fn set(&mut self, name: &str, v: impl Into<Value>) -> bool {
-        let Some(f) = self.field(name) else { return false };
-        match coerce(&f.kind, v.into()) {
-            Some(v) => {
-                self.set_id(f.id, v);
-                true
-            }
-            None => false,
-        }
-    }
-    /// Sets a field in builder style. Panics where [`Struct::set`] would return false.
-    pub fn with(mut self, name: &str, v: impl Into<Value>) -> Struct {
-        let ok = self.set(name, v);
-        assert!(ok, "{} has no field {name} of that kind", self.ty().name);
-        self
-    }
     pub(crate) fn remove_id(&mut self, id: FieldId) -> Option<Value> {
         self.pos(id).ok().map(|i| self.fields_mut().remove(i).1)
     }
@@ -215,34 +192,29 @@ impl Struct {
 
     /// Returns the object's `apiVersion` and `kind`.
     pub fn gvk(&self) -> Gvk {
-        let text = |n: &str| match self.get(n) {
-            Some(Value::Str(s)) => s.as_str(),
-            _ => "",
-        };
-        Gvk::from_api_version(text("apiVersion"), text("kind"))
+        Gvk::from_api_version(self.api_version(), self.kind())
+    }
+    /// Returns the object's `apiVersion`.
+    pub fn api_version(&self) -> &str {
+        self.get("apiVersion").and_then(Value::as_str).unwrap_or("")
     }
     /// Returns the object's `kind`.
     pub fn kind(&self) -> &str {
-        self.str_at("kind")
+        self.get("kind").and_then(Value::as_str).unwrap_or("")
     }
     /// Returns whether `apiVersion` and `kind` are those of `gvk`.
     pub fn has_gvk(&self, gvk: &Gvk) -> bool {
-        let api_version = self.str_at("apiVersion");
+        let api_version = self.api_version();
         let (group, version) = api_version.split_once('/').unwrap_or(("", api_version));
         self.kind() == gvk.kind && group == gvk.group && version == gvk.version
     }
     /// Sets apiVersion and kind.
     pub fn set_gvk(&mut self, gvk: &Gvk) {
-        self.set("kind", gvk.kind.as_str());
-        self.set("apiVersion", gvk.api_version());
-    }
-    /// Returns a copy of `metadata.labels`.
-    pub fn labels(&self) -> BTreeMap<String, String> {
-        self.str_map_at("metadata.labels")
-    }
-    /// Returns a copy of `metadata.annotations`.
-    pub fn annotations(&self) -> BTreeMap<String, String> {
-        self.str_map_at("metadata.annotations")
+        for (name, value) in [("kind", gvk.kind.clone()), ("apiVersion", gvk.api_version())] {
+            if let Some(field) = self.field(name) {
+                self.set_id(field.id, Value::Str(value));
+            }
+        }
     }
 }
 

@@ -3,6 +3,7 @@
 use super::Element;
 use super::metav1::{ObjectMeta, OwnerReference};
 use crate::object::Struct;
+use std::collections::BTreeMap;
 
 impl ObjectMeta {
     /// Creates the metadata of a new object. `namespace` is empty for a cluster-scoped one.
@@ -50,6 +51,16 @@ impl Struct {
     /// Returns whether `metadata.deletionTimestamp` is set.
     pub fn is_terminating(&self) -> bool {
         self.metadata().deletion_timestamp().is_some()
+    }
+
+    /// Returns a copy of `metadata.labels`.
+    pub fn labels(&self) -> BTreeMap<String, String> {
+        self.metadata().labels().to_map()
+    }
+
+    /// Returns a copy of `metadata.annotations`.
+    pub fn annotations(&self) -> BTreeMap<String, String> {
+        self.metadata().annotations().to_map()
     }
 
     /// Returns the value of a label.

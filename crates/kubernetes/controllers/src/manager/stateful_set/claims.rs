@@ -25,7 +25,7 @@ fn make(set: &StatefulSet, template: &PersistentVolumeClaim, name: &str) -> Pers
 }
 
 fn refers_to(r: &OwnerReference, object: &Struct) -> bool {
-    r.name() == object.name() && r.kind() == object.kind() && r.api_version() == object.gvk().api_version()
+    r.name() == object.name() && r.kind() == object.kind() && r.api_version() == object.api_version()
 }
 
 /// The result of checking a claim's owner references.

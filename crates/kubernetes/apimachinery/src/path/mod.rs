@@ -1,10 +1,17 @@
 //! Reading and writing by paths such as `spec.containers[0].image` or `metadata.labels["a.b/c"]`.
+//!
+//! This is for paths that come from data. A misspelled one reads as unset, so code should use [`crate::types`].
 
-use super::{Struct, Value, coerce};
+mod coerce;
+#[cfg(test)]
+mod tests;
+
 use crate::json::Elem;
+use crate::object::{Struct, Value};
 use crate::quantity::Quantity;
 use crate::schema::{Field, Kind, schema};
 use crate::time::Time;
+use coerce::coerce;
 use std::collections::BTreeMap;
 
 static FALSE: Value = Value::Bool(false);
@@ -22,9 +29,28 @@ enum Cursor<'a> {
 }
 
 impl Struct {
+    /// Sets the direct field `name`, converting the value. Returns false for an unknown field or an
+    /// incompatible value.
+    pub fn set(&mut self, name: &str, v: impl Into<Value>) -> bool {
+        let Some(f) = self.field(name) else { return false };
+        match coerce(&f.kind, v.into()) {
+            Some(v) => {
+                self.set_id(f.id, v);
+                true
+            }
+            None => false,
+        }
+    }
+    /// Sets a field in builder style. Panics where [`Struct::set`] would return false.
+    pub fn with(mut self, name: &str, v: impl Into<Value>) -> Struct {
+        let ok = self.set(name, v);
+        assert!(ok, "{} has no field {name} of that kind", self.ty().name);
+        self
+    }
+
     fn walk(&self, path: &str) -> Option<Cursor<'_>> {
         // Most paths are the name of one field.
-        if let Some(field) = self.ty.field(path) {
+        if let Some(field) = self.ty().field(path) {
             return self.step(field);
         }
         self.walk_steps(Elem::iter(path))
@@ -34,8 +60,8 @@ impl Struct {
         let mut at = Cursor::Struct(self);
         for e in steps {
             at = match (at, &e) {
-                (Cursor::Value(Value::Struct(s)), Elem::Key(k)) => s.step(s.ty.field(k)?)?,
-                (Cursor::Struct(s), Elem::Key(k)) => s.step(s.ty.field(k)?)?,
+                (Cursor::Value(Value::Struct(s)), Elem::Key(k)) => s.step(s.ty().field(k)?)?,
+                (Cursor::Struct(s), Elem::Key(k)) => s.step(s.ty().field(k)?)?,
                 (Cursor::Value(Value::Map(m)), Elem::Key(k)) => Cursor::Value(m.get(k.as_ref())?),
                 (Cursor::Value(Value::List(l)), Elem::Index(i)) => Cursor::Value(l.get(*i)?),
                 // Map keys that look like numbers.

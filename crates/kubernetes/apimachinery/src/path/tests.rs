@@ -1,4 +1,5 @@
 use super::*;
+use crate::catalog::Gvk;
 use crate::json;
 
 fn pod() -> Struct {
