@@ -7,6 +7,7 @@ mod layout;
 mod line_width;
 mod references;
 mod source;
+mod string_paths;
 
 use std::path::PathBuf;
 
@@ -44,6 +45,7 @@ pub fn tidy() -> Result {
     cycles::check(&files, &mut report);
     source::determinism(&files, &mut report);
     source::sizes(&files, &mut report);
+    string_paths::check(&files, &mut report);
     line_width::check(&files, &mut report);
     references::outside(&files, &mut report);
     references::links(&files, &mut report);
