@@ -110,6 +110,8 @@ impl Program for ApiServerProgram {
     fn launch(&self, pod: &Rc<StaticPod>, container: Container) -> Result<(), Failure> {
         let server = self.try_launch(pod, container).map_err(|error| self.log_failure(pod, &error))?;
         *self.server.borrow_mut() = Some(server);
+        let running = self.server.clone();
+        self.process.on_exit(move || drop(running.take()));
         // A server that nothing would restart keeps waiting.
         if pod.restarts_on_failure() {
             self.process.spawn(self.clone().require_etcd(pod.clone()));
@@ -131,12 +133,10 @@ impl Program for ApiServerProgram {
     }
 
     fn stop(&self) {
-        self.server.borrow_mut().take();
         self.process.stop();
     }
 
     fn crash(&self) {
-        self.server.borrow_mut().take();
         self.process.crash();
     }
 }

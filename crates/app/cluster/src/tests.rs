@@ -19,6 +19,24 @@ fn saved_cluster_resumes() {
 }
 
 #[test]
+fn a_dropped_cluster_leaves_no_component_behind() {
+    let handles = |config: Config, script| {
+        let world = World::start(config, None).unwrap();
+        assert_eq!(world.script_output(script).1, ScriptStatus::Exited(0));
+        let sim = world.sim().clone();
+        drop(world);
+        sim.handles()
+    };
+    let rollout = "kubectl create deployment web --image=nginx && kubectl rollout status deployment web";
+    let left = [
+        handles(Config { kube: false, ..Config::default() }, "etcdctl put a 1; etcdctl watch a &"),
+        handles(Config::default(), rollout),
+        handles(Config { profile: protocol::Profile::Kubeadm, ..Config::default() }, rollout),
+    ];
+    assert_eq!(left, [1, 1, 1]);
+}
+
+#[test]
 fn corrupt_save_is_rejected() {
     let bytes = world(3).save().to_bytes();
     assert_eq!(SavedCluster::from_bytes(b"PK\x03\x04"), Err(LoadError::BadMagic));

@@ -50,6 +50,16 @@ pub struct World {
     pub(crate) stopped_hosts: RefCell<BTreeSet<String>>,
 }
 
+impl Drop for World {
+    fn drop(&mut self) {
+        // A static Pod's handler holds its host, which holds the Pod.
+        for pod in self.etcd_pods.iter().chain(self.apiservers.iter().map(ApiServerSupervisor::pod)) {
+            pod.on_change(|| {});
+        }
+        self.sim.shut_down();
+    }
+}
+
 fn controllers_config(config: &Config, fs: &Fs) -> controllers::Config {
     controllers::Config {
         nodes: u32::from(config.nodes),

@@ -101,9 +101,7 @@ fn replay_earlier(
     let (inputs, end) = (attempt.inputs[..=last].to_vec(), attempt.inputs[last].event);
     let replayer =
         replay(&AttemptLog { inputs, end, duration: 0, claims: Vec::new(), ..*attempt }, result, exercise)?;
-    let progress = replayer.progress();
-    replayer.engine.session().world().sim().shut_down();
-    Ok(progress)
+    Ok(replayer.progress())
 }
 
 /// Returns the value of [`Grade::unverified`], given the progress of the last attempt's replay.
@@ -172,7 +170,6 @@ fn grade_result(result: &ResultFile, exercise: &Exercise, lang: Lang) -> Result<
         end: engine.progress().event,
         unmet: unmet.map(|goal| goal.unmet.clone()).unwrap_or_default(),
     };
-    engine.session().world().sim().shut_down();
     Ok(Work { grade, replay: Some(replay), needs_exercise: false })
 }
 

@@ -403,6 +403,11 @@ impl Sim {
         lock(&self.0.ready).clear();
     }
 
+    /// Returns the number of handles to the simulation. Every component has one, so this shows whether any has leaked.
+    pub fn handles(&self) -> usize {
+        Rc::strong_count(&self.0)
+    }
+
     /// Returns the time of the next event, or `None` if the simulation is idle.
     pub fn next_event_at(&self) -> Option<Time> {
         let (tasks, mut ready) = (self.0.tasks.borrow(), lock(&self.0.ready));

@@ -20,6 +20,7 @@ pub(crate) struct ProcState {
     pub(crate) alive: bool,
     pub(crate) paused: bool,
     pub(crate) starts: u32,
+    on_exit: Vec<Box<dyn FnOnce()>>,
 }
 
 /// A handle to a process, such as an etcd member, the API server or a terminal.
@@ -35,7 +36,14 @@ impl Process {
         let mut procs = sim.0.procs.borrow_mut();
         let index = procs.iter().position(|p| &*p.name == name).unwrap_or_else(|| {
             let writer = Rc::new(crate::Writer { name: name.into(), process: name.into() });
-            procs.push(ProcState { name: name.into(), writer, alive: true, paused: false, starts: 1 });
+            procs.push(ProcState {
+                name: name.into(),
+                writer,
+                alive: true,
+                paused: false,
+                starts: 1,
+                on_exit: Vec::new(),
+            });
             procs.len() - 1
         });
         let name = procs[index].name.clone();
@@ -64,18 +72,25 @@ impl Process {
         Task { sim: self.sim.clone(), id, rx }
     }
 
+    /// Calls `release` when the process next ends, to break a reference cycle that would outlive its tasks.
+    pub fn on_exit(&self, release: impl FnOnce() + 'static) {
+        self.sim.0.procs.borrow_mut()[self.id.0 as usize].on_exit.push(Box::new(release));
+    }
+
     /// Kills the process: drops its tasks and closes its connections, listeners and inboxes. Unsynced disk
     /// writes may be lost or torn.
     pub fn crash(&self) {
-        {
+        let on_exit = {
             let mut procs = self.sim.0.procs.borrow_mut();
             let p = &mut procs[self.id.0 as usize];
             p.alive = false;
             p.paused = false;
-        }
+            core::mem::take(&mut p.on_exit)
+        };
         self.sim.0.parked.borrow_mut().remove(&self.id);
         self.sim.trace().crashing(Some(&self.name));
         self.sim.abort_all(self.id);
+        on_exit.into_iter().for_each(|release| release());
         self.sim.trace().crashing(None);
         self.sim.net().disconnect(self);
         self.sim.disk(&self.name).crash();

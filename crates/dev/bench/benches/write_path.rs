@@ -29,6 +29,17 @@ fn main() {
     println!("a cluster ready for commands, natively, ms\t{ms:.0}\t300");
 
     // First, while the allocator has no freed memory to hide growth in.
+    let after_clusters = |count| {
+        (0..count).for_each(|_| drop(world(true, Detail::Full)));
+        resident()
+    };
+    if let (Some(early), Some(late)) = (after_clusters(100), after_clusters(900)) {
+        println!(
+            "memory after starting and dropping 1,000 clusters, multiple of that after 100\t{:.2}\t1",
+            late / early
+        );
+    }
+
     let idle = world(true, Detail::Full);
     let after = |hours: u64| {
         idle.sim().run_until_time(sim::Time::default() + Duration::from_secs(hours * 3600));

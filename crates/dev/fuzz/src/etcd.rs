@@ -26,9 +26,7 @@ pub fn sample() -> SavedCluster {
     let world = World::start(config(), None).expect("the configuration is valid");
     world.run_script(WRITES, |_| {});
     world.write_file("notes/a.txt", b"text").expect("the path is valid");
-    let saved = world.save();
-    world.sim().shut_down();
-    saved
+    world.save()
 }
 
 /// Returns the name and content of the first file of the sample's member whose name ends with `suffix`.
@@ -52,5 +50,4 @@ pub fn start(saved: SavedCluster) {
         world.run_script("etcdctl put c 4; etcdctl get --from-key ''; etcdctl del --from-key ''", |_| {});
     }
     world.save().to_bytes();
-    world.sim().shut_down();
 }

@@ -47,7 +47,6 @@ pub fn run(data: &[u8]) {
         &mut session,
         vec![Message::GrpcOpen { member: 0, path: target, headers }, Message::GrpcData { data, end: true }],
     );
-    session.world().sim().shut_down();
 }
 
 fn call(session: &mut Session, messages: Vec<Message>) {

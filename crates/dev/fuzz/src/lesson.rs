@@ -52,7 +52,6 @@ pub fn run(data: &[u8]) {
         attempt.revise(lesson.clone(), step, &session);
         attempt.render(&session, Lang::Ko);
     }
-    session.world().sim().shut_down();
 }
 
 pub fn seeds() -> Vec<Vec<u8>> {

@@ -88,7 +88,6 @@ fn replay(mut engine: EngineSession, inputs: impl IntoIterator<Item = LoggedInpu
     if let Some(attempt) = engine.attempt() {
         attempt.render(engine.session(), Lang::En);
     }
-    engine.session().world().sim().shut_down();
 }
 
 fn inputs() -> Vec<LoggedInput> {
@@ -116,7 +115,6 @@ pub fn link_seeds() -> Vec<Vec<u8>> {
 pub fn result_seeds() -> Vec<Vec<u8>> {
     let engine = start_lesson();
     let result = engine.result_file(inputs()).expect("a lesson is running");
-    engine.session().world().sim().shut_down();
     let attempt = AttemptLog { inputs: Vec::new(), ..result.attempt.clone() };
     let progress = json!({"lessons": [ResultFile { attempt, ..result.clone() }]});
     vec![result.to_bytes(), progress.to_string().into_bytes()]

@@ -37,7 +37,7 @@ pub(crate) struct Reflector {
     metadata_only: bool,
     pub store: RefCell<Store>,
     pub listed: Cell<u64>,
-    handlers: RefCell<Vec<Handler>>,
+    handlers: Rc<RefCell<Vec<Handler>>>,
     pub synced: Cell<bool>,
     pub resource_version: Cell<u64>,
     sync_waiters: RefCell<Vec<Rc<Signal>>>,
@@ -45,6 +45,10 @@ pub(crate) struct Reflector {
 
 impl Reflector {
     pub fn new(api: &Client, resource: Resource, field_selector: &str, metadata_only: bool) -> Rc<Reflector> {
+        // A handler holds its controller, which holds the informer.
+        let handlers = Rc::<RefCell<Vec<Handler>>>::default();
+        let registered = handlers.clone();
+        api.process().on_exit(move || drop(registered.take()));
         Rc::new(Reflector {
             api: api.clone(),
             kind: if metadata_only { PartialObjectMetadata::registered_gvk() } else { resource.gvk() },
@@ -53,7 +57,7 @@ impl Reflector {
             metadata_only,
             store: RefCell::default(),
             listed: Cell::new(0),
-            handlers: RefCell::default(),
+            handlers,
             synced: Cell::new(false),
             resource_version: Cell::new(0),
             sync_waiters: RefCell::default(),

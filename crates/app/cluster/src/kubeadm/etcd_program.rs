@@ -69,8 +69,10 @@ impl Program for EtcdProgram {
 
     fn launch(&self, pod: &Rc<StaticPod>, container: Container) -> Result<(), Failure> {
         self.add_slot();
-        let (sim, log) = (self.sim.clone(), pod.clone());
-        self.etcd.on_log(self.index, move |line| log.log(format_log(&sim, line).trim_end()));
+        let (sim, log) = (self.sim.clone(), Rc::downgrade(pod));
+        self.etcd.on_log(self.index, move |line| {
+            log.upgrade().inspect(|pod| pod.log(format_log(&sim, line).trim_end()));
+        });
         let volumes = container.clone();
         let host_path = move |path: &str| volumes.host_path(path);
         launch(&self.fs, &self.etcd, self.index, &container.args, &container.env, "/", host_path)

@@ -78,7 +78,6 @@ pub fn runs(
         run.end = reach(&mut session, &mut origin, moments.next().unwrap_or_default());
         trace = request.and_then(|name| name.candidates(&session).get(name.later).copied());
         saved = Some(session.world().save().into_parts().concat());
-        session.world().sim().shut_down();
     }
     Ok(trace)
 }

@@ -223,6 +223,8 @@ impl Member {
     /// Spawns the member's background tasks.
     pub(crate) fn run(self: &Rc<Self>, wal: Wal) {
         self.slot.running.replace(Some(self.clone()));
+        let slot = self.slot.clone();
+        self.process.on_exit(move || drop(slot.running.take()));
         let p = self.process.clone();
         let inbox = self.sim.net().bind(&p, p.name());
         let (tx, rx) = mpsc::unbounded();
