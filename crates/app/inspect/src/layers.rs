@@ -8,6 +8,7 @@
 use crate::provenance::Provenance;
 use crate::{CBOR_PREFIX, ENCRYPTED_PREFIX, PROTOBUF_PREFIX};
 use apimachinery::codec::{self, spans::FieldSpan};
+use apimachinery::types::metav1::WatchEvent;
 use bytes::Bytes;
 use protocol::query::{Field, Form, Layer, Mark, Origin, Part, Role};
 use std::collections::BTreeMap;
@@ -123,7 +124,7 @@ struct FieldRange {
 /// Returns the field ranges of an encoded object, or nothing for other data.
 fn field_ranges(data: &[u8], fields: &mut Fields, from: &Provenance) -> Vec<FieldRange> {
     // The fields of a Status response must not be linked to the object's fields of the same name.
-    if data.len() > MAX_MARKED_BYTES || data.starts_with(b"{\"kind\":\"Status\"") {
+    if data.len() > MAX_MARKED_BYTES || is_status(data) {
         return Vec::new();
     }
     let Ok(mut spans) = codec::spans::spans(data) else { return Vec::new() };
@@ -154,6 +155,20 @@ pub fn object_form(b: &[u8]) -> Option<Form> {
 
 fn is_object(b: &[u8]) -> bool {
     object_form(b).is_some()
+}
+
+fn is_status(b: &[u8]) -> bool {
+    b.starts_with(b"{\"kind\":\"Status\"") || codec::proto::envelope(b).is_ok_and(|e| e.gvk.kind == "Status")
+}
+
+/// Returns the offset of the object in a protobuf watch event: a length of four bytes, then a `WatchEvent`.
+fn watch_event_object(b: &[u8]) -> Option<usize> {
+    let (length, message) = b.split_first_chunk()?;
+    if u32::from_be_bytes(*length) as usize != message.len() {
+        return None;
+    }
+    let event = codec::proto::decode_message(WatchEvent::TYPE, message).ok()?;
+    find(b, event.downcast::<WatchEvent>()?.object())
 }
 
 fn find(haystack: &[u8], needle: &[u8]) -> Option<usize> {
@@ -197,6 +212,12 @@ pub fn layer(
             out.name = if form == Form::Cbor { "CBOR" } else { "JSON" }.to_owned();
         }
         plain(&mut out, b, 0, fields, from);
+    } else if let Some(offset) = watch_event_object(b) {
+        out.form = Form::Message;
+        out.name = "v1.WatchEvent".to_owned();
+        part(&mut out, "head", 0..offset);
+        part(&mut out, "value", offset..b.len());
+        plain(&mut out, &b[offset..], offset, fields, from);
     } else if let Some((version, head)) = http {
         out.form = Form::Http;
         out.name = version.name().to_owned();
@@ -357,7 +378,7 @@ pub fn object_layer(b: &Bytes, fields: &mut Fields, from: &Provenance) -> Layer 
 
 /// Sums a payload's bytes by origin. A leaf includes its tag; all other framing counts as envelope.
 pub fn size_breakdown(b: &Bytes, from: &Provenance) -> Vec<(Origin, u32)> {
-    if !is_object(b) || b.len() > MAX_MARKED_BYTES || b.starts_with(b"{\"kind\":\"Status\"") {
+    if !is_object(b) || b.len() > MAX_MARKED_BYTES || is_status(b) {
         return Vec::new();
     }
     let mut fields = Fields::default();
@@ -373,4 +394,31 @@ pub fn size_breakdown(b: &Bytes, from: &Provenance) -> Vec<(Origin, u32)> {
     }
     *sums.entry(Origin::Envelope).or_default() += rest;
     sums.into_iter().filter(|(_, n)| *n > 0).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use apimachinery::errors::ApiError;
+    use apimachinery::object::Struct;
+    use apimachinery::types::{corev1::Pod, metav1::ObjectMeta};
+
+    /// Returns the bytes that are marked as the value of `path` in a watch event with this object.
+    fn marked(object: &Struct, path: &str) -> Option<Vec<u8>> {
+        let (mut message, object) = (b"\x0a\x05ADDED".to_vec(), codec::proto::encode(&object.gvk(), object));
+        codec::proto::put_message(&mut message, 2, |raw| codec::proto::put_bytes(raw, 1, &object));
+        let frame = Bytes::from([&(message.len() as u32).to_be_bytes(), &message[..]].concat());
+        let mut fields = Fields::default();
+        let layer = layer(&frame, "", &ValueBytes::default(), &mut fields, &Provenance::default(), (0, 0));
+        let mark =
+            layer.marks.iter().find(|m| Some(m.field) == fields.find(path) && m.role == Role::Value)?;
+        Some(frame[mark.start as usize..mark.end as usize].to_vec())
+    }
+
+    #[test]
+    fn a_protobuf_watch_event_links_the_fields_of_an_object_but_not_of_a_status() {
+        let pod = Pod::new().with_metadata(ObjectMeta::named("default", "web"));
+        assert_eq!(marked(&pod, "metadata.name").unwrap(), b"web");
+        assert_eq!(marked(&ApiError::expired("too old").to_status(), "status"), None);
+    }
 }
