@@ -30,8 +30,10 @@ pub use traced_call::TracedCall;
 pub use urls::{UrlError, parse_urls};
 pub use watch::{Watch, WatchOptions, Watcher};
 
+use bytes::Bytes;
 use connection::Endpoints;
 use core::time::Duration;
+use futures::future::LocalBoxFuture;
 use sim::{Ctx, Process, Sim};
 use std::rc::Rc;
 use wire::etcdserverpb::*;
@@ -163,28 +165,41 @@ impl Client {
         policy: RetryPolicy,
         req: Req,
     ) -> Result<Resp, Status> {
-        let traced = self.trace_call(ctx, path, &req).await;
-        let attempt = retry::Attempt::new(path);
-        let result =
-            self.call_with_timeout(traced.as_ref().map(TracedCall::ctx).or(ctx), &attempt, policy, req).await;
-        if let Some(traced) = traced {
-            if let Some(error) = self.endpoints.error().filter(|_| attempt.never_connected()) {
-                traced.record_unsent(error);
-            }
-            traced.finish(result.as_ref()).await;
-        }
-        result
+        wire::grpc::decode(self.unary_encoded(ctx, path, policy, wire::grpc::encode_message(&req)).await?)
     }
 
-    async fn call_with_timeout<Req: prost::Message, Resp: prost::Message + Default>(
+    /// Sends a message that has its gRPC prefix, and returns the response without one. The future is boxed, or it
+    /// would be compiled again for each method and each calling crate.
+    fn unary_encoded(
+        &self,
+        ctx: Option<Ctx>,
+        path: &'static str,
+        policy: RetryPolicy,
+        message: Bytes,
+    ) -> LocalBoxFuture<'_, Result<Bytes, Status>> {
+        Box::pin(async move {
+            let traced = self.trace_call(ctx, path, &message[wire::grpc::PREFIX_LEN..]).await;
+            let (ctx, attempt) = (traced.as_ref().map(TracedCall::ctx).or(ctx), retry::Attempt::new(path));
+            let result = self.call_with_timeout(ctx, &attempt, policy, &message).await;
+            if let Some(traced) = traced {
+                if let Some(error) = self.endpoints.error().filter(|_| attempt.never_connected()) {
+                    traced.record_unsent(error);
+                }
+                traced.finish(result.as_deref()).await;
+            }
+            result
+        })
+    }
+
+    async fn call_with_timeout(
         &self,
         ctx: Option<Ctx>,
         attempt: &retry::Attempt,
         policy: RetryPolicy,
-        req: Req,
-    ) -> Result<Resp, Status> {
+        message: &Bytes,
+    ) -> Result<Bytes, Status> {
         let deadline = self.timeout.map(|t| self.sim().now() + t);
-        let call = retry::unary(self, ctx, attempt, policy, &req, deadline);
+        let call = retry::unary(self, ctx, attempt, policy, message, deadline);
         let Some(timeout) = self.timeout else { return call.await };
         self.sim().timeout(timeout, call).await.unwrap_or_else(|_| {
             let reason = self.endpoints.error().map(|e| format!("latest balancer error: {e}"));

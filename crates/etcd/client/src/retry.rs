@@ -6,11 +6,12 @@
 
 use crate::connection::{Incoming, connection_lost};
 use crate::{Client, deadline_exceeded};
+use bytes::Bytes;
 use core::cell::{Cell, RefCell};
 use core::time::Duration;
 use futures::StreamExt;
 use sim::{Ctx, Time};
-use wire::grpc::{MessageReader, encode_message, request_headers};
+use wire::grpc::{MessageReader, request_headers};
 use wire::rpc::{Code, Status, errors};
 
 /// Maximum attempts per call (clientv3 `defaultUnaryMaxRetries`).
@@ -69,15 +70,14 @@ impl Attempt {
     }
 }
 
-pub(crate) async fn unary<Req: prost::Message, Resp: prost::Message + Default>(
+pub(crate) async fn unary(
     client: &Client,
     ctx: Option<Ctx>,
     attempt: &Attempt,
     policy: RetryPolicy,
-    req: &Req,
+    message: &Bytes,
     deadline: Option<Time>,
-) -> Result<Resp, Status> {
-    let message = encode_message(req);
+) -> Result<Bytes, Status> {
     let quorum = client.endpoints.len() as u32 / 2 + 1;
     let mut last = deadline_exceeded();
     for number in 0..MAX_ATTEMPTS {
@@ -86,7 +86,7 @@ pub(crate) async fn unary<Req: prost::Message, Resp: prost::Message + Default>(
         }
         attempt.number.set(number);
         attempt.peer.take();
-        match call_once(client, ctx, attempt, &message, deadline).await {
+        match call_once(client, ctx, attempt, message, deadline).await {
             Ok(resp) => return Ok(resp),
             Err(status) => last = status,
         }
@@ -116,13 +116,13 @@ fn is_safe_retry(client: &Client, policy: RetryPolicy, status: &Status) -> bool 
 }
 
 /// Makes one attempt. A request that was never sent moves to the next connection (gRPC's transparent retry).
-async fn call_once<Resp: prost::Message + Default>(
+async fn call_once(
     client: &Client,
     ctx: Option<Ctx>,
     attempt: &Attempt,
-    message: &bytes::Bytes,
+    message: &Bytes,
     deadline: Option<Time>,
-) -> Result<Resp, Status> {
+) -> Result<Bytes, Status> {
     let mut call = loop {
         let channel = client.endpoints.pick().await;
         attempt.peer.replace(Some(channel.authority().to_owned()));
@@ -140,7 +140,7 @@ async fn call_once<Resp: prost::Message + Default>(
             Some(Incoming::Data(data, _)) => {
                 messages.push(data);
                 while let Some(m) = messages.next_message()? {
-                    response = Some(wire::grpc::decode(m)?);
+                    response = Some(m);
                 }
             }
             Some(Incoming::End(status)) => {

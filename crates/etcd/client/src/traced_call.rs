@@ -1,7 +1,6 @@
 //! The client's own stages of a call, for programs such as etcdctl whose requests start here.
 
 use crate::Client;
-use prost::Message;
 use sim::{Ctx, Span};
 use trace::{Attribute, Stage};
 use wire::rpc::Status;
@@ -24,12 +23,12 @@ impl Client {
         &self,
         ctx: Option<Ctx>,
         method: &'static str,
-        request: &impl Message,
+        request: &[u8],
     ) -> Option<TracedCall> {
         let ctx = ctx.filter(|_| self.client_stages)?;
         let span = self.sim().stage(&ctx, Stage::Etcdctl, "etcdctl").await;
         span.record(|| Attribute::Etcdctl { method: method.into() });
-        span.record_output(|| request.encode_to_vec());
+        span.record_output(|| request.to_vec());
         span.pass();
         Some(TracedCall { client: self.clone(), method, span })
     }
@@ -47,7 +46,7 @@ impl TracedCall {
     }
 
     /// Records the response stage.
-    pub async fn finish(self, result: Result<&impl Message, &Status>) {
+    pub async fn finish(self, result: Result<&[u8], &Status>) {
         let span = self.client.sim().stage(&self.ctx(), Stage::Response, "etcdctl").await;
         let (code, message) = result.err().map_or(("OK", ""), |status| (status.code.name(), &status.message));
         span.record(|| Attribute::EtcdResponse {
@@ -56,7 +55,7 @@ impl TracedCall {
             message: message.into(),
         });
         if let Ok(response) = result {
-            span.record_output(|| response.encode_to_vec());
+            span.record_output(|| response.to_vec());
         }
     }
 }

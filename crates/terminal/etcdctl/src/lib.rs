@@ -14,9 +14,10 @@ mod usage;
 use cmd::Command;
 use connect::Connector;
 use flags::Flags;
+use futures::future::LocalBoxFuture;
 use log::Log;
 use printer::Format;
-use shell::{Cmd, CommandResult, Commands, command};
+use shell::{Cmd, CommandResult, Commands};
 use sim::Ctx;
 use std::rc::Rc;
 use usage::Found;
@@ -24,7 +25,7 @@ use wire::rpc::{Code, Status};
 
 /// Registers `etcdctl`.
 pub fn register(c: &mut Commands) {
-    c.insert("etcdctl", command!(etcdctl));
+    c.insert("etcdctl", etcdctl);
 }
 
 /// Exit status of a server error or an unknown command.
@@ -111,8 +112,12 @@ pub fn completions(words: &[String]) -> (Vec<&'static str>, Vec<&'static str>) {
     (names, flags)
 }
 
-/// Runs `etcdctl`.
-pub async fn etcdctl(cmd: Cmd) -> CommandResult {
+/// Runs `etcdctl`. The future is boxed, or each calling crate would compile the whole program again.
+pub fn etcdctl(cmd: Cmd) -> LocalBoxFuture<'static, CommandResult> {
+    Box::pin(run_and_report(cmd))
+}
+
+async fn run_and_report(cmd: Cmd) -> CommandResult {
     let io = cmd.io.clone();
     let log = Log::new(cmd.sim(), &io);
     let ended = run(cmd, log.clone()).await;

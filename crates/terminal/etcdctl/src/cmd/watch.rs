@@ -149,8 +149,10 @@ async fn follow(
 ) -> Result<(), ExitError> {
     let mut watcher =
         call.client.require_leader().watcher(call.ctx, WatchOptions { created_notify: true, ..options });
-    let mut traced =
-        call.client.trace_call(call.ctx, "/etcdserverpb.Watch/Watch", &watcher.create_request()).await;
+    let mut traced = call
+        .client
+        .trace_call(call.ctx, "/etcdserverpb.Watch/Watch", &watcher.create_request().encode_to_vec())
+        .await;
     loop {
         let next = {
             let mut next = core::pin::pin!(watcher.recv().fuse());
@@ -162,7 +164,7 @@ async fn follow(
         if let Some(Some(result)) = &next
             && let Some(traced) = traced.take()
         {
-            traced.finish(result.as_ref()).await;
+            traced.finish(result.clone().map(|response| response.encode_to_vec()).as_deref()).await;
         }
         let r = match next {
             None => {
