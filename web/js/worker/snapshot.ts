@@ -9,6 +9,8 @@ export class SnapshotReader {
   private opened: { engine: Engine; file: File; extracted?: Uint8Array } | undefined;
   private percent = 0;
   private buffer = new ArrayBuffer(0);
+  // Without this reference, Chromium can collect the stream during a read, which then never completes.
+  private reader: ReadableStreamBYOBReader | undefined;
 
   constructor(private readonly post: (message: SnapshotMessage) => void) {}
 
@@ -48,9 +50,8 @@ export class SnapshotReader {
   // Reads a slice into the same buffer each time. With a new one for each, hundreds of megabytes would await garbage
   // collection.
   private async read(slice: Blob): Promise<Uint8Array> {
-    let reader: ReadableStreamBYOBReader;
     try {
-      reader = slice.stream().getReader({ mode: "byob" });
+      this.reader = slice.stream().getReader({ mode: "byob" });
     } catch {
       // Not every browser has byte streams for files.
       return new Uint8Array(await slice.arrayBuffer());
@@ -58,13 +59,13 @@ export class SnapshotReader {
     if (this.buffer.byteLength < slice.size) this.buffer = new ArrayBuffer(slice.size);
     let filled = 0;
     while (filled < slice.size) {
-      const { value, done } = await reader.read(new Uint8Array(this.buffer, filled, slice.size - filled));
+      const { value, done } = await this.reader.read(new Uint8Array(this.buffer, filled, slice.size - filled));
       // Each read transfers the buffer.
       this.buffer = value!.buffer;
       filled += value!.length;
       if (done) break;
     }
-    await reader.cancel();
+    await this.reader.cancel();
     return new Uint8Array(this.buffer, 0, filled);
   }
 }
