@@ -3,6 +3,7 @@
 
 use super::ResourceInfo;
 use crate::authentication::User;
+use apimachinery::errors::StatusCause;
 use apimachinery::time::Time;
 use apimachinery::types::certificatesv1::{CertificateSigningRequest, CertificateSigningRequestStatus};
 use storage::Object;
@@ -44,4 +45,38 @@ pub(super) fn updated(info: &ResourceInfo, obj: &mut Object, old: &Object, subre
     }
     csr.set_spec(old.spec());
     csr.set_status(status);
+}
+
+/// Allows `status.certificate` to be set once, to PEM data. Upstream also parses each certificate.
+pub(super) fn validate_certificate(new: &Object, old: &Object) -> Option<StatusCause> {
+    let [new, old] =
+        [new, old].map(|csr| Some(csr.downcast::<CertificateSigningRequest>()?.status().certificate()));
+    if new == old {
+        return None;
+    }
+    if !old?.is_empty() {
+        return Some(StatusCause::forbidden(
+            "status.certificate",
+            "updates may not modify existing certificate content",
+        ));
+    }
+    let blocks = tls::keyutil::pem_blocks(new?);
+    let detail = match blocks.iter().find(|(kind, _)| kind != "CERTIFICATE") {
+        Some((kind, _)) => format!("only CERTIFICATE PEM blocks are allowed, found {kind:?}"),
+        None if blocks.is_empty() => "must contain at least one CERTIFICATE PEM block".to_owned(),
+        None => return None,
+    };
+    Some(StatusCause::invalid("status.certificate", "\"<certificate data>\"", &detail))
+}
+
+#[test]
+fn a_certificate_is_pem_and_is_set_once() {
+    let csr = |certificate: &str| {
+        let status = CertificateSigningRequestStatus::new().with_certificate(certificate);
+        Object::from(CertificateSigningRequest::new().with_status(status))
+    };
+    let pem = "-----BEGIN CERTIFICATE-----\nYWJj\n-----END CERTIFICATE-----\n";
+    let reasons = [("", pem), (pem, pem), ("", "abc"), (pem, "")]
+        .map(|(old, new)| validate_certificate(&csr(new), &csr(old)).unwrap_or_default().reason);
+    assert_eq!(reasons, ["", "", "FieldValueInvalid", "FieldValueForbidden"]);
 }

@@ -210,7 +210,8 @@ pub fn validate_update(
     let (Object::Typed(n), Object::Typed(o)) = (new, old) else { return Vec::new() };
     let (n, o) = (for_validation(group, n), for_validation(group, o));
     let gvk = if n.gvk().group == info.hub.group { info.hub.clone() } else { n.gvk() };
-    let found = errors(api::validation::validate_update(&gvk, &n, &o, subresource));
+    let mut found = errors(api::validation::validate_update(&gvk, &n, &o, subresource));
+    found.extend(csr::validate_certificate(new, old));
     if found.is_empty() && n.at("spec") != o.at("spec") { policy_validation::compile(&n) } else { found }
 }
 
