@@ -54,6 +54,6 @@ fn template(s: &mut Struct, old: Option<&Struct>) {
 }
 
 fn bump(new: &mut Struct, old: &Struct) {
-    let next = old.int_at("metadata.generation").unwrap_or(0) + 1;
+    let next = old.metadata().generation().wrapping_add(1);
     new.set_at("metadata.generation", next);
 }

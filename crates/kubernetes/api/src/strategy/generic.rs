@@ -125,7 +125,7 @@ pub(super) fn update(kind: &str, new: &mut Struct, old: &Struct, subresource: &s
         path => !same(new, old, path),
     };
     if moved {
-        let next = old.int_at("metadata.generation").unwrap_or(0) + 1;
+        let next = old.metadata().generation().wrapping_add(1);
         new.set_at("metadata.generation", next);
     }
 }

@@ -76,7 +76,7 @@ pub(super) fn update(new: &mut Struct, old: &Struct, subresource: &str) {
 
 fn bump(new: &mut Struct, old: &Struct) {
     if !same(new, old, "spec") {
-        let next = new.int_at("metadata.generation").unwrap_or(0) + 1;
+        let next = new.metadata().generation().wrapping_add(1);
         new.set_at("metadata.generation", next);
     }
 }

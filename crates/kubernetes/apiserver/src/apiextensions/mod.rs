@@ -161,7 +161,7 @@ impl Crd {
             json.remove_at("metadata");
             json
         };
-        new.set_generation(old.generation() + i64::from(content(new) != content(old)));
+        new.set_generation(old.generation().wrapping_add(i64::from(content(new) != content(old))));
     }
 
     /// Validates a new object's metadata, schema and CEL rules.

@@ -57,7 +57,7 @@ fn own_subset(flags: &Flags) -> EndpointSubset {
 async fn put_lease(store: &Store, key: &str, lease: Endpoints) -> Result<(), StorageError> {
     let try_update = async |existing: Option<Rc<Object>>, _: u32| {
         let mut lease = lease.clone();
-        lease.metadata_mut().set_generation(existing.map_or(0, |old| old.generation()) + 1);
+        lease.metadata_mut().set_generation(existing.map_or(0, |old| old.generation()).wrapping_add(1));
         Ok(UpdatedObject { object: lease.into(), ttl: LEASE_TTL })
     };
     let options = UpdateOptions { ignore_not_found: true, ..Default::default() };
