@@ -171,6 +171,13 @@ fn watch_event_object(b: &[u8]) -> Option<usize> {
     find(b, event.downcast::<WatchEvent>()?.object())
 }
 
+/// Returns the protobuf object at the end of a watch event or an HTTP message. It is not the stored value: it can have
+/// another kind, version and resourceVersion.
+pub fn sent_object(b: &Bytes) -> Option<Bytes> {
+    let offset = watch_event_object(b).or_else(|| Some(find_head(b)?.1))?;
+    Some(b.slice(offset..)).filter(|object| object.starts_with(PROTOBUF_PREFIX))
+}
+
 fn find(haystack: &[u8], needle: &[u8]) -> Option<usize> {
     if needle.len() < 4 || needle.len() > haystack.len() {
         return None;
@@ -215,6 +222,7 @@ pub fn layer(
     } else if let Some(offset) = watch_event_object(b) {
         out.form = Form::Message;
         out.name = "v1.WatchEvent".to_owned();
+        out.rows.extend(codec::proto::envelope(&b[offset..]).map(|e| ("object".to_owned(), e.gvk.kind)));
         part(&mut out, "head", 0..offset);
         part(&mut out, "value", offset..b.len());
         plain(&mut out, &b[offset..], offset, fields, from);

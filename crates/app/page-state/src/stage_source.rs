@@ -40,7 +40,7 @@ pub fn source_file(stage: Stage, grpc: bool) -> String {
         Stage::EtcdWatch => "etcd/mvcc/src/watch/mod",
         Stage::Reflector => "kubernetes/storage/src/cacher/reflector",
         Stage::WatchCache => "kubernetes/storage/src/cacher/ring_buffer",
-        Stage::Watcher => "kubernetes/storage/src/cacher/watcher",
+        Stage::Watcher => "kubernetes/apiserver/src/endpoints/handlers/watch",
     };
     format!("crates/{module}.rs")
 }

@@ -4,6 +4,7 @@ use crate::diff::shorten;
 use crate::payload::Format;
 use crate::request_trace::{info, is_auxiliary};
 use crate::walk::Walk;
+use apimachinery::codec;
 use bytes::Bytes;
 use inspect::provenance::{LAST_APPLIED, leaves};
 use inspect::{etcd_message, layers};
@@ -49,14 +50,17 @@ fn body(bytes: &[u8]) -> Body {
     // A JSON patch is a list.
     let form =
         layers::object_form(bytes).unwrap_or(if bytes.starts_with(b"[") { Form::Json } else { Form::Yaml });
-    let is_text = matches!(form, Form::Json | Form::Yaml);
-    let head = String::from_utf8_lossy(&bytes[..bytes.len().min(4 * MAX_BODY_CHARS)]);
-    Body {
-        form,
-        bytes: bytes.len(),
-        annotation_bytes: leaves(bytes).get(LAST_APPLIED).map_or(0, |text| text.len()),
-        head: if is_text { shorten(head.trim_end(), MAX_BODY_CHARS) } else { String::new() },
-    }
+    let (text, annotation_bytes) = if matches!(form, Form::Json | Form::Yaml) {
+        (bytes.to_vec(), leaves(bytes).get(LAST_APPLIED).map_or(0, |text| text.len()))
+    } else if let Ok((_, object)) = codec::proto::decode(bytes) {
+        let annotation = object.annotation("kubectl.kubernetes.io/last-applied-configuration").unwrap_or("");
+        // Invalid UTF-8 is longer once it is decoded.
+        (codec::json::to_text(&object), annotation.len().min(bytes.len()))
+    } else {
+        Default::default()
+    };
+    let head = String::from_utf8_lossy(&text[..text.len().min(4 * MAX_BODY_CHARS)]);
+    Body { form, bytes: bytes.len(), annotation_bytes, head: shorten(head.trim_end(), MAX_BODY_CHARS) }
 }
 
 /// Returns whether kubectl found the object, if the same command's previous request was a GET of it.

@@ -55,10 +55,12 @@ fn body(walk: &Walk, span: &SpanRecord, content_type: &str) -> ResponseBody {
         return ResponseBody::Other;
     };
     let sent_object = object_json(sent).ok().flatten().or_else(|| apimachinery::yaml::to_json(sent).ok());
+    let api_version = sent_object.unwrap_or_default().str_at("apiVersion").to_owned();
     ResponseBody::Object {
+        metadata_only: api_version == "meta.k8s.io/v1",
         sent: Representation {
             form: super::value::form(content_type),
-            api_version: sent_object.unwrap_or_default().str_at("apiVersion").to_owned(),
+            api_version,
             bytes: sent.len(),
             encrypted: false,
         },

@@ -230,6 +230,10 @@ pub(super) fn respond(
             Answer::new(t.say("answer.respond.expired", &[("status", &status), ("code", &code)]), "")
         }
         _ if failure.is_some() => Answer::new(outcome::sentence(t, e), ""),
+        ResponseBody::Object { sent, metadata_only: true, .. } => Answer::new(
+            t.say("answer.respond.metadata", &[("status", &status), ("format", &format_name(sent.form))]),
+            t.s("answer.respond.metadata.rest"),
+        ),
         ResponseBody::Object { sent, stored, .. } => Answer::new(
             t.say("answer.respond.object", &[("status", &status), ("format", &format_name(sent.form))]),
             if stored.is_some() { t.s("answer.respond.object.rest") } else { "" },

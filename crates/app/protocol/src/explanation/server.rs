@@ -38,7 +38,7 @@ pub struct Body {
     pub bytes: usize,
     /// The part of it that is kubectl's last-applied annotation.
     pub annotation_bytes: usize,
-    /// Its first characters, if it is text.
+    /// Its first characters; for protobuf, those of the same object as JSON.
     pub head: String,
 }
 
@@ -236,6 +236,8 @@ pub enum ResponseBody {
     Object {
         /// As the client gets it.
         sent: Representation,
+        /// Whether the client requested only the metadata, as a `PartialObjectMetadata`.
+        metadata_only: bool,
         /// Its resourceVersion; empty if it has none.
         resource_version: String,
         /// As etcd holds it, if this request wrote or read those bytes.

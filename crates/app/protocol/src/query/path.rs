@@ -199,6 +199,8 @@ pub struct StageDetail {
     pub before: Option<Layer>,
     /// The output, if one was recorded.
     pub after: Option<Layer>,
+    /// The body of an HTTP message that is not text. The message's own layer then has only its head.
+    pub body: Option<Layer>,
     /// The changed fields; empty unless input and output are objects.
     pub changes: Vec<Change>,
     /// The object in each storage format; empty except in the codec stage.

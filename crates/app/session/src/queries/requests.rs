@@ -185,6 +185,7 @@ impl RequestQueries<'_> {
         let value = payload::value_at(&t, span);
         let source = payload::source(&t, span);
         let mut fields = Fields::default();
+        let mut body = None;
         let mut layer = |bytes: Option<&bytes::Bytes>, is_output: bool| {
             let bytes = bytes.filter(|bytes| !bytes.is_empty())?;
             Some(match Format::of(source, is_output) {
@@ -192,6 +193,13 @@ impl RequestQueries<'_> {
                     layers::text_layer(bytes, &mut fields, &origins)
                 }
                 Format::Object => layers::object_layer(bytes, &mut fields, &origins),
+                Format::Detect
+                    if let Some((_, head)) = layers::find_head(bytes)
+                        && let Some(object) = layers::sent_object(bytes) =>
+                {
+                    body = Some(layers::layer(&object, "", &value, &mut fields, &origins, (at, len)));
+                    layers::layer(&bytes.slice(..head), "", &value, &mut fields, &origins, (at, len))
+                }
                 format => indent::json(layers::layer(
                     bytes,
                     format.message_type(),
@@ -207,6 +215,7 @@ impl RequestQueries<'_> {
             encodings: encoded.map(|(object, stored)| encodings::compare(object, stored)).unwrap_or_default(),
             after: layer(source.output(), true),
             before: layer(source.input(), false),
+            body,
             span: self.stage_span(&t, span)?,
             size_breakdown: span.output().map(|b| layers::size_breakdown(b, &origins)).unwrap_or_default(),
             changes: provenance::changes(span, &origins),

@@ -107,6 +107,9 @@ pub(super) fn request_value(
         if all {
             (known, entry) = (ValueBytes { plain: bytes, stored: None }, None);
         } else if bytes != known.plain && bytes != known.stored {
+            if let Some(object) = bytes.as_ref().and_then(inspect::layers::sent_object) {
+                known = ValueBytes { plain: Some(object), stored: None };
+            }
             entry = bytes.map(|bytes| (bytes, name));
         }
     }

@@ -13,6 +13,7 @@ mod kms;
 mod leader_crash;
 mod metrics;
 mod operations;
+mod protobuf_clients;
 mod queries;
 mod script;
 mod share_link;

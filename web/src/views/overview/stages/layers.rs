@@ -18,7 +18,7 @@ use i18n::{T, num};
 const WIDE_PANE: i32 = 660;
 
 fn side(detail: &StageDetail, index: usize) -> Option<&Layer> {
-    if index == 0 { detail.before.as_ref() } else { detail.after.as_ref() }
+    [&detail.before, &detail.after, &detail.body][index].as_ref()
 }
 
 fn is_text(layer: &Layer) -> bool {
@@ -59,10 +59,12 @@ pub fn layers(ui: &Ui, highlight: &FieldHighlight, detail: &Ptr<StageDetail>, si
         .zip(detail.after.as_ref())
         .is_some_and(|(a, b)| a.data == b.data && a.total == b.total);
     let shown: Vec<_> =
-        (usize::from(same)..2).filter_map(|index| Some((index, side(detail, index)?))).collect();
+        (usize::from(same)..3).filter_map(|index| Some((index, side(detail, index)?))).collect();
     let wide = if size.width / shown.len().max(1) as i32 >= WIDE_PANE { 16 } else { 8 };
     let pane = |&(index, layer): &(usize, &Layer)| {
-        let title = t.s(if shown.len() == 1 {
+        let title = t.s(if index == 2 {
+            "payload.body"
+        } else if same || detail.before.is_none() || detail.after.is_none() {
             "payload.single"
         } else if index == 0 {
             "payload.before"

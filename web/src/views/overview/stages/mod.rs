@@ -241,9 +241,13 @@ fn attributes(scene: &Scene, span: &StageSpan) -> Html {
             if let Some(took) = took {
                 <div><dt>{ scene.ui.t.s("payload.duration") }</dt><dd>{ took }</dd></div>
             }
-            <div class="source-file">
+            <div
+                class="source-file"
+            >
                 <dt>{ scene.ui.t.s("payload.source") }</dt>
-                <dd lang="en">{ for source.split_inclusive(['/', ',']).map(|part| html! { <>{ part }<wbr /></> }) }</dd>
+                <dd lang="en">
+                    { for source.split_inclusive(['/', ',']).map(|part| html! { <>{ part }<wbr /></> }) }
+                </dd>
             </div>
         </dl>
     }

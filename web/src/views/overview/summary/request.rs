@@ -1,6 +1,7 @@
 //! Request and Respond: what crosses the wire to and from the client.
 
 use protocol::explanation::{Representation, RequestSummary, RespondSummary, ResponseBody, RpcSummary};
+use protocol::query::Form;
 use trace::AuthMethod;
 use yew::prelude::*;
 
@@ -65,13 +66,15 @@ pub fn http(t: T, request: &RequestSummary, failure: Option<&str>) -> Html {
         card(t.s("request.may"), verdict(*allowed, t.s(key).into()))
     });
     let body = request.body.as_ref().filter(|_| failure.is_none()).map(|body| {
-        let title =
-            t.say("request.body", &[("n", &num(body.bytes as u64)), ("format", &format_name(body.form))]);
+        let shows_text = body.annotation_bytes == 0 && !body.head.is_empty();
+        let decoded = shows_text && body.form == Form::Protobuf;
+        let key = if decoded { "request.body.decoded" } else { "request.body" };
+        let title = t.say(key, &[("n", &num(body.bytes as u64)), ("format", &format_name(body.form))]);
         let own = ("yours", t.s("share.fields"), body.bytes - body.annotation_bytes);
         card(
             title,
             match body.annotation_bytes {
-                0 if !body.head.is_empty() => {
+                0 if shows_text => {
                     html! { <code class="body-text" lang="en">{ &body.head }</code> }
                 }
                 copy => bar([own, ("added", t.s("share.copy"), copy)]),
@@ -120,7 +123,7 @@ pub fn response(t: T, respond: &RespondSummary, failure: Option<&str>) -> Html {
         card(t.s(title), rows)
     };
     match &respond.body {
-        ResponseBody::Object { sent, resource_version, stored } => html! {
+        ResponseBody::Object { sent, resource_version, stored, .. } => html! {
             <div class={classes!("cards", "flow", stored.is_none().then_some("single"))}>
                 { stored.as_ref().map(|stored| form("respond.stored", stored, t.s("respond.absent").into())) }
                 { form("respond.sent", sent, html! { <mark>{ resource_version }</mark> }) }
