@@ -14,9 +14,10 @@ list_tests() {
     | ltrimstr("[sig-api-machinery] ") | rtrimstr(" [Conformance]")' "$tmp/list.json" | LC_ALL=C sort
 }
 
+# One test waits for the quota controller's resync, which takes up to five minutes.
 run_test() {
   e2e.test --kubeconfig "${KUBECONFIG:-$HOME/.kube/config}" --provider skeleton --ginkgo.v --ginkgo.no-color \
-    --ginkgo.timeout 5m --ginkgo.focus "\\Q[sig-api-machinery] $1 [Conformance]\\E"
+    --ginkgo.timeout 7m --ginkgo.focus "\\Q[sig-api-machinery] $1 [Conformance]\\E"
   grep -q '^SUCCESS! -- 1 Passed' log # A skipped test also exits with 0.
 }
 
