@@ -67,6 +67,9 @@ jobs:
           persist-credentials: false
       - name: Install the toolchain of rust-toolchain.toml
         run: rustup toolchain install --profile minimal && rustup target add "$TARGET"
+      - name: Install a C compiler for ring and mimalloc
+        if: runner.os == 'Linux'
+        run: sudo apt-get update && sudo apt-get install --yes musl-tools
       - run: cargo build --release --locked -p etcdscope-cli --target "$TARGET"
       - name: Solve and grade every lesson, and dump a store
         run: |
