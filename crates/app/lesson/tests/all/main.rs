@@ -4,6 +4,7 @@ mod actions;
 mod drafts;
 mod exercises;
 mod lessons;
+mod published;
 mod results;
 mod schema;
 mod tabs;
