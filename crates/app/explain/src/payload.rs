@@ -83,8 +83,9 @@ pub fn primary(span: &SpanRecord) -> Option<(Bytes, &'static str, bool)> {
     let output = span.output().filter(|bytes| !bytes.is_empty() && span.stage != Some(Stage::ClientTxn));
     let bytes = output.or(span.input()).filter(|bytes| !bytes.is_empty())?;
     let format = Format::of(span, output.is_some());
-    let is_value =
-        format == Format::Object || span.stage == Some(Stage::Response) && format == Format::Detect;
+    let is_value = format == Format::Object
+        || span.stage == Some(Stage::Response) && format == Format::Detect
+        || span.stage == Some(Stage::Watcher) && bytes.starts_with(b"{");
     Some((bytes.clone(), format.message_type(), is_value))
 }
 

@@ -216,7 +216,12 @@ pub fn layer(
         {
             out.name = format!("{}.{}", gvk.version, gvk.kind);
         } else if out.name.is_empty() {
-            out.name = if form == Form::Cbor { "CBOR" } else { "JSON" }.to_owned();
+            out.name = match form {
+                Form::Protobuf => "protobuf",
+                Form::Cbor => "CBOR",
+                _ => "JSON",
+            }
+            .to_owned();
         }
         plain(&mut out, b, 0, fields, from);
     } else if let Some(offset) = watch_event_object(b) {

@@ -56,6 +56,21 @@ fn bytes_shows_the_object_in_a_watch_event_and_not_the_stored_one() {
 }
 
 #[test]
+fn bytes_shows_a_json_watch_event_as_it_was_sent() {
+    let script = "kubectl get configmaps -w -o json & sleep 1; kubectl create configmap c";
+    let (mut page, path) = request(script, "POST", "/configmaps");
+    let watchers = path.spans.iter().filter(|span| span.stage == Stage::Watcher);
+    let events = watchers.map(|span| {
+        let source = Source::Request { trace: Some(path.request.trace), span: Some(span.span) };
+        let QueryResult::Value(value) = page.query(Query::Value { source, at: 0, len: 4096 }) else {
+            panic!()
+        };
+        value.layers[1].data.clone()
+    });
+    assert_eq!(events.filter(|event| event.starts_with(br#"{"type":"ADDED","object":"#)).count(), 1);
+}
+
+#[test]
 fn the_garbage_collector_receives_only_metadata() {
     let script =
         "kubectl create deployment web --image=nginx; sleep 1; kubectl delete deploy web --cascade=orphan";
