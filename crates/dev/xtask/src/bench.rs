@@ -41,21 +41,21 @@ pub fn bench(parts: &[Part]) -> Result {
 }
 
 fn measure(part: Part, table: &mut Table) -> Result {
-    let options = dist::Options::default();
+    let profile = dist::Profile::Dist;
     match part {
         Part::Load => {
-            dist::build(options)?;
+            dist::build(profile)?;
             table.collect(browser::playwright("bench")?.arg("load.bench"))
         }
         Part::Page => {
-            single_file::build(options)?;
+            single_file::build(profile)?;
             let program = test::native_program()?;
             table.collect(browser::playwright("bench")?.arg("page.bench").env("ETCDSCOPE", program))
         }
         Part::Engine => {
             // Selecting the page too resolves the same features as the site's build, which is then reused.
-            dist::compile(options, &["etcdscope-web", "etcdscope-bench"])?;
-            let workload = options.artifact("workload.wasm");
+            dist::compile(profile, &["-p", "etcdscope-web", "-p", "etcdscope-bench", "--features=wasm"])?;
+            let workload = profile.artifact("workload.wasm");
             table.collect(browser::playwright("bench")?.arg("engine.bench").env("WORKLOAD_WASM", workload))
         }
         Part::Native => {
@@ -64,7 +64,7 @@ fn measure(part: Part, table: &mut Table) -> Result {
             grading(table)
         }
         Part::Snapshot => {
-            dist::build(options)?;
+            dist::build(profile)?;
             sh::run(&mut cargo(&["build", "--release", "--quiet", "-p", "etcdscope-cli"]))?;
             let dir = target().join("xtask/snapshot");
             sh::recreate_dir(&dir)?;

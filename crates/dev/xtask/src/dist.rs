@@ -44,13 +44,35 @@ pub struct Options {
 }
 
 impl Options {
-    fn profile(self) -> &'static str {
-        if self.quick { "quick" } else { "wasm" }
+    /// Returns the profile that the flag selects, or else `default`.
+    pub fn profile_or(self, default: Profile) -> Profile {
+        if self.quick { Profile::Quick } else { default }
+    }
+}
+
+/// A profile of Cargo.toml with which the modules are compiled.
+#[derive(Clone, Copy)]
+pub enum Profile {
+    /// Incremental, and hardly optimized.
+    Quick,
+    /// For `serve` and the default tests.
+    Wasm,
+    /// What is published and measured: `Wasm` with link-time optimization.
+    Dist,
+}
+
+impl Profile {
+    fn name(self) -> &'static str {
+        match self {
+            Profile::Quick => "quick",
+            Profile::Wasm => "wasm",
+            Profile::Dist => "dist",
+        }
     }
 
     /// Returns the path of a compiled module.
     pub fn artifact(self, file: &str) -> PathBuf {
-        target().join(WASM_TARGET).join(self.profile()).join(file)
+        target().join(WASM_TARGET).join(self.name()).join(file)
     }
 
     /// Returns the path of the engine module. `ENGINE_WASM` overrides it with a prebuilt one.
@@ -78,29 +100,29 @@ pub fn install_npm_packages() -> Result {
     })
 }
 
-/// Compiles the engine and `packages` to wasm. A single Cargo invocation builds their common dependencies
+/// Compiles the engine and what Cargo's `flags` select to wasm. A single invocation builds their common dependencies
 /// once and keeps all cores busy.
-pub fn compile(options: Options, packages: &[&str]) -> Result {
+pub fn compile(profile: Profile, flags: &[&str]) -> Result {
     if sh::is_installed("rustup")
         && !sh::output(&mut cmd("rustup", &["target", "list", "--installed"]))?.contains(WASM_TARGET)
     {
         run(&mut cmd("rustup", &["target", "add", WASM_TARGET]))?;
     }
-    let engine = std::env::var_os("ENGINE_WASM").is_none().then_some("etcdscope-engine");
-    let selection: Vec<_> = packages.iter().chain(&engine).flat_map(|package| ["-p", package]).collect();
+    let engine = std::env::var_os("ENGINE_WASM").is_none().then_some(["-p", "etcdscope-engine"]);
+    let selection: Vec<_> = flags.iter().chain(engine.iter().flatten()).collect();
     if selection.is_empty() {
         return Ok(());
     }
     step("compiling to wasm", || {
-        run(cargo(&["build", "--target", WASM_TARGET, "--profile", options.profile()]).args(selection))
+        run(cargo(&["build", "--target", WASM_TARGET, "--profile", profile.name()]).args(selection))
     })
 }
 
 /// Runs wasm-bindgen and returns the directory that contains `page.js` and `page_bg.wasm`.
-fn generate_bindings(options: Options) -> Result<PathBuf> {
+fn generate_bindings(profile: Profile) -> Result<PathBuf> {
     let out = target().join("xtask/page");
     wasm_bindgen_cli_support::Bindgen::new()
-        .input_path(options.artifact("etcdscope-web.wasm"))
+        .input_path(profile.artifact("etcdscope-web.wasm"))
         .out_name("page")
         .typescript(false)
         .remove_name_section(true)
@@ -120,8 +142,8 @@ pub fn esbuild(args: &[&str]) -> Command {
 }
 
 /// Writes the engine, the lessons and the scripts that load them to `out`. `entry_names` is an esbuild name template.
-fn write_engine_and_scripts(options: Options, out: &Path, entry_names: &str) -> Result {
-    let engine = sh::read(&options.engine())?;
+fn write_engine_and_scripts(profile: Profile, out: &Path, entry_names: &str) -> Result {
+    let engine = sh::read(&profile.engine())?;
     let output = [format!("--entry-names={entry_names}"), format!("--outdir={}", out.display())];
     run(esbuild(&BOOT_SCRIPT)
         .args(["--splitting", "--chunk-names=[name]-[hash]"])
@@ -179,14 +201,14 @@ pub fn document(policy: &str, head: &str, body: &str) -> Result<String> {
 }
 
 /// Builds `dist/`.
-pub fn build(options: Options) -> Result {
+pub fn build(profile: Profile) -> Result {
     install_npm_packages()?;
-    compile(options, &["etcdscope-web"])?;
-    let page = step("generating bindings", || generate_bindings(options))?;
+    compile(profile, &["-p", "etcdscope-web"])?;
+    let page = step("generating bindings", || generate_bindings(profile))?;
     let dist = dir();
     sh::recreate_dir(&dist)?;
 
-    write_engine_and_scripts(options, &dist, "[name]-[hash]")?;
+    write_engine_and_scripts(profile, &dist, "[name]-[hash]")?;
     let page_wasm = write_hashed(&dist, "page.wasm", sh::read(&page.join("page_bg.wasm"))?)?;
     let bindings = sh::output(esbuild(&["--format=esm"]).arg(page.join("page.js")))?;
     let page_js = write_hashed(&dist, "page.js", bindings)?;
@@ -222,9 +244,9 @@ pub fn build(options: Options) -> Result {
 /// Builds the engine, scripts and styles into `web/parts`, which Trunk copies.
 pub fn build_for_trunk() -> Result {
     install_npm_packages()?;
-    compile(Options::default(), &[])?;
+    compile(Profile::Wasm, &[])?;
     let parts = root().join("web/parts");
     sh::recreate_dir(&parts)?;
     sh::write(&parts.join("etcdscope.css"), styles()?)?;
-    write_engine_and_scripts(Options::default(), &parts, "[name]")
+    write_engine_and_scripts(Profile::Wasm, &parts, "[name]")
 }

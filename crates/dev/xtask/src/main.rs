@@ -18,6 +18,8 @@ use std::process::ExitCode;
 
 use clap::{CommandFactory, Parser, Subcommand};
 
+use dist::Profile;
+
 #[derive(Parser)]
 #[command(bin_name = "cargo xtask", about, args_override_self = true)]
 struct Cli {
@@ -27,7 +29,7 @@ struct Cli {
 
 #[derive(Subcommand)]
 enum Task {
-    /// Build the site into dist/, as static files for any host and sub-path
+    /// Build the site into dist/ with link-time optimization, as static files for any host and sub-path
     Build {
         /// Also write dist/etcdscope.html, which runs from a disk, and the licence notices
         #[arg(long)]
@@ -91,8 +93,8 @@ fn main() -> ExitCode {
 
 fn run(task: Task) -> sh::Result {
     match task {
-        Task::Build { single_file: true, options } => single_file::build(options),
-        Task::Build { single_file: false, options } => dist::build(options),
+        Task::Build { single_file: true, options } => single_file::build(options.profile_or(Profile::Dist)),
+        Task::Build { single_file: false, options } => dist::build(options.profile_or(Profile::Dist)),
         Task::Serve(options) => serve::serve(options),
         Task::Test(options) => test::test(&options),
         Task::Fmt => format::format(format::Mode::Write),
@@ -106,7 +108,7 @@ fn run(task: Task) -> sh::Result {
         Task::Record { flags } => record::record(&flags),
         Task::Shots { no_build } => {
             if !no_build {
-                dist::build(dist::Options::default())?;
+                dist::build(Profile::Wasm)?;
             }
             browser::screenshots()
         }

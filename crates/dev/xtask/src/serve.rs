@@ -32,8 +32,9 @@ pub struct Options {
 
 /// Builds the site and serves it until the process is terminated.
 pub fn serve(options: Options) -> Result {
+    let profile = options.build.profile_or(dist::Profile::Wasm);
     if !options.no_build {
-        dist::build(options.build)?;
+        dist::build(profile)?;
     }
     if options.connect {
         // The cluster runs in the browser, so an unoptimized program is enough.
@@ -47,7 +48,7 @@ pub fn serve(options: Options) -> Result {
         std::thread::sleep(Duration::from_millis(500));
         if options.watch && last_source_change() != built {
             built = last_source_change();
-            match dist::build(options.build) {
+            match dist::build(profile) {
                 Ok(()) => eprintln!("xtask: rebuilt; reload the page"),
                 Err(error) => eprintln!("xtask: {error}"),
             }

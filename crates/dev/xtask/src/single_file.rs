@@ -14,8 +14,8 @@ const LICENSES: &str = "licenses.txt";
 
 /// Builds the site with the single file and the licence notices. They are added last, so the service worker does not
 /// cache them.
-pub fn build(options: dist::Options) -> Result {
-    dist::build(options)?;
+pub fn build(profile: dist::Profile) -> Result {
+    dist::build(profile)?;
     step("packing the single file", || {
         let dir = dist::dir();
         sh::write(&dir.join(LICENSES), licenses::notices()?)?;

@@ -18,7 +18,7 @@ use summary::{Counts, Row};
 pub struct Options {
     parts: Vec<Part>,
     /// Add the browser tests beyond the main journeys, with languages, viewports and accessibility scans, and check the
-    /// explanations of background requests and of soak runs
+    /// explanations of background requests and of soak runs. Builds the site as `cargo xtask build` does
     #[arg(long)]
     full: bool,
     /// Run only the browser tests, of either tier, whose file or title matches
@@ -32,6 +32,11 @@ impl Options {
     /// Returns whether browser tests beyond the main journeys may run.
     fn full_tier(&self) -> bool {
         self.full || self.browser.is_some()
+    }
+
+    /// The full tier tests the modules that are published.
+    fn profile(&self) -> dist::Profile {
+        self.build.profile_or(if self.full { dist::Profile::Dist } else { dist::Profile::Wasm })
     }
 }
 
@@ -87,7 +92,7 @@ pub fn test(options: &Options) -> Result {
                 scope.spawn(browser::chromium);
                 scope.spawn(|| {
                     let build = if options.full_tier() { single_file::build } else { dist::build };
-                    let mut rows = vec![row("build site", |_| build(options.build))];
+                    let mut rows = vec![row("build site", |_| build(options.profile()))];
                     if passed(&rows) {
                         rows.extend(run_group(&[Worker, Wasm, E2e]));
                     }
@@ -181,6 +186,6 @@ fn build_tests(selection: &[&str]) -> Result {
 fn node_test(files: Vec<PathBuf>, options: &Options) -> Command {
     let mut command = sh::cmd("node", &["--enable-source-maps", "--test", "--test-reporter=spec"]);
     command.args(files.iter().filter(|path| path.to_string_lossy().ends_with(".test.mjs")));
-    command.env("ENGINE_WASM", options.build.engine());
+    command.env("ENGINE_WASM", options.profile().engine());
     command
 }
