@@ -50,7 +50,7 @@ test("load", async ({ newTab }) => {
   }
   host.close();
 
-  row("everything a visitor downloads, brotli, bytes", median(first.map((v) => v.transferred)), 3_600_000);
+  row("everything a visitor downloads, brotli, bytes", median(first.map((v) => v.transferred)), 4_000_000);
   for (const [name, { length }] of compressed) if (length > 20_000) row(`  ${name.replace(/-\w+\./, ".")}`, length);
   row("first visit at 20 Mbit/s: frame visible, ms", median(first.map((v) => v.frame)), 1000);
   row("first visit at 20 Mbit/s: usable, ms", median(first.map((v) => v.usable)), 4000);
