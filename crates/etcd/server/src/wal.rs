@@ -183,8 +183,6 @@ impl Wal {
             torn: false,
         };
         wal.head(&Snapshot::default(), false);
-        // Upstream renames a temporary directory, so a crash never leaves a WAL without metadata.
-        disk.replace(&wal.file, disk.read(&wal.file));
         wal.sync().await;
         wal
     }
@@ -214,7 +212,7 @@ impl Wal {
         let segments = files.into_iter().map(|(name, _, first_index)| (name, first_index)).collect();
         let last_index = contents.entries.last().map_or(contents.snapshot.index, |e| e.index);
         contents.hard_state.commit = contents.hard_state.commit.clamp(contents.snapshot.index, last_index);
-        // A crash can separate a snapshot record from the hard state that follows it.
+        // A truncated file can end between a snapshot record and the hard state that follows it.
         if contents.hard_state.term < contents.snapshot.term {
             contents.hard_state = HardState { term: contents.snapshot.term, vote: 0, ..contents.hard_state };
         }
@@ -228,7 +226,9 @@ impl Wal {
         read_segments(disk).map(|(contents, ..)| contents)
     }
 
-    /// Writes the initial records of a segment.
+    /// Creates a segment with its initial records, atomically, as upstream does by renaming a temporary file.
+    /// If a crash could tear them, later entries would follow no checksum record, and be unreadable once the older
+    /// segments are gone.
     fn head(&mut self, marker: &Snapshot, with_state: bool) {
         let mut rope = Rope::default();
         frame(&mut rope, &mut self.crc, CRC, &[], None);
@@ -237,9 +237,7 @@ impl Wal {
         if with_state {
             frame(&mut rope, &mut self.crc, STATE, &self.state.encode_to_vec(), None);
         }
-        for part in rope.finish() {
-            self.disk.append(&self.file, part);
-        }
+        self.disk.replace(&self.file, rope.finish().concat().into());
     }
 
     /// Appends entries, then the hard state, and returns the bytes written. They are durable only after

@@ -150,6 +150,28 @@ fn recovers_after_old_segments_are_released() {
 }
 
 #[test]
+fn a_segment_that_a_crash_interrupts_can_be_read_without_the_older_ones() {
+    for seed in 0..20 {
+        let sim = Sim::new(seed);
+        let disk = written(&sim, async |w| {
+            w.save(Some(HardState { term: 2, vote: 1, commit: 1 }), &[entry(1, b"a")]);
+        });
+        let (mut wal, _) = Wal::open(&disk).unwrap().unwrap();
+        let process = sim.process("m1");
+        process.spawn(async move { wal.cut(2, &ConfState::default()).await });
+        sim.run_while(|_| disk.list().len() < 2);
+        process.crash();
+
+        let (mut wal, _) = Wal::open(&disk).unwrap().unwrap();
+        wal.save(None, &[entry(2, b"b")]);
+        wal.release(1);
+        assert_eq!(disk.list(), ["member/wal/0000000000000001-0000000000000002.wal"]);
+        let recovered = Wal::read(&disk).map(|c| (c.metadata, c.hard_state.vote, c.entries));
+        assert_eq!(recovered, Ok((Some(metadata()), 1, vec![entry(2, b"b")])), "seed {seed}");
+    }
+}
+
+#[test]
 fn a_joining_member_keeps_a_vote_that_it_cast_before_its_first_entry() {
     let vote = HardState { term: 2, vote: 5, commit: 0 };
     let disk = written(&Sim::new(1), async move |w| {
