@@ -1,11 +1,14 @@
 //! Where a learner can read the code of each stage.
 
-use trace::Stage;
+use protocol::query::{Path, StageSpan};
+use trace::{Attribute, PatchType, Stage, StorageOp, StrategyStep, find};
 
-/// Returns the file that implements a stage, from the root of the repository. Several files are written as in a
-/// shell: `{create,update}.rs`. `grpc` says that the client called etcd directly.
-pub fn source_file(stage: Stage, grpc: bool) -> String {
-    let module = match stage {
+/// Returns the file that ran a span of `path`, from the root of the repository.
+pub fn source_file(path: &Path, span: &StageSpan) -> String {
+    let grpc = path.spans.first().is_some_and(|first| first.stage == Stage::Etcdctl);
+    let verb =
+        path.spans.iter().find_map(|span| find!(span.attributes, Attribute::Http(info) => &*info.verb));
+    let module = match span.stage {
         Stage::Kubectl => "terminal/kubectl/src/http",
         Stage::Etcdctl => "etcd/client/src/traced_call",
         Stage::Http => "kubernetes/apiserver/src/server/handler_chain",
@@ -13,17 +16,37 @@ pub fn source_file(stage: Stage, grpc: bool) -> String {
         Stage::Authz => "kubernetes/apiserver/src/authorization/mod",
         Stage::Route => "kubernetes/storage/src/delegator",
         Stage::CacheWait => "kubernetes/storage/src/cacher/mod",
-        Stage::CacheRead => "kubernetes/storage/src/cacher/{mod,list,watcher}",
+        Stage::CacheRead => match verb {
+            Some("list" | "deletecollection") => "kubernetes/storage/src/cacher/list",
+            Some("watch") => "kubernetes/storage/src/cacher/watcher",
+            _ => "kubernetes/storage/src/cacher/mod",
+        },
         Stage::ReadIndex => "etcd/raft/src/raft/read_index",
         Stage::Range => "etcd/mvcc/src/store",
         Stage::Decrypt => "kubernetes/encryption/src/decrypt",
         Stage::Deserialize => "kubernetes/storage/src/etcd3/decode",
-        Stage::Decode => "kubernetes/apiserver/src/endpoints/handlers/{decode,patch,apply}",
+        Stage::Decode => match find!(span.attributes, Attribute::Patch(patch) => patch) {
+            Some(PatchType::Apply) => "kubernetes/apiserver/src/endpoints/handlers/apply",
+            Some(_) => "kubernetes/apiserver/src/endpoints/handlers/patch",
+            None => "kubernetes/apiserver/src/endpoints/handlers/decode",
+        },
         Stage::Default => "kubernetes/api/src/defaults/mod",
         Stage::Mutate | Stage::Admit => "kubernetes/apiserver/src/admission/chain",
-        Stage::Strategy => "kubernetes/apiserver/src/registry/{create,update,delete}",
+        Stage::Strategy => match find!(span.attributes, Attribute::Strategy(step) => step) {
+            Some(StrategyStep::Delete { .. }) => "kubernetes/apiserver/src/registry/delete",
+            // Only a write to an existing object has attempts.
+            _ if find!(span.attributes, Attribute::Attempt(_) => ()).is_some() => {
+                "kubernetes/apiserver/src/registry/update"
+            }
+            _ => "kubernetes/apiserver/src/registry/create",
+        },
         Stage::Validate => "kubernetes/apiserver/src/registry/strategy",
-        Stage::Storage => "kubernetes/storage/src/etcd3/{create,guaranteed_update,delete}",
+        Stage::Storage => match find!(span.attributes, Attribute::Storage(operation) => operation) {
+            Some(StorageOp::Create { .. }) => "kubernetes/storage/src/etcd3/create",
+            Some(StorageOp::GuaranteedUpdate { .. }) => "kubernetes/storage/src/etcd3/guaranteed_update",
+            Some(StorageOp::Delete { .. }) => "kubernetes/storage/src/etcd3/delete",
+            _ => "kubernetes/storage/src/etcd3/mod",
+        },
         Stage::Convert | Stage::Codec => "kubernetes/storage/src/etcd3/encode",
         Stage::Transformer => "kubernetes/encryption/src/transformer",
         Stage::ClientTxn => "kubernetes/storage/src/etcd3/txn",
@@ -32,7 +55,7 @@ pub fn source_file(stage: Stage, grpc: bool) -> String {
         Stage::Quorum => "etcd/raft/src/raft/leader",
         Stage::Commit => "etcd/raft/src/log",
         Stage::Apply => "etcd/server/src/member/apply",
-        Stage::Mvcc => "etcd/mvcc/src/{txn,write_txn}",
+        Stage::Mvcc => "etcd/mvcc/src/txn",
         Stage::DbPage => "etcd/bolt/src/transaction",
         Stage::TxnResponse => "etcd/server/src/api/mod",
         Stage::Response if grpc => "etcd/client/src/traced_call",
@@ -45,13 +68,33 @@ pub fn source_file(stage: Stage, grpc: bool) -> String {
     format!("crates/{module}.rs")
 }
 
-#[test]
-fn every_file_exists() {
-    let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..");
-    for source in Stage::ALL.iter().flat_map(|stage| [false, true].map(|grpc| source_file(*stage, grpc))) {
-        let (directory, names) = source.trim_end_matches(".rs").rsplit_once('/').unwrap();
-        for name in names.trim_matches(['{', '}']).split(',') {
-            assert!(root.join(format!("{directory}/{name}.rs")).is_file(), "{source}");
-        }
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn file(stage: Stage, attributes: &[Attribute]) -> String {
+        let span =
+            StageSpan { stage, attributes: trace::Attributes(attributes.to_vec()), ..StageSpan::default() };
+        source_file(&Path::default(), &span)
+    }
+
+    #[test]
+    fn every_file_exists() {
+        let crates = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+        let literals =
+            include_str!("stage_source.rs").split('"').filter(|text| text.contains(concat!("/", "src/")));
+        let missing: Vec<_> =
+            literals.clone().filter(|module| !crates.join(format!("{module}.rs")).is_file()).collect();
+        assert_eq!(missing, [""; 0]);
+        assert!(literals.count() >= Stage::ALL.len());
+    }
+
+    #[test]
+    fn the_operation_selects_the_file() {
+        let delete = Attribute::Strategy(StrategyStep::Delete { finalizers: vec![], grace_seconds: None });
+        assert!(file(Stage::Strategy, &[]).ends_with("registry/create.rs"));
+        assert!(file(Stage::Strategy, &[Attribute::Attempt(1)]).ends_with("registry/update.rs"));
+        assert!(file(Stage::Strategy, &[Attribute::Attempt(1), delete]).ends_with("registry/delete.rs"));
+        assert!(file(Stage::Decode, &[Attribute::Patch(PatchType::Apply)]).ends_with("handlers/apply.rs"));
     }
 }

@@ -230,8 +230,7 @@ fn missing(scene: &Scene, stage: Stage) -> Html {
 }
 
 fn attributes(scene: &Scene, span: &StageSpan) -> Html {
-    let grpc = scene.path.spans.first().is_some_and(|first| first.stage == Stage::Etcdctl);
-    let source = page_state::stage_source::source_file(span.stage, grpc);
+    let source = page_state::stage_source::source_file(&scene.path, span);
     let took = span.end.map(|end| duration(end.saturating_sub(span.start)));
     html! {
         <dl class="message">
@@ -246,7 +245,7 @@ fn attributes(scene: &Scene, span: &StageSpan) -> Html {
             >
                 <dt>{ scene.ui.t.s("payload.source") }</dt>
                 <dd lang="en">
-                    { for source.split_inclusive(['/', ',']).map(|part| html! { <>{ part }<wbr /></> }) }
+                    { for source.split_inclusive('/').map(|part| html! { <>{ part }<wbr /></> }) }
                 </dd>
             </div>
         </dl>
