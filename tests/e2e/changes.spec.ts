@@ -2,7 +2,7 @@
 
 import { type App, PRIMARY } from "./support/app";
 import { JOURNEY, LAPTOP, PHONE, expect, test } from "./support/fixtures";
-import { OUTCOME } from "./support/stepping";
+import { OUTCOME, selectPhase, showStages } from "./support/stepping";
 
 const TITLE = "#write-title";
 
@@ -82,4 +82,22 @@ test("a phone has the table", async ({ open }) => {
   await app.click(app.locator(".writes tr", "kube-scheduler assigned").first());
   await app.expectText(TITLE, /to node-1$/);
   await app.expectAccessible();
+});
+
+test("on a phone, a stage keeps its button in view, and a token takes one line", async ({ open }) => {
+  const app = await open(PHONE);
+  await app.showView("changes");
+  await app.do("changes-example");
+  await app.advance(3000);
+  await app.click(app.locator(".writes tr", "replicaset-controller created").first());
+  await app.do("step-write");
+  await selectPhase(app, "request");
+  await showStages(app);
+  for (const stage of ["decode", "http"]) {
+    await app.click(`.stages [data-stage="${stage}"]`);
+    await app.expectVisible(`.payload-body[data-stage="${stage}"]`);
+    const [outcome, bar] = [await app.box(OUTCOME), await app.box(".stage-bar")];
+    expect(bar.y).toBeGreaterThanOrEqual(outcome.y + outcome.height);
+  }
+  expect((await app.box(app.locator(".yl", "authorization: Bearer"))).height).toBe(20);
 });

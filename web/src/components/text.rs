@@ -157,9 +157,13 @@ fn line(props: &LineProps) -> Html {
         pieces.iter().flat_map(|p| &p.field).find(|(path, _)| !props.only_line && highlight.is(path));
     let hue = highlighted.map_or(0, |(path, _)| highlight.style(path).0);
     let indent = pieces.first().map_or(0, |p| p.text.len() - p.text.trim_start_matches([' ', '-']).len()) + 2;
+    // A token would take twenty lines, and hide the headers after it.
+    let cut = pieces
+        .first()
+        .is_some_and(|piece| piece.text.to_ascii_lowercase().starts_with("authorization: bearer "));
     html! {
         <div
-            class={classes!("yl", highlighted.is_some().then_some("highlighted"))}
+            class={classes!("yl", highlighted.is_some().then_some("highlighted"), cut.then_some("cut"))}
             data-h={(hue > 0).then(|| hue.to_string())}
             style={format!("--in:{indent}ch")}
         >

@@ -39,8 +39,9 @@ pub fn panel(props: &Props) -> Html {
     let detail = use_query(payloads.map(|span| query::stage(path.request.trace, span))).found();
 
     // A lesson selects a stage and a field. In its small subject area they have to be scrolled into view.
-    let cramped =
-        scene.stepper.stage_selected(path) && (props.vertical || props.size.height < CRAMPED_HEIGHT);
+    // The vertical layout scrolls as a whole, which elsewhere would hide the stage's button and its result.
+    let cramped = if props.vertical { scene.ui.in_lesson() } else { props.size.height < CRAMPED_HEIGHT };
+    let cramped = cramped && scene.stepper.stage_selected(path);
     let loaded = detail.as_ref().map(|detail| detail.span.span).filter(|_| cramped);
     use_effect_with((loaded, props.vertical), |(loaded, vertical)| {
         if loaded.is_some() {
