@@ -4,8 +4,8 @@
 
 use protocol::query::{Path, StageSpan};
 use trace::{
-    AdmissionResult, Attribute as A, AuthMethod, CachePart, MvccResult, Phase, ProviderResult, RangeRead,
-    RouteReason, Safeguard, Stage, StorageOp, StorageResult, StrategyStep, TxnKind, find,
+    AdmissionResult, Attribute as A, AuthMethod, CachePart, MvccResult, PatchType, Phase, ProviderResult,
+    RangeRead, RouteReason, Safeguard, Stage, StorageOp, StorageResult, StrategyStep, TxnKind, find,
 };
 
 use crate::{T, duration, num};
@@ -94,9 +94,17 @@ impl Sentences<'_> {
                     &[("media", &media_name(content_type)), ("kind", &kind.trim_start_matches('/'))],
                 )
             }
+            A::Patch(PatchType::Apply) if !retry => say("say.decode.apply", &[]),
             A::Patch(patch) => {
-                say(if retry { "say.decode.again" } else { "say.decode.patch" }, &[("patch", patch)])
+                let patch = match patch {
+                    PatchType::Json => "JSON",
+                    PatchType::Merge => "JSON merge",
+                    PatchType::Strategic => "strategic merge",
+                    PatchType::Apply => "server-side apply",
+                };
+                say(if retry { "say.decode.again" } else { "say.decode.patch" }, &[("patch", &patch)])
             }
+            A::Strategy(StrategyStep::Binding) => say("say.strategy.binding", &[]),
             A::Strategy(StrategyStep::Conflict { given, current }) => {
                 say("say.strategy.conflict", &[("given", given), ("current", current)])
             }
@@ -411,6 +419,19 @@ mod tests {
         assert_eq!(
             say(Stage::Mvcc, &[A::Mvcc { revision: 220, result: MvccResult::Written }]),
             "m1 stores the change as revision 220"
+        );
+        assert_eq!(
+            say(Stage::Decode, &[A::Patch(PatchType::Strategic)]),
+            "The strategic merge patch is applied to the current object"
+        );
+        assert_eq!(
+            say(Stage::Strategy, &[A::Strategy(StrategyStep::Binding)]),
+            "The Binding changes the Pod directly, so the Pod's strategy and validation are skipped"
+        );
+        let read = A::CacheRead { part: CachePart::Store, revision: 301, examined: 1, returned: 1 };
+        assert_eq!(
+            say(Stage::CacheRead, &[read]),
+            "The watch cache is at revision 301, and returns 1 object without reading objects from etcd"
         );
         let conflict = [
             A::Storage(StorageOp::GuaranteedUpdate { key: "k".into(), attempt: 2, expected_revision: 7 }),

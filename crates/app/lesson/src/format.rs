@@ -91,7 +91,7 @@ pub struct Predict {
     pub options: Vec<Text>,
     /// The correct option, counted from 1.
     pub right: u16,
-    /// The explanation, shown after any answer.
+    /// The explanation, shown when the step is complete, whatever the answer.
     pub why: Text,
 }
 

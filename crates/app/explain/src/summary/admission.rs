@@ -141,10 +141,7 @@ fn plugin_outputs<'a>(
 
 /// Counts the fields of a new object that have a value, without kubectl's copy of them.
 fn sent_fields(walk: &Walk) -> u32 {
-    let body = super::request_body(walk.t).and_then(|body| {
-        inspect::decode::object_json(&body).ok().flatten().or_else(|| apimachinery::yaml::to_json(&body).ok())
-    });
-    let text = body.unwrap_or_default().to_vec();
+    let text = super::request::request_object(walk.t).unwrap_or_default().to_vec();
     let counts = |(path, value): &(String, &[u8])| path != LAST_APPLIED && !matches!(*value, b"{}" | b"null");
     leaves(&text).into_iter().filter(counts).count() as u32
 }

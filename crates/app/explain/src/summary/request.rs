@@ -3,12 +3,15 @@
 use crate::diff::shorten;
 use crate::payload::Format;
 use crate::request_trace::{info, is_auxiliary};
+use crate::subject;
 use crate::walk::Walk;
 use apimachinery::codec;
+use apimachinery::json::Json;
+use apimachinery::types::metav1::ObjectMeta;
 use bytes::Bytes;
 use inspect::provenance::{LAST_APPLIED, leaves};
 use inspect::{etcd_message, layers};
-use protocol::explanation::{Body, KeySummary, RequestSummary, RpcSummary};
+use protocol::explanation::{Action, Body, KeySummary, RequestSummary, RpcSummary};
 use protocol::query::Form;
 use sim::{SpanRecord, TraceId, TraceRecord};
 use trace::{Attribute, Phase, Stage, find};
@@ -42,8 +45,21 @@ pub(super) fn http(walk: &Walk) -> Option<RequestSummary> {
         authorized: attributes(Stage::Authz)
             .and_then(|all| find!(all, Attribute::Authz { allowed, reason } => (*allowed, reason.clone()))),
         body: request_body(t).map(|bytes| body(&bytes)),
+        generate_name: generate_name(t),
         found_first: found_first(walk),
     })
+}
+
+/// Returns the body of an HTTP request as a tree, whatever its format.
+pub(super) fn request_object(t: &TraceRecord) -> Option<Json> {
+    let body = request_body(t)?;
+    inspect::decode::object_json(&body).ok().flatten().or_else(|| apimachinery::yaml::to_json(&body).ok())
+}
+
+fn generate_name(t: &TraceRecord) -> Option<String> {
+    info(t).filter(|info| subject::action(info) == Some(Action::Create))?;
+    let meta = ObjectMeta::from_json(request_object(t)?.get("metadata")?).ok()?;
+    (meta.name().is_empty() && !meta.generate_name().is_empty()).then(|| meta.generate_name().to_owned())
 }
 
 fn body(bytes: &[u8]) -> Body {

@@ -16,6 +16,13 @@ fn count(n: usize) -> String {
 }
 
 pub(super) fn request(t: T, e: &Explanation, request: &RequestSummary) -> Answer {
+    // The subject has the generated name, which the client could not know.
+    if let (Subject::Object(_, object), Some(prefix)) = (&e.subject, &request.generate_name) {
+        return Answer::new(
+            t.say("answer.request.generate", &[("method", &request.method), ("kind", &object.kind)]),
+            t.say("answer.request.generate.rest", &[("prefix", &outcome::shorten(prefix))]),
+        );
+    }
     let creates =
         matches!(e.summary(Phase::Admission), Some(Summary::Admission(a)) if a.kind == WriteKind::Create);
     let key = match &e.subject {

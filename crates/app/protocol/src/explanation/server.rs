@@ -25,6 +25,8 @@ pub struct RequestSummary {
     pub privileged: bool,
     /// The body, if there is one.
     pub body: Option<Body>,
+    /// The `generateName` of a new object that has no name yet.
+    pub generate_name: Option<String>,
     /// Whether kubectl found the object with the GET that it sent first, if it sent one.
     pub found_first: Option<bool>,
 }

@@ -22,6 +22,12 @@ fn create_through_a_follower() {
 }
 
 #[test]
+fn create_with_a_generated_name() {
+    let object = r#"{"apiVersion":"v1","kind":"ConfigMap","metadata":{"generateName":"job-"}}"#;
+    assert_explains!(Scene::new(bare()).show(&format!("echo '{object}' | kubectl create -f -")));
+}
+
+#[test]
 fn create_of_an_existing_object() {
     assert_explains!(Scene::with_configmap().show("kubectl create configmap a"));
 }
