@@ -20,7 +20,7 @@ const HASH_SLICE: u64 = 4 << 20;
 pub enum OpenError {
     /// The file is not a bbolt database.
     #[error(
-        "invalid database: neither page 0 nor page 1 is a bbolt meta page (a compressed file must be extracted first)"
+        "invalid database: neither page 0 nor page 1 is a bbolt meta page (extract any archive other than gzip or zip first)"
     )]
     NotBolt,
     /// A page is missing or damaged.
