@@ -6,7 +6,7 @@ use lesson::{Lesson, Player, Rules};
 pub enum Command {
     /// Play each lesson's actions, solution, alternatives and wrong answers, and report problems
     Check {
-        /// Apply the rules for built-in lessons: three languages, hints, evidence, a find action and no time limit
+        /// Apply the rules for built-in lessons, such as three languages, hints, evidence and a find action
         #[arg(long)]
         strict: bool,
         #[arg(required = true)]

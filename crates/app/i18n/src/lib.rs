@@ -145,6 +145,7 @@ pub fn num(n: impl Into<u64>) -> String {
 /// Formats a number of bytes exactly as etcdctl does (`humanize.Bytes`): `512 B`, `1.4 MB`, `45 MB`, `2.1 GB`.
 ///
 /// Every rounded size in the page and in lessons comes from here, so it matches the terminal beside it.
+/// Only the space differs: it is a no-break space.
 pub fn size(bytes: u64) -> String {
     const UNITS: [&str; 7] = ["B", "kB", "MB", "GB", "TB", "PB", "EB"];
     let exponent = bytes.max(1).ilog(1000);

@@ -18,8 +18,8 @@ if its output and exit status match after masking values such as UIDs and timest
 
 The figures are for the **basic profile with hollow kubelets**, which is how upstream was recorded. A new cluster in the page has the kubeadm
 profile and full kubelets. The full test tier replays the scripts under the kubeadm profile too, with hollow worker nodes, except
-[those whose output depends on it](../tests/golden/profile-dependent.txt). Mirror Pods, `kubectl exec` and `logs`, `crictl`, `systemctl` and
-`auger` have no recordings.
+[those whose output depends on it](../tests/golden/profile-dependent.txt). Mirror Pods and their `kubectl exec` and `logs`, `crictl`, `systemctl`
+and `auger` have no recordings.
 ";
 
 const COMMANDS: &str = "
