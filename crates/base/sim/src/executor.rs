@@ -45,13 +45,15 @@ enum TimerAction {
 struct TaskWaker {
     id: TaskId,
     queued: std::sync::atomic::AtomicBool,
-    ready: Arc<Mutex<VecDeque<Arc<TaskWaker>>>>,
+    /// Weak, because the queue holds wakers: a task that is woken after the last event would keep both alive.
+    ready: std::sync::Weak<Mutex<VecDeque<Arc<TaskWaker>>>>,
 }
 
 impl Wake for TaskWaker {
     fn wake(self: Arc<Self>) {
-        if !self.queued.swap(true, std::sync::atomic::Ordering::Relaxed) {
-            let ready = self.ready.clone();
+        if !self.queued.swap(true, std::sync::atomic::Ordering::Relaxed)
+            && let Some(ready) = self.ready.upgrade()
+        {
             lock(&ready).push_back(self);
         }
     }
@@ -243,7 +245,7 @@ impl Sim {
         let slot = &mut tasks[index as usize];
         slot.generation = slot.generation.wrapping_add(1);
         let id = TaskId { index, generation: slot.generation };
-        let waker = Arc::new(TaskWaker { id, queued: false.into(), ready: self.0.ready.clone() });
+        let waker = Arc::new(TaskWaker { id, queued: false.into(), ready: Arc::downgrade(&self.0.ready) });
         let inherits = self.0.polling.get() == Some(proc);
         let attribution = if inherits { self.0.attribution.borrow().clone() } else { Attribution::default() };
         slot.task = Some(TaskState { proc, future: Some(future), waker: waker.clone().into(), attribution });
@@ -497,4 +499,14 @@ impl Future for Yield {
         cx.waker().wake_by_ref();
         Poll::Pending
     }
+}
+
+#[test]
+fn a_queued_waker_does_not_keep_the_queue_alive() {
+    let sim = Sim::new(1);
+    sim.process("p").spawn(async {}).abort();
+    assert_eq!(lock(&sim.0.ready).len(), 1);
+    let ready = Arc::downgrade(&sim.0.ready);
+    drop(sim);
+    assert_eq!(ready.strong_count(), 0);
 }
