@@ -187,7 +187,12 @@ impl Stepper {
                 Cursor { span: Some(span), ..at(step.or(newest)) }
             }
             Position::Stage(stage) => match steps.passed.iter().rposition(|step| step.stage == stage) {
-                None => Cursor { span: None, missing: Some(stage), ..at(newest) },
+                None => {
+                    let mut phases = steps.pipeline.phases().iter().filter(|_| newest.is_some());
+                    let phase = phases.find(|phase| stages(path, **phase).contains(&stage));
+                    let screen = phase.map_or(at(newest).screen, |phase| Screen::Phase(*phase));
+                    Cursor { step: newest, span: None, missing: Some(stage), screen }
+                }
                 step => at(step),
             },
         }
@@ -287,6 +292,12 @@ mod tests {
             cursor(&[StepperAction::Go(None, Position::Phase(Phase::Decrypt))]),
             Cursor { step: Some(3), span: None, missing: None, screen: Screen::Phase(Phase::Decrypt) }
         );
+    }
+
+    #[test]
+    fn a_stage_that_has_not_run_is_shown_in_its_own_phase() {
+        let shown = cursor(&[StepperAction::Go(None, Position::Stage(Stage::Decrypt))]);
+        assert_eq!((shown.missing, shown.screen), (Some(Stage::Decrypt), Screen::Phase(Phase::Decrypt)));
     }
 
     #[test]
