@@ -6,8 +6,10 @@ use trace::{Attribute, PatchType, Stage, StorageOp, StrategyStep, find};
 /// Returns the file that ran a span of `path`, from the root of the repository.
 pub fn source_file(path: &Path, span: &StageSpan) -> String {
     let grpc = path.spans.first().is_some_and(|first| first.stage == Stage::Etcdctl);
-    let verb =
-        path.spans.iter().find_map(|span| find!(span.attributes, Attribute::Http(info) => &*info.verb));
+    let info = path.spans.iter().find_map(|span| find!(span.attributes, Attribute::Http(info) => info));
+    let verb = info.map(|info| info.verb.as_str());
+    let is_stream = info.is_some_and(|info| ["log", "exec"].contains(&info.subresource.as_str()));
+    let succeeded = find!(span.attributes, Attribute::Response { code: ..300, .. } => ()).is_some();
     let module = match span.stage {
         Stage::Kubectl => "terminal/kubectl/src/http",
         Stage::Etcdctl => "etcd/client/src/traced_call",
@@ -59,6 +61,12 @@ pub fn source_file(path: &Path, span: &StageSpan) -> String {
         Stage::DbPage => "etcd/bolt/src/transaction",
         Stage::TxnResponse => "etcd/server/src/api/mod",
         Stage::Response if grpc => "etcd/client/src/traced_call",
+        Stage::Response if succeeded && verb == Some("watch") => {
+            "kubernetes/apiserver/src/endpoints/handlers/watch"
+        }
+        Stage::Response if succeeded && is_stream => {
+            "kubernetes/apiserver/src/endpoints/handlers/pod_streams"
+        }
         Stage::Response => "kubernetes/apiserver/src/endpoints/response",
         Stage::EtcdWatch => "etcd/mvcc/src/watch/mod",
         Stage::Reflector => "kubernetes/storage/src/cacher/reflector",
