@@ -104,6 +104,7 @@ impl Sentences<'_> {
                 };
                 say(if retry { "say.decode.again" } else { "say.decode.patch" }, &[("patch", &patch)])
             }
+            A::Strategy(StrategyStep::Delete { .. }) => say("say.strategy.delete", &[]),
             A::Strategy(StrategyStep::Binding) => say("say.strategy.binding", &[]),
             A::Strategy(StrategyStep::Conflict { given, current }) => {
                 say("say.strategy.conflict", &[("given", given), ("current", current)])
