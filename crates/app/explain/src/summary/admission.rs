@@ -107,7 +107,7 @@ fn kind(walk: &Walk) -> WriteKind {
 fn result(walk: &Walk) -> Option<Json> {
     let validated = last(walk, Stage::Validate).and_then(SpanRecord::input);
     let prepared = || last(walk, Stage::Strategy)?.output();
-    // A Binding, and an apply that creates its object, record neither stage.
+    // A Binding records the output of neither stage.
     let stored = || walk.last(Phase::Encode, Stage::Convert)?.input();
     let admitted = || last(walk, Stage::Admit).filter(|_| last(walk, Stage::Strategy).is_none())?.input();
     parse(validated.or_else(prepared).or_else(stored).or_else(admitted))

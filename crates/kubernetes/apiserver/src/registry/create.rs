@@ -80,7 +80,7 @@ impl Registry {
     }
 
     /// Runs `PrepareForCreate` within `span`, then validation.
-    async fn prepare_and_validate(
+    pub(super) async fn prepare_and_validate(
         &self,
         params: &CreateParams<'_>,
         span: Option<sim::Span>,

@@ -1,7 +1,7 @@
 //! Update: the resourceVersion check, strategy, validation and admission that run in each attempt of
 //! `guaranteed_update`.
 
-use super::{DeleteParams, Registry, WriteHooks, meta, rbac_escalation, strategy, warnings};
+use super::{CreateParams, DeleteParams, Registry, WriteHooks, meta, rbac_escalation, strategy, warnings};
 use crate::admission::{Attributes, Verb};
 use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::types::metav1::ManagedFieldsEntry;
@@ -136,26 +136,25 @@ impl Registry {
         params: &UpdateParams<'_>,
         mut obj: Object,
     ) -> Result<Object, ApiError> {
-        let info = &self.info;
+        let span = self.env.stage(params.ctx, Stage::Strategy).await;
+        span.record_input_object(&obj);
         meta::fill_system_fields(&self.env, &mut obj);
         obj.set_resource_version(0);
-        let pool = hooks.allocator.begin(params.ctx, params.dry_run);
-        let pool = strategy::begin_create(pool, &None, &mut obj).await?;
-        self.prepare_for_create(&mut obj, &params.attributes.user);
-        let errors = self.validate_create(&params.attributes.group, &obj);
-        let result = match strategy::reject_invalid(info, obj.name(), &errors) {
-            Ok(()) => {
-                if let Object::Typed(s) = &obj {
-                    warnings::on_create(s).into_iter().for_each(params.warn);
-                }
-                strategy::canonicalize(&mut obj);
-                let creation = Attributes { verb: Verb::Create, ..params.attributes.clone() };
-                hooks.admission.validate(params.ctx, &creation, Some(&obj), None, params.warn).await
-            }
+        let pool = hooks.allocator.begin(span.inside(params.ctx), params.dry_run);
+        let pool = strategy::begin_create(pool, &span, &mut obj).await?;
+        let attributes = &Attributes { verb: Verb::Create, ..params.attributes.clone() };
+        let creation =
+            CreateParams { ctx: params.ctx, attributes, dry_run: params.dry_run, warn: params.warn };
+        let result = match self.prepare_and_validate(&creation, span, obj).await {
+            Ok(obj) => hooks
+                .admission
+                .validate(params.ctx, attributes, Some(&obj), None, params.warn)
+                .await
+                .map(|()| obj),
             Err(e) => Err(e),
         };
         pool.finish(result.is_ok()).await;
-        result.map(|()| obj)
+        result
     }
 
     async fn prepare_update(

@@ -43,6 +43,16 @@ fn update_without_a_change() {
 }
 
 #[test]
+fn an_apply_that_creates_an_invalid_object_fails_in_validation() {
+    let object = r#"{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"BAD_"}}"#;
+    let mut scene = Scene::new(bare());
+    let id = scene.run(&format!("echo '{object}' | kubectl apply --server-side -f -"));
+    scene.explanation(id);
+    let steps = scene.page.path(Some(id.0)).steps;
+    assert_eq!(steps.failure.map(|index| steps.passed[index].stage), Some(Stage::Validate));
+}
+
+#[test]
 fn server_side_apply() {
     let manifest = "kubectl create configmap b --from-literal=x=1 --dry-run=client -o yaml > b.yaml";
     assert_explains!(Scene::new(bare()).after(manifest).show("kubectl apply --server-side -f b.yaml"));
