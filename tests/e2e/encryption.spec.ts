@@ -68,6 +68,21 @@ test("encryption is enabled, all objects are rewritten, and the key is rotated",
   await app.expectText(".conf", "writes and reads k8s:enc:aescbc:v1:key2:");
   // The page shows how many values would be lost by removing the old key now.
   await app.expectText(".rot", /✕ \d+ values? would become unreadable/);
+  // While etcd is down that is unknown, so no step is offered.
+  const onEveryMember = async (action: string) => {
+    await app.showView("raft");
+    for (const member of ["m1", "m2", "m3"]) {
+      await app.click(`.mem[data-member="${member}"] .disc`);
+      await app.click(`[data-action="${action}"]`);
+    }
+    await app.showView("encryption");
+  };
+  await onEveryMember("crash");
+  await app.expectText(".enc-sections", "Keep every key");
+  await app.expectAbsent(".rot");
+  await onEveryMember("restart");
+  await app.advanceTo(".rot", /✕ \d+ values? would become unreadable/);
+  await app.advance(RESTART_MS);
   await rotate("rewrite");
   await app.expectText(".stored tr", /configmaps\s+k8s:enc:aescbc:v1:key2:\s+\d+\s+✓/);
   expect(await app.text(".stored")).not.toContain("key1");

@@ -246,6 +246,15 @@ impl Cluster {
             .map(|(_, i)| i)
     }
 
+    /// Reports whether a leader is running, is not paused, and has applied an entry of its own term. Until then, every
+    /// running member may lack writes that an earlier leader acknowledged (Raft paper, section 8).
+    pub fn has_current_leader(&self) -> bool {
+        let leader = self.leader().and_then(|index| self.shared.slot(index).running.borrow().clone());
+        leader.is_some_and(|m| {
+            !m.process.paused() && m.raft.applied_term.get() == m.node.borrow().status().hard_state.term
+        })
+    }
+
     /// Starts a leadership transfer to member `to`. Returns false if there is no leader.
     pub fn transfer_leader(&self, to: usize) -> bool {
         self.transfer_leader_to_id(self.member_id(to))

@@ -109,6 +109,8 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
                         <p class="err"><code lang="en">{ why }</code></p>
                     } else if e.lost > 0 && **text != *e.text {
                         <p class="err">{ "✕ " }{ t.f("rotate.remove.breaks", &[("n", num(e.lost))]) }</p>
+                    } else if !e.counted && !e.text.is_empty() && **text != *e.text {
+                        <p class="err">{ t.s("encryption.uncounted") }</p>
                     }
                 </div>
             } else {

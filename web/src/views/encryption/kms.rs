@@ -97,7 +97,7 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                             <th>{ t.s("start.state") }</th>
                         </tr>
                     </thead>
-                    <tbody>{ for kms.keys.iter().map(|key| kek(t, kms, key, paused)) }</tbody>
+                    <tbody>{ for kms.keys.iter().map(|key| kek(t, kms, key, e.counted, paused)) }</tbody>
                 </table>
                 <div class="row wrap">
                     { command("kms-rotate", t.s("kms.rotate").into(), "kms-plugin rotate".into(), paused) }
@@ -146,9 +146,9 @@ fn provider(t: T, kms: &Kms, provider: &KmsProvider) -> Html {
     }
 }
 
-fn kek(t: T, kms: &Kms, key: &Kek, paused: bool) -> Html {
+fn kek(t: T, kms: &Kms, key: &Kek, counted: bool, paused: bool) -> Html {
     // KMS v1 values do not name their key, so they cannot be counted.
-    let uncounted = kms.providers.iter().any(|provider| provider.v1);
+    let uncounted = !counted || kms.providers.iter().any(|provider| provider.v1);
     let in_use =
         kms.providers.iter().any(|provider| provider.seed.as_ref().is_some_and(|(id, _)| *id == key.id));
     let warning = match key.state {

@@ -80,6 +80,14 @@ pub fn encryption_view(props: &Props) -> Html {
             kms::panel(ui, e, props.paused)
         }
         EncryptionTab::Kms => kms::panel(ui, e, props.paused),
+        EncryptionTab::Rotation if !e.counted && !e.text.is_empty() => {
+            html! {
+                <>
+                    <div class="sec"><p class="warn" role="status">{ t.s("rotate.no-leader") }</p></div>
+                    { servers::table(ui, e) }
+                </>
+            }
+        }
         EncryptionTab::Rotation => {
             html! {
                 <>

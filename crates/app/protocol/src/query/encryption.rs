@@ -21,6 +21,9 @@ pub struct Encryption {
     pub rules: Vec<EncryptionRule>,
     /// The rules of the draft configuration, or its validation error.
     pub draft: Option<Result<Vec<EncryptionRule>, String>>,
+    /// Whether the counts include every stored value. While etcd has no leader or the API server is down they may
+    /// not, so a count of 0 does not show that a key is unused, and there is no `rotation`.
+    pub counted: bool,
     /// Number of readable values that the draft would make unreadable.
     pub lost: u32,
     /// Stored values, grouped by resource and prefix.

@@ -151,8 +151,11 @@ pub(super) fn encryption(
         out.stored.push(rest);
     }
     out.kms = super::kms::kms(world, supervisor, &out.text, &out.stored);
-    let configs: Vec<_> = world.apiservers().iter().map(|server| effective_config(world, server)).collect();
-    out.rotation = rotation::plan(&configs, supervisor.instance().0, &out.stored).unwrap_or_default();
+    out.counted = world.etcd().has_current_leader();
+    if out.counted {
+        let configs: Vec<_> = world.apiservers().iter().map(|s| effective_config(world, s)).collect();
+        out.rotation = rotation::plan(&configs, supervisor.instance().0, &out.stored).unwrap_or_default();
+    }
     out
 }
 

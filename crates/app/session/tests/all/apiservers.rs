@@ -86,6 +86,36 @@ fn the_assistants_order_never_fails_a_read() {
 }
 
 #[test]
+fn no_key_is_called_unused_while_etcd_is_down_or_behind() {
+    let config = Some(configuration(&[KEY1]));
+    let mut page = Page::new(
+        Config { members: 3, nodes: 0, controllers: false, encryption: config, ..Config::default() },
+        1,
+    );
+    // m3 misses the only value that needs key1.
+    page.fault(Fault::Crash { process: "m3".into() });
+    page.pass(5);
+    assert_eq!(page.enter(1, "kubectl create secret generic a"), "secret/a created\n");
+    page.input(Input::Encryption { config: Some(configuration(&[KEY2, KEY1])), server: None });
+    // Returns whether the values are counted, whether removing key1 is the next step, and how many values need it.
+    let removal = |page: &mut Page| {
+        page.pass(5);
+        let e = encryption(page);
+        assert!(!e.stopped);
+        (e.counted, e.rotation.last().map(|step| (step.next, step.values)))
+    };
+    assert_eq!(removal(&mut page), (true, Some((false, 1))));
+
+    page.fault(Fault::Crash { process: "m1".into() });
+    page.fault(Fault::Crash { process: "m2".into() });
+    assert_eq!(removal(&mut page), (false, None));
+    page.fault(Fault::Restart { process: "m3".into() });
+    assert_eq!(removal(&mut page), (false, None));
+    page.fault(Fault::Restart { process: "m1".into() });
+    assert_eq!(removal(&mut page), (true, Some((false, 1))));
+}
+
+#[test]
 fn a_list_at_any_version_goes_back_in_time_on_a_lagging_server() {
     let mut page = two_servers();
     let list = |page: &mut Page, kubectl: &str| {
