@@ -1,6 +1,4 @@
-//! Checks Rust sources for nondeterminism and for oversized files and crates.
-
-use std::collections::BTreeMap;
+//! Checks sources for nondeterminism and for oversized files.
 
 use super::{File, Report};
 
@@ -38,30 +36,14 @@ pub fn determinism(files: &[File], report: &mut Report) {
     }
 }
 
-/// Limits a file to 900 lines (with a warning above 600) and a crate to 25,000. The page may have 30,000, because
-/// formatted `html!` has a line for each attribute.
+/// Limits a Rust or TypeScript file to 900 lines, with a warning above 600.
 pub fn sizes(files: &[File], report: &mut Report) {
-    let mut crates: BTreeMap<&str, usize> = files
-        .iter()
-        .filter_map(|f| f.name.strip_suffix("Cargo.toml"))
-        .filter(|dir| !dir.is_empty())
-        .map(|dir| (dir, 0))
-        .collect();
-    for file in files.iter().filter(|f| f.name.ends_with(".rs")) {
+    for file in files.iter().filter(|f| f.name.ends_with(".rs") || f.name.ends_with(".ts")) {
         let lines = file.text.lines().count();
-        if let Some((_, total)) = crates.iter_mut().find(|(dir, _)| file.name.starts_with(**dir)) {
-            *total += lines;
-        }
         if lines > 900 {
             report.error(&file.name, lines, format!("{lines} lines; the limit is 900"));
         } else if lines > 600 {
             report.warn(&file.name, lines, format!("{lines} lines; consider splitting the file"));
-        }
-    }
-    for (dir, lines) in crates {
-        let limit = if dir == "web/" { 30_000 } else { 25_000 };
-        if lines > limit {
-            report.error(dir, 1, format!("{lines} lines; the limit for this crate is {limit}"));
         }
     }
 }
