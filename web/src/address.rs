@@ -9,10 +9,10 @@ use yew::Reducible;
 use crate::actions::open;
 use crate::host;
 use crate::state::session::{Owner, Session};
-use crate::state::sizing::Form;
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::teach::TeachTab;
 use crate::state::view::{DocumentAction, Panel, Subject, View, ViewAction, ViewKind};
+use crate::state::views::sizing::Form;
 use crate::ui::key_text;
 
 /// Returns the view that the URL names.
@@ -136,8 +136,8 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::state::bytes::BytesSource;
-    use crate::state::keys::KeySelection;
+    use crate::state::views::bytes::BytesSource;
+    use crate::state::views::keys::KeySelection;
 
     #[test]
     fn the_url_names_what_is_open() {

@@ -17,6 +17,7 @@ use crate::components::timeline::Timeline;
 use crate::components::top_bar::TopBar;
 use crate::effects;
 use crate::frame::dock::Dock;
+use crate::frame::layout::{Layout, Mode};
 use crate::frame::main_area::MainArea;
 use crate::frame::palette::Palette;
 use crate::frame::panels::Sheet;
@@ -26,13 +27,12 @@ use crate::keys::Keys;
 use crate::prefs::{self, Prefs};
 use crate::query;
 use crate::state::Ptr;
-use crate::state::api_server::SelectedServer;
+use crate::state::components::api_server::SelectedServer;
+use crate::state::components::files::upload::Target;
+use crate::state::components::lesson::step;
 use crate::state::highlight::{Highlight, Slots};
-use crate::state::layout::{Layout, Mode};
-use crate::state::lesson_step;
 use crate::state::session::{Owner, Session};
 use crate::state::teach::TeachTab;
-use crate::state::upload::Target;
 use crate::state::view::View;
 use crate::teach::editor::{Cluster, ExerciseEditor};
 use crate::teach::{self, Teach};
@@ -124,14 +124,14 @@ fn frame(props: &Props) -> Html {
     };
     let replay = view.replay(session.cluster_number);
     let bars = i32::from(ui.server.several) + i32::from(replay.is_some() || preview);
-    let controls_clock = replay.is_some() || lesson_step::controls_clock(&session, &view);
+    let controls_clock = replay.is_some() || step::controls_clock(&session, &view);
     let layout = Layout::new(window, mode, &view.frame, bars, controls_clock);
     let needs_detail = views::use_needs_detail(&view);
     let inline_detail = layout.inline_detail() && needs_detail;
     // The step of a replay is wherever the learner was.
     let reading = |lesson: &protocol::lesson::Lesson| match replay {
         Some(_) => lesson.steps.len().saturating_sub(1),
-        None => lesson_step::reading(lesson, &view),
+        None => step::reading(lesson, &view),
     };
     let course = (replay.is_none() && view.teach.is_none() && !preview).then(|| session.course.clone());
     let class = classes!(

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::state::api_server::SelectedServer;
+use crate::state::components::api_server::SelectedServer;
 use crate::state::frame::FrameAction;
 use crate::state::highlight::Highlight;
 use crate::state::session::{Guidance, Session};

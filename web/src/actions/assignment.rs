@@ -5,9 +5,9 @@ use serde_bytes::Bytes;
 
 use crate::host::{self, messages::Request};
 use crate::state::Ptr;
-use crate::state::assignment::{Assignment, Exercise, find};
-use crate::state::course::CourseAction;
-use crate::state::notice::Topic;
+use crate::state::components::lesson::assignment::{Assignment, Exercise, find};
+use crate::state::components::lesson::course::CourseAction;
+use crate::state::components::notice::Topic;
 use crate::state::session::SessionAction;
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::Ui;

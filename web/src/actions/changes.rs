@@ -4,9 +4,9 @@ use protocol::TraceId;
 use protocol::explanation::changes::Cursor;
 use yew::{Callback, MouseEvent};
 
-use crate::state::changes::ChangesAction;
 use crate::state::frame::FrameAction;
 use crate::state::view::{View, ViewAction, ViewKind};
+use crate::state::views::changes::ChangesAction;
 use crate::ui::Ui;
 
 /// Returns the position that the transport moves, if Changes is shown and has a write.

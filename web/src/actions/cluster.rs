@@ -7,7 +7,7 @@ use serde_bytes::Bytes;
 use trace::Safeguard;
 
 use crate::host::{self, messages::Request};
-use crate::state::connection;
+use crate::state::components::connection;
 use crate::state::session::{Guidance, Session, SessionAction, Share};
 use crate::state::view::ViewAction;
 use crate::ui::Ui;

@@ -3,7 +3,7 @@
 use protocol::{Fault, Input, Run, TermId};
 
 use crate::host;
-use crate::state::api_server::SelectedServer;
+use crate::state::components::api_server::SelectedServer;
 use crate::terminals;
 
 /// The terminal that the command is typed into.

@@ -4,9 +4,9 @@ use protocol::query::encryption::{Encryption, SECRET};
 use protocol::{Input, Run, Tamper};
 
 use crate::host;
-pub use crate::state::encryption::EXAMPLE;
-use crate::state::encryption::TurnOn;
 use crate::state::view::{ViewAction, ViewKind};
+pub use crate::state::views::encryption::turn_on::EXAMPLE;
+use crate::state::views::encryption::turn_on::TurnOn;
 use crate::ui::Ui;
 
 /// Returns a random 256-bit key in base64, like `head -c 32 /dev/urandom | base64`.

@@ -4,13 +4,13 @@ use protocol::query::net::Messages;
 use protocol::{Fault, Run, TermId};
 
 use super::{cluster, encrypt, hold, scenario, step};
-use crate::state::example::{Action, Example, Observed, Progress};
-use crate::state::faults;
+use crate::state::components::notice::Topic;
 use crate::state::frame::MAX_TERMINALS;
-use crate::state::notice::Topic;
-use crate::state::quorum::Network;
 use crate::state::session::{Session, SessionAction};
 use crate::state::view::ViewAction;
+use crate::state::views::overview::example::{Action, Example, Observed, Progress};
+use crate::state::views::raft::faults;
+use crate::state::views::raft::quorum::Network;
 use crate::terminals;
 use crate::ui::Ui;
 

@@ -7,8 +7,8 @@ use crate::dom;
 use crate::host;
 use crate::query::QueryState;
 use crate::state::Ptr;
-use crate::state::file_rules::{self, OpenError};
-use crate::state::files::{Download, FilesAction, Prompt};
+use crate::state::components::files::rules::{self, OpenError};
+use crate::state::components::files::{Download, FilesAction, Prompt};
 use crate::state::view::{DocumentAction, View, ViewAction};
 use crate::ui::Ui;
 
@@ -75,7 +75,7 @@ pub fn delete(ui: &Ui, path: &str) {
 /// Downloads a file, with its unsaved changes. Without any, requests its contents for [`finish_download`].
 pub fn download(ui: &Ui, view: &View, path: &str) {
     match view.unsaved_text(path) {
-        Some(text) => host::download(file_rules::file_name(path), text.as_bytes()),
+        Some(text) => host::download(rules::file_name(path), text.as_bytes()),
         None => dispatch(ui, FilesAction::Download(Some(Download::File(path.into())))),
     }
 }
@@ -84,7 +84,7 @@ pub fn download(ui: &Ui, view: &View, path: &str) {
 pub fn finish_download(ui: &Ui, file: &QueryState<Ptr<File>>) {
     match file {
         QueryState::Loading => return,
-        QueryState::Found(file) => host::download(file_rules::file_name(&file.path), &file.data),
+        QueryState::Found(file) => host::download(rules::file_name(&file.path), &file.data),
         QueryState::NotFound(path) => {
             prompt(ui, Prompt::CannotOpen { name: path.clone(), error: OpenError::Unreadable })
         }

@@ -14,12 +14,12 @@ use yew::UseReducerDispatcher;
 
 use super::assignment::{self, start};
 use crate::host::{self, messages::Request};
-use crate::state::assignment::{Assignment, built_in};
-use crate::state::course::{CourseAction, NextLesson};
+use crate::state::components::lesson::assignment::{Assignment, built_in};
+use crate::state::components::lesson::course::{CourseAction, NextLesson};
+use crate::state::components::lesson::step::{self, Offer};
+use crate::state::components::notice::Topic;
 use crate::state::frame::{FrameAction, Tab};
 use crate::state::highlight::HighlightAction;
-use crate::state::lesson_step::{self, Offer};
-use crate::state::notice::Topic;
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::{KeysAction, View, ViewAction, ViewKind};
@@ -230,7 +230,7 @@ pub fn show(ui: &Ui, step: &Step) {
     ui.stepper(StepperAction::Go(None, Position::Move(0, Stride::Phase)));
     ui.stepper(StepperAction::ShowStages(false));
     ui.frame(FrameAction::NewStep);
-    ui.frame(FrameAction::Needs(lesson_step::needs(step)));
+    ui.frame(FrameAction::Needs(step::needs(step)));
     ui.frame(FrameAction::Show(Tab::Terminal(1)));
     let view = step.view.clone().unwrap_or_default();
     if view.key.is_empty() {
@@ -258,13 +258,13 @@ pub fn show_evidence(ui: &Ui, step: &Step) {
 
 /// Arranges the frame for a step's current action or evidence. The editor gives way once there is something to see.
 pub fn arrange(ui: &Ui, step: &Step) {
-    ui.frame(FrameAction::Needs(lesson_step::needs(step)));
+    ui.frame(FrameAction::Needs(step::needs(step)));
     let current = step.current().map(|(_, action)| &action.kind);
     let is_looking = step.is_complete || matches!(current, Some(ActionKind::Find(_) | ActionKind::Step(_)));
     let page = gloo::utils::document_element();
     let window = (page.client_width(), page.client_height());
-    if let Some(tab) = lesson_step::evidence_tab(step, window).or(is_looking.then_some(Tab::Terminal(1))) {
+    if let Some(tab) = step::evidence_tab(step, window).or(is_looking.then_some(Tab::Terminal(1))) {
         ui.frame(FrameAction::Select(tab));
     }
-    ui.frame(FrameAction::Drawer(lesson_step::opens_drawer(step, window)));
+    ui.frame(FrameAction::Drawer(step::opens_drawer(step, window)));
 }

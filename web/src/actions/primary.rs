@@ -5,9 +5,9 @@ use protocol::query::Stride;
 use trace::{Phase, Stage};
 
 use super::{apply, changes, hold, message_step, scenario, step};
-use crate::state::scenario::Step;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::view::{View, ViewKind};
+use crate::state::views::raft::scenario::Step;
 use crate::ui::Ui;
 use i18n::T;
 use i18n::explain;

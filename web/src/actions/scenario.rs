@@ -4,12 +4,12 @@ use protocol::Run;
 use protocol::query::replication::Replication;
 
 use super::cluster;
-use crate::state::faults;
-use crate::state::quorum::Network;
-use crate::state::scenario::Progress;
 use crate::state::session::Session;
 use crate::state::stepper::StepperAction;
 use crate::state::view::ViewAction;
+use crate::state::views::raft::faults;
+use crate::state::views::raft::quorum::Network;
+use crate::state::views::raft::scenario::Progress;
 use crate::terminals;
 use crate::ui::Ui;
 

@@ -3,7 +3,7 @@
 use protocol::snapshot::Request;
 
 use crate::host;
-use crate::state::snapshot::SnapshotAction;
+use crate::state::components::snapshot::SnapshotAction;
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
 

@@ -9,12 +9,12 @@ use yew::{Callback, DragEvent};
 use super::{files, lesson, snapshot};
 use crate::host::files::{Upload, UploadError};
 use crate::host::{self, messages::Request};
-use crate::state::bytes::DecoderAction;
-use crate::state::file_rules::{OpenError, uploaded_text};
-use crate::state::files::Prompt;
-use crate::state::snapshot::SnapshotAction;
-use crate::state::upload::Target;
+use crate::state::components::files::Prompt;
+use crate::state::components::files::rules::{OpenError, uploaded_text};
+use crate::state::components::files::upload::Target;
+use crate::state::components::snapshot::SnapshotAction;
 use crate::state::view::ViewAction;
+use crate::state::views::bytes::DecoderAction;
 use crate::ui::Ui;
 
 /// Lets the user choose a file for `target`.

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::actions::{cluster, step};
 use crate::state::Ptr;
-use crate::state::api_server;
+use crate::state::components::api_server;
 use crate::state::session::Session;
 use crate::state::view::{Select, View, ViewAction, ViewKind};
 use crate::ui::{Seg, Ui};

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::actions::cluster;
 use crate::host;
-use crate::state::connection::{Status, WATCH_DELAY};
+use crate::state::components::connection::{Status, WATCH_DELAY};
 use crate::state::session::Session;
 use crate::ui::Ui;
 

@@ -4,7 +4,7 @@ use protocol::query::{Outage, OutageCause};
 use yew::prelude::*;
 
 use crate::actions::{cluster, files, lesson, page};
-use crate::state::notice::{Remedy, Topic};
+use crate::state::components::notice::{Remedy, Topic};
 use crate::state::session::{Fork, Owner, Session, SessionAction, Share};
 use crate::ui::{Ui, icon};
 use i18n::num;

@@ -4,8 +4,8 @@ use protocol::query::storage::PageRef;
 use trace::RowLocation;
 use yew::prelude::*;
 
-use crate::state::storage::StorageAction;
 use crate::state::view::{ViewAction, ViewKind};
+use crate::state::views::storage::StorageAction;
 use crate::ui::Ui;
 use i18n::num;
 

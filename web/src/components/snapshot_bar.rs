@@ -7,8 +7,8 @@ use yew::prelude::*;
 use crate::actions::snapshot::{self, dispatch};
 use crate::actions::upload;
 use crate::state::Ptr;
-use crate::state::snapshot::{OpenFile, SnapshotAction, Status};
-use crate::state::upload::Target;
+use crate::state::components::files::upload::Target;
+use crate::state::components::snapshot::{OpenFile, SnapshotAction, Status};
 use crate::state::view::{View, ViewAction, ViewKind};
 use crate::ui::{Ui, icon, typed};
 

@@ -7,9 +7,9 @@ use yew::prelude::*;
 use crate::actions::{changes, cluster, terminal};
 use crate::host::{self, Hooks};
 use crate::query::{self, use_query};
-use crate::state::changes::ChangesAction;
 use crate::state::frame::FrameAction;
 use crate::state::view::{DocumentAction, ViewAction};
+use crate::state::views::changes::ChangesAction;
 use crate::terminals;
 use crate::ui::Ui;
 

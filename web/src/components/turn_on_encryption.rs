@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::actions::encrypt;
 use crate::query::{self, use_query};
-use crate::state::encryption::TurnOn;
+use crate::state::views::encryption::turn_on::TurnOn;
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]

@@ -6,11 +6,11 @@ use yew::prelude::*;
 use crate::actions::{cluster, step};
 use crate::host;
 use crate::state::highlight::HighlightAction;
-use crate::state::key_list::KeyListAction;
 use crate::state::session::Session;
 use crate::state::share;
 use crate::state::stepper::StepperAction;
 use crate::state::view::{KeysAction, View, ViewAction};
+use crate::state::views::keys::list::KeyListAction;
 use crate::ui::Ui;
 
 /// Runs each new cluster, and updates the selections after a start, a write or a rewind.

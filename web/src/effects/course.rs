@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use crate::actions::{assignment, lesson};
-use crate::state::course::{CourseAction, documents, request};
-use crate::state::notice::Topic;
+use crate::state::components::lesson::course::{CourseAction, documents, request};
+use crate::state::components::notice::Topic;
 use crate::state::session::{Session, SessionAction};
 use crate::state::view::{Panel, View};
 use crate::ui::Ui;

@@ -4,10 +4,10 @@ use yew::prelude::*;
 
 use crate::actions::{edit, files, open};
 use crate::query::{self, QueryState, use_query};
-use crate::state::documents::Documents;
-use crate::state::file_rules;
-use crate::state::files::Prompt;
-use crate::state::notice::Topic;
+use crate::state::components::documents::Documents;
+use crate::state::components::files::Prompt;
+use crate::state::components::files::rules;
+use crate::state::components::notice::Topic;
 use crate::state::session::{Session, SessionAction};
 use crate::state::view::{DocumentAction, View, ViewAction};
 use crate::ui::Ui;
@@ -55,7 +55,7 @@ pub fn use_documents(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRed
                 finish_opening(&ui, path, open::sample(path).map(str::as_bytes))
             }
             (None, QueryState::Found(file)) => {
-                if let Ok(text) = file_rules::text(&file.data) {
+                if let Ok(text) = rules::text(&file.data) {
                     ui.view.dispatch(ViewAction::Editor(DocumentAction::Changed(
                         file.path.clone(),
                         text.into(),
@@ -97,12 +97,12 @@ pub fn use_documents(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRed
 
 /// Shows a requested file in the editor, or reports why it cannot be opened.
 fn finish_opening(ui: &Ui, path: &str, contents: Option<&[u8]>) {
-    match contents.map(file_rules::text) {
+    match contents.map(rules::text) {
         Some(Ok(text)) => {
             ui.view.dispatch(ViewAction::Editor(DocumentAction::Open(path.into(), text.into(), None)))
         }
         Some(Err(error)) => {
-            files::prompt(ui, Prompt::CannotOpen { name: file_rules::file_name(path).into(), error })
+            files::prompt(ui, Prompt::CannotOpen { name: rules::file_name(path).into(), error })
         }
         None => ui.session.dispatch(SessionAction::Notify(Topic::FileNotFound, path.into())),
     }

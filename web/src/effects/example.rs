@@ -4,11 +4,11 @@ use yew::prelude::*;
 
 use crate::actions::example;
 use crate::query::{self, use_query};
-use crate::state::example::{Next, Observed};
-use crate::state::notice::Topic;
+use crate::state::components::notice::Topic;
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::StepperAction;
 use crate::state::view::{View, ViewAction};
+use crate::state::views::overview::example::{Next, Observed};
 use crate::ui::Ui;
 
 /// Performs each step of the example as soon as the cluster is ready for it.

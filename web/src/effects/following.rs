@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::actions::{apply, changes, hold, message_step, step};
 use crate::host;
 use crate::query::{self, use_query};
-use crate::state::api_server;
+use crate::state::components::api_server;
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::{Select, View, ViewAction};

@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use crate::actions::cluster;
-use crate::state::scenario::Progress;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
+use crate::state::views::raft::scenario::Progress;
 use crate::ui::Ui;
 use crate::views::raft;
 

@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use crate::host::sizing::{Message, Worker};
-use crate::state::sizing::{Interruption, SizingAction};
 use crate::state::view::{View, ViewAction};
+use crate::state::views::sizing::{Interruption, SizingAction};
 use crate::ui::Ui;
 
 /// Starts the worker of the run in progress, and terminates it when the run ends.

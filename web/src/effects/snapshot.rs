@@ -7,9 +7,9 @@ use crate::actions::snapshot::dispatch;
 use crate::host::snapshot::Message;
 use crate::host::{self, snapshot};
 use crate::query::{self, Origin};
-use crate::state::notice::Topic;
+use crate::state::components::notice::Topic;
+use crate::state::components::snapshot::{SnapshotAction, Status};
 use crate::state::session::SessionAction;
-use crate::state::snapshot::{SnapshotAction, Status};
 use crate::state::view::View;
 use crate::ui::Ui;
 

@@ -7,6 +7,7 @@ use protocol::Profile;
 use protocol::query::RaftRole;
 use yew::prelude::*;
 
+use super::layout::{Layout, Mode};
 use crate::components::editor_pane::EditorPane;
 use crate::components::files::FileButtons;
 use crate::components::splitter::Splitter;
@@ -14,7 +15,6 @@ use crate::components::tabs::{TabItem, TabList};
 use crate::components::terminal_pane::TerminalPane;
 use crate::state::frame::{FrameAction, MAX_TERMINALS, Tab};
 use crate::state::inspected::Inspected;
-use crate::state::layout::{Layout, Mode};
 use crate::state::session::{Lifecycle, Session};
 use crate::state::view::{View, ViewKind};
 use crate::ui::{Ui, icon};

@@ -6,7 +6,7 @@ use protocol::query::{Cluster, Host};
 use yew::prelude::*;
 
 use crate::actions::cluster;
-use crate::state::quorum::Network;
+use crate::state::views::raft::quorum::Network;
 use crate::views::raft::describe_host_failure;
 use i18n::T;
 

@@ -2,6 +2,7 @@
 
 pub mod dock;
 mod hosts;
+pub mod layout;
 pub mod main_area;
 pub mod palette;
 pub mod panels;

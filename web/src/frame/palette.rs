@@ -9,10 +9,10 @@ use crate::actions::{cluster, command, encrypt, open, page, primary, step, uploa
 use crate::dom::{self, reveal};
 use crate::keys::Keys;
 use crate::prefs::{Prefs, PrefsAction, Theme};
+use crate::state::components::files::upload::Target;
 use crate::state::frame::FrameAction;
 use crate::state::highlight::use_highlight;
 use crate::state::session::{Owner, Session};
-use crate::state::upload::Target;
 use crate::state::view::{Panel, Subject, View, ViewAction, ViewKind};
 use crate::ui::{Ui, typed};
 use i18n::{Lang, T, num};

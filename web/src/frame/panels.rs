@@ -11,7 +11,7 @@ use crate::actions::{cluster, upload};
 use crate::components::glossary::{GlossaryPanel, Prose};
 use crate::components::{help, processes};
 use crate::state::Ptr;
-use crate::state::upload::Target;
+use crate::state::components::files::upload::Target;
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Ui, icon};
 

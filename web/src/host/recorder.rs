@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use crate::state::recording::Recording;
+use crate::state::teach::recording::Recording;
 
 thread_local! {
     static ACTIVE: RefCell<Option<Recording>> = const { RefCell::new(None) };

@@ -5,11 +5,11 @@ use yew::prelude::*;
 
 use crate::actions::upload;
 use crate::host::{jobs, stored};
-use crate::state::notice::Topic;
+use crate::state::components::files::upload::Target;
+use crate::state::components::notice::Topic;
 use crate::state::session::SessionAction;
 use crate::state::teach::results::{Action, Results};
 use crate::state::teach::{library, problems};
-use crate::state::upload::Target;
 use crate::ui::{Ui, icon};
 
 const KEY: &str = "teach.copies";
@@ -26,7 +26,7 @@ pub fn remember(assignment: &str) -> bool {
 
 /// Adds the exercises of a file if all are valid.
 async fn add(file: String) -> Result<(), (Topic, String)> {
-    for exercise in crate::state::course::documents(&file) {
+    for exercise in crate::state::components::lesson::course::documents(&file) {
         if let Some(problem) = problems::found(jobs::outcome(&Job::Parse { exercise }).await).first() {
             return Err((Topic::InvalidExercise, problem.to_string()));
         }

@@ -8,6 +8,7 @@ pub mod changes;
 pub mod explain;
 pub mod lesson;
 pub mod outcome;
+pub mod sizing;
 
 use std::sync::LazyLock;
 

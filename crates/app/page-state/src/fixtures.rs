@@ -5,7 +5,7 @@ use protocol::query::{
 };
 use trace::{Phase, Stage};
 
-use crate::scenario::{Progress, Scenario};
+use crate::views::raft::scenario::{Progress, Scenario};
 
 pub fn progress(boundaries: &[u64]) -> Progress {
     let (scenario, boundaries) = (Scenario::MinorityLeader, boundaries.to_vec());

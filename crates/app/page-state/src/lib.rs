@@ -5,59 +5,21 @@
 
 #![warn(missing_docs)]
 
-pub mod api_server;
-pub mod assignment;
-pub mod bytes;
-pub mod changes;
-pub mod changes_arrow;
-pub mod cluster_changes;
-pub mod connection;
-pub mod course;
-pub mod diagram;
-pub mod documents;
-pub mod drafts;
-pub mod encryption;
-pub mod example;
-pub mod excerpt;
-pub mod faults;
-pub mod file_rules;
-pub mod files;
+pub mod components;
 #[doc(hidden)]
 pub mod fixtures;
 pub mod frame;
-pub mod freshness;
 pub mod highlight;
 pub mod inspected;
-pub mod key_list;
-mod key_material;
-pub mod keys;
-pub mod layout;
-pub mod lesson_step;
-pub mod lesson_view;
-pub mod notice;
-pub mod page_scale;
 pub mod query;
-pub mod quorum;
-pub mod raft_layout;
-pub mod raft_log;
-pub mod recording;
-pub mod scenario;
 pub mod selection;
 pub mod session;
 pub mod share;
-pub mod short_names;
-pub mod sizing;
-pub mod sizing_answer;
-pub mod snapshot;
-pub mod stage_source;
 pub mod stepper;
-pub mod storage;
 pub mod teach;
-pub mod terminals;
-pub mod time_scale;
-pub mod upload;
 pub mod view;
 pub mod view_kind;
+pub mod views;
 
 use std::ops::Deref;
 use std::rc::Rc;

@@ -16,10 +16,10 @@ use protocol::{SpanId, TermId, TraceId};
 
 pub use self::registry::{ObserverId, Origin, Outgoing, QueryContext, Registry};
 use crate::Ptr;
-use crate::files::Download;
-use crate::keys::KeySelection;
+use crate::components::files::Download;
 use crate::selection::MetricsSelection;
-use crate::storage::{StorageSelection, ZOOMED_PAGES};
+use crate::views::keys::KeySelection;
+use crate::views::storage::{StorageSelection, ZOOMED_PAGES};
 
 /// The number of bytes of a value that are requested for an excerpt.
 pub const EXCERPT: u32 = 65_536;

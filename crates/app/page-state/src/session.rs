@@ -1,5 +1,8 @@
 //! What the worker has reported about the running cluster.
 
+pub mod cluster_changes;
+pub mod terminals;
+
 use std::mem;
 use std::rc::Rc;
 
@@ -14,12 +17,12 @@ use protocol::{Diagnostic, Event, Mode, RunProgress, TermId, TraceId};
 use yew::Reducible;
 
 use crate::Ptr;
-use crate::cluster_changes::ClusterChanges;
-use crate::course::{Course, CourseAction};
-use crate::notice::{Notices, Topic};
-use crate::quorum::Network;
+use crate::components::lesson::course::{Course, CourseAction};
+use crate::components::notice::{Notices, Topic};
+use crate::session::cluster_changes::ClusterChanges;
+use crate::session::terminals::{EditRequest, Terminals};
 pub use crate::share::Share;
-use crate::terminals::{EditRequest, Terminals};
+use crate::views::raft::quorum::Network;
 
 /// What the page is waiting for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

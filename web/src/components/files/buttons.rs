@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::actions::{apply, edit, files};
-use crate::state::files::Prompt;
+use crate::state::components::files::Prompt;
 use crate::state::view::{Doc, Panel, ViewAction};
 use crate::ui::Ui;
 

@@ -6,8 +6,10 @@ use yew::prelude::*;
 use super::name_form::NameForm;
 use crate::actions::files;
 use crate::query::{self, use_query};
-use crate::state::file_rules::{HOME, OpenError, Taken, check_name, file_name, join, unused_name};
-use crate::state::files::Prompt;
+use crate::state::components::files::Prompt;
+use crate::state::components::files::rules::{
+    HOME, OpenError, Taken, check_name, file_name, join, unused_name,
+};
 use crate::state::view::View;
 use crate::ui::Ui;
 use i18n::{T, size};

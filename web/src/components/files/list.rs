@@ -5,9 +5,9 @@ use yew::prelude::*;
 
 use crate::actions::{files, open, upload};
 use crate::query::{self, use_query};
-use crate::state::file_rules::{HOME, abbreviate, file_name, join, parent};
-use crate::state::files::Prompt;
-use crate::state::upload::Target;
+use crate::state::components::files::Prompt;
+use crate::state::components::files::rules::{HOME, abbreviate, file_name, join, parent};
+use crate::state::components::files::upload::Target;
 use crate::state::view::View;
 use crate::ui::{Ui, icon};
 use i18n::num;

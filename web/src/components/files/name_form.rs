@@ -3,7 +3,7 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::state::file_rules::{NameError, Taken, check_name};
+use crate::state::components::files::rules::{NameError, Taken, check_name};
 use crate::ui::typed;
 use i18n::T;
 

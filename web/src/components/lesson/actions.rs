@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::text::{control, words};
 use super::{Props, Render, send};
 use crate::actions::lesson;
-use crate::state::lesson_step::{Offer, is_measuring};
+use crate::state::components::lesson::step::{Offer, is_measuring};
 use i18n::T;
 
 /// Renders the prediction and the actions. `speed_up` lets time pass faster.

@@ -6,8 +6,8 @@ use yew::prelude::*;
 use super::Render;
 use crate::actions::{assignment, cluster, lesson};
 use crate::components::popover::{MenuHandle, use_menu};
-use crate::state::course::{Course, Next};
-use crate::state::lesson_step::Summary;
+use crate::state::components::lesson::course::{Course, Next};
+use crate::state::components::lesson::step::Summary;
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Ui, icon};
 

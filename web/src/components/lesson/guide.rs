@@ -7,9 +7,9 @@ use super::Props;
 use crate::actions::{cluster, lesson};
 use crate::dom;
 use crate::host::{self, recorder};
+use crate::state::components::lesson::step::{has_progress, is_measuring};
+use crate::state::components::lesson::views::{Pick, outlined};
 use crate::state::highlight::use_highlight;
-use crate::state::lesson_step::{has_progress, is_measuring};
-use crate::state::lesson_view::{Pick, outlined};
 use crate::state::stepper::Screen;
 use crate::state::view::ViewAction;
 

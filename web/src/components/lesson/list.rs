@@ -7,10 +7,10 @@ use super::name::save_form;
 use super::text::{line, plain};
 use crate::actions::{assignment, lesson, upload};
 use crate::components::glossary::Glossary;
-use crate::state::assignment::Assignment;
-use crate::state::course::LessonProgress;
-use crate::state::course::{Course, request};
-use crate::state::upload::Target;
+use crate::state::components::files::upload::Target;
+use crate::state::components::lesson::assignment::Assignment;
+use crate::state::components::lesson::course::LessonProgress;
+use crate::state::components::lesson::course::{Course, request};
 use crate::ui::{Ui, icon};
 use i18n::T;
 

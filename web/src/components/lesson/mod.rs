@@ -14,8 +14,8 @@ pub use self::list::LessonList;
 use super::glossary::Glossary;
 use crate::actions::lesson;
 use crate::state::Ptr;
-use crate::state::course::Course;
-use crate::state::lesson_step;
+use crate::state::components::lesson::course::Course;
+use crate::state::components::lesson::step;
 use crate::state::session::Session;
 use crate::state::view::{Panel, View, ViewAction, ViewKind};
 use crate::ui::{Ui, icon};
@@ -64,7 +64,7 @@ pub fn lesson_panel(props: &Props) -> Html {
     let number = (*index + 1) as u16;
     html! {
         <section
-            class={classes!("lesson", step.is_none_or(lesson_step::is_unstarted).then_some("tall"))}
+            class={classes!("lesson", step.is_none_or(step::is_unstarted).then_some("tall"))}
             id="region-lesson"
             aria-label={t.s("lesson.running")}
         >
@@ -97,13 +97,13 @@ pub fn lesson_panel(props: &Props) -> Html {
                     for paragraph in &step.text { <p>{ render(paragraph) }</p> }
                     { actions::list(props, &render, step, &guide.speed_up) }
                     <div aria-live="polite">
-                        if lesson_step::is_measuring(step, &props.view) {
+                        if step::is_measuring(step, &props.view) {
                             <p class="lab" data-cell="measuring">{ t.s("lesson.measuring") }</p>
                         } else {
                             { result(t, &render, step) }
                         }
                     </div>
-                    if lesson.steps[*index + 1..].iter().any(lesson_step::has_progress) {
+                    if lesson.steps[*index + 1..].iter().any(step::has_progress) {
                         <p class="lab" data-cell="undoes-later">{ t.s("lesson.again.later") }</p>
                     }
                     // The element stays, or else the actions would be created again and lose their scroll position.
@@ -216,7 +216,7 @@ fn footer(props: &Props, step: Option<&Step>, restart: &Callback<MouseEvent>) ->
                 <button
                     class="btn primary"
                     data-do="on"
-                    disabled={!step.is_complete || lesson_step::is_measuring(step, &props.view)}
+                    disabled={!step.is_complete || step::is_measuring(step, &props.view)}
                     onclick={next}
                 >
                     { t.s(if is_last { "lesson.finish" } else { "lesson.on" }) }

@@ -5,8 +5,8 @@ use yew::prelude::*;
 
 use crate::actions::{assignment, lesson};
 use crate::state::Ptr;
-use crate::state::assignment::Assignment;
-use crate::state::course::{Course, CourseAction};
+use crate::state::components::lesson::assignment::Assignment;
+use crate::state::components::lesson::course::{Course, CourseAction};
 use crate::state::session::SessionAction;
 use crate::ui::{Ui, typed};
 

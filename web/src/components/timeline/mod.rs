@@ -3,6 +3,7 @@
 mod playhead;
 mod spans;
 mod strip;
+mod time_scale;
 
 use yew::prelude::*;
 

@@ -9,10 +9,10 @@ use yew::prelude::*;
 
 use super::STRIP;
 use super::playhead::{Playhead, pointer_x};
+use super::time_scale::TimeScale;
 use crate::actions::step;
 use crate::state::Ptr;
-use crate::state::api_server;
-use crate::state::time_scale::TimeScale;
+use crate::state::components::api_server;
 use crate::ui::Ui;
 use i18n::duration;
 

@@ -1,7 +1,7 @@
 //! The status line: the current step, or else the state of the cluster.
 
 use crate::actions::{changes, hold};
-use crate::state::cluster_changes;
+use crate::state::session::cluster_changes;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::stepper::Screen;
 use crate::state::view::{View, ViewKind};

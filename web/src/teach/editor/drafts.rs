@@ -7,8 +7,8 @@ use js_sys::JSON;
 use yew::prelude::*;
 
 use crate::host;
-pub use crate::state::drafts::Action;
-use crate::state::drafts::{self, Draft, Store};
+pub use crate::state::teach::drafts::Action;
+use crate::state::teach::drafts::{self, Draft, Store};
 
 const KEY: &str = "teach.drafts";
 const OPEN_KEY: &str = "teach.draft";

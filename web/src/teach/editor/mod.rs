@@ -32,8 +32,8 @@ use self::toolbar::DraftBar;
 use crate::actions::{lesson, upload};
 use crate::host::exercise::{self, Tools};
 use crate::state::Ptr;
+use crate::state::components::files::upload::Target as UploadTarget;
 use crate::state::teach::TeachTab;
-use crate::state::upload::Target as UploadTarget;
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]

@@ -15,7 +15,7 @@ use crate::actions::cluster;
 use crate::host::exercise::Exercise;
 use crate::host::{self, jobs, messages::Request, recorder};
 use crate::state::Ptr;
-use crate::state::notice::Topic;
+use crate::state::components::notice::Topic;
 use crate::state::session::{Owner, Session, SessionAction};
 use crate::state::teach::TeachTab;
 use crate::state::view::ViewAction;

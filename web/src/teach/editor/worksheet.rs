@@ -7,7 +7,7 @@ use crate::actions::lesson::language;
 use crate::components::lesson::text;
 use crate::host::jobs;
 use crate::state::Ptr;
-use crate::state::course::split;
+use crate::state::components::lesson::course::split;
 use crate::state::teach::problems::found;
 use crate::ui::Ui;
 

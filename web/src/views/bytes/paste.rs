@@ -6,9 +6,9 @@ use yew::prelude::*;
 
 use crate::actions::upload;
 use crate::host;
-use crate::state::bytes::DecoderAction;
-use crate::state::upload::Target;
+use crate::state::components::files::upload::Target;
 use crate::state::view::{DecoderInput, ViewAction};
+use crate::state::views::bytes::DecoderAction;
 use crate::ui::{Ui, typed};
 use i18n::num;
 

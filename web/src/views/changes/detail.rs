@@ -5,8 +5,8 @@ use yew::prelude::*;
 
 use crate::actions::changes;
 use crate::components::diff::comparison;
-use crate::state::changes::ChangesAction;
 use crate::state::view::{KeysAction, ViewAction, ViewKind};
+use crate::state::views::changes::ChangesAction;
 use crate::ui::Ui;
 use i18n::{T, changes as words};
 

@@ -3,10 +3,10 @@
 use protocol::explanation::changes::{Arrow, Changes, Folded, Lane, Mark, Verb};
 use yew::prelude::*;
 
+use super::arrow::{Curve, Point};
 use crate::actions::changes;
 use crate::state::Ptr;
-use crate::state::changes::ChangesAction;
-use crate::state::changes_arrow::{Curve, Point};
+use crate::state::views::changes::ChangesAction;
 use crate::ui::Ui;
 
 /// The width of the widest column, in px.

@@ -1,5 +1,6 @@
 //! Changes: the writes that a command caused, and the chain of the selected one.
 
+mod arrow;
 mod detail;
 mod diagram;
 mod pause;
@@ -17,8 +18,8 @@ use crate::actions::{changes, command};
 use crate::components::size::Size;
 use crate::query::{self, use_query};
 use crate::state::Ptr;
-use crate::state::changes::ChangesAction;
 use crate::state::view::ViewAction;
+use crate::state::views::changes::ChangesAction;
 use crate::ui::{TableToggle, Ui};
 
 /// Below this width there is only the table, in px.

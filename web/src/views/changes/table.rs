@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::actions::changes;
 use crate::state::Ptr;
-use crate::state::changes::ChangesAction;
+use crate::state::views::changes::ChangesAction;
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]

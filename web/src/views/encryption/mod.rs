@@ -2,6 +2,7 @@
 
 mod configuration;
 mod counts;
+mod excerpt;
 mod key_picker;
 mod kms;
 mod providers;

@@ -7,8 +7,8 @@ use yew::prelude::*;
 
 use crate::actions::step;
 use crate::state::Ptr;
-use crate::state::key_list::KeyListAction;
 use crate::state::view::{KeysAction, ViewAction};
+use crate::state::views::keys::list::KeyListAction;
 use crate::ui::{TableToggle, Ui, key_text};
 use i18n::{T, num};
 

@@ -9,8 +9,8 @@ use crate::actions::changes;
 use crate::components::diff::comparison;
 use crate::query::{self, use_query};
 use crate::state::Ptr;
-use crate::state::changes::ChangesAction;
 use crate::state::view::{KeysAction, ViewAction};
+use crate::state::views::changes::ChangesAction;
 use crate::ui::{Ui, key_text};
 use i18n::{T, num};
 

@@ -12,9 +12,9 @@ use self::axis::AxisView;
 use self::history::History;
 use crate::query::{self, use_query};
 use crate::state::Ptr;
-use crate::state::key_list::KeyListAction;
-use crate::state::keys::KeySelection;
 use crate::state::view::{KeysAction, ViewAction};
+use crate::state::views::keys::KeySelection;
+use crate::state::views::keys::list::KeyListAction;
 use crate::ui::{Ui, key_text};
 use i18n::num;
 

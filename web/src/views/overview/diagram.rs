@@ -7,8 +7,8 @@ use yew::prelude::*;
 use super::Scene;
 use super::geometry::{self, HEIGHT, Layout, Point, Rect, WIDTH, arrow_data};
 use crate::components::processes::role_key;
-use crate::state::diagram::{Diagram, MemberRow, PhaseBox, Wire};
 use crate::state::stepper::Position;
+use crate::state::views::overview::diagram::{Diagram, MemberRow, PhaseBox, Wire};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

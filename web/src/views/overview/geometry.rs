@@ -3,7 +3,7 @@
 use protocol::query::Pipeline;
 use trace::Phase;
 
-use crate::state::diagram::Wire;
+use crate::state::views::overview::diagram::Wire;
 
 pub const WIDTH: f64 = 950.0;
 pub const HEIGHT: f64 = 240.0;

@@ -24,8 +24,8 @@ use self::start::Start;
 use crate::actions::hold;
 use crate::components::size::Size;
 use crate::state::Ptr;
-use crate::state::diagram::Diagram;
 use crate::state::stepper::{Cursor, Position, Screen, Stepper, StepperAction};
+use crate::state::views::overview::diagram::Diagram;
 use crate::ui::{Seg, Ui};
 
 /// Below this width the phases are a vertical list, in px.

@@ -11,9 +11,9 @@ use super::summary::SummaryView;
 use crate::actions::changes;
 use crate::components::size::Size;
 use crate::query::{self, use_query};
-use crate::state::changes::ChangesAction;
 use crate::state::stepper::{Position, Screen, StepperAction};
 use crate::state::view::{KeysAction, RequestSelection, Subject, ViewAction, ViewKind};
+use crate::state::views::changes::ChangesAction;
 use crate::ui::Seg;
 
 /// The height of the header, in px.

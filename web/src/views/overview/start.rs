@@ -6,11 +6,11 @@ use crate::actions::primary::{self, Primary};
 use crate::actions::{apply, example, lesson, upload};
 use crate::components::popover::{MenuHandle, use_menu};
 use crate::host;
-use crate::state::course::NextLesson;
-use crate::state::example::Example;
+use crate::state::components::files::upload::Target;
+use crate::state::components::lesson::course::NextLesson;
 use crate::state::session::Session;
-use crate::state::upload::Target;
 use crate::state::view::{Panel, Subject, View, ViewAction, ViewKind};
+use crate::state::views::overview::example::Example;
 use crate::ui::{Ui, icon};
 
 /// The command that the heading names.

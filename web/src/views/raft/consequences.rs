@@ -3,8 +3,8 @@
 use protocol::Fault;
 use protocol::query::{Cluster, Host, Link, Member};
 
-use crate::state::faults::Action;
-use crate::state::quorum::{Network, Outlook, is_degraded};
+use crate::state::views::raft::faults::Action;
+use crate::state::views::raft::quorum::{Network, Outlook, is_degraded};
 use i18n::T;
 
 /// Returns the second half of a sentence that starts with a condition.

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::{consequences, faults};
 use crate::actions::cluster;
 use crate::components::glossary::Prose;
-use crate::state::quorum::Network;
+use crate::state::views::raft::quorum::Network;
 use crate::ui::Ui;
 use i18n::{T, duration};
 

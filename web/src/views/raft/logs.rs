@@ -7,9 +7,9 @@ use protocol::query::{Entry, Member};
 use yew::prelude::*;
 
 use super::term_color;
-use crate::state::quorum::Network;
-use crate::state::raft_log::EntryState;
 use crate::state::view::{Select, ViewAction};
+use crate::state::views::raft::log::EntryState;
+use crate::state::views::raft::quorum::Network;
 use crate::ui::Ui;
 use i18n::{T, num};
 

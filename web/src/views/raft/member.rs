@@ -7,9 +7,9 @@ use yew::prelude::*;
 use super::faults;
 use super::{consequences, role_key};
 use crate::state::Ptr;
-use crate::state::cluster_changes::newest_leader;
-use crate::state::faults::Action;
-use crate::state::quorum::Network;
+use crate::state::session::cluster_changes::newest_leader;
+use crate::state::views::raft::faults::Action;
+use crate::state::views::raft::quorum::Network;
 use crate::ui::Ui;
 use i18n::num;
 

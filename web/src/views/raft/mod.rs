@@ -3,6 +3,7 @@
 mod consequences;
 mod faults;
 mod guarantees;
+mod layout;
 mod links;
 mod logs;
 mod member;
@@ -35,10 +36,10 @@ use crate::components::processes::role_key;
 use crate::components::size::{Size, use_size};
 use crate::query::{self, use_query};
 use crate::state::Ptr;
-use crate::state::quorum::Network;
-use crate::state::scenario::{Progress, Step};
 use crate::state::session::Session;
 use crate::state::view::{Select, View, ViewAction};
+use crate::state::views::raft::quorum::Network;
+use crate::state::views::raft::scenario::{Progress, Step};
 use crate::ui::{Seg, Ui};
 
 /// Below this width, in px, the logs are placed under the topology.
@@ -92,7 +93,7 @@ fn heal(props: &Props) {
             actions::scenario::begin_step(&props.ui, props.network(), &props.replication, props.event, next);
         }
         scenario => {
-            faults::inject(&crate::state::faults::heal(&props.cluster));
+            faults::inject(&crate::state::views::raft::faults::heal(&props.cluster));
             if scenario.is_some() {
                 actions::scenario::exit(&props.ui);
             }

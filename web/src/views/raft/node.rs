@@ -4,11 +4,11 @@ use protocol::query::{Member, RaftRole};
 use yew::prelude::*;
 
 use super::faults;
+use super::layout::{Point, Rect, Space, text_width};
 use super::topology::at;
 use super::{Props, consequences, member, role_key, term_color};
-use crate::state::faults::Action;
-use crate::state::raft_layout::{Point, Rect, Space, text_width};
 use crate::state::view::{Select, ViewAction};
+use crate::state::views::raft::faults::Action;
 
 /// The number of fault buttons beside a member.
 const ACTIONS: usize = 2;

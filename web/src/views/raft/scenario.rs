@@ -4,9 +4,9 @@ use protocol::query::replication::Replication;
 use protocol::query::{Member, RaftRole};
 
 use super::write_outcome::{self, WriteOutcome};
-use crate::state::faults;
-use crate::state::quorum::{Network, Outlook};
-use crate::state::scenario::Step;
+use crate::state::views::raft::faults;
+use crate::state::views::raft::quorum::{Network, Outlook};
+use crate::state::views::raft::scenario::Step;
 
 /// Reports whether the step has had its effect. `command_running` refers to the scenario's command.
 pub fn is_done(

@@ -7,8 +7,8 @@ use super::scenario::healthy_leader;
 use super::{Props, faults};
 use crate::actions::scenario::{begin_step, exit};
 use crate::components::popover::{MenuHandle, use_menu};
-use crate::state::faults::recover;
-use crate::state::scenario::{Progress, Scenario};
+use crate::state::views::raft::faults::recover;
+use crate::state::views::raft::scenario::{Progress, Scenario};
 use crate::ui::{Ui, icon};
 use i18n::T;
 

@@ -8,8 +8,8 @@ use yew::prelude::*;
 
 use super::faults;
 use super::{Props, consequences, node};
-use crate::state::faults::Action;
-use crate::state::raft_log::EntryState;
+use crate::state::views::raft::faults::Action;
+use crate::state::views::raft::log::EntryState;
 use i18n::num;
 
 /// The number of log entries listed.

@@ -3,11 +3,11 @@
 use protocol::query::Member;
 use yew::prelude::*;
 
+use super::layout::{self, Point, Rect, Space, between, text_width};
 use super::traffic::traffic;
 use super::{Props, consequences, faults, node};
-use crate::state::faults::set_link;
-use crate::state::quorum::{Network, Outlook, is_voter};
-use crate::state::raft_layout::{self, Point, Rect, Space, between, text_width};
+use crate::state::views::raft::faults::set_link;
+use crate::state::views::raft::quorum::{Network, Outlook, is_voter};
 use i18n::T;
 
 /// Returns the style that positions an element at a point.
@@ -20,7 +20,7 @@ pub fn topology(props: &Props, width: f64, height: f64) -> Html {
     let (t, network) = (props.ui.t, props.network());
     let groups = network.groups();
     let sizes: Vec<usize> = groups.iter().map(Vec::len).collect();
-    let layout = raft_layout::layout(&sizes, width, height, f64::from(2 * props.size.font + 8));
+    let layout = layout::layout(&sizes, width, height, f64::from(2 * props.size.font + 8));
     let mut placed: Vec<_> = groups.iter().flatten().copied().zip(layout.members.iter().copied()).collect();
     placed.sort_by_key(|(m, _)| &m.name);
     let walls: Vec<f64> = layout.columns.iter().skip(1).map(|column| column.0).collect();

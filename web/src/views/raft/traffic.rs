@@ -4,10 +4,10 @@ use protocol::query::Member;
 use protocol::query::net::{Delivery, Message};
 use yew::prelude::*;
 
+use super::layout::{Point, Space, along, text_width};
 use super::message_text::just_sent;
 use super::topology::at;
 use super::{Props, term_color};
-use crate::state::raft_layout::{Point, Space, along, text_width};
 
 /// While time runs, a delivered message stays on its link for this long, in virtual ns: just over a heartbeat interval.
 const RECENT: u64 = 120_000_000;

@@ -3,7 +3,7 @@
 use protocol::query::replication::{Replica, Replication, UserWrite};
 use yew::prelude::*;
 
-use crate::state::quorum::{Network, Outlook};
+use crate::state::views::raft::quorum::{Network, Outlook};
 use i18n::{T, num};
 
 /// The state of a write's log entry.

@@ -6,7 +6,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::dispatch;
-use crate::state::sizing::{Form, SizingAction};
+use crate::state::views::sizing::{Form, SizingAction};
 use crate::ui::{Ui, typed};
 
 #[derive(Properties, PartialEq)]

@@ -9,8 +9,7 @@ use yew::prelude::*;
 use super::figures::{self, bytes_per_second, run_name};
 use super::summary::no_report;
 use crate::components::chart::{Chart, ChartData, Mark, MarkKind, Series, Stroke, Threshold, Unit};
-use crate::state::sizing::Run;
-use crate::state::sizing_answer::Question;
+use crate::state::views::sizing::{Question, Run};
 
 #[derive(Clone, Copy, PartialEq)]
 enum Plot {

@@ -15,9 +15,8 @@ use yew::prelude::*;
 use self::form::Fields;
 use self::results::Results;
 use crate::dom::focus;
-use crate::state::sizing::{Form, Interruption, Sizing, SizingAction, Status};
-use crate::state::sizing_answer::Question;
 use crate::state::view::ViewAction;
+use crate::state::views::sizing::{Form, Interruption, Question, Sizing, SizingAction, Status};
 use crate::ui::{Seg, Ui};
 
 #[derive(Properties, PartialEq)]

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::figures::{self, bytes_per_second, decimal};
 use crate::components::chart::{Chart, ChartData, Series, Stroke, Threshold, Unit};
-use crate::state::sizing_answer::period;
+use i18n::sizing::period;
 
 /// The number of intervals on the chart's time axis.
 const STEPS: u32 = 50;

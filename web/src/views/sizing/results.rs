@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::figures::{self, KINDS, run_name};
 use super::{dispatch, form, measured, projected, quoted, summary};
 use crate::state::Ptr;
-use crate::state::sizing::{Run, SizingAction};
+use crate::state::views::sizing::{Run, SizingAction};
 use crate::ui::{Seg, TableToggle, Ui};
 
 #[derive(Properties, PartialEq)]

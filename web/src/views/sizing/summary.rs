@@ -8,9 +8,9 @@ use yew::prelude::*;
 use super::figures::{self, run_name};
 use super::start;
 use crate::host;
-use crate::state::sizing::{Interruption, Run, Status};
-use crate::state::sizing_answer::{self, Answer, Question, period};
+use crate::state::views::sizing::{Interruption, Question, Run, Status};
 use crate::ui::Ui;
+use i18n::sizing::{self, Answer, period};
 
 /// Renders the summary, with a CSV download once the run has finished.
 pub fn render(ui: &Ui, run: &Run, question: Question) -> Html {
@@ -51,17 +51,16 @@ pub fn render(ui: &Ui, run: &Run, question: Question) -> Html {
 /// Renders the measured answer and, for the size, the projected one.
 fn cards(t: T, run: &Run, question: Question) -> Html {
     let measured = run.plan.measured();
-    let growth = |report: &Report| {
-        sizing_answer::growth(t, &report.projected.requested, 60 * measured.duration_minutes)
-    };
+    let growth =
+        |report: &Report| sizing::growth(t, &report.projected.requested, 60 * measured.duration_minutes);
     html! {
         <div class="sz-cards">
             <div class="sz-box sz-measured" data-cell="measured">
                 { figures::tag(t, SizingTab::Measured) }
                 { match question {
                     Question::Size => database(t, run),
-                    Question::Latency => answer(t, run, |report| sizing_answer::latency(t, &report.measured.summary)),
-                    Question::FanOut => answer(t, run, |report| sizing_answer::fan_out(t, &report.measured.summary)),
+                    Question::Latency => answer(t, run, |report| sizing::latency(t, &report.measured.summary)),
+                    Question::FanOut => answer(t, run, |report| sizing::fan_out(t, &report.measured.summary)),
                 } }
                 if run.plan.divisor > 1 {
                     <p class="strong" data-cell="scaled">

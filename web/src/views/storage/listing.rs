@@ -6,8 +6,8 @@ use yew::prelude::*;
 
 use super::select;
 use super::sizes::segment;
-use crate::state::storage::{Listing, StorageAction};
 use crate::state::view::{KeysAction, ViewAction, ViewKind};
+use crate::state::views::storage::{Listing, StorageAction};
 use crate::ui::{Ui, key_text};
 use i18n::{num, size};
 

@@ -3,6 +3,7 @@
 mod listing;
 mod page_detail;
 mod page_map;
+mod page_scale;
 mod previews;
 mod sizes;
 
@@ -15,15 +16,15 @@ use yew::prelude::*;
 
 pub use self::page_detail::PageDetail;
 use self::page_map::PageMapPanel;
+use self::page_scale::PeakSizes;
 use crate::actions::upload;
 use crate::components::size::Size;
 use crate::query::{self, use_query};
 use crate::state::Ptr;
-use crate::state::files::{Download, FilesAction};
-use crate::state::page_scale::PeakSizes;
-use crate::state::storage::{StorageAction, StorageSelection};
-use crate::state::upload::Target;
+use crate::state::components::files::upload::Target;
+use crate::state::components::files::{Download, FilesAction};
 use crate::state::view::ViewAction;
+use crate::state::views::storage::{StorageAction, StorageSelection};
 use crate::ui::{Seg, Ui};
 
 /// Below this height, in px, a wide view shows one section at a time.

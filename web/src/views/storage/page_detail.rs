@@ -7,8 +7,8 @@ use super::listing::open_key;
 use super::page_map::use_name;
 use super::select;
 use crate::query::{self, QueryState, use_query};
-use crate::state::storage::{StorageAction, StorageSelection};
 use crate::state::view::ViewKind;
+use crate::state::views::storage::{StorageAction, StorageSelection};
 use crate::ui::{Ui, key_text};
 use i18n::{T, num, size};
 

@@ -8,11 +8,11 @@ use std::fmt::Write;
 use protocol::query::storage::{Database, MAX_CELLS, Page, PageMap, PageRef, PageUse};
 use yew::prelude::*;
 
+use super::page_scale::{Extent, ScaledMap};
 use super::select;
 use crate::components::size::use_size;
 use crate::state::Ptr;
-use crate::state::page_scale::{Extent, ScaledMap};
-use crate::state::storage::StorageAction;
+use crate::state::views::storage::StorageAction;
 use crate::ui::Ui;
 use i18n::num;
 

@@ -5,8 +5,8 @@ use yew::prelude::*;
 
 use super::etcdctl;
 use super::page_map::Grid;
+use super::page_scale::{Extent, ScaledMap};
 use crate::actions::command;
-use crate::state::page_scale::{Extent, ScaledMap};
 use crate::ui::Ui;
 use i18n::{T, num, size};
 

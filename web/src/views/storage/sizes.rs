@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::{etcdctl, select};
 use crate::actions::command;
-use crate::state::storage::{Listing, StorageAction};
+use crate::state::views::storage::{Listing, StorageAction};
 use crate::ui::Ui;
 use i18n::{T, num, percent, size};
 

@@ -2,6 +2,7 @@
 
 mod reads;
 mod ring;
+mod short_names;
 
 use protocol::query::cache::{Cache, CacheWatcher, Closed};
 use protocol::query::{Held, Now};
@@ -11,11 +12,11 @@ use yew::prelude::*;
 use self::reads::Experiments;
 pub use self::reads::ReadDetail;
 use self::ring::TRACKS;
+use self::short_names::short_names;
 use crate::actions::{self, command};
 use crate::components::glossary::Prose;
 use crate::query::{self, QueryState, use_query};
 use crate::state::Ptr;
-use crate::state::short_names::short_names;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::{TableToggle, Ui};
 use i18n::{duration, num};

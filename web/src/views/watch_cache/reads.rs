@@ -7,8 +7,8 @@ use yew::prelude::*;
 use crate::actions::command;
 use crate::query::{self, use_query};
 use crate::state::Ptr;
-use crate::state::freshness;
 use crate::state::view::{Select, ViewAction};
+use crate::state::views::watch_cache::freshness;
 use crate::ui::Ui;
 use i18n::{T, num};
 

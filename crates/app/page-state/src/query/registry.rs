@@ -13,9 +13,9 @@ use protocol::{SubscriptionId, TraceId, View as Command, snapshot};
 
 use super::{Erased, QueryState, TypedQuery};
 use crate::Ptr;
-use crate::bytes::DecoderInput;
 use crate::session::Session;
 use crate::view::View;
+use crate::views::bytes::DecoderInput;
 
 /// Where a query is evaluated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

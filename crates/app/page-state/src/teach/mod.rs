@@ -1,10 +1,12 @@
 //! The state of the teacher's tools.
 
 pub mod class;
+pub mod drafts;
 pub mod goal_presets;
 pub mod library;
 pub mod names;
 pub mod problems;
+pub mod recording;
 pub mod results;
 
 use std::rc::Rc;

@@ -22,8 +22,8 @@ use crate::components::glossary::Prose;
 use crate::components::placement::placement;
 use crate::components::size::Size;
 use crate::state::Ptr;
-use crate::state::cluster_changes::newest_leader;
 use crate::state::highlight::{HighlightAction, use_highlight};
+use crate::state::session::cluster_changes::newest_leader;
 use crate::state::stepper::{self, Position, Screen, StepperAction};
 use crate::ui::Seg;
 use i18n::explain;
@@ -230,7 +230,7 @@ fn missing(scene: &Scene, stage: Stage) -> Html {
 }
 
 fn attributes(scene: &Scene, span: &StageSpan) -> Html {
-    let source = page_state::stage_source::source_file(&scene.path, span);
+    let source = page_state::views::overview::stage_source::source_file(&scene.path, span);
     let took = span.end.map(|end| duration(end.saturating_sub(span.start)));
     html! {
         <dl class="message">

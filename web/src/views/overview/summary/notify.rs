@@ -5,8 +5,8 @@ use protocol::query::Cluster;
 use yew::prelude::*;
 
 use crate::actions::changes;
-use crate::state::changes::ChangesAction;
-use crate::state::connection::watch_delay;
+use crate::state::components::connection::watch_delay;
+use crate::state::views::changes::ChangesAction;
 use crate::ui::Ui;
 
 pub fn notify(ui: &Ui, notify: &NotifySummary, cluster: &Cluster) -> Html {

@@ -14,7 +14,7 @@ use super::Props;
 use super::faults;
 use crate::actions::{cluster, step};
 use crate::dom;
-use crate::state::faults::Action;
+use crate::state::views::raft::faults::Action;
 use crate::ui::{Ui, icon};
 use i18n::{T, num};
 

@@ -3,11 +3,22 @@
 use protocol::lesson::SizingTab;
 use protocol::sizing::{MEMORY_LIMIT, Parameter, Parameters, Plan, Progress, Report, Sample, Tier, Update};
 
-use super::Ptr;
-use crate::sizing_answer::Question;
+use crate::Ptr;
 
 /// The number of runs that are kept for comparison.
 const MAX_RUNS: usize = 8;
+
+/// What the user wants to know from a run. Its answer and its chart come first.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Question {
+    /// How large does the database get?
+    #[default]
+    Size,
+    /// How long do writes take?
+    Latency,
+    /// How many watch events are sent?
+    FanOut,
+}
 
 /// The parameters as the user typed them.
 #[derive(Clone, Debug, PartialEq)]

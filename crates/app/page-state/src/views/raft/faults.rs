@@ -3,8 +3,8 @@
 use protocol::Fault;
 use protocol::query::{Cluster, Member, RaftRole};
 
-use crate::quorum::{Network, is_degraded, is_voter};
-use crate::scenario::Step;
+use crate::views::raft::quorum::{Network, is_degraded, is_voter};
+use crate::views::raft::scenario::Step;
 
 /// Cuts or restores both directions of a link.
 pub fn set_link(a: &Member, b: &Member, cut: bool) -> Fault {
@@ -124,7 +124,7 @@ impl Action {
 mod tests {
     use super::*;
     use crate::fixtures::cluster;
-    use crate::quorum::Outlook;
+    use crate::views::raft::quorum::Outlook;
 
     #[test]
     fn the_leader_loses_its_quorum_in_any_cluster_size() {

@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use protocol::snapshot::FileInfo;
 
-use super::keys::KeySelection;
-use super::storage::StorageSelection;
-use super::view::{Subject, View, ViewKind};
+use crate::view::{Subject, View, ViewKind};
+use crate::views::keys::KeySelection;
+use crate::views::storage::StorageSelection;
 
 /// The file and the keys to decrypt it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -111,7 +111,7 @@ impl View {
     }
 
     /// Changes the file's state. A selection does not carry over between the cluster and a file.
-    pub(super) fn apply_snapshot(&mut self, action: SnapshotAction) {
+    pub(crate) fn apply_snapshot(&mut self, action: SnapshotAction) {
         let was_open = self.snapshot.file().is_some();
         self.snapshot.apply(action);
         let is_open = self.snapshot.file().is_some();

@@ -6,11 +6,10 @@ use protocol::lesson::{
 use protocol::teach::FirstTry;
 use protocol::{Input, TermId};
 
-use crate::frame::{LessonNeeds, Tab};
-use crate::layout::NARROW;
+use crate::frame::{LessonNeeds, NARROW, Tab};
 use crate::session::Session;
-use crate::sizing::{Interruption, Status};
 use crate::view::View;
+use crate::views::sizing::{Interruption, Status};
 
 /// The height of a window that has room for a phase's summary and the terminal, in px.
 const SUMMARY_AND_TERMINAL: i32 = 860;
@@ -215,7 +214,7 @@ mod tests {
 
     #[test]
     fn a_conclusion_waits_for_a_cancelled_run_but_not_for_a_failed_one() {
-        use crate::sizing::SizingAction;
+        use crate::views::sizing::SizingAction;
         let evidence = Evidence { mark: Some(Mark::Part(Part::Answer)), ..Evidence::default() };
         let step = Step { evidence: Some(evidence), ..Step::default() };
         for (end, waits) in [(Interruption::Cancelled, true), (Interruption::OutOfMemory { bytes: 1 }, false)]

@@ -4,16 +4,16 @@ use protocol::lesson::{Evidence, Mark, Part, Selection, ViewSelection, ViewTab};
 use protocol::query::metrics::METRICS;
 use protocol::query::storage::PageRef;
 
-use crate::bytes::Subject;
-use crate::changes::ChangesAction;
-use crate::file_rules::abbreviate;
+use crate::components::files::rules::abbreviate;
 use crate::frame::{FrameAction, Tab};
-use crate::keys::KeysAction;
 use crate::selection::Select;
-use crate::sizing::{Form, SizingAction};
 use crate::stepper::{Position, StepperAction};
-use crate::storage::StorageAction;
 use crate::view::{View, ViewAction, ViewKind};
+use crate::views::bytes::Subject;
+use crate::views::changes::ChangesAction;
+use crate::views::keys::KeysAction;
+use crate::views::sizing::{Form, SizingAction};
+use crate::views::storage::StorageAction;
 
 /// Something that the user, not the page or a lesson, has selected.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -70,7 +70,7 @@ pub enum DecoderAction {
 }
 
 impl DecoderInput {
-    pub(super) fn apply(&mut self, action: DecoderAction) {
+    pub(crate) fn apply(&mut self, action: DecoderAction) {
         match action {
             DecoderAction::Data(data) => (self.data, self.number) = (data, self.number + 1),
             DecoderAction::Key(key) => self.key = key,

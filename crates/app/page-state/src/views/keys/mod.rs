@@ -1,8 +1,10 @@
 //! The selected key and revision, which Keys and Bytes share, and the state of the list of keys.
 
+pub mod list;
+
 use std::rc::Rc;
 
-use super::key_list::KeyList;
+use crate::views::keys::list::KeyList;
 
 /// The selection of Keys and Bytes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -1,12 +1,16 @@
 //! State of the file list and of the dialog that creates, imports, renames and deletes files.
 
+mod key_material;
+pub mod rules;
+pub mod upload;
+
 use std::rc::Rc;
 
 use protocol::query::FileEntry;
 use yew::Callback;
 
-use super::view::{Panel, View};
-use crate::file_rules::{HOME, OpenError, Taken, abbreviate, file_name, parent};
+use crate::components::files::rules::{HOME, OpenError, Taken, abbreviate, file_name, parent};
+use crate::view::{Panel, View};
 
 /// A file operation that is waiting for the user.
 #[derive(Clone, Debug, PartialEq)]
@@ -96,7 +100,7 @@ pub enum FilesAction {
 }
 
 impl View {
-    pub(super) fn apply_files(&mut self, action: FilesAction) {
+    pub(crate) fn apply_files(&mut self, action: FilesAction) {
         match action {
             FilesAction::Browse(folder) => self.files.folder = abbreviate(&folder),
             FilesAction::Prompt(prompt) => self.files.prompt = prompt,

@@ -2,9 +2,9 @@
 
 use yew::Callback;
 
-use crate::file_rules::MAX_MIB;
-use crate::key_material::contains_keys;
-use crate::snapshot::Status;
+use crate::components::files::key_material::contains_keys;
+use crate::components::files::rules::MAX_MIB;
+use crate::components::snapshot::Status;
 use crate::view::{Subject, View, ViewKind};
 
 /// A control that accepts a file.

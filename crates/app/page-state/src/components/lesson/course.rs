@@ -8,9 +8,9 @@ use protocol::lesson::LessonSummary;
 use protocol::teach::exercises;
 pub use protocol::worker::{LessonProgress, RunningLesson};
 
-use super::Ptr;
-use crate::assignment::{self, Assignment, Exercise};
-use crate::notice::Topic;
+use crate::Ptr;
+use crate::components::lesson::assignment::{self, Assignment, Exercise};
+use crate::components::notice::Topic;
 
 /// The most exercises in one assignment.
 const MAX_EXERCISES: usize = 50;
@@ -226,7 +226,7 @@ impl Course {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::assignment::tests::of;
+    use crate::components::lesson::assignment::tests::of;
 
     #[test]
     fn the_course_continues_at_the_furthest_lesson() {

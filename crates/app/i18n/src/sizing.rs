@@ -1,19 +1,8 @@
-//! The question that a sizing run was started with, and the sentences that answer it.
+//! The sentences that answer the question of a sizing run.
 
-use i18n::{T, duration, num, size};
 use protocol::sizing::{Projection, Sample};
 
-/// What the user wants to know from a run. Its answer and its chart come first.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Question {
-    /// How large does the database get?
-    #[default]
-    Size,
-    /// How long do writes take?
-    Latency,
-    /// How many watch events are sent?
-    FanOut,
-}
+use crate::{T, duration, num, size};
 
 /// A headline, and the sentences below it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,7 +13,7 @@ pub struct Answer {
     pub details: Vec<String>,
 }
 
-/// Answers [`Question::Latency`] from the summary of a whole run.
+/// Says how long writes take, from the summary of a whole run.
 pub fn latency(t: T, summary: &Sample) -> Answer {
     let Some(latency) = summary.commit_latency else {
         return Answer { headline: t.s("sizing.answer.no-writes").into(), details: Vec::new() };
@@ -36,7 +25,7 @@ pub fn latency(t: T, summary: &Sample) -> Answer {
     }
 }
 
-/// Answers [`Question::FanOut`] from the summary of a whole run.
+/// Says how many watch events are sent, from the summary of a whole run.
 pub fn fan_out(t: T, summary: &Sample) -> Answer {
     let rate = |events: f64| {
         [("n", if events < 10.0 { format!("{events:.1}") } else { num(events.round() as u64) })]
@@ -47,7 +36,7 @@ pub fn fan_out(t: T, summary: &Sample) -> Answer {
     }
 }
 
-/// Answers [`Question::Size`] from the projection of a run that measured `measured_seconds`.
+/// Says how large the database gets, from the projection of a run that measured `measured_seconds`.
 pub fn growth(t: T, projection: &Projection, measured_seconds: u32) -> Answer {
     let history = projection.history_seconds.unwrap_or_default();
     let values = [

@@ -2,7 +2,10 @@
 
 use protocol::TermId;
 
-use super::view_kind::ViewKind;
+use crate::view_kind::ViewKind;
+
+/// Below this window width, in px, a lesson is above the main area.
+pub const NARROW: i32 = 950;
 
 /// The most terminals that can be open.
 pub const MAX_TERMINALS: usize = 4;

@@ -9,9 +9,9 @@ use protocol::query::replication::Replication;
 use protocol::query::{Cluster, Keys, Member, RaftRole};
 use trace::Phase;
 
-use crate::cluster_changes::newest_leader;
-use crate::encryption::TurnOn;
 use crate::session::Session;
+use crate::session::cluster_changes::newest_leader;
+use crate::views::encryption::turn_on::TurnOn;
 
 /// An example is abandoned if a step has waited for this long, in virtual nanoseconds.
 const TIMEOUT: u64 = 30_000_000_000;
@@ -194,7 +194,7 @@ pub struct Progress {
     performed: usize,
     /// The virtual time of the last of them.
     since: u64,
-    /// The value of [`crate::terminals::Terminals::ended`] once the commands typed so far have ended.
+    /// The value of [`crate::session::terminals::Terminals::ended`] once the commands typed so far have ended.
     commands: u32,
     /// The name of the object, from the first command on.
     name: Option<String>,

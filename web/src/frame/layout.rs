@@ -7,7 +7,7 @@ use std::ops::RangeInclusive;
 
 use yew::{Classes, classes};
 
-use crate::frame::{Frame, Tab};
+use crate::state::frame::{Frame, NARROW, Tab};
 
 /// From this window width the type is larger.
 const LARGE: i32 = 1680;
@@ -17,8 +17,6 @@ const LAPTOP: i32 = 1366;
 const SIDE_COLUMN: i32 = 1280;
 /// Below this width the top bar's tools are in its menu.
 const FULL_TOP_BAR: i32 = 1220;
-/// Below this width a lesson is above the main area.
-pub(crate) const NARROW: i32 = 950;
 /// The top bar, and a view that has room for a diagram and the panel below it.
 const LESSON_HEIGHT: i32 = 40 + 440;
 /// The fewest and the most terminal rows under a lesson.

@@ -45,7 +45,7 @@ mod tests {
     #[test]
     fn finds_keys_in_any_notation() {
         for text in [
-            include_str!("../../../../static/manifests/encryption.yaml"),
+            include_str!("../../../../../../static/manifests/encryption.yaml"),
             "kind: Pod\n---\nproviders:\n- secretbox:\n    keys:\n    - 'secret' : eA==",
             r#"{"providers": [{"aesgcm": {"keys": [{"name": "k", "secret": "eA=="}]}}]}"#,
             r#"{"data": {"config": "{\"aescbc\":{\"keys\":[{\"secret\":\"eA==\"}]}}"}}"#,

@@ -1,0 +1,3 @@
+//! The state of the Encryption view.
+
+pub mod turn_on;

@@ -1,0 +1,5 @@
+//! The state of Overview.
+
+pub mod diagram;
+pub mod example;
+pub mod stage_source;

@@ -1,0 +1,3 @@
+//! The state of the Watch cache view.
+
+pub mod freshness;
