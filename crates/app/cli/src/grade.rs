@@ -67,6 +67,7 @@ fn refused(reason: impl ToString) -> Vec<Grade> {
 }
 
 /// Grades one file in a subprocess, which is stopped after `timeout` seconds.
+#[expect(clippy::disallowed_methods, reason = "the thread only serves the pipes")]
 fn grade_in_subprocess(file: &[u8], copies: &[String], timeout: u64) -> io::Result<Vec<Grade>> {
     let copies = serde_json::to_string(copies)?;
     let mut child = Command::new(std::env::current_exe()?)
@@ -95,6 +96,7 @@ fn grade_in_subprocess(file: &[u8], copies: &[String], timeout: u64) -> io::Resu
     })
 }
 
+#[expect(clippy::disallowed_methods, reason = "the threads only wait for subprocesses")]
 fn grade_all(options: &Options) -> Result<(), String> {
     let copies = options.lessons.as_ref().map_or(Ok(Vec::new()), |path| copies::read(path, &options.path))?;
     let files = files::read(&options.path).map_err(|e| format!("{}: {e}", options.path.display()))?;

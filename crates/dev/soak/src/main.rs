@@ -149,6 +149,7 @@ fn run_seeds<S: Scenario>(cli: &Cli) -> bool {
         }
     };
     let jobs = cli.jobs.or(thread::available_parallelism().ok()).map_or(1, usize::from);
+    #[expect(clippy::disallowed_methods, reason = "each simulation stays on one thread")]
     thread::scope(|scope| (0..jobs.min(cli.seeds as usize)).for_each(|_| drop(scope.spawn(work))));
     print!("{}", lock(&summary));
     let failed = lock(&failed);

@@ -2,11 +2,11 @@
 
 mod contrast;
 mod cycles;
+mod file_size;
 mod i18n;
 mod layout;
 mod line_width;
 mod references;
-mod source;
 mod string_paths;
 
 use std::path::PathBuf;
@@ -43,8 +43,7 @@ pub fn tidy() -> Result {
     let mut report = Report::default();
     layout::check(&layout::workspace()?, &mut report);
     cycles::check(&files, &mut report);
-    source::determinism(&files, &mut report);
-    source::sizes(&files, &mut report);
+    file_size::check(&files, &mut report);
     string_paths::check(&files, &mut report);
     line_width::check(&files, &mut report);
     references::outside(&files, &mut report);
