@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 PATH=${ORACLE_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/etcdscope/oracle}/bin:$PATH
-etcdscope=${ETCDSCOPE:-cargo run --quiet --}
+etcdscope=${ETCDSCOPE:-cargo run --quiet -p etcdscope-cli --}
 client=http://127.0.0.1:${PORT:-23790}
 peer=http://127.0.0.1:$((${PORT:-23790} + 1))
 dir=$(mktemp -d)
