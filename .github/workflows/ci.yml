@@ -40,10 +40,10 @@ jobs:
             ~/.cargo/registry
             target
           key: cargo-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock') }}
-      - name: Run the default checks
+      - name: Run the lints and the default tests
         run: .ci/run
       - name: Build dist/ for publishing, with the single file, and run the full tier
-        run: CARGO_INCREMENTAL=0 cargo xtask test native wasm worker e2e --full
+        run: CARGO_INCREMENTAL=0 cargo xtask test --full
       - if: github.ref == 'refs/heads/main'
         uses: actions/upload-pages-artifact@v5
         with:

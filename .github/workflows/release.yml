@@ -40,7 +40,8 @@ jobs:
           fi
       - name: Install Korean and Japanese fonts for the browser tests
         run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends fonts-noto-cjk
-      - name: Build dist/ with the single file, and run every check
+      - run: cargo xtask lint
+      - name: Build dist/ with the single file, and run every test
         run: cargo xtask test --full
       - uses: actions/upload-artifact@v6
         with:

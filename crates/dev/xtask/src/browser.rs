@@ -5,7 +5,7 @@ use std::process::Command;
 use std::sync::OnceLock;
 
 use crate::sh::{self, Result, cmd, run, step, target};
-use crate::{dist, serve};
+use crate::{serve, tools};
 
 /// In order of preference: the headless shell uses far less CPU than a full browser.
 const CHROMIUM_PATHS: [&str; 6] = [
@@ -41,7 +41,7 @@ fn find_or_install() -> Result<String> {
 
 /// Serves `dist/` and returns a command that runs a project of `tests/e2e/playwright.config.ts`.
 pub fn playwright(project: &str) -> Result<Command> {
-    dist::install_npm_packages()?;
+    tools::npm_packages()?;
     let mut command = cmd("node", &["node_modules/@playwright/test/cli.js", "test", "--config=tests/e2e"]);
     command.arg(format!("--project={project}"));
     command.env("CHROMIUM", chromium()?).env("PAGE", serve::start(0)?).env("SHOTS", target().join("shots"));

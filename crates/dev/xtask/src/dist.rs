@@ -10,8 +10,7 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use sha2::{Digest, Sha256};
 
 use crate::sh::{self, Result, cargo, cmd, root, run, step, target};
-
-const WASM_TARGET: &str = "wasm32-unknown-unknown";
+use crate::tools::{self, WASM_TARGET};
 
 /// The arguments with which esbuild bundles the page's entry point.
 pub const BOOT_SCRIPT: [&str; 4] =
@@ -86,28 +85,10 @@ pub fn dir() -> PathBuf {
     root().join("dist")
 }
 
-/// Installs the packages of package-lock.json, without their install scripts, unless they are up to date.
-pub fn install_npm_packages() -> Result {
-    if !sh::is_installed("node") {
-        return Err("Node.js 20 or later is required".into());
-    }
-    let modified = |file| root().join(file).metadata().and_then(|m| m.modified()).ok();
-    if modified("node_modules/.package-lock.json") >= modified("package-lock.json") {
-        return Ok(());
-    }
-    step("installing the JavaScript packages", || {
-        run(&mut cmd("npm", &["ci", "--ignore-scripts", "--no-audit", "--no-fund", "--silent"]))
-    })
-}
-
 /// Compiles the engine and what Cargo's `flags` select to wasm. A single invocation builds their common dependencies
 /// once and keeps all cores busy.
 pub fn compile(profile: Profile, flags: &[&str]) -> Result {
-    if sh::is_installed("rustup")
-        && !sh::output(&mut cmd("rustup", &["target", "list", "--installed"]))?.contains(WASM_TARGET)
-    {
-        run(&mut cmd("rustup", &["target", "add", WASM_TARGET]))?;
-    }
+    tools::wasm_target()?;
     let engine = std::env::var_os("ENGINE_WASM").is_none().then_some(["-p", "etcdscope-engine"]);
     let selection: Vec<_> = flags.iter().chain(engine.iter().flatten()).collect();
     if selection.is_empty() {
@@ -202,7 +183,7 @@ pub fn document(policy: &str, head: &str, body: &str) -> Result<String> {
 
 /// Builds `dist/`.
 pub fn build(profile: Profile) -> Result {
-    install_npm_packages()?;
+    tools::npm_packages()?;
     compile(profile, &["-p", "etcdscope-web"])?;
     let page = step("generating bindings", || generate_bindings(profile))?;
     let dist = dir();
@@ -243,7 +224,7 @@ pub fn build(profile: Profile) -> Result {
 
 /// Builds the engine, scripts and styles into `web/parts`, which Trunk copies.
 pub fn build_for_trunk() -> Result {
-    install_npm_packages()?;
+    tools::npm_packages()?;
     compile(Profile::Wasm, &[])?;
     let parts = root().join("web/parts");
     sh::recreate_dir(&parts)?;

@@ -3,8 +3,8 @@
 
 use std::path::PathBuf;
 
-use crate::dist;
 use crate::sh::{self, Result, cargo, run, step, target};
+use crate::tools;
 
 const YEW_FMT_VERSION: &str = "0.6.3";
 
@@ -17,6 +17,7 @@ pub enum Mode {
 
 /// Formats or checks every source file.
 pub fn format(mode: Mode) -> Result {
+    tools::npm_packages()?;
     let check = (mode == Mode::Check).then_some("--check");
     run(cargo(&["fmt", "--all"]).args(check))?;
 
@@ -28,7 +29,6 @@ pub fn format(mode: Mode) -> Result {
         run(&mut page)?;
     }
 
-    dist::install_npm_packages()?;
     let write = (mode == Mode::Write).then_some("--write");
     run(sh::cmd("node", &["node_modules/@biomejs/biome/bin/biome", "format"]).args(write))
 }

@@ -7,12 +7,15 @@ mod format;
 mod fuzz;
 mod lesson;
 mod licenses;
+mod lint;
 mod record;
 mod serve;
 mod sh;
 mod single_file;
+mod summary;
 mod test;
 mod tidy;
+mod tools;
 
 use std::process::ExitCode;
 
@@ -39,8 +42,10 @@ enum Task {
     },
     /// Build the site and serve it on 127.0.0.1
     Serve(serve::Options),
-    /// Run all checks, or the named parts
+    /// Run all tests, or the named parts
     Test(test::Options),
+    /// Check formatting, conventions, types, lints and documentation, or the named parts
+    Lint { parts: Vec<lint::Part> },
     /// Format the Rust, TypeScript and CSS
     Fmt,
     /// Check the project's conventions
@@ -97,6 +102,7 @@ fn run(task: Task) -> sh::Result {
         Task::Build { single_file: false, options } => dist::build(options.profile_or(Profile::Dist)),
         Task::Serve(options) => serve::serve(options),
         Task::Test(options) => test::test(&options),
+        Task::Lint { parts } => lint::lint(&parts),
         Task::Fmt => format::format(format::Mode::Write),
         Task::Tidy => tidy::tidy(),
         Task::Bench { parts } => bench::bench(&parts),
@@ -127,7 +133,8 @@ mod tests {
     #[test]
     fn parses_flags_and_parts() {
         assert!(parse("xtask serve --port 0 --watch --quick --no-build").is_some());
-        assert!(parse("xtask test fmt clippy tidy native wasm worker e2e --full").is_some());
+        assert!(parse("xtask lint tidy types fmt clippy doc").is_some());
+        assert!(parse("xtask test native wasm worker e2e --full").is_some());
         assert!(parse("xtask test --quick --browser keys").is_some());
         assert!(parse("xtask build --single-file --quick").is_some());
         assert!(parse("xtask serve --single-file").is_none());

@@ -1,6 +1,4 @@
-//! `cargo xtask test`: runs the project's checks, the quickest first, and ends with a table of the results.
-
-mod summary;
+//! `cargo xtask test`: runs the native, Node.js and browser tests, and ends with a table of the results.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -11,8 +9,8 @@ use std::time::Instant;
 use clap::ValueEnum;
 
 use crate::sh::{self, Result, cargo, root, run, step, target};
-use crate::{browser, dist, format, single_file, tidy};
-use summary::{Counts, Row};
+use crate::summary::{self, Counts, Row};
+use crate::{browser, dist, single_file, tools};
 
 #[derive(clap::Args)]
 pub struct Options {
@@ -42,11 +40,6 @@ impl Options {
 
 #[derive(ValueEnum, Clone, Copy, Debug, PartialEq)]
 enum Part {
-    Fmt,
-    Tidy,
-    /// Type checking of the TypeScript
-    Types,
-    Clippy,
     /// Unit, integration and documentation tests, including the recordings and the lessons
     Native,
     /// The engine module in Node.js and Chromium, compared with the native program
@@ -79,59 +72,45 @@ pub fn test(options: &Options) -> Result {
     let run_group = |group: &[Part]| -> Vec<Row> {
         let selected = group.iter().filter(|part| parts.contains(part));
         selected
-            .map(|part| row(&format!("{part:?}").to_lowercase(), |c| run_part(*part, options, c)))
+            .map(|part| Row::run(&format!("{part:?}").to_lowercase(), |c| run_part(*part, options, c)))
             .collect()
     };
     let passed = |rows: &[Row]| rows.iter().all(|row| row.result.is_ok());
 
-    let mut rows = run_group(&[Fmt, Tidy, Types]);
-    if passed(&rows) {
-        // Neither group keeps all cores busy on its own.
-        thread::scope(|scope| {
-            let page = needs_site.then(|| {
-                scope.spawn(browser::chromium);
-                scope.spawn(|| {
-                    let build = if options.full_tier() { single_file::build } else { dist::build };
-                    let mut rows = vec![row("build site", |_| build(options.profile()))];
-                    if passed(&rows) {
-                        rows.extend(run_group(&[Worker, Wasm, E2e]));
-                    }
-                    rows
-                })
-            });
-            if parts.contains(&Native) {
-                rows.push(row("build native", |_| native_program().and_then(|_| build_tests(&[]))));
-            }
-            if passed(&rows) {
-                rows.extend(run_group(&[Native, Clippy]));
-            }
-            rows.extend(page.into_iter().flat_map(|thread| thread.join().expect("test thread panicked")));
-        });
+    if needs_site {
+        tools::npm_packages()?;
+        tools::wasm_target()?;
     }
-    println!("\n{}", summary::table(&rows, start.elapsed()));
-    rows.into_iter().try_for_each(|row| row.result)
-}
+    if parts.contains(&Wasm) || parts.contains(&E2e) {
+        browser::chromium()?;
+    }
 
-/// Runs `work`, and records its result and duration.
-fn row(name: &str, work: impl FnOnce(&mut Counts) -> Result) -> Row {
-    let (start, mut counts) = (Instant::now(), Counts::default());
-    let result = step(name, || work(&mut counts));
-    Row { name: name.into(), counts, time: start.elapsed(), result }
+    let mut rows = Vec::new();
+    // Neither group keeps all cores busy on its own.
+    thread::scope(|scope| {
+        let page = needs_site.then(|| {
+            scope.spawn(|| {
+                let build = if options.full_tier() { single_file::build } else { dist::build };
+                let mut rows = vec![Row::run("build site", |_| build(options.profile()))];
+                if passed(&rows) {
+                    rows.extend(run_group(&[Worker, Wasm, E2e]));
+                }
+                rows
+            })
+        });
+        if parts.contains(&Native) {
+            rows.push(Row::run("build native", |_| native_program().and_then(|_| build_tests(&[]))));
+        }
+        if passed(&rows) {
+            rows.extend(run_group(&[Native]));
+        }
+        rows.extend(page.into_iter().flat_map(|thread| thread.join().expect("test thread panicked")));
+    });
+    summary::conclude(rows, start)
 }
 
 fn run_part(part: Part, options: &Options, counts: &mut Counts) -> Result {
     match part {
-        Part::Fmt => format::format(format::Mode::Check),
-        Part::Tidy => tidy::tidy(),
-        Part::Types => {
-            dist::install_npm_packages()?;
-            ["web/js", "tests/worker", "tests/e2e"].iter().try_for_each(|project| {
-                run(&mut sh::cmd("node", &["node_modules/typescript/bin/tsc", "--project", project]))
-            })
-        }
-        Part::Clippy => {
-            run(&mut cargo(&["clippy", "--workspace", "--all-targets", "-q", "--", "-Dwarnings"]))
-        }
         Part::Native => {
             let mut command = cargo(&["test", "--quiet", "--no-fail-fast"]);
             command.args(ALL_BUT_XTASK).envs(options.full.then_some(("ETCDSCOPE_FULL", "1")));
@@ -179,7 +158,7 @@ pub fn native_program() -> Result<PathBuf> {
 
 /// Builds the test binaries that the `selection` of targets names, or all of them.
 fn build_tests(selection: &[&str]) -> Result {
-    run(cargo(&["test", "--no-run", "--quiet"]).args(ALL_BUT_XTASK).args(selection))
+    run(cargo(&["test", "--no-run"]).args(ALL_BUT_XTASK).args(selection))
 }
 
 /// Returns a command that runs the `*.test.mjs` among `files` against the engine module.

@@ -1,7 +1,7 @@
-//! Counts the tests that the runners report, and prints the table that ends `cargo xtask test`.
+//! Counts the tests that the runners report, and prints the table that ends `cargo xtask test` and `lint`.
 
 use std::process::Command;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use crate::sh::{self, Result};
 
@@ -44,23 +44,42 @@ pub struct Row {
     pub result: Result,
 }
 
-/// Formats the rows and their totals. Parts run side by side, so their times add up to more than `elapsed`.
-pub fn table(rows: &[Row], elapsed: Duration) -> String {
+impl Row {
+    /// Runs `work`, and records its result and duration.
+    pub fn run(name: &str, work: impl FnOnce(&mut Counts) -> Result) -> Row {
+        let (start, mut counts) = (Instant::now(), Counts::default());
+        let result = sh::step(name, || work(&mut counts));
+        Row { name: name.into(), counts, time: start.elapsed(), result }
+    }
+}
+
+/// Prints the table of a run that began at `start`, and returns its first error.
+pub fn conclude(rows: Vec<Row>, start: Instant) -> Result {
+    println!("\n{}", table(&rows, start.elapsed()));
+    rows.into_iter().try_for_each(|row| row.result)
+}
+
+/// Formats the rows and their totals. Parts may run side by side, so their times can add up to more than `elapsed`.
+fn table(rows: &[Row], elapsed: Duration) -> String {
     let line = |name: &str, result: &str, tests: &str, time: &str| {
         format!("{name:<14} {result:<6} {tests:>6} {time:>7}\n")
     };
     let clock = |time: Duration| format!("{}:{:02}", time.as_secs() / 60, time.as_secs() % 60);
     let verdict = |ok| if ok { "ok" } else { "FAILED" };
-    let mut text = line("part", "result", "tests", "time");
-    for Row { name, counts, time, result } in rows {
-        let tests = Some(counts.passed + counts.failed).filter(|n| *n > 0).map(|n| n.to_string());
-        text += &line(name, verdict(result.is_ok()), &tests.unwrap_or_default(), &clock(*time));
-    }
+    let count = |tests: u32| if tests > 0 { tests.to_string() } else { String::new() };
     let passed: u32 = rows.iter().map(|row| row.counts.passed).sum();
     let failed: u32 = rows.iter().map(|row| row.counts.failed).sum();
+    let has_tests = passed + failed > 0;
+    let mut text = line("part", "result", if has_tests { "tests" } else { "" }, "time");
+    for Row { name, counts, time, result } in rows {
+        text += &line(name, verdict(result.is_ok()), &count(counts.passed + counts.failed), &clock(*time));
+    }
     let ok = rows.iter().all(|row| row.result.is_ok());
-    text += &line("total", verdict(ok), &(passed + failed).to_string(), &clock(elapsed));
-    text + &format!("\n{passed} passed, {failed} failed")
+    text += &line("total", verdict(ok), &count(passed + failed), &clock(elapsed));
+    if has_tests {
+        text += &format!("\n{passed} passed, {failed} failed");
+    }
+    text
 }
 
 #[cfg(test)]

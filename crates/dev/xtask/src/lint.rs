@@ -1,0 +1,73 @@
+//! `cargo xtask lint`: runs the checks that only read the code, the quickest first.
+
+use std::time::Instant;
+
+use clap::ValueEnum;
+
+use crate::sh::{self, Result, cargo, run};
+use crate::summary::{self, Row};
+use crate::tools::{self, WASM_TARGET};
+use crate::{format, tidy};
+
+#[derive(ValueEnum, Clone, Copy, Debug, PartialEq)]
+pub enum Part {
+    /// The project's conventions
+    Tidy,
+    /// Type checking of the TypeScript
+    Types,
+    /// The formatting that `cargo xtask fmt` applies
+    Fmt,
+    /// Clippy, for this machine and for wasm
+    Clippy,
+    /// Warnings of rustdoc, such as broken links
+    Doc,
+}
+
+/// Runs `parts`, or all of them if it is empty, until one fails.
+pub fn lint(parts: &[Part]) -> Result {
+    let start = Instant::now();
+    let parts = if parts.is_empty() { Part::value_variants() } else { parts };
+    parts.iter().try_for_each(|part| require_tools(*part))?;
+    let mut rows = Vec::new();
+    for part in parts {
+        rows.push(Row::run(&format!("{part:?}").to_lowercase(), |_| run_part(*part)));
+        if rows.iter().any(|row| row.result.is_err()) {
+            break;
+        }
+    }
+    summary::conclude(rows, start)
+}
+
+fn require_tools(part: Part) -> Result {
+    match part {
+        Part::Types | Part::Fmt => tools::npm_packages(),
+        Part::Clippy => tools::wasm_target(),
+        Part::Tidy | Part::Doc => Ok(()),
+    }
+}
+
+fn run_part(part: Part) -> Result {
+    match part {
+        Part::Tidy => tidy::tidy(),
+        Part::Types => ["web/js", "tests/worker", "tests/e2e"].iter().try_for_each(|project| {
+            run(&mut sh::cmd("node", &["node_modules/typescript/bin/tsc", "--project", project]))
+        }),
+        Part::Fmt => format::format(format::Mode::Check),
+        Part::Clippy => {
+            run(&mut cargo(&["clippy", "--workspace", "--all-targets", "--", "-Dwarnings"]))?;
+            // With the site's profile and packages, its macros and build scripts are compiled only once.
+            run(cargo(&["clippy", "--target", WASM_TARGET, "--profile", "wasm"]).args([
+                "-p",
+                "etcdscope-engine",
+                "-p",
+                "etcdscope-web",
+                "--",
+                "--no-deps",
+                "-Dwarnings",
+            ]))
+        }
+        Part::Doc => {
+            run(cargo(&["doc", "--workspace", "--no-deps", "--keep-going"]).env("RUSTDOCFLAGS", "-Dwarnings"))
+        }
+    }
+}

@@ -1,0 +1,51 @@
+//! Checks for the tools that a command needs, so that a missing one is reported before a long compilation.
+
+use crate::sh::{self, Result, cmd, root, run, step};
+
+/// The target of the engine and the page.
+pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
+
+/// The oldest major version of Node.js that works.
+const MIN_NODE: u32 = 20;
+
+/// Requires Node.js, and installs the packages of package-lock.json, without their install scripts, unless they are up
+/// to date.
+pub fn npm_packages() -> Result {
+    check_node(sh::output(&mut cmd("node", &["--version"])).as_deref().unwrap_or("none").trim())?;
+    let modified = |file| root().join(file).metadata().and_then(|m| m.modified()).ok();
+    if modified("node_modules/.package-lock.json") >= modified("package-lock.json") {
+        return Ok(());
+    }
+    if !sh::is_installed("npm") {
+        return Err("npm is required (https://nodejs.org/)".into());
+    }
+    step("installing the JavaScript packages", || {
+        run(&mut cmd("npm", &["ci", "--ignore-scripts", "--no-audit", "--no-fund", "--silent"]))
+    })
+}
+
+fn check_node(version: &str) -> Result {
+    let major = version.trim_start_matches('v').split('.').next().and_then(|major| major.parse().ok());
+    if major < Some(MIN_NODE) {
+        return Err(format!(
+            "Node.js {MIN_NODE} or later is required (https://nodejs.org/); found {version}"
+        ));
+    }
+    Ok(())
+}
+
+/// Requires the standard library for wasm, and installs it if rustup is available.
+pub fn wasm_target() -> Result {
+    let library = sh::output(&mut cmd("rustc", &["--print", "target-libdir", "--target", WASM_TARGET]))?;
+    if std::path::Path::new(library.trim()).exists() {
+        return Ok(());
+    }
+    run(&mut cmd("rustup", &["target", "add", WASM_TARGET]))
+        .map_err(|error| format!("Rust's {WASM_TARGET} target is required: {error}"))
+}
+
+#[test]
+fn rejects_a_missing_or_old_node() {
+    let accepted = ["none", "v8.17.0", "v18.20.4", "v20.0.0"].map(|version| check_node(version).is_ok());
+    assert_eq!(accepted, [false, false, false, true]);
+}
