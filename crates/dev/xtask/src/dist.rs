@@ -37,7 +37,7 @@ pub fn hash_source(script: &str) -> String {
 #[derive(clap::Args, Clone, Copy, Default)]
 #[group(skip)]
 pub struct Options {
-    /// Build incrementally; the modules are larger and slower
+    /// Skip optimization: the build is shorter and incremental, and the page is slower
     #[arg(long)]
     pub quick: bool,
 }
@@ -52,7 +52,7 @@ impl Options {
 /// A profile of Cargo.toml with which the modules are compiled.
 #[derive(Clone, Copy)]
 pub enum Profile {
-    /// Incremental, and hardly optimized.
+    /// Unoptimized and incremental.
     Quick,
     /// For `serve` and the default tests.
     Wasm,
@@ -66,6 +66,14 @@ impl Profile {
             Profile::Quick => "quick",
             Profile::Wasm => "wasm",
             Profile::Dist => "dist",
+        }
+    }
+
+    fn description(self) -> &'static str {
+        match self {
+            Profile::Quick => "unoptimized",
+            Profile::Wasm => "optimized",
+            Profile::Dist => "with link-time optimization",
         }
     }
 
@@ -94,9 +102,13 @@ pub fn compile(profile: Profile, flags: &[&str]) -> Result {
     if selection.is_empty() {
         return Ok(());
     }
-    step("compiling to wasm", || {
-        run(cargo(&["build", "--target", WASM_TARGET, "--profile", profile.name()]).args(selection))
-    })
+    let mut command = cargo(&["build", "--target", WASM_TARGET, "--profile", profile.name()]);
+    if let Profile::Quick = profile {
+        // Unoptimized recursive parsers need more than the default 1 MiB of stack. A profile cannot set this.
+        command
+            .arg(format!("--config=target.{WASM_TARGET}.rustflags=['-Clink-arg=-zstack-size={}']", 8 << 20));
+    }
+    step(&format!("compiling to wasm, {}", profile.description()), || run(command.args(selection)))
 }
 
 /// Runs wasm-bindgen and returns the directory that contains `page.js` and `page_bg.wasm`.

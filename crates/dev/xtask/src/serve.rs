@@ -34,6 +34,11 @@ pub struct Options {
 pub fn serve(options: Options) -> Result {
     let profile = options.build.profile_or(dist::Profile::Wasm);
     if !options.no_build {
+        if !options.build.quick {
+            eprintln!(
+                "xtask: the first optimized build takes several minutes; `serve --quick` takes about half as long"
+            );
+        }
         dist::build(profile)?;
     }
     if options.connect {
