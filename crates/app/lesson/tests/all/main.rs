@@ -3,7 +3,6 @@
 mod actions;
 mod drafts;
 mod exercises;
-mod lessons;
 mod published;
 mod results;
 mod schema;
