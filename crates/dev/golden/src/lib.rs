@@ -4,8 +4,8 @@
 //!   *.golden ─▶ run in a new cluster ─▶ mask both outputs ─▶ compare each step ─▶ diffs, scorecard
 //! ```
 //!
-//! `cargo run --profile test -p etcdscope-golden -- --help` describes the command line. `cargo test` replays
-//! everything, and fails unless exactly the scripts in `expected-differences.txt` differ.
+//! `cargo run --profile test -p etcdscope-golden -- --help` describes the command line. Each script is also a test,
+//! which fails unless the script either agrees or is listed in `expected-differences.txt`.
 
 #![warn(missing_docs)]
 
@@ -89,6 +89,11 @@ fn load(name: &str) -> Result<script::Script, String> {
     let path = folder().join(format!("{name}.golden"));
     let text = std::fs::read_to_string(&path).map_err(|e| format!("{}: {e}", path.display()))?;
     script::parse(&text).map_err(|e| format!("{}: {e}", path.display()))
+}
+
+/// Groups `names` by the cluster that they need. In this order, [`run_all`] reports each script as soon as it ends.
+pub fn sort_by_cluster(names: &mut [String]) {
+    names.sort_by_cached_key(|name| format!("{:?}", load(name).and_then(|script| replay::config(&script))));
 }
 
 /// Replays scripts in parallel, each in its own cluster, and calls `each` in the order of `names`.

@@ -3,6 +3,7 @@
 use crate::commands::{self, Status};
 use crate::replay::Replay;
 use crate::{kinds, semantics, suites};
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 /// Maximum number of lines shown for one diff.
@@ -39,13 +40,13 @@ it runs, so a difference may come from another command in the same step. Calls w
 /// The replays of all scripts.
 #[derive(Debug, Default)]
 pub struct Scorecard {
-    scripts: Vec<(String, Replay)>,
+    scripts: BTreeMap<String, Replay>,
 }
 
 impl Scorecard {
     /// Adds the result of a script.
     pub fn add(&mut self, name: &str, replay: &Replay) {
-        self.scripts.push((name.to_owned(), replay.clone()));
+        self.scripts.insert(name.to_owned(), replay.clone());
     }
 
     /// Returns the path and text of each generated document.
@@ -89,7 +90,7 @@ impl Scorecard {
 
     /// Counts the steps in which `command` failed or succeeded: those that agree, and all.
     pub(crate) fn count(&self, command: &str, failed: bool) -> (usize, usize) {
-        let steps = self.scripts.iter().flat_map(|(_, replay)| &replay.steps);
+        let steps = self.scripts.values().flat_map(|replay| &replay.steps);
         let steps =
             steps.filter(|s| s.invocations.iter().any(|i| i.command == command && i.failed == failed));
         (steps.clone().filter(|step| step.agrees()).count(), steps.count())

@@ -1,6 +1,6 @@
 use crate::hexdump::dumps;
 use crate::scorecard::Scorecard;
-use crate::{glob, load, mask, names, replay, script, semantics};
+use crate::{expected, glob, load, mask, names, replay, script, semantics};
 use std::collections::BTreeMap;
 
 #[test]
@@ -114,6 +114,17 @@ fn every_script_has_a_topic() {
     }
     for s in &semantics {
         assert!(all.iter().any(|name| s.has(name)), "no script is about: {}", s.name);
+    }
+}
+
+#[test]
+fn every_expected_difference_names_a_script() {
+    let all = names(&[]).expect("the scripts");
+    for name in expected::load().expect("the list").keys() {
+        assert!(
+            all.contains(name),
+            "{name} is named in expected-differences.txt but there is no such script"
+        );
     }
 }
 

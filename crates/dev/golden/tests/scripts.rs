@@ -1,64 +1,113 @@
-//! Replays every recorded script, checks the explanations of its requests, and checks that the generated documents are
-//! up to date.
+//! Replays each recorded script as a test named `WORLD/NAME`, and checks the explanations of its requests. The full
+//! tier adds `kubeadm/WORLD/NAME`. The test `scorecard` needs all scripts, and checks the documents derived from them.
+//!
+//! To start each kind of cluster only once, a single thread replays the selected scripts, in forked processes. A test
+//! only waits for its verdict, so it holds no lock that a forked process could need.
+//!
+//! `main` lists the tests; `#[test]` has no effect in this file.
 
 use explain_check::Report;
-use golden::{Profile, expected, names, profiles, run_all, scorecard::Scorecard};
+use golden::{Profile, expected, names, profiles, replay::Replay, run_all, scorecard::Scorecard};
+use libtest_mimic::{Arguments, Failed, Trial};
+use std::collections::BTreeMap;
+use std::process::ExitCode;
+use std::sync::mpsc::{self, Sender};
 
 /// Fewer requests than this mean that the checker has missed many.
 const MIN_REQUESTS: usize = 20_000;
 
-#[test]
-fn every_script_agrees_or_is_known_to_differ() {
-    let known = expected::load().expect("the file of known differences");
-    let all = names(&[]).expect("the recorded scripts");
-    assert!(!all.is_empty());
-    let mut wrong = Vec::new();
-    for name in known.keys().filter(|n| !all.contains(n)) {
-        wrong.push(format!("{name} is named in expected-differences.txt but there is no such script"));
-    }
-    let mut score = Scorecard::default();
-    let mut explanations = Report::default();
-    run_all(&all, Profile::Basic, |name, replay| {
-        explanations.add(name, &replay.explanations);
-        score.add(name, replay);
-        match (replay.agrees(), known.get(name)) {
-            (true, Some(reason)) => {
-                wrong.push(format!("{name} agrees now; take it out of expected-differences.txt ({reason})"));
+/// Ends a test that is waiting.
+type Verdict = Sender<Result<(), Failed>>;
+
+fn main() -> Result<ExitCode, String> {
+    let arguments = Arguments::from_args();
+    let mut all = names(&[])?;
+    assert!(!all.is_empty(), "tests/golden has no scripts");
+    golden::sort_by_cluster(&mut all);
+    let is_full = std::env::var_os("ETCDSCOPE_FULL").is_some();
+    let independent = if is_full { profiles::independent(all.clone())? } else { Vec::new() };
+
+    let mut tests = Vec::new();
+    // Adds a test, and returns where to send its verdict if it will run.
+    let mut add = |name: &str| {
+        let (sender, receiver) = mpsc::channel();
+        let test = Trial::test(name, move || receiver.recv().map_err(|_| "the replays ended early")?);
+        let runs = !(arguments.list || arguments.is_filtered_out(&test) || arguments.is_ignored(&test));
+        tests.push(test);
+        runs.then_some(sender)
+    };
+    let basic = all.iter().filter_map(|name| Some((name.clone(), add(name)?))).collect();
+    let scorecard = add("scorecard");
+    let kubeadm = independent
+        .iter()
+        .filter_map(|name| Some((name.clone(), add(&format!("kubeadm/{name}"))?)))
+        .collect();
+
+    let selection = Selection { basic, scorecard, kubeadm };
+    #[expect(clippy::disallowed_methods, reason = "all simulations stay on this thread")]
+    let replays = std::thread::spawn(move || selection.replay(&all));
+    let conclusion = libtest_mimic::run(&arguments, tests);
+    replays.join().map_err(|_| "the replays panicked")??;
+    Ok(conclusion.exit_code())
+}
+
+/// The tests that run. Those of each profile are keyed by their script.
+struct Selection {
+    basic: BTreeMap<String, Verdict>,
+    scorecard: Option<Verdict>,
+    kubeadm: BTreeMap<String, Verdict>,
+}
+
+impl Selection {
+    /// Replays those of `all` scripts that a test needs, and sends each test its verdict.
+    fn replay(self, all: &[String]) -> Result<(), String> {
+        let known = expected::load()?;
+        let (mut score, mut explanations) = (Scorecard::default(), Report::default());
+        let mut needed = all.to_vec();
+        needed.retain(|name| self.scorecard.is_some() || self.basic.contains_key(name));
+        run_all(&needed, Profile::Basic, |name, replay| {
+            score.add(name, replay);
+            // The script's own test reports its violations.
+            explanations.add(name, &Report { violations: Vec::new(), ..replay.explanations });
+            if let Some(test) = self.basic.get(name) {
+                _ = test.send(check_script(replay, known.get(name)));
             }
-            (false, None) => {
-                let mut text = format!("{name} differs: {}\n", replay.reason());
-                for step in replay.steps.iter().filter(|s| !s.agrees()).take(3) {
-                    text.push_str(&format!("line {} $ {}\n{}", step.line, step.command, step.diff()));
-                }
-                wrong.push(text);
-            }
-            _ => {}
+        })?;
+        if let Some(test) = self.scorecard {
+            explanations.conclude("the recorded scripts", MIN_REQUESTS);
+            _ = test.send(check_documents(&score));
         }
-    })
-    .expect("the scripts can be read");
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    explanations.conclude("the recorded scripts", MIN_REQUESTS);
-    for (path, text) in score.documents().unwrap() {
-        if std::fs::read_to_string(&path).ok() != Some(text) {
-            wrong.push(format!("{} is out of date; run golden --bless", path.display()));
-        }
-    }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    // Replays fork the process, so two of them must not run as parallel tests.
-    if std::env::var_os("ETCDSCOPE_FULL").is_some() {
-        the_kubeadm_profile_agrees(all);
+        let needed: Vec<_> = all.iter().filter(|name| self.kubeadm.contains_key(*name)).cloned().collect();
+        run_all(&needed, Profile::Kubeadm, |name, replay| {
+            _ = self.kubeadm[name].send(check_script(replay, None))
+        })
     }
 }
 
-fn the_kubeadm_profile_agrees(all: Vec<String>) {
-    let mut wrong = Vec::new();
-    run_all(&profiles::independent(all).unwrap(), Profile::Kubeadm, |name, replay| {
-        let problems = (!replay.agrees())
-            .then(|| replay.reason())
-            .into_iter()
-            .chain(replay.explanations.violations.clone());
-        wrong.extend(problems.map(|problem| format!("golden --kubeadm {name}: {problem}")));
-    })
-    .unwrap();
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+/// Checks that a script differs only if it is expected to, and that its explanations are true.
+fn check_script(replay: &Replay, expected_difference: Option<&String>) -> Result<(), Failed> {
+    let mut problems = Vec::new();
+    match (replay.agrees(), expected_difference) {
+        (true, Some(reason)) => {
+            problems.push(format!("agrees now; take it out of expected-differences.txt ({reason})"));
+        }
+        (false, None) => {
+            problems.push(format!("differs: {}", replay.reason()));
+            let steps = replay.steps.iter().filter(|step| !step.agrees()).take(3);
+            problems
+                .extend(steps.map(|step| format!("line {} $ {}\n{}", step.line, step.command, step.diff())));
+        }
+        _ => {}
+    }
+    problems.extend(replay.explanations.violations.iter().map(|text| format!("false explanation: {text}")));
+    if problems.is_empty() { Ok(()) } else { Err(problems.join("\n").into()) }
+}
+
+fn check_documents(score: &Scorecard) -> Result<(), Failed> {
+    for (path, text) in score.documents()? {
+        if std::fs::read_to_string(&path).ok() != Some(text) {
+            return Err(format!("{} is out of date; run golden --bless", path.display()).into());
+        }
+    }
+    Ok(())
 }
