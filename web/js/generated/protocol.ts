@@ -1,4 +1,4 @@
-// Generated from crates/app/protocol by `UPDATE_TYPES=1 cargo test -p etcdscope-protocol typescript`.
+// Generated from crates/app/protocol by `cargo xtask generate types`.
 
 export type Bytes = Uint8Array<ArrayBuffer>;
 export type Request = { "type": "command", bytes: Bytes, }

@@ -1,4 +1,4 @@
-// Generated from crates/app/lesson by `UPDATE_TYPES=1 cargo test -p etcdscope-lesson typescript`.
+// Generated from crates/app/lesson by `cargo xtask generate types`.
 
 import type { Claim } from "./protocol";
 

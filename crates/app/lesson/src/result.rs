@@ -223,7 +223,7 @@ mod tests {
     #[test]
     fn the_generated_typescript_is_current() {
         use ts_rs::TS;
-        let regenerate = "UPDATE_TYPES=1 cargo test -p etcdscope-lesson typescript";
+        let regenerate = "cargo xtask generate types";
         let config = ts_rs::Config::new().with_large_int("number");
         let lines = [
             format!("// Generated from crates/app/lesson by `{regenerate}`.\n"),
@@ -234,7 +234,7 @@ mod tests {
         ];
         let text = lines.join("\n").replace(" \n", "\n");
         let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../web/js/generated/result.ts");
-        if std::env::var_os("UPDATE_TYPES").is_some() {
+        if std::env::var_os("ETCDSCOPE_GENERATE").is_some() {
             std::fs::write(path, &text).unwrap();
         }
         assert!(std::fs::read_to_string(path).unwrap() == text, "{path} is stale: run `{regenerate}`");

@@ -103,11 +103,21 @@ fn check_script(replay: &Replay, expected_difference: Option<&String>) -> Result
     if problems.is_empty() { Ok(()) } else { Err(problems.join("\n").into()) }
 }
 
+/// Checks that the differences are the accepted ones, and then that the scorecard is current.
 fn check_documents(score: &Scorecard) -> Result<(), Failed> {
-    for (path, text) in score.documents()? {
-        if std::fs::read_to_string(&path).ok() != Some(text) {
-            return Err(format!("{} is out of date; run golden --bless", path.display()).into());
-        }
+    let [scorecard, differences] = score.documents()?;
+    let is_current = |(path, text): &(_, String)| std::fs::read_to_string(path).is_ok_and(|old| old == *text);
+    if !is_current(&differences) {
+        let bless = "cargo run --profile test -p etcdscope-golden -- --bless";
+        return Err(
+            format!("the replays do not match docs/DIFFERENCES.md; to accept that, run `{bless}`").into()
+        );
+    }
+    if std::env::var_os("ETCDSCOPE_GENERATE").is_some() {
+        std::fs::write(&scorecard.0, &scorecard.1)?;
+    }
+    if !is_current(&scorecard) {
+        return Err("docs/SCORECARD.md is stale: run `cargo xtask generate scorecard`".into());
     }
     Ok(())
 }

@@ -5,6 +5,7 @@ mod browser;
 mod dist;
 mod format;
 mod fuzz;
+mod generate;
 mod lesson;
 mod licenses;
 mod lint;
@@ -50,6 +51,9 @@ enum Task {
     Fmt,
     /// Check the project's conventions
     Tidy,
+    /// Rewrite the files that are derived from the code, or the named parts
+    #[command(after_help = generate::OTHER_FILES)]
+    Generate { parts: Vec<generate::Part> },
     /// Report sizes and speeds (by default, all parts except `build`)
     Bench { parts: Vec<bench::Part> },
     /// Run seeded fault scenarios and check the guarantees (see `soak --help`)
@@ -105,6 +109,7 @@ fn run(task: Task) -> sh::Result {
         Task::Lint { parts } => lint::lint(&parts),
         Task::Fmt => format::format(format::Mode::Write),
         Task::Tidy => tidy::tidy(),
+        Task::Generate { parts } => generate::generate(&parts),
         Task::Bench { parts } => bench::bench(&parts),
         Task::Soak { flags } => {
             sh::run(sh::cargo(&["run", "--profile", "test", "-p", "etcdscope-soak", "--"]).args(flags))

@@ -51,7 +51,7 @@ enum Part {
 }
 
 /// xtask is tested separately, because feature unification would rebuild its dependencies.
-const ALL_BUT_XTASK: [&str; 3] = ["--workspace", "--exclude", "xtask"];
+pub const ALL_BUT_XTASK: [&str; 3] = ["--workspace", "--exclude", "xtask"];
 
 /// Runs the selected parts, or all of them.
 pub fn test(options: &Options) -> Result {

@@ -7,7 +7,7 @@ use crate::teach::Claim;
 use crate::{Command, Input, external};
 use ts_rs::{Config, TS};
 
-const REGENERATE: &str = "UPDATE_TYPES=1 cargo test -p etcdscope-protocol typescript";
+const REGENERATE: &str = "cargo xtask generate types";
 
 /// Stands in for the types of `serde_bytes`, which do not implement [`TS`].
 #[derive(Debug, Serialize, Deserialize, TS)]
@@ -44,9 +44,9 @@ fn generate() -> String {
 }
 
 #[test]
-fn the_generated_file_is_current() {
+fn the_generated_typescript_is_current() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../web/js/generated/protocol.ts");
-    if std::env::var_os("UPDATE_TYPES").is_some() {
+    if std::env::var_os("ETCDSCOPE_GENERATE").is_some() {
         std::fs::write(path, generate()).unwrap();
     }
     assert!(std::fs::read_to_string(path).unwrap() == generate(), "{path} is stale: run `{REGENERATE}`");
