@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use protocol::{QueryResult, SubscriptionId};
+use protocol::{Query, QueryResult, SubscriptionId};
 use yew::prelude::*;
 
 use crate::host;
@@ -15,17 +15,17 @@ thread_local! {
 
 /// Subscribes to a query while the component is mounted, and renders it again with each result.
 #[hook]
-pub fn use_query<T: 'static>(query: Option<TypedQuery<T>>) -> QueryState<Ptr<T>> {
+pub fn use_query<Q: Query>(query: Option<Q>) -> QueryState<Ptr<Q::Result>> {
     let update = use_force_update();
     use_query_with(query, move |_| update.force_update())
 }
 
 /// Like [`use_query`], but passes the results to the first render's `notify` instead of rendering.
 #[hook]
-pub fn use_query_with<T, F>(query: Option<TypedQuery<T>>, notify: F) -> QueryState<Ptr<T>>
+pub fn use_query_with<Q, F>(query: Option<Q>, notify: F) -> QueryState<Ptr<Q::Result>>
 where
-    T: 'static,
-    F: Fn(QueryState<Ptr<T>>) + 'static,
+    Q: Query,
+    F: Fn(QueryState<Ptr<Q::Result>>) + 'static,
 {
     let observer =
         use_memo((), |()| Observer(REGISTRY.with_borrow_mut(|registry| registry.add_observer(notify))));

@@ -122,7 +122,7 @@ fn receive_response(session: &Dispatcher, response: &Response) -> Result<(), Str
     // The results follow, because a cluster's first response resets the session.
     for event in results {
         if let Event::QueryResult { id, result } = event {
-            query::deliver(Origin::Cluster, id, *result);
+            query::deliver(Origin::Cluster, id, result);
         }
     }
     Ok(())

@@ -1,12 +1,13 @@
 //! One terminal tab: the xterm.js screen, and a note when its command cannot proceed.
 
 use protocol::TermId;
+use protocol::query::CommandWritesQuery;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
 use crate::actions::{changes, cluster, terminal};
 use crate::host::{self, Hooks};
-use crate::query::{self, use_query};
+use crate::query::use_query;
 use crate::state::frame::FrameAction;
 use crate::state::view::{DocumentAction, ViewAction};
 use crate::state::views::changes::ChangesAction;
@@ -33,7 +34,8 @@ pub struct Props {
 #[component(TerminalPane)]
 pub fn terminal_pane(props: &Props) -> Html {
     let (t, id) = (props.ui.t, props.id);
-    let writes = use_query((props.visible && !props.ui.in_lesson()).then(|| query::command_writes(id)));
+    let writes =
+        use_query((props.visible && !props.ui.in_lesson()).then_some(CommandWritesQuery { term: id }));
     let writes = writes.found().filter(|_| !props.busy);
     let name = t.f("terminal.name", &[("n", id.to_string())]);
     html! {

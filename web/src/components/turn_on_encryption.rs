@@ -1,9 +1,10 @@
 //! The button that turns encryption on for a resource.
 
+use protocol::query::EncryptionQuery;
 use yew::prelude::*;
 
 use crate::actions::encrypt;
-use crate::query::{self, use_query};
+use crate::query::use_query;
 use crate::state::views::encryption::turn_on::TurnOn;
 use crate::ui::Ui;
 
@@ -22,7 +23,9 @@ pub struct Props {
 /// Renders no button if the resource's new writes are encrypted already.
 #[component(TurnOnEncryption)]
 pub fn turn_on_encryption(props: &Props) -> Html {
-    let Some(current) = use_query(Some(query::encryption(None))).found() else { return Html::default() };
+    let Some(current) = use_query(Some(EncryptionQuery { draft: None })).found() else {
+        return Html::default();
+    };
     let (ui, resource, paused) = (props.ui.clone(), props.resource.clone(), props.paused);
     let label = match TurnOn::plan(&current, &resource) {
         TurnOn::Done => return html! { if let Some(text) = &props.done { <p role="status">{ text }</p> } },

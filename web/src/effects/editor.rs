@@ -1,12 +1,12 @@
 //! Synchronizes the editor with the cluster: its files, the commands that wait for an edit, and lessons.
 
+use protocol::query::FileQuery;
 use yew::prelude::*;
 
 use crate::actions::{edit, files, open};
-use crate::query::{self, QueryState, use_query};
+use crate::query::{QueryState, use_query};
 use crate::state::components::documents::Documents;
-use crate::state::components::files::Prompt;
-use crate::state::components::files::rules;
+use crate::state::components::files::{Prompt, rules};
 use crate::state::components::notice::Topic;
 use crate::state::session::{Session, SessionAction};
 use crate::state::view::{DocumentAction, View, ViewAction};
@@ -45,7 +45,10 @@ pub fn use_documents(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRed
     // Open the requested file, and show what commands write to the open one.
     let Documents { doc, opening, .. } = &view.editor;
     let file = use_query(
-        opening.as_ref().or(doc.effect.is_none().then_some(&doc.path)).map(|path| query::file(path)),
+        opening
+            .as_ref()
+            .or(doc.effect.is_none().then_some(&doc.path))
+            .map(|path| FileQuery { path: path.clone() }),
     );
     use_effect_with((opening.clone(), file), {
         let ui = ui.clone();

@@ -2,12 +2,14 @@
 
 use protocol::View as Command;
 use protocol::lesson::Lang;
-use protocol::query::Source;
+use protocol::query::{
+    ClusterQuery, LessonQuery, MessagesQuery, NowQuery, PathQuery, Query, ReplicationQuery, Source,
+};
 use yew::prelude::*;
 
 use crate::actions::edit;
 use crate::host;
-use crate::query::{self, EXCERPT, QueryState, TypedQuery, WHOLE, use_query, use_query_with};
+use crate::query::{self, EXCERPT, QueryState, WHOLE, use_query, use_query_with};
 use crate::state::Ptr;
 use crate::state::inspected::{self, Inspected};
 use crate::state::session::{Session, SessionAction};
@@ -40,25 +42,21 @@ pub fn use_settings(session: &Session, view: &View) {
 /// Keeps the query results in the session up to date.
 #[hook]
 pub fn use_session_queries(ui: &Ui, session: &Session, view: &View, lang: Lang) {
-    use_in_session(ui, Some(query::now()), SessionAction::Now);
-    use_in_session(ui, Some(query::cluster()), SessionAction::Cluster);
-    use_in_session(ui, Some(query::lesson(lang)), SessionAction::Lesson);
+    use_in_session(ui, Some(NowQuery {}), SessionAction::Now);
+    use_in_session(ui, Some(ClusterQuery {}), SessionAction::Cluster);
+    use_in_session(ui, Some(LessonQuery { lang }), SessionAction::Lesson);
     // The engine stops following a request some time after it has ended.
     let named = view.view_kind == ViewKind::Bytes || session.now.trace.is_none();
-    let path = inspected::request(session, view).map(|trace| query::path(named.then_some(trace)));
+    let path = inspected::request(session, view).map(|trace| PathQuery { trace: named.then_some(trace) });
     use_in_session(ui, path, SessionAction::Path);
     let raft = view.view_kind == ViewKind::Raft || view.active_scenario().is_some();
-    use_in_session(ui, raft.then(query::replication), SessionAction::Replication);
-    let messages = raft.then(|| query::messages(MESSAGES, view.selection.heartbeats));
+    use_in_session(ui, raft.then_some(ReplicationQuery {}), SessionAction::Replication);
+    let messages = raft.then_some(MessagesQuery { count: MESSAGES, heartbeats: view.selection.heartbeats });
     use_in_session(ui, messages, SessionAction::Messages);
 }
 
 #[hook]
-fn use_in_session<T: 'static>(
-    ui: &Ui,
-    query: Option<TypedQuery<T>>,
-    action: fn(Option<Ptr<T>>) -> SessionAction,
-) {
+fn use_in_session<Q: Query>(ui: &Ui, query: Option<Q>, action: fn(Option<Ptr<Q::Result>>) -> SessionAction) {
     let session = ui.session.clone();
     use_query_with(query, move |result| {
         if result != QueryState::Loading {

@@ -1,5 +1,6 @@
 //! Takes the steps of the running example, whichever view is shown.
 
+use protocol::query::{EncryptionQuery, MessagesQuery, ReplicationQuery};
 use yew::prelude::*;
 
 use crate::actions::example;
@@ -15,9 +16,9 @@ use crate::ui::Ui;
 #[hook]
 pub fn use_example(ui: &Ui, session: &UseReducerHandle<Session>, view: &View) {
     let running = view.example.as_ref();
-    let encryption = use_query(running.map(|_| query::encryption(None))).found();
-    let replication = use_query(running.map(|_| query::replication())).found();
-    let messages = use_query(running.map(|_| query::messages(0, false))).found();
+    let encryption = use_query(running.map(|_| EncryptionQuery { draft: None })).found();
+    let replication = use_query(running.map(|_| ReplicationQuery {})).found();
+    let messages = use_query(running.map(|_| MessagesQuery { count: 0, heartbeats: false })).found();
     let keys = use_query(running.map(|progress| query::keys_containing(progress.example.object().0))).found();
     let results = encryption.zip(replication).zip(keys.zip(messages));
     let (ui, session) = (ui.clone(), session.clone());

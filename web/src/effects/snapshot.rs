@@ -22,7 +22,7 @@ fn receive(ui: &Ui, message: Message) {
             Ok(Reply::Opened(info)) => SnapshotAction::Opened(info),
             Ok(Reply::Configure(result)) => SnapshotAction::ConfigError(result.err()),
             Ok(Reply::Query { id, result }) => {
-                query::deliver(Origin::File, id, *result);
+                query::deliver(Origin::File, id, result);
                 // The next query may be waiting for this one.
                 return query::flush();
             }

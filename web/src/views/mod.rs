@@ -12,7 +12,7 @@ pub mod storage;
 pub mod watch_cache;
 
 use protocol::lesson::{EncryptionTab, StorageTab};
-use protocol::query::Value;
+use protocol::query::{EncryptionQuery, Value};
 use yew::prelude::*;
 
 use self::bytes::BytesView;
@@ -28,7 +28,7 @@ use self::storage::{PageDetail, StorageView};
 use self::watch_cache::{CacheView, ReadDetail};
 use crate::components::inspector::{Inspector, absent};
 use crate::components::size::Size;
-use crate::query::{self, QueryState, use_query};
+use crate::query::{QueryState, use_query};
 use crate::state::Ptr;
 use crate::state::inspected::Inspected;
 use crate::state::session::{Owner, Session};
@@ -157,7 +157,9 @@ pub fn main(
 #[hook]
 pub fn use_needs_detail(view: &View) -> bool {
     let draft = view.selection.encryption_draft.as_deref();
-    let encryption = use_query((view.view_kind == ViewKind::Encryption).then(|| query::encryption(draft)));
+    let encryption = use_query(
+        (view.view_kind == ViewKind::Encryption).then(|| EncryptionQuery { draft: draft.map(String::from) }),
+    );
     match view.view_kind {
         ViewKind::Bytes | ViewKind::Cache => true,
         // Once there is a configuration, the stored values take the full width.

@@ -10,7 +10,7 @@ use crate::variables::Variant;
 use protocol::external::{CallId, Reply};
 use protocol::host::Boot;
 use protocol::lesson::{Lang, LessonAction};
-use protocol::query::{Query, QueryResult, SubscriptionId};
+use protocol::query::{AnyQuery, LessonQuery, Query, SubscriptionId};
 use protocol::{Command, Event, Input, Mode, Run, RunProgress, View};
 use session::share_link;
 use session::{CommandRecord, Session};
@@ -104,7 +104,7 @@ impl EngineSession {
     /// Applies a command. Its events are returned by [`Self::take_events`].
     pub fn handle(&mut self, command: Command) {
         match command {
-            Command::View(View::Subscribe { id, query: Query::Lesson { lang } })
+            Command::View(View::Subscribe { id, query: AnyQuery::Lesson(LessonQuery { lang }) })
                 if self.attempt.is_some() =>
             {
                 self.subscriptions.insert(id, (lang, Vec::new()));
@@ -189,11 +189,11 @@ impl EngineSession {
         }
         let Some(attempt) = &self.attempt else { return };
         for (id, (lang, sent)) in &mut self.subscriptions {
-            let rendered = QueryResult::Lesson(Box::new(attempt.render(&self.session, *lang)));
+            let rendered = LessonQuery { lang: *lang }.found(attempt.render(&self.session, *lang));
             let bytes = protocol::encode(&rendered);
             if *sent != bytes {
                 *sent = bytes;
-                self.events.push(Event::QueryResult { id: *id, result: Box::new(rendered) });
+                self.events.push(Event::QueryResult { id: *id, result: rendered });
             }
         }
     }

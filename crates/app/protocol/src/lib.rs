@@ -26,7 +26,7 @@ pub mod view;
 pub mod worker;
 
 pub use deployment::{Profile, Topology};
-pub use query::{Query, QueryResult, SubscriptionId};
+pub use query::{AnyQuery, Query, QueryResult, SubscriptionId};
 pub use view::{Diagnostic, Suggestion, View};
 
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
@@ -189,7 +189,7 @@ pub enum Input {
     DelayWatches { program: String, delay: u64 },
 }
 
-/// Controls the run that [`Query::Guarantees`] describes.
+/// Controls the run that [`query::GuaranteesQuery`] describes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum WorkloadAction {
     /// Starts the clients, and leaves the faults to the user.
@@ -303,7 +303,7 @@ pub enum Event {
     /// The commands running in a terminal have changed. The foreground command is listed first.
     Running { term: TermId, commands: Vec<String> },
     /// The complete new result of a subscription.
-    QueryResult { id: SubscriptionId, result: Box<QueryResult> },
+    QueryResult { id: SubscriptionId, result: QueryResult },
     /// The response to [`View::Check`], in source order.
     Diagnostics { request_id: u32, list: Vec<Diagnostic> },
     /// The response to [`View::Complete`]. A suggestion replaces the text from byte `from` to the cursor.
@@ -377,7 +377,7 @@ mod tests {
             Event::Term { term: 1, data: b"ok\n".to_vec() },
             Event::QueryResult {
                 id: SubscriptionId(3),
-                result: Box::new(QueryResult::Keys(Default::default())),
+                result: query::ClusterQuery {}.found(Default::default()),
             },
         ];
         assert_eq!(decode::<Vec<Event>>(&encode(&events)), Ok(events));

@@ -1,5 +1,5 @@
 //! Queries that views subscribe to, and their results. Results contain data and upstream's names; the page
-//! supplies the translated text.
+//! supplies the translated text. In a query, a `trace` of `None` means the followed request.
 
 pub mod axis;
 pub mod cache;
@@ -11,6 +11,7 @@ pub mod metrics;
 pub mod net;
 mod path;
 pub mod replication;
+mod result;
 mod steps;
 pub mod storage;
 mod value;
@@ -22,6 +23,7 @@ pub use keys::{Key, KeyRow, Keys, Write};
 pub use path::{
     Held, Now, Path, Request, ResponseStatus, StageDetail, StageSpan, Strip, StripSpan, WatchEvent,
 };
+pub use result::{Query, QueryResult};
 pub use steps::{Pipeline, RequestStep, Steps, Stride};
 pub use value::{
     Change, DecodeStage, Encoding, Field, Form, Layer, Mark, Origin, Part, Placement, Role, Step,
@@ -38,21 +40,52 @@ use crate::{SpanId, TermId, TraceId};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct SubscriptionId(pub u32);
 
-/// The data that a view needs. A `trace` of `None` means the followed request.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Query {
+/// Declares each query, given as `Variant(Struct { fields }) -> Result;`: the struct, its implementation of [`Query`],
+/// and its variant of [`AnyQuery`].
+macro_rules! queries {
+    ($(
+        $(#[$doc:meta])*
+        $variant:ident($name:ident { $($(#[$field_doc:meta])* $field:ident: $type:ty),* $(,)? }) -> $result:ty;
+    )*) => {
+        /// A query of any type, as it is sent to the engine.
+        #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+        pub enum AnyQuery {
+            $($variant($name),)*
+        }
+
+        $(
+            $(#[$doc])*
+            #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+            pub struct $name {
+                $($(#[$field_doc])* pub $field: $type,)*
+            }
+
+            impl Query for $name {
+                type Result = $result;
+            }
+
+            impl From<$name> for AnyQuery {
+                fn from(query: $name) -> AnyQuery {
+                    AnyQuery::$variant(query)
+                }
+            }
+        )*
+    };
+}
+
+queries! {
     /// The current activity, for the status bar.
-    Now,
+    Now(NowQuery {}) -> Now;
     /// The spans of the followed request, or else of the last `span` nanoseconds.
-    Strip { span: u64 },
-    /// The latest `count` requests, excluding lease renewals; only writes if `writes` is set.
-    Requests { count: u16, writes: bool, by: ClientFilter },
+    Strip(StripQuery { span: u64 }) -> Strip;
+    /// The latest `count` requests, newest first, excluding lease renewals; only writes if `writes` is set.
+    Requests(RequestsQuery { count: u16, writes: bool, by: ClientFilter }) -> Vec<Request>;
     /// The stages of a request.
-    Path { trace: Option<TraceId> },
+    Path(PathQuery { trace: Option<TraceId> }) -> Path;
     /// The attributes of one stage, and `len` bytes of its input and output from offset `at`.
-    Stage { trace: Option<TraceId>, span: SpanId, at: u32, len: u32 },
+    Stage(StageQuery { trace: Option<TraceId>, span: SpanId, at: u32, len: u32 }) -> StageDetail;
     /// A page of `count` rows, from row `first`, of the keys that contain `search`.
-    Keys {
+    Keys(KeysQuery {
         search: String,
         first: u32,
         count: u16,
@@ -62,47 +95,47 @@ pub enum Query {
         find: Option<Vec<u8>>,
         /// The prefixes of the expanded groups in a tree, or `None` for a flat list.
         open: Option<Vec<Vec<u8>>>,
-    },
+    }) -> Keys;
     /// The history of a key.
-    Key { key: Vec<u8> },
+    Key(KeyQuery { key: Vec<u8> }) -> Key;
     /// The difference of a key between two revisions. By default, `from` is the one before `to`.
-    Compare { key: Vec<u8>, from: Option<i64>, to: i64 },
+    Compare(CompareQuery { key: Vec<u8>, from: Option<i64>, to: i64 }) -> Comparison;
     /// The writes that a command caused, or all writes.
-    Changes(changes::Selection),
+    Changes(ChangesQuery { selection: changes::Selection }) -> changes::Changes;
     /// What the last command of a terminal has written. It is not found if that is nothing.
-    CommandWrites { term: TermId },
+    CommandWrites(CommandWritesQuery { term: TermId }) -> changes::Totals;
     /// A value in all its representations, with `len` bytes of each from offset `at`.
-    Value { source: Source, at: u32, len: u32 },
+    Value(ValueQuery { source: Source, at: u32, len: u32 }) -> Value;
     /// Members, links and processes.
-    Cluster,
+    Cluster(ClusterQuery {}) -> Cluster;
     /// The watch cache of a resource, such as `pods` or `deployments.apps`.
-    Cache { name: String },
+    Cache(CacheQuery { name: String }) -> cache::Cache;
     /// The state of encryption at rest, and the effect that the `draft` configuration would have.
-    Encryption { draft: Option<String> },
+    Encryption(EncryptionQuery { draft: Option<String> }) -> encryption::Encryption;
     /// The latest `count` Raft messages, optionally including heartbeats.
-    Messages { count: u16, heartbeats: bool },
+    Messages(MessagesQuery { count: u16, heartbeats: bool }) -> net::Messages;
     /// The revisions that changed the keys under a prefix. The group of the `selected` key always has a row.
-    Axis { prefix: String, selected: Option<Vec<u8>> },
+    Axis(AxisQuery { prefix: String, selected: Option<Vec<u8>> }) -> axis::Axis;
     /// Metrics over virtual time.
-    Metrics { tab: metrics::MetricsTab, range: metrics::TimeRange },
+    Metrics(MetricsQuery { tab: metrics::MetricsTab, range: metrics::TimeRange }) -> metrics::Metrics;
     /// The files under a directory, sorted by path.
-    Files { dir: String },
-    /// The contents of a file.
-    File { path: String },
+    Files(FilesQuery { dir: String }) -> Vec<FileEntry>;
+    /// The contents of a file. If it cannot be read, the reason is its path.
+    File(FileQuery { path: String }) -> File;
     /// The running lesson.
-    Lesson { lang: Lang },
+    Lesson(LessonQuery { lang: Lang }) -> Lesson;
     /// The terms in each Raft log, and the entry of the user's latest write.
-    Replication,
+    Replication(ReplicationQuery {}) -> replication::Replication;
     /// The summary of the database file of the member with this index. A stopped member's is not found.
-    Database { member: usize },
+    Database(DatabaseQuery { member: usize }) -> storage::Database;
     /// A range of the pages of that file.
-    PageMap { member: usize, first: u64, pages: u64 },
+    PageMap(PageMapQuery { member: usize, first: u64, pages: u64 }) -> storage::PageMap;
     /// The contents of one of its pages.
-    Page { member: usize, page: storage::PageRef },
-    /// What `etcdctl snapshot save` would receive from that member now, as a [`QueryResult::File`]. Evaluated once.
-    SnapshotFile { member: usize },
-    /// The latest run of the workload, if there is one.
-    Guarantees,
+    Page(PageQuery { member: usize, page: storage::PageRef }) -> storage::Page;
+    /// What `etcdctl snapshot save` would receive from that member now. Evaluated once.
+    SnapshotFile(SnapshotFileQuery { member: usize }) -> File;
+    /// The latest run of the workload. It is not found before the first.
+    Guarantees(GuaranteesQuery {}) -> guarantees::WorkloadRun;
 }
 
 /// Filters requests by client.
@@ -134,43 +167,6 @@ pub enum Source {
         /// An EncryptionConfiguration, or empty for the API server's.
         config: String,
     },
-}
-
-/// The result of the [`Query`] variant of the same name.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub enum QueryResult {
-    Now(Box<Now>),
-    Strip(Strip),
-    /// Newest first.
-    Requests(Vec<Request>),
-    Path(Box<Path>),
-    Stage(Box<StageDetail>),
-    Keys(Keys),
-    Key(Key),
-    Compare(Comparison),
-    Changes(Box<changes::Changes>),
-    CommandWrites(changes::Totals),
-    Value(Box<Value>),
-    Cluster(Cluster),
-    Cache(Box<cache::Cache>),
-    Encryption(Box<encryption::Encryption>),
-    Messages(net::Messages),
-    Axis(axis::Axis),
-    Metrics(metrics::Metrics),
-    Files(Vec<FileEntry>),
-    File(File),
-    Lesson(Box<Lesson>),
-    /// The subject does not exist. `reason` is upstream's error message, or empty.
-    NotFound {
-        reason: String,
-    },
-    /// The path of a [`Query::File`] that cannot be read.
-    FileNotFound(String),
-    Replication(Box<replication::Replication>),
-    Database(Box<storage::Database>),
-    PageMap(storage::PageMap),
-    Page(Box<storage::Page>),
-    Guarantees(Option<Box<guarantees::WorkloadRun>>),
 }
 
 /// A file or folder in the shell's file system.

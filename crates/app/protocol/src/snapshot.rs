@@ -3,7 +3,8 @@
 //! The file has an engine instance of its own, so nothing of it reaches the cluster's checkpoints, saved state or
 //! input log. The engine does no I/O: it responds with the byte range that it needs until it has a [`Reply`].
 
-use crate::{Query, QueryResult, SubscriptionId};
+use crate::query::{Source, ValueQuery};
+use crate::{AnyQuery, QueryResult, SubscriptionId};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
@@ -11,7 +12,7 @@ use std::ops::Range;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Request {
     /// Evaluates a query for which [`supports`] is true, once.
-    Query { id: SubscriptionId, query: Query },
+    Query { id: SubscriptionId, query: AnyQuery },
     /// Sets the text of the EncryptionConfiguration that decrypts values. A blank one removes it.
     Configure(String),
     /// Decodes the value that a key had at a revision, as YAML.
@@ -24,7 +25,7 @@ pub enum Reply {
     Opened(FileInfo),
     Query {
         id: SubscriptionId,
-        result: Box<QueryResult>,
+        result: QueryResult,
     },
     /// kube-apiserver's message, if the configuration is invalid.
     Configure(Result<(), String>),
@@ -57,17 +58,17 @@ pub enum Checksum {
 }
 
 /// Returns whether a file can be the subject of a query.
-pub fn supports(query: &Query) -> bool {
+pub fn supports(query: &AnyQuery) -> bool {
     matches!(
         query,
-        Query::Database { .. }
-            | Query::PageMap { .. }
-            | Query::Page { .. }
-            | Query::Keys { .. }
-            | Query::Key { .. }
-            | Query::Compare { .. }
-            | Query::Axis { .. }
-            | Query::Value { source: crate::query::Source::Stored { .. }, .. }
+        AnyQuery::Database(_)
+            | AnyQuery::PageMap(_)
+            | AnyQuery::Page(_)
+            | AnyQuery::Keys(_)
+            | AnyQuery::Key(_)
+            | AnyQuery::Compare(_)
+            | AnyQuery::Axis(_)
+            | AnyQuery::Value(ValueQuery { source: Source::Stored { .. }, .. })
     )
 }
 

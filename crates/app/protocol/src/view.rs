@@ -4,14 +4,14 @@ use serde::{Deserialize, Serialize};
 use trace::{Phase, Stage};
 
 use crate::lesson::Lang;
-use crate::query::{Query, SubscriptionId};
+use crate::query::{AnyQuery, SubscriptionId};
 use crate::{TermId, TraceId};
 
 /// A command that does not change the cluster. The page chooses `request_id` to match the response.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum View {
     /// Creates or replaces a subscription. Its result is sent immediately.
-    Subscribe { id: SubscriptionId, query: Query },
+    Subscribe { id: SubscriptionId, query: AnyQuery },
     /// Cancels a subscription.
     Unsubscribe { id: SubscriptionId },
     /// Cancels every subscription. A rewind restores those of its checkpoint, which the page does not know.

@@ -10,7 +10,10 @@ use inspect::decode::{self, add_layers};
 use inspect::layers::ValueBytes;
 use inspect::snapshot::{Decrypter, LookupError, Scan, Snapshot, ValueError, decode_row};
 use protocol::explanation::Comparison;
-use protocol::query::{Key, Keys, Placement, Query, QueryResult, Source, Value, Write};
+use protocol::query::{
+    AnyQuery, AxisQuery, Key, Keys, KeysQuery, Placement, Query, QueryResult, Source, Value, ValueQuery,
+    Write,
+};
 use protocol::snapshot::{Reply, Request, Step};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -90,14 +93,10 @@ struct OpenFile {
     fetched: BTreeMap<u64, Bytes>,
 }
 
-fn not_found(reason: impl ToString) -> QueryResult {
-    QueryResult::NotFound { reason: reason.to_string() }
-}
-
 impl OpenFile {
     fn reply(&mut self, request: &Request) -> Result<Reply, Missing> {
         Ok(match request {
-            Request::Query { id, query } => Reply::Query { id: *id, result: Box::new(self.evaluate(query)?) },
+            Request::Query { id, query } => Reply::Query { id: *id, result: self.evaluate(query)? },
             Request::Configure(text) => {
                 self.decrypter = Decrypter::default();
                 Reply::Configure(Decrypter::new(text).map(|decrypter| self.decrypter = decrypter))
@@ -126,15 +125,13 @@ impl OpenFile {
         Ok((format!("{name}-{}.yaml", kv.mod_revision), yaml))
     }
 
-    fn evaluate(&self, query: &Query) -> Result<QueryResult, Missing> {
+    fn evaluate(&self, query: &AnyQuery) -> Result<QueryResult, Missing> {
         let Snapshot { model, summary, .. } = &self.snapshot;
         Ok(match query {
-            Query::Database { .. } => QueryResult::Database(Box::new(summary.clone())),
-            Query::PageMap { first, pages, .. } => QueryResult::PageMap(model.map(*first, *pages)),
-            Query::Page { page, .. } => model
-                .selected_page(page)
-                .map_or_else(|| not_found(""), |page| QueryResult::Page(Box::new(page))),
-            Query::Keys { search, first, count, at, find, open } => {
+            AnyQuery::Database(q) => q.found(summary.clone()),
+            AnyQuery::PageMap(q) => q.found(model.map(q.first, q.pages)),
+            AnyQuery::Page(q) => q.found_if_some(model.selected_page(&q.page)),
+            AnyQuery::Keys(q @ KeysQuery { search, first, count, at, find, open }) => {
                 let (revision, compacted) =
                     (at.unwrap_or(summary.revision).max(0) as u64, summary.compacted as u64);
                 let empty = Keys { revision, compacted, first: *first, ..Keys::default() };
@@ -143,14 +140,14 @@ impl OpenFile {
                         let row = history.put_at(*at)?;
                         Some((history.key, move || history.describe(row)))
                     });
-                QueryResult::Keys(keys::list(empty, live, search, *count, find.as_deref(), open.as_deref()))
+                q.found(keys::list(empty, live, search, *count, find.as_deref(), open.as_deref()))
             }
-            Query::Key { key } => QueryResult::Key(self.key(key)?),
-            Query::Compare { key, from, to } => QueryResult::Compare(self.compare(key, *from, *to)?),
-            Query::Axis { prefix, selected } => {
+            AnyQuery::Key(q) => q.found(self.key(&q.key)?),
+            AnyQuery::Compare(q) => q.found(self.compare(&q.key, q.from, q.to)?),
+            AnyQuery::Axis(q @ AxisQuery { prefix, selected }) => {
                 let keys = model.index().histories(prefix.as_bytes());
                 let keys = keys.map(|h| (h.key, h.rows().map(|row| (row.revision, row.is_tombstone()))));
-                QueryResult::Axis(revision_axis::of_keys(
+                q.found(revision_axis::of_keys(
                     keys,
                     prefix,
                     selected.as_deref(),
@@ -158,14 +155,14 @@ impl OpenFile {
                     summary.compacted,
                 ))
             }
-            Query::Value { source: Source::Stored { key, revision }, at, len } => {
+            AnyQuery::Value(q @ ValueQuery { source: Source::Stored { key, revision }, .. }) => {
                 match self.snapshot.find(key, *revision) {
-                    Ok((_, row)) => self.value(row, (*at, *len))?,
-                    Err(LookupError::Absent | LookupError::Deleted(_)) => not_found(""),
-                    Err(error) => not_found(error),
+                    Ok((_, row)) => self.value(row, q)?,
+                    Err(LookupError::Absent | LookupError::Deleted(_)) => QueryResult::not_found(""),
+                    Err(error) => QueryResult::not_found(error),
                 }
             }
-            _ => not_found(""),
+            _ => QueryResult::not_found(""),
         })
     }
 
@@ -222,10 +219,10 @@ impl OpenFile {
         Ok(self.values([before, after])?.map_or_else(|reason| reason, |values| values.comparison()))
     }
 
-    fn value(&self, row: &Row, window: (u32, u32)) -> Result<QueryResult, Missing> {
+    fn value(&self, row: &Row, query: &ValueQuery) -> Result<QueryResult, Missing> {
         let kv = match self.read(row)? {
             Ok(kv) => kv,
-            Err(error) => return Ok(not_found(error)),
+            Err(error) => return Ok(QueryResult::not_found(error)),
         };
         let decrypted = self.decrypter.decrypt(&kv).map_err(|e| e.to_string());
         let location = etcd_server::backend::locate(self.snapshot.model.tree(), row.bucket_key(), &kv.key);
@@ -238,7 +235,8 @@ impl OpenFile {
             ..Value::default()
         };
         let known = ValueBytes { plain: decrypted.ok(), stored: Some(kv.value.clone()) };
+        let window = (query.at, query.len);
         add_layers(&mut value, &known, None, Some((&kv.encode_to_vec().into(), "mvccpb.KeyValue")), window);
-        Ok(QueryResult::Value(Box::new(value)))
+        Ok(query.found(value))
     }
 }

@@ -2,14 +2,14 @@
 
 use crate::outbox::Outbox;
 use crate::queries::{Fingerprint, QueryContext};
-use protocol::{Event, Query, SubscriptionId};
+use protocol::{AnyQuery, Event, QueryResult, SubscriptionId};
 use std::collections::BTreeMap;
 
 struct Subscription {
-    query: Query,
+    query: AnyQuery,
     fingerprint: Option<Fingerprint>,
-    /// The encoded result that was sent last; empty before the first.
-    sent: Vec<u8>,
+    /// The result that was sent last.
+    sent: Option<QueryResult>,
 }
 
 #[derive(Default)]
@@ -19,8 +19,8 @@ pub struct Subscriptions {
 }
 
 impl Subscriptions {
-    pub fn subscribe(&mut self, id: SubscriptionId, query: Query) {
-        self.active.insert(id, Subscription { query, fingerprint: None, sent: Vec::new() });
+    pub fn subscribe(&mut self, id: SubscriptionId, query: AnyQuery) {
+        self.active.insert(id, Subscription { query, fingerprint: None, sent: None });
     }
 
     pub fn unsubscribe(&mut self, id: SubscriptionId) {
@@ -29,7 +29,7 @@ impl Subscriptions {
 
     /// Reports whether the Storage view is open.
     pub fn has_database(&self) -> bool {
-        self.active.values().any(|subscription| matches!(subscription.query, Query::Database { .. }))
+        self.active.values().any(|subscription| matches!(subscription.query, AnyQuery::Database(_)))
     }
 
     /// Records that the cluster may have changed since the last refresh.
@@ -46,17 +46,16 @@ impl Subscriptions {
     /// Sends the results that are new or have changed.
     pub fn refresh(&mut self, context: &QueryContext, outbox: &Outbox) {
         let stale = core::mem::take(&mut self.stale);
-        for (id, subscription) in self.active.iter_mut().filter(|(_, s)| stale || s.sent.is_empty()) {
+        for (id, subscription) in self.active.iter_mut().filter(|(_, s)| stale || s.sent.is_none()) {
             let fingerprint = context.fingerprint(&subscription.query);
             if fingerprint.is_some() && fingerprint == subscription.fingerprint {
                 continue;
             }
             subscription.fingerprint = fingerprint;
             let result = context.evaluate(&subscription.query);
-            let bytes = protocol::encode(&result);
-            if subscription.sent != bytes {
-                subscription.sent = bytes;
-                outbox.push(Event::QueryResult { id: *id, result: Box::new(result) });
+            if subscription.sent.as_ref() != Some(&result) {
+                subscription.sent = Some(result.clone());
+                outbox.push(Event::QueryResult { id: *id, result });
             }
         }
     }

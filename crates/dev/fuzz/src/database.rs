@@ -9,7 +9,7 @@ use bytes::Bytes;
 use etcd_server::restore::RestoreTarget;
 use mvcc::{Backend, Bucket, BucketKey, Revision, Write};
 use protocol::query::storage::PageRef;
-use protocol::query::{Query, QueryResult, Source, SubscriptionId};
+use protocol::query::{AxisQuery, KeyQuery, KeysQuery, PageQuery, Source, SubscriptionId, ValueQuery};
 use protocol::snapshot::{Reply, Request, Step};
 use session::SnapshotSession;
 use wire::mvccpb::KeyValue;
@@ -107,17 +107,17 @@ fn browse(file: &Bytes) -> Result<(), String> {
     };
     let query = |query| Request::Query { id: SubscriptionId(1), query };
     send(Request::Configure(CONFIG.to_owned()));
-    send(query(Query::Axis { prefix: String::new(), selected: None }));
+    send(query(AxisQuery { prefix: String::new(), selected: None }.into()));
     for id in 0..16 {
-        send(query(Query::Page { member: 0, page: PageRef::Id(id) }));
+        send(query(PageQuery { member: 0, page: PageRef::Id(id) }.into()));
     }
-    let list = Query::Keys { search: String::new(), first: 0, count: 4, at: None, find: None, open: None };
-    let Reply::Query { result, .. } = send(query(list)) else { panic!("a query has a result") };
-    let QueryResult::Keys(keys) = *result else { panic!("the result is a list of keys") };
+    let list = KeysQuery { search: String::new(), first: 0, count: 4, at: None, find: None, open: None };
+    let Reply::Query { result, .. } = send(query(list.into())) else { panic!("a query has a result") };
+    let keys = result.decode::<KeysQuery>().expect("a file has a list of keys");
     for row in keys.rows {
         let source = Source::Stored { key: row.key.clone(), revision: None };
-        send(query(Query::Value { source, at: 0, len: 64 }));
-        send(query(Query::Key { key: row.key.clone() }));
+        send(query(ValueQuery { source, at: 0, len: 64 }.into()));
+        send(query(KeyQuery { key: row.key.clone() }.into()));
         send(Request::Export { key: row.key, revision: row.mod_revision });
     }
     Ok(())

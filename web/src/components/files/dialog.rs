@@ -1,15 +1,16 @@
 //! The modal dialog for a [`Prompt`]. It is always mounted, so it also completes downloads.
 
+use protocol::query::{FileQuery, FilesQuery, SnapshotFileQuery};
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
 use super::name_form::NameForm;
 use crate::actions::files;
-use crate::query::{self, use_query};
-use crate::state::components::files::Prompt;
+use crate::query::{QueryState, use_query};
 use crate::state::components::files::rules::{
     HOME, OpenError, Taken, check_name, file_name, join, unused_name,
 };
+use crate::state::components::files::{Download, Prompt};
 use crate::state::view::View;
 use crate::ui::Ui;
 use i18n::{T, size};
@@ -22,14 +23,20 @@ pub struct Props {
 
 #[component(FileDialog)]
 pub fn file_dialog(Props { ui, view }: &Props) -> Html {
-    let download = use_query(view.files.download.as_ref().map(query::download));
+    let (file, snapshot) = match view.files.download.clone() {
+        Some(Download::File(path)) => (Some(FileQuery { path }), None),
+        Some(Download::Snapshot(member)) => (None, Some(SnapshotFileQuery { member })),
+        None => (None, None),
+    };
+    let (file, snapshot) = (use_query(file), use_query(snapshot));
+    let download = if file == QueryState::Loading { snapshot } else { file };
     use_effect_with(download, {
         let ui = ui.clone();
         move |file| files::finish_download(&ui, file)
     });
 
     let folder = view.listed_folder().unwrap_or(HOME);
-    let entries = use_query(view.listed_folder().map(query::files)).found();
+    let entries = use_query(view.listed_folder().map(|dir| FilesQuery { dir: dir.into() })).found();
     let taken = entries.map(|entries| view.taken_names(&entries));
     let importable = match (&view.files.prompt, &taken) {
         (Some(Prompt::Import { name, text }), Some(taken)) if check_name(name, taken).is_ok() => {

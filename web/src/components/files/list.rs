@@ -1,10 +1,10 @@
 //! The file list: one folder of the terminals' file system.
 
-use protocol::query::FileEntry;
+use protocol::query::{FileEntry, FilesQuery};
 use yew::prelude::*;
 
 use crate::actions::{files, open, upload};
-use crate::query::{self, use_query};
+use crate::query::use_query;
 use crate::state::components::files::Prompt;
 use crate::state::components::files::rules::{HOME, abbreviate, file_name, join, parent};
 use crate::state::components::files::upload::Target;
@@ -32,7 +32,7 @@ impl Props {
 #[component(FileList)]
 pub fn file_list(props: &Props) -> Html {
     let (t, folder) = (props.ui.t, &props.view.files.folder);
-    let entries = use_query(Some(query::files(folder))).found();
+    let entries = use_query(Some(FilesQuery { dir: folder.to_string() })).found();
     let browse = |folder| props.on(folder, |ui, _, folder| files::browse(ui, folder));
     html! {
         <div class="file-list" role="group" aria-label={folder.clone()} tabindex="-1">

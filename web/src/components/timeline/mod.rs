@@ -5,12 +5,13 @@ mod spans;
 mod strip;
 mod time_scale;
 
+use protocol::query::StripQuery;
 use yew::prelude::*;
 
 use self::spans::SpanTable;
 use self::strip::TraceStrip;
 use super::size::use_size;
-use crate::query::{self, use_query};
+use crate::query::use_query;
 use crate::state::session::Session;
 use crate::ui::Ui;
 
@@ -30,7 +31,7 @@ pub struct Props {
 pub fn timeline(Props { ui, session, table, even }: &Props) -> Html {
     let node = use_node_ref();
     let size = use_size(&node);
-    let strip = use_query(Some(query::strip(STRIP))).found().unwrap_or_default();
+    let strip = use_query(Some(StripQuery { span: STRIP })).found().unwrap_or_default();
     let following = session.now.trace.is_some();
     let current = session.now.now.as_ref().map(|span| span.span);
     html! {

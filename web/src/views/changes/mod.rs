@@ -7,7 +7,7 @@ mod pause;
 mod table;
 
 use protocol::explanation::changes::{Changes, Scope, Selection};
-use protocol::query::Cluster;
+use protocol::query::{ChangesQuery, Cluster};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -16,7 +16,7 @@ use self::diagram::Diagram;
 use self::pause::{PauseMenu, stopped};
 use crate::actions::{changes, command};
 use crate::components::size::Size;
-use crate::query::{self, use_query};
+use crate::query::use_query;
 use crate::state::Ptr;
 use crate::state::view::ViewAction;
 use crate::state::views::changes::ChangesAction;
@@ -45,7 +45,7 @@ pub struct Props {
 #[component(ChangesView)]
 pub fn changes_view(props: &Props) -> Html {
     let (ui, t) = (&props.ui, props.ui.t);
-    let result = use_query(Some(query::changes(&props.selection))).found();
+    let result = use_query(Some(ChangesQuery { selection: props.selection.clone() })).found();
     let loaded = result.as_ref().map(|changes| ChangesAction::Loaded {
         cursor: changes.cursor,
         latest: changes.latest,

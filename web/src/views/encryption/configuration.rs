@@ -2,12 +2,13 @@
 
 use std::rc::Rc;
 
+use protocol::query::EncryptionQuery;
 use protocol::query::encryption::Encryption;
 use yew::prelude::*;
 
 use super::servers::restart_note;
 use crate::actions::encrypt;
-use crate::query::{self, use_query};
+use crate::query::use_query;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::{Ui, typed};
 use i18n::{T, num};
@@ -25,7 +26,7 @@ pub struct Props {
 #[component(Configuration)]
 pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
     let (t, paused) = (ui.t, *paused);
-    let encryption = use_query(Some(query::encryption(draft.as_deref()))).found();
+    let encryption = use_query(Some(EncryptionQuery { draft: draft.as_deref().map(String::from) })).found();
     let Some(e) = &encryption else { return Html::default() };
     let enabled = !e.text.is_empty();
     let (view, text) = (ui.view.clone(), draft.is_none().then(|| Rc::from(e.text.as_str())));

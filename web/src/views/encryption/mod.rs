@@ -11,6 +11,7 @@ mod servers;
 mod value;
 
 use protocol::lesson::EncryptionTab;
+use protocol::query::EncryptionQuery;
 use protocol::query::encryption::{Encryption, Outdated};
 use yew::prelude::*;
 
@@ -18,7 +19,7 @@ pub use self::configuration::Configuration;
 use self::value::StoredValue;
 use crate::actions::encrypt;
 use crate::components::size::Size;
-use crate::query::{self, use_query};
+use crate::query::use_query;
 use crate::state::Ptr;
 use crate::state::frame::{FrameAction, Tab};
 use crate::state::selection::Selection;
@@ -46,7 +47,9 @@ pub struct Props {
 pub fn encryption_view(props: &Props) -> Html {
     let Props { ui, selection, .. } = props;
     let (t, paused, target) = (ui.t, props.paused, ui.server.encryption_target());
-    let encryption = use_query(Some(query::encryption(selection.encryption_draft.as_deref()))).found();
+    let encryption =
+        use_query(Some(EncryptionQuery { draft: selection.encryption_draft.as_deref().map(String::from) }))
+            .found();
     // A new configuration ends the edit. Without any, the draft starts as an example.
     let view = ui.view.clone();
     use_effect_with(encryption.as_ref().map(|e| e.text.clone()), move |text| {

@@ -1,13 +1,13 @@
 //! The revisions of the selected key, and beside them the difference between two.
 
-use protocol::query::{Key, KeyRow, Write};
+use protocol::query::{CompareQuery, Key, KeyRow, Write};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::ROW;
 use crate::actions::changes;
 use crate::components::diff::comparison;
-use crate::query::{self, use_query};
+use crate::query::use_query;
 use crate::state::Ptr;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::state::views::changes::ChangesAction;
@@ -37,7 +37,8 @@ pub fn history(Props { ui, history: key, revision, base }: &Props) -> Html {
     let base = base.filter(|base| others().any(|other| other == *base));
     // The difference always leads from the older to the newer.
     let pair = at.map(|at| (base.map(|base| base.min(at)), base.unwrap_or(at).max(at)));
-    let difference = use_query(pair.map(|(from, to)| query::compare(&key.key, from, to))).found();
+    let difference =
+        use_query(pair.map(|(from, to)| CompareQuery { key: key.key.clone(), from, to })).found();
     let pane = use_node_ref();
     use_effect_with((pane.clone(), key.key.clone(), at), |(pane, ..)| scroll_to_selected(pane));
     let view = ui.view.clone();

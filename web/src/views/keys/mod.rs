@@ -5,7 +5,7 @@ mod history;
 
 use std::rc::Rc;
 
-use protocol::query::{KeyRow, Keys};
+use protocol::query::{AxisQuery, KeyQuery, KeyRow, Keys};
 use yew::prelude::*;
 
 use self::axis::AxisView;
@@ -50,10 +50,13 @@ pub fn keys_view(props: &Props) -> Html {
     let KeySelection { key: selected, revision, base, at, list, .. } = &props.selection;
     let keys = use_query(Some(query::key_list(&props.selection, COUNT))).found();
     let (loaded, keys) = (keys.is_some(), keys.unwrap_or_default());
-    let axis = use_query(Some(query::axis(list.axis_prefix(props.has_registry), selected.as_deref())))
-        .found()
-        .unwrap_or_default();
-    let key_history = use_query(selected.as_deref().map(query::key_history)).found();
+    let axis = use_query(Some(AxisQuery {
+        prefix: list.axis_prefix(props.has_registry).into(),
+        selected: selected.as_deref().map(<[u8]>::to_vec),
+    }))
+    .found()
+    .unwrap_or_default();
+    let key_history = use_query(selected.as_deref().map(|key| KeyQuery { key: key.to_vec() })).found();
     let view = props.ui.view.clone();
     let search = Callback::from(move |e: InputEvent| {
         if let Some(input) = e.target_dyn_into::<web_sys::HtmlInputElement>() {

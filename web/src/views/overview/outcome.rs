@@ -1,7 +1,7 @@
 //! The line above the diagram: what came of the request, or what it is doing.
 
 use protocol::explanation::{Change, Outcome};
-use protocol::query::ClientFilter;
+use protocol::query::{ClientFilter, PathQuery};
 use yew::prelude::*;
 
 use super::Scene;
@@ -20,7 +20,7 @@ pub fn outcome_line(props: &Props) -> Html {
     let user_requests = use_query(Some(query::user_requests())).found().unwrap_or_default();
     let component_writes =
         use_query(Some(query::writes(8, ClientFilter::Components))).found().unwrap_or_default();
-    let lost = use_query(scene.lost.map(|trace| query::path(Some(trace))));
+    let lost = use_query(scene.lost.map(|trace| PathQuery { trace: Some(trace) }));
     let evicted = matches!(lost, QueryState::NotFound(_));
     let clock = if scene.paused { ("paused", "overview.paused") } else { ("running", "overview.running") };
     let (state, text) = match &explanation.outcome {

@@ -1,12 +1,13 @@
 //! The Messages panel: the messages that are in flight or held, and the details of the selected one.
 
 use protocol::Fault;
+use protocol::query::MessagesQuery;
 use protocol::query::net::{Delivery, Message, Messages};
 use yew::prelude::*;
 
 use super::faults;
 use super::message_text::{describe, sentence};
-use crate::query::{self, use_query};
+use crate::query::use_query;
 use crate::state::Ptr;
 use crate::state::session::Session;
 use crate::state::view::{Select, View, ViewAction, ViewKind};
@@ -22,7 +23,9 @@ const LISTED: usize = 50;
 #[hook]
 pub fn use_recent(session: &Session, view: &View) -> Ptr<Messages> {
     let needed = view.view_kind == ViewKind::Raft && !session.in_real_time();
-    use_query(needed.then(|| query::messages(SEARCHED, true))).found().unwrap_or_default()
+    use_query(needed.then_some(MessagesQuery { count: SEARCHED, heartbeats: true }))
+        .found()
+        .unwrap_or_default()
 }
 
 /// Returns the messages that have not arrived, newest first. While time runs, only held ones last long enough to list.

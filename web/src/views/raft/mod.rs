@@ -20,10 +20,10 @@ mod write_outcome;
 
 use protocol::TermId;
 use protocol::lesson::RaftTab;
-use protocol::query::Cluster;
 use protocol::query::guarantees::WorkloadRun;
 use protocol::query::net::{Message, Messages};
 use protocol::query::replication::Replication;
+use protocol::query::{Cluster, GuaranteesQuery};
 use yew::prelude::*;
 
 pub use self::consequences::of_host as describe_host_failure;
@@ -34,7 +34,7 @@ use self::sequence::SequenceDiagram;
 use crate::actions;
 use crate::components::processes::role_key;
 use crate::components::size::{Size, use_size};
-use crate::query::{self, use_query};
+use crate::query::use_query;
 use crate::state::Ptr;
 use crate::state::session::Session;
 use crate::state::view::{Select, View, ViewAction};
@@ -130,7 +130,7 @@ pub fn raft(RaftProps { ui, session, view, size }: &RaftProps) -> Html {
         heartbeats: view.selection.heartbeats,
         tab: view.selection.raft_tab,
         table: view.presentation().table,
-        workload: use_query(Some(query::workload())).found(),
+        workload: use_query(Some(GuaranteesQuery {})).found(),
         speed: view.speed,
         paused: !session.in_real_time(),
         busy_terminals: session.terminals.running.keys().copied().collect(),

@@ -11,7 +11,7 @@ use std::cell::RefCell;
 
 use protocol::lesson::StorageTab;
 use protocol::query::storage::Owner;
-use protocol::query::{Cluster, RaftRole};
+use protocol::query::{Cluster, DatabaseQuery, RaftRole};
 use yew::prelude::*;
 
 pub use self::page_detail::PageDetail;
@@ -61,7 +61,7 @@ fn etcdctl(owner: &Owner, arguments: &str) -> String {
 pub fn storage_view(props: &Props) -> Html {
     let Props { ui, selection, size, .. } = props;
     let t = ui.t;
-    let database = use_query(Some(query::database(selection.member))).found();
+    let database = use_query(Some(DatabaseQuery { member: selection.member })).found();
     let page = use_query(query::page(selection)).found();
     let zoomed =
         page.as_ref().filter(|_| selection.zoomed).map(|page| query::page_map(selection.member, page.id));

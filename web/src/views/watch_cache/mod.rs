@@ -5,7 +5,7 @@ mod ring;
 mod short_names;
 
 use protocol::query::cache::{Cache, CacheWatcher, Closed};
-use protocol::query::{Held, Now};
+use protocol::query::{CacheQuery, Held, Now};
 use trace::Stage;
 use yew::prelude::*;
 
@@ -15,7 +15,7 @@ use self::ring::TRACKS;
 use self::short_names::short_names;
 use crate::actions::{self, command};
 use crate::components::glossary::Prose;
-use crate::query::{self, QueryState, use_query};
+use crate::query::{QueryState, use_query};
 use crate::state::Ptr;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::{TableToggle, Ui};
@@ -50,7 +50,7 @@ pub fn hold(now: &Now, server: &str) -> Option<Held> {
 pub fn cache_view(props: &Props) -> Html {
     let t = props.ui.t;
     let chosen = use_state(|| None::<u64>);
-    let cache = use_query(Some(query::cache(&props.name)));
+    let cache = use_query(Some(CacheQuery { name: props.name.clone() }));
     if cache == QueryState::Loading {
         return Html::default();
     }

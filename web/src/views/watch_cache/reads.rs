@@ -1,11 +1,12 @@
 //! Explains how a list, get or watch was served, and offers the same list with other `resourceVersion` parameters.
 
+use protocol::query::CacheQuery;
 use protocol::query::cache::{Cache, Read, Rule};
 use trace::{Client, ReadSource};
 use yew::prelude::*;
 
 use crate::actions::command;
-use crate::query::{self, use_query};
+use crate::query::use_query;
 use crate::state::Ptr;
 use crate::state::view::{Select, ViewAction};
 use crate::state::views::watch_cache::freshness;
@@ -96,7 +97,7 @@ pub struct DetailProps {
 /// The view's detail panel: how the selected read was served.
 #[component(ReadDetail)]
 pub fn read_detail(DetailProps { ui, name, selected }: &DetailProps) -> Html {
-    let cache = use_query(Some(query::cache(name))).found();
+    let cache = use_query(Some(CacheQuery { name: name.clone() })).found();
     let read = cache.as_ref().and_then(|cache| Some((cache, shown(cache, *selected)?)));
     // The list is below the response, so selecting from it scrolls back up.
     let pane = use_node_ref();

@@ -4,7 +4,7 @@ use lesson::grade::grade;
 use lesson::result::ResultFile;
 use lesson::{Move, Player, Rules};
 use protocol::lesson::{Lang, LessonAction, Run};
-use protocol::query::{Query, QueryResult, SubscriptionId};
+use protocol::query::{LessonQuery, PathQuery, SubscriptionId};
 use protocol::teach::{Grade, MarkingSchemes};
 use protocol::{Command, Event, Input, View};
 
@@ -268,7 +268,8 @@ fn each_result_of_a_progress_file_is_graded() {
 fn unsubscribe_all_cancels_the_subscriptions_to_the_lesson_and_the_cluster() {
     let mut p = played(&[]);
     let mut results_after = |last: View| {
-        for (id, query) in [(1, Query::Lesson { lang: Lang::En }), (2, Query::Path { trace: None })] {
+        for (id, query) in [(1, LessonQuery { lang: Lang::En }.into()), (2, PathQuery { trace: None }.into())]
+        {
             p.engine.handle(Command::View(View::Subscribe { id: SubscriptionId(id), query }));
         }
         p.engine.handle(Command::View(last));
@@ -285,16 +286,13 @@ fn answers_and_hints_are_hidden_until_requested() {
         if let Some(act) = act {
             p.engine.handle(Command::Input(Input::Lesson(act)));
         }
-        let query = Query::Lesson { lang: Lang::En };
+        let query = LessonQuery { lang: Lang::En }.into();
         p.engine.handle(Command::View(View::Subscribe { id: SubscriptionId(1), query }));
         let found = p.engine.take_events().into_iter().rev().find_map(|e| match e {
-            Event::QueryResult { result, .. } => Some(*result),
+            Event::QueryResult { result, .. } => Some(result),
             _ => None,
         });
-        match found {
-            Some(QueryResult::Lesson(l)) => *l,
-            other => panic!("{other:?}"),
-        }
+        found.expect("a result is sent at once").decode::<LessonQuery>().expect("a lesson is running")
     };
     let text = |t: &str| Run::Text(t.into());
     let l = query_lesson(None);

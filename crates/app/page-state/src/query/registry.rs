@@ -7,11 +7,11 @@ use std::collections::BTreeMap;
 use std::mem;
 use std::rc::Rc;
 
-use protocol::query::{Query, QueryResult, Source};
+use protocol::query::{AnyQuery, Query, QueryResult, Source, ValueQuery};
 use protocol::view::Follow;
 use protocol::{SubscriptionId, TraceId, View as Command, snapshot};
 
-use super::{Erased, QueryState, TypedQuery};
+use super::{Erased, QueryState};
 use crate::Ptr;
 use crate::session::Session;
 use crate::view::View;
@@ -76,7 +76,9 @@ struct Observer {
 
 struct Subscription {
     origin: Origin,
-    query: Query,
+    query: AnyQuery,
+    /// Decodes a result as the type that belongs to the query.
+    decode: fn(QueryResult) -> Erased,
     result: Erased,
     sent: bool,
 }
@@ -96,12 +98,13 @@ pub struct Registry {
 
 /// Whether the result of `old` can stay on screen until that of `new` arrives, so that typing and scrolling do not
 /// flicker. It cannot if it would pass for another value or file.
-fn can_keep_result(old: &Query, new: &Query) -> bool {
+fn can_keep_result(old: &AnyQuery, new: &AnyQuery) -> bool {
     match (old, new) {
-        (Query::Value { source: old, .. }, Query::Value { source: new, .. }) => {
-            old == new || matches!((old, new), (Source::Text { .. }, Source::Text { .. }))
-        }
-        _ => !matches!(new, Query::Files { .. } | Query::File { .. } | Query::SnapshotFile { .. }),
+        (
+            AnyQuery::Value(ValueQuery { source: old, .. }),
+            AnyQuery::Value(ValueQuery { source: new, .. }),
+        ) => old == new || matches!((old, new), (Source::Text { .. }, Source::Text { .. })),
+        _ => !matches!(new, AnyQuery::Files(_) | AnyQuery::File(_) | AnyQuery::SnapshotFile(_)),
     }
 }
 
@@ -122,12 +125,13 @@ impl Registry {
     }
 
     /// Sets an observer's query, and returns what it shows.
-    pub fn observe<T: 'static>(
-        &mut self,
-        id: ObserverId,
-        query: Option<TypedQuery<T>>,
-    ) -> QueryState<Ptr<T>> {
-        let subscription = query.map(|TypedQuery(query, _)| self.subscription(query));
+    pub fn observe<Q: Query>(&mut self, id: ObserverId, query: Option<Q>) -> QueryState<Ptr<Q::Result>> {
+        let subscription = query.map(|query| self.subscription(query.into(), Erased::decode::<Q>));
+        self.attach(id, subscription).downcast()
+    }
+
+    /// Moves an observer to a subscription, and returns what it shows.
+    fn attach(&mut self, id: ObserverId, subscription: Option<SubscriptionId>) -> &Erased {
         let observer = self.observers.get_mut(&id).expect("the observer has not been removed");
         let previous = mem::replace(&mut observer.subscription, subscription);
         let [old, new] = [previous, subscription].map(|id| self.subscriptions.get(&id?));
@@ -137,11 +141,11 @@ impl Registry {
         if !related || !matches!(result, QueryState::Loading) {
             observer.shown = result;
         }
-        observer.shown.downcast()
+        &observer.shown
     }
 
     /// Returns the subscription for a query, and creates it if there is none.
-    fn subscription(&mut self, query: Query) -> SubscriptionId {
+    fn subscription(&mut self, query: AnyQuery, decode: fn(QueryResult) -> Erased) -> SubscriptionId {
         let of_file = self.context.shows_file && snapshot::supports(&query);
         let origin = if of_file { Origin::File } else { Origin::Cluster };
         if let Some((id, _)) = self.subscriptions.iter().find(|(_, s)| s.origin == origin && s.query == query)
@@ -149,7 +153,7 @@ impl Registry {
             return *id;
         }
         self.last_id += 1;
-        let subscription = Subscription { origin, query, result: QueryState::Loading, sent: false };
+        let subscription = Subscription { origin, query, decode, result: QueryState::Loading, sent: false };
         self.subscriptions.insert(SubscriptionId(self.last_id), subscription);
         SubscriptionId(self.last_id)
     }
@@ -195,7 +199,7 @@ impl Registry {
         let Some(subscription) = self.subscriptions.get_mut(&id).filter(|s| s.origin == origin) else {
             return;
         };
-        subscription.result = Erased::new(result);
+        subscription.result = (subscription.decode)(result);
         for observer in self.observers.values_mut().filter(|observer| observer.subscription == Some(id)) {
             observer.shown = subscription.result.clone();
             (observer.notify)(&observer.shown);

@@ -134,7 +134,7 @@ pub enum Closed {
 /// How a list, get or watch was served.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Read {
-    /// The request, for [`crate::Query::Path`].
+    /// The request, for [`super::PathQuery`].
     pub trace: TraceId,
     /// Name of the client process.
     pub client: String,

@@ -49,7 +49,7 @@ pub struct Held {
 /// One execution of a stage.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct StageSpan {
-    /// The ID to use in [`super::Query::Stage`].
+    /// The ID to use in [`super::StageQuery`].
     pub span: SpanId,
     /// The stage.
     pub stage: Stage,
@@ -123,7 +123,7 @@ pub struct StripSpan {
 /// A row of the request list.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Request {
-    /// The ID to use in [`super::Query::Path`].
+    /// The ID to use in [`super::PathQuery`].
     pub trace: TraceId,
     /// The sender.
     pub client: Client,

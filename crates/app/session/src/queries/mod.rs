@@ -33,7 +33,10 @@ use explain::compare::Values;
 use inspect::decode::{decode_input, decode_manifest};
 use protocol::Mode;
 use protocol::explanation::changes::Scope;
-use protocol::query::{Cluster, File, Query, QueryResult, Source};
+use protocol::query::{
+    AnyQuery, Cluster, CommandWritesQuery, DatabaseQuery, File, PageMapQuery, PageQuery, Query, QueryResult,
+    Source, StageQuery, ValueQuery,
+};
 use requests::RequestQueries;
 use sim::{Time, TraceId};
 use std::rc::Rc;
@@ -90,35 +93,36 @@ pub enum Fingerprint {
     },
 }
 
-fn not_found() -> QueryResult {
-    QueryResult::NotFound { reason: String::new() }
-}
-
 impl QueryContext<'_> {
     /// Returns `None` if any event may change the result of the query.
-    pub fn fingerprint(&self, query: &Query) -> Option<Fingerprint> {
+    pub fn fingerprint(&self, query: &AnyQuery) -> Option<Fingerprint> {
         let world = self.world;
         match query {
-            Query::Value { source: Source::Text { .. } | Source::DecoderInput { .. }, .. }
-            | Query::SnapshotFile { .. } => Some(Fingerprint::Constant),
-            Query::Database { member } | Query::PageMap { member, .. } | Query::Page { member, .. } => {
+            AnyQuery::Value(ValueQuery {
+                source: Source::Text { .. } | Source::DecoderInput { .. }, ..
+            })
+            | AnyQuery::SnapshotFile(_) => Some(Fingerprint::Constant),
+            AnyQuery::Database(DatabaseQuery { member })
+            | AnyQuery::PageMap(PageMapQuery { member, .. })
+            | AnyQuery::Page(PageQuery { member, .. }) => {
                 Some(Fingerprint::Database(self.analysis(*member)?.version))
             }
-            Query::Keys { .. } | Query::Key { .. } | Query::Axis { .. } => {
+            AnyQuery::Keys(_) | AnyQuery::Key(_) | AnyQuery::Axis(_) => {
                 world.with_store(|s| Fingerprint::Store {
                     revision: s.revision(),
                     compacted: s.compact_revision(),
                     compacting: s.compaction_pending(),
                 })
             }
-            Query::Value { source: Source::Request { trace, .. }, .. } | Query::Stage { trace, .. } => {
+            AnyQuery::Value(ValueQuery { source: Source::Request { trace, .. }, .. })
+            | AnyQuery::Stage(StageQuery { trace, .. }) => {
                 let id = trace.map(TraceId).or(self.requests.followed)?;
                 let spans = world.sim().trace().scan(TraceId(id.0.saturating_sub(1)), |from| {
                     from.next().filter(|t| t.id == id && !t.is_open()).map(|t| t.spans.len())
                 })?;
                 Some(Fingerprint::FinishedRequest { trace: id, spans, revision: world.revision() })
             }
-            Query::Value { source: Source::Stored { key, revision }, .. } => {
+            AnyQuery::Value(ValueQuery { source: Source::Stored { key, revision }, .. }) => {
                 let (kv, compacted) =
                     world.with_store(|s| (store::get(s, key, *revision), s.compact_revision()))?;
                 let kv = kv.ok()??;
@@ -126,19 +130,23 @@ impl QueryContext<'_> {
                 let placement = value::placement(world, &kv);
                 Some(Fingerprint::StoredValue { revision: kv.mod_revision, compacted, error, placement })
             }
-            Query::Changes(_) | Query::Compare { .. } | Query::CommandWrites { .. } => {
+            AnyQuery::Changes(_) | AnyQuery::Compare(_) | AnyQuery::CommandWrites(_) => {
                 Some(Fingerprint::Journal {
                     version: world.sim().journal().records().version(),
-                    command: if let Query::CommandWrites { term } = query {
+                    command: if let AnyQuery::CommandWrites(CommandWritesQuery { term }) = query {
                         self.terminals.last_command(*term)
                     } else {
                         None
                     },
-                    unread: if let Query::Changes(_) = query { world.sim().net().unread().len() } else { 0 },
+                    unread: if let AnyQuery::Changes(_) = query {
+                        world.sim().net().unread().len()
+                    } else {
+                        0
+                    },
                     second: world.sim().now().0 / 1_000_000_000,
                 })
             }
-            Query::Metrics { .. } => Some(Fingerprint::Metrics {
+            AnyQuery::Metrics(_) => Some(Fingerprint::Metrics {
                 next_sample: self.metrics.next(),
                 paused_at: (self.requests.mode == Mode::Paused).then(|| world.sim().event()),
             }),
@@ -146,83 +154,69 @@ impl QueryContext<'_> {
         }
     }
 
-    pub fn evaluate(&self, query: &Query) -> QueryResult {
+    pub fn evaluate(&self, query: &AnyQuery) -> QueryResult {
         let (world, server, requests) = (self.world, self.server, &self.requests);
         let decrypt = |key: &[u8], value: &_| store::decrypt(server, key, value);
         match query {
-            Query::Now => QueryResult::Now(Box::new(requests.now())),
-            Query::Strip { span } => QueryResult::Strip(requests.strip(*span)),
-            Query::Requests { count, writes, by } => {
-                QueryResult::Requests(requests.requests(*count, *writes, *by))
-            }
-            Query::Path { trace } => {
-                requests.path(*trace).map(Box::new).map_or_else(not_found, QueryResult::Path)
-            }
-            Query::Stage { trace, span, at, len } => requests
-                .stage(*trace, *span, *at, *len)
-                .map(Box::new)
-                .map_or_else(not_found, QueryResult::Stage),
-            Query::Keys { search, first, count, at, find, open } => {
+            AnyQuery::Now(q) => q.found(requests.now()),
+            AnyQuery::Strip(q) => q.found(requests.strip(q.span)),
+            AnyQuery::Requests(q) => q.found(requests.requests(q.count, q.writes, q.by)),
+            AnyQuery::Path(q) => q.found_if_some(requests.path(q.trace)),
+            AnyQuery::Stage(q) => q.found_if_some(requests.stage(q.trace, q.span, q.at, q.len)),
+            AnyQuery::Keys(q) => {
                 let keys = world.with_store(|s| {
-                    keys::keys(s, search, (*first, *count), *at, find.as_deref(), open.as_deref())
+                    keys::keys(s, &q.search, (q.first, q.count), q.at, q.find.as_deref(), q.open.as_deref())
                 });
-                QueryResult::Keys(keys.unwrap_or_default())
+                q.found(keys.unwrap_or_default())
             }
-            Query::Key { key } => QueryResult::Key(keys::key(world, server, key)),
-            Query::Compare { key, from, to } => {
-                let values = Values::read(world, &decrypt, key, *from, *to);
-                QueryResult::Compare(values.map_or_else(|reason| reason, |v| v.comparison()))
+            AnyQuery::Key(q) => q.found(keys::key(world, server, &q.key)),
+            AnyQuery::Compare(q) => {
+                let values = Values::read(world, &decrypt, &q.key, q.from, q.to);
+                q.found(values.map_or_else(|reason| reason, |v| v.comparison()))
             }
-            Query::Changes(selection) => {
-                QueryResult::Changes(Box::new(explain::changes::view(world, &decrypt, selection)))
-            }
-            Query::CommandWrites { term } => {
+            AnyQuery::Changes(q) => q.found(explain::changes::view(world, &decrypt, &q.selection)),
+            AnyQuery::CommandWrites(q) => {
                 let totals =
                     |id| explain::changes::totals(&world.sim().journal().records(), Scope::Command(id));
-                let totals = self.terminals.last_command(*term).map(totals).filter(|totals| totals.own > 0);
-                totals.map_or_else(not_found, QueryResult::CommandWrites)
+                let totals = self.terminals.last_command(q.term).map(totals);
+                q.found_if_some(totals.filter(|totals| totals.own > 0))
             }
-            Query::Value { source, at, len } => self.value(source, (*at, *len)),
-            Query::Cluster => QueryResult::Cluster(Cluster {
+            AnyQuery::Value(q) => self.value(q),
+            AnyQuery::Cluster(q) => q.found(Cluster {
                 programs: self.gateway.watching_programs(),
                 ..members::cluster(world, server, &self.faults.crashed_members)
             }),
-            Query::Replication => {
-                QueryResult::Replication(Box::new(replication::replication(world, self.faults)))
+            AnyQuery::Replication(q) => q.found(replication::replication(world, self.faults)),
+            AnyQuery::Cache(q) => {
+                q.found_if_some(server.and_then(|server| watch_cache::cache(world, server, &q.name)))
             }
-            Query::Cache { name } => server
-                .and_then(|server| watch_cache::cache(world, server, name))
-                .map(Box::new)
-                .map_or_else(not_found, QueryResult::Cache),
-            Query::Encryption { draft } => {
-                QueryResult::Encryption(Box::new(encryption::encryption(world, server, draft.as_deref())))
+            AnyQuery::Encryption(q) => q.found(encryption::encryption(world, server, q.draft.as_deref())),
+            AnyQuery::Messages(q) => q.found(raft_messages::messages(world, q.count, q.heartbeats)),
+            AnyQuery::Axis(q) => {
+                let axis = world.with_store(|s| revision_axis::axis(s, &q.prefix, q.selected.as_deref()));
+                q.found(axis.unwrap_or_default())
             }
-            Query::Messages { count, heartbeats } => {
-                QueryResult::Messages(raft_messages::messages(world, *count, *heartbeats))
-            }
-            Query::Axis { prefix, selected } => QueryResult::Axis(
-                world.with_store(|s| revision_axis::axis(s, prefix, selected.as_deref())).unwrap_or_default(),
-            ),
-            Query::Metrics { tab, range } => QueryResult::Metrics(self.metrics.query(world, *tab, *range)),
-            Query::Files { dir } => QueryResult::Files(files::list(world.files(), &home_path(dir))),
-            Query::File { path } => match world.files().read(&home_path(path)) {
-                Ok(data) => QueryResult::File(File { path: path.clone(), data: data.to_vec() }),
-                Err(_) => QueryResult::FileNotFound(path.clone()),
+            AnyQuery::Metrics(q) => q.found(self.metrics.query(world, q.tab, q.range)),
+            AnyQuery::Files(q) => q.found(files::list(world.files(), &home_path(&q.dir))),
+            AnyQuery::File(q) => match world.files().read(&home_path(&q.path)) {
+                Ok(data) => q.found(File { path: q.path.clone(), data: data.to_vec() }),
+                Err(_) => QueryResult::not_found(&q.path),
             },
-            Query::Database { member } => self.analysis(*member).map_or_else(not_found, |file| {
-                QueryResult::Database(Box::new(storage::database(world, &file)))
-            }),
-            Query::PageMap { member, first, pages } => self
-                .analysis(*member)
-                .map_or_else(not_found, |file| QueryResult::PageMap(file.model.map(*first, *pages))),
-            Query::Page { member, page } => self
-                .analysis(*member)
-                .and_then(|file| file.model.selected_page(page))
-                .map(Box::new)
-                .map_or_else(not_found, QueryResult::Page),
-            Query::SnapshotFile { member } => storage::snapshot_file(world, *member),
-            Query::Guarantees => QueryResult::Guarantees(self.workload.query(world).map(Box::new)),
-            Query::Lesson { .. } => not_found(),
+            AnyQuery::Database(q) => {
+                q.found_if_some(self.analysis(q.member).map(|file| storage::database(world, &file)))
+            }
+            AnyQuery::PageMap(q) => {
+                q.found_if_some(self.analysis(q.member).map(|file| file.model.map(q.first, q.pages)))
+            }
+            AnyQuery::Page(q) => {
+                q.found_if_some(self.analysis(q.member).and_then(|file| file.model.selected_page(&q.page)))
+            }
+            AnyQuery::SnapshotFile(q) => match storage::snapshot_file(world, q.member) {
+                Some(file) => q.found(file),
+                None => QueryResult::not_found("member/snap/db"),
+            },
+            AnyQuery::Guarantees(q) => q.found_if_some(self.workload.query(world)),
+            AnyQuery::Lesson(q) => q.found_if_some(None),
         }
     }
 
@@ -230,13 +224,13 @@ impl QueryContext<'_> {
         self.analyses.get(self.world, member, self.requests.mode == Mode::Paused)
     }
 
-    fn value(&self, source: &Source, slice: (u32, u32)) -> QueryResult {
-        let world = self.world;
-        let value = match source {
+    fn value(&self, query: &ValueQuery) -> QueryResult {
+        let (world, slice) = (self.world, (query.at, query.len));
+        let value = match &query.source {
             Source::Stored { key, revision } => match world.with_store(|s| store::get(s, key, *revision)) {
                 Some(Ok(kv)) => kv
                     .map(|kv| value::stored_value(world, self.server, &kv, self.tamperer.effect(&kv), slice)),
-                Some(Err(reason)) => return QueryResult::NotFound { reason },
+                Some(Err(reason)) => return QueryResult::not_found(reason),
                 None => None,
             },
             Source::Text { text } => Some(decode_manifest(text)),
@@ -250,6 +244,6 @@ impl QueryContext<'_> {
                 trace.and_then(|trace| value::request_value(world, trace, *span, slice))
             }
         };
-        value.map(Box::new).map_or_else(not_found, QueryResult::Value)
+        query.found_if_some(value)
     }
 }

@@ -3,8 +3,8 @@
 use cluster::World;
 use inspect::database::Model;
 use mvcc::backend::Value;
+use protocol::query::File;
 use protocol::query::storage::{Database, Owner};
-use protocol::query::{File, QueryResult};
 use sim::{Duration, Time};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -78,12 +78,10 @@ pub fn quota(world: &World, member: usize) -> Option<u64> {
 }
 
 /// Returns the snapshot of the member at `position`, under a name such as `m1-revision-318.db`.
-pub fn snapshot_file(world: &World, position: usize) -> QueryResult {
+pub fn snapshot_file(world: &World, position: usize) -> Option<File> {
     let etcd = world.etcd();
-    let file = world.member_indexes().get(position).and_then(|&member| {
-        let revision = etcd.with_store(member, mvcc::Store::revision)?;
-        let path = format!("{}-revision-{revision}.db", etcd.process(member).name());
-        Some(File { path, data: etcd.snapshot_file(member)?.into() })
-    });
-    file.map_or_else(|| QueryResult::FileNotFound("member/snap/db".into()), QueryResult::File)
+    let member = *world.member_indexes().get(position)?;
+    let revision = etcd.with_store(member, mvcc::Store::revision)?;
+    let path = format!("{}-revision-{revision}.db", etcd.process(member).name());
+    Some(File { path, data: etcd.snapshot_file(member)?.into() })
 }

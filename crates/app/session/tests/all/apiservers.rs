@@ -2,7 +2,7 @@
 
 use crate::common::Page;
 use protocol::query::encryption::{ActionState, Encryption, Rotation, SECRET};
-use protocol::query::{ApiServer, Query, QueryResult};
+use protocol::query::{ApiServer, CacheQuery, ClusterQuery, EncryptionQuery};
 use protocol::{Command, Config, Fault, Input, View};
 use trace::Stage;
 
@@ -23,15 +23,12 @@ fn two_servers() -> Page {
 }
 
 fn apiservers(page: &mut Page) -> Vec<ApiServer> {
-    let QueryResult::Cluster(cluster) = page.query(Query::Cluster) else { panic!("not the cluster") };
+    let cluster = page.query(ClusterQuery {});
     cluster.apiservers
 }
 
 fn encryption(page: &mut Page) -> Encryption {
-    let QueryResult::Encryption(e) = page.query(Query::Encryption { draft: None }) else {
-        panic!("not encryption")
-    };
-    *e
+    page.query(EncryptionQuery { draft: None })
 }
 
 #[test]
@@ -140,9 +137,7 @@ fn a_list_at_any_version_goes_back_in_time_on_a_lagging_server() {
     let lagging: Vec<_> = apiservers(&mut page).into_iter().map(|server| server.lagging_caches).collect();
     assert_eq!(lagging, [vec![], vec!["configmaps".to_owned()]]);
     page.session.handle(Command::View(View::SelectApiServer(1)));
-    let QueryResult::Cache(cache) = page.query(Query::Cache { name: "configmaps".into() }) else {
-        panic!("no cache")
-    };
+    let cache = page.query(CacheQuery { name: "configmaps".into() });
     assert_eq!((cache.revision, cache.reads.len()), (older.0, 2));
 
     page.input(Input::Release { trace, stage, process });

@@ -1,7 +1,9 @@
 //! A test driver that plays the role of the page.
 
 use protocol::host::Boot;
-use protocol::query::{ClientFilter, Path, Query, QueryResult, Request, SubscriptionId};
+use protocol::query::{
+    ClientFilter, Path, PathQuery, Query, QueryResult, Request, RequestsQuery, SubscriptionId,
+};
 use protocol::view::Follow;
 use protocol::{Command, Config, Event, Fault, Input, Mode, Run, TermId, View};
 use session::Session;
@@ -74,7 +76,7 @@ impl Page {
                 Event::Term { term, data } => {
                     self.out.entry(term).or_default().push_str(&String::from_utf8_lossy(&data));
                 }
-                Event::QueryResult { result, .. } => results.push(*result),
+                Event::QueryResult { result, .. } => results.push(result),
                 Event::Rejected { subject: what, reason: why } => panic!("refused: {what}: {why}"),
                 _ => {}
             }
@@ -88,25 +90,25 @@ impl Page {
         self.out.remove(&term).unwrap_or_default().replace('\r', "")
     }
 
-    pub fn query(&mut self, query: Query) -> QueryResult {
+    /// Evaluates a query whose subject exists.
+    pub fn query<Q: Query>(&mut self, query: Q) -> Q::Result {
+        self.try_query(query).expect("the subject exists")
+    }
+
+    /// Evaluates a query. Fails with the reason if its subject is not found.
+    pub fn try_query<Q: Query>(&mut self, query: Q) -> Result<Q::Result, String> {
         self.events();
-        self.session.handle(Command::View(View::Subscribe { id: SubscriptionId(9), query }));
-        self.events().pop().expect("a window's content is sent at once")
+        self.session.handle(Command::View(View::Subscribe { id: SubscriptionId(9), query: query.into() }));
+        self.events().pop().expect("a result is sent at once").decode::<Q>()
     }
 
     /// The newest writes, newest first.
     pub fn writes(&mut self) -> Vec<Request> {
-        match self.query(Query::Requests { count: 20, writes: true, by: ClientFilter::All }) {
-            QueryResult::Requests(r) => r,
-            other => panic!("{other:?}"),
-        }
+        self.query(RequestsQuery { count: 20, writes: true, by: ClientFilter::All })
     }
 
     pub fn path(&mut self, trace: Option<u64>) -> Path {
-        match self.query(Query::Path { trace }) {
-            QueryResult::Path(p) => *p,
-            other => panic!("{other:?}"),
-        }
+        self.query(PathQuery { trace })
     }
 
     /// Follows the main request of the terminal's next command.

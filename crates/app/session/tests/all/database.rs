@@ -2,7 +2,7 @@
 
 use crate::common::Page;
 use protocol::query::storage::{AlarmKind, Database, PageRef, PageUse, RowState};
-use protocol::query::{Query, QueryResult};
+use protocol::query::{DatabaseQuery, PageQuery, SnapshotFileQuery};
 use protocol::{Config, Fault};
 
 /// Starts etcd alone, and writes a value of 8,892 bytes to one key 20 times.
@@ -13,10 +13,7 @@ fn rewritten(etcd_flags: &str) -> Page {
 }
 
 fn database(page: &mut Page, member: usize) -> Database {
-    match page.query(Query::Database { member }) {
-        QueryResult::Database(database) => *database,
-        other => panic!("{other:?}"),
-    }
+    page.query(DatabaseQuery { member })
 }
 
 /// Returns m1's `dbSize` and `dbSizeInUse`.
@@ -45,11 +42,11 @@ fn the_previews_predict_compaction_and_defragmentation() {
 fn a_row_is_at_its_offset_in_the_snapshot() {
     let mut page = rewritten("");
     let row = PageRef::Row { key: "/app/big".into(), revision: Some(5) };
-    let QueryResult::Page(leaf) = page.query(Query::Page { member: 1, page: row }) else { panic!("no page") };
+    let leaf = page.query(PageQuery { member: 1, page: row });
     let row = leaf.rows.iter().find(|row| row.revision == 5).expect("the row is in its page");
     assert_eq!((leaf.usage, row.state), (PageUse::Old, RowState::Superseded(6)));
 
-    let QueryResult::File(file) = page.query(Query::SnapshotFile { member: 1 }) else { panic!("no file") };
+    let file = page.query(SnapshotFileQuery { member: 1 });
     assert_eq!((file.path.as_str(), file.data.len() % 4096), ("m2-revision-21.db", 32));
     assert!(file.data[leaf.id as usize * 4096 + row.offset as usize..].starts_with(b"\x0a\x08/app/big"));
 }
@@ -63,6 +60,6 @@ fn alarms_are_listed_and_a_stopped_member_has_no_file() {
 
     page.fault(Fault::Crash { process: "m1".into() });
     for member in [0, 7] {
-        assert!(matches!(page.query(Query::Database { member }), QueryResult::NotFound { .. }));
+        assert!(page.try_query(DatabaseQuery { member }).is_err());
     }
 }

@@ -3,8 +3,8 @@
 use crate::common::Page;
 use explain_check::{Checker, Scope};
 use protocol::external::{CallId, Message, Reply, Server};
-use protocol::query::{ClientFilter, Program};
-use protocol::{Config, Fault, Input, Query, QueryResult};
+use protocol::query::{ChangesQuery, ClientFilter, ClusterQuery, NowQuery, Program, RequestsQuery};
+use protocol::{Config, Fault, Input};
 use std::collections::BTreeMap;
 use wire::etcdserverpb::{
     PutRequest, RangeRequest, WatchCreateRequest, WatchRequest, watch_request::RequestUnion,
@@ -116,7 +116,7 @@ fn closing_a_call_removes_its_watcher() {
 
 /// Returns the method and the target of the request that the page follows by itself.
 fn followed(page: &mut Page) -> String {
-    let QueryResult::Now(now) = page.query(Query::Now) else { panic!() };
+    let now = page.query(NowQuery {});
     let request = page.path(now.typed).request;
     format!("{} {}", request.verb, request.target.trim_start_matches(CONFIGMAPS))
 }
@@ -135,13 +135,10 @@ fn a_burst_of_requests_is_one_command_whose_first_write_is_followed() {
     send(page, 5, http("GET", "/apis/coordination.k8s.io/v1/namespaces/default/leases/helm", ""));
     assert_eq!(followed(page), "POST ?a");
     assert_eq!(commands(page), ["Helm #1"]);
-    let QueryResult::Changes(changes) = page.query(Query::Changes(Default::default())) else { panic!() };
+    let changes = page.query(ChangesQuery { selection: Default::default() });
     assert_eq!((changes.totals.unwrap().own, changes.detail.unwrap().is_external), (2, true));
-    let listed = page.query(Query::Requests { count: 9, writes: false, by: ClientFilter::Users });
-    assert!(
-        matches!(listed, QueryResult::Requests(list) if list.len() == 3),
-        "without discovery and the lease"
-    );
+    let listed = page.query(RequestsQuery { count: 9, writes: false, by: ClientFilter::Users });
+    assert_eq!(listed.len(), 3, "without discovery and the lease");
 
     // kubectl names each of its runs, however close together they are.
     for (id, session) in (6..).zip(["x", "y", "y"]) {
@@ -174,7 +171,7 @@ fn a_delay_holds_back_only_the_watches_of_one_program() {
     for program in ["Helm", "client"] {
         page.input(Input::DelayWatches { program: program.into(), delay: DELAY });
     }
-    let QueryResult::Cluster(cluster) = page.query(Query::Cluster) else { panic!() };
+    let cluster = page.query(ClusterQuery {});
     let programs = [("Helm", DELAY), ("client", DELAY), ("k9s", 0)];
     assert_eq!(
         cluster.programs,

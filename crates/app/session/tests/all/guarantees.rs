@@ -2,10 +2,11 @@
 
 use crate::common::Page;
 use etcd_server::ExitReason;
+use protocol::query::GuaranteesQuery;
 use protocol::query::guarantees::{
     Condition, Guarantee, Operation, Request, RunPhase, UnknownReason, Verdict, WorkloadRun,
 };
-use protocol::{Config, Fault, Input, Profile, Query, QueryResult, WorkloadAction};
+use protocol::{Config, Fault, Input, Profile, WorkloadAction};
 use trace::{Attribute, Safeguard, Stage};
 
 fn etcd_only(seed: u64) -> Page {
@@ -13,10 +14,7 @@ fn etcd_only(seed: u64) -> Page {
 }
 
 fn current(page: &mut Page) -> WorkloadRun {
-    match page.query(Query::Guarantees) {
-        QueryResult::Guarantees(Some(run)) => *run,
-        other => panic!("{other:?}"),
-    }
+    page.query(GuaranteesQuery {})
 }
 
 fn finish(page: &mut Page) -> WorkloadRun {

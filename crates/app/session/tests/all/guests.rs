@@ -1,12 +1,12 @@
 //! A member that is added and started in a terminal appears beside those of the cluster.
 
 use crate::common::Page;
-use protocol::query::{Query, QueryResult, RaftRole};
+use protocol::query::{ClusterQuery, RaftRole, ReplicationQuery};
 use protocol::{Config, Fault};
 
 fn rows(page: &mut Page) -> Vec<(String, RaftRole)> {
-    let QueryResult::Cluster(cluster) = page.query(Query::Cluster) else { panic!("a cluster") };
-    let QueryResult::Replication(replication) = page.query(Query::Replication) else { panic!("the logs") };
+    let cluster = page.query(ClusterQuery {});
+    let replication = page.query(ReplicationQuery {});
     assert!(cluster.members.iter().map(|m| &m.name).eq(replication.members.iter().map(|m| &m.name)));
     cluster.members.into_iter().map(|member| (member.name, member.role)).collect()
 }

@@ -1,7 +1,7 @@
 //! Topologies: which processes fail together with a host.
 
 use crate::common::Page;
-use protocol::query::{Cluster, Query, QueryResult};
+use protocol::query::{Cluster, ClusterQuery};
 use protocol::{Config, Fault, Profile, Topology};
 
 fn page(profile: Profile, topology: Option<Topology>) -> Page {
@@ -9,10 +9,7 @@ fn page(profile: Profile, topology: Option<Topology>) -> Page {
 }
 
 pub fn cluster(page: &mut Page) -> Cluster {
-    match page.query(Query::Cluster) {
-        QueryResult::Cluster(cluster) => cluster,
-        other => panic!("{other:?}"),
-    }
+    page.query(ClusterQuery {})
 }
 
 fn hosts(page: &mut Page) -> Vec<String> {

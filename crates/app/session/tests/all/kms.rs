@@ -2,15 +2,12 @@
 
 use crate::common::Page;
 use protocol::query::encryption::{Encryption, KekState, Outdated, StoredState};
-use protocol::query::{Query, QueryResult};
+use protocol::query::{EncryptionQuery, NowQuery};
 use protocol::{Config, Fault, Input};
 use trace::{Attribute, EnvelopeKeys, find};
 
 fn encryption(page: &mut Page) -> Encryption {
-    match page.query(Query::Encryption { draft: None }) {
-        QueryResult::Encryption(encryption) => *encryption,
-        other => panic!("{other:?}"),
-    }
+    page.query(EncryptionQuery { draft: None })
 }
 
 /// Starts a cluster, and turns on KMS as the page's button does.
@@ -32,7 +29,7 @@ fn cluster(apiserver_flags: &str) -> Page {
 /// Runs a command, and returns the keys of its first envelope operation.
 fn keys_of(page: &mut Page, command: &str) -> EnvelopeKeys {
     page.enter(1, command);
-    let QueryResult::Now(now) = page.query(Query::Now) else { panic!("not the status") };
+    let now = page.query(NowQuery {});
     let path = page.path(now.typed);
     path.spans
         .iter()

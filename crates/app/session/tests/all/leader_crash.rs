@@ -1,7 +1,7 @@
 //! The leader is killed in the middle of an apply, at each stage from the transaction to its application.
 
 use crate::common::Page;
-use protocol::query::{Query, QueryResult};
+use protocol::query::ReplicationQuery;
 use protocol::{Config, Fault, Run};
 use trace::ClusterEventKind::{BecameCandidate, BecameLeader, Crashed};
 use trace::Stage;
@@ -101,7 +101,7 @@ fn an_acknowledged_entry_stays_committed_when_every_member_crashes() {
         for n in 1..=members {
             page.fault(Fault::Crash { process: format!("m{n}") });
         }
-        let QueryResult::Replication(replication) = page.query(Query::Replication) else { panic!() };
+        let replication = page.query(ReplicationQuery {});
         let highest = replication.members.iter().map(|replica| replica.highest_commit).max();
         assert_eq!(highest, Some(replication.write.unwrap().entry.index), "{members} members");
     }

@@ -1,10 +1,10 @@
 //! The charts' series: their agreement with `/metrics`, their marks and their bounds.
 
 use crate::common::Page;
+use protocol::query::MetricsQuery;
 use protocol::query::metrics::{
     Aggregation, METRICS, MarkKind, Metrics, MetricsTab, Program, Subject, TimeRange,
 };
-use protocol::query::{Query, QueryResult};
 use protocol::{Config, Fault};
 
 const TABS: [MetricsTab; 4] =
@@ -12,10 +12,7 @@ const TABS: [MetricsTab; 4] =
 const WAL_FSYNC: &str = "etcd_disk_wal_fsync_duration_seconds";
 
 fn query(page: &mut Page, tab: MetricsTab, range: TimeRange) -> Metrics {
-    match page.query(Query::Metrics { tab, range }) {
-        QueryResult::Metrics(metrics) => metrics,
-        other => panic!("{other:?}"),
-    }
+    page.query(MetricsQuery { tab, range })
 }
 
 /// Returns the subject and the present value of each line of a metric.

@@ -2,8 +2,8 @@
 
 use crate::common::Page;
 use crate::hosts::cluster;
-use protocol::query::{Outage, OutageCause, RaftRole};
-use protocol::{Config, Fault, Profile, Query, QueryResult};
+use protocol::query::{Outage, OutageCause, RaftRole, ReplicationQuery};
+use protocol::{Config, Fault, Profile};
 
 const RUNBOOK: &str = include_str!("../../../../../docs/OPERATIONS.md");
 const BUMP: &str = "--bump-revision 1000000000 --mark-compacted";
@@ -122,7 +122,7 @@ fn a_partial_restore_is_reported_until_it_is_undone() {
     );
     // The other cluster has an entry with the same index and term, which is not a copy of this write.
     let has_write = |page: &mut Page| {
-        let QueryResult::Replication(logs) = page.query(Query::Replication) else { panic!("the logs") };
+        let logs = page.query(ReplicationQuery {});
         logs.write.is_some()
     };
     assert_eq!(run(page, "etcdctl put only-m1 x"), "OK\n");

@@ -3,7 +3,7 @@
 use crate::common::Page;
 use protocol::Config;
 use protocol::explanation::{ResponseBody, Summary};
-use protocol::query::{Form, Path, Query, QueryResult, Source};
+use protocol::query::{Form, Path, Source, StageQuery, ValueQuery};
 use sim::TraceId;
 use trace::{Phase, Stage};
 
@@ -32,8 +32,8 @@ fn a_binary_body_is_decoded_in_the_summary_and_separate_from_the_head() {
     assert!(body.head.starts_with(r#"{"kind":"Binding","apiVersion":"v1","metadata":{"name":"web""#));
 
     let query =
-        Query::Stage { trace: Some(path.request.trace), span: span(&path, Stage::Http), at: 0, len: 4096 };
-    let QueryResult::Stage(stage) = page.query(query) else { panic!() };
+        StageQuery { trace: Some(path.request.trace), span: span(&path, Stage::Http), at: 0, len: 4096 };
+    let stage = page.query(query);
     let head = String::from_utf8(stage.before.unwrap().data).unwrap();
     assert!(
         head.contains("application/vnd.kubernetes.protobuf, */*") && head.ends_with("\r\n\r\n"),
@@ -49,7 +49,7 @@ fn a_binary_body_is_decoded_in_the_summary_and_separate_from_the_head() {
 fn bytes_shows_the_object_in_a_watch_event_and_not_the_stored_one() {
     let (mut page, path) = request("kubectl create role r --verb=get --resource=pods", "POST", "/roles");
     let source = Source::Request { trace: Some(path.request.trace), span: Some(span(&path, Stage::Watcher)) };
-    let QueryResult::Value(value) = page.query(Query::Value { source, at: 0, len: 4096 }) else { panic!() };
+    let value = page.query(ValueQuery { source, at: 0, len: 4096 });
     let names: Vec<_> = value.layers.iter().map(|layer| &layer.name).collect();
     assert_eq!(names, ["YAML", "v1.PartialObjectMetadata", "v1.WatchEvent"]);
     assert!(value.layers[2].data.ends_with(&value.layers[1].data));
@@ -62,9 +62,7 @@ fn bytes_shows_a_json_watch_event_as_it_was_sent() {
     let watchers = path.spans.iter().filter(|span| span.stage == Stage::Watcher);
     let events = watchers.map(|span| {
         let source = Source::Request { trace: Some(path.request.trace), span: Some(span.span) };
-        let QueryResult::Value(value) = page.query(Query::Value { source, at: 0, len: 4096 }) else {
-            panic!()
-        };
+        let value = page.query(ValueQuery { source, at: 0, len: 4096 });
         value.layers[1].data.clone()
     });
     assert_eq!(events.filter(|event| event.starts_with(br#"{"type":"ADDED","object":"#)).count(), 1);

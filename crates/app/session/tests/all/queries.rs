@@ -2,7 +2,10 @@
 
 use crate::common::Page;
 use protocol::explanation::{Share, Summary};
-use protocol::query::{Form, Origin, Query, QueryResult, Role, Source, StageDetail, Value};
+use protocol::query::{
+    CacheQuery, EncryptionQuery, Form, KeyQuery, KeysQuery, Origin, Role, Source, StageDetail, StageQuery,
+    Value, ValueQuery,
+};
 use protocol::{Command, Config, Event, Fault, Input, Mode, Run, View};
 use trace::Stage;
 
@@ -29,19 +32,13 @@ resources:
 impl Page {
     fn stored(&mut self, key: &str) -> Value {
         let source = Source::Stored { key: key.as_bytes().to_vec(), revision: None };
-        match self.query(Query::Value { source, at: 0, len: 65_536 }) {
-            QueryResult::Value(v) => *v,
-            other => panic!("{other:?}"),
-        }
+        self.query(ValueQuery { source, at: 0, len: 65_536 })
     }
 
     fn stage(&mut self, stage: Stage) -> StageDetail {
         let path = self.path(None);
         let stop = path.spans.iter().find(|s| s.stage == stage).unwrap_or_else(|| panic!("no {stage:?}"));
-        match self.query(Query::Stage { trace: None, span: stop.span, at: 0, len: 65_536 }) {
-            QueryResult::Stage(s) => *s,
-            other => panic!("{other:?}"),
-        }
+        self.query(StageQuery { trace: None, span: stop.span, at: 0, len: 65_536 })
     }
 }
 
@@ -98,10 +95,8 @@ fn a_request_is_shown_as_it_was_at_each_stage() {
         let path = page.path(None);
         let span = path.spans.iter().find(|s| s.stage == stage).map(|s| s.span);
         let source = Source::Request { trace: None, span };
-        match page.query(Query::Value { source, at: 0, len: 65_536 }) {
-            QueryResult::Value(v) => v.layers.into_iter().map(|l| l.name).collect::<Vec<_>>(),
-            other => panic!("{other:?}"),
-        }
+        let value = page.query(ValueQuery { source, at: 0, len: 65_536 });
+        value.layers.into_iter().map(|l| l.name).collect::<Vec<_>>()
     };
     let ciphertext = "k8s:enc:aescbc:v1:key1:";
     assert_eq!(layers(Stage::Http), ["HTTP/2"]);
@@ -215,9 +210,7 @@ fn a_get_reports_the_revision_that_was_read_and_not_the_objects() {
         [("", trace::ReadSource::Etcd), ("?resourceVersion=0", trace::ReadSource::WatchCache)]
     {
         page.enter(1, &format!("kubectl get --raw '/api/v1/namespaces/default/configmaps/color{query}'"));
-        let QueryResult::Cache(cache) = page.query(Query::Cache { name: "configmaps".into() }) else {
-            panic!()
-        };
+        let cache = page.query(CacheQuery { name: "configmaps".into() });
         let read = &cache.reads[0];
         assert_eq!(read.source, Some(source));
         assert!((later..=cache.etcd).contains(&read.revision.unwrap()), "{read:?}");
@@ -228,10 +221,7 @@ fn a_get_reports_the_revision_that_was_read_and_not_the_objects() {
 fn reads_report_their_source_and_revision() {
     use protocol::query::cache::{Closed, Rule};
     let mut page = page_with_configmap(None);
-    let cache = |page: &mut Page| match page.query(Query::Cache { name: "configmaps".to_owned() }) {
-        QueryResult::Cache(c) => *c,
-        other => panic!("{other:?}"),
-    };
+    let cache = |page: &mut Page| page.query(CacheQuery { name: "configmaps".to_owned() });
     page.enter(1, "kubectl get configmaps");
     let c = cache(&mut page);
     let r = &c.reads[0];
@@ -274,10 +264,7 @@ fn bytes_from_elsewhere_are_decoded_or_the_failing_stage_is_named() {
     page.session.handle(Command::View(View::SetDecoderInput { data: json }));
     let mut own = |config: &str| {
         let source = Source::DecoderInput { number: 1, key: String::new(), config: config.to_owned() };
-        match page.query(Query::Value { source, at: 0, len: 65_536 }) {
-            QueryResult::Value(v) => *v,
-            other => panic!("{other:?}"),
-        }
+        page.query(ValueQuery { source, at: 0, len: 65_536 })
     };
     let found = |v: &Value| v.steps.iter().map(|s| s.found.clone()).collect::<Vec<_>>();
     let v = own(AESCBC);
@@ -294,9 +281,7 @@ fn bytes_from_elsewhere_are_decoded_or_the_failing_stage_is_named() {
     let head = own("").layers[1].data[..100].to_vec();
     page.session.handle(Command::View(View::SetDecoderInput { data: head.clone() }));
     let source = Source::DecoderInput { number: 2, key: String::new(), config: String::new() };
-    let QueryResult::Value(v) = page.query(Query::Value { source, at: 0, len: 65_536 }) else {
-        panic!("a value")
-    };
+    let v = page.query(ValueQuery { source, at: 0, len: 65_536 });
     assert_eq!(v.error.as_deref(), Some("unexpected EOF"));
     assert_eq!(bytes(&v, 1, "metadata.name", Role::Value), b"color");
     assert!(head.starts_with(&v.layers[1].data), "what was given is shown");
@@ -308,11 +293,8 @@ fn stored_values_are_classified_by_staleness() {
     let mut page = page_with_configmap(None);
     page.input(Input::Encryption { config: Some(AESCBC.to_owned()), server: None });
     page.enter(1, "sleep 20");
-    let query = Query::Encryption { draft: Some(AESCBC.replace("key1", "key2")) };
-    let encryption = |page: &mut Page| match page.query(query.clone()) {
-        QueryResult::Encryption(e) => *e,
-        other => panic!("{other:?}"),
-    };
+    let query = EncryptionQuery { draft: Some(AESCBC.replace("key1", "key2")) };
+    let encryption = |page: &mut Page| page.query(query.clone());
     let e = encryption(&mut page);
     assert_eq!(e.rules[0].prefixes, ["k8s:enc:aescbc:v1:key1:", ""]);
     let draft = e.draft.clone().expect("the query has a draft").expect("it is valid");
@@ -334,11 +316,9 @@ fn stored_values_are_classified_by_staleness() {
 #[test]
 fn encryption_examples_contrast_the_users_values() {
     let mut page = page_with_configmap(None);
-    let examples = |page: &mut Page| match page.query(Query::Encryption { draft: None }) {
-        QueryResult::Encryption(e) => {
-            e.examples.iter().map(|k| String::from_utf8_lossy(k).into_owned()).collect::<Vec<_>>()
-        }
-        other => panic!("{other:?}"),
+    let examples = |page: &mut Page| {
+        let examples = page.query(EncryptionQuery { draft: None }).examples;
+        examples.iter().map(|k| String::from_utf8_lossy(k).into_owned()).collect::<Vec<_>>()
     };
     page.enter(1, "kubectl create secret generic s");
     assert_eq!(examples(&mut page), ["/registry/secrets/default/s"]);
@@ -379,7 +359,7 @@ fn revisions_list_changed_fields() {
         1,
         "kubectl label cm color example.com/tier=a b=c; etcdctl del /registry/configmaps/default/color",
     );
-    let QueryResult::Key(key) = page.query(Query::Key { key: color.into() }) else { panic!("no key") };
+    let key = page.query(KeyQuery { key: color.into() });
     let reported: Vec<_> =
         key.writes.iter().map(|w| (w.writer.as_ref().unwrap().0.as_str(), w.fields.as_str())).collect();
     assert_eq!(
@@ -448,8 +428,8 @@ fn only_background_traces_are_evicted() {
 fn a_key_search_matches_substrings() {
     let mut page = Page::new(Config { kube: false, ..Config::default() }, 1);
     page.enter(1, "for key in /a/web /db /web/a; do etcdctl put $key 1; done");
-    let query = Query::Keys { search: "web".into(), first: 0, count: 10, at: None, find: None, open: None };
-    let QueryResult::Keys(keys) = page.query(query) else { panic!("no keys") };
+    let query = KeysQuery { search: "web".into(), first: 0, count: 10, at: None, find: None, open: None };
+    let keys = page.query(query);
     assert_eq!(keys.rows.iter().map(|row| &row.key).collect::<Vec<_>>(), [b"/a/web", b"/web/a"]);
 }
 
@@ -458,8 +438,8 @@ fn keys_are_listed_as_they_were_at_a_revision() {
     let mut page = Page::new(Config { kube: false, ..Config::default() }, 1);
     page.enter(1, "etcdctl put a 1; etcdctl put b 1; etcdctl del a; etcdctl put a 2; etcdctl del b");
     let listed = [Some(1), Some(3), Some(4), Some(5), None].map(|at| {
-        let query = Query::Keys { search: String::new(), first: 0, count: 10, at, find: None, open: None };
-        let QueryResult::Keys(keys) = page.query(query) else { panic!("no keys") };
+        let query = KeysQuery { search: String::new(), first: 0, count: 10, at, find: None, open: None };
+        let keys = page.query(query);
         keys.rows
             .iter()
             .map(|row| format!("{}{}", char::from(row.key[0]), row.mod_revision))

@@ -3,7 +3,9 @@
 use bytes::Bytes;
 use protocol::SubscriptionId;
 use protocol::query::storage::{PageRef, PageUse, RowState};
-use protocol::query::{Query, QueryResult, Source};
+use protocol::query::{
+    CompareQuery, DatabaseQuery, KeyQuery, KeysQuery, PageQuery, Query, Source, Value, ValueQuery,
+};
 use protocol::snapshot::{Checksum, Reply, Request, Step};
 use session::SnapshotSession;
 use std::io::Read;
@@ -46,17 +48,18 @@ impl Worker {
         self.finish(step).unwrap()
     }
 
-    fn query(&mut self, query: Query) -> QueryResult {
+    fn query<Q: Query>(&mut self, query: Q) -> Q::Result {
+        let query = query.into();
         assert!(protocol::snapshot::supports(&query), "the page would send {query:?} to the cluster");
         let Reply::Query { result, .. } = self.request(Request::Query { id: SubscriptionId(1), query })
         else {
             panic!()
         };
-        *result
+        result.decode::<Q>().expect("the subject exists")
     }
 
-    fn value(&mut self, key: &[u8]) -> QueryResult {
-        self.query(Query::Value {
+    fn value(&mut self, key: &[u8]) -> Value {
+        self.query(ValueQuery {
             source: Source::Stored { key: key.to_vec(), revision: None },
             at: 0,
             len: 64,
@@ -68,17 +71,17 @@ impl Worker {
 fn lists_keys_histories_and_pages() {
     let (mut worker, Reply::Opened(info)) = Worker::open(recording()).unwrap() else { panic!() };
     assert_eq!((info.checksum, info.has_registry), (Checksum::Valid, true));
-    let all = Query::Keys { search: String::new(), first: 0, count: 5, at: None, find: None, open: None };
-    let QueryResult::Keys(keys) = worker.query(all) else { panic!() };
+    let all = KeysQuery { search: String::new(), first: 0, count: 5, at: None, find: None, open: None };
+    let keys = worker.query(all);
     assert_eq!((keys.keys, keys.rows.len()), (400, 5));
 
-    let QueryResult::Key(key) = worker.query(Query::Key { key: BIG.to_vec() }) else { panic!() };
+    let key = worker.query(KeyQuery { key: BIG.to_vec() });
     assert_eq!(key.history.iter().map(|row| row.version).collect::<Vec<_>>(), (1..=31).collect::<Vec<_>>());
     assert_eq!(key.writes[0].fields, "metadata.labels");
 
     let (first, second) = (key.history[0].mod_revision, key.history[1].mod_revision);
     let page = PageRef::Row { key: BIG.to_vec(), revision: Some(first) };
-    let QueryResult::Page(page) = worker.query(Query::Page { member: 0, page }) else { panic!() };
+    let page = worker.query(PageQuery { member: 0, page });
     let row = page.rows.iter().find(|row| row.revision == first).unwrap();
     assert_eq!(row.state, RowState::Superseded(second));
     assert!(page.overflow >= 2 && page.usage != PageUse::Current);
@@ -99,7 +102,7 @@ fn decrypts_only_with_the_right_configuration() {
     let (mut worker, _) = Worker::open(recording()).unwrap();
     let mut error_with = |config: &str| {
         let valid = worker.request(Request::Configure(config.to_owned())) == Reply::Configure(Ok(()));
-        let QueryResult::Value(value) = worker.value(b"/registry/secrets/shop/encrypted") else { panic!() };
+        let value = worker.value(b"/registry/secrets/shop/encrypted");
         (valid, value.error)
     };
     assert_eq!(error_with(CONFIG), (true, None));
@@ -119,7 +122,7 @@ fn a_kms_value_says_why_it_cannot_be_decrypted() {
         }
     }
     let (mut worker, _) = Worker::open(file).unwrap();
-    let QueryResult::Value(value) = worker.value(b"/registry/secrets/shop/encrypted") else { panic!() };
+    let value = worker.value(b"/registry/secrets/shop/encrypted");
     assert!(value.error.unwrap().contains("only the cluster's KMS plugin"));
 }
 
@@ -150,7 +153,7 @@ fn damage_ends_in_a_summary_or_names_a_page() {
 #[test]
 fn a_listed_key_leads_to_the_value_that_it_is_listed_for() {
     let (mut worker, _) = Worker::open(recording()).unwrap();
-    let QueryResult::Database(db) = worker.query(Query::Database { member: 0 }) else { panic!() };
+    let db = worker.query(DatabaseQuery { member: 0 });
     let [plain, since_encrypted] = &db.unencrypted_secrets.items[..] else { panic!() };
     assert_eq!(plain.last_value, None);
     let deleted = db.most_rewritten_keys.iter().find(|key| key.name.ends_with(b"/shop/deleted")).unwrap();
@@ -164,8 +167,8 @@ fn a_listed_key_leads_to_the_value_that_it_is_listed_for() {
 #[test]
 fn compares_revisions_of_the_file() {
     let (mut worker, _) = Worker::open(recording()).unwrap();
-    let QueryResult::Key(key) = worker.query(Query::Key { key: BIG.to_vec() }) else { panic!() };
-    let query = Query::Compare { key: BIG.to_vec(), from: None, to: key.history[1].mod_revision };
-    let QueryResult::Compare(comparison) = worker.query(query) else { panic!() };
+    let key = worker.query(KeyQuery { key: BIG.to_vec() });
+    let query = CompareQuery { key: BIG.to_vec(), from: None, to: key.history[1].mod_revision };
+    let comparison = worker.query(query);
     assert!(format!("{comparison:?}").contains("labels"), "{comparison:?}");
 }

@@ -1,7 +1,9 @@
 //! Steps through each kind of request, as the page's Next button does.
 
 use crate::common::Page;
-use protocol::query::{ClientFilter, Path, Query, QueryResult, Role, StageDetail, Steps, Stride};
+use protocol::query::{
+    ClientFilter, NowQuery, Path, RequestsQuery, Role, StageDetail, StageQuery, Steps, Stride, ValueQuery,
+};
 use protocol::view::{Breakpoint, Follow};
 use protocol::{Command, Config, Fault, Input, Run, View};
 use trace::{Attribute, Phase, ProviderResult, RouteReason, Stage, find};
@@ -91,17 +93,14 @@ impl Page {
     /// Runs a command without stepping, and returns its main request.
     fn trace_of(&mut self, command: &str) -> Path {
         self.enter(1, command);
-        let QueryResult::Now(now) = self.query(Query::Now) else { panic!("not the status") };
+        let now = self.query(NowQuery {});
         self.path(Some(now.typed.expect("the command sent a request")))
     }
 
     fn detail(&mut self, path: &Path, stage: Stage) -> StageDetail {
         let span =
             path.steps.passed.iter().find(|step| step.stage == stage).expect("the stage is a step").span;
-        match self.query(Query::Stage { trace: Some(path.request.trace), span, at: 0, len: 65_536 }) {
-            QueryResult::Stage(detail) => *detail,
-            other => panic!("{other:?}"),
-        }
+        self.query(StageQuery { trace: Some(path.request.trace), span, at: 0, len: 65_536 })
     }
 }
 
@@ -186,8 +185,7 @@ fn a_write_and_its_read_back_take_few_moves_by_phase() {
     assert_eq!(page.detail(&path, Stage::DbPage).after.expect("the row").name, "mvccpb.KeyValue");
     let row = find!(attributes(&path, Stage::DbPage), Attribute::DbRow(row) => row.clone()).unwrap();
     let source = protocol::query::Source::Stored { key: row.etcd_key.clone(), revision: Some(row.revision) };
-    let value = page.query(Query::Value { source, at: 0, len: 0 });
-    let QueryResult::Value(value) = value else { panic!("{value:?}") };
+    let value = page.query(ValueQuery { source, at: 0, len: 0 });
     assert_eq!(value.placement.unwrap().row.value.len(), row.value.len());
     assert_eq!(path.read_back.as_deref(), Some("kubectl get pods dnsutils -o yaml"));
     let (read, _) = phases(&mut page, &path.read_back.unwrap());
@@ -231,8 +229,8 @@ fn a_continue_token_is_served_from_a_snapshot() {
     let mut page = cluster(false, "");
     let first = page.trace_of("kubectl get secrets --chunk-size=2");
     assert_eq!(first.request.target, format!("{SECRETS}?limit=2"));
-    let query = Query::Requests { count: 1, writes: false, by: ClientFilter::Users };
-    let QueryResult::Requests(latest) = page.query(query) else { panic!("not the requests") };
+    let query = RequestsQuery { count: 1, writes: false, by: ClientFilter::Users };
+    let latest = page.query(query);
     let path = page.path(Some(latest[0].trace));
     assert_eq!(names(&path.steps), expand("REQUEST route cache-read response"));
     assert!(

@@ -2,7 +2,7 @@
 
 use crate::common::Page;
 use protocol::query::StorageSupport::{ByDefault, Never, WithFeatureGate, WithFlag};
-use protocol::query::{Form, Origin, Query, QueryResult, Role, Source, StageDetail, Value};
+use protocol::query::{Form, NowQuery, Origin, Role, Source, StageDetail, StageQuery, Value, ValueQuery};
 use protocol::{Command, View};
 use trace::Stage;
 
@@ -36,19 +36,13 @@ fn page_with_jars(cbor: bool) -> Page {
 /// Runs a command and returns the first `stage` of its request.
 fn stage_of(page: &mut Page, command: &str, stage: Stage) -> StageDetail {
     page.enter(1, command);
-    let QueryResult::Now(now) = page.query(Query::Now) else { panic!("not the result of Now") };
+    let now = page.query(NowQuery {});
     let span = page.path(now.typed).spans.iter().find(|span| span.stage == stage).expect("the stage").span;
-    match page.query(Query::Stage { trace: now.typed, span, at: 0, len: 65_536 }) {
-        QueryResult::Stage(detail) => *detail,
-        other => panic!("{other:?}"),
-    }
+    page.query(StageQuery { trace: now.typed, span, at: 0, len: 65_536 })
 }
 
 fn value(page: &mut Page, source: Source) -> Value {
-    match page.query(Query::Value { source, at: 0, len: 65_536 }) {
-        QueryResult::Value(value) => *value,
-        other => panic!("{other:?}"),
-    }
+    page.query(ValueQuery { source, at: 0, len: 65_536 })
 }
 
 fn pasted(page: &mut Page, command: &str) -> Value {

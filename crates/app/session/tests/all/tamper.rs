@@ -1,7 +1,7 @@
 //! How each provider reacts to a changed or swapped value.
 
 use crate::common::Page;
-use protocol::query::{Query, QueryResult, Source, TamperEffect, Value};
+use protocol::query::{Source, TamperEffect, Value, ValueQuery};
 use protocol::{Command, Config, Event, Input, Tamper};
 
 const KEYS: &str = "{keys: [{name: k, secret: MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=}]}";
@@ -29,14 +29,7 @@ fn cluster(provider: &str) -> Page {
 }
 
 fn value(page: &mut Page) -> Value {
-    match page.query(Query::Value {
-        source: Source::Stored { key: A.into(), revision: None },
-        at: 0,
-        len: 4096,
-    }) {
-        QueryResult::Value(value) => *value,
-        other => panic!("{other:?}"),
-    }
+    page.query(ValueQuery { source: Source::Stored { key: A.into(), revision: None }, at: 0, len: 4096 })
 }
 
 /// Tampers, reads Secret a, and checks that restoring repairs it. Returns the announced effect and the read's output.

@@ -24,7 +24,8 @@ fn search(registry: &mut Registry, observer: ObserverId, text: &str) -> Option<u
 }
 
 fn respond(registry: &mut Registry, origin: Origin, id: u32, total: u32) {
-    registry.receive(origin, SubscriptionId(id), QueryResult::Keys(Keys { total, ..Keys::default() }));
+    let result = query::key_suggestions("", None).found(Keys { total, ..Keys::default() });
+    registry.receive(origin, SubscriptionId(id), result);
 }
 
 fn sent(registry: &mut Registry) -> Vec<String> {
@@ -66,11 +67,7 @@ fn a_result_is_never_shown_for_another_value() {
     let observer = registry.add_observer::<Value>(|_| {});
     let value = |key: &str| Some(query::value(Source::Stored { key: key.into(), revision: None }, EXCERPT));
     registry.observe(observer, value("/a"));
-    registry.receive(
-        Origin::Cluster,
-        SubscriptionId(2),
-        QueryResult::NotFound { reason: "compacted".into() },
-    );
+    registry.receive(Origin::Cluster, SubscriptionId(2), QueryResult::not_found("compacted"));
     assert_eq!(registry.observe(observer, value("/a")), QueryState::NotFound("compacted".into()));
     assert_eq!(registry.observe(observer, value("/b")), QueryState::Loading);
 }

@@ -3,6 +3,7 @@
 use super::*;
 use protocol::Fault;
 use protocol::explanation::Summary;
+use protocol::query::{CommandWritesQuery, KeyQuery};
 use trace::{Origin, Phase};
 
 fn causes(detail: &Detail) -> Vec<(Origin, i64)> {
@@ -164,7 +165,7 @@ fn overview_and_keys_lead_to_the_same_writes() {
     let scheduler = notify.receivers.iter().find(|receiver| receiver.client == "kube-scheduler");
     assert_eq!(scheduler.unwrap().effect.as_ref(), Some(&binding.write));
 
-    let QueryResult::Key(key) = page.query(Query::Key { key: pod.key }) else { panic!("no key") };
+    let key = page.query(KeyQuery { key: pod.key });
     let writers: Vec<_> = key.writes.into_iter().rev().map(|write| write.writer.unwrap()).collect();
     assert_eq!(writers[1], ("kube-scheduler".into(), binding.write.id));
     assert_eq!(writers.len(), 5);
@@ -174,9 +175,8 @@ fn overview_and_keys_lead_to_the_same_writes() {
 #[test]
 fn a_terminal_reports_the_writes_of_its_last_command_only() {
     let mut page = cluster();
-    let line = |page: &mut Page, term| match page.query(Query::CommandWrites { term }) {
-        QueryResult::CommandWrites(totals) => Some(totals.own + totals.caused),
-        _ => None,
+    let line = |page: &mut Page, term| {
+        page.try_query(CommandWritesQuery { term }).ok().map(|totals| totals.own + totals.caused)
     };
     let created = page.cause("kubectl create configmap a");
     assert_eq!((line(&mut page, 1), line(&mut page, 2)), (Some(1), None));

@@ -3,12 +3,10 @@
 use super::*;
 use protocol::explanation::changes::Gap;
 use protocol::host::Boot;
+use protocol::query::CompareQuery;
 
 fn compare(page: &mut Page, key: &str, from: Option<i64>, to: i64) -> Comparison {
-    match page.query(Query::Compare { key: key.into(), from, to }) {
-        QueryResult::Compare(comparison) => comparison,
-        other => panic!("{other:?}"),
-    }
+    page.query(CompareQuery { key: key.into(), from, to })
 }
 
 #[test]

@@ -7,9 +7,10 @@ mod limits;
 
 use crate::common::Page;
 use i18n::{T, changes as words};
+use protocol::Config;
 use protocol::explanation::changes::{Changes, Detail, Scope, Selection, Verb, Write};
 use protocol::explanation::{Comparison, LineKind};
-use protocol::{Config, Query, QueryResult};
+use protocol::query::ChangesQuery;
 use std::fmt::Write as _;
 
 const APPLY: &str = "kubectl apply -f web.yaml";
@@ -28,10 +29,7 @@ impl Page {
     }
 
     fn changes(&mut self, scope: Option<Scope>, write: Option<u64>) -> Changes {
-        match self.query(Query::Changes(Selection { scope, write, unfolded: Vec::new() })) {
-            QueryResult::Changes(changes) => *changes,
-            other => panic!("{other:?}"),
-        }
+        self.query(ChangesQuery { selection: Selection { scope, write, unfolded: Vec::new() } })
     }
 
     fn writes_of(&mut self, scope: Scope) -> Vec<Write> {

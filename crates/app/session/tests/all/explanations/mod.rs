@@ -12,6 +12,7 @@ use crate::common::Page;
 use explain_check::{Checker, Scope};
 use i18n::{Lang, T, answer};
 use protocol::explanation::{Endpoint, Explanation, PhaseState, Summary};
+use protocol::query::EncryptionQuery;
 use protocol::{Config, Fault, Input, Run};
 use sim::{TraceId, TraceRecord};
 use std::fmt::Write;
@@ -66,11 +67,8 @@ impl Scene {
 
     /// Starts a cluster that encrypts Secrets with KMS v2, as the page's button configures it.
     fn with_kms(apiserver_flags: &str) -> Scene {
-        use protocol::query::{Query, QueryResult};
         let mut scene = Scene::new(Config { apiserver_flags: apiserver_flags.into(), ..bare() });
-        let QueryResult::Encryption(state) = scene.page.query(Query::Encryption { draft: None }) else {
-            panic!("not the state of encryption")
-        };
+        let state = scene.page.query(EncryptionQuery { draft: None });
         scene.page.input(Input::Encryption { config: state.kms.unwrap().enable, server: None });
         scene.page.pass(5);
         scene
