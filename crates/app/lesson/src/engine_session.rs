@@ -9,19 +9,15 @@ use crate::result::ResultFile;
 use crate::variables::Variant;
 use protocol::external::{CallId, Reply};
 use protocol::host::Boot;
-use protocol::lesson::{Lang, LessonAction};
-use protocol::query::{AnyQuery, LessonQuery, Query, SubscriptionId};
+use protocol::lesson::LessonAction;
 use protocol::{Command, Event, Input, Mode, Run, RunProgress, View};
 use session::share_link;
 use session::{CommandRecord, Session};
-use std::collections::BTreeMap;
 
 /// The top-level state of the engine, used by both the page and grading.
 pub struct EngineSession {
     session: Session,
     attempt: Option<Box<Attempt>>,
-    /// The language and last encoded result of each lesson subscription.
-    subscriptions: BTreeMap<SubscriptionId, (Lang, Vec<u8>)>,
     events: Vec<Event>,
     /// Whether the lesson must be rendered again.
     changed: bool,
@@ -54,7 +50,6 @@ impl EngineSession {
         let mut engine = EngineSession {
             session: Session::boot(boot)?,
             attempt: None,
-            subscriptions: BTreeMap::new(),
             events: Vec::new(),
             changed: true,
             frozen_at: None,
@@ -104,12 +99,6 @@ impl EngineSession {
     /// Applies a command. Its events are returned by [`Self::take_events`].
     pub fn handle(&mut self, command: Command) {
         match command {
-            Command::View(View::Subscribe { id, query: AnyQuery::Lesson(LessonQuery { lang }) })
-                if self.attempt.is_some() =>
-            {
-                self.subscriptions.insert(id, (lang, Vec::new()));
-                self.changed = true;
-            }
             Command::View(View::Lesson { request_id, text, lang }) => {
                 let about = parse(&text, Variant::Default).map(|l| about(&l, lang));
                 self.events.push(Event::Lesson { request_id, about });
@@ -136,16 +125,7 @@ impl EngineSession {
                 self.apply_freeze();
                 self.changed = true;
             }
-            command => {
-                match &command {
-                    Command::View(View::Subscribe { id, .. } | View::Unsubscribe { id }) => {
-                        self.subscriptions.remove(id);
-                    }
-                    Command::View(View::UnsubscribeAll) => self.subscriptions.clear(),
-                    _ => {}
-                }
-                self.session.handle(command);
-            }
+            command => self.session.handle(command),
         }
     }
 
@@ -182,22 +162,6 @@ impl EngineSession {
         }
     }
 
-    /// Emits a result for each lesson subscription whose content changed.
-    fn refresh(&mut self) {
-        if !core::mem::take(&mut self.changed) {
-            return;
-        }
-        let Some(attempt) = &self.attempt else { return };
-        for (id, (lang, sent)) in &mut self.subscriptions {
-            let rendered = LessonQuery { lang: *lang }.found(attempt.render(&self.session, *lang));
-            let bytes = protocol::encode(&rendered);
-            if *sent != bytes {
-                *sent = bytes;
-                self.events.push(Event::QueryResult { id: *id, result: rendered });
-            }
-        }
-    }
-
     /// Returns the simulation's position and run mode.
     pub fn progress(&self) -> RunProgress {
         self.session.progress()
@@ -205,8 +169,11 @@ impl EngineSession {
 
     /// Drains the events not yet sent to the page.
     pub fn take_events(&mut self) -> Vec<Event> {
-        self.refresh();
-        let mut events = self.session.take_events();
+        if core::mem::take(&mut self.changed) {
+            self.session.invalidate_lesson();
+        }
+        let render = |session: &Session, lang| Some(self.attempt.as_ref()?.render(session, lang));
+        let mut events = self.session.take_events_with_lesson(&render);
         events.append(&mut self.events);
         events
     }

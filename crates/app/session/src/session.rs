@@ -18,6 +18,7 @@ use cluster::{SavedCluster, World};
 use encryption::EncryptionConfiguration;
 use protocol::external::{CallId, Reply};
 use protocol::host::Boot;
+use protocol::lesson::{Lang, Lesson};
 use protocol::query::guarantees::Check;
 use protocol::view::Breakpoint;
 use protocol::{Command, Event, Fault, Input, Mode, RunProgress, View};
@@ -318,12 +319,27 @@ impl Session {
 
     /// Returns the pending events. Queries are evaluated only here, never for the states in between.
     pub fn take_events(&mut self) -> Vec<Event> {
+        self.take_events_with_lesson(&|_, _| None)
+    }
+
+    /// Makes the next [`Session::take_events_with_lesson`] render the lesson again.
+    pub fn invalidate_lesson(&mut self) {
+        self.subscriptions.invalidate_lesson();
+    }
+
+    /// Like [`Session::take_events`], with `render` for the queries about the running lesson.
+    pub fn take_events_with_lesson(
+        &mut self,
+        render: &dyn Fn(&Session, Lang) -> Option<Lesson>,
+    ) -> Vec<Event> {
         self.faults.check_leader_transfer(&self.world, &self.outbox);
         self.faults.read_stopped_members(&self.world);
         self.terminals.report_running(&self.outbox);
         if !self.subscriptions.has_database() {
             self.analyses.clear();
         }
+        // `render` borrows the whole session.
+        let mut subscriptions = core::mem::take(&mut self.subscriptions);
         let context = QueryContext {
             world: &self.world,
             server: self.world.apiservers().get(self.selected_apiserver).or(self.world.apiservers().first()),
@@ -342,8 +358,10 @@ impl Session {
             metrics: &self.metrics,
             decoder_input: &self.decoder_input,
             analyses: &self.analyses,
+            lesson: &|lang| render(self, lang),
         };
-        self.subscriptions.refresh(&context, &self.outbox);
+        subscriptions.refresh(&context, &self.outbox);
+        self.subscriptions = subscriptions;
         self.outbox.take()
     }
 

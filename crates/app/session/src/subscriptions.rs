@@ -16,6 +16,7 @@ struct Subscription {
 pub struct Subscriptions {
     active: BTreeMap<SubscriptionId, Subscription>,
     stale: bool,
+    lesson_stale: bool,
 }
 
 impl Subscriptions {
@@ -37,7 +38,12 @@ impl Subscriptions {
         self.stale = true;
     }
 
-    /// Makes the next refresh evaluate every query, whatever its fingerprint.
+    /// Records that the lesson may have changed. Most changes of the cluster leave it as it is.
+    pub fn invalidate_lesson(&mut self) {
+        self.lesson_stale = true;
+    }
+
+    /// Makes the next refresh evaluate every query about the cluster, whatever its fingerprint.
     pub fn reevaluate(&mut self) {
         self.active.values_mut().for_each(|subscription| subscription.fingerprint = None);
         self.invalidate();
@@ -46,7 +52,11 @@ impl Subscriptions {
     /// Sends the results that are new or have changed.
     pub fn refresh(&mut self, context: &QueryContext, outbox: &Outbox) {
         let stale = core::mem::take(&mut self.stale);
-        for (id, subscription) in self.active.iter_mut().filter(|(_, s)| stale || s.sent.is_none()) {
+        let lesson_stale = core::mem::take(&mut self.lesson_stale);
+        let is_stale =
+            |query: &AnyQuery| if matches!(query, AnyQuery::Lesson(_)) { lesson_stale } else { stale };
+        let due = self.active.iter_mut().filter(|(_, s)| is_stale(&s.query) || s.sent.is_none());
+        for (id, subscription) in due {
             let fingerprint = context.fingerprint(&subscription.query);
             if fingerprint.is_some() && fingerprint == subscription.fingerprint {
                 continue;

@@ -33,6 +33,7 @@ use explain::compare::Values;
 use inspect::decode::{decode_input, decode_manifest};
 use protocol::Mode;
 use protocol::explanation::changes::Scope;
+use protocol::lesson::{Lang, Lesson};
 use protocol::query::{
     AnyQuery, Cluster, CommandWritesQuery, DatabaseQuery, File, PageMapQuery, PageQuery, Query, QueryResult,
     Source, StageQuery, ValueQuery,
@@ -55,6 +56,8 @@ pub struct QueryContext<'a> {
     pub metrics: &'a metrics::History,
     pub decoder_input: &'a [u8],
     pub analyses: &'a storage::AnalysisCache,
+    /// Renders the running lesson, if there is one.
+    pub lesson: &'a dyn Fn(Lang) -> Option<Lesson>,
 }
 
 /// A cheap summary of the inputs of an expensive query. The result is recomputed only when it changes.
@@ -216,7 +219,7 @@ impl QueryContext<'_> {
                 None => QueryResult::not_found("member/snap/db"),
             },
             AnyQuery::Guarantees(q) => q.found_if_some(self.workload.query(world)),
-            AnyQuery::Lesson(q) => q.found_if_some(None),
+            AnyQuery::Lesson(q) => q.found_if_some((self.lesson)(q.lang)),
         }
     }
 
