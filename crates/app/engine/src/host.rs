@@ -1,9 +1,10 @@
 //! Decodes the worker's requests, dispatches them to the session and encodes the responses.
 
-use lesson::EngineSession;
+use crate::running_cluster::RunningCluster;
+use lesson::result::ResultFile;
 use protocol::host::{self, Boot, Op};
 use protocol::sizing::Update;
-use protocol::{Command, Config, Event, Input, Run, RunProgress};
+use protocol::{Command, Config, Event, Input, Run, RunProgress, View};
 use session::SnapshotSession;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -14,7 +15,7 @@ const ERROR: u8 = 255;
 /// Everything that an instance keeps between requests. It has a cluster, a database file or a sizing run.
 #[derive(Default)]
 pub struct State {
-    cluster: Option<EngineSession>,
+    cluster: Option<RunningCluster>,
     snapshot: SnapshotSession,
     sizing: Option<sizing::Run>,
 }
@@ -33,18 +34,18 @@ fn dispatch(state: &mut State, request: &[u8]) -> Result<(RunProgress, Vec<u8>),
     let op = Op::from_byte(*op).ok_or_else(|| format!("unknown operation {op}"))?;
     let response = match (op, cluster.as_mut()) {
         (Op::Boot, _) => {
-            protocol::encode(&cluster.insert(EngineSession::boot(protocol::decode(body)?)?).take_events())
+            protocol::encode(&cluster.insert(RunningCluster::boot(protocol::decode(body)?)?).take_events())
         }
         (Op::Restore, _) => {
             let boot = Boot { saved: Some(body.to_vec()), ..Boot::default() };
-            protocol::encode(&cluster.insert(EngineSession::boot(boot)?).take_events())
+            protocol::encode(&cluster.insert(RunningCluster::boot(boot)?).take_events())
         }
         (Op::Describe, _) => {
             let command = protocol::decode(body)?;
             let (kind, text) = host::describe(&command);
             [&[kind as u8], text.as_bytes()].concat()
         }
-        (Op::Open, _) => EngineSession::open(body)?,
+        (Op::Open, _) => ResultFile::replay_message(body)?,
         (Op::OpenLink, _) => session::share_link::open(body)?,
         (Op::Script, _) => return Ok((RunProgress::default(), run_script(body)?)),
         (Op::Job, _) => protocol::encode(&lesson::job::run(protocol::decode(body)?)),
@@ -63,39 +64,46 @@ fn dispatch(state: &mut State, request: &[u8]) -> Result<(RunProgress, Vec<u8>),
             [vec![u8::from(matches!(update, Update::Done { .. }))], protocol::encode(&update)].concat()
         }
         (_, None) => return Err("the cluster has not been started".into()),
-        (Op::Command, Some(session)) => {
-            let command = protocol::decode(body)?;
-            let is_external = matches!(command, Command::Input(Input::External(..)));
-            session.handle(command);
-            protocol::encode(&if is_external { Vec::new() } else { session.take_events() })
-        }
-        (Op::TakeReplies, Some(session)) => {
-            let replies = session.take_replies();
+        (Op::Command, Some(cluster)) => protocol::encode(&handle(cluster, protocol::decode(body)?)),
+        (Op::TakeReplies, Some(cluster)) => {
+            let replies = cluster.take_replies();
             if replies.is_empty() { Vec::new() } else { protocol::encode(&replies) }
         }
-        (Op::SetSpeed, Some(session)) => {
+        (Op::SetSpeed, Some(cluster)) => {
             let speed = u32::from_le_bytes(body.try_into().map_err(|_| "speed: expected 4 bytes")?);
-            session.handle(Command::Run(if speed == 0 { Run::Pause } else { Run::Go { speed } }));
-            protocol::encode(&session.take_events())
+            cluster.handle(Command::Run(if speed == 0 { Run::Pause } else { Run::Go { speed } }));
+            protocol::encode(&cluster.take_events())
         }
-        (Op::Seed, Some(session)) => session.session().world().config().seed.to_le_bytes().to_vec(),
-        (Op::LinesSinceCommand, Some(session)) => {
-            session.session().lines_since_command().to_le_bytes().to_vec()
+        (Op::Seed, Some(cluster)) => cluster.session().world().config().seed.to_le_bytes().to_vec(),
+        (Op::LinesSinceCommand, Some(cluster)) => {
+            cluster.session().lines_since_command().to_le_bytes().to_vec()
         }
-        (Op::Run, Some(session)) => {
+        (Op::Run, Some(cluster)) => {
             let body: &[u8; 17] = body.try_into().map_err(|_| "run: expected 17 bytes")?;
             let number = |at: usize| u64::from_le_bytes(body[at..at + 8].try_into().expect("eight bytes"));
-            let progress = session.run(number(0), number(8), body[16] & host::PASS_STOPS != 0);
+            let progress = cluster.run(number(0), number(8), body[16] & host::PASS_STOPS != 0);
             if body[16] & host::KEEP_EVENTS != 0 {
                 return Ok((progress, protocol::encode(&Vec::<Event>::new())));
             }
-            protocol::encode(&session.take_events())
+            protocol::encode(&cluster.take_events())
         }
-        (Op::Save, Some(session)) => session.save(),
-        (Op::Link, Some(session)) => session.link(body)?,
-        (Op::Result, Some(session)) => session.result(body)?,
+        (Op::Save, Some(cluster)) => cluster.save(),
+        (Op::Link, Some(cluster)) => cluster.link(body)?,
+        (Op::Result, Some(cluster)) => cluster.result(body)?,
     };
-    Ok((cluster.as_ref().map(EngineSession::progress).unwrap_or_default(), response))
+    Ok((cluster.as_ref().map(|cluster| cluster.session().progress()).unwrap_or_default(), response))
+}
+
+/// Applies a command, and returns the events to send with its response.
+fn handle(cluster: &mut RunningCluster, command: Command) -> Vec<Event> {
+    if let Command::View(View::Lesson { request_id, text, lang }) = command {
+        let mut events = cluster.take_events();
+        events.push(Event::Lesson { request_id, about: lesson::summary(&text, lang) });
+        return events;
+    }
+    let is_external = matches!(command, Command::Input(Input::External(..)));
+    cluster.handle(command);
+    if is_external { Vec::new() } else { cluster.take_events() }
 }
 
 /// Runs a script in a separate cluster. Returns its length-prefixed output, followed by its traces.
@@ -117,7 +125,6 @@ fn run_script(body: &[u8]) -> Result<Vec<u8>, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lesson::result::ResultFile;
     use protocol::Mode;
 
     fn call(state: &mut State, op: Op, body: &[u8]) -> Result<(RunProgress, Vec<u8>), String> {
@@ -146,6 +153,21 @@ mod tests {
         assert_eq!(send(Op::Open, &file).0.event, start + 10, "opening a file leaves the session unchanged");
         let script = protocol::encode(&(Config { kube: false, ..Config::default() }, "echo a"));
         assert!(send(Op::Script, &script).1.starts_with(b"\x02\0\0\0a\n"));
+    }
+
+    #[test]
+    fn a_cluster_without_a_lesson_summarizes_one_and_has_no_result() {
+        let state = &mut State::default();
+        let boot = Boot { config: Config { kube: false, ..Config::default() }, ..Boot::default() };
+        call(state, Op::Boot, &protocol::encode(&boot)).unwrap();
+        let text = "{format: 1, id: a, title: A, steps: [{text: B}]}".into();
+        let command = Command::View(View::Lesson { request_id: 7, text, lang: Default::default() });
+        let (_, events) = call(state, Op::Command, &protocol::encode(&command)).unwrap();
+        let events: Vec<Event> = protocol::decode(&events).unwrap();
+        assert!(
+            matches!(&events[..], [Event::Lesson { request_id: 7, about: Ok(about) }] if about.id == "a")
+        );
+        assert_eq!(call(state, Op::Result, &[]).unwrap_err(), "no lesson is running");
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! The engine as a wasm module without imports: it takes request bytes and returns response bytes.
 //!
-//! `host` dispatches the requests of [`protocol::host`] to a [`lesson::EngineSession`]; `export` is the wasm ABI.
+//! `host` dispatches the requests of [`protocol::host`] to the [`State`], which is the root of all that an instance
+//! keeps. `export` is the wasm ABI.
 
 #![warn(missing_docs)]
 
@@ -12,5 +13,6 @@ mod export;
 mod host;
 #[cfg(target_arch = "wasm32")]
 mod memcmp;
+mod running_cluster;
 
 pub use host::{State, respond};

@@ -1,8 +1,8 @@
 //! Validates a lesson file by playing its actions, its solution, its alternatives, its wrong answers and some variants.
 
 use crate::check_offer::{self, Pace};
-use crate::engine_session::EngineSession;
 use crate::format::{Branch, Lesson};
+use crate::lesson_session::LessonSession;
 use crate::moves::Move;
 use crate::player::Player;
 use crate::reader::{Diagnostics, Rules};
@@ -109,7 +109,7 @@ fn check_variants(lesson: &Lesson, text: &str, solved: Player, problems: &Diagno
     }
 }
 
-fn is_done(engine: &EngineSession) -> bool {
+fn is_done(engine: &LessonSession) -> bool {
     engine.attempt().is_some_and(|attempt| attempt.done)
 }
 

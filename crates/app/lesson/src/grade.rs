@@ -4,8 +4,8 @@
 //! those of all attempts. A file that claims anything else is marked as unverified, and keeps the score of its replay.
 
 use crate::action::Action;
-use crate::engine_session::parse;
 use crate::format::Lesson;
+use crate::lesson_session::parse;
 use crate::markup::Text;
 use crate::render::{about, describe};
 use crate::replay::{Replayer, is_action};

@@ -1,7 +1,7 @@
 //! Lessons: the file format, goals as CEL expressions over the running cluster, and grading by replay.
 //!
 //! ```text
-//!   YAML ─▶ Lesson ─▶ EngineSession { Session, Attempt } ─▶ the page's lesson panel
+//!   YAML ─▶ Lesson ─▶ LessonSession { Session, Attempt } ─▶ the page's lesson panel
 //!                           ▲                            └─▶ ResultFile ─▶ replay ─▶ Grade
 //!             inputs from the page, a Player or a result file
 //! ```
@@ -12,13 +12,13 @@ mod action;
 mod attempt;
 pub mod check;
 mod check_offer;
-mod engine_session;
 mod evidence;
 mod format;
 mod goal_changes;
 mod goal_context;
 pub mod grade;
 pub mod job;
+mod lesson_session;
 mod markup;
 mod moves;
 mod player;
@@ -33,8 +33,8 @@ mod view;
 mod worksheet;
 
 pub use attempt::Attempt;
-pub use engine_session::EngineSession;
 pub use format::Lesson;
+pub use lesson_session::{LessonSession, summary};
 pub use moves::Move;
 pub use player::Player;
 pub use reader::Rules;

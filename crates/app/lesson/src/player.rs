@@ -2,7 +2,7 @@
 
 use crate::action::Kind;
 use crate::attempt::Attempt;
-use crate::engine_session::EngineSession;
+use crate::lesson_session::LessonSession;
 use crate::moves::Move;
 use crate::progress;
 use protocol::lesson::{LessonAction, Selection};
@@ -23,7 +23,7 @@ const SETUP_PAUSE: u64 = 200_000_000;
 /// A scripted learner.
 pub struct Player {
     /// The session that receives the moves.
-    pub engine: EngineSession,
+    pub engine: LessonSession,
     /// Every input, with the event at which it was applied.
     pub log: Vec<LoggedInput>,
     terminals: BTreeSet<u32>,
@@ -34,19 +34,19 @@ pub struct Player {
 }
 
 impl Player {
-    /// Starts the lesson with the given YAML. Fails like [`EngineSession::boot`].
+    /// Starts the lesson with the given YAML. Fails like [`LessonSession::boot`].
     pub fn new(lesson: &str) -> Result<Player, String> {
         Player::named(lesson, None)
     }
 
     /// Like [`Player::new`], with the variables drawn from a learner's name if there is one.
     pub fn named(lesson: &str, learner: Option<&str>) -> Result<Player, String> {
-        let mut p = Player::with(EngineSession::headless(lesson, learner)?, 0);
+        let mut p = Player::with(LessonSession::headless(lesson, learner)?, 0);
         p.terminal(1);
         Ok(p)
     }
 
-    fn with(engine: EngineSession, terminal_offset: u32) -> Player {
+    fn with(engine: LessonSession, terminal_offset: u32) -> Player {
         Player {
             engine,
             log: Vec::new(),
@@ -57,7 +57,7 @@ impl Player {
     }
 
     /// Plays a lesson's set-up in terminals of its own, and closes them. Fails like [`Player::play_all`].
-    pub(crate) fn set_up(engine: EngineSession, moves: &[Move]) -> Result<EngineSession, String> {
+    pub(crate) fn set_up(engine: LessonSession, moves: &[Move]) -> Result<LessonSession, String> {
         let mut player = Player::with(engine, SETUP_TERMINALS);
         for (i, m) in moves.iter().enumerate() {
             player.play(m).map_err(|reason| format!("move {} ({}): {reason}", i + 1, m.describe()))?;
@@ -82,7 +82,7 @@ impl Player {
     }
 
     /// Runs until `condition` holds or `limit` virtual nanoseconds pass. Returns whether it holds.
-    pub(crate) fn wait(&mut self, limit: u64, condition: impl Fn(&EngineSession) -> bool) -> bool {
+    pub(crate) fn wait(&mut self, limit: u64, condition: impl Fn(&LessonSession) -> bool) -> bool {
         let until = self.engine.progress().now.saturating_add(limit);
         let mut next = self.engine.progress().next;
         while !condition(&self.engine) && next.is_some_and(|t| t <= until) {
@@ -101,7 +101,7 @@ impl Player {
     }
 
     /// Gives the current step time to end. Returns whether `ready` holds.
-    pub(crate) fn settle(&mut self, ready: impl Fn(&EngineSession) -> bool) -> bool {
+    pub(crate) fn settle(&mut self, ready: impl Fn(&LessonSession) -> bool) -> bool {
         self.wait(STEP_TIMEOUT, ready)
     }
 
@@ -112,7 +112,7 @@ impl Player {
     pub fn play(&mut self, m: &Move) -> Result<(), String> {
         match m {
             Move::Answer(option) => {
-                let has_open_question = |d: &EngineSession| {
+                let has_open_question = |d: &LessonSession| {
                     let now = d.attempt().and_then(|s| s.current());
                     now.is_some_and(|(step, state)| step.predict.is_some() && state.answer.is_none())
                 };
@@ -122,7 +122,7 @@ impl Player {
                 self.input(Input::Lesson(LessonAction::Answer { step: self.step(), option: *option }));
             }
             Move::Continue => {
-                let can_continue = |d: &EngineSession| {
+                let can_continue = |d: &LessonSession| {
                     d.attempt().and_then(|s| s.current()).is_some_and(|(step, _)| step.actions.is_empty())
                 };
                 if !self.settle(can_continue) {
@@ -300,7 +300,7 @@ impl Player {
 }
 
 /// Returns a value that changes whenever an action is met or a step ends.
-fn position(engine: &EngineSession) -> Option<(usize, Option<usize>)> {
+fn position(engine: &LessonSession) -> Option<(usize, Option<usize>)> {
     let attempt = engine.attempt()?;
     Some((attempt.steps.len(), attempt.current()?.1.next_action()))
 }

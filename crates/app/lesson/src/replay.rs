@@ -3,7 +3,7 @@
 //! Under the replay version that recorded them, each input enters at its event, and the replay is exact. Another
 //! version numbers its events differently, so there the inputs enter in the same order at the same virtual times.
 
-use crate::engine_session::EngineSession;
+use crate::lesson_session::LessonSession;
 use crate::result::{AttemptLog, claims};
 use protocol::lesson::LessonAction;
 use protocol::teach::Claim;
@@ -27,7 +27,7 @@ pub fn is_action(input: &Input) -> bool {
 
 /// A cluster that receives a result's inputs.
 pub struct Replayer {
-    pub engine: EngineSession,
+    pub engine: LessonSession,
     /// The inputs so far, at the events of this replay version.
     pub log: Vec<LoggedInput>,
     /// Whether the learner has acted while time was passing. In a step with `freeze`, everyone acts at the same events.
@@ -35,10 +35,10 @@ pub struct Replayer {
 }
 
 impl Replayer {
-    /// Starts a lesson. Fails like [`EngineSession::boot`].
+    /// Starts a lesson. Fails like [`LessonSession::boot`].
     pub fn new(lesson: &str, learner: Option<&str>) -> Result<Replayer, String> {
         Ok(Replayer {
-            engine: EngineSession::headless(lesson, learner)?,
+            engine: LessonSession::headless(lesson, learner)?,
             log: Vec::new(),
             has_own_timing: false,
         })
@@ -69,14 +69,14 @@ impl Replayer {
     }
 
     /// Returns a test for whether the rest of an attempt, after its last input, is only a tab that was left open.
-    fn is_only_idle<'a>(&self, attempt: &'a AttemptLog) -> impl Fn(&EngineSession) -> bool + use<'a> {
+    fn is_only_idle<'a>(&self, attempt: &'a AttemptLog) -> impl Fn(&LessonSession) -> bool + use<'a> {
         let earliest = self.engine.progress().now + AFTER_LAST_INPUT;
         move |engine| {
             engine.progress().now > earliest && engine.attempt().is_some_and(|a| claims(a) == attempt.claims)
         }
     }
 
-    fn run_to(&mut self, event: u64, done: impl Fn(&EngineSession) -> bool) -> Result<(), String> {
+    fn run_to(&mut self, event: u64, done: impl Fn(&LessonSession) -> bool) -> Result<(), String> {
         let now = self.engine.progress().event;
         if event < now || event > MAX_EVENTS {
             return Err(format!("damaged: event {event} after event {now}"));
@@ -121,11 +121,11 @@ impl Replayer {
         Ok(())
     }
 
-    fn wait(&mut self, limit: u64, done: impl Fn(&EngineSession) -> bool) {
+    fn wait(&mut self, limit: u64, done: impl Fn(&LessonSession) -> bool) {
         self.run_until(self.engine.progress().now + limit, SHORT_SLICE, done);
     }
 
-    fn run_until(&mut self, time: u64, slice: u64, done: impl Fn(&EngineSession) -> bool) {
+    fn run_until(&mut self, time: u64, slice: u64, done: impl Fn(&LessonSession) -> bool) {
         let mut progress = self.engine.progress();
         while progress.next.is_some_and(|next| next <= time)
             && progress.event < MAX_EVENTS

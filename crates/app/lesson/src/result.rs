@@ -1,13 +1,14 @@
 //! The result file: a JSON record of a learner's inputs, which grading replays.
 
 use crate::attempt::Attempt;
-use crate::engine_session::EngineSession;
 use crate::format::Lesson;
+use crate::lesson_session::LessonSession;
 use crate::variables::seed;
 use protocol::REPLAY_VERSION;
 use protocol::teach::{Claim, exercise_id};
 use serde::{Deserialize, Serialize};
 use session::input_log::{self, LoggedInput};
+use session::share_link;
 
 const FORMAT: &str = "etcdscope result";
 /// The only supported format version.
@@ -88,7 +89,7 @@ pub fn claims(attempt: &Attempt) -> Vec<Claim> {
     attempt.lesson.steps.iter().enumerate().map(claim).collect()
 }
 
-impl EngineSession {
+impl LessonSession {
     /// Serializes the result file from the worker's input log.
     ///
     /// # Errors
@@ -121,6 +122,16 @@ impl EngineSession {
 }
 
 impl ResultFile {
+    /// Converts a result file to a replay message without a boot message.
+    ///
+    /// # Errors
+    /// Fails if the file is invalid or has another replay version.
+    pub fn replay_message(text: &[u8]) -> Result<Vec<u8>, String> {
+        let result = ResultFile::parse(text)?.attempt;
+        share_link::check_replay_version(result.replay_version)?;
+        share_link::replay_message(&[], vec![share_link::Run { end: result.end, inputs: result.inputs }])
+    }
+
     /// Serializes the file as JSON, with one input per line.
     pub fn to_bytes(&self) -> Vec<u8> {
         let mut head = self.clone();

@@ -3,8 +3,8 @@
 //! A worksheet has a blank for each value that differs between learners. The key has the values of one play of the
 //! solution, in the default variant.
 
-use crate::engine_session::parse;
 use crate::format::Step;
+use crate::lesson_session::parse;
 use crate::markup::Text;
 use crate::player::Player;
 use crate::render::{about, describe};

@@ -5,14 +5,14 @@
 
 use crate::etcd;
 use crate::lesson::LESSON;
-use lesson::EngineSession;
+use lesson::LessonSession;
 use lesson::result::{AttemptLog, ResultFile};
 use protocol::host::Boot;
 use protocol::lesson::Lang;
 use protocol::{Command, Input, REPLAY_VERSION};
 use serde_json::json;
 use session::input_log::LoggedInput;
-use session::share_link;
+use session::{Session, share_link};
 
 /// The most simulation events that run before an input.
 const MAX_GAP: u64 = 200;
@@ -48,7 +48,7 @@ pub fn run_link(data: &[u8]) {
     if !etcd::is_small(&link.config) {
         return;
     }
-    let Ok(engine) = EngineSession::boot(Boot { config: link.config, ..Boot::default() }) else { return };
+    let Ok(mut session) = Session::boot(Boot { config: link.config, ..Boot::default() }) else { return };
     let inputs =
         |runs: &[share_link::Run]| runs.iter().flat_map(|run| run.inputs.clone()).collect::<Vec<_>>();
     let opened = inputs(&link.runs);
@@ -56,15 +56,27 @@ pub fn run_link(data: &[u8]) {
     if let Ok(log) = share_link::replay_message(&[], link.runs) {
         let focus = protocol::encode(&protocol::view::Focus::default());
         let body = [&(focus.len() as u32).to_le_bytes()[..], &focus, &log].concat();
-        let shared = share_link::encode(engine.session(), &body).expect("the log is valid");
+        let shared = share_link::encode(&session, &body).expect("the log is valid");
         let reopened = inputs(&share_link::ShareLink::parse(&shared).expect("the link is valid").runs);
         assert!(reopened.iter().map(|i| (i.event, &i.input)).eq(opened.iter().map(|i| (i.event, &i.input))));
     }
-    replay(engine, opened);
+    for LoggedInput { event, input, .. } in opened {
+        session.run(gap(&session, event), u64::MAX, true);
+        if !matches!(input, Input::TermLine { .. }) {
+            session.handle(Command::Input(input));
+        }
+        session.take_events();
+    }
+    session.run(MAX_GAP, u64::MAX, true);
+}
+
+/// Returns the number of events to run before an input that was logged at `event`.
+fn gap(session: &Session, event: u64) -> u64 {
+    event.saturating_sub(session.progress().event).min(MAX_GAP)
 }
 
 pub fn run_result(data: &[u8]) {
-    let _ = EngineSession::open(data);
+    let _ = ResultFile::replay_message(data);
     lesson::grade::grade(data, &Default::default(), Lang::En);
     for result in ResultFile::parse_all(data).into_iter().flatten() {
         assert_eq!(ResultFile::parse(&result.to_bytes()).as_ref(), Ok(&result));
@@ -72,13 +84,13 @@ pub fn run_result(data: &[u8]) {
     }
 }
 
-fn start_lesson() -> EngineSession {
-    EngineSession::headless(LESSON, None).expect("the lesson is valid")
+fn start_lesson() -> LessonSession {
+    LessonSession::headless(LESSON, None).expect("the lesson is valid")
 }
 
-fn replay(mut engine: EngineSession, inputs: impl IntoIterator<Item = LoggedInput>) {
+fn replay(mut engine: LessonSession, inputs: impl IntoIterator<Item = LoggedInput>) {
     for LoggedInput { event, input, .. } in inputs {
-        engine.run(event.saturating_sub(engine.progress().event).min(MAX_GAP), u64::MAX, true);
+        engine.run(gap(engine.session(), event), u64::MAX, true);
         if !matches!(input, Input::TermLine { .. }) {
             engine.handle(Command::Input(input));
         }

@@ -1,8 +1,9 @@
 //! Files in published formats must keep opening, so never update those in `tests/published`. Links have their own
 //! test, in the `session` crate.
 
-use lesson::{EngineSession, Rules};
+use lesson::Rules;
 use protocol::host::Boot;
+use session::Session;
 use std::io::Read;
 
 #[test]
@@ -18,8 +19,8 @@ fn a_saved_cluster_keeps_its_files_keys_and_pods() {
     let file = std::fs::File::open(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/published/0.1.0/cluster.gz"))
         .unwrap();
     flate2::read::GzDecoder::new(file).read_to_end(&mut saved).unwrap();
-    let engine = EngineSession::boot(Boot { saved: Some(saved), ..Boot::default() }).unwrap();
-    let (output, _) = engine.session().world().script_output(
+    let session = Session::boot(Boot { saved: Some(saved), ..Boot::default() }).unwrap();
+    let (output, _) = session.world().script_output(
         "cat notes.txt; kubectl scale deployment web --replicas=3; sleep 20
         kubectl get replicasets -o jsonpath='{..readyReplicas} '
         kubectl get secret db -o jsonpath='{.data.password}' | base64 -d",

@@ -1,9 +1,11 @@
 //! The replay version changes with the simulation's behaviour, and files of other versions are refused by name.
 
-use lesson::{EngineSession, Lesson, Player};
+use lesson::result::ResultFile;
+use lesson::{Lesson, Player};
 use protocol::REPLAY_VERSION;
 use protocol::host::Boot;
 use protocol::lesson::Lang;
+use session::Session;
 use sha2::{Digest, Sha256};
 
 fn read(name: &str) -> String {
@@ -58,14 +60,14 @@ fn behaviour_changes_only_with_the_replay_version() {
 
 #[test]
 fn results_of_other_versions_are_refused() {
-    let open = |text: &str| EngineSession::open(text.as_bytes()).unwrap_err();
+    let open = |text: &str| ResultFile::replay_message(text.as_bytes()).unwrap_err();
     let result = r#"{"format": "etcdscope result", "version": 1, "engine": "0.1.0+1f"}"#;
     assert_eq!(open(result), "format version 1: this program reads 3");
 
     let lesson =
         Player::new("{format: 1, id: a, title: A, world: {kube: false}, steps: [{text: B}]}").unwrap();
     let file = lesson.engine.result(&[]).unwrap();
-    assert!(EngineSession::open(&file).is_ok());
+    assert!(ResultFile::replay_message(&file).is_ok());
     let mut file: serde_json::Value = serde_json::from_slice(&file).unwrap();
     file["replay_version"] = 0.into();
     assert_eq!(open(&file.to_string()), format!("replay version 0: this program has {REPLAY_VERSION}"));
@@ -75,7 +77,7 @@ fn results_of_other_versions_are_refused() {
 fn saved_clusters_of_other_versions_are_refused() {
     for version in [1u32, 3] {
         let saved = [&b"etcdscope world\n"[..], &version.to_le_bytes(), b"any layout"].concat();
-        let error = EngineSession::boot(Boot { saved: Some(saved), ..Boot::default() }).err().unwrap();
+        let error = Session::boot(Boot { saved: Some(saved), ..Boot::default() }).err().unwrap();
         let formats = format!("format {version}; this version reads 2");
         assert_eq!(error, format!("this cluster was saved by another version of etcdscope ({formats})"));
     }

@@ -1,22 +1,21 @@
-//! Combines a session with an optional lesson attempt.
+//! Runs a lesson: passes the commands on to a session, and lets the learner's attempt observe them.
 
 use crate::attempt::Attempt;
 use crate::format::Lesson;
 use crate::player::Player;
 use crate::reader::Rules;
 use crate::render::about;
-use crate::result::ResultFile;
 use crate::variables::Variant;
 use protocol::external::{CallId, Reply};
 use protocol::host::Boot;
-use protocol::lesson::LessonAction;
+use protocol::lesson::{Lang, LessonAction, LessonSummary};
 use protocol::{Command, Event, Input, Mode, Run, RunProgress, View};
-use session::share_link;
 use session::{CommandRecord, Session};
 
-/// The top-level state of the engine, used by both the page and grading.
-pub struct EngineSession {
+/// A lesson's cluster and a learner's attempt at it, in the page, a replay or a check.
+pub struct LessonSession {
     session: Session,
+    /// `None` while the set-up is played.
     attempt: Option<Box<Attempt>>,
     events: Vec<Event>,
     /// Whether the lesson must be rendered again.
@@ -33,29 +32,29 @@ pub(crate) fn parse(text: &str, variant: Variant) -> Result<Lesson, String> {
         .map_err(|diagnostics| diagnostics.iter().map(|f| f.to_string()).collect::<Vec<_>>().join("\n"))
 }
 
-impl EngineSession {
-    /// Starts the cluster, and plays the set-up of the lesson, if any. The lesson is ignored when a saved cluster
-    /// is restored.
+/// Returns the summary of the lesson with this YAML, without starting it.
+///
+/// # Errors
+/// Returns a message for the user if the lesson is invalid.
+pub fn summary(text: &str, lang: Lang) -> Result<LessonSummary, String> {
+    parse(text, Variant::Default).map(|lesson| about(&lesson, lang))
+}
+
+impl LessonSession {
+    /// Starts the cluster of the lesson with this YAML, and plays its set-up. `learner` selects the variant.
     ///
     /// # Errors
-    /// Returns a message for the user if the configuration, saved cluster or lesson is invalid.
-    pub fn boot(mut boot: Boot) -> Result<EngineSession, String> {
-        let lesson = match boot.lesson.take().filter(|_| boot.saved.is_none()) {
-            Some(text) => Some(parse(&text, boot.learner.as_deref().into())?),
-            None => None,
-        };
-        if let Some(l) = &lesson {
-            boot.config = l.config.clone();
-        }
-        let mut engine = EngineSession {
-            session: Session::boot(boot)?,
+    /// Returns a message for the user if the lesson is invalid or its set-up fails.
+    pub fn boot(text: &str, learner: Option<&str>) -> Result<LessonSession, String> {
+        let lesson = parse(text, learner.into())?;
+        let mut engine = LessonSession {
+            session: Session::boot(Boot { config: lesson.config.clone(), ..Boot::default() })?,
             attempt: None,
             events: Vec::new(),
             changed: true,
             frozen_at: None,
             failed_setup: Vec::new(),
         };
-        let Some(lesson) = lesson else { return Ok(engine) };
         for (path, text) in &lesson.files {
             engine.session.world().write_file(path, text.as_bytes()).map_err(|e| format!("{path}: {e}"))?;
         }
@@ -71,12 +70,8 @@ impl EngineSession {
     }
 
     /// Starts a lesson without metrics sampling, which only the page needs. Fails like [`Self::boot`].
-    pub fn headless(lesson: &str, learner: Option<&str>) -> Result<EngineSession, String> {
-        let mut engine = EngineSession::boot(Boot {
-            lesson: Some(lesson.into()),
-            learner: learner.map(Into::into),
-            ..Boot::default()
-        })?;
+    pub fn headless(lesson: &str, learner: Option<&str>) -> Result<LessonSession, String> {
+        let mut engine = LessonSession::boot(lesson, learner)?;
         engine.session.disable_metrics();
         Ok(engine)
     }
@@ -86,7 +81,7 @@ impl EngineSession {
         &self.session
     }
 
-    /// Returns the lesson attempt, if any.
+    /// Returns the attempt, which begins after the set-up.
     pub fn attempt(&self) -> Option<&Attempt> {
         self.attempt.as_deref()
     }
@@ -99,10 +94,6 @@ impl EngineSession {
     /// Applies a command. Its events are returned by [`Self::take_events`].
     pub fn handle(&mut self, command: Command) {
         match command {
-            Command::View(View::Lesson { request_id, text, lang }) => {
-                let about = parse(&text, Variant::Default).map(|l| about(&l, lang));
-                self.events.push(Event::Lesson { request_id, about });
-            }
             Command::View(View::Draft { text, step }) => {
                 if let (Some(attempt), Ok(draft)) = (&mut self.attempt, Lesson::parse(&text)) {
                     attempt.revise(draft, step, &self.session);
@@ -176,21 +167,6 @@ impl EngineSession {
         let mut events = self.session.take_events_with_lesson(&render);
         events.append(&mut self.events);
         events
-    }
-
-    /// Creates the text of a share link from the worker's input log. Fails during a lesson.
-    pub fn link(&self, log: &[u8]) -> Result<Vec<u8>, String> {
-        if self.attempt.is_some() {
-            return Err("a lesson is shared as a file".to_owned());
-        }
-        share_link::encode(&self.session, log)
-    }
-
-    /// Converts a result file to a replay message without a boot message.
-    pub fn open(text: &[u8]) -> Result<Vec<u8>, String> {
-        let result = ResultFile::parse(text)?.attempt;
-        share_link::check_replay_version(result.replay_version)?;
-        share_link::replay_message(&[], vec![share_link::Run { end: result.end, inputs: result.inputs }])
     }
 
     /// See [`Session::take_replies`].
