@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::host;
 use crate::state::frame::Frame;
-use i18n::Lang;
+use i18n::{Lang, Msg, msg};
 
 /// Names of the preferences that store the splitters' positions.
 const SIZE_PREFS: [&str; 2] = ["side-width", "terminal-height"];
@@ -21,6 +21,15 @@ pub enum Theme {
 }
 
 impl Theme {
+    /// Returns the locale key of its name.
+    pub fn key(self) -> Msg {
+        match self {
+            Theme::Auto => msg::THEME_AUTO,
+            Theme::Light => msg::THEME_LIGHT,
+            Theme::Dark => msg::THEME_DARK,
+        }
+    }
+
     pub const ALL: [Theme; 3] = [Theme::Auto, Theme::Light, Theme::Dark];
 
     /// Returns the name used in URLs and in storage.

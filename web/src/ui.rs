@@ -8,7 +8,7 @@ use crate::state::highlight::Highlight;
 use crate::state::session::{Guidance, Session};
 use crate::state::stepper::StepperAction;
 use crate::state::view::{View, ViewAction};
-use i18n::T;
+use i18n::{T, msg};
 
 /// The translations and the dispatchers. It changes only with the language, the selected API server and the lesson.
 #[derive(Clone, PartialEq)]
@@ -146,8 +146,8 @@ pub fn table_toggle(props: &TableToggleProps) -> Html {
     let t = props.ui.t;
     let view = props.ui.view.clone();
     let choose = Callback::from(move |i| view.dispatch(ViewAction::Table(i == 1)));
-    let options: Vec<AttrValue> = vec![t.s("twin.drawing").into(), t.s("twin.table").into()];
-    html! { <Seg label={t.s("twin.label")} {options} chosen={usize::from(props.table)} {choose} /> }
+    let options: Vec<AttrValue> = vec![t.s(msg::TWIN_DRAWING).into(), t.s(msg::TWIN_TABLE).into()];
+    html! { <Seg label={t.s(msg::TWIN_LABEL)} {options} chosen={usize::from(props.table)} {choose} /> }
 }
 
 /// Returns the value of the input or textarea that an event is from.

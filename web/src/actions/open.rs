@@ -1,23 +1,24 @@
 //! The built-in sample files.
 
+use i18n::{Msg, msg};
 use protocol::samples::SAMPLES;
 
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
 
 /// The locale key of each sample's description, in the order of [`SAMPLES`].
-const DESCRIPTIONS: [&str; SAMPLES.len()] = [
-    "manifest.dnsutils",
-    "manifest.web",
-    "manifest.secret",
-    "manifest.color",
-    "script.piyo",
-    "script.history",
-    "script.txn",
+const DESCRIPTIONS: [Msg; SAMPLES.len()] = [
+    msg::MANIFEST_DNSUTILS,
+    msg::MANIFEST_WEB,
+    msg::MANIFEST_SECRET,
+    msg::MANIFEST_COLOR,
+    msg::SCRIPT_PIYO,
+    msg::SCRIPT_HISTORY,
+    msg::SCRIPT_TXN,
 ];
 
 /// Returns each sample's file name and the locale key of its description.
-pub fn samples() -> impl Iterator<Item = (&'static str, &'static str)> {
+pub fn samples() -> impl Iterator<Item = (&'static str, Msg)> {
     SAMPLES.iter().zip(DESCRIPTIONS).map(|((name, _), description)| (*name, description))
 }
 

@@ -9,8 +9,7 @@ use crate::state::session::{Lifecycle, Session};
 use crate::state::view::{View, ViewKind};
 use crate::state::views::raft::scenario::Step;
 use crate::ui::Ui;
-use i18n::T;
-use i18n::explain;
+use i18n::{T, explain, msg, say};
 
 /// The primary button's action, or the reason that it is disabled.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -175,33 +174,44 @@ pub fn label(t: T, s: &Session, v: &View) -> String {
                 Stride::Stage => stage.name().to_owned(),
                 Stride::Phase => explain::phase_name(t, stage, phase),
             };
-            return t.f("do.next.named", &[("name", name)]);
+            return say!(t, msg::DO_NEXT_NAMED, name);
         }
-        Primary::Next(None) => "do.next",
-        Primary::NextWrite | Primary::LastWrite => "changes.next",
-        Primary::NextMessage => "raft.next_message",
+        Primary::Next(None) => msg::DO_NEXT,
+        Primary::NextWrite | Primary::LastWrite => msg::CHANGES_NEXT,
+        Primary::NextMessage => msg::RAFT_NEXT_MESSAGE,
         Primary::ScenarioStep(step) => {
-            return t.f("do.next.named", &[("name", t.f(&format!("raft.action.{}", step.name()), &[]))]);
+            let name = match step {
+                Step::CrashLeader => msg::RAFT_ACTION_CRASH_LEADER,
+                Step::AwaitElection => msg::RAFT_ACTION_ELECTION,
+                Step::AwaitTimeout => msg::RAFT_ACTION_TIMEOUT,
+                Step::Heal => msg::RAFT_ACTION_HEAL,
+                Step::Restart => msg::RAFT_ACTION_RESTART,
+                // A scenario starts with its write, so that is never the next step.
+                Step::Write | Step::PartitionAndWrite | Step::CrashFollowersAndWrite => {
+                    return t.s(msg::DO_NEXT).into();
+                }
+            };
+            return say!(t, msg::DO_NEXT_NAMED, name = t.s(name));
         }
-        Primary::ScenarioRunning => "raft.step.running",
-        Primary::Release => "hold.release",
-        Primary::Follow(_) => "do.follow",
-        Primary::ReturnToNow => "do.return",
-        Primary::ReadBack(_) => "do.read",
-        Primary::Resume | Primary::ScenarioResume => "do.resume",
+        Primary::ScenarioRunning => msg::RAFT_STEP_RUNNING,
+        Primary::Release => msg::HOLD_RELEASE,
+        Primary::Follow(_) => msg::DO_FOLLOW,
+        Primary::ReturnToNow => msg::DO_RETURN,
+        Primary::ReadBack(_) => msg::DO_READ,
+        Primary::Resume | Primary::ScenarioResume => msg::DO_RESUME,
         Primary::Apply if v.view_kind == ViewKind::Changes => {
             if v.editor.doc.is_script() {
-                "editor.run"
+                msg::EDITOR_RUN
             } else {
-                "editor.apply"
+                msg::EDITOR_APPLY
             }
         }
-        Primary::Apply if v.editor.doc.is_script() => "do.run",
-        Primary::Apply | Primary::NoApiServer => "do.apply",
-        Primary::Busy => "do.busy",
-        Primary::Loading if s.download.error.is_some() => "do.unavailable",
-        Primary::Loading if s.lifecycle == Lifecycle::Restoring => "do.restoring",
-        Primary::Loading => "do.loading",
+        Primary::Apply if v.editor.doc.is_script() => msg::DO_RUN,
+        Primary::Apply | Primary::NoApiServer => msg::DO_APPLY,
+        Primary::Busy => msg::DO_BUSY,
+        Primary::Loading if s.download.error.is_some() => msg::DO_UNAVAILABLE,
+        Primary::Loading if s.lifecycle == Lifecycle::Restoring => msg::DO_RESTORING,
+        Primary::Loading => msg::DO_LOADING,
     };
     t.s(key).into()
 }

@@ -2,6 +2,7 @@
 //!
 //! An element accepts drops if it has both `data-drop={hint(..)}` and `ondrop={on_drop(..)}`. The innermost one wins.
 
+use i18n::msg;
 use protocol::teach::exercises;
 use serde_bytes::Bytes;
 use yew::{Callback, DragEvent};
@@ -42,7 +43,7 @@ pub fn on_drop(ui: &Ui, target: Target) -> Callback<DragEvent> {
 pub fn hint(ui: &Ui, target: &Target) -> String {
     match target {
         Target::Snapshot => ui.t.s(target.hint()).into(),
-        _ => format!("{}\n{}", ui.t.s(target.hint()), ui.t.s("drop.any-snapshot")),
+        _ => format!("{}\n{}", ui.t.s(target.hint()), ui.t.s(msg::DROP_ANY_SNAPSHOT)),
     }
 }
 

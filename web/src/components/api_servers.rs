@@ -1,7 +1,8 @@
 //! The bar that selects one of several API servers, stops or freezes it, and flags where they disagree.
 
+use i18n::{Msg, msg, say, terms};
 use protocol::Fault;
-use protocol::query::{ApiServer, Request};
+use protocol::query::{ApiServer, ProcessState, Request};
 use yew::prelude::*;
 
 use crate::actions::{cluster, step};
@@ -20,43 +21,43 @@ pub fn bar(ui: &Ui, session: &Session, view: &View, requests: Ptr<Vec<Request>>)
             ViewKind::Changes | ViewKind::Raft | ViewKind::Storage | ViewKind::Sizing | ViewKind::Metrics
         );
     let Some(selected) = all.get(ui.server.index).filter(|_| applies) else { return Html::default() };
-    let state = |server: &ApiServer| t.f(&format!("process.{}", server.process.state), &[]);
-    let option = |(index, server): (usize, &ApiServer)| match server.process.state == "ready" {
+    let state = |server: &ApiServer| t.s(terms::process_state(server.process.state));
+    let option = |(index, server): (usize, &ApiServer)| match server.process.state == ProcessState::Ready {
         true => AttrValue::from((index + 1).to_string()),
         false => format!("{} {}", index + 1, state(server)).into(),
     };
     let options: Vec<_> = all.iter().enumerate().map(option).collect();
     let process = || selected.process.name.clone();
-    let fault = |name: &str, fault: Fault| {
+    let fault = |name: &str, label: Msg, fault: Fault| {
         html! {
             <button
                 class="btn sm"
                 data-fault={name.to_owned()}
                 onclick={move |_| cluster::inject(fault.clone())}
             >
-                { t.f(&format!("fault.{name}"), &[]) }
+                { t.s(label) }
             </button>
         }
     };
     html! {
         <div class="api-servers">
-            <b>{ t.s("servers.one") }</b>
+            <b>{ t.s(msg::SERVERS_ONE) }</b>
             <Seg
-                label={t.s("servers.one")}
+                label={t.s(msg::SERVERS_ONE)}
                 {options}
                 chosen={ui.server.index}
                 choose={choose(ui, session, view, requests)}
             />
             <code class="lab" lang="en">{ &selected.url }</code>
             if !selected.process.alive {
-                { fault("restart", Fault::Restart { process: process() }) }
+                { fault("restart", msg::FAULT_RESTART, Fault::Restart { process: process() }) }
             } else {
                 if selected.process.paused {
-                    { fault("resume", Fault::Resume { process: process() }) }
+                    { fault("resume", msg::FAULT_RESUME, Fault::Resume { process: process() }) }
                 } else {
-                    { fault("pause", Fault::Pause { process: process() }) }
+                    { fault("pause", msg::FAULT_PAUSE, Fault::Pause { process: process() }) }
                 }
-                { fault("crash", Fault::Crash { process: process() }) }
+                { fault("crash", msg::FAULT_CRASH, Fault::Crash { process: process() }) }
             }
             if !ui.in_incident() {
                 <span class="disagreements" role="status">{ disagreements(ui, all) }</span>
@@ -96,7 +97,7 @@ fn disagreements(ui: &Ui, all: &[ApiServer]) -> Html {
         let numbers: Vec<_> = lagging.iter().map(|(index, _)| (index + 1).to_string()).collect();
         html! {
             <button class="l" data-cell="cache-lags" {onclick}>
-                { t.f("servers.lags", &[("servers", numbers.join(", "))]) }
+                { say!(t, msg::SERVERS_LAGS, servers = numbers.join(", ")) }
             </button>
         }
     });
@@ -108,7 +109,7 @@ fn disagreements(ui: &Ui, all: &[ApiServer]) -> Html {
                     data-cell="encryption-differs"
                     onclick={move |_| view.dispatch(ViewAction::Show(ViewKind::Encryption))}
                 >
-                    { t.s("servers.differ") }
+                    { t.s(msg::SERVERS_DIFFER) }
                 </button>
             }
             { lag }

@@ -1,5 +1,6 @@
 //! The bar of a cluster that real programs connect to.
 
+use i18n::{msg, say};
 use protocol::query::Program;
 use yew::prelude::*;
 
@@ -12,7 +13,6 @@ use crate::ui::Ui;
 /// Says how to connect or why programs wait, and offers to delay each one's watches.
 pub fn bar(ui: &Ui, session: &Session) -> Html {
     let (t, status) = (ui.t, Status::of(session, host::date()));
-    let (key, seconds) = status.sentence();
     let catch_up = status.remedy().zip(session.relay.clone()).map(|(label, relay)| {
         let ui = ui.clone();
         let onclick = move |_| cluster::catch_up(&ui, &relay);
@@ -20,26 +20,26 @@ pub fn bar(ui: &Ui, session: &Session) -> Html {
     });
     let relay = session.relay.as_ref().filter(|_| status != Status::Rewound);
     // A number that changes every second must not be announced each time.
-    let live = if seconds == 0 { "polite" } else { "off" };
+    let live = if matches!(status, Status::Behind(_) | Status::Ahead(_)) { "off" } else { "polite" };
     html! {
         <section
             class={classes!("notice", "connection", if status == Status::Serving { "left" } else { "warning" })}
-            aria-label={t.s("connection.label")}
+            aria-label={t.s(msg::CONNECTION_LABEL)}
         >
-            <b aria-live={live}>{ t.say(key, &[("n", &seconds)]) }</b>
+            <b aria-live={live}>{ status.sentence(t) }</b>
             { catch_up }
             if let Some(relay) = relay {
                 <Setup ui={ui.clone()} command={relay.setup.clone()} />
                 if !session.cluster.programs.is_empty() {
                     <div class="delays" role="group" aria-labelledby="delay-watches">
-                        <span id="delay-watches">{ t.say("connection.delay", &[("n", &WATCH_DELAY)]) }</span>
+                        <span id="delay-watches">{ say!(t, msg::CONNECTION_DELAY, n = WATCH_DELAY) }</span>
                         { for session.cluster.programs.iter().map(delay) }
                     </div>
                 }
             } else if status == Status::Disconnected {
                 <span class="sp" />
                 <button class="btn sm" data-do="own" onclick={|_| cluster::leave_guest()}>
-                    { t.s("cluster.own") }
+                    { t.s(msg::CLUSTER_OWN) }
                 </button>
             }
         </section>
@@ -73,10 +73,10 @@ fn setup(SetupProps { ui, command }: &SetupProps) -> Html {
     };
     html! {
         <div class="setup">
-            <label for="setup-command">{ ui.t.s("connection.setup") }</label>
+            <label for="setup-command">{ ui.t.s(msg::CONNECTION_SETUP) }</label>
             <input id="setup-command" class="mono" lang="en" readonly=true value={command} />
             <button class="btn sm" {onclick} onblur={move |_| reset.set(false)}>
-                { ui.t.s(if *copied { "handout.copied" } else { "connection.copy" }) }
+                { ui.t.s(if *copied { msg::HANDOUT_COPIED } else { msg::CONNECTION_COPY }) }
             </button>
         </div>
     }

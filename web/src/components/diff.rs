@@ -1,5 +1,6 @@
 //! The difference between two objects, as lines of YAML that are linked to their fields.
 
+use i18n::{msg, say};
 use protocol::explanation::{Comparison, Diff, DiffLine, LineKind};
 use yew::prelude::*;
 
@@ -35,10 +36,10 @@ pub fn diff_view(props: &Props) -> Html {
     let line = |(index, line): (usize, &DiffLine)| {
         let (class, mark, name) = match line.kind {
             LineKind::Context => ("context", "", None),
-            LineKind::Added => ("added", "+", Some("diff.added")),
-            LineKind::Removed => ("removed", "−", Some("diff.removed")),
-            LineKind::Folded => ("folded", "…", Some("diff.folded")),
-            LineKind::Invalid => ("invalid", "✕", Some("diff.invalid")),
+            LineKind::Added => ("added", "+", Some(msg::DIFF_ADDED)),
+            LineKind::Removed => ("removed", "−", Some(msg::DIFF_REMOVED)),
+            LineKind::Folded => ("folded", "…", Some(msg::DIFF_FOLDED)),
+            LineKind::Invalid => ("invalid", "✕", Some(msg::DIFF_INVALID)),
         };
         let (link, path) = (props.ui.highlight.clone(), std::rc::Rc::<str>::from(line.path.as_str()));
         let (pin, pinned) = (link.clone(), path.clone());
@@ -80,7 +81,7 @@ pub fn diff_view(props: &Props) -> Html {
             e.prevent_default();
         }
     };
-    let more = |n: usize| t.say("diff.more", &[("n", &i18n::num(n as u64))]);
+    let more = |n: usize| say!(t, msg::DIFF_MORE, n = i18n::num(n as u64));
     html! {
         <div class="yaml-diff" onmouseleave={move |_| link.dispatch(HighlightAction::Hover(None))}>
             <ol ref={list} tabindex="-1" {onkeydown}>{ for lines[..shown].iter().enumerate().map(line) }</ol>

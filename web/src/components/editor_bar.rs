@@ -1,5 +1,6 @@
 //! The bar below a document that a command such as `kubectl edit` is waiting for.
 
+use i18n::{msg, say};
 use yew::prelude::*;
 
 use crate::actions::edit;
@@ -16,12 +17,12 @@ pub fn editor_bar(ui: &Ui, doc: &Doc) -> Html {
     };
     html! {
         <div class="bar asked">
-            <span class="lab">{ t.f("editor.waits", &[("n", terminal.to_string())]) }</span>
+            <span class="lab">{ say!(t, msg::EDITOR_WAITS, n = terminal) }</span>
             <span class="sp" />
-            <button class="btn sm" onclick={on(edit::cancel)}>{ t.s("editor.close") }</button>
-            <button class="btn sm" data-do="save" onclick={on(edit::save)}>{ t.s("editor.save") }</button>
+            <button class="btn sm" onclick={on(edit::cancel)}>{ t.s(msg::EDITOR_CLOSE) }</button>
+            <button class="btn sm" data-do="save" onclick={on(edit::save)}>{ t.s(msg::EDITOR_SAVE) }</button>
             <button class="btn sm" data-do="save-follow" onclick={on(edit::save_and_follow)}>
-                { t.s("editor.follow") }
+                { t.s(msg::EDITOR_FOLLOW) }
             </button>
         </div>
     }

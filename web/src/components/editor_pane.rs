@@ -1,5 +1,6 @@
 //! The dock's editor tab: the editor, its diagnostics, its buttons and the highlighted field.
 
+use i18n::{msg, say};
 use protocol::Diagnostic;
 use protocol::query::Value;
 use yew::prelude::*;
@@ -33,7 +34,12 @@ pub fn editor_pane(props: &Props) -> Html {
     let Props { ui, doc, .. } = props;
     let name = doc.path.strip_prefix("~/").unwrap_or(&doc.path).to_string();
     html! {
-        <div class="editor-pane" role="tabpanel" aria-label={ui.t.s("editor.title")} hidden={!props.visible}>
+        <div
+            class="editor-pane"
+            role="tabpanel"
+            aria-label={ui.t.s(msg::EDITOR_TITLE)}
+            hidden={!props.visible}
+        >
             if let Some(buttons) = &props.buttons {
                 <div class="editor-head"><b class="cut" lang="en">{ &name }</b>{ buttons.clone() }</div>
             }
@@ -59,21 +65,19 @@ fn problems(Props { ui, diagnostics, .. }: &Props) -> Html {
         return Html::default();
     }
     html! {
-        <ul class="problems plain" aria-label={t.s("editor.problems")} aria-live="polite" tabindex="0">
+        <ul class="problems plain" aria-label={t.s(msg::EDITOR_PROBLEMS)} aria-live="polite" tabindex="0">
             for d in diagnostics.iter().take(LISTED) {
                 <li>
                     { icon("cross") }
                     <span>
-                        { t.f("editor.line", &[("n", d.line.to_string())]) }
+                        { say!(t, msg::EDITOR_LINE, n = d.line) }
                         { " " }
                         <code lang="en">{ &d.message }</code>
                     </span>
                 </li>
             }
             if diagnostics.len() > LISTED {
-                <li class="lab">
-                    { t.f("editor.more", &[("n", (diagnostics.len() - LISTED).to_string())]) }
-                </li>
+                <li class="lab">{ say!(t, msg::EDITOR_MORE, n = diagnostics.len() - LISTED) }</li>
             }
         </ul>
     }

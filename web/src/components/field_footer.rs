@@ -1,5 +1,6 @@
 //! Describes the highlighted field's path, type, byte range and origin, with buttons that step through the fields.
 
+use i18n::{msg, say};
 use protocol::query::{Field, Role, Value};
 use yew::prelude::*;
 
@@ -43,17 +44,17 @@ pub fn field_footer(props: &Props) -> Html {
                         { path.to_string() }
                     </span>
                 } else {
-                    <span class="ink2 keyhint">{ t.s("footer.none") }</span>
-                    <span class="ink2 touchhint">{ t.s("footer.touch") }</span>
+                    <span class="ink2 keyhint">{ t.s(msg::FOOTER_NONE) }</span>
+                    <span class="ink2 touchhint">{ t.s(msg::FOOTER_TOUCH) }</span>
                 }
                 <span class="sp" />
                 if highlight.state.pinned.is_some() {
-                    <span class="lab keyhint">{ t.s("footer.pinned") }</span>
-                    <span class="lab touchhint">{ t.s("footer.pinned.touch") }</span>
+                    <span class="lab keyhint">{ t.s(msg::FOOTER_PINNED) }</span>
+                    <span class="lab touchhint">{ t.s(msg::FOOTER_PINNED_TOUCH) }</span>
                 }
                 <button
                     class="tool sm"
-                    aria-label={t.s("footer.previous")}
+                    aria-label={t.s(msg::FOOTER_PREVIOUS)}
                     onclick={step(-1)}
                     data-do="field-back"
                 >
@@ -61,7 +62,7 @@ pub fn field_footer(props: &Props) -> Html {
                 </button>
                 <button
                     class="tool sm"
-                    aria-label={t.s("footer.next")}
+                    aria-label={t.s(msg::FOOTER_NEXT)}
                     onclick={step(1)}
                     data-do="field-next"
                 >
@@ -99,19 +100,19 @@ fn describe(props: &Props, value: &Value, index: usize) -> String {
     }
     let mut parts = Vec::new();
     if field.number > 0 {
-        parts.push(t.f("footer.number", &[("kind", field.kind.clone()), ("n", field.number.to_string())]));
+        parts.push(say!(t, msg::FOOTER_NUMBER, kind = field.kind, n = field.number));
     } else if !field.kind.is_empty() {
         parts.push(field.kind.clone());
     }
     if let Some((a, b)) = range(value, index) {
-        parts.push(t.f("footer.range", &[("n", (b - a).to_string()), ("from", format!("{a:x}"))]));
+        parts.push(say!(t, msg::FOOTER_RANGE, n = b - a, from = format!("{a:x}")));
     }
     if let Some(stored) = value.layers.iter().find(|l| l.block > 0) {
         let covering = || stored.marks.iter().filter(|m| m.field as usize == index && m.role == Role::Covers);
         if let (Some(a), Some(b)) = (covering().map(|m| m.start).min(), covering().map(|m| m.end).max()) {
             let block =
                 |byte: u32| (byte.saturating_sub(stored.block_start) / u32::from(stored.block)).to_string();
-            parts.push(t.f("footer.blocks", &[("from", block(a)), ("to", block(b.saturating_sub(1)))]));
+            parts.push(say!(t, msg::FOOTER_BLOCKS, from = block(a), to = block(b.saturating_sub(1))));
         }
     }
     parts.push(t.s(origin_key(field.origin)).to_string());

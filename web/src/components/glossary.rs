@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::msg;
 use yew::prelude::*;
 
 use crate::actions::glossary::{self, Term};
@@ -136,12 +137,12 @@ pub fn glossary_panel(props: &Props) -> Html {
     let keys = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Panel(Some(Panel::Help))));
     html! {
         <>
-            <p><button class="l" onclick={keys}>{ t.s("help.title") }</button></p>
+            <p><button class="l" onclick={keys}>{ t.s(msg::HELP_TITLE) }</button></p>
             <input
                 type="search"
                 class="find"
-                aria-label={t.s("glossary.find")}
-                placeholder={t.s("glossary.find")}
+                aria-label={t.s(msg::GLOSSARY_FIND)}
+                placeholder={t.s(msg::GLOSSARY_FIND)}
                 value={(*wanted).clone()}
                 oninput={find}
             />

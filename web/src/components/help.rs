@@ -1,5 +1,6 @@
 //! The Help panel: the keyboard shortcuts.
 
+use i18n::{Msg, msg};
 use yew::prelude::*;
 
 use crate::components::glossary::Prose;
@@ -7,36 +8,36 @@ use crate::state::view::{Panel, ViewAction};
 use crate::ui::Ui;
 
 /// The shortcuts that [`crate::keys`] handles, with the locale keys of their descriptions.
-pub const KEYS: [(&str, &str); 29] = [
-    ("→", "key.next"),
-    ("←", "key.previous"),
-    (".", "key.event"),
-    (",", "key.back"),
-    ("Ctrl ⏎", "key.primary"),
-    ("Ctrl K", "palette.title"),
-    ("Space", "key.run"),
-    ("Home", "key.first"),
-    ("End", "key.last"),
-    ("Esc", "key.escape"),
-    ("1 … 9, 0", "key.views"),
-    ("`", "key.terminal"),
-    ("Ctrl `", "key.terminal.next"),
-    ("F", "key.field"),
-    ("Shift F", "key.field.back"),
-    ("[ ]", "key.group"),
-    ("G", "key.go"),
-    ("↑ ↓ ← →", "key.cursor"),
-    ("⏎", "key.pin"),
-    ("C", "key.copy"),
-    ("\\", "key.even"),
-    ("T", "key.table"),
-    ("D X U", "key.message"),
-    ("K", "key.link"),
-    ("L", "lesson.title"),
-    ("Y", "key.panel"),
-    ("P", "present.start"),
-    ("F6", "key.region"),
-    ("?", "key.help"),
+pub const KEYS: [(&str, Msg); 29] = [
+    ("→", msg::KEY_NEXT),
+    ("←", msg::KEY_PREVIOUS),
+    (".", msg::KEY_EVENT),
+    (",", msg::KEY_BACK),
+    ("Ctrl ⏎", msg::KEY_PRIMARY),
+    ("Ctrl K", msg::PALETTE_TITLE),
+    ("Space", msg::KEY_RUN),
+    ("Home", msg::KEY_FIRST),
+    ("End", msg::KEY_LAST),
+    ("Esc", msg::KEY_ESCAPE),
+    ("1 … 9, 0", msg::KEY_VIEWS),
+    ("`", msg::KEY_TERMINAL),
+    ("Ctrl `", msg::KEY_TERMINAL_NEXT),
+    ("F", msg::KEY_FIELD),
+    ("Shift F", msg::KEY_FIELD_BACK),
+    ("[ ]", msg::KEY_GROUP),
+    ("G", msg::KEY_GO),
+    ("↑ ↓ ← →", msg::KEY_CURSOR),
+    ("⏎", msg::KEY_PIN),
+    ("C", msg::KEY_COPY),
+    ("\\", msg::KEY_EVEN),
+    ("T", msg::KEY_TABLE),
+    ("D X U", msg::KEY_MESSAGE),
+    ("K", msg::KEY_LINK),
+    ("L", msg::LESSON_TITLE),
+    ("Y", msg::KEY_PANEL),
+    ("P", msg::PRESENT_START),
+    ("F6", msg::KEY_REGION),
+    ("?", msg::KEY_HELP),
 ];
 
 /// Renders the list of shortcuts.
@@ -46,16 +47,16 @@ pub fn help(ui: &Ui) -> Html {
     let words = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Panel(Some(Panel::Glossary))));
     html! {
         <>
-            <p><Prose ui={ui.clone()} text={t.s("help.text")} /></p>
-            <p><button class="l" onclick={words}>{ t.s("glossary.title") }</button></p>
+            <p><Prose ui={ui.clone()} text={t.s(msg::HELP_TEXT)} /></p>
+            <p><button class="l" onclick={words}>{ t.s(msg::GLOSSARY_TITLE) }</button></p>
             <dl class="keys">
                 { for KEYS.iter().map(|(key, description_key)| html! {
-                    <div><dt><kbd>{ *key }</kbd></dt><dd>{ t.f(description_key, &[]) }</dd></div>
+                    <div><dt><kbd>{ *key }</kbd></dt><dd>{ t.s(*description_key) }</dd></div>
                 }) }
             </dl>
-            <p class="lab">{ t.s("help.scope") }</p>
+            <p class="lab">{ t.s(msg::HELP_SCOPE) }</p>
             if let Some(href) = crate::host::asset_url("licenses") {
-                <p class="lab"><a class="l" {href} download="licenses.txt">{ t.s("help.licenses") }</a></p>
+                <p class="lab"><a class="l" {href} download="licenses.txt">{ t.s(msg::HELP_LICENSES) }</a></p>
             }
         </>
     }

@@ -11,7 +11,7 @@ use super::tree::Tree;
 use crate::state::Ptr;
 use crate::state::view::{ValueFormat, ViewAction};
 use crate::ui::{Seg, Ui};
-use i18n::{T, num};
+use i18n::{Msg, T, msg, num, say};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -40,8 +40,8 @@ pub fn readable(value: &Value) -> Option<usize> {
 /// Says that a key does not exist, now or at a revision.
 pub fn absent(t: T, revision: Option<i64>) -> String {
     match revision {
-        Some(at) => t.f("keys.absent.at", &[("n", num(at.unsigned_abs()))]),
-        None => t.s("keys.absent").to_string(),
+        Some(at) => say!(t, msg::KEYS_ABSENT_AT, n = num(at.unsigned_abs())),
+        None => t.s(msg::KEYS_ABSENT).to_string(),
     }
 }
 
@@ -70,13 +70,13 @@ pub fn inspector(props: &Props) -> Html {
     html! {
         <div class="inspector">
             <div class="toolbar">
-                if format.is_some() { <Seg label={t.s("inspector.format")} {options} {chosen} {choose} /> }
+                if format.is_some() { <Seg label={t.s(msg::INSPECTOR_FORMAT)} {options} {chosen} {choose} /> }
                 <span class="sp" />
                 if format == Some(ValueFormat::Bytes) {
                     { layer_select(t, value, index, selected_layer.setter()) }
                 } else if let Some(revision) = value.revision {
                     <span class="lab cut">
-                        { t.f("inspector.revision", &[("n", num(revision.unsigned_abs()))]) }
+                        { say!(t, msg::INSPECTOR_REVISION, n = num(revision.unsigned_abs())) }
                     </span>
                 }
             </div>
@@ -90,7 +90,7 @@ pub fn inspector(props: &Props) -> Html {
                         <Tree ui={ui.clone()} rows={(size.height / 20) as usize} value={value.clone()} />
                     },
                     (Some(ValueFormat::Bytes), _) => bytes(ui, at(index), size),
-                    _ => html! { <p class="pad ink2">{ t.s("inspector.unreadable") }</p> },
+                    _ => html! { <p class="pad ink2">{ t.s(msg::INSPECTOR_UNREADABLE) }</p> },
                 } }
             </div>
             <FieldFooter ui={ui.clone()} value={Some(value.clone())} />
@@ -99,16 +99,16 @@ pub fn inspector(props: &Props) -> Html {
 }
 
 /// Returns the locale key of a form's name.
-pub fn layer_key(form: Form) -> &'static str {
+pub fn layer_key(form: Form) -> Msg {
     match form {
-        Form::Yaml => "layer.yaml",
-        Form::Json => "layer.json",
-        Form::Http => "layer.http",
-        Form::Protobuf => "layer.protobuf",
-        Form::Cbor => "layer.cbor",
-        Form::Stored => "layer.stored",
-        Form::Message => "layer.message",
-        Form::Text => "layer.text",
+        Form::Yaml => msg::LAYER_YAML,
+        Form::Json => msg::LAYER_JSON,
+        Form::Http => msg::LAYER_HTTP,
+        Form::Protobuf => msg::LAYER_PROTOBUF,
+        Form::Cbor => msg::LAYER_CBOR,
+        Form::Stored => msg::LAYER_STORED,
+        Form::Message => msg::LAYER_MESSAGE,
+        Form::Text => msg::LAYER_TEXT,
     }
 }
 
@@ -119,7 +119,7 @@ fn layer_select(t: T, value: &Value, selected: usize, select: UseStateSetter<Opt
     // YAML is only a rendering, unless it is the value's only layer.
     let layers = value.layers.iter().enumerate().filter(|(i, l)| l.form != Form::Yaml || *i == selected);
     html! {
-        <select class="pick" aria-label={t.s("inspector.layer")} {onchange}>
+        <select class="pick" aria-label={t.s(msg::INSPECTOR_LAYER)} {onchange}>
             for (i, l) in layers {
                 <option value={i.to_string()} selected={i == selected}>{ t.s(layer_key(l.form)) }</option>
             }
@@ -139,7 +139,7 @@ fn bytes(ui: &Ui, at: LayerRef<Value>, size: Size) -> Html {
             <div class="lab">
                 <span class="mono" lang="en">{ &layer.name }</span>
                 { " " }
-                { t.f("bytes", &[("n", num(layer.total))]) }
+                { say!(t, msg::BYTES, n = num(layer.total)) }
             </div>
             <Hex<Value> ui={ui.clone()} {at} {label} {rows} {wide} />
             <ul class="plain parts">

@@ -9,7 +9,7 @@ use crate::state::frame::FrameAction;
 use crate::state::teach::TeachTab;
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Ui, icon};
-use i18n::{Lang, T, num};
+use i18n::{Lang, T, msg, num, say};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -47,7 +47,7 @@ pub fn menu(props: &Props) -> Html {
     };
     let ui = props.ui.clone();
     let undo = Callback::from(move |()| crate::actions::cluster::undo_command(&ui));
-    let theme = t.f("theme.label", &[("name", t.f(&format!("theme.{}", props.prefs.theme.name()), &[]))]);
+    let theme = say!(t, msg::THEME_LABEL, name = t.s(props.prefs.theme.key()));
     let (prefs, toggle) = (props.prefs.dispatcher(), open.clone());
     let open_palette = || ViewAction::Frame(FrameAction::Palette(true));
     let present = || ViewAction::Frame(FrameAction::Present(true));
@@ -60,25 +60,27 @@ pub fn menu(props: &Props) -> Html {
                 aria-expanded={open.to_string()}
                 onclick={move |_| toggle.set(!*toggle)}
             >
-                { t.s("menu.title") }
+                { t.s(msg::MENU_TITLE) }
                 { icon("down") }
             </button>
             if *open {
                 <ul class="menu-items">
-                    { item("palette", t.s("palette.title"), Some("Ctrl K"), open_palette) }
-                    { entry("undo", t.s("undo.command"), None, undo) }
-                    { item("files", t.s("panel.files"), None, || ViewAction::Panel(Some(Panel::Files))) }
+                    { item("palette", t.s(msg::PALETTE_TITLE), Some("Ctrl K"), open_palette) }
+                    { entry("undo", t.s(msg::UNDO_COMMAND), None, undo) }
+                    { item("files", t.s(msg::PANEL_FILES), None, || ViewAction::Panel(Some(Panel::Files))) }
                     if props.narrow {
-                        { item("teach", t.s("teach.title"), None, || ViewAction::Teach(Some(TeachTab::Results))) }
-                        { item("cluster", t.s("cluster.title"), None, || ViewAction::Panel(Some(Panel::Cluster))) }
-                        { entry("share", t.s("cluster.share"), None, props.share.clone()) }
-                        { item("present", t.s("present.start"), None, present) }
+                        { item("teach", t.s(msg::TEACH_TITLE), None, || ViewAction::Teach(Some(TeachTab::Results))) }
+                        { item("cluster", t.s(msg::CLUSTER_TITLE), None, || ViewAction::Panel(Some(Panel::Cluster))) }
+                        { entry("share", t.s(msg::CLUSTER_SHARE), None, props.share.clone()) }
+                        { item("present", t.s(msg::PRESENT_START), None, present) }
                     }
-                    { item("glossary", t.s("glossary.title"), None, || ViewAction::Panel(Some(Panel::Glossary))) }
-                    { item("help", t.s("help.title"), Some("?"), || ViewAction::Panel(Some(Panel::Help))) }
+                    { item("glossary", t.s(msg::GLOSSARY_TITLE), None, || ViewAction::Panel(Some(Panel::Glossary))) }
+                    { item("help", t.s(msg::HELP_TITLE), Some("?"), || ViewAction::Panel(Some(Panel::Help))) }
                     if let Some(href) = crate::host::asset_url("single-file") {
                         <li>
-                            <a {href} download="" onclick={close.reform(|_| ())}>{ t.s("menu.offline") }</a>
+                            <a {href} download="" onclick={close.reform(|_| ())}>
+                                { t.s(msg::MENU_OFFLINE) }
+                            </a>
                         </li>
                     }
                     <li>
@@ -92,7 +94,7 @@ pub fn menu(props: &Props) -> Html {
                     </li>
                     if props.narrow { <li>{ language_select(t, &props.prefs) }</li> }
                     if let Some(revision) = props.saved {
-                        <li class="lab">{ t.f("saved", &[("revision", num(revision))]) }</li>
+                        <li class="lab">{ say!(t, msg::SAVED, revision = num(revision)) }</li>
                     }
                 </ul>
             }
@@ -110,7 +112,7 @@ pub fn language_select(t: T, prefs: &UseReducerHandle<Prefs>) -> Html {
     };
     html! {
         <span class="language">
-            <select class="tool lang" aria-label={t.s("language")} {onchange}>
+            <select class="tool lang" aria-label={t.s(msg::LANGUAGE)} {onchange}>
                 for lang in Lang::ALL {
                     <option value={lang.tag()} lang={lang.tag()} selected={lang == prefs.lang}>
                         { lang.own_name() }

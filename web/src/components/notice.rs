@@ -7,7 +7,7 @@ use crate::actions::{cluster, files, lesson, page};
 use crate::state::components::notice::{Remedy, Topic};
 use crate::state::session::{Fork, Owner, Session, SessionAction, Share};
 use crate::ui::{Ui, icon};
-use i18n::num;
+use i18n::{Msg, msg, num, say, terms};
 
 /// Renders all notices, followed by `extra`.
 pub fn notices(ui: &Ui, session: &Session, extra: Html) -> Html {
@@ -33,9 +33,9 @@ fn download_error(ui: &Ui, session: &Session) -> Html {
     let Some(error) = &session.download.error else { return Html::default() };
     html! {
         <div class="notice err" role="alert">
-            <span>{ ui.t.s("notice.download") }{ " " }<code lang="en">{ error }</code></span>
+            <span>{ ui.t.s(msg::NOTICE_DOWNLOAD) }{ " " }<code lang="en">{ error }</code></span>
             <button class="btn strong" data-do="retry" onclick={|_| page::retry_download()}>
-                { ui.t.s("do.retry") }
+                { ui.t.s(msg::DO_RETRY) }
             </button>
         </div>
     }
@@ -47,17 +47,17 @@ fn safeguards(ui: &Ui, session: &Session) -> Html {
     if disabled.is_empty() {
         return Html::default();
     }
-    let names: Vec<_> = disabled.iter().map(|s| t.f(&format!("safeguard.{}", s.name()), &[])).collect();
+    let names: Vec<_> = disabled.iter().map(|s| t.s(terms::safeguard(*s))).collect();
     let restore = move |_| disabled.iter().for_each(|safeguard| cluster::set_safeguard(*safeguard, true));
     html! {
         <div class="notice warning safeguards" role="status" data-cell="safeguards">
             <p>
-                <b>{ t.f("notice.safeguards", &[("names", names.join(", "))]) }</b>
+                <b>{ say!(t, msg::NOTICE_SAFEGUARDS, names = names.join(", ")) }</b>
                 { " " }
-                <span>{ t.s("notice.safeguards.effect") }</span>
+                <span>{ t.s(msg::NOTICE_SAFEGUARDS_EFFECT) }</span>
             </p>
             <button class="btn sm" data-do="restore-safeguards" onclick={restore}>
-                { t.s("notice.safeguards.restore") }
+                { t.s(msg::NOTICE_SAFEGUARDS_RESTORE) }
             </button>
         </div>
     }
@@ -72,53 +72,51 @@ fn outages(ui: &Ui, session: &Session) -> Html {
     if outages.iter().all(is_hidden) || session.notices.outages_dismissed || ui.in_incident() {
         return Html::default();
     }
-    let line = |Outage { process, cause }: &Outage| {
-        let name = [("process", process.clone())];
-        match cause {
-            OutageCause::ManifestMissing { manifest } => html! {
-                <p>{ t.f("notice.manifest-missing", &name) }{ " " }<code lang="en">{ manifest }</code></p>
-            },
-            OutageCause::NotMounted { path } => {
-                html! { <p>{ t.f("notice.not-mounted", &[name[0].clone(), ("path", path.clone())]) }</p> }
+    let line = |Outage { process, cause }: &Outage| match cause {
+        OutageCause::ManifestMissing { manifest } => html! {
+            <p>
+                { say!(t, msg::NOTICE_MANIFEST_MISSING, process) }
+                { " " }
+                <code lang="en">{ manifest }</code>
+            </p>
+        },
+        OutageCause::NotMounted { path } => {
+            html! { <p>{ say!(t, msg::NOTICE_NOT_MOUNTED, path, process) }</p> }
+        }
+        OutageCause::DataNotMounted { path } => {
+            html! { <p>{ say!(t, msg::NOTICE_DATA_NOT_MOUNTED, path, process) }</p> }
+        }
+        OutageCause::MissedRestore { from, to } => {
+            html! {
+                <p>
+                    { say!(t, msg::NOTICE_MISSED_RESTORE, from, process, to) }
+                    { " " }
+                    <code lang="en">{ "pkill 'kube-|kubelet'" }</code>
+                </p>
             }
-            OutageCause::DataNotMounted { path } => {
-                html! { <p>{ t.f("notice.data-not-mounted", &[name[0].clone(), ("path", path.clone())]) }</p> }
-            }
-            OutageCause::MissedRestore { from, to } => {
-                let values = [name[0].clone(), ("from", from.to_string()), ("to", to.to_string())];
-                html! {
-                    <p>
-                        { t.f("notice.missed-restore", &values) }
-                        { " " }
-                        <code lang="en">{ "pkill 'kube-|kubelet'" }</code>
-                    </p>
-                }
-            }
-            OutageCause::ClusterIdMismatch { clusters } => html! {
-                <>
-                    <p>
-                        <b>{ t.s("notice.cluster-id") }</b>
-                        for (i, (id, members)) in clusters.iter().enumerate() {
-                            { if i == 0 { " " } else { " · " } }
-                            <code lang="en">{ format!("{id:x} ({})", members.join(", ")) }</code>
-                        }
-                    </p>
-                    <p>{ t.s("notice.cluster-id.text") }</p>
-                </>
-            },
-            OutageCause::Failed { error, log } => {
-                let (ui, path) = (ui.clone(), log.clone());
-                html! {
-                    <p>
-                        { t.f("notice.process-failed", &name) }
-                        { " " }
-                        <code lang="en">{ error }</code>
-                        { " " }
-                        <button class="l" lang="en" onclick={move |_| files::open(&ui, &path)}>
-                            { log }
-                        </button>
-                    </p>
-                }
+        }
+        OutageCause::ClusterIdMismatch { clusters } => html! {
+            <>
+                <p>
+                    <b>{ t.s(msg::NOTICE_CLUSTER_ID) }</b>
+                    for (i, (id, members)) in clusters.iter().enumerate() {
+                        { if i == 0 { " " } else { " · " } }
+                        <code lang="en">{ format!("{id:x} ({})", members.join(", ")) }</code>
+                    }
+                </p>
+                <p>{ t.s(msg::NOTICE_CLUSTER_ID_TEXT) }</p>
+            </>
+        },
+        OutageCause::Failed { error, log } => {
+            let (ui, path) = (ui.clone(), log.clone());
+            html! {
+                <p>
+                    { say!(t, msg::NOTICE_PROCESS_FAILED, process) }
+                    { " " }
+                    <code lang="en">{ error }</code>
+                    { " " }
+                    <button class="l" lang="en" onclick={move |_| files::open(&ui, &path)}>{ log }</button>
+                </p>
             }
         }
     };
@@ -138,7 +136,7 @@ fn not_modelled(ui: &Ui, session: &Session) -> Html {
     }
     html! {
         <div class="notice warning" role="status" data-cell="not-modelled">
-            <span>{ ui.t.s("notice.not-modelled") }</span>
+            <span>{ ui.t.s(msg::NOTICE_NOT_MODELLED) }</span>
             for s in settings.iter() {
                 <code lang="en">{ format!("{} --{}={}", s.program, s.flag, s.value) }</code>
             }
@@ -152,14 +150,14 @@ fn not_modelled(ui: &Ui, session: &Session) -> Html {
 fn guest(ui: &Ui) -> Html {
     html! {
         <div class="notice left" data-cell="guest">
-            <span>{ ui.t.s("cluster.guest") }</span>
+            <span>{ ui.t.s(msg::CLUSTER_GUEST) }</span>
             <span class="sp" />
             <button
                 class="btn sm"
                 data-do="own"
                 onclick={Callback::from(|_: MouseEvent| cluster::leave_guest())}
             >
-                { ui.t.s("cluster.own") }
+                { ui.t.s(msg::CLUSTER_OWN) }
             </button>
         </div>
     }
@@ -169,13 +167,15 @@ fn guest(ui: &Ui) -> Html {
 fn close(ui: &Ui, action: impl Fn() -> SessionAction + 'static) -> Html {
     let session = ui.session.clone();
     let onclick = move |_| session.dispatch(action());
-    html! { <button class="tool sm" aria-label={ui.t.s("panel.close")} {onclick}>{ icon("cross") }</button> }
+    html! {
+        <button class="tool sm" aria-label={ui.t.s(msg::PANEL_CLOSE)} {onclick}>{ icon("cross") }</button>
+    }
 }
 
 /// Renders a notice with its untranslated detail and its remedies.
 fn notice(ui: &Ui, session: &Session, topic: Topic, detail: &str) -> Html {
-    let button = |&(remedy, label): &(Remedy, &str)| {
-        let (label, ui, learner) = (ui.t.f(label, &[]), ui.clone(), session.course.learner.clone());
+    let button = |&(remedy, label): &(Remedy, Msg)| {
+        let (label, ui, learner) = (ui.t.s(label), ui.clone(), session.course.learner.clone());
         let onclick = move |_| match remedy {
             Remedy::Dismiss => ui.session.dispatch(SessionAction::Dismiss(topic)),
             Remedy::TakeOver => cluster::take_over(),
@@ -189,8 +189,8 @@ fn notice(ui: &Ui, session: &Session, topic: Topic, detail: &str) -> Html {
         html! { <button class="btn sm" {onclick}>{ label }</button> }
     };
     html! {
-        <div class={classes!("notice", topic.class())} role="alert" key={topic.key()}>
-            <span>{ ui.t.f(topic.key(), &[]) }</span>
+        <div class={classes!("notice", topic.class())} role="alert" key={format!("{topic:?}")}>
+            <span>{ ui.t.s(topic.key()) }</span>
             <code lang="en" class={classes!((topic == Topic::InvalidExercise).then_some("lines"))}>
                 { detail }
             </code>
@@ -207,12 +207,12 @@ fn share(ui: &Ui, session: &Session) -> Html {
     let (t, (key, link)) = (ui.t, share.report(session.lesson.is_some()));
     html! {
         <div class="notice left" data-link={link.map(str::to_owned)}>
-            <span role="alert">{ t.f(key, &[]) }</span>
+            <span role="alert">{ t.s(key) }</span>
             <span class="sp" />
             if let Share::Uncopied(link) = share {
-                <input readonly=true aria-label={t.s("cluster.link")} value={link.clone()} />
+                <input readonly=true aria-label={t.s(msg::CLUSTER_LINK)} value={link.clone()} />
             } else if *share == Share::Unavailable {
-                <button class="btn sm" onclick={|_| cluster::export()}>{ t.s("cluster.export") }</button>
+                <button class="btn sm" onclick={|_| cluster::export()}>{ t.s(msg::CLUSTER_EXPORT) }</button>
             }
             { close(ui, || SessionAction::DismissShare) }
         </div>
@@ -222,18 +222,20 @@ fn share(ui: &Ui, session: &Session) -> Html {
 /// Offers to switch to the abandoned branch of the timeline.
 fn fork(ui: &Ui, session: &Session) -> Html {
     let Some(Fork { end, first_line, undone }) = &session.timeline.fork else { return Html::default() };
+    let text =
+        if *undone { ui.t.s(msg::UNDO_DONE).into() } else { say!(ui.t, msg::FORK_TEXT, event = num(*end)) };
     html! {
         <div class="notice left" role="status">
-            <span>{ ui.t.f(if *undone { "undo.done" } else { "fork.text" }, &[("event", num(*end))]) }</span>
+            <span>{ text }</span>
             if !first_line.is_empty() {
-                if !undone { <span class="lab">{ ui.t.s("fork.first-input") }</span> }
+                if !undone { <span class="lab">{ ui.t.s(msg::FORK_FIRST_INPUT) }</span> }
                 <code lang="en">{ first_line }</code>
             }
             <span
                 class="sp"
             />
             <button class="btn sm" data-do="reopen" onclick={|_| cluster::switch_timeline()}>
-                { ui.t.s("fork.restore") }
+                { ui.t.s(msg::FORK_RESTORE) }
             </button>
             { close(ui, || SessionAction::Forked(None)) }
         </div>

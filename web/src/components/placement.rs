@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::state::view::{ViewAction, ViewKind};
 use crate::state::views::storage::StorageAction;
 use crate::ui::Ui;
-use i18n::num;
+use i18n::{msg, num, say};
 
 /// Renders `row`. `member` owns the file, unless it is a snapshot file.
 pub fn placement(ui: &Ui, member: Option<&str>, row: &RowLocation) -> Html {
@@ -34,8 +34,7 @@ pub fn placement(ui: &Ui, member: Option<&str>, row: &RowLocation) -> Html {
         view.dispatch(ViewAction::Show(ViewKind::Storage));
     };
     let path: Vec<_> = row.ancestors.iter().chain([&row.page]).map(u64::to_string).collect();
-    let position =
-        [("size", t.f("bytes", &[("n", num(row.value.len() as u32))])), ("offset", num(row.value.start))];
+    let size = say!(t, msg::BYTES, n = num(row.value.len() as u32));
     html! {
         <div
             class="placement full"
@@ -45,31 +44,31 @@ pub fn placement(ui: &Ui, member: Option<&str>, row: &RowLocation) -> Html {
             <div class="row wrap">
                 <b>
                     { member.map(|name| format!("{name} · ")) }
-                    { t.f("storage.page.number", &[("id", row.page.to_string())]) }
+                    { say!(t, msg::STORAGE_PAGE_NUMBER, id = row.page) }
                 </b>
-                <span>{ t.f("storage.row.position", &position) }</span>
-                <span class="lab">{ t.s("storage.page.offset") }{ " " }{ num(row.file_offset()) }</span>
+                <span>{ say!(t, msg::STORAGE_ROW_POSITION, offset = num(row.value.start), size) }</span>
+                <span class="lab">{ t.s(msg::STORAGE_PAGE_OFFSET) }{ " " }{ num(row.file_offset()) }</span>
                 if row.overflow > 0 {
                     <span class="lab">
-                        { t.s("storage.page.overflow") }
+                        { t.s(msg::STORAGE_PAGE_OVERFLOW) }
                         { ": " }
-                        { t.f("storage.page.pages", &[("n", row.overflow.to_string())]) }
+                        { say!(t, msg::STORAGE_PAGE_PAGES, n = row.overflow) }
                     </span>
                 }
                 <span
                     class="lab"
                 >
-                    { t.f("placement.path", &[("pages", path.join(" → "))]) }
+                    { say!(t, msg::PLACEMENT_PATH, pages = path.join(" → ")) }
                 </span>
                 <span class="sp" />
-                <button class="btn sm" data-do="open-page" {onclick}>{ t.s("placement.open") }</button>
+                <button class="btn sm" data-do="open-page" {onclick}>{ t.s(msg::PLACEMENT_OPEN) }</button>
             </div>
             <div class="page-bar" aria-hidden="true">
-                { part("", t.s("placement.before"), row.key.start) }
-                { part("this-row", t.s("placement.key"), row.key.len() as u32) }
+                { part("", t.s(msg::PLACEMENT_BEFORE), row.key.start) }
+                { part("this-row", t.s(msg::PLACEMENT_KEY), row.key.len() as u32) }
                 { part("this-row", "mvccpb.KeyValue", row.value.len() as u32) }
-                { part("", t.s("placement.after"), row.used - row.value.end) }
-                { part("unused", t.s("placement.unused"), capacity - row.used) }
+                { part("", t.s(msg::PLACEMENT_AFTER), row.used - row.value.end) }
+                { part("unused", t.s(msg::PLACEMENT_UNUSED), capacity - row.used) }
             </div>
         </div>
     }

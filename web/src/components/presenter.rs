@@ -2,6 +2,7 @@
 
 use gloo::events::EventListener;
 use gloo::utils::{document, document_element};
+use i18n::msg;
 use yew::prelude::*;
 
 use crate::state::frame::FrameAction;
@@ -40,7 +41,7 @@ pub fn presenter(props: &Props) -> Html {
             if let Some(command) = &props.command {
                 <code class="cut" lang="en">{ "$ " }{ command }</code>
             } else {
-                <span class="lab cut">{ t.s("present.hint") }</span>
+                <span class="lab cut">{ t.s(msg::PRESENT_HINT) }</span>
             }
             <span class="sp" />
             <button
@@ -48,7 +49,7 @@ pub fn presenter(props: &Props) -> Html {
                 data-do="stop-presenting"
                 onclick={props.ui.on_frame(FrameAction::Present(false))}
             >
-                { t.s("present.stop") }
+                { t.s(msg::PRESENT_STOP) }
             </button>
         </header>
     }

@@ -5,16 +5,16 @@ use yew::prelude::*;
 
 use super::turn_on_encryption::TurnOnEncryption;
 use crate::ui::Ui;
-use i18n::{T, num};
+use i18n::{Msg, T, msg, num, say, terms};
 
 /// Returns the locale key of a role's name.
-pub fn role_key(role: RaftRole) -> &'static str {
+pub fn role_key(role: RaftRole) -> Msg {
     match role {
-        RaftRole::Follower => "role.follower",
-        RaftRole::Leader => "role.leader",
-        RaftRole::Candidate | RaftRole::PreCandidate => "role.candidate",
-        RaftRole::Learner => "role.learner",
-        RaftRole::Stopped => "role.stopped",
+        RaftRole::Follower => msg::ROLE_FOLLOWER,
+        RaftRole::Leader => msg::ROLE_LEADER,
+        RaftRole::Candidate | RaftRole::PreCandidate => msg::ROLE_CANDIDATE,
+        RaftRole::Learner => msg::ROLE_LEARNER,
+        RaftRole::Stopped => msg::ROLE_STOPPED,
     }
 }
 
@@ -24,14 +24,14 @@ pub fn processes(ui: &Ui, cluster: &Cluster, paused: bool) -> Html {
     let is_member = |name: &str| cluster.members.iter().any(|m| m.name == name);
     html! {
         <>
-            <h3>{ t.s("processes.title") }</h3>
+            <h3>{ t.s(msg::PROCESSES_TITLE) }</h3>
             <table class="tbl processes">
                 <thead>
                     <tr>
-                        <th>{ t.s("start.process") }</th>
-                        <th>{ t.s("start.state") }</th>
-                        <th class="r">{ t.s("start.revision") }</th>
-                        <th class="r">{ t.s("cluster.data") }</th>
+                        <th>{ t.s(msg::START_PROCESS) }</th>
+                        <th>{ t.s(msg::START_STATE) }</th>
+                        <th class="r">{ t.s(msg::START_REVISION) }</th>
+                        <th class="r">{ t.s(msg::CLUSTER_DATA) }</th>
                     </tr>
                 </thead>
                 <tbody>
@@ -39,7 +39,7 @@ pub fn processes(ui: &Ui, cluster: &Cluster, paused: bool) -> Html {
                     for p in cluster.processes.iter().filter(|p| !is_member(&p.name)) {
                         <tr>
                             <td lang="en">{ &p.name }</td>
-                            <td colspan="3">{ t.f(&format!("process.{}", p.state), &[]) }</td>
+                            <td colspan="3">{ t.s(terms::process_state(p.state)) }</td>
                         </tr>
                     }
                 </tbody>
@@ -50,7 +50,7 @@ pub fn processes(ui: &Ui, cluster: &Cluster, paused: bool) -> Html {
 }
 
 fn member(t: T, m: &Member) -> Html {
-    let term = (m.role == RaftRole::Leader).then(|| t.f("cluster.term", &[("n", m.term.to_string())]));
+    let term = (m.role == RaftRole::Leader).then(|| say!(t, msg::CLUSTER_TERM, n = m.term));
     let running = m.role != RaftRole::Stopped;
     html! {
         <tr>
@@ -67,8 +67,11 @@ fn member(t: T, m: &Member) -> Html {
 
 fn encryption(ui: &Ui, cluster: &Cluster, paused: bool) -> Html {
     let t = ui.t;
-    let rest =
-        if cluster.encryption.is_empty() { t.s("encryption.everything") } else { t.s("encryption.rest") };
+    let rest = if cluster.encryption.is_empty() {
+        t.s(msg::ENCRYPTION_EVERYTHING)
+    } else {
+        t.s(msg::ENCRYPTION_REST)
+    };
     // Only a running server has a configuration in force.
     if cluster.apiservers.get(ui.server.index).is_none_or(|server| !server.process.alive) {
         return Html::default();
@@ -76,19 +79,19 @@ fn encryption(ui: &Ui, cluster: &Cluster, paused: bool) -> Html {
     let has_wildcard = cluster.encryption.iter().any(|(resource, _)| resource == "*.*");
     html! {
         <>
-            <h3>{ t.s("encryption.title") }</h3>
+            <h3>{ t.s(msg::ENCRYPTION_TITLE) }</h3>
             <dl class="facts">
                 for (resource, prefix) in &cluster.encryption {
                     <div>
                         <dt lang="en">{ resource }</dt>
                         if prefix.is_empty() {
-                            <dd>{ t.s("encryption.plain") }</dd>
+                            <dd>{ t.s(msg::ENCRYPTION_PLAIN) }</dd>
                         } else {
                             <dd class="mono" lang="en">{ prefix }</dd>
                         }
                     </div>
                 }
-                if !has_wildcard { <div><dt>{ rest }</dt><dd>{ t.s("encryption.plain") }</dd></div> }
+                if !has_wildcard { <div><dt>{ rest }</dt><dd>{ t.s(msg::ENCRYPTION_PLAIN) }</dd></div> }
             </dl>
             <TurnOnEncryption ui={ui.clone()} resource="secrets" {paused} />
         </>

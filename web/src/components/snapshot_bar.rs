@@ -1,5 +1,6 @@
 //! The bar above the view while a database file is being read or is open. It says what the view shows.
 
+use i18n::{msg, say};
 use protocol::query::{DecodeStage, Value};
 use protocol::snapshot::Checksum;
 use yew::prelude::*;
@@ -49,9 +50,9 @@ pub fn snapshot_bar(props: &Props) -> Html {
             "reading",
             html! {
                 <>
-                    <span class="about" role="status">{ name(file) }{ t.s("snapshot.reading") }</span>
-                    <progress max="100" value={percent.to_string()} aria-label={t.s("snapshot.progress")} />
-                    { close(t.s("snapshot.cancel")) }
+                    <span class="about" role="status">{ name(file) }{ t.s(msg::SNAPSHOT_READING) }</span>
+                    <progress max="100" value={percent.to_string()} aria-label={t.s(msg::SNAPSHOT_PROGRESS)} />
+                    { close(t.s(msg::SNAPSHOT_CANCEL)) }
                 </>
             },
         ),
@@ -61,14 +62,14 @@ pub fn snapshot_bar(props: &Props) -> Html {
                 <>
                     <span class="about" role="alert">
                         { name(file) }
-                        { t.s("snapshot.failed") }
+                        { t.s(msg::SNAPSHOT_FAILED) }
                         { " " }
                         <code lang="en">{ error }</code>
                     </span>
                     <button class="btn sm" onclick={upload::on_click(ui, Target::Snapshot)}>
-                        { t.s("snapshot.another") }
+                        { t.s(msg::SNAPSHOT_ANOTHER) }
                     </button>
-                    { close(t.s("panel.close")) }
+                    { close(t.s(msg::PANEL_CLOSE)) }
                 </>
             },
         ),
@@ -79,16 +80,16 @@ pub fn snapshot_bar(props: &Props) -> Html {
                 html! {
                     <>
                         <span class="about" role="status">
-                            { t.f("snapshot.simulated", &[("name", file.name.clone())]) }
+                            { say!(t, msg::SNAPSHOT_SIMULATED, name = file.name) }
                         </span>
                         <button
                             class="btn sm"
                             data-do="snapshot-show"
                             onclick={move |_| dispatcher.dispatch(ViewAction::Show(ViewKind::Storage))}
                         >
-                            { t.s("snapshot.show") }
+                            { t.s(msg::SNAPSHOT_SHOW) }
                         </button>
-                        { close(t.s("snapshot.close")) }
+                        { close(t.s(msg::SNAPSHOT_CLOSE)) }
                     </>
                 },
             )
@@ -102,7 +103,7 @@ pub fn snapshot_bar(props: &Props) -> Html {
                         <span class="about" role="status">
                             { icon("lock") }
                             { name(&file.name) }
-                            { t.s("snapshot.read-only") }
+                            { t.s(msg::SNAPSHOT_READ_ONLY) }
                         </span>
                         { export_button(props) }
                         <button
@@ -111,9 +112,9 @@ pub fn snapshot_bar(props: &Props) -> Html {
                             aria-expanded={editing.to_string()}
                             onclick={move |_| toggle.set(!*toggle)}
                         >
-                            { t.s("snapshot.decrypt") }
+                            { t.s(msg::SNAPSHOT_DECRYPT) }
                         </button>
-                        { close(t.s("snapshot.close")) }
+                        { close(t.s(msg::SNAPSHOT_CLOSE)) }
                         if *editing { { configuration(props) } }
                         { warnings(props, file) }
                     </>
@@ -122,7 +123,7 @@ pub fn snapshot_bar(props: &Props) -> Html {
         }
     };
     html! {
-        <section class="snapshot-bar" data-state={state} aria-label={t.s("snapshot.label")}>
+        <section class="snapshot-bar" data-state={state} aria-label={t.s(msg::SNAPSHOT_LABEL)}>
             { content }
         </section>
     }
@@ -141,7 +142,7 @@ fn export_button(props: &Props) -> Html {
     let Some((key, revision)) = props.view.keys.key.clone().zip(revision) else { return Html::default() };
     html! {
         <button class="btn sm" data-do="snapshot-export" onclick={move |_| snapshot::export(&key, revision)}>
-            { props.ui.t.s("snapshot.export") }
+            { props.ui.t.s(msg::SNAPSHOT_EXPORT) }
         </button>
     }
 }
@@ -152,7 +153,7 @@ fn configuration(Props { ui, view, .. }: &Props) -> Html {
     html! {
         <div class="snapshot-config">
             <label>
-                <span class="lab">{ t.s("snapshot.config") }</span>
+                <span class="lab">{ t.s(msg::SNAPSHOT_CONFIG) }</span>
                 <textarea
                     class="mono area"
                     data-do="snapshot-config"
@@ -166,7 +167,7 @@ fn configuration(Props { ui, view, .. }: &Props) -> Html {
                 />
             </label>
             <button class="btn sm" onclick={upload::on_click(ui, Target::SnapshotConfig)}>
-                { t.s("own.open") }
+                { t.s(msg::OWN_OPEN) }
             </button>
         </div>
     }
@@ -181,16 +182,16 @@ fn warnings(props: &Props, file: &OpenFile) -> Html {
     html! {
         <>
             if file.info.checksum == Checksum::Mismatch {
-                <p class="bad" role="alert">{ t.s("snapshot.checksum") }</p>
+                <p class="bad" role="alert">{ t.s(msg::SNAPSHOT_CHECKSUM) }</p>
             }
             if let Some(error) = &state.config_error {
                 <p class="bad" role="alert"><code lang="en">{ error }</code></p>
             } else if let Some(step) = encrypted {
                 <p data-cell="snapshot-encrypted">
                     { match () {
-                () if step.found.starts_with("k8s:enc:kms:") => t.s("snapshot.kms"),
-                () if state.config.trim().is_empty() => t.s("snapshot.encrypted"),
-                () => t.s("snapshot.wrong-key"),
+                () if step.found.starts_with("k8s:enc:kms:") => t.s(msg::SNAPSHOT_KMS),
+                () if state.config.trim().is_empty() => t.s(msg::SNAPSHOT_ENCRYPTED),
+                () => t.s(msg::SNAPSHOT_WRONG_KEY),
             } }
                 </p>
             }

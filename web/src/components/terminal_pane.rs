@@ -1,5 +1,6 @@
 //! One terminal tab: the xterm.js screen, and a note when its command cannot proceed.
 
+use i18n::{msg, say};
 use protocol::TermId;
 use protocol::query::CommandWritesQuery;
 use wasm_bindgen::prelude::*;
@@ -37,7 +38,7 @@ pub fn terminal_pane(props: &Props) -> Html {
     let writes =
         use_query((props.visible && !props.ui.in_lesson()).then_some(CommandWritesQuery { term: id }));
     let writes = writes.found().filter(|_| !props.busy);
-    let name = t.f("terminal.name", &[("n", id.to_string())]);
+    let name = say!(t, msg::TERMINAL_NAME, n = id);
     html! {
         <div
             class={classes!("terminal", (!props.visible).then_some("inactive"))}
@@ -46,7 +47,7 @@ pub fn terminal_pane(props: &Props) -> Html {
         >
             <div class="terminal-scroll"><Screen ui={props.ui.clone()} {id} label={name} /></div>
             if props.beside_snapshot {
-                <p class="command-writes" role="note">{ t.s("terminal.simulated") }</p>
+                <p class="command-writes" role="note">{ t.s(msg::TERMINAL_SIMULATED) }</p>
             } else if let Some(totals) = writes {
                 <p class="command-writes">
                     { i18n::changes::after_command(t, &totals) }
@@ -56,7 +57,7 @@ pub fn terminal_pane(props: &Props) -> Html {
                         data-do="show-changes"
                         onclick={changes::open(&props.ui, ChangesAction::Scope(totals.scope))}
                     >
-                        { t.s("changes.show") }
+                        { t.s(msg::CHANGES_SHOW) }
                     </button>
                 </p>
             }
@@ -75,19 +76,19 @@ fn note(props: &Props) -> Option<Html> {
                 data-do="asked"
                 onclick={move |_| view.dispatch(ViewAction::Editor(DocumentAction::ShowQueued(id)))}
             >
-                { t.s("terminal.asked") }
+                { t.s(msg::TERMINAL_ASKED) }
             </button>
         },
         true if props.paused => html! {
             <>
-                { t.s("terminal.paused") }
+                { t.s(msg::TERMINAL_PAUSED) }
                 { " " }
                 <button class="l" data-do="run-terminal" onclick={move |_| cluster::run(speed)}>
-                    { t.s("terminal.resume") }
+                    { t.s(msg::TERMINAL_RESUME) }
                 </button>
             </>
         },
-        false => t.f("terminal.unreached", &[("endpoint", props.other_endpoint?.into())]).into(),
+        false => say!(t, msg::TERMINAL_UNREACHED, endpoint = props.other_endpoint?).into(),
         _ => return None,
     };
     Some(html! { <p class={classes!("terminal-note", props.busy.then_some("waiting"))}>{ content }</p> })
@@ -114,7 +115,9 @@ struct Closures {
 fn screen(props: &ScreenProps) -> Html {
     let node = use_node_ref();
     let closures = use_mut_ref(|| None::<Closures>);
-    let (printed, ended) = (props.ui.t.s("terminal.printed"), props.ui.t.s("terminal.ended"));
+    // The terminal fills these in.
+    let printed = say!(props.ui.t, msg::TERMINAL_PRINTED, n = "{n}", last = "{last}");
+    let ended = say!(props.ui.t, msg::TERMINAL_ENDED, list = "{list}");
     {
         let (node, id, label, ui) = (node.clone(), props.id, props.label.clone(), props.ui.clone());
         use_effect_with((), move |_| {

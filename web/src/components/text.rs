@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::{msg, say};
 use protocol::query::{Field, Layer, Origin, Role};
 use yew::prelude::*;
 
@@ -134,7 +135,7 @@ pub fn text<W: 'static>(props: &Props<W>) -> Html {
                 }
             }) }
             if more > 0 {
-                <div class="lab">{ props.ui.t.f("text.more", &[("n", i18n::num(more as u64))]) }</div>
+                <div class="lab">{ say!(props.ui.t, msg::TEXT_MORE, n = i18n::num(more as u64)) }</div>
             }
         </div>
     }

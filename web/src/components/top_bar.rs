@@ -1,5 +1,6 @@
 //! The top bar: the views, Lessons, Teach, Cluster, Share, Present, the language and the menu.
 
+use i18n::{msg, say};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -57,12 +58,11 @@ pub fn top_bar(props: &Props) -> Html {
     };
     let (sender, focus) = (ui.clone(), props.focus);
     let share = Callback::from(move |()| cluster::share(&sender, focus));
-    let members =
-        (props.members > 0).then(|| t.f("cluster.member_count", &[("n", props.members.to_string())]));
+    let members = (props.members > 0).then(|| say!(t, msg::CLUSTER_MEMBER_COUNT, n = props.members));
     let cluster = html! {
         <>
             <span>
-                { t.s("cluster.title") }
+                { t.s(msg::CLUSTER_TITLE) }
                 if let Some(members) = members { <span class="member-count">{ ": " }{ members }</span> }
             </span>
             { icon("down") }
@@ -71,14 +71,18 @@ pub fn top_bar(props: &Props) -> Html {
     html! {
         <header class="top" id="region-top">
             <h1 class="brand">
-                <button data-do="home" title={t.s("start.show")} onclick={move |_| page::show_start(&home)}>
+                <button
+                    data-do="home"
+                    title={t.s(msg::START_SHOW)}
+                    onclick={move |_| page::show_start(&home)}
+                >
                     { logo() }
                     <span lang="en">{ "etcdscope" }</span>
                 </button>
             </h1>
             { views(props) }
             <div class="tools">
-                { panel_button(Panel::Lessons, "lessons", t.s("lesson.title").into()) }
+                { panel_button(Panel::Lessons, "lessons", t.s(msg::LESSON_TITLE).into()) }
                 if !narrow {
                     <button
                         class="tab"
@@ -86,15 +90,15 @@ pub fn top_bar(props: &Props) -> Html {
                         aria-current={props.view_kind.is_none().then_some("page")}
                         onclick={teach}
                     >
-                        { t.s("teach.title") }
+                        { t.s(msg::TEACH_TITLE) }
                     </button>
                     <span class="vsep" />
                     { panel_button(Panel::Cluster, "cluster", cluster) }
                     <button class="tool" data-do="share" onclick={share.reform(|_| ())}>
-                        { t.s("cluster.share") }
+                        { t.s(msg::CLUSTER_SHARE) }
                     </button>
                     <button class="tool" data-do="present" onclick={ui.on_frame(FrameAction::Present(true))}>
-                        { t.s("present.start") }
+                        { t.s(msg::PRESENT_START) }
                     </button>
                     { language_select(t, &props.prefs) }
                 }
@@ -119,7 +123,7 @@ fn views(props: &Props) -> Html {
         }
     };
     html! {
-        <nav class="views" aria-label={t.s("views.label")}>
+        <nav class="views" aria-label={t.s(msg::VIEWS_LABEL)}>
             { for ViewKind::ALL.into_iter().map(|kind| {
                 let view = props.ui.view.clone();
                 html! {
@@ -135,8 +139,8 @@ fn views(props: &Props) -> Html {
                 }
             }) }
             <MoreViews ui={props.ui.clone()} current={props.view_kind.filter(|kind| MORE.contains(kind))} />
-            <select class="view-select" aria-label={t.s("views.label")} {onchange}>
-                if props.view_kind.is_none() { <option selected=true>{ t.s("teach.title") }</option> }
+            <select class="view-select" aria-label={t.s(msg::VIEWS_LABEL)} {onchange}>
+                if props.view_kind.is_none() { <option selected=true>{ t.s(msg::TEACH_TITLE) }</option> }
                 // A browser ignores `selected` on an option that the user has picked, so the key replaces the element.
                 { for ViewKind::ALL.into_iter().map(|kind| {
                     let selected = Some(kind) == props.view_kind;
@@ -180,7 +184,7 @@ fn more_views(MoreProps { ui, current }: &MoreProps) -> Html {
                 aria-expanded={open.to_string()}
                 onclick={move |_| toggle.set(!*toggle)}
             >
-                { t.s(current.map_or("views.more", ViewKind::key)) }
+                { t.s(current.map_or(msg::VIEWS_MORE, ViewKind::key)) }
                 { icon("down") }
             </button>
             if *open { <ul class="menu-items">{ for MORE.map(item) }</ul> }

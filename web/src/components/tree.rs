@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use i18n::{Msg, msg};
 use protocol::query::{Field, Form, Origin, Role, Value};
 use yew::prelude::*;
 
@@ -27,17 +28,17 @@ pub fn origin_class(origin: Origin) -> &'static str {
 }
 
 /// Returns the locale key of an origin's name.
-pub fn origin_key(origin: Origin) -> &'static str {
+pub fn origin_key(origin: Origin) -> Msg {
     match origin {
-        Origin::User => "origin.you",
-        Origin::Defaults => "origin.defaults",
-        Origin::Annotation => "origin.annotation",
-        Origin::ManagedFields => "origin.managed",
-        Origin::Admission => "origin.admission",
-        Origin::System => "origin.system",
-        Origin::Status => "origin.status",
-        Origin::Envelope => "origin.envelope",
-        Origin::Unknown => "origin.unknown",
+        Origin::User => msg::ORIGIN_YOU,
+        Origin::Defaults => msg::ORIGIN_DEFAULTS,
+        Origin::Annotation => msg::ORIGIN_ANNOTATION,
+        Origin::ManagedFields => msg::ORIGIN_MANAGED,
+        Origin::Admission => msg::ORIGIN_ADMISSION,
+        Origin::System => msg::ORIGIN_SYSTEM,
+        Origin::Status => msg::ORIGIN_STATUS,
+        Origin::Envelope => msg::ORIGIN_ENVELOPE,
+        Origin::Unknown => msg::ORIGIN_UNKNOWN,
     }
 }
 
@@ -200,17 +201,17 @@ pub fn tree(props: &Props) -> Html {
     html! {
         <>
             <div class="tr hdr" aria-hidden="true">
-                <span>{ t.s("tree.field") }</span>
-                <span>{ t.s("tree.number") }</span>
-                <span>{ t.s("tree.bytes") }</span>
-                <span class="ln">{ t.s("tree.length") }</span>
+                <span>{ t.s(msg::TREE_FIELD) }</span>
+                <span>{ t.s(msg::TREE_NUMBER) }</span>
+                <span>{ t.s(msg::TREE_BYTES) }</span>
+                <span class="ln">{ t.s(msg::TREE_LENGTH) }</span>
             </div>
             <div
                 class="tree scroll"
                 ref={node}
                 role="tree"
                 tabindex="0"
-                aria-label={t.s("tree.label")}
+                aria-label={t.s(msg::TREE_LABEL)}
                 {onkeydown}
                 {onscroll}
                 aria-activedescendant={cursor.filter(|i| drawn.contains(i)).map(|i| format!("f{i}"))}

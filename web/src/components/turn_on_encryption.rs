@@ -1,5 +1,6 @@
 //! The button that turns encryption on for a resource.
 
+use i18n::msg;
 use protocol::query::EncryptionQuery;
 use yew::prelude::*;
 
@@ -29,8 +30,8 @@ pub fn turn_on_encryption(props: &Props) -> Html {
     let (ui, resource, paused) = (props.ui.clone(), props.resource.clone(), props.paused);
     let label = match TurnOn::plan(&current, &resource) {
         TurnOn::Done => return html! { if let Some(text) = &props.done { <p role="status">{ text }</p> } },
-        TurnOn::Configure(_) => ui.t.s("encryption.open"),
-        TurnOn::Edit => ui.t.s("encryption.configure"),
+        TurnOn::Configure(_) => ui.t.s(msg::ENCRYPTION_OPEN),
+        TurnOn::Edit => ui.t.s(msg::ENCRYPTION_CONFIGURE),
     };
     let onclick = move |_| encrypt::turn_on(&ui, &current, &resource, paused);
     html! { <button class="btn" data-do="turn-on-encryption" {onclick}>{ label }</button> }

@@ -3,6 +3,7 @@
 //! As a side column it shows a panel above a terminal, each with its own tabs. As a drawer it shows one of them. The
 //! editor and the terminals stay mounted in both forms, so they keep their history.
 
+use i18n::{msg, say};
 use protocol::Profile;
 use protocol::query::RaftRole;
 use yew::prelude::*;
@@ -82,10 +83,14 @@ pub fn dock(props: &Props) -> Html {
     let file = view.editor.doc.path.rsplit('/').next().unwrap_or_default();
     let editor = TabItem {
         tab: Tab::Editor,
-        title: if column || frame.lesson.needs.file && !layout.narrow { file } else { t.s("editor.title") }
-            .into(),
+        title: if column || frame.lesson.needs.file && !layout.narrow {
+            file
+        } else {
+            t.s(msg::EDITOR_TITLE)
+        }
+        .into(),
         abbreviation: None,
-        badge: view.editor.doc.edited.then(|| t.s("editor.unsaved")),
+        badge: view.editor.doc.edited.then(|| t.s(msg::EDITOR_UNSAVED)),
     };
     let detail = TabItem { tab: Tab::Detail, title: detail_title.into(), abbreviation: None, badge: None };
     let mut panels: Vec<TabItem> = [editor].into_iter().chain(has_detail.then_some(detail)).collect();
@@ -102,9 +107,9 @@ pub fn dock(props: &Props) -> Html {
     let mut tabs: Vec<TabItem> = (frame.terminals.iter())
         .map(|&id| TabItem {
             tab: Tab::Terminal(id),
-            title: t.f("terminal.name", &[("n", id.to_string())]),
+            title: say!(t, msg::TERMINAL_NAME, n = id),
             abbreviation: (crowded && id > 1).then(|| id.to_string()),
-            badge: session.busy(id).then(|| t.s("terminal.busy")),
+            badge: session.busy(id).then(|| t.s(msg::TERMINAL_BUSY)),
         })
         .collect();
     if !column {
@@ -134,7 +139,7 @@ pub fn dock(props: &Props) -> Html {
     html! {
         <aside
             class={classes!("dock", (!column && !frame.drawer_open).then_some("closed"))}
-            aria-label={t.s("dock.label")}
+            aria-label={t.s(msg::DOCK_LABEL)}
             inert={session.lifecycle == Lifecycle::Restoring}
         >
             if column { { width_splitter(props) } }
@@ -143,7 +148,7 @@ pub fn dock(props: &Props) -> Html {
                     <div class="tab-bar">
                         <TabList
                             ui={ui.clone()}
-                            label={t.s("dock.panels")}
+                            label={t.s(msg::DOCK_PANELS)}
                             items={panels}
                             selected={side_tab}
                         />
@@ -169,7 +174,9 @@ pub fn dock(props: &Props) -> Html {
                     </div>
                 }
                 if visible(Tab::Messages) {
-                    <div class="detail" role="tabpanel" aria-label={t.s("net.title")}>{ message_list() }</div>
+                    <div class="detail" role="tabpanel" aria-label={t.s(msg::NET_TITLE)}>
+                        { message_list() }
+                    </div>
                 }
             </div>
             <div class="dock-terminals" id="region-terminals">
@@ -177,7 +184,7 @@ pub fn dock(props: &Props) -> Html {
                 <div class="tab-bar">
                     <TabList
                         ui={ui.clone()}
-                        label={t.s(if column { "terminals" } else { "dock.label" })}
+                        label={t.s(if column { msg::TERMINALS } else { msg::DOCK_LABEL })}
                         items={tabs}
                         selected={if column { terminal } else { front }}
                     />
@@ -212,15 +219,15 @@ fn buttons(Props { ui, view, layout, .. }: &Props, terminal_visible: bool) -> Ht
         Callback::from(move |_| actions::terminal::close(&ui, id))
     };
     let enlarged = frame.lesson.height.is_none().then_some(*layout.terminal_range.end());
-    let close_label = t.f("terminal.close", &[("n", id.to_string())]);
+    let close_label = say!(t, msg::TERMINAL_CLOSE, n = id);
     html! {
         <>
             if frame.terminals.len() < MAX_TERMINALS {
                 <button
                     class="tool"
                     data-do="new-terminal"
-                    aria-label={t.s("terminal.new")}
-                    title={t.s("terminal.new")}
+                    aria-label={t.s(msg::TERMINAL_NEW)}
+                    title={t.s(msg::TERMINAL_NEW)}
                     onclick={ui.on_frame(FrameAction::NewTerminal)}
                 >
                     { icon("plus") }
@@ -243,11 +250,11 @@ fn buttons(Props { ui, view, layout, .. }: &Props, terminal_visible: bool) -> Ht
                 <button
                     class="tool"
                     data-do="widen"
-                    aria-label={t.s("terminal.widen")}
+                    aria-label={t.s(msg::TERMINAL_WIDEN)}
                     aria-pressed={widened.to_string()}
                     onclick={ui.on_frame(FrameAction::ToggleWiden)}
                 >
-                    if layout.narrow { { icon("widen") } } else { { t.s("terminal.widen") } }
+                    if layout.narrow { { icon("widen") } } else { { t.s(msg::TERMINAL_WIDEN) } }
                 </button>
             }
             if layout.mode == Mode::Lesson && !layout.narrow && frame.drawer_open {
@@ -256,14 +263,14 @@ fn buttons(Props { ui, view, layout, .. }: &Props, terminal_visible: bool) -> Ht
                     data-do="enlarge"
                     onclick={ui.on_frame(FrameAction::LessonHeight(enlarged))}
                 >
-                    { t.s(if enlarged.is_some() { "terminal.enlarge" } else { "terminal.shrink" }) }
+                    { t.s(if enlarged.is_some() { msg::TERMINAL_ENLARGE } else { msg::TERMINAL_SHRINK }) }
                 </button>
             }
             if !layout.side_column {
                 <button
                     class="tool"
                     data-do="drawer"
-                    aria-label={t.s("dock.label")}
+                    aria-label={t.s(msg::DOCK_LABEL)}
                     aria-expanded={frame.drawer_open.to_string()}
                     onclick={ui.on_frame(FrameAction::Drawer(!frame.drawer_open))}
                 >
@@ -279,7 +286,7 @@ fn width_splitter(Props { ui, layout, .. }: &Props) -> Html {
     let onchange = Callback::from(move |width| resize.frame(FrameAction::SideWidth(width)));
     html! {
         <Splitter
-            label={ui.t.s("dock.width")}
+            label={ui.t.s(msg::DOCK_WIDTH)}
             vertical=true
             value={layout.side_width}
             range={layout.side_range.clone()}
@@ -299,7 +306,7 @@ fn height_splitter(Props { ui, layout, .. }: &Props) -> Html {
     });
     html! {
         <Splitter
-            label={ui.t.s("terminal.height")}
+            label={ui.t.s(msg::TERMINAL_HEIGHT)}
             value={layout.terminal_height}
             range={layout.terminal_range.clone()}
             {onchange}

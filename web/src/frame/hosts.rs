@@ -8,13 +8,13 @@ use yew::prelude::*;
 use crate::actions::cluster;
 use crate::state::views::raft::quorum::Network;
 use crate::views::raft::describe_host_failure;
-use i18n::T;
+use i18n::{T, msg};
 
 /// Returns the label and the fault that stop a running host or start a stopped one.
 pub fn toggle(t: T, host: &Host) -> (&'static str, Fault) {
     match (host.running, host.name.clone()) {
-        (true, host) => (t.s("host.stop"), Fault::StopHost { host }),
-        (false, host) => (t.s("host.start"), Fault::StartHost { host }),
+        (true, host) => (t.s(msg::HOST_STOP), Fault::StopHost { host }),
+        (false, host) => (t.s(msg::HOST_START), Fault::StartHost { host }),
     }
 }
 
@@ -27,7 +27,7 @@ pub fn hosts(t: T, cluster: &Cluster, messages: &Messages) -> Html {
         let (label, fault) = toggle(t, host);
         let preview = match host.running {
             true => describe_host_failure(t, Network { cluster, holds: &messages.rules }, host),
-            false => t.s("host.stopped").to_owned(),
+            false => t.s(msg::HOST_STOPPED).to_owned(),
         };
         let id = format!("host-preview-{}", host.name);
         html! {
@@ -49,5 +49,7 @@ pub fn hosts(t: T, cluster: &Cluster, messages: &Messages) -> Html {
             </li>
         }
     };
-    html! { <><h3>{ t.s("host.title") }</h3><ul class="hosts">{ for cluster.hosts.iter().map(row) }</ul></> }
+    html! {
+        <><h3>{ t.s(msg::HOST_TITLE) }</h3><ul class="hosts">{ for cluster.hosts.iter().map(row) }</ul></>
+    }
 }

@@ -15,7 +15,7 @@ use crate::state::highlight::use_highlight;
 use crate::state::session::{Owner, Session};
 use crate::state::view::{Panel, Subject, View, ViewAction, ViewKind};
 use crate::ui::{Ui, typed};
-use i18n::{Lang, T, num};
+use i18n::{Lang, Msg, T, msg, num, say};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -27,26 +27,26 @@ pub struct Props {
 }
 
 /// Shortcuts: the label, the `KeyboardEvent.key`, whether Shift is held, and the locale key of the action.
-const SHORTCUTS: [(&str, &str, bool, &str); 19] = [
-    ("→", "ArrowRight", false, "key.next"),
-    ("←", "ArrowLeft", false, "key.previous"),
-    (".", ".", false, "key.event"),
-    (",", ",", false, "key.back"),
-    ("Home", "Home", false, "key.first"),
-    ("End", "End", false, "key.last"),
-    ("Space", " ", false, "key.run"),
-    ("T", "t", false, "key.table"),
-    ("\\", "\\", false, "key.even"),
-    ("`", "`", false, "key.terminal"),
-    ("F", "f", false, "key.field"),
-    ("Shift F", "f", true, "key.field.back"),
-    ("C", "c", false, "palette.copy"),
-    ("Shift C", "c", true, "palette.copy.path"),
-    ("[", "[", false, "palette.out"),
-    ("]", "]", false, "palette.into"),
-    ("G", "g", false, "key.go"),
-    ("Y", "y", false, "key.panel"),
-    ("P", "p", false, "present.start"),
+const SHORTCUTS: [(&str, &str, bool, Msg); 19] = [
+    ("→", "ArrowRight", false, msg::KEY_NEXT),
+    ("←", "ArrowLeft", false, msg::KEY_PREVIOUS),
+    (".", ".", false, msg::KEY_EVENT),
+    (",", ",", false, msg::KEY_BACK),
+    ("Home", "Home", false, msg::KEY_FIRST),
+    ("End", "End", false, msg::KEY_LAST),
+    ("Space", " ", false, msg::KEY_RUN),
+    ("T", "t", false, msg::KEY_TABLE),
+    ("\\", "\\", false, msg::KEY_EVEN),
+    ("`", "`", false, msg::KEY_TERMINAL),
+    ("F", "f", false, msg::KEY_FIELD),
+    ("Shift F", "f", true, msg::KEY_FIELD_BACK),
+    ("C", "c", false, msg::PALETTE_COPY),
+    ("Shift C", "c", true, msg::PALETTE_COPY_PATH),
+    ("[", "[", false, msg::PALETTE_OUT),
+    ("]", "]", false, msg::PALETTE_INTO),
+    ("G", "g", false, msg::KEY_GO),
+    ("Y", "y", false, msg::KEY_PANEL),
+    ("P", "p", false, msg::PRESENT_START),
 ];
 
 /// The shortcuts of buttons, by `data-do` attribute.
@@ -80,23 +80,25 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     for (at, view_kind) in ViewKind::ALL.into_iter().enumerate() {
         let view = props.ui.view.clone();
         let key = ["1", "2", "3", "4", "5", "6", "7", "8", "9", "0"][at];
-        let name = t.f("palette.view", &[("view", t.s(view_kind.key()).to_string())]);
+        let name = say!(t, msg::PALETTE_VIEW, view = t.s(view_kind.key()));
         add(name, key, Box::new(move || view.dispatch(ViewAction::Open(view_kind))));
     }
     let ui = props.ui.clone();
-    add(t.s("start.show").to_string(), "", Box::new(move || page::show_start(&ui)));
+    add(t.s(msg::START_SHOW).to_string(), "", Box::new(move || page::show_start(&ui)));
     // Copying a field and moving to its neighbours require a highlighted field.
-    let about_field = |name: &str| name.starts_with("palette.");
-    for (shown, key, shift, name) in SHORTCUTS.into_iter().filter(|(.., name)| field || !about_field(name)) {
+    let about_field = [msg::PALETTE_COPY, msg::PALETTE_COPY_PATH, msg::PALETTE_OUT, msg::PALETTE_INTO];
+    for (shown, key, shift, name) in
+        SHORTCUTS.into_iter().filter(|(.., name)| field || !about_field.contains(name))
+    {
         let keys = props.keys.clone();
-        add(t.f(name, &[]), shown, Box::new(move || _ = keys.press(key, shift)));
+        add(t.s(name).into(), shown, Box::new(move || _ = keys.press(key, shift)));
     }
     let keys = props.keys.clone();
-    add(t.f("key.terminal.next", &[]), "Ctrl `", Box::new(move || keys.terminal(Some(0))));
+    add(t.s(msg::KEY_TERMINAL_NEXT).into(), "Ctrl `", Box::new(move || keys.terminal(Some(0))));
     let keys = props.keys.clone();
-    add(t.f("key.escape", &[]), "Esc", Box::new(move || keys.escape()));
-    add(t.f("key.region", &[]), "F6", Box::new(|| dom::next_region(true)));
-    add(t.s("source.own").to_string(), "", {
+    add(t.s(msg::KEY_ESCAPE).into(), "Esc", Box::new(move || keys.escape()));
+    add(t.s(msg::KEY_REGION).into(), "F6", Box::new(|| dom::next_region(true)));
+    add(t.s(msg::SOURCE_OWN).to_string(), "", {
         let view = props.ui.view.clone();
         Box::new(move || {
             view.dispatch(ViewAction::Subject(Subject::Pasted));
@@ -104,18 +106,18 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
         })
     });
     let panels = [
-        (Panel::Files, "panel.files", ""),
-        (Panel::Cluster, "cluster.title", ""),
-        (Panel::Glossary, "glossary.title", ""),
-        (Panel::Help, "help.title", "?"),
+        (Panel::Files, msg::PANEL_FILES, ""),
+        (Panel::Cluster, msg::CLUSTER_TITLE, ""),
+        (Panel::Glossary, msg::GLOSSARY_TITLE, ""),
+        (Panel::Help, msg::HELP_TITLE, "?"),
     ];
     for (panel, name, key) in panels {
         let view = props.ui.view.clone();
-        add(t.f(name, &[]), key, Box::new(move || view.dispatch(ViewAction::Panel(Some(panel)))));
+        add(t.s(name).into(), key, Box::new(move || view.dispatch(ViewAction::Panel(Some(panel)))));
     }
     for (name, what) in open::samples() {
         let ui = props.ui.clone();
-        let label = t.f("palette.open", &[("name", name.to_string()), ("what", t.f(what, &[]))]);
+        let label = say!(t, msg::PALETTE_OPEN, name, what = t.s(what));
         add(label, "", Box::new(move || open::open(&ui, name)));
     }
     let paused = props.session.paused();
@@ -124,33 +126,33 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     match props.session.cluster.encryption.is_empty() {
         _ if !props.session.has_api_server() => {}
         true => add(
-            t.s("encryption.open").to_string(),
+            t.s(msg::ENCRYPTION_OPEN).to_string(),
             "",
             Box::new(move || encrypt::configure(Some(encrypt::EXAMPLE.to_string()), target, paused)),
         ),
         false => add(
-            t.s("encryption.off").to_string(),
+            t.s(msg::ENCRYPTION_OFF).to_string(),
             "",
             Box::new(move || encrypt::configure(None, target, paused)),
         ),
     }
     add(
-        t.f("cache.restart", &[("name", server.name.to_string())]),
+        say!(t, msg::CACHE_RESTART, name = server.name),
         "",
         Box::new(move || command::restart_server(&server, paused)),
     );
-    add(t.s("terminal.new").to_string(), "", view(|| ViewAction::Frame(FrameAction::NewTerminal)));
+    add(t.s(msg::TERMINAL_NEW).to_string(), "", view(|| ViewAction::Frame(FrameAction::NewTerminal)));
     let ui = props.ui.clone();
-    add(t.s("lesson.file").to_string(), "", Box::new(move || upload::choose(&ui, Target::Exercise)));
+    add(t.s(msg::LESSON_FILE).to_string(), "", Box::new(move || upload::choose(&ui, Target::Exercise)));
     let ui = props.ui.clone();
-    add(t.s("undo.command").to_string(), "", Box::new(move || cluster::undo_command(&ui)));
+    add(t.s(msg::UNDO_COMMAND).to_string(), "", Box::new(move || cluster::undo_command(&ui)));
     if props.session.is_copy() {
-        add(t.s("tabs.take-over").to_string(), "", Box::new(cluster::take_over));
+        add(t.s(msg::TABS_TAKE_OVER).to_string(), "", Box::new(cluster::take_over));
     }
     if props.session.lesson.is_some() {
-        add(t.s("lesson.leave").to_string(), "", Box::new(cluster::leave_guest));
+        add(t.s(msg::LESSON_LEAVE).to_string(), "", Box::new(cluster::leave_guest));
     } else if matches!(props.session.owner, Owner::Guest | Owner::Connected) {
-        add(t.s("cluster.own").to_string(), "", Box::new(cluster::leave_guest));
+        add(t.s(msg::CLUSTER_OWN).to_string(), "", Box::new(cluster::leave_guest));
     }
     for lang in Lang::ALL.into_iter().filter(|l| *l != props.prefs.lang) {
         let prefs = props.prefs.dispatcher();
@@ -158,7 +160,7 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     }
     for theme in Theme::ALL.into_iter().filter(|theme| *theme != props.prefs.theme) {
         let prefs = props.prefs.dispatcher();
-        let name = t.f("theme.label", &[("name", t.f(&format!("theme.{}", theme.name()), &[]))]);
+        let name = say!(t, msg::THEME_LABEL, name = t.s(theme.key()));
         add(name, "", Box::new(move || prefs.dispatch(PrefsAction::Theme(theme))));
     }
     all.extend(keyword_actions(props));
@@ -169,87 +171,91 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
 fn keyword_actions(props: &Props) -> Vec<Action> {
     let t = props.ui.t;
     let mut all = Vec::new();
-    let words = |find: &str| [t, T(Lang::En)].map(|t| t.f(find, &[])).join(" ");
+    let words = |find: Msg| [t, T(Lang::En)].map(|t| t.s(find)).join(" ");
     let lessons = props.ui.view.clone();
     all.push(Action {
-        name: t.s("lesson.title").to_string(),
-        find: words("find.learn"),
+        name: t.s(msg::LESSON_TITLE).to_string(),
+        find: words(msg::FIND_LEARN),
         key: "L",
         act: Box::new(move || lessons.dispatch(ViewAction::Panel(Some(Panel::Lessons)))),
     });
-    let mut add = |find: &str, name: String, act: Box<dyn Fn()>| {
+    let mut add = |find: Msg, name: String, act: Box<dyn Fn()>| {
         all.push(Action { name, find: words(find), key: "", act });
     };
     let (ui, focus) = (props.ui.clone(), crate::state::share::focus(&props.session, &props.view.stepper));
-    add("find.share", t.s("cluster.share").to_string(), Box::new(move || cluster::share(&ui, focus)));
-    add("find.export", t.s("cluster.export").to_string(), Box::new(cluster::export));
+    add(msg::FIND_SHARE, t.s(msg::CLUSTER_SHARE).to_string(), Box::new(move || cluster::share(&ui, focus)));
+    add(msg::FIND_EXPORT, t.s(msg::CLUSTER_EXPORT).to_string(), Box::new(cluster::export));
     let ui = props.ui.clone();
     add(
-        "find.import",
-        t.s("cluster.import").to_string(),
+        msg::FIND_IMPORT,
+        t.s(msg::CLUSTER_IMPORT).to_string(),
         Box::new(move || upload::choose(&ui, Target::Cluster)),
     );
     // Resetting deletes the cluster, so this only opens the panel that has the warning and the button.
     let view = props.ui.view.clone();
     let open_panel = move || view.dispatch(ViewAction::Panel(Some(Panel::Cluster)));
-    add("find.reset", t.s("cluster.reset").to_string(), Box::new(open_panel));
+    add(msg::FIND_RESET, t.s(msg::CLUSTER_RESET).to_string(), Box::new(open_panel));
     let embedded = props.view.view_kind;
     if crate::host::has_links() {
-        add("find.embed", t.s("palette.embed").into(), Box::new(move || page::copy_embed_code(embedded)));
+        add(
+            msg::FIND_EMBED,
+            t.s(msg::PALETTE_EMBED).into(),
+            Box::new(move || page::copy_embed_code(embedded)),
+        );
     }
     let (cluster, paused) = (&props.session.cluster, props.session.paused());
     let revision = props.session.progress.revision;
     let compact = format!("etcdctl compact {revision}");
     add(
-        "find.compact",
-        t.f("palette.compact", &[("n", num(revision))]),
+        msg::FIND_COMPACT,
+        say!(t, msg::PALETTE_COMPACT, n = num(revision)),
         Box::new(move || command::run(&compact, paused)),
     );
     let leader = cluster.members.iter().find(|m| m.role == RaftRole::Leader).map(|m| &m.name);
     for (process, alive) in cluster.processes.iter().map(|p| (&p.name, p.alive)) {
         let name = match alive {
-            true if leader == Some(process) => t.f("fault.leader", &[("process", process.clone())]),
-            true => format!("{}: {process}", t.s("fault.crash")),
-            false => format!("{}: {process}", t.s("fault.restart")),
+            true if leader == Some(process) => say!(t, msg::FAULT_LEADER, process),
+            true => format!("{}: {process}", t.s(msg::FAULT_CRASH)),
+            false => format!("{}: {process}", t.s(msg::FAULT_RESTART)),
         };
         let process = process.clone();
         let fault = if alive { Fault::Crash { process } } else { Fault::Restart { process } };
-        add("find.crash", name, Box::new(move || cluster::inject(fault.clone())));
+        add(msg::FIND_CRASH, name, Box::new(move || cluster::inject(fault.clone())));
     }
     for host in &cluster.hosts {
         let (label, fault) = super::hosts::toggle(t, host);
         add(
-            "find.crash",
+            msg::FIND_CRASH,
             format!("{label}: {}", host.name),
             Box::new(move || cluster::inject(fault.clone())),
         );
     }
     for p in cluster.processes.iter().filter(|p| p.alive) {
         let process = p.name.clone();
-        let name = t.s(if p.paused { "fault.resume" } else { "fault.pause" });
+        let name = t.s(if p.paused { msg::FAULT_RESUME } else { msg::FAULT_PAUSE });
         let name = format!("{name}: {process}");
         let fault = if p.paused { Fault::Resume { process } } else { Fault::Pause { process } };
-        add("find.pause", name, Box::new(move || cluster::inject(fault.clone())));
+        add(msg::FIND_PAUSE, name, Box::new(move || cluster::inject(fault.clone())));
     }
     for m in cluster.members.iter().filter(|m| m.role == RaftRole::Follower) {
         let fault = Fault::Lead { process: m.name.clone() };
-        let name = format!("{}: {}", t.s("fault.lead"), m.name);
-        add("find.lead", name, Box::new(move || cluster::inject(fault.clone())));
+        let name = format!("{}: {}", t.s(msg::FAULT_LEAD), m.name);
+        add(msg::FIND_LEAD, name, Box::new(move || cluster::inject(fault.clone())));
     }
     // These act on both directions of a link. The Raft view can cut a single direction.
     for l in cluster.links.iter().filter(|l| l.from < l.to) {
         let (from, to, both) = (l.from.clone(), l.to.clone(), true);
         let back = cluster.links.iter().any(|b| b.from == l.to && b.to == l.from && b.cut);
-        let name = t.s(if l.cut || back { "fault.heal" } else { "fault.cut" });
+        let name = t.s(if l.cut || back { msg::FAULT_HEAL } else { msg::FAULT_CUT });
         let name = format!("{name}: {from} – {to}");
         let fault =
             if l.cut || back { Fault::Heal { from, to, both } } else { Fault::Cut { from, to, both } };
-        add("find.network", name, Box::new(move || cluster::inject(fault.clone())));
+        add(msg::FIND_NETWORK, name, Box::new(move || cluster::inject(fault.clone())));
     }
     for (speed, shown) in step::SPEEDS.into_iter().filter(|(speed, _)| *speed != props.view.speed) {
         let (ui, session) = (props.ui.clone(), props.session.clone());
-        let name = format!("{}: {shown}", t.s("clock.speed"));
-        add("find.speed", name, Box::new(move || step::speed(&ui, &session, speed)));
+        let name = format!("{}: {shown}", t.s(msg::CLOCK_SPEED));
+        add(msg::FIND_SPEED, name, Box::new(move || step::speed(&ui, &session, speed)));
     }
     all
 }
@@ -371,7 +377,7 @@ pub fn palette(props: &Props) -> Html {
     };
     let away = Callback::from(move |_: FocusEvent| close());
     html! {
-        <div class="palette" role="dialog" aria-label={t.s("palette.title")} onfocusout={away}>
+        <div class="palette" role="dialog" aria-label={t.s(msg::PALETTE_TITLE)} onfocusout={away}>
             <input
                 ref={field}
                 type="text"
@@ -380,13 +386,13 @@ pub fn palette(props: &Props) -> Html {
                 aria-controls="do"
                 aria-autocomplete="list"
                 aria-activedescendant={format!("do-{at}")}
-                aria-label={t.s("palette.title")}
-                placeholder={t.s("palette.hint")}
+                aria-label={t.s(msg::PALETTE_TITLE)}
+                placeholder={t.s(msg::PALETTE_HINT)}
                 value={(*text).clone()}
                 {oninput}
                 {onkeydown}
             />
-            <ul id="do" role="listbox" aria-label={t.s("palette.title")}>
+            <ul id="do" role="listbox" aria-label={t.s(msg::PALETTE_TITLE)}>
                 { for names.into_iter().enumerate().map(|(i, (name, key))| {
                     let act = act.clone();
                     // Keep the focus in the input, because losing it closes the palette.
@@ -404,7 +410,7 @@ pub fn palette(props: &Props) -> Html {
                     }
                 }) }
                 if count == 0 {
-                    <li class="lab" role="option" aria-selected="false">{ t.s("palette.none") }</li>
+                    <li class="lab" role="option" aria-selected="false">{ t.s(msg::PALETTE_NONE) }</li>
                 }
             </ul>
         </div>

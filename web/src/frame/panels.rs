@@ -1,5 +1,6 @@
 //! The panels that open over the main area: lessons, files, cluster, help and glossary.
 
+use i18n::{Msg, msg, terms};
 use protocol::query::Cluster;
 use protocol::query::net::Messages;
 use protocol::{Config, Profile, Topology};
@@ -52,19 +53,19 @@ pub fn sheet(props: &Props) -> Html {
     let view = props.ui.view.clone();
     let close = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Panel(None)));
     let (title, body) = match props.panel {
-        Panel::Lessons => (t.s("lesson.title"), props.lessons.clone()),
-        Panel::Files => (t.s("panel.files"), props.files.clone()),
+        Panel::Lessons => (t.s(msg::LESSON_TITLE), props.lessons.clone()),
+        Panel::Files => (t.s(msg::PANEL_FILES), props.files.clone()),
         Panel::Cluster => {
             let hosts = hosts::hosts(t, &props.cluster, &props.messages);
             let processes = processes::processes(&props.ui, &props.cluster, props.paused);
             (
-                t.s("cluster.title"),
+                t.s(msg::CLUSTER_TITLE),
                 html! { <ClusterPanel ui={props.ui.clone()} {processes} {hosts} connected={props.connected} /> },
             )
         }
-        Panel::Help => (t.s("help.title"), help::help(&props.ui)),
+        Panel::Help => (t.s(msg::HELP_TITLE), help::help(&props.ui)),
         Panel::Glossary => (
-            t.s("glossary.title"),
+            t.s(msg::GLOSSARY_TITLE),
             html! { <GlossaryPanel ui={props.ui.clone()} word={props.word.clone()} /> },
         ),
     };
@@ -85,7 +86,12 @@ pub fn sheet(props: &Props) -> Html {
             <div class="ph">
                 <h2>{ title }</h2>
                 <span class="sp" />
-                <button class="tool" data-do="close-panel" aria-label={t.s("panel.close")} onclick={close}>
+                <button
+                    class="tool"
+                    data-do="close-panel"
+                    aria-label={t.s(msg::PANEL_CLOSE)}
+                    onclick={close}
+                >
                     { icon("cross") }
                 </button>
             </div>
@@ -128,7 +134,11 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
             }
         })
     };
-    let choice = |name: &'static str, values: [&'static str; 2], current: usize, f: fn(&mut Config, &str)| {
+    let choice = |name: &'static str,
+                  values: [&'static str; 2],
+                  (title, labels): (Msg, [Msg; 2]),
+                  current: usize,
+                  f: fn(&mut Config, &str)| {
         let config = config.clone();
         let onchange = move |e: Event| {
             let mut next = (*config).clone();
@@ -136,11 +146,11 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
             config.set(next);
         };
         let option = |(i, value): (usize, &'static str)| {
-            html! { <option {value} selected={i == current}>{ t.f(&format!("{name}.{value}"), &[]) }</option> }
+            html! { <option {value} selected={i == current}>{ t.s(labels[i]) }</option> }
         };
         html! {
             <label class="wide">
-                { t.f(&format!("{name}.title"), &[]) }
+                { t.s(title) }
                 <select data-do={name} {onchange}>{ for values.into_iter().enumerate().map(option) }</select>
             </label>
         }
@@ -161,19 +171,19 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
                     onclick={|_| cluster::reset(Config::single_control_plane())}
                     data-do="single-control-plane"
                 >
-                    { t.s("cluster.single") }
+                    { t.s(msg::CLUSTER_SINGLE) }
                 </button>
             </div>
-            <p class="lab">{ t.s("cluster.single.text") }</p>
-            <h3>{ t.s("cluster.custom") }</h3>
-            <p><Prose ui={props.ui.clone()} text={t.s("cluster.text")} /></p>
+            <p class="lab">{ t.s(msg::CLUSTER_SINGLE_TEXT) }</p>
+            <h3>{ t.s(msg::CLUSTER_CUSTOM) }</h3>
+            <p><Prose ui={props.ui.clone()} text={t.s(msg::CLUSTER_TEXT)} /></p>
             <div class="form">
-                { choice("profile", Profile::NAMES, config.profile as usize, set_profile) }
+                { choice("profile", Profile::NAMES, terms::PROFILES, config.profile as usize, set_profile) }
                 if let Some(topology) = config.effective_topology() {
-                    { choice("topology", Topology::NAMES, topology as usize, set_topology) }
+                    { choice("topology", Topology::NAMES, terms::TOPOLOGIES, topology as usize, set_topology) }
                 }
                 <label>
-                    { t.s("cluster.seed") }
+                    { t.s(msg::CLUSTER_SEED) }
                     <input
                         type="number"
                         min="0"
@@ -182,7 +192,7 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
                     />
                 </label>
                 <label>
-                    { t.s("cluster.size") }
+                    { t.s(msg::CLUSTER_SIZE) }
                     <select onchange={number(|c, n| c.members = n as u8)}>
                         for n in [1u8, 3, 5] {
                             <option value={n.to_string()} selected={config.members == n}>{ n }</option>
@@ -190,7 +200,7 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
                     </select>
                 </label>
                 <label>
-                    { t.s("servers.count") }
+                    { t.s(msg::SERVERS_COUNT) }
                     <select data-do="apiservers" onchange={number(|c, n| c.apiservers = n as u8)}>
                         for n in 1..=protocol::MAX_APISERVERS {
                             <option value={n.to_string()} selected={config.apiservers == n}>{ n }</option>
@@ -198,7 +208,7 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
                     </select>
                 </label>
                 <label>
-                    { t.s("cluster.nodes") }
+                    { t.s(msg::CLUSTER_NODES) }
                     <input
                         type="number"
                         min="0"
@@ -209,25 +219,25 @@ fn cluster_panel(props: &ClusterPanelProps) -> Html {
                 </label>
                 <label class="check">
                     <input type="checkbox" checked={config.controllers} onchange={check} />
-                    { t.s("cluster.controllers") }
+                    { t.s(msg::CLUSTER_CONTROLLERS) }
                 </label>
             </div>
             <div class="row gap wrap">
-                <button class="btn" onclick={begin} data-do="reset">{ t.s("cluster.reset") }</button>
+                <button class="btn" onclick={begin} data-do="reset">{ t.s(msg::CLUSTER_RESET) }</button>
             </div>
             <p class="lab">
-                { t.s(if props.connected { "cluster.reset.connected" } else { "cluster.reset.text" }) }
+                { t.s(if props.connected { msg::CLUSTER_RESET_CONNECTED } else { msg::CLUSTER_RESET_TEXT }) }
             </p>
             { props.processes.clone() }
             { props.hosts.clone() }
-            <h3>{ t.s("cluster.file") }</h3>
-            <p>{ t.s("cluster.file.text") }</p>
+            <h3>{ t.s(msg::CLUSTER_FILE) }</h3>
+            <p>{ t.s(msg::CLUSTER_FILE_TEXT) }</p>
             <div class="row gap wrap">
                 <button class="btn" onclick={Callback::from(|_| cluster::export())} data-do="export">
-                    { t.s("cluster.export") }
+                    { t.s(msg::CLUSTER_EXPORT) }
                 </button>
                 <button class="btn" onclick={upload::on_click(&props.ui, Target::Cluster)} data-do="import">
-                    { t.s("cluster.import") }
+                    { t.s(msg::CLUSTER_IMPORT) }
                 </button>
             </div>
         </>

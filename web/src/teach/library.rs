@@ -1,5 +1,6 @@
 //! Stores and lists the teacher's copies of exercises. One is added only by handing it out or by choosing it here.
 
+use i18n::{msg, say};
 use protocol::teach::Job;
 use yew::prelude::*;
 
@@ -49,8 +50,8 @@ pub fn list(ui: &Ui, results: &UseReducerHandle<Results>, open: bool) -> Html {
     }));
     let item = |((id, is_earlier), text): ((&str, bool), &String)| {
         let (dispatcher, text) = (results.dispatcher(), text.clone());
-        let label = t.say("exercise.remove", &[("name", &id)]);
-        let question = t.say("results.copies.remove", &[("name", &id)]);
+        let label = say!(t, msg::EXERCISE_REMOVE, name = id);
+        let question = say!(t, msg::RESULTS_COPIES_REMOVE, name = id);
         let onclick = move |_| {
             if gloo::utils::window().confirm_with_message(&question) == Ok(true) {
                 stored::change::<String>(KEY, |all| all.retain(|other| *other != text));
@@ -60,20 +61,20 @@ pub fn list(ui: &Ui, results: &UseReducerHandle<Results>, open: bool) -> Html {
         html! {
             <li class="row">
                 <code>{ id }</code>
-                if is_earlier { <span class="lab">{ t.s("results.copies.earlier") }</span> }
+                if is_earlier { <span class="lab">{ t.s(msg::RESULTS_COPIES_EARLIER) }</span> }
                 <button class="tool" aria-label={label} {onclick}>{ icon("delete") }</button>
             </li>
         }
     };
     html! {
         <details class="teachers-copies pad" {open}>
-            <summary>{ t.say("results.copies", &[("n", &results.library.len())]) }</summary>
-            <p>{ t.s("results.copies.text") }</p>
+            <summary>{ say!(t, msg::RESULTS_COPIES, n = results.library.len()) }</summary>
+            <p>{ t.s(msg::RESULTS_COPIES_TEXT) }</p>
             <ul class="plain">
                 { for library::list(&results.library).into_iter().zip(&results.library).map(item) }
             </ul>
             <button class="btn sm" data-do="add-copy" onclick={upload::on_click(ui, target)}>
-                { t.s("results.copies.add") }
+                { t.s(msg::RESULTS_COPIES_ADD) }
             </button>
         </details>
     }

@@ -5,6 +5,7 @@ pub mod library;
 pub mod replay;
 mod results;
 
+use i18n::{Msg, msg};
 use yew::prelude::*;
 
 use self::results::ClassResults;
@@ -38,7 +39,7 @@ pub fn teach(props: &Props) -> Html {
         return Html::default();
     }
     html! {
-        <main class="teach" id="region-main" tabindex="-1" aria-label={props.ui.t.s("teach.title")}>
+        <main class="teach" id="region-main" tabindex="-1" aria-label={props.ui.t.s(msg::TEACH_TITLE)}>
             <ClassResults ui={props.ui.clone()} {results} cluster={props.cluster} narrow={props.narrow}>
                 { tabs(&props.ui, TeachTab::Results) }
             </ClassResults>
@@ -56,12 +57,12 @@ fn tabs(ui: &Ui, current: TeachTab) -> Html {
                 aria-current={(tab == current).then_some("page")}
                 onclick={move |_| view.dispatch(ViewAction::Teach(Some(tab)))}
             >
-                { ui.t.f(&format!("teach.{}", tab.id()), &[]) }
+                { ui.t.s(title(tab)) }
             </button>
         }
     };
     html! {
-        <nav class="teach-tabs" aria-label={ui.t.s("teach.title")}>{ for TeachTab::ALL.map(button) }</nav>
+        <nav class="teach-tabs" aria-label={ui.t.s(msg::TEACH_TITLE)}>{ for TeachTab::ALL.map(button) }</nav>
     }
 }
 
@@ -71,5 +72,13 @@ pub fn bar(ui: &Ui, session: &Session, view: &View) -> Html {
         Some(replaying) => replay::bar(ui, session, replaying),
         None if session.owner == Owner::Preview && view.teach.is_none() => editor::preview::bar(ui),
         None => Html::default(),
+    }
+}
+
+/// Returns the title of a tab.
+fn title(tab: TeachTab) -> Msg {
+    match tab {
+        TeachTab::Results => msg::TEACH_RESULTS,
+        TeachTab::Editor => msg::TEACH_EDITOR,
     }
 }

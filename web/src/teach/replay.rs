@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::msg;
 use protocol::host::Boot;
 use protocol::teach::Replay;
 use serde_bytes::Bytes;
@@ -52,11 +53,11 @@ pub fn bar(ui: &Ui, session: &Session, Replaying { learner, replay, .. }: &Repla
         <div class="notice left" data-cell="replay">
             <span>
                 if let Some(name) = learner {
-                    { t.s("replay.of") }
+                    { t.s(msg::REPLAY_OF) }
                     { " " }
                     <b><bdi>{ name }</bdi></b>
                 } else {
-                    { t.s("replay.class") }
+                    { t.s(msg::REPLAY_CLASS) }
                 }
             </span>
             <span class="sp" />
@@ -67,7 +68,7 @@ pub fn bar(ui: &Ui, session: &Session, Replaying { learner, replay, .. }: &Repla
                     disabled={next.is_none()}
                     onclick={go(next)}
                 >
-                    { t.s("replay.next") }
+                    { t.s(msg::REPLAY_NEXT) }
                 </button>
                 <button
                     class="btn sm"
@@ -75,7 +76,7 @@ pub fn bar(ui: &Ui, session: &Session, Replaying { learner, replay, .. }: &Repla
                     disabled={next.is_none()}
                     onclick={go(Some(replay.end))}
                 >
-                    { t.s("replay.end") }
+                    { t.s(msg::REPLAY_END) }
                 </button>
             }
             <button
@@ -83,7 +84,7 @@ pub fn bar(ui: &Ui, session: &Session, Replaying { learner, replay, .. }: &Repla
                 data-do="replay-back"
                 onclick={back}
             >
-                { t.s("replay.back") }
+                { t.s(msg::REPLAY_BACK) }
             </button>
         </div>
     }

@@ -11,6 +11,7 @@ pub mod sizing;
 pub mod storage;
 pub mod watch_cache;
 
+use i18n::{Msg, msg};
 use protocol::lesson::{EncryptionTab, StorageTab};
 use protocol::query::{EncryptionQuery, Value};
 use yew::prelude::*;
@@ -173,16 +174,16 @@ pub fn use_needs_detail(view: &View) -> bool {
 }
 
 /// Returns the locale key of the title of a view's detail panel.
-pub fn detail_title(kind: ViewKind) -> &'static str {
+pub fn detail_title(kind: ViewKind) -> Msg {
     match kind {
-        ViewKind::Overview | ViewKind::Changes | ViewKind::Bytes => "detail.fields",
-        ViewKind::Keys => "detail.value",
-        ViewKind::Raft => "detail.member",
-        ViewKind::Cache => "detail.read",
-        ViewKind::Encryption => "detail.configuration",
-        ViewKind::Storage => "detail.page",
-        ViewKind::Metrics => "detail.metric",
-        ViewKind::Sizing => "detail.load",
+        ViewKind::Overview | ViewKind::Changes | ViewKind::Bytes => msg::DETAIL_FIELDS,
+        ViewKind::Keys => msg::DETAIL_VALUE,
+        ViewKind::Raft => msg::DETAIL_MEMBER,
+        ViewKind::Cache => msg::DETAIL_READ,
+        ViewKind::Encryption => msg::DETAIL_CONFIGURATION,
+        ViewKind::Storage => msg::DETAIL_PAGE,
+        ViewKind::Metrics => msg::DETAIL_METRIC,
+        ViewKind::Sizing => msg::DETAIL_LOAD,
     }
 }
 
@@ -198,7 +199,7 @@ pub fn detail(ui: &Ui, session: &Session, view: &View, inspected: &Inspected) ->
         })
     };
     let message = |text: &str| html! { <p class="pad ink2">{ text }</p> };
-    let empty = || message(t.s("inspector.empty"));
+    let empty = || message(t.s(msg::INSPECTOR_EMPTY));
     match view.view_kind {
         ViewKind::Changes => inspector(inspected.text.clone(), &[Tree, Text, Bytes]).unwrap_or_else(empty),
         ViewKind::Overview => inspector(
@@ -207,7 +208,7 @@ pub fn detail(ui: &Ui, session: &Session, view: &View, inspected: &Inspected) ->
         )
         .unwrap_or_else(empty),
         ViewKind::Bytes => inspector(inspected.value.found(), &[Tree, Text]).unwrap_or_else(empty),
-        ViewKind::Keys if view.keys.key.is_none() => message(t.s("detail.value.none")),
+        ViewKind::Keys if view.keys.key.is_none() => message(t.s(msg::DETAIL_VALUE_NONE)),
         ViewKind::Keys => inspector(inspected.value.found(), &[Text, Tree, Bytes]).unwrap_or_else(|| {
             match &inspected.value {
                 QueryState::NotFound(error) if error.is_empty() => message(&absent(t, view.keys.revision)),

@@ -36,7 +36,7 @@ pub fn lines(world: &World) -> String {
     for trace in explain::user_requests(world) {
         let e = explain::request(world, &trace);
         let phases = e.phases.iter().map(|report| Phase {
-            name: t.f(&format!("phase.{}", report.phase.id()), &[]),
+            name: t.s(i18n::terms::phase(report.phase)).into(),
             state: report.state.id(),
             label: i18n::answer::label(t, report),
             summary: i18n::answer::phase(t, &e, report).text(t),

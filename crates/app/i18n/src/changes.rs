@@ -5,10 +5,10 @@ use protocol::explanation::changes::{Changes, Detail, Fold, Gap, Scope, Target, 
 use trace::Origin;
 
 use crate::outcome::shorten;
-use crate::{T, duration, num};
+use crate::{Msg, T, duration, msg, num, say, vars};
 
-fn count(t: T, key: &str, n: usize) -> String {
-    t.say(key, &[("n", &num(n as u64))])
+fn count(t: T, key: Msg<vars::N>, n: usize) -> String {
+    say!(t, key, n = num(n as u64))
 }
 
 fn title(target: &Target, name: &str) -> String {
@@ -27,96 +27,95 @@ pub fn brief(t: T, write: &Write) -> String {
 
 fn sentence(t: T, write: &Write, name: &str) -> String {
     let key = match write.verb {
-        Verb::Created => "changes.verb.created",
-        Verb::Updated => "changes.verb.updated",
-        Verb::UpdatedStatus => "changes.verb.status",
-        Verb::Scaled => "changes.verb.scaled",
-        Verb::Bound => "changes.verb.bound",
-        Verb::Marked => "changes.verb.marked",
-        Verb::Deleted => "changes.verb.deleted",
-        Verb::Expired => "changes.verb.expired",
-        Verb::Rejected | Verb::Retried => "changes.verb.conflict",
+        Verb::Created => msg::CHANGES_VERB_CREATED,
+        Verb::Updated => msg::CHANGES_VERB_UPDATED,
+        Verb::UpdatedStatus => msg::CHANGES_VERB_STATUS,
+        Verb::Scaled => msg::CHANGES_VERB_SCALED,
+        Verb::Bound => msg::CHANGES_VERB_BOUND,
+        Verb::Marked => msg::CHANGES_VERB_MARKED,
+        Verb::Deleted => msg::CHANGES_VERB_DELETED,
+        Verb::Expired => msg::CHANGES_VERB_EXPIRED,
+        Verb::Rejected | Verb::Retried => msg::CHANGES_VERB_CONFLICT,
     };
-    t.say(key, &[("writer", &write.writer), ("object", &title(&write.target, name))])
+    say!(t, key, writer = write.writer, object = title(&write.target, name))
 }
 
 /// Like [`write()`], with what the difference adds: the node, or the changed fields.
 pub fn headline(t: T, detail: &Detail) -> String {
     let (key, names) = match (&detail.node, detail.write.verb, &detail.fields[..]) {
-        (Some(node), ..) => ("changes.verb.assigned", node.clone()),
+        (Some(node), ..) => (msg::CHANGES_VERB_ASSIGNED, node.clone()),
         (_, Verb::Updated | Verb::Scaled, fields @ ([_] | [_, _])) => {
-            ("changes.verb.changed", t.list(fields))
+            (msg::CHANGES_VERB_CHANGED, t.list(fields))
         }
         _ => return write(t, &detail.write),
     };
-    t.say(
+    say!(
+        t,
         key,
-        &[
-            ("writer", &detail.write.writer),
-            ("object", &title(&detail.write.target, &detail.write.target.name)),
-            ("names", &names),
-        ],
+        writer = detail.write.writer,
+        object = title(&detail.write.target, &detail.write.target.name),
+        names
     )
 }
 
 /// Names a write by its revision. An attempt has none.
 pub fn label(t: T, write: &Write) -> String {
-    if write.verb.is_conflict() { t.s("changes.attempt").into() } else { revision(t, write.revision) }
+    if write.verb.is_conflict() { t.s(msg::CHANGES_ATTEMPT).into() } else { revision(t, write.revision) }
 }
 
 /// Names a revision.
 pub fn revision(t: T, revision: i64) -> String {
-    t.say("changes.revision", &[("revision", &revision)])
+    say!(t, msg::CHANGES_REVISION, revision)
 }
 
 /// Says what a write stored, or why it stored nothing.
 pub fn stored(t: T, detail: &Detail) -> String {
     match (detail.stored, detail.write.verb) {
-        (Some((1, size)), _) => t.say("changes.stored.first", &[("n", &num(size))]),
+        (Some((1, size)), _) => say!(t, msg::CHANGES_STORED_FIRST, n = num(size)),
         (Some((version, size)), _) => {
-            t.say("changes.stored.again", &[("version", &version), ("n", &num(size))])
+            say!(t, msg::CHANGES_STORED_AGAIN, version, n = num(size))
         }
-        (None, Verb::Rejected) => t.s("changes.stored.rejected").into(),
-        (None, Verb::Retried) => t.s("changes.stored.retried").into(),
-        (None, _) => t.s("changes.stored.tombstone").into(),
+        (None, Verb::Rejected) => t.s(msg::CHANGES_STORED_REJECTED).into(),
+        (None, Verb::Retried) => t.s(msg::CHANGES_STORED_RETRIED).into(),
+        (None, _) => t.s(msg::CHANGES_STORED_TOMBSTONE).into(),
     }
 }
 
 /// Says why a write has no request.
 pub fn no_request(t: T, detail: &Detail) -> String {
     match detail.origin {
-        Origin::Lease => t.s("changes.trace.lease").into(),
-        _ => t.say("changes.trace.none", &[("name", &detail.write.writer)]),
+        Origin::Lease => t.s(msg::CHANGES_TRACE_LEASE).into(),
+        _ => say!(t, msg::CHANGES_TRACE_NONE, name = detail.write.writer),
     }
 }
 
 /// Says what started a write. If it `has_causes`, a list of them follows.
 pub fn because(t: T, origin: Origin, has_causes: bool) -> &'static str {
     t.s(match origin {
-        Origin::Relist if !has_causes => "changes.because.list",
-        Origin::Watch | Origin::Retry | Origin::Timer if !has_causes => "changes.because.restored",
-        Origin::Command => "changes.because.command",
-        Origin::Watch => "changes.because.watch",
-        Origin::Relist => "changes.because.relist",
-        Origin::Retry => "changes.because.retry",
-        Origin::Timer => "changes.because.timer",
-        Origin::Lease => "changes.because.lease",
-        Origin::Periodic => "changes.because.periodic",
-        Origin::Startup => "changes.because.startup",
+        Origin::Relist if !has_causes => msg::CHANGES_BECAUSE_LIST,
+        Origin::Watch | Origin::Retry | Origin::Timer if !has_causes => msg::CHANGES_BECAUSE_RESTORED,
+        Origin::Command => msg::CHANGES_BECAUSE_COMMAND,
+        Origin::Watch => msg::CHANGES_BECAUSE_WATCH,
+        Origin::Relist => msg::CHANGES_BECAUSE_RELIST,
+        Origin::Retry => msg::CHANGES_BECAUSE_RETRY,
+        Origin::Timer => msg::CHANGES_BECAUSE_TIMER,
+        Origin::Lease => msg::CHANGES_BECAUSE_LEASE,
+        Origin::Periodic => msg::CHANGES_BECAUSE_PERIODIC,
+        Origin::Startup => msg::CHANGES_BECAUSE_STARTUP,
     })
 }
 
 /// Names what started a write, in a word or two.
 pub fn origin(t: T, origin: Origin) -> &'static str {
     t.s(match origin {
-        Origin::Command => "changes.origin.command",
-        Origin::Watch => "changes.origin.watch",
-        Origin::Relist => "changes.origin.relist",
-        Origin::Retry => "changes.origin.retry",
-        Origin::Timer => "changes.origin.timer",
-        Origin::Lease => "changes.origin.lease",
-        Origin::Periodic => "changes.origin.periodic",
-        Origin::Startup => "changes.origin.startup",
+        Origin::Command => msg::CHANGES_ORIGIN_COMMAND,
+        Origin::Watch => msg::CHANGES_ORIGIN_WATCH,
+        Origin::Relist => msg::CHANGES_ORIGIN_RELIST,
+        Origin::Retry => msg::CHANGES_ORIGIN_RETRY,
+        Origin::Timer => msg::CHANGES_ORIGIN_TIMER,
+        Origin::Lease => msg::CHANGES_ORIGIN_LEASE,
+        Origin::Periodic => msg::CHANGES_ORIGIN_PERIODIC,
+        Origin::Startup => msg::CHANGES_ORIGIN_STARTUP,
     })
 }
 
@@ -124,17 +123,17 @@ pub fn origin(t: T, origin: Origin) -> &'static str {
 pub fn totals(t: T, totals: &Totals) -> (String, String) {
     let (own, caused) = (num(totals.own as u64), num(totals.caused as u64));
     let main = match (totals.scope, totals.own, totals.caused) {
-        (Scope::Everything, _, n) | (_, 0, n @ 1..) => count(t, "changes.total.writes", n),
-        (_, 0, 0) => t.s("changes.total.none").into(),
-        (_, n, 0) => count(t, "changes.total.own", n),
-        _ => t.say("changes.total.led", &[("n", &own), ("more", &caused)]),
+        (Scope::Everything, _, n) | (_, 0, n @ 1..) => count(t, msg::CHANGES_TOTAL_WRITES, n),
+        (_, 0, 0) => t.s(msg::CHANGES_TOTAL_NONE).into(),
+        (_, n, 0) => count(t, msg::CHANGES_TOTAL_OWN, n),
+        _ => say!(t, msg::CHANGES_TOTAL_LED, n = own, more = caused),
     };
     let took = (totals.duration > 0 && totals.scope != Scope::Everything)
-        .then(|| t.say("changes.total.time", &[("time", &duration(totals.duration))]));
+        .then(|| say!(t, msg::CHANGES_TOTAL_TIME, time = duration(totals.duration)));
     let notes = [
-        ("changes.total.shared", totals.shared),
-        ("changes.total.multiple", totals.with_several_keys),
-        ("changes.total.conflicts", totals.conflicts),
+        (msg::CHANGES_TOTAL_SHARED, totals.shared),
+        (msg::CHANGES_TOTAL_MULTIPLE, totals.with_several_keys),
+        (msg::CHANGES_TOTAL_CONFLICTS, totals.conflicts),
     ];
     let notes = notes.into_iter().filter(|(_, n)| *n > 0).map(|(key, n)| format!("· {}", count(t, key, n)));
     (main, took.into_iter().chain(notes).collect::<Vec<_>>().join(" "))
@@ -143,24 +142,24 @@ pub fn totals(t: T, totals: &Totals) -> (String, String) {
 /// Returns the line that follows a command in its terminal.
 pub fn after_command(t: T, totals: &Totals) -> String {
     match (totals.own + totals.caused).saturating_sub(1) {
-        0 => t.say("changes.line.one", &[("revision", &totals.first)]),
-        n => t.say("changes.line.more", &[("revision", &totals.first), ("n", &num(n as u64))]),
+        0 => say!(t, msg::CHANGES_LINE_ONE, revision = totals.first),
+        n => say!(t, msg::CHANGES_LINE_MORE, revision = totals.first, n = num(n as u64)),
     }
 }
 
 /// Counts the writes of a fold.
 pub fn fold(t: T, fold: Fold, n: usize) -> String {
-    count(t, if fold == Fold::Events { "changes.fold.events" } else { "changes.fold.periodic" }, n)
+    count(t, if fold == Fold::Events { msg::CHANGES_FOLD_EVENTS } else { msg::CHANGES_FOLD_PERIODIC }, n)
 }
 
 /// Says where the records begin, and why.
 pub fn gap(t: T, (gap, revision): (Gap, i64)) -> String {
     let key = match gap {
-        Gap::Reload => "changes.gap.reload",
-        Gap::Restore => "changes.gap.restore",
-        Gap::Eviction => "changes.gap.eviction",
+        Gap::Reload => msg::CHANGES_GAP_RELOAD,
+        Gap::Restore => msg::CHANGES_GAP_RESTORE,
+        Gap::Eviction => msg::CHANGES_GAP_EVICTION,
     };
-    t.say(key, &[("revision", &revision)])
+    say!(t, key, revision)
 }
 
 /// Says that the process `name` is paused or else stopped, and which events it has not received.
@@ -168,25 +167,25 @@ pub fn idle(t: T, changes: &Changes, name: &str, is_paused: bool) -> String {
     match changes.waiting.iter().find(|waiting| waiting.process == name) {
         Some(waiting) if is_paused => {
             let revisions: Vec<_> = waiting.revisions.iter().map(i64::to_string).collect();
-            let key = if revisions.len() == 1 { "changes.waiting.one" } else { "changes.waiting.many" };
-            t.say(key, &[("name", &name), ("revisions", &t.list(&revisions))])
+            let key = if revisions.len() == 1 { msg::CHANGES_WAITING_ONE } else { msg::CHANGES_WAITING_MANY };
+            say!(t, key, name, revisions = t.list(&revisions))
         }
-        _ => t.say(if is_paused { "changes.paused" } else { "changes.stopped" }, &[("name", &name)]),
+        _ => say!(t, if is_paused { msg::CHANGES_PAUSED } else { msg::CHANGES_STOPPED }, name),
     }
 }
 
 /// Says why a comparison has no lines; `None` if it has.
 pub fn no_difference(t: T, comparison: &Comparison) -> Option<String> {
     Some(match comparison {
-        Comparison::Diff(diff) if diff.lines.is_empty() => t.s("compare.same").into(),
+        Comparison::Diff(diff) if diff.lines.is_empty() => t.s(msg::COMPARE_SAME).into(),
         Comparison::Diff(_) => return None,
-        Comparison::Rewritten([from, to]) if from == to => t.s("compare.bytes").into(),
-        Comparison::Rewritten([from, to]) => t.say("compare.prefix", &[("from", from), ("to", to)]),
-        Comparison::Compacted(revision) => t.say("compare.compacted", &[("revision", revision)]),
-        Comparison::Undecryptable(reason) => t.say("compare.undecryptable", &[("reason", reason)]),
+        Comparison::Rewritten([from, to]) if from == to => t.s(msg::COMPARE_BYTES).into(),
+        Comparison::Rewritten([from, to]) => say!(t, msg::COMPARE_PREFIX, from, to),
+        Comparison::Compacted(revision) => say!(t, msg::COMPARE_COMPACTED, revision),
+        Comparison::Undecryptable(reason) => say!(t, msg::COMPARE_UNDECRYPTABLE, reason),
         Comparison::Undecodable { size, reason } => {
-            t.say("compare.undecodable", &[("size", &crate::num(*size)), ("reason", reason)])
+            say!(t, msg::COMPARE_UNDECODABLE, size = crate::num(*size), reason)
         }
-        Comparison::Unavailable => t.s("compare.unavailable").into(),
+        Comparison::Unavailable => t.s(msg::COMPARE_UNAVAILABLE).into(),
     })
 }

@@ -8,16 +8,16 @@ use trace::{
     RangeRead, RouteReason, Safeguard, Stage, StorageOp, StorageResult, StrategyStep, TxnKind, find,
 };
 
-use crate::{T, duration, num};
+use crate::{T, duration, msg, num, say, terms};
 
 /// Returns the name of a step's phase. The backend commit is part of Store, but follows Notify, so it has its own.
 pub fn phase_name(t: T, stage: Stage, phase: Phase) -> String {
-    t.f(&format!("phase.{}", if stage == Stage::DbPage { "disk" } else { phase.id() }), &[])
+    t.s(if stage == Stage::DbPage { msg::PHASE_DISK } else { terms::phase(phase) }).into()
 }
 
 /// Describes what a stage does in general.
 pub fn about(t: T, stage: Stage) -> String {
-    t.f(&format!("about.{}", stage.id()), &[])
+    t.s(terms::stage_about(stage)).into()
 }
 
 /// Splits a stored value's prefix, such as `k8s:enc:aescbc:v1:key1:`, into provider and key name.
@@ -45,56 +45,51 @@ struct Sentences<'a> {
 }
 
 impl Sentences<'_> {
-    /// Formats a locale string with `values` and the values that every span has.
-    fn say(&self, key: &str, values: &[(&str, &dyn ToString)]) -> Option<String> {
-        let span = self.span;
-        let mut all = vec![
-            ("process", span.process.clone()),
-            ("client", self.path.request.client.name().to_owned()),
-            ("attempt", span.attributes.attempt().to_string()),
-            ("before", num(span.before.unwrap_or(0))),
-            ("after", num(span.after.unwrap_or(0))),
-        ];
-        all.extend(values.iter().map(|(name, value)| (*name, value.to_string())));
-        Some(self.t.f(key, &all))
-    }
-
     /// Returns the sentence for an attribute, or `None` if the attribute is only a detail.
     fn attribute(&self, attribute: &A) -> Option<String> {
-        let say = |key: &str, values: &[(&str, &dyn ToString)]| self.say(key, values);
-        let attributes = &self.span.attributes;
-        let retry = attributes.attempt() > 1;
+        let (t, span, client) = (self.t, self.span, self.path.request.client.name());
+        let (attributes, process, attempt) = (&span.attributes, &span.process, span.attributes.attempt());
+        let [before, after] = [span.before, span.after].map(|bytes| num(bytes.unwrap_or(0)));
+        let retry = attempt > 1;
         let rpc = |method: &str| method.rsplit('/').next().unwrap_or_default().to_owned();
-        match attribute {
-            A::Etcdctl { method } => say("say.etcdctl", &[("method", &rpc(method))]),
-            A::Http(info) if info.resource.is_empty() => say("say.http.path", &[]),
+        Some(match attribute {
+            A::Etcdctl { method } => say!(t, msg::SAY_ETCDCTL, client, method = rpc(method)),
+            A::Http(info) if info.resource.is_empty() => t.s(msg::SAY_HTTP_PATH).into(),
             A::Http(info) => {
-                let key = if info.namespace.is_empty() { "say.http" } else { "say.http.namespaced" };
                 let slash = if info.subresource.is_empty() { "" } else { "/" };
                 let object = format!("{}{slash}{} {}", info.resource, info.subresource, info.name);
-                say(
-                    key,
-                    &[("verb", &info.verb), ("object", &object.trim_end()), ("namespace", &info.namespace)],
-                )
+                if info.namespace.is_empty() {
+                    say!(t, msg::SAY_HTTP, object = object.trim_end(), verb = info.verb)
+                } else {
+                    say!(
+                        t,
+                        msg::SAY_HTTP_NAMESPACED,
+                        namespace = info.namespace,
+                        object = object.trim_end(),
+                        verb = info.verb
+                    )
+                }
             }
-            A::Authn { method: AuthMethod::Anonymous, .. } => say("say.authn.anonymous", &[]),
+            A::Authn { method: AuthMethod::Anonymous, .. } => t.s(msg::SAY_AUTHN_ANONYMOUS).into(),
             A::Authn { method: AuthMethod::BearerToken, user, .. } => {
-                say("say.authn.token", &[("user", user)])
+                say!(t, msg::SAY_AUTHN_TOKEN, user)
             }
             A::Authn { method: AuthMethod::ClientCertificate, user, .. } => {
-                say("say.authn.certificate", &[("user", user)])
+                say!(t, msg::SAY_AUTHN_CERTIFICATE, user)
             }
-            A::Authz { allowed, .. } => say(if *allowed { "say.authz" } else { "say.authz.no" }, &[]),
+            A::Authz { allowed, .. } => t.s(if *allowed { msg::SAY_AUTHZ } else { msg::SAY_AUTHZ_NO }).into(),
             A::Decode { content_type, .. } => {
                 let kind = find!(attributes, A::Decoded { group, version, kind } => {
                     format!("{group}/{version} {kind}")
                 })?;
-                say(
-                    "say.decode",
-                    &[("media", &media_name(content_type)), ("kind", &kind.trim_start_matches('/'))],
+                say!(
+                    t,
+                    msg::SAY_DECODE,
+                    kind = kind.trim_start_matches('/'),
+                    media = media_name(content_type)
                 )
             }
-            A::Patch(PatchType::Apply) if !retry => say("say.decode.apply", &[]),
+            A::Patch(PatchType::Apply) if !retry => t.s(msg::SAY_DECODE_APPLY).into(),
             A::Patch(patch) => {
                 let patch = match patch {
                     PatchType::Json => "JSON",
@@ -102,48 +97,53 @@ impl Sentences<'_> {
                     PatchType::Strategic => "strategic merge",
                     PatchType::Apply => "server-side apply",
                 };
-                say(if retry { "say.decode.again" } else { "say.decode.patch" }, &[("patch", &patch)])
+                if retry {
+                    say!(t, msg::SAY_DECODE_AGAIN, attempt, patch)
+                } else {
+                    say!(t, msg::SAY_DECODE_PATCH, patch)
+                }
             }
-            A::Strategy(StrategyStep::Delete { .. }) => say("say.strategy.delete", &[]),
-            A::Strategy(StrategyStep::Binding) => say("say.strategy.binding", &[]),
+            A::Strategy(StrategyStep::Delete { .. }) => t.s(msg::SAY_STRATEGY_DELETE).into(),
+            A::Strategy(StrategyStep::Binding) => t.s(msg::SAY_STRATEGY_BINDING).into(),
             A::Strategy(StrategyStep::Conflict { given, current }) => {
-                say("say.strategy.conflict", &[("given", given), ("current", current)])
+                say!(t, msg::SAY_STRATEGY_CONFLICT, current, given)
             }
-            A::Validate { errors: 0 } => say("say.validate", &[]),
-            A::Storage(StorageOp::Create { .. }) => say("say.storage.create", &[]),
-            A::Storage(StorageOp::GuaranteedUpdate { expected_revision, .. }) => say(
-                if retry { "say.storage.again" } else { "say.storage.update" },
-                &[("expected", expected_revision)],
-            ),
+            A::Validate { errors: 0 } => t.s(msg::SAY_VALIDATE).into(),
+            A::Storage(StorageOp::Create { .. }) => t.s(msg::SAY_STORAGE_CREATE).into(),
+            A::Storage(StorageOp::GuaranteedUpdate { expected_revision, .. }) => {
+                if retry {
+                    say!(t, msg::SAY_STORAGE_AGAIN, attempt, expected = expected_revision)
+                } else {
+                    say!(t, msg::SAY_STORAGE_UPDATE, expected = expected_revision)
+                }
+            }
             A::Storage(StorageOp::Delete { expected_revision, .. }) => {
-                say("say.storage.delete", &[("expected", expected_revision)])
+                say!(t, msg::SAY_STORAGE_DELETE, expected = expected_revision)
             }
-            A::StorageResult(StorageResult::Conflict) => say("say.storage.conflict", &[]),
-            A::StorageResult(StorageResult::Unchanged) => say("say.storage.same", &[]),
-            A::StorageResult(StorageResult::KeyExists) => say("say.storage.exists", &[]),
-            A::Route(reason) => Some(route(self.t, *reason)),
+            A::StorageResult(StorageResult::Conflict) => say!(t, msg::SAY_STORAGE_CONFLICT, attempt),
+            A::StorageResult(StorageResult::Unchanged) => t.s(msg::SAY_STORAGE_SAME).into(),
+            A::StorageResult(StorageResult::KeyExists) => t.s(msg::SAY_STORAGE_EXISTS).into(),
+            A::Route(reason) => route(t, *reason),
             A::CacheWait { revision, required } => {
                 match find!(attributes, A::CacheWaited(waited) => waited.as_nanos() as u64) {
-                    Some(waited) => say(
-                        "say.cache-wait",
-                        &[("revision", revision), ("required", required), ("time", &duration(waited))],
-                    ),
-                    None if revision >= required => say("say.cache-wait.fresh", &[("required", required)]),
-                    None => None,
+                    Some(waited) => say!(t, msg::SAY_CACHE_WAIT, required, revision, time = duration(waited)),
+                    None if revision >= required => say!(t, msg::SAY_CACHE_WAIT_FRESH, required),
+                    None => return None,
                 }
             }
             A::CacheRead { part, revision, returned, .. } => {
                 let key = match part {
-                    CachePart::Store => "say.cache-read",
-                    CachePart::Snapshot => "say.cache-read.snapshot",
-                    CachePart::RingBuffer => "say.cache-read.ring",
+                    CachePart::Store => msg::SAY_CACHE_READ,
+                    CachePart::Snapshot => msg::SAY_CACHE_READ_SNAPSHOT,
+                    CachePart::RingBuffer => msg::SAY_CACHE_READ_RING,
                 };
-                say(key, &[("n", returned), ("revision", revision)])
+                say!(t, key, n = returned, revision)
             }
             A::ReadIndex { quorum, .. } => {
                 match find!(attributes, A::ReadIndexConfirmed { index } => index) {
-                    Some(index) => say("say.read-index", &[("n", quorum), ("index", index)]),
-                    None => self.failed().then(|| say("say.read-index.failed", &[("n", quorum)]))?,
+                    Some(index) => say!(t, msg::SAY_READ_INDEX, index, n = quorum, process),
+                    None if self.failed() => say!(t, msg::SAY_READ_INDEX_FAILED, n = quorum, process),
+                    None => return None,
                 }
             }
             A::Range(range) => self.range(range),
@@ -153,81 +153,84 @@ impl Sentences<'_> {
                     found(ProviderResult::Succeeded).map(|used| provider(&used.prefix)),
                     found(ProviderResult::Failed),
                 ) {
-                    (Some(Some(("kms", _))), _) => say("say.decrypt.kms", &[]),
+                    (Some(Some(("kms", _))), _) => t.s(msg::SAY_DECRYPT_KMS).into(),
                     (Some(Some((provider, key))), _) => {
-                        say("say.decrypt", &[("provider", &provider), ("key", &key)])
+                        say!(t, msg::SAY_DECRYPT, key, provider)
                     }
-                    (Some(None), _) => say("say.decrypt.plain", &[]),
+                    (Some(None), _) => t.s(msg::SAY_DECRYPT_PLAIN).into(),
                     (None, Some(failed)) if matches!(provider(&failed.prefix), Some(("kms", _))) => {
-                        say("say.decrypt.kms.failed", &[])
+                        t.s(msg::SAY_DECRYPT_KMS_FAILED).into()
                     }
-                    (None, Some(_)) => say("say.decrypt.failed", &[]),
-                    (None, None) => say("say.decrypt.unknown", &[]),
+                    (None, Some(_)) => t.s(msg::SAY_DECRYPT_FAILED).into(),
+                    (None, None) => t.s(msg::SAY_DECRYPT_UNKNOWN).into(),
                 }
             }
             A::Deserialize { values: 1, media_type, mod_revision } => {
-                say("say.deserialize", &[("media", &media_name(media_type)), ("revision", mod_revision)])
+                say!(t, msg::SAY_DESERIALIZE, media = media_name(media_type), revision = mod_revision)
             }
             A::Deserialize { values, media_type, .. } => {
-                say("say.deserialize.many", &[("media", &media_name(media_type)), ("n", values)])
+                say!(t, msg::SAY_DESERIALIZE_MANY, media = media_name(media_type), n = values)
             }
-            A::Convert { storage_version, converted } => say(
-                if *converted { "say.convert" } else { "say.convert.same" },
-                &[("version", storage_version)],
+            A::Convert { storage_version, converted } => say!(
+                t,
+                if *converted { msg::SAY_CONVERT } else { msg::SAY_CONVERT_SAME },
+                version = storage_version
             ),
-            A::Codec { media_type, .. } => say("say.codec", &[("media", &media_name(media_type))]),
+            A::Codec { media_type, .. } => say!(t, msg::SAY_CODEC, after, media = media_name(media_type)),
             A::Transformer { prefix, .. } => match provider(prefix) {
-                Some(("kms", _)) => say("say.transformer.kms", &[]),
+                Some(("kms", _)) => say!(t, msg::SAY_TRANSFORMER_KMS, after, before),
                 Some((provider, key)) => {
-                    say("say.transformer.encrypted", &[("provider", &provider), ("key", &key)])
+                    say!(t, msg::SAY_TRANSFORMER_ENCRYPTED, after, before, key, provider)
                 }
-                None => say("say.transformer", &[]),
+                None => t.s(msg::SAY_TRANSFORMER).into(),
             },
-            A::ClientTxn(TxnKind::Create) => say("say.client-txn.create", &[]),
-            A::ClientTxn(TxnKind::Update) => say("say.client-txn", &[]),
-            A::ClientTxn(TxnKind::Delete) => say("say.client-txn.delete", &[]),
+            A::ClientTxn(TxnKind::Create) => t.s(msg::SAY_CLIENT_TXN_CREATE).into(),
+            A::ClientTxn(TxnKind::Update) => t.s(msg::SAY_CLIENT_TXN).into(),
+            A::ClientTxn(TxnKind::Delete) => t.s(msg::SAY_CLIENT_TXN_DELETE).into(),
             A::TxnResult { revision, .. } if self.span.stage == Stage::Range => {
-                say("say.range.txn", &[("revision", revision)])
+                say!(t, msg::SAY_RANGE_TXN, revision)
             }
-            A::Propose { leader, .. } => say(if *leader { "say.propose.leader" } else { "say.propose" }, &[]),
+            A::Propose { leader, .. } => {
+                say!(t, if *leader { msg::SAY_PROPOSE_LEADER } else { msg::SAY_PROPOSE }, process)
+            }
             A::Append { leader, index, .. } => {
-                say(if *leader { "say.append.leader" } else { "say.append" }, &[("index", index)])
+                say!(t, if *leader { msg::SAY_APPEND_LEADER } else { msg::SAY_APPEND }, index, process)
             }
-            A::Quorum { size } if self.failed() => say("say.quorum.failed", &[("n", size)]),
-            A::Quorum { size } => say("say.quorum", &[("index", &entry_index(self.span)?), ("n", size)]),
-            A::LeadershipLost => say("say.quorum.lost", &[]),
-            A::Commit { index } => say("say.commit", &[("index", index)]),
-            A::Apply { .. } => say("say.apply", &[]),
-            A::Mvcc { result: MvccResult::Unchanged, .. } => say("say.mvcc.none", &[]),
-            A::Mvcc { revision, .. } => say("say.mvcc", &[("revision", revision)]),
+            A::Quorum { size } if self.failed() => say!(t, msg::SAY_QUORUM_FAILED, n = size, process),
+            A::Quorum { size } => say!(t, msg::SAY_QUORUM, index = entry_index(self.span)?, n = size),
+            A::LeadershipLost => say!(t, msg::SAY_QUORUM_LOST, process),
+            A::Commit { index } => say!(t, msg::SAY_COMMIT, index),
+            A::Apply { .. } => say!(t, msg::SAY_APPLY, process),
+            A::Mvcc { result: MvccResult::Unchanged, .. } => t.s(msg::SAY_MVCC_NONE).into(),
+            A::Mvcc { revision, .. } => say!(t, msg::SAY_MVCC, process, revision),
             A::DbPage { .. } => match find!(self.span.attributes, A::DbRow(row) => row) {
-                Some(row) => say("say.db-page.row", &[("revision", &row.revision), ("page", &row.page)]),
-                None => say("say.db-page", &[]),
+                Some(row) => say!(t, msg::SAY_DB_PAGE_ROW, page = row.page, process, revision = row.revision),
+                None => say!(t, msg::SAY_DB_PAGE, process),
             },
-            A::TxnResponse { .. } => say("say.txn-response", &[]),
-            A::Response { code, .. } => say("say.response", &[("status", code)]),
+            A::TxnResponse { .. } => say!(t, msg::SAY_TXN_RESPONSE, process),
+            A::Response { code, .. } => say!(t, msg::SAY_RESPONSE, status = code),
             A::ErrorResponse { code, reason, .. } => {
-                say("say.response", &[("status", &format!("{code} {reason}").trim_end())])
+                say!(t, msg::SAY_RESPONSE, status = format!("{code} {reason}").trim_end())
             }
             A::EtcdResponse { method, .. } if rpc(method) == "Watch" && !self.failed() => {
-                say("say.response.watch", &[])
+                t.s(msg::SAY_RESPONSE_WATCH).into()
             }
             A::EtcdResponse { code, method, .. } => {
-                say("say.response.etcd", &[("status", code), ("method", &rpc(method))])
+                say!(t, msg::SAY_RESPONSE_ETCD, client, method = rpc(method), status = code)
             }
             A::EtcdWatchCreated { start_revision, .. } => {
-                say("say.etcd-watch.created", &[("revision", start_revision)])
+                say!(t, msg::SAY_ETCD_WATCH_CREATED, process, revision = start_revision)
             }
-            A::EtcdWatchSent { revision, .. } => say("say.etcd-watch", &[("revision", revision)]),
+            A::EtcdWatchSent { revision, .. } => say!(t, msg::SAY_ETCD_WATCH, process, revision),
             A::EtcdWatchReceived { revision, .. } => {
-                say("say.etcd-watch.received", &[("revision", revision)])
+                say!(t, msg::SAY_ETCD_WATCH_RECEIVED, revision)
             }
-            A::Reflector { .. } => say("say.reflector", &[]),
+            A::Reflector { .. } => t.s(msg::SAY_REFLECTOR).into(),
             A::WatchCache { resource_version, receivers, .. } => {
-                say("say.watch-cache", &[("revision", resource_version), ("n", receivers)])
+                say!(t, msg::SAY_WATCH_CACHE, n = receivers, revision = resource_version)
             }
             A::Watcher { event_type, client, .. } => {
-                say("say.watcher", &[("watcher", client), ("type", event_type)])
+                say!(t, msg::SAY_WATCHER, event = event_type, watcher = client)
             }
             A::Attempt(_)
             | A::Rejected(_)
@@ -235,22 +238,22 @@ impl Sentences<'_> {
             | A::SafeguardDisabled(_)
             | A::Warning(_)
             | A::WatchFailed { .. }
-            | A::Auxiliary => None,
+            | A::Auxiliary => return None,
             A::Decoded { .. }
             | A::Admission { .. }
             | A::Strategy(_)
             | A::Validate { .. }
-            | A::KeyLayout { .. } => None,
+            | A::KeyLayout { .. } => return None,
             A::Storage(_)
             | A::Envelope(_)
             | A::StorageResult(_)
             | A::Served { .. }
             | A::EtcdRevision(_)
-            | A::CacheWaited(_) => None,
+            | A::CacheWaited(_) => return None,
             A::ReadIndexConfirmed { .. }
             | A::TxnResult { .. }
             | A::WalWritten { .. }
-            | A::QuorumReached { .. } => None,
+            | A::QuorumReached { .. } => return None,
             A::Impersonated { .. }
             | A::MorePages
             | A::Rows(_)
@@ -259,52 +262,43 @@ impl Sentences<'_> {
             | A::Handled(_)
             | A::Disconnected
             | A::Leader { .. }
-            | A::Acknowledged { .. } => None,
-        }
+            | A::Acknowledged { .. } => return None,
+        })
     }
 
     fn failed(&self) -> bool {
         self.path.steps.passed.iter().any(|step| step.span == self.span.span && step.failed)
     }
 
-    fn range(&self, range: &RangeRead) -> Option<String> {
+    fn range(&self, range: &RangeRead) -> String {
+        let (t, revision) = (self.t, range.read_revision);
         let chosen = range.index.as_ref().and_then(|index| index.chosen).unwrap_or_default();
-        let key = match range.returned {
-            0 if is_revision_probe(self.path, self.span) => "say.range.revision",
-            0 if range.count == 0 => "say.range.none",
-            1 if range.range_end.is_empty() => "say.range",
-            _ => "say.range.many",
-        };
-        self.say(
-            key,
-            &[
-                ("revision", &range.read_revision),
-                ("chosen", &chosen),
-                ("n", &range.count),
-                ("returned", &range.returned),
-            ],
-        )
+        match range.returned {
+            0 if is_revision_probe(self.path, self.span) => say!(t, msg::SAY_RANGE_REVISION, revision),
+            0 if range.count == 0 => say!(t, msg::SAY_RANGE_NONE, revision),
+            1 if range.range_end.is_empty() => say!(t, msg::SAY_RANGE, chosen, revision),
+            returned => say!(t, msg::SAY_RANGE_MANY, n = range.count, returned, revision),
+        }
     }
 }
 
 /// Explains why a read goes where it does.
 pub fn route(t: T, reason: RouteReason) -> String {
-    let (key, revision) = match reason {
-        RouteReason::AnyVersion => ("say.route.any", 0),
-        RouteReason::NotOlderThan(revision) => ("say.route.not-older", revision),
-        RouteReason::ConsistentList => ("say.route.list", 0),
-        RouteReason::Snapshot(revision) => ("say.route.snapshot", revision),
-        RouteReason::Watch => ("say.route.watch", 0),
-        RouteReason::CachedObject => ("say.route.cached", 0),
-        RouteReason::ConsistentGet => ("say.route.get", 0),
-        RouteReason::NoCache => ("say.route.no-cache", 0),
-        RouteReason::CacheNotReady => ("say.route.not-ready", 0),
-        RouteReason::CacheTimeout => ("say.route.timeout", 0),
-        RouteReason::NoSnapshot(revision) => ("say.route.no-snapshot", revision),
-        RouteReason::CurrentObject => ("say.route.current", 0),
-        RouteReason::ConfirmCached => ("say.route.confirm", 0),
-    };
-    t.say(key, &[("revision", &revision)])
+    match reason {
+        RouteReason::AnyVersion => t.s(msg::SAY_ROUTE_ANY).into(),
+        RouteReason::NotOlderThan(revision) => say!(t, msg::SAY_ROUTE_NOT_OLDER, revision),
+        RouteReason::ConsistentList => t.s(msg::SAY_ROUTE_LIST).into(),
+        RouteReason::Snapshot(revision) => say!(t, msg::SAY_ROUTE_SNAPSHOT, revision),
+        RouteReason::Watch => t.s(msg::SAY_ROUTE_WATCH).into(),
+        RouteReason::CachedObject => t.s(msg::SAY_ROUTE_CACHED).into(),
+        RouteReason::ConsistentGet => t.s(msg::SAY_ROUTE_GET).into(),
+        RouteReason::NoCache => t.s(msg::SAY_ROUTE_NO_CACHE).into(),
+        RouteReason::CacheNotReady => t.s(msg::SAY_ROUTE_NOT_READY).into(),
+        RouteReason::CacheTimeout => t.s(msg::SAY_ROUTE_TIMEOUT).into(),
+        RouteReason::NoSnapshot(revision) => say!(t, msg::SAY_ROUTE_NO_SNAPSHOT, revision),
+        RouteReason::CurrentObject => t.s(msg::SAY_ROUTE_CURRENT).into(),
+        RouteReason::ConfirmCached => t.s(msg::SAY_ROUTE_CONFIRM).into(),
+    }
 }
 
 /// Reports whether a range request only fetched etcd's revision, for a read that the watch cache serves.
@@ -317,7 +311,6 @@ fn is_revision_probe(path: &Path, range: &StageSpan) -> bool {
 /// Describes the result of a stage, or what it does in general if it has none yet.
 pub fn sentence(t: T, path: &Path, span: &StageSpan) -> String {
     let (sentences, attributes) = (Sentences { t, path, span }, &span.attributes.0);
-    let say = |key: &str, values: &[(&str, &dyn ToString)]| sentences.say(key, values);
     // These explain their own failure, or stay open and record that of a later stage.
     let explains_error = matches!(span.stage, Stage::Authz | Stage::Decrypt | Stage::ReadIndex)
         || span.stage == Stage::ClientTxn && !sentences.failed()
@@ -326,11 +319,11 @@ pub fn sentence(t: T, path: &Path, span: &StageSpan) -> String {
         return format!("{}: {error}", span.stage.name());
     }
     let without = find!(span.attributes,
-        A::SafeguardDisabled(Safeguard::ReadIndex) => "say.without.read-index",
-        A::SafeguardDisabled(Safeguard::WalFsync) => "say.without.wal-fsync",
-        A::SafeguardDisabled(Safeguard::ModRevisionComparison) => "say.without.mod-revision-comparison",
+        A::SafeguardDisabled(Safeguard::ReadIndex) => say!(t, msg::SAY_WITHOUT_READ_INDEX, process = span.process),
+        A::SafeguardDisabled(Safeguard::WalFsync) => say!(t, msg::SAY_WITHOUT_WAL_FSYNC, process = span.process),
+        A::SafeguardDisabled(Safeguard::ModRevisionComparison) => t.s(msg::SAY_WITHOUT_MOD_REVISION_COMPARISON).into(),
     );
-    if let Some(sentence) = without.and_then(|key| say(key, &[])) {
+    if let Some(sentence) = without {
         return sentence;
     }
     let plugins = |wanted: AdmissionResult| -> Vec<&str> {
@@ -342,20 +335,22 @@ pub fn sentence(t: T, path: &Path, span: &StageSpan) -> String {
     };
     let by_stage = || {
         let (passed, mutated) = (plugins(AdmissionResult::Passed), plugins(AdmissionResult::Mutated));
-        match (span.stage, span.changed_fields) {
-            _ if !span.passed => None,
-            (Stage::Kubectl, _) => say(
-                "say.kubectl",
-                &[("verb", &span.request.as_ref()?.verb()), ("target", &span.request.as_ref()?.path())],
+        Some(match (span.stage, span.changed_fields) {
+            _ if !span.passed => return None,
+            (Stage::Kubectl, _) => say!(
+                t,
+                msg::SAY_KUBECTL,
+                target = span.request.as_ref()?.path(),
+                verb = span.request.as_ref()?.verb()
             ),
-            (Stage::Default, 0) => say("say.default.none", &[]),
-            (Stage::Default, n) => say("say.default", &[("n", &num(n))]),
-            (Stage::Strategy, n) => say("say.strategy", &[("n", &num(n))]),
-            (Stage::Mutate, _) if mutated.is_empty() => say("say.mutate.none", &[]),
-            (Stage::Mutate, _) => say("say.mutate", &[("plugins", &mutated.join(", "))]),
-            (Stage::Admit, _) => say("say.admit", &[("n", &passed.len())]),
-            _ => None,
-        }
+            (Stage::Default, 0) => t.s(msg::SAY_DEFAULT_NONE).into(),
+            (Stage::Default, n) => say!(t, msg::SAY_DEFAULT, n = num(n)),
+            (Stage::Strategy, n) => say!(t, msg::SAY_STRATEGY, n = num(n)),
+            (Stage::Mutate, _) if mutated.is_empty() => t.s(msg::SAY_MUTATE_NONE).into(),
+            (Stage::Mutate, _) => say!(t, msg::SAY_MUTATE, plugins = mutated.join(", ")),
+            (Stage::Admit, _) => say!(t, msg::SAY_ADMIT, n = passed.len()),
+            _ => return None,
+        })
     };
     let sentence = attributes.iter().rev().find_map(|attribute| sentences.attribute(attribute));
     sentence.or_else(by_stage).unwrap_or_else(|| about(t, span.stage))
@@ -446,18 +441,6 @@ mod tests {
             say(Stage::Range, &[A::Range(Box::default()), A::Failed("compacted".into())]),
             "range: compacted"
         );
-    }
-
-    #[test]
-    fn every_stage_and_sentence_has_its_text() {
-        let t = T(Lang::En);
-        let literals = include_str!("explain.rs").split('"');
-        for key in literals.filter(|s| s.strip_prefix("say.").is_some_and(|rest| !rest.is_empty())) {
-            assert!(t.get(key).is_some(), "{key}");
-        }
-        for stage in Stage::ALL {
-            assert!(t.get(&format!("about.{}", stage.id())).is_some(), "{stage:?}");
-        }
     }
 
     #[test]

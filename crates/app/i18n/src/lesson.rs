@@ -1,6 +1,6 @@
 //! The sentences of the lesson panel that are not in a lesson file: selections, misses and controls.
 
-use crate::{T, changes};
+use crate::{T, changes, msg, say, terms};
 use protocol::lesson::{Miss, Selected, Selection};
 use protocol::query::storage::PageRef;
 use protocol::{Fault, Input};
@@ -8,34 +8,42 @@ use trace::Stage;
 
 /// Names a selection, as in "revision 265 of /a".
 pub fn selected(t: T, Selected { selection, write }: &Selected) -> String {
-    let named =
-        |name: &dyn ToString| t.say(&format!("lesson.item.{}", selection.kind().name()), &[("name", name)]);
     match (selection, write) {
         (_, Some((write, _))) => format!("{} ({})", changes::label(t, write), changes::brief(t, write)),
-        (Selection::Write(_), None) => t.s("lesson.item.write").into(),
-        (Selection::Phase(phase), _) => named(&t.f(&format!("phase.{}", phase.id()), &[])),
-        (Selection::Metric(name), _) => named(&t.get(&format!("metric.{name}")).unwrap_or(name)),
-        (Selection::Key(name) | Selection::Field(name) | Selection::Member(name), _) => named(name),
-        (Selection::Revision { key, revision }, _) => {
-            t.say("lesson.item.revision", &[("name", revision), ("key", key)])
+        (Selection::Write(_), None) => t.s(msg::LESSON_ITEM_WRITE).into(),
+        (Selection::Phase(phase), _) => say!(t, msg::LESSON_ITEM_PHASE, name = t.s(terms::phase(*phase))),
+        (Selection::Metric(name), _) => {
+            say!(t, msg::LESSON_ITEM_METRIC, name = crate::metrics::title(t, name))
         }
-        (Selection::Bytes { from, to }, _) if from == to => named(&format!("{from:04x}")),
-        (Selection::Bytes { from, to }, _) => named(&format!("{from:04x}–{to:04x}")),
-        (Selection::Page(PageRef::Id(id)), _) => named(id),
-        (Selection::Page(PageRef::Row { key, .. }), _) => named(&String::from_utf8_lossy(key)),
+        (Selection::Key(name), _) => say!(t, msg::LESSON_ITEM_KEY, name),
+        (Selection::Field(name), _) => say!(t, msg::LESSON_ITEM_FIELD, name),
+        (Selection::Member(name), _) => say!(t, msg::LESSON_ITEM_MEMBER, name),
+        (Selection::Revision { key, revision }, _) => {
+            say!(t, msg::LESSON_ITEM_REVISION, name = revision, key)
+        }
+        (Selection::Bytes { from, to }, _) if from == to => {
+            say!(t, msg::LESSON_ITEM_BYTES, name = format!("{from:04x}"))
+        }
+        (Selection::Bytes { from, to }, _) => {
+            say!(t, msg::LESSON_ITEM_BYTES, name = format!("{from:04x}–{to:04x}"))
+        }
+        (Selection::Page(PageRef::Id(id)), _) => say!(t, msg::LESSON_ITEM_PAGE, name = id),
+        (Selection::Page(PageRef::Row { key, .. }), _) => {
+            say!(t, msg::LESSON_ITEM_PAGE, name = String::from_utf8_lossy(key))
+        }
     }
 }
 
 /// Says why a try did not meet an action.
 pub fn miss(t: T, miss: &Miss) -> String {
     match miss {
-        Miss::Selected(item) => t.say("lesson.miss.selected", &[("item", &selected(t, item))]),
-        Miss::OtherCommand(_) => t.s("lesson.miss.other").into(),
-        Miss::TooEarly => t.s("lesson.miss.early").into(),
-        Miss::Failed => t.s("lesson.miss.failed").into(),
-        Miss::Succeeded => t.s("lesson.miss.succeeded").into(),
-        Miss::NoEffect => t.s("lesson.miss.effect").into(),
-        Miss::Deleted => t.s("lesson.miss.deleted").into(),
+        Miss::Selected(item) => say!(t, msg::LESSON_MISS_SELECTED, item = selected(t, item)),
+        Miss::OtherCommand(_) => t.s(msg::LESSON_MISS_OTHER).into(),
+        Miss::TooEarly => t.s(msg::LESSON_MISS_EARLY).into(),
+        Miss::Failed => t.s(msg::LESSON_MISS_FAILED).into(),
+        Miss::Succeeded => t.s(msg::LESSON_MISS_SUCCEEDED).into(),
+        Miss::NoEffect => t.s(msg::LESSON_MISS_EFFECT).into(),
+        Miss::Deleted => t.s(msg::LESSON_MISS_DELETED).into(),
     }
 }
 
@@ -61,12 +69,12 @@ impl Control {
 /// Returns the controls that send these inputs. Cutting or restoring several links of one member is one.
 pub fn controls(t: T, inputs: &[Input]) -> Vec<Control> {
     let links = |input: &Input| match input {
-        Input::Fault(Fault::Cut { from, both: true, .. }) => Some((from.clone(), "fault.isolate")),
-        Input::Fault(Fault::Heal { from, both: true, .. }) => Some((from.clone(), "fault.reconnect")),
+        Input::Fault(Fault::Cut { from, both: true, .. }) => Some((from.clone(), msg::FAULT_ISOLATE)),
+        Input::Fault(Fault::Heal { from, both: true, .. }) => Some((from.clone(), msg::FAULT_RECONNECT)),
         _ => None,
     };
     let control = |group: &[Input]| match links(&group[0]).filter(|_| group.len() > 1) {
-        Some((member, key)) => Some(at([t.s("view.raft"), &member], t.s(key))),
+        Some((member, key)) => Some(at([t.s(msg::VIEW_RAFT), &member], t.s(key))),
         None => control(t, &group[0]),
     };
     inputs.chunk_by(|a, b| links(a).is_some() && links(a) == links(b)).filter_map(control).collect()
@@ -79,34 +87,39 @@ fn at<const N: usize>(place: [&str; N], label: &str) -> Control {
 /// Returns the control that sends an input, if a lesson can name it.
 pub fn control(t: T, input: &Input) -> Option<Control> {
     let with_code = |control, code: &str| Control { code: code.trim_end().to_owned(), ..control };
-    let terminal = |term: &u32| t.say("terminal.name", &[("n", term)]);
+    let terminal = |term: &u32| say!(t, msg::TERMINAL_NAME, n = term);
     let server = |index: &Option<usize>| {
-        index.map(|i| format!("{} {}", t.s("servers.one"), i + 1)).unwrap_or_default()
+        index.map(|i| format!("{} {}", t.s(msg::SERVERS_ONE), i + 1)).unwrap_or_default()
     };
-    let guarantees = |label: &str| at([t.s("view.raft"), t.s("raft.tab.guarantees")], label);
-    let cache =
-        |process: &Option<String>, key| at([t.s("view.cache"), process.as_deref().unwrap_or("")], t.s(key));
+    let guarantees = |label: &str| at([t.s(msg::VIEW_RAFT), t.s(msg::RAFT_TAB_GUARANTEES)], label);
+    let cache = |process: &Option<String>, key| {
+        at([t.s(msg::VIEW_CACHE), process.as_deref().unwrap_or("")], t.s(key))
+    };
     Some(match input {
         Input::TermLine { term: 1, line } => with_code(Control::default(), line),
         Input::TermLine { term, line } => with_code(at([&terminal(term)], ""), line),
         Input::TermInterrupt { term } => at([&terminal(term)], "Ctrl-C"),
         Input::WriteFile { path, data } => {
-            with_code(at([path], t.s("editor.save")), &String::from_utf8_lossy(data))
+            with_code(at([path], t.s(msg::EDITOR_SAVE)), &String::from_utf8_lossy(data))
         }
         Input::Encryption { config, server: index } => {
-            let label = t.s(if config.is_some() { "lesson.control.encryption" } else { "encryption.off" });
-            with_code(at([t.s("view.encryption"), &server(index)], label), config.as_deref().unwrap_or(""))
+            let label =
+                t.s(if config.is_some() { msg::LESSON_CONTROL_ENCRYPTION } else { msg::ENCRYPTION_OFF });
+            with_code(at([t.s(msg::VIEW_ENCRYPTION), &server(index)], label), config.as_deref().unwrap_or(""))
         }
         Input::Fault(fault) => return self::fault(t, fault),
         Input::Safeguard { safeguard, enabled } => {
-            let name = t.f(&format!("safeguard.{}", safeguard.name()), &[]);
-            guarantees(&format!("{name}: {}", t.s(if *enabled { "safeguard.on" } else { "safeguard.off" })))
+            let name = t.s(terms::safeguard(*safeguard));
+            guarantees(&format!(
+                "{name}: {}",
+                t.s(if *enabled { msg::SAFEGUARD_ON } else { msg::SAFEGUARD_OFF })
+            ))
         }
-        Input::Workload(action) => guarantees(&t.f(&format!("workload.{}", action.name()), &[])),
-        Input::Hold { stage: Stage::Reflector, process, .. } => cache(process, "cache.hold.server"),
-        Input::Release { stage: Stage::Reflector, process, .. } => cache(process, "hold.release"),
-        Input::Hold { stage, .. } => at([], &t.say("hold.hold", &[("stage", &stage.name())])),
-        Input::Release { stage, .. } => at([stage.name()], t.s("hold.release")),
+        Input::Workload(action) => guarantees(t.s(terms::workload_action(*action))),
+        Input::Hold { stage: Stage::Reflector, process, .. } => cache(process, msg::CACHE_HOLD_SERVER),
+        Input::Release { stage: Stage::Reflector, process, .. } => cache(process, msg::HOLD_RELEASE),
+        Input::Hold { stage, .. } => at([], &say!(t, msg::HOLD_HOLD, stage = stage.name())),
+        Input::Release { stage, .. } => at([stage.name()], t.s(msg::HOLD_RELEASE)),
         _ => return None,
     })
 }
@@ -115,23 +128,23 @@ fn fault(t: T, fault: &Fault) -> Option<Control> {
     let process = |name: &str, key| {
         let is_member = name.strip_prefix('m').is_some_and(|number| number.parse::<u8>().is_ok());
         let place = match name {
-            _ if is_member => "view.raft",
-            _ if name.starts_with("kube-apiserver") => "servers.one",
-            _ => "view.changes",
+            _ if is_member => msg::VIEW_RAFT,
+            _ if name.starts_with("kube-apiserver") => msg::SERVERS_ONE,
+            _ => msg::VIEW_CHANGES,
         };
         at([t.s(place), name], t.s(key))
     };
-    let link = |from, to, key| at([t.s("view.raft"), &format!("{from} → {to}")], t.s(key));
+    let link = |from, to, key| at([t.s(msg::VIEW_RAFT), &format!("{from} → {to}")], t.s(key));
     Some(match fault {
-        Fault::Crash { process: name } => process(name, "fault.crash"),
-        Fault::Restart { process: name } => process(name, "fault.restart"),
-        Fault::Pause { process: name } => process(name, "fault.pause"),
-        Fault::Resume { process: name } => process(name, "fault.resume"),
-        Fault::Lead { process: name } => process(name, "fault.lead"),
-        Fault::Cut { from, to, .. } => link(from, to, "fault.cut"),
-        Fault::Heal { from, to, .. } => link(from, to, "fault.heal"),
-        Fault::StopHost { host } => at([t.s("cluster.title"), host], t.s("host.stop")),
-        Fault::StartHost { host } => at([t.s("cluster.title"), host], t.s("host.start")),
+        Fault::Crash { process: name } => process(name, msg::FAULT_CRASH),
+        Fault::Restart { process: name } => process(name, msg::FAULT_RESTART),
+        Fault::Pause { process: name } => process(name, msg::FAULT_PAUSE),
+        Fault::Resume { process: name } => process(name, msg::FAULT_RESUME),
+        Fault::Lead { process: name } => process(name, msg::FAULT_LEAD),
+        Fault::Cut { from, to, .. } => link(from, to, msg::FAULT_CUT),
+        Fault::Heal { from, to, .. } => link(from, to, msg::FAULT_HEAL),
+        Fault::StopHost { host } => at([t.s(msg::CLUSTER_TITLE), host], t.s(msg::HOST_STOP)),
+        Fault::StartHost { host } => at([t.s(msg::CLUSTER_TITLE), host], t.s(msg::HOST_START)),
         _ => return None,
     })
 }

@@ -1,23 +1,28 @@
 //! Every sentence of the page, in the reader's language, from static/locales.
 //!
-//! `{name}` is replaced by a value; `{n|key|keys}` chooses by whether the value `n` is "1". Texts that the upstream
-//! programs print never come through here: they are shown as they are.
+//! Each key is a constant in [`msg`]. [`T::s`] returns its text, and [`say!`] fills in its variables:
+//!
+//! ```
+//! use i18n::{Lang, T, msg, say};
+//!
+//! assert_eq!(T(Lang::Ko).s(msg::LANGUAGE), "언어");
+//! assert_eq!(say!(T(Lang::En), msg::ROTATE_REMOVE_BREAKS, n = 1), "1 value would become unreadable.");
+//! ```
+//!
+//! In a text, `{name}` is replaced by a value, and `{n|key|keys}` chooses by whether the value `n` is "1". Texts that
+//! the upstream programs print never come through here: they are shown as they are.
 
 pub mod answer;
 pub mod changes;
 pub mod explain;
 pub mod lesson;
+mod message;
+pub mod metrics;
 pub mod outcome;
 pub mod sizing;
+pub mod terms;
 
-use std::sync::LazyLock;
-
-mod tables {
-    include!(concat!(env!("OUT_DIR"), "/words.rs"));
-}
-
-static TABLES: LazyLock<[Vec<&str>; 4]> =
-    LazyLock::new(|| [tables::KEYS, tables::EN, tables::KO, tables::JA].map(|all| all.split('\t').collect()));
+pub use message::{Argument, Msg, Variable, Variables, msg, variables, vars};
 
 /// A language of the page; the three are equals.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -61,35 +66,6 @@ impl Lang {
 pub struct T(pub Lang);
 
 impl T {
-    /// The text of a key, if there is one.
-    pub fn get(self, key: &str) -> Option<&'static str> {
-        let [keys, en, ko, ja] = &*TABLES;
-        let table = match self.0 {
-            Lang::En => en,
-            Lang::Ko => ko,
-            Lang::Ja => ja,
-        };
-        keys.binary_search(&key).ok().map(|at| table[at])
-    }
-
-    /// The text of a key without variables. A key that is missing shows itself (`cargo xtask tidy` finds such keys).
-    pub fn s(self, key: &'static str) -> &'static str {
-        self.get(key).unwrap_or(key)
-    }
-
-    /// The text of a key with its variables filled in.
-    pub fn f(self, key: &str, args: &[(&str, String)]) -> String {
-        match self.get(key) {
-            Some(text) => fill(text, args),
-            None => key.to_string(),
-        }
-    }
-
-    /// Like [`T::f`], for values of any printable type.
-    pub fn say(self, key: &str, args: &[(&str, &dyn ToString)]) -> String {
-        self.f(key, &args.iter().map(|(name, value)| (*name, value.to_string())).collect::<Vec<_>>())
-    }
-
     /// Joins sentences, leaving out empty ones. Japanese has no space between them.
     pub fn join(self, sentences: &[&str]) -> String {
         let sentences: Vec<_> = sentences.iter().copied().filter(|sentence| !sentence.is_empty()).collect();
@@ -103,31 +79,9 @@ impl T {
         let first = first.join(if self.0 == Lang::Ja { "、" } else { ", " });
         match names.len().saturating_sub(SHOWN) {
             0 => first,
-            more => self.say("list.more", &[("names", &first), ("n", &num(more as u64))]),
+            more => say!(self, msg::LIST_MORE, names = first, n = num(more as u64)),
         }
     }
-}
-
-fn fill(text: &str, args: &[(&str, String)]) -> String {
-    let mut out = String::with_capacity(text.len() + 16);
-    let mut rest = text;
-    while let Some(open) = rest.find('{') {
-        let Some(close) = rest[open..].find('}').map(|i| i + open) else { break };
-        out.push_str(&rest[..open]);
-        let inner = &rest[open + 1..close];
-        let mut parts = inner.split('|');
-        let name = parts.next().unwrap_or("");
-        let value = args.iter().find(|(n, _)| *n == name).map(|(_, v)| v.as_str());
-        match (value, parts.next(), parts.next()) {
-            // A variable without a value stays visible, so that tests find it.
-            (None, ..) => out.push_str(&rest[open..=close]),
-            (Some(value), Some(one), Some(many)) => out.push_str(if value == "1" { one } else { many }),
-            (Some(value), ..) => out.push_str(value),
-        }
-        rest = &rest[close + 1..];
-    }
-    out.push_str(rest);
-    out
 }
 
 /// A number with commas between thousands.
@@ -176,36 +130,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn variables_and_plurals() {
-        let args = |n: &str| vec![("n", n.to_string())];
-        assert_eq!(fill("{n} {n|key|keys}", &args("1")), "1 key");
-        assert_eq!(fill("{n} {n|key|keys}", &args("1,773")), "1,773 keys");
-        assert_eq!(fill("{n} of {all}", &args("1")), "1 of {all}");
-        assert_eq!(fill("no end {n", &args("1")), "no end {n");
-    }
-
-    #[test]
     fn sizes_and_percentages() {
         let sizes = [0, 999, 9_216, 9_960, 1_413_120, 45_150_000, 2_147_483_648]
             .map(|n| size(n).replace('\u{a0}', " "));
         assert_eq!(sizes, ["0 B", "999 B", "9.2 kB", "10 kB", "1.4 MB", "45 MB", "2.1 GB"]);
         assert_eq!([percent(876_544, 1_413_120), percent(1_413_120, 1 << 31)], ["62", "0.07"]);
-    }
-
-    #[test]
-    fn texts_have_only_the_units_of_size() {
-        let [keys, texts @ ..] = &*TABLES;
-        let has_other_unit = |text: &str| ["KB", "KiB", "MiB", "GiB"].iter().any(|unit| text.contains(unit));
-        for texts in texts {
-            let found: Vec<_> = keys
-                .iter()
-                .zip(texts)
-                .filter(|(_, text)| has_other_unit(text))
-                .map(|(key, _)| *key)
-                .collect();
-            // This field takes the value of `--quota-mib`, and shows it as a size too.
-            assert_eq!(found, ["sizing.parameter.quota-mib"]);
-        }
     }
 
     #[test]

@@ -5,7 +5,7 @@ use protocol::explanation::{
 };
 use trace::Phase;
 
-use crate::{T, num};
+use crate::{Msg, T, msg, num, say, vars};
 
 /// The number of characters of an error message that the line includes.
 const MAX_MESSAGE: usize = 160;
@@ -57,11 +57,11 @@ pub fn error_name(failure: &Failure) -> Option<String> {
 /// States a failure, with the start of its message if `with_message`.
 pub fn failure(t: T, failure: &Failure, with_message: bool) -> String {
     let name = match failure {
-        Failure::NoSpace(_) => return t.s("outcome.no-space").into(),
-        Failure::Cancelled => return t.s("outcome.cancelled").into(),
-        Failure::Unhandled => return t.s("outcome.unhandled").into(),
-        Failure::ServerLost => return t.s("outcome.lost").into(),
-        _ => error_name(failure).unwrap_or_else(|| t.s("outcome.no-response").into()),
+        Failure::NoSpace(_) => return t.s(msg::OUTCOME_NO_SPACE).into(),
+        Failure::Cancelled => return t.s(msg::OUTCOME_CANCELLED).into(),
+        Failure::Unhandled => return t.s(msg::OUTCOME_UNHANDLED).into(),
+        Failure::ServerLost => return t.s(msg::OUTCOME_LOST).into(),
+        _ => error_name(failure).unwrap_or_else(|| t.s(msg::OUTCOME_NO_RESPONSE).into()),
     };
     let line = failure.message().filter(|_| with_message).map(|message| one_line(message, &name));
     let line = line.as_deref().filter(|line| !line.is_empty());
@@ -70,7 +70,7 @@ pub fn failure(t: T, failure: &Failure, with_message: bool) -> String {
         Some((line, None)) => format!("{name}: {}", line.trim_end_matches('.')),
         None => name,
     };
-    t.say("sentence", &[("text", &text)])
+    say!(t, msg::SENTENCE, text)
 }
 
 /// Joins the lines of a message, and drops a reason at its start that `name` already ends with.
@@ -85,7 +85,7 @@ pub(crate) fn not_stored(t: T, e: &Explanation) -> &'static str {
     match (&e.subject, &e.outcome) {
         (_, Outcome::Failed(Failure::NoSpace(_) | Failure::Unhandled)) => "",
         (Subject::Object(Action::Create | Action::Update, _), Outcome::Failed(_) | Outcome::Invalid(_)) => {
-            t.s("outcome.not-stored")
+            t.s(msg::OUTCOME_NOT_STORED)
         }
         _ => "",
     }
@@ -95,94 +95,92 @@ pub(crate) fn not_stored(t: T, e: &Explanation) -> &'static str {
 pub fn sentence(t: T, e: &Explanation) -> String {
     match e.other_errors() {
         0 => of_last_call(t, e),
-        n => t.join(&[&of_last_call(t, e), &t.say("outcome.other-errors", &[("n", &n)])]),
+        n => t.join(&[&of_last_call(t, e), &say!(t, msg::OUTCOME_OTHER_ERRORS, n)]),
     }
 }
 
 fn of_last_call(t: T, e: &Explanation) -> String {
     let object = subject(&e.subject);
     match &e.outcome {
-        Outcome::InProgress => t.say(progress(&e.subject), &[("client", &e.client), ("object", &object)]),
+        Outcome::InProgress => say!(t, progress(&e.subject), client = e.client, object),
         Outcome::Stored { change: Change::Updated(Some(0)), revision, .. }
             if let Some(Summary::Admission(admission)) = e.summary(Phase::Admission)
                 && let names @ [_, ..] = &admission.folded_changes()[..] =>
         {
-            t.say("outcome.folded", &[("object", &object), ("revision", revision), ("names", &t.list(names))])
+            say!(t, msg::OUTCOME_FOLDED, object, revision, names = t.list(names))
         }
         Outcome::Stored { change, revision, conflicts } => stored(t, &object, change, *revision, *conflicts),
         Outcome::StoredDespiteFailure { revision, failure } => match error_name(failure) {
-            Some(status) => t.say("outcome.despite", &[("revision", revision), ("status", &status)]),
+            Some(status) => say!(t, msg::OUTCOME_DESPITE, revision, status),
             None if *failure == Failure::Cancelled => {
-                t.say("outcome.despite.cancelled", &[("revision", revision)])
+                say!(t, msg::OUTCOME_DESPITE_CANCELLED, revision)
             }
-            None => t.say("outcome.despite.silent", &[("revision", revision)]),
+            None => say!(t, msg::OUTCOME_DESPITE_SILENT, revision),
         },
         Outcome::NotWritten(reason) => match reason {
-            NoWrite::Unchanged => t.s("outcome.unchanged").into(),
-            NoWrite::DryRun => t.s("outcome.dry-run").into(),
+            NoWrite::Unchanged => t.s(msg::OUTCOME_UNCHANGED).into(),
+            NoWrite::DryRun => t.s(msg::OUTCOME_DRY_RUN).into(),
             NoWrite::AlreadyTerminating
                 if matches!(e.subject, Subject::Object(Action::DeleteCollection, _)) =>
             {
-                t.s("outcome.already.all").into()
+                t.s(msg::OUTCOME_ALREADY_ALL).into()
             }
-            NoWrite::AlreadyTerminating => t.say("outcome.already", &[("object", &object)]),
-            NoWrite::NoMatch => t.s("outcome.no-match").into(),
-            NoWrite::Txn(succeeded) => t.join(&[branch(t, *succeeded), t.s("outcome.no-change")]),
-            NoWrite::Compacted(revision) => t.say("outcome.compacted", &[("revision", revision)]),
-            NoWrite::NoKeys(index) => t.say("outcome.no-keys", &[("object", &object), ("index", index)]),
+            NoWrite::AlreadyTerminating => say!(t, msg::OUTCOME_ALREADY, object),
+            NoWrite::NoMatch => t.s(msg::OUTCOME_NO_MATCH).into(),
+            NoWrite::Txn(succeeded) => t.join(&[branch(t, *succeeded), t.s(msg::OUTCOME_NO_CHANGE)]),
+            NoWrite::Compacted(revision) => say!(t, msg::OUTCOME_COMPACTED, revision),
+            NoWrite::NoKeys(index) => say!(t, msg::OUTCOME_NO_KEYS, object, index),
         },
         Outcome::Unknown { holders } => match holders.len() {
-            0 => t.s("outcome.unknown").into(),
-            1 => t.say("outcome.unknown.one", &[("names", &holders[0])]),
-            _ => t.say("outcome.unknown.many", &[("names", &t.list(holders))]),
+            0 => t.s(msg::OUTCOME_UNKNOWN).into(),
+            1 => say!(t, msg::OUTCOME_UNKNOWN_ONE, names = holders[0]),
+            _ => say!(t, msg::OUTCOME_UNKNOWN_MANY, names = t.list(holders)),
         },
-        Outcome::Overwritten(index) => t.say("outcome.overwritten", &[("index", index)]),
+        Outcome::Overwritten(index) => say!(t, msg::OUTCOME_OVERWRITTEN, index),
         Outcome::Conflict { given, current } => {
-            t.say("outcome.conflict", &[("given", given), ("current", current)])
+            say!(t, msg::OUTCOME_CONFLICT, given, current)
         }
         Outcome::Invalid(fields) => {
-            t.join(&[&t.say("outcome.invalid", &[("names", &t.list(fields))]), not_stored(t, e)])
+            t.join(&[&say!(t, msg::OUTCOME_INVALID, names = t.list(fields)), not_stored(t, e)])
         }
         // The quota is checked before the proposal, and the alarm when the entry is applied.
         Outcome::Failed(Failure::NoSpace(_)) if e.summary(Phase::Store).is_some() => {
-            t.s("outcome.alarm").into()
+            t.s(msg::OUTCOME_ALARM).into()
         }
         Outcome::Failed(Failure::Connection(_)) if matches!(e.subject, Subject::Etcd { .. }) => {
-            t.s("outcome.unsent").into()
+            t.s(msg::OUTCOME_UNSENT).into()
         }
         Outcome::Failed(cause) => t.join(&[&failure(t, cause, true), not_stored(t, e)]),
         Outcome::Read { count, source, revision } => {
             let source = match source {
-                Source::Etcd(member) => t.say("outcome.member", &[("member", member)]),
-                Source::WatchCache => t.s("outcome.cache").into(),
-            };
-            let (key, object) = match (&e.subject, count) {
-                (Subject::Object(_, object), Some(1)) => ("outcome.listed", &object.kind),
-                (Subject::Object(_, object), Some(_)) => ("outcome.listed", &object.plural),
-                (Subject::Object(_, pod), None) if ["log", "exec"].contains(&pod.subresource.as_str()) => {
-                    return t
-                        .say("outcome.kubelet", &[("object", &shorten(&pod.title())), ("source", &source)]);
-                }
-                (_, Some(_)) => ("outcome.found", &object),
-                (_, None) => ("outcome.read", &object),
+                Source::Etcd(member) => say!(t, msg::OUTCOME_MEMBER, member),
+                Source::WatchCache => t.s(msg::OUTCOME_CACHE).into(),
             };
             let n = num(count.unwrap_or(1) as u64);
-            let read =
-                t.say(key, &[("n", &n), ("object", object), ("source", &source), ("revision", revision)]);
+            let listed = |object: &str| say!(t, msg::OUTCOME_LISTED, n, object, revision, source);
+            let read = match (&e.subject, count) {
+                (Subject::Object(_, object), Some(1)) => listed(&object.kind),
+                (Subject::Object(_, object), Some(_)) => listed(&object.plural),
+                (Subject::Object(_, pod), None) if ["log", "exec"].contains(&pod.subresource.as_str()) => {
+                    return say!(t, msg::OUTCOME_KUBELET, object = shorten(&pod.title()), source);
+                }
+                (_, Some(_)) => say!(t, msg::OUTCOME_FOUND, n, revision, source),
+                (_, None) => say!(t, msg::OUTCOME_READ, object, revision, source),
+            };
             t.join(&[&read, more_pages(t, e), &fewer_returned(t, e).unwrap_or_default()])
         }
-        Outcome::WatchOpened => t.say("outcome.watch", &[("object", &object)]),
-        Outcome::WatchFailed(0) => t.s("outcome.watch.compacted").into(),
-        Outcome::WatchFailed(code) => t.say("outcome.watch.failed", &[("code", code)]),
-        Outcome::Responded(0) => t.say("outcome.responded", &[("object", &object), ("status", &"OK")]),
-        Outcome::Responded(code) => t.say("outcome.responded", &[("object", &object), ("status", code)]),
+        Outcome::WatchOpened => say!(t, msg::OUTCOME_WATCH, object),
+        Outcome::WatchFailed(0) => t.s(msg::OUTCOME_WATCH_COMPACTED).into(),
+        Outcome::WatchFailed(code) => say!(t, msg::OUTCOME_WATCH_FAILED, code),
+        Outcome::Responded(0) => say!(t, msg::OUTCOME_RESPONDED, object, status = "OK"),
+        Outcome::Responded(code) => say!(t, msg::OUTCOME_RESPONDED, object, status = code),
     }
 }
 
 /// Says that a list continues; empty if it does not.
 pub(crate) fn more_pages(t: T, e: &Explanation) -> &'static str {
     let more = matches!(e.summary(Phase::Route), Some(Summary::Route(route)) if route.more_pages);
-    if more { t.s("outcome.more") } else { "" }
+    if more { t.s(msg::OUTCOME_MORE) } else { "" }
 }
 
 /// Says how many keys etcdctl got, if a limit or a filter made them fewer than etcd counted.
@@ -191,68 +189,68 @@ fn fewer_returned(t: T, e: &Explanation) -> Option<String> {
         return None;
     };
     let read = range.read.as_ref().filter(|read| read.returned as i64 != read.count)?;
-    Some(t.say("outcome.returned", &[("n", &num(read.returned as u64))]))
+    Some(say!(t, msg::OUTCOME_RETURNED, n = num(read.returned as u64)))
 }
 
-fn progress(subject: &Subject) -> &'static str {
+fn progress(subject: &Subject) -> Msg<vars::ClientObject> {
     match subject {
-        Subject::Object(Action::Create, _) => "progress.create",
-        Subject::Object(Action::Update, _) => "progress.update",
-        Subject::Object(Action::Delete | Action::DeleteCollection | Action::Evict, _) => "progress.delete",
-        Subject::Object(Action::Bind, _) => "progress.bind",
-        Subject::Object(Action::Get | Action::List, _) => "progress.read",
-        Subject::Object(Action::Watch, _) => "progress.watch",
+        Subject::Object(Action::Create, _) => msg::PROGRESS_CREATE,
+        Subject::Object(Action::Update, _) => msg::PROGRESS_UPDATE,
+        Subject::Object(Action::Delete | Action::DeleteCollection | Action::Evict, _) => msg::PROGRESS_DELETE,
+        Subject::Object(Action::Bind, _) => msg::PROGRESS_BIND,
+        Subject::Object(Action::Get | Action::List, _) => msg::PROGRESS_READ,
+        Subject::Object(Action::Watch, _) => msg::PROGRESS_WATCH,
         Subject::Etcd { command, key } if !key.is_empty() => match command.as_str() {
-            "put" => "progress.put",
-            "del" => "progress.del",
-            "get" => "progress.get",
-            _ => "progress.watch",
+            "put" => msg::PROGRESS_PUT,
+            "del" => msg::PROGRESS_DEL,
+            "get" => msg::PROGRESS_GET,
+            _ => msg::PROGRESS_WATCH,
         },
-        Subject::Object(Action::Invoke, _) | Subject::Etcd { .. } | Subject::Url(_) => "progress.other",
+        Subject::Object(Action::Invoke, _) | Subject::Etcd { .. } | Subject::Url(_) => msg::PROGRESS_OTHER,
     }
 }
 
 fn branch(t: T, succeeded: bool) -> &'static str {
-    t.s(if succeeded { "outcome.txn.success" } else { "outcome.txn.failure" })
+    t.s(if succeeded { msg::OUTCOME_TXN_SUCCESS } else { msg::OUTCOME_TXN_FAILURE })
 }
 
 fn stored(t: T, object: &str, change: &Change, revision: i64, conflicts: u32) -> String {
-    let say = |key, more: &[(&str, &dyn ToString)]| {
-        t.say(key, &[&[("object", &object as &dyn ToString), ("revision", &revision)], more].concat())
-    };
     match change {
-        Change::Created => say("outcome.created", &[]),
-        Change::Updated(_) if conflicts == 1 => say("outcome.second", &[]),
-        Change::Updated(_) if conflicts > 1 => say("outcome.retried", &[("n", &(conflicts + 1))]),
-        Change::Updated(Some(fields @ 1..)) => say("outcome.updated", &[("n", &num(*fields))]),
-        Change::Updated(Some(0)) => say("outcome.rewritten", &[]),
-        Change::Updated(None) => say("outcome.updated.plain", &[]),
-        Change::Bound(node) => say("outcome.bound", &[("node", node)]),
-        Change::Deleted => say("outcome.deleted", &[]),
-        Change::Terminating { finalizers, grace_seconds } => {
-            let key = match (finalizers.len(), grace_seconds) {
-                (0, 0) => "outcome.terminating",
-                (0, _) => "outcome.grace",
-                (1, _) => "outcome.finalizer",
-                _ => "outcome.finalizers",
-            };
-            t.join(&[
-                &say(key, &[("names", &t.list(finalizers)), ("n", grace_seconds)]),
-                &say("outcome.marked", &[]),
-            ])
+        Change::Created => say!(t, msg::OUTCOME_CREATED, object, revision),
+        Change::Updated(_) if conflicts == 1 => say!(t, msg::OUTCOME_SECOND, revision),
+        Change::Updated(_) if conflicts > 1 => say!(t, msg::OUTCOME_RETRIED, n = conflicts + 1, revision),
+        Change::Updated(Some(fields @ 1..)) => {
+            say!(t, msg::OUTCOME_UPDATED, n = num(*fields), object, revision)
         }
-        Change::CollectionDeleted { deleted, marked } => say(
-            match (deleted, marked) {
-                (_, 0) => "outcome.collection.all",
-                (0, _) => "outcome.collection.marked",
-                _ => "outcome.collection",
-            },
-            &[("n", &num(*deleted as u64)), ("marked", &num(*marked as u64))],
-        ),
-        Change::Put => say("outcome.put", &[]),
-        Change::KeysDeleted(count) => say("outcome.keys", &[("n", &num(count.unsigned_abs()))]),
-        Change::Txn(succeeded) => t.join(&[branch(t, *succeeded), &say("outcome.stored", &[])]),
-        Change::LeaseRevoked => say("outcome.revoked", &[]),
-        Change::Other => say("outcome.stored", &[]),
+        Change::Updated(Some(0)) => say!(t, msg::OUTCOME_REWRITTEN, object, revision),
+        Change::Updated(None) => say!(t, msg::OUTCOME_UPDATED_PLAIN, object, revision),
+        Change::Bound(node) => say!(t, msg::OUTCOME_BOUND, node, object, revision),
+        Change::Deleted => say!(t, msg::OUTCOME_DELETED, object, revision),
+        Change::Terminating { finalizers, grace_seconds } => {
+            let reason = match (finalizers.len(), grace_seconds) {
+                (0, 0) => t.s(msg::OUTCOME_TERMINATING).into(),
+                (0, _) => say!(t, msg::OUTCOME_GRACE, n = grace_seconds),
+                (1, _) => say!(t, msg::OUTCOME_FINALIZER, names = t.list(finalizers)),
+                _ => say!(t, msg::OUTCOME_FINALIZERS, names = t.list(finalizers)),
+            };
+            t.join(&[&reason, &say!(t, msg::OUTCOME_MARKED, revision)])
+        }
+        Change::CollectionDeleted { deleted, marked } => match (deleted, marked) {
+            (_, 0) => say!(t, msg::OUTCOME_COLLECTION_ALL, n = num(*deleted as u64), object, revision),
+            (0, _) => say!(t, msg::OUTCOME_COLLECTION_MARKED, marked = num(*marked as u64), object, revision),
+            _ => say!(
+                t,
+                msg::OUTCOME_COLLECTION,
+                marked = num(*marked as u64),
+                n = num(*deleted as u64),
+                object,
+                revision
+            ),
+        },
+        Change::Put => say!(t, msg::OUTCOME_PUT, object, revision),
+        Change::KeysDeleted(count) => say!(t, msg::OUTCOME_KEYS, n = num(count.unsigned_abs()), revision),
+        Change::Txn(succeeded) => t.join(&[branch(t, *succeeded), &say!(t, msg::OUTCOME_STORED, revision)]),
+        Change::LeaseRevoked => say!(t, msg::OUTCOME_REVOKED, revision),
+        Change::Other => say!(t, msg::OUTCOME_STORED, revision),
     }
 }

@@ -2,7 +2,7 @@
 
 use protocol::sizing::{Projection, Sample};
 
-use crate::{T, duration, num, size};
+use crate::{T, duration, msg, num, say, size};
 
 /// A headline, and the sentences below it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,69 +16,66 @@ pub struct Answer {
 /// Says how long writes take, from the summary of a whole run.
 pub fn latency(t: T, summary: &Sample) -> Answer {
     let Some(latency) = summary.commit_latency else {
-        return Answer { headline: t.s("sizing.answer.no-writes").into(), details: Vec::new() };
+        return Answer { headline: t.s(msg::SIZING_ANSWER_NO_WRITES).into(), details: Vec::new() };
     };
-    let time = |ms: f64| [("time", duration((ms * 1e6) as u64))];
+    let time = |ms: f64| duration((ms * 1e6) as u64);
     Answer {
-        headline: t.f("sizing.answer.latency", &time(latency.p50_ms)),
-        details: vec![t.f("sizing.answer.latency.tail", &time(latency.p99_ms))],
+        headline: say!(t, msg::SIZING_ANSWER_LATENCY, time = time(latency.p50_ms)),
+        details: vec![say!(t, msg::SIZING_ANSWER_LATENCY_TAIL, time = time(latency.p99_ms))],
     }
 }
 
 /// Says how many watch events are sent, from the summary of a whole run.
 pub fn fan_out(t: T, summary: &Sample) -> Answer {
     let rate = |events: f64| {
-        [("n", if events < 10.0 { format!("{events:.1}") } else { num(events.round() as u64) })]
+        if events < 10.0 { format!("{events:.1}") } else { num(events.round() as u64) }
     };
     Answer {
-        headline: t.f("sizing.answer.fan-out", &rate(summary.watch_events)),
-        details: vec![t.f("sizing.answer.fan-out.etcd", &rate(summary.etcd_watch_events))],
+        headline: say!(t, msg::SIZING_ANSWER_FAN_OUT, n = rate(summary.watch_events)),
+        details: vec![say!(t, msg::SIZING_ANSWER_FAN_OUT_ETCD, n = rate(summary.etcd_watch_events))],
     }
 }
 
 /// Says how large the database gets, from the projection of a run that measured `measured_seconds`.
 pub fn growth(t: T, projection: &Projection, measured_seconds: u32) -> Answer {
     let history = projection.history_seconds.unwrap_or_default();
-    let values = [
-        ("quota", size(projection.quota_bytes)),
-        ("time", period(t, projection.seconds_to_quota)),
-        ("size", size(projection.steady_bytes.unwrap_or_default())),
-        ("history", period(t, history.into())),
-    ];
+    let (quota, time) = (size(projection.quota_bytes), period(t, projection.seconds_to_quota));
     let full = projection.seconds_to_quota == 0;
     let headline = match (projection.steady_bytes, projection.reaches_quota) {
-        _ if full => t.f("sizing.verdict.full", &values),
-        (None, _) => t.f("sizing.verdict.reaches", &values),
-        (Some(_), true) => t.f("sizing.verdict.despite", &values),
-        (Some(_), false) => t.f("sizing.verdict.steady", &values),
+        _ if full => say!(t, msg::SIZING_VERDICT_FULL, quota),
+        (None, _) => say!(t, msg::SIZING_VERDICT_REACHES, quota, time),
+        (Some(_), true) => say!(t, msg::SIZING_VERDICT_DESPITE, quota, time),
+        (Some(steady), false) => {
+            say!(t, msg::SIZING_VERDICT_STEADY, history = period(t, history.into()), size = size(steady))
+        }
     };
     let fastest = projection.terms.first().filter(|_| !full);
     let mut details = Vec::new();
     if !projection.reaches_quota {
         if measured_seconds <= history {
-            details.push(t.s("sizing.verdict.still-growing").into());
+            details.push(t.s(msg::SIZING_VERDICT_STILL_GROWING).into());
         }
-        details.push(t.f("sizing.verdict.otherwise", &values));
+        details.push(say!(t, msg::SIZING_VERDICT_OTHERWISE, quota, time));
     }
     details.extend(fastest.map(|term| {
         let share = format!("{:.0}", 100.0 * term.growth_share);
-        t.f("sizing.verdict.growth", &[("resource", term.resource.name().into()), ("percent", share)])
+        say!(t, msg::SIZING_VERDICT_GROWTH, resource = term.resource.name(), percent = share)
     }));
     if projection.reaches_quota && fastest.is_none_or(|term| term.resource != projection.largest) {
-        details.push(t.f("sizing.verdict.largest", &[("resource", projection.largest.name().into())]));
+        details.push(say!(t, msg::SIZING_VERDICT_LARGEST, resource = projection.largest.name()));
     }
     Answer { headline, details }
 }
 
 /// Formats a time in the largest unit of which it has at least two.
 pub fn period(t: T, seconds: u64) -> String {
-    let units = [(86_400, "sizing.days"), (3_600, "sizing.hours"), (60, "sizing.minutes")];
+    let units = [(86_400, msg::SIZING_DAYS), (3_600, msg::SIZING_HOURS), (60, msg::SIZING_MINUTES)];
     let (unit, key) =
-        units.into_iter().find(|(unit, _)| seconds >= 2 * unit).unwrap_or((1, "sizing.seconds"));
+        units.into_iter().find(|(unit, _)| seconds >= 2 * unit).unwrap_or((1, msg::SIZING_SECONDS));
     let count = seconds as f64 / unit as f64;
     let count =
         if count < 100.0 { ((count * 10.0).round() / 10.0).to_string() } else { num(count.round() as u64) };
-    t.f(key, &[("n", count)])
+    say!(t, key, n = count)
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::{Msg, msg};
 use protocol::TraceId;
 use protocol::lesson::{EncryptionTab, RaftTab};
 use protocol::query::metrics::{METRICS, MetricsTab, TimeRange};
@@ -21,11 +22,11 @@ pub enum ValueFormat {
 
 impl ValueFormat {
     /// Returns the locale key of the format's name.
-    pub fn key(self) -> &'static str {
+    pub fn key(self) -> Msg {
         match self {
-            ValueFormat::Text => "bytes.text",
-            ValueFormat::Tree => "inspector.tree",
-            ValueFormat::Bytes => "inspector.bytes",
+            ValueFormat::Text => msg::BYTES_TEXT,
+            ValueFormat::Tree => msg::INSPECTOR_TREE,
+            ValueFormat::Bytes => msg::INSPECTOR_BYTES,
         }
     }
 }

@@ -1,5 +1,6 @@
 //! What a share link restores besides the cluster and the URL's parameters, and the outcome of sharing.
 
+use i18n::{Msg, msg};
 use protocol::query::Stride;
 use protocol::view::Focus;
 use trace::Stage;
@@ -22,13 +23,13 @@ pub enum Share {
 
 impl Share {
     /// Returns the locale key of the sentence that reports it, and the URL if there is one.
-    pub fn report(&self, in_lesson: bool) -> (&'static str, Option<&str>) {
+    pub fn report(&self, in_lesson: bool) -> (Msg, Option<&str>) {
         match self {
-            Share::Link(link) if in_lesson => ("cluster.shared.lesson", Some(link)),
-            Share::Link(link) => ("cluster.shared", Some(link)),
-            Share::Uncopied(link) => ("cluster.shared.uncopied", Some(link)),
-            Share::File => ("cluster.shared.file", None),
-            Share::Unavailable => ("cluster.unlinked", None),
+            Share::Link(link) if in_lesson => (msg::CLUSTER_SHARED_LESSON, Some(link)),
+            Share::Link(link) => (msg::CLUSTER_SHARED, Some(link)),
+            Share::Uncopied(link) => (msg::CLUSTER_SHARED_UNCOPIED, Some(link)),
+            Share::File => (msg::CLUSTER_SHARED_FILE, None),
+            Share::Unavailable => (msg::CLUSTER_UNLINKED, None),
         }
     }
 }

@@ -1,5 +1,7 @@
 //! The views, and their names in URLs and lesson files.
 
+use i18n::{Msg, msg};
+
 /// A tab of the top bar.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ViewKind {
@@ -42,24 +44,35 @@ impl ViewKind {
     ];
 
     /// Returns the locale key of the view's title.
-    pub fn key(self) -> &'static str {
+    pub fn key(self) -> Msg {
         match self {
-            ViewKind::Overview => "view.overview",
-            ViewKind::Changes => "view.changes",
-            ViewKind::Bytes => "view.bytes",
-            ViewKind::Keys => "view.keys",
-            ViewKind::Raft => "view.raft",
-            ViewKind::Cache => "view.cache",
-            ViewKind::Encryption => "view.encryption",
-            ViewKind::Storage => "view.storage",
-            ViewKind::Metrics => "view.metrics",
-            ViewKind::Sizing => "view.sizing",
+            ViewKind::Overview => msg::VIEW_OVERVIEW,
+            ViewKind::Changes => msg::VIEW_CHANGES,
+            ViewKind::Bytes => msg::VIEW_BYTES,
+            ViewKind::Keys => msg::VIEW_KEYS,
+            ViewKind::Raft => msg::VIEW_RAFT,
+            ViewKind::Cache => msg::VIEW_CACHE,
+            ViewKind::Encryption => msg::VIEW_ENCRYPTION,
+            ViewKind::Storage => msg::VIEW_STORAGE,
+            ViewKind::Metrics => msg::VIEW_METRICS,
+            ViewKind::Sizing => msg::VIEW_SIZING,
         }
     }
 
     /// Returns the view's name in URLs and lesson files.
     pub fn id(self) -> &'static str {
-        self.key().trim_start_matches("view.")
+        match self {
+            ViewKind::Overview => "overview",
+            ViewKind::Changes => "changes",
+            ViewKind::Bytes => "bytes",
+            ViewKind::Keys => "keys",
+            ViewKind::Raft => "raft",
+            ViewKind::Cache => "cache",
+            ViewKind::Encryption => "encryption",
+            ViewKind::Storage => "storage",
+            ViewKind::Metrics => "metrics",
+            ViewKind::Sizing => "sizing",
+        }
     }
 
     /// Parses the result of [`ViewKind::id`].

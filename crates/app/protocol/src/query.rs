@@ -17,7 +17,8 @@ pub mod storage;
 mod value;
 
 pub use cluster::{
-    ApiServer, Cluster, Entry, Host, Link, Member, Outage, OutageCause, Process, Program, RaftRole, Setting,
+    ApiServer, Cluster, Entry, Host, Link, Member, Outage, OutageCause, Process, ProcessState, Program,
+    RaftRole, Setting,
 };
 pub use keys::{Key, KeyRow, Keys, Write};
 pub use path::{

@@ -1,6 +1,6 @@
 //! What a chart shows.
 
-use i18n::T;
+use i18n::{T, msg};
 
 use super::Unit;
 
@@ -130,9 +130,9 @@ impl MarkKind {
 
     pub(super) fn name(self, t: T) -> &'static str {
         match self {
-            MarkKind::Election => t.s("chart.election"),
-            MarkKind::Compaction => t.s("chart.compaction"),
-            MarkKind::Defragmentation => t.s("chart.defragmentation"),
+            MarkKind::Election => t.s(msg::CHART_ELECTION),
+            MarkKind::Compaction => t.s(msg::CHART_COMPACTION),
+            MarkKind::Defragmentation => t.s(msg::CHART_DEFRAGMENTATION),
         }
     }
 }

@@ -9,7 +9,7 @@ mod unit;
 
 use std::rc::Rc;
 
-use i18n::T;
+use i18n::{T, msg, say};
 use yew::prelude::*;
 
 pub use self::data::{ChartData, Mark, MarkKind, Series, Stroke, Threshold};
@@ -63,7 +63,7 @@ fn drawing(Props { t, label, data, group, .. }: &Props) -> Html {
                 aria-valuetext={value_text}
             />
             <ul class="chart-legend">
-                <li class="chart-time">{ t.f("chart.at", &[("time", time)]) }</li>
+                <li class="chart-time">{ say!(t, msg::CHART_AT, time) }</li>
                 for series in &data.series {
                     <li>{ key(series) }{ &series.label }{ " " }<b>{ value(series) }</b></li>
                 }
@@ -111,13 +111,14 @@ fn table(Props { t, label, data, .. }: &Props) -> Html {
             data.visible_marks().filter(|m| m.kind == kind).map(|m| format_time(m.time)).collect();
         (!times.is_empty()).then(|| html! { <li>{ kind.name(*t) }{ ": " }{ times.join(", ") }</li> })
     });
-    let headings = [t.s("chart.latest"), t.s("chart.lowest"), t.s("chart.highest"), t.s("chart.highest-at")];
+    let headings =
+        [t.s(msg::CHART_LATEST), t.s(msg::CHART_LOWEST), t.s(msg::CHART_HIGHEST), t.s(msg::CHART_HIGHEST_AT)];
     html! {
         <div class="chart">
             <table class="tbl" aria-label={label}>
                 <thead>
                     <tr>
-                        <th>{ t.s("chart.series") }</th>
+                        <th>{ t.s(msg::CHART_SERIES) }</th>
                         for heading in headings { <th class="r">{ heading }</th> }
                     </tr>
                 </thead>

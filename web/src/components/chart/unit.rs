@@ -1,6 +1,6 @@
 //! Formats the values and times of a chart.
 
-use i18n::{T, num, size};
+use i18n::{T, msg, num, say, size};
 
 /// The unit of a chart's y axis.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -23,8 +23,8 @@ impl Unit {
             Unit::Count => rounded(value),
             Unit::Bytes => size(value.round() as u64),
             Unit::Seconds => scaled(value, &[(1.0, "s"), (1e-3, "ms"), (1e-6, "µs")]),
-            Unit::PerSecond => t.f("chart.rate", &[("n", rounded(value))]),
-            Unit::BytesPerSecond => t.f("chart.rate", &[("n", size(value.round() as u64))]),
+            Unit::PerSecond => say!(t, msg::CHART_RATE, n = rounded(value)),
+            Unit::BytesPerSecond => say!(t, msg::CHART_RATE, n = size(value.round() as u64)),
         }
     }
 }

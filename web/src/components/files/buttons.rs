@@ -1,5 +1,6 @@
 //! The buttons in the editor's header.
 
+use i18n::msg;
 use yew::prelude::*;
 
 use crate::actions::{apply, edit, files};
@@ -29,23 +30,23 @@ pub fn file_buttons(Props { ui, doc, ready, paused }: &Props) -> Html {
     html! {
         <div class="file-buttons">
             <button class="tool" data-do="new-file" onclick={on(|ui, _, _| files::prompt(ui, Prompt::New))}>
-                { t.s("files.new") }
+                { t.s(msg::FILES_NEW) }
             </button>
             <button
                 class="tool"
                 data-do="open-file"
                 onclick={on(|ui, _, _| ui.view.dispatch(ViewAction::TogglePanel(Panel::Files)))}
             >
-                { t.s("files.open") }
+                { t.s(msg::FILES_OPEN) }
             </button>
             if doc.edited {
                 <button
                     class="tool"
                     data-do="save"
-                    title={t.s("editor.hint")}
+                    title={t.s(msg::EDITOR_HINT)}
                     onclick={on(|ui, doc, _| edit::save(ui, doc))}
                 >
-                    { t.s("editor.save") }
+                    { t.s(msg::EDITOR_SAVE) }
                 </button>
             }
             <button
@@ -54,7 +55,7 @@ pub fn file_buttons(Props { ui, doc, ready, paused }: &Props) -> Html {
                 disabled={!ready}
                 onclick={on(apply::apply)}
             >
-                { t.s(if doc.is_script() { "editor.run" } else { "editor.apply" }) }
+                { t.s(if doc.is_script() { msg::EDITOR_RUN } else { msg::EDITOR_APPLY }) }
             </button>
         </div>
     }

@@ -13,7 +13,7 @@ use crate::state::components::files::rules::{
 use crate::state::components::files::{Download, Prompt};
 use crate::state::view::View;
 use crate::ui::Ui;
-use i18n::{T, size};
+use i18n::{Msg, T, msg, say, size, vars};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -87,7 +87,7 @@ pub fn file_dialog(Props { ui, view }: &Props) -> Html {
 /// Returns the dialog's title and body, or `None` while the names in `folder` are needed but not yet known.
 fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) -> Option<(String, Html)> {
     let t = ui.t;
-    let named = |key, name: &str| t.f(key, &[("name", name.into())]);
+    let named = |key: Msg<vars::Name>, name: &str| say!(t, key, name);
     let oncancel = {
         let ui = ui.clone();
         Callback::from(move |_| files::close_prompt(&ui))
@@ -98,14 +98,14 @@ fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) ->
             let (initial, taken) = (unused_name(taken.as_ref()?), taken?);
             let onsubmit = move |name: String| files::create(&ui, &join(&folder, &name), "");
             (
-                t.s("files.new.title").into(),
+                t.s(msg::FILES_NEW_TITLE).into(),
                 html! {
                     <NameForm
                         key="new"
                         {t}
                         {initial}
                         {taken}
-                        submit_label={t.s("files.create")}
+                        submit_label={t.s(msg::FILES_CREATE)}
                         {onsubmit}
                         {oncancel}
                     />
@@ -120,36 +120,36 @@ fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) ->
                     {t}
                     initial={name.clone()}
                     taken={taken?}
-                    submit_label={t.s("files.open")}
+                    submit_label={t.s(msg::FILES_OPEN)}
                     can_replace=true
                     {onsubmit}
                     {oncancel}
                 />
             };
-            (named("files.open.title", &name), form)
+            (named(msg::FILES_OPEN_TITLE, &name), form)
         }
         Prompt::ContainsKeys { name, confirm } => {
             // A modal dialog focuses its first button, which makes Cancel the default.
             let body = html! {
                 <>
                     <div id="file-message">
-                        <p>{ t.s("files.keys.text") }</p>
-                        <p>{ t.s("files.keys.instead") }</p>
+                        <p>{ t.s(msg::FILES_KEYS_TEXT) }</p>
+                        <p>{ t.s(msg::FILES_KEYS_INSTEAD) }</p>
                     </div>
                     <div class="dialog-buttons">
-                        <button class="btn strong" onclick={oncancel}>{ t.s("files.cancel") }</button>
+                        <button class="btn strong" onclick={oncancel}>{ t.s(msg::FILES_CANCEL) }</button>
                         <button class="btn" onclick={confirm.reform(|_| ())}>
-                            { t.s("files.keys.confirm") }
+                            { t.s(msg::FILES_KEYS_CONFIRM) }
                         </button>
                     </div>
                 </>
             };
-            (named("files.keys.title", &name), body)
+            (named(msg::FILES_KEYS_TITLE, &name), body)
         }
         Prompt::Rename { path } => {
             let (initial, mut taken) = (file_name(&path).to_owned(), taken?);
             taken.retain(|taken| taken.name != initial);
-            let title = named("files.rename.label", &initial);
+            let title = named(msg::FILES_RENAME_LABEL, &initial);
             let onsubmit = move |name: String| match join(&folder, &name) {
                 to if to == path => files::close_prompt(&ui),
                 to => files::rename(&ui, &path, &to),
@@ -162,7 +162,7 @@ fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) ->
                         {t}
                         {initial}
                         {taken}
-                        submit_label={t.s("files.rename")}
+                        submit_label={t.s(msg::FILES_RENAME)}
                         {onsubmit}
                         {oncancel}
                     />
@@ -170,14 +170,14 @@ fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) ->
             )
         }
         Prompt::Delete { path } => {
-            let title = named("files.delete.label", file_name(&path));
+            let title = named(msg::FILES_DELETE_LABEL, file_name(&path));
             let body = html! {
                 <>
-                    <p id="file-message">{ t.s("files.delete.text") }</p>
+                    <p id="file-message">{ t.s(msg::FILES_DELETE_TEXT) }</p>
                     <div class="dialog-buttons">
-                        <button class="btn" onclick={oncancel}>{ t.s("files.cancel") }</button>
+                        <button class="btn" onclick={oncancel}>{ t.s(msg::FILES_CANCEL) }</button>
                         <button class="btn strong" onclick={move |_| files::delete(&ui, &path)}>
-                            { t.s("files.delete") }
+                            { t.s(msg::FILES_DELETE) }
                         </button>
                     </div>
                 </>
@@ -189,25 +189,25 @@ fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) ->
                 <>
                     <p id="file-message">{ error_message(t, name, error) }</p>
                     <div class="dialog-buttons">
-                        <button class="btn strong" onclick={oncancel}>{ t.s("panel.close") }</button>
+                        <button class="btn strong" onclick={oncancel}>{ t.s(msg::PANEL_CLOSE) }</button>
                     </div>
                 </>
             };
-            (t.s("files.error.title").into(), body)
+            (t.s(msg::FILES_ERROR_TITLE).into(), body)
         }
     })
 }
 
 fn error_message(t: T, name: String, error: OpenError) -> String {
     let key = match error {
-        OpenError::Binary => "files.error.binary",
-        OpenError::Empty => "files.error.empty",
+        OpenError::Binary => msg::FILES_ERROR_BINARY,
+        OpenError::Empty => msg::FILES_ERROR_EMPTY,
         OpenError::TooLarge { limit_mib } => {
-            return t.f("files.error.large", &[("name", name), ("limit", size((limit_mib as u64) << 20))]);
+            return say!(t, msg::FILES_ERROR_LARGE, name, limit = size((limit_mib as u64) << 20));
         }
-        OpenError::Folder => "files.error.folder",
-        OpenError::Unreadable => "files.error.unreadable",
-        OpenError::Several => "files.error.several",
+        OpenError::Folder => msg::FILES_ERROR_FOLDER,
+        OpenError::Unreadable => msg::FILES_ERROR_UNREADABLE,
+        OpenError::Several => return t.s(msg::FILES_ERROR_SEVERAL).into(),
     };
-    t.f(key, &[("name", name)])
+    say!(t, key, name)
 }

@@ -10,7 +10,7 @@ use crate::state::components::files::rules::{HOME, abbreviate, file_name, join, 
 use crate::state::components::files::upload::Target;
 use crate::state::view::View;
 use crate::ui::{Ui, icon};
-use i18n::num;
+use i18n::{Msg, msg, num, say, vars};
 
 /// Holds the static Pod manifests and the EncryptionConfiguration.
 const CONTROL_PLANE: &str = "/etc/kubernetes";
@@ -38,29 +38,29 @@ pub fn file_list(props: &Props) -> Html {
         <div class="file-list" role="group" aria-label={folder.clone()} tabindex="-1">
             <div class="row wrap">
                 <button class="btn" data-do="upload" onclick={upload::on_click(&props.ui, Target::Editor)}>
-                    { t.s("files.upload") }
+                    { t.s(msg::FILES_UPLOAD) }
                 </button>
                 <button
                     class="btn"
                     data-do="new-file"
                     onclick={props.on(folder, |ui, _, _| files::prompt(ui, Prompt::New))}
                 >
-                    { t.s("files.new.title") }
+                    { t.s(msg::FILES_NEW_TITLE) }
                 </button>
             </div>
-            <p class="lab">{ t.s("files.drop") }</p>
+            <p class="lab">{ t.s(msg::FILES_DROP) }</p>
             <div class="row wrap">
                 <h3 class="mono" lang="en">{ folder }</h3>
                 <span class="sp" />
-                <button class="l" onclick={browse(HOME)}>{ t.s("files.home") }</button>
+                <button class="l" onclick={browse(HOME)}>{ t.s(msg::FILES_HOME) }</button>
                 <button class="l" onclick={browse(CONTROL_PLANE)} lang="en">{ CONTROL_PLANE }</button>
                 if let Some(parent) = parent(folder) {
-                    <button class="l" onclick={browse(parent)}>{ t.s("files.up") }</button>
+                    <button class="l" onclick={browse(parent)}>{ t.s(msg::FILES_UP) }</button>
                 }
             </div>
             if let Some(entries) = &entries {
                 if entries.is_empty() {
-                    <p>{ t.s("files.empty") }</p>
+                    <p>{ t.s(msg::FILES_EMPTY) }</p>
                 } else {
                     <ul class="plain">{ for entries.iter().map(|entry| row(props, entry)) }</ul>
                 }
@@ -84,12 +84,12 @@ fn row(props: &Props, entry: &FileEntry) -> Html {
         };
     }
     let description = match open::samples().find(|(sample, _)| path == join(HOME, sample)) {
-        _ if props.view.unsaved_text(&path).is_some() => t.s("editor.unsaved").into(),
-        Some((_, description)) => t.f(description, &[]),
-        None => t.f("bytes", &[("n", num(entry.size))]),
+        _ if props.view.unsaved_text(&path).is_some() => t.s(msg::EDITOR_UNSAVED).into(),
+        Some((_, description)) => t.s(description).into(),
+        None => say!(t, msg::BYTES, n = num(entry.size)),
     };
-    let tool = |id: &'static str, key, action| {
-        let label = t.f(key, &[("name", name.into())]);
+    let tool = |id: &'static str, key: Msg<vars::Name>, action| {
+        let label = say!(t, key, name);
         html! {
             <button
                 class="tool"
@@ -102,17 +102,17 @@ fn row(props: &Props, entry: &FileEntry) -> Html {
             </button>
         }
     };
-    let rename = tool("rename", "files.rename.label", |ui, _, path| {
+    let rename = tool("rename", msg::FILES_RENAME_LABEL, |ui, _, path| {
         files::prompt(ui, Prompt::Rename { path: path.into() })
     });
-    let delete = tool("delete", "files.delete.label", |ui, _, path| {
+    let delete = tool("delete", msg::FILES_DELETE_LABEL, |ui, _, path| {
         files::prompt(ui, Prompt::Delete { path: path.into() })
     });
     html! {
         <li key={name}>
             { open_button(props, &path, description) }
             { rename }
-            { tool("download", "files.download.label", files::download) }
+            { tool("download", msg::FILES_DOWNLOAD_LABEL, files::download) }
             { delete }
         </li>
     }
@@ -140,10 +140,10 @@ fn missing_samples(props: &Props, entries: &[FileEntry]) -> Html {
         .collect();
     html! {
         if !missing.is_empty() {
-            <h3>{ t.s("files.samples") }</h3>
+            <h3>{ t.s(msg::FILES_SAMPLES) }</h3>
             <ul class="plain">
                 for (name, description) in missing {
-                    <li>{ open_button(props, &join(HOME, name), t.f(description, &[])) }</li>
+                    <li>{ open_button(props, &join(HOME, name), t.s(description).into()) }</li>
                 }
             </ul>
         }

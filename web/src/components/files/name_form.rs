@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::state::components::files::rules::{NameError, Taken, check_name};
 use crate::ui::typed;
-use i18n::T;
+use i18n::{T, msg, say};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -33,7 +33,7 @@ pub fn name_form(props: &Props) -> Html {
     });
     let name = value.trim().to_owned();
     let error = check_name(&name, &props.taken).err();
-    let message = error.map(|error| t.f(error_key(error), &[("name", name.clone())]));
+    let message = error.map(|error| error_message(t, error, &name));
     let onreplace = {
         let name = name.clone();
         props.onsubmit.reform(move |_| name.clone())
@@ -50,7 +50,7 @@ pub fn name_form(props: &Props) -> Html {
     let setter = value.setter();
     html! {
         <form {onsubmit}>
-            <label for="file-name">{ t.s("files.name") }</label>
+            <label for="file-name">{ t.s(msg::FILES_NAME) }</label>
             <input
                 id="file-name"
                 class="mono"
@@ -65,9 +65,11 @@ pub fn name_form(props: &Props) -> Html {
             />
             <p id="file-message" class="name-error" role="alert">{ message }</p>
             <div class="dialog-buttons">
-                <button class="btn" type="button" onclick={&props.oncancel}>{ t.s("files.cancel") }</button>
+                <button class="btn" type="button" onclick={&props.oncancel}>
+                    { t.s(msg::FILES_CANCEL) }
+                </button>
                 if props.can_replace && error == Some(NameError::FileExists) {
-                    <button class="btn" type="button" onclick={onreplace}>{ t.s("files.replace") }</button>
+                    <button class="btn" type="button" onclick={onreplace}>{ t.s(msg::FILES_REPLACE) }</button>
                 }
                 <button
                     class="btn strong"
@@ -81,12 +83,12 @@ pub fn name_form(props: &Props) -> Html {
     }
 }
 
-fn error_key(error: NameError) -> &'static str {
+fn error_message(t: T, error: NameError, name: &str) -> String {
     match error {
-        NameError::Empty => "files.name.empty",
-        NameError::Invalid => "files.name.invalid",
-        NameError::TooLong => "files.name.long",
-        NameError::FileExists => "files.name.file",
-        NameError::FolderExists => "files.name.folder",
+        NameError::Empty => t.s(msg::FILES_NAME_EMPTY).into(),
+        NameError::Invalid => t.s(msg::FILES_NAME_INVALID).into(),
+        NameError::TooLong => t.s(msg::FILES_NAME_LONG).into(),
+        NameError::FileExists => say!(t, msg::FILES_NAME_FILE, name),
+        NameError::FolderExists => say!(t, msg::FILES_NAME_FOLDER, name),
     }
 }

@@ -7,7 +7,7 @@ use super::text::{control, words};
 use super::{Props, Render, send};
 use crate::actions::lesson;
 use crate::state::components::lesson::step::{Offer, is_measuring};
-use i18n::T;
+use i18n::{T, msg, say, terms};
 
 /// Renders the prediction and the actions. `speed_up` lets time pass faster.
 pub fn list(props: &Props, render: Render, step: &Step, speed_up: &Callback<MouseEvent>) -> Html {
@@ -37,9 +37,9 @@ pub fn list(props: &Props, render: Render, step: &Step, speed_up: &Callback<Mous
 
 fn item(t: T, status: ActionStatus, content: Html) -> Html {
     let (name, mark, state) = match status {
-        ActionStatus::Met => ("met", "✓", "goal.met"),
-        ActionStatus::Current => ("current", "●", "goal.open"),
-        ActionStatus::Later => ("later", "○", "goal.open"),
+        ActionStatus::Met => ("met", "✓", msg::GOAL_MET),
+        ActionStatus::Current => ("current", "●", msg::GOAL_OPEN),
+        ActionStatus::Later => ("later", "○", msg::GOAL_OPEN),
     };
     html! {
         <li
@@ -56,13 +56,13 @@ fn item(t: T, status: ActionStatus, content: Html) -> Html {
 fn prediction(props: &Props, render: Render, step: &Step, p: &Predict) -> Html {
     let is_judged = p.right.is_some() && !is_measuring(step, &props.view);
     let (t, step) = (props.ui.t, props.index as u16 + 1);
-    let question = html! { <>{ t.s("lesson.predict") }{ " " }{ render(&p.question) }</> };
+    let question = html! { <>{ t.s(msg::LESSON_PREDICT) }{ " " }{ render(&p.question) }</> };
     let class = classes!("chosen", (is_judged && p.right != p.answer).then_some("wrong"));
     match p.answer.and_then(|n| p.options.get(usize::from(n) - 1)) {
         Some(answer) => item(
             t,
             ActionStatus::Met,
-            html! { <>{ question }<p {class}>{ t.s("lesson.chosen") }{ " " }{ render(answer) }</p></> },
+            html! { <>{ question }<p {class}>{ t.s(msg::LESSON_CHOSEN) }{ " " }{ render(answer) }</p></> },
         ),
         None => item(
             t,
@@ -95,7 +95,7 @@ fn instruction(t: T, render: Render, action: &Action) -> Html {
             { match &action.kind {
                 ActionKind::Run { line, .. } => html! {
                     <>
-                        if !has_text && !is_current { { t.s("lesson.run.text") }{ " " } }
+                        if !has_text && !is_current { { t.s(msg::LESSON_RUN_TEXT) }{ " " } }
                         if is_current || !has_text {
                             <code lang="en" {class}>{ words(line) }</code>
                         }
@@ -107,7 +107,7 @@ fn instruction(t: T, render: Render, action: &Action) -> Html {
                     }
                 },
                 ActionKind::Step(phase) if !has_text => {
-                    t.say("lesson.step.text", &[("phase", &t.f(&format!("phase.{}", phase.id()), &[]))]).into()
+                    say!(t, msg::LESSON_STEP_TEXT, phase = t.s(terms::phase(*phase))).into()
                 }
                 _ => Html::default(),
             } }
@@ -123,7 +123,7 @@ fn guidance(t: T, render: Render, action: &Action) -> Html {
     html! {
         <div class="reason" role="status">
             if is_unavailable {
-                <p class="miss">{ t.s("lesson.unavailable") }</p>
+                <p class="miss">{ t.s(msg::LESSON_UNAVAILABLE) }</p>
             } else if let Some(miss) = &action.miss {
                 <p class={(*miss != Miss::NoEffect).then_some("miss")}>
                     { i18n::lesson::miss(t, miss) }
@@ -138,16 +138,16 @@ fn guidance(t: T, render: Render, action: &Action) -> Html {
 fn button(props: &Props, action: &Action, speed_up: &Callback<MouseEvent>) -> Option<Html> {
     let (t, offer) = (props.ui.t, Offer::of(action, &props.session)?);
     let (name, label) = match &offer {
-        Offer::Run(1, _) => ("run", t.s("lesson.run").to_owned()),
-        Offer::Run(terminal, _) => ("run", t.say("lesson.run.in", &[("n", terminal)])),
-        Offer::Interrupt(terminal) => ("interrupt", t.say("lesson.interrupt", &[("n", terminal)])),
+        Offer::Run(1, _) => ("run", t.s(msg::LESSON_RUN).to_owned()),
+        Offer::Run(terminal, _) => ("run", say!(t, msg::LESSON_RUN_IN, n = terminal)),
+        Offer::Interrupt(terminal) => ("interrupt", say!(t, msg::LESSON_INTERRUPT, n = terminal)),
         Offer::Control(inputs) => {
             let mut labels: Vec<_> = i18n::lesson::controls(t, inputs).into_iter().map(|c| c.label).collect();
             labels.dedup();
             ("control", labels.join(" + "))
         }
-        Offer::Next => ("next", t.s("lesson.next.phase").to_owned()),
-        Offer::SpeedUp => ("speed-up", t.s("lesson.speed").to_owned()),
+        Offer::Next => ("next", t.s(msg::LESSON_NEXT_PHASE).to_owned()),
+        Offer::SpeedUp => ("speed-up", t.s(msg::LESSON_SPEED).to_owned()),
     };
     let (ui, session, view) = (props.ui.clone(), props.session.clone(), props.view.clone());
     let onclick = match offer {
@@ -161,7 +161,8 @@ fn button(props: &Props, action: &Action, speed_up: &Callback<MouseEvent>) -> Op
 fn help(props: &Props, render: Render, step: &Step, button: Option<Html>) -> Html {
     let (t, ui, number) = (props.ui.t, props.ui.clone(), props.index as u16 + 1);
     let is_solved = !step.solution.is_empty() || step.found.is_some();
-    let next = [("n", (step.hints.len() + 1).to_string()), ("all", step.hint_count.to_string())];
+    let (n, all) = (step.hints.len() + 1, step.hint_count);
+    let hint = if all > 1 { say!(t, msg::LESSON_HINT, n, all) } else { t.s(msg::LESSON_HINT_ONE).into() };
     let select = step.found.clone().map(|found| {
         let name = i18n::lesson::selected(t, &found);
         let json = serde_wasm_bindgen::to_value(&found.selection)
@@ -172,7 +173,7 @@ fn help(props: &Props, render: Render, step: &Step, button: Option<Html>) -> Htm
             <p data-selection={json.map(String::from)}>
                 { name }
                 { " " }
-                <button class="l" data-do="select-solution" {onclick}>{ t.s("lesson.select") }</button>
+                <button class="l" data-do="select-solution" {onclick}>{ t.s(msg::LESSON_SELECT) }</button>
             </p>
         }
     });
@@ -182,7 +183,7 @@ fn help(props: &Props, render: Render, step: &Step, button: Option<Html>) -> Htm
                 for hint in &step.hints { <p class="hint">{ render(hint) }</p> }
                 if is_solved {
                     <div class="solution">
-                        <b>{ t.s("lesson.solution") }</b>
+                        <b>{ t.s(msg::LESSON_SOLUTION) }</b>
                         <ol>{ for i18n::lesson::controls(t, &step.solution).iter().map(control) }</ol>
                         { select }
                     </div>
@@ -191,13 +192,11 @@ fn help(props: &Props, render: Render, step: &Step, button: Option<Html>) -> Htm
             <div class="row wrap action-buttons">
                 { button }
                 if step.hints.len() < usize::from(step.hint_count) {
-                    <button class="l" data-do="hint" onclick={send(LessonAction::Hint)}>
-                        { if step.hint_count > 1 { t.f("lesson.hint", &next) } else { t.s("lesson.hint.one").into() } }
-                    </button>
+                    <button class="l" data-do="hint" onclick={send(LessonAction::Hint)}>{ hint }</button>
                 }
                 if step.has_solution && !is_solved {
                     <button class="l" data-do="solution" onclick={send(LessonAction::Solution)}>
-                        { t.s("lesson.solution.show") }
+                        { t.s(msg::LESSON_SOLUTION_SHOW) }
                     </button>
                 }
             </div>

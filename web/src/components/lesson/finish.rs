@@ -1,5 +1,6 @@
 //! The summary of a finished lesson, the Exit menu, and the form that saves a result in either.
 
+use i18n::{msg, say};
 use protocol::lesson::Lesson;
 use yew::prelude::*;
 
@@ -19,21 +20,18 @@ pub fn summary(ui: &Ui, render: Render, lesson: &Lesson, course: &Course) -> Htm
     html! {
         <>
             <dl class="lesson-summary">
-                for (name, n, all) in rows {
-                    <div>
-                        <dt>{ t.f(&format!("lesson.summary.{name}"), &[]) }</dt>
-                        <dd data-summary={name}>{ format!("{n} / {all}") }</dd>
-                    </div>
+                for (name, label, n, all) in rows {
+                    <div><dt>{ t.s(label) }</dt><dd data-summary={name}>{ format!("{n} / {all}") }</dd></div>
                 }
             </dl>
             if !missed.is_empty() {
                 <details class="missed">
-                    <summary>{ t.s("lesson.summary.missed") }</summary>
+                    <summary>{ t.s(msg::LESSON_SUMMARY_MISSED) }</summary>
                     for [question, first, right] in missed {
                         <div>
                             <b>{ render(question) }</b>
-                            <p>{ t.s("lesson.summary.first") }{ ": " }{ render(first) }</p>
-                            <p>{ t.s("lesson.summary.right") }{ ": " }{ render(right) }</p>
+                            <p>{ t.s(msg::LESSON_SUMMARY_FIRST) }{ ": " }{ render(first) }</p>
+                            <p>{ t.s(msg::LESSON_SUMMARY_RIGHT) }{ ": " }{ render(right) }</p>
                         </div>
                     }
                 </details>
@@ -56,11 +54,15 @@ fn leave(ui: &Ui) -> Callback<MouseEvent> {
 pub fn next(ui: &Ui, course: &Course) -> Html {
     let starter = ui.clone();
     let (name, label, onclick) = match course.next() {
-        Some(Next::Exercise(of, index)) => {
-            ("next", "lesson.next.exercise", (move |_| assignment::begin(&starter, &of, index, false)).into())
+        Some(Next::Exercise(of, index)) => (
+            "next",
+            msg::LESSON_NEXT_EXERCISE,
+            (move |_| assignment::begin(&starter, &of, index, false)).into(),
+        ),
+        Some(Next::Lesson(index)) => {
+            ("next", msg::LESSON_NEXT, (move |_| lesson::begin_built_in(index)).into())
         }
-        Some(Next::Lesson(index)) => ("next", "lesson.next", (move |_| lesson::begin_built_in(index)).into()),
-        None => ("finish", "lesson.leave", leave(ui)),
+        None => ("finish", msg::LESSON_LEAVE, leave(ui)),
     };
     html! { <button class="btn primary" data-do={name} {onclick}>{ ui.t.s(label) }{ icon("right") }</button> }
 }
@@ -86,12 +88,12 @@ pub fn exit(ExitProps { ui, course }: &ExitProps) -> Html {
                 aria-expanded={open.to_string()}
                 onclick={move |_| toggle.set(!*toggle)}
             >
-                { t.s("lesson.exit") }
+                { t.s(msg::LESSON_EXIT) }
             </button>
             if *open {
                 <div class="popover">
                     <button class="btn strong" data-do="leave" onclick={leave(ui)}>
-                        { t.s("lesson.leave") }
+                        { t.s(msg::LESSON_LEAVE) }
                     </button>
                     { course.as_ref().map(|course| save(ui, course)) }
                 </div>
@@ -104,9 +106,9 @@ pub fn exit(ExitProps { ui, course }: &ExitProps) -> Html {
 fn save(ui: &Ui, course: &Course) -> Html {
     let (t, all) = (ui.t, course.position().map_or(0, |(assignment, _)| assignment.exercises.len()));
     let description = if all > 1 {
-        t.f("assignment.save.text", &[("n", all.to_string())])
+        say!(t, msg::ASSIGNMENT_SAVE_TEXT, n = all)
     } else {
-        t.s("lesson.result.text").into()
+        t.s(msg::LESSON_RESULT_TEXT).into()
     };
     html! {
         <div class="hand-in">

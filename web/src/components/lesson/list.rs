@@ -12,7 +12,7 @@ use crate::state::components::lesson::assignment::Assignment;
 use crate::state::components::lesson::course::LessonProgress;
 use crate::state::components::lesson::course::{Course, request};
 use crate::ui::{Ui, icon};
-use i18n::T;
+use i18n::{T, msg, say, terms};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -44,8 +44,12 @@ impl Entry<'_> {
 
     fn status(&self, t: T) -> Option<String> {
         let p = self.progress.filter(|p| p.done > 0)?;
-        let step = [("n", p.done.saturating_add(1).to_string()), ("all", p.steps.to_string())];
-        Some(if p.done == p.steps { t.s("lesson.finished").into() } else { t.f("lesson.reached", &step) })
+        let (n, all) = (p.done.saturating_add(1), p.steps);
+        Some(if p.done == p.steps {
+            t.s(msg::LESSON_FINISHED).into()
+        } else {
+            say!(t, msg::LESSON_REACHED, all, n)
+        })
     }
 }
 
@@ -94,18 +98,18 @@ pub fn lesson_list(props: &Props) -> Html {
                 { assigned.clone() }
                 { built_in(ui, lessons) }
             } else {
-                <p class="lab" role="status">{ t.s("lesson.loading") }</p>
+                <p class="lab" role="status">{ t.s(msg::LESSON_LOADING) }</p>
             }
             <div
                 class="row gap wrap"
             >
                 <button class="btn sm" onclick={upload::on_click(ui, Target::Exercise)} data-do="pick">
-                    { t.s("lesson.file") }
+                    { t.s(msg::LESSON_FILE) }
                 </button>
             </div>
-            <p class="lab">{ t.s("lesson.cluster") }</p>
-            <h3>{ t.s("lesson.progress") }</h3>
-            <p>{ t.s("lesson.progress.text") }</p>
+            <p class="lab">{ t.s(msg::LESSON_CLUSTER) }</p>
+            <h3>{ t.s(msg::LESSON_PROGRESS) }</h3>
+            <p>{ t.s(msg::LESSON_PROGRESS_TEXT) }</p>
             <div
                 class="row gap wrap"
                 data-drop={upload::hint(ui, &Target::Progress)}
@@ -116,16 +120,14 @@ pub fn lesson_list(props: &Props) -> Html {
                     onclick={move |_| lesson::export_progress(&learner)}
                     data-do="progress"
                 >
-                    { t.s("lesson.export") }
+                    { t.s(msg::LESSON_EXPORT) }
                 </button>
                 <button class="btn sm" onclick={upload::on_click(ui, Target::Progress)} data-do="progressed">
-                    { t.s("lesson.import") }
+                    { t.s(msg::LESSON_IMPORT) }
                 </button>
             </div>
             if let Some(n) = course.imported {
-                <p class="lab" role="status" data-taken={n.to_string()}>
-                    { t.f("lesson.taken", &[("n", n.to_string())]) }
-                </p>
+                <p class="lab" role="status" data-taken={n.to_string()}>{ say!(t, msg::LESSON_TAKEN, n) }</p>
             }
             <StartOver
                 ui={ui.clone()}
@@ -136,12 +138,13 @@ pub fn lesson_list(props: &Props) -> Html {
 
 fn heading(t: T, title: &str, entries: &[Entry]) -> Html {
     let finished = entries.iter().filter(|entry| entry.state() == "finished").count();
-    let counts = [("n", finished.to_string()), ("all", entries.len().to_string())];
     html! {
         <div class="row">
             <h3>{ title }</h3>
             <span class="sp" />
-            <span class="lab" data-cell="finished">{ t.f("course.finished", &counts) }</span>
+            <span class="lab" data-cell="finished">
+                { say!(t, msg::COURSE_FINISHED, n = finished, all = entries.len()) }
+            </span>
         </div>
     }
 }
@@ -155,10 +158,12 @@ fn assigned(props: &Props, of: &Assignment, skipped: usize) -> Option<Html> {
     let onclick = move |_| assignment::change(&ui, |all| all.retain(|other| other.exercises != removed));
     Some(html! {
         <section class="assignment">
-            { heading(t, t.s("assignment.title"), &entries) }
+            { heading(t, t.s(msg::ASSIGNMENT_TITLE), &entries) }
             <ol class="plain lessons">{ for entries.iter().map(|entry| item(&props.ui, entry)) }</ol>
             { save_form(&props.ui, &props.course, Some((of, 0)), "assignment-") }
-            <button class="l lab" data-do="assignment-remove" {onclick}>{ t.s("assignment.remove") }</button>
+            <button class="l lab" data-do="assignment-remove" {onclick}>
+                { t.s(msg::ASSIGNMENT_REMOVE) }
+            </button>
         </section>
     })
 }
@@ -168,8 +173,7 @@ fn built_in(ui: &Ui, entries: &[Entry]) -> Html {
     let t = ui.t;
     let tracks = || {
         let of = |track| entries.iter().filter(move |entry| entry.about.track == Some(track));
-        let named =
-            move |track: Track| (track.id(), t.f(&format!("course.track.{}", track.id()), &[]), of(track));
+        let named = move |track: Track| (track.id(), t.s(terms::track(track)), of(track));
         Track::ALL.into_iter().filter(move |track| of(*track).next().is_some()).map(named)
     };
     let node = |entry: &Entry| {
@@ -189,16 +193,16 @@ fn built_in(ui: &Ui, entries: &[Entry]) -> Html {
     };
     html! {
         <section class="course">
-            { heading(t, t.s("course.title"), entries) }
+            { heading(t, t.s(msg::COURSE_TITLE), entries) }
             <dl class="course-map">
                 { for tracks().map(|(id, name, entries)| html! {
                 <div data-track={id}><dt>{ name }</dt><dd>{ for entries.map(node) }</dd></div>
             }) }
             </dl>
-            <p>{ t.s("lesson.list.text") }</p>
+            <p>{ t.s(msg::LESSON_LIST_TEXT) }</p>
             { for tracks().map(|(id, name, entries)| html! {
                 <section data-track={id}><h4>{ name }</h4>
-                    if id == Track::Incidents.id() { <p class="lab">{ t.s("course.incidents") }</p> }
+                    if id == Track::Incidents.id() { <p class="lab">{ t.s(msg::COURSE_INCIDENTS) }</p> }
                     <ol class="plain lessons">{ for entries.map(|entry| item(ui, entry)) }</ol></section>
             }) }
         </section>
@@ -208,7 +212,7 @@ fn built_in(ui: &Ui, entries: &[Entry]) -> Html {
 fn item(ui: &Ui, entry: &Entry) -> Html {
     // A button cannot contain the glossary's buttons.
     let (t, about, glossary) = (ui.t, entry.about, Glossary::default());
-    let minutes = (about.minutes > 0).then(|| t.f("lesson.minutes", &[("n", about.minutes.to_string())]));
+    let minutes = (about.minutes > 0).then(|| say!(t, msg::LESSON_MINUTES, n = about.minutes));
     let details: Vec<String> = minutes.into_iter().chain(entry.status(t)).collect();
     html! {
         <li>
@@ -241,14 +245,14 @@ fn start_over(props: &StartOverProps) -> Html {
     };
     html! {
         <>
-            <p>{ t.s("course.reset.text") }</p>
+            <p>{ t.s(msg::COURSE_RESET_TEXT) }</p>
             <div class="row wrap">
                 <button class="btn sm" data-do="start-over" onclick={move |_| toggle.set(!*toggle)}>
-                    { t.s(if *confirming { "course.reset.cancel" } else { "course.reset" }) }
+                    { t.s(if *confirming { msg::COURSE_RESET_CANCEL } else { msg::COURSE_RESET }) }
                 </button>
                 if *confirming {
                     <button class="btn sm strong" data-do="start-over-confirm" onclick={confirm}>
-                        { t.s("course.reset.confirm") }
+                        { t.s(msg::COURSE_RESET_CONFIRM) }
                     </button>
                 }
             </div>

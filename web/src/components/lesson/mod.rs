@@ -19,7 +19,7 @@ use crate::state::components::lesson::step;
 use crate::state::session::Session;
 use crate::state::view::{Panel, View, ViewAction, ViewKind};
 use crate::ui::{Ui, icon};
-use i18n::T;
+use i18n::{T, msg, say};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -66,14 +66,12 @@ pub fn lesson_panel(props: &Props) -> Html {
         <section
             class={classes!("lesson", step.is_none_or(step::is_unstarted).then_some("tall"))}
             id="region-lesson"
-            aria-label={t.s("lesson.running")}
+            aria-label={t.s(msg::LESSON_RUNNING)}
         >
             <div class="lesson-head">
                 <h2>{ render(&lesson.about.title) }</h2>
                 if step.is_some() {
-                    <span class="dimtext nowrap">
-                        { t.say("lesson.at", &[("n", &number), ("all", &all)]) }
-                    </span>
+                    <span class="dimtext nowrap">{ say!(t, msg::LESSON_AT, n = number, all) }</span>
                 }
                 <finish::Exit
                     ui={ui.clone()}
@@ -85,12 +83,12 @@ pub fn lesson_panel(props: &Props) -> Html {
                 class="lesson-body scroll"
                 tabindex="0"
                 role="group"
-                aria-label={t.s("lesson.step")}
+                aria-label={t.s(msg::LESSON_STEP)}
             >
                 { progress(t, number, all) }
                 { course.and_then(|course| assignment_link(ui, course)) }
                 if course.and_then(|course| course.running.as_ref()).is_some_and(|running| running.behind) {
-                    <p class="lab" data-cell="earlier-result">{ t.s("lesson.result.earlier") }</p>
+                    <p class="lab" data-cell="earlier-result">{ t.s(msg::LESSON_RESULT_EARLIER) }</p>
                 }
                 if let Some(step) = step {
                     if !step.title.is_empty() { <h3 class="step-title">{ render(&step.title) }</h3> }
@@ -98,24 +96,24 @@ pub fn lesson_panel(props: &Props) -> Html {
                     { actions::list(props, &render, step, &guide.speed_up) }
                     <div aria-live="polite">
                         if step::is_measuring(step, &props.view) {
-                            <p class="lab" data-cell="measuring">{ t.s("lesson.measuring") }</p>
+                            <p class="lab" data-cell="measuring">{ t.s(msg::LESSON_MEASURING) }</p>
                         } else {
                             { result(t, &render, step) }
                         }
                     </div>
                     if lesson.steps[*index + 1..].iter().any(step::has_progress) {
-                        <p class="lab" data-cell="undoes-later">{ t.s("lesson.again.later") }</p>
+                        <p class="lab" data-cell="undoes-later">{ t.s(msg::LESSON_AGAIN_LATER) }</p>
                     }
                     // The element stays, or else the actions would be created again and lose their scroll position.
                     <div>
                         { elsewhere(props, step, &guide.show) }
                     </div>
                     if lesson.is_frozen && !step.is_complete {
-                        <p class="lab" data-cell="frozen">{ t.s("lesson.frozen") }</p>
+                        <p class="lab" data-cell="frozen">{ t.s(msg::LESSON_FROZEN) }</p>
                     }
                 }
                 if step.is_none() || lesson.done && course.is_none() {
-                    <p class="done" role="status">{ icon("check") }{ t.s("lesson.done") }</p>
+                    <p class="done" role="status">{ icon("check") }{ t.s(msg::LESSON_DONE) }</p>
                 }
                 if let (None, Some(course)) = (step, course) {
                     { finish::summary(ui, &render, lesson, course) }
@@ -131,7 +129,7 @@ fn progress(t: T, number: u16, steps: u16) -> Html {
         <div
             class="lesson-progress"
             role="progressbar"
-            aria-label={t.s("lesson.progress")}
+            aria-label={t.s(msg::LESSON_PROGRESS)}
             aria-valuemin="0"
             aria-valuemax={steps.to_string()}
             aria-valuenow={number.min(steps).to_string()}
@@ -148,7 +146,7 @@ fn assignment_link(ui: &Ui, course: &Course) -> Option<Html> {
     let (assignment, index) = course.position().filter(|(assignment, _)| assignment.exercises.len() > 1)?;
     let (number, all, view) = (index + 1, assignment.exercises.len(), ui.view.clone());
     let onclick = move |_| view.dispatch(ViewAction::Panel(Some(Panel::Lessons)));
-    let label = ui.t.say("assignment.at", &[("n", &number), ("all", &all)]);
+    let label = say!(ui.t, msg::ASSIGNMENT_AT, n = number, all);
     Some(html! { <button class="l lab" data-do="assignment" {onclick}>{ label }</button> })
 }
 
@@ -163,9 +161,9 @@ fn result(t: T, render: Render, step: &Step) -> Option<Html> {
                 if let Some(predict) = predict {
                     <p>
                         if let Some(right) = right {
-                            <b class="correction">{ t.s("lesson.wrong") }{ " " }{ render(right) }</b>
+                            <b class="correction">{ t.s(msg::LESSON_WRONG) }{ " " }{ render(right) }</b>
                         } else {
-                            <b>{ t.s("lesson.right") }</b>
+                            <b>{ t.s(msg::LESSON_RIGHT) }</b>
                         }
                         { " " }
                         { render(&predict.why) }
@@ -188,9 +186,9 @@ fn elsewhere(props: &Props, step: &Step, show: &Callback<MouseEvent>) -> Option<
     (kind != props.view.view_kind).then(|| {
         html! {
             <p class="lab">
-                { t.say("lesson.elsewhere", &[("view", &t.s(kind.key()))]) }
+                { say!(t, msg::LESSON_ELSEWHERE, view = t.s(kind.key())) }
                 { " " }
-                <button class="l" data-do="show" onclick={show.clone()}>{ t.s("lesson.show") }</button>
+                <button class="l" data-do="show" onclick={show.clone()}>{ t.s(msg::LESSON_SHOW) }</button>
             </p>
         }
     })
@@ -208,18 +206,20 @@ fn footer(props: &Props, step: Option<&Step>, restart: &Callback<MouseEvent>) ->
             if index > 0 {
                 <button class="btn" data-do="before" onclick={props.go_to(index - 1)}>
                     { icon("left") }
-                    <span>{ t.s("lesson.before") }</span>
+                    <span>{ t.s(msg::LESSON_BEFORE) }</span>
                 </button>
             }
             if let Some(step) = step {
-                <button class="btn" data-do="again" onclick={restart.clone()}>{ t.s("lesson.again") }</button>
+                <button class="btn" data-do="again" onclick={restart.clone()}>
+                    { t.s(msg::LESSON_AGAIN) }
+                </button>
                 <button
                     class="btn primary"
                     data-do="on"
                     disabled={!step.is_complete || step::is_measuring(step, &props.view)}
                     onclick={next}
                 >
-                    { t.s(if is_last { "lesson.finish" } else { "lesson.on" }) }
+                    { t.s(if is_last { msg::LESSON_FINISH } else { msg::LESSON_ON }) }
                     { icon("right") }
                 </button>
             } else if let Some(course) = &props.course {

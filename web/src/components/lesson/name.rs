@@ -1,5 +1,6 @@
 //! The learner's name: the form that saves a result under it, and the dialog that asks for it before a variant starts.
 
+use i18n::msg;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
@@ -15,8 +16,8 @@ fn field(ui: &Ui, id: String, value: &str, oninput: impl Fn(String) + 'static) -
         <input
             class="learner-name"
             data-do={id}
-            aria-label={ui.t.s("lesson.name")}
-            placeholder={ui.t.s("lesson.name")}
+            aria-label={ui.t.s(msg::LESSON_NAME)}
+            placeholder={ui.t.s(msg::LESSON_NAME)}
             required=true
             pattern=r".*\S.*"
             maxlength="100"
@@ -32,9 +33,9 @@ fn field(ui: &Ui, id: String, value: &str, oninput: impl Fn(String) + 'static) -
 pub fn save_form(ui: &Ui, course: &Course, at: Option<(&Assignment, usize)>, prefix: &str) -> Html {
     let (t, owner, learner, of) = (ui.t, ui.clone(), course.learner.clone(), at.map(|(of, _)| of.clone()));
     let label = if of.as_ref().is_some_and(|of| of.exercises.len() > 1) {
-        "assignment.save"
+        msg::ASSIGNMENT_SAVE
     } else {
-        "lesson.result"
+        msg::LESSON_RESULT
     };
     let name = match of.clone().filter(Assignment::has_variables).zip(at) {
         Some((of, _)) if of.needs_name() => return Html::default(),
@@ -45,7 +46,7 @@ pub fn save_form(ui: &Ui, course: &Course, at: Option<(&Assignment, usize)>, pre
                     <bdi>{ name }</bdi>
                     { " " }
                     <button type="button" class="l lab" data-do="rename" {onclick}>
-                        { t.s("name.change") }
+                        { t.s(msg::NAME_CHANGE) }
                     </button>
                 </span>
             }
@@ -97,12 +98,14 @@ pub fn name_dialog(Props { ui, naming }: &Props) -> Html {
     html! {
         <dialog class="file-dialog name-dialog" ref={node} aria-labelledby="name-title" {onclose}>
             <form method="dialog" {onsubmit}>
-                <h2 id="name-title">{ t.s(if is_first { "name.ask" } else { "name.change" }) }</h2>
-                <p>{ t.s(if is_first { "name.ask.text" } else { "name.change.text" }) }</p>
+                <h2 id="name-title">{ t.s(if is_first { msg::NAME_ASK } else { msg::NAME_CHANGE }) }</h2>
+                <p>{ t.s(if is_first { msg::NAME_ASK_TEXT } else { msg::NAME_CHANGE_TEXT }) }</p>
                 { field(ui, "variant-name".into(), &name, move |name| setter.set(name)) }
                 <div class="dialog-buttons">
-                    <button type="button" class="btn" onclick={cancel}>{ t.s("course.reset.cancel") }</button>
-                    <button class="btn primary" data-do="start-variant">{ t.s("name.start") }</button>
+                    <button type="button" class="btn" onclick={cancel}>
+                        { t.s(msg::COURSE_RESET_CANCEL) }
+                    </button>
+                    <button class="btn primary" data-do="start-variant">{ t.s(msg::NAME_START) }</button>
                 </div>
             </form>
         </dialog>

@@ -5,6 +5,7 @@ mod spans;
 mod strip;
 mod time_scale;
 
+use i18n::msg;
 use protocol::query::StripQuery;
 use yew::prelude::*;
 
@@ -39,7 +40,7 @@ pub fn timeline(Props { ui, session, table, even }: &Props) -> Html {
             class={classes!("timeline", table.then_some("scroll"))}
             id="region-timeline"
             ref={node}
-            aria-label={ui.t.s("timeline.title")}
+            aria-label={ui.t.s(msg::TIMELINE_TITLE)}
             tabindex="-1"
         >
             if *table {

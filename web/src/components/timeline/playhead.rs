@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::time_scale::TimeScale;
 use crate::actions::step;
 use crate::ui::Ui;
-use i18n::duration;
+use i18n::{duration, msg};
 
 /// The width of the area that starts a drag, and the distance below which a drag is only a click, in px.
 const GRIP: f64 = 24.0;
@@ -98,7 +98,7 @@ pub fn playhead(props: &Props) -> Html {
                 {onpointerup}
                 {onlostpointercapture}
             >
-                <title>{ props.ui.t.s("strip.drag") }</title>
+                <title>{ props.ui.t.s(msg::STRIP_DRAG) }</title>
             </rect>
         </g>
     }

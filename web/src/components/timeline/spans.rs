@@ -7,7 +7,7 @@ use crate::actions::step;
 use crate::state::Ptr;
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
-use i18n::{duration, num};
+use i18n::{duration, msg, num, say};
 
 /// The maximum number of rows. A busy cluster has thousands of spans.
 const ROWS: usize = 100;
@@ -40,12 +40,12 @@ pub fn span_table(props: &Props) -> Html {
             <table class="tbl spans">
                 <thead>
                     <tr>
-                        <th>{ t.s("start.process") }</th>
-                        <th>{ t.s(if props.following { "strip.stage" } else { "strip.request" }) }</th>
-                        <th class="r">{ t.s("strip.begins") }</th>
-                        <th class="r">{ t.s("strip.took") }</th>
+                        <th>{ t.s(msg::START_PROCESS) }</th>
+                        <th>{ t.s(if props.following { msg::STRIP_STAGE } else { msg::STRIP_REQUEST }) }</th>
+                        <th class="r">{ t.s(msg::STRIP_BEGINS) }</th>
+                        <th class="r">{ t.s(msg::STRIP_TOOK) }</th>
                         <th class="r">
-                            <button class="l" onclick={drawing}>{ t.s("twin.drawing") }</button>
+                            <button class="l" onclick={drawing}>{ t.s(msg::TWIN_DRAWING) }</button>
                         </th>
                     </tr>
                 </thead>
@@ -61,7 +61,7 @@ pub fn span_table(props: &Props) -> Html {
                             <td lang="en">{ &s.process }</td>
                             <td lang="en"><button class="l" {onclick}>{ name }</button></td>
                             <td class="r">{ begins(s) }</td>
-                            <td class="r">{ elapsed.unwrap_or_else(|| t.s("strip.lasts").into()) }</td>
+                            <td class="r">{ elapsed.unwrap_or_else(|| t.s(msg::STRIP_LASTS).into()) }</td>
                             <td />
                         </tr>
                     }
@@ -69,7 +69,7 @@ pub fn span_table(props: &Props) -> Html {
                 </tbody>
             </table>
             if spans.len() > ROWS {
-                <p class="lab padx">{ t.f("cache.more", &[("n", num((spans.len() - ROWS) as u64))]) }</p>
+                <p class="lab padx">{ say!(t, msg::CACHE_MORE, n = num((spans.len() - ROWS) as u64)) }</p>
             }
         </>
     }

@@ -14,7 +14,7 @@ use crate::actions::step;
 use crate::state::Ptr;
 use crate::state::components::api_server;
 use crate::ui::Ui;
-use i18n::duration;
+use i18n::{duration, msg, say};
 
 const LEFT: f64 = 124.0;
 const LABELS: f64 = 112.0;
@@ -103,7 +103,7 @@ pub fn trace_strip(props: &Props) -> Html {
             width={width.to_string()}
             height="64"
             role="img"
-            aria-label={t.f("strip.label", &[("n", strip.spans.len().to_string())])}
+            aria-label={say!(t, msg::STRIP_LABEL, n = strip.spans.len())}
         >
             <defs>
                 <pattern
@@ -161,7 +161,7 @@ pub fn trace_strip(props: &Props) -> Html {
             />
             if width - now_x > caption_width && frozen.is_none() {
                 <text x={(now_x + 8.0).to_string()} y="30">
-                    { if props.past { t.s("strip.past") } else { t.s("strip.future") } }
+                    { if props.past { t.s(msg::STRIP_PAST) } else { t.s(msg::STRIP_FUTURE) } }
                 </text>
             }
         </svg>

@@ -1,5 +1,6 @@
 //! Breakpoints, which pause the cluster and follow the request when a matching one passes a stage.
 
+use i18n::msg;
 use protocol::view::Breakpoint;
 use trace::Stage;
 use yew::prelude::*;
@@ -55,8 +56,8 @@ pub fn breakpoints(props: &Props) -> Html {
         more.push((*next).clone());
     }
     html! {
-        <section class="breakpoints" aria-label={t.s("break.title")}>
-            <h3>{ t.s("break.title") }</h3>
+        <section class="breakpoints" aria-label={t.s(msg::BREAK_TITLE)}>
+            <h3>{ t.s(msg::BREAK_TITLE) }</h3>
             <ul class="plain">
                 { for props.list.iter().enumerate().map(|(i, b)| {
                     let mut rest = props.list.clone();
@@ -64,9 +65,9 @@ pub fn breakpoints(props: &Props) -> Html {
                     html! {
                         <li class="row wrap">
                             <b lang="en">{ b.stage.name() }</b>
-                            <span class="mono" lang="en">{ requests(b, t.s("break.any")) }</span>
+                            <span class="mono" lang="en">{ requests(b, t.s(msg::BREAK_ANY)) }</span>
                             <span class="sp" />
-                            <button class="tool sm" aria-label={t.s("break.remove")} onclick={set(rest)}>
+                            <button class="tool sm" aria-label={t.s(msg::BREAK_REMOVE)} onclick={set(rest)}>
                                 { icon("cross") }
                             </button>
                         </li>
@@ -76,7 +77,7 @@ pub fn breakpoints(props: &Props) -> Html {
             <div class="row wrap">
                 <select
                     class="sm"
-                    aria-label={t.s("break.stage")}
+                    aria-label={t.s(msg::BREAK_STAGE)}
                     onchange={Callback::from(move |e: Event| stage(select(&e)))}
                 >
                     for s in Stage::ALL.iter() {
@@ -85,12 +86,12 @@ pub fn breakpoints(props: &Props) -> Html {
                 </select>
                 <select
                     class="sm"
-                    aria-label={t.s("break.verb")}
+                    aria-label={t.s(msg::BREAK_VERB)}
                     onchange={Callback::from(move |e: Event| verb(select(&e)))}
                 >
                     for v in VERBS.iter() {
                         <option value={*v} selected={next.verb == *v}>
-                            { if v.is_empty() { t.s("break.any") } else { *v } }
+                            { if v.is_empty() { t.s(msg::BREAK_ANY) } else { *v } }
                         </option>
                     }
                 </select>
@@ -98,14 +99,14 @@ pub fn breakpoints(props: &Props) -> Html {
                     class="find sm mono"
                     lang="en"
                     spellcheck="false"
-                    aria-label={t.s("break.resource")}
+                    aria-label={t.s(msg::BREAK_RESOURCE)}
                     placeholder="configmaps"
                     value={next.resource.clone()}
                     oninput={Callback::from(move |e: InputEvent| resource(typed(&e)))}
                 />
-                <button class="btn sm" data-do="break" onclick={set(more)}>{ t.s("break.set") }</button>
+                <button class="btn sm" data-do="break" onclick={set(more)}>{ t.s(msg::BREAK_SET) }</button>
             </div>
-            <p class="lab">{ t.s("break.hint") }</p>
+            <p class="lab">{ t.s(msg::BREAK_HINT) }</p>
         </section>
     }
 }

@@ -3,6 +3,7 @@
 mod breakpoints;
 mod status;
 
+use i18n::msg;
 use protocol::query::Stride;
 use web_sys::{HtmlElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -51,9 +52,9 @@ pub fn transport(props: &Props) -> Html {
     };
     let can_play =
         !s.path.steps.passed.is_empty() || message_step::applies(s, v) || changes::cursor(v).is_some();
-    let toggle = t.s(if running { "clock.pause" } else { "do.resume" });
+    let toggle = t.s(if running { msg::CLOCK_PAUSE } else { msg::DO_RESUME });
     html! {
-        <section class="transport" aria-label={t.s("transport.label")}>
+        <section class="transport" aria-label={t.s(msg::TRANSPORT_LABEL)}>
             <button
                 class="btn"
                 data-do="back"
@@ -61,7 +62,7 @@ pub fn transport(props: &Props) -> Html {
                 onclick={props.on_click(step::back)}
             >
                 { icon("left") }
-                <span>{ t.s("transport.back") }</span>
+                <span>{ t.s(msg::TRANSPORT_BACK) }</span>
             </button>
             <button
                 class="btn"
@@ -70,7 +71,7 @@ pub fn transport(props: &Props) -> Html {
                 onclick={props.on_click(step::toggle_play)}
             >
                 { icon(if playing { "pause" } else { "run" }) }
-                <span>{ t.s(if playing { "transport.pause" } else { "transport.play" }) }</span>
+                <span>{ t.s(if playing { msg::TRANSPORT_PAUSE } else { msg::TRANSPORT_PLAY }) }</span>
             </button>
             // Not `disabled` during a step, which would take the keyboard focus away.
             <button
@@ -96,11 +97,11 @@ pub fn transport(props: &Props) -> Html {
                     <progress
                         max="100"
                         value={s.download.percent.to_string()}
-                        aria-label={t.s("now.loading")}
+                        aria-label={t.s(msg::NOW_LOADING)}
                     />
                 }
                 if matches!(s.lifecycle, Lifecycle::Rewinding { .. }) {
-                    <p class="late">{ t.s("now.rewinding") }</p>
+                    <p class="late">{ t.s(msg::NOW_REWINDING) }</p>
                 }
             </div>
             <button
@@ -121,7 +122,7 @@ pub fn transport(props: &Props) -> Html {
                 aria-expanded={v.frame.timeline.to_string()}
                 onclick={props.ui.on_frame(FrameAction::ToggleTimeline)}
             >
-                <span>{ t.s("timeline.title") }</span>
+                <span>{ t.s(msg::TIMELINE_TITLE) }</span>
                 { icon(if v.frame.timeline { "down" } else { "up" }) }
             </button>
         </section>
@@ -134,7 +135,7 @@ fn options(props: &Props) -> Html {
     let (t, s, v) = (props.ui.t, &*props.session, &*props.view);
     let (root, button) = (use_node_ref(), use_node_ref());
     let open = use_popover(&root);
-    let strides = [(Stride::Phase, "stride.phase"), (Stride::Stage, "stride.stage")];
+    let strides = [(Stride::Phase, msg::STRIDE_PHASE), (Stride::Stage, msg::STRIDE_STAGE)];
     let chosen = usize::from(v.stepper.stride == Stride::Stage);
     let ui = props.ui.clone();
     let choose = Callback::from(move |i: usize| ui.stepper(StepperAction::Stride(strides[i].0)));
@@ -158,9 +159,9 @@ fn options(props: &Props) -> Html {
     let by_message = message_step::applies(s, v);
     let by_write = changes::cursor(v).is_some();
     let stride = if by_message {
-        "stride.message"
+        msg::STRIDE_MESSAGE
     } else if by_write {
-        "stride.write"
+        msg::STRIDE_WRITE
     } else {
         strides[chosen].1
     };
@@ -181,10 +182,10 @@ fn options(props: &Props) -> Html {
                 <div class="popover">
                     if !by_message && !by_write {
                         <div class="row">
-                            <span>{ t.s("stride.label") }</span>
+                            <span>{ t.s(msg::STRIDE_LABEL) }</span>
                             <span class="sp" />
                             <Seg
-                                label={t.s("stride.label")}
+                                label={t.s(msg::STRIDE_LABEL)}
                                 options={strides.map(|(_, key)| AttrValue::from(t.s(key))).to_vec()}
                                 {chosen}
                                 {choose}
@@ -202,10 +203,10 @@ fn options(props: &Props) -> Html {
                                 ui.stepper(StepperAction::StepCommands(!v.stepper.step_commands))
                             })}
                         />
-                        { t.s("stride.commands") }
+                        { t.s(msg::STRIDE_COMMANDS) }
                     </label>
                     <label class="row">
-                        <span>{ t.s("clock.speed") }</span>
+                        <span>{ t.s(msg::CLOCK_SPEED) }</span>
                         <span class="sp" />
                         <select class="speed" onchange={set_speed}>
                             for (speed, name) in step::SPEEDS.iter() {
@@ -216,14 +217,14 @@ fn options(props: &Props) -> Html {
                         </select>
                     </label>
                     <div class="row">
-                        <span>{ t.s("clock.time") }</span>
+                        <span>{ t.s(msg::CLOCK_TIME) }</span>
                         <span class="mono">{ time }{ fraction }</span>
                         <span class="sp" />
                         <button
                             class="btn sm"
                             data-do="previous-event"
-                            aria-label={t.s("transport.event.back")}
-                            title={t.s("transport.event.back")}
+                            aria-label={t.s(msg::TRANSPORT_EVENT_BACK)}
+                            title={t.s(msg::TRANSPORT_EVENT_BACK)}
                             disabled={s.progress.event <= s.timeline.first}
                             onclick={props.on_click(|ui, s, _| step::previous_event(ui, s))}
                         >
@@ -232,8 +233,8 @@ fn options(props: &Props) -> Html {
                         <button
                             class="btn sm"
                             data-do="next-event"
-                            aria-label={t.s("transport.event.forward")}
-                            title={t.s("transport.event.forward")}
+                            aria-label={t.s(msg::TRANSPORT_EVENT_FORWARD)}
+                            title={t.s(msg::TRANSPORT_EVENT_FORWARD)}
                             disabled={!s.has_cluster()}
                             onclick={props.on_click(|ui, _, _| step::next_event(ui))}
                         >

@@ -7,8 +7,7 @@ use crate::state::stepper::Screen;
 use crate::state::view::{View, ViewKind};
 use crate::views::overview::cluster_events;
 use crate::views::raft;
-use i18n::explain;
-use i18n::{T, num};
+use i18n::{T, explain, msg, num, say};
 
 /// How long a fault or an election is reported, in virtual nanoseconds.
 const RECENT: u64 = 10_000_000_000;
@@ -44,13 +43,13 @@ impl Status {
 pub fn status(t: T, s: &Session, v: &View) -> Status {
     let plain = |text: String| Status { label: String::new(), text, tone: Tone::Present };
     if s.download.error.is_some() {
-        return Status { tone: Tone::Failure, ..plain(t.s("now.unloaded").into()) };
+        return Status { tone: Tone::Failure, ..plain(t.s(msg::NOW_UNLOADED).into()) };
     }
     if !s.is_usable() {
         let key = match s.lifecycle {
-            Lifecycle::Restoring => "now.restoring",
-            Lifecycle::Switching => "now.switching",
-            _ => "now.loading",
+            Lifecycle::Restoring => msg::NOW_RESTORING,
+            Lifecycle::Switching => msg::NOW_SWITCHING,
+            _ => msg::NOW_LOADING,
         };
         return plain(t.s(key).into());
     }
@@ -67,7 +66,7 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
             .map(|event| cluster_events::sentence(t, &event))
             .or(step.map(|step| if step.text.is_empty() { step.label } else { step.text }));
         return Status {
-            label: t.s("now.past").into(),
+            label: t.s(msg::NOW_PAST).into(),
             text: text.unwrap_or_else(|| idle(t, s)),
             tone: Tone::Past,
         };
@@ -78,8 +77,8 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
         return Status { label, ..plain(text) };
     }
     if let Some(held) = hold::held(&s.now) {
-        let text = t.f("now.held.text", &[("stage", held.stage.name().into())]);
-        return Status { label: t.s("now.held").into(), ..plain(text) };
+        let text = say!(t, msg::NOW_HELD_TEXT, stage = held.stage.name());
+        return Status { label: t.s(msg::NOW_HELD).into(), ..plain(text) };
     }
     let stepping = s.paused() && (v.view_kind == ViewKind::Overview || !s.path.steps.finished)
         || changes::cursor(v).is_some();
@@ -87,7 +86,7 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
         (Some(step), _) if s.paused() && s.progress.at_breakpoint => {
             let span = s.now.now.as_ref().filter(|_| step.text.is_empty());
             let text = span.map_or(step.text, |span| span.stage.name().into());
-            Status { label: t.s("now.breakpoint").into(), text, ..step }
+            Status { label: t.s(msg::NOW_BREAKPOINT).into(), text, ..step }
         }
         (Some(step), _) if in_raft || stepping => step,
         (_, Some(fault)) => plain(fault),
@@ -99,20 +98,17 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
 /// Gives the position in the followed request. Overview's panel says the rest; other views get the stage's sentence.
 fn step(t: T, s: &Session, v: &View) -> Option<Status> {
     if let Some(cursor) = changes::cursor(v) {
-        let label =
-            t.say("now.place", &[("n", &num(cursor.number as u64)), ("of", &num(cursor.count as u64))]);
+        let label = say!(t, msg::NOW_PLACE, n = num(cursor.number as u64), of = num(cursor.count as u64));
         return Some(Status { label, text: String::new(), tone: Tone::Present });
     }
     let (path, cursor) = (&s.path, v.stepper.cursor(&s.path));
     let (label, failed) = match cursor.screen {
         Screen::Start => return None,
-        Screen::Disk => (t.s("now.later").into(), false),
+        Screen::Disk => (t.s(msg::NOW_LATER).into(), false),
         Screen::Phase(phase) => {
             let pipeline = path.steps.pipeline;
-            let place = t.say(
-                "now.place",
-                &[("n", &(pipeline.position(phase)? + 1)), ("of", &pipeline.phases().len())],
-            );
+            let place =
+                say!(t, msg::NOW_PLACE, n = pipeline.position(phase)? + 1, of = pipeline.phases().len());
             (place, path.explanation.phase(phase).is_some_and(|report| report.failure.is_some()))
         }
     };
@@ -139,14 +135,16 @@ fn fault(t: T, s: &Session) -> Option<String> {
 }
 
 fn idle(t: T, s: &Session) -> String {
-    let revision = ("revision", num(s.now.revision.max(s.progress.revision)));
+    let revision = num(s.now.revision.max(s.progress.revision));
     match s.cluster.processes.iter().find(|p| !p.alive || p.paused) {
-        Some(down) => t.f(
-            if down.alive { "now.suspended" } else { "now.down" },
-            &[("process", down.name.clone()), revision],
+        Some(down) => say!(
+            t,
+            if down.alive { msg::NOW_SUSPENDED } else { msg::NOW_DOWN },
+            process = down.name,
+            revision
         ),
-        None if !s.has_api_server() => t.f("now.etcd", &[revision]),
-        None => t.f(if s.paused() { "now.paused" } else { "now.running" }, &[revision]),
+        None if !s.has_api_server() => say!(t, msg::NOW_ETCD, revision),
+        None => say!(t, if s.paused() { msg::NOW_PAUSED } else { msg::NOW_RUNNING }, revision),
     }
 }
 

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::host::exercise::{Exercise, Tools};
 use crate::ui::{icon, typed};
-use i18n::T;
+use i18n::{Msg, T, msg, say, vars};
 
 /// A draft that is being edited.
 #[derive(Clone, PartialEq)]
@@ -121,7 +121,7 @@ impl Form {
 
     /// Renders the button that removes the item called `name`.
     pub fn remove(&self, name: &str, change: impl Fn(&Form) -> String + 'static) -> Html {
-        let label = self.t.f("exercise.remove", &[("name", name.into())]);
+        let label = say!(self.t, msg::EXERCISE_REMOVE, name);
         html! {
             <button
                 class="tool"
@@ -136,9 +136,9 @@ impl Form {
     }
 
     /// Renders a list of texts or moves. `name` is the locale key of an item's name.
-    pub fn list(&self, name: &str, path: &str, kind: Kind) -> Html {
+    pub fn list(&self, name: Msg<vars::N>, path: &str, kind: Kind) -> Html {
         let item = |index: usize| {
-            let (name, path) = (self.t.f(name, &[("n", (index + 1).to_string())]), format!("{path}.{index}"));
+            let (name, path) = (say!(self.t, name, n = index + 1), format!("{path}.{index}"));
             // A move other than a command is edited in the YAML.
             let content = if kind == Kind::Code && !self.exercise.is_scalar(&path) {
                 html! { <code class="area" lang="en">{ self.exercise.get(&path) }</code> }

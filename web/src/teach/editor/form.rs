@@ -1,5 +1,6 @@
 //! The form: the exercise's common fields, and one step at a time. Other fields are edited in the YAML.
 
+use i18n::{Msg, msg, say, terms};
 use protocol::lesson::Action;
 use protocol::{Profile, Topology};
 use serde::Serialize;
@@ -34,13 +35,13 @@ pub fn render(
     html! {
         <>
             if form.exercise.is_translated("title") {
-                <p class="ink2">{ t.f("exercise.translated", &[("language", t.0.own_name().into())]) }</p>
+                <p class="ink2">{ say!(t, msg::EXERCISE_TRANSLATED, language = t.0.own_name()) }</p>
             }
             <div
                 class="field-row"
             >
-                { form.text(t.s("exercise.title"), "title", Kind::Text) }
-                { form.text(t.s("exercise.id"), "id", Kind::Code) }
+                { form.text(t.s(msg::EXERCISE_TITLE), "title", Kind::Text) }
+                { form.text(t.s(msg::EXERCISE_ID), "id", Kind::Code) }
             </div>
             { variables::render(form) }
             { cluster(form, recorder) }
@@ -57,28 +58,27 @@ fn numbers(values: impl IntoIterator<Item = usize>) -> Vec<(String, String)> {
 fn cluster(form: &Form, recorder: &Recorder) -> Html {
     let t = form.t;
     let count = |label, path, values: &[usize]| {
-        let default = vec![(String::new(), t.s("exercise.default").to_owned())];
+        let default = vec![(String::new(), t.s(msg::EXERCISE_DEFAULT).to_owned())];
         form.choice(t.s(label), path, [default, numbers(values.iter().copied())].concat())
     };
-    let named = |field: &str, names: [&str; 2]| {
-        let default = (String::new(), t.s("exercise.default").to_owned());
-        let options = names.map(|name| (name.to_owned(), t.f(&format!("{field}.{name}"), &[])));
-        let label = t.f(&format!("{field}.title"), &[]);
-        form.choice(&label, &format!("world.{field}"), [default].into_iter().chain(options).collect())
+    let named = |field: &str, names: [&str; 2], (title, labels): (Msg, [Msg; 2])| {
+        let default = (String::new(), t.s(msg::EXERCISE_DEFAULT).to_owned());
+        let options = names.into_iter().zip(labels).map(|(name, label)| (name.into(), t.s(label).into()));
+        form.choice(t.s(title), &format!("world.{field}"), [default].into_iter().chain(options).collect())
     };
     html! {
         <details data-cell="setup">
-            <summary>{ t.f("exercise.setup", &[("n", form.exercise.count("setup").to_string())]) }</summary>
+            <summary>{ say!(t, msg::EXERCISE_SETUP, n = form.exercise.count("setup")) }</summary>
             <div class="field-row">
-                { count("exercise.members", "world.members", &[1, 3, 5]) }
-                { count("exercise.apiservers", "world.apiservers", &[1, 2, 3]) }
-                { count("exercise.nodes", "world.nodes", &[0, 1, 2, 3]) }
+                { count(msg::EXERCISE_MEMBERS, "world.members", &[1, 3, 5]) }
+                { count(msg::EXERCISE_APISERVERS, "world.apiservers", &[1, 2, 3]) }
+                { count(msg::EXERCISE_NODES, "world.nodes", &[0, 1, 2, 3]) }
             </div>
             <div class="field-row">
-                { named("profile", Profile::NAMES) }
-                { named("topology", Topology::NAMES) }
+                { named("profile", Profile::NAMES, terms::PROFILES) }
+                { named("topology", Topology::NAMES, terms::TOPOLOGIES) }
             </div>
-            <p class="ink2">{ t.s("exercise.setup.help") }</p>
+            <p class="ink2">{ t.s(msg::EXERCISE_SETUP_HELP) }</p>
             { moves(form, Part::Setup, recorder) }
         </details>
     }
@@ -87,9 +87,9 @@ fn cluster(form: &Form, recorder: &Recorder) -> Html {
 fn moves(form: &Form, part: Part, recorder: &Recorder) -> Html {
     html! {
         <>
-            { form.list("exercise.command", &part.path(), Kind::Code) }
+            { form.list(msg::EXERCISE_COMMAND, &part.path(), Kind::Code) }
             <div class="row wrap">
-                { form.add("add-command", form.t.s("exercise.command.add"), &part.path()) }
+                { form.add("add-command", form.t.s(msg::EXERCISE_COMMAND_ADD), &part.path()) }
                 { recorder.controls(form.t, part) }
             </div>
         </>
@@ -98,7 +98,7 @@ fn moves(form: &Form, part: Part, recorder: &Recorder) -> Html {
 
 fn step_tabs(form: &Form, step: usize, select: &Callback<usize>, recording: bool) -> Html {
     let (t, count) = (form.t, form.exercise.count("steps"));
-    let name = |index: usize| t.f("exercise.step", &[("n", (index + 1).to_string())]);
+    let name = |index: usize| say!(t, msg::EXERCISE_STEP, n = index + 1);
     let tab = |index: usize| {
         html! {
             <button
@@ -115,7 +115,7 @@ fn step_tabs(form: &Form, step: usize, select: &Callback<usize>, recording: bool
     let add = move |form: &Form| {
         select.emit(count);
         focus(format!("[data-field='steps.{count}.text']"));
-        form.exercise.append("steps", &[NewStep { text: t.s("exercise.step.text") }])
+        form.exercise.append("steps", &[NewStep { text: t.s(msg::EXERCISE_STEP_TEXT) }])
     };
     let remove = move |form: &Form| {
         form.then(form.exercise.remove(&format!("steps.{step}")), |exercise| {
@@ -123,10 +123,10 @@ fn step_tabs(form: &Form, step: usize, select: &Callback<usize>, recording: bool
         })
     };
     html! {
-        <fieldset class="step-tabs" disabled={recording} aria-label={t.s("exercise.steps")}>
+        <fieldset class="step-tabs" disabled={recording} aria-label={t.s(msg::EXERCISE_STEPS)}>
             { for (0..count).map(tab) }
             <span class="row">
-                { form.button("add-step", t.s("exercise.step.add"), add) }
+                { form.button("add-step", t.s(msg::EXERCISE_STEP_ADD), add) }
                 if count > 1 { { form.remove(&name(step), remove) } }
             </span>
         </fieldset>
@@ -136,25 +136,25 @@ fn step_tabs(form: &Form, step: usize, select: &Callback<usize>, recording: bool
 fn step_fields(form: &Form, step: usize, evaluated: &[Action], recorder: &Recorder) -> Html {
     let (t, path) = (form.t, |field: &str| format!("steps.{step}.{field}"));
     let views = ViewKind::ALL.map(|view| (view.id().to_owned(), t.s(view.key()).to_owned()));
-    let views = [(String::new(), t.s("exercise.default").to_owned())].into_iter().chain(views).collect();
+    let views = [(String::new(), t.s(msg::EXERCISE_DEFAULT).to_owned())].into_iter().chain(views).collect();
     html! {
         <>
-            { form.text(t.s("exercise.text"), &path("text"), Kind::Text) }
-            <h2>{ t.s("exercise.actions") }</h2>
+            { form.text(t.s(msg::EXERCISE_TEXT), &path("text"), Kind::Text) }
+            <h2>{ t.s(msg::EXERCISE_ACTIONS) }</h2>
             { actions(form, step, recorder) }
-            <h2>{ t.s("exercise.goals") }</h2>
+            <h2>{ t.s(msg::EXERCISE_GOALS) }</h2>
             { goals::render(form, step, evaluated) }
-            <h2>{ t.s("lesson.solution") }</h2>
+            <h2>{ t.s(msg::LESSON_SOLUTION) }</h2>
             { moves(form, Part::Solution(step), recorder) }
-            <h2>{ t.s("exercise.hints") }</h2>
-            { form.list("lesson.hint.name", &path("hints"), Kind::Text) }
-            <div>{ form.add("add-hint", t.s("exercise.hint.add"), &path("hints")) }</div>
-            <h2>{ t.s("exercise.question") }</h2>
+            <h2>{ t.s(msg::EXERCISE_HINTS) }</h2>
+            { form.list(msg::LESSON_HINT_NAME, &path("hints"), Kind::Text) }
+            <div>{ form.add("add-hint", t.s(msg::EXERCISE_HINT_ADD), &path("hints")) }</div>
+            <h2>{ t.s(msg::EXERCISE_QUESTION) }</h2>
             { question(form, path("predict")) }
-            <h2>{ t.s("exercise.optional") }</h2>
-            { form.text(t.s("exercise.step.title"), &path("title"), Kind::Optional) }
-            { form.choice(t.s("exercise.view"), &path("stage.view"), views) }
-            { form.text(t.s("exercise.after"), &path("after"), Kind::Optional) }
+            <h2>{ t.s(msg::EXERCISE_OPTIONAL) }</h2>
+            { form.text(t.s(msg::EXERCISE_STEP_TITLE), &path("title"), Kind::Optional) }
+            { form.choice(t.s(msg::EXERCISE_VIEW), &path("stage.view"), views) }
+            { form.text(t.s(msg::EXERCISE_AFTER), &path("after"), Kind::Optional) }
         </>
     }
 }
@@ -164,7 +164,7 @@ fn actions(form: &Form, step: usize, recorder: &Recorder) -> Html {
     let (t, list) = (form.t, Part::Actions(step).path());
     let action =
         |index: usize| {
-            let (name, path) = (t.say("exercise.action", &[("n", &(index + 1))]), format!("{list}.{index}"));
+            let (name, path) = (say!(t, msg::EXERCISE_ACTION, n = index + 1), format!("{list}.{index}"));
             let field = |name: &str| format!("{path}.{name}");
             let what = ["control", "find", "step", "wait", "goal"].into_iter().find_map(|kind| {
                 Some(form.exercise.get(&field(kind)))
@@ -185,10 +185,10 @@ fn actions(form: &Form, step: usize, recorder: &Recorder) -> Html {
                     if let Some(what) = what {
                         <code class="area" lang="en">{ what }</code>
                     } else {
-                        { form.text(t.s("exercise.type"), &field("run"), Kind::Code) }
+                        { form.text(t.s(msg::EXERCISE_TYPE), &field("run"), Kind::Code) }
                         <label class="row">
                             <input type="checkbox" checked={is_failing} {onchange} />
-                            { t.s("exercise.fails") }
+                            { t.s(msg::EXERCISE_FAILS) }
                         </label>
                     }
                 </li>
@@ -196,7 +196,7 @@ fn actions(form: &Form, step: usize, recorder: &Recorder) -> Html {
         };
     html! {
         <>
-            <p class="ink2">{ t.s("exercise.actions.help") }</p>
+            <p class="ink2">{ t.s(msg::EXERCISE_ACTIONS_HELP) }</p>
             <ol class="plain">{ for (0..form.exercise.count(&list)).map(action) }</ol>
             <div class="row wrap">{ recorder.controls(t, Part::Actions(step)) }</div>
         </>
@@ -212,18 +212,18 @@ fn question(form: &Form, path: String) -> Html {
             focus(format!("[data-field='{question}']"));
             form.exercise.set(&path, NewQuestion { question: "", options: ["", ""], right: 1 })
         };
-        return html! { <div>{ form.button("add-question", t.s("exercise.question.add"), add) }</div> };
+        return html! { <div>{ form.button("add-question", t.s(msg::EXERCISE_QUESTION_ADD), add) }</div> };
     }
     html! {
         <>
             <div class="field-row">
-                { form.text(t.s("exercise.question.text"), &question, Kind::Text) }
-                { form.remove(t.s("exercise.question"), move |form| form.exercise.remove(&path)) }
+                { form.text(t.s(msg::EXERCISE_QUESTION_TEXT), &question, Kind::Text) }
+                { form.remove(t.s(msg::EXERCISE_QUESTION), move |form| form.exercise.remove(&path)) }
             </div>
-            { form.list("exercise.option", &options, Kind::Text) }
-            <div>{ form.add("add-option", t.s("exercise.option.add"), &options) }</div>
-            { form.choice(t.s("exercise.right"), &right, numbers(1..=form.exercise.count(&options))) }
-            { form.text(t.s("exercise.why"), &why, Kind::Optional) }
+            { form.list(msg::EXERCISE_OPTION, &options, Kind::Text) }
+            <div>{ form.add("add-option", t.s(msg::EXERCISE_OPTION_ADD), &options) }</div>
+            { form.choice(t.s(msg::EXERCISE_RIGHT), &right, numbers(1..=form.exercise.count(&options))) }
+            { form.text(t.s(msg::EXERCISE_WHY), &why, Kind::Optional) }
         </>
     }
 }

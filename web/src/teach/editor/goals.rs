@@ -1,5 +1,6 @@
 //! A step's goals with their live state, and the list of common goals that writes their CEL.
 
+use i18n::{Msg, msg, say};
 use protocol::lesson::{Action, ActionStatus};
 use serde::Serialize;
 use web_sys::HtmlSelectElement;
@@ -13,8 +14,7 @@ use crate::ui::{icon, typed};
 pub fn render(form: &Form, step: usize, evaluated: &[Action]) -> Html {
     let (t, list) = (form.t, format!("steps.{step}.goals"));
     let goal = |index: usize| {
-        let (path, name) =
-            (format!("{list}.{index}"), t.f("exercise.goal", &[("n", (index + 1).to_string())]));
+        let (path, name) = (format!("{list}.{index}"), say!(t, msg::EXERCISE_GOAL, n = index + 1));
         let (text, cel, live) = (format!("{path}.text"), format!("{path}.cel"), evaluated.get(index));
         html! {
             <li
@@ -25,15 +25,19 @@ pub fn render(form: &Form, step: usize, evaluated: &[Action]) -> Html {
                     { form.text(&name, &text, Kind::Text) }
                     { form.remove(&name, move |form| form.exercise.remove(&path)) }
                 </div>
-                { form.text(t.s("exercise.parameter.cel"), &cel, Kind::Code) }
+                { form.text(t.s(msg::EXERCISE_PARAMETER_CEL), &cel, Kind::Code) }
                 { match live {
                     Some(goal) if goal.status == ActionStatus::Met => html! {
-                        <p class="row ok">{ icon("check") }{ t.s("exercise.goal.met") }</p>
+                        <p class="row ok">{ icon("check") }{ t.s(msg::EXERCISE_GOAL_MET) }</p>
                     },
                     Some(goal) => html! {
-                        <p class="ink2">{ t.s("exercise.goal.unmet") }{ " " }<code lang="en">{ &goal.error }</code></p>
+                        <p class="ink2">
+                            { t.s(msg::EXERCISE_GOAL_UNMET) }
+                            { " " }
+                            <code lang="en">{ &goal.error }</code>
+                        </p>
                     },
-                    None => html! { <p class="ink2">{ t.s("exercise.goal.waiting") }</p> },
+                    None => html! { <p class="ink2">{ t.s(msg::EXERCISE_GOAL_WAITING) }</p> },
                 } }
             </li>
         }
@@ -42,7 +46,7 @@ pub fn render(form: &Form, step: usize, evaluated: &[Action]) -> Html {
     html! {
         <>
             if count == 0 {
-                <p class="ink2">{ t.s("exercise.goals.none") }</p>
+                <p class="ink2">{ t.s(msg::EXERCISE_GOALS_NONE) }</p>
             } else {
                 <ol>{ for (0..count).map(goal) }</ol>
             }
@@ -75,24 +79,24 @@ fn picker(Props { form, step }: &Props) -> Html {
     let setter = chosen.setter();
     let onchange = move |e: Event| {
         let id = e.target_unchecked_into::<HtmlSelectElement>().value();
-        let examples =
-            |index: usize| PRESETS[index].parameters.iter().map(|(_, example)| example.to_string()).collect();
+        let examples = |index: usize| {
+            PRESETS[index].parameters.iter().map(|(.., example)| example.to_string()).collect()
+        };
         setter.set(PRESETS.iter().position(|preset| preset.id == id).map(|index| (index, examples(index))));
     };
     let current = chosen.as_ref().map_or("", |(index, _)| PRESETS[*index].id);
-    let option = |id: &'static str, label: String| {
+    let option = |id: &'static str, label: &str| {
         html! {
             <option key={format!("{id}-{}", id == current)} value={id} selected={id == current}>
                 { label }
             </option>
         }
     };
-    let presets =
-        PRESETS.iter().map(|preset| option(preset.id, t.f(&format!("exercise.preset.{}", preset.id), &[])));
-    let options = std::iter::once(option("", t.s("exercise.goal.choose").into())).chain(presets);
+    let presets = PRESETS.iter().map(|preset| option(preset.id, t.s(preset.label)));
+    let options = std::iter::once(option("", t.s(msg::EXERCISE_GOAL_CHOOSE))).chain(presets);
     let details = (*chosen).clone().map(|(index, values)| {
         let preset = &PRESETS[index];
-        let parameter = |(n, (name, _)): (usize, &(&'static str, &str))| {
+        let parameter = |(n, (name, label, _)): (usize, &(&'static str, Msg, &str))| {
             let (setter, all) = (chosen.setter(), values.clone());
             let oninput = move |e: InputEvent| {
                 let mut values = all.clone();
@@ -101,7 +105,7 @@ fn picker(Props { form, step }: &Props) -> Html {
             };
             html! {
                 <label class="field">
-                    <span>{ t.f(&format!("exercise.parameter.{name}"), &[]) }</span>
+                    <span>{ t.s(*label) }</span>
                     <input
                         class="mono"
                         data-parameter={*name}
@@ -122,13 +126,13 @@ fn picker(Props { form, step }: &Props) -> Html {
         html! {
             <>
                 <div class="field-row">{ parameters }</div>
-                <div>{ form.button("add-goal", t.s("exercise.goal.add"), add) }</div>
+                <div>{ form.button("add-goal", t.s(msg::EXERCISE_GOAL_ADD), add) }</div>
             </>
         }
     });
     html! {
         <div class="goal-picker">
-            <select class="pick" data-do="goal-kind" aria-label={t.s("exercise.goal.choose")} {onchange}>
+            <select class="pick" data-do="goal-kind" aria-label={t.s(msg::EXERCISE_GOAL_CHOOSE)} {onchange}>
                 { for options }
             </select>
             { details }
@@ -139,9 +143,7 @@ fn picker(Props { form, step }: &Props) -> Html {
 /// Returns the draft with a new goal in the step of this index.
 fn add(form: &Form, step: usize, preset: &Preset, values: &[String]) -> String {
     let values: Vec<String> = values.iter().map(|value| value.trim().to_owned()).collect();
-    let arguments: Vec<_> =
-        preset.parameters.iter().map(|(name, _)| *name).zip(values.iter().cloned()).collect();
-    let text = form.t.f(&format!("exercise.preset.{}.text", preset.id), &arguments);
+    let text = (preset.text)(form.t, &values);
     let list = format!("steps.{step}.goals");
     focus(format!("[data-field='{list}.{}.text']", form.exercise.count(&list)));
     let draft = form.exercise.append(&list, &[NewGoal { text, cel: (preset.cel)(&values) }]);

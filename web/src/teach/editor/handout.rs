@@ -16,7 +16,7 @@ use crate::state::teach::names::file_name;
 use crate::state::teach::problems::found;
 use crate::teach::library;
 use crate::ui::Ui;
-use i18n::{T, num};
+use i18n::{T, msg, num, say};
 
 /// Mail and chat programs may cut a link with more characters than this.
 const LONG_LINK: usize = 8000;
@@ -67,7 +67,7 @@ type Refusal = (String, String);
 async fn prepare(t: T, tools: Tools, items: Vec<Item>, choice: &Choice) -> Result<Assignment, Refusal> {
     let (mut learners, mut teachers) = (Vec::new(), Vec::new());
     for (index, item) in items.iter().enumerate() {
-        let invalid = |reason| (t.f("handout.invalid", &[("title", item.title.clone())]), reason);
+        let invalid = |reason| (say!(t, msg::HANDOUT_INVALID, title = item.title), reason);
         // Starting the cluster also finds a configuration or a set-up that does not work.
         if item.is_draft {
             let problems = found(jobs::outcome(&Job::Solve { exercise: item.text.clone(), steps: 0 }).await);
@@ -76,7 +76,7 @@ async fn prepare(t: T, tools: Tools, items: Vec<Item>, choice: &Choice) -> Resul
             }
         }
         if items[..index].iter().any(|other| other.id == item.id) {
-            return Err((t.f("handout.duplicate", &[("id", item.id.clone())]), String::new()));
+            return Err((say!(t, msg::HANDOUT_DUPLICATE, id = item.id), String::new()));
         }
         let exercise = tools.parse(&item.text, t.0.tag()).ok_or_else(|| invalid(String::new()))?;
         learners.push(exercise.handout(choice.solutions, choice.hints));
@@ -88,7 +88,7 @@ async fn prepare(t: T, tools: Tools, items: Vec<Item>, choice: &Choice) -> Resul
     let link = format!(
         "{}#pack={}",
         host::place(),
-        packed.ok_or((t.s("notice.script-unavailable").into(), String::new()))?
+        packed.ok_or((t.s(msg::NOTICE_SCRIPT_UNAVAILABLE).into(), String::new()))?
     );
     let name = if let [item] = &items[..] { item.id.clone() } else { "assignment".into() };
     let teachers_copy = teachers.join("---\n");
@@ -112,7 +112,7 @@ pub(super) fn handout(Props { ui, drafts, resources, failed_check, onclose }: &P
         let own = drafts.list.iter().map(|draft| (&draft.text, true));
         let item = |(text, is_draft): (&String, bool)| {
             let (id, title) = tools.heading(text, t.0.tag());
-            let title = if title.is_empty() { t.s("exercise.untitled").into() } else { title };
+            let title = if title.is_empty() { t.s(msg::EXERCISE_UNTITLED).into() } else { title };
             Item { id, title, text: text.clone(), is_draft }
         };
         own.chain(resources.lessons.iter().map(|text| (text, false))).map(item).collect::<Vec<_>>()
@@ -186,7 +186,7 @@ pub(super) fn handout(Props { ui, drafts, resources, failed_check, onclose }: &P
     let close = move |_| dialog.cast::<HtmlDialogElement>().iter().for_each(HtmlDialogElement::close);
     let toggled_hints = Choice { hints: !choice.hints, ..(*choice).clone() };
     let toggled_solutions = Choice { solutions: !choice.solutions, ..(*choice).clone() };
-    let solutions_label = t.s("handout.solutions").into();
+    let solutions_label = t.s(msg::HANDOUT_SOLUTIONS).into();
     html! {
         <dialog
             class="file-dialog handout"
@@ -194,28 +194,28 @@ pub(super) fn handout(Props { ui, drafts, resources, failed_check, onclose }: &P
             aria-labelledby="handout-title"
             onclose={onclose.reform(|_| ())}
         >
-            <h2 id="handout-title">{ t.s("handout.open") }</h2>
+            <h2 id="handout-title">{ t.s(msg::HANDOUT_OPEN) }</h2>
             if *failed_check && choice.items.contains(&drafts.open) {
-                <p class="warn" data-cell="failed-check">{ t.s("handout.failed-check") }</p>
+                <p class="warn" data-cell="failed-check">{ t.s(msg::HANDOUT_FAILED_CHECK) }</p>
             }
             if let Some(Some(Ok(assignment))) = outcome {
                 <Links {t} assignment={assignment.clone()} />
                 <Print ui={ui.clone()} assignment={assignment.teachers_copy.clone()} />
             } else {
-                <p class="ink2">{ t.s("handout.choose") }</p>
+                <p class="ink2">{ t.s(msg::HANDOUT_CHOOSE) }</p>
                 <div class="handout-items scroll">
-                    { group("exercise.drafts", true) }
-                    { group("exercise.built-in", false) }
+                    { group(msg::EXERCISE_DRAFTS, true) }
+                    { group(msg::EXERCISE_BUILT_IN, false) }
                 </div>
-                { checkbox("with-hints".into(), t.s("handout.hints").into(), choice.hints, toggled_hints) }
+                { checkbox("with-hints".into(), t.s(msg::HANDOUT_HINTS).into(), choice.hints, toggled_hints) }
                 { checkbox("with-solutions".into(), solutions_label, choice.solutions, toggled_solutions) }
                 if let Some(Some(Err((sentence, reason)))) = outcome {
                     <p class="err" role="alert">{ sentence }{ " " }<code lang="en">{ reason }</code></p>
                 }
             }
             <div class="dialog-buttons">
-                <span role="status">if busy { { t.s("handout.preparing") } }</span>
-                <button class="btn" data-do="close-handout" onclick={close}>{ t.s("panel.close") }</button>
+                <span role="status">if busy { { t.s(msg::HANDOUT_PREPARING) } }</span>
+                <button class="btn" data-do="close-handout" onclick={close}>{ t.s(msg::PANEL_CLOSE) }</button>
                 if !matches!(outcome, Some(Some(Ok(_)))) {
                     <button
                         class="btn primary"
@@ -223,7 +223,7 @@ pub(super) fn handout(Props { ui, drafts, resources, failed_check, onclose }: &P
                         disabled={choice.items.is_empty()}
                         onclick={create}
                     >
-                        { t.s(if host::has_links() { "handout.create" } else { "handout.create.file" }) }
+                        { t.s(if host::has_links() { msg::HANDOUT_CREATE } else { msg::HANDOUT_CREATE_FILE }) }
                     </button>
                 }
             </div>
@@ -258,7 +258,7 @@ fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
             <div>
                 if has_links {
                     <label class="field">
-                        <span>{ t.s("handout.link") }</span>
+                        <span>{ t.s(msg::HANDOUT_LINK) }</span>
                         <input
                             class="mono"
                             data-cell="handout-link"
@@ -268,12 +268,12 @@ fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
                         />
                     </label>
                 } else {
-                    <p>{ t.s("handout.file.text") }</p>
+                    <p>{ t.s(msg::HANDOUT_FILE_TEXT) }</p>
                 }
                 <p class="row wrap">
                     if has_links {
                         <button class="btn sm primary" data-do="copy-link" onclick={copy}>
-                            { t.s("handout.copy") }
+                            { t.s(msg::HANDOUT_COPY) }
                         </button>
                     }
                     <button
@@ -281,19 +281,19 @@ fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
                         data-do="download-handout"
                         onclick={download("", learners_copy)}
                     >
-                        { t.s("handout.file") }
+                        { t.s(msg::HANDOUT_FILE) }
                     </button>
-                    <span role="status">if *copied { { t.s("handout.copied") } }</span>
+                    <span role="status">if *copied { { t.s(msg::HANDOUT_COPIED) } }</span>
                 </p>
                 if has_links && link.len() > LONG_LINK {
-                    <p class="warn">{ t.f("handout.long", &[("n", num(link.len() as u64))]) }</p>
+                    <p class="warn">{ say!(t, msg::HANDOUT_LONG, n = num(link.len() as u64)) }</p>
                 } else if has_links && qr_code.is_none() {
-                    <p class="ink2">{ t.s("handout.no-qr") }</p>
+                    <p class="ink2">{ t.s(msg::HANDOUT_NO_QR) }</p>
                 }
                 if *is_kept {
-                    <p>{ t.s("handout.kept") }</p>
+                    <p>{ t.s(msg::HANDOUT_KEPT) }</p>
                 } else {
-                    <p class="err">{ t.s("handout.unsaved") }</p>
+                    <p class="err">{ t.s(msg::HANDOUT_UNSAVED) }</p>
                 }
                 <p>
                     <button
@@ -301,12 +301,12 @@ fn links(LinksProps { t, assignment }: &LinksProps) -> Html {
                         data-do="download-teachers-copy"
                         onclick={download("-teacher", teachers_copy)}
                     >
-                        { t.s("handout.teacher") }
+                        { t.s(msg::HANDOUT_TEACHER) }
                     </button>
                 </p>
             </div>
             if let Some(image) = qr_code {
-                <img data-cell="qr-code" src={image.clone()} alt={t.s("handout.qr")} />
+                <img data-cell="qr-code" src={image.clone()} alt={t.s(msg::HANDOUT_QR)} />
             }
         </div>
     }

@@ -18,6 +18,7 @@ mod worksheet;
 
 use std::rc::Rc;
 
+use i18n::msg;
 use yew::prelude::*;
 
 use self::drafts::{Action, use_drafts};
@@ -143,7 +144,7 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                 class="teach"
                 id="region-main"
                 tabindex="-1"
-                aria-label={t.s("teach.title")}
+                aria-label={t.s(msg::TEACH_TITLE)}
                 data-preview={preview.state()}
                 data-drop={upload::hint(ui, &file_target)}
                 ondrop={upload::on_drop(ui, file_target.clone())}
@@ -152,14 +153,14 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                     { super::tabs(ui, TeachTab::Editor) }
                     <span class="sp" />
                     <button class="btn sm" data-do="check-exercise" onclick={problems.check.reform(|_| ())}>
-                        { t.s("exercise.check") }
+                        { t.s(msg::EXERCISE_CHECK) }
                     </button>
                     <button
                         class="btn sm primary"
                         data-do="hand-out"
                         onclick={hand_out(true).reform(|_| ())}
                     >
-                        { t.s("handout.open") }
+                        { t.s(msg::HANDOUT_OPEN) }
                     </button>
                 </div>
                 <DraftBar
@@ -168,19 +169,19 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                     resources={resources.clone()}
                     open_file={upload::on_click(ui, file_target)}
                 />
-                if drafts.forked { <p class="err" role="alert">{ t.s("exercise.forked") }</p> }
-                if drafts.is_unsaved() { <p class="err" role="alert">{ t.s("exercise.unsaved") }</p> }
+                if drafts.forked { <p class="err" role="alert">{ t.s(msg::EXERCISE_FORKED) }</p> }
+                if drafts.is_unsaved() { <p class="err" role="alert">{ t.s(msg::EXERCISE_UNSAVED) }</p> }
                 <div class="exercise-panes">
                     <div class="exercise-form scroll">
                         if let Some(form) = &form {
                             { form::render(form, step, &select, preview.goals(cluster, step), &recorder) }
                         } else {
-                            <p class="ink2">{ t.s("exercise.syntax") }</p>
+                            <p class="ink2">{ t.s(msg::EXERCISE_SYNTAX) }</p>
                         }
                     </div>
                     <Source
                         {key}
-                        label={t.s("exercise.yaml")}
+                        label={t.s(msg::EXERCISE_YAML)}
                         {text}
                         {edit}
                         errors={problems.errors()}
@@ -199,14 +200,14 @@ fn workspace(WorkspaceProps { ui, visible, cluster, resources }: &WorkspaceProps
                 }
             </main>
             <section class="preview-head" aria-labelledby="preview-title">
-                <span class="sp" id="preview-title">{ t.s("exercise.preview.title") }</span>
+                <span class="sp" id="preview-title">{ t.s(msg::EXERCISE_PREVIEW_TITLE) }</span>
                 <button
                     class="btn sm"
                     data-do="restart-preview"
                     disabled={!problems.is_valid()}
                     onclick={preview.restart.reform(move |_| step)}
                 >
-                    { t.s("exercise.restart") }
+                    { t.s(msg::EXERCISE_RESTART) }
                 </button>
             </section>
         </>

@@ -3,6 +3,7 @@
 //! Changed steps are sent to the running cluster, so that goals are evaluated against what the teacher has done so far.
 //! The cluster restarts only when its initial state changes, or on request.
 
+use i18n::msg;
 use protocol::View;
 use protocol::host::Boot;
 use protocol::lesson::{Action, Lesson};
@@ -178,7 +179,7 @@ pub fn bar(ui: &Ui) -> Html {
     html! {
         <div class="notice left" data-cell="preview">
             <span>
-                { t.s(if recorder::is_active() { "exercise.preview.recording" } else { "exercise.preview" }) }
+                { t.s(if recorder::is_active() { msg::EXERCISE_PREVIEW_RECORDING } else { msg::EXERCISE_PREVIEW }) }
             </span>
             <span class="sp" />
             <button
@@ -186,10 +187,10 @@ pub fn bar(ui: &Ui) -> Html {
                 data-do="back-to-editor"
                 onclick={move |_| view.dispatch(ViewAction::Teach(Some(TeachTab::Editor)))}
             >
-                { t.s("exercise.back") }
+                { t.s(msg::EXERCISE_BACK) }
             </button>
             <button class="btn sm" data-do="own" onclick={|_| cluster::leave_guest()}>
-                { t.s("cluster.own") }
+                { t.s(msg::CLUSTER_OWN) }
             </button>
         </div>
     }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::host::{exercise::Exercise, jobs};
 use crate::state::teach::problems::{Report, State, assess, found};
 use crate::ui::icon;
-use i18n::T;
+use i18n::{T, msg, say};
 
 /// How long a draft must stay unchanged before it is validated, in milliseconds.
 const DELAY: u32 = 200;
@@ -90,7 +90,7 @@ impl Problems {
                 >
                     if line > 0 {
                         <button class="l" onclick={go_to_line.reform(move |_| line)}>
-                            { t.f("exercise.line", &[("n", line.to_string())]) }
+                            { say!(t, msg::EXERCISE_LINE, n = line) }
                         </button>
                     }
                     { " " }
@@ -102,25 +102,32 @@ impl Problems {
                     { " " }
                     { match problem.warning {
                         None => english,
-                        Some(Warning::MetByDoingNothing) => t.s("exercise.warning.idle").into(),
-                        Some(Warning::NoSolution) => t.s("exercise.warning.solution").into(),
-                        Some(Warning::SameSolution) => t.s("exercise.warning.variables").into(),
+                        Some(Warning::MetByDoingNothing) => t.s(msg::EXERCISE_WARNING_IDLE).into(),
+                        Some(Warning::NoSolution) => t.s(msg::EXERCISE_WARNING_SOLUTION).into(),
+                        Some(Warning::SameSolution) => t.s(msg::EXERCISE_WARNING_VARIABLES).into(),
                         Some(Warning::SetupFailed) => html! {
-                            <>{ t.s("exercise.warning.setup") }{ " " }{ english }</>
+                            <>{ t.s(msg::EXERCISE_WARNING_SETUP) }{ " " }{ english }</>
                         },
                     } }
                 </li>
             }
         };
-        let status =
-            t.f(&format!("exercise.state.{}", self.state.id()), &[("n", self.list.len().to_string())]);
+        let status = match self.state {
+            State::Validating => t.s(msg::EXERCISE_STATE_VALIDATING).into(),
+            State::Incomplete => t.s(msg::EXERCISE_STATE_INCOMPLETE).into(),
+            State::Invalid => say!(t, msg::EXERCISE_STATE_INVALID, n = self.list.len()),
+            State::Valid => t.s(msg::EXERCISE_STATE_VALID).into(),
+            State::Checking => t.s(msg::EXERCISE_STATE_CHECKING).into(),
+            State::Passed => t.s(msg::EXERCISE_STATE_PASSED).into(),
+            State::Failed => say!(t, msg::EXERCISE_STATE_FAILED, n = self.list.len()),
+        };
         html! {
             <div
                 class="exercise-problems scroll"
                 data-state={self.state.id()}
                 tabindex="0"
                 role="group"
-                aria-label={t.s("exercise.problems")}
+                aria-label={t.s(msg::EXERCISE_PROBLEMS)}
             >
                 <p class="row" role="status" aria-busy={(self.state == State::Validating).to_string()}>
                     if self.state == State::Passed { { icon("check") } }

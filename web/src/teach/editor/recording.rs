@@ -6,7 +6,7 @@ use super::fields::focus;
 use super::preview::{Cluster, Preview};
 use crate::host::exercise::Exercise;
 use crate::host::recorder;
-use i18n::T;
+use i18n::{T, msg, say};
 
 /// A list of moves or actions in an exercise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -110,15 +110,15 @@ impl Recorder {
     pub fn controls(&self, t: T, part: Part) -> Html {
         let active = self.active() == Some(part);
         let (action, label, callback) = match part {
-            _ if active => ("stop-recording", "exercise.record.stop", &self.stop),
-            Part::Setup => ("record-setup", "exercise.record.setup", &self.start),
-            Part::Solution(_) => ("record-solution", "exercise.record.solution", &self.start),
-            Part::Actions(_) => ("record-actions", "exercise.record.actions", &self.start),
+            _ if active => ("stop-recording", msg::EXERCISE_RECORD_STOP, &self.stop),
+            Part::Setup => ("record-setup", msg::EXERCISE_RECORD_SETUP, &self.start),
+            Part::Solution(_) => ("record-solution", msg::EXERCISE_RECORD_SOLUTION, &self.start),
+            Part::Actions(_) => ("record-actions", msg::EXERCISE_RECORD_ACTIONS, &self.start),
         };
         let status = match self.state {
-            _ if active && self.running => t.s("exercise.recording").into(),
-            _ if active => t.s("exercise.record.starting").into(),
-            State::Incomplete(of, n) if of == part => t.f("exercise.record.skipped", &[("n", n.to_string())]),
+            _ if active && self.running => t.s(msg::EXERCISE_RECORDING).into(),
+            _ if active => t.s(msg::EXERCISE_RECORD_STARTING).into(),
+            State::Incomplete(of, n) if of == part => say!(t, msg::EXERCISE_RECORD_SKIPPED, n),
             _ => String::new(),
         };
         let disabled = !self.enabled || !active && self.active().is_some();

@@ -9,7 +9,7 @@ use super::drafts::{Action, Drafts};
 use crate::host;
 use crate::state::teach::names::{file_name, unused_id};
 use crate::ui::icon;
-use i18n::T;
+use i18n::{T, msg, say};
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
@@ -48,15 +48,13 @@ pub(super) fn draft_bar(Props { t, drafts, resources, open_file }: &Props) -> Ht
     let download = move |_| host::download(&file_name(&id, ""), text.as_bytes());
     let dispatcher = drafts.dispatcher();
     let delete = move |_| {
-        if window().confirm_with_message(&t.f("exercise.delete.confirm", &[("title", title.clone())]))
-            == Ok(true)
-        {
+        if window().confirm_with_message(&say!(t, msg::EXERCISE_DELETE_CONFIRM, title)) == Ok(true) {
             dispatcher.dispatch(Action::Delete);
         }
     };
     let index = |e: Event| e.target_unchecked_into::<HtmlSelectElement>().selected_index() as usize;
     let option = |selected: bool, index: usize, (id, title): &(String, String)| {
-        let label = if title.is_empty() { t.s("exercise.untitled") } else { title };
+        let label = if title.is_empty() { t.s(msg::EXERCISE_UNTITLED) } else { title };
         html! {
             <option key={format!("{index}-{selected}")} value={id.clone()} {selected}>
                 { format!("{label} ({id})") }
@@ -70,7 +68,7 @@ pub(super) fn draft_bar(Props { t, drafts, resources, open_file }: &Props) -> Ht
     html! {
         <div class="draft-bar">
             <label class="row">
-                { t.s("exercise.draft") }
+                { t.s(msg::EXERCISE_DRAFT) }
                 <select
                     class="pick"
                     data-do="draft"
@@ -82,8 +80,8 @@ pub(super) fn draft_bar(Props { t, drafts, resources, open_file }: &Props) -> Ht
             <button
                 class="tool"
                 data-do="download-draft"
-                aria-label={t.s("exercise.download")}
-                title={t.s("exercise.download")}
+                aria-label={t.s(msg::EXERCISE_DOWNLOAD)}
+                title={t.s(msg::EXERCISE_DOWNLOAD)}
                 onclick={download}
             >
                 { icon("download") }
@@ -91,23 +89,25 @@ pub(super) fn draft_bar(Props { t, drafts, resources, open_file }: &Props) -> Ht
             <button
                 class="tool"
                 data-do="delete-draft"
-                aria-label={t.s("exercise.delete")}
-                title={t.s("exercise.delete")}
+                aria-label={t.s(msg::EXERCISE_DELETE)}
+                title={t.s(msg::EXERCISE_DELETE)}
                 onclick={delete}
             >
                 { icon("delete") }
             </button>
             <span class="sp" />
             <label class="row">
-                { t.s("exercise.from") }
+                { t.s(msg::EXERCISE_FROM) }
                 <select class="pick" data-do="draft-source" onchange={move |e| setter.set(index(e))}>
-                    <optgroup label={t.s("exercise.templates")}>{ group(0..templates) }</optgroup>
-                    <optgroup label={t.s("exercise.built-in")}>{ group(templates..sources.len()) }</optgroup>
+                    <optgroup label={t.s(msg::EXERCISE_TEMPLATES)}>{ group(0..templates) }</optgroup>
+                    <optgroup label={t.s(msg::EXERCISE_BUILT_IN)}>
+                        { group(templates..sources.len()) }
+                    </optgroup>
                 </select>
             </label>
-            <button class="btn sm" data-do="new-draft" onclick={create}>{ t.s("exercise.new") }</button>
+            <button class="btn sm" data-do="new-draft" onclick={create}>{ t.s(msg::EXERCISE_NEW) }</button>
             <button class="btn sm" data-do="open-exercise" onclick={open_file}>
-                { t.s("exercise.open") }
+                { t.s(msg::EXERCISE_OPEN) }
             </button>
         </div>
     }

@@ -1,5 +1,6 @@
 //! Prints the worksheet or the answer key of an assignment.
 
+use i18n::{msg, say};
 use protocol::teach::{Block, Job, JobResult, table::letter};
 use yew::prelude::*;
 
@@ -58,21 +59,21 @@ pub fn print(Props { ui, assignment }: &Props) -> Html {
             )
         }
         Some((_, Some(Err(reason)))) => html! { <code class="bad" lang="en">{ reason }</code> },
-        Some(_) => t.s("print.preparing").into(),
+        Some(_) => t.s(msg::PRINT_PREPARING).into(),
         None => Html::default(),
     };
-    let buttons = [("print-worksheet", "print.worksheet", false), ("print-key", "print.key", true)];
+    let buttons = [("print-worksheet", msg::PRINT_WORKSHEET, false), ("print-key", msg::PRINT_KEY, true)];
     html! { <p class="row wrap">{ for buttons.map(button) }<span role="status">{ status }</span></p> }
 }
 
 fn block(ui: &Ui, block: &Block, is_key: bool) -> Html {
     let (t, line) = (ui.t, |line| text::line(ui, &Default::default(), line));
-    let label = t.s(if is_key { "print.key.title" } else { "lesson.name" });
+    let label = t.s(if is_key { msg::PRINT_KEY_TITLE } else { msg::LESSON_NAME });
     match block {
         Block::Title(title) => html! { <h1>{ line(title) }<small>{ label }</small></h1> },
         Block::Variables(all) => html! {
             if !all.is_empty() {
-                <p>{ t.s(if is_key { "print.variables.key" } else { "print.variables" }) }</p>
+                <p>{ t.s(if is_key { msg::PRINT_VARIABLES_KEY } else { msg::PRINT_VARIABLES }) }</p>
                 for (name, value) in all { <p><code>{ format!("‹{name}› = {value}") }</code></p> }
             }
         },
@@ -90,10 +91,10 @@ fn block(ui: &Ui, block: &Block, is_key: bool) -> Html {
         }
         Block::Selected(item) => {
             html! {
-                <p class="keyed">{ t.say("print.select", &[("item", &i18n::lesson::selected(t, item))]) }</p>
+                <p class="keyed">{ say!(t, msg::PRINT_SELECT, item = i18n::lesson::selected(t, item)) }</p>
             }
         }
         Block::Explanation(text) => html! { <p class="keyed">{ line(text) }</p> },
-        Block::Unsolved => html! { <p class="keyed">{ t.s("print.unsolved") }</p> },
+        Block::Unsolved => html! { <p class="keyed">{ t.s(msg::PRINT_UNSOLVED) }</p> },
     }
 }

@@ -1,5 +1,6 @@
 //! The most-missed question, and the work of one learner.
 
+use i18n::{Msg, msg, say, vars};
 use protocol::lesson::Line;
 use protocol::teach::table::letter;
 use yew::prelude::*;
@@ -46,7 +47,7 @@ pub fn most_missed(props: &Props, class: &Class) -> Html {
     let t = props.ui.t;
     let Some((step, missed)) = class.most_missed() else {
         return html! {
-            if !class.questions().is_empty() { <p class="pad ink2">{ t.s("results.missed.none") }</p> }
+            if !class.questions().is_empty() { <p class="pad ink2">{ t.s(msg::RESULTS_MISSED_NONE) }</p> }
         };
     };
     let (outline, answered) = (&class.outline.steps[step], class.count(step, |_| true));
@@ -59,7 +60,7 @@ pub fn most_missed(props: &Props, class: &Class) -> Html {
                 <b>{ letter(option) }</b>
                 <span>
                     { line(props, text) }
-                    if right { { " " }<b class="ok nowrap">{ "✓ " }{ t.s("lesson.summary.right") }</b> }
+                    if right { { " " }<b class="ok nowrap">{ "✓ " }{ t.s(msg::LESSON_SUMMARY_RIGHT) }</b> }
                 </span>
                 <b>{ count }</b>
                 <i aria-hidden="true"><i style={format!("width:{}%", 100 * count / answered)} /></i>
@@ -69,22 +70,22 @@ pub fn most_missed(props: &Props, class: &Class) -> Html {
     html! {
         <section class="most-missed">
             <div class="ph">
-                <h2 class="sp">{ t.s("results.missed") }</h2>
+                <h2 class="sp">{ t.s(msg::RESULTS_MISSED) }</h2>
                 <span class="bad">
                     { "✕ " }
-                    { t.f("results.missed.by", &[("n", missed.to_string()), ("all", answered.to_string())]) }
+                    { say!(t, msg::RESULTS_MISSED_BY, n = missed, all = answered) }
                 </span>
             </div>
             <div class="pad">
                 <p>
-                    <b>{ t.f("results.question", &[("n", number.to_string())]) }</b>
+                    <b>{ say!(t, msg::RESULTS_QUESTION, n = number) }</b>
                     { " " }
                     { line(props, &outline.question) }
                 </p>
                 <ul class="plain answers">{ for (1..).zip(&outline.options).map(option) }</ul>
                 if let Some(entry) = class.entries.iter().find(|entry| steps_reached(entry) > step) {
                     <button class="btn sm" data-do="show-step" onclick={open(props, entry, step, false)}>
-                        { t.s("results.present") }
+                        { t.s(msg::RESULTS_PRESENT) }
                     </button>
                 }
             </div>
@@ -97,7 +98,7 @@ pub fn learner(props: &Props, class: &Class, entry: &Entry) -> Html {
     let (t, grade) = (props.ui.t, &entry.grade);
     let Some((replay, _)) = &entry.replay else { return Html::default() };
     let (met, all) = grade.goals();
-    let numbered = |key, index: usize| t.f(key, &[("n", (index + 1).to_string())]);
+    let numbered = |key: Msg<vars::N>, index: usize| say!(t, key, n = index + 1);
     let goals = class.goals();
     let stuck =
         goals.iter().position(|&(step, goal, _)| !grade.steps[step].goals[goal] && grade.reached(step));
@@ -109,21 +110,16 @@ pub fn learner(props: &Props, class: &Class, entry: &Entry) -> Html {
         .filter(|html| *html != Html::default());
     let actions: Vec<Html> = actions.collect();
     let last_step = steps_reached(entry).saturating_sub(1);
-    let counts = [("met", met.to_string()), ("all", all.to_string()), ("n", grade.hints().to_string())];
     html! {
         <section class="learner">
             <div class="ph">
                 <h2 class="sp cut"><bdi>{ entry.name() }</bdi></h2>
-                <span class="ink2">{ t.f("results.summary", &counts) }</span>
+                <span class="ink2">{ say!(t, msg::RESULTS_SUMMARY, all, met, n = grade.hints()) }</span>
             </div>
             <div class="pad">
                 <p class="lab"><bdi>{ &entry.file }</bdi></p>
-                for (key, detail) in entry.flags() {
-                    <p class="warn">
-                        { t.f(&format!("{key}.text"), &[]) }
-                        { " " }
-                        <code><bdi>{ detail }</bdi></code>
-                    </p>
+                for (_, meaning, detail) in entry.flags() {
+                    <p class="warn">{ t.s(meaning) }{ " " }<code><bdi>{ detail }</bdi></code></p>
                 }
                 for (name, value) in &replay.variables {
                     <p><code>{ format!("‹{name}› = {value}") }</code></p>
@@ -135,7 +131,7 @@ pub fn learner(props: &Props, class: &Class, entry: &Entry) -> Html {
                         }
                         for (n, step) in class.questions().into_iter().enumerate() {
                             <li>
-                                { numbered("results.question", n) }
+                                { numbered(msg::RESULTS_QUESTION, n) }
                                 { " " }
                                 { table::answer(t, class, entry, step) }
                             </li>
@@ -144,13 +140,13 @@ pub fn learner(props: &Props, class: &Class, entry: &Entry) -> Html {
                 }
                 if let Some(n) = stuck {
                     <p>
-                        <b class="bad">{ "✕ " }{ numbered("results.goal", n) }</b>
+                        <b class="bad">{ "✕ " }{ numbered(msg::RESULTS_GOAL, n) }</b>
                         { " " }
                         { line(props, if replay.unmet.is_empty() { goals[n].2 } else { &replay.unmet }) }
                     </p>
                 }
                 if !actions.is_empty() {
-                    <h3 class="lab">{ t.s("results.actions") }</h3>
+                    <h3 class="lab">{ t.s(msg::RESULTS_ACTIONS) }</h3>
                     <ol class="actions" start={(actions.len().saturating_sub(LAST_ACTIONS) + 1).to_string()}>
                         { for actions[actions.len().saturating_sub(LAST_ACTIONS)..].iter().cloned() }
                     </ol>
@@ -159,9 +155,9 @@ pub fn learner(props: &Props, class: &Class, entry: &Entry) -> Html {
                     class="row wrap"
                 >
                     if last_step > 0 {
-                        { replay_button(props, entry, last_step, numbered("results.replay.step", last_step)) }
+                        { replay_button(props, entry, last_step, numbered(msg::RESULTS_REPLAY_STEP, last_step)) }
                     }
-                    { replay_button(props, entry, 0, t.s("results.replay.start").into()) }
+                    { replay_button(props, entry, 0, t.s(msg::RESULTS_REPLAY_START).into()) }
                 </div>
             </div>
         </section>

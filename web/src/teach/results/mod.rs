@@ -5,6 +5,7 @@ mod table;
 
 use std::rc::Rc;
 
+use i18n::{msg, say};
 use protocol::teach::{Job, MarkingSchemes, table::csv};
 use yew::prelude::*;
 
@@ -79,7 +80,7 @@ pub fn class_results(props: &Props) -> Html {
         files::read_class_drop(&e, move |files| dispatcher.dispatch(Action::Add(files)));
     };
     html! {
-        <div class="class-results" data-drop={t.s("drop.results")} {ondrop}>
+        <div class="class-results" data-drop={t.s(msg::DROP_RESULTS)} {ondrop}>
             <div class="results-main">
                 <div class="ph">
                     { props.children.clone() }
@@ -92,7 +93,7 @@ pub fn class_results(props: &Props) -> Html {
                             disabled={graded < all}
                             onclick={|_| _ = gloo::utils::window().print()}
                         >
-                            { t.s("print.results") }
+                            { t.s(msg::PRINT_RESULTS) }
                         </button>
                     }
                     <button
@@ -101,12 +102,12 @@ pub fn class_results(props: &Props) -> Html {
                         disabled={all == 0 || graded < all}
                         onclick={export}
                     >
-                        { t.s("results.export") }
+                        { t.s(msg::RESULTS_EXPORT) }
                     </button>
                 </div>
                 { drop_area(props, refused.len()) }
-                <div role="alert">if results.unsaved { <p class="err">{ t.s("results.unsaved") }</p> }</div>
-                <div class="scroll fill" tabindex="0" role="group" aria-label={t.s("teach.results")}>
+                <div role="alert">if results.unsaved { <p class="err">{ t.s(msg::RESULTS_UNSAVED) }</p> }</div>
+                <div class="scroll fill" tabindex="0" role="group" aria-label={t.s(msg::TEACH_RESULTS)}>
                     if let Some(class) = class {
                         { table::learners(props, class, selected) }
                         <ol class="print-only goal-legend">
@@ -118,7 +119,7 @@ pub fn class_results(props: &Props) -> Html {
                     }
                     if all == 0 {
                         <ol class="teach-steps">
-                            for key in ["results.how.write", "results.how.solve", "results.how.drop"] {
+                            for key in [msg::RESULTS_HOW_WRITE, msg::RESULTS_HOW_SOLVE, msg::RESULTS_HOW_DROP] {
                                 <li>{ t.s(key) }</li>
                             }
                         </ol>
@@ -127,7 +128,7 @@ pub fn class_results(props: &Props) -> Html {
                         { detail::most_missed(props, class) }
                     }
                     { library::list(&props.ui, results, refused.iter().any(|entry| entry.needs_exercise)) }
-                    <p class="pad ink2">{ t.s("results.proof") }</p>
+                    <p class="pad ink2">{ t.s(msg::RESULTS_PROOF) }</p>
                 </div>
             </div>
             if let Some(class) = class.filter(|_| !props.narrow) {
@@ -135,13 +136,13 @@ pub fn class_results(props: &Props) -> Html {
                     class="results-side scroll"
                     tabindex="0"
                     role="group"
-                    aria-label={t.s("results.details")}
+                    aria-label={t.s(msg::RESULTS_DETAILS)}
                 >
                     { detail::most_missed(props, class) }
                     if let Some(entry) = selected {
                         { detail::learner(props, class, entry) }
                     } else {
-                        <p class="pad ink2">{ t.s("results.select") }</p>
+                        <p class="pad ink2">{ t.s(msg::RESULTS_SELECT) }</p>
                     }
                 </div>
             }
@@ -172,7 +173,7 @@ fn exercise_select(props: &Props, classes: &[Class], chosen: usize) -> Html {
         }
     };
     html! {
-        <select class="pick" aria-label={props.ui.t.s("results.exercise")} {onchange}>{ options }</select>
+        <select class="pick" aria-label={props.ui.t.s(msg::RESULTS_EXERCISE)} {onchange}>{ options }</select>
     }
 }
 
@@ -186,7 +187,6 @@ fn drop_area(Props { ui, results, .. }: &Props, refused: usize) -> Html {
         }
     };
     let (graded, all) = results.progress();
-    let counts = [("n", graded.to_string()), ("all", all.to_string())];
     let dispatcher = results.dispatcher();
     let clear = move |_| {
         files::clear_class();
@@ -195,32 +195,30 @@ fn drop_area(Props { ui, results, .. }: &Props, refused: usize) -> Html {
     html! {
         <div class="drop-area">
             <span class="sp">
-                <b>{ t.s("results.drop") }</b>
+                <b>{ t.s(msg::RESULTS_DROP) }</b>
                 { " " }
-                <span class="ink2">{ t.s("results.private") }</span>
+                <span class="ink2">{ t.s(msg::RESULTS_PRIVATE) }</span>
             </span>
             <span role="status" data-cell="grading">
                 if graded < all {
                     <progress max={all.to_string()} value={graded.to_string()} aria-hidden="true" />
-                    { t.f("results.grading", &counts) }
+                    { say!(t, msg::RESULTS_GRADING, all, n = graded) }
                 } else if all > 0 {
-                    <span class="ok">{ icon("check") }{ t.f("results.graded", &counts) }</span>
+                    <span class="ok">{ icon("check") }{ say!(t, msg::RESULTS_GRADED, n = graded) }</span>
                     if refused > 0 {
-                        <span class="bad">
-                            { t.f("results.refused.count", &[("n", refused.to_string())]) }
-                        </span>
+                        <span class="bad">{ say!(t, msg::RESULTS_REFUSED_COUNT, n = refused) }</span>
                     }
                 }
             </span>
             <button class="btn sm" data-do="choose-results" onclick={choose(false)}>
-                { t.s("results.choose") }
+                { t.s(msg::RESULTS_CHOOSE) }
             </button>
             <button class="btn sm" data-do="choose-folder" onclick={choose(true)}>
-                { t.s("results.folder") }
+                { t.s(msg::RESULTS_FOLDER) }
             </button>
             if all > 0 {
                 <button class="btn sm" data-do="clear-results" onclick={clear}>
-                    { t.s("results.clear") }
+                    { t.s(msg::RESULTS_CLEAR) }
                 </button>
             }
         </div>

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::{Props, detail, plain};
 use crate::state::teach::class::Class;
 use crate::state::teach::results::{Action, Entry};
-use i18n::T;
+use i18n::{Msg, T, msg, say, vars};
 
 /// Renders whether a goal was met. The step's hints are noted at its last goal.
 pub fn goal_state(t: T, entry: &Entry, step: usize, goal: usize) -> Html {
@@ -17,19 +17,22 @@ pub fn goal_state(t: T, entry: &Entry, step: usize, goal: usize) -> Html {
             if claim.goals[goal] {
                 <span class="ok">
                     <span aria-hidden="true">{ "✓" }</span>
-                    <span class="vh">{ t.s("goal.met") }</span>
+                    <span class="vh">{ t.s(msg::GOAL_MET) }</span>
                 </span>
             } else if entry.grade.reached(step) {
-                <span class="bad">{ "✕ " }<span class="screen-only">{ t.s("results.unmet") }</span></span>
+                <span class="bad">
+                    { "✕ " }
+                    <span class="screen-only">{ t.s(msg::RESULTS_UNMET) }</span>
+                </span>
             } else {
-                <span class="dimtext screen-only">{ t.s("results.unreached") }</span>
+                <span class="dimtext screen-only">{ t.s(msg::RESULTS_UNREACHED) }</span>
             }
             if last && claim.solution {
                 { " " }
-                <span class="lab">{ t.s("results.solution") }</span>
+                <span class="lab">{ t.s(msg::RESULTS_SOLUTION) }</span>
             } else if last && claim.hints > 0 {
                 { " " }
-                <span class="lab">{ t.f("results.hints", &[("n", claim.hints.to_string())]) }</span>
+                <span class="lab">{ say!(t, msg::RESULTS_HINTS, n = claim.hints) }</span>
             }
         </>
     }
@@ -42,7 +45,7 @@ pub fn answer(t: T, class: &Class, entry: &Entry, step: usize) -> Html {
             html! {
                 <span class="dimtext">
                     <span aria-hidden="true">{ "–" }</span>
-                    <span class="vh">{ t.s("results.unanswered") }</span>
+                    <span class="vh">{ t.s(msg::RESULTS_UNANSWERED) }</span>
                 </span>
             }
         }
@@ -58,8 +61,8 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
     let t = props.ui.t;
     let (goals, questions) =
         if props.narrow { Default::default() } else { (class.goals(), class.questions()) };
-    let numbered = |key, index: usize| t.f(key, &[("n", (index + 1).to_string())]);
-    let counted = |key, n: usize| t.f(key, &[("n", n.to_string())]);
+    let numbered = |key: Msg<vars::N>, index: usize| say!(t, key, n = index + 1);
+    let counted = |key: Msg<vars::N>, n: usize| say!(t, key, n);
     let has_status = class.entries.iter().any(|entry| !entry.flags().is_empty());
     let row = |entry: &&Entry| {
         let (met, all) = entry.grade.goals();
@@ -79,17 +82,17 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
                     </th>
                     if has_status {
                         <td class="grade-status">
-                            for (key, _) in entry.flags() { <b class="warn">{ t.s(key) }</b> }
+                            for (key, ..) in entry.flags() { <b class="warn">{ t.s(key) }</b> }
                         </td>
                     }
                     { for goals.iter().map(|&(step, goal, _)| html! { <td>{ goal_state(t, entry, step, goal) }</td> }) }
                     <td
                         class="total"
                     >
-                        { t.f("results.of", &[("n", met.to_string()), ("all", all.to_string())]) }
+                        { say!(t, msg::RESULTS_OF, n = met, all) }
                     </td>
                     { for questions.iter().map(|&step| html! { <td>{ answer(t, class, entry, step) }</td> }) }
-                    <td>{ detail::replay_button(props, entry, 0, t.s("results.replay").into()) }</td>
+                    <td>{ detail::replay_button(props, entry, 0, t.s(msg::RESULTS_REPLAY).into()) }</td>
                 </tr>
                 if is_selected && props.narrow {
                     <tr class="expanded">
@@ -110,34 +113,34 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
             <caption class="print-only">{ plain(&class.outline.about.title) }</caption>
             <thead>
                 <tr>
-                    <th scope="col">{ t.s("results.learner") }</th>
-                    if has_status { <th scope="col">{ t.s("results.status") }</th> }
+                    <th scope="col">{ t.s(msg::RESULTS_LEARNER) }</th>
+                    if has_status { <th scope="col">{ t.s(msg::RESULTS_STATUS) }</th> }
                     for (n, (.., text)) in goals.iter().enumerate() {
                         <th scope="col" class="goal" title={plain(text)}>
-                            { numbered("results.goal", n) }
+                            { numbered(msg::RESULTS_GOAL, n) }
                             <span>{ plain(text) }</span>
                         </th>
                     }
-                    <th scope="col" class="total">{ t.s("results.goals") }</th>
+                    <th scope="col" class="total">{ t.s(msg::RESULTS_GOALS) }</th>
                     for (n, &step) in questions.iter().enumerate() {
                         <th scope="col" title={plain(&class.outline.steps[step].question)}>
-                            { numbered("results.question", n) }
-                            <span>{ t.s("results.first") }</span>
+                            { numbered(msg::RESULTS_QUESTION, n) }
+                            <span>{ t.s(msg::RESULTS_FIRST) }</span>
                         </th>
                     }
-                    <th scope="col"><span class="vh">{ t.s("table.actions") }</span></th>
+                    <th scope="col"><span class="vh">{ t.s(msg::TABLE_ACTIONS) }</span></th>
                 </tr>
             </thead>
             <tbody>{ for class.entries.iter().map(row) }</tbody>
             <tfoot>
                 <tr>
-                    <th scope="row">{ counted("results.class", class.counted().count()) }</th>
+                    <th scope="row">{ counted(msg::RESULTS_CLASS, class.counted().count()) }</th>
                     if has_status { <td /> }
                     for &(step, goal, _) in goals.iter() {
-                        <td>{ counted("results.met", met(step, goal)) }</td>
+                        <td>{ counted(msg::RESULTS_MET, met(step, goal)) }</td>
                     }
                     <td class="total" />
-                    for &step in questions.iter() { <td>{ counted("results.correct", correct(step)) }</td> }
+                    for &step in questions.iter() { <td>{ counted(msg::RESULTS_CORRECT, correct(step)) }</td> }
                     <td />
                 </tr>
             </tfoot>
@@ -154,19 +157,19 @@ pub fn refused(t: T, entries: &[&Entry]) -> Html {
                 <td><bdi>{ &entry.grade.learner }</bdi></td>
                 <td>
                     <code lang="en">{ entry.grade.refused.clone() }</code>
-                    if entry.needs_exercise { <br />{ t.s("results.needs-exercise") } }
+                    if entry.needs_exercise { <br />{ t.s(msg::RESULTS_NEEDS_EXERCISE) } }
                 </td>
             </tr>
         }
     };
     html! {
         <table class="grades refused">
-            <caption>{ t.s("results.refused") }</caption>
+            <caption>{ t.s(msg::RESULTS_REFUSED) }</caption>
             <thead>
                 <tr>
-                    <th scope="col">{ t.s("results.file") }</th>
-                    <th scope="col">{ t.s("results.learner") }</th>
-                    <th scope="col">{ t.s("results.reason") }</th>
+                    <th scope="col">{ t.s(msg::RESULTS_FILE) }</th>
+                    <th scope="col">{ t.s(msg::RESULTS_LEARNER) }</th>
+                    <th scope="col">{ t.s(msg::RESULTS_REASON) }</th>
                 </tr>
             </thead>
             <tbody>{ for entries.iter().map(row) }</tbody>

@@ -1,6 +1,7 @@
 //! A hex grid with the ciphertext beside its plaintext. With 16 bytes per row, a row is one AES-CBC block. The arrow
 //! keys move a cursor over the plaintext, and Enter pins the field under it.
 
+use i18n::{Msg, msg, say};
 use protocol::query::{Form, Layer, Value};
 use yew::prelude::*;
 
@@ -36,7 +37,7 @@ pub struct Props {
     pub plain: usize,
     pub encrypted: Option<usize>,
     /// Locale keys of the headings: for the ciphertext, and for a value that is not encrypted.
-    pub headings: [&'static str; 2],
+    pub headings: [Msg; 2],
     /// The maximum number of visible rows.
     pub rows: usize,
     /// Bytes per row: 16, or 8 where those do not fit.
@@ -176,7 +177,7 @@ pub fn blocks(props: &Props) -> Html {
             <div class="hx head" aria-hidden="true">
                 if let Some(l) = encrypted {
                     <span class="off">
-                        <span class="lab">{ if l.block > 0 { t.s("bytes.block") } else { "" } }</span>
+                        <span class="lab">{ if l.block > 0 { t.s(msg::BYTES_BLOCK) } else { "" } }</span>
                     </span>
                     <span class="half"><span class="lab cut">{ t.s(props.headings[0]) }</span></span>
                 }
@@ -185,10 +186,10 @@ pub fn blocks(props: &Props) -> Html {
                 />
                 <span class="half">
                     <span class="lab cut">
-                        { t.s(if encrypted.is_some() { "bytes.plain" } else { props.headings[1] }) }
+                        { t.s(if encrypted.is_some() { msg::BYTES_PLAIN } else { props.headings[1] }) }
                     </span>
                 </span>
-                <span class="asc"><span class="lab">{ t.s("layer.text") }</span></span>
+                <span class="asc"><span class="lab">{ t.s(msg::LAYER_TEXT) }</span></span>
             </div>
             if let Some(l) = encrypted.or(Some(layer).filter(|l| l.form == Form::Stored)) {
                 <div class="parts">
@@ -207,7 +208,7 @@ pub fn blocks(props: &Props) -> Html {
                 {onclick}
                 tabindex="0"
                 role="grid"
-                aria-label={t.f("bytes.grid", &[("name", layer.name.clone())])}
+                aria-label={say!(t, msg::BYTES_GRID, name = layer.name)}
                 aria-rowcount={total.to_string()}
                 aria-activedescendant={active.clone()}
             >
@@ -256,7 +257,7 @@ pub fn blocks(props: &Props) -> Html {
                 </div>
             </div>
             if layer.total as usize > len {
-                <p class="lab">{ t.f("text.more", &[("n", i18n::num(layer.total - len as u32))]) }</p>
+                <p class="lab">{ say!(t, msg::TEXT_MORE, n = i18n::num(layer.total - len as u32)) }</p>
             }
         </div>
     }

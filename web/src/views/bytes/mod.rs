@@ -25,7 +25,7 @@ use crate::query::{self, use_query};
 use crate::state::Ptr;
 use crate::state::view::{DecoderInput, KeysAction, RequestSelection, Subject, ViewAction, ViewKind};
 use crate::ui::{Seg, Ui, key_text, typed};
-use i18n::num;
+use i18n::{Msg, msg, num, say};
 
 /// Below this height in px, the layers and the hex do not fit together.
 const SHORT: i32 = 440;
@@ -86,7 +86,7 @@ pub fn bytes_view(props: &Props) -> Html {
     let show_layers = use_state(|| false);
     let failed =
         props.value.as_ref().is_some_and(|value| value.steps.iter().any(|step| step.error.is_some()));
-    let sections: Vec<AttrValue> = vec![t.s("bytes.hex").into(), t.s("bytes.layers").into()];
+    let sections: Vec<AttrValue> = vec![t.s(msg::BYTES_HEX).into(), t.s(msg::BYTES_LAYERS).into()];
     let choose_section = {
         let show_layers = show_layers.setter();
         Callback::from(move |i| show_layers.set(i == 1))
@@ -103,11 +103,11 @@ pub fn bytes_view(props: &Props) -> Html {
     html! {
         <div class="by">
             <div class="ph">
-                <Seg label={t.s("bytes.source")} {options} {chosen} {choose} />
+                <Seg label={t.s(msg::BYTES_SOURCE)} {options} {chosen} {choose} />
                 { match props.subject {
                     Subject::Stored => stored(props, history.as_deref(), &suggestions.found().unwrap_or_default()),
                     Subject::Request => request(props, &requests),
-                    Subject::Pasted => html! { <span class="lab cut">{ t.s("own.private") }</span> },
+                    Subject::Pasted => html! { <span class="lab cut">{ t.s(msg::OWN_PRIVATE) }</span> },
                 } }
                 if current.is_some() && !tampered {
                     <button
@@ -116,12 +116,12 @@ pub fn bytes_view(props: &Props) -> Html {
                         aria-expanded={tamper_open.to_string()}
                         onclick={move |_| toggle_tamper.set(!*toggle_tamper)}
                     >
-                        { t.s("tamper.open") }
+                        { t.s(msg::TAMPER_OPEN) }
                     </button>
                 }
                 if short && props.value.is_some() {
                     <Seg
-                        label={t.s("view.section")}
+                        label={t.s(msg::VIEW_SECTION)}
                         options={sections}
                         chosen={usize::from(*show_layers)}
                         choose={choose_section}
@@ -165,7 +165,7 @@ pub fn bytes_view(props: &Props) -> Html {
 fn empty_state(props: &Props) -> Html {
     let t = props.ui.t;
     if props.subject == Subject::Request {
-        return html! { <p class="pad ink2">{ t.s("bytes.follow") }</p> };
+        return html! { <p class="pad ink2">{ t.s(msg::BYTES_FOLLOW) }</p> };
     }
     let written = props
         .path
@@ -177,7 +177,7 @@ fn empty_state(props: &Props) -> Html {
     let open = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Show(ViewKind::Keys)));
     html! {
         <div class="pad ink2">
-            <p>{ t.s("bytes.choose") }</p>
+            <p>{ t.s(msg::BYTES_CHOOSE) }</p>
             <div class="row gap wrap">
                 { for written.map(|key| {
                     let (view, chosen) = (props.ui.view.clone(), Rc::<[u8]>::from(key.as_bytes()));
@@ -190,7 +190,7 @@ fn empty_state(props: &Props) -> Html {
                         </button>
                     }
                 }) }
-                <button class="btn sm" onclick={open}>{ t.s("view.keys") }</button>
+                <button class="btn sm" onclick={open}>{ t.s(msg::VIEW_KEYS) }</button>
             </div>
         </div>
     }
@@ -246,7 +246,7 @@ fn request(props: &Props, requests: &[Request]) -> Html {
         });
         html! {
             <button class="btn sm" data-do="newer" onclick={open}>
-                { t.f("bytes.newer", &[("n", revision.to_string())]) }
+                { say!(t, msg::BYTES_NEWER, n = revision) }
             </button>
         }
     });
@@ -256,7 +256,7 @@ fn request(props: &Props, requests: &[Request]) -> Html {
             <select
                 class="pick wide mono"
                 lang="en"
-                aria-label={t.s("source.request")}
+                aria-label={t.s(msg::SOURCE_REQUEST)}
                 data-do="request"
                 onchange={other}
             >
@@ -267,11 +267,11 @@ fn request(props: &Props, requests: &[Request]) -> Html {
                 }
             </select>
             <label class="lab">
-                { t.s("bytes.stage") }
+                { t.s(msg::BYTES_STAGE) }
                 { " " }
                 <select class="pick mono" data-do="stage" onchange={at}>
                     <option value="" selected={props.selection.span.is_none()}>
-                        { t.s("bytes.stage.last") }
+                        { t.s(msg::BYTES_STAGE_LAST) }
                     </option>
                     for (name, s) in stages(&props.path) {
                         <option
@@ -320,7 +320,7 @@ fn stored(props: &Props, history: Option<&Key>, suggestions: &Keys) -> Html {
             <input
                 class="prefix mono"
                 lang="en"
-                aria-label={t.s("keys.key")}
+                aria-label={t.s(msg::KEYS_KEY)}
                 value={name}
                 oninput={typing}
                 onchange={key}
@@ -334,7 +334,7 @@ fn stored(props: &Props, history: Option<&Key>, suggestions: &Keys) -> Html {
             </datalist>
             if !revisions.is_empty() {
                 <label class="lab">
-                    { t.s("bytes.revision") }
+                    { t.s(msg::BYTES_REVISION) }
                     { " " }
                     <select class="pick mono" onchange={at}>
                         for r in revisions.iter() {
@@ -352,10 +352,10 @@ fn steps(props: &Props, value: &Value) -> Html {
     let t = props.ui.t;
     let one = |s: &Step| {
         let (id, name) = match s.stage {
-            DecodeStage::Input => ("input", t.s("step.input")),
-            DecodeStage::Transformer => ("transformer", t.s("step.transformer")),
-            DecodeStage::Codec => ("codec", t.s("step.codec")),
-            DecodeStage::Decode => ("decode", t.s("step.decode")),
+            DecodeStage::Input => ("input", t.s(msg::STEP_INPUT)),
+            DecodeStage::Transformer => ("transformer", t.s(msg::STEP_TRANSFORMER)),
+            DecodeStage::Codec => ("codec", t.s(msg::STEP_CODEC)),
+            DecodeStage::Decode => ("decode", t.s(msg::STEP_DECODE)),
         };
         html! {
             <li class={s.error.as_ref().map(|_| "bad")} data-step={id}>
@@ -364,7 +364,7 @@ fn steps(props: &Props, value: &Value) -> Html {
                 if let Some(why) = &s.error {
                     <code lang="en">{ why }</code>
                 } else {
-                    <span class="lab">{ t.f("bytes", &[("n", num(s.after))]) }</span>
+                    <span class="lab">{ say!(t, msg::BYTES, n = num(s.after)) }</span>
                 }
             </li>
         }
@@ -372,16 +372,16 @@ fn steps(props: &Props, value: &Value) -> Html {
     let failed = value.steps.iter().find(|s| s.error.is_some());
     let hint = failed.and_then(|s| match s.stage {
         _ if value.tampered.is_some() => None,
-        _ if s.missing > 0 => Some(t.f("hint.cut", &[("n", num(s.missing))])),
-        DecodeStage::Transformer if s.partial_block => Some(t.s("hint.blocks").into()),
-        DecodeStage::Transformer => Some(t.s("hint.transformer").into()),
-        DecodeStage::Codec => Some(t.s("hint.codec").into()),
-        DecodeStage::Input => Some(t.s("hint.input").into()),
+        _ if s.missing > 0 => Some(say!(t, msg::HINT_CUT, n = num(s.missing))),
+        DecodeStage::Transformer if s.partial_block => Some(t.s(msg::HINT_BLOCKS).into()),
+        DecodeStage::Transformer => Some(t.s(msg::HINT_TRANSFORMER).into()),
+        DecodeStage::Codec => Some(t.s(msg::HINT_CODEC).into()),
+        DecodeStage::Input => Some(t.s(msg::HINT_INPUT).into()),
         DecodeStage::Decode => None,
     });
     html! {
         <>
-            <ol class="plain crumbs" aria-label={t.s("bytes.steps")} aria-live="polite">
+            <ol class="plain crumbs" aria-label={t.s(msg::BYTES_STEPS)} aria-live="polite">
                 { for value.steps.iter().map(one) }
             </ol>
             if let Some(hint) = hint { <p class="padx ink2">{ hint }</p> }
@@ -390,15 +390,17 @@ fn steps(props: &Props, value: &Value) -> Html {
 }
 
 /// Returns the locale keys of the ciphertext and plaintext headings. A request is on disk only once it is applied.
-fn headings(props: &Props) -> [&'static str; 2] {
+fn headings(props: &Props) -> [Msg; 2] {
     let passed = |stage| props.path.spans.iter().any(|s| s.passed && s.stage == stage);
     let applied = passed(Stage::Apply) && props.path.request.outcome.as_ref().is_none_or(|o| o.code < 400);
     match props.subject {
-        Subject::Request if props.selection.span.is_some() => ["bytes.encrypted.then", "inspector.bytes"],
-        Subject::Request if applied => ["bytes.encrypted", "bytes.stored"],
-        Subject::Request if passed(Stage::Transformer) => ["bytes.encrypted.then", "bytes.stored.then"],
-        Subject::Request => ["bytes.encrypted.then", "inspector.bytes"],
-        Subject::Stored | Subject::Pasted => ["bytes.encrypted", "bytes.stored"],
+        Subject::Request if props.selection.span.is_some() => {
+            [msg::BYTES_ENCRYPTED_THEN, msg::INSPECTOR_BYTES]
+        }
+        Subject::Request if applied => [msg::BYTES_ENCRYPTED, msg::BYTES_STORED],
+        Subject::Request if passed(Stage::Transformer) => [msg::BYTES_ENCRYPTED_THEN, msg::BYTES_STORED_THEN],
+        Subject::Request => [msg::BYTES_ENCRYPTED_THEN, msg::INSPECTOR_BYTES],
+        Subject::Stored | Subject::Pasted => [msg::BYTES_ENCRYPTED, msg::BYTES_STORED],
     }
 }
 
@@ -448,7 +450,7 @@ fn hex(props: &Props, value: &Ptr<Value>) -> Html {
             html! {
                 <>
                     { for encrypted.map(|index| single_layer(index, cipher_heading)) }
-                    { single_layer(plain, if encrypted.is_some() { "bytes.plain" } else { plain_heading }) }
+                    { single_layer(plain, if encrypted.is_some() { msg::BYTES_PLAIN } else { plain_heading }) }
                 </>
             }
         }

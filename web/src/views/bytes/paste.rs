@@ -10,7 +10,7 @@ use crate::state::components::files::upload::Target;
 use crate::state::view::{DecoderInput, ViewAction};
 use crate::state::views::bytes::DecoderAction;
 use crate::ui::{Ui, typed};
-use i18n::num;
+use i18n::{msg, num, say};
 
 /// The longest input shown in the text area, in bytes. A browser lays all of it out on every key press.
 const MAX_SHOWN: usize = 64 * 1024;
@@ -50,7 +50,7 @@ pub fn decoder_form(props: &Props) -> Html {
         .to_string();
     let file = text.is_empty() && !props.own.data.is_empty();
     let file_note = if file {
-        format!(" · {}", t.f("own.file", &[("n", num(props.own.data.len() as u64))]))
+        format!(" · {}", say!(t, msg::OWN_FILE, n = num(props.own.data.len() as u64)))
     } else {
         String::new()
     };
@@ -58,7 +58,7 @@ pub fn decoder_form(props: &Props) -> Html {
         <div class={classes!("own", props.small.then_some("small"))}>
             <div class="input">
                 <label>
-                    <span class="lab">{ t.s("own.bytes") }{ file_note }</span>
+                    <span class="lab">{ t.s(msg::OWN_BYTES) }{ file_note }</span>
                     <textarea
                         class="mono area"
                         data-do="paste"
@@ -72,12 +72,12 @@ pub fn decoder_form(props: &Props) -> Html {
                     />
                 </label>
                 <button class="btn sm" onclick={upload::on_click(ui, Target::DecoderValue)}>
-                    { t.s("own.open") }
+                    { t.s(msg::OWN_OPEN) }
                 </button>
             </div>
             <div class="more">
                 <label>
-                    <span class="lab">{ t.s("own.key") }</span>
+                    <span class="lab">{ t.s(msg::OWN_KEY) }</span>
                     <input
                         class="mono"
                         lang="en"
@@ -92,7 +92,7 @@ pub fn decoder_form(props: &Props) -> Html {
                     data-drop={upload::hint(ui, &Target::DecoderConfig)}
                     ondrop={upload::on_drop(ui, Target::DecoderConfig)}
                 >
-                    <span class="lab">{ t.s("own.config") }</span>
+                    <span class="lab">{ t.s(msg::OWN_CONFIG) }</span>
                     <textarea
                         class="mono area"
                         data-do="config"

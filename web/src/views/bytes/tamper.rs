@@ -10,7 +10,7 @@ use crate::actions::{apply, encrypt};
 use crate::state::Ptr;
 use crate::state::view::{ViewAction, ViewKind};
 use crate::ui::{Ui, key_text, typed};
-use i18n::T;
+use i18n::{Msg, T, msg, say};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -36,24 +36,24 @@ fn suggested_offset(value: &Value, layer: &Layer) -> u32 {
 fn location(t: T, layer: &Layer, offset: u32) -> String {
     let ciphertext =
         layer.parts.iter().find(|p| p.name == "ciphertext" && (p.start..p.end).contains(&offset));
-    let at = ("offset", format!("{offset:04x}"));
+    let at = format!("{offset:04x}");
     match ciphertext.and_then(|part| (offset - part.start).checked_div(layer.block.into())) {
-        Some(block) => t.f("tamper.done.block", &[at, ("block", block.to_string())]),
-        None => t.f("tamper.done.byte", &[at]),
+        Some(block) => say!(t, msg::TAMPER_DONE_BLOCK, block, offset = at),
+        None => say!(t, msg::TAMPER_DONE_BYTE, offset = at),
     }
 }
 
-fn explanation(effect: TamperEffect) -> &'static str {
+fn explanation(effect: TamperEffect) -> Msg {
     match effect {
-        TamperEffect::Plaintext => "tamper.effect.plaintext",
-        TamperEffect::Prefix => "tamper.effect.prefix",
-        TamperEffect::CbcIv => "tamper.effect.cbc-iv",
-        TamperEffect::CbcBlock => "tamper.effect.cbc",
-        TamperEffect::CbcLastBlock => "tamper.effect.cbc-last",
-        TamperEffect::Authenticated => "tamper.effect.tag",
-        TamperEffect::Envelope => "tamper.effect.envelope",
-        TamperEffect::SwapUnbound => "tamper.effect.unbound",
-        TamperEffect::SwapBound => "tamper.effect.bound",
+        TamperEffect::Plaintext => msg::TAMPER_EFFECT_PLAINTEXT,
+        TamperEffect::Prefix => msg::TAMPER_EFFECT_PREFIX,
+        TamperEffect::CbcIv => msg::TAMPER_EFFECT_CBC_IV,
+        TamperEffect::CbcBlock => msg::TAMPER_EFFECT_CBC,
+        TamperEffect::CbcLastBlock => msg::TAMPER_EFFECT_CBC_LAST,
+        TamperEffect::Authenticated => msg::TAMPER_EFFECT_TAG,
+        TamperEffect::Envelope => msg::TAMPER_EFFECT_ENVELOPE,
+        TamperEffect::SwapUnbound => msg::TAMPER_EFFECT_UNBOUND,
+        TamperEffect::SwapBound => msg::TAMPER_EFFECT_BOUND,
     }
 }
 
@@ -75,14 +75,14 @@ pub fn tamper_panel(props: &Props) -> Html {
             }
         });
         let done =
-            value.flipped.map_or_else(|| t.s("tamper.done").into(), |offset| location(t, layer, offset));
+            value.flipped.map_or_else(|| t.s(msg::TAMPER_DONE).into(), |offset| location(t, layer, offset));
         return html! {
             <div class="tamper" role="status">
                 <p data-cell="tamper-effect"><b>{ done }</b>{ " " }{ t.s(explanation(effect)) }</p>
                 <div class="row wrap">
                     if let Some(onclick) = step_read {
                         <button class="btn sm strong" data-do="tamper-read" {onclick}>
-                            { t.s("tamper.read") }
+                            { t.s(msg::TAMPER_READ) }
                         </button>
                     }
                     <button
@@ -90,7 +90,7 @@ pub fn tamper_panel(props: &Props) -> Html {
                         data-do="tamper-restore"
                         onclick={send(Some(Tamper::Restore))}
                     >
-                        { t.s("tamper.restore") }
+                        { t.s(msg::TAMPER_RESTORE) }
                     </button>
                 </div>
             </div>
@@ -110,10 +110,10 @@ pub fn tamper_panel(props: &Props) -> Html {
     let flip = offset.map(|offset| Tamper::Flip { key: key.clone(), offset });
     html! {
         <div class="tamper">
-            <p class="ink2">{ t.s("tamper.intro") }</p>
+            <p class="ink2">{ t.s(msg::TAMPER_INTRO) }</p>
             <div class="row wrap">
                 <label class="row">
-                    { t.s("tamper.offset") }
+                    { t.s(msg::TAMPER_OFFSET) }
                     <input
                         class="mono"
                         size="5"
@@ -129,11 +129,11 @@ pub fn tamper_panel(props: &Props) -> Html {
                     disabled={flip.is_none()}
                     onclick={send(flip.clone())}
                 >
-                    { t.s("tamper.flip") }
+                    { t.s(msg::TAMPER_FLIP) }
                 </button>
                 if offset.is_none() {
                     <span class="lab bad">
-                        { t.f("tamper.range", &[("last", format!("{:04x}", layer.total.saturating_sub(1)))]) }
+                        { say!(t, msg::TAMPER_RANGE, last = format!("{:04x}", layer.total.saturating_sub(1))) }
                     </span>
                 }
                 if let Some(part) = part {
@@ -142,7 +142,7 @@ pub fn tamper_panel(props: &Props) -> Html {
             </div>
             <div class="row wrap">
                 <label class="row other">
-                    { t.s("tamper.other") }
+                    { t.s(msg::TAMPER_OTHER) }
                     <input
                         class="mono"
                         lang="en"
@@ -162,7 +162,7 @@ pub fn tamper_panel(props: &Props) -> Html {
                     disabled={swap.is_none()}
                     onclick={send(swap.clone())}
                 >
-                    { t.s("tamper.swap") }
+                    { t.s(msg::TAMPER_SWAP) }
                 </button>
             </div>
         </div>

@@ -8,7 +8,7 @@ use crate::components::diff::comparison;
 use crate::state::view::{KeysAction, ViewAction, ViewKind};
 use crate::state::views::changes::ChangesAction;
 use crate::ui::Ui;
-use i18n::{T, changes as words};
+use i18n::{T, changes as words, msg, say};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -23,7 +23,7 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
     let (t, write) = (ui.t, &detail.write);
     let step = detail.trace.map(|trace| {
         let ui = ui.clone();
-        let key = if write.verb.is_conflict() { "changes.step.attempt" } else { "changes.step" };
+        let key = if write.verb.is_conflict() { msg::CHANGES_STEP_ATTEMPT } else { msg::CHANGES_STEP };
         html! {
             <button class="btn sm" data-do="step-write" onclick={move |_| changes::step_through(&ui, trace)}>
                 { t.s(key) }
@@ -64,36 +64,36 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
                         { words::stored(t, detail) }
                         { " " }
                         <button class="l" data-do="open-history" onclick={history}>
-                            { t.s("changes.history") }
+                            { t.s(msg::CHANGES_HISTORY) }
                         </button>
                     </p>
                 </div>
                 <dl key={format!("facts-{}", write.id)}>
-                    <dt>{ t.s("changes.because") }</dt>
+                    <dt>{ t.s(msg::CHANGES_BECAUSE) }</dt>
                     <dd>
                         if detail.is_external && detail.command.is_some() {
-                            { t.s("changes.because.external") }
+                            { t.s(msg::CHANGES_BECAUSE_EXTERNAL) }
                         } else if detail.causes.is_empty() {
                             { words::because(t, detail.origin, false) }
                         }
                         if let Some(line) = &detail.command { { " " }<code lang="en">{ line }</code> }
                         { first_few(t, causes.collect(), detail.more_causes) }
                     </dd>
-                    <dt>{ t.s("changes.request") }</dt>
+                    <dt>{ t.s(msg::CHANGES_REQUEST) }</dt>
                     <dd>
                         if let Some(request) = &detail.request {
                             <code lang="en">{ request }</code>
-                            if detail.trace.is_none() { <p class="lab">{ t.s("changes.trace.gone") }</p> }
+                            if detail.trace.is_none() { <p class="lab">{ t.s(msg::CHANGES_TRACE_GONE) }</p> }
                         } else {
                             { words::no_request(t, detail) }
                         }
                     </dd>
                     if !write.verb.is_conflict() {
-                        <dt>{ t.s("changes.led") }</dt>
+                        <dt>{ t.s(msg::CHANGES_LED) }</dt>
                         <dd>
                             if !detail.unread_by.is_empty() {
                                 <p class="unread">
-                                    { t.say("changes.unread", &[("names", &t.list(&detail.unread_by))]) }
+                                    { say!(t, msg::CHANGES_UNREAD, names = t.list(&detail.unread_by)) }
                                 </p>
                             }
                             { first_few(t, effects.collect(), detail.more_effects) }
@@ -108,7 +108,7 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
                                     }
                                 </p>
                             } else if detail.effects.is_empty() && detail.unread_by.is_empty() {
-                                { t.s("changes.led.nothing") }
+                                { t.s(msg::CHANGES_LED_NOTHING) }
                             }
                         </dd>
                     }
@@ -120,7 +120,7 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
 
 /// Renders the first three entries, and folds the others. `unnamed` more exist.
 fn first_few(t: T, mut entries: Vec<Html>, unnamed: usize) -> Html {
-    let more = |n: usize| t.say("changes.more", &[("n", &i18n::num(n as u64))]);
+    let more = |n: usize| say!(t, msg::CHANGES_MORE, n = i18n::num(n as u64));
     let rest = entries.split_off(entries.len().min(3));
     html! {
         <>
@@ -149,6 +149,6 @@ fn link(ui: &Ui, write: &Write) -> Html {
 fn cause(ui: &Ui, reason: &Reason) -> Html {
     match &reason.write {
         Some(write) => link(ui, write),
-        None => html! { <p>{ ui.t.say("changes.unrecorded", &[("revision", &reason.revision)]) }</p> },
+        None => html! { <p>{ say!(ui.t, msg::CHANGES_UNRECORDED, revision = reason.revision) }</p> },
     }
 }

@@ -1,5 +1,6 @@
 //! One row per object and one column per revision, with the arrows of the selected write.
 
+use i18n::msg;
 use protocol::explanation::changes::{Arrow, Changes, Folded, Lane, Mark, Verb};
 use yew::prelude::*;
 
@@ -64,10 +65,10 @@ pub fn diagram(Props { ui, changes, width }: &Props) -> Html {
         grid.column
     );
     html! {
-        <div class="lanes" {style} role="group" aria-label={ui.t.s("changes.diagram")}>
+        <div class="lanes" {style} role="group" aria-label={ui.t.s(msg::CHANGES_DIAGRAM)}>
             <div class="sheet-of-lanes">
                 <div class="lane revisions" aria-hidden="true">
-                    <span class="lane-name lab">{ ui.t.s("start.revision") }</span>
+                    <span class="lane-name lab">{ ui.t.s(msg::START_REVISION) }</span>
                     for (i, revision) in changes.columns.iter().enumerate() {
                         <span class={(current == Some(i)).then_some("current")}>{ *revision }</span>
                     }
@@ -99,7 +100,7 @@ pub fn diagram(Props { ui, changes, width }: &Props) -> Html {
 }
 
 fn name(ui: &Ui, Lane { target, key, count, depth }: &Lane) -> Html {
-    let kind = if target.kind.is_empty() { ui.t.s("keys.key") } else { &target.kind };
+    let kind = if target.kind.is_empty() { ui.t.s(msg::KEYS_KEY) } else { &target.kind };
     html! {
         <span
             class="lane-name"

@@ -6,6 +6,7 @@ mod diagram;
 mod pause;
 mod table;
 
+use i18n::msg;
 use protocol::explanation::changes::{Changes, Scope, Selection};
 use protocol::query::{ChangesQuery, Cluster};
 use web_sys::HtmlSelectElement;
@@ -76,7 +77,7 @@ pub fn changes_view(props: &Props) -> Html {
             { stopped(t, &props.cluster, &changes) }
             if let Some(gap) = changes.gap { <p class="gap lab">{ i18n::changes::gap(t, gap) }</p> }
             if props.connected && changes.totals.is_some_and(|totals| totals.scope != Scope::Everything) {
-                <p class="gap lab">{ t.s("changes.external") }</p>
+                <p class="gap lab">{ t.s(msg::CHANGES_EXTERNAL) }</p>
             }
             if let Some(detail) = &changes.detail {
                 if props.table || narrow {
@@ -91,10 +92,10 @@ pub fn changes_view(props: &Props) -> Html {
                     tall={props.size.height > 800}
                 />
             } else if changes.totals.is_none() && ui.in_lesson() {
-                <p class="nothing">{ t.s("changes.empty.lesson") }</p>
+                <p class="nothing">{ t.s(msg::CHANGES_EMPTY_LESSON) }</p>
             } else if changes.totals.is_none() {
                 <div class="nothing">
-                    <p>{ t.s("changes.empty") }</p>
+                    <p>{ t.s(msg::CHANGES_EMPTY) }</p>
                     <button
                         class="btn"
                         data-do="changes-example"
@@ -127,12 +128,12 @@ fn selector(ui: &Ui, changes: &Changes) -> Html {
     };
     let commands =
         changes.commands.iter().map(|(id, line)| option(Scope::Command(*id), id.to_string(), line));
-    let everything = option(Scope::Everything, "all".into(), ui.t.s("changes.everything"));
+    let everything = option(Scope::Everything, "all".into(), ui.t.s(msg::CHANGES_EVERYTHING));
     let prompt = shown.is_none().then(|| {
-        html! { <option key="none" selected=true disabled=true>{ ui.t.s("changes.command") }</option> }
+        html! { <option key="none" selected=true disabled=true>{ ui.t.s(msg::CHANGES_COMMAND) }</option> }
     });
     html! {
-        <select class="mono" data-do="changes-scope" aria-label={ui.t.s("changes.command")} {onchange}>
+        <select class="mono" data-do="changes-scope" aria-label={ui.t.s(msg::CHANGES_COMMAND)} {onchange}>
             { for prompt.into_iter().chain(commands).chain([everything]) }
         </select>
     }
@@ -158,13 +159,13 @@ fn footer(props: &Props, changes: &Changes) -> Html {
                     </span>
                 }
                 <span class="sp" />
-                <span class="lab">{ t.s("changes.shapes") }</span>
+                <span class="lab">{ t.s(msg::CHANGES_SHAPES) }</span>
             } else {
                 { for changes.folds.iter().map(|folded| diagram::fold_button(ui, folded)) }
                 <span class="sp" />
             }
-            { page(changes.earlier, "changes.earlier") }
-            { page(changes.later, "changes.later") }
+            { page(changes.earlier, msg::CHANGES_EARLIER) }
+            { page(changes.later, msg::CHANGES_LATER) }
         </div>
     }
 }

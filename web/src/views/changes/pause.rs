@@ -9,7 +9,7 @@ use crate::actions::cluster;
 use crate::components::popover::{MenuHandle, use_menu};
 use crate::state::Ptr;
 use crate::ui::{Ui, icon};
-use i18n::T;
+use i18n::{T, msg, say};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -27,11 +27,11 @@ fn listed<'a>(cluster: &'a Cluster, names: &'a [String]) -> impl Iterator<Item =
 fn toggle(t: T, Process { name, alive, paused, .. }: &Process) -> (Fault, String) {
     let process = name.clone();
     let (fault, key) = match (alive, paused) {
-        (false, _) => (Fault::Restart { process }, "changes.restart"),
-        (_, true) => (Fault::Resume { process }, "changes.resume"),
-        _ => (Fault::Pause { process }, "changes.pause.one"),
+        (false, _) => (Fault::Restart { process }, msg::CHANGES_RESTART),
+        (_, true) => (Fault::Resume { process }, msg::CHANGES_RESUME),
+        _ => (Fault::Pause { process }, msg::CHANGES_PAUSE_ONE),
     };
-    (fault, t.say(key, &[("name", name)]))
+    (fault, say!(t, key, name))
 }
 
 #[component(PauseMenu)]
@@ -56,7 +56,7 @@ pub fn pause_menu(Props { ui, cluster, names }: &Props) -> Html {
                     aria-expanded={open.to_string()}
                     onclick={move |_| state.set(!*state)}
                 >
-                    { ui.t.s("changes.pause") }
+                    { ui.t.s(msg::CHANGES_PAUSE) }
                     { icon("down") }
                 </button>
                 if *open { <ul class="menu-items">{ for listed(cluster, names).map(item) }</ul> }
@@ -89,7 +89,7 @@ pub fn stopped(t: T, cluster: &Cluster, changes: &Changes) -> Html {
             <div class="stopped" role="status">
                 { for idle.iter().map(line) }
                 if idle.iter().any(|process| changes.kubelets.contains(&process.name)) {
-                    <p class="lab">{ t.s("changes.no-lifecycle") }</p>
+                    <p class="lab">{ t.s(msg::CHANGES_NO_LIFECYCLE) }</p>
                 }
             </div>
         }

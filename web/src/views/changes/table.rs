@@ -1,5 +1,6 @@
 //! The writes as a table, for screen readers and phones.
 
+use i18n::msg;
 use protocol::explanation::changes::{Changes, Mark};
 use yew::prelude::*;
 
@@ -51,9 +52,9 @@ pub fn table(Props { ui, changes }: &Props) -> Html {
             <table class="tbl">
                 <thead>
                     <tr>
-                        <th class="r">{ t.s("start.revision") }</th>
-                        <th>{ t.s("changes.write") }</th>
-                        <th class="origin-cell">{ t.s("changes.because") }</th>
+                        <th class="r">{ t.s(msg::START_REVISION) }</th>
+                        <th>{ t.s(msg::CHANGES_WRITE) }</th>
+                        <th class="origin-cell">{ t.s(msg::CHANGES_BECAUSE) }</th>
                     </tr>
                 </thead>
                 <tbody>{ for changes.marks.iter().map(row) }</tbody>

@@ -11,7 +11,7 @@ use crate::actions::encrypt;
 use crate::query::use_query;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::{Ui, typed};
-use i18n::{T, num};
+use i18n::{T, msg, num, say};
 
 const QUOTES: [char; 2] = ['"', '\''];
 
@@ -47,30 +47,30 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
                         data-do="encryption-on"
                         onclick={apply(draft.clone(), target)}
                     >
-                        { t.s("encryption.on") }
+                        { t.s(msg::ENCRYPTION_ON) }
                     </button>
                 } else {
                     if draft.is_some() {
                         <button
                             class="btn sm strong"
                             data-do="encryption-use"
-                            title={t.f("encryption.restart", &[("name", server.name.to_string())])}
+                            title={say!(t, msg::ENCRYPTION_RESTART, name = server.name)}
                             onclick={apply(draft.clone(), Some(server.index))}
                         >
                             if server.several {
-                                { t.f("servers.apply", &[("n", (server.index + 1).to_string())]) }
+                                { say!(t, msg::SERVERS_APPLY, n = server.index + 1) }
                             } else {
-                                { t.s("editor.apply") }
+                                { t.s(msg::EDITOR_APPLY) }
                             }
                         </button>
                         if server.several {
                             <button
                                 class="btn sm"
                                 data-do="encryption-use-all"
-                                title={t.s("encryption.restart.all")}
+                                title={t.s(msg::ENCRYPTION_RESTART_ALL)}
                                 onclick={apply(draft.clone(), None)}
                             >
-                                { t.s("servers.apply.all") }
+                                { t.s(msg::SERVERS_APPLY_ALL) }
                             </button>
                         }
                         <button
@@ -79,7 +79,7 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
                             title={restart_note(ui)}
                             onclick={apply(None, target)}
                         >
-                            { t.s("encryption.off") }
+                            { t.s(msg::ENCRYPTION_OFF) }
                         </button>
                     } else {
                         <code class="cut lab" lang="en" title={e.path.clone()}>{ &e.path }</code>
@@ -91,7 +91,7 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
                         aria-pressed={draft.is_some().to_string()}
                         onclick={toggle_edit}
                     >
-                        { t.s("encryption.edit") }
+                        { t.s(msg::ENCRYPTION_EDIT) }
                     </button>
                 }
             </div>
@@ -101,7 +101,7 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
                     data-do="config"
                     spellcheck="false"
                     lang="en"
-                    aria-label={t.s("encryption.config")}
+                    aria-label={t.s(msg::ENCRYPTION_CONFIG)}
                     value={text.to_string()}
                     {oninput}
                 />
@@ -109,9 +109,9 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
                     if let Some(Err(why)) = &e.draft {
                         <p class="err"><code lang="en">{ why }</code></p>
                     } else if e.lost > 0 && **text != *e.text {
-                        <p class="err">{ "✕ " }{ t.f("rotate.remove.breaks", &[("n", num(e.lost))]) }</p>
+                        <p class="err">{ "✕ " }{ say!(t, msg::ROTATE_REMOVE_BREAKS, n = num(e.lost)) }</p>
                     } else if !e.counted && !e.text.is_empty() && **text != *e.text {
-                        <p class="err">{ t.s("encryption.uncounted") }</p>
+                        <p class="err">{ t.s(msg::ENCRYPTION_UNCOUNTED) }</p>
                     }
                 </div>
             } else {
@@ -119,7 +119,7 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
                     class="scroll fill conf mono"
                     tabindex="0"
                     role="group"
-                    aria-label={t.s("encryption.config")}
+                    aria-label={t.s(msg::ENCRYPTION_CONFIG)}
                     lang="en"
                 >
                     { for lines(t, e) }
@@ -166,7 +166,7 @@ fn lines(t: T, e: &Encryption) -> Vec<Html> {
     let note = |(prefix, writes): (String, bool)| {
         html! {
             <span class={classes!("does", writes.then_some("strong"))} lang={t.0.tag()}>
-                { if writes { t.s("encryption.does.write") } else { t.s("encryption.does.read") } }
+                { if writes { t.s(msg::ENCRYPTION_DOES_WRITE) } else { t.s(msg::ENCRYPTION_DOES_READ) } }
                 { " " }
                 <code lang="en">{ if prefix.is_empty() { "k8s\\0".to_string() } else { prefix } }</code>
             </span>

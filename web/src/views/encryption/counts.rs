@@ -5,14 +5,14 @@ use yew::prelude::*;
 
 use crate::state::view::{KeysAction, ViewAction, ViewKind};
 use crate::ui::{Ui, key_text};
-use i18n::num;
+use i18n::{Msg, msg, num, say};
 
 /// Returns the locale key of a state's description.
-pub fn state_key(state: StoredState) -> &'static str {
+pub fn state_key(state: StoredState) -> Msg {
     match state {
-        StoredState::Current => "encryption.current",
-        StoredState::Stale => "encryption.stale",
-        StoredState::Unreadable => "encryption.unreadable",
+        StoredState::Current => msg::ENCRYPTION_CURRENT,
+        StoredState::Stale => msg::ENCRYPTION_STALE,
+        StoredState::Unreadable => msg::ENCRYPTION_UNREADABLE,
     }
 }
 
@@ -21,19 +21,19 @@ pub fn table(ui: &Ui, e: &Encryption) -> Html {
     let t = ui.t;
     html! {
         <div class="sec">
-            <h3>{ t.s("encryption.counts") }</h3>
+            <h3>{ t.s(msg::ENCRYPTION_COUNTS) }</h3>
             <table class="tbl stored">
                 <thead>
                     <tr>
-                        <th>{ t.s("cache.resource") }</th>
-                        <th>{ t.s("encryption.prefix") }</th>
-                        <th class="r">{ t.s("encryption.values") }</th>
-                        <th>{ t.s("start.state") }</th>
+                        <th>{ t.s(msg::CACHE_RESOURCE) }</th>
+                        <th>{ t.s(msg::ENCRYPTION_PREFIX) }</th>
+                        <th class="r">{ t.s(msg::ENCRYPTION_VALUES) }</th>
+                        <th>{ t.s(msg::START_STATE) }</th>
                     </tr>
                 </thead>
                 <tbody>{ for e.stored.iter().map(|s| row(ui, s)) }</tbody>
             </table>
-            <p class="lab">{ t.s("encryption.keys") }</p>
+            <p class="lab">{ t.s(msg::ENCRYPTION_KEYS) }</p>
         </div>
     }
 }
@@ -54,7 +54,7 @@ fn row(ui: &Ui, s: &StoredValues) -> Html {
         <tr>
             <td lang="en">
                 if s.resource.is_empty() {
-                    <span lang={t.0.tag()}>{ t.s("encryption.rest") }</span>
+                    <span lang={t.0.tag()}>{ t.s(msg::ENCRYPTION_REST) }</span>
                 } else {
                     <b>{ &s.resource }</b>
                 }
@@ -70,7 +70,7 @@ fn row(ui: &Ui, s: &StoredValues) -> Html {
                     <button
                         class="l"
                         title={key_text(&s.key)}
-                        aria-label={t.f("encryption.show", &[("n", num(s.count)), ("key", key_text(&s.key))])}
+                        aria-label={say!(t, msg::ENCRYPTION_SHOW, n = num(s.count), key = key_text(&s.key))}
                         onclick={open}
                     >
                         { num(s.count) }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::msg;
 use protocol::query::Keys;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
@@ -50,15 +51,15 @@ pub fn key_picker(props: &Props) -> Html {
             <button
                 class="key-picker"
                 ref={button}
-                title={t.s("encryption.value.choose")}
+                title={t.s(msg::ENCRYPTION_VALUE_CHOOSE)}
                 data-do="choose-value"
                 {onclick}
             >
                 if props.key_name.is_some() {
-                    <span class="vh">{ t.s("encryption.value.choose") }{ ": " }</span>
+                    <span class="vh">{ t.s(msg::ENCRYPTION_VALUE_CHOOSE) }{ ": " }</span>
                     <code lang="en">{ folder }<b>{ name }</b></code>
                 } else {
-                    { t.s("encryption.value.choose") }
+                    { t.s(msg::ENCRYPTION_VALUE_CHOOSE) }
                 }
                 { icon("down") }
             </button>
@@ -111,13 +112,13 @@ pub fn key_picker(props: &Props) -> Html {
     };
     let list = format!("compare-{side}");
     let placeholder =
-        t.s(if props.pinned { "encryption.value.search.reset" } else { "encryption.value.search" });
+        t.s(if props.pinned { msg::ENCRYPTION_VALUE_SEARCH_RESET } else { msg::ENCRYPTION_VALUE_SEARCH });
     html! {
         <span class="key-picker">
             <input
                 ref={field}
                 list={list.clone()}
-                aria-label={t.s("encryption.value.choose")}
+                aria-label={t.s(msg::ENCRYPTION_VALUE_CHOOSE)}
                 {placeholder}
                 autocomplete="off"
                 spellcheck="false"

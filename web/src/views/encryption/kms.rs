@@ -7,7 +7,7 @@ use super::rotation::rewrite_command;
 use super::servers::restart_note;
 use crate::actions::{apply, command, encrypt};
 use crate::ui::Ui;
-use i18n::{T, duration, num};
+use i18n::{T, duration, msg, num, say};
 
 /// The delays on offer, in seconds. The provider's default timeout is 3.
 const DELAYS: [u64; 3] = [0, 1, 5];
@@ -29,8 +29,8 @@ fn command(name: &'static str, label: String, command: String, paused: bool) -> 
 /// Renders the plugin's state and controls, or a note if there is no plugin.
 pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
     let (t, server, target) = (ui.t, ui.server.clone(), ui.server.encryption_target());
-    let Some(kms) = &e.kms else { return html! { <p class="sec ink2">{ t.s("kms.none") }</p> } };
-    let (toggle, verb) = if kms.running { ("kms.stop", "stop") } else { ("kms.start", "start") };
+    let Some(kms) = &e.kms else { return html! { <p class="sec ink2">{ t.s(msg::KMS_NONE) }</p> } };
+    let (toggle, verb) = if kms.running { (msg::KMS_STOP, "stop") } else { (msg::KMS_START, "start") };
     let can_write =
         kms.providers.iter().all(|provider| provider.v1 || matches!(provider.seed, Some((_, 1..))));
     let wait = {
@@ -54,29 +54,31 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                 <h3 lang="en">{ &ui.server.name }</h3>
                 { for kms.providers.iter().map(|provider| self::provider(t, kms, provider)) }
                 if let Some(config) = kms.enable.clone() {
-                    <p>{ t.s("kms.intro") }</p>
+                    <p>{ t.s(msg::KMS_INTRO) }</p>
                     <div class="row wrap">
                         <button
                             class="btn sm strong"
                             data-do="kms-on"
                             onclick={move |_| encrypt::configure(Some(config.clone()), target, paused)}
                         >
-                            { t.s("kms.on") }
+                            { t.s(msg::KMS_ON) }
                         </button>
                         <span class="lab">{ restart_note(ui) }</span>
                     </div>
                 } else {
                     <div class="row wrap">
-                        <button class="btn sm" data-do="kms-wait" onclick={wait}>{ t.s("kms.wait") }</button>
+                        <button class="btn sm" data-do="kms-wait" onclick={wait}>
+                            { t.s(msg::KMS_WAIT) }
+                        </button>
                         if let Some(rewrite) = rewrite_command(ui, e).filter(|_| can_write) {
-                            { command("kms-rewrite", t.s("kms.rewrite").into(), rewrite, paused) }
+                            { command("kms-rewrite", t.s(msg::KMS_REWRITE).into(), rewrite, paused) }
                         }
                         <button
                             class="btn sm"
                             data-do="kms-restart"
                             onclick={move |_| command::restart_server(&server, paused)}
                         >
-                            { t.f("cache.restart", &[("name", ui.server.name.to_string())]) }
+                            { say!(t, msg::CACHE_RESTART, name = ui.server.name) }
                         </button>
                     </div>
                 }
@@ -86,26 +88,26 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                     <span lang="en">{ "kms-plugin" }</span>
                     { " " }
                     <span class={if kms.running { "lab" } else { "lab bad" }} data-cell="kms-state">
-                        { t.s(if kms.running { "process.ready" } else { "process.stopped" }) }
+                        { t.s(if kms.running { msg::PROCESS_READY } else { msg::PROCESS_STOPPED }) }
                     </span>
                 </h3>
                 <table class="tbl">
                     <thead>
                         <tr>
-                            <th>{ t.s("kms.kek") }</th>
-                            <th class="r">{ t.s("encryption.values") }</th>
-                            <th>{ t.s("start.state") }</th>
+                            <th>{ t.s(msg::KMS_KEK) }</th>
+                            <th class="r">{ t.s(msg::ENCRYPTION_VALUES) }</th>
+                            <th>{ t.s(msg::START_STATE) }</th>
                         </tr>
                     </thead>
                     <tbody>{ for kms.keys.iter().map(|key| kek(t, kms, key, e.counted, paused)) }</tbody>
                 </table>
                 <div class="row wrap">
-                    { command("kms-rotate", t.s("kms.rotate").into(), "kms-plugin rotate".into(), paused) }
+                    { command("kms-rotate", t.s(msg::KMS_ROTATE).into(), "kms-plugin rotate".into(), paused) }
                     { command("kms-toggle", t.s(toggle).into(), format!("kms-plugin {verb}"), paused) }
                 </div>
                 <div class="row wrap">
-                    <span>{ t.s("kms.delay") }</span>
-                    <div class="seg" role="group" aria-label={t.s("kms.delay")}>
+                    <span>{ t.s(msg::KMS_DELAY) }</span>
+                    <div class="seg" role="group" aria-label={t.s(msg::KMS_DELAY)}>
                         { for DELAYS.map(delay) }
                     </div>
                     if !DELAYS.map(|seconds| seconds * 1_000_000_000).contains(&kms.delay) {
@@ -122,10 +124,10 @@ fn provider(t: T, kms: &Kms, provider: &KmsProvider) -> Html {
     let current = kms.keys.iter().find(|key| key.state == KekState::Current).map(|key| &key.id);
     let healthy = provider.error.is_empty();
     let (text, failing) = match &provider.seed {
-        _ if provider.v1 => (t.s("kms.v1").into(), false),
-        None => (t.s("kms.seed.none").into(), !healthy),
-        Some((_, 0)) => (t.s("kms.seed.expired").into(), true),
-        Some((id, seconds)) => (t.f("kms.seed", &[("key", id.clone()), ("n", seconds.to_string())]), false),
+        _ if provider.v1 => (t.s(msg::KMS_V1).into(), false),
+        None => (t.s(msg::KMS_SEED_NONE).into(), !healthy),
+        Some((_, 0)) => (t.s(msg::KMS_SEED_EXPIRED).into(), true),
+        Some((id, seconds)) => (say!(t, msg::KMS_SEED, key = id, n = seconds), false),
     };
     let behind = provider.seed.as_ref().zip(current).filter(|((id, _), current)| id != *current);
     html! {
@@ -133,11 +135,11 @@ fn provider(t: T, kms: &Kms, provider: &KmsProvider) -> Html {
             <code lang="en">{ &provider.name }</code>
             <p class={failing.then_some("bad")} data-cell="kms-seed">{ text }</p>
             if let Some((_, current)) = behind {
-                <p class="warn">{ t.f("kms.behind", &[("key", current.clone())]) }</p>
+                <p class="warn">{ say!(t, msg::KMS_BEHIND, key = current) }</p>
             }
             if !healthy {
                 <p class="lab bad">
-                    { t.s("kms.check.failed") }
+                    { t.s(msg::KMS_CHECK_FAILED) }
                     { " " }
                     <code lang="en">{ &provider.error }</code>
                 </p>
@@ -153,16 +155,17 @@ fn kek(t: T, kms: &Kms, key: &Kek, counted: bool, paused: bool) -> Html {
         kms.providers.iter().any(|provider| provider.seed.as_ref().is_some_and(|(id, _)| *id == key.id));
     let warning = match key.state {
         KekState::Current => None,
-        _ if key.values > 0 => Some(t.f(
-            if key.state == KekState::Old { "kms.destroy.breaks" } else { "kms.destroyed.breaks" },
-            &[("n", num(key.values))],
+        _ if key.values > 0 => Some(say!(
+            t,
+            if key.state == KekState::Old { msg::KMS_DESTROY_BREAKS } else { msg::KMS_DESTROYED_BREAKS },
+            n = num(key.values)
         )),
-        _ => (uncounted || in_use).then(|| t.s("kms.destroy.in-use").into()),
+        _ => (uncounted || in_use).then(|| t.s(msg::KMS_DESTROY_IN_USE).into()),
     };
     let state = match key.state {
-        KekState::Current => "kms.current",
-        KekState::Old => "kms.old",
-        KekState::Destroyed => "kms.destroyed",
+        KekState::Current => msg::KMS_CURRENT,
+        KekState::Old => msg::KMS_OLD,
+        KekState::Destroyed => msg::KMS_DESTROYED,
     };
     let destroy = format!("kms-plugin destroy {}", key.id);
     html! {
@@ -173,7 +176,7 @@ fn kek(t: T, kms: &Kms, key: &Kek, counted: bool, paused: bool) -> Html {
                 <div class="row wrap">
                     { t.s(state) }
                     if key.state == KekState::Old {
-                        { command("kms-destroy", t.s("kms.destroy").into(), destroy, paused) }
+                        { command("kms-destroy", t.s(msg::KMS_DESTROY).into(), destroy, paused) }
                     }
                 </div>
                 if let Some(warning) = warning { <p class="lab bad">{ warning }</p> }

@@ -25,14 +25,14 @@ use crate::state::frame::{FrameAction, Tab};
 use crate::state::selection::Selection;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::{Seg, Ui};
-use i18n::T;
+use i18n::{Msg, T, msg, say};
 
 /// The tabs and the locale keys of their titles.
-const TABS: [(EncryptionTab, &str); 4] = [
-    (EncryptionTab::Values, "encryption.stored"),
-    (EncryptionTab::Providers, "encryption.providers"),
-    (EncryptionTab::Rotation, "encryption.rotation"),
-    (EncryptionTab::Kms, "encryption.kms"),
+const TABS: [(EncryptionTab, Msg); 4] = [
+    (EncryptionTab::Values, msg::ENCRYPTION_STORED),
+    (EncryptionTab::Providers, msg::ENCRYPTION_PROVIDERS),
+    (EncryptionTab::Rotation, msg::ENCRYPTION_ROTATION),
+    (EncryptionTab::Kms, msg::ENCRYPTION_KMS),
 ];
 
 #[derive(Properties, PartialEq)]
@@ -60,7 +60,7 @@ pub fn encryption_view(props: &Props) -> Html {
         }
     });
     let Some(e) = &encryption else { return Html::default() };
-    let options: Vec<AttrValue> = TABS.iter().map(|(_, title)| t.s(title).into()).collect();
+    let options: Vec<AttrValue> = TABS.iter().map(|(_, title)| t.s(*title).into()).collect();
     let chosen = TABS.iter().position(|(tab, _)| *tab == selection.encryption_tab).unwrap_or(0);
     let view = ui.view.clone();
     let choose = move |i: usize| view.dispatch(ViewAction::Select(Select::EncryptionTab(TABS[i].0)));
@@ -87,7 +87,7 @@ pub fn encryption_view(props: &Props) -> Html {
         EncryptionTab::Rotation if !e.counted && !e.text.is_empty() => {
             html! {
                 <>
-                    <div class="sec"><p class="warn" role="status">{ t.s("rotate.no-leader") }</p></div>
+                    <div class="sec"><p class="warn" role="status">{ t.s(msg::ROTATE_NO_LEADER) }</p></div>
                     { servers::table(ui, e) }
                 </>
             }
@@ -107,7 +107,7 @@ pub fn encryption_view(props: &Props) -> Html {
             <div class="ph">
                 <span class="summary">{ summary(ui, e) }</span>
                 <button class="btn sm open-detail" onclick={ui.on_frame(FrameAction::Show(Tab::Detail))}>
-                    { t.s("detail.configuration") }
+                    { t.s(msg::DETAIL_CONFIGURATION) }
                 </button>
                 if let Some(draft) = selection.encryption_draft.clone().filter(|_| e.text.is_empty()) {
                     // Like the button before it, this is shown only while the configuration panel is not.
@@ -115,18 +115,22 @@ pub fn encryption_view(props: &Props) -> Html {
                         class="btn sm strong open-detail"
                         onclick={move |_| encrypt::configure(Some(draft.to_string()), target, paused)}
                     >
-                        { t.s("encryption.on") }
+                        { t.s(msg::ENCRYPTION_ON) }
                     </button>
                 }
                 <Seg
-                    label={t.s("view.section")}
+                    label={t.s(msg::VIEW_SECTION)}
                     {options}
                     {chosen}
                     {choose}
                 />
             </div>
             if !e.error.is_empty() {
-                <p class="err"><b>{ t.s("encryption.down") }</b><br /><code lang="en">{ &e.error }</code></p>
+                <p class="err">
+                    <b>{ t.s(msg::ENCRYPTION_DOWN) }</b>
+                    <br />
+                    <code lang="en">{ &e.error }</code>
+                </p>
             }
             { for e.outdated.iter().filter(|_| !ui.in_incident()).map(|reason| outdated(t, reason)) }
             { servers::alerts(ui, e) }
@@ -146,15 +150,15 @@ pub fn encryption_view(props: &Props) -> Html {
 fn outdated(t: T, reason: &Outdated) -> Html {
     match reason {
         Outdated::NeedsRestart => {
-            html! { <p class="outdated warn" role="status">{ t.s("encryption.outdated.restart") }</p> }
+            html! { <p class="outdated warn" role="status">{ t.s(msg::ENCRYPTION_OUTDATED_RESTART) }</p> }
         }
         Outdated::ReloadPending => {
-            html! { <p class="outdated warn" role="status">{ t.s("encryption.outdated.pending") }</p> }
+            html! { <p class="outdated warn" role="status">{ t.s(msg::ENCRYPTION_OUTDATED_PENDING) }</p> }
         }
         Outdated::ReloadFailed(error) => {
             html! {
                 <p class="err" role="status">
-                    <b>{ t.s("encryption.outdated.failed") }</b>
+                    <b>{ t.s(msg::ENCRYPTION_OUTDATED_FAILED) }</b>
                     <br />
                     <code lang="en">{ error }</code>
                 </p>
@@ -167,21 +171,21 @@ fn outdated(t: T, reason: &Outdated) -> Html {
 fn summary(ui: &Ui, e: &Encryption) -> String {
     let t = ui.t;
     if e.stopped {
-        return t.f("servers.stopped", &[("name", ui.server.name.to_string())]);
+        return say!(t, msg::SERVERS_STOPPED, name = ui.server.name);
     }
     let rules =
         e.rules.iter().filter_map(|rule| Some((rule.resource.as_str(), rule.prefixes.first()?.as_str())));
     let (resources, mut prefixes): (Vec<&str>, Vec<&str>) =
         rules.filter(|(_, prefix)| !prefix.is_empty()).unzip();
     prefixes.dedup();
-    let resources = ("resources", resources.join(", "));
+    let resources = resources.join(", ");
     let shared = prefixes.first().filter(|_| prefixes.len() == 1);
     match shared.and_then(|prefix| i18n::explain::provider(prefix)) {
         Some((provider, key)) => {
-            t.f("encryption.summary.key", &[resources, ("provider", provider.into()), ("key", key.into())])
+            say!(t, msg::ENCRYPTION_SUMMARY_KEY, key, provider, resources)
         }
-        None if prefixes.is_empty() => t.s("encryption.summary.off").into(),
-        None => t.f("encryption.summary.on", &[resources]),
+        None if prefixes.is_empty() => t.s(msg::ENCRYPTION_SUMMARY_OFF).into(),
+        None => say!(t, msg::ENCRYPTION_SUMMARY_ON, resources),
     }
 }
 

@@ -3,7 +3,7 @@
 use protocol::query::encryption::{Encryption, EncryptionRule};
 use yew::prelude::*;
 
-use i18n::T;
+use i18n::{T, msg};
 
 /// Lists the active providers, and those of the draft if it differs.
 pub fn tables(t: T, e: &Encryption, draft: Option<&str>) -> Html {
@@ -12,7 +12,7 @@ pub fn tables(t: T, e: &Encryption, draft: Option<&str>) -> Html {
             if !e.stopped { { rules(t, &e.rules) } }
             if let Some(draft) = e.draft.as_ref().filter(|_| draft != Some(&e.text)) {
                 <div class="preview" data-do="encryption-draft" aria-live="polite">
-                    <h4>{ t.s("encryption.draft") }</h4>
+                    <h4>{ t.s(msg::ENCRYPTION_DRAFT) }</h4>
                     { match draft {
                         Ok(list) => rules(t, list),
                         Err(why) => html! { <p class="err"><code lang="en">{ why }</code></p> },
@@ -26,21 +26,21 @@ pub fn tables(t: T, e: &Encryption, draft: Option<&str>) -> Html {
 /// Renders a value prefix, or the word for plaintext if it is empty.
 pub fn prefix_text(t: T, prefix: &str) -> Html {
     if prefix.is_empty() {
-        t.s("encryption.plain").into()
+        t.s(msg::ENCRYPTION_PLAIN).into()
     } else {
         html! { <code lang="en">{ prefix.to_string() }</code> }
     }
 }
 
 fn rules(t: T, list: &[EncryptionRule]) -> Html {
-    let rest = t.s(if list.is_empty() { "encryption.everything" } else { "encryption.rest" });
+    let rest = t.s(if list.is_empty() { msg::ENCRYPTION_EVERYTHING } else { msg::ENCRYPTION_REST });
     html! {
         <table class="tbl">
             <thead>
                 <tr>
-                    <th>{ t.s("cache.resource") }</th>
-                    <th>{ t.s("encryption.writes") }</th>
-                    <th>{ t.s("encryption.reads") }</th>
+                    <th>{ t.s(msg::CACHE_RESOURCE) }</th>
+                    <th>{ t.s(msg::ENCRYPTION_WRITES) }</th>
+                    <th>{ t.s(msg::ENCRYPTION_READS) }</th>
                 </tr>
             </thead>
             <tbody>
@@ -48,8 +48,8 @@ fn rules(t: T, list: &[EncryptionRule]) -> Html {
                 if list.iter().all(|r| r.resource != "*.*") {
                     <tr>
                         <td>{ rest }</td>
-                        <td>{ t.s("encryption.plain") }</td>
-                        <td>{ t.s("encryption.plain") }</td>
+                        <td>{ t.s(msg::ENCRYPTION_PLAIN) }</td>
+                        <td>{ t.s(msg::ENCRYPTION_PLAIN) }</td>
                     </tr>
                 }
             </tbody>

@@ -7,21 +7,21 @@ use yew::prelude::*;
 
 use crate::actions::{command, encrypt};
 use crate::ui::{Ui, icon};
-use i18n::num;
+use i18n::{msg, num, say};
 
 /// Renders the steps, or the reason that no key can be rotated.
 pub fn steps(ui: &Ui, e: &Encryption, paused: bool) -> Html {
     if e.rotation.is_empty() {
         let reason = if ui.server.encryption_differs {
-            "encryption.rotation.differ"
+            msg::ENCRYPTION_ROTATION_DIFFER
         } else {
-            "encryption.rotation.none"
+            msg::ENCRYPTION_ROTATION_NONE
         };
         return html! { <p class="ink2">{ ui.t.s(reason) }</p> };
     }
     let order = match e.servers.iter().find(|server| server.starting) {
-        Some(server) => ui.t.f("rotate.waiting", &[("name", server.server.clone())]),
-        None => ui.t.s("rotate.order").into(),
+        Some(server) => say!(ui.t, msg::ROTATE_WAITING, name = server.server),
+        None => ui.t.s(msg::ROTATE_ORDER).into(),
     };
     html! {
         <>
@@ -37,13 +37,16 @@ fn is_possible(action: &RotationAction) -> bool {
 
 fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Html {
     let t = ui.t;
-    let args = [("key", s.key.clone()), ("n", num(s.values))];
-    let (what, after) = match s.kind {
-        Rotation::Add => ("rotate.add", "rotate.add.after"),
-        Rotation::Promote => ("rotate.promote", "rotate.promote.after"),
-        Rotation::Rewrite => ("rotate.rewrite", "rotate.rewrite.after"),
-        Rotation::Remove if s.values > 0 => ("rotate.remove", "rotate.remove.breaks"),
-        Rotation::Remove => ("rotate.remove", "rotate.remove.after"),
+    let (id, what, after) = match s.kind {
+        Rotation::Add => ("rotate.add", msg::ROTATE_ADD, t.s(msg::ROTATE_ADD_AFTER).into()),
+        Rotation::Promote => ("rotate.promote", msg::ROTATE_PROMOTE, t.s(msg::ROTATE_PROMOTE_AFTER).into()),
+        Rotation::Rewrite => {
+            ("rotate.rewrite", msg::ROTATE_REWRITE, say!(t, msg::ROTATE_REWRITE_AFTER, n = num(s.values)))
+        }
+        Rotation::Remove if s.values > 0 => {
+            ("rotate.remove", msg::ROTATE_REMOVE, say!(t, msg::ROTATE_REMOVE_BREAKS, n = num(s.values)))
+        }
+        Rotation::Remove => ("rotate.remove", msg::ROTATE_REMOVE, t.s(msg::ROTATE_REMOVE_AFTER).into()),
     };
     let breaks = s.kind == Rotation::Remove && s.values > 0;
     let possible = s.actions.iter().any(is_possible);
@@ -62,19 +65,19 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
             <button
                 class="btn sm"
                 disabled={!is_possible(action)}
-                data-do={what}
+                data-do={id}
                 data-server={server.to_string()}
                 {onclick}
             >
                 if recommended == Some(action) { { icon("forward") } }
                 if per_server && state == ActionState::Done {
                     { icon("check") }
-                    <span class="vh">{ t.s("rotate.done") }</span>
+                    <span class="vh">{ t.s(msg::ROTATE_DONE) }</span>
                 }
                 if per_server {
-                    { t.f("rotate.on", &[("n", (server + 1).to_string())]) }
+                    { say!(t, msg::ROTATE_ON, n = server + 1) }
                 } else {
-                    { t.s("rotate.do") }
+                    { t.s(msg::ROTATE_DO) }
                 }
             </button>
         }
@@ -86,13 +89,16 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
         >
             <span class="num">{ n }</span>
             <span class="what">
-                <b>{ t.f(what, &args) }</b>
+                <b>{ say!(t, what, key = s.key) }</b>
                 <span class={classes!("lab", breaks.then_some("bad"))}>
                     { if breaks { "✕ " } else { "" } }
-                    { t.f(after, &args) }
+                    { after }
                 </span>
                 if s.actions.iter().any(|action| action.state == ActionState::Premature) {
-                    <span class="lab bad" data-cell="premature">{ "✕ " }{ t.s("rotate.premature") }</span>
+                    <span class="lab bad" data-cell="premature">
+                        { "✕ " }
+                        { t.s(msg::ROTATE_PREMATURE) }
+                    </span>
                 }
                 if let Some(command) = &command {
                     <code class="lab" lang="en">{ command }</code>

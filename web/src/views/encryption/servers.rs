@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::providers::prefix_text;
 use crate::ui::Ui;
 use i18n::explain::provider;
-use i18n::num;
+use i18n::{msg, num, say};
 
 /// Names the servers that cannot read some of the stored values.
 pub fn alerts(ui: &Ui, e: &Encryption) -> Html {
@@ -14,7 +14,7 @@ pub fn alerts(ui: &Ui, e: &Encryption) -> Html {
         html! {
             <p class="outdated bad" role="status" data-cell="server-unreadable">
                 { "✕ " }
-                { ui.t.f("servers.unreadable", &[("name", s.server.clone()), ("n", num(s.unreadable))]) }
+                { say!(ui.t, msg::SERVERS_UNREADABLE, name = s.server, n = num(s.unreadable)) }
             </p>
         }
     };
@@ -45,7 +45,7 @@ pub fn table(ui: &Ui, e: &Encryption) -> Html {
                         }
                     </td>
                 } else {
-                    <td colspan="2">{ t.s("process.stopped") }</td>
+                    <td colspan="2">{ t.s(msg::PROCESS_STOPPED) }</td>
                 }
             </tr>
         }
@@ -56,9 +56,9 @@ pub fn table(ui: &Ui, e: &Encryption) -> Html {
                 <table class="tbl server-keys">
                     <thead>
                         <tr>
-                            <th>{ t.s("servers.one") }</th>
-                            <th>{ t.s("encryption.writes") }</th>
-                            <th>{ t.s("encryption.reads") }</th>
+                            <th>{ t.s(msg::SERVERS_ONE) }</th>
+                            <th>{ t.s(msg::ENCRYPTION_WRITES) }</th>
+                            <th>{ t.s(msg::ENCRYPTION_READS) }</th>
                         </tr>
                     </thead>
                     <tbody>{ for e.servers.iter().map(row) }</tbody>
@@ -71,7 +71,7 @@ pub fn table(ui: &Ui, e: &Encryption) -> Html {
 /// Says which servers a button that turns encryption on or off restarts.
 pub fn restart_note(ui: &Ui) -> String {
     match ui.server.several && ui.server.encryption_target().is_none() {
-        true => ui.t.s("encryption.restart.all").into(),
-        false => ui.t.f("encryption.restart", &[("name", ui.server.name.to_string())]),
+        true => ui.t.s(msg::ENCRYPTION_RESTART_ALL).into(),
+        false => say!(ui.t, msg::ENCRYPTION_RESTART, name = ui.server.name),
     }
 }

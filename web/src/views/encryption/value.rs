@@ -13,7 +13,7 @@ use super::key_picker::KeyPicker;
 use crate::query::{self, QueryState, use_query};
 use crate::state::Ptr;
 use crate::ui::Ui;
-use i18n::{T, num};
+use i18n::{T, msg, num, say};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -54,10 +54,10 @@ pub fn stored_value(props: &Props) -> Html {
                 { dump(t, layer, &Excerpt::new(layer, &value.fields, props.rows)) }
             } else if key.is_none() {
                 <p class="ink2">
-                    { t.s(if props.side == 0 { "encryption.value.none" } else { "encryption.value.second" }) }
+                    { t.s(if props.side == 0 { msg::ENCRYPTION_VALUE_NONE } else { msg::ENCRYPTION_VALUE_SECOND }) }
                 </p>
             } else if matches!(result, QueryState::NotFound(_)) {
-                <p class="ink2">{ t.s("keys.absent") }</p>
+                <p class="ink2">{ t.s(msg::KEYS_ABSENT) }</p>
             }
         </div>
     }
@@ -84,17 +84,17 @@ fn state(encryption: &Encryption, key: &[u8], layer: &Layer) -> Option<StoredSta
 
 fn facts(t: T, value: &Value, layer: &Layer, state: Option<StoredState>) -> Html {
     let (class, mark, word) = match layer.form {
-        _ if value.error.is_some() => ("bad", "✕ ", "encryption.value.unreadable"),
-        Form::Stored => ("ok", "✓ ", "encryption.value.encrypted"),
-        _ => ("bad", "✕ ", "encryption.value.plaintext"),
+        _ if value.error.is_some() => ("bad", "✕ ", msg::ENCRYPTION_VALUE_UNREADABLE),
+        Form::Stored => ("ok", "✓ ", msg::ENCRYPTION_VALUE_ENCRYPTED),
+        _ => ("bad", "✕ ", msg::ENCRYPTION_VALUE_PLAINTEXT),
     };
-    let args = [("revision", value.revision.unwrap_or_default().to_string()), ("n", num(layer.total))];
+    let revision = value.revision.unwrap_or_default();
     let stale = state.filter(|state| *state == StoredState::Stale && value.error.is_none());
     html! {
         <>
             <b class={classes!("verdict", class)}><span aria-hidden="true">{ mark }</span>{ t.s(word) }</b>
             <p class="dimtext">
-                { t.f("encryption.value.facts", &args) }
+                { say!(t, msg::ENCRYPTION_VALUE_FACTS, n = num(layer.total), revision) }
                 if let Some(state) = stale { { " · " }{ t.s(state_key(state)) } }
             </p>
         </>
@@ -109,7 +109,7 @@ fn dump(t: T, layer: &Layer, excerpt: &Excerpt) -> Html {
             <tr>
                 <td colspan="4" class="lab">
                     { "··· " }
-                    { t.f("encryption.value.hidden", &[("n", num(*n as u64))]) }
+                    { say!(t, msg::ENCRYPTION_VALUE_HIDDEN, n = num(*n as u64)) }
                 </td>
             </tr>
         },
@@ -123,7 +123,7 @@ fn dump(t: T, layer: &Layer, excerpt: &Excerpt) -> Html {
         },
     };
     html! {
-        <table class="excerpt" aria-label={t.s("bytes.stored")}>
+        <table class="excerpt" aria-label={t.s(msg::BYTES_STORED)}>
             <tbody>{ for excerpt.lines.iter().map(line) }</tbody>
         </table>
     }
@@ -150,19 +150,19 @@ fn runs(
 
 fn note(t: T, note: &Note) -> Html {
     let text = match note {
-        Note::Protobuf => t.s("encryption.note.protobuf").into(),
-        Note::Cbor => t.s("encryption.note.cbor").into(),
-        Note::Json => t.s("encryption.note.json").into(),
-        Note::Provider => t.s("encryption.note.provider").into(),
-        Note::KeyName => t.s("encryption.note.key").into(),
-        Note::ProviderName => t.s("encryption.note.name").into(),
-        Note::KeyId => t.s("encryption.note.key-id").into(),
-        Note::EncryptedSeed => t.s("encryption.note.seed").into(),
-        Note::EncryptedDek => t.s("encryption.note.dek").into(),
-        Note::Iv => t.s("encryption.note.iv").into(),
-        Note::Nonce => t.s("encryption.note.nonce").into(),
-        Note::Ciphertext => t.s("encryption.note.ciphertext").into(),
-        Note::Tag => t.s("encryption.note.tag").into(),
+        Note::Protobuf => t.s(msg::ENCRYPTION_NOTE_PROTOBUF).into(),
+        Note::Cbor => t.s(msg::ENCRYPTION_NOTE_CBOR).into(),
+        Note::Json => t.s(msg::ENCRYPTION_NOTE_JSON).into(),
+        Note::Provider => t.s(msg::ENCRYPTION_NOTE_PROVIDER).into(),
+        Note::KeyName => t.s(msg::ENCRYPTION_NOTE_KEY).into(),
+        Note::ProviderName => t.s(msg::ENCRYPTION_NOTE_NAME).into(),
+        Note::KeyId => t.s(msg::ENCRYPTION_NOTE_KEY_ID).into(),
+        Note::EncryptedSeed => t.s(msg::ENCRYPTION_NOTE_SEED).into(),
+        Note::EncryptedDek => t.s(msg::ENCRYPTION_NOTE_DEK).into(),
+        Note::Iv => t.s(msg::ENCRYPTION_NOTE_IV).into(),
+        Note::Nonce => t.s(msg::ENCRYPTION_NOTE_NONCE).into(),
+        Note::Ciphertext => t.s(msg::ENCRYPTION_NOTE_CIPHERTEXT).into(),
+        Note::Tag => t.s(msg::ENCRYPTION_NOTE_TAG).into(),
         Note::Field(path) => {
             html! {
                 <b lang="en">

@@ -10,7 +10,7 @@ use crate::state::Ptr;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::state::views::keys::list::KeyListAction;
 use crate::ui::{TableToggle, Ui, key_text};
-use i18n::{T, num};
+use i18n::{T, msg, num, say};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -91,14 +91,14 @@ pub fn axis_view(props: &Props) -> Html {
         return table(props);
     }
     html! {
-        <section class="axis" aria-label={t.s("axis.label")}>
+        <section class="axis" aria-label={t.s(msg::AXIS_LABEL)}>
             <div class="row"><span class="sp" /><TableToggle ui={props.ui.clone()} table=false /></div>
             <div class="ar">
                 <span class="lab">
                     <label for="revision">
-                        { t.f(if past { "axis.at" } else { "axis.now" }, &[("n", num(at.unsigned_abs()))]) }
+                        { say!(t, if past { msg::AXIS_AT } else { msg::AXIS_NOW }, n = num(at.unsigned_abs())) }
                     </label>
-                    if past { { " " }<button class="l" onclick={back}>{ t.s("do.return") }</button> }
+                    if past { { " " }<button class="l" onclick={back}>{ t.s(msg::DO_RETURN) }</button> }
                 </span>
                 <span class="ax">
                     <input
@@ -114,12 +114,12 @@ pub fn axis_view(props: &Props) -> Html {
             </div>
             if let Some(key) = props.history.as_ref().filter(|l| !l.history.is_empty()) {
                 <div class="ar gen">
-                    <span class="lab strong">{ t.s("axis.key") }</span>
+                    <span class="lab strong">{ t.s(msg::AXIS_KEY) }</span>
                     <span class="ax">
                         { for generations(&key.history).iter().map(|g| {
                         let end = g.ended.unwrap_or(a.last);
                         let (from, n) = (num(g.created.unsigned_abs()), num(g.revisions.len() as u64));
-                        let title = t.f("axis.generation", &[("from", from), ("n", n)]);
+                        let title = say!(t, msg::AXIS_GENERATION, from, n);
                         let width = (end - g.created.max(first)).max(0) as f64 / span as f64 * 100.0;
                         html! {
                             <>
@@ -138,7 +138,7 @@ pub fn axis_view(props: &Props) -> Html {
             }
             { for a.rows.iter().map(|r| row(props, r, span)) }
             if a.more > 0 {
-                <p class="lab">{ t.f("cache.more", &[("n", num(a.more))]) }</p>
+                <p class="lab">{ say!(t, msg::CACHE_MORE, n = num(a.more)) }</p>
             }
             <div class="over" aria-hidden="true">
                 <span />
@@ -147,7 +147,7 @@ pub fn axis_view(props: &Props) -> Html {
                         <i
                             class="gone"
                             style={format!("width:{}", x(a.compacted))}
-                            title={t.f("history.compacted", &[("revision", num(a.compacted.unsigned_abs()))])}
+                            title={say!(t, msg::HISTORY_COMPACTED, revision = num(a.compacted.unsigned_abs()))}
                         />
                     }
                     if props.now.is_some() {
@@ -164,7 +164,7 @@ pub fn axis_view(props: &Props) -> Html {
 fn ranges(t: T, revisions: &[i64]) -> String {
     let runs = revisions.chunk_by(|a, b| a + 1 == *b);
     let text = |run: &[i64]| match run {
-        [from, .., to] => t.f("range", &[("from", num(from.unsigned_abs())), ("to", num(to.unsigned_abs()))]),
+        [from, .., to] => say!(t, msg::RANGE, from = num(from.unsigned_abs()), to = num(to.unsigned_abs())),
         _ => run.iter().map(|r| num(r.unsigned_abs())).collect(),
     };
     runs.map(text).collect::<Vec<_>>().join(" ")
@@ -174,15 +174,15 @@ fn ranges(t: T, revisions: &[i64]) -> String {
 fn table(props: &Props) -> Html {
     let t = props.ui.t;
     html! {
-        <section class="axis" aria-label={t.s("axis.label")}>
+        <section class="axis" aria-label={t.s(msg::AXIS_LABEL)}>
             <div class="row"><span class="sp" /><TableToggle ui={props.ui.clone()} table=true /></div>
             <table class="tbl">
                 <thead>
                     <tr>
-                        <th>{ t.s("keys.prefix") }</th>
-                        <th class="r">{ t.s("keys.title") }</th>
-                        <th>{ t.s("axis.puts") }</th>
-                        <th>{ t.s("axis.deletes") }</th>
+                        <th>{ t.s(msg::KEYS_PREFIX) }</th>
+                        <th class="r">{ t.s(msg::KEYS_TITLE) }</th>
+                        <th>{ t.s(msg::AXIS_PUTS) }</th>
+                        <th>{ t.s(msg::AXIS_DELETES) }</th>
                     </tr>
                 </thead>
                 <tbody>
@@ -196,7 +196,9 @@ fn table(props: &Props) -> Html {
                     }
                 </tbody>
             </table>
-            if props.axis.more > 0 { <p class="lab">{ t.f("cache.more", &[("n", num(props.axis.more))]) }</p> }
+            if props.axis.more > 0 {
+                <p class="lab">{ say!(t, msg::CACHE_MORE, n = num(props.axis.more)) }</p>
+            }
         </section>
     }
 }
@@ -232,7 +234,7 @@ fn row(props: &Props, r: &AxisRow, span: i64) -> Html {
             <button class="l mono cut" lang="en" title={name.clone()} onclick={open}>{ short }</button>
             <span class="ax">
                 <span class="vh">
-                    { t.f("axis.row", &[("keys", num(r.keys)), ("n", num((r.puts.len() + r.deletes.len()) as u64))]) }
+                    { say!(t, msg::AXIS_ROW, keys = num(r.keys), n = num((r.puts.len() + r.deletes.len()) as u64)) }
                 </span>
                 { marks("put", &r.puts, props.axis.first, span) }
                 { marks("del", &r.deletes, props.axis.first, span) }

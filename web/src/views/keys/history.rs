@@ -12,7 +12,7 @@ use crate::state::Ptr;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::state::views::changes::ChangesAction;
 use crate::ui::{Ui, key_text};
-use i18n::{T, num};
+use i18n::{T, msg, num, say};
 
 /// The lines of a difference that are shown until the user asks for all.
 const DIFF_ROWS: usize = 40;
@@ -49,7 +49,7 @@ pub fn history(Props { ui, history: key, revision, base }: &Props) -> Html {
     // A browser ignores `selected` on an option that the user has picked, so the key replaces the element.
     let option = |revision: Option<i64>| {
         let (value, selected) = (revision.map(|r| r.to_string()).unwrap_or_default(), revision == base);
-        let text = if revision.is_some() { value.clone() } else { t.s("compare.previous").into() };
+        let text = if revision.is_some() { value.clone() } else { t.s(msg::COMPARE_PREVIOUS).into() };
         let key = format!("{value}-{selected}");
         html! { <option {key} {value} {selected}>{ text }</option> }
     };
@@ -63,22 +63,28 @@ pub fn history(Props { ui, history: key, revision, base }: &Props) -> Html {
                 <code class="cut" lang="en" title={key_text(&key.key)}>{ key_text(&key.key) }</code>
             </div>
             <div class="history-and-diff">
-                <div class="scroll" ref={pane} tabindex="0" role="group" aria-label={t.s("history.label")}>
+                <div
+                    class="scroll"
+                    ref={pane}
+                    tabindex="0"
+                    role="group"
+                    aria-label={t.s(msg::HISTORY_LABEL)}
+                >
                     if key.compacted > 0 {
                         <p class="lab padx">
-                            { t.f("history.compacted", &[("revision", num(key.compacted as u64))]) }
+                            { say!(t, msg::HISTORY_COMPACTED, revision = num(key.compacted as u64)) }
                         </p>
                     }
                     if key.omitted > 0 {
-                        <p class="lab padx">{ t.f("history.omitted", &[("n", num(key.omitted))]) }</p>
+                        <p class="lab padx">{ say!(t, msg::HISTORY_OMITTED, n = num(key.omitted)) }</p>
                     }
                     <table class="tbl hist">
                         <thead>
                             <tr>
-                                <th class="r">{ t.s("start.revision") }</th>
+                                <th class="r">{ t.s(msg::START_REVISION) }</th>
                                 <th class="r" lang="en">{ "version" }</th>
-                                <th>{ t.s("history.begins") }</th>
-                                <th class="r">{ t.s("tree.bytes") }</th>
+                                <th>{ t.s(msg::HISTORY_BEGINS) }</th>
+                                <th class="r">{ t.s(msg::TREE_BYTES) }</th>
                             </tr>
                         </thead>
                         <tbody>{ for rows }</tbody>
@@ -86,9 +92,9 @@ pub fn history(Props { ui, history: key, revision, base }: &Props) -> Html {
                     { entry.filter(|entry| entry.version > 0).map(|entry| facts(t, entry)) }
                 </div>
                 if let Some(at) = at {
-                    <section class="key-diff scroll" tabindex="0" aria-label={t.s("compare.title")}>
+                    <section class="key-diff scroll" tabindex="0" aria-label={t.s(msg::COMPARE_TITLE)}>
                         <label class="row">
-                            <b>{ t.say("compare.with", &[("revision", &at)]) }</b>
+                            <b>{ say!(t, msg::COMPARE_WITH, revision = at) }</b>
                             <select data-do="compare-base" {onchange}>
                                 { for [None].into_iter().chain(others().map(Some)).map(option) }
                             </select>
@@ -133,16 +139,16 @@ fn row(ui: &Ui, row: &KeyRow, write: Option<&Write>, at: Option<i64>) -> Html {
                         class="l"
                         lang="en"
                         data-do="open-changes"
-                        title={t.s("changes.open")}
+                        title={t.s(msg::CHANGES_OPEN)}
                         onclick={changes::open(ui, ChangesAction::Reveal(*id)).reform(only_here)}
                     >
                         { name }
                     </button>
                 }
                 if tombstone {
-                    <p class="lab">{ format!("◇ {}", t.s("history.tombstone")) }</p>
+                    <p class="lab">{ format!("◇ {}", t.s(msg::HISTORY_TOMBSTONE)) }</p>
                 } else if row.version == 1 {
-                    <p class="lab">{ t.s("history.created") }</p>
+                    <p class="lab">{ t.s(msg::HISTORY_CREATED) }</p>
                 } else if !fields.is_empty() {
                     <p class="lab" lang="en">{ fields }</p>
                 }
@@ -157,14 +163,14 @@ fn row(ui: &Ui, row: &KeyRow, write: Option<&Write>, at: Option<i64>) -> Html {
 
 fn facts(t: T, row: &KeyRow) -> Html {
     let facts = [
-        ("create_revision", row.create_revision.to_string(), t.s("history.create")),
-        ("mod_revision", row.mod_revision.to_string(), t.s("history.mod")),
-        ("version", row.version.to_string(), t.s("history.version")),
+        ("create_revision", row.create_revision.to_string(), t.s(msg::HISTORY_CREATE)),
+        ("mod_revision", row.mod_revision.to_string(), t.s(msg::HISTORY_MOD)),
+        ("version", row.version.to_string(), t.s(msg::HISTORY_VERSION)),
         ("lease", format!("{:x}", row.lease), ""),
     ];
     html! {
         <details class="key-facts padx">
-            <summary class="lab">{ t.s("history.facts") }</summary>
+            <summary class="lab">{ t.s(msg::HISTORY_FACTS) }</summary>
             <dl class="facts">
                 for (name, value, meaning) in facts {
                     <div>

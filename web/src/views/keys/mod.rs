@@ -16,7 +16,7 @@ use crate::state::view::{KeysAction, ViewAction};
 use crate::state::views::keys::KeySelection;
 use crate::state::views::keys::list::KeyListAction;
 use crate::ui::{Ui, key_text};
-use i18n::num;
+use i18n::{msg, num, say};
 
 /// Height of a row, px.
 const ROW: i32 = 24;
@@ -69,34 +69,34 @@ pub fn keys_view(props: &Props) -> Html {
             class={classes!("ks", selected.is_some().then_some("with-key"))}
             style={format!("--digits:{}", keys.revision.to_string().len())}
         >
-            <section class="kcol" aria-label={t.s("keys.label")}>
+            <section class="kcol" aria-label={t.s(msg::KEYS_LABEL)}>
                 <div class="ph">
-                    <b>{ t.s("keys.title") }</b>
+                    <b>{ t.s(msg::KEYS_TITLE) }</b>
                     <input
                         class="prefix mono"
                         lang="en"
-                        aria-label={t.s("keys.search")}
-                        placeholder={t.s("keys.search")}
+                        aria-label={t.s(msg::KEYS_SEARCH)}
+                        placeholder={t.s(msg::KEYS_SEARCH)}
                         value={list.search.clone()}
                         oninput={search}
                         spellcheck="false"
                     />
                     <span class="lab">
-                        { t.f("keys.count", &[("n", num(keys.keys)), ("revision", num(keys.revision))]) }
+                        { say!(t, msg::KEYS_COUNT, n = num(keys.keys), revision = num(keys.revision)) }
                     </span>
                 </div>
                 <div class="kr head" aria-hidden="true">
-                    <span>{ t.s("keys.key") }</span>
+                    <span>{ t.s(msg::KEYS_KEY) }</span>
                     <span class="r" lang="en">{ "create" }</span>
                     <span class="r" lang="en">{ "mod" }</span>
                     <span class="r" lang="en">{ "version" }</span>
-                    <span class="r">{ t.s("tree.bytes") }</span>
+                    <span class="r">{ t.s(msg::TREE_BYTES) }</span>
                 </div>
                 if at.is_some_and(|at| at.unsigned_abs() < keys.compacted) {
                     <p class="pad err" role="status"><code lang="en">{ COMPACTED }</code></p>
                 }
                 if loaded && keys.total == 0 && !list.search.is_empty() {
-                    <p class="pad ink2" role="status">{ t.s("keys.unmatched") }</p>
+                    <p class="pad ink2" role="status">{ t.s(msg::KEYS_UNMATCHED) }</p>
                 }
                 <KeyGrid
                     search={list.search.clone()}
@@ -111,7 +111,7 @@ pub fn keys_view(props: &Props) -> Html {
                 <History ui={props.ui.clone()} {history} revision={*revision} base={*base} />
             } else {
                 <section class="kcol empty">
-                    if selected.is_none() { <p class="ink2">{ t.s("keys.choose") }</p> }
+                    if selected.is_none() { <p class="ink2">{ t.s(msg::KEYS_CHOOSE) }</p> }
                 </section>
             }
             <AxisView
@@ -256,7 +256,7 @@ fn key_grid(props: &GridProps) -> Html {
             {onkeydown}
             role={if props.groups.is_some() { "treegrid" } else { "grid" }}
             tabindex="0"
-            aria-label={t.s("keys.grid")}
+            aria-label={t.s(msg::KEYS_GRID)}
             aria-rowcount={keys.total.to_string()}
             aria-activedescendant={selected_at.map(|i| format!("k{i}"))}
         >
@@ -349,7 +349,7 @@ fn group_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u
                 <span class="tw" aria-hidden="true">{ if open { "▾" } else { "▸" } }</span>
                 { key_text(last_segment(&row.key)) }
             </span>
-            <span class="r" role="gridcell">{ t.f("keys.below", &[("n", num(row.below))]) }</span>
+            <span class="r" role="gridcell">{ say!(t, msg::KEYS_BELOW, n = num(row.below)) }</span>
         </div>
     }
 }

@@ -1,6 +1,6 @@
 //! Chooses the unit, labels and line styles of a metric's chart.
 
-use i18n::T;
+use i18n::{T, msg};
 use protocol::query::metrics::{self, Aggregation, Line, METRICS, Metric, Metrics, Program, Subject};
 
 use crate::components::chart::{ChartData, Mark, MarkKind, Series, Stroke, Threshold, Unit};
@@ -23,7 +23,7 @@ pub fn chart(t: T, all: &Metrics, series: &metrics::Series, percentile: u8) -> C
             Subject::Process { index, name } => (name.clone(), *index),
             Subject::ApiServers => (format!("p{}", line.percentile.unwrap_or_default()), position),
             Subject::Resource(name) => (name.clone(), position),
-            Subject::OtherResources => (t.s("metrics.other").to_owned(), position),
+            Subject::OtherResources => (t.s(msg::METRICS_OTHER).to_owned(), position),
         };
         Series { stroke: STROKES[color % STROKES.len()], ..Series::new(label, line.values.clone(), color) }
     };
@@ -49,7 +49,7 @@ pub fn chart(t: T, all: &Metrics, series: &metrics::Series, percentile: u8) -> C
         },
         times: all.times.iter().copied().map(seconds).collect(),
         series: series.lines.iter().filter(shown).enumerate().map(line).collect(),
-        threshold: quota.map(|value| Threshold { label: t.s("storage.quota").to_owned(), value }),
+        threshold: quota.map(|value| Threshold { label: t.s(msg::STORAGE_QUOTA).to_owned(), value }),
         marks: all.marks.iter().map(mark).collect(),
         min_top: quota.filter(is_near).unwrap_or_default(),
     }

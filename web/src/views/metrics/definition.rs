@@ -1,5 +1,6 @@
 //! The Metrics view's detail panel: what the selected metric measures, and how to read it without the chart.
 
+use i18n::{msg, say};
 use protocol::Profile;
 use protocol::query::metrics::{Aggregation, METRICS, Metric, Program, STORAGE_SIZE};
 use yew::prelude::*;
@@ -49,10 +50,10 @@ pub fn definition(Props { ui, selection, profile }: &Props) -> Html {
     let (t, metric) = (ui.t, &METRICS[selection.metric]);
     let name = metric.name;
     let chart = match metric.aggregation {
-        Aggregation::Rate | Aggregation::ByteRate => "metrics.chart.rate",
-        Aggregation::Value | Aggregation::Size => "metrics.chart.value",
-        Aggregation::ByResource => "metrics.chart.resources",
-        Aggregation::Percentiles => "metrics.chart.percentiles",
+        Aggregation::Rate | Aggregation::ByteRate => say!(t, msg::METRICS_CHART_RATE, n = window),
+        Aggregation::Value | Aggregation::Size => t.s(msg::METRICS_CHART_VALUE).into(),
+        Aggregation::ByResource => t.s(msg::METRICS_CHART_RESOURCES).into(),
+        Aggregation::Percentiles => say!(t, msg::METRICS_CHART_PERCENTILES, n = window),
     };
     let (process, scrape) = match (metric.program, profile) {
         (Program::Etcd, Profile::Kubeadm) => ("etcd", "curl -s http://127.0.0.1:2381/metrics"),
@@ -68,35 +69,18 @@ pub fn definition(Props { ui, selection, profile }: &Props) -> Html {
             class="scroll pad metric-definition"
             tabindex="0"
             role="group"
-            aria-label={t.s("detail.metric")}
+            aria-label={t.s(msg::DETAIL_METRIC)}
         >
-            <h3>{ t.f(&format!("metric.{name}"), &[]) }</h3>
-            <p>{ t.f(&format!("metric.{name}.about"), &[]) }</p>
+            <h3>{ i18n::metrics::title(t, name) }</h3>
+            <p>{ i18n::metrics::about(t, name) }</p>
             <dl class="facts">
-                { code(t.s("metrics.name"), name.to_owned()) }
-                if !former.is_empty() { { code(t.s("metrics.former"), former.join(", ")) } }
-                <div><dt>{ t.s("start.process") }</dt><dd lang="en">{ process }</dd></div>
-                <div>
-                    <dt>{ t.s("metrics.chart") }</dt>
-                    <dd>{ t.f(chart, &[("n", window.to_string())]) }</dd>
-                </div>
+                { code(t.s(msg::METRICS_NAME), name.to_owned()) }
+                if !former.is_empty() { { code(t.s(msg::METRICS_FORMER), former.join(", ")) } }
+                <div><dt>{ t.s(msg::START_PROCESS) }</dt><dd lang="en">{ process }</dd></div>
+                <div><dt>{ t.s(msg::METRICS_CHART) }</dt><dd>{ chart }</dd></div>
                 { code("PromQL", promql(metric, *window, selection.percentile)) }
-                { code(t.s("metrics.command"), format!("{scrape} | grep ^{name}")) }
+                { code(t.s(msg::METRICS_COMMAND), format!("{scrape} | grep ^{name}")) }
             </dl>
         </div>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_metric_has_a_title_and_a_definition() {
-        for key in
-            METRICS.iter().flat_map(|m| [format!("metric.{}", m.name), format!("metric.{}.about", m.name)])
-        {
-            assert!(i18n::T::default().get(&key).is_some(), "{key}");
-        }
     }
 }

@@ -5,7 +5,7 @@ mod definition;
 
 use std::rc::Rc;
 
-use i18n::{T, num};
+use i18n::{Msg, T, msg, num};
 use protocol::query::metrics::{Aggregation, METRICS, MetricsTab, PERCENTILES, TimeRange};
 use yew::prelude::*;
 
@@ -16,14 +16,14 @@ use crate::state::selection::MetricsSelection;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::{Seg, TableToggle, Ui};
 
-const TABS: [(MetricsTab, &str); 4] = [
-    (MetricsTab::Overview, "metrics.tab.overview"),
-    (MetricsTab::Disk, "metrics.tab.disk"),
-    (MetricsTab::Cache, "view.cache"),
-    (MetricsTab::Database, "metrics.tab.database"),
+const TABS: [(MetricsTab, Msg); 4] = [
+    (MetricsTab::Overview, msg::METRICS_TAB_OVERVIEW),
+    (MetricsTab::Disk, msg::METRICS_TAB_DISK),
+    (MetricsTab::Cache, msg::VIEW_CACHE),
+    (MetricsTab::Database, msg::METRICS_TAB_DATABASE),
 ];
-const RANGES: [(TimeRange, &str); 2] =
-    [(TimeRange::Recent, "metrics.range.recent"), (TimeRange::All, "metrics.range.all")];
+const RANGES: [(TimeRange, Msg); 2] =
+    [(TimeRange::Recent, msg::METRICS_RANGE_RECENT), (TimeRange::All, msg::METRICS_RANGE_ALL)];
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -46,16 +46,16 @@ pub fn metrics_view(props: &Props) -> Html {
     let ranges = RANGES.map(|(range, key)| (range, t.s(key).to_owned()));
     let percentiles = PERCENTILES.map(|percentile| (percentile, format!("p{percentile}")));
     let uncounted = metrics.as_ref().and_then(|metrics| metrics.uncounted.as_deref());
-    let percentile_label = t.s("metrics.percentile");
+    let percentile_label = t.s(msg::METRICS_PERCENTILE);
     html! {
         <div class="metrics">
             <div class="ph">
-                { choice(&props.ui, t.s("view.section"), &tabs, selection.tab(), Select::MetricsTab) }
+                { choice(&props.ui, t.s(msg::VIEW_SECTION), &tabs, selection.tab(), Select::MetricsTab) }
                 <span class="sp" />
                 if selection.tab().metrics().any(|(_, metric)| charts::shows_one_percentile(metric)) {
                     { choice(&props.ui, percentile_label, &percentiles, selection.percentile, Select::Percentile) }
                 }
-                { choice(&props.ui, t.s("metrics.range"), &ranges, selection.range, Select::TimeRange) }
+                { choice(&props.ui, t.s(msg::METRICS_RANGE), &ranges, selection.range, Select::TimeRange) }
                 <TableToggle
                     ui={props.ui.clone()}
                     table={props.table}
@@ -66,10 +66,10 @@ pub fn metrics_view(props: &Props) -> Html {
                 class="scroll fill"
                 tabindex="0"
                 role="group"
-                aria-label={t.s("view.metrics")}
+                aria-label={t.s(msg::VIEW_METRICS)}
             >
                 if metrics.is_some() && charts.is_empty() {
-                    <p class="pad ink2">{ t.s("metrics.no-server") }</p>
+                    <p class="pad ink2">{ t.s(msg::METRICS_NO_SERVER) }</p>
                 }
                 <div
                     class={classes!("metrics-grid", props.table.then_some("metrics-tables"))}
@@ -98,7 +98,7 @@ fn choice<V: Copy + PartialEq + 'static>(
 
 fn figure(props: &Props, index: usize, data: &Rc<ChartData>, uncounted: Option<&[(String, u32)]>) -> Html {
     let (t, view, name) = (props.ui.t, props.ui.view.clone(), METRICS[index].name);
-    let mut title = t.f(&format!("metric.{name}"), &[]);
+    let mut title = i18n::metrics::title(t, name).to_owned();
     if charts::shows_one_percentile(&METRICS[index]) {
         title += &format!(" (p{})", props.selection.percentile);
     }
@@ -138,8 +138,8 @@ fn current_objects(t: T, objects: &[(String, u32)]) -> Html {
                 }
             </dl>
             <p class="lab">
-                if !objects.is_empty() { { t.s("metrics.cached") }{ " " } }
-                { t.s("metrics.uncounted") }
+                if !objects.is_empty() { { t.s(msg::METRICS_CACHED) }{ " " } }
+                { t.s(msg::METRICS_UNCOUNTED) }
             </p>
         </>
     }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::components::tree::{origin_class, origin_key};
 use crate::state::highlight::{FieldHighlight, HighlightAction};
 use crate::ui::Ui;
-use i18n::num;
+use i18n::{msg, num, say};
 
 /// Renders a table of the changes. A click on a row pins its field.
 pub fn changes(ui: &Ui, highlight: &FieldHighlight, changes: &[Change]) -> Html {
@@ -16,17 +16,17 @@ pub fn changes(ui: &Ui, highlight: &FieldHighlight, changes: &[Change]) -> Html 
     html! {
         <div class="sec">
             <div class="row under">
-                <h3>{ t.s("payload.changes") }</h3>
+                <h3>{ t.s(msg::PAYLOAD_CHANGES) }</h3>
                 <span class="sp" />
-                <span class="lab">{ t.f("payload.fields", &[("n", num(changes.len() as u64))]) }</span>
+                <span class="lab">{ say!(t, msg::PAYLOAD_FIELDS, n = num(changes.len() as u64)) }</span>
             </div>
             <table class="tbl diffs">
                 <thead>
                     <tr>
-                        <th>{ t.s("tree.field") }</th>
-                        if before { <th>{ t.s("payload.before") }</th> }
-                        <th>{ if before { t.s("payload.after") } else { t.s("payload.added") } }</th>
-                        <th>{ t.s("payload.by") }</th>
+                        <th>{ t.s(msg::TREE_FIELD) }</th>
+                        if before { <th>{ t.s(msg::PAYLOAD_BEFORE) }</th> }
+                        <th>{ if before { t.s(msg::PAYLOAD_AFTER) } else { t.s(msg::PAYLOAD_ADDED) } }</th>
+                        <th>{ t.s(msg::PAYLOAD_BY) }</th>
                     </tr>
                 </thead>
                 <tbody>
@@ -39,7 +39,7 @@ pub fn changes(ui: &Ui, highlight: &FieldHighlight, changes: &[Change]) -> Html 
                             <tr class={classes!(highlight.is(&c.path).then_some("selr"))} onclick={click}>
                                 <td>
                                     if c.path.is_empty() {
-                                        { t.s("inspector.value") }
+                                        { t.s(msg::INSPECTOR_VALUE) }
                                     } else {
                                         <code lang="en">{ &c.path }</code>
                                     }

@@ -4,23 +4,21 @@ use protocol::query::Path;
 use trace::{ClusterEvent, ClusterEventKind};
 use yew::prelude::*;
 
-use i18n::{T, duration, num};
+use i18n::{T, duration, msg, num, say};
 
 /// Describes a cluster event.
 pub fn sentence(t: T, h: &ClusterEvent) -> String {
-    let process = ("process", h.process.clone());
-    let (key, value) = match &h.kind {
-        ClusterEventKind::Crashed => ("story.crashed", None),
-        ClusterEventKind::Restarted => ("story.restarted", None),
-        ClusterEventKind::Paused => ("story.paused", None),
-        ClusterEventKind::Resumed => ("story.resumed", None),
-        ClusterEventKind::LinkCut(to) => ("story.cut", Some(("to", to.clone()))),
-        ClusterEventKind::LinkHealed(to) => ("story.healed", Some(("to", to.clone()))),
-        ClusterEventKind::BecameCandidate(term) => ("story.campaigns", Some(("term", term.to_string()))),
-        ClusterEventKind::BecameLeader(term) => ("story.leads", Some(("term", term.to_string()))),
-    };
-    let values: Vec<_> = [Some(process), value].into_iter().flatten().collect();
-    t.f(key, &values)
+    let process = &h.process;
+    match &h.kind {
+        ClusterEventKind::Crashed => say!(t, msg::STORY_CRASHED, process),
+        ClusterEventKind::Restarted => say!(t, msg::STORY_RESTARTED, process),
+        ClusterEventKind::Paused => say!(t, msg::STORY_PAUSED, process),
+        ClusterEventKind::Resumed => say!(t, msg::STORY_RESUMED, process),
+        ClusterEventKind::LinkCut(to) => say!(t, msg::STORY_CUT, process, to),
+        ClusterEventKind::LinkHealed(to) => say!(t, msg::STORY_HEALED, process, to),
+        ClusterEventKind::BecameCandidate(term) => say!(t, msg::STORY_CAMPAIGNS, process, term),
+        ClusterEventKind::BecameLeader(term) => say!(t, msg::STORY_LEADS, process, term),
+    }
 }
 
 /// Lists the events, if there are any.
@@ -31,7 +29,7 @@ pub fn cluster_events(t: T, path: &Path) -> Html {
     let lost = path.acknowledged_writes.saturating_sub(path.retained_writes);
     html! {
         <div class="sec story" data-cell="story">
-            <h3>{ t.s("story.title") }</h3>
+            <h3>{ t.s(msg::STORY_TITLE) }</h3>
             <ol class="plain">
                 for h in &path.cluster_events {
                     <li>
@@ -51,8 +49,8 @@ pub fn cluster_events(t: T, path: &Path) -> Html {
             if path.acknowledged_writes > 0 {
                 <p class={if lost == 0 { "good" } else { "bad" }} data-cell="kept">
                     { if lost == 0 { "✓ " } else { "✕ " } }
-                    { if lost == 0 { t.f("story.kept", &[("n", num(path.acknowledged_writes))]) }
-                      else { t.f("story.lost", &[("n", num(path.acknowledged_writes)), ("lost", num(lost))]) } }
+                    { if lost == 0 { say!(t, msg::STORY_KEPT, n = num(path.acknowledged_writes)) }
+                      else { say!(t, msg::STORY_LOST, n = num(path.acknowledged_writes), lost = num(lost)) } }
                 </p>
             }
         </div>

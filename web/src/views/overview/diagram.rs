@@ -1,5 +1,6 @@
 //! Draws the [`Diagram`]: the client, the API server and the etcd members, with the phases and arrows.
 
+use i18n::{msg, say, terms};
 use protocol::explanation::{Endpoint, PhaseState};
 use protocol::query::{Pipeline, RaftRole};
 use yew::prelude::*;
@@ -43,7 +44,7 @@ pub fn diagram_view(props: &Props) -> Html {
     });
     let down = present
         .filter(|p| !p.alive || p.paused)
-        .map(|p| if p.alive { "process.paused" } else { "process.stopped" });
+        .map(|p| if p.alive { msg::PROCESS_PAUSED } else { msg::PROCESS_STOPPED });
     let voters = diagram.rows.iter().filter(|row| row.role != RaftRole::Learner).count();
     let mut wires = diagram.wires.clone();
     wires.sort_by_key(|(_, travelled)| *travelled);
@@ -65,7 +66,7 @@ pub fn diagram_view(props: &Props) -> Html {
             class="diagram"
             style={format!("zoom:{:.3};width:{WIDTH}px;height:{HEIGHT}px", props.scale)}
             role="group"
-            aria-label={t.s("overview.diagram")}
+            aria-label={t.s(msg::OVERVIEW_DIAGRAM)}
         >
             <div
                 class={classes!("process", "client", direct.then_some("direct"), (client.len() > 9).then_some("long"))}
@@ -97,7 +98,7 @@ pub fn diagram_view(props: &Props) -> Html {
                         aria-pressed={show_hosts.to_string()}
                         onclick={move |_| toggle.set(!*toggle)}
                     >
-                        { t.s("overview.hosts") }
+                        { t.s(msg::OVERVIEW_HOSTS) }
                     </button>
                 }
                 <span
@@ -105,24 +106,24 @@ pub fn diagram_view(props: &Props) -> Html {
                 />
                 if voters > 0 {
                     <span class="lab">
-                        { t.say("overview.quorum", &[("all", &voters), ("n", &(voters / 2 + 1))]) }
+                        { say!(t, msg::OVERVIEW_QUORUM, all = voters, n = voters / 2 + 1) }
                     </span>
                 }
             </div>
             if diagram.pipeline.is_write() {
                 <div class="process watch-clients" style={geometry::WATCHERS.style()}>
-                    <b>{ t.s("overview.watchers") }</b>
+                    <b>{ t.s(msg::OVERVIEW_WATCHERS) }</b>
                 </div>
             }
             if diagram.pipeline == Pipeline::Write {
-                <div class="cache-box" style={geometry::WATCH_CACHE.style()}>{ t.s("view.cache") }</div>
+                <div class="cache-box" style={geometry::WATCH_CACHE.style()}>{ t.s(msg::VIEW_CACHE) }</div>
             }
             if let Some((phase, plugin)) = plugin {
                 <div class="process kms-plugin" style={layout.kms_plugin(phase).style()}>
                     <b lang="en" class={(!plugin.alive || plugin.paused).then_some("down")}>
                         { &plugin.name }
                     </b>
-                    <span class="vh">{ t.f(&format!("process.{}", plugin.state), &[]) }</span>
+                    <span class="vh">{ t.s(terms::process_state(plugin.state)) }</span>
                 </div>
             }
             for (index, row) in diagram.rows.iter().enumerate() {
@@ -151,10 +152,10 @@ pub fn phase_button(scene: &Scene, phase: &PhaseBox, index: usize, at: Option<Re
             onclick={scene.go(Position::Phase(phase.report.phase))}
         >
             <span class="number">{ index + 1 }</span>
-            <b>{ t.f(&format!("phase.{id}"), &[]) }</b>
+            <b>{ t.s(terms::phase(phase.report.phase)) }</b>
             <span class="result">{ i18n::answer::label(t, &phase.report) }</span>
             if matches!(phase.state, PhaseState::Done | PhaseState::Failed) {
-                <span class="vh">{ t.f(&format!("state.{}", phase.state.id()), &[]) }</span>
+                <span class="vh">{ t.s(terms::phase_state(phase.state)) }</span>
             }
         </button>
     }
@@ -168,7 +169,7 @@ fn member(scene: &Scene, pipeline: Pipeline, row: &MemberRow, at: Rect, show_hos
         _ => None,
     };
     let database =
-        row.revision.map_or(t.s("overview.database").into(), |n| t.say("label.revision", &[("n", &n)]));
+        row.revision.map_or(t.s(msg::OVERVIEW_DATABASE).into(), |n| say!(t, msg::LABEL_REVISION, n));
     html! {
         <div class={classes!("member", role)} style={at.style()} data-member={row.name.clone()}>
             <span class="name">
@@ -198,13 +199,12 @@ fn host(scene: &Scene, process: &str, requested: bool) -> Html {
     let Some(host) = scene.cluster.host_of(process).filter(|host| requested || !host.running) else {
         return Html::default();
     };
-    let args = [("host", host.name.clone()), ("processes", host.processes.join(", "))];
     html! {
         <span
             class={classes!("host", (!host.running).then_some("down"))}
-            title={scene.ui.t.f("host.runs", &args)}
+            title={say!(scene.ui.t, msg::HOST_RUNS, host = host.name, processes = host.processes.join(", "))}
         >
-            <span class="vh">{ scene.ui.t.s("host.one") }{ " " }</span>
+            <span class="vh">{ scene.ui.t.s(msg::HOST_ONE) }{ " " }</span>
             { &host.name }
         </span>
     }

@@ -3,7 +3,7 @@
 use trace::{EnvelopeKeys, Stage};
 use yew::prelude::*;
 
-use i18n::T;
+use i18n::{Msg, T, msg, say};
 
 /// The number of bytes shown of each key.
 const SHOWN: usize = 6;
@@ -14,32 +14,26 @@ fn abbreviated(key: &[u8]) -> String {
 
 /// Renders the keys that a transformer or decrypt stage used. Those that it did not get are left out.
 pub fn key_chain(t: T, stage: Stage, keys: &EnvelopeKeys) -> Html {
-    let calls = [("n", keys.plugin_calls.to_string())];
-    let link = |title: &'static str, value: String, note: String| {
+    let link = |title: Msg, value: String, note: String| {
         html! {
-            <li data-key={title}>
-                <b>{ t.s(title) }</b>
-                { " " }
-                <code lang="en">{ value }</code>
-                <p class="lab">{ note }</p>
-            </li>
+            <li><b>{ t.s(title) }</b>{ " " }<code lang="en">{ value }</code><p class="lab">{ note }</p></li>
         }
     };
     let source = match (stage, keys.plugin_calls) {
-        (Stage::Transformer, 0) => t.s("envelope.memory").into(),
-        (Stage::Transformer, _) => t.s("envelope.generated").into(),
-        (_, 0) => t.s("envelope.hit").into(),
-        _ => t.f("envelope.miss", &calls),
+        (Stage::Transformer, 0) => t.s(msg::ENVELOPE_MEMORY).into(),
+        (Stage::Transformer, _) => t.s(msg::ENVELOPE_GENERATED).into(),
+        (_, 0) => t.s(msg::ENVELOPE_HIT).into(),
+        _ => say!(t, msg::ENVELOPE_MISS, n = keys.plugin_calls),
     };
-    let derived = t.f("envelope.derived", &[("info", abbreviated(&keys.info))]);
+    let derived = say!(t, msg::ENVELOPE_DERIVED, info = abbreviated(&keys.info));
     html! {
-        <ol class="full key-chain" aria-label={t.s("envelope.title")}>
-            { link("envelope.kek", keys.key_id.clone(), t.s("envelope.kek.text").into()) }
+        <ol class="full key-chain" aria-label={t.s(msg::ENVELOPE_TITLE)}>
+            { link(msg::ENVELOPE_KEK, keys.key_id.clone(), t.s(msg::ENVELOPE_KEK_TEXT).into()) }
             if !keys.seed.is_empty() {
-                { link("envelope.seed", abbreviated(&keys.seed), source) }
-                { link("envelope.dek", abbreviated(&keys.dek), derived) }
+                { link(msg::ENVELOPE_SEED, abbreviated(&keys.seed), source) }
+                { link(msg::ENVELOPE_DEK, abbreviated(&keys.dek), derived) }
             } else if !keys.dek.is_empty() {
-                { link("envelope.dek", abbreviated(&keys.dek), source) }
+                { link(msg::ENVELOPE_DEK, abbreviated(&keys.dek), source) }
             }
         </ol>
     }
@@ -47,15 +41,15 @@ pub fn key_chain(t: T, stage: Stage, keys: &EnvelopeKeys) -> Html {
 
 /// Renders the same keys in short, with whether the plugin was called.
 pub fn key_list(t: T, keys: &EnvelopeKeys) -> Html {
-    let row = |title: &'static str, value: String| {
+    let row = |title: Msg, value: String| {
         html! { <div><dt>{ t.s(title) }</dt><dd lang="en" class="cut">{ value }</dd></div> }
     };
     html! {
         <dl class="fields">
-            if !keys.key_id.is_empty() { { row("envelope.kek", keys.key_id.clone()) } }
-            if !keys.seed.is_empty() { { row("envelope.seed", abbreviated(&keys.seed)) } }
-            if !keys.dek.is_empty() { { row("envelope.dek", abbreviated(&keys.dek)) } }
-            { row("envelope.calls", keys.plugin_calls.to_string()) }
+            if !keys.key_id.is_empty() { { row(msg::ENVELOPE_KEK, keys.key_id.clone()) } }
+            if !keys.seed.is_empty() { { row(msg::ENVELOPE_SEED, abbreviated(&keys.seed)) } }
+            if !keys.dek.is_empty() { { row(msg::ENVELOPE_DEK, abbreviated(&keys.dek)) } }
+            { row(msg::ENVELOPE_CALLS, keys.plugin_calls.to_string()) }
         </dl>
     }
 }

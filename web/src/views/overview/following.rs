@@ -1,5 +1,6 @@
 //! The selector of the followed request.
 
+use i18n::msg;
 use protocol::query::Request;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -43,7 +44,7 @@ pub fn following(props: &Props) -> Html {
     let listed = lists.iter().any(|list| list.iter().any(|r| r.trace == shown.trace));
     html! {
         <label class="following">
-            <span class="btn sm">{ t.s("following.label") }{ icon("down") }</span>
+            <span class="btn sm">{ t.s(msg::FOLLOWING_LABEL) }{ icon("down") }</span>
             <select
                 title={(shown.trace != 0).then(|| title(shown))}
                 {onchange}
@@ -51,11 +52,11 @@ pub fn following(props: &Props) -> Html {
                 onblur={move |_| thaw.set(None)}
             >
                 if shown.trace == 0 {
-                    <option selected=true disabled=true>{ t.s("following.none") }</option>
+                    <option selected=true disabled=true>{ t.s(msg::FOLLOWING_NONE) }</option>
                 } else if !listed {
                     { option(shown) }
                 }
-                { for lists.iter().zip(["following.yours", "following.components"]).map(|(list, key)| html! {
+                { for lists.iter().zip([msg::FOLLOWING_YOURS, msg::FOLLOWING_COMPONENTS]).map(|(list, key)| html! {
                     <optgroup label={t.s(key)}>{ for list.iter().map(option) }</optgroup>
                 }) }
             </select>

@@ -13,6 +13,7 @@ pub mod start;
 mod summary;
 
 use i18n::explain::provider;
+use i18n::{msg, say};
 use protocol::TraceId;
 use protocol::query::{Cluster, Held, Path};
 use yew::prelude::*;
@@ -146,8 +147,8 @@ pub fn overview(props: &Props) -> Html {
                 }
                 if compact {
                     <Seg
-                        label={t.s("view.overview")}
-                        options={vec![AttrValue::from(t.s("overview.diagram")), t.s("overview.payload").into()]}
+                        label={t.s(msg::VIEW_OVERVIEW)}
+                        options={vec![AttrValue::from(t.s(msg::OVERVIEW_DIAGRAM)), t.s(msg::OVERVIEW_PAYLOAD).into()]}
                         chosen={usize::from(*show_panel)}
                         choose={move |i| switch.set(i == 1)}
                     />
@@ -162,12 +163,12 @@ fn hold_bar(ui: &Ui, held: &Held) -> Html {
     let (t, release) = (ui.t, held.clone());
     html! {
         <div class="hold-bar" data-cell="held">
-            <b>{ t.f("hold.at", &[("stage", held.stage.name().into())]) }</b>
+            <b>{ say!(t, msg::HOLD_AT, stage = held.stage.name()) }</b>
             if let Some(process) = &held.process { <span lang="en">{ process }</span> }
             <span class="mono cut" lang="en">{ held.waiting.first().map(ToString::to_string) }</span>
             <span class="sp" />
             <button class="btn sm" data-do="release" onclick={move |_| hold::release(&release)}>
-                { t.s("hold.release") }
+                { t.s(msg::HOLD_RELEASE) }
             </button>
         </div>
     }

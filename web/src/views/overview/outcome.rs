@@ -1,5 +1,6 @@
 //! The line above the diagram: what came of the request, or what it is doing.
 
+use i18n::msg;
 use protocol::explanation::{Change, Outcome};
 use protocol::query::{ClientFilter, PathQuery};
 use yew::prelude::*;
@@ -22,11 +23,12 @@ pub fn outcome_line(props: &Props) -> Html {
         use_query(Some(query::writes(8, ClientFilter::Components))).found().unwrap_or_default();
     let lost = use_query(scene.lost.map(|trace| PathQuery { trace: Some(trace) }));
     let evicted = matches!(lost, QueryState::NotFound(_));
-    let clock = if scene.paused { ("paused", "overview.paused") } else { ("running", "overview.running") };
+    let clock =
+        if scene.paused { ("paused", msg::OVERVIEW_PAUSED) } else { ("running", msg::OVERVIEW_RUNNING) };
     let (state, text) = match &explanation.outcome {
-        _ if evicted => (None, t.s("outcome.evicted").into()),
-        _ if scene.cluster.members.is_empty() => (None, t.s("overview.idle").into()),
-        _ if scene.path.steps.passed.is_empty() => (Some(clock), t.s("overview.idle").into()),
+        _ if evicted => (None, t.s(msg::OUTCOME_EVICTED).into()),
+        _ if scene.cluster.members.is_empty() => (None, t.s(msg::OVERVIEW_IDLE).into()),
+        _ if scene.path.steps.passed.is_empty() => (Some(clock), t.s(msg::OVERVIEW_IDLE).into()),
         Outcome::InProgress => (Some(clock), i18n::outcome::sentence(t, explanation)),
         _ => (None, i18n::outcome::sentence(t, explanation)),
     };

@@ -1,5 +1,6 @@
 //! The panel below the diagram: a phase's question, and its Summary or its Stages.
 
+use i18n::{msg, terms};
 use protocol::explanation::{Explanation, Failure, Summary};
 use protocol::query::Stride;
 use trace::Phase;
@@ -65,6 +66,12 @@ pub fn panel(props: &Props) -> Html {
     };
     let rejected = matches!(cursor.screen, Screen::Phase(phase @ (Phase::Request | Phase::Admission))
         if path.explanation.phase(phase).and_then(|report| report.failure.as_ref()).is_some_and(Failure::is_rejection));
+    let heading = match cursor.screen {
+        Screen::Phase(phase) if rejected => Some((terms::phase(phase), msg::QUESTION_REJECTED)),
+        Screen::Phase(phase) => Some((terms::phase(phase), terms::phase_question(phase))),
+        Screen::Disk => Some((msg::PHASE_DISK, msg::QUESTION_DISK)),
+        Screen::Start => None,
+    };
     let choose = {
         let (ui, trace, selected) =
             (scene.ui.clone(), path.request.trace, scene.stepper.stage_selected(path));
@@ -87,18 +94,18 @@ pub fn panel(props: &Props) -> Html {
         >
             <header>
                 <h2 id="panel-title">
-                    if let Some(id) = id {
-                        <span class="phase-name">{ number }{ t.f(&format!("phase.{id}"), &[]) }</span>
+                    if let Some((name, question)) = heading {
+                        <span class="phase-name">{ number }{ t.s(name) }</span>
                         { " " }
-                        { t.f(&format!("question.{}", if rejected { "rejected" } else { id }), &[]) }
+                        { t.s(question) }
                     } else {
-                        { t.s("panel.stages") }
+                        { t.s(msg::PANEL_STAGES) }
                     }
                 </h2>
                 <span class="sp" />
                 <Seg
-                    label={t.s("panel.label")}
-                    options={vec![AttrValue::from(t.s("panel.summary")), t.s("panel.stages").into()]}
+                    label={t.s(msg::PANEL_LABEL)}
+                    options={vec![AttrValue::from(t.s(msg::PANEL_SUMMARY)), t.s(msg::PANEL_STAGES).into()]}
                     chosen={usize::from(stages)}
                     {choose}
                 />
@@ -108,7 +115,7 @@ pub fn panel(props: &Props) -> Html {
                         data-do="open-changes"
                         onclick={changes::open(&scene.ui, ChangesAction::Reveal(id))}
                     >
-                        { t.s("changes.caused") }
+                        { t.s(msg::CHANGES_CAUSED) }
                     </button>
                 }
                 { open_button(scene, stages) }
@@ -147,13 +154,13 @@ fn open_button(scene: &Scene, stages: bool) -> Html {
     let has_bytes = span.before.is_some() || span.after.is_some() || phase.is_none();
     let (name, label, actions): (_, _, Callback<(), Vec<ViewAction>>) = match (phase, key_of(explanation)) {
         (Some(Phase::Replicate | Phase::ReadIndex), _) if !(stages && has_bytes) => {
-            ("open-raft", "payload.raft", Callback::from(move |()| vec![show(ViewKind::Raft)]))
+            ("open-raft", msg::PAYLOAD_RAFT, Callback::from(move |()| vec![show(ViewKind::Raft)]))
         }
         (Some(Phase::Key | Phase::Store | Phase::Range), Some(key)) if !(stages && has_bytes) => {
             let key: std::rc::Rc<[u8]> = key.as_bytes().into();
             let select =
                 move |()| vec![show(ViewKind::Keys), ViewAction::Keys(KeysAction::Select(Some(key.clone())))];
-            ("open-keys", "payload.keys", Callback::from(select))
+            ("open-keys", msg::PAYLOAD_KEYS, Callback::from(select))
         }
         (Some(Phase::Notify), _) if !stages && explanation.change.is_some() => return Html::default(),
         _ if has_bytes => {
@@ -165,7 +172,7 @@ fn open_button(scene: &Scene, stages: bool) -> Html {
                     ViewAction::Request(carried),
                 ]
             };
-            ("open-bytes", "payload.bytes", Callback::from(select))
+            ("open-bytes", msg::PAYLOAD_BYTES, Callback::from(select))
         }
         _ => return Html::default(),
     };

@@ -1,5 +1,6 @@
 //! The start screen, shown until a request is followed: what etcd is, three ways in, and the examples.
 
+use i18n::{Msg, msg, say};
 use yew::prelude::*;
 
 use crate::actions::primary::{self, Primary};
@@ -43,16 +44,16 @@ pub fn start(Props { ui }: &Props) -> Html {
         <div class="start scroll" tabindex="0" role="group" aria-labelledby="start-title">
             <div class="start-content">
                 <h2 id="start-title">
-                    { marked(t.s("start.title"), APPLY, html! { <code lang="en">{ APPLY }</code> }) }
+                    { marked(t.s(msg::START_TITLE), APPLY, html! { <code lang="en">{ APPLY }</code> }) }
                 </h2>
                 <p class="start-text">
-                    { marked(t.s("start.text"), "etcd", html! { <b lang="en">{ "etcd" }</b> }) }
+                    { marked(t.s(msg::START_TEXT), "etcd", html! { <b lang="en">{ "etcd" }</b> }) }
                 </p>
                 if !*embedded {
                     <div class="start-cards">
                         { learn(ui, &state.session) }
                         { explore(ui, &state) }
-                        { card(t.s("start.own"), t.s("start.own.text"), html! { <OpenMenu ui={ui.clone()} /> }) }
+                        { card(t.s(msg::START_OWN), t.s(msg::START_OWN_TEXT), html! { <OpenMenu ui={ui.clone()} /> }) }
                     </div>
                     { examples(ui, &state) }
                 }
@@ -79,15 +80,13 @@ fn learn(ui: &Ui, session: &Session) -> Html {
     let (title, text, label) = match next {
         // The tour is the first file, so the index of a lesson is its number.
         NextLesson::First | NextLesson::Continue(0) => {
-            (t.s("start.learn"), t.s("start.learn.text"), t.s("start.learn.first").to_owned())
+            (t.s(msg::START_LEARN), t.s(msg::START_LEARN_TEXT), t.s(msg::START_LEARN_FIRST).to_owned())
         }
-        NextLesson::Continue(index) => (
-            t.s("start.back"),
-            t.s("start.back.text"),
-            t.f("start.back.continue", &[("n", index.to_string())]),
-        ),
+        NextLesson::Continue(index) => {
+            (t.s(msg::START_BACK), t.s(msg::START_BACK_TEXT), say!(t, msg::START_BACK_CONTINUE, n = index))
+        }
         NextLesson::Finished => {
-            (t.s("start.back"), t.s("start.finished.text"), t.s("start.finished.list").to_owned())
+            (t.s(msg::START_BACK), t.s(msg::START_FINISHED_TEXT), t.s(msg::START_FINISHED_LIST).to_owned())
         }
     };
     let onclick = move |_| match next {
@@ -113,8 +112,9 @@ fn explore(ui: &Ui, state: &StartContext) -> Html {
     let (t, ui, StartContext { session, view }) = (ui.t, ui.clone(), state.clone());
     let action = Primary::of(&session, &view);
     let put = action == Primary::NoApiServer;
-    let text = if session.has_api_server() { t.s("start.explore.text") } else { t.s("start.explore.etcd") };
-    let label = if put { t.s("start.explore.put").to_owned() } else { primary::label(t, &session, &view) };
+    let text =
+        if session.has_api_server() { t.s(msg::START_EXPLORE_TEXT) } else { t.s(msg::START_EXPLORE_ETCD) };
+    let label = if put { t.s(msg::START_EXPLORE_PUT).to_owned() } else { primary::label(t, &session, &view) };
     let disabled = action.is_disabled() && !put;
     let onclick = move |_| {
         keep_focus();
@@ -125,7 +125,7 @@ fn explore(ui: &Ui, state: &StartContext) -> Html {
     };
     let button =
         html! { <button class="btn" data-do="start-explore" {disabled} {onclick}>{ label }</button> };
-    card(t.s("start.explore"), text, button)
+    card(t.s(msg::START_EXPLORE), text, button)
 }
 
 /// The choice between the snapshot viewer and the value decoder.
@@ -148,16 +148,18 @@ fn open_menu(Props { ui }: &Props) -> Html {
                 aria-expanded={open.to_string()}
                 onclick={move |_| toggle.set(!*toggle)}
             >
-                { t.s("start.own.open") }
+                { t.s(msg::START_OWN_OPEN) }
                 { icon("up") }
             </button>
             if *open {
                 <ul class="menu-items">
                     <li>
-                        <button data-do="start-snapshot" onclick={snapshot}>{ t.s("snapshot.open") }</button>
+                        <button data-do="start-snapshot" onclick={snapshot}>
+                            { t.s(msg::SNAPSHOT_OPEN) }
+                        </button>
                     </li>
                     <li>
-                        <button data-do="start-value" onclick={decode}>{ t.s("start.own.value") }</button>
+                        <button data-do="start-value" onclick={decode}>{ t.s(msg::START_OWN_VALUE) }</button>
                     </li>
                 </ul>
             }
@@ -178,27 +180,39 @@ fn examples(ui: &Ui, StartContext { session, view }: &StartContext) -> Html {
                 example::start(&ui, &handle, example);
             }
         };
+        let (label, description) = texts(example);
         html! {
             <button
                 class="l"
                 data-example={name}
-                title={t.f(&format!("example.{name}.text"), &[])}
+                title={t.s(description)}
                 disabled={!session.is_usable()}
                 aria-disabled={(!idle).then_some("true")}
                 aria-current={running.is_some_and(|progress| progress.example == example).then_some("true")}
                 {onclick}
             >
-                { t.f(&format!("example.{name}"), &[]) }
+                { t.s(label) }
             </button>
         }
     };
     html! {
         if !available.is_empty() {
             <div class="start-examples" role="group" aria-labelledby="start-examples">
-                <span id="start-examples">{ t.s("start.examples") }</span>
+                <span id="start-examples">{ t.s(msg::START_EXAMPLES) }</span>
                 { for available.into_iter().map(button) }
                 <span role="status">{ running.map(|progress| t.s(progress.status())) }</span>
             </div>
         }
+    }
+}
+
+/// Returns the label and the description of an example.
+fn texts(example: Example) -> (Msg, Msg) {
+    match example {
+        Example::Deployment => (msg::EXAMPLE_DEPLOYMENT, msg::EXAMPLE_DEPLOYMENT_TEXT),
+        Example::EncryptedSecret => (msg::EXAMPLE_SECRET, msg::EXAMPLE_SECRET_TEXT),
+        Example::Conflict => (msg::EXAMPLE_CONFLICT, msg::EXAMPLE_CONFLICT_TEXT),
+        Example::Finalizer => (msg::EXAMPLE_FINALIZER, msg::EXAMPLE_FINALIZER_TEXT),
+        Example::LeaderCrash => (msg::EXAMPLE_CRASH, msg::EXAMPLE_CRASH_TEXT),
     }
 }

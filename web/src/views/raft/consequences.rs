@@ -5,27 +5,27 @@ use protocol::query::{Cluster, Host, Link, Member};
 
 use crate::state::views::raft::faults::Action;
 use crate::state::views::raft::quorum::{Network, Outlook, is_degraded};
-use i18n::T;
+use i18n::{T, msg, say};
 
 /// Returns the second half of a sentence that starts with a condition.
 fn outlook(t: T, network: Network, faults: &[Fault]) -> String {
-    let mut args = vec![("all", network.voters().to_string()), ("quorum", network.quorum().to_string())];
     let degraded = network.depends_on_degraded_links(faults);
-    let key = match network.outlook_after(faults) {
-        _ if !network.cluster.separate_clusters().is_empty() => "raft.then.separate",
+    match network.outlook_after(faults) {
+        _ if !network.cluster.separate_clusters().is_empty() => t.s(msg::RAFT_THEN_SEPARATE).into(),
         Outlook::Commits { leader, reached } => {
-            args.extend([("leader", leader), ("n", reached.to_string())]);
-            if degraded { "raft.then.commits.degraded" } else { "raft.then.commits" }
+            if degraded {
+                say!(t, msg::RAFT_THEN_COMMITS_DEGRADED, leader)
+            } else {
+                say!(t, msg::RAFT_THEN_COMMITS, all = network.voters(), leader, n = reached)
+            }
         }
         Outlook::Held { leader } => {
-            args.push(("leader", leader));
-            "raft.then.held"
+            say!(t, msg::RAFT_THEN_HELD, leader)
         }
-        Outlook::Election if degraded => "raft.then.election.degraded",
-        Outlook::Election => "raft.then.election",
-        Outlook::NoQuorum => "raft.then.no_quorum",
-    };
-    t.f(key, &args)
+        Outlook::Election if degraded => t.s(msg::RAFT_THEN_ELECTION_DEGRADED).into(),
+        Outlook::Election => t.s(msg::RAFT_THEN_ELECTION).into(),
+        Outlook::NoQuorum => say!(t, msg::RAFT_THEN_NO_QUORUM, quorum = network.quorum()),
+    }
 }
 
 /// Returns the leader that can transfer its leadership to a member.
@@ -35,18 +35,29 @@ pub fn transferor<'a>(network: Network<'a>, to: &'a Member) -> Option<&'a Member
 
 /// Returns a condition ("If you crash m1,") and its consequence.
 pub fn of_action(t: T, network: Network, m: &Member, action: Action) -> (String, String) {
-    let name = ("name", m.name.clone());
-    let condition = t.f(&format!("raft.if.{}", action.name()), std::slice::from_ref(&name));
+    let name = &m.name;
+    let condition = match action {
+        Action::Isolate => say!(t, msg::RAFT_IF_ISOLATE, name),
+        Action::Reconnect => say!(t, msg::RAFT_IF_RECONNECT, name),
+        Action::Crash => say!(t, msg::RAFT_IF_CRASH, name),
+        Action::Restart => say!(t, msg::RAFT_IF_RESTART, name),
+        Action::Pause => say!(t, msg::RAFT_IF_PAUSE, name),
+        Action::Resume => say!(t, msg::RAFT_IF_RESUME, name),
+        Action::Lead => say!(t, msg::RAFT_IF_LEAD, name),
+    };
     let consequence = match (action, transferor(network, m)) {
         (Action::Lead, Some(leader)) => {
             // The target needs the leader's entries, and then the votes of the others.
             let mut links =
                 network.cluster.links.iter().filter(|link| link.from == m.name || link.to == m.name);
-            let key =
-                if links.any(is_degraded) { "raft.then.transfer.degraded" } else { "raft.then.transfer" };
-            t.f(key, &[("leader", leader.name.clone()), name])
+            let key = if links.any(is_degraded) {
+                msg::RAFT_THEN_TRANSFER_DEGRADED
+            } else {
+                msg::RAFT_THEN_TRANSFER
+            };
+            say!(t, key, leader = leader.name, name)
         }
-        (Action::Lead, None) => t.f("raft.then.no_transfer", &[name]),
+        (Action::Lead, None) => say!(t, msg::RAFT_THEN_NO_TRANSFER, name),
         _ => outlook(t, network, &action.faults(network, m)),
     };
     (condition, consequence)
@@ -55,7 +66,7 @@ pub fn of_action(t: T, network: Network, m: &Member, action: Action) -> (String,
 /// Describes the effect of `toggle`, which cuts or restores a link.
 pub fn of_link(t: T, network: Network, toggle: &Fault) -> String {
     let condition =
-        if matches!(toggle, Fault::Cut { .. }) { t.s("raft.if.cut") } else { t.s("raft.if.heal") };
+        if matches!(toggle, Fault::Cut { .. }) { t.s(msg::RAFT_IF_CUT) } else { t.s(msg::RAFT_IF_HEAL) };
     format!("{condition} {}", outlook(t, network, std::slice::from_ref(toggle)))
 }
 
@@ -67,35 +78,39 @@ pub fn of_host(t: T, network: Network, host: &Host) -> String {
         servers.partition(|server| host.processes.contains(&server.process.name));
     let api = match (lost.is_empty(), left.is_empty()) {
         (true, _) => "",
-        (false, true) => t.s("host.then.no_api"),
-        (false, false) => t.s("host.then.other_api"),
+        (false, true) => t.s(msg::HOST_THEN_NO_API),
+        (false, false) => t.s(msg::HOST_THEN_OTHER_API),
     };
-    format!("{} {} {api}", t.s("host.if.stop"), outlook(t, network, &faults)).trim_end().to_owned()
+    format!("{} {} {api}", t.s(msg::HOST_IF_STOP), outlook(t, network, &faults)).trim_end().to_owned()
 }
 
 /// Describes the effect of holding messages of a type on a link. An empty type matches all.
 pub fn of_hold(t: T, link: &Link, kind: &str) -> String {
     let key = match kind {
-        "" => "raft.held.all",
-        "MsgApp" => "raft.held.append",
-        "MsgHeartbeat" => "raft.held.heartbeat",
-        "MsgAppResp" => "raft.held.append_response",
-        "MsgHeartbeatResp" => "raft.held.heartbeat_response",
-        "MsgPreVote" | "MsgVote" => "raft.held.vote_request",
-        _ => "raft.held.other",
+        "" => msg::RAFT_HELD_ALL,
+        "MsgApp" => msg::RAFT_HELD_APPEND,
+        "MsgHeartbeat" => msg::RAFT_HELD_HEARTBEAT,
+        "MsgAppResp" => msg::RAFT_HELD_APPEND_RESPONSE,
+        "MsgHeartbeatResp" => msg::RAFT_HELD_HEARTBEAT_RESPONSE,
+        "MsgPreVote" | "MsgVote" => msg::RAFT_HELD_VOTE_REQUEST,
+        _ => msg::RAFT_HELD_OTHER,
     };
-    t.f(key, &[("from", link.from.clone()), ("to", link.to.clone())])
+    say!(t, key, from = link.from, to = link.to)
 }
 
 /// Describes what stops working while a process outside etcd is down.
 pub fn of_process(t: T, cluster: &Cluster, name: &str) -> &'static str {
     match name.split('@').next().unwrap_or(name) {
         _ if cluster.apiservers.iter().any(|server| server.process.name == name) => {
-            t.s(if cluster.apiservers.len() > 1 { "raft.down.apiservers" } else { "raft.down.apiserver" })
+            t.s(if cluster.apiservers.len() > 1 {
+                msg::RAFT_DOWN_APISERVERS
+            } else {
+                msg::RAFT_DOWN_APISERVER
+            })
         }
-        "kube-controller-manager" => t.s("raft.down.controllers"),
-        "kube-scheduler" => t.s("raft.down.scheduler"),
-        "kubelet" => t.s("raft.down.kubelet"),
+        "kube-controller-manager" => t.s(msg::RAFT_DOWN_CONTROLLERS),
+        "kube-scheduler" => t.s(msg::RAFT_DOWN_SCHEDULER),
+        "kubelet" => t.s(msg::RAFT_DOWN_KUBELET),
         _ => "",
     }
 }

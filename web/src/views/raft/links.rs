@@ -10,24 +10,24 @@ use crate::actions::cluster;
 use crate::components::glossary::Prose;
 use crate::state::views::raft::quorum::Network;
 use crate::ui::Ui;
-use i18n::{T, duration};
+use i18n::{Msg, T, duration, msg, say, vars};
 
 /// The selectable delays, in ns.
 const SLOWER: [u64; 5] = [0, 10_000_000, 100_000_000, 500_000_000, 2_000_000_000];
 /// The selectable loss rates, per thousand messages.
 const LOSS: [u64; 5] = [0, 10, 100, 300, 700];
 /// The message types that can be held, with the locale keys of their descriptions. An empty type matches all.
-const KINDS: [(&str, &str); 10] = [
-    ("MsgApp", "hold.append"),
-    ("MsgAppResp", "hold.has"),
-    ("MsgHeartbeat", "hold.heartbeat"),
-    ("MsgHeartbeatResp", "hold.alive"),
-    ("MsgPreVote", "hold.asks.before"),
-    ("MsgPreVoteResp", "hold.votes"),
-    ("MsgVote", "hold.asks"),
-    ("MsgVoteResp", "hold.votes"),
-    ("MsgSnap", "hold.snapshot"),
-    ("", "hold.all"),
+const KINDS: [(&str, Msg); 10] = [
+    ("MsgApp", msg::HOLD_APPEND),
+    ("MsgAppResp", msg::HOLD_HAS),
+    ("MsgHeartbeat", msg::HOLD_HEARTBEAT),
+    ("MsgHeartbeatResp", msg::HOLD_ALIVE),
+    ("MsgPreVote", msg::HOLD_ASKS_BEFORE),
+    ("MsgPreVoteResp", msg::HOLD_VOTES),
+    ("MsgVote", msg::HOLD_ASKS),
+    ("MsgVoteResp", msg::HOLD_VOTES),
+    ("MsgSnap", msg::HOLD_SNAPSHOT),
+    ("", msg::HOLD_ALL),
 ];
 
 /// Renders one row for each direction of a link, or nothing if there are no links.
@@ -37,23 +37,23 @@ pub fn links(ui: &Ui, c: &Cluster, messages: &Messages) -> Html {
         return Html::default();
     }
     html! {
-        <section class="sec wide" aria-label={t.s("links.title")}>
-            <h3>{ t.s("links.title") }</h3>
+        <section class="sec wide" aria-label={t.s(msg::LINKS_TITLE)}>
+            <h3>{ t.s(msg::LINKS_TITLE) }</h3>
             <table class="tbl links">
                 <thead>
                     <tr>
-                        <th>{ t.s("links.ends") }</th>
-                        <th class="r">{ t.s("links.latency") }</th>
-                        <th>{ t.s("links.slower") }</th>
-                        <th>{ t.s("links.loss") }</th>
-                        <th>{ t.s("links.holds") }</th>
-                        <th>{ t.s("links.follows") }</th>
-                        <th><span class="vh">{ t.s("table.actions") }</span></th>
+                        <th>{ t.s(msg::LINKS_ENDS) }</th>
+                        <th class="r">{ t.s(msg::LINKS_LATENCY) }</th>
+                        <th>{ t.s(msg::LINKS_SLOWER) }</th>
+                        <th>{ t.s(msg::LINKS_LOSS) }</th>
+                        <th>{ t.s(msg::LINKS_HOLDS) }</th>
+                        <th>{ t.s(msg::LINKS_FOLLOWS) }</th>
+                        <th><span class="vh">{ t.s(msg::TABLE_ACTIONS) }</span></th>
                     </tr>
                 </thead>
                 <tbody>{ for c.links.iter().map(|l| row(t, c, l, messages)) }</tbody>
             </table>
-            <p class="lab"><Prose ui={ui.clone()} text={t.s("links.hint")} /></p>
+            <p class="lab"><Prose ui={ui.clone()} text={t.s(msg::LINKS_HINT)} /></p>
         </section>
     }
 }
@@ -76,30 +76,30 @@ fn row(t: T, c: &Cluster, l: &Link, messages: &Messages) -> Html {
         <tr>
             <td lang="en" class="nowrap">{ format!("{} → {}", l.from, l.to) }</td>
             <td class="r">{ duration(l.latency) }</td>
-            <td>{ choice(t.f("links.slower.label", &ends(l)), &SLOWER, l.delay, more, set_delay) }</td>
-            <td>{ choice(t.f("links.loss.label", &ends(l)), &LOSS, u64::from(l.loss), share, set_loss) }</td>
+            <td>{ choice(label(t, msg::LINKS_SLOWER_LABEL, l), &SLOWER, l.delay, more, set_delay) }</td>
+            <td>{ choice(label(t, msg::LINKS_LOSS_LABEL, l), &LOSS, u64::from(l.loss), share, set_loss) }</td>
             <td>{ hold(t, l, &rules) }</td>
             <td class="wrap lab">
                 if l.cut {
-                    <span class="tag bad">{ "✕ " }{ t.s("links.cut") }</span>
+                    <span class="tag bad">{ "✕ " }{ t.s(msg::LINKS_CUT) }</span>
                     { " " }
                 } else if held.is_some() {
-                    <span class="tag">{ "❙❙ " }{ t.s("net.held") }</span>
+                    <span class="tag">{ "❙❙ " }{ t.s(msg::NET_HELD) }</span>
                     { " " }
                 }
                 { consequence }
             </td>
             <td class="r">
                 <button class="btn sm" onclick={faults::on_click([turn.clone()])} data-do="link">
-                    { if l.cut { t.s("fault.heal") } else { t.s("fault.cut") } }
+                    { if l.cut { t.s(msg::FAULT_HEAL) } else { t.s(msg::FAULT_CUT) } }
                 </button>
             </td>
         </tr>
     }
 }
 
-fn ends(l: &Link) -> [(&'static str, String); 2] {
-    [("from", l.from.clone()), ("to", l.to.clone())]
+fn label(t: T, key: Msg<vars::FromTo>, l: &Link) -> String {
+    say!(t, key, from = l.from, to = l.to)
 }
 
 /// Returns a callback that sets a link's delay and loss from the selected value.
@@ -147,14 +147,14 @@ fn hold(t: T, l: &Link, rules: &[HoldRule]) -> Html {
     html! {
         <select
             class="sm holds"
-            aria-label={t.f("links.holds.label", &ends(l))}
+            aria-label={label(t, msg::LINKS_HOLDS_LABEL, l)}
             data-hold={format!("{}-{}", l.from, l.to)}
             {onchange}
         >
             <option value="-" selected={rules.is_empty()}>{ "–" }</option>
             for (kind, description_key) in KINDS.iter() {
                 <option value={if kind.is_empty() { "*" } else { *kind }} selected={held(kind)}>
-                    { [*kind, &t.f(description_key, &[])].join(" ").trim().to_string() }
+                    { [*kind, t.s(*description_key)].join(" ").trim().to_string() }
                 </option>
             }
         </select>

@@ -11,7 +11,7 @@ use crate::state::view::{Select, ViewAction};
 use crate::state::views::raft::log::EntryState;
 use crate::state::views::raft::quorum::Network;
 use crate::ui::Ui;
-use i18n::{T, num};
+use i18n::{T, msg, num, say};
 
 /// An inclusive range of indexes.
 type Column = (u64, u64);
@@ -70,7 +70,7 @@ fn cell(
         return html! {
             <td {class}>
                 <span class="lab">
-                    { if compacted { t.s("raft.log.compacted") } else { t.s("cluster.absent") } }
+                    { if compacted { t.s(msg::RAFT_LOG_COMPACTED) } else { t.s(msg::CLUSTER_ABSENT) } }
                 </span>
             </td>
         };
@@ -82,10 +82,10 @@ fn cell(
     let entry = user_entry.or_else(|| m.log.iter().chain(&replica.entry_at_write).find(is_this));
     let text = match entry {
         Some(Entry { value: Some(value), .. }) => value.clone(),
-        _ if user_entry.is_some() => t.s("raft.log.yours").to_string(),
-        Some(entry) if entry.size == 0 => t.s("raft.log.no_op").to_string(),
+        _ if user_entry.is_some() => t.s(msg::RAFT_LOG_YOURS).to_string(),
+        Some(entry) if entry.size == 0 => t.s(msg::RAFT_LOG_NO_OP).to_string(),
         Some(entry) => label(entry).to_string(),
-        None => t.f("raft.log.entries", &[("n", num(to - from + 1))]),
+        None => say!(t, msg::RAFT_LOG_ENTRIES, n = num(to - from + 1)),
     };
     let terms = if oldest.term == newest.term {
         num(newest.term)
@@ -100,7 +100,7 @@ fn cell(
                 style={(oldest.term == newest.term).then(|| term_color(newest.term))}
                 title={entry.map(|entry| entry.summary.clone())}
             >
-                <b>{ t.f("raft.term", &[("n", terms)]) }</b>
+                <b>{ say!(t, msg::RAFT_TERM, n = terms) }</b>
                 <span class="cut">{ text }</span>
                 if state != EntryState::Committed { <span class="vh">{ t.s(state.key()) }</span> }
             </div>
@@ -122,7 +122,7 @@ pub fn logs(ui: &Ui, network: Network, replication: &Replication, limit: usize) 
             if column.0 == column.1 { column.0.to_string() } else { format!("{}–{}", column.0, column.1) };
         html! {
             <th scope="col" class={class(column)}>
-                if is_pinned(column) { <span class="pin">{ t.s("raft.log.pinned") }</span> }
+                if is_pinned(column) { <span class="pin">{ t.s(msg::RAFT_LOG_PINNED) }</span> }
                 { range }
             </th>
         }
@@ -141,11 +141,11 @@ pub fn logs(ui: &Ui, network: Network, replication: &Replication, limit: usize) 
     };
     html! {
         <section class="raft-logs">
-            <h3>{ t.s("raft.logs") }</h3>
-            <table aria-label={t.s("raft.logs")}>
+            <h3>{ t.s(msg::RAFT_LOGS) }</h3>
+            <table aria-label={t.s(msg::RAFT_LOGS)}>
                 <thead>
                     <tr>
-                        <th scope="col" class="lab">{ t.s("raft.log.index") }</th>
+                        <th scope="col" class="lab">{ t.s(msg::RAFT_LOG_INDEX) }</th>
                         { for columns.iter().map(heading) }
                     </tr>
                 </thead>
@@ -155,11 +155,8 @@ pub fn logs(ui: &Ui, network: Network, replication: &Replication, limit: usize) 
                 <p class="overwritten">
                     <s lang="en">{ label(&write.entry) }{ " " }{ write.entry.value.clone() }</s>
                     { " " }
-                    { t.say("raft.log.overwritten", &[
-                        ("index", &write.entry.index),
-                        ("term", &write.entry.term),
-                        ("leader", &write.leader.as_deref().unwrap_or_default()),
-                    ]) }
+                    { say!(t, msg::RAFT_LOG_OVERWRITTEN, index = write.entry.index, term = write.entry.term,
+                        leader = write.leader.as_deref().unwrap_or_default()) }
                 </p>
             }
             <p class="raft-legend lab" aria-hidden="true">

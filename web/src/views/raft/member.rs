@@ -11,7 +11,7 @@ use crate::state::session::cluster_changes::newest_leader;
 use crate::state::views::raft::faults::Action;
 use crate::state::views::raft::quorum::Network;
 use crate::ui::Ui;
-use i18n::num;
+use i18n::{msg, num, say};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -52,42 +52,37 @@ pub fn member_detail(Props { ui, cluster, messages, selected }: &Props) -> Html 
                 onpointerenter={move |_| hover.set(Some(action))}
                 onfocus={move |_| focus.set(Some(action))}
             >
-                { t.f(&action.label_key(), &[]) }
+                { t.s(action.label_key()) }
             </button>
         }
     };
-    let args = [
-        ("name", m.name.clone()),
-        ("role", t.s(role_key(m.role)).to_string()),
-        ("term", num(m.term)),
-        ("last", num(m.last_index)),
-        ("commit", num(m.commit)),
-        ("applied", num(m.applied)),
-    ];
+    let (last, commit) = (num(m.last_index), num(m.commit));
     let stopped = m.role == RaftRole::Stopped;
+    let log = if stopped {
+        say!(t, msg::RAFT_MEMBER_ON_DISK, commit, last)
+    } else {
+        say!(t, msg::RAFT_MEMBER_INDEXES, applied = num(m.applied), commit, last)
+    };
     html! {
         <div class="member-detail scroll" tabindex="0" role="group" aria-label={m.name.clone()}>
-            <h3>{ t.f("raft.member.title", &args) }</h3>
+            <h3>
+                { say!(t, msg::RAFT_MEMBER_TITLE, name = m.name, role = t.s(role_key(m.role)), term = num(m.term)) }
+            </h3>
             <dl class="facts">
-                <div><dt>{ t.s("member.id") }</dt><dd class="mono">{ format!("{:x}", m.id) }</dd></div>
-                <div>
-                    <dt>{ t.s("raft.member.log") }</dt>
-                    <dd>
-                        { t.f(if stopped { "raft.member.on_disk" } else { "raft.member.indexes" }, &args) }
-                    </dd>
-                </div>
+                <div><dt>{ t.s(msg::MEMBER_ID) }</dt><dd class="mono">{ format!("{:x}", m.id) }</dd></div>
+                <div><dt>{ t.s(msg::RAFT_MEMBER_LOG) }</dt><dd>{ log }</dd></div>
                 if !stopped {
                     <div>
-                        <dt>{ t.s("raft.member.revision") }</dt>
+                        <dt>{ t.s(msg::RAFT_MEMBER_REVISION) }</dt>
                         <dd data-cell="member-revision">{ num(m.revision) }</dd>
                     </div>
                 }
                 if !reachable.is_empty() {
-                    <div><dt>{ t.s("member.reaches") }</dt><dd>{ names(&reachable) }</dd></div>
+                    <div><dt>{ t.s(msg::MEMBER_REACHES) }</dt><dd>{ names(&reachable) }</dd></div>
                 }
                 if !unreachable.is_empty() {
                     <div>
-                        <dt>{ t.s("member.unreachable") }</dt>
+                        <dt>{ t.s(msg::MEMBER_UNREACHABLE) }</dt>
                         <dd class="bad">{ "✕ " }{ names(&unreachable) }</dd>
                     </div>
                 }

@@ -2,20 +2,20 @@
 
 use protocol::query::net::{Delivery, Message};
 
-use i18n::{T, duration, num};
+use i18n::{T, duration, msg, num, say};
 
 /// Describes a message's type, term and entries.
 pub fn describe(t: T, m: &Message) -> String {
-    let mut words = vec![m.kind.clone(), t.f("start.term.plain", &[("n", num(m.term))])];
+    let mut words = vec![m.kind.clone(), say!(t, msg::START_TERM_PLAIN, n = num(m.term))];
     if m.entries > 0 && m.kind == "MsgApp" {
         let last = m.index + u64::from(m.entries);
         words.push(if m.entries == 1 {
-            t.f("net.entry", &[("n", num(last))])
+            say!(t, msg::NET_ENTRY, n = num(last))
         } else {
-            t.f("net.entries", &[("from", num(m.index + 1)), ("to", num(last))])
+            say!(t, msg::NET_ENTRIES, from = num(m.index + 1), to = num(last))
         });
     } else if m.kind == "MsgAppResp" {
-        words.push(t.f(if m.reject { "net.rejects" } else { "net.has" }, &[("n", num(m.index))]));
+        words.push(say!(t, if m.reject { msg::NET_REJECTS } else { msg::NET_HAS }, n = num(m.index)));
     }
     words.join(" · ")
 }
@@ -23,53 +23,40 @@ pub fn describe(t: T, m: &Message) -> String {
 /// Describes whether a message has arrived by `now`.
 pub fn delivery_text(t: T, m: &Message, now: u64) -> String {
     match m.delivery {
-        Delivery::Arrives(at) if at > now => t.s("net.in_flight").to_string(),
-        Delivery::Arrives(at) => t.f("net.arrived", &[("time", duration(at - m.sent))]),
-        Delivery::Lost => t.s("net.lost").to_string(),
-        Delivery::Held => t.s("net.held").to_string(),
-        Delivery::Dropped => t.s("net.dropped").to_string(),
-    }
-}
-
-/// Returns the locale key of the sentence about a message.
-fn sentence_key(m: &Message) -> &'static str {
-    match (m.kind.as_str(), m.reject) {
-        ("MsgApp", _) if m.entries == 0 => "raft.msg.commit",
-        ("MsgApp", _) if m.entries == 1 => "raft.msg.entry",
-        ("MsgApp", _) => "raft.msg.entries",
-        // A member responds like this, without an index, to a leader of an earlier term.
-        ("MsgAppResp", false) if m.index == 0 => "raft.msg.newer_term",
-        ("MsgAppResp", false) => "raft.msg.acknowledge",
-        ("MsgAppResp", true) => "raft.msg.reject",
-        ("MsgHeartbeat", _) => "raft.msg.heartbeat",
-        ("MsgHeartbeatResp", _) => "raft.msg.heartbeat_response",
-        ("MsgPreVote", _) => "raft.msg.pre_vote",
-        ("MsgPreVoteResp", false) => "raft.msg.pre_vote_granted",
-        ("MsgPreVoteResp", true) => "raft.msg.pre_vote_rejected",
-        ("MsgVote", _) => "raft.msg.vote",
-        ("MsgVoteResp", false) => "raft.msg.vote_granted",
-        ("MsgVoteResp", true) => "raft.msg.vote_rejected",
-        ("MsgProp", _) => "raft.msg.proposal",
-        ("MsgReadIndex", _) => "raft.msg.read_index",
-        ("MsgReadIndexResp", _) => "raft.msg.read_index_response",
-        ("MsgSnap", _) => "raft.msg.snapshot",
-        ("MsgTimeoutNow", _) => "raft.msg.timeout_now",
-        _ => "raft.msg.other",
+        Delivery::Arrives(at) if at > now => t.s(msg::NET_IN_FLIGHT).to_string(),
+        Delivery::Arrives(at) => say!(t, msg::NET_ARRIVED, time = duration(at - m.sent)),
+        Delivery::Lost => t.s(msg::NET_LOST).to_string(),
+        Delivery::Held => t.s(msg::NET_HELD).to_string(),
+        Delivery::Dropped => t.s(msg::NET_DROPPED).to_string(),
     }
 }
 
 /// Describes what a message does. `to` names its receivers.
 pub fn sentence(t: T, m: &Message, to: String) -> String {
-    let args = [
-        ("from", m.from.clone()),
-        ("to", to),
-        ("kind", m.kind.clone()),
-        ("index", num(m.index)),
-        ("first", num(m.index + 1)),
-        ("last", num(m.index + u64::from(m.entries))),
-        ("commit", num(m.commit)),
-    ];
-    t.f(sentence_key(m), &args)
+    let (from, index, last) = (&m.from, num(m.index), num(m.index + u64::from(m.entries)));
+    match (m.kind.as_str(), m.reject) {
+        ("MsgApp", _) if m.entries == 0 => say!(t, msg::RAFT_MSG_COMMIT, commit = num(m.commit), from, to),
+        ("MsgApp", _) if m.entries == 1 => say!(t, msg::RAFT_MSG_ENTRY, from, last, to),
+        ("MsgApp", _) => say!(t, msg::RAFT_MSG_ENTRIES, first = num(m.index + 1), from, last, to),
+        // A member responds like this, without an index, to a leader of an earlier term.
+        ("MsgAppResp", false) if m.index == 0 => say!(t, msg::RAFT_MSG_NEWER_TERM, from, to),
+        ("MsgAppResp", false) => say!(t, msg::RAFT_MSG_ACKNOWLEDGE, from, index, to),
+        ("MsgAppResp", true) => say!(t, msg::RAFT_MSG_REJECT, from, index, to),
+        ("MsgHeartbeat", _) => say!(t, msg::RAFT_MSG_HEARTBEAT, from, to),
+        ("MsgHeartbeatResp", _) => say!(t, msg::RAFT_MSG_HEARTBEAT_RESPONSE, from, to),
+        ("MsgPreVote", _) => say!(t, msg::RAFT_MSG_PRE_VOTE, from, to),
+        ("MsgPreVoteResp", false) => say!(t, msg::RAFT_MSG_PRE_VOTE_GRANTED, from, to),
+        ("MsgPreVoteResp", true) => say!(t, msg::RAFT_MSG_PRE_VOTE_REJECTED, from, to),
+        ("MsgVote", _) => say!(t, msg::RAFT_MSG_VOTE, from, to),
+        ("MsgVoteResp", false) => say!(t, msg::RAFT_MSG_VOTE_GRANTED, from, to),
+        ("MsgVoteResp", true) => say!(t, msg::RAFT_MSG_VOTE_REJECTED, from, to),
+        ("MsgProp", _) => say!(t, msg::RAFT_MSG_PROPOSAL, from, to),
+        ("MsgReadIndex", _) => say!(t, msg::RAFT_MSG_READ_INDEX, from, to),
+        ("MsgReadIndexResp", _) => say!(t, msg::RAFT_MSG_READ_INDEX_RESPONSE, from, index, to),
+        ("MsgSnap", _) => say!(t, msg::RAFT_MSG_SNAPSHOT, from, to),
+        ("MsgTimeoutNow", _) => say!(t, msg::RAFT_MSG_TIMEOUT_NOW, from, to),
+        _ => say!(t, msg::RAFT_MSG_OTHER, from, kind = m.kind, to),
+    }
 }
 
 /// Returns the newest message of `log` if it was sent at `now`, with its copies to other members.
@@ -93,16 +80,20 @@ pub fn status(t: T, log: &[Message], now: u64) -> Option<(String, String)> {
     let message = copies.last()?;
     let mut text = sentence(t, message, receivers(|_| true));
     let lost = receivers(|d| matches!(d, Delivery::Lost | Delivery::Dropped));
-    for (key, to) in [("raft.msg.lost", lost), ("raft.msg.held", receivers(|d| d == Delivery::Held))] {
+    let held = receivers(|d| d == Delivery::Held);
+    for (some, all, to) in [
+        (msg::RAFT_MSG_LOST, msg::RAFT_MSG_LOST_ALL, lost),
+        (msg::RAFT_MSG_HELD, msg::RAFT_MSG_HELD_ALL, held),
+    ] {
         if to == receivers(|_| true) {
-            text = format!("{text} {}", t.f(&format!("{key}.all"), &[]));
+            text = format!("{text} {}", t.s(all));
         } else if !to.is_empty() {
-            text = format!("{text} {}", t.f(key, &[("to", to)]));
+            text = format!("{text} {}", say!(t, some, to));
         }
     }
     // Forwarded requests have no term.
     let label = if message.term > 0 {
-        t.f("raft.msg.term", &[("n", num(message.term))])
+        say!(t, msg::RAFT_MSG_TERM, n = num(message.term))
     } else {
         message.kind.clone()
     };

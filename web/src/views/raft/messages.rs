@@ -12,7 +12,7 @@ use crate::state::Ptr;
 use crate::state::session::Session;
 use crate::state::view::{Select, View, ViewAction, ViewKind};
 use crate::ui::Ui;
-use i18n::{T, duration, num};
+use i18n::{T, duration, msg, num, say};
 
 /// The number of recent messages that are searched for those in flight.
 const SEARCHED: u16 = 512;
@@ -43,13 +43,13 @@ pub fn pending<'a>(session: &'a Session, recent: &'a [Message]) -> Vec<&'a Messa
 pub fn title(t: T, session: &Session, recent: &[Message]) -> String {
     let count = pending(session, recent).len();
     if session.in_real_time() && count == 0 {
-        return t.s("net.title").into();
+        return t.s(msg::NET_TITLE).into();
     }
     // Messages older than those searched can still be on a slow link.
     let slowest = session.cluster.links.iter().map(|link| link.latency).max().unwrap_or(0);
     let partial = session.in_real_time()
         || recent.len() == usize::from(SEARCHED) && recent[0].sent + slowest > session.progress.now;
-    format!("{} ({count}{})", t.s("net.title"), if partial { "+" } else { "" })
+    format!("{} ({count}{})", t.s(msg::NET_TITLE), if partial { "+" } else { "" })
 }
 
 /// Renders the panel. The newest message is expanded unless the selected one is still pending.
@@ -60,9 +60,9 @@ pub fn panel(ui: &Ui, session: &Session, recent: &[Message], selected: Option<u6
         let (view, id, open) = (ui.view.clone(), m.id, expanded == Some(m.id));
         let state = match m.delivery {
             Delivery::Arrives(at) => {
-                t.f("raft.messages.arrives", &[("time", duration(at - session.progress.now))])
+                say!(t, msg::RAFT_MESSAGES_ARRIVES, time = duration(at - session.progress.now))
             }
-            _ => t.s("net.held").into(),
+            _ => t.s(msg::NET_HELD).into(),
         };
         html! {
             <li key={id}>
@@ -81,13 +81,13 @@ pub fn panel(ui: &Ui, session: &Session, recent: &[Message], selected: Option<u6
         }
     };
     let hint = match list.len() {
-        _ if session.cluster.members.len() == 1 => Some(t.s("raft.messages.single").into()),
-        _ if session.in_real_time() => Some(t.s("raft.messages.running").into()),
-        0 => Some(t.s("raft.messages.none").into()),
-        n => (n > LISTED).then(|| t.f("cache.more", &[("n", num((n - LISTED) as u64))])),
+        _ if session.cluster.members.len() == 1 => Some(t.s(msg::RAFT_MESSAGES_SINGLE).into()),
+        _ if session.in_real_time() => Some(t.s(msg::RAFT_MESSAGES_RUNNING).into()),
+        0 => Some(t.s(msg::RAFT_MESSAGES_NONE).into()),
+        n => (n > LISTED).then(|| say!(t, msg::CACHE_MORE, n = num((n - LISTED) as u64))),
     };
     html! {
-        <div class="message-list scroll" tabindex="0" role="group" aria-label={t.s("net.title")}>
+        <div class="message-list scroll" tabindex="0" role="group" aria-label={t.s(msg::NET_TITLE)}>
             if !list.is_empty() { <ul class="plain">{ for list.iter().take(LISTED).map(item) }</ul> }
             if let Some(hint) = hint { <p class="ink2">{ hint }</p> }
         </div>
@@ -98,7 +98,7 @@ fn details(t: T, m: &Message) -> Html {
     html! {
         <div class="message-details">
             <p>{ sentence(t, m, m.to.clone()) }</p>
-            <p class="lab">{ describe(t, m) }{ " · " }{ t.f("bytes", &[("n", num(m.size))]) }</p>
+            <p class="lab">{ describe(t, m) }{ " · " }{ say!(t, msg::BYTES, n = num(m.size)) }</p>
             if m.delivery == Delivery::Held { <div class="row wrap">{ held_actions(t, m) }</div> }
         </div>
     }
@@ -113,21 +113,21 @@ pub fn held_actions(t: T, m: &Message) -> Html {
                 onclick={faults::on_click([Fault::Deliver { message: m.id }])}
                 data-do="deliver"
             >
-                { t.s("net.deliver") }
+                { t.s(msg::NET_DELIVER) }
             </button>
             <button
                 class="btn sm"
                 onclick={faults::on_click([Fault::Drop { message: m.id }])}
                 data-do="drop"
             >
-                { t.s("net.drop") }
+                { t.s(msg::NET_DROP) }
             </button>
             <button
                 class="btn sm"
                 onclick={faults::on_click([Fault::Duplicate { message: m.id }])}
                 data-do="duplicate"
             >
-                { t.s("net.duplicate") }
+                { t.s(msg::NET_DUPLICATE) }
             </button>
         </>
     }

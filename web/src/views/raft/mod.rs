@@ -18,6 +18,7 @@ mod topology;
 mod traffic;
 mod write_outcome;
 
+use i18n::{msg, say};
 use protocol::TermId;
 use protocol::lesson::RaftTab;
 use protocol::query::guarantees::WorkloadRun;
@@ -147,8 +148,12 @@ fn raft_view(props: &Props) -> Html {
     let (t, network) = (props.ui.t, props.network());
     let body = use_node_ref();
     let size = use_size(&body);
-    let names =
-        [t.s("raft.tab.topology"), t.s("raft.tab.sequence"), t.s("twin.table"), t.s("raft.tab.guarantees")];
+    let names = [
+        t.s(msg::RAFT_TAB_TOPOLOGY),
+        t.s(msg::RAFT_TAB_SEQUENCE),
+        t.s(msg::TWIN_TABLE),
+        t.s(msg::RAFT_TAB_GUARANTEES),
+    ];
     let options: Vec<AttrValue> = names.map(Into::into).into();
     let chosen = match props.tab {
         RaftTab::Guarantees => 3,
@@ -190,10 +195,10 @@ fn raft_view(props: &Props) -> Html {
             </>
         },
     };
-    let counts = [("n", props.cluster.members.len().to_string()), ("quorum", network.quorum().to_string())];
+    let heal_label = if network.groups().len() > 1 { msg::RAFT_HEAL_PARTITION } else { msg::RAFT_HEAL_LINKS };
     let title = match props.cluster.separate_clusters().len() {
-        0 => t.f("raft.title", &counts),
-        n => t.f("raft.title.separate", &[("n", n.to_string())]),
+        0 => say!(t, msg::RAFT_TITLE, n = props.cluster.members.len(), quorum = network.quorum()),
+        n => say!(t, msg::RAFT_TITLE_SEPARATE, n),
     };
     html! {
         <div class="raft">
@@ -201,18 +206,22 @@ fn raft_view(props: &Props) -> Html {
                 <h2>{ title }</h2>
                 <span class="sp" />
                 if chosen != 3 && props.workload.as_ref().is_some_and(|run| run.phase.is_active()) {
-                    <span class="tag">{ t.s("workload.active") }</span>
+                    <span class="tag">{ t.s(msg::WORKLOAD_ACTIVE) }</span>
                 }
                 if props.cluster.links.iter().any(|link| link.cut) {
-                    <button class="btn sm" data-do="heal" onclick={heal}>
-                        { if network.groups().len() > 1 { t.s("raft.heal.partition") } else { t.s("raft.heal.links") } }
-                    </button>
+                    <button class="btn sm" data-do="heal" onclick={heal}>{ t.s(heal_label) }</button>
                 }
                 <ScenarioMenu ..props.clone() />
-                <Seg label={t.s("raft.tabs")} {options} {chosen} {choose} />
+                <Seg label={t.s(msg::RAFT_TABS)} {options} {chosen} {choose} />
             </div>
             if let Some(progress) = &props.scenario { { scenario_bar(&props.ui, progress) } }
-            <div class="raft-body scroll" ref={body} tabindex="0" role="group" aria-label={t.s("view.raft")}>
+            <div
+                class="raft-body scroll"
+                ref={body}
+                tabindex="0"
+                role="group"
+                aria-label={t.s(msg::VIEW_RAFT)}
+            >
                 { size.map(content) }
             </div>
         </div>
@@ -255,8 +264,8 @@ fn topology_and_logs(props: &Props, size: Size) -> Html {
                 { topology::topology(props, width.into(), height.into()) }
                 if footer {
                     <div class="topology-footer">
-                        <span class="lab raft-legend"><i class="ring-sample" />{ t.s("raft.timer") }</span>
-                        <span class="lab hint">{ t.s("raft.hint") }</span>
+                        <span class="lab raft-legend"><i class="ring-sample" />{ t.s(msg::RAFT_TIMER) }</span>
+                        <span class="lab hint">{ t.s(msg::RAFT_HINT) }</span>
                     </div>
                 }
             </div>

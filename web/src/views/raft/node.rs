@@ -1,5 +1,6 @@
 //! One member in the topology: its term, role and election timer, and its most common faults.
 
+use i18n::{msg, say};
 use protocol::query::{Member, RaftRole};
 use yew::prelude::*;
 
@@ -42,25 +43,25 @@ pub fn caption(props: &Props, m: &Member) -> (&'static str, String) {
         && !leads_apart
         && network.others(m).any(|peer| peer.role == RaftRole::Leader && peer.term > m.term);
     let role = match m.role {
-        _ if stale => t.s("raft.role.stale"),
-        RaftRole::PreCandidate => t.s("raft.role.pre_candidate"),
+        _ if stale => t.s(msg::RAFT_ROLE_STALE),
+        RaftRole::PreCandidate => t.s(msg::RAFT_ROLE_PRE_CANDIDATE),
         role => t.s(role_key(role)),
     };
     let replica = props.replication.members.iter().find(|replica| replica.name == m.name);
     let detail = if network.is_paused(m) {
-        t.s("process.paused").to_string()
+        t.s(msg::PROCESS_PAUSED).to_string()
     } else if leads_apart {
         String::new()
     } else if network.keeps_leadership(m) {
         let voters = props.cluster.members.iter().filter(|peer| (peer.term, peer.vote) == (m.term, m.id));
         // A member that has lost its disk no longer knows how it voted.
         let votes = Some(voters.count()).filter(|votes| *votes >= network.quorum());
-        votes.map(|n| t.say("raft.votes", &[("n", &n), ("all", &network.voters())])).unwrap_or_default()
+        votes.map(|n| say!(t, msg::RAFT_VOTES, n, all = network.voters())).unwrap_or_default()
     } else if let Some(left) = replica.and_then(|replica| replica.steps_down_in) {
-        t.f("raft.steps_down", &[("seconds", seconds(left))])
+        say!(t, msg::RAFT_STEPS_DOWN, seconds = seconds(left))
     } else {
         election_timer(props, m)
-            .map(|(left, _)| t.f("raft.timeout", &[("seconds", seconds(left))]))
+            .map(|(left, _)| say!(t, msg::RAFT_TIMEOUT, seconds = seconds(left)))
             .unwrap_or_default()
     };
     (role, detail)
@@ -87,7 +88,7 @@ pub fn place(
 /// Returns the areas for the fault buttons to the right and to the left of a member.
 fn action_areas(props: &Props, m: &Member, disc: Rect) -> [Rect; 2] {
     let actions = Action::available(props.network(), m).into_iter().take(ACTIONS);
-    let label = |action: Action| text_width(&props.ui.t.f(&action.label_key(), &[]), props.size.font.into());
+    let label = |action: Action| text_width(props.ui.t.s(action.label_key()), props.size.font.into());
     let (width, height) =
         (actions.clone().map(label).fold(0.0, f64::max) + 22.0, 30.0 * actions.len() as f64 - 2.0);
     let offset = (disc.width + width) / 2.0 + 7.0;
@@ -111,7 +112,7 @@ pub fn node(props: &Props, m: &Member, place: Placement, space: &mut Space) -> H
     let (view, name) = (props.ui.view.clone(), m.name.clone());
     let button = |action: Action| {
         let (condition, consequence) = consequences::of_action(t, network, m, action);
-        let label = t.f(&action.label_key(), &[]);
+        let label = t.s(action.label_key());
         html! {
             <button
                 class="btn sm"
@@ -136,7 +137,7 @@ pub fn node(props: &Props, m: &Member, place: Placement, space: &mut Space) -> H
             {class}
             style={at(centre) + &term_color(m.term)}
             data-member={m.name.clone()}
-            data-role={role_key(m.role).trim_start_matches("role.")}
+            data-role={role_id(m.role)}
         >
             <svg viewBox="0 0 72 72" aria-hidden="true">
                 <circle cx="36" cy="36" r="34" />
@@ -151,7 +152,7 @@ pub fn node(props: &Props, m: &Member, place: Placement, space: &mut Space) -> H
             >
                 <b lang="en">{ &m.name }</b>
                 { " " }
-                <span>{ t.f("raft.term", &[("n", m.term.to_string())]) }</span>
+                <span>{ say!(t, msg::RAFT_TERM, n = m.term) }</span>
             </button>
             <p class="role" style={format!("margin-left:{:.0}px", place.caption.centre.0 - centre.0)}>
                 <b>{ role }</b>
@@ -161,5 +162,16 @@ pub fn node(props: &Props, m: &Member, place: Placement, space: &mut Space) -> H
                 { for Action::available(network, m).into_iter().take(ACTIONS).map(button) }
             </div>
         </div>
+    }
+}
+
+/// Returns the name by which the styles select a role.
+fn role_id(role: RaftRole) -> &'static str {
+    match role {
+        RaftRole::Follower => "follower",
+        RaftRole::Leader => "leader",
+        RaftRole::Candidate | RaftRole::PreCandidate => "candidate",
+        RaftRole::Learner => "learner",
+        RaftRole::Stopped => "stopped",
     }
 }

@@ -8,9 +8,9 @@ use super::{Props, faults};
 use crate::actions::scenario::{begin_step, exit};
 use crate::components::popover::{MenuHandle, use_menu};
 use crate::state::views::raft::faults::recover;
-use crate::state::views::raft::scenario::{Progress, Scenario};
+use crate::state::views::raft::scenario::{Progress, Scenario, Step};
 use crate::ui::{Ui, icon};
-use i18n::T;
+use i18n::{Msg, T, msg, say};
 
 #[component(ScenarioMenu)]
 pub fn scenario_menu(props: &Props) -> Html {
@@ -19,11 +19,11 @@ pub fn scenario_menu(props: &Props) -> Html {
     let start = healthy_leader(network).zip([1, 2].into_iter().find(|id| !props.busy_terminals.contains(id)));
     let recovery = recover(network);
     let obstacle = match &start {
-        _ if props.is_rewound => Some(t.s("raft.scenarios.past")),
+        _ if props.is_rewound => Some(t.s(msg::RAFT_SCENARIOS_PAST)),
         Some(_) => None,
-        None if network.voters() < 3 => Some(t.s("raft.scenarios.too_small")),
-        None if healthy_leader(network).is_none() => Some(t.s("raft.scenarios.unhealthy")),
-        None => Some(t.s("raft.scenarios.busy")),
+        None if network.voters() < 3 => Some(t.s(msg::RAFT_SCENARIOS_TOO_SMALL)),
+        None if healthy_leader(network).is_none() => Some(t.s(msg::RAFT_SCENARIOS_UNHEALTHY)),
+        None => Some(t.s(msg::RAFT_SCENARIOS_BUSY)),
     };
     let item = |scenario: Scenario| {
         let (props, close, start) = (props.clone(), close.clone(), start.clone());
@@ -37,7 +37,7 @@ pub fn scenario_menu(props: &Props) -> Html {
         html! {
             <li>
                 <button data-scenario={scenario.name()} disabled={obstacle.is_some()} {onclick}>
-                    { t.f(&format!("raft.scenario.{}", scenario.name()), &[]) }
+                    { t.s(title(scenario)) }
                 </button>
             </li>
         }
@@ -60,7 +60,7 @@ pub fn scenario_menu(props: &Props) -> Html {
                 aria-expanded={open.to_string()}
                 onclick={move |_| toggle.set(!*toggle)}
             >
-                { t.s("raft.scenarios") }
+                { t.s(msg::RAFT_SCENARIOS) }
                 { icon("down") }
             </button>
             if *open {
@@ -70,7 +70,7 @@ pub fn scenario_menu(props: &Props) -> Html {
                     if !recovery.is_empty() {
                         <li>
                             <button data-do="recover" onclick={recover}>
-                                { t.s("raft.scenarios.recover") }
+                                { t.s(msg::RAFT_SCENARIOS_RECOVER) }
                             </button>
                         </li>
                     }
@@ -82,18 +82,14 @@ pub fn scenario_menu(props: &Props) -> Html {
 
 /// Returns the title of a scenario and the description of its current step.
 pub fn describe(t: T, progress: &Progress) -> (String, String) {
-    let args = [
-        ("leader", progress.leader.clone()),
-        ("n", (progress.index() + 1).to_string()),
-        ("all", progress.scenario.steps().len().to_string()),
-    ];
+    let (n, all) = (progress.index() + 1, progress.scenario.steps().len());
     let text = match progress.step() {
         Some(step) => {
-            format!("{} {}", t.f("raft.step", &args), t.f(&format!("raft.step.{}", step.name()), &args))
+            format!("{} {}", say!(t, msg::RAFT_STEP, all, n), describe_step(t, step, &progress.leader))
         }
-        None => t.s("raft.step.finished").to_string(),
+        None => t.s(msg::RAFT_STEP_FINISHED).to_string(),
     };
-    (t.f(&format!("raft.scenario.{}", progress.scenario.name()), &[]), text)
+    (t.s(title(progress.scenario)).into(), text)
 }
 
 /// Renders the description of the current step, and the button that exits the scenario.
@@ -104,8 +100,31 @@ pub fn scenario_bar(ui: &Ui, progress: &Progress) -> Html {
         <div class="scenario-bar" role="group" aria-label={title.clone()}>
             <p aria-live="polite"><b>{ title }</b>{ " " }{ text }</p>
             <button class="btn sm" data-do="scenario-exit" onclick={move |_| exit(&ui)}>
-                { t.s("raft.step.exit") }
+                { t.s(msg::RAFT_STEP_EXIT) }
             </button>
         </div>
+    }
+}
+
+/// Returns the title of a scenario.
+fn title(scenario: Scenario) -> Msg {
+    match scenario {
+        Scenario::MinorityLeader => msg::RAFT_SCENARIO_MINORITY,
+        Scenario::LeaderCrash => msg::RAFT_SCENARIO_CRASH,
+        Scenario::QuorumLoss => msg::RAFT_SCENARIO_QUORUM,
+    }
+}
+
+/// Says what a step does. `leader` was the leader when the scenario started.
+fn describe_step(t: T, step: Step, leader: &str) -> String {
+    match step {
+        Step::Write => say!(t, msg::RAFT_STEP_WRITE, leader),
+        Step::PartitionAndWrite => say!(t, msg::RAFT_STEP_PARTITION, leader),
+        Step::CrashFollowersAndWrite => say!(t, msg::RAFT_STEP_CRASH_FOLLOWERS, leader),
+        Step::CrashLeader => say!(t, msg::RAFT_STEP_CRASH_LEADER, leader),
+        Step::AwaitElection => t.s(msg::RAFT_STEP_ELECTION).into(),
+        Step::AwaitTimeout => t.s(msg::RAFT_STEP_TIMEOUT).into(),
+        Step::Heal => say!(t, msg::RAFT_STEP_HEAL, leader),
+        Step::Restart => t.s(msg::RAFT_STEP_RESTART).into(),
     }
 }

@@ -11,7 +11,7 @@ use crate::actions::step;
 use crate::state::Ptr;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::Ui;
-use i18n::{T, num};
+use i18n::{T, msg, num, say};
 
 /// The distance between lifelines, in px.
 const LANE: f64 = 56.0;
@@ -86,15 +86,15 @@ pub fn sequence_diagram(props: &Props) -> Html {
         .and_then(|i| m.list.get(i))
         .map(|x| format!("{} → {} · {} · {}", x.from, x.to, describe(t, x), delivery_text(t, x, m.now)));
     let value_text =
-        description.clone().unwrap_or_else(|| t.f("net.count", &[("n", num(m.list.len() as u64))]));
+        description.clone().unwrap_or_else(|| say!(t, msg::NET_COUNT, n = num(m.list.len() as u64)));
     html! {
-        <section class="sec wide" aria-label={t.s("net.title")}>
+        <section class="sec wide" aria-label={t.s(msg::NET_TITLE)}>
             <div class="row under">
-                <h3>{ t.s("net.title") }</h3>
+                <h3>{ t.s(msg::NET_TITLE) }</h3>
                 <span class="sp" />
                 if let Some(event) = props.election {
                     <button class="btn sm" data-do="election" onclick={election(event)}>
-                        { t.s("net.election") }
+                        { t.s(msg::NET_ELECTION) }
                     </button>
                 }
                 <button
@@ -102,13 +102,13 @@ pub fn sequence_diagram(props: &Props) -> Html {
                     aria-pressed={props.heartbeats.to_string()}
                     onclick={heartbeats}
                 >
-                    { t.s("net.heartbeats") }
+                    { t.s(msg::NET_HEARTBEATS) }
                 </button>
             </div>
             { for m.held.iter().take(HELD).map(|x| held(t, x)) }
-            if !m.held.is_empty() { <p class="lab">{ t.s("net.duplicate.hint") }</p> }
+            if !m.held.is_empty() { <p class="lab">{ t.s(msg::NET_DUPLICATE_HINT) }</p> }
             if m.held.len() > HELD {
-                <p class="lab">{ t.f("cache.more", &[("n", num((m.held.len() - HELD) as u64))]) }</p>
+                <p class="lab">{ say!(t, msg::CACHE_MORE, n = num((m.held.len() - HELD) as u64)) }</p>
             }
             if props.table {
                 { table(t, m) }
@@ -117,7 +117,7 @@ pub fn sequence_diagram(props: &Props) -> Html {
                     class="space"
                     tabindex="0"
                     role="slider"
-                    aria-label={t.s("net.one")}
+                    aria-label={t.s(msg::NET_ONE)}
                     aria-valuemin="0"
                     aria-valuemax={last.to_string()}
                     aria-valuenow={at.unwrap_or(last).to_string()}
@@ -126,7 +126,7 @@ pub fn sequence_diagram(props: &Props) -> Html {
                 >
                     { drawing(props, *chosen, &chosen) }
                 </div>
-                <p class="evline mono">{ description.unwrap_or_else(|| t.s("net.hint").to_string()) }</p>
+                <p class="evline mono">{ description.unwrap_or_else(|| t.s(msg::NET_HINT).to_string()) }</p>
             }
         </section>
     }
@@ -266,15 +266,15 @@ fn drawing(props: &Props, on: Option<u64>, chosen: &UseStateHandle<Option<u64>>)
 
 /// Renders a held message with its actions.
 fn held(t: T, m: &Message) -> Html {
-    let args = [("from", m.from.clone()), ("to", m.to.clone())];
+    let (from, to) = (&m.from, &m.to);
     let then = match m.kind.as_str() {
-        "MsgApp" if m.entries > 0 => "then.append",
-        "MsgApp" => "then.commit",
-        "MsgHeartbeat" => "then.heartbeat",
-        "MsgAppResp" => "raft.held.append_response",
-        "MsgHeartbeatResp" => "raft.held.heartbeat_response",
-        "MsgVote" | "MsgPreVote" | "MsgVoteResp" | "MsgPreVoteResp" => "then.vote",
-        _ => "then.other",
+        "MsgApp" if m.entries > 0 => say!(t, msg::THEN_APPEND, from, to),
+        "MsgApp" => say!(t, msg::THEN_COMMIT, to),
+        "MsgHeartbeat" => say!(t, msg::THEN_HEARTBEAT, to),
+        "MsgAppResp" => say!(t, msg::RAFT_HELD_APPEND_RESPONSE, from, to),
+        "MsgHeartbeatResp" => say!(t, msg::RAFT_HELD_HEARTBEAT_RESPONSE, from, to),
+        "MsgVote" | "MsgPreVote" | "MsgVoteResp" | "MsgPreVoteResp" => t.s(msg::THEN_VOTE).into(),
+        _ => say!(t, msg::THEN_OTHER, from),
     };
     html! {
         <div class="heldmsg">
@@ -284,7 +284,7 @@ fn held(t: T, m: &Message) -> Html {
                 { " " }
                 { describe(t, m) }
                 <br />
-                <span class="lab">{ t.f(then, &args) }</span>
+                <span class="lab">{ then }</span>
             </span>
             <span class="sp" />
             { held_actions(t, m) }
@@ -297,12 +297,12 @@ fn table(t: T, m: &Messages) -> Html {
         <table class="tbl">
             <thead>
                 <tr>
-                    <th>{ t.s("net.sent") }</th>
-                    <th>{ t.s("links.from") }</th>
-                    <th>{ t.s("links.to") }</th>
-                    <th>{ t.s("net.message") }</th>
-                    <th class="r">{ t.s("tree.bytes") }</th>
-                    <th>{ t.s("net.delivery") }</th>
+                    <th>{ t.s(msg::NET_SENT) }</th>
+                    <th>{ t.s(msg::LINKS_FROM) }</th>
+                    <th>{ t.s(msg::LINKS_TO) }</th>
+                    <th>{ t.s(msg::NET_MESSAGE) }</th>
+                    <th class="r">{ t.s(msg::TREE_BYTES) }</th>
+                    <th>{ t.s(msg::NET_DELIVERY) }</th>
                 </tr>
             </thead>
             <tbody>

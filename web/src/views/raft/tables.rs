@@ -10,7 +10,7 @@ use super::faults;
 use super::{Props, consequences, node};
 use crate::state::views::raft::faults::Action;
 use crate::state::views::raft::log::EntryState;
-use i18n::num;
+use i18n::{msg, num, terms};
 
 /// The number of log entries listed.
 const ENTRIES: usize = 8;
@@ -35,7 +35,7 @@ pub fn members(props: &Props) -> Html {
                         title={format!("{condition} {consequence}")}
                         onclick={faults::on_click(action.faults(network, m))}
                     >
-                        { t.f(&action.label_key(), &[]) }
+                        { t.s(action.label_key()) }
                     </button>
                 </>
             }
@@ -55,18 +55,18 @@ pub fn members(props: &Props) -> Html {
     };
     html! {
         <section class="sec wide">
-            <h3>{ t.s("cluster.members") }</h3>
+            <h3>{ t.s(msg::CLUSTER_MEMBERS) }</h3>
             <table class="tbl">
                 <thead>
                     <tr>
-                        <th>{ t.s("members.member") }</th>
-                        <th>{ t.s("cluster.role") }</th>
-                        <th class="r">{ t.s("cluster.term.name") }</th>
-                        <th>{ t.s("cluster.vote") }</th>
-                        <th class="r">{ t.s("cluster.last") }</th>
-                        <th class="r">{ t.s("cluster.commit") }</th>
-                        <th class="r">{ t.s("members.applied") }</th>
-                        <th><span class="vh">{ t.s("table.actions") }</span></th>
+                        <th>{ t.s(msg::MEMBERS_MEMBER) }</th>
+                        <th>{ t.s(msg::CLUSTER_ROLE) }</th>
+                        <th class="r">{ t.s(msg::CLUSTER_TERM_NAME) }</th>
+                        <th>{ t.s(msg::CLUSTER_VOTE) }</th>
+                        <th class="r">{ t.s(msg::CLUSTER_LAST) }</th>
+                        <th class="r">{ t.s(msg::CLUSTER_COMMIT) }</th>
+                        <th class="r">{ t.s(msg::MEMBERS_APPLIED) }</th>
+                        <th><span class="vh">{ t.s(msg::TABLE_ACTIONS) }</span></th>
                     </tr>
                 </thead>
                 <tbody>{ for props.cluster.members.iter().map(row) }</tbody>
@@ -83,19 +83,19 @@ pub fn entries(props: &Props) -> Html {
     let state = |m: &Member, entry: &Entry| {
         let replica = props.replication.members.iter().find(|replica| replica.name == m.name);
         match replica.and_then(|replica| replica.term_at(entry.index)) {
-            term if term != Some(entry.term) => t.s("cluster.absent"),
+            term if term != Some(entry.term) => t.s(msg::CLUSTER_ABSENT),
             _ => t.s(EntryState::of(&props.replication, m, entry.index, entry.term).key()),
         }
     };
     html! {
         <section class="sec wide">
-            <h3>{ t.s("raft.logs") }</h3>
+            <h3>{ t.s(msg::RAFT_LOGS) }</h3>
             <table class="tbl">
                 <thead>
                     <tr>
-                        <th class="r">{ t.s("raft.log.index") }</th>
-                        <th class="r">{ t.s("cluster.term.name") }</th>
-                        <th>{ t.s("cluster.entry") }</th>
+                        <th class="r">{ t.s(msg::RAFT_LOG_INDEX) }</th>
+                        <th class="r">{ t.s(msg::CLUSTER_TERM_NAME) }</th>
+                        <th>{ t.s(msg::CLUSTER_ENTRY) }</th>
                         { for members.iter().map(|m| html! { <th lang="en">{ &m.name }</th> }) }
                     </tr>
                 </thead>
@@ -127,8 +127,8 @@ pub fn processes(props: &Props) -> Html {
         return Html::default();
     }
     html! {
-        <section class="sec wide" aria-label={t.s("processes.title")}>
-            <h3>{ t.s("processes.title") }</h3>
+        <section class="sec wide" aria-label={t.s(msg::PROCESSES_TITLE)}>
+            <h3>{ t.s(msg::PROCESSES_TITLE) }</h3>
             <table class="tbl">
                 <tbody>
                     { for list.into_iter().map(|p| {
@@ -139,17 +139,17 @@ pub fn processes(props: &Props) -> Html {
                 html! {
                     <tr>
                         <td lang="en"><b>{ &p.name }</b></td>
-                        <td>{ t.f(&format!("process.{}", p.state), &[]) }</td>
+                        <td>{ t.s(terms::process_state(p.state)) }</td>
                         <td class="wrap lab">{ consequences::of_process(t, &props.cluster, &p.name) }</td>
                         <td class="r">
                             if !p.alive {
-                                { button(Fault::Restart { process: name() }, "fault.restart") }
+                                { button(Fault::Restart { process: name() }, msg::FAULT_RESTART) }
                             } else if p.paused {
-                                { button(Fault::Resume { process: name() }, "fault.resume") }
+                                { button(Fault::Resume { process: name() }, msg::FAULT_RESUME) }
                             } else {
-                                { button(Fault::Pause { process: name() }, "fault.pause") }
+                                { button(Fault::Pause { process: name() }, msg::FAULT_PAUSE) }
                                 { " " }
-                                { button(Fault::Crash { process: name() }, "fault.crash") }
+                                { button(Fault::Crash { process: name() }, msg::FAULT_CRASH) }
                             }
                         </td>
                     </tr>
@@ -157,7 +157,7 @@ pub fn processes(props: &Props) -> Html {
             }) }
                 </tbody>
             </table>
-            <p class="lab">{ t.s("processes.hint") }</p>
+            <p class="lab">{ t.s(msg::PROCESSES_HINT) }</p>
         </section>
     }
 }

@@ -8,7 +8,7 @@ use super::traffic::traffic;
 use super::{Props, consequences, faults, node};
 use crate::state::views::raft::faults::set_link;
 use crate::state::views::raft::quorum::{Network, Outlook, is_voter};
-use i18n::T;
+use i18n::{T, msg, say};
 
 /// Returns the style that positions an element at a point.
 pub fn at((x, y): Point) -> String {
@@ -53,13 +53,13 @@ pub fn topology(props: &Props, width: f64, height: f64) -> Html {
             class="topology"
             style={format!("height:{height}px;--radius:{}px", layout.radius)}
             role="group"
-            aria-label={t.s("raft.tab.topology")}
+            aria-label={t.s(msg::RAFT_TAB_TOPOLOGY)}
         >
             if groups.len() > 1 && props.cluster.separate_clusters().is_empty() { <div>{ for sides }</div> }
             <div>
                 for x in walls.iter() {
                     <div class="wall" style={format!("left:{x:.0}px")}>
-                        if wall_label { <b>{ t.s("raft.partition") }</b> }
+                        if wall_label { <b>{ t.s(msg::RAFT_PARTITION) }</b> }
                     </div>
                 }
             </div>
@@ -72,8 +72,8 @@ pub fn topology(props: &Props, width: f64, height: f64) -> Html {
 
 /// Reports whether the label of the wall at `x` fits beside the heading of the minority, which is the narrower side.
 fn wall_label_fits(t: T, x: f64, font: f64) -> bool {
-    let heading = t.f("raft.side.minority", &[("n", "2".into()), ("all", "5".into())]);
-    text_width(&heading, font) + text_width(t.s("raft.partition"), font) / 2.0 + 21.0 <= x
+    let heading = say!(t, msg::RAFT_SIDE_MINORITY, n = "2", all = "5");
+    text_width(&heading, font) + text_width(t.s(msg::RAFT_PARTITION), font) / 2.0 + 21.0 <= x
 }
 
 /// Renders the heading of one side of a partition. A `compact` minority has only its size and a mark.
@@ -87,11 +87,11 @@ fn side(
 ) -> Html {
     let voters = group.iter().filter(|m| is_voter(m)).count();
     let majority = voters >= network.quorum();
-    let args = [("n", voters.to_string()), ("all", network.voters().to_string())];
+    let side = if majority { msg::RAFT_SIDE_MAJORITY } else { msg::RAFT_SIDE_MINORITY };
     let (class, status) = match outlook {
-        Outlook::Commits { .. } if majority => ("good", t.s("raft.side.commits")),
-        Outlook::Election if majority => ("warn", t.s("raft.side.election")),
-        _ => ("bad", t.s("raft.side.blocked")),
+        Outlook::Commits { .. } if majority => ("good", t.s(msg::RAFT_SIDE_COMMITS)),
+        Outlook::Election if majority => ("warn", t.s(msg::RAFT_SIDE_ELECTION)),
+        _ => ("bad", t.s(msg::RAFT_SIDE_BLOCKED)),
     };
     html! {
         <p
@@ -102,7 +102,7 @@ fn side(
                 <b>{ format!("{voters}/{}", network.voters()) }</b>
                 <span {class} role="img" aria-label={status} title={status}>{ "✕" }</span>
             } else {
-                <b>{ t.f(if majority { "raft.side.majority" } else { "raft.side.minority" }, &args) }</b>
+                <b>{ say!(t, side, n = voters, all = network.voters()) }</b>
                 <span {class}>{ status }</span>
             }
         </p>

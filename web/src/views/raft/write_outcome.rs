@@ -4,7 +4,7 @@ use protocol::query::replication::{Replica, Replication, UserWrite};
 use yew::prelude::*;
 
 use crate::state::views::raft::quorum::{Network, Outlook};
-use i18n::{T, num};
+use i18n::{T, msg, num, say};
 
 /// The state of a write's log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,13 +59,13 @@ pub fn of(replication: &Replication) -> Option<WriteOutcome> {
 /// Renders the outcome of the write, and what its client knows.
 pub fn summary(t: T, network: Network, replication: &Replication) -> Html {
     if !network.cluster.separate_clusters().is_empty() {
-        return html! { <p class="write-outcome">{ t.s("raft.outcome.separate") }</p> };
+        return html! { <p class="write-outcome">{ t.s(msg::RAFT_OUTCOME_SEPARATE) }</p> };
     }
     let Some((write, outcome)) = replication.write.as_ref().zip(of(replication)) else {
         return html! {
             <section class="write-outcome">
-                <h3>{ t.s("raft.outcome.none") }</h3>
-                <p class="ink2">{ t.s("raft.outcome.none.text") }</p>
+                <h3>{ t.s(msg::RAFT_OUTCOME_NONE) }</h3>
+                <p class="ink2">{ t.s(msg::RAFT_OUTCOME_NONE_TEXT) }</p>
             </section>
         };
     };
@@ -73,45 +73,68 @@ pub fn summary(t: T, network: Network, replication: &Replication) -> Html {
     let leader = write.leader.clone().unwrap_or_default();
     let replicating =
         matches!(network.outlook(), Outlook::Commits { leader: current, .. } if current == leader);
-    let (name, class, mark, term) = match outcome {
-        WriteOutcome::NotAppended => ("not_appended", "warn", "", 0),
-        WriteOutcome::Uncommitted if replicating => ("replicating", "", "", 0),
-        WriteOutcome::Uncommitted => ("uncommitted", "warn", "", 0),
-        WriteOutcome::Committed => ("committed", "good", "✓ ", 0),
-        WriteOutcome::Superseded(term) => ("superseded", "bad", "✕ ", term),
-        WriteOutcome::Overwritten(term) => ("overwritten", "bad", "✕ ", term),
-        WriteOutcome::Compacted => ("compacted", "", "", 0),
+    let (n, all) = (holders.len(), network.cluster.members.len());
+    let (index, quorum) = (num(write.entry.index), network.quorum());
+    let ((name, class, mark), title, text) = match outcome {
+        WriteOutcome::NotAppended => (
+            ("not_appended", "warn", ""),
+            t.s(msg::RAFT_OUTCOME_NOT_APPENDED).into(),
+            say!(t, msg::RAFT_OUTCOME_NOT_APPENDED_TEXT, proposer = write.proposer),
+        ),
+        WriteOutcome::Uncommitted if replicating => (
+            ("replicating", "", ""),
+            say!(t, msg::RAFT_OUTCOME_REPLICATING, all, n),
+            say!(t, msg::RAFT_OUTCOME_REPLICATING_TEXT, index, leader, quorum),
+        ),
+        WriteOutcome::Uncommitted => (
+            ("uncommitted", "warn", ""),
+            say!(t, msg::RAFT_OUTCOME_UNCOMMITTED, all, n),
+            say!(t, msg::RAFT_OUTCOME_UNCOMMITTED_TEXT, index, leader, quorum),
+        ),
+        WriteOutcome::Committed => (
+            ("committed", "good", "✓ "),
+            say!(t, msg::RAFT_OUTCOME_COMMITTED, all, n),
+            say!(t, msg::RAFT_OUTCOME_COMMITTED_TEXT, index),
+        ),
+        WriteOutcome::Superseded(term) => (
+            ("superseded", "bad", "✕ "),
+            say!(t, msg::RAFT_OUTCOME_SUPERSEDED, all, n),
+            say!(
+                t,
+                msg::RAFT_OUTCOME_SUPERSEDED_TEXT,
+                holders = holders.join(", "),
+                index,
+                leader,
+                term = num(term)
+            ),
+        ),
+        WriteOutcome::Overwritten(term) => (
+            ("overwritten", "bad", "✕ "),
+            t.s(msg::RAFT_OUTCOME_OVERWRITTEN).into(),
+            say!(t, msg::RAFT_OUTCOME_OVERWRITTEN_TEXT, index, leader, term = num(term)),
+        ),
+        WriteOutcome::Compacted => (
+            ("compacted", "", ""),
+            t.s(msg::RAFT_OUTCOME_COMPACTED).into(),
+            say!(t, msg::RAFT_OUTCOME_COMPACTED_TEXT, index),
+        ),
     };
-    let args = [
-        ("n", holders.len().to_string()),
-        ("all", network.cluster.members.len().to_string()),
-        ("quorum", network.quorum().to_string()),
-        ("holders", holders.join(", ")),
-        ("leader", leader),
-        ("proposer", write.proposer.clone()),
-        ("index", num(write.entry.index)),
-        ("term", num(term)),
-        ("client", write.client.name().to_string()),
-    ];
     let error = write.outcome.as_ref().filter(|outcome| outcome.failed);
     let lost = matches!(outcome, WriteOutcome::Superseded(_) | WriteOutcome::Overwritten(_));
     let client = match &write.outcome {
-        Some(outcome) if !outcome.failed => "raft.client.acknowledged",
-        _ if lost => "raft.client.never_acknowledged",
-        Some(_) if outcome == WriteOutcome::Committed => "raft.client.failed_but_committed",
-        Some(_) => "raft.client.failed",
-        None => "raft.client.waiting",
+        Some(outcome) if !outcome.failed => msg::RAFT_CLIENT_ACKNOWLEDGED,
+        _ if lost => msg::RAFT_CLIENT_NEVER_ACKNOWLEDGED,
+        Some(_) if outcome == WriteOutcome::Committed => msg::RAFT_CLIENT_FAILED_BUT_COMMITTED,
+        Some(_) => msg::RAFT_CLIENT_FAILED,
+        None => msg::RAFT_CLIENT_WAITING,
     };
     html! {
         <section class="write-outcome" data-outcome={name}>
-            <h3 {class} aria-live="polite">
-                <span aria-hidden="true">{ mark }</span>
-                { t.f(&format!("raft.outcome.{name}"), &args) }
-            </h3>
+            <h3 {class} aria-live="polite"><span aria-hidden="true">{ mark }</span>{ title }</h3>
             <p class="lab mono cut" lang="en" title={write.entry.summary.clone()}>{ &write.entry.summary }</p>
-            <p>{ t.f(&format!("raft.outcome.{name}.text"), &args) }</p>
+            <p>{ text }</p>
             <p class="ink2">
-                { t.f(client, &args) }
+                { say!(t, client, client = write.client.name()) }
                 if let Some(error) = error { { " " }<code class="lab" lang="en">{ &error.message }</code> }
             </p>
         </section>

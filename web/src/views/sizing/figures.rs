@@ -2,7 +2,7 @@
 //!
 //! A kind is marked by its name, a sign and a line style: `=` and solid, `≈` and dashed, `“` and double.
 
-use i18n::{T, num};
+use i18n::{T, msg, num, say};
 use protocol::lesson::SizingTab;
 use protocol::sizing::Tier;
 use yew::prelude::*;
@@ -18,12 +18,13 @@ pub fn class(kind: SizingTab) -> &'static str {
 
 /// Returns the translated name of a kind of figure.
 pub fn name(t: T, kind: SizingTab) -> &'static str {
-    t.s(["sizing.measured", "sizing.projected", "sizing.quoted"][kind as usize])
+    t.s([msg::SIZING_MEASURED, msg::SIZING_PROJECTED, msg::SIZING_QUOTED][kind as usize])
 }
 
 /// Renders what a kind of figure is.
 pub fn definition(t: T, kind: SizingTab) -> Html {
-    let text = ["sizing.measured.about", "sizing.projected.about", "sizing.quoted.about"][kind as usize];
+    let text =
+        [msg::SIZING_MEASURED_ABOUT, msg::SIZING_PROJECTED_ABOUT, msg::SIZING_QUOTED_ABOUT][kind as usize];
     html! { <p class="sz-definition">{ tag(t, kind) }<span>{ t.s(text) }</span></p> }
 }
 
@@ -44,17 +45,17 @@ pub fn legend(t: T) -> Html {
 
 /// Returns the translated name of a tier.
 pub fn tier_name(t: T, tier: Tier) -> &'static str {
-    t.s(["sizing.tier.small", "sizing.tier.medium", "sizing.tier.large"][tier as usize])
+    t.s([msg::SIZING_TIER_SMALL, msg::SIZING_TIER_MEDIUM, msg::SIZING_TIER_LARGE][tier as usize])
 }
 
 /// Returns the label of the run with this number.
 pub fn run_name(t: T, number: u32) -> String {
-    t.f("sizing.run.name", &[("n", number.to_string())])
+    say!(t, msg::SIZING_RUN_NAME, n = number)
 }
 
 /// Describes a cluster's size.
 pub fn cluster(t: T, nodes: u32, pods: u32) -> String {
-    t.f("sizing.cluster", &[("nodes", num(nodes)), ("pods", num(pods))])
+    say!(t, msg::SIZING_CLUSTER, nodes = num(nodes), pods = num(pods))
 }
 
 /// Formats a number with three significant digits, or all of its whole part.

@@ -1,6 +1,6 @@
 //! The fields of the parameters.
 
-use i18n::{T, num, size};
+use i18n::{T, msg, num, say, size, terms};
 use protocol::sizing::{Limit, Parameter, Parameters};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -16,7 +16,7 @@ pub struct Props {
 }
 
 fn label(t: T, parameter: Parameter) -> String {
-    t.f(&format!("sizing.parameter.{}", parameter.name()), &[])
+    t.s(terms::sizing_parameter(parameter)).into()
 }
 
 /// Returns the quota, which is entered in MiB, as the results show it.
@@ -26,13 +26,13 @@ fn as_size(parameters: Parameters, parameter: Parameter) -> Option<String> {
 
 /// Returns the label and both values of each parameter that differs.
 pub fn differences(t: T, a: Parameters, b: Parameters) -> Vec<Vec<String>> {
-    let on = |on| if on { t.s("sizing.on") } else { t.s("sizing.off") }.to_owned();
+    let on = |on| if on { t.s(msg::SIZING_ON) } else { t.s(msg::SIZING_OFF) }.to_owned();
     let value = |parameters: Parameters, parameter| match as_size(parameters, parameter) {
         Some(size) => format!("{} ({size})", num(parameters.get(parameter))),
         None => num(parameters.get(parameter)),
     };
     let numbers = Parameter::ALL.map(|p| vec![label(t, p), value(a, p), value(b, p)]);
-    let cache = vec![t.s("view.cache").to_owned(), on(a.watch_cache), on(b.watch_cache)];
+    let cache = vec![t.s(msg::VIEW_CACHE).to_owned(), on(a.watch_cache), on(b.watch_cache)];
     numbers.into_iter().chain([cache]).filter(|row| row[1] != row[2]).collect()
 }
 
@@ -63,18 +63,18 @@ pub fn fields(Props { ui, form }: &Props) -> Html {
         <>
             if !form.ignored.is_empty() {
                 <p class="sz-refusal" role="alert">
-                    { t.f("sizing.ignored", &[("parameters", form.ignored.join(", "))]) }
+                    { say!(t, msg::SIZING_IGNORED, parameters = form.ignored.join(", ")) }
                 </p>
             }
             <fieldset>
-                <legend>{ t.s("sizing.group.load") }</legend>
+                <legend>{ t.s(msg::SIZING_GROUP_LOAD) }</legend>
                 { fields(&load_fields) }
             </fieldset>
             <fieldset>
-                <legend>{ t.s("sizing.group.control-plane") }</legend>
+                <legend>{ t.s(msg::SIZING_GROUP_CONTROL_PLANE) }</legend>
                 { fields(&[Members, DiskLatencyMs, CompactionMinutes, QuotaMib]) }
                 <label class="sz-field">
-                    <span>{ t.s("view.cache") }</span>
+                    <span>{ t.s(msg::VIEW_CACHE) }</span>
                     <input
                         type="checkbox"
                         name="watch-cache"
@@ -90,8 +90,12 @@ pub fn fields(Props { ui, form }: &Props) -> Html {
 fn field(ui: &Ui, form: &Form, parameter: Parameter) -> Html {
     let (t, refused) = (ui.t, form.is_refused(parameter));
     let Limit { min, max, step } = parameter.limit();
-    let range = [("min", num(min)), ("max", num(max))];
-    let limit = if step == 2 { t.f("sizing.limit.odd", &range) } else { t.f("sizing.limit", &range) };
+    let limit = say!(
+        t,
+        if step == 2 { msg::SIZING_LIMIT_ODD } else { msg::SIZING_LIMIT },
+        min = num(min),
+        max = num(max)
+    );
     let id = format!("sizing-limit-{}", parameter.name());
     let oninput = {
         let ui = ui.clone();

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use i18n::{T, num, size};
+use i18n::{T, msg, num, say, size};
 use protocol::sizing::{self, Latency, Resource, SAMPLE_SECONDS, Sample};
 use yew::prelude::*;
 
@@ -25,11 +25,11 @@ impl Plot {
 
     fn title(self, t: T) -> &'static str {
         t.s(match self {
-            Plot::Size => "sizing.chart.size",
-            Plot::Writes => "sizing.chart.writes",
-            Plot::FanOut => "sizing.chart.fan-out",
-            Plot::Reads => "sizing.chart.reads",
-            Plot::Latency => "sizing.chart.latency",
+            Plot::Size => msg::SIZING_CHART_SIZE,
+            Plot::Writes => msg::SIZING_CHART_WRITES,
+            Plot::FanOut => msg::SIZING_CHART_FAN_OUT,
+            Plot::Reads => msg::SIZING_CHART_READS,
+            Plot::Latency => msg::SIZING_CHART_LATENCY,
         })
     }
 
@@ -46,17 +46,17 @@ impl Plot {
         let latency = |pick: fn(Latency) -> f64| sample.commit_latency.map_or(f64::NAN, |l| pick(l) / 1000.0);
         match self {
             Plot::Size => vec![
-                (t.s("storage.size"), sample.db_size_bytes as f64),
-                (t.s("storage.in-use"), sample.db_size_in_use_bytes as f64),
+                (t.s(msg::STORAGE_SIZE), sample.db_size_bytes as f64),
+                (t.s(msg::STORAGE_IN_USE), sample.db_size_in_use_bytes as f64),
             ],
             Plot::Writes => Resource::ALL.map(Resource::name).into_iter().zip(sample.writes).collect(),
             Plot::FanOut => vec![
-                (t.s("sizing.series.to-clients"), sample.watch_events),
-                (t.s("sizing.series.from-etcd"), sample.etcd_watch_events),
+                (t.s(msg::SIZING_SERIES_TO_CLIENTS), sample.watch_events),
+                (t.s(msg::SIZING_SERIES_FROM_ETCD), sample.etcd_watch_events),
             ],
             Plot::Reads => vec![
-                (t.s("sizing.series.client-reads"), sample.reads),
-                (t.s("sizing.series.etcd-reads"), sample.etcd_reads),
+                (t.s(msg::SIZING_SERIES_CLIENT_READS), sample.reads),
+                (t.s(msg::SIZING_SERIES_ETCD_READS), sample.etcd_reads),
             ],
             Plot::Latency => vec![
                 ("p50", latency(|l| l.p50_ms)),
@@ -90,7 +90,7 @@ impl Plot {
         }
         let quota = run.plan.parameters.quota_bytes() as f64;
         let threshold =
-            (self == Plot::Size).then(|| Threshold { label: t.s("storage.quota").into(), value: quota });
+            (self == Plot::Size).then(|| Threshold { label: t.s(msg::STORAGE_QUOTA).into(), value: quota });
         let marks = run.report().iter().flat_map(|report| &report.measured.marks).filter_map(mark).collect();
         ChartData { unit: self.unit(), times, series, threshold, marks, min_top: 0.0 }
     }
@@ -100,11 +100,13 @@ impl Plot {
         let mut values = self.values(t, &run.report()?.measured.summary);
         match self {
             Plot::Size => return None,
-            Plot::Writes => values = vec![(t.s("sizing.total"), values.iter().map(|(_, value)| value).sum())],
+            Plot::Writes => {
+                values = vec![(t.s(msg::SIZING_TOTAL), values.iter().map(|(_, value)| value).sum())]
+            }
             _ => values.retain(|(_, value)| !value.is_nan()),
         }
         let values = values.iter().map(|(label, value)| format!("{label} {}", self.unit().format(t, *value)));
-        Some(t.f("sizing.overall", &[("values", values.collect::<Vec<_>>().join(" · "))]))
+        Some(say!(t, msg::SIZING_OVERALL, values = values.collect::<Vec<_>>().join(" · ")))
     }
 }
 
@@ -150,7 +152,7 @@ pub fn render(t: T, runs: &[&Run], question: Question, table: bool) -> Html {
                     <figcaption>{ label.clone() }</figcaption>
                     <Chart {t} {label} data={Rc::new(ChartData { min_top, ..data })} group="sizing" {table} />
                     if let Some(summary) = plot.summary(t, run) { <p class="lab">{ summary }</p> }
-                    if plot == Plot::Latency { <p class="lab">{ t.s("sizing.latency.note") }</p> }
+                    if plot == Plot::Latency { <p class="lab">{ t.s(msg::SIZING_LATENCY_NOTE) }</p> }
                 </figure>
             }
         })
@@ -158,13 +160,14 @@ pub fn render(t: T, runs: &[&Run], question: Question, table: bool) -> Html {
     html! {
         <div class="sz-charts">
             { for charts }
-            { for runs.iter().map(|run| resources(t, run, caption(t.s("sizing.resources"), run))) }
+            { for runs.iter().map(|run| resources(t, run, caption(t.s(msg::SIZING_RESOURCES), run))) }
         </div>
     }
 }
 
 fn resources(t: T, run: &Run, title: String) -> Html {
-    let head = ["sizing.resource", "storage.keys", "sizing.stored", "sizing.written"].map(|key| t.s(key));
+    let head = [msg::SIZING_RESOURCE, msg::STORAGE_KEYS, msg::SIZING_STORED, msg::SIZING_WRITTEN]
+        .map(|key| t.s(key));
     let row = |usage: &sizing::ResourceUsage| {
         let written = bytes_per_second(t, usage.written_bytes_per_second);
         vec![usage.resource.name().into(), num(usage.keys), size(usage.stored_bytes), written]
@@ -175,7 +178,7 @@ fn resources(t: T, run: &Run, title: String) -> Html {
             if let Some(report) = run.report() {
                 { figures::table(&title, &head, report.measured.resources.iter().map(row).collect(), None) }
                 <p class="lab">
-                    { t.f("sizing.sent", &[("rate", bytes_per_second(t, report.measured.summary.etcd_sent_bytes))]) }
+                    { say!(t, msg::SIZING_SENT, rate = bytes_per_second(t, report.measured.summary.etcd_sent_bytes)) }
                 </p>
             } else {
                 { no_report(t, run) }

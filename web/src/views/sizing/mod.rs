@@ -8,7 +8,7 @@ mod quoted;
 mod results;
 mod summary;
 
-use i18n::{T, num, size};
+use i18n::{T, msg, num, say, size};
 use protocol::sizing::{MEMORY_LIMIT, Parameters, Phase, Plan, Progress, Tier};
 use yew::prelude::*;
 
@@ -59,13 +59,13 @@ pub fn sizing_view(Props { ui, sizing, table }: &Props) -> Html {
                 <form
                     class="sz-form"
                     id="sizing-form"
-                    aria-label={t.s("sizing.parameters")}
+                    aria-label={t.s(msg::SIZING_PARAMETERS)}
                     novalidate=true
                     {onsubmit}
                 >
                     <Fields ui={ui.clone()} form={sizing.form.clone()} />
                 </form>
-                <div class="sz-results" tabindex="0" role="group" aria-label={t.s("sizing.results")}>
+                <div class="sz-results" tabindex="0" role="group" aria-label={t.s(msg::SIZING_RESULTS)}>
                     <div class="sz-offer" role="status">if let Some(plan) = offered { { offer(t, plan) } }</div>
                     if let Some(shown) = sizing.shown() {
                         <Results
@@ -89,7 +89,7 @@ fn header(ui: &Ui, sizing: &Sizing, plan: Option<Plan>) -> Html {
     let t = ui.t;
     let tiers = Tier::ALL.map(|tier| figures::tier_name(t, tier));
     let options: Vec<AttrValue> =
-        tiers.into_iter().chain([t.s("sizing.tier.custom")]).map(Into::into).collect();
+        tiers.into_iter().chain([t.s(msg::SIZING_TIER_CUSTOM)]).map(Into::into).collect();
     let choose = {
         let ui = ui.clone();
         move |index: usize| {
@@ -98,9 +98,9 @@ fn header(ui: &Ui, sizing: &Sizing, plan: Option<Plan>) -> Html {
         }
     };
     let announcement = sizing.runs.last().map(|run| match run.status {
-        Status::Running(_) => t.s("sizing.status.running"),
-        Status::Done { .. } => t.s("sizing.status.done"),
-        Status::Interrupted(..) => t.s("sizing.status.stopped"),
+        Status::Running(_) => t.s(msg::SIZING_STATUS_RUNNING),
+        Status::Done { .. } => t.s(msg::SIZING_STATUS_DONE),
+        Status::Interrupted(..) => t.s(msg::SIZING_STATUS_STOPPED),
     });
     let (progress, button) = match sizing.running() {
         Some((run, progress)) => {
@@ -114,14 +114,14 @@ fn header(ui: &Ui, sizing: &Sizing, plan: Option<Plan>) -> Html {
                 progress_bar(t, progress),
                 html! {
                     <button class="btn sm" type="button" data-do="sizing-cancel" onclick={cancel}>
-                        { t.s("sizing.cancel") }
+                        { t.s(msg::SIZING_CANCEL) }
                     </button>
                 },
             )
         }
         None => {
             let projects = plan.is_some_and(|plan| plan.divisor > 1);
-            let label = if projects { t.s("sizing.project") } else { t.s("sizing.run") };
+            let label = if projects { t.s(msg::SIZING_PROJECT) } else { t.s(msg::SIZING_RUN) };
             (
                 Html::default(),
                 html! {
@@ -134,9 +134,9 @@ fn header(ui: &Ui, sizing: &Sizing, plan: Option<Plan>) -> Html {
     };
     html! {
         <div class="ph">
-            <h3>{ t.s("sizing.title") }</h3>
+            <h3>{ t.s(msg::SIZING_TITLE) }</h3>
             <Seg
-                label={t.s("sizing.tier")}
+                label={t.s(msg::SIZING_TIER)}
                 {options}
                 chosen={sizing.form.tier.map_or(Tier::ALL.len(), |tier| tier as usize)}
                 {choose}
@@ -149,15 +149,15 @@ fn header(ui: &Ui, sizing: &Sizing, plan: Option<Plan>) -> Html {
 }
 
 fn progress_bar(t: T, progress: &Progress) -> Html {
-    let counts = [("done", num(progress.done)), ("total", num(progress.total))];
+    let (done, total) = (num(progress.done), num(progress.total));
     let text = match progress.phase {
-        _ if progress.total == 0 => t.s("sizing.progress.start").to_owned(),
-        Phase::Load => t.f("sizing.progress.load", &counts),
-        Phase::Measure => t.f("sizing.progress.measure", &counts),
+        _ if progress.total == 0 => t.s(msg::SIZING_PROGRESS_START).to_owned(),
+        Phase::Load => say!(t, msg::SIZING_PROGRESS_LOAD, done, total),
+        Phase::Measure => say!(t, msg::SIZING_PROGRESS_MEASURE, done, total),
     };
     html! {
         <span class="sz-progress">
-            <progress max="100" value={progress.percent.to_string()} aria-label={t.s("sizing.progress")} />
+            <progress max="100" value={progress.percent.to_string()} aria-label={t.s(msg::SIZING_PROGRESS)} />
             <span class="lab">{ text }</span>
         </span>
     }
@@ -165,12 +165,11 @@ fn progress_bar(t: T, progress: &Progress) -> Html {
 
 /// Explains that a run does not fit in memory, and what would be measured instead.
 fn offer(t: T, plan: Plan) -> Html {
-    let values = [
-        ("memory", size(plan.parameters.memory_estimate())),
-        ("limit", size(MEMORY_LIMIT)),
-        ("cluster", figures::cluster(t, plan.measured().nodes, plan.measured().pods)),
-    ];
-    html! { <p class="sz-warning" data-cell="offer">{ t.f("sizing.offer", &values) }</p> }
+    let (memory, limit) = (size(plan.parameters.memory_estimate()), size(MEMORY_LIMIT));
+    let cluster = figures::cluster(t, plan.measured().nodes, plan.measured().pods);
+    html! {
+        <p class="sz-warning" data-cell="offer">{ say!(t, msg::SIZING_OFFER, cluster, limit, memory) }</p>
+    }
 }
 
 /// Renders what is shown before the first run: questions that each set the parameters and start one.
@@ -181,26 +180,26 @@ fn introduction(ui: &Ui) -> Html {
         (
             "quota",
             Question::Size,
-            t.f("sizing.example.quota", &[("quota", size(medium.quota_bytes()))]),
+            say!(t, msg::SIZING_EXAMPLE_QUOTA, quota = size(medium.quota_bytes())),
             Parameters { compaction_minutes: 0, ..medium },
         ),
         (
             "disk",
             Question::Latency,
-            t.s("sizing.example.disk").into(),
+            t.s(msg::SIZING_EXAMPLE_DISK).into(),
             Parameters { disk_latency_ms: 50, ..small },
         ),
         (
             "watchers",
             Question::FanOut,
-            t.s("sizing.example.watchers").into(),
+            t.s(msg::SIZING_EXAMPLE_WATCHERS).into(),
             Parameters { watchers: 100, ..small },
         ),
     ];
     html! {
         <div class="sz-introduction">
-            <p>{ t.s("sizing.introduction") }</p>
-            <h4>{ t.s("sizing.examples") }</h4>
+            <p>{ t.s(msg::SIZING_INTRODUCTION) }</p>
+            <h4>{ t.s(msg::SIZING_EXAMPLES) }</h4>
             <ul>
                 { for examples.map(|(name, question, text, parameters)| {
                 let ui = ui.clone();
@@ -219,15 +218,15 @@ fn introduction(ui: &Ui) -> Html {
 /// Renders the detail panel, which describes the load.
 pub fn detail(t: T) -> Html {
     let items = [
-        "sizing.load.nodes",
-        "sizing.load.pods",
-        "sizing.load.updates",
-        "sizing.load.rest",
-        "sizing.load.separate",
+        msg::SIZING_LOAD_NODES,
+        msg::SIZING_LOAD_PODS,
+        msg::SIZING_LOAD_UPDATES,
+        msg::SIZING_LOAD_REST,
+        msg::SIZING_LOAD_SEPARATE,
     ];
     html! {
-        <div class="sz-detail scroll" tabindex="0" role="group" aria-label={t.s("sizing.load.title")}>
-            <h3>{ t.s("sizing.load.title") }</h3>
+        <div class="sz-detail scroll" tabindex="0" role="group" aria-label={t.s(msg::SIZING_LOAD_TITLE)}>
+            <h3>{ t.s(msg::SIZING_LOAD_TITLE) }</h3>
             <ul>{ for items.map(|key| html! { <li>{ t.s(key) }</li> }) }</ul>
         </div>
     }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use i18n::{T, num, size};
+use i18n::{T, msg, num, size};
 use protocol::sizing::{Projection, Report, Term};
 use yew::prelude::*;
 
@@ -16,19 +16,19 @@ const STEPS: u32 = 50;
 /// Renders a run's projections. With `table`, a table replaces the chart.
 pub fn render(t: T, report: &Report, table: bool) -> Html {
     let projection = &report.projected.requested;
-    let label = t.s("sizing.chart.growth");
+    let label = t.s(msg::SIZING_CHART_GROWTH);
     html! {
         <>
-            <h4>{ t.s("sizing.terms") }</h4>
+            <h4>{ t.s(msg::SIZING_TERMS) }</h4>
             { terms(t, projection) }
-            <h4>{ t.s("sizing.formula") }</h4>
+            <h4>{ t.s(msg::SIZING_FORMULA) }</h4>
             { formulas(t, projection) }
             if projection.seconds_to_quota > 0 {
                 <h4>{ label }</h4>
                 <Chart {t} {label} data={Rc::new(growth(t, projection))} group="sizing-projection" {table} />
             }
             if !report.projected.larger.is_empty() {
-                <h4>{ t.s("sizing.larger") }</h4>
+                <h4>{ t.s(msg::SIZING_LARGER) }</h4>
                 { larger(t, &report.projected.larger) }
             }
         </>
@@ -37,12 +37,12 @@ pub fn render(t: T, report: &Report, table: bool) -> Html {
 
 fn terms(t: T, projection: &Projection) -> Html {
     let head = [
-        "sizing.resource",
-        "sizing.term.share",
-        "sizing.term.changes",
-        "sizing.term.change-bytes",
-        "sizing.term.objects",
-        "sizing.term.object-bytes",
+        msg::SIZING_RESOURCE,
+        msg::SIZING_TERM_SHARE,
+        msg::SIZING_TERM_CHANGES,
+        msg::SIZING_TERM_CHANGE_BYTES,
+        msg::SIZING_TERM_OBJECTS,
+        msg::SIZING_TERM_OBJECT_BYTES,
     ];
     let row = |term: &Term| {
         let numbers =
@@ -51,7 +51,7 @@ fn terms(t: T, projection: &Projection) -> Html {
         name.into_iter().chain(numbers.map(decimal)).collect()
     };
     figures::table(
-        t.s("sizing.terms"),
+        t.s(msg::SIZING_TERMS),
         &head.map(|key| t.s(key)),
         projection.terms.iter().map(row).collect(),
         Some(0),
@@ -71,20 +71,20 @@ fn formulas(t: T, p: &Projection) -> Html {
     let changes = sum(|term| (term.changes_per_second, term.bytes_per_change));
     let mut lines = vec![
         (
-            "sizing.formula.initial",
+            msg::SIZING_FORMULA_INITIAL,
             format!("{} + {} × ({objects})", size(p.empty_bytes), decimal(p.initial_overhead)),
             initial.clone(),
         ),
-        ("sizing.formula.growth", format!("{} × ({changes})", decimal(p.growth_overhead)), growth.clone()),
+        (msg::SIZING_FORMULA_GROWTH, format!("{} × ({changes})", decimal(p.growth_overhead)), growth.clone()),
         (
-            "sizing.formula.time",
+            msg::SIZING_FORMULA_TIME,
             format!("({} − {initial}) ÷ {growth}", size(p.quota_bytes)),
             period(t, p.seconds_to_quota),
         ),
     ];
     if let Some((history, steady)) = p.history_seconds.zip(p.steady_bytes) {
         lines.push((
-            "sizing.formula.steady",
+            msg::SIZING_FORMULA_STEADY,
             format!("{initial} + {growth} × {}\u{a0}s", num(history)),
             size(steady),
         ));
@@ -96,7 +96,7 @@ fn formulas(t: T, p: &Projection) -> Html {
                 <div><dt>{ t.s(words) }</dt><dd>{ numbers }{ " " }<b>{ format!("≈\u{a0}{result}") }</b></dd></div>
             }) }
             </dl>
-            <p class="lab">{ t.s("sizing.formula.overhead") }</p>
+            <p class="lab">{ t.s(msg::SIZING_FORMULA_OVERHEAD) }</p>
         </>
     }
 }
@@ -118,20 +118,20 @@ fn growth(t: T, p: &Projection) -> ChartData {
             ..Series::new(label.to_owned(), times.iter().map(size).collect(), color)
         }
     };
-    let mut series = vec![line(t.s("sizing.series.uncompacted"), p.quota_bytes, 0)];
-    series.extend(p.steady_bytes.map(|steady| line(t.s("sizing.series.compacted"), steady, 2)));
+    let mut series = vec![line(t.s(msg::SIZING_SERIES_UNCOMPACTED), p.quota_bytes, 0)];
+    series.extend(p.steady_bytes.map(|steady| line(t.s(msg::SIZING_SERIES_COMPACTED), steady, 2)));
     let quota = p.quota_bytes as f64;
-    let threshold = Some(Threshold { label: t.s("storage.quota").into(), value: quota });
+    let threshold = Some(Threshold { label: t.s(msg::STORAGE_QUOTA).into(), value: quota });
     ChartData { unit: Unit::Bytes, times, series, threshold, marks: Vec::new(), min_top: quota }
 }
 
 fn larger(t: T, projections: &[Projection]) -> Html {
     let head = [
-        "cluster.title",
-        "sizing.larger.initial",
-        "sizing.larger.growth",
-        "sizing.larger.time",
-        "sizing.larger.steady",
+        msg::CLUSTER_TITLE,
+        msg::SIZING_LARGER_INITIAL,
+        msg::SIZING_LARGER_GROWTH,
+        msg::SIZING_LARGER_TIME,
+        msg::SIZING_LARGER_STEADY,
     ];
     let compacts = projections.iter().any(|p| p.steady_bytes.is_some());
     let row = |p: &Projection| {
@@ -142,5 +142,5 @@ fn larger(t: T, projections: &[Projection]) -> Html {
         std::iter::once(figures::cluster(t, p.nodes, p.pods)).chain(figures).collect()
     };
     let head = &head.map(|key| t.s(key))[..if compacts { 5 } else { 4 }];
-    figures::table(t.s("sizing.larger"), head, projections.iter().map(row).collect(), None)
+    figures::table(t.s(msg::SIZING_LARGER), head, projections.iter().map(row).collect(), None)
 }

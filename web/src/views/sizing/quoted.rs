@@ -1,6 +1,6 @@
 //! The quoted figures: published hardware recommendations.
 
-use i18n::{T, num};
+use i18n::{T, msg, num, say};
 use protocol::sizing::{Quoted, Recommendation};
 use yew::prelude::*;
 
@@ -9,13 +9,13 @@ use super::figures::{self, tier_name};
 /// Renders the recommendations, and marks the tier that the cluster fits.
 pub fn render(t: T, quoted: &Quoted) -> Html {
     let head = [
-        "sizing.tier",
-        "sizing.parameter.nodes",
-        "sizing.parameter.pods",
-        "sizing.parameter.members",
-        "sizing.quoted.cpus",
-        "sizing.quoted.memory",
-        "sizing.quoted.disk",
+        msg::SIZING_TIER,
+        msg::SIZING_PARAMETER_NODES,
+        msg::SIZING_PARAMETER_PODS,
+        msg::SIZING_PARAMETER_MEMBERS,
+        msg::SIZING_QUOTED_CPUS,
+        msg::SIZING_QUOTED_MEMORY,
+        msg::SIZING_QUOTED_DISK,
     ];
     let row = |row: &Recommendation| {
         vec![
@@ -30,11 +30,14 @@ pub fn render(t: T, quoted: &Quoted) -> Html {
     };
     let current = quoted.rows.iter().position(|row| Some(row.tier) == quoted.tier);
     let fit = match quoted.tier {
-        Some(tier) => t.f("sizing.quoted.tier", &[("tier", tier_name(t, tier).into())]),
-        None => t.s("sizing.quoted.beyond").into(),
+        Some(tier) => say!(t, msg::SIZING_QUOTED_TIER, tier = tier_name(t, tier)),
+        None => t.s(msg::SIZING_QUOTED_BEYOND).into(),
     };
     let rows = quoted.rows.iter().map(row).collect();
     html! {
-        <>{ figures::table(t.s("sizing.quoted"), &head.map(|key| t.s(key)), rows, current) }<p>{ fit }</p></>
+        <>
+            { figures::table(t.s(msg::SIZING_QUOTED), &head.map(|key| t.s(key)), rows, current) }
+            <p>{ fit }</p>
+        </>
     }
 }

@@ -1,6 +1,6 @@
 //! The results of one run, or of two side by side.
 
-use i18n::T;
+use i18n::{T, msg};
 use protocol::lesson::SizingTab;
 use protocol::sizing::Report;
 use web_sys::HtmlSelectElement;
@@ -51,7 +51,7 @@ pub fn results(props: &Props) -> Html {
                 { for runs.iter().map(|run| summary::render(ui, run, shown.question)) }
             </div>
             <div class="sz-tools">
-                <Seg label={t.s("sizing.kind")} {options} chosen={*tab as usize} {choose} />
+                <Seg label={t.s(msg::SIZING_KIND)} {options} chosen={*tab as usize} {choose} />
                 <span class="sp" />
                 if *tab != SizingTab::Quoted { <TableToggle ui={ui.clone()} table={*table} /> }
             </div>
@@ -87,19 +87,19 @@ fn selectors(Props { ui, runs, shown, compared, .. }: &Props) -> Html {
             }
         }
     };
-    let none = option(String::new(), t.s("sizing.compare.none").into(), compared.is_none());
+    let none = option(String::new(), t.s(msg::SIZING_COMPARE_NONE).into(), compared.is_none());
     let others =
         runs.iter().filter(|run| *run != shown).map(|run| of_run(run, Some(run) == compared.as_ref()));
     html! {
         <div class="sz-tools">
             <label>
-                { t.s("sizing.show") }
+                { t.s(msg::SIZING_SHOW) }
                 <select class="sm" name="shown" onchange={onchange(|number| number.map(SizingAction::Show))}>
                     { for runs.iter().map(|run| of_run(run, run == shown)) }
                 </select>
             </label>
             <label>
-                { t.s("sizing.compare") }
+                { t.s(msg::SIZING_COMPARE) }
                 <select
                     class="sm"
                     name="compared"
@@ -114,11 +114,11 @@ fn selectors(Props { ui, runs, shown, compared, .. }: &Props) -> Html {
 
 fn differences(t: T, a: &Run, b: &Run) -> Html {
     let rows = form::differences(t, a.plan.parameters, b.plan.parameters);
-    let title = t.s("sizing.differences");
+    let title = t.s(msg::SIZING_DIFFERENCES);
     html! {
         <div class="sz-differences" data-cell="differences">
             if rows.is_empty() {
-                <p class="ink2">{ t.s("sizing.differences.none") }</p>
+                <p class="ink2">{ t.s(msg::SIZING_DIFFERENCES_NONE) }</p>
             } else {
                 { figures::table(title, &[title, &run_name(t, a.number), &run_name(t, b.number)], rows, None) }
             }

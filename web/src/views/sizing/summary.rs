@@ -1,6 +1,6 @@
 //! A run's outcome in brief: the answer to its question, and what went wrong.
 
-use i18n::{T, num, percent, size};
+use i18n::{Msg, T, msg, num, percent, say, size, vars};
 use protocol::lesson::SizingTab;
 use protocol::sizing::{MarkKind, Measured, Report};
 use yew::prelude::*;
@@ -24,7 +24,7 @@ pub fn render(ui: &Ui, run: &Run, question: Question) -> Html {
                     data-do="sizing-csv"
                     onclick={move |_| host::download(&name, csv.as_bytes())}
                 >
-                    { t.s("sizing.export") }
+                    { t.s(msg::SIZING_EXPORT) }
                 </button>
             }
         }
@@ -64,7 +64,7 @@ fn cards(t: T, run: &Run, question: Question) -> Html {
                 } }
                 if run.plan.divisor > 1 {
                     <p class="strong" data-cell="scaled">
-                        { t.f("sizing.scaled", &[("cluster", figures::cluster(t, measured.nodes, measured.pods))]) }
+                        { say!(t, msg::SIZING_SCALED, cluster = figures::cluster(t, measured.nodes, measured.pods)) }
                     </p>
                 }
             </div>
@@ -81,29 +81,29 @@ fn cards(t: T, run: &Run, question: Question) -> Html {
 /// Renders the placeholder of figures that only a finished run has.
 pub fn no_report(t: T, run: &Run) -> Html {
     let running = matches!(run.status, Status::Running(_));
-    html! { <p class="ink2">{ if running { t.s("sizing.pending") } else { t.s("sizing.unfinished") } }</p> }
+    html! {
+        <p class="ink2">{ if running { t.s(msg::SIZING_PENDING) } else { t.s(msg::SIZING_UNFINISHED) } }</p>
+    }
 }
 
 fn database(t: T, run: &Run) -> Html {
     let Some(last) = run.samples().last() else {
         return match run.status {
-            Status::Running(_) => html! { <p class="ink2">{ t.s("sizing.no-samples") }</p> },
+            Status::Running(_) => html! { <p class="ink2">{ t.s(msg::SIZING_NO_SAMPLES) }</p> },
             _ => no_report(t, run),
         };
     };
     let (measured, bytes) = (run.plan.measured(), last.db_size_bytes);
     let quota = measured.quota_bytes();
-    let values = [
-        ("used", size(last.db_size_in_use_bytes)),
-        ("percent", percent(bytes, quota)),
-        ("quota", size(quota)),
-    ];
+    let used = size(last.db_size_in_use_bytes);
     html! {
         <>
             <p class="sz-headline" data-cell="db-size" data-bytes={bytes.to_string()}>
-                { t.f("sizing.size", &[("size", size(bytes)), ("time", period(t, last.seconds.into()))]) }
+                { say!(t, msg::SIZING_SIZE, size = size(bytes), time = period(t, last.seconds.into())) }
             </p>
-            <p>{ t.f("sizing.size.share", &values) }</p>
+            <p>
+                { say!(t, msg::SIZING_SIZE_SHARE, percent = percent(bytes, quota), quota = size(quota), used) }
+            </p>
         </>
     }
 }
@@ -117,14 +117,14 @@ fn answer(t: T, run: &Run, answer: impl Fn(&Report) -> Answer) -> Html {
 /// Reports the requests that failed, because the figures then describe less load than was requested.
 fn failures(t: T, measured: &Measured) -> Html {
     let alarm = measured.marks.iter().find(|mark| mark.kind == MarkKind::QuotaExceeded);
-    let count = |key, n: u32| (n > 0).then(|| t.f(key, &[("n", num(n))]));
+    let count = |key: Msg<vars::N>, n: u32| (n > 0).then(|| say!(t, key, n = num(n)));
     let sentences = [
         alarm.map(|mark| match mark.seconds {
-            0 => t.s("sizing.nospace.load").to_owned(),
-            seconds => t.f("sizing.nospace", &[("time", period(t, seconds.into()))]),
+            0 => t.s(msg::SIZING_NOSPACE_LOAD).to_owned(),
+            seconds => say!(t, msg::SIZING_NOSPACE, time = period(t, seconds.into())),
         }),
-        count("sizing.not-created", measured.objects_not_created),
-        count("sizing.failed-requests", measured.failed_requests),
+        count(msg::SIZING_NOT_CREATED, measured.objects_not_created),
+        count(msg::SIZING_FAILED_REQUESTS, measured.failed_requests),
     ];
     let text = sentences.into_iter().flatten().collect::<Vec<_>>().join(" ");
     html! {
@@ -141,18 +141,20 @@ fn interruption(ui: &Ui, run: &Run, why: &Interruption) -> Html {
     let t = ui.t;
     match why {
         Interruption::Cancelled => {
-            html! { <p class="sz-warning" data-cell="cancelled">{ t.s("sizing.cancelled") }</p> }
+            html! { <p class="sz-warning" data-cell="cancelled">{ t.s(msg::SIZING_CANCELLED) }</p> }
         }
         Interruption::Failed(error) => {
-            html! { <p class="err" role="alert">{ t.s("sizing.failed") }<code lang="en">{ error }</code></p> }
+            html! {
+                <p class="err" role="alert">{ t.s(msg::SIZING_FAILED) }<code lang="en">{ error }</code></p>
+            }
         }
         Interruption::OutOfMemory { bytes } => {
             let (ui, plan) = (ui.clone(), run.smaller_plan());
             html! {
                 <div class="err" data-cell="out-of-memory">
-                    <p role="alert">{ t.f("sizing.out-of-memory", &[("size", size(*bytes))]) }</p>
+                    <p role="alert">{ say!(t, msg::SIZING_OUT_OF_MEMORY, size = size(*bytes)) }</p>
                     <button class="btn sm" data-do="sizing-smaller" onclick={move |_| start(&ui, plan)}>
-                        { t.s("sizing.project") }
+                        { t.s(msg::SIZING_PROJECT) }
                     </button>
                 </div>
             }

@@ -9,15 +9,15 @@ use super::sizes::segment;
 use crate::state::view::{KeysAction, ViewAction, ViewKind};
 use crate::state::views::storage::{Listing, StorageAction};
 use crate::ui::{Ui, key_text};
-use i18n::{num, size};
+use i18n::{Msg, msg, num, say, size};
 
-const LISTINGS: [(Listing, &str); 6] = [
-    (Listing::Resources, "storage.by.resource"),
-    (Listing::Namespaces, "storage.by.namespace"),
-    (Listing::LargestKeys, "storage.by.largest"),
-    (Listing::MostRewrittenKeys, "storage.by.rewritten"),
-    (Listing::UnencryptedSecrets, "storage.by.secrets"),
-    (Listing::Undecodable, "storage.by.undecodable"),
+const LISTINGS: [(Listing, Msg); 6] = [
+    (Listing::Resources, msg::STORAGE_BY_RESOURCE),
+    (Listing::Namespaces, msg::STORAGE_BY_NAMESPACE),
+    (Listing::LargestKeys, msg::STORAGE_BY_LARGEST),
+    (Listing::MostRewrittenKeys, msg::STORAGE_BY_REWRITTEN),
+    (Listing::UnencryptedSecrets, msg::STORAGE_BY_SECRETS),
+    (Listing::Undecodable, msg::STORAGE_BY_UNDECODABLE),
 ];
 
 /// Opens a key's history, with a revision of it selected.
@@ -63,23 +63,26 @@ pub fn panel(ui: &Ui, database: &Database, listing: Listing) -> Html {
     html! {
         <section class="listing">
             <div class="section-head">
-                <select data-do="listing" aria-label={t.s("storage.by")} {onchange}>
+                <select data-do="listing" aria-label={t.s(msg::STORAGE_BY)} {onchange}>
                     for (option, title) in LISTINGS {
-                        <option key={format!("{title}{}", option == listing)} selected={option == listing}>
+                        <option
+                            key={format!("{option:?}{}", option == listing)}
+                            selected={option == listing}
+                        >
                             { t.s(title) }
                         </option>
                     }
                 </select>
                 if !items.is_empty() && listing != Listing::LargestKeys {
-                    <span class="lab">{ t.s("storage.by.note") }</span>
+                    <span class="lab">{ t.s(msg::STORAGE_BY_NOTE) }</span>
                 }
             </div>
-            <ol class="scroll" tabindex="0" aria-label={t.s("storage.by")}>
+            <ol class="scroll" tabindex="0" aria-label={t.s(msg::STORAGE_BY)}>
                 { for items.iter().map(|item| usage(ui, item, largest, listing)) }
                 { for undecodable.iter().map(|row| undecodable_row(ui, row)) }
-                if shown == 0 { <li class="ink2">{ t.s("storage.by.none") }</li> }
+                if shown == 0 { <li class="ink2">{ t.s(msg::STORAGE_BY_NONE) }</li> }
                 if count > shown as u64 {
-                    <li class="ink2">{ t.f("storage.by.more", &[("n", num(count - shown as u64))]) }</li>
+                    <li class="ink2">{ say!(t, msg::STORAGE_BY_MORE, n = num(count - shown as u64)) }</li>
                 }
             </ol>
         </section>
@@ -99,19 +102,19 @@ fn usage(ui: &Ui, item: &Usage, largest: u64, listing: Listing) -> Html {
     let t = ui.t;
     let is_group = matches!(listing, Listing::Resources | Listing::Namespaces);
     let count = match is_group {
-        true => t.f("storage.by.keys", &[("n", num(item.keys))]),
-        false if item.keys == 0 && listing == Listing::UnencryptedSecrets => t.s("storage.by.old").into(),
-        false if item.keys == 0 => t.s("storage.by.deleted").into(),
-        false => t.f("storage.by.revisions", &[("n", num(item.rows))]),
+        true => say!(t, msg::STORAGE_BY_KEYS, n = num(item.keys)),
+        false if item.keys == 0 && listing == Listing::UnencryptedSecrets => t.s(msg::STORAGE_BY_OLD).into(),
+        false if item.keys == 0 => t.s(msg::STORAGE_BY_DELETED).into(),
+        false => say!(t, msg::STORAGE_BY_REVISIONS, n = num(item.rows)),
     };
     let split =
-        t.f("storage.by.split", &[("current", size(item.current_bytes)), ("old", size(item.old_bytes))]);
+        say!(t, msg::STORAGE_BY_SPLIT, current = size(item.current_bytes), old = size(item.old_bytes));
     html! {
         <li>
             if !is_group {
                 { key_link(ui, &item.name, item.last_value) }
             } else if item.name.is_empty() {
-                <span class="name">{ t.s("storage.by.unnamed") }</span>
+                <span class="name">{ t.s(msg::STORAGE_BY_UNNAMED) }</span>
             } else {
                 <span class="name" lang="en">{ key_text(&item.name) }</span>
             }
@@ -138,10 +141,10 @@ fn undecodable_row(ui: &Ui, row: &UndecodableRow) -> Html {
             <span
                 class="lab"
             >
-                { t.f("storage.row.revision", &[("revision", num(row.revision.unsigned_abs()))]) }
+                { say!(t, msg::STORAGE_ROW_REVISION, revision = num(row.revision.unsigned_abs())) }
             </span>
             <button class="l" onclick={show_page}>
-                { t.f("storage.page.number", &[("id", num(page))]) }
+                { say!(t, msg::STORAGE_PAGE_NUMBER, id = num(page)) }
             </button>
             <code class="lab reason" lang="en">{ &row.error }</code>
         </li>

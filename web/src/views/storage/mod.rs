@@ -9,6 +9,7 @@ mod sizes;
 
 use std::cell::RefCell;
 
+use i18n::{Msg, msg, say};
 use protocol::lesson::StorageTab;
 use protocol::query::storage::Owner;
 use protocol::query::{Cluster, DatabaseQuery, RaftRole};
@@ -29,10 +30,10 @@ use crate::ui::{Seg, Ui};
 
 /// Below this height, in px, a wide view shows one section at a time.
 const MIN_FULL_HEIGHT: i32 = 480;
-const TABS: [(StorageTab, &str); 3] = [
-    (StorageTab::Pages, "storage.tab.pages"),
-    (StorageTab::Space, "storage.tab.space"),
-    (StorageTab::Maintenance, "storage.tab.maintenance"),
+const TABS: [(StorageTab, Msg); 3] = [
+    (StorageTab::Pages, msg::STORAGE_TAB_PAGES),
+    (StorageTab::Space, msg::STORAGE_TAB_SPACE),
+    (StorageTab::Maintenance, msg::STORAGE_TAB_MAINTENANCE),
 ];
 
 #[derive(Properties, PartialEq)]
@@ -83,7 +84,12 @@ pub fn storage_view(props: &Props) -> Html {
             { page_map::patterns() }
             { header(props, tabbed, database.is_some()) }
             if let Some(database) = &database {
-                <div class="storage-body scroll" tabindex="0" role="group" aria-label={t.s("storage.title")}>
+                <div
+                    class="storage-body scroll"
+                    tabindex="0"
+                    role="group"
+                    aria-label={t.s(msg::STORAGE_TITLE)}
+                >
                     { sizes::file(ui, database) }
                     { sizes::limits(ui, database, &props.cluster.members, props.paused) }
                     if shows(StorageTab::Pages) {
@@ -101,9 +107,7 @@ pub fn storage_view(props: &Props) -> Html {
                     if shows(StorageTab::Maintenance) { { previews::panels(ui, database, props.paused) } }
                 </div>
             } else if let Some(member) = stopped {
-                <p class="pad ink2" role="status">
-                    { t.f("storage.stopped", &[("name", member.name.clone())]) }
-                </p>
+                <p class="pad ink2" role="status">{ say!(t, msg::STORAGE_STOPPED, name = member.name) }</p>
             }
         </div>
     }
@@ -127,10 +131,10 @@ fn header(props: &Props, tabbed: bool, loaded: bool) -> Html {
         move |_| view.dispatch(ViewAction::Files(FilesAction::Download(Some(Download::Snapshot(member)))));
     html! {
         <div class="ph">
-            <h3>{ t.s("storage.title") }</h3>
+            <h3>{ t.s(msg::STORAGE_TITLE) }</h3>
             if !members.is_empty() && !props.read_only {
                 <Seg
-                    label={t.s("storage.member")}
+                    label={t.s(msg::STORAGE_MEMBER)}
                     options={members}
                     chosen={selection.member}
                     choose={choose_member}
@@ -141,7 +145,7 @@ fn header(props: &Props, tabbed: bool, loaded: bool) -> Html {
             }
             if tabbed {
                 <Seg
-                    label={t.s("view.section")}
+                    label={t.s(msg::VIEW_SECTION)}
                     options={TABS.map(|(_, title)| AttrValue::from(t.s(title))).to_vec()}
                     chosen={TABS.iter().position(|(tab, _)| *tab == selection.tab).unwrap_or(0)}
                     choose={choose_tab}
@@ -152,7 +156,7 @@ fn header(props: &Props, tabbed: bool, loaded: bool) -> Html {
             />
             if !props.read_only {
                 <button class="btn sm" data-do="save-snapshot" disabled={!loaded} onclick={save}>
-                    { t.s("storage.save") }
+                    { t.s(msg::STORAGE_SAVE) }
                 </button>
             }
             <button
@@ -160,7 +164,7 @@ fn header(props: &Props, tabbed: bool, loaded: bool) -> Html {
                 data-do="open-snapshot"
                 onclick={upload::on_click(ui, Target::Snapshot)}
             >
-                { t.s("snapshot.open") }
+                { t.s(msg::SNAPSHOT_OPEN) }
             </button>
         </div>
     }

@@ -4,13 +4,12 @@ use protocol::query::storage::{Page, PageRef, PageUse, Row, RowState};
 use yew::prelude::*;
 
 use super::listing::open_key;
-use super::page_map::use_name;
 use super::select;
 use crate::query::{self, QueryState, use_query};
 use crate::state::view::ViewKind;
 use crate::state::views::storage::{StorageAction, StorageSelection};
 use crate::ui::{Ui, key_text};
-use i18n::{T, num, size};
+use i18n::{Msg, T, msg, num, say, size, terms};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -21,10 +20,7 @@ pub struct Props {
 
 /// Returns a page's number and use, such as "Page 7: leaf, current data".
 pub fn title(t: T, page: &Page) -> String {
-    t.f(
-        "storage.page.title",
-        &[("id", num(page.id)), ("use", t.f(&format!("storage.use.{}", use_name(page.usage)), &[]))],
-    )
+    say!(t, msg::STORAGE_PAGE_TITLE, id = num(page.id), usage = t.s(terms::page_use(page.usage)))
 }
 
 #[component(PageDetail)]
@@ -36,9 +32,9 @@ pub fn page_detail(Props { ui, selection }: &Props) -> Html {
     }
     let Some(page) = &page.found() else {
         let text = if matches!(selected, Some(PageRef::Row { .. })) {
-            "storage.page.no-row"
+            msg::STORAGE_PAGE_NO_ROW
         } else {
-            "storage.page.select"
+            msg::STORAGE_PAGE_SELECT
         };
         return html! { <p class="pad ink2">{ t.s(text) }</p> };
     };
@@ -50,8 +46,7 @@ pub fn page_detail(Props { ui, selection }: &Props) -> Html {
             </button>
         }
     };
-    let fact =
-        |name: &'static str, value: Html| html! { <div><dt>{ t.s(name) }</dt><dd>{ value }</dd></div> };
+    let fact = |name: Msg, value: Html| html! { <div><dt>{ t.s(name) }</dt><dd>{ value }</dd></div> };
     let capacity = u64::from(page.page_size) * (1 + u64::from(page.overflow));
     let is_selected = |row: &Row| match selected {
         Some(PageRef::Row { key, revision }) => {
@@ -65,41 +60,40 @@ pub fn page_detail(Props { ui, selection }: &Props) -> Html {
     let (first, rest) = rows.split_at(rows.len().min(1));
     let other_keys: Vec<_> = page.other_keys.iter().map(|key| key_text(key)).collect();
     let offset = page.id * u64::from(page.page_size);
-    let fill = [("used", num(page.used_bytes)), ("capacity", num(capacity))];
+    let overflow = say!(t, msg::STORAGE_PAGE_PAGES, n = num(page.overflow));
+    let fill = say!(t, msg::STORAGE_PAGE_FILL, capacity = num(capacity), used = num(page.used_bytes));
     let children = page.children.iter().copied().map(link);
     html! {
         <div
             class="page-detail scroll"
             tabindex="0"
             role="group"
-            aria-label={t.s("detail.page")}
+            aria-label={t.s(msg::DETAIL_PAGE)}
             data-page={page.id.to_string()}
         >
             <h3>{ title(t, page) }</h3>
             <ul class="page-rows">{ for first.iter().map(|r| row(ui, r, is_selected(r))) }</ul>
             <dl class="facts">
-                { fact("storage.page.offset", html! { <code>{ format!("{offset:#x}") }</code> }) }
-                if page.overflow > 0 {
-                    { fact("storage.page.overflow", t.f("storage.page.pages", &[("n", num(page.overflow))]).into()) }
-                }
+                { fact(msg::STORAGE_PAGE_OFFSET, html! { <code>{ format!("{offset:#x}") }</code> }) }
+                if page.overflow > 0 { { fact(msg::STORAGE_PAGE_OVERFLOW, overflow.into()) } }
                 if !matches!(page.usage, PageUse::Free | PageUse::Pending) {
-                    { fact("storage.page.used", t.f("storage.page.fill", &fill).into()) }
+                    { fact(msg::STORAGE_PAGE_USED, fill.into()) }
                 }
                 if !page.bucket.is_empty() {
-                    { fact("storage.page.bucket", html! { <code lang="en">{ &page.bucket }</code> }) }
+                    { fact(msg::STORAGE_PAGE_BUCKET, html! { <code lang="en">{ &page.bucket }</code> }) }
                 }
                 if let Some((transaction, root)) = page.meta {
-                    { fact("storage.page.transaction", num(transaction).into()) }
-                    { fact("storage.page.root", link(root)) }
+                    { fact(msg::STORAGE_PAGE_TRANSACTION, num(transaction).into()) }
+                    { fact(msg::STORAGE_PAGE_ROOT, link(root)) }
                 }
                 if !page.children.is_empty() {
-                    { fact("storage.page.children", html! { <span class="children">{ for children }</span> }) }
+                    { fact(msg::STORAGE_PAGE_CHILDREN, html! { <span class="children">{ for children }</span> }) }
                 }
                 if !other_keys.is_empty() {
-                    { fact("storage.keys", html! { <code lang="en">{ other_keys.join(" ") }</code> }) }
+                    { fact(msg::STORAGE_KEYS, html! { <code lang="en">{ other_keys.join(" ") }</code> }) }
                 }
             </dl>
-            <p class="explanation">{ t.f(&format!("storage.about.{}", use_name(page.usage)), &[]) }</p>
+            <p class="explanation">{ t.s(terms::page_use_about(page.usage)) }</p>
             <ul class="page-rows">{ for rest.iter().map(|r| row(ui, r, false)) }</ul>
         </div>
     }
@@ -107,13 +101,13 @@ pub fn page_detail(Props { ui, selection }: &Props) -> Html {
 
 fn row(ui: &Ui, row: &Row, selected: bool) -> Html {
     let t = ui.t;
-    let revision = ("revision", num(row.revision.unsigned_abs()));
+    let revision = num(row.revision.unsigned_abs());
     let (class, state) = match row.state {
-        RowState::Current => ("current", t.f("storage.row.current", &[revision])),
+        RowState::Current => ("current", say!(t, msg::STORAGE_ROW_CURRENT, revision)),
         RowState::Superseded(by) => {
-            ("old", t.f("storage.row.superseded", &[revision, ("by", num(by.unsigned_abs()))]))
+            ("old", say!(t, msg::STORAGE_ROW_SUPERSEDED, by = num(by.unsigned_abs()), revision))
         }
-        RowState::Tombstone => ("old", t.f("storage.row.tombstone", &[revision])),
+        RowState::Tombstone => ("old", say!(t, msg::STORAGE_ROW_TOMBSTONE, revision)),
     };
     let open = |view| {
         let (ui, key, revision) = (ui.clone(), row.key.clone(), row.revision);
@@ -124,12 +118,12 @@ fn row(ui: &Ui, row: &Row, selected: bool) -> Html {
             <code lang="en">{ key_text(&row.key) }</code>
             <span><i {class} />{ state }</span>
             <span class="lab">
-                { t.f("storage.row.position", &[("size", size(row.size.into())), ("offset", num(row.offset))]) }
+                { say!(t, msg::STORAGE_ROW_POSITION, size = size(row.size.into()), offset = num(row.offset)) }
             </span>
             <span class="row wrap">
                 if row.state != RowState::Tombstone {
                     <button class="l" data-do="open-bytes" onclick={open(ViewKind::Bytes)}>
-                        { t.s("storage.row.bytes") }
+                        { t.s(msg::STORAGE_ROW_BYTES) }
                     </button>
                 }
                 <button
@@ -137,7 +131,7 @@ fn row(ui: &Ui, row: &Row, selected: bool) -> Html {
                     data-do="open-keys"
                     onclick={open(ViewKind::Keys)}
                 >
-                    { t.s("storage.row.history") }
+                    { t.s(msg::STORAGE_ROW_HISTORY) }
                 </button>
             </span>
         </li>

@@ -14,9 +14,9 @@ use crate::components::size::use_size;
 use crate::state::Ptr;
 use crate::state::views::storage::StorageAction;
 use crate::ui::Ui;
-use i18n::num;
+use i18n::{msg, num, say, terms};
 
-/// Each use of a page: its CSS class, which is also the end of its locale key, and the letter on its cells.
+/// Each use of a page: its CSS class, and the letter on its cells.
 const USES: [(PageUse, &str, &str); 9] = [
     (PageUse::Meta, "meta", "M"),
     (PageUse::Freelist, "freelist", "F"),
@@ -30,11 +30,6 @@ const USES: [(PageUse, &str, &str); 9] = [
 ];
 /// The smallest pitch at which letters are drawn, in px.
 const LETTER_PITCH: usize = 14;
-
-/// Returns the name of a page's use in CSS classes and locale keys.
-pub fn use_name(usage: PageUse) -> &'static str {
-    USES.iter().find(|(other, ..)| *other == usage).map_or("", |(_, name, _)| name)
-}
 
 /// Square cells in rows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -192,24 +187,31 @@ pub fn page_map_panel(Props { ui, database, extent, zoomed_map, page }: &Props) 
         (last >= first && cell(page.id) < count)
             .then(|| grid.outline(cell(page.id), cell(last).min(count - 1)))
     });
-    let counts = [("n", num(pages)), ("size", num(database.page_size)), ("each", num(step))];
     let caption = match zoomed_map {
-        Some(map) => t.f(
-            "storage.map.range",
-            &[("from", num(first)), ("to", num((first + map.pages).saturating_sub(1)))],
+        Some(map) => say!(
+            t,
+            msg::STORAGE_MAP_RANGE,
+            from = num(first),
+            to = num((first + map.pages).saturating_sub(1))
         ),
-        None if step > 1 => t.f("storage.map.grouped", &counts),
-        None => t.f("storage.map.pages", &counts),
+        None if step > 1 => say!(
+            t,
+            msg::STORAGE_MAP_GROUPED,
+            each = num(step),
+            n = num(pages),
+            size = num(database.page_size)
+        ),
+        None => say!(t, msg::STORAGE_MAP_PAGES, n = num(pages), size = num(database.page_size)),
     };
     let earlier_size = i18n::size(extent.earlier * u64::from(database.page_size));
     let (zoomed, zoom_ui) = (zoomed_map.is_some(), ui.clone());
     let value = page
         .as_ref()
-        .map_or_else(|| t.s("storage.page.none").into(), |page| super::page_detail::title(t, page));
+        .map_or_else(|| t.s(msg::STORAGE_PAGE_NONE).into(), |page| super::page_detail::title(t, page));
     html! {
         <section class="pages">
             <div class="section-head">
-                <h4>{ t.s("storage.map") }</h4>
+                <h4>{ t.s(msg::STORAGE_MAP) }</h4>
                 <span class="lab">{ caption }</span>
                 if zoomed || step > 1 && page.is_some() {
                     <button
@@ -217,7 +219,7 @@ pub fn page_map_panel(Props { ui, database, extent, zoomed_map, page }: &Props) 
                         data-do="zoom"
                         onclick={move |_| select(&zoom_ui, StorageAction::Zoom(!zoomed))}
                     >
-                        { t.s(if zoomed { "storage.zoom.out" } else { "storage.zoom.in" }) }
+                        { t.s(if zoomed { msg::STORAGE_ZOOM_OUT } else { msg::STORAGE_ZOOM_IN }) }
                     </button>
                 }
             </div>
@@ -226,7 +228,7 @@ pub fn page_map_panel(Props { ui, database, extent, zoomed_map, page }: &Props) 
                 ref={node}
                 tabindex="0"
                 role="slider"
-                aria-label={t.s("storage.map")}
+                aria-label={t.s(msg::STORAGE_MAP)}
                 aria-valuemin="0"
                 aria-valuemax={pages.saturating_sub(1).to_string()}
                 aria-valuenow={page.as_ref().map_or(0, |page| page.id).to_string()}
@@ -240,13 +242,13 @@ pub fn page_map_panel(Props { ui, database, extent, zoomed_map, page }: &Props) 
                 </svg>
             </div>
             <ul class="space-legend lab">
-                { for USES.iter().filter(|(usage, ..)| map.cells.contains(usage)).map(|(_, name, letter)| html! {
-                <li><i class={*name} aria-hidden="true">{ *letter }</i>{ t.f(&format!("storage.use.{name}"), &[]) }</li>
+                { for USES.iter().filter(|(usage, ..)| map.cells.contains(usage)).map(|(usage, name, letter)| html! {
+                <li><i class={*name} aria-hidden="true">{ *letter }</i>{ t.s(terms::page_use(*usage)) }</li>
             }) }
                 if map.earlier_cells.is_some() {
                     <li data-cell="earlier-size">
                         <i class="released" aria-hidden="true" />
-                        { t.f("storage.map.earlier", &[("size", earlier_size)]) }
+                        { say!(t, msg::STORAGE_MAP_EARLIER, size = earlier_size) }
                     </li>
                 }
             </ul>

@@ -8,7 +8,7 @@ use super::page_map::Grid;
 use super::page_scale::{Extent, ScaledMap};
 use crate::actions::command;
 use crate::ui::Ui;
-use i18n::{T, num, size};
+use i18n::{T, msg, num, say, size};
 
 /// The size of a miniature page map, in px.
 const MINIATURE: (usize, usize) = (160, 56);
@@ -34,29 +34,29 @@ pub fn panels(ui: &Ui, database: &Database, paused: bool) -> Html {
     };
     let (file, compactable) = (&database.file, database.compacted < database.revision);
     let largest = file.map.pages.max(database.after_compaction.map.pages);
-    let revision = [("revision", num(database.revision.unsigned_abs()))];
+    let revision = num(database.revision.unsigned_abs());
     let defragment = match owner {
-        Some(owner) => t.f("storage.defragment.member", &[("name", owner.name.clone())]),
-        None => t.s("storage.defragment.file").into(),
+        Some(owner) => say!(t, msg::STORAGE_DEFRAGMENT_MEMBER, name = owner.name),
+        None => t.s(msg::STORAGE_DEFRAGMENT_FILE).into(),
     };
     // The two previews differ noticeably only while there are old revisions to drop.
     let defragmented = database.after_defragmentation.size;
     let defragment_note = match defragmented > database.after_both.size + database.after_both.size / 20 {
-        true => t.f("storage.defragment.alone", &[("size", size(defragmented))]),
-        false => t.s("storage.defragment.effect").into(),
+        true => say!(t, msg::STORAGE_DEFRAGMENT_ALONE, size = size(defragmented)),
+        false => t.s(msg::STORAGE_DEFRAGMENT_EFFECT).into(),
     };
     let compact_command = format!("compaction {} --physical", database.revision);
     let effect_key = if database.after_compaction.size > file.size {
-        "storage.compact.grows"
+        msg::STORAGE_COMPACT_GROWS
     } else {
-        "storage.compact.effect"
+        msg::STORAGE_COMPACT_EFFECT
     };
     html! {
         <div class="previews">
             <section data-cell="after-compaction">
                 <div class="section-head">
-                    <h4>{ t.f("storage.compact.title", &revision) }</h4>
-                    { button("compact", t.s("storage.compact"), &compact_command, compactable) }
+                    <h4>{ say!(t, msg::STORAGE_COMPACT_TITLE, revision) }</h4>
+                    { button("compact", t.s(msg::STORAGE_COMPACT), &compact_command, compactable) }
                 </div>
                 { outcome(t, file, &database.after_compaction, largest) }
                 <p class="ink2">{ t.s(effect_key) }</p>
@@ -64,7 +64,7 @@ pub fn panels(ui: &Ui, database: &Database, paused: bool) -> Html {
             <section data-cell="after-both">
                 <div class="section-head">
                     <h4>{ defragment }</h4>
-                    { button("defragment", t.s("storage.defragment"), "defrag", true) }
+                    { button("defragment", t.s(msg::STORAGE_DEFRAGMENT), "defrag", true) }
                 </div>
                 { outcome(t, &database.after_compaction, &database.after_both, largest) }
                 <p class="ink2">{ defragment_note }</p>
@@ -83,7 +83,7 @@ fn outcome(t: T, before: &Layout, after: &Layout, largest: u64) -> Html {
                 <dt>{ title }</dt>
                 <dd data-bytes={to.to_string()}>
                     if from == to {
-                        { t.f("storage.unchanged", &[("size", size(to))]) }
+                        { say!(t, msg::STORAGE_UNCHANGED, size = size(to)) }
                     } else {
                         { size(from) }
                         { " → " }
@@ -104,8 +104,8 @@ fn outcome(t: T, before: &Layout, after: &Layout, largest: u64) -> Html {
                 { grid.draw(&map) }
             </svg>
             <dl class="facts">
-                { change(t.s("storage.in-use"), before.size_in_use, after.size_in_use) }
-                { change(t.s("storage.size"), before.size, after.size) }
+                { change(t.s(msg::STORAGE_IN_USE), before.size_in_use, after.size_in_use) }
+                { change(t.s(msg::STORAGE_SIZE), before.size, after.size) }
             </dl>
         </div>
     }

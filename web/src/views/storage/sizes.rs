@@ -8,7 +8,7 @@ use super::{etcdctl, select};
 use crate::actions::command;
 use crate::state::views::storage::{Listing, StorageAction};
 use crate::ui::Ui;
-use i18n::{T, num, percent, size};
+use i18n::{Msg, T, msg, num, percent, say, size, vars};
 
 /// Renders one segment of a meter.
 pub fn segment(class: &'static str, part: u64, whole: u64) -> Html {
@@ -23,21 +23,21 @@ pub fn segment(class: &'static str, part: u64, whole: u64) -> Html {
 pub fn file(ui: &Ui, database: &Database) -> Html {
     let (t, file, rows) = (ui.t, &database.file, &database.total);
     let parts = [
-        ("current", "storage.part.current", rows.current_bytes),
-        ("old", "storage.part.old", rows.old_bytes),
-        ("overhead", "storage.part.overhead", file.size_in_use.saturating_sub(rows.bytes())),
-        ("free", "storage.part.free", file.size.saturating_sub(file.size_in_use)),
+        ("current", msg::STORAGE_PART_CURRENT, rows.current_bytes),
+        ("old", msg::STORAGE_PART_OLD, rows.old_bytes),
+        ("overhead", msg::STORAGE_PART_OVERHEAD, file.size_in_use.saturating_sub(rows.bytes())),
+        ("free", msg::STORAGE_PART_FREE, file.size.saturating_sub(file.size_in_use)),
     ];
     html! {
         <section class="file-size">
             <p class="figures">
-                <span>{ t.s("storage.in-use") }</span>
+                <span>{ t.s(msg::STORAGE_IN_USE) }</span>
                 <b data-cell="in-use" data-bytes={file.size_in_use.to_string()}>{ size(file.size_in_use) }</b>
                 <span class="dimtext share">
-                    { t.f("storage.of-file", &[("percent", percent(file.size_in_use, file.size))]) }
+                    { say!(t, msg::STORAGE_OF_FILE, percent = percent(file.size_in_use, file.size)) }
                 </span>
                 <span class="sp" />
-                <span>{ t.s("storage.size") }</span>
+                <span>{ t.s(msg::STORAGE_SIZE) }</span>
                 <b data-cell="size" data-bytes={file.size.to_string()}>{ size(file.size) }</b>
             </p>
             <div class="space-meter" aria-hidden="true">
@@ -45,9 +45,9 @@ pub fn file(ui: &Ui, database: &Database) -> Html {
             </div>
             <ul class="space-legend lab">
                 for (class, text, bytes) in parts {
-                    <li title={(class == "overhead").then(|| t.s("storage.overhead"))}>
+                    <li title={(class == "overhead").then(|| t.s(msg::STORAGE_OVERHEAD))}>
                         <i {class} />
-                        { t.f(text, &[("size", size(bytes))]) }
+                        { say!(t, text, size = size(bytes)) }
                     </li>
                 }
             </ul>
@@ -62,9 +62,9 @@ pub fn limits(ui: &Ui, database: &Database, members: &[Member], paused: bool) ->
         return html! {
             <section class="limits">
                 <p class="figures">
-                    <span>{ t.s("storage.revision") }</span>
+                    <span>{ t.s(msg::STORAGE_REVISION) }</span>
                     <b data-cell="revision">{ num(database.revision.unsigned_abs()) }</b>
-                    <span>{ t.s("storage.keys") }</span>
+                    <span>{ t.s(msg::STORAGE_KEYS) }</span>
                     <b data-cell="keys">{ num(database.keys) }</b>
                 </p>
                 { alarms(t, database, &[], paused) }
@@ -79,25 +79,25 @@ pub fn limits(ui: &Ui, database: &Database, members: &[Member], paused: bool) ->
         <section class="limits">
             if let Some(quota) = owner.quota {
                 <p class="figures">
-                    <span>{ t.s("storage.quota") }</span>
+                    <span>{ t.s(msg::STORAGE_QUOTA) }</span>
                     <b>{ size(quota) }</b>
                     <span class="dimtext share">
-                        { t.f("storage.quota.share", &[("percent", percent(file_size, quota))]) }
+                        { say!(t, msg::STORAGE_QUOTA_SHARE, percent = percent(file_size, quota)) }
                     </span>
                 </p>
                 <div class="space-meter" aria-hidden="true">
                     { segment(if file_size >= quota { "exceeded" } else { "taken" }, file_size, quota) }
                 </div>
                 if database.alarms.is_empty() && larger.is_empty() {
-                    <p class="lab">{ t.s("storage.quota.effect") }</p>
+                    <p class="lab">{ t.s(msg::STORAGE_QUOTA_EFFECT) }</p>
                 }
             } else {
-                <p class="figures"><span>{ t.s("storage.quota.none") }</span></p>
+                <p class="figures"><span>{ t.s(msg::STORAGE_QUOTA_NONE) }</span></p>
             }
             { alarms(t, database, members, paused) }
             if !larger.is_empty() {
                 <p class="lab larger" data-cell="larger">
-                    { t.f("storage.larger", &[("members", larger.join(", "))]) }
+                    { say!(t, msg::STORAGE_LARGER, members = larger.join(", ")) }
                 </p>
             }
         </section>
@@ -106,7 +106,7 @@ pub fn limits(ui: &Ui, database: &Database, members: &[Member], paused: bool) ->
 
 fn alarms(t: T, database: &Database, members: &[Member], paused: bool) -> Html {
     let kinds =
-        [(AlarmKind::NoSpace, "storage.alarm.nospace"), (AlarmKind::Corrupt, "storage.alarm.corrupt")];
+        [(AlarmKind::NoSpace, msg::STORAGE_ALARM_NOSPACE), (AlarmKind::Corrupt, msg::STORAGE_ALARM_CORRUPT)];
     let active =
         kinds.into_iter().filter(|(kind, _)| database.alarms.iter().any(|alarm| alarm.kind == *kind));
     // A snapshot's members are known only by their IDs.
@@ -122,7 +122,7 @@ fn alarms(t: T, database: &Database, members: &[Member], paused: bool) -> Html {
             if !database.alarms.is_empty() {
                 <p class="alarm" data-cell="alarm">
                     <span>
-                        for (kind, text) in active { <b>{ t.f(text, &[("members", raised_by(kind))]) }</b> }
+                        for (kind, text) in active { <b>{ say!(t, text, members = raised_by(kind)) }</b> }
                     </span>
                     if let Some(command) = disarm {
                         <button
@@ -131,7 +131,7 @@ fn alarms(t: T, database: &Database, members: &[Member], paused: bool) -> Html {
                             title={command.clone()}
                             onclick={move |_| command::run(&command, paused)}
                         >
-                            { t.s("storage.disarm") }
+                            { t.s(msg::STORAGE_DISARM) }
                         </button>
                     }
                 </p>
@@ -143,13 +143,13 @@ fn alarms(t: T, database: &Database, members: &[Member], paused: bool) -> Html {
 /// Renders links to the lists of unencrypted Secrets and undecodable values.
 fn findings(ui: &Ui, database: &Database) -> Html {
     let t = ui.t;
-    let link = |listing, text, count: u64| {
+    let link = |listing, text: Msg<vars::N>, count: u64| {
         let ui = ui.clone();
         html! {
             if count > 0 {
                 <li>
                     <button class="l" onclick={move |_| select(&ui, StorageAction::Listing(listing))}>
-                        { t.f(text, &[("n", num(count))]) }
+                        { say!(t, text, n = num(count)) }
                     </button>
                 </li>
             }
@@ -157,8 +157,8 @@ fn findings(ui: &Ui, database: &Database) -> Html {
     };
     html! {
         <ul class="findings">
-            { link(Listing::UnencryptedSecrets, "storage.found.secrets", database.unencrypted_secrets.count) }
-            { link(Listing::Undecodable, "storage.found.undecodable", database.undecodable.count) }
+            { link(Listing::UnencryptedSecrets, msg::STORAGE_FOUND_SECRETS, database.unencrypted_secrets.count) }
+            { link(Listing::Undecodable, msg::STORAGE_FOUND_UNDECODABLE, database.undecodable.count) }
         </ul>
     }
 }

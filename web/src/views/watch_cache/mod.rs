@@ -19,7 +19,7 @@ use crate::query::{QueryState, use_query};
 use crate::state::Ptr;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::{TableToggle, Ui};
-use i18n::{duration, num};
+use i18n::{duration, msg, num, say};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -55,9 +55,7 @@ pub fn cache_view(props: &Props) -> Html {
         return Html::default();
     }
     let Some(c) = &cache.found().filter(|c| c.name == props.name) else {
-        return html! {
-            <p class="pad ink2">{ t.f("cache.none", &[("name", props.ui.server.name.to_string())]) }</p>
-        };
+        return html! { <p class="pad ink2">{ say!(t, msg::CACHE_NONE, name = props.ui.server.name) }</p> };
     };
     let paused = props.paused;
     let view = props.ui.view.clone();
@@ -78,12 +76,12 @@ pub fn cache_view(props: &Props) -> Html {
         Some(held) => actions::hold::release(held),
         None => actions::hold::all(REFLECTOR, process.clone()),
     };
-    let hold_label = t.s(if server.several { "cache.hold.server" } else { "cache.hold" });
-    let restart_label = t.f("cache.restart", &[("name", server.name.to_string())]);
+    let hold_label = t.s(if server.several { msg::CACHE_HOLD_SERVER } else { msg::CACHE_HOLD });
+    let restart_label = say!(t, msg::CACHE_RESTART, name = server.name);
     html! {
         <div class="wc">
             <div class="ph">
-                <select class="pick mono" lang="en" aria-label={t.s("cache.resource")} onchange={pick}>
+                <select class="pick mono" lang="en" aria-label={t.s(msg::CACHE_RESOURCE)} onchange={pick}>
                     for r in &c.all {
                         <option value={r.name.clone()} selected={r.name == c.name}>
                             { format!("{} ({})", r.name, r.objects) }
@@ -110,7 +108,12 @@ pub fn cache_view(props: &Props) -> Html {
             </div>
             <div class="wcbody">
                 if props.table { { table(props, c) } } else { { diagram(props, c, at, &choose) } }
-                <div class="scroll cache-clients" tabindex="0" role="group" aria-label={t.s("reads.label")}>
+                <div
+                    class="scroll cache-clients"
+                    tabindex="0"
+                    role="group"
+                    aria-label={t.s(msg::READS_LABEL)}
+                >
                     if !c.replicas.is_empty() { { replicas(props, c) } }
                     if !props.table { { watchers(props, c) } }
                     <Experiments ui={props.ui.clone()} cache={c.clone()} paused={props.paused} />
@@ -124,12 +127,12 @@ pub fn cache_view(props: &Props) -> Html {
 fn window_text(props: &Props, c: &Cache) -> String {
     let t = props.ui.t;
     if !c.ready && c.error.is_empty() {
-        return t.s("cache.loading").into();
+        return t.s(msg::CACHE_LOADING).into();
     }
     if !c.ready {
-        return t.f("cache.filling", &[("why", c.error.clone())]);
+        return say!(t, msg::CACHE_FILLING, why = c.error);
     }
-    t.f("cache.window", &[("from", num(c.oldest)), ("to", num(c.revision))])
+    say!(t, msg::CACHE_WINDOW, from = num(c.oldest), to = num(c.revision))
 }
 
 fn diagram(props: &Props, c: &Ptr<Cache>, at: Option<usize>, choose: &Callback<usize>) -> Html {
@@ -153,27 +156,26 @@ fn diagram(props: &Props, c: &Ptr<Cache>, at: Option<usize>, choose: &Callback<u
     };
     let event = at.and_then(|i| c.events.get(i));
     let description = match event {
-        Some(e) => t.f(
-            "cache.event",
-            &[
-                ("revision", num(e.revision)),
-                ("change", ring::change(e).to_string()),
-                ("key", e.key.clone()),
-                ("age", duration(props.now.saturating_sub(e.time))),
-            ],
+        Some(e) => say!(
+            t,
+            msg::CACHE_EVENT,
+            revision = num(e.revision),
+            change = ring::change(e),
+            key = e.key,
+            age = duration(props.now.saturating_sub(e.time))
         ),
-        None => t.f("cache.events", &[("n", num(c.count)), ("capacity", num(c.capacity))]),
+        None => say!(t, msg::CACHE_EVENTS, n = num(c.count), capacity = num(c.capacity)),
     };
     let shown = &c.store[..c.store.len().min(3)];
     let keys: Vec<&str> = shown.iter().map(|(key, _)| key.as_str()).collect();
     let names = short_names(&keys, STORE_COLUMNS.saturating_sub(c.revision.to_string().len()));
     html! {
-        <section class="scroll ringside" aria-label={t.s("cache.drawing")}>
+        <section class="scroll ringside" aria-label={t.s(msg::CACHE_DRAWING)}>
             <div
                 class="ringhold"
                 tabindex="0"
                 role="slider"
-                aria-label={t.s("cache.ring")}
+                aria-label={t.s(msg::CACHE_RING)}
                 aria-valuemin="0"
                 aria-valuemax={last.to_string()}
                 aria-valuenow={at.unwrap_or(last).to_string()}
@@ -182,7 +184,7 @@ fn diagram(props: &Props, c: &Ptr<Cache>, at: Option<usize>, choose: &Callback<u
             >
                 { ring::ring(t, c, at, choose) }
                 <div class="storetext">
-                    <b>{ t.f("cache.store", &[("n", num(c.objects))]) }</b>
+                    <b>{ say!(t, msg::CACHE_STORE, n = num(c.objects)) }</b>
                     for ((key, revision), name) in shown.iter().zip(names) {
                         <span class="so mono" lang="en" title={key.clone()}>
                             <span class="cut">{ name }</span>
@@ -190,7 +192,7 @@ fn diagram(props: &Props, c: &Ptr<Cache>, at: Option<usize>, choose: &Callback<u
                         </span>
                     }
                     if c.objects > 3 {
-                        <span class="lab">{ t.f("cache.more", &[("n", num(c.objects - 3))]) }</span>
+                        <span class="lab">{ say!(t, msg::CACHE_MORE, n = num(c.objects - 3)) }</span>
                     }
                     <span
                         class="lab"
@@ -206,9 +208,9 @@ fn diagram(props: &Props, c: &Ptr<Cache>, at: Option<usize>, choose: &Callback<u
                 <span><i class="lg added" /><span lang="en">{ "ADDED" }</span></span>
                 <span><i class="lg modified" /><span lang="en">{ "MODIFIED" }</span></span>
                 <span><i class="lg deleted" /><span lang="en">{ "DELETED" }</span></span>
-                <span><i class="lg free" />{ t.s("cache.free") }</span>
+                <span><i class="lg free" />{ t.s(msg::CACHE_FREE) }</span>
             </p>
-            <p class="lab"><Prose ui={props.ui.clone()} text={t.s("cache.full")} /></p>
+            <p class="lab"><Prose ui={props.ui.clone()} text={t.s(msg::CACHE_FULL)} /></p>
         </section>
     }
 }
@@ -221,8 +223,8 @@ fn replicas(props: &Props, c: &Cache) -> Html {
             <table class="tbl cache-replicas">
                 <thead>
                     <tr>
-                        <th>{ t.s("servers.one") }</th>
-                        <th class="r">{ t.s("servers.objects") }</th>
+                        <th>{ t.s(msg::SERVERS_ONE) }</th>
+                        <th class="r">{ t.s(msg::SERVERS_OBJECTS) }</th>
                         <th class="r" lang="en">{ "resourceVersion" }</th>
                     </tr>
                 </thead>
@@ -238,7 +240,7 @@ fn replicas(props: &Props, c: &Cache) -> Html {
                             </td>
                             <td class="r">{ num(replica.objects) }</td>
                             <td class={classes!("r", replica.lags.then_some("warn"))}>
-                                if replica.lags { { t.s("servers.behind") }{ " · " } }
+                                if replica.lags { { t.s(msg::SERVERS_BEHIND) }{ " · " } }
                                 { replica.revision }
                             </td>
                         </tr>
@@ -246,7 +248,7 @@ fn replicas(props: &Props, c: &Cache) -> Html {
                 </tbody>
             </table>
             if c.replicas.iter().any(|replica| replica.lags) {
-                <p class="lab">{ t.s("servers.lags.text") }</p>
+                <p class="lab">{ t.s(msg::SERVERS_LAGS_TEXT) }</p>
             }
         </div>
     }
@@ -255,17 +257,17 @@ fn replicas(props: &Props, c: &Cache) -> Html {
 fn watchers(props: &Props, c: &Cache) -> Html {
     let t = props.ui.t;
     html! {
-        <ol class="sec watchers" aria-label={t.s("cache.watchers")}>
+        <ol class="sec watchers" aria-label={t.s(msg::CACHE_WATCHERS)}>
             <li class="lab">
-                { t.f("cache.watching", &[("n", num(c.watchers.len() as u64))]) }
+                { say!(t, msg::CACHE_WATCHING, n = num(c.watchers.len() as u64)) }
                 if c.ready {
                     <br />
-                    { t.f("cache.reflector", &[("loaded", num(c.loaded)), ("etcd", num(c.etcd))]) }
+                    { say!(t, msg::CACHE_REFLECTOR, loaded = num(c.loaded), etcd = num(c.etcd)) }
                 }
             </li>
             { for ring::tracked(c).map(|w| watcher(props, c, w)) }
             if c.watchers.len() > TRACKS {
-                <li class="lab">{ t.f("cache.more", &[("n", num((c.watchers.len() - TRACKS) as u64))]) }</li>
+                <li class="lab">{ say!(t, msg::CACHE_MORE, n = num((c.watchers.len() - TRACKS) as u64)) }</li>
             }
             { for c.gone.iter().map(|w| watcher(props, c, w)) }
         </ol>
@@ -276,17 +278,17 @@ fn watcher_status(props: &Props, c: &Cache, w: &CacheWatcher) -> String {
     let t = props.ui.t;
     if let Some((why, at)) = w.closed {
         let key = match why {
-            Closed::Client => "cache.closed.client",
-            Closed::Deadline => "cache.closed.deadline",
-            Closed::Slow => "cache.closed.slow",
-            Closed::Reloaded => "cache.closed.reloaded",
+            Closed::Client => msg::CACHE_CLOSED_CLIENT,
+            Closed::Deadline => msg::CACHE_CLOSED_DEADLINE,
+            Closed::Slow => msg::CACHE_CLOSED_SLOW,
+            Closed::Reloaded => msg::CACHE_CLOSED_RELOADED,
         };
-        return t.f(key, &[("ago", duration(props.now.saturating_sub(at)))]);
+        return say!(t, key, ago = duration(props.now.saturating_sub(at)));
     }
     if w.queue.is_empty() && w.read >= c.revision {
-        return t.f("cache.current", &[("n", num(c.revision))]);
+        return say!(t, msg::CACHE_CURRENT, n = num(c.revision));
     }
-    t.f("cache.behind", &[("read", num(w.read)), ("n", num(w.queue.len() as u64)), ("of", num(w.capacity))])
+    say!(t, msg::CACHE_BEHIND, read = num(w.read), n = num(w.queue.len() as u64), of = num(w.capacity))
 }
 
 fn watcher(props: &Props, c: &Cache, w: &CacheWatcher) -> Html {
@@ -306,18 +308,18 @@ fn watcher(props: &Props, c: &Cache, w: &CacheWatcher) -> Html {
 fn table(props: &Props, c: &Cache) -> Html {
     let t = props.ui.t;
     html! {
-        <section class="scroll" tabindex="0" role="group" aria-label={t.s("cache.table")}>
+        <section class="scroll" tabindex="0" role="group" aria-label={t.s(msg::CACHE_TABLE)}>
             <div class="sec wide">
-                <h3>{ t.s("cache.watchers") }</h3>
+                <h3>{ t.s(msg::CACHE_WATCHERS) }</h3>
                 <table class="tbl">
                     <thead>
                         <tr>
-                            <th>{ t.s("cache.client") }</th>
+                            <th>{ t.s(msg::CACHE_CLIENT) }</th>
                             <th lang="en">{ "User-Agent" }</th>
-                            <th>{ t.s("cache.watches") }</th>
-                            <th class="r">{ t.s("cache.read") }</th>
-                            <th class="r">{ t.s("cache.queued") }</th>
-                            <th class="r">{ t.s("cache.sent") }</th>
+                            <th>{ t.s(msg::CACHE_WATCHES) }</th>
+                            <th class="r">{ t.s(msg::CACHE_READ) }</th>
+                            <th class="r">{ t.s(msg::CACHE_QUEUED) }</th>
+                            <th class="r">{ t.s(msg::CACHE_SENT) }</th>
                         </tr>
                     </thead>
                     <tbody>
@@ -343,14 +345,14 @@ fn table(props: &Props, c: &Cache) -> Html {
                 </table>
             </div>
             <div class="sec wide">
-                <h3>{ t.f("cache.events", &[("n", num(c.count)), ("capacity", num(c.capacity))]) }</h3>
+                <h3>{ say!(t, msg::CACHE_EVENTS, n = num(c.count), capacity = num(c.capacity)) }</h3>
                 <table class="tbl">
                     <thead>
                         <tr>
-                            <th class="r">{ t.s("start.revision") }</th>
-                            <th>{ t.s("cache.change") }</th>
-                            <th>{ t.s("keys.key") }</th>
-                            <th class="r">{ t.s("cache.age") }</th>
+                            <th class="r">{ t.s(msg::START_REVISION) }</th>
+                            <th>{ t.s(msg::CACHE_CHANGE) }</th>
+                            <th>{ t.s(msg::KEYS_KEY) }</th>
+                            <th class="r">{ t.s(msg::CACHE_AGE) }</th>
                         </tr>
                     </thead>
                     <tbody>
@@ -366,11 +368,11 @@ fn table(props: &Props, c: &Cache) -> Html {
                 </table>
             </div>
             <div class="sec wide">
-                <h3>{ t.f("cache.store", &[("n", num(c.objects))]) }</h3>
+                <h3>{ say!(t, msg::CACHE_STORE, n = num(c.objects)) }</h3>
                 <table class="tbl">
                     <thead>
                         <tr>
-                            <th>{ t.s("keys.key") }</th>
+                            <th>{ t.s(msg::KEYS_KEY) }</th>
                             <th class="r" lang="en">{ "resourceVersion" }</th>
                         </tr>
                     </thead>
@@ -382,7 +384,7 @@ fn table(props: &Props, c: &Cache) -> Html {
                 </table>
                 if c.objects as usize > c.store.len() {
                     <p class="lab">
-                        { t.f("cache.more", &[("n", num(u64::from(c.objects) - c.store.len() as u64))]) }
+                        { say!(t, msg::CACHE_MORE, n = num(u64::from(c.objects) - c.store.len() as u64)) }
                     </p>
                 }
             </div>

@@ -11,7 +11,7 @@ use crate::state::Ptr;
 use crate::state::view::{Select, ViewAction};
 use crate::state::views::watch_cache::freshness;
 use crate::ui::Ui;
-use i18n::{T, num};
+use i18n::{Msg, T, msg, num, say};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -21,27 +21,27 @@ pub struct Props {
 }
 
 /// Returns the locale key of a rule's explanation.
-fn reason_key(rule: Rule) -> &'static str {
+fn reason_key(rule: Rule) -> Msg {
     match rule {
-        Rule::Latest => "why.latest",
-        Rule::Any => "why.any",
-        Rule::AtLeast => "why.at-least",
-        Rule::Exact => "why.exact",
-        Rule::Continue => "why.continue",
-        Rule::Quorum => "why.quorum",
-        Rule::State => "why.state",
-        Rule::Events => "why.events",
+        Rule::Latest => msg::WHY_LATEST,
+        Rule::Any => msg::WHY_ANY,
+        Rule::AtLeast => msg::WHY_AT_LEAST,
+        Rule::Exact => msg::WHY_EXACT,
+        Rule::Continue => msg::WHY_CONTINUE,
+        Rule::Quorum => msg::WHY_QUORUM,
+        Rule::State => msg::WHY_STATE,
+        Rule::Events => msg::WHY_EVENTS,
     }
 }
 
 /// Returns the locale key of the response's data source.
-fn source(r: &Read) -> &'static str {
+fn source(r: &Read) -> Msg {
     match (r.source, r.rule) {
-        (Some(ReadSource::Etcd), _) => "from.etcd",
-        (_, Rule::Exact | Rule::Continue) => "from.past",
-        (_, Rule::State) => "from.state",
-        (_, Rule::Events) => "from.ring",
-        _ => "from.store",
+        (Some(ReadSource::Etcd), _) => msg::FROM_ETCD,
+        (_, Rule::Exact | Rule::Continue) => msg::FROM_PAST,
+        (_, Rule::State) => msg::FROM_STATE,
+        (_, Rule::Events) => msg::FROM_RING,
+        _ => msg::FROM_STORE,
     }
 }
 
@@ -57,7 +57,7 @@ pub fn experiments(props: &Props) -> Html {
 fn recent(ui: &Ui, cache: &Cache, selected: u64) -> Html {
     html! {
         <div class="recent-reads">
-            <h4>{ ui.t.s("reads.title") }</h4>
+            <h4>{ ui.t.s(msg::READS_TITLE) }</h4>
             <ul class="plain">
                 { for cache.reads.iter().map(|r| {
                 let (view, trace, on) = (ui.view.clone(), r.trace, r.trace == selected);
@@ -110,13 +110,13 @@ pub fn read_detail(DetailProps { ui, name, selected }: &DetailProps) -> Html {
             ref={pane}
             tabindex="0"
             role="group"
-            aria-label={ui.t.s("detail.read")}
+            aria-label={ui.t.s(msg::DETAIL_READ)}
         >
             if let Some((cache, read)) = read {
                 { response(ui.t, cache, read) }
                 if cache.reads.len() > 1 { { recent(ui, cache, read.trace) } }
             } else {
-                <p class="ink2">{ ui.t.s("reads.none") }</p>
+                <p class="ink2">{ ui.t.s(msg::READS_NONE) }</p>
             }
         </div>
     }
@@ -125,10 +125,10 @@ pub fn read_detail(DetailProps { ui, name, selected }: &DetailProps) -> Html {
 fn response(t: T, cache: &Cache, r: &Read) -> Html {
     let failed = r.code >= 400;
     let by = match r.source {
-        Some(ReadSource::Etcd) => t.s("by.etcd").to_string(),
-        None => t.s("by.nobody").to_string(),
-        Some(ReadSource::WatchCache) if r.etcd.is_some() => t.f("by.asked", &[("name", cache.name.clone())]),
-        Some(ReadSource::WatchCache) => t.f("by.cache", &[("name", cache.name.clone())]),
+        Some(ReadSource::Etcd) => t.s(msg::BY_ETCD).to_string(),
+        None => t.s(msg::BY_NOBODY).to_string(),
+        Some(ReadSource::WatchCache) if r.etcd.is_some() => say!(t, msg::BY_ASKED, name = cache.name),
+        Some(ReadSource::WatchCache) => say!(t, msg::BY_CACHE, name = cache.name),
     };
     let verb = if r.verb == "watch" { "WATCH" } else { "GET" };
     html! {
@@ -145,7 +145,7 @@ fn response(t: T, cache: &Cache, r: &Read) -> Html {
                 }
                 if let Some(n) = r.items {
                     { " · " }
-                    { t.f("reads.items", &[("n", num(n))]) }
+                    { say!(t, msg::READS_ITEMS, n = num(n)) }
                 }
             </p>
             if !r.error.is_empty() {
@@ -153,9 +153,9 @@ fn response(t: T, cache: &Cache, r: &Read) -> Html {
                 if matches!(r.code, 410 | 504) {
                     <p>
                         if r.code == 410 {
-                            { t.f("refused.410", &[("oldest", num(cache.oldest))]) }
+                            { say!(t, msg::REFUSED_410, oldest = num(cache.oldest)) }
                         } else {
-                            { t.s("refused.504") }
+                            { t.s(msg::REFUSED_504) }
                         }
                     </p>
                 }
@@ -163,16 +163,16 @@ fn response(t: T, cache: &Cache, r: &Read) -> Html {
             <dl
                 class="facts"
             >
-                if !failed || r.source.is_some() { <div><dt>{ t.s("reads.by") }</dt><dd>{ by }</dd></div> }
+                if !failed || r.source.is_some() { <div><dt>{ t.s(msg::READS_BY) }</dt><dd>{ by }</dd></div> }
                 if !failed && r.source.is_some() {
-                    <div><dt>{ t.s("reads.from") }</dt><dd>{ t.f(source(r), &[]) }</dd></div>
+                    <div><dt>{ t.s(msg::READS_FROM) }</dt><dd>{ t.s(source(r)) }</dd></div>
                     if let Some(text) = freshness::describe(t, r) {
-                        <div><dt>{ t.s("reads.fresh") }</dt><dd>{ text }</dd></div>
+                        <div><dt>{ t.s(msg::READS_FRESH) }</dt><dd>{ text }</dd></div>
                     }
                 }
                 <div>
-                    <dt>{ t.s("reads.why") }</dt>
-                    <dd>{ t.f(reason_key(r.rule), &[]) }</dd>
+                    <dt>{ t.s(msg::READS_WHY) }</dt>
+                    <dd>{ t.s(reason_key(r.rule)) }</dd>
                 </div>
             </dl>
         </div>
@@ -186,29 +186,29 @@ fn variants(props: &Props, exact: u64) -> Html {
     let c = &props.cache;
     let old = c.oldest.saturating_sub(1);
     let requests = [
-        ("–".to_string(), String::new(), "rule.latest"),
-        ("0".to_string(), "?resourceVersion=0".to_string(), "rule.any"),
-        (exact.to_string(), format!("?resourceVersion={exact}"), "rule.at-least"),
+        ("–".to_string(), String::new(), msg::RULE_LATEST),
+        ("0".to_string(), "?resourceVersion=0".to_string(), msg::RULE_ANY),
+        (exact.to_string(), format!("?resourceVersion={exact}"), msg::RULE_AT_LEAST),
         (
             format!("{exact} Exact"),
             format!("?resourceVersion={exact}&resourceVersionMatch=Exact"),
-            "rule.exact",
+            msg::RULE_EXACT,
         ),
-        ("999999".to_string(), "?resourceVersion=999999".to_string(), "rule.future"),
-        (format!("watch {old}"), format!("?watch=1&resourceVersion={old}&timeoutSeconds=5"), "rule.old"),
+        ("999999".to_string(), "?resourceVersion=999999".to_string(), msg::RULE_FUTURE),
+        (format!("watch {old}"), format!("?watch=1&resourceVersion={old}&timeoutSeconds=5"), msg::RULE_OLD),
     ];
     // No revision is too old until the cache has been reloaded or has dropped an event.
     let none_old = old == 0;
     html! {
         <div class="sec wide">
-            <h3>{ t.s("reads.other") }</h3>
+            <h3>{ t.s(msg::READS_OTHER) }</h3>
             <table class="tbl read-variants">
                 <thead>
                     <tr>
                         <th lang="en">{ "resourceVersion" }</th>
-                        <th>{ t.s("reads.rule") }</th>
-                        <th class="r">{ t.s("reads.got") }</th>
-                        <th><span class="vh">{ t.s("table.actions") }</span></th>
+                        <th>{ t.s(msg::READS_RULE) }</th>
+                        <th class="r">{ t.s(msg::READS_GOT) }</th>
+                        <th><span class="vh">{ t.s(msg::TABLE_ACTIONS) }</span></th>
                     </tr>
                 </thead>
                 <tbody>
@@ -217,8 +217,8 @@ fn variants(props: &Props, exact: u64) -> Html {
                     // The latest response to this request, if it was sent.
                     let response = c.reads.iter().find(|r| r.target == target);
                     let paused = props.paused;
-                    let off = none_old && rule == "rule.old";
-                    let (name, rule) = if off { ("watch".to_string(), "rule.old.none") } else { (name, rule) };
+                    let off = none_old && rule == msg::RULE_OLD;
+                    let (name, rule) = if off { ("watch".to_string(), msg::RULE_OLD_NONE) } else { (name, rule) };
                     let (view, server) = (props.ui.view.clone(), props.ui.server.clone());
                     let click = Callback::from(move |_: MouseEvent| {
                         view.dispatch(ViewAction::Select(Select::Read(None)));
@@ -231,16 +231,16 @@ fn variants(props: &Props, exact: u64) -> Html {
                     html! {
                         <tr>
                             <td class="mono" lang="en">{ name.clone() }</td>
-                            <td class="wrap">{ t.f(rule, &[]) }</td>
+                            <td class="wrap">{ t.s(rule) }</td>
                             <td class="r">{ outcome.unwrap_or_default() }</td>
                             <td class="r">
                                 <button
                                     class="btn sm"
                                     disabled={off}
-                                    aria-label={t.f("reads.send.label", &[("version", name.clone())])}
+                                    aria-label={say!(t, msg::READS_SEND_LABEL, version = name)}
                                     onclick={click}
                                 >
-                                    { t.s("reads.send") }
+                                    { t.s(msg::READS_SEND) }
                                 </button>
                             </td>
                         </tr>
@@ -248,7 +248,7 @@ fn variants(props: &Props, exact: u64) -> Html {
                 }) }
                 </tbody>
             </table>
-            <p class="lab">{ t.s("why.quorum") }</p>
+            <p class="lab">{ t.s(msg::WHY_QUORUM) }</p>
         </div>
     }
 }

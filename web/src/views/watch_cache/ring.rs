@@ -5,7 +5,7 @@ use protocol::query::cache::{Cache, CacheEvent, CacheWatcher, Change};
 use trace::Client;
 use yew::prelude::*;
 
-use i18n::T;
+use i18n::{T, msg, say};
 
 /// Width and height of the diagram in px.
 pub const SIZE: f64 = 420.0;
@@ -85,8 +85,8 @@ pub fn ring(t: T, c: &Cache, chosen: Option<usize>, choose: &Callback<usize>) ->
     };
     let (ex, ey) = point(INNER - 16.0, end.clamp(0.035, 0.965));
     let anchor = if (0.3..0.7).contains(&end) { "end" } else { "start" };
-    let start_label = t.f("cache.start", &[("n", c.start.to_string())]);
-    let end_label = t.f("cache.end", &[("n", (c.start + u64::from(c.count)).to_string())]);
+    let start_label = say!(t, msg::CACHE_START, n = c.start);
+    let end_label = say!(t, msg::CACHE_END, n = c.start + u64::from(c.count));
     html! {
         <svg
             class="ring"

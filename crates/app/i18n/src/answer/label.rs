@@ -6,85 +6,83 @@ use protocol::explanation::{
 use trace::{CachePart, ReadSource};
 
 use super::format_name;
-use crate::{T, num};
+use crate::{Msg, T, msg, num, say, terms, vars};
 
 /// Returns a phase's result, or its purpose if it has none yet.
 pub fn label(t: T, report: &PhaseReport) -> String {
     let result = match (report.state, &report.failure, &report.summary) {
-        (PhaseState::Unused, ..) => Some(t.s("state.unused").into()),
+        (PhaseState::Unused, ..) => Some(t.s(msg::STATE_UNUSED).into()),
         (_, Some(Failure::NoSpace(_)), _) => Some("NOSPACE".into()),
-        (_, Some(failure), _) if failure.is_interruption() => Some(t.s("label.interrupted").into()),
+        (_, Some(failure), _) if failure.is_interruption() => Some(t.s(msg::LABEL_INTERRUPTED).into()),
         (_, Some(_), Some(Summary::Replicate(replicate))) if replicate.index.is_some() => {
-            Some(t.s("label.no-quorum").into())
+            Some(t.s(msg::LABEL_NO_QUORUM).into())
         }
-        (_, Some(_), Some(Summary::ReadIndex(_))) => Some(t.s("label.no-quorum").into()),
-        (_, Some(Failure::Status { code: code @ 1.., .. }), _) => {
-            Some(t.say("label.error", &[("code", code)]))
-        }
-        (_, Some(_), _) => Some(t.s("state.failed").into()),
+        (_, Some(_), Some(Summary::ReadIndex(_))) => Some(t.s(msg::LABEL_NO_QUORUM).into()),
+        (_, Some(Failure::Status { code: code @ 1.., .. }), _) => Some(say!(t, msg::LABEL_ERROR, code)),
+        (_, Some(_), _) => Some(t.s(msg::STATE_FAILED).into()),
         (_, None, summary) => summary.as_ref().and_then(|summary| result(t, summary)),
     };
-    result.unwrap_or_else(|| t.f(&format!("purpose.{}", report.phase.id()), &[]))
+    result.unwrap_or_else(|| t.s(terms::phase_purpose(report.phase)).into())
 }
 
 fn result(t: T, summary: &Summary) -> Option<String> {
-    let count = |key, n: usize| t.say(key, &[("n", &num(n as u64))]);
-    let number = |key, n: &dyn ToString| t.say(key, &[("n", n)]);
+    let count = |key: Msg<vars::N>, n: usize| say!(t, key, n = num(n as u64));
+    let number = |key: Msg<vars::N>, n: &dyn std::fmt::Display| say!(t, key, n);
     Some(match summary {
         Summary::Request(request) => request.method.clone(),
         Summary::Rpc(rpc) => rpc.method.clone(),
         Summary::Admission(admission) => match (&admission.kind, admission.changed_fields()) {
-            (WriteKind::Create, Some(n)) => count("label.added", n as usize),
+            (WriteKind::Create, Some(n)) => count(msg::LABEL_ADDED, n as usize),
             (WriteKind::Update, Some(0)) if !admission.folded_changes().is_empty() => "metadata".into(),
-            (WriteKind::Update, Some(0)) => t.s("label.unchanged").into(),
-            (WriteKind::Update, Some(n)) => count("label.changed", n as usize),
+            (WriteKind::Update, Some(0)) => t.s(msg::LABEL_UNCHANGED).into(),
+            (WriteKind::Update, Some(n)) => count(msg::LABEL_CHANGED, n as usize),
             (WriteKind::MarkForDeletion { finalizers, .. }, _) if !finalizers.is_empty() => {
-                t.s("label.finalizer").into()
+                t.s(msg::LABEL_FINALIZER).into()
             }
-            (WriteKind::MarkForDeletion { grace_seconds: 1.., .. }, _) => t.s("label.grace").into(),
-            _ => t.s("label.accepted").into(),
+            (WriteKind::MarkForDeletion { grace_seconds: 1.., .. }, _) => t.s(msg::LABEL_GRACE).into(),
+            _ => t.s(msg::LABEL_ACCEPTED).into(),
         },
-        Summary::Key(key) => count("bytes", key.key.len()),
-        Summary::Encode(codec) => count("bytes", codec.bytes?),
+        Summary::Key(key) => count(msg::BYTES, key.key.len()),
+        Summary::Encode(codec) => count(msg::BYTES, codec.bytes?),
         Summary::Decode(codec) => format_name(codec.form).into(),
         Summary::Encrypt(cipher) | Summary::Decrypt(cipher) => {
-            cipher.provider.as_ref().map_or(t.s("label.plaintext"), |(provider, _)| provider).to_owned()
+            cipher.provider.as_ref().map_or(t.s(msg::LABEL_PLAINTEXT), |(provider, _)| provider).to_owned()
         }
-        Summary::Replicate(replicate) => number("label.entry", &replicate.index?),
+        Summary::Replicate(replicate) => number(msg::LABEL_ENTRY, &replicate.index?),
         Summary::Store(store) => match store.effect {
-            Effect::Revision { revision, .. } => number("label.revision", &revision),
-            Effect::Compacted(_) => t.s("label.compaction").into(),
-            Effect::Unchanged(_) | Effect::Failed => t.s("label.unchanged").into(),
+            Effect::Revision { revision, .. } => number(msg::LABEL_REVISION, &revision),
+            Effect::Compacted(_) => t.s(msg::LABEL_COMPACTION).into(),
+            Effect::Unchanged(_) | Effect::Failed => t.s(msg::LABEL_UNCHANGED).into(),
         },
         Summary::Respond(respond) if respond.code == 0 => {
-            if respond.reason == "OK" { "OK" } else { t.s("label.failure") }.into()
+            if respond.reason == "OK" { "OK" } else { t.s(msg::LABEL_FAILURE) }.into()
         }
         Summary::Respond(respond) => format!("HTTP {}", respond.code),
         Summary::Notify(notify) => {
             match notify.receivers.iter().map(|r| r.watches).sum::<usize>() + notify.direct {
-                0 if notify.unreadable => t.s("label.failure").into(),
-                0 if notify.caches > 0 => t.s("label.cache").into(),
+                0 if notify.unreadable => t.s(msg::LABEL_FAILURE).into(),
+                0 if notify.caches > 0 => t.s(msg::LABEL_CACHE).into(),
                 0 => return None,
-                n => count("label.watchers", n),
+                n => count(msg::LABEL_WATCHERS, n),
             }
         }
-        Summary::WatchCreated(watch) => number("label.revision", &watch.start_revision),
+        Summary::WatchCreated(watch) => number(msg::LABEL_REVISION, &watch.start_revision),
         Summary::Route(route) if route.reason.source() == ReadSource::Etcd => "etcd".into(),
-        Summary::Route(_) => t.s("label.cache").into(),
+        Summary::Route(_) => t.s(msg::LABEL_CACHE).into(),
         Summary::ReadIndex(read) => match **read {
             ReadIndexSummary { result: ReadIndexResult::Confirmed(index), .. } => {
-                number("label.entry", &index)
+                number(msg::LABEL_ENTRY, &index)
             }
-            ReadIndexSummary { result: ReadIndexResult::Skipped, .. } => t.s("label.off").into(),
+            ReadIndexSummary { result: ReadIndexResult::Skipped, .. } => t.s(msg::LABEL_OFF).into(),
             _ => return None,
         },
         Summary::Range(range) => match range.read.as_ref().filter(|_| !range.probe) {
-            Some(read) => count("label.keys", range.pages.map_or(read.returned, |(_, keys)| keys)),
-            None => number("label.revision", &range.revision),
+            Some(read) => count(msg::LABEL_KEYS, range.pages.map_or(read.returned, |(_, keys)| keys)),
+            None => number(msg::LABEL_REVISION, &range.revision),
         },
         Summary::Cache(cache) if cache.read?.0 == CachePart::RingBuffer => {
-            count("label.events", cache.returned)
+            count(msg::LABEL_EVENTS, cache.returned)
         }
-        Summary::Cache(cache) => count("label.objects", cache.returned),
+        Summary::Cache(cache) => count(msg::LABEL_OBJECTS, cache.returned),
     })
 }

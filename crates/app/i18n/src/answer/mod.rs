@@ -12,7 +12,7 @@ use protocol::explanation::{DiskSummary, Explanation, Failure, PhaseReport, Phas
 use protocol::query::Form;
 use trace::Phase;
 
-use crate::{T, outcome};
+use crate::{T, msg, outcome, say};
 
 /// The answer to a phase's question.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -63,11 +63,12 @@ pub fn phase(t: T, e: &Explanation, report: &PhaseReport) -> Answer {
         (None, _) | (_, Some(_)) => None,
         (Some(Summary::Request(request)), None) => Some(server::request(t, e, request)),
         (Some(Summary::Rpc(rpc)), None) => {
-            let rest = if rpc.calls > 1 { "answer.rpc.last" } else { "answer.rpc.rest" };
-            Some(Answer::new(
-                t.say("answer.rpc", &[("method", &rpc.method)]),
-                t.say(rest, &[("n", &rpc.calls)]),
-            ))
+            let rest = if rpc.calls > 1 {
+                say!(t, msg::ANSWER_RPC_LAST, n = rpc.calls)
+            } else {
+                t.s(msg::ANSWER_RPC_REST).into()
+            };
+            Some(Answer::new(say!(t, msg::ANSWER_RPC, method = rpc.method), rest))
         }
         (Some(Summary::Key(key)), None) => Some(server::key(t, e, key)),
         (Some(Summary::Encode(codec)), None) => Some(server::encode(t, codec)),
@@ -88,11 +89,12 @@ fn general(t: T, e: &Explanation, report: &PhaseReport) -> Answer {
     let key = match (&report.failure, report.state, &e.outcome) {
         (Some(_), _, WatchFailed(code)) if report.phase == Phase::Cache => {
             return Answer::new(
-                t.say(
-                    if *code == 410 { "answer.cache.expired" } else { "answer.cache.refused" },
-                    &[("code", code)],
+                say!(
+                    t,
+                    if *code == 410 { msg::ANSWER_CACHE_EXPIRED } else { msg::ANSWER_CACHE_REFUSED },
+                    code
                 ),
-                t.s("answer.cache.expired.rest"),
+                t.s(msg::ANSWER_CACHE_EXPIRED_REST),
             );
         }
         (Some(Failure::Connection(_)), ..) if matches!(e.subject, Subject::Etcd { .. }) => {
@@ -102,23 +104,20 @@ fn general(t: T, e: &Explanation, report: &PhaseReport) -> Answer {
             return Answer::new(outcome::sentence(t, e), "");
         }
         (Some(failure), ..) if failure.is_interruption() && report.phase != Phase::Respond => {
-            return Answer::new(t.s("answer.interrupted"), outcome::failure(t, failure, false));
+            return Answer::new(t.s(msg::ANSWER_INTERRUPTED), outcome::failure(t, failure, false));
         }
         (Some(failure), ..) => {
-            let stored = e
-                .outcome
-                .stored_at()
-                .map(|revision| t.say("answer.respond.stored", &[("revision", &revision)]));
+            let stored = e.outcome.stored_at().map(|revision| say!(t, msg::ANSWER_RESPOND_STORED, revision));
             let rest = stored.unwrap_or_else(|| outcome::not_stored(t, e).into());
             return Answer::new(outcome::failure(t, failure, false), rest);
         }
-        (_, PhaseState::Pending, _) => "answer.pending",
-        (_, PhaseState::Done | PhaseState::Failed, _) => "answer.done",
-        _ if report.phase == Phase::Notify && e.outcome.stored_at().is_some() => "answer.unwatched",
+        (_, PhaseState::Pending, _) => msg::ANSWER_PENDING,
+        (_, PhaseState::Done | PhaseState::Failed, _) => msg::ANSWER_DONE,
+        _ if report.phase == Phase::Notify && e.outcome.stored_at().is_some() => msg::ANSWER_UNWATCHED,
         // A follower passes the promotion of a learner to the leader in a request of its own.
-        (.., Responded(0)) if matches!(report.phase, Phase::Replicate | Phase::Store) => "answer.untraced",
-        _ if earlier.any(|other| other.state == PhaseState::Failed) => "answer.unreached",
-        _ => "answer.unused",
+        (.., Responded(0)) if matches!(report.phase, Phase::Replicate | Phase::Store) => msg::ANSWER_UNTRACED,
+        _ if earlier.any(|other| other.state == PhaseState::Failed) => msg::ANSWER_UNREACHED,
+        _ => msg::ANSWER_UNUSED,
     };
     Answer::new(t.s(key), "")
 }
@@ -126,20 +125,7 @@ fn general(t: T, e: &Explanation, report: &PhaseReport) -> Answer {
 /// Answers which bytes are on disk.
 pub fn disk(t: T, disk: &DiskSummary) -> Answer {
     Answer::new(
-        t.say("answer.disk", &[("page", &disk.row.page), ("member", &disk.member)]),
-        t.s("answer.disk.rest"),
+        say!(t, msg::ANSWER_DISK, page = disk.row.page, member = disk.member),
+        t.s(msg::ANSWER_DISK_REST),
     )
-}
-
-#[test]
-fn every_sentence_has_its_text() {
-    let sources = [include_str!("mod.rs"), include_str!("etcd.rs"), include_str!("server.rs")];
-    let sources = sources.into_iter().chain([include_str!("label.rs"), include_str!("../outcome.rs")]);
-    let is_key = |text: &&str| {
-        let (group, rest) = text.split_once('.').unwrap_or_default();
-        ["answer", "label", "outcome", "progress"].contains(&group) && !rest.is_empty() && rest != "rs"
-    };
-    for key in sources.flat_map(|source| source.split('"')).filter(is_key) {
-        assert!(T(crate::Lang::En).get(key).is_some(), "{key}");
-    }
 }

@@ -1,5 +1,6 @@
 //! How the cluster in the tab appears to the real programs that connect to it.
 
+use i18n::{Msg, T, msg, say};
 use protocol::external::process_name;
 use protocol::query::Cluster;
 use protocol::socket::RelayInfo;
@@ -54,23 +55,23 @@ impl Status {
         }
     }
 
-    /// Returns the locale key of its sentence, and the value of `{n}` in it.
-    pub fn sentence(self) -> (&'static str, u64) {
+    /// Describes the status.
+    pub fn sentence(self, t: T) -> String {
         match self {
-            Status::Serving => ("connection.serving", 0),
-            Status::Behind(seconds) => ("connection.behind", seconds),
-            Status::Ahead(seconds) => ("connection.ahead", seconds),
-            Status::Paused => ("connection.paused", 0),
-            Status::Rewound => ("connection.rewound", 0),
-            Status::Disconnected => ("connection.closed", 0),
+            Status::Serving => t.s(msg::CONNECTION_SERVING).into(),
+            Status::Behind(seconds) => say!(t, msg::CONNECTION_BEHIND, n = seconds),
+            Status::Ahead(seconds) => say!(t, msg::CONNECTION_AHEAD, n = seconds),
+            Status::Paused => t.s(msg::CONNECTION_PAUSED).into(),
+            Status::Rewound => t.s(msg::CONNECTION_REWOUND).into(),
+            Status::Disconnected => t.s(msg::CONNECTION_CLOSED).into(),
         }
     }
 
     /// Returns the locale key of the button that brings the cluster to the present date, if it is not there.
-    pub fn remedy(self) -> Option<&'static str> {
+    pub fn remedy(self) -> Option<Msg> {
         match self {
-            Status::Behind(_) => Some("connection.catch-up"),
-            Status::Paused | Status::Rewound => Some("connection.resume"),
+            Status::Behind(_) => Some(msg::CONNECTION_CATCH_UP),
+            Status::Paused | Status::Rewound => Some(msg::CONNECTION_RESUME),
             Status::Serving | Status::Ahead(_) | Status::Disconnected => None,
         }
     }

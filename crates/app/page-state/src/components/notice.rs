@@ -1,5 +1,6 @@
 //! The notices above the view.
 
+use i18n::{Msg, msg};
 use protocol::query::{Cluster, Outage};
 use protocol::worker::{NoticeKind, Ownership};
 
@@ -34,47 +35,47 @@ pub enum Topic {
 
 impl Topic {
     /// Returns the locale key of the notice's sentence.
-    pub fn key(self) -> &'static str {
+    pub fn key(self) -> Msg {
         match self {
-            Topic::Worker(NoticeKind::Rejected) => "notice.rejected",
-            Topic::Worker(NoticeKind::Crashed) => "notice.crashed",
-            Topic::Worker(NoticeKind::Fatal) => "notice.fatal",
-            Topic::Worker(NoticeKind::ScriptUnavailable) => "notice.script-unavailable",
-            Topic::Worker(NoticeKind::ClusterLarge) => "notice.cluster-large",
-            Topic::Worker(NoticeKind::ProgressUnsaved) => "notice.progress-unsaved",
-            Topic::Worker(NoticeKind::CopySaved) => "notice.copy-saved",
-            Topic::Worker(NoticeKind::NothingToUndo) => "notice.nothing-to-undo",
-            Topic::Worker(NoticeKind::LinkApproximate) => "notice.link-approximate",
-            Topic::Worker(NoticeKind::LinkTimeout) => "notice.link-timeout",
-            Topic::Worker(NoticeKind::LinkOutOfMemory) => "notice.link-out-of-memory",
-            Topic::Worker(NoticeKind::SaveFailed) => "notice.save-failed",
-            Topic::Worker(NoticeKind::SavedClusterDamaged) => "notice.damaged",
-            Topic::Worker(NoticeKind::SavedProgressDamaged) => "notice.damaged-progress",
-            Topic::Worker(NoticeKind::ClusterReplaced) => "notice.replaced",
-            Topic::Worker(NoticeKind::RevisionUnavailable) => "notice.revision-unavailable",
-            Topic::Worker(NoticeKind::LinkDamaged) => "notice.link-damaged",
-            Topic::Worker(NoticeKind::LinkIncompatible) => "notice.link-incompatible",
-            Topic::Worker(NoticeKind::LessonRestarted) => "notice.restarted",
-            Topic::Worker(NoticeKind::ProgressUnreadable) => "notice.progress-unreadable",
-            Topic::Worker(NoticeKind::RelayRefused) => "notice.relay-refused",
-            Topic::Worker(NoticeKind::RelayBusy) => "notice.relay-busy",
-            Topic::Worker(NoticeKind::RelayIncompatible) => "notice.relay-incompatible",
-            Topic::Worker(NoticeKind::RelayStopped) => "notice.relay-stopped",
-            Topic::Worker(NoticeKind::RelayLeft) => "notice.relay-left",
-            Topic::Worker(NoticeKind::RelayLogFull) => "notice.relay-log-full",
-            Topic::Worker(NoticeKind::RelayReset) => "notice.relay-reset",
-            Topic::Worker(NoticeKind::RelayPrivate) => "notice.relay-private",
-            Topic::OtherTab => "notice.other-tab",
-            Topic::UnsavedCopy => "notice.unsaved-copy",
-            Topic::LeaderTransferFailed => "notice.leader-transfer-failed",
-            Topic::FileNotFound => "notice.file-not-found",
-            Topic::LessonNotFound => "notice.lesson-not-found",
-            Topic::InvalidExercise => "notice.invalid-exercise",
-            Topic::ExerciseUnsaved => "notice.exercise-unsaved",
-            Topic::TooManyExercises => "notice.too-many-exercises",
-            Topic::ExportFailed => "snapshot.export.failed",
-            Topic::ExampleFailed => "notice.example-failed",
-            Topic::TerminalsBusy => "notice.terminals-busy",
+            Topic::Worker(NoticeKind::Rejected) => msg::NOTICE_REJECTED,
+            Topic::Worker(NoticeKind::Crashed) => msg::NOTICE_CRASHED,
+            Topic::Worker(NoticeKind::Fatal) => msg::NOTICE_FATAL,
+            Topic::Worker(NoticeKind::ScriptUnavailable) => msg::NOTICE_SCRIPT_UNAVAILABLE,
+            Topic::Worker(NoticeKind::ClusterLarge) => msg::NOTICE_CLUSTER_LARGE,
+            Topic::Worker(NoticeKind::ProgressUnsaved) => msg::NOTICE_PROGRESS_UNSAVED,
+            Topic::Worker(NoticeKind::CopySaved) => msg::NOTICE_COPY_SAVED,
+            Topic::Worker(NoticeKind::NothingToUndo) => msg::NOTICE_NOTHING_TO_UNDO,
+            Topic::Worker(NoticeKind::LinkApproximate) => msg::NOTICE_LINK_APPROXIMATE,
+            Topic::Worker(NoticeKind::LinkTimeout) => msg::NOTICE_LINK_TIMEOUT,
+            Topic::Worker(NoticeKind::LinkOutOfMemory) => msg::NOTICE_LINK_OUT_OF_MEMORY,
+            Topic::Worker(NoticeKind::SaveFailed) => msg::NOTICE_SAVE_FAILED,
+            Topic::Worker(NoticeKind::SavedClusterDamaged) => msg::NOTICE_DAMAGED,
+            Topic::Worker(NoticeKind::SavedProgressDamaged) => msg::NOTICE_DAMAGED_PROGRESS,
+            Topic::Worker(NoticeKind::ClusterReplaced) => msg::NOTICE_REPLACED,
+            Topic::Worker(NoticeKind::RevisionUnavailable) => msg::NOTICE_REVISION_UNAVAILABLE,
+            Topic::Worker(NoticeKind::LinkDamaged) => msg::NOTICE_LINK_DAMAGED,
+            Topic::Worker(NoticeKind::LinkIncompatible) => msg::NOTICE_LINK_INCOMPATIBLE,
+            Topic::Worker(NoticeKind::LessonRestarted) => msg::NOTICE_RESTARTED,
+            Topic::Worker(NoticeKind::ProgressUnreadable) => msg::NOTICE_PROGRESS_UNREADABLE,
+            Topic::Worker(NoticeKind::RelayRefused) => msg::NOTICE_RELAY_REFUSED,
+            Topic::Worker(NoticeKind::RelayBusy) => msg::NOTICE_RELAY_BUSY,
+            Topic::Worker(NoticeKind::RelayIncompatible) => msg::NOTICE_RELAY_INCOMPATIBLE,
+            Topic::Worker(NoticeKind::RelayStopped) => msg::NOTICE_RELAY_STOPPED,
+            Topic::Worker(NoticeKind::RelayLeft) => msg::NOTICE_RELAY_LEFT,
+            Topic::Worker(NoticeKind::RelayLogFull) => msg::NOTICE_RELAY_LOG_FULL,
+            Topic::Worker(NoticeKind::RelayReset) => msg::NOTICE_RELAY_RESET,
+            Topic::Worker(NoticeKind::RelayPrivate) => msg::NOTICE_RELAY_PRIVATE,
+            Topic::OtherTab => msg::NOTICE_OTHER_TAB,
+            Topic::UnsavedCopy => msg::NOTICE_UNSAVED_COPY,
+            Topic::LeaderTransferFailed => msg::NOTICE_LEADER_TRANSFER_FAILED,
+            Topic::FileNotFound => msg::NOTICE_FILE_NOT_FOUND,
+            Topic::LessonNotFound => msg::NOTICE_LESSON_NOT_FOUND,
+            Topic::InvalidExercise => msg::NOTICE_INVALID_EXERCISE,
+            Topic::ExerciseUnsaved => msg::NOTICE_EXERCISE_UNSAVED,
+            Topic::TooManyExercises => msg::NOTICE_TOO_MANY_EXERCISES,
+            Topic::ExportFailed => msg::SNAPSHOT_EXPORT_FAILED,
+            Topic::ExampleFailed => msg::NOTICE_EXAMPLE_FAILED,
+            Topic::TerminalsBusy => msg::NOTICE_TERMINALS_BUSY,
         }
     }
 
@@ -123,20 +124,22 @@ impl Topic {
     }
 
     /// Returns the notice's buttons, each with the locale key of its label.
-    pub fn remedies(self) -> &'static [(Remedy, &'static str)] {
+    pub fn remedies(self) -> &'static [(Remedy, Msg)] {
         use NoticeKind::*;
-        const EXPORT: (Remedy, &str) = (Remedy::ExportCluster, "cluster.export");
+        const EXPORT: (Remedy, Msg) = (Remedy::ExportCluster, msg::CLUSTER_EXPORT);
         match self {
-            Topic::OtherTab => &[(Remedy::TakeOver, "tabs.take-over"), (Remedy::Dismiss, "tabs.copy")],
-            Topic::UnsavedCopy => &[(Remedy::TakeOver, "tabs.save-copy"), EXPORT],
+            Topic::OtherTab => &[(Remedy::TakeOver, msg::TABS_TAKE_OVER), (Remedy::Dismiss, msg::TABS_COPY)],
+            Topic::UnsavedCopy => &[(Remedy::TakeOver, msg::TABS_SAVE_COPY), EXPORT],
             Topic::Worker(SaveFailed) => &[EXPORT],
-            Topic::Worker(ClusterLarge) => &[(Remedy::UndoCommand, "undo.command"), EXPORT],
-            Topic::Worker(ProgressUnsaved) => &[(Remedy::ExportProgress, "notice.progress-unsaved.download")],
-            Topic::Worker(ScriptUnavailable | RelayLogFull) => &[(Remedy::Reload, "do.reload")],
-            Topic::Worker(ClusterReplaced) => &[(Remedy::RestoreBackup, "cluster.restore_backup")],
-            Topic::Worker(CopySaved) => &[(Remedy::RestoreBackup, "tabs.restore")],
+            Topic::Worker(ClusterLarge) => &[(Remedy::UndoCommand, msg::UNDO_COMMAND), EXPORT],
+            Topic::Worker(ProgressUnsaved) => {
+                &[(Remedy::ExportProgress, msg::NOTICE_PROGRESS_UNSAVED_DOWNLOAD)]
+            }
+            Topic::Worker(ScriptUnavailable | RelayLogFull) => &[(Remedy::Reload, msg::DO_RELOAD)],
+            Topic::Worker(ClusterReplaced) => &[(Remedy::RestoreBackup, msg::CLUSTER_RESTORE_BACKUP)],
+            Topic::Worker(CopySaved) => &[(Remedy::RestoreBackup, msg::TABS_RESTORE)],
             Topic::Worker(SavedClusterDamaged | SavedProgressDamaged) => {
-                &[(Remedy::ExportUnreadable, "notice.damaged.download")]
+                &[(Remedy::ExportUnreadable, msg::NOTICE_DAMAGED_DOWNLOAD)]
             }
             _ => &[],
         }

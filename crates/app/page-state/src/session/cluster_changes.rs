@@ -3,7 +3,7 @@
 use protocol::query::{Cluster, Member, RaftRole};
 use trace::{ClusterEvent, ClusterEventKind};
 
-use i18n::T;
+use i18n::{T, msg, say};
 
 /// The latest change to the cluster's processes or leader.
 #[derive(Clone, Debug, Default)]
@@ -74,18 +74,16 @@ pub fn election(t: T, c: &Cluster) -> Option<(String, String)> {
     let up = voters.clone().filter(|m| m.role != RaftRole::Stopped).count();
     let all = voters.count();
     let quorum = all / 2 + 1;
-    let values = [("n", quorum.to_string()), ("all", all.to_string()), ("up", up.to_string())];
     if up < quorum {
-        return Some((t.f("now.quorum", &values), t.f("then.quorum", &values)));
+        return Some((say!(t, msg::NOW_QUORUM, all, up), say!(t, msg::THEN_QUORUM, all, n = quorum)));
     }
     let with_role = |role| c.members.iter().find(|m| m.role == role);
-    let process = |m: &Member| ("process", m.name.clone());
     let now = match (with_role(RaftRole::Candidate), with_role(RaftRole::PreCandidate)) {
-        (Some(m), _) => t.f("story.campaigns", &[process(m), ("term", m.term.to_string())]),
-        (_, Some(m)) => t.f("now.prevote", &[process(m)]),
-        _ => t.s("now.leaderless").into(),
+        (Some(m), _) => say!(t, msg::STORY_CAMPAIGNS, process = m.name, term = m.term),
+        (_, Some(m)) => say!(t, msg::NOW_PREVOTE, process = m.name),
+        _ => t.s(msg::NOW_LEADERLESS).into(),
     };
-    Some((now, t.f("then.election", &values)))
+    Some((now, say!(t, msg::THEN_ELECTION, all, n = quorum)))
 }
 
 #[cfg(test)]

@@ -1,11 +1,17 @@
 //! The exercise editor's list of common goals, and the CEL that each writes.
 
+use i18n::{Msg, T, msg, say};
+
 /// A kind of goal in the list.
 pub struct Preset {
-    /// Its name in locale keys.
+    /// The value of its option.
     pub id: &'static str,
-    /// The names of its parameters, with examples.
-    pub parameters: &'static [(&'static str, &'static str)],
+    /// The label of its option.
+    pub label: Msg,
+    /// The name, label and example of each parameter.
+    pub parameters: &'static [(&'static str, Msg, &'static str)],
+    /// Returns what the learner reads, for the parameters' values.
+    pub text: fn(T, &[String]) -> String,
     /// Returns the expression for the parameters' values.
     pub cel: fn(&[String]) -> String,
     /// A variable that the step must remember for it.
@@ -16,7 +22,9 @@ pub struct Preset {
 pub const PRESETS: [Preset; 6] = [
     Preset {
         id: "key",
-        parameters: &[("key", "/registry/configmaps/default/demo")],
+        label: msg::EXERCISE_PRESET_KEY,
+        parameters: &[("key", msg::EXERCISE_PARAMETER_KEY, "/registry/configmaps/default/demo")],
+        text: |t, p| say!(t, msg::EXERCISE_PRESET_KEY_TEXT, key = p[0]),
         cel: |p| match p[0].starts_with("/registry/") {
             true => format!("readable({})", quote(&p[0])),
             false => format!("key({}) != null", quote(&p[0])),
@@ -25,13 +33,15 @@ pub const PRESETS: [Preset; 6] = [
     },
     Preset {
         id: "field",
+        label: msg::EXERCISE_PRESET_FIELD,
         parameters: &[
-            ("resource", "configmaps"),
-            ("namespace", "default"),
-            ("name", "demo"),
-            ("field", "data.color"),
-            ("value", "blue"),
+            ("resource", msg::EXERCISE_PARAMETER_RESOURCE, "configmaps"),
+            ("namespace", msg::EXERCISE_PARAMETER_NAMESPACE, "default"),
+            ("name", msg::EXERCISE_PARAMETER_NAME, "demo"),
+            ("field", msg::EXERCISE_PARAMETER_FIELD, "data.color"),
+            ("value", msg::EXERCISE_PARAMETER_VALUE, "blue"),
         ],
+        text: |t, p| say!(t, msg::EXERCISE_PRESET_FIELD_TEXT, field = p[3], name = p[2], value = p[4]),
         cel: |p| {
             let object = format!("object({}, {}, {})", quote(&p[0]), quote(&p[1]), quote(&p[2]));
             format!("{object} != null && string({object}{}) == {}", selector(&p[3]), quote(&p[4]))
@@ -40,13 +50,20 @@ pub const PRESETS: [Preset; 6] = [
     },
     Preset {
         id: "encrypted",
-        parameters: &[("key", "/registry/secrets/default/demo"), ("provider", "aescbc")],
+        label: msg::EXERCISE_PRESET_ENCRYPTED,
+        parameters: &[
+            ("key", msg::EXERCISE_PARAMETER_KEY, "/registry/secrets/default/demo"),
+            ("provider", msg::EXERCISE_PARAMETER_PROVIDER, "aescbc"),
+        ],
+        text: |t, p| say!(t, msg::EXERCISE_PRESET_ENCRYPTED_TEXT, key = p[0], provider = p[1]),
         cel: |p| format!("readable({0}) && key({0}).provider == {1}", quote(&p[0]), quote(&p[1])),
         remember: None,
     },
     Preset {
         id: "cache",
-        parameters: &[("resource", "pods")],
+        label: msg::EXERCISE_PRESET_CACHE,
+        parameters: &[("resource", msg::EXERCISE_PARAMETER_RESOURCE, "pods")],
+        text: |t, p| say!(t, msg::EXERCISE_PRESET_CACHE_TEXT, resource = p[0]),
         cel: |p| {
             format!(
                 r#"new_requests.exists(r, r.resource == {} && r.code == 200 && r.served_by == "cache")"#,
@@ -57,13 +74,17 @@ pub const PRESETS: [Preset; 6] = [
     },
     Preset {
         id: "leader",
+        label: msg::EXERCISE_PRESET_LEADER,
         parameters: &[],
+        text: |t, _| t.s(msg::EXERCISE_PRESET_LEADER_TEXT).into(),
         cel: |_| r#"leader != "" && leader != was.leader"#.into(),
         remember: Some("leader"),
     },
     Preset {
         id: "cel",
-        parameters: &[("cel", r#"keys("/registry/pods/default/").size() >= 2"#)],
+        label: msg::EXERCISE_PRESET_CEL,
+        parameters: &[("cel", msg::EXERCISE_PARAMETER_CEL, r#"keys("/registry/pods/default/").size() >= 2"#)],
+        text: |t, _| t.s(msg::EXERCISE_PRESET_CEL_TEXT).into(),
         cel: |p| p[0].clone(),
         remember: None,
     },

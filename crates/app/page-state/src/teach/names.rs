@@ -1,5 +1,7 @@
 //! The names that the exercise editor gives to new drafts, files and variables.
 
+use i18n::{Msg, msg};
+
 /// Returns `id`, or the first of `id-2`, `id-3` and so on that is not taken.
 pub fn unused_id(id: &str, taken: &[String]) -> String {
     let numbered = (2..).map(|n| format!("{id}-{n}"));
@@ -19,15 +21,15 @@ pub fn file_name(id: &str, suffix: &str) -> String {
 pub struct NewVariable {
     name: String,
     /// `name`, `password` or `choice`.
-    pub kind: &'static str,
+    kind: &'static str,
     default: &'static str,
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     choices: &'static [&'static str],
 }
 
 impl NewVariable {
-    /// Returns one of each kind, with a name that is not `taken`.
-    pub fn examples(taken: &[String]) -> [NewVariable; 3] {
+    /// Returns one of each kind, with a name that is not `taken`, after the label of the button that adds it.
+    pub fn examples(taken: &[String]) -> [(Msg, NewVariable); 3] {
         let new = |name, kind, default, choices| NewVariable {
             name: unused_id(name, taken),
             kind,
@@ -35,9 +37,9 @@ impl NewVariable {
             choices,
         };
         [
-            new("name", "name", "demo", &[]),
-            new("password", "password", "s3cret", &[]),
-            new("member", "choice", "m3", &["m1", "m2", "m3"]),
+            (msg::VARIABLE_ADD_NAME, new("name", "name", "demo", &[])),
+            (msg::VARIABLE_ADD_PASSWORD, new("password", "password", "s3cret", &[])),
+            (msg::VARIABLE_ADD_CHOICE, new("member", "choice", "m3", &["m1", "m2", "m3"])),
         ]
     }
 }

@@ -27,7 +27,7 @@ pub enum State {
 }
 
 impl State {
-    /// Returns the name used in CSS and in locale keys.
+    /// Returns the name used in CSS.
     pub fn id(self) -> String {
         format!("{self:?}").to_lowercase()
     }

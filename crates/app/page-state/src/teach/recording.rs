@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use i18n::T;
+use i18n::{Msg, T, msg};
 use protocol::explanation::changes::Verb;
-use protocol::lesson::{Selected, Selection};
+use protocol::lesson::{Selected, Selection, SelectionKind};
 use protocol::query::storage::PageRef;
 use protocol::{Event, Fault, Input, TermId};
 use serde::Serialize;
@@ -250,7 +250,7 @@ impl Recording {
         let mut actions = Vec::new();
         for index in 0..=self.moves.len() {
             actions.extend(self.selections.get(&index).and_then(|selected| {
-                let text = t.f(&format!("exercise.find.{}", selected.selection.kind().name()), &[]);
+                let text = t.s(task(selected.selection.kind())).into();
                 Some(Action::Find { find: Box::new(Target::of(selected.clone())?), text })
             }));
             let run = |line: &str, terminal: TermId, wait: bool| Action::Run {
@@ -283,6 +283,21 @@ impl Recording {
         {
             self.end_command(true);
         }
+    }
+}
+
+/// Returns the instruction of a recorded selection.
+fn task(kind: SelectionKind) -> Msg {
+    match kind {
+        SelectionKind::Phase => msg::EXERCISE_FIND_PHASE,
+        SelectionKind::Write => msg::EXERCISE_FIND_WRITE,
+        SelectionKind::Key => msg::EXERCISE_FIND_KEY,
+        SelectionKind::Revision => msg::EXERCISE_FIND_REVISION,
+        SelectionKind::Field => msg::EXERCISE_FIND_FIELD,
+        SelectionKind::Bytes => msg::EXERCISE_FIND_BYTES,
+        SelectionKind::Member => msg::EXERCISE_FIND_MEMBER,
+        SelectionKind::Page => msg::EXERCISE_FIND_PAGE,
+        SelectionKind::Metric => msg::EXERCISE_FIND_METRIC,
     }
 }
 

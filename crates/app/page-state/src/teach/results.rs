@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::{Msg, msg};
 use protocol::teach::table::{Row, mark_duplicates};
 use protocol::teach::{FileError, Grade, JobResult, MarkingSchemes, Replay, Work};
 use serde::Deserialize;
@@ -47,15 +48,17 @@ pub struct Entry {
 }
 
 impl Entry {
-    /// Returns the locale key of each status that needs the teacher's attention, with the reason or the other file.
-    pub fn flags(&self) -> Vec<(&'static str, &String)> {
+    /// Returns each status that needs the teacher's attention: its name, its meaning, and the reason or other file.
+    pub fn flags(&self) -> Vec<(Msg, Msg, &String)> {
         let Grade { unverified, same_inputs, same_name, .. } = &self.grade;
         let all = [
-            ("results.unverified", unverified),
-            ("results.copy", same_inputs),
-            ("results.same-name", same_name),
+            (msg::RESULTS_UNVERIFIED, msg::RESULTS_UNVERIFIED_TEXT, unverified),
+            (msg::RESULTS_COPY, msg::RESULTS_COPY_TEXT, same_inputs),
+            (msg::RESULTS_SAME_NAME, msg::RESULTS_SAME_NAME_TEXT, same_name),
         ];
-        all.into_iter().filter_map(|(key, detail)| Some((key, detail.as_ref()?))).collect()
+        all.into_iter()
+            .filter_map(|(name, meaning, detail)| Some((name, meaning, detail.as_ref()?)))
+            .collect()
     }
 
     /// Returns the learner's name, or else the file's.
@@ -251,8 +254,17 @@ mod tests {
         let steps = vec![protocol::teach::Claim { goals: vec![true], ..Default::default() }; 2];
         let row = (String::new(), Grade { steps, right: vec![Some(1); 2], ..Grade::default() });
         let header = protocol::teach::table::cells(&[row]).remove(0);
-        for column in ["file", "learner", "exercise", "status", "reason", "goals", "goal", "question"] {
-            let name = i18n::T(i18n::Lang::En).say(&format!("results.{column}"), &[("n", &2)]);
+        let t = i18n::T(i18n::Lang::En);
+        let plain = [
+            msg::RESULTS_FILE,
+            msg::RESULTS_LEARNER,
+            msg::RESULTS_EXERCISE,
+            msg::RESULTS_STATUS,
+            msg::RESULTS_REASON,
+            msg::RESULTS_GOALS,
+        ];
+        let numbered = [msg::RESULTS_GOAL, msg::RESULTS_QUESTION].map(|column| i18n::say!(t, column, n = 2));
+        for name in plain.map(|column| t.s(column).to_owned()).into_iter().chain(numbered) {
             assert!(header.contains(&name), "{name}");
         }
     }

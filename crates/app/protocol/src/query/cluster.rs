@@ -183,8 +183,22 @@ pub struct Process {
     pub alive: bool,
     /// Whether the user has suspended it.
     pub paused: bool,
-    /// `ready`, or why not.
-    pub state: String,
+    /// Whether it is ready, or why not.
+    pub state: ProcessState,
+}
+
+/// Whether a [`Process`] does its work.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ProcessState {
+    /// It has crashed or exited.
+    #[default]
+    Stopped,
+    /// The user has suspended it.
+    Paused,
+    /// It runs, but is not ready.
+    Starting,
+    /// It runs and is ready.
+    Ready,
 }
 
 /// One direction between two members.

@@ -2,23 +2,18 @@
 
 use crate::raft_state::{MAX_LOG_ENTRIES, entry};
 use cluster::{ApiServerSupervisor, World};
-use protocol::query::{Cluster, Link, Member, Outage, OutageCause, Process, RaftRole, Setting};
+use protocol::query::{Cluster, Link, Member, Outage, OutageCause, Process, ProcessState, RaftRole, Setting};
 use raft::StateRole;
 use std::collections::BTreeMap;
 
 pub(super) fn row(process: &sim::Process, ready: bool) -> Process {
     let state = match (process.alive(), process.paused()) {
-        (false, _) => "stopped",
-        (true, true) => "paused",
-        (true, false) if ready => "ready",
-        (true, false) => "starting",
+        (false, _) => ProcessState::Stopped,
+        (true, true) => ProcessState::Paused,
+        (true, false) if ready => ProcessState::Ready,
+        (true, false) => ProcessState::Starting,
     };
-    Process {
-        name: process.name().to_owned(),
-        alive: process.alive(),
-        paused: process.paused(),
-        state: state.to_owned(),
-    }
+    Process { name: process.name().to_owned(), alive: process.alive(), paused: process.paused(), state }
 }
 
 /// Returns the prefix that each configured resource is written with, such as `k8s:enc:aescbc:v1:key1:`.

@@ -1,7 +1,7 @@
-//! Checks that all locales have the same keys and variables and follow the typography rules, and that the
-//! page's code has no untranslated text.
+//! Checks that every text of the locales is used and follows the typography rules, and that the page's code has no
+//! untranslated text. The compiler checks keys and variables.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{File, Report};
 
@@ -25,7 +25,6 @@ const AVOIDED: [(&str, &str, &str); 6] = [
 ];
 
 pub fn locales(files: &[File], report: &mut Report) {
-    let mut all = BTreeMap::new();
     for locale in LOCALES {
         let name = format!("static/locales/{locale}.json");
         let Some(file) = files.iter().find(|f| f.name == name) else {
@@ -35,31 +34,32 @@ pub fn locales(files: &[File], report: &mut Report) {
         match serde_json::from_str::<BTreeMap<String, String>>(&file.text) {
             Ok(map) => {
                 check_typography(locale, &name, &map, report);
-                all.insert(locale, map);
+                if locale == "en" {
+                    for key in unused(&map, files) {
+                        report.error(&name, 1, format!("{key:?} is not used; remove it from every locale"));
+                    }
+                }
             }
             Err(why) => report.error(&name, why.line(), why.to_string()),
         }
     }
-    let Some(en) = all.get("en") else { return };
-    for (locale, map) in &all {
-        let name = format!("static/locales/{locale}.json");
-        for (key, text) in en {
-            match map.get(key) {
-                None => report.error(&name, 1, format!("{key:?} is missing")),
-                Some(other) if variables(other) != variables(text) => {
-                    report.error(
-                        &name,
-                        1,
-                        format!("{key:?} does not have the variables of en: {:?}", variables(text)),
-                    );
-                }
-                Some(_) => {}
-            }
-        }
-        for key in map.keys().filter(|key| !en.contains_key(*key)) {
-            report.error(&name, 1, format!("{key:?} is not in en"));
-        }
-    }
+}
+
+/// Returns the keys whose constant, `msg::NAME`, appears in no code but tests. The constants are public, so the
+/// compiler does not report them.
+fn unused<'a>(locale: &'a BTreeMap<String, String>, files: &[File]) -> Vec<&'a str> {
+    let is_source =
+        |name: &str| name.contains("/src/") && name.ends_with(".rs") && !name.ends_with("tests.rs");
+    let used: BTreeSet<&str> = files
+        .iter()
+        .filter(|file| is_source(&file.name))
+        .flat_map(|file| file.text.lines().take_while(|line| *line != "mod tests {"))
+        .filter(|line| !line.trim_start().starts_with("//"))
+        .flat_map(|line| line.split("msg::").skip(1))
+        .filter_map(|rest| rest.split(|c: char| !c.is_alphanumeric() && c != '_').next())
+        .collect();
+    let keys = locale.keys().map(String::as_str);
+    keys.filter(|key| !used.contains(&*key.to_uppercase().replace(['.', '-'], "_"))).collect()
 }
 
 fn check_typography(locale: &str, name: &str, map: &BTreeMap<String, String>, report: &mut Report) {
@@ -101,20 +101,7 @@ fn detached(text: &str) -> Option<&str> {
     })
 }
 
-/// Returns the sorted variable names of a message. The name in `{n|one|many}` is `n`.
-fn variables(text: &str) -> Vec<String> {
-    let mut names: Vec<String> = text
-        .split('{')
-        .skip(1)
-        .filter_map(|rest| rest.split('}').next())
-        .map(|inner| inner.split('|').next().unwrap_or("").to_string())
-        .collect();
-    names.sort();
-    names.dedup();
-    names
-}
-
-/// Reports literal text in `html!` and message keys that are missing from the English locale.
+/// Reports literal text in `html!`.
 pub fn page_strings(files: &[File], report: &mut Report) {
     for file in files.iter().filter(|f| f.name.starts_with("web/src/") && f.name.ends_with(".rs")) {
         if file.name.ends_with("tests.rs") {
@@ -143,24 +130,6 @@ pub fn page_strings(files: &[File], report: &mut Report) {
             }
         }
     }
-    let used: Vec<(&str, usize, &str)> = files
-        .iter()
-        .filter(|f| {
-            ["web/src/", "crates/app/i18n/", "crates/app/page-state/"]
-                .iter()
-                .any(|dir| f.name.starts_with(dir))
-                && f.name.ends_with(".rs")
-        })
-        .flat_map(|f| f.text.lines().enumerate().map(move |(n, line)| (f.name.as_str(), n + 1, line)))
-        .flat_map(|(name, n, line)| keys(line).into_iter().map(move |key| (name, n, key)))
-        .collect();
-    let Some(en) = files.iter().find(|f| f.name == "static/locales/en.json") else { return };
-    let Ok(en) = serde_json::from_str::<BTreeMap<String, String>>(&en.text) else { return };
-    for (name, line, key) in used {
-        if !en.contains_key(key) {
-            report.error(name, line, format!("no locale has {key:?}"));
-        }
-    }
 }
 
 /// Returns a literal child of `html!`: `{ "…" }` or `{"…"}`.
@@ -173,15 +142,6 @@ fn braced(code: &str) -> Option<&str> {
     let rest = &code[at..];
     let end = rest.find('"')?;
     rest[end + 1..].trim_start().starts_with('}').then_some(&rest[..end])
-}
-
-/// Returns the literal keys of `t.s("…")` and `t.f("…", …)` on one line.
-fn keys(line: &str) -> Vec<&str> {
-    ["t.s(\"", "t.f(\""]
-        .iter()
-        .flat_map(|call| line.split(call).skip(1))
-        .filter_map(|rest| rest.split('"').next())
-        .collect()
 }
 
 #[cfg(test)]
@@ -215,9 +175,11 @@ mod tests {
     }
 
     #[test]
-    fn variables_are_compared_by_name() {
-        assert_eq!(variables("{n} {n|key|keys} of {total}"), ["n", "total"]);
-        assert_eq!(variables("{total}개 중 {n}개"), ["n", "total"]);
+    fn a_key_is_unused_if_only_comments_and_tests_name_it() {
+        let locale = ["a.b", "a.b-c", "a.comment", "a.test"].map(|key| (key.into(), String::new())).into();
+        let text = "t.s(msg::A_B_C)\n// msg::A_COMMENT\nmod tests {\nmsg::A_TEST".into();
+        let files = [File { name: "web/src/a.rs".into(), text }];
+        assert_eq!(unused(&locale, &files), ["a.b", "a.comment", "a.test"]);
     }
 
     #[test]
@@ -225,7 +187,6 @@ mod tests {
         assert_eq!(braced("<p>{ \"Hello there\" }</p>"), Some("Hello there"));
         assert_eq!(braced("format!(\"{x}\")"), None);
         assert_eq!(braced("<div class={ \"le gone\" }>"), None);
-        assert_eq!(keys("t.s(\"now.label\") + t.f(\"a.b\", &[])"), ["now.label", "a.b"]);
     }
 
     #[test]

@@ -4,27 +4,27 @@ use protocol::query::{Encoding, StorageSupport};
 use yew::prelude::*;
 
 use crate::components::inspector::layer_key;
-use i18n::{T, num};
+use i18n::{T, msg, num, say};
 
 /// Renders the sizes in one line, which expands to a row for each encoding.
 pub fn encodings(t: T, encodings: &[Encoding]) -> Html {
     let row = |encoding: &Encoding| {
         let head: Vec<String> = encoding.head.iter().map(|byte| format!("{byte:02x}")).collect();
         let support = match encoding.support {
-            StorageSupport::ByDefault => t.s("encodings.default"),
-            StorageSupport::WithFlag => t.s("encodings.flag"),
-            StorageSupport::WithFeatureGate => t.s("encodings.gate"),
-            StorageSupport::Never if encoding.size.is_none() => t.s("encodings.no-schema"),
-            StorageSupport::Never => t.s("encodings.never"),
+            StorageSupport::ByDefault => t.s(msg::ENCODINGS_DEFAULT),
+            StorageSupport::WithFlag => t.s(msg::ENCODINGS_FLAG),
+            StorageSupport::WithFeatureGate => t.s(msg::ENCODINGS_GATE),
+            StorageSupport::Never if encoding.size.is_none() => t.s(msg::ENCODINGS_NO_SCHEMA),
+            StorageSupport::Never => t.s(msg::ENCODINGS_NEVER),
         };
         html! {
             <tr class={encoding.used.then_some("selr")} aria-current={encoding.used.then_some("true")}>
                 <td>
                     { t.s(layer_key(encoding.form)) }
-                    if encoding.used { { " " }<small>{ t.s("encodings.used") }</small> }
+                    if encoding.used { { " " }<small>{ t.s(msg::ENCODINGS_USED) }</small> }
                 </td>
                 <td class="nowrap">
-                    { encoding.size.map_or("–".to_owned(), |size| t.f("bytes", &[("n", num(size))])) }
+                    { encoding.size.map_or("–".to_owned(), |size| say!(t, msg::BYTES, n = num(size))) }
                 </td>
                 <td class="nowrap"><code lang="en">{ head.join(" ") }</code></td>
                 <td>{ support }</td>
@@ -32,7 +32,7 @@ pub fn encodings(t: T, encodings: &[Encoding]) -> Html {
         }
     };
     let size = |encoding: &Encoding| {
-        let size = t.f("bytes", &[("n", num(encoding.size?))]);
+        let size = say!(t, msg::BYTES, n = num(encoding.size?));
         Some(format!("{} {size}", t.s(layer_key(encoding.form))))
     };
     let sizes: Vec<String> = encodings.iter().filter_map(size).collect();
@@ -40,17 +40,17 @@ pub fn encodings(t: T, encodings: &[Encoding]) -> Html {
         if !encodings.is_empty() {
             <details class="full encodings">
                 <summary>
-                    <b>{ t.s("encodings.compare") }</b>
+                    <b>{ t.s(msg::ENCODINGS_COMPARE) }</b>
                     { " " }
                     <span class="ink2">{ sizes.join(" · ") }</span>
                 </summary>
                 <table class="tbl">
                     <thead>
                         <tr>
-                            <th>{ t.s("encodings.format") }</th>
-                            <th>{ t.s("encodings.size") }</th>
-                            <th>{ t.s("encodings.head") }</th>
-                            <th>{ t.s("encodings.support") }</th>
+                            <th>{ t.s(msg::ENCODINGS_FORMAT) }</th>
+                            <th>{ t.s(msg::ENCODINGS_SIZE) }</th>
+                            <th>{ t.s(msg::ENCODINGS_HEAD) }</th>
+                            <th>{ t.s(msg::ENCODINGS_SUPPORT) }</th>
                         </tr>
                     </thead>
                     <tbody>{ for encodings.iter().map(row) }</tbody>

@@ -12,7 +12,7 @@ use crate::components::tree::{origin_class, origin_key};
 use crate::state::Ptr;
 use crate::state::highlight::FieldHighlight;
 use crate::ui::Ui;
-use i18n::{T, num};
+use i18n::{T, msg, num, say};
 
 /// The width of a pane with 16 bytes per row, in px.
 const WIDE_PANE: i32 = 660;
@@ -63,13 +63,13 @@ pub fn layers(ui: &Ui, highlight: &FieldHighlight, detail: &Ptr<StageDetail>, si
     let wide = if size.width / shown.len().max(1) as i32 >= WIDE_PANE { 16 } else { 8 };
     let pane = |&(index, layer): &(usize, &Layer)| {
         let title = t.s(if index == 2 {
-            "payload.body"
+            msg::PAYLOAD_BODY
         } else if same || detail.before.is_none() || detail.after.is_none() {
-            "payload.single"
+            msg::PAYLOAD_SINGLE
         } else if index == 0 {
-            "payload.before"
+            msg::PAYLOAD_BEFORE
         } else {
-            "payload.after"
+            msg::PAYLOAD_AFTER
         });
         let at = LayerRef { result: detail.clone(), fields: |detail| &detail.fields, layer: side, index };
         let label = format!("{title}, {}", layer.name);
@@ -79,10 +79,10 @@ pub fn layers(ui: &Ui, highlight: &FieldHighlight, detail: &Ptr<StageDetail>, si
                 <div class="row">
                     <h3>{ title }</h3>
                     if layer.form == Form::Yaml && detail.span.stage != Stage::Kubectl {
-                        <span class="lab cut">{ t.s("payload.object") }</span>
+                        <span class="lab cut">{ t.s(msg::PAYLOAD_OBJECT) }</span>
                     } else {
                         <span class="lab mono cut" lang="en">{ &layer.name }</span>
-                        <span class="lab nowrap">{ t.f("bytes", &[("n", num(layer.total))]) }</span>
+                        <span class="lab nowrap">{ say!(t, msg::BYTES, n = num(layer.total)) }</span>
                     }
                 </div>
                 if is_text(layer) {
@@ -136,18 +136,18 @@ pub fn size_breakdown(t: T, detail: &StageDetail) -> Html {
                         <i class={origin_class(*origin)} style={format!("flex-grow:{n}")} />
                     }
                 </div>
-                <ul aria-label={t.s("payload.sizes")}>
+                <ul aria-label={t.s(msg::PAYLOAD_SIZES)}>
                     for (origin, n) in parts() {
                         <li>
                             <span class={classes!("swatch", origin_class(*origin))} aria-hidden="true" />
                             { t.s(origin_key(*origin)) }
                             { " " }
-                            <span class="dimtext">{ t.f("bytes", &[("n", num(*n))]) }</span>
+                            <span class="dimtext">{ say!(t, msg::BYTES, n = num(*n)) }</span>
                         </li>
                     }
                 </ul>
                 if output.is_some_and(|layer| layer.form == Form::Yaml) {
-                    <p class="lab">{ t.s("payload.sizes.json") }</p>
+                    <p class="lab">{ t.s(msg::PAYLOAD_SIZES_JSON) }</p>
                 }
             </div>
         }

@@ -4,7 +4,7 @@ use protocol::query::{Cluster, Path, StageSpan};
 use trace::Stage;
 use yew::prelude::*;
 
-use i18n::{T, duration};
+use i18n::{T, duration, msg};
 
 /// Reports whether an append stage ended without an entry, because the proposal never reached the member.
 fn is_unused(span: &StageSpan) -> bool {
@@ -21,16 +21,16 @@ fn passed(path: &Path, member: &str, stages: &[Stage]) -> Option<u64> {
 pub fn members(t: T, path: &Path, cluster: &Cluster) -> Html {
     let time = |at: Option<u64>| match at {
         Some(ns) => html! { <td class="r">{ "+" }{ duration(ns) }</td> },
-        None => html! { <td class="r dimtext">{ t.s("members.not") }</td> },
+        None => html! { <td class="r dimtext">{ t.s(msg::MEMBERS_NOT) }</td> },
     };
     html! {
         <div class="sec">
             <table class="tbl">
                 <thead>
                     <tr>
-                        <th>{ t.s("members.member") }</th>
-                        <th class="r">{ t.s("members.wal") }</th>
-                        <th class="r">{ t.s("members.applied") }</th>
+                        <th>{ t.s(msg::MEMBERS_MEMBER) }</th>
+                        <th class="r">{ t.s(msg::MEMBERS_WAL) }</th>
+                        <th class="r">{ t.s(msg::MEMBERS_APPLIED) }</th>
                     </tr>
                 </thead>
                 <tbody>

@@ -8,6 +8,7 @@ mod ruler;
 
 use std::collections::BTreeMap;
 
+use protocol::explanation::PhaseState;
 use protocol::query::{Path, StageDetail, StageSpan};
 use trace::{Attribute, Phase, Stage, find};
 use yew::prelude::*;
@@ -26,8 +27,7 @@ use crate::state::highlight::{HighlightAction, use_highlight};
 use crate::state::session::cluster_changes::newest_leader;
 use crate::state::stepper::{self, Position, Screen, StepperAction};
 use crate::ui::Seg;
-use i18n::explain;
-use i18n::{T, duration};
+use i18n::{T, duration, explain, msg, say, terms};
 
 /// The height of the row of stages and the body's padding, and the width of the column of results, in px.
 const HEADER: i32 = 50;
@@ -67,7 +67,7 @@ pub fn stages(props: &Props) -> Html {
             } else if span.is_some() {
                 <Payload scene={scene.clone()} detail={props.detail.clone()} size={props.size} />
             } else {
-                <p class="pad ink2">{ t.s("payload.none") }</p>
+                <p class="pad ink2">{ t.s(msg::PAYLOAD_NONE) }</p>
             }
         </>
     }
@@ -76,19 +76,23 @@ pub fn stages(props: &Props) -> Html {
 /// Renders the stages of a phase. A click shows the stage's payload, or its description if it has not run.
 fn stage_buttons(scene: &Scene, phase: Phase, shown: Option<Stage>) -> Html {
     let t = scene.ui.t;
-    let label = t.f("overview.stages.of", &[("phase", t.f(&format!("phase.{}", phase.id()), &[]))]);
+    let label = say!(t, msg::OVERVIEW_STAGES_OF, phase = t.s(terms::phase(phase)));
     let button = |stage: Stage| {
         let step = scene.path.steps.passed.iter().rfind(|step| step.phase == phase && step.stage == stage);
-        let state = step.map_or("pending", |step| if step.failed { "failed" } else { "done" });
+        let state = match step {
+            None => PhaseState::Pending,
+            Some(step) if step.failed => PhaseState::Failed,
+            Some(_) => PhaseState::Done,
+        };
         html! {
             <button
-                class={state}
+                class={state.id()}
                 data-stage={stage.id()}
                 aria-current={(shown == Some(stage)).then_some("step")}
                 onclick={scene.go(step.map_or(Position::Stage(stage), |step| Position::Span(step.span)))}
             >
                 <span lang="en">{ stage.name() }</span>
-                <span class="vh">{ t.f(&format!("state.{state}"), &[]) }</span>
+                <span class="vh">{ t.s(terms::phase_state(state)) }</span>
             </button>
         }
     };
@@ -145,7 +149,7 @@ fn payload(props: &Props) -> Html {
             data-stage={detail.map(|detail| detail.span.stage.id())}
             tabindex="0"
             role="group"
-            aria-label={t.s("overview.payload")}
+            aria-label={t.s(msg::OVERVIEW_PAYLOAD)}
         >
             <div class="results">
                 if error.is_none_or(|error| !sentence.ends_with(error)) {
@@ -202,7 +206,7 @@ fn watchers(t: T, path: &Path) -> Html {
     html! {
         if !first.is_empty() {
             <div class="full notified">
-                <h3>{ t.s("overview.watchers") }</h3>
+                <h3>{ t.s(msg::OVERVIEW_WATCHERS) }</h3>
                 <ul>{ for first.iter().map(row) }</ul>
             </div>
         }
@@ -214,14 +218,18 @@ fn missing(scene: &Scene, stage: Stage) -> Html {
     let (t, steps) = (scene.ui.t, &scene.path.steps);
     html! {
         <div class="pad scroll">
-            <h3>{ t.s("payload.stage") }{ " " }<span lang="en" data-cell="stage">{ stage.name() }</span></h3>
+            <h3>
+                { t.s(msg::PAYLOAD_STAGE) }
+                { " " }
+                <span lang="en" data-cell="stage">{ stage.name() }</span>
+            </h3>
             <p><Prose ui={scene.ui.clone()} text={explain::about(t, stage)} /></p>
             if steps.finished {
-                <p class="ink2">{ t.s("payload.unused") }</p>
+                <p class="ink2">{ t.s(msg::PAYLOAD_UNUSED) }</p>
             } else if !steps.passed.is_empty() {
                 <div class="row gap">
                     <button class="btn" data-do="until" onclick={move |_| step::until(stage)}>
-                        { t.f("payload.until", &[("stage", stage.name().into())]) }
+                        { say!(t, msg::PAYLOAD_UNTIL, stage = stage.name()) }
                     </button>
                 </div>
             }
@@ -238,12 +246,12 @@ fn attributes(scene: &Scene, span: &StageSpan) -> Html {
                 <div lang="en"><dt>{ name }</dt><dd>{ value }</dd></div>
             }
             if let Some(took) = took {
-                <div><dt>{ scene.ui.t.s("payload.duration") }</dt><dd>{ took }</dd></div>
+                <div><dt>{ scene.ui.t.s(msg::PAYLOAD_DURATION) }</dt><dd>{ took }</dd></div>
             }
             <div
                 class="source-file"
             >
-                <dt>{ scene.ui.t.s("payload.source") }</dt>
+                <dt>{ scene.ui.t.s(msg::PAYLOAD_SOURCE) }</dt>
                 <dd lang="en">
                     { for source.split_inclusive('/').map(|part| html! { <>{ part }<wbr /></> }) }
                 </dd>
@@ -271,7 +279,7 @@ fn repetitions(scene: &Scene, shown: &StageSpan) -> Html {
     }
     let name = |(i, span): (usize, &&StageSpan)| match per_process {
         true => span.attributes.watcher().unwrap_or(&span.process).to_owned().into(),
-        false => AttrValue::from(t.f("payload.attempt", &[("n", (i + 1).to_string())])),
+        false => AttrValue::from(say!(t, msg::PAYLOAD_ATTEMPT, n = i + 1)),
     };
     let options: Vec<_> = all.iter().enumerate().map(name).collect();
     let chosen = all.iter().position(|span| span.span == shown.span).unwrap_or(0);
@@ -279,7 +287,7 @@ fn repetitions(scene: &Scene, shown: &StageSpan) -> Html {
         (scene.ui.clone(), path.request.trace, all.iter().map(|span| span.span).collect());
     html! {
         <Seg
-            label={t.s("payload.repetitions")}
+            label={t.s(msg::PAYLOAD_REPETITIONS)}
             {options}
             {chosen}
             choose={move |i: usize| ui.stepper(StepperAction::Go(Some(trace), Position::Span(spans[i])))}
@@ -297,10 +305,10 @@ fn interventions(scene: &Scene) -> Html {
                 <button
                     class="btn sm"
                     data-do="hold"
-                    title={t.s("hold.text")}
+                    title={t.s(msg::HOLD_TEXT)}
                     onclick={move |_| hold::begin(trace, stage, speed)}
                 >
-                    { t.f("hold.hold", &[("stage", stage.name().into())]) }
+                    { say!(t, msg::HOLD_HOLD, stage = stage.name()) }
                 </button>
             }
             if let Some(leader) = leader {
@@ -309,7 +317,7 @@ fn interventions(scene: &Scene) -> Html {
                     data-do="crash-leader"
                     onclick={{ let leader = leader.clone(); move |_| hold::crash(&leader) }}
                 >
-                    { t.f("fault.leader", &[("process", leader)]) }
+                    { say!(t, msg::FAULT_LEADER, process = leader) }
                 </button>
             }
         </div>

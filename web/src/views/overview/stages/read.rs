@@ -9,27 +9,25 @@ use crate::actions::step;
 use crate::state::stepper::{Position, StepperAction};
 use crate::ui::Ui;
 use i18n::explain::provider;
-use i18n::{T, num};
+use i18n::{T, msg, num, say};
 
 /// Renders a key's revisions by generation, marking the one that the read chose.
 pub fn key_index(t: T, index: &KeyHistory) -> Html {
     let omitted = |n: usize| {
-        (n > 0).then(|| html! { <p class="lab">{ t.f("index.omitted", &[("n", num(n as u64))]) }</p> })
+        (n > 0).then(|| html! { <p class="lab">{ say!(t, msg::INDEX_OMITTED, n = num(n as u64)) }</p> })
     };
     html! {
         <div class="key-index">
-            <h3>{ t.s("index.title") }</h3>
+            <h3>{ t.s(msg::INDEX_TITLE) }</h3>
             <code lang="en">{ &index.key }</code>
             { omitted(index.omitted.0) }
             for generation in index.revisions.chunk_by(|a, b| a.generation == b.generation) {
                 <div class="row wrap">
-                    <span class="lab">
-                        { t.f("index.generation", &[("n", generation[0].generation.to_string())]) }
-                    </span>
+                    <span class="lab">{ say!(t, msg::INDEX_GENERATION, n = generation[0].generation) }</span>
                     { for generation.iter().map(|r| {
                         let chosen = index.chosen == Some(r.revision) && !r.tombstone;
                         let note =
-                            if chosen { Some("index.chosen") } else { r.tombstone.then_some("index.tombstone") };
+                            if chosen { Some(msg::INDEX_CHOSEN) } else { r.tombstone.then_some(msg::INDEX_TOMBSTONE) };
                         let class =
                             classes!("revision", chosen.then_some("chosen"), r.tombstone.then_some("tombstone"));
                         html! {
@@ -50,10 +48,10 @@ pub fn key_index(t: T, index: &KeyHistory) -> Html {
 pub fn providers(t: T, attempts: &[ProviderAttempt]) -> Html {
     let row = |(i, attempt): (usize, &ProviderAttempt)| {
         let (class, key) = match attempt.result {
-            ProviderResult::NoMatch => (None, "providers.no-match"),
-            ProviderResult::Failed => (Some("failed"), "providers.failed"),
-            ProviderResult::Succeeded => (Some("used"), "providers.match"),
-            ProviderResult::NotTried => (None, "providers.not-tried"),
+            ProviderResult::NoMatch => (None, msg::PROVIDERS_NO_MATCH),
+            ProviderResult::Failed => (Some("failed"), msg::PROVIDERS_FAILED),
+            ProviderResult::Succeeded => (Some("used"), msg::PROVIDERS_MATCH),
+            ProviderResult::NotTried => (None, msg::PROVIDERS_NOT_TRIED),
         };
         let name = provider(&attempt.prefix).map_or("identity", |(name, _)| name);
         html! {
@@ -69,7 +67,7 @@ pub fn providers(t: T, attempts: &[ProviderAttempt]) -> Html {
     };
     html! {
         <div class="providers">
-            <p class="lab">{ t.s("providers.title") }</p>
+            <p class="lab">{ t.s(msg::PROVIDERS_TITLE) }</p>
             <ol>{ for attempts.iter().enumerate().map(row) }</ol>
         </div>
     }
@@ -88,7 +86,7 @@ pub fn watch_events(ui: &Ui, events: &[WatchEvent]) -> Html {
     html! {
         if !events.is_empty() {
             <div class="watch-events">
-                <h3>{ ui.t.s("payload.events") }</h3>
+                <h3>{ ui.t.s(msg::PAYLOAD_EVENTS) }</h3>
                 <ol>{ for events.iter().map(row) }</ol>
             </div>
         }

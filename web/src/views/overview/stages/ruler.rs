@@ -4,7 +4,7 @@ use protocol::query::{Field, Layer, Part, Role};
 use yew::prelude::*;
 
 use crate::state::highlight::FieldHighlight;
-use i18n::T;
+use i18n::{T, msg, say};
 
 /// Returns the left and right edge of a byte range, in px.
 fn span(layer: &Layer, start: u32, end: u32, longest: u32, width: f64) -> (f64, f64) {
@@ -59,13 +59,12 @@ pub fn ruler(
     };
     let covered = b.filter(|_| after.block > 0).map(|(from, to)| {
         let block = |byte: u32| (byte.saturating_sub(after.block_start)) / u32::from(after.block);
-        t.f(
-            "ruler.blocks",
-            &[
-                ("n", (a.map_or(0, |a| a.1 - a.0)).to_string()),
-                ("from", block(from).to_string()),
-                ("to", block(to.saturating_sub(1)).to_string()),
-            ],
+        say!(
+            t,
+            msg::RULER_BLOCKS,
+            n = a.map_or(0, |a| a.1 - a.0),
+            from = block(from),
+            to = block(to.saturating_sub(1))
         )
     });
     // The label goes to the left of a field that is in the right half.
@@ -77,8 +76,7 @@ pub fn ruler(
             width={width.to_string()}
             height="74"
             role="img"
-            aria-label={t.f("ruler.label", &[
-            ("before", i18n::num(before.total)), ("after", i18n::num(after.total))])}
+            aria-label={say!(t, msg::RULER_LABEL, before = i18n::num(before.total), after = i18n::num(after.total))}
         >
             <defs>
                 <pattern

@@ -8,7 +8,7 @@ use crate::components::diff::DiffView;
 use crate::components::glossary::Prose;
 use crate::state::stepper::StepperAction;
 use crate::ui::Ui;
-use i18n::{T, num};
+use i18n::{T, msg, num, say};
 
 /// The lines of a diff whose place the row of actors takes.
 const ACTOR_ROWS: usize = 3;
@@ -26,11 +26,18 @@ pub struct Props {
 fn describe(t: T, actor: &Actor) -> (String, &'static str) {
     match actor {
         Actor::Request => (String::new(), ""),
-        Actor::Defaults => (t.s("admission.defaults").into(), t.s("admission.defaults.text")),
+        Actor::Defaults => (t.s(msg::ADMISSION_DEFAULTS).into(), t.s(msg::ADMISSION_DEFAULTS_TEXT)),
         Actor::Plugin(name) => {
-            (name.clone(), t.get(&format!("plugin.{name}")).unwrap_or(t.s("admission.plugin.text")))
+            let text = match name.as_str() {
+                "DefaultTolerationSeconds" => msg::PLUGIN_DEFAULT_TOLERATION_SECONDS,
+                "LimitRanger" => msg::PLUGIN_LIMIT_RANGER,
+                "Priority" => msg::PLUGIN_PRIORITY,
+                "ServiceAccount" => msg::PLUGIN_SERVICE_ACCOUNT,
+                _ => msg::ADMISSION_PLUGIN_TEXT,
+            };
+            (name.clone(), t.s(text))
         }
-        Actor::Server => (t.s("admission.server").into(), t.s("admission.server.text")),
+        Actor::Server => (t.s(msg::ADMISSION_SERVER).into(), t.s(msg::ADMISSION_SERVER_TEXT)),
     }
 }
 
@@ -59,7 +66,7 @@ pub fn changes(props: &Props) -> Html {
                     onclick={move |_| chosen.set(index)}
                 >
                     <b>{ describe(t, &step.actor).0 }</b>
-                    <span class="lab">{ t.say("label.added", &[("n", &num(step.fields))]) }</span>
+                    <span class="lab">{ say!(t, msg::LABEL_ADDED, n = num(step.fields)) }</span>
                 </button>
             </li>
         }
@@ -67,13 +74,13 @@ pub fn changes(props: &Props) -> Html {
     html! {
         <>
             if creates && !steps.is_empty() {
-                <ol class="actors" aria-label={t.s("admission.actors")}>
+                <ol class="actors" aria-label={t.s(msg::ADMISSION_ACTORS)}>
                     { for steps.iter().enumerate().map(actor) }
                     if summary.verdict == Verdict::Valid {
                         <li>
                             <div>
-                                <b><span class="good">{ "✓ " }</span>{ t.s("admission.validation") }</b>
-                                <span class="lab">{ t.s("admission.no-errors") }</span>
+                                <b><span class="good">{ "✓ " }</span>{ t.s(msg::ADMISSION_VALIDATION) }</b>
+                                <span class="lab">{ t.s(msg::ADMISSION_NO_ERRORS) }</span>
                             </div>
                         </li>
                     }
@@ -90,11 +97,11 @@ pub fn changes(props: &Props) -> Html {
                 >
                     if let Some(step) = shown.filter(|_| creates) {
                         <p><Prose ui={ui.clone()} text={describe(t, &step.actor).1} /></p>
-                        if step.prunes { <p>{ t.s("admission.pruned.text") }</p> }
+                        if step.prunes { <p>{ t.s(msg::ADMISSION_PRUNED_TEXT) }</p> }
                     } else if has_finalizers {
-                        <p><Prose ui={ui.clone()} text={t.s("admission.finalizer.text")} /></p>
+                        <p><Prose ui={ui.clone()} text={t.s(msg::ADMISSION_FINALIZER_TEXT)} /></p>
                     } else if !summary.plugins.is_empty() {
-                        <p>{ t.say("admission.plugins", &[("names", &t.list(&summary.plugins))]) }</p>
+                        <p>{ say!(t, msg::ADMISSION_PLUGINS, names = t.list(&summary.plugins)) }</p>
                     }
                     if !earlier.is_empty() {
                         <p><button class="l" data-do="earlier" onclick={show_stages}>{ earlier }</button></p>
@@ -115,7 +122,7 @@ pub fn invalid(ui: &Ui, excerpt: &Diff, errors: &[FieldError], rows: usize) -> H
             if !excerpt.lines.is_empty() { <DiffView ui={ui.clone()} diff={excerpt.clone()} {rows} /> }
             <div class="side-notes">
                 { for errors.iter().take(MAX_ERRORS).map(|cause| error(&text(cause))) }
-                if errors.len() > MAX_ERRORS { <p>{ ui.t.s("admission.more-errors") }</p> }
+                if errors.len() > MAX_ERRORS { <p>{ ui.t.s(msg::ADMISSION_MORE_ERRORS) }</p> }
             </div>
         </div>
     }
@@ -126,8 +133,8 @@ pub fn conflict(t: T, given: u64, current: u64) -> Html {
     let version = |n: u64| html! { <code class="large" lang="en">{ format!("resourceVersion: {n}") }</code> };
     html! {
         <div class="cards unequal">
-            { card(t.s("admission.given"), version(given)) }
-            { card(t.s("admission.current"), version(current)) }
+            { card(t.s(msg::ADMISSION_GIVEN), version(given)) }
+            { card(t.s(msg::ADMISSION_CURRENT), version(current)) }
         </div>
     }
 }

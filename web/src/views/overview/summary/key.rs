@@ -1,5 +1,6 @@
 //! Assembles a registry key from its parts.
 
+use i18n::{Msg, msg};
 use protocol::explanation::KeySummary;
 use yew::prelude::*;
 
@@ -14,12 +15,17 @@ pub fn key(ui: &Ui, highlight: &FieldHighlight, key: &KeySummary) -> Html {
     let t = ui.t;
     let path_prefix = Some(key.path_prefix.as_str()).filter(|prefix| !prefix.is_empty());
     let all = [
-        ("parts.etcd", "--etcd-prefix".to_owned(), path_prefix, ""),
-        ("parts.resource", key.resource.clone(), Some(key.resource_prefix.as_str()), "kind"),
-        ("parts.namespace", "metadata.namespace".to_owned(), key.namespace.as_deref(), "metadata.namespace"),
-        ("parts.name", "metadata.name".to_owned(), key.name.as_deref(), "metadata.name"),
+        (msg::PARTS_ETCD, "--etcd-prefix".to_owned(), path_prefix, ""),
+        (msg::PARTS_RESOURCE, key.resource.clone(), Some(key.resource_prefix.as_str()), "kind"),
+        (
+            msg::PARTS_NAMESPACE,
+            "metadata.namespace".to_owned(),
+            key.namespace.as_deref(),
+            "metadata.namespace",
+        ),
+        (msg::PARTS_NAME, "metadata.name".to_owned(), key.name.as_deref(), "metadata.name"),
     ];
-    let part = |(title, source, text, field): (&'static str, String, Option<&str>, &'static str)| {
+    let part = |(title, source, text, field): (Msg, String, Option<&str>, &'static str)| {
         let text = text?;
         let hex: Vec<_> = text.bytes().map(|byte| format!("{byte:02x}")).collect();
         let hover = |field: Option<&'static str>| {

@@ -23,6 +23,7 @@ use crate::state::Ptr;
 use crate::state::highlight::{FieldHighlight, use_highlight};
 use crate::state::stepper::Screen;
 use i18n::answer::{self, Answer};
+use i18n::msg;
 
 /// The height that the answer and the page's picture take above the bytes on disk, in px before scaling.
 const ABOVE_BYTES: f64 = 130.0;
@@ -65,11 +66,11 @@ pub fn summary_view(props: &Props) -> Html {
             };
             (answer::disk(t, disk), picture)
         }
-        _ => (Answer { lead: t.s("answer.done").into(), rest: String::new() }, Html::default()),
+        _ => (Answer { lead: t.s(msg::ANSWER_DONE).into(), rest: String::new() }, Html::default()),
     };
     let zoom = if props.vertical { 1.0 } else { props.scale };
     html! {
-        <div class="summary-body scroll" tabindex="0" role="group" aria-label={t.s("panel.summary")}>
+        <div class="summary-body scroll" tabindex="0" role="group" aria-label={t.s(msg::PANEL_SUMMARY)}>
             <div class="summary-content" style={format!("--zoom:{zoom:.3}")}>
                 <p class="answer" aria-live="polite" data-cell="answer">
                     <b>{ answer.lead }</b>

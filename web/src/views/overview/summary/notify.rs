@@ -1,5 +1,6 @@
 //! Notify: one event from etcd, and the clients that receive it.
 
+use i18n::{Msg, msg, say, vars};
 use protocol::explanation::NotifySummary;
 use protocol::query::Cluster;
 use yew::prelude::*;
@@ -12,9 +13,12 @@ use crate::ui::Ui;
 pub fn notify(ui: &Ui, notify: &NotifySummary, cluster: &Cluster) -> Html {
     let t = ui.t;
     let event = format!("etcd: {} {}", if notify.deleted { "DELETE" } else { "PUT" }, notify.revision);
-    let count = |key, n: usize| t.say(key, &[("n", &i18n::num(n as u64))]);
-    let caches =
-        if notify.caches == 1 { t.s("view.cache").into() } else { count("notify.caches", notify.caches) };
+    let count = |key: Msg<vars::N>, n: usize| say!(t, key, n = i18n::num(n as u64));
+    let caches = if notify.caches == 1 {
+        t.s(msg::VIEW_CACHE).into()
+    } else {
+        count(msg::NOTIFY_CACHES, notify.caches)
+    };
     let more = notify.receivers.len().saturating_sub(NotifySummary::NAMED);
     html! {
         <div class="fan-out">
@@ -31,7 +35,7 @@ pub fn notify(ui: &Ui, notify: &NotifySummary, cluster: &Cluster) -> Html {
                                 <b>{ &receiver.event_type }</b>
                             </span>
                             if let Some(seconds) = watch_delay(cluster, &receiver.client) {
-                                <span class="reason">{ t.say("notify.delayed", &[("n", &seconds)]) }</span>
+                                <span class="reason">{ say!(t, msg::NOTIFY_DELAYED, n = seconds) }</span>
                             }
                             if let Some(write) = &receiver.effect {
                                 <span class="reason">
@@ -47,14 +51,18 @@ pub fn notify(ui: &Ui, notify: &NotifySummary, cluster: &Cluster) -> Html {
                             }
                         </li>
                     }
-                    if more > 0 { <li><span class="node receives">{ count("notify.more", more) }</span></li> }
+                    if more > 0 {
+                        <li><span class="node receives">{ count(msg::NOTIFY_MORE, more) }</span></li>
+                    }
                     if notify.caches == 0 && notify.direct > 0 {
-                        <li><span class="node receives">{ count("notify.direct", notify.direct) }</span></li>
+                        <li>
+                            <span class="node receives">{ count(msg::NOTIFY_DIRECT, notify.direct) }</span>
+                        </li>
                     }
                     if notify.filtered > 0 {
                         <li>
-                            <span class="node missing">{ count("notify.filtered", notify.filtered) }</span>
-                            <span class="reason">{ t.s("notify.filtered.text") }</span>
+                            <span class="node missing">{ count(msg::NOTIFY_FILTERED, notify.filtered) }</span>
+                            <span class="reason">{ t.s(msg::NOTIFY_FILTERED_TEXT) }</span>
                         </li>
                     }
                 </ul>

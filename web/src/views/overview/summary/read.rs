@@ -8,7 +8,7 @@ use super::key::key;
 use super::parts::{card, fields};
 use crate::state::highlight::FieldHighlight;
 use crate::ui::Ui;
-use i18n::{T, duration, num};
+use i18n::{Msg, T, duration, msg, num, say};
 
 /// The revisions of a key that are drawn.
 const MAX_REVISIONS: usize = 7;
@@ -20,12 +20,12 @@ pub fn route(ui: &Ui, highlight: &FieldHighlight, route: &RouteSummary) -> Html 
 
 /// Renders the rules for gets and lists, marking the one that applied. Returns `None` if none of them did.
 fn routing_rules(t: T, reason: RouteReason) -> Option<Html> {
-    const RULES: [(&str, &str); 5] = [
-        ("routing.get", "routing.get.source"),
-        ("routing.list", "rule.latest"),
-        ("routing.any", "rule.any"),
-        ("routing.not-older", "rule.at-least"),
-        ("routing.exact", "rule.exact"),
+    const RULES: [(Msg, Msg); 5] = [
+        (msg::ROUTING_GET, msg::ROUTING_GET_SOURCE),
+        (msg::ROUTING_LIST, msg::RULE_LATEST),
+        (msg::ROUTING_ANY, msg::RULE_ANY),
+        (msg::ROUTING_NOT_OLDER, msg::RULE_AT_LEAST),
+        (msg::ROUTING_EXACT, msg::RULE_EXACT),
     ];
     let applied = match reason {
         RouteReason::ConsistentGet => 0,
@@ -35,7 +35,7 @@ fn routing_rules(t: T, reason: RouteReason) -> Option<Html> {
         RouteReason::Snapshot(_) | RouteReason::NoSnapshot(_) => 4,
         _ => return None,
     };
-    let row = |(i, (request, source)): (usize, (&'static str, &'static str))| {
+    let row = |(i, (request, source)): (usize, (Msg, Msg))| {
         html! {
             <tr class={(i == applied).then_some("selr")} aria-current={(i == applied).then_some("true")}>
                 <td>{ t.s(request) }</td>
@@ -45,7 +45,9 @@ fn routing_rules(t: T, reason: RouteReason) -> Option<Html> {
     };
     Some(html! {
         <table class="tbl routing">
-            <thead><tr><th>{ t.s("routing.request") }</th><th>{ t.s("routing.source") }</th></tr></thead>
+            <thead>
+                <tr><th>{ t.s(msg::ROUTING_REQUEST) }</th><th>{ t.s(msg::ROUTING_SOURCE) }</th></tr>
+            </thead>
             <tbody>{ for RULES.into_iter().enumerate().map(row) }</tbody>
         </table>
     })
@@ -61,7 +63,8 @@ fn history(t: T, history: &KeyHistory, writers: &[(i64, String)]) -> Html {
         |n: usize| (n > 0).then(|| html! { <li class="lab omitted">{ format!("+{}", num(n as u64)) }</li> });
     let revision = |index: usize| {
         let (revision, read) = (all[index], chosen == Some(index));
-        let note = if read { Some("index.chosen") } else { revision.tombstone.then_some("index.tombstone") };
+        let note =
+            if read { Some(msg::INDEX_CHOSEN) } else { revision.tombstone.then_some(msg::INDEX_TOMBSTONE) };
         html! {
             <li>
                 <span
@@ -78,7 +81,7 @@ fn history(t: T, history: &KeyHistory, writers: &[(i64, String)]) -> Html {
     };
     html! {
         <section class="key-history">
-            <h3>{ t.s("index.title") }{ " " }<code lang="en">{ &history.key }</code></h3>
+            <h3>{ t.s(msg::INDEX_TITLE) }{ " " }<code lang="en">{ &history.key }</code></h3>
             <ol>
                 { omitted(history.omitted.0 + start) }
                 { for (start..end).map(revision) }
@@ -92,8 +95,8 @@ pub fn range(t: T, range: &RangeSummary, error: Option<Html>) -> Html {
     let read = range.read.as_ref().filter(|_| !range.probe && range.pages.is_none());
     let row = range.row.as_ref().filter(|_| read.is_some()).map(|row| {
         let value = match read.is_some_and(|read| read.keys_only) {
-            true => t.s("range.no-value").into(),
-            false => t.say("bytes", &[("n", &num(row.value_bytes as u64))]),
+            true => t.s(msg::RANGE_NO_VALUE).into(),
+            false => say!(t, msg::BYTES, n = num(row.value_bytes as u64)),
         };
         let rows = [
             ("create_revision", row.create_revision.to_string()),
@@ -103,7 +106,7 @@ pub fn range(t: T, range: &RangeSummary, error: Option<Html>) -> Html {
         ];
         let first = read.is_some_and(|read| read.returned > 1);
         card(
-            t.say(if first { "range.first" } else { "range.row" }, &[("revision", &row.mod_revision)]),
+            say!(t, if first { msg::RANGE_FIRST } else { msg::RANGE_ROW }, revision = row.mod_revision),
             fields(rows),
         )
     });
@@ -122,22 +125,21 @@ pub fn cache(t: T, cache: &CacheSummary) -> Html {
     let large = |text: String| html! { <b class="large">{ text }</b> };
     let wait = cache.wait.map(|(revision, required)| {
         let note = match cache.waited {
-            _ if revision >= required => t.s("cached.fresh").into(),
-            Some(waited) => t.say("cached.waited", &[("time", &duration(waited))]),
-            None => t.s("cached.behind").into(),
+            _ if revision >= required => t.s(msg::CACHED_FRESH).into(),
+            Some(waited) => say!(t, msg::CACHED_WAITED, time = duration(waited)),
+            None => t.s(msg::CACHED_BEHIND).into(),
         };
         let relation = if revision >= required { "≥" } else { "<" };
         card(
-            t.s("cached.revisions"),
+            t.s(msg::CACHED_REVISIONS),
             html! { <>{ large(format!("{revision} {relation} {required}")) }<p>{ note }</p></> },
         )
     });
     let read = cache.read.map(|_| {
-        let counts =
-            t.say("now.place", &[("n", &num(cache.returned as u64)), ("of", &num(cache.examined as u64))]);
-        let matches = html! { <>{ large(counts) }<p>{ t.s("cached.matched") }</p></> };
-        let sent = html! { <>{ large(t.say("bytes", &[("n", &0)])) }<p>{ t.s("cached.sent.text") }</p></> };
-        html! { <>{ card(t.s("cached.items"), matches) }{ card(t.s("cached.sent"), sent) }</> }
+        let counts = say!(t, msg::NOW_PLACE, n = num(cache.returned as u64), of = num(cache.examined as u64));
+        let matches = html! { <>{ large(counts) }<p>{ t.s(msg::CACHED_MATCHED) }</p></> };
+        let sent = html! { <>{ large(say!(t, msg::BYTES, n = 0)) }<p>{ t.s(msg::CACHED_SENT_TEXT) }</p></> };
+        html! { <>{ card(t.s(msg::CACHED_ITEMS), matches) }{ card(t.s(msg::CACHED_SENT), sent) }</> }
     });
     html! { <div class="cards">{ wait }{ read }</div> }
 }

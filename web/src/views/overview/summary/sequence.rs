@@ -4,7 +4,7 @@ use protocol::explanation::{Exchange, LaneRole, MessageKind, Node, NodeKind, Seq
 use yew::prelude::*;
 
 use super::super::diagram::arrow;
-use i18n::T;
+use i18n::{Msg, T, msg, say, vars};
 
 const WIDTH: f64 = 918.0;
 /// The width of the lanes' names, and the height of a node, in px.
@@ -14,43 +14,43 @@ const NODE: f64 = 26.0;
 const LANES: f64 = 160.0;
 
 fn text(t: T, kind: &NodeKind) -> (String, Option<&'static str>) {
-    let number = |key, n: &u64| t.say(key, &[("n", n)]);
-    let share = |key, n: &usize, all: &usize| t.say(key, &[("n", n), ("all", all)]);
+    let number = |key: Msg<vars::N>, n: &u64| say!(t, key, n);
+    let share = |key: Msg<vars::AllN>, n: &usize, all: &usize| say!(t, key, n, all);
     match kind {
-        NodeKind::Receives => (t.s("node.receives").into(), None),
-        NodeKind::Unreached => (t.s("node.unreached").into(), Some("missing")),
-        NodeKind::Orders(index) => (number("node.orders", index), Some("leads")),
-        NodeKind::Appends => (t.s("node.appends").into(), None),
-        NodeKind::AppendsUncounted => (t.s("node.appends.uncounted").into(), None),
-        NodeKind::Elected(term) => (number("node.elected", term), Some("leads")),
-        NodeKind::Commits(n, all) => (share("node.commits", n, all), Some("decided")),
-        NodeKind::NoQuorum => (t.s("node.no-quorum").into(), Some("failed")),
-        NodeKind::NotesIndex(index) => (number("node.notes", index), Some("leads")),
-        NodeKind::Acknowledges => (t.s("node.acknowledges").into(), None),
-        NodeKind::Uncounted => (t.s("node.uncounted").into(), Some("missing")),
-        NodeKind::Confirms(n, all) => (share("node.confirms", n, all), Some("decided")),
-        NodeKind::Applied(index) => (number("node.applied", index), Some("decided")),
-        NodeKind::Unconfirmed => (t.s("node.unconfirmed").into(), Some("failed")),
+        NodeKind::Receives => (t.s(msg::NODE_RECEIVES).into(), None),
+        NodeKind::Unreached => (t.s(msg::NODE_UNREACHED).into(), Some("missing")),
+        NodeKind::Orders(index) => (number(msg::NODE_ORDERS, index), Some("leads")),
+        NodeKind::Appends => (t.s(msg::NODE_APPENDS).into(), None),
+        NodeKind::AppendsUncounted => (t.s(msg::NODE_APPENDS_UNCOUNTED).into(), None),
+        NodeKind::Elected(term) => (number(msg::NODE_ELECTED, term), Some("leads")),
+        NodeKind::Commits(n, all) => (share(msg::NODE_COMMITS, n, all), Some("decided")),
+        NodeKind::NoQuorum => (t.s(msg::NODE_NO_QUORUM).into(), Some("failed")),
+        NodeKind::NotesIndex(index) => (number(msg::NODE_NOTES, index), Some("leads")),
+        NodeKind::Acknowledges => (t.s(msg::NODE_ACKNOWLEDGES).into(), None),
+        NodeKind::Uncounted => (t.s(msg::NODE_UNCOUNTED).into(), Some("missing")),
+        NodeKind::Confirms(n, all) => (share(msg::NODE_CONFIRMS, n, all), Some("decided")),
+        NodeKind::Applied(index) => (number(msg::NODE_APPLIED, index), Some("decided")),
+        NodeKind::Unconfirmed => (t.s(msg::NODE_UNCONFIRMED).into(), Some("failed")),
     }
 }
 
-fn role_key(role: LaneRole) -> &'static str {
+fn role_key(role: LaneRole) -> Msg {
     match role {
-        LaneRole::Leader => "role.leader",
-        LaneRole::FormerLeader => "role.former",
-        LaneRole::Follower => "role.follower",
-        LaneRole::Silent => "role.silent",
+        LaneRole::Leader => msg::ROLE_LEADER,
+        LaneRole::FormerLeader => msg::ROLE_FORMER,
+        LaneRole::Follower => msg::ROLE_FOLLOWER,
+        LaneRole::Silent => msg::ROLE_SILENT,
     }
 }
 
 fn label(t: T, kind: MessageKind) -> &'static str {
     t.s(match kind {
-        MessageKind::Proposal => "exchange.forwards",
-        MessageKind::Append { .. } => "exchange.entry",
-        MessageKind::ReadIndexRequest => "exchange.asks",
-        MessageKind::Heartbeat { .. } => "exchange.heartbeat",
-        MessageKind::ReadIndexResponse => "exchange.index",
-        _ => "exchange.ack",
+        MessageKind::Proposal => msg::EXCHANGE_FORWARDS,
+        MessageKind::Append { .. } => msg::EXCHANGE_ENTRY,
+        MessageKind::ReadIndexRequest => msg::EXCHANGE_ASKS,
+        MessageKind::Heartbeat { .. } => msg::EXCHANGE_HEARTBEAT,
+        MessageKind::ReadIndexResponse => msg::EXCHANGE_INDEX,
+        _ => msg::EXCHANGE_ACK,
     })
 }
 

@@ -5,7 +5,7 @@ use trace::TxnKind;
 use yew::prelude::*;
 
 use super::parts::{card, error};
-use i18n::T;
+use i18n::{T, msg, say};
 
 fn transaction(txn: &Transaction) -> Html {
     let lines = |word: &'static str, parts: &[String], class: Option<&'static str>, mark: &'static str| {
@@ -40,18 +40,18 @@ fn transaction(txn: &Transaction) -> Html {
 pub fn store(t: T, store: &StoreSummary, disk: Option<&DiskSummary>, failure: Option<&str>) -> Html {
     let txn = &store.transaction;
     let reason = match store.guard.filter(|_| !txn.compares.is_empty()) {
-        Some((TxnKind::Create, _) | (_, 0)) => Some(t.s("store.create")),
-        Some(_) => Some(t.s("store.update")),
+        Some((TxnKind::Create, _) | (_, 0)) => Some(t.s(msg::STORE_CREATE)),
+        Some(_) => Some(t.s(msg::STORE_UPDATE)),
         None => None,
     };
     let request = html! { <>{ transaction(txn) }{ reason.map(|reason| html! { <p>{ reason }</p> }) }</> };
-    let title = t.s(if txn.compares.is_empty() { "store.request" } else { "store.txn" });
+    let title = t.s(if txn.compares.is_empty() { msg::STORE_REQUEST } else { msg::STORE_TXN });
     html! {
         <div class={classes!("cards", "store-cards", failure.is_none().then_some("flow"))}>
             if *txn != Transaction::default() { { card(title, request) } }
             if let Some(row) = store.effect.row() {
-                { card(t.s("store.index"), key_index(t, row, &store.history)) }
-                { card(t.s("store.database"), database(t, row, store.more_rows, disk)) }
+                { card(t.s(msg::STORE_INDEX), key_index(t, row, &store.history)) }
+                { card(t.s(msg::STORE_DATABASE), database(t, row, store.more_rows, disk)) }
             }
             { failure.map(error) }
         </div>
@@ -76,31 +76,31 @@ fn key_index(t: T, row: &Row, history: &[Option<i64>]) -> Html {
                 { for row.key.split_inclusive('/').map(|part| html! { <>{ part }<wbr /></> }) }
             </code>
             <div class="row">{ for history.iter().map(revision) }</div>
-            <p>{ t.s("store.index.text") }</p>
+            <p>{ t.s(msg::STORE_INDEX_TEXT) }</p>
         </>
     }
 }
 
 fn database(t: T, row: &Row, more: usize, disk: Option<&DiskSummary>) -> Html {
     let content = match row.version {
-        0 => t.s("index.tombstone").into(),
-        version => t.say("store.row", &[("version", &version), ("n", &i18n::num(row.value_bytes as u64))]),
+        0 => t.s(msg::INDEX_TOMBSTONE).into(),
+        version => say!(t, msg::STORE_ROW, version, n = i18n::num(row.value_bytes as u64)),
     };
     html! {
         <>
             <ol class="db-rows">
-                <li><span>{ "…" }</span>{ t.s("store.earlier") }</li>
+                <li><span>{ "…" }</span>{ t.s(msg::STORE_EARLIER) }</li>
                 <li class="new"><b>{ row.mod_revision }</b>{ content }</li>
                 if more > 0 {
                     <li class="new">
                         <b>{ row.mod_revision }</b>
-                        { t.say("store.more", &[("n", &i18n::num(more as u64))]) }
+                        { say!(t, msg::STORE_MORE, n = i18n::num(more as u64)) }
                     </li>
                 }
             </ol>
             <p>
-                { disk.map_or(t.s("store.batch").into(), |disk| {
-                    t.say("store.page", &[("page", &disk.row.page), ("member", &disk.member)])
+                { disk.map_or(t.s(msg::STORE_BATCH).into(), |disk| {
+                    say!(t, msg::STORE_PAGE, page = disk.row.page, member = disk.member)
                 }) }
             </p>
         </>

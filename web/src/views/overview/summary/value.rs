@@ -11,7 +11,7 @@ use crate::components::turn_on_encryption::TurnOnEncryption;
 use crate::state::highlight::{FieldHighlight, HighlightAction};
 use crate::ui::Ui;
 use i18n::explain::provider;
-use i18n::{T, num};
+use i18n::{T, msg, num, say};
 
 /// The bytes shown of each random part of an encrypted value.
 const RANDOM_BYTES: usize = 4;
@@ -19,19 +19,19 @@ const RANDOM_BYTES: usize = 4;
 const FIELD_BYTES: usize = 7;
 
 fn size(t: T, bytes: usize) -> String {
-    t.say("bytes", &[("n", &num(bytes as u64))])
+    say!(t, msg::BYTES, n = num(bytes as u64))
 }
 
 pub fn codec(ui: &Ui, highlight: &FieldHighlight, codec: &CodecSummary) -> Html {
     let t = ui.t;
     let share = |(share, bytes): &(Share, usize)| {
         let (class, key) = match share {
-            Share::Framing => ("framing", "share.framing"),
-            Share::Yours => ("yours", "share.yours"),
-            Share::Annotation => ("added", "origin.annotation"),
-            Share::ManagedFields => ("added", "origin.managed"),
-            Share::Added => ("added", "share.added"),
-            Share::Other => ("framing", "share.other"),
+            Share::Framing => ("framing", msg::SHARE_FRAMING),
+            Share::Yours => ("yours", msg::SHARE_YOURS),
+            Share::Annotation => ("added", msg::ORIGIN_ANNOTATION),
+            Share::ManagedFields => ("added", msg::ORIGIN_MANAGED),
+            Share::Added => ("added", msg::SHARE_ADDED),
+            Share::Other => ("framing", msg::SHARE_OTHER),
         };
         (class, t.s(key), *bytes)
     };
@@ -49,27 +49,31 @@ fn encoded_field(ui: &Ui, highlight: &FieldHighlight, form: Form, field: &Encode
     let (hue, _) = highlight.style(&field.path);
     let hue = if hue == 0 { 4 } else { hue };
     let cut = if field.value_bytes > field.value.len() { "…" } else { "" };
-    let value = Part::new(hex(&field.value, field.value_bytes), t.s("codec.value"), hue).note(
-        match field.length.len() {
-            0 if form == Form::Protobuf => field.text.clone(),
-            _ => printable(&field.value) + cut,
-        },
-    );
+    let value = Part::new(hex(&field.value, field.value_bytes), t.s(msg::CODEC_VALUE), hue).note(match field
+        .length
+        .len()
+    {
+        0 if form == Form::Protobuf => field.text.clone(),
+        _ => printable(&field.value) + cut,
+    });
     let all = match form {
         Form::Protobuf => vec![
-            Part::new(hex(&field.tag, 0), t.s("codec.tag"), 0)
-                .note(t.say("codec.number", &[("n", &field.number)])),
-            Part::new(hex(&field.length, 0), t.s("codec.length"), 0).note(size(t, field.value_bytes)),
+            Part::new(hex(&field.tag, 0), t.s(msg::CODEC_TAG), 0).note(say!(
+                t,
+                msg::CODEC_NUMBER,
+                n = field.number
+            )),
+            Part::new(hex(&field.length, 0), t.s(msg::CODEC_LENGTH), 0).note(size(t, field.value_bytes)),
             value,
         ],
         Form::Json => vec![
-            Part::new(printable(&field.tag), t.s("codec.name"), 0).note(size(t, field.tag.len())),
-            Part::new(printable(&field.value) + cut, t.s("codec.value"), hue)
+            Part::new(printable(&field.tag), t.s(msg::CODEC_NAME), 0).note(size(t, field.tag.len())),
+            Part::new(printable(&field.value) + cut, t.s(msg::CODEC_VALUE), hue)
                 .note(size(t, field.value_bytes)),
         ],
         _ => vec![
-            Part::new(hex(&field.tag, 0), t.s("codec.name"), 0).note(printable(&field.tag)),
-            Part::new(hex(&field.length, 0), t.s("codec.length"), 0).note(size(t, field.value_bytes)),
+            Part::new(hex(&field.tag, 0), t.s(msg::CODEC_NAME), 0).note(printable(&field.tag)),
+            Part::new(hex(&field.length, 0), t.s(msg::CODEC_LENGTH), 0).note(size(t, field.value_bytes)),
             value,
         ],
     };
@@ -87,8 +91,8 @@ fn encoded_field(ui: &Ui, highlight: &FieldHighlight, form: Form, field: &Encode
                     { ": " }
                     <span class="u" data-h={hue.to_string()}>{ &field.text }</span>
                 </button>
-                <p class="lab">{ t.say("codec.offset", &[("n", &num(field.offset as u64))]) }</p>
-                <p class="lab">{ t.s("codec.hint") }</p>
+                <p class="lab">{ say!(t, msg::CODEC_OFFSET, n = num(field.offset as u64)) }</p>
+                <p class="lab">{ t.s(msg::CODEC_HINT) }</p>
             </div>
             { parts(all) }
         </div>
@@ -104,12 +108,12 @@ pub fn cipher(
     let (t, decrypts) = (scene.ui.t, !cipher.attempts.is_empty());
     let part = |part: &protocol::explanation::CipherPart| {
         let (key, hue, shown) = match part.kind {
-            PartKind::Prefix => ("cipher.prefix", 1, 0),
-            PartKind::Iv => ("cipher.iv", 0, RANDOM_BYTES),
-            PartKind::Nonce => ("cipher.nonce", 0, RANDOM_BYTES),
-            PartKind::Ciphertext => ("cipher.text", 4, 2 * RANDOM_BYTES),
-            PartKind::Tag => ("cipher.tag", 0, RANDOM_BYTES),
-            PartKind::Envelope => ("cipher.envelope", 6, RANDOM_BYTES),
+            PartKind::Prefix => (msg::CIPHER_PREFIX, 1, 0),
+            PartKind::Iv => (msg::CIPHER_IV, 0, RANDOM_BYTES),
+            PartKind::Nonce => (msg::CIPHER_NONCE, 0, RANDOM_BYTES),
+            PartKind::Ciphertext => (msg::CIPHER_TEXT, 4, 2 * RANDOM_BYTES),
+            PartKind::Tag => (msg::CIPHER_TAG, 0, RANDOM_BYTES),
+            PartKind::Envelope => (msg::CIPHER_ENVELOPE, 6, RANDOM_BYTES),
         };
         // A KMS value has twice as many parts.
         let shown = if cipher.parts.len() > 4 { shown / 2 } else { shown };
@@ -134,26 +138,27 @@ pub fn cipher(
                 </div>
             }
         };
-        let plain = form("cipher.plain", &field.plain, true);
+        let plain = form(msg::CIPHER_PLAIN, &field.plain, true);
         let stored = |key| form(key, &field.stored, cipher.provider.is_none());
-        let forms = if decrypts { [stored("cipher.stored"), plain] } else { [plain, stored("cipher.sent")] };
+        let forms =
+            if decrypts { [stored(msg::CIPHER_STORED), plain] } else { [plain, stored(msg::CIPHER_SENT)] };
         card(field.path.clone(), html! { <dl class="before-after">{ for forms }</dl> })
     });
     let attempts =
         (cipher.attempts.len() > 1 || failure.is_some() && !cipher.attempts.is_empty()).then(|| {
             let attempt = |attempt: &trace::ProviderAttempt| {
                 let (class, key) = match attempt.result {
-                    ProviderResult::NoMatch => (None, "providers.no-match"),
-                    ProviderResult::Failed => (Some("bad"), "providers.failed"),
-                    ProviderResult::Succeeded => (Some("good"), "providers.match"),
-                    ProviderResult::NotTried => (None, "providers.not-tried"),
+                    ProviderResult::NoMatch => (None, msg::PROVIDERS_NO_MATCH),
+                    ProviderResult::Failed => (Some("bad"), msg::PROVIDERS_FAILED),
+                    ProviderResult::Succeeded => (Some("good"), msg::PROVIDERS_MATCH),
+                    ProviderResult::NotTried => (None, msg::PROVIDERS_NOT_TRIED),
                 };
                 let name = provider(&attempt.prefix)
                     .map_or("identity".into(), |(name, key)| format!("{name} {key}"));
                 html! { <div {class}><dt lang="en">{ name }</dt><dd>{ t.s(key) }</dd></div> }
             };
             card(
-                t.s("cipher.providers"),
+                t.s(msg::CIPHER_PROVIDERS),
                 html! { <dl class="fields">{ for cipher.attempts.iter().map(attempt) }</dl> },
             )
         });
@@ -163,7 +168,7 @@ pub fn cipher(
             { parts(cipher.parts.iter().map(part)) }
             <div class="cards cipher">
                 { field }
-                { keys.map(|keys| card(t.s("envelope.title"), envelope::key_list(t, keys))) }
+                { keys.map(|keys| card(t.s(msg::ENVELOPE_TITLE), envelope::key_list(t, keys))) }
                 { attempts }
                 { failure.map(error) }
             </div>
@@ -173,7 +178,7 @@ pub fn cipher(
                         ui={scene.ui.clone()}
                         resource={cipher.resource.clone()}
                         paused={scene.paused}
-                        done={t.s("cipher.turned-on")}
+                        done={t.s(msg::CIPHER_TURNED_ON)}
                     />
                 </div>
             }

@@ -3,14 +3,14 @@
 use protocol::query::guarantees::{Condition, MemberFault, WorkloadRun};
 use yew::prelude::*;
 
-use i18n::T;
+use i18n::{T, msg, say, terms};
 
 /// The shortest axis of a run in progress, in nanoseconds.
 const MIN_SPAN: u64 = 30_000_000_000;
 
 /// Returns the translated name of a condition.
 pub fn condition_name(t: T, condition: Condition) -> String {
-    t.f(&format!("condition.{}", condition.name()), &[])
+    t.s(terms::condition(condition)).into()
 }
 
 /// Renders a member's faults over the time of a run.
@@ -22,10 +22,7 @@ pub fn strip(t: T, run: &WorkloadRun, member: &str) -> Html {
     let faults = || run.faults.iter().filter(|fault| fault.member == member);
     let describe = |fault: &MemberFault| {
         let (from, to) = (seconds(fault.start), seconds(fault.end.unwrap_or(run.end)));
-        t.f(
-            "condition.period",
-            &[("condition", condition_name(t, fault.condition)), ("from", from), ("to", to)],
-        )
+        say!(t, msg::CONDITION_PERIOD, condition = condition_name(t, fault.condition), from, to)
     };
     let band = |fault: &MemberFault| {
         let (left, width) =
@@ -39,7 +36,7 @@ pub fn strip(t: T, run: &WorkloadRun, member: &str) -> Html {
         }
     };
     let periods: Vec<_> = faults().map(describe).collect();
-    let label = if periods.is_empty() { t.s("condition.none").into() } else { periods.join("; ") };
+    let label = if periods.is_empty() { t.s(msg::CONDITION_NONE).into() } else { periods.join("; ") };
     html! {
         <span
             class="gt-strip"

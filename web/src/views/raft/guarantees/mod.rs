@@ -16,7 +16,7 @@ use crate::actions::{cluster, step};
 use crate::dom;
 use crate::state::views::raft::faults::Action;
 use crate::ui::{Ui, icon};
-use i18n::{T, num};
+use i18n::{T, msg, num, say, terms};
 
 /// Renders the panel. A violation of durability is listed first.
 pub fn panel(props: &Props) -> Html {
@@ -28,8 +28,8 @@ pub fn panel(props: &Props) -> Html {
     violated.sort_by_key(|check| check.guarantee != Guarantee::Durability);
     let all_passed = !checks.is_empty() && checks.iter().all(|check| check.verdict == Verdict::Passed);
     let note = match run.is_some_and(|run| run.lacked_safeguard) {
-        true => all_passed.then(|| t.s("workload.not-provoked")),
-        false => (!violated.is_empty()).then(|| t.s("workload.other-cause")),
+        true => all_passed.then(|| t.s(msg::WORKLOAD_NOT_PROVOKED)),
+        false => (!violated.is_empty()).then(|| t.s(msg::WORKLOAD_OTHER_CAUSE)),
     };
     let violation = |(index, check): (usize, &Check)| {
         let faults = run.map_or(Vec::new(), |run| run.faults.clone());
@@ -47,27 +47,24 @@ pub fn panel(props: &Props) -> Html {
         <div class="gt">
             <div class="gt-columns">
                 <fieldset>
-                    <legend>{ t.s("safeguards.title") }</legend>
+                    <legend>{ t.s(msg::SAFEGUARDS_TITLE) }</legend>
                     { for Safeguard::ALL.iter().map(|safeguard| switch(props, *safeguard)) }
                 </fieldset>
                 <section aria-labelledby="gt-workload">
-                    <h3 id="gt-workload">{ t.s("workload.title") }</h3>
+                    <h3 id="gt-workload">{ t.s(msg::WORKLOAD_TITLE) }</h3>
                     { controls(props, run) }
                     <p role="status" data-cell="workload">{ status(t, run) }</p>
                     if let Some(note) = note { <p class="lab">{ note }</p> }
                     if let Some(run) = run.filter(|run| !matches!(run.phase, RunPhase::Failed(_))) {
                         <p class="lab">
-                            { t.f("workload.counts", &[
-                                ("succeeded", num(run.succeeded)),
-                                ("failed", num(run.failed)),
-                            ]) }
+                            { say!(t, msg::WORKLOAD_COUNTS, succeeded = num(run.succeeded), failed = num(run.failed)) }
                         </p>
                         { for props.cluster.members.iter().map(|member| member_row(props, run, member)) }
                         { fault_strip::legend(t, run) }
                     }
                 </section>
                 <section aria-labelledby="gt-verdicts">
-                    <h3 id="gt-verdicts">{ t.s("raft.tab.guarantees") }</h3>
+                    <h3 id="gt-verdicts">{ t.s(msg::RAFT_TAB_GUARANTEES) }</h3>
                     <ul>{ for Guarantee::ALL.map(|guarantee| verdict(t, guarantee, checks)) }</ul>
                 </section>
             </div>
@@ -80,11 +77,8 @@ fn switch(props: &Props, safeguard: Safeguard) -> Html {
     let (t, name) = (props.ui.t, safeguard.name());
     let enabled = !props.cluster.safeguards.disabled.contains(&safeguard);
     let applies = safeguard != Safeguard::ModRevisionComparison || !props.cluster.apiservers.is_empty();
-    let about = if applies {
-        t.f(&format!("safeguard.{name}.about"), &[])
-    } else {
-        t.s("safeguard.no-apiserver").into()
-    };
+    let about =
+        if applies { t.s(terms::safeguard_about(safeguard)) } else { t.s(msg::SAFEGUARD_NO_APISERVER) };
     // The box follows the engine's state, which a rewind can change too.
     let onclick = move |event: MouseEvent| {
         event.prevent_default();
@@ -99,7 +93,7 @@ fn switch(props: &Props, safeguard: Safeguard) -> Html {
                 disabled={!applies && enabled}
                 {onclick}
             />
-            <span>{ t.f(&format!("safeguard.{name}"), &[]) }{ " " }<span class="lab">{ about }</span></span>
+            <span>{ t.s(terms::safeguard(safeguard)) }{ " " }<span class="lab">{ about }</span></span>
         </label>
     }
 }
@@ -125,7 +119,7 @@ fn controls(props: &Props, run: Option<&WorkloadRun>) -> Html {
                 aria-disabled={(!enabled).to_string()}
                 {onclick}
             >
-                { props.ui.t.f(&format!("workload.{}", action.name()), &[]) }
+                { props.ui.t.s(terms::workload_action(action)) }
             </button>
         }
     };
@@ -137,7 +131,7 @@ fn controls(props: &Props, run: Option<&WorkloadRun>) -> Html {
             { button(WorkloadAction::Stop, phase == Some(&RunPhase::Running)) }
             if let Some(event) = run.filter(|_| !active).map(|run| run.start_event) {
                 <button class="btn sm" data-do="rewind-workload" onclick={move |_| rewind(&ui, event)}>
-                    { props.ui.t.s("workload.rewind") }
+                    { props.ui.t.s(msg::WORKLOAD_REWIND) }
                 </button>
             }
         </div>
@@ -150,18 +144,22 @@ fn rewind(ui: &Ui, event: u64) {
 }
 
 fn status(t: T, run: Option<&WorkloadRun>) -> Html {
-    let Some(run) = run else { return html! { <span class="ink2">{ t.s("workload.about") }</span> } };
+    let Some(run) = run else { return html! { <span class="ink2">{ t.s(msg::WORKLOAD_ABOUT) }</span> } };
     let count = |name| run.checks.iter().filter(|check| check.verdict.name() == name).count().to_string();
     match &run.phase {
-        RunPhase::Running if run.random_faults => t.s("workload.running.random").into(),
-        RunPhase::Running => t.s("workload.running").into(),
-        RunPhase::Recovering => t.s("workload.recovering").into(),
-        RunPhase::Finished => {
-            let counts = ["passed", "violated", "unknown"].map(|name| (name, count(name)));
-            t.f("workload.finished", &counts).into()
-        }
+        RunPhase::Running if run.random_faults => t.s(msg::WORKLOAD_RUNNING_RANDOM).into(),
+        RunPhase::Running => t.s(msg::WORKLOAD_RUNNING).into(),
+        RunPhase::Recovering => t.s(msg::WORKLOAD_RECOVERING).into(),
+        RunPhase::Finished => say!(
+            t,
+            msg::WORKLOAD_FINISHED,
+            passed = count("passed"),
+            unknown = count("unknown"),
+            violated = count("violated")
+        )
+        .into(),
         RunPhase::Failed(error) => {
-            html! { <>{ t.s("workload.failed") }{ " " }<code lang="en">{ error }</code></> }
+            html! { <>{ t.s(msg::WORKLOAD_FAILED) }{ " " }<code lang="en">{ error }</code></> }
         }
     }
 }
@@ -170,7 +168,7 @@ fn status(t: T, run: Option<&WorkloadRun>) -> Html {
 fn member_row(props: &Props, run: &WorkloadRun, member: &Member) -> Html {
     let (t, network) = (props.ui.t, props.network());
     let button = |action: Action| {
-        let label = t.f(&action.label_key(), &[]);
+        let label = t.s(action.label_key());
         html! {
             <button
                 class="btn sm"
@@ -203,25 +201,20 @@ fn verdict(t: T, guarantee: Guarantee, checks: &[Check]) -> Html {
     let name = guarantee.name();
     let verdict = checks.iter().find(|check| check.guarantee == guarantee).map(|check| &check.verdict);
     let tag = |verdict: &Verdict| {
-        let mark = match verdict {
-            Verdict::Passed => icon("check"),
-            Verdict::Violated { .. } => icon("cross"),
-            Verdict::Unknown(_) => Html::default(),
+        let (mark, label) = match verdict {
+            Verdict::Passed => (icon("check"), msg::VERDICT_PASSED),
+            Verdict::Violated { .. } => (icon("cross"), msg::VERDICT_VIOLATED),
+            Verdict::Unknown(_) => (Html::default(), msg::VERDICT_UNKNOWN),
         };
-        html! {
-            <b class={format!("gt-{}", verdict.name())}>
-                { mark }
-                { t.f(&format!("verdict.{}", verdict.name()), &[]) }
-            </b>
-        }
+        html! { <b class={format!("gt-{}", verdict.name())}>{ mark }{ t.s(label) }</b> }
     };
     let about = match verdict {
-        Some(Verdict::Unknown(reason)) => t.f(&format!("verdict.unknown.{}", reason.name()), &[]),
-        _ => t.f(&format!("guarantee.{name}.about"), &[]),
+        Some(Verdict::Unknown(reason)) => t.s(terms::unknown_reason(*reason)),
+        _ => t.s(terms::guarantee_about(guarantee)),
     };
     html! {
         <li class="gt-verdict" data-guarantee={name} data-verdict={verdict.map(Verdict::name)}>
-            <span>{ t.f(&format!("guarantee.{name}"), &[]) }{ " " }</span>
+            <span>{ t.s(terms::guarantee(guarantee)) }{ " " }</span>
             { verdict.map(tag) }
             { " " }
             <span class="lab">{ about }</span>

@@ -3,14 +3,14 @@
 //! Only the order of calls and responses matters to the checkers, so each of them gets one grid line, whatever the time
 //! between them.
 
-use protocol::query::guarantees::{Check, MemberFault, Operation, Request, Response, Verdict};
+use protocol::query::guarantees::{Check, Guarantee, MemberFault, Operation, Request, Response, Verdict};
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::fault_strip::condition_name;
 use crate::actions::changes;
 use crate::ui::Ui;
-use i18n::T;
+use i18n::{T, msg, say, terms};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -27,12 +27,18 @@ pub fn violation(props: &Props) -> Html {
     use_effect_with((root.clone(), props.first), |(root, first)| _ = reveal(root, *first));
     let Verdict::Violated { message, timeline } = &props.check.verdict else { return Html::default() };
     let marked = timeline.iter().find(|operation| operation.marked);
-    let explanation = match marked {
-        Some(operation) => t.f(
-            &format!("guarantee.{name}.marked"),
-            &[("client", client_name(t, operation.client)), ("operation", summary(t, operation))],
-        ),
-        None => t.f(&format!("guarantee.{name}.violated"), &[]),
+    let guarantee = props.check.guarantee;
+    let of_operation = match guarantee {
+        Guarantee::Linearizability => Some(msg::GUARANTEE_LINEARIZABILITY_MARKED),
+        Guarantee::Durability => Some(msg::GUARANTEE_DURABILITY_MARKED),
+        Guarantee::Watch => Some(msg::GUARANTEE_WATCH_MARKED),
+        Guarantee::RaftSafety | Guarantee::ReplicaEquality | Guarantee::Progress => None,
+    };
+    let explanation = match of_operation.zip(marked) {
+        Some((key, operation)) => {
+            say!(t, key, client = client_name(t, operation.client), operation = summary(t, operation))
+        }
+        None => t.s(terms::guarantee_violated(guarantee)).into(),
     };
     html! {
         <section
@@ -43,18 +49,18 @@ pub fn violation(props: &Props) -> Html {
         >
             <div class="gt-head">
                 <h3 id={format!("gt-{name}")} class="gt-violated">
-                    { t.f("violation.title", &[("guarantee", t.f(&format!("guarantee.{name}"), &[]))]) }
+                    { say!(t, msg::VIOLATION_TITLE, guarantee = t.s(terms::guarantee(guarantee))) }
                 </h3>
                 <p>{ explanation }</p>
                 if let Some(onclick) = marked.and_then(|operation| open(&props.ui, operation)) {
                     <button class="btn sm strong" data-do="open-request" {onclick}>
-                        { t.s("violation.open") }
+                        { t.s(msg::VIOLATION_OPEN) }
                     </button>
                 }
             </div>
             if let Some(marked) = marked {
                 { lanes(props, timeline) }
-                <p class="lab">{ t.f("violation.axis", &[("key", marked.key.clone())]) }</p>
+                <p class="lab">{ say!(t, msg::VIOLATION_AXIS, key = marked.key) }</p>
             }
             <p
                 class="lab"
@@ -88,7 +94,7 @@ fn open(ui: &Ui, operation: &Operation) -> Option<Callback<MouseEvent>> {
 }
 
 fn client_name(t: T, client: u32) -> String {
-    t.f("violation.client", &[("n", client.to_string())])
+    say!(t, msg::VIOLATION_CLIENT, n = client)
 }
 
 /// Describes a request and its response, as in `get → 1-7`.
@@ -103,8 +109,8 @@ fn summary(t: T, operation: &Operation) -> String {
     let response = match &operation.response {
         Response::Value(found) => value(found),
         Response::Done => "OK".to_owned(),
-        Response::Conflict => t.s("operation.conflict").into(),
-        Response::Failed => t.s("operation.failed").into(),
+        Response::Conflict => t.s(msg::OPERATION_CONFLICT).into(),
+        Response::Failed => t.s(msg::OPERATION_FAILED).into(),
     };
     format!("{request} → {response}")
 }
@@ -159,7 +165,7 @@ fn lanes(props: &Props, operations: &[Operation]) -> Html {
                 <span class="vh">
                     { client_name(t, operation.client) }
                     { ": " }
-                    if operation.marked { { t.s("verdict.violated") }{ ": " } }
+                    if operation.marked { { t.s(msg::VERDICT_VIOLATED) }{ ": " } }
                 </span>
                 <code>{ summary(t, operation) }</code>
                 { " " }
@@ -168,7 +174,7 @@ fn lanes(props: &Props, operations: &[Operation]) -> Html {
         }
     };
     html! {
-        <div class="gt-lanes" role="group" aria-label={t.s("violation.timeline")}>
+        <div class="gt-lanes" role="group" aria-label={t.s(msg::VIOLATION_TIMELINE)}>
             { for clients.iter().enumerate().map(lane) }
             { for operations.iter().zip(grid_lines(operations)).map(bar) }
         </div>

@@ -1,5 +1,6 @@
 //! Decides where a file from the user's computer goes, whether it was dropped or chosen.
 
+use i18n::{Msg, msg};
 use yew::Callback;
 
 use crate::components::files::key_material::contains_keys;
@@ -80,18 +81,18 @@ impl Target {
     }
 
     /// Returns the locale key of the hint that is shown while a file is dragged over the control.
-    pub fn hint(&self) -> &'static str {
+    pub fn hint(&self) -> Msg {
         match self {
-            Target::Editor => "drop.editor",
-            Target::Snapshot => "drop.snapshot",
-            Target::SnapshotConfig => "drop.snapshot-config",
-            Target::DecoderValue => "drop.value",
-            Target::DecoderConfig => "drop.config",
-            Target::Cluster => "drop.cluster",
-            Target::Exercise => "drop.exercise",
-            Target::Progress => "drop.progress",
-            Target::Drafts(_) => "drop.draft",
-            Target::TeachersCopy(_) => "results.copies.add",
+            Target::Editor => msg::DROP_EDITOR,
+            Target::Snapshot => msg::DROP_SNAPSHOT,
+            Target::SnapshotConfig => msg::DROP_SNAPSHOT_CONFIG,
+            Target::DecoderValue => msg::DROP_VALUE,
+            Target::DecoderConfig => msg::DROP_CONFIG,
+            Target::Cluster => msg::DROP_CLUSTER,
+            Target::Exercise => msg::DROP_EXERCISE,
+            Target::Progress => msg::DROP_PROGRESS,
+            Target::Drafts(_) => msg::DROP_DRAFT,
+            Target::TeachersCopy(_) => msg::RESULTS_COPIES_ADD,
         }
     }
 }

@@ -1,5 +1,6 @@
 //! What the lesson panel shows: the step being read, its one button, and the summary at the end.
 
+use i18n::{Msg, msg};
 use protocol::lesson::{
     Action, ActionKind, ActionStatus, Evidence, Lesson, Line, Mark, Miss, Part, SelectionKind, Step,
 };
@@ -147,8 +148,8 @@ impl Offer {
 /// The figures of a finished lesson, each as a count and its maximum.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Summary<'a> {
-    /// The last part of each row's locale key, and its figures. Rows with a maximum of 0 are left out.
-    pub rows: Vec<(&'static str, usize, usize)>,
+    /// The ID, label and figures of each row. Rows with a maximum of 0 are left out.
+    pub rows: Vec<(&'static str, Msg, usize, usize)>,
     /// The questions whose first answer was wrong, with that answer and the right one.
     pub missed: Vec<[&'a Line; 3]>,
 }
@@ -170,10 +171,16 @@ impl Summary<'_> {
             steps().map(|(s, first)| usize::from(count(s, &first))).sum()
         };
         let rows = [
-            ("answers", questions().count() - missed.len(), questions().count()),
-            ("hints", sum(|s, first| first.hints.max(s.help.hints_used)), sum(|s, _| s.help.hints)),
+            ("answers", msg::LESSON_SUMMARY_ANSWERS, questions().count() - missed.len(), questions().count()),
+            (
+                "hints",
+                msg::LESSON_SUMMARY_HINTS,
+                sum(|s, first| first.hints.max(s.help.hints_used)),
+                sum(|s, _| s.help.hints),
+            ),
             (
                 "solutions",
+                msg::LESSON_SUMMARY_SOLUTIONS,
                 sum(|s, first| (first.solution || s.help.solution_used).into()),
                 sum(|s, _| s.help.has_solution.into()),
             ),
@@ -234,11 +241,11 @@ mod tests {
             Predict { options: options.to_vec(), answer: Some(2), right: Some(2), ..Predict::default() };
         let lesson =
             Lesson { steps: vec![Step { predict: Some(predict), ..Step::default() }], ..Lesson::default() };
-        assert_eq!(Summary::of(&lesson, &[]).rows, [("answers", 1, 1)]);
+        assert_eq!(Summary::of(&lesson, &[]).rows, [("answers", msg::LESSON_SUMMARY_ANSWERS, 1, 1)]);
         let summary = Summary::of(&lesson, &[FirstTry { answer: Some(1), ..FirstTry::default() }]);
         assert_eq!(
             (summary.rows[0], &summary.missed[0][1..]),
-            (("answers", 0, 1), &[&options[0], &options[1]][..])
+            (("answers", msg::LESSON_SUMMARY_ANSWERS, 0, 1), &[&options[0], &options[1]][..])
         );
     }
 }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::{Msg, msg};
 use protocol::{SpanId, TraceId};
 
 /// The selection of the Bytes view.
@@ -32,17 +33,21 @@ impl Subject {
     pub const ALL: [Subject; 3] = [Subject::Stored, Subject::Request, Subject::Pasted];
 
     /// Returns the locale key of its title.
-    pub fn key(self) -> &'static str {
+    pub fn key(self) -> Msg {
         match self {
-            Subject::Stored => "source.stored",
-            Subject::Request => "source.request",
-            Subject::Pasted => "source.own",
+            Subject::Stored => msg::SOURCE_STORED,
+            Subject::Request => msg::SOURCE_REQUEST,
+            Subject::Pasted => msg::SOURCE_OWN,
         }
     }
 
     /// Returns its name in URLs.
     pub fn name(self) -> &'static str {
-        self.key().trim_start_matches("source.")
+        match self {
+            Subject::Stored => "stored",
+            Subject::Request => "request",
+            Subject::Pasted => "own",
+        }
     }
 }
 

@@ -3,10 +3,11 @@
 //! An example is a list of [`Step`]s. Each waits until the cluster is ready for it, and then does what a user would.
 //! The example ends when its last command is typed, so Overview follows that request like any other.
 
+use i18n::{Msg, msg};
 use protocol::TermId;
 use protocol::query::encryption::Encryption;
 use protocol::query::replication::Replication;
-use protocol::query::{Cluster, Keys, Member, RaftRole};
+use protocol::query::{Cluster, Keys, Member, ProcessState, RaftRole};
 use trace::Phase;
 
 use crate::session::Session;
@@ -54,7 +55,7 @@ impl Example {
         Example::LeaderCrash,
     ];
 
-    /// Returns the name used in locale keys.
+    /// Returns the name used in `data-example` attributes.
     pub fn name(self) -> &'static str {
         match self {
             Example::Deployment => "deployment",
@@ -209,12 +210,12 @@ impl Progress {
     }
 
     /// Returns the locale key of a sentence about what the example is waiting for.
-    pub fn status(&self) -> &'static str {
+    pub fn status(&self) -> Msg {
         match self.example.steps()[self.performed.saturating_sub(1)] {
-            Step::Recover => "example.status.recover",
-            Step::Encrypt(_) => "example.status.encrypt",
-            Step::CrashLeader => "example.status.election",
-            Step::Command(_) => "example.status.command",
+            Step::Recover => msg::EXAMPLE_STATUS_RECOVER,
+            Step::Encrypt(_) => msg::EXAMPLE_STATUS_ENCRYPT,
+            Step::CrashLeader => msg::EXAMPLE_STATUS_ELECTION,
+            Step::Command(_) => msg::EXAMPLE_STATUS_COMMAND,
         }
     }
 
@@ -260,7 +261,10 @@ impl Progress {
         let has_quorum =
             up_to_date(cluster, leader) >= quorum + usize::from(remaining.contains(&Step::CrashLeader));
         let has_server = self.example == Example::LeaderCrash
-            || cluster.apiservers.get(observed.server).is_some_and(|server| server.process.state == "ready");
+            || cluster
+                .apiservers
+                .get(observed.server)
+                .is_some_and(|server| server.process.state == ProcessState::Ready);
         let had_effect = match done.last() {
             Some(Step::Encrypt(resource)) => TurnOn::plan(observed.encryption, resource) == TurnOn::Done,
             _ => session.terminals.ended(self.terminal) >= self.commands,

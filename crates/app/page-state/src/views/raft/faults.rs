@@ -1,5 +1,6 @@
 //! The faults on offer for a member or the whole network.
 
+use i18n::{Msg, msg};
 use protocol::Fault;
 use protocol::query::{Cluster, Member, RaftRole};
 
@@ -86,7 +87,7 @@ impl Action {
         actions
     }
 
-    /// Returns the name used in locale keys and `data-do` attributes.
+    /// Returns the name used in `data-do` attributes.
     pub fn name(self) -> &'static str {
         match self {
             Action::Isolate => "isolate",
@@ -100,8 +101,16 @@ impl Action {
     }
 
     /// Returns the locale key of the action's label.
-    pub fn label_key(self) -> String {
-        format!("fault.{}", self.name())
+    pub fn label_key(self) -> Msg {
+        match self {
+            Action::Isolate => msg::FAULT_ISOLATE,
+            Action::Reconnect => msg::FAULT_RECONNECT,
+            Action::Crash => msg::FAULT_CRASH,
+            Action::Restart => msg::FAULT_RESTART,
+            Action::Pause => msg::FAULT_PAUSE,
+            Action::Resume => msg::FAULT_RESUME,
+            Action::Lead => msg::FAULT_LEAD,
+        }
     }
 
     /// Returns the faults that apply this action to a member.

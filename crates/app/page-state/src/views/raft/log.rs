@@ -3,6 +3,7 @@
 //! That is a property of the entry, and a member's own commit index is only what the member knows of it. A follower
 //! learns it from the leader's next message, and a crash can lose it.
 
+use i18n::{Msg, msg};
 use protocol::query::replication::{Replica, Replication};
 use protocol::query::{Member, RaftRole};
 
@@ -38,11 +39,11 @@ impl EntryState {
     }
 
     /// Returns the locale key of its name.
-    pub fn key(self) -> &'static str {
+    pub fn key(self) -> Msg {
         match self {
-            EntryState::Committed => "cluster.committed",
-            EntryState::CommitPending => "cluster.commit-pending",
-            EntryState::Uncommitted => "cluster.uncommitted",
+            EntryState::Committed => msg::CLUSTER_COMMITTED,
+            EntryState::CommitPending => msg::CLUSTER_COMMIT_PENDING,
+            EntryState::Uncommitted => msg::CLUSTER_UNCOMMITTED,
         }
     }
 }

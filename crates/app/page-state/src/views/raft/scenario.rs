@@ -38,7 +38,7 @@ impl Scenario {
     /// Every scenario, in the order of the menu.
     pub const ALL: [Scenario; 3] = [Scenario::MinorityLeader, Scenario::LeaderCrash, Scenario::QuorumLoss];
 
-    /// Returns the name used in locale keys.
+    /// Returns the name used in its etcd key and in `data-scenario` attributes.
     pub fn name(self) -> &'static str {
         match self {
             Scenario::MinorityLeader => "minority",
@@ -59,22 +59,6 @@ impl Scenario {
     /// Returns the command that the first step types.
     pub fn command(self, leader_url: &str) -> String {
         format!("etcdctl --endpoints={leader_url} put /demo/{} 1", self.name())
-    }
-}
-
-impl Step {
-    /// Returns the name used in locale keys.
-    pub fn name(self) -> &'static str {
-        match self {
-            Step::Write => "write",
-            Step::PartitionAndWrite => "partition",
-            Step::CrashFollowersAndWrite => "crash_followers",
-            Step::CrashLeader => "crash_leader",
-            Step::AwaitElection => "election",
-            Step::AwaitTimeout => "timeout",
-            Step::Heal => "heal",
-            Step::Restart => "restart",
-        }
     }
 }
 

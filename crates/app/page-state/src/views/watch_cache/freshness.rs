@@ -1,26 +1,26 @@
 //! How recent the data of a read was.
 
-use i18n::{T, num};
+use i18n::{T, msg, num, say};
 use protocol::query::cache::{Read, Rule};
 use trace::ReadSource;
 
 /// Describes the freshness of a read. Returns `None` until a get or list has been served.
 pub fn describe(t: T, read: &Read) -> Option<String> {
     if matches!(read.rule, Rule::State | Rule::Events) {
-        return Some(t.s("fresh.watch").to_owned());
+        return Some(t.s(msg::FRESH_WATCH).to_owned());
     }
-    let revision = [("revision", num(read.revision?))];
+    let revision = num(read.revision?);
     Some(match (read.rule, read.source?, read.etcd, read.cache_revision) {
-        (Rule::Exact | Rule::Continue, ..) => t.f("fresh.exact", &revision),
-        (Rule::AtLeast, ..) => t.f("fresh.at-least", &revision),
+        (Rule::Exact | Rule::Continue, ..) => say!(t, msg::FRESH_EXACT, revision),
+        (Rule::AtLeast, ..) => say!(t, msg::FRESH_AT_LEAST, revision),
         // This includes the reads that a cache was not ready for, or waited for in vain.
-        (_, ReadSource::Etcd, ..) => t.f("fresh.latest", &revision),
-        (Rule::Any, ..) => t.f("fresh.any", &revision),
+        (_, ReadSource::Etcd, ..) => say!(t, msg::FRESH_LATEST, revision),
+        (Rule::Any, ..) => say!(t, msg::FRESH_ANY, revision),
         (_, _, Some(etcd), Some(from)) if !read.waited.is_empty() => {
-            t.f("fresh.waited", &[("etcd", num(etcd)), ("stood", num(from)), ("waited", read.waited.clone())])
+            say!(t, msg::FRESH_WAITED, etcd = num(etcd), stood = num(from), waited = read.waited)
         }
-        (_, _, Some(etcd), _) => t.f("fresh.there", &[("etcd", num(etcd))]),
-        _ => t.f("fresh.latest", &revision),
+        (_, _, Some(etcd), _) => say!(t, msg::FRESH_THERE, etcd = num(etcd)),
+        _ => say!(t, msg::FRESH_LATEST, revision),
     })
 }
 

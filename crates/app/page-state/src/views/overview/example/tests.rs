@@ -23,13 +23,13 @@ impl Fixture {
         let progress = Some(Progress::new(example, 1));
         let mut fixture =
             Fixture { session, encryption: Encryption::default(), keys: Keys::default(), progress };
-        fixture.set_cluster([Leader, Follower, Follower], "ready");
+        fixture.set_cluster([Leader, Follower, Follower], ProcessState::Ready);
         fixture
     }
 
-    fn set_cluster(&mut self, roles: [RaftRole; 3], server: &str) {
+    fn set_cluster(&mut self, roles: [RaftRole; 3], server: ProcessState) {
         let all = || NAMES.map(String::from).into_iter().zip(roles);
-        let process = Process { state: server.into(), ..Process::default() };
+        let process = Process { state: server, ..Process::default() };
         self.session.cluster = Ptr::new(Cluster {
             members: all().map(|(name, role)| Member { name, role, ..Member::default() }).collect(),
             processes: all()
@@ -71,14 +71,14 @@ fn typed(line: &str) -> Action {
 #[test]
 fn the_leader_crashes_only_if_a_quorum_remains() {
     let mut f = Fixture::new(Example::LeaderCrash);
-    f.set_cluster([Leader, Follower, Stopped], "stopped");
+    f.set_cluster([Leader, Follower, Stopped], ProcessState::Stopped);
     assert_eq!((f.perform(), f.next()), (Action::Recover, Next::Wait));
-    f.set_cluster([Leader, Follower, Follower], "stopped");
+    f.set_cluster([Leader, Follower, Follower], ProcessState::Stopped);
     assert_eq!(f.perform(), typed("etcdctl --endpoints=http://m1 put /demo/message before"));
     assert_eq!(f.next(), Next::Wait, "the command has not ended");
     f.session.terminals.ended.insert(1, 1);
     assert_eq!((f.perform(), f.next()), (Action::Crash("m1".into()), Next::Wait));
-    f.set_cluster([Stopped, Follower, Leader], "stopped");
+    f.set_cluster([Stopped, Follower, Leader], ProcessState::Stopped);
     assert_eq!(f.perform(), typed("etcdctl --endpoints=http://m3 put /demo/message after --prev-kv"));
     assert_eq!(f.progress, None);
 }
@@ -92,9 +92,9 @@ fn the_secret_waits_until_the_restarted_server_encrypts() {
     );
     f.encryption.rules =
         vec![EncryptionRule { resource: "secrets".into(), prefixes: vec!["k8s:enc:".into()] }];
-    f.set_cluster([Leader, Follower, Follower], "starting");
+    f.set_cluster([Leader, Follower, Follower], ProcessState::Starting);
     assert_eq!(f.next(), Next::Wait);
-    f.set_cluster([Leader, Follower, Follower], "ready");
+    f.set_cluster([Leader, Follower, Follower], ProcessState::Ready);
     assert_eq!(f.perform(), typed("kubectl create secret generic login --from-literal=password=hunter2"));
 }
 
@@ -114,7 +114,7 @@ fn a_later_run_keeps_to_an_object_of_its_own() {
 #[test]
 fn an_example_does_not_wait_forever() {
     let mut f = Fixture::new(Example::Deployment);
-    f.set_cluster([Leader, Follower, Follower], "stopped");
+    f.set_cluster([Leader, Follower, Follower], ProcessState::Stopped);
     f.perform();
     f.session.progress.now = TIMEOUT;
     assert_eq!(f.next(), Next::Wait);
