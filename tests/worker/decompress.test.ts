@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { zipSync } from "fflate/browser";
+import { entries, extract } from "../../web/js/unzip";
 import { decompress } from "../../web/js/worker/decompress";
 
 const [GZIP, K3S] = ["gz", "zip"].map((type) => readFileSync(`tests/golden/snapshots/kubernetes.db.${type}`));
@@ -23,6 +24,11 @@ test("gzip and zip are recognized by content, and extracted up to the limit", as
     await assert.rejects(open(file, PLAIN.length - 1), /the limit for a compressed snapshot is 1 GiB/);
   }
   assert.equal(await open(PLAIN, 1), undefined);
+});
+
+test("a zip entry of several chunks is extracted whole without a progress listener", async () => {
+  const [entry] = await entries(new Blob([new Uint8Array(K3S)]));
+  assert.ok(PLAIN.equals(await extract(entry)));
 });
 
 test("a bad archive is refused with the reason", async () => {

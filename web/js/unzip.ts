@@ -27,7 +27,8 @@ export async function extract(entry: FileEntry, progress?: (done: number) => voi
   let filled = 0;
   const write = (chunk: Uint8Array) => {
     data.set(chunk, filled);
-    progress?.((filled += chunk.length) / data.length);
+    filled += chunk.length;
+    progress?.(filled / data.length);
   };
   await entry.getData(new WritableStream({ write }), { checkCrc32: true });
   return data;
