@@ -21,7 +21,9 @@ test("the controller's write appears, and delaying its watches produces a 409", 
   const controller = spawn("greeting-controller", options);
   const log = createInterface(controller.stderr)[Symbol.asyncIterator]();
   async function untilLogged(pattern: RegExp) {
-    for (let line; !(line = await log.next()).done; ) if (pattern.test(line.value)) return line.value;
+    for (let line = await log.next(); !line.done; line = await log.next()) {
+      if (pattern.test(line.value)) return line.value;
+    }
     throw new Error(`the controller has exited without logging ${pattern}`);
   }
 

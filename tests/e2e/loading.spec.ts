@@ -16,6 +16,7 @@ interface Host extends Awaited<ReturnType<typeof startHost>> {
 }
 
 const test = base.extend<{ host: Host }>({
+  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's dependencies from this pattern
   host: async ({}, use) => {
     const files = readDist();
     const [engineName, engine] = [...files].find(([name]) => name.startsWith("engine-"))!;

@@ -19,7 +19,7 @@ import {
 /** Presses the primary button until it no longer says Next, and returns the phases that it named. */
 async function walk(app: App) {
   const names = [];
-  for (let label; (label = await app.text(PRIMARY)).startsWith("Next"); ) {
+  for (let label = await app.text(PRIMARY); label.startsWith("Next"); label = await app.text(PRIMARY)) {
     names.push(label.replace("Next: ", ""));
     await step(app);
     await app.expectText(".phase-name", new RegExp(`${names.at(-1)}$`));

@@ -103,7 +103,10 @@ test("index.html, opened as a file, says what to do", async ({ newTab, request }
 test("a site offers the single file, and neither caches it nor substitutes the page for it", async ({ open }) => {
   const files = readDist();
   const requested: string[] = [];
-  const host = await startHost((name, response) => (requested.push(name), response.end(files.get(name))));
+  const host = await startHost((name, response) => {
+    requested.push(name);
+    response.end(files.get(name));
+  });
   const app = await open({ path: host.url, serviceWorker: true });
   await app.untilCached();
   expect(requested).not.toContain("etcdscope.html");

@@ -69,7 +69,10 @@ test("a run that is too large, cancelled or out of memory leaves the user's clus
   // The next run gets 1 MB.
   await page.evaluate(() => {
     const { sizing } = etcdscope;
-    etcdscope.sizing = (plan, _, listener) => (etcdscope.sizing = sizing)(plan, 1e6, listener);
+    etcdscope.sizing = (plan, _, listener) => {
+      etcdscope.sizing = sizing;
+      return sizing(plan, 1e6, listener);
+    };
   });
   await app.click('.sizing .seg button:text("Small")');
   await expect(page).toHaveURL(/tier=small$/);

@@ -114,7 +114,7 @@ function misfits(app: App) {
       if (e.matches(".diagram, .phase-panel")) excess.push(right - frame.right, bottom - frame.bottom);
       // Sizes are rounded to whole pixels.
       if (excess.every((px) => px <= 1)) return [];
-      return `${e.localName}.${e.className} by ${excess.map(Math.round).join(", ")} px: ${e.innerText.slice(0, 60)}`;
+      return `${e.localName}.${e.className} by ${excess.map(Math.round).join(", ")} px: ${e.textContent.slice(0, 60)}`;
     });
   });
 }
@@ -140,7 +140,11 @@ for (const [name, scenario] of Object.entries(SCENARIOS)) {
       await app.select("select.lang", language);
       await eachScreen(app, scenario.stored, async (screen) => {
         for (const text of [OUTCOME, ANSWER]) expect(await app.text(text)).toMatch(/\p{L}/u);
-        for (const misfit of await misfits(app)) (problems[`${language}: ${misfit}`] ??= []).push(screen);
+        for (const misfit of await misfits(app)) {
+          const problem = `${language}: ${misfit}`;
+          problems[problem] ??= [];
+          problems[problem].push(screen);
+        }
       });
     }
     expect(Object.entries(problems).map(([problem, screens]) => `${problem} (${screens})`)).toEqual([]);

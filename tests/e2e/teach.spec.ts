@@ -73,7 +73,10 @@ test("each bad file gets a row, and the others are graded", async ({ open }) => 
   // The time limit of the next job expires at once.
   await app.page.evaluate(() => {
     const real = window.setTimeout;
-    const expire = (work: () => void) => (window.setTimeout = real)(work);
+    const expire = (work: () => void) => {
+      window.setTimeout = real;
+      return real(work);
+    };
     Object.assign(window, {
       setTimeout: (work: () => void, ms: number) => (ms === 60_000 ? expire(work) : real(work, ms)),
     });

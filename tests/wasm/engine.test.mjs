@@ -173,7 +173,7 @@ test(`terminal output matches the native program for ${SEEDS} seeds`, async () =
     new Promise((resolve, reject) => {
       const args = ["run", "--world", "etcd", "--seed", String(seed), "-"];
       const child = execFile(native, args, (error, out) => (error ? reject(error) : resolve(out)));
-      child.stdin.end(SCRIPT.join("\n") + "\n");
+      child.stdin.end(`${SCRIPT.join("\n")}\n`);
     });
   const pending = [];
   for (let seed = 1; seed <= SEEDS; seed++) {

@@ -24,8 +24,12 @@ class Relay implements Socket {
     queueMicrotask(() => this.greet(worker));
     return this;
   };
-  send = (data: string | Uint8Array) => void (this.received += Buffer.from(data as Uint8Array).toString());
-  close = () => void (this.isClosed = true);
+  send = (data: string | Uint8Array) => {
+    this.received += Buffer.from(data as Uint8Array).toString();
+  };
+  close = () => {
+    this.isClosed = true;
+  };
 
   // Writes a key through the first member's JSON gateway.
   put(key: string) {

@@ -14,7 +14,9 @@ import { openSocket } from "../../web/js/worker/socket";
 export const engine = new WebAssembly.Module(readFileSync(process.env.ENGINE_WASM!));
 
 // Discards everything stored, like a new browser profile.
-export const clearStorage = () => void (globalThis.indexedDB = new IDBFactory());
+export function clearStorage() {
+  globalThis.indexedDB = new IDBFactory();
+}
 beforeEach(clearStorage);
 
 // What the page's Rust code would encode: `Boot` (three members without Kubernetes) and `Command`.
@@ -56,7 +58,9 @@ export class FakeClock implements Clock {
 
 export class Tab {
   readonly messages: FromWorker[] = [];
-  readonly outbox = new Outbox((messages) => messages.forEach((message) => this.receive(message)));
+  readonly outbox = new Outbox((messages) => {
+    for (const message of messages) this.receive(message);
+  });
   private readonly dispatcher: Dispatcher;
   private readonly unanswered = new Map<number, () => void>();
   private nextId = 0;

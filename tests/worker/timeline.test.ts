@@ -63,7 +63,10 @@ test("undoing a command takes back all its lines, is saved, and can be reversed"
   for (const text of ["etcdctl put /d <<END", "1", "END", "", "read k; etcdctl put $k 1", "/e"])
     await tab.send(line(text));
   await tab.send(openTerminal(2));
-  const undo = async () => (await tab.send({ type: "undo-command" }), [tab.last("undone").line, await savedKeys()]);
+  const undo = async () => {
+    await tab.send({ type: "undo-command" });
+    return [tab.last("undone").line, await savedKeys()];
+  };
   assert.deepEqual(await undo(), ["read k; etcdctl put $k 1", "/a /b /c /d"]);
   assert.deepEqual(await undo(), ["etcdctl put /d <<END", "/a /b /c"]);
   assert.match(await tab.send(line("echo $((600 + 54))", 2)), /654/);

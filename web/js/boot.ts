@@ -117,7 +117,7 @@ const api = {
       // Only a change of view adds a history entry.
       const from = new URLSearchParams(location.hash.slice(1)).get("view");
       const viewChanged = from !== null && from !== params.get("view");
-      history[viewChanged ? "pushState" : "replaceState"](null, "", "#" + params);
+      history[viewChanged ? "pushState" : "replaceState"](null, "", `#${params}`);
     });
   },
   glossary(lang: string): Promise<unknown> {
@@ -177,7 +177,10 @@ const api = {
   async copy(text: string): Promise<void> {
     if (navigator.clipboard) return track(navigator.clipboard.writeText(text));
     // A page that is served over plain HTTP has only the older interface.
-    const oncopy = (e: ClipboardEvent) => (e.clipboardData?.setData("text/plain", text), e.preventDefault());
+    const oncopy = (e: ClipboardEvent) => {
+      e.clipboardData?.setData("text/plain", text);
+      e.preventDefault();
+    };
     document.addEventListener("copy", oncopy, { capture: true });
     const copied = document.execCommand("copy");
     document.removeEventListener("copy", oncopy, { capture: true });
@@ -185,14 +188,14 @@ const api = {
   },
   pref(key: string): string | null {
     try {
-      return localStorage.getItem("etcdscope." + key);
+      return localStorage.getItem(`etcdscope.${key}`);
     } catch {
       return null;
     }
   },
   setPref(key: string, value: string) {
     try {
-      localStorage.setItem("etcdscope." + key, value);
+      localStorage.setItem(`etcdscope.${key}`, value);
     } catch {
       // Storage may be unavailable in private windows; the preference then lasts until reload.
     }
@@ -214,7 +217,7 @@ if (api.param("lesson")) loadLessons().catch(() => undefined);
 addEventListener("pagehide", () => worker.terminate());
 addEventListener("pageshow", (e) => {
   if (!e.persisted) return;
-  onbeforeunload = null;
+  window.onbeforeunload = null;
   reload();
 });
 

@@ -64,7 +64,7 @@ class Reader {
         );
       const directory = (entry as FileSystemDirectoryEntry).createReader();
       const next = () => new Promise<FileSystemEntry[]>((resolve, reject) => directory.readEntries(resolve, reject));
-      for (let batch; (batch = await next()).length > 0; ) {
+      for (let batch = await next(); batch.length > 0; batch = await next()) {
         if (this.countLeft === 0) return void this.files.push({ name, error: "too-large" });
         for (const child of batch) await this.entry(child);
       }

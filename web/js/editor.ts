@@ -160,11 +160,11 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
     hooks.wrap ? [EditorView.lineWrapping, hang] : [],
     EditorView.contentAttributes.of(() => ({ "aria-label": label, tabindex: "0" })),
     keymap.of([
-      { key: "Mod-s", run: () => (hooks.save(), true) },
+      { key: "Mod-s", run: handled(() => hooks.save()) },
       // Ctrl-Enter belongs to the page.
       { key: "Mod-Enter", run: () => true },
-      { key: "F6", run: () => (hooks.leave(true), true) },
-      { key: "Shift-F6", run: () => (hooks.leave(false), true) },
+      { key: "F6", run: handled(() => hooks.leave(true)) },
+      { key: "Shift-F6", run: handled(() => hooks.leave(false)) },
       // Tab indents only a selection. Otherwise it moves focus, to avoid a keyboard trap.
       { key: "Tab", run: (v) => !v.state.selection.main.empty && indentMore(v) },
       { key: "Shift-Tab", run: (v) => !v.state.selection.main.empty && indentLess(v) },
@@ -253,5 +253,13 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
       view.destroy();
       setPending(host, false);
     },
+  };
+}
+
+// Returns a command that runs `action` and consumes the key.
+function handled(action: () => void) {
+  return () => {
+    action();
+    return true;
   };
 }

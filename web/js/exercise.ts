@@ -60,7 +60,9 @@ class Exercise {
   }
 
   append(path: string, values: unknown[]): string {
-    return this.edit((doc) => values.forEach((value, i) => put(doc, [...keys(path), this.count(path) + i], value)));
+    return this.edit((doc) => {
+      for (const [i, value] of values.entries()) put(doc, [...keys(path), this.count(path) + i], value);
+    });
   }
 
   // Sets or extends a list with what was recorded in the preview. A word that is a variable's default value becomes
@@ -102,7 +104,11 @@ class Exercise {
       doc.comment = doc.commentBefore = null;
       // A document marker would split the assignment.
       Object.assign(doc.directives!, { docStart: null, docEnd: false, yaml: { explicit: false, version: "1.1" } });
-      visit(doc, { Node: (_, node) => void (node.comment = node.commentBefore = null) });
+      visit(doc, {
+        Node(_, node) {
+          node.comment = node.commentBefore = null;
+        },
+      });
     });
   }
 
@@ -142,7 +148,7 @@ function put(doc: Document, path: Path, value: unknown) {
   const [old, node] = [doc.getIn(path, true), doc.createNode(value, { aliasDuplicateObjects: false })];
   if (isNode(old)) [node.comment, node.commentBefore] = [old.comment, old.commentBefore];
   // Quote what the library would not read back: punctuation in a flow collection, and white space around several lines.
-  const unsafe = inFlow ? /[^\p{L}\p{N} ]/u : /^\s[^]*\n|^\n|\n[^]*[ \t]\n*$|[ \t]\n+$/;
+  const unsafe = inFlow ? /[^\p{L}\p{N} ]/u : /^\s.*\n|^\n|\n.*[ \t]\n*$|[ \t]\n+$/s;
   visit(node as Node, {
     Scalar(_, scalar) {
       if (typeof scalar.value === "string" && unsafe.test(scalar.value)) scalar.type = Scalar.QUOTE_DOUBLE;
@@ -155,7 +161,9 @@ function put(doc: Document, path: Path, value: unknown) {
 function parse(text: string, lang: string): Exercise | undefined {
   // Like Kubernetes, the engine reads YAML 1.1, in which `no` is a boolean.
   const doc: Document = parseDocument(text, { version: "1.1", intAsBigInt: true });
-  if (doc.errors.length > 0 || !isMap((doc.contents ??= doc.createNode({})))) return undefined;
+  if (doc.errors.length > 0) return undefined;
+  doc.contents ??= doc.createNode({});
+  if (!isMap(doc.contents)) return undefined;
   try {
     // These throw for an alias that is unresolved, circular or expands excessively.
     JSON.stringify(doc.toJS(), (_, value) => (typeof value === "bigint" ? 0 : value));

@@ -31,7 +31,10 @@ export class JobPool {
     const worker = this.take();
     const outcome = await new Promise<JobOutcome>((resolve) => {
       const timer = setTimeout(() => resolve({ type: "timeout" }), timeoutMs);
-      const finish = (outcome: JobOutcome) => (clearTimeout(timer), resolve(outcome));
+      const finish = (outcome: JobOutcome) => {
+        clearTimeout(timer);
+        resolve(outcome);
+      };
       worker.onmessage = ({ data }) => finish(data);
       worker.onerror = (e) => finish({ type: "crashed", detail: e.message ?? "" });
       worker.postMessage(request, [bytes.buffer]);

@@ -25,7 +25,8 @@ export class SnapshotFile {
   // Reads a file in place of the current one.
   async open(file: File) {
     this.close();
-    const worker = (this.worker = new Worker(this.url));
+    const worker = new Worker(this.url);
+    this.worker = worker;
     const receive = (message: SnapshotMessage) => {
       if (this.worker !== worker) return;
       if (message.type === "failed") this.close();

@@ -46,7 +46,7 @@ export class WorkerClient {
       () => this.worker.postMessage({ type: "ping" } satisfies ToWorker),
       () => {
         this.terminate();
-        onbeforeunload = null;
+        window.onbeforeunload = null;
         onTimeout();
       },
     );
@@ -61,7 +61,7 @@ export class WorkerClient {
           else if (message.type === "watchdog") watchdog.setEnabled(message.enabled);
           else if (message.type === "pong") watchdog.reset();
           else if (message.type === "forget-token") forgetToken();
-          else if (message.type === "at-risk") onbeforeunload = message.atRisk ? confirmLeaving : null;
+          else if (message.type === "at-risk") window.onbeforeunload = message.atRisk ? confirmLeaving : null;
           else this.messages.push(message);
         }
         this.deliver();

@@ -26,7 +26,7 @@ const outbox = new Outbox((messages) => {
 });
 let dispatcher: Dispatcher | undefined;
 
-onmessage = ({ data: message }: MessageEvent<ToWorker | JobRequest | SizingRequest | SnapshotRequest>) => {
+self.onmessage = ({ data: message }: MessageEvent<ToWorker | JobRequest | SizingRequest | SnapshotRequest>) => {
   switch (message.type) {
     case "job":
       return postMessage(runJob(message));

@@ -117,8 +117,13 @@ export const test = base.extend<Fixtures & ProjectOptions>({
           await route.fulfill({ response, body: `(${inWorker})();\n${await response.text()}` });
         });
       }
-      if (options.singleFile) await page.context().setOffline(true);
-      const app = new App(page, axe, options.singleFile ? await (fileUrl ??= saveSingleFile(baseURL!)) : baseURL!);
+      let url = baseURL!;
+      if (options.singleFile) {
+        await page.context().setOffline(true);
+        fileUrl ??= saveSingleFile(url);
+        url = await fileUrl;
+      }
+      const app = new App(page, axe, url);
       collectErrors(app, errors, options.expectedErrors);
       return app;
     });

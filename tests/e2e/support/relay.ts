@@ -20,6 +20,7 @@ export interface Relay {
 }
 
 export const test = base.extend<{ relay: Relay }>({
+  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's dependencies from this pattern
   relay: async ({}, use, { config }) => {
     const dir = mkdtempSync(join(tmpdir(), "etcdscope-"));
     const flags = ["--dir", dir, "--page", join(config.rootDir, "../../dist"), "--profile", "kubeadm"];

@@ -25,7 +25,10 @@ async function gunzip(file: Blob, progress: Progress, limit: number) {
   const pass = (n: number) => chunks(file, (done) => progress((n + done) / 2));
   let size = 0;
   try {
-    for await (const chunk of pass(0)) if ((size += chunk.length) > limit) break;
+    for await (const chunk of pass(0)) {
+      size += chunk.length;
+      if (size > limit) break;
+    }
   } catch (error) {
     // Concatenated gzip files are valid, but browsers reject them in the same way.
     throw error instanceof DOMException ? error : new Error(`${DAMAGED}, or has several gzip members; try gunzip`);
@@ -61,11 +64,14 @@ async function* chunks(blob: Blob, progress: Progress) {
     async pull(controller) {
       if (at >= blob.size) return controller.close();
       progress(at / blob.size);
-      controller.enqueue(new Uint8Array(await blob.slice(at, (at += SLICE)).arrayBuffer()));
+      const slice = blob.slice(at, at + SLICE);
+      at += SLICE;
+      controller.enqueue(new Uint8Array(await slice.arrayBuffer()));
     },
   });
   const reader = slices.pipeThrough(new DecompressionStream("gzip")).getReader();
-  for (let next; !(next = await reader.read().catch(damaged)).done; ) yield next.value;
+  const read = () => reader.read().catch(damaged);
+  for (let next = await read(); !next.done; next = await read()) yield next.value;
 }
 
 function checkSize(size: number, limit: number) {

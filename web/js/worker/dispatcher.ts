@@ -49,11 +49,14 @@ export class Dispatcher {
     } catch (error) {
       outbox.notice("fatal", errorMessage(error));
     } finally {
-      outbox.batch(() => calls.forEach(({ id }) => outbox.post({ type: "done", id })));
+      outbox.batch(() => {
+        for (const { id } of calls) outbox.post({ type: "done", id });
+      });
     }
   }
 
   // Executes a request, and returns the rest of its work if there is any. An `early` one arrived before the start.
+  // biome-ignore lint/suspicious/noConfusingVoidType: the synchronous handlers return void, not undefined
   private dispatch(supervisor: Supervisor, { request, cluster }: Call, early: boolean): Promise<unknown> | void {
     const { timeline, runner, lessons } = supervisor;
     switch (request.type) {

@@ -76,11 +76,8 @@ export class Lessons {
 
   // Reports the progress of these exercises, now and whenever it changes.
   async list(boots: Bytes[]) {
-    const listed = (this.listed = boots.map((boot) => ({
-      boot,
-      hash: hash(boot),
-      text: new TextDecoder().decode(boot),
-    })));
+    const listed = boots.map((boot) => ({ boot, hash: hash(boot), text: new TextDecoder().decode(boot) }));
+    this.listed = listed;
     this.reported = "";
     let all = await this.save();
     this.report(all);
@@ -122,7 +119,9 @@ export class Lessons {
     } catch (error) {
       return this.outbox.notice("progress-unreadable", errorMessage(error));
     }
-    await this.store.change((all) => results.forEach((result) => progress.add(all, result)));
+    await this.store.change((all) => {
+      for (const result of results) progress.add(all, result);
+    });
     await this.list(this.listed.map(({ boot }) => boot));
     this.outbox.post({ type: "progress-imported", count: results.length });
   }

@@ -49,7 +49,8 @@ export class Outbox {
 
   // Runs `work`, and sends its messages together, so that the page never acts on a state that it only passes through.
   batch<T>(work: () => T): T {
-    const messages = (this.batched = []);
+    const messages: FromWorker[] = [];
+    this.batched = messages;
     try {
       return work();
     } finally {

@@ -54,10 +54,12 @@ const attemptsOf = ({ earlier, replay_version, claims, end, duration, inputs }: 
 // Drops the earlier attempts that add nothing to the first tries, such as the last one's own earlier states.
 function pruned(result: Result): Result {
   const tries = JSON.stringify(firstTries(result));
-  return result.earlier.reduce<Result>((kept, attempt) => {
+  let kept = result;
+  for (const attempt of result.earlier) {
     const fewer = { ...kept, earlier: kept.earlier.filter((other) => other !== attempt) };
-    return JSON.stringify(firstTries(fewer)) === tries ? fewer : kept;
-  }, result);
+    if (JSON.stringify(firstTries(fewer)) === tries) kept = fewer;
+  }
+  return kept;
 }
 
 // Adds a result; an imported one has no `attempt`. An attempt's latest state replaces its earlier ones, unless one of
@@ -133,7 +135,7 @@ export class Store {
 }
 
 export const parse = (bytes: Uint8Array) => JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes));
-export const serialize = (file: object): Bytes => new TextEncoder().encode(JSON.stringify(file, undefined, 1) + "\n");
+export const serialize = (file: object): Bytes => new TextEncoder().encode(`${JSON.stringify(file, undefined, 1)}\n`);
 
 export const toFile = (lessons: Result[]) => serialize({ format: FORMAT, version: VERSION, lessons });
 

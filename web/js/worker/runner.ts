@@ -139,6 +139,7 @@ export class Runner {
   }
 
   private reached(): bigint {
+    // biome-ignore lint/complexity/useMathMinMax: Math.max throws for a bigint
     return this.demand.reached > this.head.now ? this.demand.reached : this.head.now;
   }
 
@@ -180,7 +181,8 @@ export class Runner {
 
   private schedule(delayMs = 0) {
     if (this.scheduled) return;
-    const slice = (this.scheduled = { delayMs });
+    const slice = { delayMs };
+    this.scheduled = slice;
     this.clock.after(delayMs, () => this.scheduled === slice && this.wake());
   }
 

@@ -192,7 +192,9 @@ export class Saver {
           if (written) this.outbox.post({ type: "saved", revision });
         },
         // Chromium's QuotaExceededError has no message.
-        (error) => void (this.errors[key] = errorMessage(error) || String(error)),
+        (error) => {
+          this.errors[key] = errorMessage(error) || String(error);
+        },
       )
       .finally(() => {
         if (this.inProgress === finished) this.inProgress = undefined;

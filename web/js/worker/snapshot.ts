@@ -44,7 +44,10 @@ export class SnapshotReader {
   }
 
   private report(percent: number) {
-    if (percent >= this.percent + 1) this.post({ type: "progress", percent: (this.percent = Math.floor(percent)) });
+    if (percent >= this.percent + 1) {
+      this.percent = Math.floor(percent);
+      this.post({ type: "progress", percent: this.percent });
+    }
   }
 
   // Reads a slice into the same buffer each time. With a new one for each, hundreds of megabytes would await garbage

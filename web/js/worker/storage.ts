@@ -69,7 +69,10 @@ export async function update<T>(key: Key | "unreadable", change: (old?: T) => T)
   await run(
     "readwrite",
     (s) => s.get(key),
-    (s, old) => s.put((next = change(old)), key),
+    (s, old) => {
+      next = change(old);
+      return s.put(next, key);
+    },
   );
   return next!;
 }
