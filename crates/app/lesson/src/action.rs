@@ -10,14 +10,32 @@ use cel::Program;
 use protocol::TermId;
 use trace::Phase;
 
-/// The field that names each kind of action, and the other fields that only this kind has.
-const KINDS: [(&str, &[&str]); 6] = [
-    ("run", &["terminal", "fails", "background", "cel"]),
-    ("control", &["cel"]),
-    ("step", &[]),
-    ("find", &[]),
-    ("wait", &[]),
-    ("goal", &["solution"]),
+/// Reads a kind of action, given the action and the value of the field that names the kind.
+type ParseKind = fn(&Node, &Node) -> Option<Kind>;
+
+/// The field that names each kind of action, the other fields that only this kind has, and its parser.
+const KINDS: [(&str, &[&str], ParseKind); 6] = [
+    ("run", &["terminal", "fails", "background", "cel"], |node, line| {
+        Some(Kind::Run(Run {
+            line: line.required_template(),
+            terminal: node.get("terminal").number(1, 2, Some(1)) as TermId,
+            fails: node.get("fails").boolean(false),
+            background: node.get("background").boolean(false),
+        }))
+    }),
+    ("control", &["cel"], |_, moves| {
+        Some(Kind::Control(moves.one_or_more().iter().filter_map(control).collect()))
+    }),
+    ("step", &[], |_, phase| {
+        phase.required_string();
+        phase.phase().map(Kind::Step)
+    }),
+    ("find", &[], |_, value| targets(value).map(Kind::Find)),
+    ("wait", &[], |_, _| Some(Kind::Wait)),
+    ("goal", &["solution"], |node, _| {
+        let moves = node.get("solution").required_if_strict().items();
+        Some(Kind::Goal(moves.iter().filter_map(Move::parse).collect()))
+    }),
 ];
 /// The fields of every action. None of them affects a grade.
 const WORDING: [&str; 4] = ["text", "unmet", "hints", "stage"];
@@ -69,32 +87,16 @@ pub struct Run {
 impl Action {
     /// Parses an item of `actions`. Reports a diagnostic and returns `None` if it is of no known kind.
     pub fn parse(node: &Node) -> Option<Action> {
-        let Some((name, fields)) = KINDS.into_iter().find(|(name, _)| node.json.get(name).is_some()) else {
-            let names = KINDS.map(|(name, _)| name).join(", ");
+        let Some((name, fields, parse_kind)) =
+            KINDS.into_iter().find(|(name, ..)| node.json.get(name).is_some())
+        else {
+            let names = KINDS.map(|(name, ..)| name).join(", ");
             node.report(format!("is not an action; expected one of {names}"));
             return None;
         };
         node.allow_fields(&[&[name], fields, &WORDING].concat());
         let value = node.get(name);
-        let kind = match name {
-            "run" => Kind::Run(Run {
-                line: value.required_template(),
-                terminal: node.get("terminal").number(1, 2, Some(1)) as TermId,
-                fails: node.get("fails").boolean(false),
-                background: node.get("background").boolean(false),
-            }),
-            "control" => Kind::Control(value.one_or_more().iter().filter_map(control).collect()),
-            "step" => {
-                value.required_string();
-                Kind::Step(value.phase()?)
-            }
-            "find" => Kind::Find(targets(&value)?),
-            "wait" => Kind::Wait,
-            _ => {
-                let moves = node.get("solution").required_if_strict().items();
-                Kind::Goal(moves.iter().filter_map(Move::parse).collect())
-            }
-        };
+        let kind = parse_kind(node, &value)?;
         let is_open = matches!(kind, Kind::Find(_) | Kind::Goal(_));
         if is_open && node.is_strict() && node.get("hints").items().is_empty() {
             node.get("hints").report("is missing");
