@@ -91,10 +91,16 @@ function follow(find: Finder, margin = MARGIN): () => void {
   };
 }
 
+// Returns what a marked element stands for: itself, or as many of its children as `data-part-rows` says.
+function marked(element: Element): Element[] {
+  const rows = element.getAttribute("data-part-rows");
+  return rows ? [...element.children].slice(0, Number(rows)) : [element];
+}
+
 // Outlines the elements that match the first of these selectors that matches any. Without any, removes the outline.
 export function outline(selectors: string[]) {
   stop?.();
-  const matches = () => selectors.map((selector) => [...document.querySelectorAll(selector)]);
+  const matches = () => selectors.map((selector) => [...document.querySelectorAll(selector)].flatMap(marked));
   stop = selectors.length > 0 ? follow(() => matches().find((all) => all.length > 0) ?? []) : undefined;
 }
 

@@ -6,6 +6,7 @@ mod app;
 mod components;
 mod dom;
 mod effects;
+mod evidence;
 mod frame;
 mod host;
 mod keys;

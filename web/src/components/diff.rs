@@ -13,13 +13,18 @@ pub struct Props {
     pub diff: Diff,
     /// The number of lines shown until the user asks for all.
     pub rows: usize,
+    /// Marks it as [evidence](crate::evidence).
+    #[prop_or_default]
+    pub part: Option<&'static str>,
 }
 
-/// Renders the difference between two revisions, or why there is none.
-pub fn comparison(ui: &Ui, comparison: &Comparison, rows: usize) -> Html {
+/// Renders the difference between two revisions, or why there is none. `part` marks either as evidence.
+pub fn comparison(ui: &Ui, comparison: &Comparison, rows: usize, part: Option<&'static str>) -> Html {
     match (i18n::changes::no_difference(ui.t, comparison), comparison) {
-        (None, Comparison::Diff(diff)) => html! { <DiffView ui={ui.clone()} diff={diff.clone()} {rows} /> },
-        (reason, _) => html! { <p class="no-difference">{ reason }</p> },
+        (None, Comparison::Diff(diff)) => {
+            html! { <DiffView ui={ui.clone()} diff={diff.clone()} {rows} {part} /> }
+        }
+        (reason, _) => html! { <p class="no-difference" data-part={part}>{ reason }</p> },
     }
 }
 
@@ -83,7 +88,11 @@ pub fn diff_view(props: &Props) -> Html {
     };
     let more = |n: usize| say!(t, msg::DIFF_MORE, n = i18n::num(n as u64));
     html! {
-        <div class="yaml-diff" onmouseleave={move |_| link.dispatch(HighlightAction::Hover(None))}>
+        <div
+            class="yaml-diff"
+            data-part={props.part}
+            onmouseleave={move |_| link.dispatch(HighlightAction::Hover(None))}
+        >
             <ol ref={list} tabindex="-1" {onkeydown}>{ for lines[..shown].iter().enumerate().map(line) }</ol>
             if shown < lines.len() {
                 <button class="l" data-do="expand-diff" onclick={expand}>

@@ -5,13 +5,13 @@ use yew::prelude::*;
 
 use super::Props;
 use crate::actions::{cluster, lesson};
-use crate::dom;
 use crate::host::{self, recorder};
 use crate::state::components::lesson::step::{has_progress, is_measuring};
-use crate::state::components::lesson::views::{Pick, outlined};
+use crate::state::components::lesson::views::Pick;
 use crate::state::highlight::use_highlight;
 use crate::state::stepper::Screen;
 use crate::state::view::ViewAction;
+use crate::{dom, evidence};
 
 /// The speed while the learner waits for an action to be met, in thousandths of real time.
 const FAST: u32 = 20_000;
@@ -153,7 +153,7 @@ fn use_outline(props: &Props, step: Option<&Step>, shown: u32) {
     use_effect_with((evidence, shown), |(evidence, _)| {
         match evidence.as_ref().map(|evidence| (evidence, &evidence.mark)) {
             Some((_, Some(Mark::Output { terminal, text }))) => host::outline_output(*terminal, text),
-            Some((evidence, _)) => host::outline(outlined(evidence)),
+            Some((evidence, _)) => host::outline(evidence::selectors(evidence)),
             None => {}
         }
         || host::outline(Vec::new())

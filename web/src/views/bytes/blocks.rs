@@ -2,6 +2,7 @@
 //! keys move a cursor over the plaintext, and Enter pins the field under it.
 
 use i18n::{Msg, msg, say};
+use protocol::lesson::Part;
 use protocol::query::{Form, Layer, Value};
 use yew::prelude::*;
 
@@ -192,7 +193,7 @@ pub fn blocks(props: &Props) -> Html {
                 <span class="asc"><span class="lab">{ t.s(msg::LAYER_TEXT) }</span></span>
             </div>
             if let Some(l) = encrypted.or(Some(layer).filter(|l| l.form == Form::Stored)) {
-                <div class="parts">
+                <div class="parts" data-part={Part::Prefix.name()}>
                     for p in l.parts.iter().filter(|p| is_listed(&p.name)) {
                         { part(l, &p.name, p.start as usize, p.end as usize) }
                     }

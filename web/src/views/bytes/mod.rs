@@ -21,6 +21,7 @@ use crate::components::hex::{Hex, LayerRef};
 use crate::components::inspector::{absent, fields, layer};
 use crate::components::placement::placement;
 use crate::components::size::Size;
+use crate::evidence::Item;
 use crate::query::{self, use_query};
 use crate::state::Ptr;
 use crate::state::view::{DecoderInput, KeysAction, RequestSelection, Subject, ViewAction, ViewKind};
@@ -319,6 +320,7 @@ fn stored(props: &Props, history: Option<&Key>, suggestions: &Keys) -> Html {
         <>
             <input
                 class="prefix mono"
+                data-part={Item::Key.name()}
                 lang="en"
                 aria-label={t.s(msg::KEYS_KEY)}
                 value={name}

@@ -1,10 +1,12 @@
 //! The selected write: what it changed, why, and what it led to.
 
 use protocol::explanation::changes::{Detail, Fold, Reason, Write};
+use protocol::lesson::Part;
 use yew::prelude::*;
 
 use crate::actions::changes;
 use crate::components::diff::comparison;
+use crate::evidence::Item;
 use crate::state::view::{KeysAction, ViewAction, ViewKind};
 use crate::state::views::changes::ChangesAction;
 use crate::ui::Ui;
@@ -43,13 +45,9 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
     });
     let effects = detail.effects.iter().map(|effect| link(ui, effect));
     html! {
-        <section
-            class="phase-panel write-panel"
-            aria-labelledby="write-title"
-            data-write={write.id.to_string()}
-        >
+        <section class="phase-panel write-panel" aria-labelledby="write-title">
             <header>
-                <h2 id="write-title" aria-live="polite">
+                <h2 id="write-title" data-part={Item::Write(write.id).name()} aria-live="polite">
                     <span class="phase-name">{ words::label(t, write) }</span>
                     { " " }
                     { words::headline(t, detail) }
@@ -59,7 +57,7 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
             </header>
             <div class="write-body" tabindex="0" role="group" aria-labelledby="write-title">
                 <div key={write.id}>
-                    { detail.comparison.as_ref().map(|c| comparison(ui, c, if *tall { 14 } else { 7 })) }
+                    { detail.comparison.as_ref().map(|c| comparison(ui, c, if *tall { 14 } else { 7 }, None)) }
                     <p class={detail.comparison.is_some().then_some("lab")}>
                         { words::stored(t, detail) }
                         { " " }
@@ -68,7 +66,7 @@ pub fn detail_panel(Props { ui, detail, tall }: &Props) -> Html {
                         </button>
                     </p>
                 </div>
-                <dl key={format!("facts-{}", write.id)}>
+                <dl key={format!("facts-{}", write.id)} data-part={Part::Causes.name()} data-part-rows="2">
                     <dt>{ t.s(msg::CHANGES_BECAUSE) }</dt>
                     <dd>
                         if detail.is_external && detail.command.is_some() {

@@ -8,6 +8,7 @@ mod table;
 
 use i18n::msg;
 use protocol::explanation::changes::{Changes, Scope, Selection};
+use protocol::lesson::Part;
 use protocol::query::{ChangesQuery, Cluster};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -64,7 +65,7 @@ pub fn changes_view(props: &Props) -> Html {
         <div class={classes!("changes", narrow.then_some("stacked"))}>
             <header>
                 { selector(ui, &changes) }
-                <p class="totals">
+                <p class="totals" data-part={Part::Totals.name()}>
                     if let Some((main, rest)) = totals { <b>{ main }</b>{ " " }<span>{ rest }</span> }
                 </p>
                 <PauseMenu

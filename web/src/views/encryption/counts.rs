@@ -1,5 +1,6 @@
 //! The number of stored values for each resource and prefix.
 
+use protocol::lesson::Part;
 use protocol::query::encryption::{Encryption, StoredState, StoredValues};
 use yew::prelude::*;
 
@@ -21,8 +22,8 @@ pub fn table(ui: &Ui, e: &Encryption) -> Html {
     let t = ui.t;
     html! {
         <div class="sec">
-            <h3>{ t.s(msg::ENCRYPTION_COUNTS) }</h3>
-            <table class="tbl stored">
+            <h3 data-part={Part::Counts.name()}>{ t.s(msg::ENCRYPTION_COUNTS) }</h3>
+            <table class="tbl stored" data-part={Part::Counts.name()}>
                 <thead>
                     <tr>
                         <th>{ t.s(msg::CACHE_RESOURCE) }</th>

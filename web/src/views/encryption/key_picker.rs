@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use i18n::msg;
+use protocol::lesson::Part;
 use protocol::query::Keys;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
@@ -50,6 +51,7 @@ pub fn key_picker(props: &Props) -> Html {
         return html! {
             <button
                 class="key-picker"
+                data-part={Part::Values.name()}
                 ref={button}
                 title={t.s(msg::ENCRYPTION_VALUE_CHOOSE)}
                 data-do="choose-value"
@@ -114,7 +116,7 @@ pub fn key_picker(props: &Props) -> Html {
     let placeholder =
         t.s(if props.pinned { msg::ENCRYPTION_VALUE_SEARCH_RESET } else { msg::ENCRYPTION_VALUE_SEARCH });
     html! {
-        <span class="key-picker">
+        <span class="key-picker" data-part={Part::Values.name()}>
             <input
                 ref={field}
                 list={list.clone()}

@@ -1,5 +1,6 @@
 //! The KMS plugin: its key encryption keys, the API server's seed, and controls that type `kms-plugin` commands.
 
+use protocol::lesson::Part;
 use protocol::query::encryption::{Encryption, Kek, KekState, Kms, KmsProvider};
 use yew::prelude::*;
 
@@ -91,7 +92,7 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                         { t.s(if kms.running { msg::PROCESS_READY } else { msg::PROCESS_STOPPED }) }
                     </span>
                 </h3>
-                <table class="tbl">
+                <table class="tbl" data-part={Part::Kms.name()}>
                     <thead>
                         <tr>
                             <th>{ t.s(msg::KMS_KEK) }</th>

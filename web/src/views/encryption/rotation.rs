@@ -1,5 +1,6 @@
 //! The four steps of a key rotation. Each is applied to the running cluster.
 
+use protocol::lesson::Part;
 use protocol::query::encryption::{
     ActionState, Encryption, Rotation, RotationAction, RotationStep, SECRET, StoredState,
 };
@@ -26,7 +27,9 @@ pub fn steps(ui: &Ui, e: &Encryption, paused: bool) -> Html {
     html! {
         <>
             if ui.server.several { <p class="lab">{ order }</p> }
-            <ol class="plain rot">{ for (1..).zip(&e.rotation).map(|(n, s)| step(ui, e, n, s, paused)) }</ol>
+            <ol class="plain rot" data-part={Part::Rotation.name()}>
+                { for (1..).zip(&e.rotation).map(|(n, s)| step(ui, e, n, s, paused)) }
+            </ol>
         </>
     }
 }

@@ -3,6 +3,7 @@
 use std::ops::Range;
 use std::rc::Rc;
 
+use protocol::lesson::Part;
 use protocol::query::encryption::{Encryption, StoredState};
 use protocol::query::{Form, Layer, Source, Value};
 use yew::prelude::*;
@@ -92,7 +93,10 @@ fn facts(t: T, value: &Value, layer: &Layer, state: Option<StoredState>) -> Html
     let stale = state.filter(|state| *state == StoredState::Stale && value.error.is_none());
     html! {
         <>
-            <b class={classes!("verdict", class)}><span aria-hidden="true">{ mark }</span>{ t.s(word) }</b>
+            <b class={classes!("verdict", class)} data-part={Part::Values.name()}>
+                <span aria-hidden="true">{ mark }</span>
+                { t.s(word) }
+            </b>
             <p class="dimtext">
                 { say!(t, msg::ENCRYPTION_VALUE_FACTS, n = num(layer.total), revision) }
                 if let Some(state) = stale { { " · " }{ t.s(state_key(state)) } }

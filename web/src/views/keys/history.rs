@@ -1,5 +1,6 @@
 //! The revisions of the selected key, and beside them the difference between two.
 
+use protocol::lesson::Part;
 use protocol::query::{CompareQuery, Key, KeyRow, Write};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -7,6 +8,7 @@ use yew::prelude::*;
 use super::ROW;
 use crate::actions::changes;
 use crate::components::diff::comparison;
+use crate::evidence::Item;
 use crate::query::use_query;
 use crate::state::Ptr;
 use crate::state::view::{KeysAction, ViewAction};
@@ -87,7 +89,7 @@ pub fn history(Props { ui, history: key, revision, base }: &Props) -> Html {
                                 <th class="r">{ t.s(msg::TREE_BYTES) }</th>
                             </tr>
                         </thead>
-                        <tbody>{ for rows }</tbody>
+                        <tbody data-part={Part::History.name()}>{ for rows }</tbody>
                     </table>
                     { entry.filter(|entry| entry.version > 0).map(|entry| facts(t, entry)) }
                 </div>
@@ -99,7 +101,7 @@ pub fn history(Props { ui, history: key, revision, base }: &Props) -> Html {
                                 { for [None].into_iter().chain(others().map(Some)).map(option) }
                             </select>
                         </label>
-                        { difference.map(|difference| comparison(ui, &difference, DIFF_ROWS)) }
+                        { difference.map(|difference| comparison(ui, &difference, DIFF_ROWS, Some(Part::Diff.name()))) }
                     </section>
                 }
             </div>
@@ -130,7 +132,11 @@ fn row(ui: &Ui, row: &KeyRow, write: Option<&Write>, at: Option<i64>) -> Html {
     let writer = write.and_then(|write| write.writer.as_ref());
     let fields = write.map_or("", |write| &write.fields);
     html! {
-        <tr class={classes!(on.then_some("selr"), tombstone.then_some("tomb"))} onclick={select}>
+        <tr
+            class={classes!(on.then_some("selr"), tombstone.then_some("tomb"))}
+            data-part={on.then(|| Item::Revision.name())}
+            onclick={select}
+        >
             <td class="r"><button class="l mono" aria-pressed={on.to_string()}>{ revision }</button></td>
             <td class="r">{ row.version }</td>
             <td class="wrap">

@@ -10,6 +10,7 @@ use yew::prelude::*;
 
 use self::axis::AxisView;
 use self::history::History;
+use crate::evidence::Item;
 use crate::query::{self, use_query};
 use crate::state::Ptr;
 use crate::state::view::{KeysAction, ViewAction};
@@ -284,6 +285,7 @@ fn key_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u32
     html! {
         <div
             class={classes!("kr", on.then_some("on"))}
+            data-part={on.then(|| Item::Key.name())}
             role="row"
             id={on.then(|| format!("k{at}"))}
             aria-selected={on.to_string()}

@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 pub use self::definition::Definition;
 use crate::components::chart::{Chart, ChartData};
+use crate::evidence::Item;
 use crate::query::{self, use_query};
 use crate::state::selection::MetricsSelection;
 use crate::state::view::{Select, ViewAction};
@@ -105,7 +106,7 @@ fn figure(props: &Props, index: usize, data: &Rc<ChartData>, uncounted: Option<&
     let uncounted = uncounted.filter(|_| METRICS[index].aggregation == Aggregation::ByResource);
     let onclick = move |_| view.dispatch(ViewAction::Select(Select::Metric(index)));
     html! {
-        <figure key={name} class="metric" data-metric={name}>
+        <figure key={name} class="metric" data-metric={name} data-part={Item::Metric(name).name()}>
             <figcaption>
                 <button
                     class="strong"

@@ -2,6 +2,7 @@
 
 use i18n::msg;
 use protocol::explanation::{Change, Outcome};
+use protocol::lesson::Part;
 use protocol::query::{ClientFilter, PathQuery};
 use yew::prelude::*;
 
@@ -42,7 +43,7 @@ pub fn outcome_line(props: &Props) -> Html {
     };
     html! {
         <div class={classes!("outcome-line", tone)}>
-            <p data-cell="outcome" title={text.clone()} aria-live="polite">
+            <p data-cell="outcome" data-part={Part::Outcome.name()} title={text.clone()} aria-live="polite">
                 if let Some((class, key)) = state { <b {class}>{ t.s(key) }</b>{ " " } }
                 <b class="sign" aria-hidden="true">{ mark }</b>
                 <span>{ text }</span>

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use protocol::lesson::Part;
 use protocol::query::replication::{Replica, Replication};
 use protocol::query::{Entry, Member};
 use yew::prelude::*;
@@ -141,8 +142,8 @@ pub fn logs(ui: &Ui, network: Network, replication: &Replication, limit: usize) 
     };
     html! {
         <section class="raft-logs">
-            <h3>{ t.s(msg::RAFT_LOGS) }</h3>
-            <table aria-label={t.s(msg::RAFT_LOGS)}>
+            <h3 data-part={Part::Logs.name()}>{ t.s(msg::RAFT_LOGS) }</h3>
+            <table data-part={Part::Logs.name()} aria-label={t.s(msg::RAFT_LOGS)}>
                 <thead>
                     <tr>
                         <th scope="col" class="lab">{ t.s(msg::RAFT_LOG_INDEX) }</th>
@@ -152,7 +153,7 @@ pub fn logs(ui: &Ui, network: Network, replication: &Replication, limit: usize) 
                 for group in network.groups().iter() { <tbody>{ for group.iter().filter_map(row) }</tbody> }
             </table>
             for write in &replication.overwritten {
-                <p class="overwritten">
+                <p class="overwritten" data-part={Part::Logs.name()}>
                     <s lang="en">{ label(&write.entry) }{ " " }{ write.entry.value.clone() }</s>
                     { " " }
                     { say!(t, msg::RAFT_LOG_OVERWRITTEN, index = write.entry.index, term = write.entry.term,

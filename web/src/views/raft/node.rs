@@ -8,6 +8,7 @@ use super::faults;
 use super::layout::{Point, Rect, Space, text_width};
 use super::topology::at;
 use super::{Props, consequences, member, role_key, term_color};
+use crate::evidence::Item;
 use crate::state::view::{Select, ViewAction};
 use crate::state::views::raft::faults::Action;
 
@@ -147,6 +148,7 @@ pub fn node(props: &Props, m: &Member, place: Placement, space: &mut Space) -> H
             </svg>
             <button
                 class="disc"
+                data-part={selected.then(|| Item::Member.name())}
                 aria-pressed={selected.to_string()}
                 onclick={move |_| view.dispatch(ViewAction::Select(Select::Member(name.clone())))}
             >
@@ -154,7 +156,11 @@ pub fn node(props: &Props, m: &Member, place: Placement, space: &mut Space) -> H
                 { " " }
                 <span>{ say!(t, msg::RAFT_TERM, n = m.term) }</span>
             </button>
-            <p class="role" style={format!("margin-left:{:.0}px", place.caption.centre.0 - centre.0)}>
+            <p
+                class="role"
+                data-part={selected.then(|| Item::Member.name())}
+                style={format!("margin-left:{:.0}px", place.caption.centre.0 - centre.0)}
+            >
                 <b>{ role }</b>
                 <span>{ detail }</span>
             </p>

@@ -1,5 +1,6 @@
 //! Determines the outcome of the user's latest write from the members' logs.
 
+use protocol::lesson::Part;
 use protocol::query::replication::{Replica, Replication, UserWrite};
 use yew::prelude::*;
 
@@ -64,7 +65,7 @@ pub fn summary(t: T, network: Network, replication: &Replication) -> Html {
     let Some((write, outcome)) = replication.write.as_ref().zip(of(replication)) else {
         return html! {
             <section class="write-outcome">
-                <h3>{ t.s(msg::RAFT_OUTCOME_NONE) }</h3>
+                <h3 data-part={Part::Commit.name()}>{ t.s(msg::RAFT_OUTCOME_NONE) }</h3>
                 <p class="ink2">{ t.s(msg::RAFT_OUTCOME_NONE_TEXT) }</p>
             </section>
         };
@@ -130,7 +131,10 @@ pub fn summary(t: T, network: Network, replication: &Replication) -> Html {
     };
     html! {
         <section class="write-outcome" data-outcome={name}>
-            <h3 {class} aria-live="polite"><span aria-hidden="true">{ mark }</span>{ title }</h3>
+            <h3 data-part={Part::Commit.name()} {class} aria-live="polite">
+                <span aria-hidden="true">{ mark }</span>
+                { title }
+            </h3>
             <p class="lab mono cut" lang="en" title={write.entry.summary.clone()}>{ &write.entry.summary }</p>
             <p>{ text }</p>
             <p class="ink2">

@@ -1,7 +1,7 @@
 //! A run's outcome in brief: the answer to its question, and what went wrong.
 
 use i18n::{Msg, T, msg, num, percent, say, size, vars};
-use protocol::lesson::SizingTab;
+use protocol::lesson::{Part, SizingTab};
 use protocol::sizing::{MarkKind, Measured, Report};
 use yew::prelude::*;
 
@@ -51,11 +51,17 @@ pub fn render(ui: &Ui, run: &Run, question: Question) -> Html {
 /// Renders the measured answer and, for the size, the projected one.
 fn cards(t: T, run: &Run, question: Question) -> Html {
     let measured = run.plan.measured();
+    let has_answer =
+        if question == Question::Size { !run.samples().is_empty() } else { run.report().is_some() };
     let growth =
         |report: &Report| sizing::growth(t, &report.projected.requested, 60 * measured.duration_minutes);
     html! {
         <div class="sz-cards">
-            <div class="sz-box sz-measured" data-cell="measured">
+            <div
+                class="sz-box sz-measured"
+                data-cell="measured"
+                data-part={has_answer.then_some(Part::Answer.name())}
+            >
                 { figures::tag(t, SizingTab::Measured) }
                 { match question {
                     Question::Size => database(t, run),
@@ -69,7 +75,11 @@ fn cards(t: T, run: &Run, question: Question) -> Html {
                 }
             </div>
             if question == Question::Size {
-                <div class="sz-box sz-projected" data-cell="verdict">
+                <div
+                    class="sz-box sz-projected"
+                    data-cell="verdict"
+                    data-part={run.report().map(|_| Part::Answer.name())}
+                >
                     { figures::tag(t, SizingTab::Projected) }
                     { answer(t, run, growth) }
                 </div>

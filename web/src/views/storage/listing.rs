@@ -1,5 +1,6 @@
 //! What fills the file, by resource, namespace or key, and the values that need attention.
 
+use protocol::lesson::Part;
 use protocol::query::storage::{Database, PageRef, UndecodableRow, Usage};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -77,7 +78,13 @@ pub fn panel(ui: &Ui, database: &Database, listing: Listing) -> Html {
                     <span class="lab">{ t.s(msg::STORAGE_BY_NOTE) }</span>
                 }
             </div>
-            <ol class="scroll" tabindex="0" aria-label={t.s(msg::STORAGE_BY)}>
+            <ol
+                class="scroll"
+                data-part={Part::Listing.name()}
+                data-part-rows="2"
+                tabindex="0"
+                aria-label={t.s(msg::STORAGE_BY)}
+            >
                 { for items.iter().map(|item| usage(ui, item, largest, listing)) }
                 { for undecodable.iter().map(|row| undecodable_row(ui, row)) }
                 if shown == 0 { <li class="ink2">{ t.s(msg::STORAGE_BY_NONE) }</li> }

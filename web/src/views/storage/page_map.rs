@@ -11,6 +11,7 @@ use yew::prelude::*;
 use super::page_scale::{Extent, ScaledMap};
 use super::select;
 use crate::components::size::use_size;
+use crate::evidence::Item;
 use crate::state::Ptr;
 use crate::state::views::storage::StorageAction;
 use crate::ui::Ui;
@@ -238,7 +239,7 @@ pub fn page_map_panel(Props { ui, database, extent, zoomed_map, page }: &Props) 
             >
                 <svg class="page-cells" aria-hidden="true">
                     { grid.draw(&map) }
-                    <path class="selected" d={outline} />
+                    <path class="selected" data-part={Item::Page.name()} d={outline} />
                 </svg>
             </div>
             <ul class="space-legend lab">

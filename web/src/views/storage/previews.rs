@@ -1,5 +1,6 @@
 //! The file as compaction and defragmentation would leave it, with the buttons that run them.
 
+use protocol::lesson::Part;
 use protocol::query::storage::{Database, Layout};
 use yew::prelude::*;
 
@@ -103,7 +104,7 @@ fn outcome(t: T, before: &Layout, after: &Layout, largest: u64) -> Html {
             >
                 { grid.draw(&map) }
             </svg>
-            <dl class="facts">
+            <dl class="facts" data-part={Part::Previews.name()}>
                 { change(t.s(msg::STORAGE_IN_USE), before.size_in_use, after.size_in_use) }
                 { change(t.s(msg::STORAGE_SIZE), before.size, after.size) }
             </dl>

@@ -1,5 +1,6 @@
 //! The size of the file against what is in use, and against the quota.
 
+use protocol::lesson::Part;
 use protocol::query::Member;
 use protocol::query::storage::{AlarmKind, Database};
 use yew::prelude::*;
@@ -29,7 +30,7 @@ pub fn file(ui: &Ui, database: &Database) -> Html {
         ("free", msg::STORAGE_PART_FREE, file.size.saturating_sub(file.size_in_use)),
     ];
     html! {
-        <section class="file-size">
+        <section class="file-size" data-part={Part::Sizes.name()}>
             <p class="figures">
                 <span>{ t.s(msg::STORAGE_IN_USE) }</span>
                 <b data-cell="in-use" data-bytes={file.size_in_use.to_string()}>{ size(file.size_in_use) }</b>
@@ -60,7 +61,7 @@ pub fn limits(ui: &Ui, database: &Database, members: &[Member], paused: bool) ->
     let (t, file_size) = (ui.t, database.file.size);
     let Some(owner) = &database.owner else {
         return html! {
-            <section class="limits">
+            <section class="limits" data-part={Part::Sizes.name()}>
                 <p class="figures">
                     <span>{ t.s(msg::STORAGE_REVISION) }</span>
                     <b data-cell="revision">{ num(database.revision.unsigned_abs()) }</b>
@@ -76,7 +77,7 @@ pub fn limits(ui: &Ui, database: &Database, members: &[Member], paused: bool) ->
     let larger = members.iter().filter(|m| m.name != owner.name && m.db_size > 2 * file_size);
     let larger: Vec<_> = larger.map(|m| format!("{} {}", m.name, size(m.db_size))).collect();
     html! {
-        <section class="limits">
+        <section class="limits" data-part={Part::Sizes.name()}>
             if let Some(quota) = owner.quota {
                 <p class="figures">
                     <span>{ t.s(msg::STORAGE_QUOTA) }</span>

@@ -4,6 +4,7 @@ mod reads;
 mod ring;
 mod short_names;
 
+use protocol::lesson::Part;
 use protocol::query::cache::{Cache, CacheWatcher, Closed};
 use protocol::query::{CacheQuery, Held, Now};
 use trace::Stage;
@@ -88,7 +89,7 @@ pub fn cache_view(props: &Props) -> Html {
                         </option>
                     }
                 </select>
-                <span class="summary">{ window_text(props, c) }</span>
+                <span class="summary" data-part={Part::Window.name()}>{ window_text(props, c) }</span>
                 <button
                     class="btn sm"
                     data-do="hold-reflector"
@@ -173,6 +174,7 @@ fn diagram(props: &Props, c: &Ptr<Cache>, at: Option<usize>, choose: &Callback<u
         <section class="scroll ringside" aria-label={t.s(msg::CACHE_DRAWING)}>
             <div
                 class="ringhold"
+                data-part={Part::Ring.name()}
                 tabindex="0"
                 role="slider"
                 aria-label={t.s(msg::CACHE_RING)}
@@ -257,7 +259,12 @@ fn replicas(props: &Props, c: &Cache) -> Html {
 fn watchers(props: &Props, c: &Cache) -> Html {
     let t = props.ui.t;
     html! {
-        <ol class="sec watchers" aria-label={t.s(msg::CACHE_WATCHERS)}>
+        <ol
+            class="sec watchers"
+            data-part={Part::Watchers.name()}
+            data-part-rows="3"
+            aria-label={t.s(msg::CACHE_WATCHERS)}
+        >
             <li class="lab">
                 { say!(t, msg::CACHE_WATCHING, n = num(c.watchers.len() as u64)) }
                 if c.ready {

@@ -1,5 +1,6 @@
 //! Explains how a list, get or watch was served, and offers the same list with other `resourceVersion` parameters.
 
+use protocol::lesson::Part;
 use protocol::query::CacheQuery;
 use protocol::query::cache::{Cache, Read, Rule};
 use trace::{Client, ReadSource};
@@ -162,6 +163,8 @@ fn response(t: T, cache: &Cache, r: &Read) -> Html {
             }
             <dl
                 class="facts"
+                data-part={Part::Read.name()}
+                data-part-rows="2"
             >
                 if !failed || r.source.is_some() { <div><dt>{ t.s(msg::READS_BY) }</dt><dd>{ by }</dd></div> }
                 if !failed && r.source.is_some() {

@@ -113,7 +113,7 @@ pub enum Mark {
 
 macro_rules! parts {
     ($($(#[$doc:meta])* $variant:ident $name:literal $view:literal,)*) => {
-        /// A part of a view.
+        /// A part of a view. The page marks its elements with `data-part`.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
         pub enum Part {
             $($(#[$doc])* $variant,)*

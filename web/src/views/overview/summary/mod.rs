@@ -19,6 +19,7 @@ use super::stages::layers::layers;
 use super::stages::read::watch_events;
 use crate::components::placement::placement;
 use crate::components::size::Size;
+use crate::evidence::Item;
 use crate::state::Ptr;
 use crate::state::highlight::{FieldHighlight, use_highlight};
 use crate::state::stepper::Screen;
@@ -68,11 +69,12 @@ pub fn summary_view(props: &Props) -> Html {
         }
         _ => (Answer { lead: t.s(msg::ANSWER_DONE).into(), rest: String::new() }, Html::default()),
     };
+    let part = if let Screen::Phase(phase) = cursor.screen { Some(Item::Phase(phase).name()) } else { None };
     let zoom = if props.vertical { 1.0 } else { props.scale };
     html! {
         <div class="summary-body scroll" tabindex="0" role="group" aria-label={t.s(msg::PANEL_SUMMARY)}>
             <div class="summary-content" style={format!("--zoom:{zoom:.3}")}>
-                <p class="answer" aria-live="polite" data-cell="answer">
+                <p class="answer" aria-live="polite" data-cell="answer" data-part={part}>
                     <b>{ answer.lead }</b>
                     { " " }
                     <span>{ answer.rest }</span>

@@ -4,6 +4,7 @@ mod fault_strip;
 mod timeline;
 
 use protocol::WorkloadAction;
+use protocol::lesson::Part;
 use protocol::query::Member;
 use protocol::query::guarantees::{Check, Guarantee, RunPhase, Verdict, WorkloadRun};
 use trace::Safeguard;
@@ -213,7 +214,12 @@ fn verdict(t: T, guarantee: Guarantee, checks: &[Check]) -> Html {
         _ => t.s(terms::guarantee_about(guarantee)),
     };
     html! {
-        <li class="gt-verdict" data-guarantee={name} data-verdict={verdict.map(Verdict::name)}>
+        <li
+            class="gt-verdict"
+            data-part={Part::Verdicts.name()}
+            data-guarantee={name}
+            data-verdict={verdict.map(Verdict::name)}
+        >
             <span>{ t.s(terms::guarantee(guarantee)) }{ " " }</span>
             { verdict.map(tag) }
             { " " }

@@ -3,6 +3,7 @@
 //! Only the order of calls and responses matters to the checkers, so each of them gets one grid line, whatever the time
 //! between them.
 
+use protocol::lesson::Part;
 use protocol::query::guarantees::{Check, Guarantee, MemberFault, Operation, Request, Response, Verdict};
 use web_sys::Element;
 use yew::prelude::*;
@@ -159,6 +160,7 @@ fn lanes(props: &Props, operations: &[Operation]) -> Html {
             <button
                 {class}
                 style={format!("grid-area:{row}/{}/auto/{}", start + 2, end + 2)}
+                data-part={operation.marked.then_some(Part::Violation.name())}
                 disabled={onclick.is_none()}
                 {onclick}
             >

@@ -1,6 +1,6 @@
-//! Connects a lesson to the views: what a step opens, what the learner has selected, and what is outlined.
+//! Connects a lesson to the views: what a step opens, and what the learner has selected.
 
-use protocol::lesson::{Evidence, Mark, Part, Selection, ViewSelection, ViewTab};
+use protocol::lesson::{Selection, ViewSelection, ViewTab};
 use protocol::query::metrics::METRICS;
 use protocol::query::storage::PageRef;
 
@@ -115,57 +115,6 @@ impl View {
         self.keys.apply(KeysAction::Select(Some(key.as_bytes().into())));
         self.keys.apply(KeysAction::Revision(revision));
         self.bytes.subject = Subject::Stored;
-    }
-}
-
-/// Returns the CSS selectors of the elements that evidence outlines. The first that matches any is used.
-pub fn outlined(evidence: &Evidence) -> Vec<String> {
-    let selectors: &[&str] = match (&evidence.mark, evidence.selections.last()) {
-        (Some(Mark::Part(part)), _) => &[part_selector(*part)],
-        (Some(Mark::Output { .. }), _) | (None, None) => &[],
-        (None, Some(Selection::Phase(phase))) => {
-            return vec![format!(".phase-panel[data-screen='{}'] .answer", phase.id())];
-        }
-        (None, Some(Selection::Write(id))) => return vec![format!(".write-panel[data-write='{id}'] h2")],
-        (None, Some(Selection::Metric(name))) => return vec![format!(".metric[data-metric='{name}']")],
-        (None, Some(Selection::Member(_))) => &[".mem.selected > :is(.disc, .role)"],
-        (None, Some(Selection::Key(_))) => &[".kr.on", ".main:not(:has(.ks)) input.prefix"],
-        (None, Some(Selection::Revision { .. })) => &[".hist .selr"],
-        (None, Some(Selection::Page(_))) => &[".page-cells .selected"],
-        (None, Some(Selection::Bytes { .. } | Selection::Field(_))) => &[
-            ".main .yaml-diff .linked",
-            ".main .blocks .hx:has(.highlighted)",
-            ".main .yl.highlighted",
-            ".main .highlighted",
-        ],
-    };
-    selectors.iter().map(|selector| (*selector).to_owned()).collect()
-}
-
-fn part_selector(part: Part) -> &'static str {
-    match part {
-        Part::Outcome => ".outcome-line > p",
-        Part::Totals => ".changes .totals",
-        Part::Causes => ".write-body dl > :nth-child(-n+2)",
-        Part::History => ".hist tbody",
-        Part::Diff => ".key-diff > :is(.yaml-diff, .no-difference)",
-        Part::Prefix => ".blocks .parts",
-        Part::Logs => ".raft-logs > :is(h3, table, .overwritten)",
-        Part::Commit => ".write-outcome h3",
-        Part::Verdicts => ".gt-verdict",
-        Part::Violation => ".gt-operation.marked",
-        Part::Ring => ".ringhold",
-        Part::Window => ".wc .summary",
-        Part::Watchers => ".watchers > :nth-child(-n+3)",
-        Part::Read => ".read-detail .facts > :nth-child(-n+2)",
-        Part::Values => ".stored-value :is(.key-picker, .verdict)",
-        Part::Counts => "h3:has(+ .tbl.stored), .tbl.stored",
-        Part::Rotation => ".rot",
-        Part::Kms => ".kms .tbl",
-        Part::Sizes => ".storage :is(.file-size, .limits)",
-        Part::Listing => ".listing ol > :nth-child(-n+2)",
-        Part::Previews => ".previews .facts",
-        Part::Answer => ".sizing :has(> .sz-headline)",
     }
 }
 

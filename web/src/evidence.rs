@@ -1,0 +1,88 @@
+//! Finds the elements that a lesson step outlines as its evidence.
+//!
+//! A view marks them by setting `data-part` to the name of a [`Part`](protocol::lesson::Part) or an [`Item`]. One
+//! outline surrounds all elements with a mark. A list with `data-part-rows="2"` stands for its first two children.
+
+use protocol::lesson::{Evidence, Mark, Selection};
+use trace::Phase;
+
+/// The element that shows a [`Selection`]. A variant without a value marks only the item that is selected.
+pub enum Item<'a> {
+    /// The summary of this phase.
+    Phase(Phase),
+    /// The heading of the write with this ID.
+    Write(u64),
+    /// The chart of the metric with this name.
+    Metric(&'a str),
+    Member,
+    Key,
+    Revision,
+    Page,
+}
+
+impl Item<'_> {
+    /// Returns the value of `data-part`.
+    pub fn name(self) -> String {
+        match self {
+            Item::Phase(phase) => format!("phase-{}", phase.id()),
+            Item::Write(id) => format!("write-{id}"),
+            Item::Metric(name) => format!("metric-{name}"),
+            Item::Member => "selected-member".into(),
+            Item::Key => "selected-key".into(),
+            Item::Revision => "selected-revision".into(),
+            Item::Page => "selected-page".into(),
+        }
+    }
+}
+
+/// A field or bytes have no element of their own: their highlight is outlined, as whole lines if possible.
+const HIGHLIGHTED: [&str; 4] = [
+    ".main .yaml-diff .linked",
+    ".main .blocks .hx:has(.highlighted)",
+    ".main .yl.highlighted",
+    ".main .highlighted",
+];
+
+/// Returns the CSS selectors of the elements to outline. The first that matches any is used.
+pub fn selectors(evidence: &Evidence) -> Vec<String> {
+    let name = match (&evidence.mark, evidence.selections.last()) {
+        (Some(Mark::Output { .. }), _) | (None, None) => return Vec::new(),
+        (Some(Mark::Part(part)), _) => part.name().to_owned(),
+        (None, Some(selection)) => match selection {
+            Selection::Phase(phase) => Item::Phase(*phase).name(),
+            Selection::Write(id) => Item::Write(*id).name(),
+            Selection::Metric(name) => Item::Metric(name).name(),
+            Selection::Member(_) => Item::Member.name(),
+            Selection::Key(_) => Item::Key.name(),
+            Selection::Revision { .. } => Item::Revision.name(),
+            Selection::Page(_) => Item::Page.name(),
+            Selection::Bytes { .. } | Selection::Field(_) => return HIGHLIGHTED.map(String::from).into(),
+        },
+    };
+    vec![format!("[data-part='{name}']")]
+}
+
+#[cfg(test)]
+mod tests {
+    use std::fs;
+    use std::path::Path;
+
+    use protocol::lesson::Part;
+
+    fn sources(path: &Path) -> String {
+        match fs::read_dir(path) {
+            Ok(entries) => entries.map(|entry| sources(&entry.unwrap().path())).collect(),
+            Err(_) => String::from_utf8_lossy(&fs::read(path).unwrap()).into_owned(),
+        }
+    }
+
+    /// The views render only in a browser, so this reads their source.
+    #[test]
+    fn every_part_is_marked_in_a_view() {
+        let views = sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src/views"));
+        for part in Part::ALL {
+            let mark = format!("Part::{part:?}.name()");
+            assert!(views.contains(&mark), "no view has data-part={{{mark}}}");
+        }
+    }
+}
