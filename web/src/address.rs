@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use protocol::ViewKind;
 use trace::Stage;
 use yew::Reducible;
 
@@ -11,7 +12,7 @@ use crate::host;
 use crate::state::session::{Owner, Session};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::teach::TeachTab;
-use crate::state::view::{DocumentAction, Panel, Subject, View, ViewAction, ViewKind};
+use crate::state::view::{DocumentAction, Panel, Subject, View, ViewAction};
 use crate::state::views::sizing::Form;
 use crate::ui::key_text;
 

@@ -39,7 +39,7 @@ use crate::teach::{self, Teach};
 use crate::terminals;
 use crate::ui::Ui;
 use crate::views;
-use i18n::{T, msg};
+use i18n::{T, msg, terms};
 
 /// Owns the highlighted field outside the frame, so that moving the pointer renders only the components that show
 /// fields.
@@ -248,7 +248,7 @@ fn frame(props: &Props) -> Html {
                     }
                     if embedded {
                         <footer class="embed-footer">
-                            <h1 class="vh">{ t.s(view.view_kind.key()) }</h1>
+                            <h1 class="vh">{ t.s(terms::view(view.view_kind)) }</h1>
                             <a href={crate::host::place()} target="_blank" rel="noopener">
                                 { t.s(msg::EMBED_OPEN) }
                             </a>

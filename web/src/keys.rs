@@ -4,6 +4,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use protocol::ViewKind;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 use yew::UseReducerHandle;
@@ -18,9 +19,12 @@ use crate::state::highlight::{Highlight, HighlightAction, parent, related};
 use crate::state::inspected::Inspected;
 use crate::state::session::Session;
 use crate::state::stepper::Position;
-use crate::state::view::{KeysAction, Panel, View, ViewAction, ViewKind};
+use crate::state::view::{KeysAction, Panel, View, ViewAction};
 use crate::terminals;
 use crate::ui::Ui;
+
+/// The keys that open the views, in the order of the tabs. Any further view has none.
+pub const VIEW_KEYS: [&str; 10] = ["1", "2", "3", "4", "5", "6", "7", "8", "9", "0"];
 
 /// The state that shortcuts act on.
 #[derive(Clone, PartialEq)]
@@ -144,8 +148,7 @@ impl Keys {
                 changes::select(ui, cursor.last)
             }
             "End" => step::return_to_now(ui, s),
-            "1" | "2" | "3" | "4" | "5" | "6" | "7" | "8" | "9" | "0" => {
-                let at = usize::from(key.as_bytes()[0] - b'0' + 9) % 10;
+            _ if let Some(at) = VIEW_KEYS.iter().position(|digit| *digit == key) => {
                 let Some(view_kind) = ViewKind::ALL.get(at) else { return false };
                 ui.view.dispatch(ViewAction::Show(*view_kind));
             }

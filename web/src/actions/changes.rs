@@ -1,11 +1,11 @@
 //! Opens Changes, and moves from write to write in it.
 
-use protocol::TraceId;
 use protocol::explanation::changes::Cursor;
+use protocol::{TraceId, ViewKind};
 use yew::{Callback, MouseEvent};
 
 use crate::state::frame::FrameAction;
-use crate::state::view::{View, ViewAction, ViewKind};
+use crate::state::view::{View, ViewAction};
 use crate::state::views::changes::ChangesAction;
 use crate::ui::Ui;
 

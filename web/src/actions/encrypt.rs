@@ -1,10 +1,10 @@
 //! Changes the EncryptionConfiguration. kube-apiserver reads it only at startup, so each change restarts the server.
 
 use protocol::query::encryption::{Encryption, SECRET};
-use protocol::{Input, Run, Tamper};
+use protocol::{Input, Run, Tamper, ViewKind};
 
 use crate::host;
-use crate::state::view::{ViewAction, ViewKind};
+use crate::state::view::ViewAction;
 pub use crate::state::views::encryption::turn_on::EXAMPLE;
 use crate::state::views::encryption::turn_on::TurnOn;
 use crate::ui::Ui;

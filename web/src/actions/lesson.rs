@@ -8,7 +8,7 @@ use protocol::lesson::{
 use protocol::query::Stride;
 use protocol::teach::exercise_id;
 use protocol::worker::NoticeKind;
-use protocol::{View as ViewCommand, view::Breakpoint};
+use protocol::{View as ViewCommand, ViewKind, view::Breakpoint};
 use serde_bytes::ByteBuf;
 use yew::UseReducerDispatcher;
 
@@ -22,7 +22,7 @@ use crate::state::frame::{FrameAction, Tab};
 use crate::state::highlight::HighlightAction;
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
-use crate::state::view::{KeysAction, View, ViewAction, ViewKind};
+use crate::state::view::{KeysAction, View, ViewAction};
 use crate::terminals;
 use crate::ui::Ui;
 use i18n::Lang;

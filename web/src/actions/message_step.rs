@@ -1,11 +1,11 @@
 //! Steps through the cluster by Raft message, which is what Back, Play and Next do in the Raft view.
 
-use protocol::Run;
+use protocol::{Run, ViewKind};
 
 use super::step;
 use crate::host;
 use crate::state::session::Session;
-use crate::state::view::{View, ViewAction, ViewKind};
+use crate::state::view::{View, ViewAction};
 use crate::ui::Ui;
 
 /// Whether the Raft view is shown for a cluster that can send messages.

@@ -1,9 +1,11 @@
 //! Actions on the page itself.
 
+use protocol::ViewKind;
+
 use super::step;
 use crate::host::{self, messages::Request};
 use crate::state::stepper::{Position, StepperAction};
-use crate::state::view::{ViewAction, ViewKind};
+use crate::state::view::ViewAction;
 use crate::ui::Ui;
 
 /// Reloads the page.

@@ -1,12 +1,12 @@
 //! The primary button: what it does next, and its label.
 
-use protocol::TermId;
 use protocol::query::Stride;
+use protocol::{TermId, ViewKind};
 use trace::{Phase, Stage};
 
 use super::{apply, changes, hold, message_step, scenario, step};
 use crate::state::session::{Lifecycle, Session};
-use crate::state::view::{View, ViewKind};
+use crate::state::view::View;
 use crate::state::views::raft::scenario::Step;
 use crate::ui::Ui;
 use i18n::{T, explain, msg, say};

@@ -1,25 +1,30 @@
 //! The bar that selects one of several API servers, stops or freezes it, and flags where they disagree.
 
 use i18n::{Msg, msg, say, terms};
-use protocol::Fault;
 use protocol::query::{ApiServer, ProcessState, Request};
+use protocol::{Fault, ViewKind};
 use yew::prelude::*;
 
 use crate::actions::{cluster, step};
 use crate::state::Ptr;
 use crate::state::components::api_server;
 use crate::state::session::Session;
-use crate::state::view::{Select, View, ViewAction, ViewKind};
+use crate::state::view::{Select, View, ViewAction};
 use crate::ui::{Seg, Ui};
+
+/// Whether what a view shows or does depends on the selected API server.
+fn depends_on_server(kind: ViewKind) -> bool {
+    use ViewKind::*;
+    match kind {
+        Overview | Keys | Bytes | Cache | Encryption => true,
+        Changes | Raft | Storage | Metrics | Sizing => false,
+    }
+}
 
 /// Renders the bar, if the cluster has several API servers and the view depends on which is selected.
 pub fn bar(ui: &Ui, session: &Session, view: &View, requests: Ptr<Vec<Request>>) -> Html {
     let (t, kind, all) = (ui.t, view.view_kind, &session.cluster.apiservers);
-    let applies = ui.server.several
-        && !matches!(
-            kind,
-            ViewKind::Changes | ViewKind::Raft | ViewKind::Storage | ViewKind::Sizing | ViewKind::Metrics
-        );
+    let applies = ui.server.several && depends_on_server(kind);
     let Some(selected) = all.get(ui.server.index).filter(|_| applies) else { return Html::default() };
     let state = |server: &ApiServer| t.s(terms::process_state(server.process.state));
     let option = |(index, server): (usize, &ApiServer)| match server.process.state == ProcessState::Ready {

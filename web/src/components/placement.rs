@@ -1,10 +1,11 @@
 //! The position of a row in its database page: the offsets in words, and the page drawn to scale.
 
+use protocol::ViewKind;
 use protocol::query::storage::PageRef;
 use trace::RowLocation;
 use yew::prelude::*;
 
-use crate::state::view::{ViewAction, ViewKind};
+use crate::state::view::ViewAction;
 use crate::state::views::storage::StorageAction;
 use crate::ui::Ui;
 use i18n::{msg, num, say};

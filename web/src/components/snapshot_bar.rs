@@ -1,6 +1,7 @@
 //! The bar above the view while a database file is being read or is open. It says what the view shows.
 
 use i18n::{msg, say};
+use protocol::ViewKind;
 use protocol::query::{DecodeStage, Value};
 use protocol::snapshot::Checksum;
 use yew::prelude::*;
@@ -10,7 +11,7 @@ use crate::actions::upload;
 use crate::state::Ptr;
 use crate::state::components::files::upload::Target;
 use crate::state::components::snapshot::{OpenFile, SnapshotAction, Status};
-use crate::state::view::{View, ViewAction, ViewKind};
+use crate::state::view::{View, ViewAction};
 use crate::ui::{Ui, icon, typed};
 
 #[derive(Properties, PartialEq)]

@@ -1,6 +1,7 @@
 //! The top bar: the views, Lessons, Teach, Cluster, Share, Present, the language and the menu.
 
-use i18n::{msg, say};
+use i18n::{msg, say, terms};
+use protocol::ViewKind;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -10,7 +11,7 @@ use crate::actions::{cluster, page};
 use crate::prefs::Prefs;
 use crate::state::frame::FrameAction;
 use crate::state::teach::TeachTab;
-use crate::state::view::{Panel, ViewAction, ViewKind};
+use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Ui, icon, logo};
 
 /// The views that are under More where the bar is too narrow for all.
@@ -134,7 +135,7 @@ fn views(props: &Props) -> Html {
                         data-view={kind.id()}
                         onclick={move |_| view.dispatch(ViewAction::Open(kind))}
                     >
-                        { t.s(kind.key()) }
+                        { t.s(terms::view(kind)) }
                     </button>
                 }
             }) }
@@ -146,7 +147,7 @@ fn views(props: &Props) -> Html {
                     let selected = Some(kind) == props.view_kind;
                     html! {
                         <option key={format!("{}-{selected}", kind.id())} value={kind.id()} {selected}>
-                            { t.s(kind.key()) }
+                            { t.s(terms::view(kind)) }
                         </option>
                     }
                 }) }
@@ -172,7 +173,7 @@ fn more_views(MoreProps { ui, current }: &MoreProps) -> Html {
             close.emit(());
             view.dispatch(ViewAction::Open(kind));
         };
-        html! { <li><button data-menu={kind.id()} {onclick}>{ t.s(kind.key()) }</button></li> }
+        html! { <li><button data-menu={kind.id()} {onclick}>{ t.s(terms::view(kind)) }</button></li> }
     };
     html! {
         <div class="menu more-views" ref={root} {onkeydown}>
@@ -184,7 +185,7 @@ fn more_views(MoreProps { ui, current }: &MoreProps) -> Html {
                 aria-expanded={open.to_string()}
                 onclick={move |_| toggle.set(!*toggle)}
             >
-                { t.s(current.map_or(msg::VIEWS_MORE, ViewKind::key)) }
+                { t.s(current.map_or(msg::VIEWS_MORE, terms::view)) }
                 { icon("down") }
             </button>
             if *open { <ul class="menu-items">{ for MORE.map(item) }</ul> }

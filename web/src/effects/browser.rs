@@ -3,6 +3,7 @@
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::window;
 use js_sys::Array;
+use protocol::ViewKind;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
@@ -10,7 +11,7 @@ use crate::address;
 use crate::keys::Keys;
 use crate::prefs::Prefs;
 use crate::state::session::Session;
-use crate::state::view::{View, ViewAction, ViewKind};
+use crate::state::view::{View, ViewAction};
 use crate::state::views::sizing::{Form, SizingAction};
 use crate::terminals;
 use crate::ui::Ui;

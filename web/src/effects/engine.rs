@@ -1,6 +1,7 @@
 //! Sends the engine the page's settings, and runs the queries that the whole frame needs.
 
 use protocol::View as Command;
+use protocol::ViewKind;
 use protocol::lesson::Lang;
 use protocol::query::{
     ClusterQuery, LessonQuery, MessagesQuery, NowQuery, PathQuery, Query, ReplicationQuery, Source,
@@ -13,7 +14,7 @@ use crate::query::{self, EXCERPT, QueryState, WHOLE, use_query, use_query_with};
 use crate::state::Ptr;
 use crate::state::inspected::{self, Inspected};
 use crate::state::session::{Session, SessionAction};
-use crate::state::view::{View, ViewKind};
+use crate::state::view::View;
 use crate::ui::Ui;
 
 /// The number of messages in the sequence diagram.

@@ -1,12 +1,13 @@
 //! Assigns the fields their colours, and unpins a field that no longer applies.
 
+use protocol::ViewKind;
 use yew::prelude::*;
 
 use crate::state::Ptr;
 use crate::state::highlight::{HighlightAction, Slots, assign_slots};
 use crate::state::inspected::{self, Inspected};
 use crate::state::session::Session;
-use crate::state::view::{View, ViewKind};
+use crate::state::view::View;
 use crate::ui::Ui;
 
 /// Reports each value that is shown, or the editor's text while there is none to show.

@@ -4,8 +4,8 @@
 //! editor and the terminals stay mounted in both forms, so they keep their history.
 
 use i18n::{msg, say};
-use protocol::Profile;
 use protocol::query::RaftRole;
+use protocol::{Profile, ViewKind};
 use yew::prelude::*;
 
 use super::layout::{Layout, Mode};
@@ -17,7 +17,7 @@ use crate::components::terminal_pane::TerminalPane;
 use crate::state::frame::{FrameAction, MAX_TERMINALS, Tab};
 use crate::state::inspected::Inspected;
 use crate::state::session::{Lifecycle, Session};
-use crate::state::view::{View, ViewKind};
+use crate::state::view::View;
 use crate::ui::{Ui, icon};
 use crate::views::raft::messages;
 use crate::{actions, dom, terminals, views};

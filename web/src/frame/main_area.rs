@@ -1,5 +1,6 @@
 //! The main area. It measures itself and renders the current view at that size.
 
+use i18n::terms;
 use yew::prelude::*;
 
 use crate::actions::upload;
@@ -43,8 +44,14 @@ pub fn main_area(Props { ui, session, view, inspected, detail }: &Props) -> Html
             <div class="view-column">
                 <SnapshotBar ui={ui.clone()} view={view.clone()} value={inspected.value.found()} />
                 if view.shown_file().is_none() { { api_servers::bar(ui, session, view, requests) } }
-                <section class="view" id="region-main" ref={node} tabindex="-1" aria-label={t.s(kind.key())}>
-                    <h2 class="vh">{ t.s(kind.key()) }</h2>
+                <section
+                    class="view"
+                    id="region-main"
+                    ref={node}
+                    tabindex="-1"
+                    aria-label={t.s(terms::view(kind))}
+                >
+                    <h2 class="vh">{ t.s(terms::view(kind)) }</h2>
                     if let Some(size) = size { { views::main(ui, session, view, inspected, size) } }
                 </section>
             </div>

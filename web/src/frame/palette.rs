@@ -1,21 +1,21 @@
 //! The command palette (Ctrl K): a searchable list of all actions and their shortcuts.
 
-use protocol::Fault;
 use protocol::query::RaftRole;
+use protocol::{Fault, ViewKind};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use crate::actions::{cluster, command, encrypt, open, page, primary, step, upload};
 use crate::dom::{self, reveal};
-use crate::keys::Keys;
+use crate::keys::{Keys, VIEW_KEYS};
 use crate::prefs::{Prefs, PrefsAction, Theme};
 use crate::state::components::files::upload::Target;
 use crate::state::frame::FrameAction;
 use crate::state::highlight::use_highlight;
 use crate::state::session::{Owner, Session};
-use crate::state::view::{Panel, Subject, View, ViewAction, ViewKind};
+use crate::state::view::{Panel, Subject, View, ViewAction};
 use crate::ui::{Ui, typed};
-use i18n::{Lang, Msg, T, msg, num, say};
+use i18n::{Lang, Msg, T, msg, num, say, terms};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -79,8 +79,8 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     }
     for (at, view_kind) in ViewKind::ALL.into_iter().enumerate() {
         let view = props.ui.view.clone();
-        let key = ["1", "2", "3", "4", "5", "6", "7", "8", "9", "0"][at];
-        let name = say!(t, msg::PALETTE_VIEW, view = t.s(view_kind.key()));
+        let key = VIEW_KEYS.get(at).copied().unwrap_or_default();
+        let name = say!(t, msg::PALETTE_VIEW, view = t.s(terms::view(view_kind)));
         add(name, key, Box::new(move || view.dispatch(ViewAction::Open(view_kind))));
     }
     let ui = props.ui.clone();

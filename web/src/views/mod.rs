@@ -12,6 +12,7 @@ pub mod storage;
 pub mod watch_cache;
 
 use i18n::{Msg, msg};
+use protocol::ViewKind;
 use protocol::lesson::{EncryptionTab, StorageTab};
 use protocol::query::{EncryptionQuery, Value};
 use yew::prelude::*;
@@ -33,7 +34,7 @@ use crate::query::{QueryState, use_query};
 use crate::state::Ptr;
 use crate::state::inspected::Inspected;
 use crate::state::session::{Owner, Session};
-use crate::state::view::{ValueFormat, View, ViewKind};
+use crate::state::view::{ValueFormat, View};
 use crate::ui::Ui;
 
 /// Renders the current view for a main area of the given size.
@@ -169,7 +170,12 @@ pub fn use_needs_detail(view: &View) -> bool {
                 || encryption.found().is_none_or(|e| e.text.is_empty())
         }
         ViewKind::Storage => view.storage.page.is_some() && view.storage.tab == StorageTab::Pages,
-        _ => false,
+        ViewKind::Overview
+        | ViewKind::Changes
+        | ViewKind::Keys
+        | ViewKind::Raft
+        | ViewKind::Metrics
+        | ViewKind::Sizing => false,
     }
 }
 

@@ -2,13 +2,13 @@
 //!
 //! The matches are exhaustive, so a new variant does not compile until it has its text.
 
-use protocol::WorkloadAction;
 use protocol::explanation::PhaseState;
 use protocol::lesson::Track;
 use protocol::query::ProcessState;
 use protocol::query::guarantees::{Condition, Guarantee, UnknownReason};
 use protocol::query::storage::PageUse;
 use protocol::sizing::Parameter;
+use protocol::{ViewKind, WorkloadAction};
 use trace::{Phase, Safeguard, Stage};
 
 use crate::{Msg, msg};
@@ -19,6 +19,22 @@ pub const PROFILES: (Msg, [Msg; 2]) = (msg::PROFILE_TITLE, [msg::PROFILE_BASIC, 
 /// The label of the choice of a topology, and those of its options in the order of `Topology::NAMES`.
 pub const TOPOLOGIES: (Msg, [Msg; 2]) =
     (msg::TOPOLOGY_TITLE, [msg::TOPOLOGY_STACKED, msg::TOPOLOGY_EXTERNAL]);
+
+/// Returns the title of a view.
+pub fn view(view: ViewKind) -> Msg {
+    match view {
+        ViewKind::Overview => msg::VIEW_OVERVIEW,
+        ViewKind::Changes => msg::VIEW_CHANGES,
+        ViewKind::Keys => msg::VIEW_KEYS,
+        ViewKind::Bytes => msg::VIEW_BYTES,
+        ViewKind::Raft => msg::VIEW_RAFT,
+        ViewKind::Cache => msg::VIEW_CACHE,
+        ViewKind::Encryption => msg::VIEW_ENCRYPTION,
+        ViewKind::Storage => msg::VIEW_STORAGE,
+        ViewKind::Metrics => msg::VIEW_METRICS,
+        ViewKind::Sizing => msg::VIEW_SIZING,
+    }
+}
 
 /// Returns the name of a phase.
 pub fn phase(phase: Phase) -> Msg {

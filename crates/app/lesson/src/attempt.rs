@@ -78,7 +78,7 @@ impl StepState {
             }
             other => other,
         };
-        let view = ViewSelection { view: view_of(selection.kind()).to_owned(), ..ViewSelection::default() };
+        let view = ViewSelection { view: view_of(selection.kind()), ..ViewSelection::default() };
         Some(Ok(Evidence { view, selections: vec![selection], mark: None }))
     }
 }

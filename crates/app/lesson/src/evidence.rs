@@ -4,10 +4,10 @@ use crate::goal_context::GoalScope;
 use crate::markup::Template;
 use crate::reader::Node;
 use crate::target::Target;
-use crate::view::{VIEWS, tab};
+use crate::view::{tab, view_kind};
 use cel::Program;
-use protocol::TermId;
 use protocol::lesson::{self as page, Mark, Part, SelectionKind, ViewSelection};
+use protocol::{TermId, ViewKind};
 
 /// Evidence as it is written in a lesson file.
 #[derive(Clone, Debug, PartialEq)]
@@ -20,17 +20,17 @@ pub struct Evidence {
     output: Option<(TermId, Template)>,
 }
 
-/// Returns the view in which an item of this kind is selected, or an empty string if several have it.
-pub fn view_of(kind: SelectionKind) -> &'static str {
+/// Returns the view in which an item of this kind is selected, or `None` if several have it.
+pub fn view_of(kind: SelectionKind) -> Option<ViewKind> {
     match kind {
-        SelectionKind::Phase => "overview",
-        SelectionKind::Write => "changes",
-        SelectionKind::Revision => "keys",
-        SelectionKind::Bytes => "bytes",
-        SelectionKind::Member => "raft",
-        SelectionKind::Page => "storage",
-        SelectionKind::Metric => "metrics",
-        SelectionKind::Key | SelectionKind::Field => "",
+        SelectionKind::Phase => Some(ViewKind::Overview),
+        SelectionKind::Write => Some(ViewKind::Changes),
+        SelectionKind::Revision => Some(ViewKind::Keys),
+        SelectionKind::Bytes => Some(ViewKind::Bytes),
+        SelectionKind::Member => Some(ViewKind::Raft),
+        SelectionKind::Page => Some(ViewKind::Storage),
+        SelectionKind::Metric => Some(ViewKind::Metrics),
+        SelectionKind::Key | SelectionKind::Field => None,
     }
 }
 
@@ -54,13 +54,11 @@ impl Evidence {
         if targets.is_empty() && node.get("part").is_missing() && output.is_none() {
             node.report("names nothing to outline");
         }
-        let named = node.get("view").one_of(&VIEWS);
-        let implied = targets.iter().rev().map(|target| view_of(target.kind()));
-        let mut views = [named.as_str()].into_iter().chain(part.map(Part::view)).chain(implied);
-        let view = views.find(|view| !view.is_empty()).unwrap_or_default().to_owned();
+        let implied = targets.iter().rev().find_map(|target| view_of(target.kind()));
+        let view = view_kind(&node.get("view")).or(part.map(Part::view)).or(implied);
         let server = node.get("server").number(1, protocol::MAX_APISERVERS.into(), Some(0)) as usize;
         let view = ViewSelection {
-            tab: tab(&node.get("tab"), &view),
+            tab: tab(&node.get("tab"), view),
             view,
             cache: node.get("cache").string(),
             server: server.checked_sub(1),

@@ -2,20 +2,17 @@
 
 use crate::reader::Node;
 use cel::Program;
+use protocol::ViewKind;
 use protocol::lesson::{self as page, EncryptionTab, RaftTab, SizingTab, StorageTab, ViewTab};
 use protocol::query::metrics::MetricsTab;
 use protocol::sizing::{Parameter, Parameters, Tier};
 use trace::{Phase, Stage};
 
-/// The views that a step may open.
-pub const VIEWS: [&str; 10] =
-    ["overview", "changes", "bytes", "keys", "raft", "cache", "encryption", "storage", "metrics", "sizing"];
-
 /// A view and the selection within it. Only `revision` may be an expression.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ViewSelection {
-    /// One of the page's views.
-    pub view: String,
+    /// The view to open; `None` stays in the current one.
+    pub view: Option<ViewKind>,
     /// The etcd key to select.
     pub key: String,
     /// The revision to select.
@@ -42,7 +39,7 @@ impl ViewSelection {
     /// Returns the page's form of it. `value` evaluates the revision.
     pub fn render(&self, value: &dyn Fn(&Program) -> String) -> page::ViewSelection {
         page::ViewSelection {
-            view: self.view.clone(),
+            view: self.view,
             key: self.key.clone(),
             revision: self.revision.as_ref().and_then(|program| value(program).parse().ok()),
             phase: self.phase,
@@ -57,44 +54,57 @@ impl ViewSelection {
     }
 }
 
-/// Reads an optional tab of a view.
-pub fn tab(node: &Node, view: &str) -> Option<ViewTab> {
-    let tabs: &[(&str, ViewTab)] = match view {
-        "raft" => &[
+/// Reads an optional name of a view.
+pub fn view_kind(node: &Node) -> Option<ViewKind> {
+    node.choice(&ViewKind::ALL, ViewKind::id)
+}
+
+/// Returns the tabs of a view, with their names in lesson files.
+fn tabs(view: ViewKind) -> &'static [(&'static str, ViewTab)] {
+    match view {
+        ViewKind::Raft => &[
             ("topology", ViewTab::Raft(RaftTab::Topology)),
             ("sequence", ViewTab::Raft(RaftTab::Sequence)),
             ("guarantees", ViewTab::Raft(RaftTab::Guarantees)),
         ],
-        "encryption" => &[
+        ViewKind::Encryption => &[
             ("values", ViewTab::Encryption(EncryptionTab::Values)),
             ("providers", ViewTab::Encryption(EncryptionTab::Providers)),
             ("rotation", ViewTab::Encryption(EncryptionTab::Rotation)),
             ("kms", ViewTab::Encryption(EncryptionTab::Kms)),
         ],
-        "storage" => &[
+        ViewKind::Storage => &[
             ("pages", ViewTab::Storage(StorageTab::Pages)),
             ("space", ViewTab::Storage(StorageTab::Space)),
             ("maintenance", ViewTab::Storage(StorageTab::Maintenance)),
         ],
-        "metrics" => &[
+        ViewKind::Metrics => &[
             ("overview", ViewTab::Metrics(MetricsTab::Overview)),
             ("disk", ViewTab::Metrics(MetricsTab::Disk)),
             ("cache", ViewTab::Metrics(MetricsTab::Cache)),
             ("database", ViewTab::Metrics(MetricsTab::Database)),
         ],
-        "sizing" => &[
+        ViewKind::Sizing => &[
             ("measured", ViewTab::Sizing(SizingTab::Measured)),
             ("projected", ViewTab::Sizing(SizingTab::Projected)),
             ("quoted", ViewTab::Sizing(SizingTab::Quoted)),
         ],
-        _ if node.is_missing() => return None,
-        _ => {
-            node.report("requires view: raft, encryption, storage, metrics or sizing");
-            return None;
-        }
-    };
-    let name = node.one_of(&tabs.iter().map(|(name, _)| *name).collect::<Vec<_>>());
-    tabs.iter().find(|(other, _)| *other == name).map(|(_, tab)| *tab)
+        ViewKind::Overview | ViewKind::Changes | ViewKind::Keys | ViewKind::Bytes | ViewKind::Cache => &[],
+    }
+}
+
+/// Reads an optional tab of a view.
+pub fn tab(node: &Node, view: Option<ViewKind>) -> Option<ViewTab> {
+    if let Some(tabs) = view.map(tabs).filter(|tabs| !tabs.is_empty()) {
+        return node.choice(tabs, |(name, _)| name).map(|(_, tab)| tab);
+    }
+    if !node.is_missing() {
+        let with_tabs = ViewKind::ALL.into_iter().filter(|view| !tabs(*view).is_empty());
+        let names: Vec<_> = with_tabs.map(ViewKind::id).collect();
+        let (last, others) = names.split_last().expect("some views have tabs");
+        node.report(format!("requires view: {} or {last}", others.join(", ")));
+    }
+    None
 }
 
 /// Reads a tier and the parameters that differ from it, named as the flags of `etcdscope size`.
@@ -131,13 +141,13 @@ pub fn view(node: &Node) -> Option<ViewSelection> {
         "view", "key", "revision", "phase", "stage", "field", "cache", "open", "tab", "server", "sizing",
     ]);
 
-    let (view, revision) = (node.get("view").one_of(&VIEWS), node.get("revision"));
+    let (view, revision) = (view_kind(&node.get("view")), node.get("revision"));
     let (phase, stage) = (node.get("phase").phase(), node.get("stage").stage());
     if phase.is_some() && stage.is_some() {
         node.get("phase").report("a step opens either a phase or a stage");
     }
     Some(ViewSelection {
-        tab: tab(&node.get("tab"), &view),
+        tab: tab(&node.get("tab"), view),
         sizing: sizing(&node.get("sizing")),
         view,
         server: (node.get("server").number(1, protocol::MAX_APISERVERS.into(), Some(0)) as usize)

@@ -1,12 +1,12 @@
 //! The value that the editor, the detail panel and the field shortcuts refer to.
 
-use protocol::TraceId;
 use protocol::query::{Source, Value};
+use protocol::{TraceId, ViewKind};
 
 use crate::Ptr;
 use crate::query::QueryState;
 use crate::session::Session;
-use crate::view::{Subject, View, ViewKind};
+use crate::view::{Subject, View};
 
 /// The selected value, and the editor's text.
 #[derive(Clone, PartialEq)]

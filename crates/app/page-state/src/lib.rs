@@ -18,7 +18,6 @@ pub mod share;
 pub mod stepper;
 pub mod teach;
 pub mod view;
-pub mod view_kind;
 pub mod views;
 
 use std::ops::Deref;

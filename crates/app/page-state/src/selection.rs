@@ -3,11 +3,9 @@
 use std::rc::Rc;
 
 use i18n::{Msg, msg};
-use protocol::TraceId;
 use protocol::lesson::{EncryptionTab, RaftTab};
 use protocol::query::metrics::{METRICS, MetricsTab, TimeRange};
-
-use crate::view_kind::ViewKind;
+use protocol::{TraceId, ViewKind};
 
 /// How the detail panel shows a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use protocol::ViewKind;
 use protocol::lesson::{self, ViewSelection};
 use protocol::view::Breakpoint;
 use yew::Reducible;
@@ -21,7 +22,6 @@ use crate::selection::{Presentation, Selection};
 pub use crate::selection::{Select, ValueFormat};
 use crate::stepper::{Position, Stepper, StepperAction};
 use crate::teach::{Replaying, TeachTab};
-pub use crate::view_kind::ViewKind;
 use crate::views::bytes::{BytesSource, DecoderAction};
 pub use crate::views::bytes::{DecoderInput, RequestSelection, Subject};
 use crate::views::changes::{ChangesAction, ChangesSelection};

@@ -23,11 +23,13 @@ pub mod snapshot;
 pub mod socket;
 pub mod teach;
 pub mod view;
+mod view_kind;
 pub mod worker;
 
 pub use deployment::{Profile, Topology};
 pub use query::{AnyQuery, Query, QueryResult, SubscriptionId};
 pub use view::{Diagnostic, Suggestion, View};
+pub use view_kind::ViewKind;
 
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use trace::{Safeguard, Stage};

@@ -17,9 +17,9 @@ use crate::state::Ptr;
 use crate::state::components::lesson::course::Course;
 use crate::state::components::lesson::step;
 use crate::state::session::Session;
-use crate::state::view::{Panel, View, ViewAction, ViewKind};
+use crate::state::view::{Panel, View, ViewAction};
 use crate::ui::{Ui, icon};
-use i18n::{T, msg, say};
+use i18n::{T, msg, say, terms};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -180,13 +180,13 @@ fn result(t: T, render: Render, step: &Step) -> Option<Html> {
 /// Offers to return to the step's view if another one is open.
 fn elsewhere(props: &Props, step: &Step, show: &Callback<MouseEvent>) -> Option<Html> {
     let of_action = guide::viewed_action(step).and_then(|index| step.actions[index].view.as_ref());
-    let views = step.evidence.iter().map(|evidence| &evidence.view).chain(of_action).chain(&step.view);
-    let kind = views.filter_map(|view| ViewKind::from_id(&view.view)).next()?;
+    let mut views = step.evidence.iter().map(|evidence| &evidence.view).chain(of_action).chain(&step.view);
+    let kind = views.find_map(|selection| selection.view)?;
     let t = props.ui.t;
     (kind != props.view.view_kind).then(|| {
         html! {
             <p class="lab">
-                { say!(t, msg::LESSON_ELSEWHERE, view = t.s(kind.key())) }
+                { say!(t, msg::LESSON_ELSEWHERE, view = t.s(terms::view(kind))) }
                 { " " }
                 <button class="l" data-do="show" onclick={show.clone()}>{ t.s(msg::LESSON_SHOW) }</button>
             </p>

@@ -4,10 +4,11 @@ use crate::actions::{changes, hold};
 use crate::state::session::cluster_changes;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::stepper::Screen;
-use crate::state::view::{View, ViewKind};
+use crate::state::view::View;
 use crate::views::overview::cluster_events;
 use crate::views::raft;
 use i18n::{T, explain, msg, num, say};
+use protocol::ViewKind;
 
 /// How long a fault or an election is reported, in virtual nanoseconds.
 const RECENT: u64 = 10_000_000_000;

@@ -2,14 +2,13 @@
 
 use i18n::{Msg, msg, say, terms};
 use protocol::lesson::Action;
-use protocol::{Profile, Topology};
+use protocol::{Profile, Topology, ViewKind};
 use serde::Serialize;
 use yew::prelude::*;
 
 use super::fields::{Form, Kind, focus};
 use super::recording::{Part, Recorder};
 use super::{goals, variables};
-use crate::state::view::ViewKind;
 
 #[derive(Serialize)]
 struct NewStep {
@@ -135,7 +134,7 @@ fn step_tabs(form: &Form, step: usize, select: &Callback<usize>, recording: bool
 
 fn step_fields(form: &Form, step: usize, evaluated: &[Action], recorder: &Recorder) -> Html {
     let (t, path) = (form.t, |field: &str| format!("steps.{step}.{field}"));
-    let views = ViewKind::ALL.map(|view| (view.id().to_owned(), t.s(view.key()).to_owned()));
+    let views = ViewKind::ALL.map(|view| (view.id().to_owned(), t.s(terms::view(view)).to_owned()));
     let views = [(String::new(), t.s(msg::EXERCISE_DEFAULT).to_owned())].into_iter().chain(views).collect();
     html! {
         <>

@@ -7,6 +7,7 @@ mod tamper;
 
 use std::rc::Rc;
 
+use protocol::ViewKind;
 use protocol::query::{
     ClientFilter, DecodeStage, Form, Key, KeyQuery, Keys, Path, Request, StageSpan, Step, Stride, Value,
 };
@@ -24,7 +25,7 @@ use crate::components::size::Size;
 use crate::evidence::Item;
 use crate::query::{self, use_query};
 use crate::state::Ptr;
-use crate::state::view::{DecoderInput, KeysAction, RequestSelection, Subject, ViewAction, ViewKind};
+use crate::state::view::{DecoderInput, KeysAction, RequestSelection, Subject, ViewAction};
 use crate::ui::{Seg, Ui, key_text, typed};
 use i18n::{Msg, msg, num, say};
 

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use protocol::Tamper;
 use protocol::query::{Layer, Role, Stride, TamperEffect, Value};
+use protocol::{Tamper, ViewKind};
 use yew::prelude::*;
 
 use crate::actions::{apply, encrypt};
 use crate::state::Ptr;
-use crate::state::view::{ViewAction, ViewKind};
+use crate::state::view::ViewAction;
 use crate::ui::{Ui, key_text, typed};
 use i18n::{Msg, T, msg, say};
 

@@ -1,5 +1,6 @@
 //! The selected write: what it changed, why, and what it led to.
 
+use protocol::ViewKind;
 use protocol::explanation::changes::{Detail, Fold, Reason, Write};
 use protocol::lesson::Part;
 use yew::prelude::*;
@@ -7,7 +8,7 @@ use yew::prelude::*;
 use crate::actions::changes;
 use crate::components::diff::comparison;
 use crate::evidence::Item;
-use crate::state::view::{KeysAction, ViewAction, ViewKind};
+use crate::state::view::{KeysAction, ViewAction};
 use crate::state::views::changes::ChangesAction;
 use crate::ui::Ui;
 use i18n::{T, changes as words, msg, say};

@@ -1,10 +1,11 @@
 //! The number of stored values for each resource and prefix.
 
+use protocol::ViewKind;
 use protocol::lesson::Part;
 use protocol::query::encryption::{Encryption, StoredState, StoredValues};
 use yew::prelude::*;
 
-use crate::state::view::{KeysAction, ViewAction, ViewKind};
+use crate::state::view::{KeysAction, ViewAction};
 use crate::ui::{Ui, key_text};
 use i18n::{Msg, msg, num, say};
 

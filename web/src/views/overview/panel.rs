@@ -1,6 +1,7 @@
 //! The panel below the diagram: a phase's question, and its Summary or its Stages.
 
 use i18n::{msg, terms};
+use protocol::ViewKind;
 use protocol::explanation::{Explanation, Failure, Summary};
 use protocol::query::Stride;
 use trace::Phase;
@@ -13,7 +14,7 @@ use crate::actions::changes;
 use crate::components::size::Size;
 use crate::query::{self, use_query};
 use crate::state::stepper::{Position, Screen, StepperAction};
-use crate::state::view::{KeysAction, RequestSelection, Subject, ViewAction, ViewKind};
+use crate::state::view::{KeysAction, RequestSelection, Subject, ViewAction};
 use crate::state::views::changes::ChangesAction;
 use crate::ui::Seg;
 

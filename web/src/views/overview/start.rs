@@ -1,6 +1,7 @@
 //! The start screen, shown until a request is followed: what etcd is, three ways in, and the examples.
 
 use i18n::{Msg, msg, say};
+use protocol::ViewKind;
 use yew::prelude::*;
 
 use crate::actions::primary::{self, Primary};
@@ -10,7 +11,7 @@ use crate::host;
 use crate::state::components::files::upload::Target;
 use crate::state::components::lesson::course::NextLesson;
 use crate::state::session::Session;
-use crate::state::view::{Panel, Subject, View, ViewAction, ViewKind};
+use crate::state::view::{Panel, Subject, View, ViewAction};
 use crate::state::views::overview::example::Example;
 use crate::ui::{Ui, icon};
 

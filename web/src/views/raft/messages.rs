@@ -1,8 +1,8 @@
 //! The Messages panel: the messages that are in flight or held, and the details of the selected one.
 
-use protocol::Fault;
 use protocol::query::MessagesQuery;
 use protocol::query::net::{Delivery, Message, Messages};
+use protocol::{Fault, ViewKind};
 use yew::prelude::*;
 
 use super::faults;
@@ -10,7 +10,7 @@ use super::message_text::{describe, sentence};
 use crate::query::use_query;
 use crate::state::Ptr;
 use crate::state::session::Session;
-use crate::state::view::{Select, View, ViewAction, ViewKind};
+use crate::state::view::{Select, View, ViewAction};
 use crate::ui::Ui;
 use i18n::{T, duration, msg, num, say};
 

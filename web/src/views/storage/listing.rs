@@ -1,5 +1,6 @@
 //! What fills the file, by resource, namespace or key, and the values that need attention.
 
+use protocol::ViewKind;
 use protocol::lesson::Part;
 use protocol::query::storage::{Database, PageRef, UndecodableRow, Usage};
 use web_sys::HtmlSelectElement;
@@ -7,7 +8,7 @@ use yew::prelude::*;
 
 use super::select;
 use super::sizes::segment;
-use crate::state::view::{KeysAction, ViewAction, ViewKind};
+use crate::state::view::{KeysAction, ViewAction};
 use crate::state::views::storage::{Listing, StorageAction};
 use crate::ui::{Ui, key_text};
 use i18n::{Msg, msg, num, say, size};

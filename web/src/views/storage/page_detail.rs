@@ -1,12 +1,12 @@
 //! The Storage view's detail panel: the contents of the selected page.
 
+use protocol::ViewKind;
 use protocol::query::storage::{Page, PageRef, PageUse, Row, RowState};
 use yew::prelude::*;
 
 use super::listing::open_key;
 use super::select;
 use crate::query::{self, QueryState, use_query};
-use crate::state::view::ViewKind;
 use crate::state::views::storage::{StorageAction, StorageSelection};
 use crate::ui::{Ui, key_text};
 use i18n::{Msg, T, msg, num, say, size, terms};

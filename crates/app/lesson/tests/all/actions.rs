@@ -4,7 +4,7 @@ use lesson::check::check;
 use lesson::grade::grade;
 use lesson::{Lesson, Move, Player, Rules};
 use protocol::lesson::{ActionKind, ActionStatus, Lang, Mark, Miss, Selection, Step};
-use protocol::{Command, Fault, Input, Mode, Run};
+use protocol::{Command, Fault, Input, Mode, Run, ViewKind};
 
 const SECOND: u64 = 1_000_000_000;
 
@@ -91,7 +91,7 @@ fn a_find_names_a_wrong_selection_and_withholds_the_evidence() {
     assert_eq!((selected.selection, shown(&player).evidence), (revision(3), None));
     player.select(revision(2));
     let evidence = shown(&player).evidence.unwrap();
-    assert_eq!((evidence.view.view.as_str(), evidence.selections), ("keys", vec![revision(2)]));
+    assert_eq!((evidence.view.view, evidence.selections), (Some(ViewKind::Keys), vec![revision(2)]));
 }
 
 #[test]

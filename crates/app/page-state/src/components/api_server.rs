@@ -1,10 +1,11 @@
 //! The API server that the views show, and that buttons act on.
 
+use protocol::ViewKind;
 use protocol::query::Cluster;
 use yew::AttrValue;
 
 use crate::session::Session;
-use crate::view::{Subject, View, ViewKind};
+use crate::view::{Subject, View};
 
 /// The process of the first API server. The names of the others start with it.
 pub const FIRST: &str = "kube-apiserver";

@@ -2,9 +2,10 @@
 
 use std::rc::Rc;
 
+use protocol::ViewKind;
 use protocol::snapshot::FileInfo;
 
-use crate::view::{Subject, View, ViewKind};
+use crate::view::{Subject, View};
 use crate::views::keys::KeySelection;
 use crate::views::storage::StorageSelection;
 

@@ -1,8 +1,6 @@
 //! State of the frame around the views: the dock's tabs and sizes, the timeline and presenter mode.
 
-use protocol::TermId;
-
-use crate::view_kind::ViewKind;
+use protocol::{TermId, ViewKind};
 
 /// Below this window width, in px, a lesson is above the main area.
 pub const NARROW: i32 = 950;

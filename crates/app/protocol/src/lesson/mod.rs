@@ -8,7 +8,7 @@ mod selection;
 pub use action::{Action, ActionKind, ActionStatus, Miss};
 pub use selection::{Evidence, Mark, Part, Selected, Selection, SelectionKind};
 
-use crate::Input;
+use crate::{Input, ViewKind};
 use serde::{Deserialize, Serialize};
 use trace::{Phase, Stage};
 
@@ -199,8 +199,8 @@ pub struct Help {
 /// A view and the item to select in it. An empty string selects nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ViewSelection {
-    /// `overview`, `changes`, `bytes`, `keys`, `raft`, `cache`, `encryption`, `storage`, `metrics` or `sizing`.
-    pub view: String,
+    /// The view to open; `None` stays in the current one.
+    pub view: Option<ViewKind>,
     /// A key in etcd: `/registry/pods/default/web`.
     pub key: String,
     /// The revision to show; `None` for the latest.

@@ -1,9 +1,9 @@
 //! What can be selected in the page: the answer to a find action, and the evidence of a step.
 
 use super::ViewSelection;
-use crate::TermId;
 use crate::explanation::changes::Write;
 use crate::query::storage::PageRef;
+use crate::{TermId, ViewKind};
 use serde::{Deserialize, Serialize};
 use trace::Phase;
 
@@ -112,7 +112,7 @@ pub enum Mark {
 }
 
 macro_rules! parts {
-    ($($(#[$doc:meta])* $variant:ident $name:literal $view:literal,)*) => {
+    ($($(#[$doc:meta])* $variant:ident $name:literal $view:ident,)*) => {
         /// A part of a view. The page marks its elements with `data-part`.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
         pub enum Part {
@@ -130,10 +130,10 @@ macro_rules! parts {
                 }
             }
 
-            /// Returns the view that has it, as in [`ViewSelection::view`].
-            pub fn view(self) -> &'static str {
+            /// Returns the view that has it.
+            pub fn view(self) -> ViewKind {
                 match self {
-                    $(Part::$variant => $view,)*
+                    $(Part::$variant => ViewKind::$view,)*
                 }
             }
         }
@@ -142,47 +142,47 @@ macro_rules! parts {
 
 parts! {
     /// The line above the diagram.
-    Outcome "outcome" "overview",
+    Outcome "outcome" Overview,
     /// The numbers of writes.
-    Totals "totals" "changes",
+    Totals "totals" Changes,
     /// The causes, the request and the effects of the selected write.
-    Causes "causes" "changes",
+    Causes "causes" Changes,
     /// The revisions of the selected key.
-    History "history" "keys",
+    History "history" Keys,
     /// The difference between two of them.
-    Diff "diff" "keys",
+    Diff "diff" Keys,
     /// The prefix and the IV of an encrypted value.
-    Prefix "prefix" "bytes",
+    Prefix "prefix" Bytes,
     /// The members' logs.
-    Logs "logs" "raft",
+    Logs "logs" Raft,
     /// The state of the user's latest write.
-    Commit "commit" "raft",
+    Commit "commit" Raft,
     /// The verdicts of the checkers.
-    Verdicts "verdicts" "raft",
+    Verdicts "verdicts" Raft,
     /// The operation that a checker has marked.
-    Violation "violation" "raft",
+    Violation "violation" Raft,
     /// The ring buffer and the store.
-    Ring "ring" "cache",
+    Ring "ring" Cache,
     /// The revisions from which a watch can start.
-    Window "window" "cache",
+    Window "window" Cache,
     /// The first watchers.
-    Watchers "watchers" "cache",
+    Watchers "watchers" Cache,
     /// How the latest read was served.
-    Read "read" "cache",
+    Read "read" Cache,
     /// Two stored values side by side.
-    Values "values" "encryption",
+    Values "values" Encryption,
     /// The numbers of values with each prefix.
-    Counts "counts" "encryption",
+    Counts "counts" Encryption,
     /// The steps of a key rotation.
-    Rotation "rotation" "encryption",
+    Rotation "rotation" Encryption,
     /// The KMS plugin and its keys.
-    Kms "kms" "encryption",
+    Kms "kms" Encryption,
     /// The size in use, the file size and the quota.
-    Sizes "sizes" "storage",
+    Sizes "sizes" Storage,
     /// The first rows of the list of what takes space.
-    Listing "listing" "storage",
+    Listing "listing" Storage,
     /// What compaction and defragmentation would free.
-    Previews "previews" "storage",
+    Previews "previews" Storage,
     /// The summary of a sizing run.
-    Answer "answer" "sizing",
+    Answer "answer" Sizing,
 }

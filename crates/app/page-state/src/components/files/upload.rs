@@ -1,12 +1,13 @@
 //! Decides where a file from the user's computer goes, whether it was dropped or chosen.
 
 use i18n::{Msg, msg};
+use protocol::ViewKind;
 use yew::Callback;
 
 use crate::components::files::key_material::contains_keys;
 use crate::components::files::rules::MAX_MIB;
 use crate::components::snapshot::Status;
-use crate::view::{Subject, View, ViewKind};
+use crate::view::{Subject, View};
 
 /// A control that accepts a file.
 #[derive(Clone, Debug, PartialEq)]

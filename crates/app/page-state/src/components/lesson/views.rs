@@ -1,5 +1,6 @@
 //! Connects a lesson to the views: what a step opens, and what the learner has selected.
 
+use protocol::ViewKind;
 use protocol::lesson::{Selection, ViewSelection, ViewTab};
 use protocol::query::metrics::METRICS;
 use protocol::query::storage::PageRef;
@@ -8,7 +9,7 @@ use crate::components::files::rules::abbreviate;
 use crate::frame::{FrameAction, Tab};
 use crate::selection::Select;
 use crate::stepper::{Position, StepperAction};
-use crate::view::{View, ViewAction, ViewKind};
+use crate::view::{View, ViewAction};
 use crate::views::bytes::Subject;
 use crate::views::changes::ChangesAction;
 use crate::views::keys::KeysAction;
@@ -59,7 +60,7 @@ impl View {
             self.selection.apply(Select::Cache(selection.cache.clone()));
         }
         selection.server.into_iter().for_each(|index| self.selection.apply(Select::ApiServer(index)));
-        if selection.view == ViewKind::Storage.id() {
+        if selection.view == Some(ViewKind::Storage) {
             let row = PageRef::Row { key: selection.key.clone().into(), revision: selection.revision };
             self.storage.apply(StorageAction::Page((!selection.key.is_empty()).then_some(row)));
         }
@@ -75,7 +76,7 @@ impl View {
             self.sizing.apply(SizingAction::Set(Form::new(values)));
             self.sizing.hide_answer();
         }
-        if let Some(kind) = ViewKind::from_id(&selection.view) {
+        if let Some(kind) = selection.view {
             self.show(kind);
         }
         if let Some(ViewTab::Raft(_)) = selection.tab {
@@ -135,7 +136,8 @@ mod tests {
         let revision = Selection::Revision { key: "/a".into(), revision: 3 };
         let clicks = vec![key(), ViewAction::Keys(KeysAction::Revision(Some(3)))];
         assert_eq!(picked(clicks), Some(Pick::Item(revision.clone())));
-        let stage = ViewSelection { view: "keys".into(), key: "/a".into(), ..ViewSelection::default() };
+        let stage =
+            ViewSelection { view: Some(ViewKind::Keys), key: "/a".into(), ..ViewSelection::default() };
         assert_eq!(picked(vec![key(), ViewAction::Lesson(Box::new(stage), vec![revision])]), None);
     }
 
