@@ -134,25 +134,22 @@ test("a forged result shows its status and scores nothing, and results outlast a
 });
 
 test("a worksheet, its answer key and forty results print whole", async ({ app }) => {
-  const printed = async () => {
-    await app.page.emulateMedia({ media: "print" });
-    const [text, pdf] = [await app.text("body"), await app.page.pdf({ preferCSSPageSize: true })];
-    await app.act(app.page.emulateMedia({ media: null }));
-    return { text: text.replace(/\s+/g, " ").trim(), pages: pdf.toString().match(/\/Type \/Page\b/g)!.length };
-  };
   await writeAndHandOut(app, EXERCISE);
-  for (const action of ["hand-out", "create-handout", "print-worksheet"]) await app.do(action);
+  for (const action of ["hand-out", "create-handout"]) await app.do(action);
   const steps = "1. Store /a. What is its first version? A. 0 B. 1 /a exists 2. Store /b. /b exists";
-  expect(await printed()).toEqual({ text: `Store two keys Your name ${steps}`, pages: 1 });
-  await app.do("print-key");
-  expect((await printed()).text).toMatch(/^Store two keys Answer key .* \/a exists etcdctl put \/a 1 2\./);
+  expect(await app.print('[data-do="print-worksheet"]')).toEqual({
+    text: `Store two keys Your name ${steps}`,
+    pages: 1,
+  });
+  const key = await app.print('[data-do="print-key"]');
+  expect(key.text).toMatch(/^Store two keys Answer key .* \/a exists etcdctl put \/a 1 2\./);
   await app.do("close-handout");
 
   await app.click('[data-teach="results"]');
   const result = await solve(EXERCISE, "Ann");
   const files = Array.from({ length: 40 }, (_, i) => [`${i}.json`, result.replace("Ann", `Learner ${i}`)]);
   await grade(app, Object.fromEntries(files), 40);
-  const { text, pages } = await printed();
+  const { text, pages } = await app.print('[data-do="print-results"]');
   expect([pages, text.includes("Class of 40"), text.includes("Export CSV")]).toEqual([2, true, false]);
 });
 

@@ -11,6 +11,8 @@ declare global {
     advance(ms: number): Promise<void>;
     sizing(plan: Uint8Array, memoryLimit: number, listener: unknown): unknown;
   };
+  /** How often the page has called `window.print` (fixtures.ts). */
+  var printDialogs: number;
 }
 
 /** An element: a locator, or the first match of a selector. */
@@ -134,6 +136,18 @@ export class App {
   async upload(target: Target, name: string, contents: string | Buffer) {
     const [chooser] = await Promise.all([this.page.waitForEvent("filechooser"), this.click(target)]);
     await this.act(chooser.setFiles({ name, mimeType: "application/octet-stream", buffer: Buffer.from(contents) }));
+  }
+
+  /** Clicks a control that opens the print dialog, and returns the printed text and the number of pages. */
+  async print(target: Target) {
+    const dialogs = () => this.page.evaluate(() => printDialogs);
+    const before = await dialogs();
+    await this.click(target);
+    expect(await dialogs(), "print dialogs").toBe(before + 1);
+    await this.page.emulateMedia({ media: "print" });
+    const [text, pdf] = [await this.text("body"), await this.page.pdf({ preferCSSPageSize: true })];
+    await this.act(this.page.emulateMedia({ media: null }));
+    return { text: text.replace(/\s+/g, " ").trim(), pages: pdf.toString().match(/\/Type \/Page\b/g)!.length };
   }
 
   /** Drops files from the disk on the middle of an element, as the operating system would. */

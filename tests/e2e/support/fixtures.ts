@@ -60,6 +60,17 @@ function delayMessages(ms: number) {
   };
 }
 
+/**
+ * Replaces the print dialog with a counter. Chrome and Chromium, unlike the headless shell, open a preview that
+ * Playwright cannot close, and refuse to create a PDF while it is open.
+ */
+function countPrintDialogs() {
+  globalThis.printDialogs = 0;
+  window.print = () => {
+    globalThis.printDialogs++;
+  };
+}
+
 /** Adds the tab's errors to `errors`, except the expected ones. */
 function collectErrors({ page }: App, errors: string[], expected?: RegExp) {
   const report = (error: string) => expected?.test(error) || errors.push(error);
@@ -110,6 +121,7 @@ export const test = base.extend<Fixtures & ProjectOptions>({
       const { realTime, inWorker, latency = Number(process.env.LATENCY ?? 0) } = options;
       const page = await (options.context ?? (await newContext(options))).newPage();
       if (!realTime) await page.addInitScript("globalThis.etcdscopeManualClock = true");
+      await page.addInitScript(countPrintDialogs);
       if (latency > 0) await page.addInitScript(delayMessages, latency);
       if (inWorker) {
         await page.route(/\/worker-[^/]*\.js$/, async (route) => {
