@@ -49,9 +49,11 @@ fn require_tools(part: Part) -> Result {
 fn run_part(part: Part) -> Result {
     match part {
         Part::Tidy => tidy::tidy(),
-        Part::Types => ["web/js", "tests/worker", "tests/e2e"].iter().try_for_each(|project| {
-            run(&mut sh::cmd("node", &["node_modules/typescript/bin/tsc", "--project", project]))
-        }),
+        Part::Types => {
+            ["web/js", "tests/worker", "tests/terminal", "tests/e2e"].iter().try_for_each(|project| {
+                run(&mut sh::cmd("node", &["node_modules/typescript/bin/tsc", "--project", project]))
+            })
+        }
         Part::Fmt => format::format(format::Mode::Check),
         Part::Clippy => {
             run(&mut cargo(&["clippy", "--workspace", "--all-targets", "--", "-Dwarnings"]))?;

@@ -46,6 +46,8 @@ enum Part {
     Wasm,
     /// The worker in Node.js, with a fake clock
     Worker,
+    /// The terminal's line editor in Node.js
+    Terminal,
     /// The page in Chromium
     E2e,
 }
@@ -77,8 +79,10 @@ pub fn test(options: &Options) -> Result {
     };
     let passed = |rows: &[Row]| rows.iter().all(|row| row.result.is_ok());
 
-    if needs_site {
+    if needs_site || parts.contains(&Terminal) {
         tools::npm_packages()?;
+    }
+    if needs_site {
         tools::wasm_target()?;
     }
     if parts.contains(&Wasm) || parts.contains(&E2e) {
@@ -106,6 +110,7 @@ pub fn test(options: &Options) -> Result {
         }
         rows.extend(page.into_iter().flat_map(|thread| thread.join().expect("test thread panicked")));
     });
+    rows.extend(run_group(&[Terminal]));
     summary::conclude(rows, start)
 }
 
@@ -127,19 +132,8 @@ fn run_part(part: Part, options: &Options, counts: &mut Counts) -> Result {
                 .env("CHROMIUM", browser::chromium()?)
                 .env("ETCDSCOPE", native_program()?),
         ),
-        Part::Worker => {
-            // Node.js 20 cannot run TypeScript.
-            let out = target().join("xtask/worker-tests");
-            sh::recreate_dir(&out)?;
-            run(dist::esbuild(&[
-                "tests/worker/*.test.ts",
-                "--platform=node",
-                "--format=esm",
-                "--sourcemap=inline",
-            ])
-            .args(["--out-extension:.js=.mjs", &format!("--outdir={}", out.display())]))?;
-            counts.run(&mut node_test(sh::files(&out), options))
-        }
+        Part::Worker => counts.run(&mut node_test(bundle_tests("worker")?, options)),
+        Part::Terminal => counts.run(&mut node_test(bundle_tests("terminal")?, options)),
         Part::E2e => {
             let mut command = browser::playwright(if options.full_tier() { "full" } else { "journeys" })?;
             command.args(options.browser.iter().flat_map(|pattern| ["--grep", pattern]));
@@ -159,6 +153,16 @@ pub fn native_program() -> Result<PathBuf> {
 /// Builds the test binaries that the `selection` of targets names, or all of them.
 fn build_tests(selection: &[&str]) -> Result {
     run(cargo(&["test", "--no-run"]).args(ALL_BUT_XTASK).args(selection))
+}
+
+/// Compiles `tests/FOLDER/*.test.ts`, because Node.js 20 cannot run TypeScript, and returns the resulting files.
+fn bundle_tests(folder: &str) -> Result<Vec<PathBuf>> {
+    let out = target().join(format!("xtask/{folder}-tests"));
+    sh::recreate_dir(&out)?;
+    let sources = format!("tests/{folder}/*.test.ts");
+    run(dist::esbuild(&[&sources, "--platform=node", "--format=esm", "--sourcemap=inline"])
+        .args(["--out-extension:.js=.mjs", &format!("--outdir={}", out.display())]))?;
+    Ok(sh::files(&out))
 }
 
 /// Returns a command that runs the `*.test.mjs` among `files` against the engine module.
