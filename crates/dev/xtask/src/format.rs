@@ -3,7 +3,7 @@
 
 use std::path::PathBuf;
 
-use crate::sh::{self, Result, cargo, run, step, target};
+use crate::sh::{Result, cargo, run, step, target};
 use crate::tools;
 
 const YEW_FMT_VERSION: &str = "0.6.3";
@@ -30,7 +30,7 @@ pub fn format(mode: Mode) -> Result {
     }
 
     let write = (mode == Mode::Write).then_some("--write");
-    run(sh::cmd("node", &["node_modules/@biomejs/biome/bin/biome", "format"]).args(write))
+    run(tools::biome().arg("format").args(write))
 }
 
 /// Returns the path of yew-fmt, which is installed under the target directory on first use.

@@ -15,6 +15,8 @@ pub enum Part {
     Tidy,
     /// Type checking of the TypeScript
     Types,
+    /// Biome's lints of the scripts
+    Biome,
     /// The formatting that `cargo xtask fmt` applies
     Fmt,
     /// Clippy, for this machine and for wasm
@@ -40,7 +42,7 @@ pub fn lint(parts: &[Part]) -> Result {
 
 fn require_tools(part: Part) -> Result {
     match part {
-        Part::Types | Part::Fmt => tools::npm_packages(),
+        Part::Types | Part::Biome | Part::Fmt => tools::npm_packages(),
         Part::Clippy => tools::wasm_target(),
         Part::Tidy | Part::Doc => Ok(()),
     }
@@ -54,6 +56,7 @@ fn run_part(part: Part) -> Result {
                 run(&mut sh::cmd("node", &["node_modules/typescript/bin/tsc", "--project", project]))
             })
         }
+        Part::Biome => run(tools::biome().args(["lint", "--error-on-warnings"])),
         Part::Fmt => format::format(format::Mode::Check),
         Part::Clippy => {
             run(&mut cargo(&["clippy", "--workspace", "--all-targets", "--", "-Dwarnings"]))?;

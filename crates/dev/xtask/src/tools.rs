@@ -1,5 +1,8 @@
 //! Checks for the tools that a command needs, so that a missing one is reported before a long compilation.
 
+use std::path::Path;
+use std::process::Command;
+
 use crate::sh::{self, Result, cmd, root, run, step};
 
 /// The target of the engine and the page.
@@ -34,10 +37,15 @@ fn check_node(version: &str) -> Result {
     Ok(())
 }
 
+/// Returns a command for Biome, which is one of the [`npm_packages`].
+pub fn biome() -> Command {
+    cmd("node", &["node_modules/@biomejs/biome/bin/biome"])
+}
+
 /// Requires the standard library for wasm, and installs it if rustup is available.
 pub fn wasm_target() -> Result {
     let library = sh::output(&mut cmd("rustc", &["--print", "target-libdir", "--target", WASM_TARGET]))?;
-    if std::path::Path::new(library.trim()).exists() {
+    if Path::new(library.trim()).exists() {
         return Ok(());
     }
     run(&mut cmd("rustup", &["target", "add", WASM_TARGET]))
