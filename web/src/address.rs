@@ -55,7 +55,7 @@ pub fn read(view: View) -> View {
     v.keys.at = host::param("at").and_then(|n| n.parse().ok()).filter(|n| *n > 0);
     v.keys.revision = host::param("rev").and_then(|n| n.parse().ok()).filter(|n| *n > 0).or(v.keys.at);
     if let Some(cache) = host::param("cache").filter(|c| !c.is_empty()) {
-        v.selection.cache = cache;
+        v.cache.resource = cache;
     }
     if v.view_kind == ViewKind::Sizing {
         v.sizing.form = Form::from_params(host::param);
@@ -93,7 +93,7 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
         out.push(("rev", revision.to_string()));
     }
     if v.view_kind == ViewKind::Cache {
-        out.push(("cache", v.selection.cache.clone()));
+        out.push(("cache", v.cache.resource.clone()));
     }
     if v.view_kind == ViewKind::Sizing {
         out.extend(v.sizing.form.params());

@@ -73,7 +73,7 @@ fn frame(props: &Props) -> Html {
     let glossary = use_glossary(prefs.lang.tag());
     let embedded = use_memo((), |()| host::embedded());
     let embedded = *embedded;
-    let server = SelectedServer::new(&session.cluster, view.selection.api_server);
+    let server = SelectedServer::new(&session.cluster, view.api_server);
     let ui = Ui {
         t,
         server,

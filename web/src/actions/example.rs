@@ -8,6 +8,7 @@ use crate::state::components::notice::Topic;
 use crate::state::frame::MAX_TERMINALS;
 use crate::state::session::{Session, SessionAction};
 use crate::state::view::ViewAction;
+use crate::state::views::overview::OverviewAction;
 use crate::state::views::overview::example::{Action, Example, Observed, Progress};
 use crate::state::views::raft::faults;
 use crate::state::views::raft::quorum::Network;
@@ -22,7 +23,10 @@ pub fn start(ui: &Ui, session: &Session, example: Example) {
     if session.is_rewound() {
         step::return_to_now(ui, session);
     }
-    ui.view.dispatch(ViewAction::Example(Some(Progress::new(example, terminals::free(ui)))));
+    ui.view.dispatch(ViewAction::Overview(OverviewAction::Example(Some(Progress::new(
+        example,
+        terminals::free(ui),
+    )))));
 }
 
 /// Performs the action of a step. `messages` has the rules that hold Raft messages.

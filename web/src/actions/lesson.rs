@@ -23,6 +23,7 @@ use crate::state::highlight::HighlightAction;
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::{KeysAction, View, ViewAction};
+use crate::state::views::sizing::SizingAction;
 use crate::terminals;
 use crate::ui::Ui;
 use i18n::Lang;
@@ -252,7 +253,7 @@ pub fn show_evidence(ui: &Ui, step: &Step) {
     let Some(evidence) = &step.evidence else { return };
     open_view(ui, &evidence.view, evidence.selections.clone());
     if evidence.mark == Some(Mark::Part(Part::Answer)) {
-        ui.view.dispatch(ViewAction::EnsureSizingRun);
+        ui.view.dispatch(ViewAction::Sizing(SizingAction::EnsureRun));
     }
 }
 

@@ -6,6 +6,7 @@ use super::step;
 use crate::host;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
+use crate::state::views::raft::RaftAction;
 use crate::ui::Ui;
 
 /// Whether the Raft view is shown for a cluster that can send messages.
@@ -24,20 +25,22 @@ fn at_message(session: &Session) -> bool {
 
 /// Runs until a member sends a message.
 pub fn next(ui: &Ui, session: &Session) {
-    ui.view.dispatch(ViewAction::MessageStop(at_message(session).then_some(session.progress.event)));
+    ui.view.dispatch(ViewAction::Raft(RaftAction::MessageStop(
+        at_message(session).then_some(session.progress.event),
+    )));
     host::run(Run::StepMessage);
 }
 
 /// Returns the event of the message that was stepped through before the current one.
 pub fn previous(session: &Session, view: &View) -> Option<u64> {
     let event = session.target_event();
-    view.message_stops.range(..event).next_back().copied().filter(|_| at_message(session))
+    view.raft.message_stops.range(..event).next_back().copied().filter(|_| at_message(session))
 }
 
 /// Rewinds to the previous message.
 pub fn back(ui: &Ui, session: &Session, view: &View) {
     if let Some(event) = previous(session, view) {
-        ui.view.dispatch(ViewAction::MessageStop(Some(session.progress.event)));
+        ui.view.dispatch(ViewAction::Raft(RaftAction::MessageStop(Some(session.progress.event))));
         step::to(ui, event);
     }
 }

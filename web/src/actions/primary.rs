@@ -69,7 +69,7 @@ impl Primary {
                 None => Primary::LastWrite,
             },
             _ if at_newest && hold::held(&s.now).is_some() => Primary::Release,
-            _ if by_message && (!s.is_rewound() || v.message_stops.contains(&s.progress.event)) => {
+            _ if by_message && (!s.is_rewound() || v.raft.message_stops.contains(&s.progress.event)) => {
                 Primary::NextMessage
             }
             _ if by_message => Primary::ReturnToNow,
@@ -85,7 +85,7 @@ impl Primary {
     }
 
     fn in_scenario(s: &Session, v: &View) -> Option<Primary> {
-        let progress = v.active_scenario()?;
+        let progress = v.raft.active_scenario()?;
         Some(match progress.is_running() {
             _ if s.is_rewound() => Primary::ReturnToNow,
             true if s.paused() => Primary::ScenarioResume,
@@ -124,7 +124,7 @@ pub fn press(ui: &Ui, s: &Session, v: &View) {
             step::next(ui, s, v)
         }
         Primary::ScenarioStep(_) | Primary::ScenarioResume => {
-            v.scenario.iter().for_each(|progress| scenario::next(ui, s, progress));
+            v.raft.scenario.iter().for_each(|progress| scenario::next(ui, s, progress));
         }
         Primary::Release => {
             hold::held(&s.now).into_iter().for_each(hold::pause_and_release);
@@ -256,7 +256,8 @@ mod tests {
             let timeline = Timeline { newest, ..Timeline::default() };
             let progress = RunProgress { mode, ..RunProgress::default() };
             let path = Ptr::new(path(&GET[..4], Some((Stage::ReadIndex, Phase::ReadIndex))));
-            let view = View { scenario: Some(fixtures::progress(boundaries)), ..View::new("~/a.yaml", "") };
+            let mut view = View::new("~/a.yaml", "");
+            view.raft.scenario = Some(fixtures::progress(boundaries));
             label(
                 T(Lang::En),
                 &Session { lifecycle: Lifecycle::Ready, progress, timeline, path, ..Session::default() },

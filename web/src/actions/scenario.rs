@@ -7,9 +7,9 @@ use super::cluster;
 use crate::state::session::Session;
 use crate::state::stepper::StepperAction;
 use crate::state::view::ViewAction;
-use crate::state::views::raft::faults;
 use crate::state::views::raft::quorum::Network;
 use crate::state::views::raft::scenario::Progress;
+use crate::state::views::raft::{RaftAction, faults};
 use crate::terminals;
 use crate::ui::Ui;
 
@@ -39,7 +39,7 @@ pub fn begin_step(ui: &Ui, network: Network, replication: &Replication, event: u
     } else {
         run(ui);
     }
-    ui.view.dispatch(ViewAction::Scenario(Some(progress.advance(event))));
+    ui.view.dispatch(ViewAction::Raft(RaftAction::Scenario(Some(progress.advance(event)))));
 }
 
 /// Begins the next step, or resumes the one that the user has paused.
@@ -55,6 +55,6 @@ pub fn next(ui: &Ui, session: &Session, progress: &Progress) {
 
 /// Leaves the scenario and lets the cluster run. Its faults remain.
 pub fn exit(ui: &Ui) {
-    ui.view.dispatch(ViewAction::Scenario(None));
+    ui.view.dispatch(ViewAction::Raft(RaftAction::Scenario(None)));
     run(ui);
 }

@@ -15,7 +15,7 @@ use crate::state::components::files::rules::{OpenError, uploaded_text};
 use crate::state::components::files::upload::Target;
 use crate::state::components::snapshot::SnapshotAction;
 use crate::state::view::ViewAction;
-use crate::state::views::bytes::DecoderAction;
+use crate::state::views::bytes::{BytesAction, DecoderAction};
 use crate::ui::Ui;
 
 /// Lets the user choose a file for `target`.
@@ -79,7 +79,7 @@ fn accept(ui: &Ui, target: &Target, upload: &Upload) {
 
 fn deliver(ui: &Ui, target: &Target, upload: &Upload) -> Result<(), OpenError> {
     let (bytes, text) = (Bytes::new(&upload.bytes), || uploaded_text(&upload.bytes));
-    let decoder = |action| ui.view.dispatch(ViewAction::Decoder(action));
+    let decoder = |action| ui.view.dispatch(ViewAction::Bytes(BytesAction::Decoder(action)));
     match target {
         Target::Editor => {
             files::prompt(ui, Prompt::Import { name: upload.name.clone(), text: text()?.into() })

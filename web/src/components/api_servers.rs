@@ -9,7 +9,8 @@ use crate::actions::{cluster, step};
 use crate::state::Ptr;
 use crate::state::components::api_server;
 use crate::state::session::Session;
-use crate::state::view::{Select, View, ViewAction};
+use crate::state::view::{View, ViewAction};
+use crate::state::views::watch_cache::CacheAction;
 use crate::ui::{Seg, Ui};
 
 /// Whether what a view shows or does depends on the selected API server.
@@ -76,7 +77,7 @@ fn choose(ui: &Ui, session: &Session, view: &View, requests: Ptr<Vec<Request>>) 
     let (ui, cluster) = (ui.clone(), session.cluster.clone());
     let (shows_request, shown) = (api_server::shows_request(view), session.path.request.server.clone());
     Callback::from(move |index: usize| {
-        ui.view.dispatch(ViewAction::Select(Select::ApiServer(index)));
+        ui.view.dispatch(ViewAction::ApiServer(index));
         let name = cluster.apiservers.get(index).map(|server| &server.process.name);
         if shows_request && shown.as_ref() != name {
             match requests.iter().find(|request| request.server.as_ref() == name) {
@@ -95,8 +96,8 @@ fn disagreements(ui: &Ui, all: &[ApiServer]) -> Html {
     let lag = lagging.first().map(|&(index, resource)| {
         let (resource, view) = (resource.clone(), ui.view.clone());
         let onclick = move |_| {
-            view.dispatch(ViewAction::Select(Select::ApiServer(index)));
-            view.dispatch(ViewAction::Select(Select::Cache(resource.clone())));
+            view.dispatch(ViewAction::ApiServer(index));
+            view.dispatch(ViewAction::Cache(CacheAction::Resource(resource.clone())));
             view.dispatch(ViewAction::Show(ViewKind::Cache));
         };
         let numbers: Vec<_> = lagging.iter().map(|(index, _)| (index + 1).to_string()).collect();

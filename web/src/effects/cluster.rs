@@ -42,7 +42,9 @@ pub fn use_lifecycle(ui: &Ui, session: &Session, view: &View) {
     let written = session.path.written.clone().filter(|_| request.client.is_user());
     use_effect_with((request.trace, written), move |(_, written)| {
         if let Some(key) = written {
-            dispatcher.dispatch(ViewAction::KeyList(KeyListAction::Written(key.clone().into_bytes())));
+            dispatcher.dispatch(ViewAction::Keys(KeysAction::List(KeyListAction::Written(
+                key.clone().into_bytes(),
+            ))));
         }
     });
     // Once the whole cluster is rewound to the revision being read, that revision is the latest.

@@ -27,7 +27,7 @@ pub fn use_settings(session: &Session, view: &View) {
     use_effect_with((restores, view.breakpoints.clone()), |(_, breakpoints)| {
         host::view(Command::Breakpoints(breakpoints.clone()));
     });
-    use_effect_with((restores, view.selection.api_server), |(_, index)| {
+    use_effect_with((restores, view.api_server), |(_, index)| {
         host::view(Command::SelectApiServer(*index));
     });
     use_effect_with(
@@ -50,9 +50,9 @@ pub fn use_session_queries(ui: &Ui, session: &Session, view: &View, lang: Lang) 
     let named = view.view_kind == ViewKind::Bytes || session.now.trace.is_none();
     let path = inspected::request(session, view).map(|trace| PathQuery { trace: named.then_some(trace) });
     use_in_session(ui, path, SessionAction::Path);
-    let raft = view.view_kind == ViewKind::Raft || view.active_scenario().is_some();
+    let raft = view.view_kind == ViewKind::Raft || view.raft.active_scenario().is_some();
     use_in_session(ui, raft.then_some(ReplicationQuery {}), SessionAction::Replication);
-    let messages = raft.then_some(MessagesQuery { count: MESSAGES, heartbeats: view.selection.heartbeats });
+    let messages = raft.then_some(MessagesQuery { count: MESSAGES, heartbeats: view.raft.heartbeats });
     use_in_session(ui, messages, SessionAction::Messages);
 }
 

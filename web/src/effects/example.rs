@@ -9,13 +9,14 @@ use crate::state::components::notice::Topic;
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::StepperAction;
 use crate::state::view::{View, ViewAction};
+use crate::state::views::overview::OverviewAction;
 use crate::state::views::overview::example::{Next, Observed};
 use crate::ui::Ui;
 
 /// Performs each step of the example as soon as the cluster is ready for it.
 #[hook]
 pub fn use_example(ui: &Ui, session: &UseReducerHandle<Session>, view: &View) {
-    let running = view.example.as_ref();
+    let running = view.overview.example.as_ref();
     let encryption = use_query(running.map(|_| EncryptionQuery { draft: None })).found();
     let replication = use_query(running.map(|_| ReplicationQuery {})).found();
     let messages = use_query(running.map(|_| MessagesQuery { count: 0, heartbeats: false })).found();
@@ -48,6 +49,6 @@ pub fn use_example(ui: &Ui, session: &UseReducerHandle<Session>, view: &View) {
             }
             Next::Wait | Next::Cancel => None,
         };
-        ui.view.dispatch(ViewAction::Example(after));
+        ui.view.dispatch(ViewAction::Overview(OverviewAction::Example(after)));
     });
 }

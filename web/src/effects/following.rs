@@ -12,7 +12,7 @@ use crate::query::{self, use_query};
 use crate::state::components::api_server;
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
-use crate::state::view::{Select, View, ViewAction};
+use crate::state::view::{View, ViewAction};
 use crate::terminals;
 use crate::ui::Ui;
 
@@ -52,7 +52,7 @@ fn use_typed_commands(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRe
     let in_progress = session.trace().is_some() && !session.path.steps.finished;
     let occupied = session.stepping()
         || session.is_rewound()
-        || view.example.is_some()
+        || view.overview.example.is_some()
         || session.following.linked.is_some_and(|focus| focus.request.is_some())
         || session.at_breakpoint()
         || in_progress && (session.paused() || hold::held(&session.now).is_some());
@@ -108,7 +108,7 @@ fn use_request_server(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRe
     let dispatcher = ui.view.clone();
     use_effect_with(api_server::correction(session, view), move |index| {
         if let Some(index) = *index {
-            dispatcher.dispatch(ViewAction::Select(Select::ApiServer(index)));
+            dispatcher.dispatch(ViewAction::ApiServer(index));
         }
     });
 }

@@ -5,6 +5,7 @@ use yew::prelude::*;
 use crate::actions::cluster;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
+use crate::state::views::raft::RaftAction;
 use crate::state::views::raft::scenario::Progress;
 use crate::ui::Ui;
 use crate::views::raft;
@@ -13,27 +14,29 @@ use crate::views::raft;
 #[hook]
 pub fn use_scenario(ui: &Ui, session: &Session, view: &View) {
     // The cluster pauses between steps, and keeps running after the last.
-    let ended = view.active_scenario().filter(|progress| step_is_done(session, progress)).cloned();
+    let ended = view.raft.active_scenario().filter(|progress| step_is_done(session, progress)).cloned();
     let (dispatcher, event) = (ui.view.clone(), session.progress.event);
     use_effect_with(ended, move |ended| {
         if let Some(progress) = ended.clone().map(|progress| progress.advance(event)) {
             if progress.step().is_some() {
                 cluster::pause();
             }
-            dispatcher.dispatch(ViewAction::Scenario(Some(progress)));
+            dispatcher.dispatch(ViewAction::Raft(RaftAction::Scenario(Some(progress))));
         }
     });
     // An input in the past discards the later events, which can include the end of a step.
-    let remaining = view.scenario.as_ref().and_then(|progress| progress.at(session.timeline.newest));
+    let remaining = view.raft.scenario.as_ref().and_then(|progress| progress.at(session.timeline.newest));
     let dispatcher = ui.view.clone();
-    use_effect_with((remaining != view.scenario).then_some(remaining), move |remaining| {
-        remaining.iter().for_each(|progress| dispatcher.dispatch(ViewAction::Scenario(progress.clone())));
+    use_effect_with((remaining != view.raft.scenario).then_some(remaining), move |remaining| {
+        remaining.iter().for_each(|progress| {
+            dispatcher.dispatch(ViewAction::Raft(RaftAction::Scenario(progress.clone())))
+        });
     });
     // If it also abandons other inputs, such as the faults of a step, the scenario is over.
     let dispatcher = ui.view.clone();
     use_effect_with(session.timeline.fork.clone(), move |abandoned| {
         if abandoned.is_some() {
-            dispatcher.dispatch(ViewAction::Scenario(None));
+            dispatcher.dispatch(ViewAction::Raft(RaftAction::Scenario(None)));
         }
     });
 }

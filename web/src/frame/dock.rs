@@ -102,7 +102,7 @@ pub fn dock(props: &Props) -> Html {
             badge: None,
         });
     }
-    let message_list = || messages::panel(ui, session, &recent.list, view.selection.message);
+    let message_list = || messages::panel(ui, session, &recent.list, view.raft.message);
     let crowded = layout.narrow || column && (frame.terminals.len() > 2 || layout.side_width < 400);
     let mut tabs: Vec<TabItem> = (frame.terminals.iter())
         .map(|&id| TabItem {

@@ -14,6 +14,7 @@ use crate::state::frame::FrameAction;
 use crate::state::highlight::use_highlight;
 use crate::state::session::{Owner, Session};
 use crate::state::view::{Panel, Subject, View, ViewAction};
+use crate::state::views::bytes::BytesAction;
 use crate::ui::{Ui, typed};
 use i18n::{Lang, Msg, T, msg, num, say, terms};
 
@@ -101,7 +102,7 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     add(t.s(msg::SOURCE_OWN).to_string(), "", {
         let view = props.ui.view.clone();
         Box::new(move || {
-            view.dispatch(ViewAction::Subject(Subject::Pasted));
+            view.dispatch(ViewAction::Bytes(BytesAction::Subject(Subject::Pasted)));
             view.dispatch(ViewAction::Show(ViewKind::Bytes));
         })
     });

@@ -131,13 +131,13 @@ pub fn main(
                 held={watch_cache::hold(&session.now, &ui.server.name)}
                 ui={ui.clone()}
                 now={session.progress.now}
-                name={view.selection.cache.clone()}
+                name={view.cache.resource.clone()}
                 {table}
                 {paused}
             />
         },
         ViewKind::Encryption => {
-            html! { <EncryptionView {ui} selection={view.selection.clone()} {paused} {size} /> }
+            html! { <EncryptionView {ui} selection={view.encryption.clone()} {paused} {size} /> }
         }
         ViewKind::Sizing => html! { <SizingView {ui} sizing={view.sizing.clone()} {table} /> },
         ViewKind::Storage => html! {
@@ -151,14 +151,14 @@ pub fn main(
                 {size}
             />
         },
-        ViewKind::Metrics => html! { <MetricsView {ui} selection={view.selection.metrics} {table} /> },
+        ViewKind::Metrics => html! { <MetricsView {ui} selection={view.metrics} {table} /> },
     }
 }
 
 /// Whether the view is incomplete without its detail panel, which must then stay visible beside the terminal.
 #[hook]
 pub fn use_needs_detail(view: &View) -> bool {
-    let draft = view.selection.encryption_draft.as_deref();
+    let draft = view.encryption.draft.as_deref();
     let encryption = use_query(
         (view.view_kind == ViewKind::Encryption).then(|| EncryptionQuery { draft: draft.map(String::from) }),
     );
@@ -166,7 +166,7 @@ pub fn use_needs_detail(view: &View) -> bool {
         ViewKind::Bytes | ViewKind::Cache => true,
         // Once there is a configuration, the stored values take the full width.
         ViewKind::Encryption => {
-            view.selection.encryption_tab != EncryptionTab::Values
+            view.encryption.tab != EncryptionTab::Values
                 || encryption.found().is_none_or(|e| e.text.is_empty())
         }
         ViewKind::Storage => view.storage.page.is_some() && view.storage.tab == StorageTab::Pages,
@@ -228,20 +228,16 @@ pub fn detail(ui: &Ui, session: &Session, view: &View, inspected: &Inspected) ->
                     {ui}
                     cluster={session.cluster.clone()}
                     messages={session.messages.clone()}
-                    selected={view.selection.member.clone()}
+                    selected={view.raft.member.clone()}
                 />
             }
         }
         ViewKind::Cache => {
-            html! { <ReadDetail {ui} name={view.selection.cache.clone()} selected={view.selection.read} /> }
+            html! { <ReadDetail {ui} name={view.cache.resource.clone()} selected={view.cache.read} /> }
         }
         ViewKind::Encryption => {
             html! {
-                <Configuration
-                    {ui}
-                    draft={view.selection.encryption_draft.clone()}
-                    paused={!session.in_real_time()}
-                />
+                <Configuration {ui} draft={view.encryption.draft.clone()} paused={!session.in_real_time()} />
             }
         }
         ViewKind::Sizing => sizing::detail(t),
@@ -249,7 +245,7 @@ pub fn detail(ui: &Ui, session: &Session, view: &View, inspected: &Inspected) ->
             html! { <PageDetail {ui} selection={view.storage.clone()} /> }
         }
         ViewKind::Metrics => {
-            html! { <Definition {ui} profile={session.cluster.profile} selection={view.selection.metrics} /> }
+            html! { <Definition {ui} profile={session.cluster.profile} selection={view.metrics} /> }
         }
     }
 }

@@ -12,7 +12,6 @@ pub mod frame;
 pub mod highlight;
 pub mod inspected;
 pub mod query;
-pub mod selection;
 pub mod session;
 pub mod share;
 pub mod stepper;

@@ -13,8 +13,8 @@ use protocol::{SpanId, TraceId};
 
 pub use self::registry::{ObserverId, Origin, Outgoing, QueryContext, Registry};
 use crate::Ptr;
-use crate::selection::MetricsSelection;
 use crate::views::keys::KeySelection;
+use crate::views::metrics::MetricsSelection;
 use crate::views::storage::{StorageSelection, ZOOMED_PAGES};
 
 /// The number of bytes of a value that are requested for an excerpt.

@@ -1,7 +1,6 @@
 //! What is open and selected. Each concern has its own module; this one combines them and applies the effects of one on
 //! another.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use protocol::ViewKind;
@@ -18,20 +17,22 @@ use crate::components::lesson::views::Pick;
 use crate::components::snapshot::{Snapshot, SnapshotAction};
 pub use crate::frame::Panel;
 use crate::frame::{Frame, FrameAction, Tab};
-use crate::selection::{Presentation, Selection};
-pub use crate::selection::{Select, ValueFormat};
 use crate::stepper::{Position, Stepper, StepperAction};
 use crate::teach::{Replaying, TeachTab};
-use crate::views::bytes::{BytesSource, DecoderAction};
+use crate::views::bytes::{BytesAction, BytesSource};
 pub use crate::views::bytes::{DecoderInput, RequestSelection, Subject};
 use crate::views::changes::{ChangesAction, ChangesSelection};
+use crate::views::encryption::{EncryptionAction, EncryptionSelection};
 use crate::views::keys::KeySelection;
 pub use crate::views::keys::KeysAction;
-use crate::views::keys::list::KeyListAction;
-use crate::views::overview::example;
-use crate::views::raft::scenario::Progress;
+use crate::views::metrics::{MetricsAction, MetricsSelection};
+use crate::views::overview::{OverviewAction, OverviewState};
+use crate::views::presentation::Presentation;
+pub use crate::views::presentation::ValueFormat;
+use crate::views::raft::{RaftAction, RaftState};
 use crate::views::sizing::{Sizing, SizingAction};
 use crate::views::storage::{StorageAction, StorageSelection};
+use crate::views::watch_cache::{CacheAction, CacheSelection};
 
 /// Everything that the user has opened or selected.
 #[derive(Clone, Debug, PartialEq)]
@@ -52,26 +53,32 @@ pub struct View {
     pub files: Files,
     /// The database file that the user opened.
     pub snapshot: Snapshot,
+    /// The index of the API server that the views show.
+    pub api_server: usize,
+    /// How each view presents its data; see [`View::presentation`].
+    pub presentations: [Presentation; ViewKind::ALL.len()],
+    /// The state of Overview.
+    pub overview: OverviewState,
     /// The selection of Changes.
     pub changes: ChangesSelection,
     /// The selection of Keys and Bytes.
     pub keys: KeySelection,
     /// The source of Bytes.
     pub bytes: BytesSource,
-    /// The selections of the smaller views.
-    pub selection: Selection,
+    /// The state of Raft.
+    pub raft: RaftState,
+    /// The selection of Watch cache.
+    pub cache: CacheSelection,
+    /// The selection of Encryption.
+    pub encryption: EncryptionSelection,
+    /// The selection of Metrics.
+    pub metrics: MetricsSelection,
     /// The selection of Storage.
     pub storage: StorageSelection,
     /// The sizing lab.
     pub sizing: Sizing,
     /// The position in the followed request.
     pub stepper: Stepper,
-    /// The events at which stepping by Raft message has stopped.
-    pub message_stops: BTreeSet<u64>,
-    /// The Raft scenario, until the user exits it.
-    pub scenario: Option<Progress>,
-    /// The example of the start screen, until its last command is typed.
-    pub example: Option<example::Progress>,
     /// The speed of virtual time, in thousandths of real time.
     pub speed: u32,
     /// The stages at which the cluster pauses.
@@ -110,32 +117,30 @@ pub enum ViewAction {
     Files(FilesAction),
     /// Changes the database file's state.
     Snapshot(SnapshotAction),
+    /// Selects an API server by index.
+    ApiServer(usize),
+    /// Changes the state of Overview.
+    Overview(OverviewAction),
     /// Changes the selection of Changes.
     Changes(ChangesAction),
-    /// Changes the selected key or revision.
+    /// Changes the selected key or revision, or the list of keys.
     Keys(KeysAction),
-    /// Changes the list of keys.
-    KeyList(KeyListAction),
-    /// Selects the source of Bytes.
-    Subject(Subject),
-    /// Selects the request that Bytes shows.
-    Request(RequestSelection),
-    /// Changes the decoder's input.
-    Decoder(DecoderAction),
-    /// Changes a selection of the smaller views.
-    Select(Select),
+    /// Changes the source of Bytes.
+    Bytes(BytesAction),
+    /// Changes the state of Raft.
+    Raft(RaftAction),
+    /// Changes the selection of Watch cache.
+    Cache(CacheAction),
+    /// Changes the selection of Encryption.
+    Encryption(EncryptionAction),
+    /// Changes the selection of Metrics.
+    Metrics(MetricsAction),
     /// Changes the selection of Storage.
     Storage(StorageAction),
     /// Changes the sizing lab.
     Sizing(SizingAction),
     /// Moves in the followed request, or changes how.
     Stepper(StepperAction),
-    /// Records a stop, or with `None` starts a new series of them.
-    MessageStop(Option<u64>),
-    /// Starts, advances or ends the Raft scenario.
-    Scenario(Option<Progress>),
-    /// Starts, advances or ends an example.
-    Example(Option<example::Progress>),
     /// Sets [`View::speed`].
     Speed(u32),
     /// Replaces the breakpoints.
@@ -144,8 +149,6 @@ pub enum ViewAction {
     LessonStep(Option<(String, usize)>),
     /// Opens a view and selects items in it, for a lesson.
     Lesson(Box<ViewSelection>, Vec<lesson::Selection>),
-    /// Starts the run that the form of Sizing describes, unless there is a finished one.
-    EnsureSizingRun,
     /// The user has selected the byte at this offset of a value.
     Byte(u32),
     /// Leaves the teacher's tools for a view.
@@ -172,16 +175,19 @@ impl View {
             files: Files::default(),
             snapshot: Snapshot::default(),
             resets: 0,
+            api_server: 0,
+            presentations: Default::default(),
+            overview: OverviewState::default(),
             changes: ChangesSelection::default(),
             keys: KeySelection::default(),
             bytes: BytesSource::default(),
-            selection: Selection::default(),
+            raft: RaftState::default(),
+            cache: CacheSelection::default(),
+            encryption: EncryptionSelection::default(),
+            metrics: MetricsSelection::default(),
             storage: StorageSelection::default(),
             sizing: Sizing::default(),
             stepper: Stepper::default(),
-            message_stops: BTreeSet::new(),
-            scenario: None,
-            example: None,
             speed: 1000,
             breakpoints: Vec::new(),
             lesson_step: None,
@@ -193,12 +199,12 @@ impl View {
 
     /// Returns how the current view presents its data.
     pub fn presentation(&self) -> Presentation {
-        self.selection.presentations[self.view_kind as usize]
+        self.presentations[self.view_kind as usize]
     }
 
     /// Like [`View::presentation`], for changing it.
     pub fn presentation_mut(&mut self) -> &mut Presentation {
-        &mut self.selection.presentations[self.view_kind as usize]
+        &mut self.presentations[self.view_kind as usize]
     }
 
     /// Returns the state for a new cluster. Only what is listed here outlasts a cluster.
@@ -228,11 +234,6 @@ impl View {
     /// Returns the replay that runs in the cluster with this number, if it is one.
     pub fn replay(&self, cluster: u32) -> Option<&Replaying> {
         self.replaying.as_ref().filter(|replaying| replaying.cluster == cluster)
-    }
-
-    /// Returns the scenario if it has not finished.
-    pub fn active_scenario(&self) -> Option<&Progress> {
-        self.scenario.as_ref().filter(|progress| progress.step().is_some())
     }
 
     pub(super) fn show(&mut self, kind: ViewKind) {
@@ -315,32 +316,39 @@ impl Reducible for View {
             }
             ViewAction::Files(action) => v.apply_files(action),
             ViewAction::Snapshot(action) => v.apply_snapshot(action),
+            ViewAction::ApiServer(index) => v.api_server = index,
+            ViewAction::Overview(action) => v.overview.apply(action),
             ViewAction::Changes(action) => v.changes.apply(action),
             ViewAction::Keys(action) => {
                 if matches!(action, KeysAction::Select(_)) {
                     v.frame.side_tab = Tab::Detail;
                 }
+                let changes_list = matches!(action, KeysAction::List(_));
                 v.keys.apply(action);
-            }
-            ViewAction::KeyList(action) => {
-                v.keys.list.apply(action);
-                if v.keys.key.is_none() || v.keys.follows_writes {
+                if changes_list && (v.keys.key.is_none() || v.keys.follows_writes) {
                     v.select_latest_write();
                 }
             }
-            ViewAction::Subject(subject) => v.bytes.subject = subject,
-            ViewAction::Request(request) => v.bytes.request = request,
-            ViewAction::Decoder(action) => Rc::make_mut(&mut v.bytes.input).apply(action),
-            ViewAction::Select(action) => {
-                match action {
-                    // In a lesson, the definition would take the place of the terminal and the height of the charts.
-                    Select::Metric(_) if v.lesson_step.is_none() => {
-                        v.frame.apply(FrameAction::Show(Tab::Detail))
-                    }
-                    Select::Member(_) | Select::Read(_) => v.frame.side_tab = Tab::Detail,
-                    _ => {}
+            ViewAction::Bytes(action) => v.bytes.apply(action),
+            ViewAction::Raft(action) => {
+                if matches!(action, RaftAction::Member(_)) {
+                    v.frame.side_tab = Tab::Detail;
                 }
-                v.selection.apply(action);
+                v.raft.apply(action);
+            }
+            ViewAction::Cache(action) => {
+                if matches!(action, CacheAction::Read(_)) {
+                    v.frame.side_tab = Tab::Detail;
+                }
+                v.cache.apply(action);
+            }
+            ViewAction::Encryption(action) => v.encryption.apply(action),
+            ViewAction::Metrics(action) => {
+                // In a lesson, the definition would take the place of the terminal and the height of the charts.
+                if matches!(action, MetricsAction::Metric(_)) && v.lesson_step.is_none() {
+                    v.frame.apply(FrameAction::Show(Tab::Detail));
+                }
+                v.metrics.apply(action);
             }
             ViewAction::Storage(action) => {
                 if matches!(action, StorageAction::Page(Some(_))) {
@@ -356,10 +364,6 @@ impl Reducible for View {
                 v.picked.take_if(|pick| **pick == Pick::Move && matches!(action, StepperAction::Begin(_)));
                 v.stepper.apply(action);
             }
-            ViewAction::MessageStop(Some(event)) => _ = v.message_stops.insert(event),
-            ViewAction::MessageStop(None) => v.message_stops.clear(),
-            ViewAction::Scenario(progress) => v.scenario = progress,
-            ViewAction::Example(progress) => v.example = progress,
             ViewAction::Speed(speed) => v.speed = speed,
             ViewAction::Breakpoints(list) => v.breakpoints = list,
             ViewAction::LessonStep(step) => v.lesson_step = step,
@@ -369,13 +373,6 @@ impl Reducible for View {
                 v.picked = None;
             }
             ViewAction::Byte(_) => {}
-            ViewAction::EnsureSizingRun => {
-                if let Some(plan) = v.sizing.form.plan() {
-                    let done = v.sizing.runs.iter().find(|run| run.plan == plan && run.report().is_some());
-                    v.sizing
-                        .apply(done.map_or(SizingAction::Start(plan), |run| SizingAction::Show(run.number)));
-                }
-            }
             ViewAction::NewCluster => v = v.for_new_cluster(),
             ViewAction::FollowNew => {
                 v.bytes.request = RequestSelection::default();

@@ -73,7 +73,7 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
         };
     }
     // The Raft view has a bar for this.
-    if let Some(progress) = v.active_scenario().filter(|_| !in_raft) {
+    if let Some(progress) = v.raft.active_scenario().filter(|_| !in_raft) {
         let (label, text) = raft::describe_scenario(t, progress);
         return Status { label, ..plain(text) };
     }

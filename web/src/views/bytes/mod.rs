@@ -26,6 +26,7 @@ use crate::evidence::Item;
 use crate::query::{self, use_query};
 use crate::state::Ptr;
 use crate::state::view::{DecoderInput, KeysAction, RequestSelection, Subject, ViewAction};
+use crate::state::views::bytes::BytesAction;
 use crate::ui::{Seg, Ui, key_text, typed};
 use i18n::{Msg, msg, num, say};
 
@@ -61,7 +62,9 @@ pub struct Props {
 pub fn bytes_view(props: &Props) -> Html {
     let t = props.ui.t;
     let view = props.ui.view.clone();
-    let choose = Callback::from(move |i: usize| view.dispatch(ViewAction::Subject(Subject::ALL[i])));
+    let choose = Callback::from(move |i: usize| {
+        view.dispatch(ViewAction::Bytes(BytesAction::Subject(Subject::ALL[i])))
+    });
     let options: Vec<AttrValue> = Subject::ALL.iter().map(|f| t.s(f.key()).into()).collect();
     let chosen = Subject::ALL.iter().position(|f| *f == props.subject).unwrap_or(0);
     let writes = (props.subject == Subject::Request).then(|| query::writes(12, ClientFilter::All));
@@ -80,7 +83,10 @@ pub fn bytes_view(props: &Props) -> Html {
     let view = props.ui.view.clone();
     use_effect_with(last.filter(|trace| nothing && *trace != shown), move |trace| {
         if trace.is_some() {
-            view.dispatch(ViewAction::Request(RequestSelection { trace: *trace, span: None }));
+            view.dispatch(ViewAction::Bytes(BytesAction::Request(RequestSelection {
+                trace: *trace,
+                span: None,
+            })));
         }
     });
     // A short main area shows either the hex or the layers.
@@ -234,7 +240,10 @@ fn request(props: &Props, requests: &[Request]) -> Html {
         let (view, now) = (props.ui.view.clone(), shown.trace);
         Callback::from(move |e: Event| {
             if let Some(select) = e.target_dyn_into::<web_sys::HtmlSelectElement>() {
-                view.dispatch(ViewAction::Request(selection(now, select.value().parse().ok())));
+                view.dispatch(ViewAction::Bytes(BytesAction::Request(selection(
+                    now,
+                    select.value().parse().ok(),
+                ))));
             }
         })
     };
@@ -244,7 +253,7 @@ fn request(props: &Props, requests: &[Request]) -> Html {
         let view = props.ui.view.clone();
         let open = Callback::from(move |_: MouseEvent| {
             view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
-            view.dispatch(ViewAction::Subject(Subject::Stored));
+            view.dispatch(ViewAction::Bytes(BytesAction::Subject(Subject::Stored)));
         });
         html! {
             <button class="btn sm" data-do="newer" onclick={open}>

@@ -8,7 +8,7 @@ use crate::actions::upload;
 use crate::host;
 use crate::state::components::files::upload::Target;
 use crate::state::view::{DecoderInput, ViewAction};
-use crate::state::views::bytes::DecoderAction;
+use crate::state::views::bytes::{BytesAction, DecoderAction};
 use crate::ui::{Ui, typed};
 use i18n::{msg, num, say};
 
@@ -28,7 +28,7 @@ pub fn decoder_form(props: &Props) -> Html {
     let (ui, t) = (&props.ui, props.ui.t);
     let on_input = |action: fn(String) -> DecoderAction| {
         let view = ui.view.clone();
-        move |e: InputEvent| view.dispatch(ViewAction::Decoder(action(typed(&e))))
+        move |e: InputEvent| view.dispatch(ViewAction::Bytes(BytesAction::Decoder(action(typed(&e)))))
     };
     let write = on_input(|text| DecoderAction::Data(text.as_bytes().into()));
     let (key, config) = (on_input(DecoderAction::Key), on_input(DecoderAction::Config));
@@ -38,7 +38,7 @@ pub fn decoder_form(props: &Props) -> Html {
         let data = host::pasted(&e);
         if data.len() > MAX_SHOWN {
             e.prevent_default();
-            view.dispatch(ViewAction::Decoder(DecoderAction::Data(data.into())));
+            view.dispatch(ViewAction::Bytes(BytesAction::Decoder(DecoderAction::Data(data.into()))));
         }
     };
     // Only the length of long or binary input is shown.

@@ -9,7 +9,8 @@ use yew::prelude::*;
 use super::servers::restart_note;
 use crate::actions::encrypt;
 use crate::query::use_query;
-use crate::state::view::{Select, ViewAction};
+use crate::state::view::ViewAction;
+use crate::state::views::encryption::EncryptionAction;
 use crate::ui::{Ui, typed};
 use i18n::{T, msg, num, say};
 
@@ -30,9 +31,10 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
     let Some(e) = &encryption else { return Html::default() };
     let enabled = !e.text.is_empty();
     let (view, text) = (ui.view.clone(), draft.is_none().then(|| Rc::from(e.text.as_str())));
-    let toggle_edit = move |_| view.dispatch(ViewAction::Select(Select::EncryptionDraft(text.clone())));
+    let toggle_edit = move |_| view.dispatch(ViewAction::Encryption(EncryptionAction::Draft(text.clone())));
     let view = ui.view.clone();
-    let oninput = move |e| view.dispatch(ViewAction::Select(Select::EncryptionDraft(Some(typed(&e).into()))));
+    let oninput =
+        move |e| view.dispatch(ViewAction::Encryption(EncryptionAction::Draft(Some(typed(&e).into()))));
     let apply = |config: Option<Rc<str>>, server| {
         move |_| encrypt::configure(config.as_deref().map(str::to_string), server, paused)
     };

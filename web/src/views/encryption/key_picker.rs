@@ -9,7 +9,8 @@ use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::state::Ptr;
-use crate::state::view::{Select, ViewAction};
+use crate::state::view::ViewAction;
+use crate::state::views::encryption::EncryptionAction;
 use crate::ui::{Ui, icon, key_text, typed};
 
 #[derive(Properties, PartialEq)]
@@ -37,7 +38,7 @@ pub fn key_picker(props: &Props) -> Html {
         }
     });
     let view = props.ui.view.clone();
-    let select = Callback::from(move |action| view.dispatch(ViewAction::Select(action)));
+    let select = Callback::from(move |action| view.dispatch(ViewAction::Encryption(action)));
 
     if !*searching {
         let name = props.key_name.as_deref().map(key_text).unwrap_or_default();
@@ -45,7 +46,7 @@ pub fn key_picker(props: &Props) -> Html {
         // The first suggestions are the key's neighbours.
         let neighbours = folder.to_owned();
         let onclick = move |_| {
-            select.emit(Select::CompareSearch(neighbours.clone()));
+            select.emit(EncryptionAction::CompareSearch(neighbours.clone()));
             searching.set(true);
         };
         return html! {
@@ -85,7 +86,7 @@ pub fn key_picker(props: &Props) -> Html {
             let found = keys()
                 .find(|key| key_text(key) == text)
                 .or_else(|| keys().find(|key| key_text(key).contains(&text)));
-            select.emit(Select::Compare(
+            select.emit(EncryptionAction::Compare(
                 side,
                 (!text.is_empty()).then(|| found.unwrap_or(text.as_bytes()).into()),
             ));
@@ -99,7 +100,7 @@ pub fn key_picker(props: &Props) -> Html {
             let picked = js_sys::Reflect::get(&e, &"inputType".into()).ok().and_then(|kind| kind.as_string());
             match picked.as_deref() {
                 None | Some("insertReplacementText") => submit.emit(()),
-                Some(_) => select.emit(Select::CompareSearch(typed(&e))),
+                Some(_) => select.emit(EncryptionAction::CompareSearch(typed(&e))),
             }
         }
     };

@@ -22,8 +22,8 @@ use crate::components::size::Size;
 use crate::query::use_query;
 use crate::state::Ptr;
 use crate::state::frame::{FrameAction, Tab};
-use crate::state::selection::Selection;
-use crate::state::view::{Select, ViewAction};
+use crate::state::view::ViewAction;
+use crate::state::views::encryption::{EncryptionAction, EncryptionSelection};
 use crate::ui::{Seg, Ui};
 use i18n::{Msg, T, msg, say};
 
@@ -38,7 +38,7 @@ const TABS: [(EncryptionTab, Msg); 4] = [
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub selection: Selection,
+    pub selection: EncryptionSelection,
     pub paused: bool,
     pub size: Size,
 }
@@ -48,23 +48,22 @@ pub fn encryption_view(props: &Props) -> Html {
     let Props { ui, selection, .. } = props;
     let (t, paused, target) = (ui.t, props.paused, ui.server.encryption_target());
     let encryption =
-        use_query(Some(EncryptionQuery { draft: selection.encryption_draft.as_deref().map(String::from) }))
-            .found();
+        use_query(Some(EncryptionQuery { draft: selection.draft.as_deref().map(String::from) })).found();
     // A new configuration ends the edit. Without any, the draft starts as an example.
     let view = ui.view.clone();
     use_effect_with(encryption.as_ref().map(|e| e.text.clone()), move |text| {
         if let Some(text) = text {
-            view.dispatch(ViewAction::Select(Select::EncryptionDraft(
+            view.dispatch(ViewAction::Encryption(EncryptionAction::Draft(
                 text.is_empty().then(|| encrypt::EXAMPLE.into()),
             )));
         }
     });
     let Some(e) = &encryption else { return Html::default() };
     let options: Vec<AttrValue> = TABS.iter().map(|(_, title)| t.s(*title).into()).collect();
-    let chosen = TABS.iter().position(|(tab, _)| *tab == selection.encryption_tab).unwrap_or(0);
+    let chosen = TABS.iter().position(|(tab, _)| *tab == selection.tab).unwrap_or(0);
     let view = ui.view.clone();
-    let choose = move |i: usize| view.dispatch(ViewAction::Select(Select::EncryptionTab(TABS[i].0)));
-    let content = match selection.encryption_tab {
+    let choose = move |i: usize| view.dispatch(ViewAction::Encryption(EncryptionAction::Tab(TABS[i].0)));
+    let content = match selection.tab {
         EncryptionTab::Values => {
             html! { <>{ values(props, e) }if !e.stopped { { counts::table(ui, e) } }</> }
         }
@@ -72,7 +71,7 @@ pub fn encryption_view(props: &Props) -> Html {
         EncryptionTab::Providers => {
             html! {
                 <>
-                    <div class="sec">{ providers::tables(t, e, selection.encryption_draft.as_deref()) }</div>
+                    <div class="sec">{ providers::tables(t, e, selection.draft.as_deref()) }</div>
                     { servers::table(ui, e) }
                 </>
             }
@@ -109,7 +108,7 @@ pub fn encryption_view(props: &Props) -> Html {
                 <button class="btn sm open-detail" onclick={ui.on_frame(FrameAction::Show(Tab::Detail))}>
                     { t.s(msg::DETAIL_CONFIGURATION) }
                 </button>
-                if let Some(draft) = selection.encryption_draft.clone().filter(|_| e.text.is_empty()) {
+                if let Some(draft) = selection.draft.clone().filter(|_| e.text.is_empty()) {
                     // Like the button before it, this is shown only while the configuration panel is not.
                     <button
                         class="btn sm strong open-detail"

@@ -225,7 +225,7 @@ fn row(props: &Props, r: &AxisRow, span: i64) -> Html {
     let t = props.ui.t;
     let (view, prefix) = (props.ui.view.clone(), r.prefix.clone());
     let open = Callback::from(move |_: MouseEvent| {
-        view.dispatch(ViewAction::KeyList(KeyListAction::Search(prefix.clone())))
+        view.dispatch(ViewAction::Keys(KeysAction::List(KeyListAction::Search(prefix.clone()))))
     });
     let name = key_text(r.prefix.as_bytes());
     let short = name.trim_end_matches('/').rsplit('/').next().unwrap_or(&name).to_string();

@@ -61,7 +61,7 @@ pub fn keys_view(props: &Props) -> Html {
     let view = props.ui.view.clone();
     let search = Callback::from(move |e: InputEvent| {
         if let Some(input) = e.target_dyn_into::<web_sys::HtmlInputElement>() {
-            view.dispatch(ViewAction::KeyList(KeyListAction::Search(input.value())));
+            view.dispatch(ViewAction::Keys(KeysAction::List(KeyListAction::Search(input.value()))));
         }
     });
     let history = key_history.filter(|key| selected.as_deref() == Some(key.key.as_slice()));
@@ -189,9 +189,9 @@ fn key_grid(props: &GridProps) -> Html {
         first_visible.set(step);
         // The visible rows start in the second quarter of the requested page, so the next page arrives in time.
         let quarter = u32::from(COUNT) / 4;
-        view.dispatch(ViewAction::KeyList(KeyListAction::Scroll(
+        view.dispatch(ViewAction::Keys(KeysAction::List(KeyListAction::Scroll(
             (top / quarter).saturating_sub(1) * quarter,
-        )));
+        ))));
     });
     // If the cursor has moved to a row that is not loaded yet, its key is selected when it arrives.
     let awaited = use_state(|| u32::MAX);
@@ -229,7 +229,7 @@ fn key_grid(props: &GridProps) -> Html {
                 if row.below == 0 {
                     view.dispatch(ViewAction::Keys(KeysAction::Select(Some(row.key.as_slice().into()))));
                 } else if e.key() == "Enter" || e.key() == toggle_key {
-                    view.dispatch(ViewAction::KeyList(KeyListAction::Toggle(row.key.clone())));
+                    view.dispatch(ViewAction::Keys(KeysAction::List(KeyListAction::Toggle(row.key.clone()))));
                 }
             } else {
                 awaited.set(next);
@@ -330,7 +330,7 @@ fn group_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u
     let (view, key, cursor) = (props.ui.view.clone(), row.key.clone(), cursor.clone());
     let click = Callback::from(move |_: MouseEvent| {
         cursor.set(at);
-        view.dispatch(ViewAction::KeyList(KeyListAction::Toggle(key.clone())));
+        view.dispatch(ViewAction::Keys(KeysAction::List(KeyListAction::Toggle(key.clone()))));
     });
     html! {
         <div

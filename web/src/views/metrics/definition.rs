@@ -6,7 +6,7 @@ use protocol::query::metrics::{Aggregation, METRICS, Metric, Program, STORAGE_SI
 use yew::prelude::*;
 
 use crate::query::{self, use_query};
-use crate::state::selection::MetricsSelection;
+use crate::state::views::metrics::MetricsSelection;
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]

@@ -13,8 +13,8 @@ pub use self::definition::Definition;
 use crate::components::chart::{Chart, ChartData};
 use crate::evidence::Item;
 use crate::query::{self, use_query};
-use crate::state::selection::MetricsSelection;
-use crate::state::view::{Select, ViewAction};
+use crate::state::view::ViewAction;
+use crate::state::views::metrics::{MetricsAction, MetricsSelection};
 use crate::ui::{Seg, TableToggle, Ui};
 
 const TABS: [(MetricsTab, Msg); 4] = [
@@ -47,16 +47,16 @@ pub fn metrics_view(props: &Props) -> Html {
     let ranges = RANGES.map(|(range, key)| (range, t.s(key).to_owned()));
     let percentiles = PERCENTILES.map(|percentile| (percentile, format!("p{percentile}")));
     let uncounted = metrics.as_ref().and_then(|metrics| metrics.uncounted.as_deref());
-    let percentile_label = t.s(msg::METRICS_PERCENTILE);
+    let (percentile_label, percentile) = (t.s(msg::METRICS_PERCENTILE), selection.percentile);
     html! {
         <div class="metrics">
             <div class="ph">
-                { choice(&props.ui, t.s(msg::VIEW_SECTION), &tabs, selection.tab(), Select::MetricsTab) }
+                { choice(&props.ui, t.s(msg::VIEW_SECTION), &tabs, selection.tab(), MetricsAction::Tab) }
                 <span class="sp" />
                 if selection.tab().metrics().any(|(_, metric)| charts::shows_one_percentile(metric)) {
-                    { choice(&props.ui, percentile_label, &percentiles, selection.percentile, Select::Percentile) }
+                    { choice(&props.ui, percentile_label, &percentiles, percentile, MetricsAction::Percentile) }
                 }
-                { choice(&props.ui, t.s(msg::METRICS_RANGE), &ranges, selection.range, Select::TimeRange) }
+                { choice(&props.ui, t.s(msg::METRICS_RANGE), &ranges, selection.range, MetricsAction::TimeRange) }
                 <TableToggle
                     ui={props.ui.clone()}
                     table={props.table}
@@ -88,11 +88,11 @@ fn choice<V: Copy + PartialEq + 'static>(
     label: &'static str,
     options: &[(V, String)],
     current: V,
-    select: fn(V) -> Select,
+    select: fn(V) -> MetricsAction,
 ) -> Html {
     let (view, values): (_, Vec<V>) = (ui.view.clone(), options.iter().map(|option| option.0).collect());
     let chosen = values.iter().position(|value| *value == current).unwrap_or(0);
-    let choose = move |index: usize| view.dispatch(ViewAction::Select(select(values[index])));
+    let choose = move |index: usize| view.dispatch(ViewAction::Metrics(select(values[index])));
     let options: Vec<AttrValue> = options.iter().map(|option| option.1.clone().into()).collect();
     html! { <Seg {label} {options} {chosen} {choose} /> }
 }
@@ -104,7 +104,7 @@ fn figure(props: &Props, index: usize, data: &Rc<ChartData>, uncounted: Option<&
         title += &format!(" (p{})", props.selection.percentile);
     }
     let uncounted = uncounted.filter(|_| METRICS[index].aggregation == Aggregation::ByResource);
-    let onclick = move |_| view.dispatch(ViewAction::Select(Select::Metric(index)));
+    let onclick = move |_| view.dispatch(ViewAction::Metrics(MetricsAction::Metric(index)));
     html! {
         <figure key={name} class="metric" data-metric={name} data-part={Item::Metric(name).name()}>
             <figcaption>

@@ -15,6 +15,7 @@ use crate::components::size::Size;
 use crate::query::{self, use_query};
 use crate::state::stepper::{Position, Screen, StepperAction};
 use crate::state::view::{KeysAction, RequestSelection, Subject, ViewAction};
+use crate::state::views::bytes::BytesAction;
 use crate::state::views::changes::ChangesAction;
 use crate::ui::Seg;
 
@@ -169,8 +170,8 @@ fn open_button(scene: &Scene, stages: bool) -> Html {
             let select = move |()| {
                 vec![
                     show(ViewKind::Bytes),
-                    ViewAction::Subject(Subject::Request),
-                    ViewAction::Request(carried),
+                    ViewAction::Bytes(BytesAction::Subject(Subject::Request)),
+                    ViewAction::Bytes(BytesAction::Request(carried)),
                 ]
             };
             ("open-bytes", msg::PAYLOAD_BYTES, Callback::from(select))

@@ -12,6 +12,7 @@ use crate::state::components::files::upload::Target;
 use crate::state::components::lesson::course::NextLesson;
 use crate::state::session::Session;
 use crate::state::view::{Panel, Subject, View, ViewAction};
+use crate::state::views::bytes::BytesAction;
 use crate::state::views::overview::example::Example;
 use crate::ui::{Ui, icon};
 
@@ -136,7 +137,7 @@ fn open_menu(Props { ui }: &Props) -> Html {
     let snapshot = upload::on_click(ui, Target::Snapshot).reform(move |_: MouseEvent| close.emit(()));
     let (t, view, toggle) = (ui.t, ui.view.clone(), open.clone());
     let decode = move |_| {
-        view.dispatch(ViewAction::Subject(Subject::Pasted));
+        view.dispatch(ViewAction::Bytes(BytesAction::Subject(Subject::Pasted)));
         view.dispatch(ViewAction::Show(ViewKind::Bytes));
         crate::dom::focus("#region-main");
     };
@@ -170,7 +171,7 @@ fn open_menu(Props { ui }: &Props) -> Html {
 
 /// Renders the examples that the cluster can run, and what the running one is waiting for.
 fn examples(ui: &Ui, StartContext { session, view }: &StartContext) -> Html {
-    let (t, running) = (ui.t, view.example.as_ref());
+    let (t, running) = (ui.t, view.overview.example.as_ref());
     let available: Vec<Example> = Example::ALL.into_iter().filter(|e| e.is_available(session)).collect();
     let button = |example: Example| {
         let (ui, handle, name) = (ui.clone(), session.clone(), example.name());

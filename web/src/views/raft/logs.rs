@@ -8,7 +8,8 @@ use protocol::query::{Entry, Member};
 use yew::prelude::*;
 
 use super::term_color;
-use crate::state::view::{Select, ViewAction};
+use crate::state::view::ViewAction;
+use crate::state::views::raft::RaftAction;
 use crate::state::views::raft::log::EntryState;
 use crate::state::views::raft::quorum::Network;
 use crate::ui::Ui;
@@ -132,7 +133,7 @@ pub fn logs(ui: &Ui, network: Network, replication: &Replication, limit: usize) 
         let replica = replication.members.iter().find(|replica| replica.name == m.name)?;
         let cells = columns.iter().map(|column| cell(t, replication, m, replica, *column, class(column)));
         let (view, name) = (ui.view.clone(), m.name.clone());
-        let onclick = move |_| view.dispatch(ViewAction::Select(Select::Member(name.clone())));
+        let onclick = move |_| view.dispatch(ViewAction::Raft(RaftAction::Member(name.clone())));
         Some(html! {
             <tr data-log={m.name.clone()} {onclick}>
                 <th scope="row" lang="en">{ &m.name }</th>

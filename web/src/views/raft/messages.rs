@@ -10,7 +10,8 @@ use super::message_text::{describe, sentence};
 use crate::query::use_query;
 use crate::state::Ptr;
 use crate::state::session::Session;
-use crate::state::view::{Select, View, ViewAction};
+use crate::state::view::{View, ViewAction};
+use crate::state::views::raft::RaftAction;
 use crate::ui::Ui;
 use i18n::{T, duration, msg, num, say};
 
@@ -68,7 +69,7 @@ pub fn panel(ui: &Ui, session: &Session, recent: &[Message], selected: Option<u6
             <li key={id}>
                 <button
                     aria-expanded={open.to_string()}
-                    onclick={move |_| view.dispatch(ViewAction::Select(Select::Message(id)))}
+                    onclick={move |_| view.dispatch(ViewAction::Raft(RaftAction::Message(id)))}
                 >
                     <b lang="en">{ format!("{} → {}", m.from, m.to) }</b>
                     { " " }

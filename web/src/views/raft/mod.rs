@@ -38,7 +38,8 @@ use crate::components::size::{Size, use_size};
 use crate::query::use_query;
 use crate::state::Ptr;
 use crate::state::session::Session;
-use crate::state::view::{Select, View, ViewAction};
+use crate::state::view::{View, ViewAction};
+use crate::state::views::raft::RaftAction;
 use crate::state::views::raft::quorum::Network;
 use crate::state::views::raft::scenario::{Progress, Step};
 use crate::ui::{Seg, Ui};
@@ -125,17 +126,17 @@ pub fn raft(RaftProps { ui, session, view, size }: &RaftProps) -> Html {
         cluster: session.cluster.clone(),
         messages: session.messages.clone(),
         replication: session.replication.clone(),
-        selected: view.selection.member.clone(),
-        message: pending.into_iter().find(|m| Some(m.id) == view.selection.message).cloned(),
+        selected: view.raft.member.clone(),
+        message: pending.into_iter().find(|m| Some(m.id) == view.raft.message).cloned(),
         election: session.election(),
-        heartbeats: view.selection.heartbeats,
-        tab: view.selection.raft_tab,
+        heartbeats: view.raft.heartbeats,
+        tab: view.raft.tab,
         table: view.presentation().table,
         workload: use_query(Some(GuaranteesQuery {})).found(),
         speed: view.speed,
         paused: !session.in_real_time(),
         busy_terminals: session.terminals.running.keys().copied().collect(),
-        scenario: view.scenario.as_ref().and_then(|progress| progress.at(session.progress.event)),
+        scenario: view.raft.scenario.as_ref().and_then(|progress| progress.at(session.progress.event)),
         event: session.progress.event,
         is_rewound: session.is_rewound(),
         size: *size,
@@ -164,7 +165,7 @@ fn raft_view(props: &Props) -> Html {
     let view = props.ui.view.clone();
     let choose = move |index: usize| {
         let tab = [RaftTab::Topology, RaftTab::Sequence, RaftTab::Topology, RaftTab::Guarantees][index];
-        view.dispatch(ViewAction::Select(Select::RaftTab(tab)));
+        view.dispatch(ViewAction::Raft(RaftAction::Tab(tab)));
         view.dispatch(ViewAction::Table(index == 2));
     };
     let heal = {

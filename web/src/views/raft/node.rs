@@ -9,7 +9,8 @@ use super::layout::{Point, Rect, Space, text_width};
 use super::topology::at;
 use super::{Props, consequences, member, role_key, term_color};
 use crate::evidence::Item;
-use crate::state::view::{Select, ViewAction};
+use crate::state::view::ViewAction;
+use crate::state::views::raft::RaftAction;
 use crate::state::views::raft::faults::Action;
 
 /// The number of fault buttons beside a member.
@@ -150,7 +151,7 @@ pub fn node(props: &Props, m: &Member, place: Placement, space: &mut Space) -> H
                 class="disc"
                 data-part={selected.then(|| Item::Member.name())}
                 aria-pressed={selected.to_string()}
-                onclick={move |_| view.dispatch(ViewAction::Select(Select::Member(name.clone())))}
+                onclick={move |_| view.dispatch(ViewAction::Raft(RaftAction::Member(name.clone())))}
             >
                 <b lang="en">{ &m.name }</b>
                 { " " }

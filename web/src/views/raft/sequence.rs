@@ -9,7 +9,8 @@ use super::message_text::{delivery_text, describe};
 use super::messages::held_actions;
 use crate::actions::step;
 use crate::state::Ptr;
-use crate::state::view::{Select, ViewAction};
+use crate::state::view::ViewAction;
+use crate::state::views::raft::RaftAction;
 use crate::ui::Ui;
 use i18n::{T, msg, num, say};
 
@@ -60,7 +61,7 @@ pub fn sequence_diagram(props: &Props) -> Html {
     let m = &props.messages;
     let view = props.ui.view.clone();
     let heartbeats =
-        Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Select(Select::ToggleHeartbeats)));
+        Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Raft(RaftAction::ToggleHeartbeats)));
     let election = |event| {
         let ui = props.ui.clone();
         Callback::from(move |_: MouseEvent| step::to(&ui, event))

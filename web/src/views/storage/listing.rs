@@ -9,6 +9,7 @@ use yew::prelude::*;
 use super::select;
 use super::sizes::segment;
 use crate::state::view::{KeysAction, ViewAction};
+use crate::state::views::bytes::BytesAction;
 use crate::state::views::storage::{Listing, StorageAction};
 use crate::ui::{Ui, key_text};
 use i18n::{Msg, msg, num, say, size};
@@ -26,7 +27,7 @@ const LISTINGS: [(Listing, Msg); 6] = [
 pub fn open_key(ui: &Ui, key: &[u8], revision: Option<i64>, view: ViewKind) {
     ui.view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.into()))));
     ui.view.dispatch(ViewAction::Keys(KeysAction::Revision(revision)));
-    ui.view.dispatch(ViewAction::Subject(crate::state::view::Subject::Stored));
+    ui.view.dispatch(ViewAction::Bytes(BytesAction::Subject(crate::state::view::Subject::Stored)));
     ui.view.dispatch(ViewAction::Show(view));
 }
 

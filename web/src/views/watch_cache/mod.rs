@@ -18,7 +18,8 @@ use crate::actions::{self, command};
 use crate::components::glossary::Prose;
 use crate::query::{QueryState, use_query};
 use crate::state::Ptr;
-use crate::state::view::{Select, ViewAction};
+use crate::state::view::ViewAction;
+use crate::state::views::watch_cache::CacheAction;
 use crate::ui::{TableToggle, Ui};
 use i18n::{duration, msg, num, say};
 
@@ -62,7 +63,7 @@ pub fn cache_view(props: &Props) -> Html {
     let view = props.ui.view.clone();
     let pick = Callback::from(move |e: Event| {
         if let Some(select) = e.target_dyn_into::<web_sys::HtmlSelectElement>() {
-            view.dispatch(ViewAction::Select(Select::Cache(select.value())));
+            view.dispatch(ViewAction::Cache(CacheAction::Resource(select.value())));
         }
     });
     // The selected event is identified by revision, because its index changes as the buffer advances.

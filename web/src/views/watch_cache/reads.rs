@@ -9,8 +9,8 @@ use yew::prelude::*;
 use crate::actions::command;
 use crate::query::use_query;
 use crate::state::Ptr;
-use crate::state::view::{Select, ViewAction};
-use crate::state::views::watch_cache::freshness;
+use crate::state::view::ViewAction;
+use crate::state::views::watch_cache::{CacheAction, freshness};
 use crate::ui::Ui;
 use i18n::{Msg, T, msg, num, say};
 
@@ -62,7 +62,7 @@ fn recent(ui: &Ui, cache: &Cache, selected: u64) -> Html {
             <ul class="plain">
                 { for cache.reads.iter().map(|r| {
                 let (view, trace, on) = (ui.view.clone(), r.trace, r.trace == selected);
-                let onclick = move |_| view.dispatch(ViewAction::Select(Select::Read(Some(trace))));
+                let onclick = move |_| view.dispatch(ViewAction::Cache(CacheAction::Read(Some(trace))));
                 let source = r.source.map(|source| source.to_string()).unwrap_or_default();
                 let outcome = if r.code >= 400 { r.status() } else { source };
                 html! {
@@ -224,7 +224,7 @@ fn variants(props: &Props, exact: u64) -> Html {
                     let (name, rule) = if off { ("watch".to_string(), msg::RULE_OLD_NONE) } else { (name, rule) };
                     let (view, server) = (props.ui.view.clone(), props.ui.server.clone());
                     let click = Callback::from(move |_: MouseEvent| {
-                        view.dispatch(ViewAction::Select(Select::Read(None)));
+                        view.dispatch(ViewAction::Cache(CacheAction::Read(None)));
                         command::raw(&server, &target, paused);
                     });
                     let outcome = response.map(|r| match r.code {

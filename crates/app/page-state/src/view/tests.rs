@@ -1,6 +1,7 @@
 use protocol::lesson::EncryptionTab;
 
 use super::*;
+use crate::views::keys::list::KeyListAction;
 
 fn start() -> Rc<View> {
     Rc::new(View::new("~/a.yaml", "saved"))
@@ -87,10 +88,10 @@ fn a_new_cluster_clears_the_selections_but_not_the_users_work() {
         .reduce(ViewAction::Frame(FrameAction::ToggleTimeline))
         .reduce(ViewAction::Stepper(StepperAction::StepCommands(true)));
     let selections = [
-        ViewAction::Select(Select::EncryptionTab(EncryptionTab::Kms)),
-        ViewAction::Select(Select::Cache("secrets".into())),
+        ViewAction::Encryption(EncryptionAction::Tab(EncryptionTab::Kms)),
+        ViewAction::Cache(CacheAction::Resource("secrets".into())),
         ViewAction::Table(true),
-        ViewAction::Subject(Subject::Request),
+        ViewAction::Bytes(BytesAction::Subject(Subject::Request)),
         ViewAction::Files(FilesAction::Browse("/etc".into())),
         ViewAction::Stepper(StepperAction::ShowStages(true)),
         ViewAction::Speed(10),
@@ -102,7 +103,7 @@ fn a_new_cluster_clears_the_selections_but_not_the_users_work() {
 
 #[test]
 fn keys_can_follow_writes_until_a_key_is_selected() {
-    let write = |key: &[u8]| ViewAction::KeyList(KeyListAction::Written(key.to_vec()));
+    let write = |key: &[u8]| ViewAction::Keys(KeysAction::List(KeyListAction::Written(key.to_vec())));
     let start = Rc::new(View { view_kind: ViewKind::Keys, ..View::new("~/a.yaml", "") });
     let view =
         start.reduce(ViewAction::Keys(KeysAction::FollowWrites)).reduce(write(b"/a")).reduce(write(b"/b"));

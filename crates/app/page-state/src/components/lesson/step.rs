@@ -105,7 +105,7 @@ pub fn controls_clock(session: &Session, view: &View) -> bool {
     session.is_usable() && session.paused() && !is_frozen
         || session.stepping()
         || session.is_rewound()
-        || view.scenario.is_some()
+        || view.raft.scenario.is_some()
         || view.frame.timeline
 }
 

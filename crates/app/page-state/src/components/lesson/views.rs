@@ -7,14 +7,17 @@ use protocol::query::storage::PageRef;
 
 use crate::components::files::rules::abbreviate;
 use crate::frame::{FrameAction, Tab};
-use crate::selection::Select;
 use crate::stepper::{Position, StepperAction};
 use crate::view::{View, ViewAction};
 use crate::views::bytes::Subject;
 use crate::views::changes::ChangesAction;
+use crate::views::encryption::EncryptionAction;
 use crate::views::keys::KeysAction;
+use crate::views::metrics::MetricsAction;
+use crate::views::raft::RaftAction;
 use crate::views::sizing::{Form, SizingAction};
 use crate::views::storage::StorageAction;
+use crate::views::watch_cache::CacheAction;
 
 /// Something that the user, not the page or a lesson, has selected.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,8 +44,10 @@ impl View {
             ViewAction::Keys(KeysAction::Revision(Some(revision))) => {
                 Selection::Revision { key: text(self.keys.key.as_ref()?), revision: *revision }
             }
-            ViewAction::Select(Select::Member(name)) => Selection::Member(name.clone()),
-            ViewAction::Select(Select::Metric(index)) => Selection::Metric(METRICS[*index].name.to_owned()),
+            ViewAction::Raft(RaftAction::Member(name)) => Selection::Member(name.clone()),
+            ViewAction::Metrics(MetricsAction::Metric(index)) => {
+                Selection::Metric(METRICS[*index].name.to_owned())
+            }
             ViewAction::Storage(StorageAction::Page(Some(page))) => Selection::Page(page.clone()),
             ViewAction::Byte(offset) => Selection::Bytes { from: *offset, to: *offset },
             _ => return None,
@@ -57,18 +62,18 @@ impl View {
             self.select_key(&selection.key, selection.revision);
         }
         if !selection.cache.is_empty() {
-            self.selection.apply(Select::Cache(selection.cache.clone()));
+            self.cache.apply(CacheAction::Resource(selection.cache.clone()));
         }
-        selection.server.into_iter().for_each(|index| self.selection.apply(Select::ApiServer(index)));
+        self.api_server = selection.server.unwrap_or(self.api_server);
         if selection.view == Some(ViewKind::Storage) {
             let row = PageRef::Row { key: selection.key.clone().into(), revision: selection.revision };
             self.storage.apply(StorageAction::Page((!selection.key.is_empty()).then_some(row)));
         }
         match selection.tab {
-            Some(ViewTab::Encryption(tab)) => self.selection.apply(Select::EncryptionTab(tab)),
+            Some(ViewTab::Encryption(tab)) => self.encryption.apply(EncryptionAction::Tab(tab)),
             Some(ViewTab::Storage(tab)) => self.storage.apply(StorageAction::Tab(tab)),
-            Some(ViewTab::Metrics(tab)) => self.selection.apply(Select::MetricsTab(tab)),
-            Some(ViewTab::Raft(tab)) => self.selection.apply(Select::RaftTab(tab)),
+            Some(ViewTab::Metrics(tab)) => self.metrics.apply(MetricsAction::Tab(tab)),
+            Some(ViewTab::Raft(tab)) => self.raft.apply(RaftAction::Tab(tab)),
             Some(ViewTab::Sizing(tab)) => self.sizing.apply(SizingAction::Tab(tab)),
             None => {}
         }
@@ -98,14 +103,14 @@ impl View {
             Selection::Write(id) => self.changes.apply(ChangesAction::Reveal(*id)),
             Selection::Key(key) => self.select_key(key, None),
             Selection::Revision { key, revision } => self.select_key(key, Some(*revision)),
-            Selection::Member(name) => self.selection.apply(Select::Member(name.clone())),
+            Selection::Member(name) => self.raft.apply(RaftAction::Member(name.clone())),
             Selection::Page(page) => {
                 self.storage.apply(StorageAction::Member(0));
                 self.storage.apply(StorageAction::Page(Some(page.clone())));
             }
             Selection::Metric(name) => {
                 let index = METRICS.iter().position(|metric| metric.name == name);
-                index.into_iter().for_each(|index| self.selection.apply(Select::Metric(index)));
+                index.into_iter().for_each(|index| self.metrics.apply(MetricsAction::Metric(index)));
             }
             Selection::Field(_) | Selection::Bytes { .. } => {}
         }
@@ -143,7 +148,7 @@ mod tests {
 
     #[test]
     fn selecting_the_same_item_again_is_a_new_pick() {
-        let click = || ViewAction::Select(Select::Member("m1".into()));
+        let click = || ViewAction::Raft(RaftAction::Member("m1".into()));
         let first = Rc::new(View::new("", "")).reduce(click());
         assert!(first.clone().reduce(click()).picked != first.picked);
     }

@@ -16,6 +16,27 @@ pub struct BytesSource {
     pub input: Rc<DecoderInput>,
 }
 
+/// A change to the [`BytesSource`].
+pub enum BytesAction {
+    /// Selects the source.
+    Subject(Subject),
+    /// Selects the request.
+    Request(RequestSelection),
+    /// Changes the decoder's input.
+    Decoder(DecoderAction),
+}
+
+impl BytesSource {
+    /// Applies an action.
+    pub fn apply(&mut self, action: BytesAction) {
+        match action {
+            BytesAction::Subject(subject) => self.subject = subject,
+            BytesAction::Request(request) => self.request = request,
+            BytesAction::Decoder(action) => Rc::make_mut(&mut self.input).apply(action),
+        }
+    }
+}
+
 /// A source of bytes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Subject {
@@ -75,7 +96,7 @@ pub enum DecoderAction {
 }
 
 impl DecoderInput {
-    pub(crate) fn apply(&mut self, action: DecoderAction) {
+    fn apply(&mut self, action: DecoderAction) {
         match action {
             DecoderAction::Data(data) => (self.data, self.number) = (data, self.number + 1),
             DecoderAction::Key(key) => self.key = key,

@@ -1,3 +1,57 @@
 //! The state of the Encryption view.
 
 pub mod turn_on;
+
+use std::rc::Rc;
+
+use protocol::lesson::EncryptionTab;
+
+/// What is selected and being edited in the Encryption view.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct EncryptionSelection {
+    /// The open tab.
+    pub tab: EncryptionTab,
+    /// The configuration being edited.
+    pub draft: Option<Rc<str>>,
+    /// The keys that the user chose to compare.
+    pub compared: [Option<Rc<[u8]>>; 2],
+    /// The search for a key to compare.
+    pub compare_search: Option<String>,
+}
+
+/// A change to the [`EncryptionSelection`].
+pub enum EncryptionAction {
+    /// Selects a tab.
+    Tab(EncryptionTab),
+    /// Starts, changes or ends the edit of the configuration.
+    Draft(Option<Rc<str>>),
+    /// Shows a key's value on one side, or returns that side to the automatic choice.
+    Compare(usize, Option<Rc<[u8]>>),
+    /// Sets the search for a key to compare.
+    CompareSearch(String),
+}
+
+impl EncryptionSelection {
+    /// Applies an action.
+    pub fn apply(&mut self, action: EncryptionAction) {
+        match action {
+            EncryptionAction::Tab(tab) => self.tab = tab,
+            EncryptionAction::Draft(text) => self.draft = text,
+            EncryptionAction::Compare(side, key) => (self.compared[side], self.compare_search) = (key, None),
+            EncryptionAction::CompareSearch(text) => self.compare_search = Some(text),
+        }
+    }
+
+    /// Returns the keys of the two compared values: the user's choices, or else the engine's `examples`.
+    pub fn compared_keys(&self, examples: &[Vec<u8>]) -> [Option<Rc<[u8]>>; 2] {
+        let example = |i: usize| examples.get(i).map(|key| Rc::from(key.as_slice()));
+        let other_than =
+            |key: &Rc<[u8]>, order: [usize; 2]| order.into_iter().filter_map(example).find(|e| e != key);
+        match &self.compared {
+            [None, None] => [example(0), example(1)],
+            [Some(key), None] => [Some(key.clone()), other_than(key, [1, 0])],
+            [None, Some(key)] => [other_than(key, [0, 1]), Some(key.clone())],
+            both => both.clone(),
+        }
+    }
+}

@@ -4,7 +4,7 @@ pub mod list;
 
 use std::rc::Rc;
 
-use crate::views::keys::list::KeyList;
+use crate::views::keys::list::{KeyList, KeyListAction};
 
 /// The selection of Keys and Bytes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -39,6 +39,8 @@ pub enum KeysAction {
     Typing(String),
     /// Turns on [`KeySelection::follows_writes`].
     FollowWrites,
+    /// Changes the list of keys.
+    List(KeyListAction),
 }
 
 impl KeySelection {
@@ -55,6 +57,7 @@ impl KeySelection {
             KeysAction::At(at) => (self.at, self.revision) = (at, at),
             KeysAction::FollowWrites => self.follows_writes = true,
             KeysAction::Typing(text) => self.typing = Some(text),
+            KeysAction::List(action) => self.list.apply(action),
         }
     }
 }

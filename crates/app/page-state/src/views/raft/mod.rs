@@ -4,3 +4,62 @@ pub mod faults;
 pub mod log;
 pub mod quorum;
 pub mod scenario;
+
+use std::collections::BTreeSet;
+
+use protocol::lesson::RaftTab;
+
+use self::scenario::Progress;
+
+/// What is selected in the Raft view, and how far the user has stepped there.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct RaftState {
+    /// The open tab.
+    pub tab: RaftTab,
+    /// The name of the selected member.
+    pub member: Option<String>,
+    /// The ID of the selected message.
+    pub message: Option<u64>,
+    /// The sequence diagram includes heartbeats.
+    pub heartbeats: bool,
+    /// The events at which stepping by Raft message has stopped.
+    pub message_stops: BTreeSet<u64>,
+    /// The Raft scenario, until the user exits it.
+    pub scenario: Option<Progress>,
+}
+
+/// A change to the [`RaftState`].
+pub enum RaftAction {
+    /// Selects a tab.
+    Tab(RaftTab),
+    /// Selects a member by name.
+    Member(String),
+    /// Selects a message by ID.
+    Message(u64),
+    /// Shows or hides heartbeats.
+    ToggleHeartbeats,
+    /// Records a stop, or with `None` starts a new series of them.
+    MessageStop(Option<u64>),
+    /// Starts, advances or ends the scenario.
+    Scenario(Option<Progress>),
+}
+
+impl RaftState {
+    /// Applies an action.
+    pub fn apply(&mut self, action: RaftAction) {
+        match action {
+            RaftAction::Tab(tab) => self.tab = tab,
+            RaftAction::Member(name) => self.member = Some(name),
+            RaftAction::Message(id) => self.message = Some(id),
+            RaftAction::ToggleHeartbeats => self.heartbeats = !self.heartbeats,
+            RaftAction::MessageStop(Some(event)) => _ = self.message_stops.insert(event),
+            RaftAction::MessageStop(None) => self.message_stops.clear(),
+            RaftAction::Scenario(progress) => self.scenario = progress,
+        }
+    }
+
+    /// Returns the scenario if it has not finished.
+    pub fn active_scenario(&self) -> Option<&Progress> {
+        self.scenario.as_ref().filter(|progress| progress.step().is_some())
+    }
+}

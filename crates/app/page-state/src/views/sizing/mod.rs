@@ -220,6 +220,8 @@ pub enum SizingAction {
     Tab(SizingTab),
     /// Starts a run in place of one that has no report.
     Start(Plan),
+    /// Starts the run that the form describes, or shows a finished one with the same plan.
+    EnsureRun,
     /// Updates, or ends, the run with this number if it is in progress.
     Update(u32, Update),
     /// Ends the run with this number without a report.
@@ -242,6 +244,12 @@ impl Sizing {
             SizingAction::Edit(parameter, text) => self.form.edit(parameter, text),
             SizingAction::WatchCache(on) => (self.form.parameters.watch_cache, self.form.tier) = (on, None),
             SizingAction::Tab(tab) => self.tab = tab,
+            SizingAction::EnsureRun => {
+                if let Some(plan) = self.form.plan() {
+                    let done = self.runs.iter().find(|run| run.plan == plan && run.report().is_some());
+                    self.apply(done.map_or(SizingAction::Start(plan), |run| SizingAction::Show(run.number)));
+                }
+            }
             SizingAction::Start(plan) => {
                 self.shown = self.runs.last().map_or(1, |last| last.number + 1);
                 self.runs.retain(|run| run.report().is_some());

@@ -1,0 +1,49 @@
+//! The state of the Metrics view.
+
+use protocol::query::metrics::{METRICS, MetricsTab, TimeRange};
+
+/// What the Metrics view shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct MetricsSelection {
+    /// The index in [`METRICS`] of the metric in the detail panel. It decides the tab.
+    pub metric: usize,
+    /// The time axis.
+    pub range: TimeRange,
+    /// The percentile at which members are compared.
+    pub percentile: u8,
+}
+
+impl Default for MetricsSelection {
+    fn default() -> Self {
+        MetricsSelection { metric: 0, range: TimeRange::default(), percentile: 99 }
+    }
+}
+
+/// A change to the [`MetricsSelection`].
+pub enum MetricsAction {
+    /// Selects a metric by index.
+    Metric(usize),
+    /// Selects the first metric of a tab.
+    Tab(MetricsTab),
+    /// Sets the time axis.
+    TimeRange(TimeRange),
+    /// Sets the percentile.
+    Percentile(u8),
+}
+
+impl MetricsSelection {
+    /// Applies an action.
+    pub fn apply(&mut self, action: MetricsAction) {
+        match action {
+            MetricsAction::Metric(index) => self.metric = index,
+            MetricsAction::Tab(tab) => self.metric = tab.metrics().next().map_or(0, |first| first.0),
+            MetricsAction::TimeRange(range) => self.range = range,
+            MetricsAction::Percentile(percentile) => self.percentile = percentile,
+        }
+    }
+
+    /// Returns the tab of the selected metric.
+    pub fn tab(self) -> MetricsTab {
+        METRICS[self.metric].tab
+    }
+}
