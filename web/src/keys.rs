@@ -14,6 +14,7 @@ use crate::components::field_footer;
 use crate::dom::{exists, focus, next_region, press};
 use crate::host;
 use crate::state::Ptr;
+use crate::state::frame::transport;
 use crate::state::frame::{FrameAction, Tab};
 use crate::state::highlight::{Highlight, HighlightAction, parent, related};
 use crate::state::inspected::Inspected;
@@ -142,9 +143,11 @@ impl Keys {
             "." => step::next_event(ui),
             "," => step::previous_event(ui, s),
             " " => step::toggle_run(ui, s, &self.view),
-            "Home" if let Some(cursor) = changes::cursor(&self.view) => changes::select(ui, cursor.first),
+            "Home" if let Some(cursor) = transport::write_cursor(&self.view) => {
+                changes::select(ui, cursor.first)
+            }
             "Home" => step::first(ui, s),
-            "End" if let Some(cursor) = changes::cursor(&self.view).filter(|_| !s.is_rewound()) => {
+            "End" if let Some(cursor) = transport::write_cursor(&self.view).filter(|_| !s.is_rewound()) => {
                 changes::select(ui, cursor.last)
             }
             "End" => step::return_to_now(ui, s),

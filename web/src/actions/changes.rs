@@ -1,18 +1,12 @@
 //! Opens Changes, and moves from write to write in it.
 
-use protocol::explanation::changes::Cursor;
 use protocol::{TraceId, ViewKind};
 use yew::{Callback, MouseEvent};
 
 use crate::state::frame::FrameAction;
-use crate::state::view::{View, ViewAction};
+use crate::state::view::ViewAction;
 use crate::state::views::changes::ChangesAction;
 use crate::ui::Ui;
-
-/// Returns the position that the transport moves, if Changes is shown and has a write.
-pub fn cursor(view: &View) -> Option<Cursor> {
-    Some(view.changes.cursor).filter(|cursor| view.view_kind == ViewKind::Changes && cursor.count > 0)
-}
 
 /// Selects a write, if there is one.
 pub fn select(ui: &Ui, id: Option<u64>) {

@@ -7,6 +7,7 @@ use trace::Stage;
 
 use super::{changes, message_step};
 use crate::host::{self, messages::Request};
+use crate::state::frame::transport;
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::{KeysAction, View, ViewAction};
@@ -27,10 +28,10 @@ fn show_latest(ui: &Ui) {
 
 /// Moves forward by one phase, stage, write or Raft message. The cluster runs only if the request has not got that far.
 pub fn next(ui: &Ui, session: &Session, view: &View) {
-    if let Some(cursor) = changes::cursor(view) {
+    if let Some(cursor) = transport::write_cursor(view) {
         return changes::select(ui, cursor.next);
     }
-    if message_step::applies(session, view) {
+    if transport::steps_by_message(session, view) {
         return message_step::next(ui, session);
     }
     next_phase(ui, session, view);
@@ -53,29 +54,13 @@ pub fn next_phase(ui: &Ui, session: &Session, view: &View) {
     }
 }
 
-/// Reports whether Back has an earlier step or Raft message to move to.
-pub fn can_go_back(session: &Session, view: &View) -> bool {
-    if let Some(cursor) = changes::cursor(view) {
-        cursor.previous.is_some()
-    } else if message_step::applies(session, view) {
-        message_step::previous(session, view).is_some()
-    } else {
-        previous_step(session, view).is_some()
-    }
-}
-
-/// Returns the step that Back moves to.
-fn previous_step(session: &Session, view: &View) -> Option<usize> {
-    session.path.steps.previous(view.stepper.cursor(&session.path).step?, view.stepper.stride)
-}
-
 /// Moves back by one phase, stage, write or Raft message.
 pub fn back(ui: &Ui, session: &Session, view: &View) {
-    if let Some(cursor) = changes::cursor(view) {
+    if let Some(cursor) = transport::write_cursor(view) {
         changes::select(ui, cursor.previous);
-    } else if message_step::applies(session, view) {
+    } else if transport::steps_by_message(session, view) {
         message_step::back(ui, session, view);
-    } else if let Some(index) = previous_step(session, view) {
+    } else if let Some(index) = transport::previous_step(session, view) {
         back_to(ui, session, index, view.stepper.stride);
     }
 }
@@ -106,9 +91,9 @@ pub fn until(stage: Stage) {
 /// Starts or stops Play. At the end of a request it starts over.
 pub fn toggle_play(ui: &Ui, session: &Session, view: &View) {
     let (steps, playing) = (&session.path.steps, view.stepper.playing);
-    if let Some(cursor) = changes::cursor(view) {
+    if let Some(cursor) = transport::write_cursor(view) {
         changes::select(ui, cursor.first.filter(|_| !playing && cursor.next.is_none()));
-    } else if message_step::applies(session, view) {
+    } else if transport::steps_by_message(session, view) {
         if !playing && session.in_real_time() {
             message_step::next(ui, session);
         }
@@ -131,7 +116,7 @@ pub fn resume(ui: &Ui, session: &Session, view: &View) {
     if !session.path.steps.finished {
         show_latest(ui);
     }
-    if !session.path.steps.finished || message_step::applies(session, view) {
+    if !session.path.steps.finished || transport::steps_by_message(session, view) {
         ui.stepper(StepperAction::Play(false));
     }
     host::run(Run::Go { speed: view.speed });

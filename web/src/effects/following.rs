@@ -6,10 +6,11 @@ use protocol::query::{Pipeline, Stride};
 use trace::Stage;
 use yew::prelude::*;
 
-use crate::actions::{apply, changes, hold, message_step, step};
+use crate::actions::{apply, changes, step};
 use crate::host;
 use crate::query::{self, use_query};
 use crate::state::components::api_server;
+use crate::state::frame::transport;
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::{View, ViewAction};
@@ -55,7 +56,7 @@ fn use_typed_commands(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRe
         || view.overview.example.is_some()
         || session.following.linked.is_some_and(|focus| focus.request.is_some())
         || session.at_breakpoint()
-        || in_progress && (session.paused() || hold::held(&session.now).is_some());
+        || in_progress && (session.paused() || session.held().is_some());
     // A lesson step that names a write's phase or stage is about the last write, whatever has been read since.
     let about_write = session.lesson.is_some()
         && match view.stepper.preselected() {
@@ -141,10 +142,10 @@ fn use_play(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandl
     let (steps, at) = (&session.path.steps, view.stepper.cursor(&session.path).step);
     let at_end = steps.finished && at == steps.passed.len().checked_sub(1);
     // In the Raft view, Play steps by message and has no end.
-    let message =
-        message_step::applies(session, view).then_some(session.paused().then_some(session.progress.event));
-    let done = message.is_none() && (at_end || at.is_none()) || hold::held(&session.now).is_some();
-    let write = changes::cursor(view);
+    let message = transport::steps_by_message(session, view)
+        .then_some(session.paused().then_some(session.progress.event));
+    let done = message.is_none() && (at_end || at.is_none()) || session.held().is_some();
+    let write = transport::write_cursor(view);
     // After the last write, Play waits for one interval: the selection may be on its way to the first.
     let done = done && write.is_none();
     let state =
@@ -161,7 +162,7 @@ fn use_play(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandl
             // Playback continues by itself, so it is not pending work.
             Timeout::new(delay, move || {
                 let Some((session, view)) = latest.borrow().clone() else { return };
-                if let Some(cursor) = changes::cursor(&view) {
+                if let Some(cursor) = transport::write_cursor(&view) {
                     ui.stepper(StepperAction::Play(cursor.next.is_some()));
                     return changes::select(&ui, cursor.next);
                 }

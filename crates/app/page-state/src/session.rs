@@ -9,7 +9,7 @@ use std::rc::Rc;
 use protocol::lesson::{Lesson, Track};
 use protocol::query::net::Messages;
 use protocol::query::replication::Replication;
-use protocol::query::{Cluster, Now, Path};
+use protocol::query::{Cluster, Held, Now, Path};
 use protocol::socket::RelayInfo;
 use protocol::view::Focus;
 use protocol::worker::{Cause, NoticeKind, Ownership};
@@ -314,6 +314,11 @@ impl Session {
     /// Returns the request that `path` describes.
     pub fn trace(&self) -> Option<TraceId> {
         Some(self.path.request.trace).filter(|trace| *trace != 0)
+    }
+
+    /// Returns the hold on the followed request.
+    pub fn held(&self) -> Option<&Held> {
+        self.now.holds.iter().find(|hold| hold.trace.is_some() && hold.trace == self.now.trace)
     }
 
     /// Returns a command that was entered while the cluster was paused and has not begun, with its terminal.

@@ -10,10 +10,12 @@ use yew::prelude::*;
 
 use self::breakpoints::Breakpoints;
 use self::status::Tone;
-use crate::actions::primary::{self, Primary};
-use crate::actions::{changes, message_step, step};
+use crate::actions::primary;
+use crate::actions::step;
 use crate::components::popover::use_popover;
 use crate::state::frame::FrameAction;
+use crate::state::frame::transport;
+use crate::state::frame::transport::primary::Primary;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::stepper::StepperAction;
 use crate::state::view::View;
@@ -50,15 +52,16 @@ pub fn transport(props: &Props) -> Html {
         Tone::Past => Some("past"),
         Tone::Failure => Some("bad"),
     };
-    let can_play =
-        !s.path.steps.passed.is_empty() || message_step::applies(s, v) || changes::cursor(v).is_some();
+    let can_play = !s.path.steps.passed.is_empty()
+        || transport::steps_by_message(s, v)
+        || transport::write_cursor(v).is_some();
     let toggle = t.s(if running { msg::CLOCK_PAUSE } else { msg::DO_RESUME });
     html! {
         <section class="transport" aria-label={t.s(msg::TRANSPORT_LABEL)}>
             <button
                 class="btn"
                 data-do="back"
-                disabled={!step::can_go_back(s, v)}
+                disabled={!transport::can_go_back(s, v)}
                 onclick={props.on_click(step::back)}
             >
                 { icon("left") }
@@ -156,8 +159,8 @@ fn options(props: &Props) -> Html {
         }
     };
     let toggle = open.clone();
-    let by_message = message_step::applies(s, v);
-    let by_write = changes::cursor(v).is_some();
+    let by_message = transport::steps_by_message(s, v);
+    let by_write = transport::write_cursor(v).is_some();
     let stride = if by_message {
         msg::STRIDE_MESSAGE
     } else if by_write {

@@ -1,6 +1,6 @@
 //! The status line: the current step, or else the state of the cluster.
 
-use crate::actions::{changes, hold};
+use crate::state::frame::transport;
 use crate::state::session::cluster_changes;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::stepper::Screen;
@@ -77,12 +77,12 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
         let (label, text) = raft::describe_scenario(t, progress);
         return Status { label, ..plain(text) };
     }
-    if let Some(held) = hold::held(&s.now) {
+    if let Some(held) = s.held() {
         let text = say!(t, msg::NOW_HELD_TEXT, stage = held.stage.name());
         return Status { label: t.s(msg::NOW_HELD).into(), ..plain(text) };
     }
     let stepping = s.paused() && (v.view_kind == ViewKind::Overview || !s.path.steps.finished)
-        || changes::cursor(v).is_some();
+        || transport::write_cursor(v).is_some();
     match (step, fault(t, s)) {
         (Some(step), _) if s.paused() && s.progress.at_breakpoint => {
             let span = s.now.now.as_ref().filter(|_| step.text.is_empty());
@@ -98,7 +98,7 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
 
 /// Gives the position in the followed request. Overview's panel says the rest; other views get the stage's sentence.
 fn step(t: T, s: &Session, v: &View) -> Option<Status> {
-    if let Some(cursor) = changes::cursor(v) {
+    if let Some(cursor) = transport::write_cursor(v) {
         let label = say!(t, msg::NOW_PLACE, n = num(cursor.number as u64), of = num(cursor.count as u64));
         return Some(Status { label, text: String::new(), tone: Tone::Present });
     }

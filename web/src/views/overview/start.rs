@@ -4,12 +4,13 @@ use i18n::{Msg, msg, say};
 use protocol::ViewKind;
 use yew::prelude::*;
 
-use crate::actions::primary::{self, Primary};
+use crate::actions::primary;
 use crate::actions::{apply, example, lesson, upload};
 use crate::components::popover::{MenuHandle, use_menu};
 use crate::host;
 use crate::state::components::files::upload::Target;
 use crate::state::components::lesson::course::NextLesson;
+use crate::state::frame::transport::primary::Primary;
 use crate::state::session::Session;
 use crate::state::view::{Panel, Subject, View, ViewAction};
 use crate::state::views::bytes::BytesAction;

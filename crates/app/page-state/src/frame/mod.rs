@@ -1,5 +1,7 @@
 //! State of the frame around the views: the dock's tabs and sizes, the timeline and presenter mode.
 
+pub mod transport;
+
 use protocol::{TermId, ViewKind};
 
 /// Below this window width, in px, a lesson is above the main area.

@@ -23,6 +23,7 @@ use crate::components::glossary::Prose;
 use crate::components::placement::placement;
 use crate::components::size::Size;
 use crate::state::Ptr;
+use crate::state::frame::transport;
 use crate::state::highlight::{HighlightAction, use_highlight};
 use crate::state::session::cluster_changes::newest_leader;
 use crate::state::stepper::{self, Position, Screen, StepperAction};
@@ -301,7 +302,7 @@ fn interventions(scene: &Scene) -> Html {
     let leader = newest_leader(&scene.cluster).map(|m| m.name.clone());
     html! {
         <div class="row wrap">
-            if let Some(stage) = hold::next_holdable(&scene.path.steps).filter(|_| !scene.path.request.held) {
+            if let Some(stage) = transport::next_holdable(&scene.path.steps).filter(|_| !scene.path.request.held) {
                 <button
                     class="btn sm"
                     data-do="hold"

@@ -1,0 +1,177 @@
+//! What the primary button does next.
+
+use protocol::TermId;
+use trace::{Phase, Stage};
+
+use super::{steps_by_message, write_cursor};
+use crate::session::Session;
+use crate::view::View;
+use crate::views::raft::scenario::Step;
+
+/// The primary button's action, or the reason that it is disabled.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Primary {
+    /// Moves to the next step, which is unknown while a response is in transit.
+    Next(Option<(Stage, Phase)>),
+    /// Selects the next write in Changes.
+    NextWrite,
+    /// Runs until the next Raft message is sent.
+    NextMessage,
+    /// Begins this step of the Raft scenario.
+    ScenarioStep(Step),
+    /// Resumes the step of the scenario that the user has paused.
+    ScenarioResume,
+    /// Disabled: a step of the scenario is running.
+    ScenarioRunning,
+    /// Releases the followed request from its hold.
+    Release,
+    /// Follows a command that was entered in this terminal while the cluster was paused.
+    Follow(TermId),
+    /// Moves a rewound cluster to its furthest event.
+    ReturnToNow,
+    /// Runs this command, which reads what the followed request wrote.
+    ReadBack(String),
+    /// Resumes the paused cluster.
+    Resume,
+    /// Applies the editor's manifest, or runs its script.
+    Apply,
+    /// Disabled: a manifest cannot be applied without an API server.
+    NoApiServer,
+    /// Disabled: no write follows the selected one yet.
+    LastWrite,
+    /// Disabled: a step is in progress.
+    Busy,
+    /// Disabled: the engine or the cluster is loading.
+    Loading,
+}
+
+impl Primary {
+    /// Determines the button's action from the current state.
+    pub fn of(s: &Session, v: &View) -> Primary {
+        let steps = &s.path.steps;
+        let next = v.stepper.next_step(&s.path);
+        let at_newest = next == Some(steps.passed.len());
+        let in_progress = next.is_some() && !steps.finished;
+        let apply = if v.editor.doc.is_script() || s.has_api_server() {
+            Primary::Apply
+        } else {
+            Primary::NoApiServer
+        };
+        let by_message = steps_by_message(s, v);
+        match (s.pending_command(), next.and_then(|next| steps.at(next))) {
+            _ if !s.is_usable() => Primary::Loading,
+            _ if s.stepping() => Primary::Busy,
+            _ if let Some(action) = Primary::in_scenario(s, v) => action,
+            _ if let Some(cursor) = write_cursor(v) => match cursor.next {
+                Some(_) => Primary::NextWrite,
+                None if s.is_rewound() => Primary::ReturnToNow,
+                None if s.paused() => Primary::Resume,
+                None => Primary::LastWrite,
+            },
+            _ if at_newest && s.held().is_some() => Primary::Release,
+            _ if by_message && (!s.is_rewound() || v.raft.message_stops.contains(&s.progress.event)) => {
+                Primary::NextMessage
+            }
+            _ if by_message => Primary::ReturnToNow,
+            (_, step) if in_progress => Primary::Next(step),
+            (Some((term, _)), _) => Primary::Follow(term),
+            _ if s.is_rewound() => Primary::ReturnToNow,
+            (_, Some(step)) => Primary::Next(Some(step)),
+            _ if v.editor.doc.edited => apply,
+            _ if let Some(command) = s.path.read_back.clone() => Primary::ReadBack(command),
+            _ if s.paused() && next.is_some() => Primary::Resume,
+            _ => apply,
+        }
+    }
+
+    fn in_scenario(s: &Session, v: &View) -> Option<Primary> {
+        let progress = v.raft.active_scenario()?;
+        Some(match progress.is_running() {
+            _ if s.is_rewound() => Primary::ReturnToNow,
+            true if s.paused() => Primary::ScenarioResume,
+            true => Primary::ScenarioRunning,
+            false => Primary::ScenarioStep(progress.step()?),
+        })
+    }
+
+    /// Reports whether the button moves forward by a step, which the right arrow key also does.
+    pub fn is_step(&self) -> bool {
+        matches!(
+            self,
+            Primary::Next(_)
+                | Primary::NextWrite
+                | Primary::LastWrite
+                | Primary::NextMessage
+                | Primary::ScenarioStep(_)
+        )
+    }
+
+    /// Reports whether the button is disabled only until a step ends.
+    pub fn is_waiting(&self) -> bool {
+        matches!(self, Primary::Busy | Primary::LastWrite | Primary::ScenarioRunning)
+    }
+
+    /// Reports whether the button has no action, even if only until a step ends.
+    pub fn is_disabled(&self) -> bool {
+        self.is_waiting() || matches!(self, Primary::NoApiServer | Primary::Loading)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use protocol::query::{Path, Stride};
+    use protocol::{Mode, RunProgress};
+
+    use super::*;
+    use crate::Ptr;
+    use crate::fixtures::{self, GET, path};
+    use crate::session::{Lifecycle, Timeline};
+    use crate::stepper::{Position, StepperAction};
+
+    const READ_INDEX: Option<(Stage, Phase)> = Some((Stage::ReadIndex, Phase::ReadIndex));
+
+    fn session(path: Path) -> Session {
+        Session { lifecycle: Lifecycle::Ready, path: Ptr::new(path), ..Session::default() }
+    }
+
+    fn primary(path: Path, actions: &[StepperAction]) -> Primary {
+        let mut view = View::new("~/a.yaml", "");
+        actions.iter().for_each(|action| view.stepper.apply(*action));
+        Primary::of(&session(path), &view)
+    }
+
+    #[test]
+    fn next_leads_to_the_next_phase_or_stage() {
+        let (begin, route) = (StepperAction::Begin(None), Primary::Next(Some(GET[3])));
+        assert_eq!(primary(path(&GET, None), &[begin]), route);
+        let http = StepperAction::Go(None, Position::Stage(Stage::Http));
+        assert_eq!(primary(path(&GET, None), &[http]), route);
+        let by_stage = StepperAction::Stride(Stride::Stage);
+        assert_eq!(primary(path(&GET, None), &[by_stage, begin]), Primary::Next(Some(GET[1])));
+        assert_eq!(primary(path(&GET[..4], READ_INDEX), &[]), Primary::Next(READ_INDEX));
+    }
+
+    #[test]
+    fn a_scenario_takes_precedence_over_the_followed_request() {
+        let primary = |boundaries: &[u64], mode, newest| {
+            let timeline = Timeline { newest, ..Timeline::default() };
+            let progress = RunProgress { mode, ..RunProgress::default() };
+            let mut view = View::new("~/a.yaml", "");
+            view.raft.scenario = Some(fixtures::progress(boundaries));
+            Primary::of(&Session { progress, timeline, ..session(path(&GET[..4], READ_INDEX)) }, &view)
+        };
+        assert_eq!(primary(&[0], Mode::RealTime { speed: 100 }, 0), Primary::ScenarioRunning);
+        assert_eq!(primary(&[0], Mode::Paused, 0), Primary::ScenarioResume);
+        assert_eq!(primary(&[0; 2], Mode::Paused, 0), Primary::ScenarioStep(Step::AwaitElection));
+        assert_eq!(primary(&[0; 2], Mode::Paused, 9), Primary::ReturnToNow);
+        assert_eq!(primary(&[0; 6], Mode::Paused, 0), Primary::Next(READ_INDEX));
+    }
+
+    #[test]
+    fn a_finished_write_offers_its_read() {
+        assert_eq!(primary(Path::default(), &[]), Primary::Apply);
+        assert_eq!(primary(path(&GET, None), &[]), Primary::Resume);
+        let write = Path { read_back: Some("etcdctl get /a".into()), ..path(&GET, None) };
+        assert_eq!(primary(write, &[]), Primary::ReadBack("etcdctl get /a".into()));
+    }
+}
