@@ -1,4 +1,4 @@
-//! Values for the tests of this crate and of the page.
+//! Values for the tests of this crate.
 
 use protocol::query::{
     Cluster, Link, Member, Path, Pipeline, Process, RaftRole, Request, RequestStep, StageSpan, Steps,

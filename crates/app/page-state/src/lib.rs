@@ -6,8 +6,8 @@
 #![warn(missing_docs)]
 
 pub mod components;
-#[doc(hidden)]
-pub mod fixtures;
+#[cfg(test)]
+mod fixtures;
 pub mod frame;
 pub mod highlight;
 pub mod inspected;

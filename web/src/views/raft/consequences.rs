@@ -117,15 +117,28 @@ pub fn of_process(t: T, cluster: &Cluster, name: &str) -> &'static str {
 
 #[cfg(test)]
 mod tests {
+    use protocol::query::Process;
     use protocol::query::RaftRole::{Follower, Leader};
 
     use super::*;
-    use crate::state::fixtures::cluster;
     use i18n::Lang;
+
+    /// Returns three connected members, of which m1 leads.
+    fn cluster() -> Cluster {
+        let (names, mut cluster) = (["m1", "m2", "m3"], Cluster::default());
+        for (name, role) in names.into_iter().zip([Leader, Follower, Follower]) {
+            cluster.members.push(Member { name: name.into(), role, term: 2, ..Member::default() });
+            cluster.processes.push(Process { name: name.into(), ..Process::default() });
+            for peer in names.into_iter().filter(|peer| *peer != name) {
+                cluster.links.push(Link { from: name.into(), to: peer.into(), ..Link::default() });
+            }
+        }
+        cluster
+    }
 
     /// Previews an action on member `n`. m1 leads, and its link to m3 has this delay and loss.
     fn preview(action: Action, n: usize, (delay, loss): (u64, u16)) -> String {
-        let mut cluster = cluster(&[(Leader, 2), (Follower, 2), (Follower, 2)], &[]);
+        let mut cluster = cluster();
         (cluster.links[1].delay, cluster.links[1].loss) = (delay, loss);
         of_action(T(Lang::En), Network { cluster: &cluster, holds: &[] }, &cluster.members[n - 1], action).1
     }
@@ -145,7 +158,7 @@ mod tests {
 
     #[test]
     fn an_election_over_a_degraded_link_is_not_promised() {
-        let mut cluster = cluster(&[(Leader, 2), (Follower, 2), (Follower, 2)], &[]);
+        let mut cluster = cluster();
         // From m2 to m3.
         cluster.links[3].loss = 700;
         let network = Network { cluster: &cluster, holds: &[] };
