@@ -64,12 +64,6 @@ pub fn pause_for_command(ui: &Ui, term: u32, stride: Stride, running: bool) -> R
     step::follow_next_command(ui, term, stride)
 }
 
-/// Returns whether the awaited command sent a request, or `None` until that is known.
-pub fn sent_request(s: &Session) -> Option<bool> {
-    let (term, started) = s.following.awaited?;
-    (started && s.paused()).then(|| s.now.trace.is_some() || s.busy(term))
-}
-
 /// Follows a command that was entered while the cluster was paused.
 pub fn follow_command(ui: &Ui, term: u32, stride: Stride) {
     host::run(step::follow_next_command(ui, term, stride));

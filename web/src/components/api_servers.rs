@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::actions::{cluster, step};
 use crate::state::Ptr;
-use crate::state::components::api_server;
+use crate::state::following::{self, ServerRequest};
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
 use crate::state::views::watch_cache::CacheAction;
@@ -74,16 +74,15 @@ pub fn bar(ui: &Ui, session: &Session, view: &View, requests: Ptr<Vec<Request>>)
 
 /// Returns the handler that selects a server. A view of a request then shows the user's latest to it, or none.
 fn choose(ui: &Ui, session: &Session, view: &View, requests: Ptr<Vec<Request>>) -> Callback<usize> {
-    let (ui, cluster) = (ui.clone(), session.cluster.clone());
-    let (shows_request, shown) = (api_server::shows_request(view), session.path.request.server.clone());
+    let decide = |server: &ApiServer| following::for_server(session, view, &requests, &server.process.name);
+    let decisions: Vec<_> = session.cluster.apiservers.iter().map(decide).collect();
+    let ui = ui.clone();
     Callback::from(move |index: usize| {
         ui.view.dispatch(ViewAction::ApiServer(index));
-        let name = cluster.apiservers.get(index).map(|server| &server.process.name);
-        if shows_request && shown.as_ref() != name {
-            match requests.iter().find(|request| request.server.as_ref() == name) {
-                Some(request) => step::follow(&ui, request.trace),
-                None => step::unfollow(&ui),
-            }
+        match decisions[index] {
+            ServerRequest::Keep => {}
+            ServerRequest::Follow(trace) => step::follow(&ui, trace),
+            ServerRequest::Unfollow => step::unfollow(&ui),
         }
     })
 }

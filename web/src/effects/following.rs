@@ -1,15 +1,15 @@
-//! Decides which request is followed, and drives Play.
+//! Follows the request that [`following`] decides on, and drives Play.
 
 use gloo::timers::callback::Timeout;
 use protocol::Run;
-use protocol::query::{Pipeline, Stride};
-use trace::Stage;
+use protocol::query::Stride;
 use yew::prelude::*;
 
 use crate::actions::{apply, changes, step};
 use crate::host;
 use crate::query::{self, use_query};
 use crate::state::components::api_server;
+use crate::state::following::{self, Awaited, Candidate, Decision};
 use crate::state::frame::transport;
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
@@ -23,19 +23,6 @@ const SETTLE: u32 = 100;
 const PLAY_PHASE: u32 = 3000;
 const PLAY_STAGE: u32 = 1500;
 
-const READ_STAGES: [Stage; 7] = [
-    Stage::Route,
-    Stage::CacheWait,
-    Stage::CacheRead,
-    Stage::ReadIndex,
-    Stage::Range,
-    Stage::Decrypt,
-    Stage::Deserialize,
-];
-
-/// The programs whose commands "Step commands" pauses.
-const CLIENTS: [&str; 3] = ["kubectl", "etcdctl", "curl"];
-
 /// Follows typed commands and breakpoints, and steps while Play is on.
 #[hook]
 pub fn use_following(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>) {
@@ -46,54 +33,36 @@ pub fn use_following(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRed
     use_play(ui, session, view);
 }
 
-/// Follows the request of each typed command, unless another request is being stepped or held, or the command only
-/// prepares an example.
+/// Performs the [`Decision`] about the request of each typed command.
 #[hook]
 fn use_typed_commands(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>) {
-    let in_progress = session.trace().is_some() && !session.path.steps.finished;
-    let occupied = session.stepping()
-        || session.is_rewound()
-        || view.overview.example.is_some()
-        || session.following.linked.is_some_and(|focus| focus.request.is_some())
-        || session.at_breakpoint()
-        || in_progress && (session.paused() || session.held().is_some());
-    // A lesson step that names a write's phase or stage is about the last write, whatever has been read since.
-    let about_write = session.lesson.is_some()
-        && match view.stepper.preselected() {
-            Some(Position::Stage(stage)) => !READ_STAGES.contains(&stage),
-            Some(Position::Phase(phase)) => Pipeline::Read.position(phase).is_none(),
-            _ => false,
-        };
-    let requests = use_query(about_write.then(query::user_requests)).found().unwrap_or_default();
-    let last_write = requests.iter().find(|r| r.write && r.client.is_user()).map(|r| r.trace);
-    let wanted = if about_write { last_write } else { session.now.typed };
+    let requests = use_query(following::is_about_write(session, view).then(query::user_requests));
+    let candidate = Candidate::of(session, view, &requests.found().unwrap_or_default());
     let handled = use_mut_ref(|| None);
-    let (ui, shown, stepping) = (ui.clone(), session.following.trace, session.stepping());
-    use_effect_with(
-        (session.cluster_number, wanted, occupied, stepping),
-        move |&(cluster, wanted, occupied, stepping)| {
-            let request = Some((cluster, wanted));
-            if wanted == shown || occupied && !stepping {
-                handled.replace(request);
+    let (ui, shown) = (ui.clone(), session.following.trace);
+    use_effect_with(candidate, move |&candidate| {
+        let decision = candidate.decide(shown, *handled.borrow());
+        let timer = match decision {
+            Decision::Follow(trace) => Some(host::timeout(SETTLE, move || {
+                handled.replace(Some(candidate));
+                step::follow(&ui, trace);
+            })),
+            Decision::Dismiss => {
+                handled.replace(Some(candidate));
+                None
             }
-            let new = wanted.filter(|_| !occupied && *handled.borrow() != request);
-            let timer = new.map(|trace| {
-                host::timeout(SETTLE, move || {
-                    handled.replace(request);
-                    step::follow(&ui, trace);
-                })
-            });
-            move || drop(timer)
-        },
-    );
+            Decision::Wait => None,
+        };
+        move || drop(timer)
+    });
 }
 
 /// Shows the stage at which a breakpoint has paused the cluster, whichever step was selected before.
 #[hook]
 fn use_breakpoints(ui: &Ui, session: &UseReducerHandle<Session>) {
-    let (ui, trace) = (ui.clone(), session.now.trace);
-    use_effect_with(session.at_breakpoint().then_some(session.progress.event), move |hit| {
-        if let Some(trace) = hit.and(trace) {
+    let (ui, trace) = (ui.clone(), following::breakpoint(session));
+    use_effect_with(session.at_breakpoint().then_some(session.progress.event), move |_| {
+        if let Some(trace) = trace {
             // A command to follow an earlier request may still be on its way to the engine.
             step::follow(&ui, trace);
             ui.stepper(StepperAction::Go(None, Position::Latest));
@@ -121,15 +90,15 @@ fn use_step_commands(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRed
     use_effect_with((ui.clone(), options), |(ui, options)| {
         let (ui, options) = (ui.clone(), *options);
         terminals::before_command(move |(term, line): (u32, String)| {
-            let (stride, running) = options.filter(|_| CLIENTS.iter().any(|client| line.contains(client)))?;
+            let (stride, running) = options.filter(|_| following::is_stepped(&line))?;
             Some(apply::pause_for_command(&ui, term, stride, running))
         });
     });
     let (ui, speed) = (ui.clone(), view.speed);
-    use_effect_with(apply::sent_request(session), move |sent| {
-        if let Some(sent) = sent {
+    use_effect_with(following::awaited(session), move |awaited| {
+        if let Some(awaited) = *awaited {
             ui.session.dispatch(SessionAction::Await(None));
-            if !sent {
+            if awaited == Awaited::NoRequest {
                 host::run(Run::Go { speed });
             }
         }

@@ -8,6 +8,7 @@
 pub mod components;
 #[cfg(test)]
 mod fixtures;
+pub mod following;
 pub mod frame;
 pub mod highlight;
 pub mod inspected;

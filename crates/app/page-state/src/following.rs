@@ -1,0 +1,198 @@
+//! Decides which request the page shows, when the user has not picked one.
+//!
+//! | After | The page shows | Decided by |
+//! |---|---|---|
+//! | A typed command | Its request, unless the user is occupied with another | [`Candidate`] |
+//! | A command under "Step commands" | Its request, paused at the start | [`is_stepped`], [`awaited`] |
+//! | A breakpoint | The request that reached it | [`breakpoint`] |
+//! | Selecting an API server | The user's latest request to it | [`for_server`] |
+
+use protocol::TraceId;
+use protocol::query::{Pipeline, Request};
+use trace::Stage;
+
+use crate::components::api_server;
+use crate::session::Session;
+use crate::stepper::Position;
+use crate::view::View;
+
+/// The programs whose commands "Step commands" pauses.
+const CLIENTS: [&str; 3] = ["kubectl", "etcdctl", "curl"];
+
+/// Whether a new request may replace the one on screen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Attention {
+    /// It may.
+    Free,
+    /// That depends on where the step in progress ends.
+    Stepping,
+    /// It may not.
+    Occupied,
+}
+
+impl Attention {
+    fn of(session: &Session, view: &View) -> Attention {
+        let in_progress = session.trace().is_some() && !session.path.steps.finished;
+        let is_stopped =
+            session.at_breakpoint() || in_progress && (session.paused() || session.held().is_some());
+        let is_linked = session.following.linked.is_some_and(|focus| focus.request.is_some());
+        // An example ends as its last command is typed. The earlier ones only prepare that.
+        let is_preparing = view.overview.example.is_some();
+        if session.stepping() {
+            Attention::Stepping
+        } else if is_stopped || is_linked || is_preparing || session.is_rewound() {
+            Attention::Occupied
+        } else {
+            Attention::Free
+        }
+    }
+}
+
+/// The request of a typed command, which may replace the one on screen. The page calls [`Candidate::decide`] whenever
+/// this value changes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Candidate {
+    /// The number of its cluster, because trace IDs repeat in each.
+    cluster: u32,
+    trace: Option<TraceId>,
+    attention: Attention,
+}
+
+/// What to do with a [`Candidate`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Decision {
+    /// Show this request. The candidate then counts as handled.
+    Follow(TraceId),
+    /// Keep what is shown, and count the candidate as handled, so that it does not take over later.
+    Dismiss,
+    /// Do nothing.
+    Wait,
+}
+
+impl Candidate {
+    /// Returns the current candidate. `user_requests`, newest first, are needed only if [`is_about_write`].
+    pub fn of(session: &Session, view: &View, user_requests: &[Request]) -> Candidate {
+        let trace = if is_about_write(session, view) {
+            user_requests.iter().find(|r| r.write && r.client.is_user()).map(|r| r.trace)
+        } else {
+            session.now.typed
+        };
+        Candidate { cluster: session.cluster_number, trace, attention: Attention::of(session, view) }
+    }
+
+    /// Decides whether to replace the request that is `shown`. `handled` is the last candidate that was followed or
+    /// dismissed: its request is not offered again, so the user can pick another.
+    pub fn decide(self, shown: Option<TraceId>, handled: Option<Candidate>) -> Decision {
+        let is_new = handled.is_none_or(|last| (last.cluster, last.trace) != (self.cluster, self.trace));
+        match (self.attention, self.trace) {
+            _ if self.trace == shown => Decision::Dismiss,
+            (Attention::Occupied, _) => Decision::Dismiss,
+            (Attention::Free, Some(trace)) if is_new => Decision::Follow(trace),
+            (Attention::Free | Attention::Stepping, _) => Decision::Wait,
+        }
+    }
+}
+
+/// Reports whether a lesson's step names a phase or stage of a write. It is then about the last write, whatever has
+/// been read since.
+pub fn is_about_write(session: &Session, view: &View) -> bool {
+    session.lesson.is_some()
+        && match view.stepper.preselected() {
+            Some(Position::Stage(stage)) => !is_read_stage(stage),
+            Some(Position::Phase(phase)) => Pipeline::Read.position(phase).is_none(),
+            _ => false,
+        }
+}
+
+/// Reports whether a stage is part of fetching stored data. The match has no wildcard, so a new stage must be listed.
+fn is_read_stage(stage: Stage) -> bool {
+    match stage {
+        Stage::Route
+        | Stage::CacheWait
+        | Stage::CacheRead
+        | Stage::ReadIndex
+        | Stage::Range
+        | Stage::Decrypt
+        | Stage::Deserialize => true,
+        Stage::Kubectl
+        | Stage::Etcdctl
+        | Stage::Http
+        | Stage::Authn
+        | Stage::Authz
+        | Stage::Decode
+        | Stage::Default
+        | Stage::Mutate
+        | Stage::Strategy
+        | Stage::Validate
+        | Stage::Admit
+        | Stage::Storage
+        | Stage::Convert
+        | Stage::Codec
+        | Stage::Transformer
+        | Stage::ClientTxn
+        | Stage::Propose
+        | Stage::Append
+        | Stage::Quorum
+        | Stage::Commit
+        | Stage::Apply
+        | Stage::Mvcc
+        | Stage::DbPage
+        | Stage::TxnResponse
+        | Stage::Response
+        | Stage::EtcdWatch
+        | Stage::Reflector
+        | Stage::WatchCache
+        | Stage::Watcher => false,
+    }
+}
+
+/// Returns the request that has paused the cluster at a breakpoint. It replaces whichever is shown.
+pub fn breakpoint(session: &Session) -> Option<TraceId> {
+    session.now.trace.filter(|_| session.at_breakpoint())
+}
+
+/// Reports whether "Step commands" pauses the cluster for a command line. This is a guess from its text, which
+/// [`awaited`] corrects if no request follows.
+pub fn is_stepped(line: &str) -> bool {
+    CLIENTS.iter().any(|client| line.contains(client))
+}
+
+/// What has become of a command for which a running cluster was paused.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Awaited {
+    /// It has sent a request, or is still running. The cluster stays paused.
+    Followed,
+    /// It has ended without a request. The cluster resumes.
+    NoRequest,
+}
+
+/// Returns what has become of the awaited command, or `None` until that is known.
+pub fn awaited(session: &Session) -> Option<Awaited> {
+    let (term, entered) = session.following.awaited?;
+    let is_followed = session.now.trace.is_some() || session.busy(term);
+    (entered && session.paused()).then_some(if is_followed { Awaited::Followed } else { Awaited::NoRequest })
+}
+
+/// What selecting an API server does to the request on screen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ServerRequest {
+    /// The view shows no request, or one to that server.
+    Keep,
+    /// Show this one, the user's latest to that server.
+    Follow(TraceId),
+    /// Show none, because the user has sent none to that server.
+    Unfollow,
+}
+
+/// Decides what to show if the API server whose process is `name` is selected. `user_requests` are newest first.
+pub fn for_server(session: &Session, view: &View, user_requests: &[Request], name: &str) -> ServerRequest {
+    let received = |request: &Request| request.server.as_deref() == Some(name);
+    if !api_server::shows_request(view) || received(&session.path.request) {
+        return ServerRequest::Keep;
+    }
+    let latest = user_requests.iter().find(|request| received(request));
+    latest.map_or(ServerRequest::Unfollow, |request| ServerRequest::Follow(request.trace))
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,188 @@
+use protocol::query::{Held, Now};
+use protocol::view::Focus;
+use protocol::{Mode, ViewKind};
+use trace::{Client, Phase};
+
+use super::Decision::{Dismiss, Follow, Wait};
+use super::*;
+use crate::Ptr;
+use crate::fixtures::{GET, path};
+use crate::stepper::StepperAction;
+use crate::views::overview::example::{Example, Progress};
+
+const RUNNING: Mode = Mode::RealTime { speed: 1000 };
+
+/// Returns a session that shows the finished request 7, and in which a typed command has sent request 8.
+fn finished(mode: Mode) -> Session {
+    let now = Ptr::new(Now { trace: Some(7), typed: Some(8), ..Now::default() });
+    let mut session = Session { now, path: Ptr::new(path(&GET, None)), ..Session::default() };
+    (session.progress.mode, session.following.trace) = (mode, Some(7));
+    session
+}
+
+/// Like [`finished`], before the response to request 7.
+fn unfinished(mode: Mode) -> Session {
+    Session { path: Ptr::new(path(&GET[..4], Some(GET[4]))), ..finished(mode) }
+}
+
+fn view() -> View {
+    View::new("~/a.yaml", "")
+}
+
+fn candidate(session: &Session) -> Candidate {
+    Candidate::of(session, &view(), &[])
+}
+
+fn decide(session: &Session) -> Decision {
+    candidate(session).decide(session.following.trace, None)
+}
+
+#[test]
+fn the_request_of_a_typed_command_is_followed() {
+    assert_eq!(decide(&finished(RUNNING)), Follow(8));
+    assert_eq!(decide(&finished(Mode::Paused)), Follow(8));
+    assert_eq!(decide(&unfinished(RUNNING)), Follow(8));
+    assert_eq!(decide(&Session { path: Ptr::default(), ..finished(Mode::Paused) }), Follow(8));
+}
+
+#[test]
+fn a_command_without_a_request_changes_nothing() {
+    assert_eq!(decide(&Session { now: Ptr::default(), ..finished(RUNNING) }), Wait);
+}
+
+#[test]
+fn the_request_on_screen_does_not_start_over() {
+    for mode in [RUNNING, Mode::Fast] {
+        assert_eq!(candidate(&finished(mode)).decide(Some(8), None), Dismiss);
+    }
+}
+
+#[test]
+fn a_request_is_offered_once_in_each_cluster() {
+    let handled = Some(candidate(&unfinished(Mode::Paused)));
+    let decide = |session| candidate(&session).decide(Some(7), handled);
+    assert_eq!(decide(finished(RUNNING)), Wait);
+    assert_eq!(decide(Session { cluster_number: 1, ..finished(RUNNING) }), Follow(8));
+    let now = Ptr::new(Now { typed: Some(9), ..Now::default() });
+    assert_eq!(decide(Session { now, ..finished(RUNNING) }), Follow(9));
+}
+
+#[test]
+fn a_step_in_progress_postpones_the_decision() {
+    let mut session = finished(Mode::Fast);
+    assert_eq!(decide(&session), Wait);
+    assert_ne!(candidate(&session), candidate(&finished(Mode::Paused)));
+    session.timeline.newest = 1;
+    assert_eq!(decide(&session), Wait);
+}
+
+#[test]
+fn a_request_that_is_being_stepped_through_stays() {
+    assert_eq!(decide(&unfinished(Mode::Paused)), Dismiss);
+}
+
+#[test]
+fn a_held_request_stays() {
+    let with_hold_on = |trace| {
+        let session = unfinished(RUNNING);
+        let holds = vec![Held { trace, stage: Stage::Response, process: None, waiting: Vec::new() }];
+        decide(&Session { now: Ptr::new(Now { holds, ..(*session.now).clone() }), ..session })
+    };
+    assert_eq!([Some(7), Some(6), None].map(with_hold_on), [Dismiss, Follow(8), Follow(8)]);
+}
+
+#[test]
+fn a_command_in_the_past_is_not_followed() {
+    let mut session = finished(RUNNING);
+    session.timeline.newest = 1;
+    assert_eq!(decide(&session), Dismiss);
+}
+
+#[test]
+fn the_request_that_a_link_names_stays() {
+    let linked_to = |request| {
+        let mut session = finished(RUNNING);
+        session.following.linked = Some(Focus { request, ..Focus::default() });
+        decide(&session)
+    };
+    assert_eq!([Some(7), None].map(linked_to), [Dismiss, Follow(8)]);
+}
+
+#[test]
+fn a_command_that_prepares_an_example_is_not_followed() {
+    let mut view = view();
+    view.overview.example = Some(Progress::new(Example::Deployment, 1));
+    assert_eq!(Candidate::of(&finished(RUNNING), &view, &[]).decide(Some(7), None), Dismiss);
+}
+
+#[test]
+fn a_breakpoint_takes_precedence_until_the_cluster_resumes() {
+    let mut session = finished(Mode::Paused);
+    assert_eq!(breakpoint(&session), None);
+    session.progress.at_breakpoint = true;
+    assert_eq!((breakpoint(&session), decide(&session)), (Some(7), Dismiss));
+    session.progress.mode = RUNNING;
+    assert_eq!((breakpoint(&session), decide(&session)), (None, Follow(8)));
+}
+
+#[test]
+fn a_lesson_step_about_a_write_shows_the_users_last_write() {
+    let request = |trace, write, client| Request { trace, write, client, ..Request::default() };
+    let requests = [
+        request(8, false, Client::Kubectl),
+        request(6, true, Client::Component("kubelet".into())),
+        request(5, true, Client::Kubectl),
+        request(4, true, Client::Kubectl),
+    ];
+    let decide = |session: &Session, trace, position| {
+        let mut view = view();
+        view.stepper.apply(StepperAction::Go(trace, position));
+        Candidate::of(session, &view, &requests).decide(Some(7), None)
+    };
+    let lesson = Session { lesson: Some(Ptr::default()), ..finished(RUNNING) };
+    let encode = Position::Phase(Phase::Encode);
+    assert_eq!(decide(&lesson, None, encode), Follow(5));
+    assert_eq!(decide(&lesson, None, Position::Stage(Stage::Codec)), Follow(5));
+    assert_eq!(decide(&lesson, None, Position::Phase(Phase::Range)), Follow(8));
+    assert_eq!(decide(&lesson, None, Position::Stage(Stage::Decrypt)), Follow(8));
+    // The learner has selected the phase, or a link has.
+    assert_eq!(decide(&lesson, Some(7), encode), Follow(8));
+    assert_eq!(decide(&finished(RUNNING), None, encode), Follow(8));
+}
+
+#[test]
+fn only_lines_that_name_a_client_are_stepped() {
+    let lines = ["cat a.yaml | kubectl apply -f -", "etcdctl get a", "curl $URL", "ls"];
+    assert_eq!(lines.map(is_stepped), [true, true, true, false]);
+}
+
+#[test]
+fn the_cluster_resumes_if_the_awaited_command_ends_without_a_request() {
+    let entered = |entered, mut session: Session| {
+        session.following.awaited = Some((1, entered));
+        awaited(&session)
+    };
+    assert_eq!(awaited(&finished(Mode::Paused)), None);
+    assert_eq!(entered(false, finished(Mode::Paused)), None);
+    assert_eq!(entered(true, finished(Mode::Fast)), None);
+    assert_eq!(entered(true, finished(Mode::Paused)), Some(Awaited::Followed));
+    let mut silent = Session { now: Ptr::default(), ..finished(Mode::Paused) };
+    assert_eq!(entered(true, silent.clone()), Some(Awaited::NoRequest));
+    silent.terminals.running.insert(1, ("kubectl apply -f -".into(), 0));
+    assert_eq!(entered(true, silent), Some(Awaited::Followed));
+}
+
+#[test]
+fn selecting_a_server_shows_the_latest_request_to_it() {
+    let request =
+        |(trace, server): (_, &str)| Request { trace, server: Some(server.into()), ..Request::default() };
+    let requests = [(8, "a"), (7, "a"), (6, "b"), (5, "b")].map(request);
+    let mut shown = path(&GET, None);
+    shown.request = requests[1].clone();
+    let session = Session { path: Ptr::new(shown), ..finished(RUNNING) };
+    let select = |view_kind, name| for_server(&session, &View { view_kind, ..view() }, &requests, name);
+    assert_eq!(select(ViewKind::Overview, "a"), ServerRequest::Keep);
+    assert_eq!(select(ViewKind::Overview, "b"), ServerRequest::Follow(6));
+    assert_eq!(select(ViewKind::Overview, "c"), ServerRequest::Unfollow);
+    assert_eq!(select(ViewKind::Keys, "b"), ServerRequest::Keep);
+}
