@@ -2,6 +2,15 @@
 //!
 //! [`session`] is what the worker has reported, [`view`] what is open and selected, and [`highlight`] the highlighted
 //! field. [`query`] gets each view its data.
+//!
+//! # What belongs here
+//!
+//! State, the actions that change it, and the decisions that follow from it, such as which request is shown
+//! ([`following`]). What is true of the cluster belongs in `explain`, wording in `i18n`, and geometry and markup in
+//! `web`, even if the code is pure.
+//!
+//! [`views`], [`components`], [`frame`] and [`teach`] match the folders of `web/src`. Each view has a struct and an
+//! action of its own. [`view::View`] combines them, and applies the effects of one on another.
 
 #![warn(missing_docs)]
 
