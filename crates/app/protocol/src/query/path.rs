@@ -73,6 +73,8 @@ pub struct StageSpan {
     pub after: Option<u32>,
     /// The number of leaf fields that the stage changed; 0 unless input and output are objects.
     pub changed_fields: u32,
+    /// The file whose code ran the stage, from the root of the repository.
+    pub source_file: String,
 }
 
 /// The status of a response.

@@ -7,7 +7,7 @@ use explain::request_trace::{
     full_target, is_auxiliary, is_continuation, is_discovery, outcome, read_back, renews_lease, server,
     written_row,
 };
-use explain::{provenance, steps};
+use explain::{provenance, stage_source, steps};
 use inspect::layers::{self, Fields};
 use inspect::provenance::Provenance;
 use inspect::{encodings, indent};
@@ -272,6 +272,7 @@ impl RequestQueries<'_> {
             before: span.input().map(|bytes| bytes.len() as u32),
             after: span.output().map(|bytes| bytes.len() as u32),
             changed_fields,
+            source_file: stage_source::source_file(&t.spans, stage, &span.attributes),
         })
     }
 }

@@ -239,7 +239,7 @@ fn missing(scene: &Scene, stage: Stage) -> Html {
 }
 
 fn attributes(scene: &Scene, span: &StageSpan) -> Html {
-    let source = page_state::views::overview::stage_source::source_file(&scene.path, span);
+    let source = &span.source_file;
     let took = span.end.map(|end| duration(end.saturating_sub(span.start)));
     html! {
         <dl class="message">

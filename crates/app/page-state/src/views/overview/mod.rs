@@ -2,7 +2,6 @@
 
 pub mod diagram;
 pub mod example;
-pub mod stage_source;
 
 /// The state that only Overview has. The position in the request is the [`crate::stepper::Stepper`]'s, which the
 /// transport moves in every view.

@@ -1,16 +1,17 @@
 //! Where a learner can read the code of each stage.
 
-use protocol::query::{Path, StageSpan};
-use trace::{Attribute, PatchType, Stage, StorageOp, StrategyStep, find};
+use sim::SpanRecord;
+use trace::{Attribute, Attributes, PatchType, Stage, StorageOp, StrategyStep, find};
 
-/// Returns the file that ran a span of `path`, from the root of the repository.
-pub fn source_file(path: &Path, span: &StageSpan) -> String {
-    let grpc = path.spans.first().is_some_and(|first| first.stage == Stage::Etcdctl);
-    let info = path.spans.iter().find_map(|span| find!(span.attributes, Attribute::Http(info) => info));
-    let verb = info.map(|info| info.verb.as_str());
-    let is_stream = info.is_some_and(|info| ["log", "exec"].contains(&info.subresource.as_str()));
-    let succeeded = find!(span.attributes, Attribute::Response { code: ..300, .. } => ()).is_some();
-    let module = match span.stage {
+/// Returns the file that ran a stage with these attributes, from the root of the repository. `spans` are those of the
+/// whole request.
+pub fn source_file(spans: &[SpanRecord], stage: Stage, attributes: &Attributes) -> String {
+    let grpc = spans.iter().find_map(|span| span.stage) == Some(Stage::Etcdctl);
+    let info = || spans.iter().find_map(|span| find!(span.attributes, Attribute::Http(info) => info));
+    let verb = || info().map(|info| info.verb.as_str());
+    let is_stream = || info().is_some_and(|info| ["log", "exec"].contains(&info.subresource.as_str()));
+    let succeeded = find!(attributes, Attribute::Response { code: ..300, .. } => ()).is_some();
+    let module = match stage {
         Stage::Kubectl => "terminal/kubectl/src/http",
         Stage::Etcdctl => "etcd/client/src/traced_call",
         Stage::Http => "kubernetes/apiserver/src/server/handler_chain",
@@ -18,7 +19,7 @@ pub fn source_file(path: &Path, span: &StageSpan) -> String {
         Stage::Authz => "kubernetes/apiserver/src/authorization/mod",
         Stage::Route => "kubernetes/storage/src/delegator",
         Stage::CacheWait => "kubernetes/storage/src/cacher/mod",
-        Stage::CacheRead => match verb {
+        Stage::CacheRead => match verb() {
             Some("list" | "deletecollection") => "kubernetes/storage/src/cacher/list",
             Some("watch") => "kubernetes/storage/src/cacher/watcher",
             _ => "kubernetes/storage/src/cacher/mod",
@@ -27,23 +28,23 @@ pub fn source_file(path: &Path, span: &StageSpan) -> String {
         Stage::Range => "etcd/mvcc/src/store",
         Stage::Decrypt => "kubernetes/encryption/src/decrypt",
         Stage::Deserialize => "kubernetes/storage/src/etcd3/decode",
-        Stage::Decode => match find!(span.attributes, Attribute::Patch(patch) => patch) {
+        Stage::Decode => match find!(attributes, Attribute::Patch(patch) => patch) {
             Some(PatchType::Apply) => "kubernetes/apiserver/src/endpoints/handlers/apply",
             Some(_) => "kubernetes/apiserver/src/endpoints/handlers/patch",
             None => "kubernetes/apiserver/src/endpoints/handlers/decode",
         },
         Stage::Default => "kubernetes/api/src/defaults/mod",
         Stage::Mutate | Stage::Admit => "kubernetes/apiserver/src/admission/chain",
-        Stage::Strategy => match find!(span.attributes, Attribute::Strategy(step) => step) {
+        Stage::Strategy => match find!(attributes, Attribute::Strategy(step) => step) {
             Some(StrategyStep::Delete { .. }) => "kubernetes/apiserver/src/registry/delete",
             // Only a write to an existing object has attempts.
-            _ if find!(span.attributes, Attribute::Attempt(_) => ()).is_some() => {
+            _ if find!(attributes, Attribute::Attempt(_) => ()).is_some() => {
                 "kubernetes/apiserver/src/registry/update"
             }
             _ => "kubernetes/apiserver/src/registry/create",
         },
         Stage::Validate => "kubernetes/apiserver/src/registry/strategy",
-        Stage::Storage => match find!(span.attributes, Attribute::Storage(operation) => operation) {
+        Stage::Storage => match find!(attributes, Attribute::Storage(operation) => operation) {
             Some(StorageOp::Create { .. }) => "kubernetes/storage/src/etcd3/create",
             Some(StorageOp::GuaranteedUpdate { .. }) => "kubernetes/storage/src/etcd3/guaranteed_update",
             Some(StorageOp::Delete { .. }) => "kubernetes/storage/src/etcd3/delete",
@@ -61,10 +62,10 @@ pub fn source_file(path: &Path, span: &StageSpan) -> String {
         Stage::DbPage => "etcd/bolt/src/transaction",
         Stage::TxnResponse => "etcd/server/src/api/mod",
         Stage::Response if grpc => "etcd/client/src/traced_call",
-        Stage::Response if succeeded && verb == Some("watch") => {
+        Stage::Response if succeeded && verb() == Some("watch") => {
             "kubernetes/apiserver/src/endpoints/handlers/watch"
         }
-        Stage::Response if succeeded && is_stream => {
+        Stage::Response if succeeded && is_stream() => {
             "kubernetes/apiserver/src/endpoints/handlers/pod_streams"
         }
         Stage::Response => "kubernetes/apiserver/src/endpoints/response",
@@ -81,9 +82,7 @@ mod tests {
     use super::*;
 
     fn file(stage: Stage, attributes: &[Attribute]) -> String {
-        let span =
-            StageSpan { stage, attributes: trace::Attributes(attributes.to_vec()), ..StageSpan::default() };
-        source_file(&Path::default(), &span)
+        source_file(&[], stage, &Attributes(attributes.to_vec()))
     }
 
     #[test]
