@@ -207,7 +207,7 @@ impl WorkloadAction {
     pub const ALL: [WorkloadAction; 3] =
         [WorkloadAction::Start, WorkloadAction::StartWithFaults, WorkloadAction::Stop];
 
-    /// Returns the name in lesson files and locale keys.
+    /// Returns the name in lesson files.
     pub fn name(self) -> &'static str {
         match self {
             WorkloadAction::Start => "start",

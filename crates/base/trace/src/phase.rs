@@ -40,7 +40,7 @@ pub enum Phase {
 }
 
 impl Phase {
-    /// Returns the stable identifier used in locale keys.
+    /// Returns the stable identifier used in lessons and in the page's markup.
     pub fn id(self) -> &'static str {
         match self {
             Phase::Request => "request",

@@ -14,7 +14,7 @@ macro_rules! stages {
             /// All stages: the request, the read, the write, the response, then the watch event.
             pub const ALL: &[Stage] = &[$(Stage::$stage),*];
 
-            /// Returns the stable identifier used in lessons, saved files, URLs and locale keys.
+            /// Returns the stable identifier used in lessons, saved files and URLs.
             pub fn id(self) -> &'static str {
                 match self {
                     $(Stage::$stage => $id,)*

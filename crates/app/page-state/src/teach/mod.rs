@@ -38,7 +38,7 @@ impl TeachTab {
     /// Every tool, in the order of the tabs.
     pub const ALL: [TeachTab; 2] = [TeachTab::Results, TeachTab::Editor];
 
-    /// Returns the name used in the URL, in CSS and in locale keys.
+    /// Returns the name used in the URL and in CSS.
     pub fn id(self) -> &'static str {
         match self {
             TeachTab::Results => "results",

@@ -91,7 +91,7 @@ pub enum PhaseState {
 }
 
 impl PhaseState {
-    /// Returns the stable identifier used in exports, class names and locale keys.
+    /// Returns the stable identifier used in exports and class names.
     pub fn id(self) -> &'static str {
         match self {
             PhaseState::Pending => "pending",

@@ -68,7 +68,7 @@ impl SelectionKind {
         [Key, Metric, Member, Phase, Write, Revision, Page, Field, Bytes]
     };
 
-    /// Returns the name in lesson files and locale keys.
+    /// Returns the name in lesson files.
     pub fn name(self) -> &'static str {
         match self {
             SelectionKind::Phase => "phase",

@@ -72,7 +72,7 @@ pub enum Condition {
 }
 
 impl Condition {
-    /// Returns the name in locale keys and style sheets.
+    /// Returns the name in style sheets.
     pub fn name(self) -> &'static str {
         match self {
             Condition::Stopped => "stopped",
@@ -106,7 +106,7 @@ impl Guarantee {
         Guarantee::Progress,
     ];
 
-    /// Returns the name in lesson goals and locale keys.
+    /// Returns the name in lesson goals.
     pub fn name(self) -> &'static str {
         match self {
             Guarantee::Linearizability => "linearizability",
@@ -140,7 +140,7 @@ pub enum Verdict {
 }
 
 impl Verdict {
-    /// Returns the name in lesson goals and locale keys.
+    /// Returns the name in lesson goals.
     pub fn name(&self) -> &'static str {
         match self {
             Verdict::Passed => "passed",
@@ -161,18 +161,6 @@ pub enum UnknownReason {
     Restricted,
     /// A voting member could not be started, so the faults never ended.
     MemberDown,
-}
-
-impl UnknownReason {
-    /// Returns the name in locale keys.
-    pub fn name(self) -> &'static str {
-        match self {
-            UnknownReason::Incomplete => "incomplete",
-            UnknownReason::OtherWriter => "other-writer",
-            UnknownReason::Restricted => "restricted",
-            UnknownReason::MemberDown => "member-down",
-        }
-    }
 }
 
 /// A client's request and its response.
