@@ -1,6 +1,6 @@
 //! The exercise editor: a form and its YAML, beside a live preview.
 //!
-//! A draft's text is the only state. The form edits it through [`Exercise`], the engine validates it in the background,
+//! A draft's text is the only state. The form edits it through `Exercise`, the engine validates it in the background,
 //! and the preview runs its last valid version in the page's lesson panel and terminals.
 
 mod drafts;
