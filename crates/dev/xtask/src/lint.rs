@@ -60,8 +60,9 @@ fn run_part(part: Part) -> Result {
         Part::Fmt => format::format(format::Mode::Check),
         Part::Clippy => {
             run(&mut cargo(&["clippy", "--workspace", "--all-targets", "--", "-Dwarnings"]))?;
-            // With the site's profile and packages, its macros and build scripts are compiled only once.
-            run(cargo(&["clippy", "--target", WASM_TARGET, "--profile", "wasm"]).args([
+            // Only the engine has code that is specific to wasm, and `--lib` leaves the page out. Naming the site's
+            // profile and packages lets its build reuse these macros and build scripts.
+            run(cargo(&["clippy", "--lib", "--target", WASM_TARGET, "--profile", "wasm"]).args([
                 "-p",
                 "etcdscope-engine",
                 "-p",
