@@ -154,9 +154,23 @@ pub(super) fn encryption(
     out.counted = world.etcd().has_current_leader();
     if out.counted {
         let configs: Vec<_> = world.apiservers().iter().map(|s| effective_config(world, s)).collect();
-        out.rotation = rotation::plan(&configs, supervisor.instance().0, &out.stored).unwrap_or_default();
+        let stored = [out.stored.clone(), unserved(world, &out.stored)].concat();
+        out.rotation = rotation::plan(&configs, supervisor.instance().0, &stored).unwrap_or_default();
     }
     out
+}
+
+/// Counts the encrypted values that are not among `served`, such as custom resources whose definition the API server
+/// has not loaded yet. They need their keys too.
+fn unserved(world: &World, served: &[StoredValues]) -> Vec<StoredValues> {
+    let all = world.with_store(|store| groups(store, &Bytes::from_static(b"/"))).unwrap_or_default();
+    let encrypted = all.into_iter().filter(|((prefix, _), _)| prefix.starts_with("k8s:enc:"));
+    let rest = encrypted.map(|((prefix, key_id), (total, ..))| {
+        let same = served.iter().filter(|group| group.prefix == prefix && group.key_id == key_id);
+        let count = total.saturating_sub(same.map(|group| group.count).sum());
+        StoredValues { prefix, key_id, count, ..StoredValues::default() }
+    });
+    rest.collect()
 }
 
 /// Returns the reason why the server does not use `text`, the content of its configuration file.

@@ -110,6 +110,25 @@ fn no_key_is_called_unused_while_etcd_is_down_or_behind() {
     assert_eq!(removal(&mut page), (false, None));
     page.fault(Fault::Restart { process: "m1".into() });
     assert_eq!(removal(&mut page), (true, Some((false, 1))));
+
+    // A value counts even if the API server does not serve its resource.
+    page.enter(1, "etcdctl put /registry/example.com/widgets/a k8s:enc:aesgcm:v1:key1:x");
+    assert_eq!(removal(&mut page), (true, Some((false, 2))));
+}
+
+#[test]
+fn values_are_not_counted_on_a_deposed_leader() {
+    let mut page = Page::new(Config { members: 3, nodes: 0, controllers: false, ..Config::default() }, 1);
+    let old = page.leader().unwrap();
+    page.fault(Fault::Pause { process: old.clone() });
+    page.pass(5);
+    assert!(encryption(&mut page).counted);
+    for name in ["m1", "m2", "m3"].into_iter().filter(|name| *name != old) {
+        page.fault(Fault::Crash { process: name.into() });
+    }
+    page.fault(Fault::Resume { process: old.clone() });
+    assert_eq!(page.leader(), Some(old));
+    assert!(!encryption(&mut page).counted);
 }
 
 #[test]
