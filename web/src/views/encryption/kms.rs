@@ -102,6 +102,7 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                     </thead>
                     <tbody>{ for kms.keys.iter().map(|key| kek(t, kms, key, e.counted, paused)) }</tbody>
                 </table>
+                if !e.counted { <p class="lab warn">{ t.s(msg::ENCRYPTION_UNCOUNTED) }</p> }
                 <div class="row wrap">
                     { command("kms-rotate", t.s(msg::KMS_ROTATE).into(), "kms-plugin rotate".into(), paused) }
                     { command("kms-toggle", t.s(toggle).into(), format!("kms-plugin {verb}"), paused) }

@@ -64,6 +64,16 @@ pub fn encryption_view(props: &Props) -> Html {
     let view = ui.view.clone();
     let choose = move |i: usize| view.dispatch(ViewAction::Encryption(EncryptionAction::Tab(TABS[i].0)));
     let content = match selection.tab {
+        EncryptionTab::Values if !e.counted && !e.stopped && !e.text.is_empty() => {
+            html! {
+                <>
+                    <div class="sec">
+                        <p class="warn" role="status">{ t.s(msg::ENCRYPTION_UNCOUNTED) }</p>
+                    </div>
+                    if !e.examples.is_empty() { { values(props, e) } }
+                </>
+            }
+        }
         EncryptionTab::Values => {
             html! { <>{ values(props, e) }if !e.stopped { { counts::table(ui, e) } }</> }
         }
