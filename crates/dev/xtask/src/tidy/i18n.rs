@@ -33,6 +33,7 @@ pub fn locales(files: &[File], report: &mut Report) {
         };
         match serde_json::from_str::<BTreeMap<String, String>>(&file.text) {
             Ok(map) => {
+                check_form(file, &map, report);
                 check_typography(locale, &name, &map, report);
                 if locale == "en" {
                     for key in unused(&map, files) {
@@ -41,6 +42,26 @@ pub fn locales(files: &[File], report: &mut Report) {
                 }
             }
             Err(why) => report.error(&name, why.line(), why.to_string()),
+        }
+    }
+}
+
+/// Reports what compiles, but would be shown wrongly: a repeated key, an empty text or a malformed placeholder.
+fn check_form(file: &File, map: &BTreeMap<String, String>, report: &mut Report) {
+    let mut seen = BTreeSet::new();
+    let is_placeholder = |rest: &str| {
+        rest.split_once('}').is_some_and(|(inside, _)| matches!(inside.split('|').count(), 1 | 3))
+    };
+    for (number, line) in (1..).zip(file.text.lines()) {
+        let Some((key, text)) = line.split('"').nth(1).and_then(|key| map.get_key_value(key)) else {
+            continue;
+        };
+        if !seen.insert(key) {
+            report.error(&file.name, number, format!("{key:?} is repeated"));
+        } else if text.is_empty() {
+            report.error(&file.name, number, format!("{key:?} is empty"));
+        } else if !text.split('{').skip(1).all(is_placeholder) {
+            report.error(&file.name, number, format!("{key:?}: write {{n}} or {{n|one|many}}"));
         }
     }
 }
@@ -54,7 +75,7 @@ fn unused<'a>(locale: &'a BTreeMap<String, String>, files: &[File]) -> Vec<&'a s
         .iter()
         .filter(|file| is_source(&file.name))
         .flat_map(|file| file.text.lines().take_while(|line| *line != "mod tests {"))
-        .filter(|line| !line.trim_start().starts_with("//"))
+        .filter_map(|line| line.split("// ").next()?.split("//! ").next())
         .flat_map(|line| line.split("msg::").skip(1))
         .filter_map(|rest| rest.split(|c: char| !c.is_alphanumeric() && c != '_').next())
         .collect();
@@ -175,9 +196,29 @@ mod tests {
     }
 
     #[test]
+    fn a_malformed_text_is_found() {
+        let text = r#"{
+            "a": "{n} {n|key|keys}",
+            "a": "{n} {n|row|rows}",
+            "b": "",
+            "c": "{n|key}",
+            "d": "}{n"
+        }"#;
+        let (file, mut report) = (File { name: "en".into(), text: text.into() }, Report::default());
+        check_form(&file, &serde_json::from_str(text).unwrap(), &mut report);
+        let expected = [
+            r#"en:3: "a" is repeated"#,
+            r#"en:4: "b" is empty"#,
+            r#"en:5: "c": write {n} or {n|one|many}"#,
+            r#"en:6: "d": write {n} or {n|one|many}"#,
+        ];
+        assert_eq!(report.errors, expected);
+    }
+
+    #[test]
     fn a_key_is_unused_if_only_comments_and_tests_name_it() {
         let locale = ["a.b", "a.b-c", "a.comment", "a.test"].map(|key| (key.into(), String::new())).into();
-        let text = "t.s(msg::A_B_C)\n// msg::A_COMMENT\nmod tests {\nmsg::A_TEST".into();
+        let text = "t.s(msg::A_B_C) // msg::A_COMMENT\nmod tests {\nmsg::A_TEST".into();
         let files = [File { name: "web/src/a.rs".into(), text }];
         assert_eq!(unused(&locale, &files), ["a.b", "a.comment", "a.test"]);
     }
