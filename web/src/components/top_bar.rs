@@ -14,8 +14,14 @@ use crate::state::teach::TeachTab;
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Ui, icon, logo};
 
-/// The views that are under More where the bar is too narrow for all.
-const MORE: [ViewKind; 2] = [ViewKind::Metrics, ViewKind::Sizing];
+/// Whether a view is under More where the bar is too narrow for all. The others must fit in 1366 px, in every language.
+fn is_under_more(kind: &ViewKind) -> bool {
+    use ViewKind::*;
+    match kind {
+        Overview | Changes | Keys | Bytes | Raft | Cache | Encryption | Storage => false,
+        Metrics | Sizing => true,
+    }
+}
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -130,7 +136,7 @@ fn views(props: &Props) -> Html {
                 html! {
                     <button
                         type="button"
-                        class={classes!("tab", MORE.contains(&kind).then_some("secondary"))}
+                        class={classes!("tab", is_under_more(&kind).then_some("secondary"))}
                         aria-current={(Some(kind) == props.view_kind).then_some("page")}
                         data-view={kind.id()}
                         onclick={move |_| view.dispatch(ViewAction::Open(kind))}
@@ -139,7 +145,7 @@ fn views(props: &Props) -> Html {
                     </button>
                 }
             }) }
-            <MoreViews ui={props.ui.clone()} current={props.view_kind.filter(|kind| MORE.contains(kind))} />
+            <MoreViews ui={props.ui.clone()} current={props.view_kind.filter(is_under_more)} />
             <select class="view-select" aria-label={t.s(msg::VIEWS_LABEL)} {onchange}>
                 if props.view_kind.is_none() { <option selected=true>{ t.s(msg::TEACH_TITLE) }</option> }
                 // A browser ignores `selected` on an option that the user has picked, so the key replaces the element.
@@ -188,7 +194,9 @@ fn more_views(MoreProps { ui, current }: &MoreProps) -> Html {
                 { t.s(current.map_or(msg::VIEWS_MORE, terms::view)) }
                 { icon("down") }
             </button>
-            if *open { <ul class="menu-items">{ for MORE.map(item) }</ul> }
+            if *open {
+                <ul class="menu-items">{ for ViewKind::ALL.into_iter().filter(is_under_more).map(item) }</ul>
+            }
         </div>
     }
 }
