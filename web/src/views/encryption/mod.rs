@@ -63,21 +63,20 @@ pub fn encryption_view(props: &Props) -> Html {
     let chosen = TABS.iter().position(|(tab, _)| *tab == selection.tab).unwrap_or(0);
     let view = ui.view.clone();
     let choose = move |i: usize| view.dispatch(ViewAction::Encryption(EncryptionAction::Tab(TABS[i].0)));
+    // A cluster of only etcd has no plugin, and nothing to count.
+    let unknown = !e.counted && e.kms.is_some();
+    let warning = |text| html! { <div class="sec"><p class="warn" role="status">{ t.s(text) }</p></div> };
     let content = match selection.tab {
-        EncryptionTab::Values if !e.counted && !e.stopped && !e.text.is_empty() => {
-            html! {
-                <>
-                    <div class="sec">
-                        <p class="warn" role="status">{ t.s(msg::ENCRYPTION_UNCOUNTED) }</p>
-                    </div>
-                    if !e.examples.is_empty() { { values(props, e) } }
-                </>
-            }
+        // While only the API server is down, etcd still has the bytes.
+        EncryptionTab::Values if unknown && (!e.stopped || e.examples.is_empty()) => {
+            warning(msg::ENCRYPTION_UNCOUNTED)
         }
         EncryptionTab::Values => {
             html! { <>{ values(props, e) }if !e.stopped { { counts::table(ui, e) } }</> }
         }
-        EncryptionTab::Rotation if e.stopped => servers::table(ui, e),
+        EncryptionTab::Rotation if e.stopped => {
+            html! { <>{ warning(msg::ENCRYPTION_UNCOUNTED) }{ servers::table(ui, e) }</> }
+        }
         EncryptionTab::Providers => {
             html! {
                 <>
@@ -93,13 +92,8 @@ pub fn encryption_view(props: &Props) -> Html {
             kms::panel(ui, e, props.paused)
         }
         EncryptionTab::Kms => kms::panel(ui, e, props.paused),
-        EncryptionTab::Rotation if !e.counted && !e.text.is_empty() => {
-            html! {
-                <>
-                    <div class="sec"><p class="warn" role="status">{ t.s(msg::ROTATE_NO_LEADER) }</p></div>
-                    { servers::table(ui, e) }
-                </>
-            }
+        EncryptionTab::Rotation if unknown => {
+            html! { <>{ warning(msg::ROTATE_NO_LEADER) }{ servers::table(ui, e) }</> }
         }
         EncryptionTab::Rotation => {
             html! {
