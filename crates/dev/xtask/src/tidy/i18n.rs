@@ -75,7 +75,7 @@ fn unused<'a>(locale: &'a BTreeMap<String, String>, files: &[File]) -> Vec<&'a s
         .iter()
         .filter(|file| is_source(&file.name))
         .flat_map(|file| file.text.lines().take_while(|line| *line != "mod tests {"))
-        .filter_map(|line| line.split("// ").next()?.split("//! ").next())
+        .filter_map(|line| line.split("//").next())
         .flat_map(|line| line.split("msg::").skip(1))
         .filter_map(|rest| rest.split(|c: char| !c.is_alphanumeric() && c != '_').next())
         .collect();
