@@ -20,6 +20,12 @@ pub const FILE: &str = "member/snap/db";
 /// The file's contents after one commit.
 struct Image(Backend);
 
+impl Image {
+    fn on(disk: &Disk) -> Option<Rc<Image>> {
+        (disk.image(FILE)? as Rc<dyn Any>).downcast().ok()
+    }
+}
+
 impl FileImage for Image {
     fn size(&self) -> u64 {
         self.0.size()
@@ -42,14 +48,22 @@ impl DiskBackend {
     /// # Errors
     /// The file is not a valid etcd database.
     pub fn open(disk: &Disk) -> Result<DiskBackend, OpenError> {
-        let image = disk.image(FILE).and_then(|image| (image as Rc<dyn Any>).downcast::<Image>().ok());
-        let rows = match image {
+        let rows = match Image::on(disk) {
             // Equivalent to parsing the file, but keeps the values shared between the members.
             Some(image) => image.0.reopened(),
             None if disk.len(FILE) == 0 => Backend::new(),
             None => Backend::open(&disk.read(FILE))?,
         };
         Ok(DiskBackend { disk: disk.clone(), rows })
+    }
+
+    /// Calls `f` with the rows on a disk, without opening them for writing. Returns `None` if there is no valid file.
+    pub fn inspect<T>(disk: &Disk, f: impl FnOnce(&Backend) -> T) -> Option<T> {
+        match Image::on(disk) {
+            Some(image) => Some(f(&image.0)),
+            None if disk.len(FILE) == 0 => None,
+            None => Some(f(&Backend::open(&disk.read(FILE)).ok()?)),
+        }
     }
 
     /// Writes the empty database if there is no file yet, as bbolt does when it opens one.

@@ -3,16 +3,17 @@
 //! A [`Cluster`] is a row of slots, addressed by index from 0. A slot is a process with its disk and log. Each start
 //! brings its own [`MemberConfig`], so which cluster a member belongs to is decided by its flags and its disk.
 
+use crate::backend::DiskBackend;
 use crate::initial_cluster::InitialCluster;
-use crate::member::{EntryView, LogLine, Member, MemberEvent, MemberStatus, Shared, Slot};
+use crate::member::{EntryView, LogLine, Member, MemberEvent, MemberStatus, Shared, Slot, meta_number};
 use crate::metrics::MetricsSample;
 use crate::wal::Wal;
-use crate::{ClusterConfig, ExitReason, MemberConfig, api, id};
+use crate::{ClusterConfig, ExitReason, MemberConfig, Membership, api, id};
 use bytes::Bytes;
 use etcd_client::{Client, Options};
 use sim::{Process, Sim};
 use std::rc::Rc;
-use wire::raftpb::HardState;
+use wire::raftpb::{ConfState, HardState};
 
 /// A handle to a group of members. Clones refer to the same group.
 #[derive(Clone)]
@@ -151,6 +152,34 @@ impl Cluster {
         let running = (0..self.len()).filter_map(|index| self.shared.slot(index).running.borrow().clone());
         let newest = running.max_by_key(|member| member.raft.applied.get())?;
         Some((newest.cluster_id, newest.membership.borrow().list()))
+    }
+
+    /// Returns the membership that a running member has applied.
+    pub fn applied_membership(&self, index: usize) -> Option<Membership> {
+        self.shared.slot(index).running.borrow().as_ref().map(|m| m.membership.borrow().clone())
+    }
+
+    /// Reads the consistent index and the membership from a member's database file. Works while it is stopped.
+    pub fn membership_on_disk(&self, index: usize) -> Option<(u64, Membership)> {
+        DiskBackend::inspect(&self.shared.sim.disk(self.process(index).name()), |rows| {
+            (meta_number(rows, mvcc::backend::meta::CONSISTENT_INDEX), Membership::restore(rows))
+        })
+    }
+
+    /// Returns the configuration of a running member's Raft node. After a restart, it is behind
+    /// [`Cluster::applied_membership`] until the log has been replayed.
+    pub fn conf_state(&self, index: usize) -> Option<ConfState> {
+        self.shared.slot(index).running.borrow().as_ref().map(|m| m.node.borrow().conf_state())
+    }
+
+    /// Reports whether a member is running and takes itself for the leader.
+    pub fn is_leader(&self, index: usize) -> bool {
+        self.shared.slot(index).running.borrow().as_ref().is_some_and(|m| m.is_leader())
+    }
+
+    /// Returns the term of the last entry that a running member has applied.
+    pub fn applied_term(&self, index: usize) -> Option<u64> {
+        self.shared.slot(index).running.borrow().as_ref().map(|m| m.raft.applied_term.get())
     }
 
     /// Reports whether `id` is in [`Cluster::membership`]. `None` if no member runs.

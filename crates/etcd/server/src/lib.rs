@@ -42,5 +42,5 @@ pub use exit::ExitReason;
 pub use flags::{Flags, usage};
 pub use initial_cluster::InitialClusterError;
 pub use member::{CLUSTER_VERSION, EntryView, FollowerView, LogLine, MemberEvent, MemberStatus, VERSION};
-pub use membership::MemberInfo;
+pub use membership::{MemberInfo, Membership};
 pub use snapshot::{SnapshotError, SnapshotStatus, hash_kv};

@@ -67,6 +67,7 @@ impl MemberInfo {
 /// The members and the version they agreed on.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Membership {
+    /// The voters and the learners, by ID.
     pub members: BTreeMap<u64, MemberInfo>,
     /// IDs of removed members, which cannot be reused.
     pub removed: BTreeSet<u64>,
@@ -89,6 +90,7 @@ impl Membership {
         Membership { members, removed, cluster_version }
     }
 
+    /// Returns the members that are not learners.
     pub fn voters(&self) -> impl Iterator<Item = &MemberInfo> {
         self.members.values().filter(|m| !m.is_learner)
     }

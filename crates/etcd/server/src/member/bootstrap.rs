@@ -155,7 +155,7 @@ fn log_ids(slot: &Slot, text: &str, ids: Metadata) {
 }
 
 /// Reads a big-endian number of the `meta` bucket, or 0 if it is missing.
-pub(super) fn meta_number(backend: &mvcc::Backend, key: &[u8]) -> u64 {
+pub(crate) fn meta_number(backend: &mvcc::Backend, key: &[u8]) -> u64 {
     backend.get(Bucket::Meta, key).and_then(|value| value[..].try_into().ok()).map_or(0, u64::from_be_bytes)
 }
 

@@ -29,6 +29,7 @@ mod slow_requests;
 mod status;
 mod trace_attributes;
 
+pub(crate) use bootstrap::meta_number;
 pub use event::MemberEvent;
 pub(crate) use propose::{ApplyResponse, ApplyResult, LEASE_COST, put_cost, txn_cost};
 pub(crate) use shared::Shared;
@@ -45,7 +46,7 @@ use crate::notify::Notify;
 use crate::transport::PeerState;
 use crate::wal::Wal;
 use crate::{ExitReason, MemberConfig};
-use bootstrap::{Bootstrapped, Origin, meta_number};
+use bootstrap::{Bootstrapped, Origin};
 use core::cell::{Cell, RefCell};
 use core::time::Duration;
 use futures::channel::{mpsc, oneshot};
