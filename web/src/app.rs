@@ -164,7 +164,7 @@ fn frame(props: &Props) -> Html {
                             view_kind={view.teach.is_none().then_some(view.view_kind)}
                             panel={view.panel}
                             prefs={prefs.clone()}
-                            members={session.cluster.members.len()}
+                            members={session.cluster.size()}
                             saved={session.saved_revision()}
                             focus={crate::state::share::focus(&session, &view.stepper)}
                             narrow={layout.tools_in_menu}

@@ -1,6 +1,7 @@
 //! Runs the examples of the start screen.
 
 use protocol::query::net::Messages;
+use protocol::query::network::Network;
 use protocol::{Fault, Run, TermId};
 
 use super::{cluster, encrypt, hold, scenario, step};
@@ -11,7 +12,6 @@ use crate::state::view::ViewAction;
 use crate::state::views::overview::OverviewAction;
 use crate::state::views::overview::example::{Action, Example, Observed, Progress};
 use crate::state::views::raft::faults;
-use crate::state::views::raft::quorum::Network;
 use crate::terminals;
 use crate::ui::Ui;
 

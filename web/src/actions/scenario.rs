@@ -1,13 +1,12 @@
 //! Runs the steps of a Raft scenario on the cluster.
 
 use protocol::Run;
-use protocol::query::replication::Replication;
+use protocol::query::network::Network;
 
 use super::cluster;
 use crate::state::session::Session;
 use crate::state::stepper::StepperAction;
 use crate::state::view::ViewAction;
-use crate::state::views::raft::quorum::Network;
 use crate::state::views::raft::scenario::Progress;
 use crate::state::views::raft::{RaftAction, faults};
 use crate::terminals;
@@ -24,17 +23,16 @@ fn run(ui: &Ui) {
 }
 
 /// Injects the faults of the next step and runs the cluster. `event` is the current event.
-pub fn begin_step(ui: &Ui, network: Network, replication: &Replication, event: u64, progress: Progress) {
+pub fn begin_step(ui: &Ui, network: Network, event: u64, progress: Progress) {
     let leader = network.cluster.members.iter().find(|m| m.name == progress.leader);
-    let replica = replication.members.iter().find(|replica| replica.name == progress.leader);
-    let (Some(step), Some(leader), Some(replica)) = (progress.step(), leader, replica) else {
+    let (Some(step), Some(leader)) = (progress.step(), leader) else {
         return exit(ui);
     };
     ui.stepper(StepperAction::Play(false));
     cluster::pause();
     faults::step_faults(step, network, leader).into_iter().for_each(cluster::inject);
     if progress.index() == 0 {
-        let command = progress.scenario.command(&replica.client_url);
+        let command = progress.scenario.command(&leader.client_url);
         terminals::run_line(progress.terminal, &command, Some(Run::Go { speed: WRITE_SPEED }));
     } else {
         run(ui);
@@ -47,9 +45,7 @@ pub fn next(ui: &Ui, session: &Session, progress: &Progress) {
     match (progress.is_running(), progress.index()) {
         (true, 0) => cluster::run(WRITE_SPEED),
         (true, _) => run(ui),
-        _ => {
-            begin_step(ui, session.network(), &session.replication, session.progress.event, progress.clone())
-        }
+        _ => begin_step(ui, session.network(), session.progress.event, progress.clone()),
     }
 }
 

@@ -5,18 +5,7 @@ use yew::prelude::*;
 
 use super::turn_on_encryption::TurnOnEncryption;
 use crate::ui::Ui;
-use i18n::{Msg, T, msg, num, say, terms};
-
-/// Returns the locale key of a role's name.
-pub fn role_key(role: RaftRole) -> Msg {
-    match role {
-        RaftRole::Follower => msg::ROLE_FOLLOWER,
-        RaftRole::Leader => msg::ROLE_LEADER,
-        RaftRole::Candidate | RaftRole::PreCandidate => msg::ROLE_CANDIDATE,
-        RaftRole::Learner => msg::ROLE_LEARNER,
-        RaftRole::Stopped => msg::ROLE_STOPPED,
-    }
-}
+use i18n::{T, msg, num, say, terms};
 
 /// Renders the state of every process, and which resources are encrypted.
 pub fn processes(ui: &Ui, cluster: &Cluster, paused: bool) -> Html {
@@ -35,7 +24,7 @@ pub fn processes(ui: &Ui, cluster: &Cluster, paused: bool) -> Html {
                     </tr>
                 </thead>
                 <tbody>
-                    { for cluster.members.iter().map(|m| member(t, m)) }
+                    { for cluster.members.iter().map(|m| member(t, cluster, m)) }
                     for p in cluster.processes.iter().filter(|p| !is_member(&p.name)) {
                         <tr>
                             <td lang="en">{ &p.name }</td>
@@ -49,7 +38,7 @@ pub fn processes(ui: &Ui, cluster: &Cluster, paused: bool) -> Html {
     }
 }
 
-fn member(t: T, m: &Member) -> Html {
+fn member(t: T, cluster: &Cluster, m: &Member) -> Html {
     let term = (m.role == RaftRole::Leader).then(|| say!(t, msg::CLUSTER_TERM, n = m.term));
     let running = m.role != RaftRole::Stopped;
     html! {
@@ -58,7 +47,7 @@ fn member(t: T, m: &Member) -> Html {
                 { format!("etcd {}", m.name) }
                 <div class="mono lab">{ format!("{:x}", m.id) }</div>
             </td>
-            <td>{ t.s(role_key(m.role)) }{ term }</td>
+            <td>{ t.s(i18n::raft::caption(cluster, m)) }{ term }</td>
             <td class="r">{ running.then(|| num(m.revision)) }</td>
             <td class="r">{ running.then(|| i18n::size(m.db_size)) }</td>
         </tr>

@@ -1,6 +1,6 @@
 //! Takes the steps of the running example, whichever view is shown.
 
-use protocol::query::{EncryptionQuery, MessagesQuery, ReplicationQuery};
+use protocol::query::{EncryptionQuery, MessagesQuery};
 use yew::prelude::*;
 
 use crate::actions::example;
@@ -18,23 +18,20 @@ use crate::ui::Ui;
 pub fn use_example(ui: &Ui, session: &UseReducerHandle<Session>, view: &View) {
     let running = view.overview.example.as_ref();
     let encryption = use_query(running.map(|_| EncryptionQuery { draft: None })).found();
-    let replication = use_query(running.map(|_| ReplicationQuery {})).found();
     let messages = use_query(running.map(|_| MessagesQuery { count: 0, heartbeats: false })).found();
     let keys = use_query(running.map(|progress| query::keys_containing(progress.example.object().0))).found();
-    let results = encryption.zip(replication).zip(keys.zip(messages));
+    let results = encryption.zip(keys.zip(messages));
     let (ui, session) = (ui.clone(), session.clone());
-    let next = running.zip(results.as_ref()).map(|(progress, ((encryption, replication), (keys, _)))| {
-        progress.next(Observed { session: &session, server: ui.server.index, encryption, replication, keys })
+    let next = running.zip(results.as_ref()).map(|(progress, (encryption, (keys, _)))| {
+        progress.next(Observed { session: &session, server: ui.server.index, encryption, keys })
     });
     // The progress alone identifies a step. Its successor contains the time, which changes with every update.
     let due = running.cloned().filter(|_| next.as_ref().is_some_and(|next| *next != Next::Wait));
     use_effect_with(due, move |due| {
-        let (Some(progress), Some(next), Some(((encryption, replication), (keys, messages)))) =
-            (due, next, &results)
-        else {
+        let (Some(progress), Some(next), Some((encryption, (keys, messages)))) = (due, next, &results) else {
             return;
         };
-        let observed = Observed { session: &session, server: ui.server.index, encryption, replication, keys };
+        let observed = Observed { session: &session, server: ui.server.index, encryption, keys };
         let after = match next {
             Next::Perform(action, after) => {
                 example::perform(&ui, &action, progress.terminal, observed, messages);

@@ -2,11 +2,11 @@
 
 use protocol::Fault;
 use protocol::query::net::Messages;
+use protocol::query::network::Network;
 use protocol::query::{Cluster, Host};
 use yew::prelude::*;
 
 use crate::actions::cluster;
-use crate::state::views::raft::quorum::Network;
 use crate::views::raft::describe_host_failure;
 use i18n::{T, msg};
 

@@ -212,7 +212,7 @@ fn keyword_actions(props: &Props) -> Vec<Action> {
         say!(t, msg::PALETTE_COMPACT, n = num(revision)),
         Box::new(move || command::run(&compact, paused)),
     );
-    let leader = cluster.members.iter().find(|m| m.role == RaftRole::Leader).map(|m| &m.name);
+    let leader = cluster.leader().map(|m| &m.name);
     for (process, alive) in cluster.processes.iter().map(|p| (&p.name, p.alive)) {
         let name = match alive {
             true if leader == Some(process) => say!(t, msg::FAULT_LEADER, process),

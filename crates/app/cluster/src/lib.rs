@@ -21,7 +21,9 @@ mod hosts;
 mod kubeadm;
 mod pki;
 mod restore_monitor;
+mod roster;
 mod save;
+mod slot;
 mod static_pod;
 mod world;
 
@@ -29,9 +31,10 @@ pub use apiserver::UnmodelledSetting;
 pub use apiserver_instance::ApiServerInstance;
 pub use apiserver_supervisor::ApiServerSupervisor;
 pub use commands::commands;
-pub use guests::Guest;
 pub use hosts::UnknownHost;
+pub use roster::{Roster, RosterEntry};
 pub use save::{LoadError, SavedCluster};
+pub use slot::Slot;
 pub use static_pod::StaticPod;
 pub use world::{ScriptStatus, World, home_path};
 

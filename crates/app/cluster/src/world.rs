@@ -284,10 +284,9 @@ impl World {
         self.apiservers.iter().find(|server| server.with_server(|_| ()).is_some())?.with_server(f)
     }
 
-    /// Calls `f` with the store of the running member with the highest applied index, if any is running.
+    /// Calls `f` with the store of [`World::newest_member`], if any member is running.
     pub fn with_store<T>(&self, f: impl FnOnce(&mvcc::Store) -> T) -> Option<T> {
-        let newest = (0..self.etcd.len()).filter_map(|i| Some((self.etcd.applied(i)?, i))).max()?.1;
-        self.etcd.with_store(newest, f)
+        self.newest_member()?.with_store(f)
     }
 
     /// Returns the highest store revision among the running members, or 0.

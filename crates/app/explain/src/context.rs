@@ -2,6 +2,7 @@
 
 use cluster::World;
 use etcd_server::Cluster;
+use protocol::query::Standing;
 use sim::{Sim, SpanRecord};
 use trace::{Attribute, find};
 
@@ -41,10 +42,13 @@ impl<'a> Context<'a> {
         self.world
     }
 
-    /// Returns the names of the present members.
-    pub(crate) fn members(self) -> Vec<String> {
-        let slots = self.world.map_or_else(|| (0..self.etcd.len()).collect(), World::member_indexes);
-        slots.into_iter().map(|slot| self.name(slot)).collect()
+    /// Returns the names of the present voters.
+    pub(crate) fn voters(self) -> Vec<String> {
+        let Some(world) = self.world else {
+            return (0..self.etcd.len()).map(|slot| self.name(slot)).collect();
+        };
+        let voters = world.roster().entries.into_iter().filter(|entry| entry.standing == Standing::Voter);
+        voters.map(|entry| entry.name).collect()
     }
 
     fn name(self, slot: usize) -> String {

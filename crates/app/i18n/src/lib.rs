@@ -19,6 +19,7 @@ pub mod lesson;
 mod message;
 pub mod metrics;
 pub mod outcome;
+pub mod raft;
 pub mod sizing;
 pub mod terms;
 

@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 use protocol::lesson::{Lesson, Track};
 use protocol::query::net::Messages;
+use protocol::query::network::Network;
 use protocol::query::replication::Replication;
 use protocol::query::{Cluster, Held, Now, Path};
 use protocol::socket::RelayInfo;
@@ -22,7 +23,6 @@ use crate::components::notice::{Notices, Topic};
 use crate::session::cluster_changes::ClusterChanges;
 use crate::session::terminals::{EditRequest, Terminals};
 pub use crate::share::Share;
-use crate::views::raft::quorum::Network;
 
 /// What the page is waiting for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -9,6 +9,7 @@ pub mod guarantees;
 mod keys;
 pub mod metrics;
 pub mod net;
+pub mod network;
 mod path;
 pub mod replication;
 mod result;
@@ -18,7 +19,7 @@ mod value;
 
 pub use cluster::{
     ApiServer, Cluster, Entry, Host, Link, Member, Outage, OutageCause, Process, ProcessState, Program,
-    RaftRole, Setting,
+    RaftRole, Setting, Standing, Startup,
 };
 pub use keys::{Key, KeyRow, Keys, Write};
 pub use path::{

@@ -2,7 +2,7 @@
 
 use crate::outbox::Outbox;
 use crate::raft_state::{self, EntryId};
-use cluster::World;
+use cluster::{Slot, World};
 use protocol::query::Member;
 use protocol::query::replication::TermRange;
 use protocol::{Event, Fault};
@@ -33,8 +33,8 @@ enum ProcessAction {
     Resume,
 }
 
-fn slot(world: &World, process: &str) -> Option<(etcd_server::Cluster, usize)> {
-    raft_state::slots(world).into_iter().find(|(etcd, index)| etcd.process(*index).name() == process)
+fn slot(world: &World, process: &str) -> Option<Slot> {
+    world.slots().into_iter().find(|slot| slot.name() == process)
 }
 
 /// Returns the affected process and the cluster event that a fault is recorded as, if any.
@@ -94,11 +94,8 @@ impl FaultInjector {
                 Some(to) if etcd.leader() == Some(to) => {}
                 Some(to) if etcd.transfer_leader(to) => self.transferee = Some(to),
                 // The leader or the target may run in a terminal.
-                _ => match slot(world, &process).map(|(etcd, index)| etcd.member_id(index)) {
-                    Some(id)
-                        if raft_state::slots(world)
-                            .iter()
-                            .any(|(etcd, _)| etcd.transfer_leader_to_id(id)) => {}
+                _ => match slot(world, &process).map(|slot| slot.ids().1) {
+                    Some(id) if world.slots().iter().any(|slot| slot.etcd.transfer_leader_to_id(id)) => {}
                     Some(_) => outbox.reject(&process, "etcdserver: no leader"),
                     None => outbox.reject(&process, "no such process"),
                 },
@@ -176,7 +173,7 @@ impl FaultInjector {
                 Pause => pod.process().pause(),
                 Resume => pod.process().resume(),
             }
-        } else if let Some((etcd, i)) = slot(world, name) {
+        } else if let Some(Slot { etcd, index: i }) = slot(world, name) {
             match action {
                 Crash => etcd.crash(i),
                 Restart => etcd.restart(i),

@@ -1,4 +1,4 @@
-//! Finds the members and reads their Raft state, for both fault injection and queries.
+//! Reads the members' Raft state, for both fault injection and queries.
 
 use cluster::World;
 use protocol::query::replication::TermRange;
@@ -12,12 +12,6 @@ pub const MAX_LOG_ENTRIES: u64 = 40;
 pub struct EntryId {
     pub index: u64,
     pub term: u64,
-}
-
-/// Returns the cluster and slot of every member that has a process, including those in terminals.
-pub fn slots(world: &World) -> Vec<(etcd_server::Cluster, usize)> {
-    let own = (0..world.etcd().len()).map(|index| (world.etcd().clone(), index));
-    own.chain(world.guests().into_iter().filter_map(|guest| Some((guest.etcd?, 0)))).collect()
 }
 
 /// Converts a log entry for the page.

@@ -54,7 +54,7 @@ pub fn timeline(Props { ui, session, table, even }: &Props) -> Html {
                     {even}
                     {following}
                     event={session.progress.event}
-                    members={session.cluster.members.len()}
+                    members={session.cluster.members.iter().map(|m| m.name.clone()).collect::<Vec<_>>()}
                     {current}
                 />
             }

@@ -27,8 +27,8 @@ pub struct Props {
     pub past: bool,
     pub even: bool,
     pub following: bool,
-    /// The number of etcd members.
-    pub members: usize,
+    /// The names of the etcd members.
+    pub members: Vec<String>,
     /// The span of the current stage.
     pub current: Option<u64>,
     /// The index of the current event.
@@ -73,8 +73,7 @@ pub fn trace_strip(props: &Props) -> Html {
         false => TimeScale::Linear { now: strip.now, duration: elapsed },
     };
     let x = |at: u64| ((now_x - LEFT) * scale.position(at)).round();
-    let names: Vec<String> = (1..=props.members.max(1)).map(|n| format!("m{n}")).collect();
-    let members: Vec<&str> = names.iter().map(String::as_str).collect();
+    let members: Vec<&str> = props.members.iter().map(String::as_str).collect();
     // A narrow timeline has room for fewer labels.
     let step = tick(elapsed * 2 * (700.0 / (width - LEFT)).ceil() as u64);
     // Ticks count from the request's start, or are at round times if no request is followed.

@@ -129,7 +129,7 @@ fn fault(t: T, s: &Session) -> Option<String> {
         s.changes.latest.as_ref().filter(|event| {
             event.time >= request_start && s.progress.now.saturating_sub(event.time) < RECENT
         });
-    let election = cluster_changes::election(t, &s.cluster).map(|(state, _)| state);
+    let election = i18n::raft::election(t, s.network());
     let parts: Vec<_> =
         recent.map(|event| cluster_events::sentence(t, event)).into_iter().chain(election).collect();
     (!parts.is_empty()).then(|| parts.join(" · "))

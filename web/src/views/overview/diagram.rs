@@ -7,7 +7,6 @@ use yew::prelude::*;
 
 use super::Scene;
 use super::geometry::{self, HEIGHT, Layout, Point, Rect, WIDTH, arrow_data};
-use crate::components::processes::role_key;
 use crate::state::stepper::Position;
 use crate::state::views::overview::diagram::{Diagram, MemberRow, PhaseBox, Wire};
 
@@ -45,7 +44,6 @@ pub fn diagram_view(props: &Props) -> Html {
     let down = present
         .filter(|p| !p.alive || p.paused)
         .map(|p| if p.alive { msg::PROCESS_PAUSED } else { msg::PROCESS_STOPPED });
-    let voters = diagram.rows.iter().filter(|row| row.role != RaftRole::Learner).count();
     let mut wires = diagram.wires.clone();
     wires.sort_by_key(|(_, travelled)| *travelled);
     let wire = |(wire, travelled): &(Wire, bool)| {
@@ -104,9 +102,9 @@ pub fn diagram_view(props: &Props) -> Html {
                 <span
                     class="sp"
                 />
-                if voters > 0 {
+                if cluster.size() > 0 {
                     <span class="lab">
-                        { say!(t, msg::OVERVIEW_QUORUM, all = voters, n = voters / 2 + 1) }
+                        { i18n::raft::quorum(t, cluster) }
                     </span>
                 }
             </div>
@@ -175,7 +173,7 @@ fn member(scene: &Scene, pipeline: Pipeline, row: &MemberRow, at: Rect, show_hos
             <span class="name">
                 <b lang="en">{ &row.name }</b>
                 { " " }
-                <span>{ t.s(role_key(row.role)) }</span>
+                <span>{ t.s(row.caption) }</span>
             </span>
             { host(scene, &row.name, show_host) }
             if pipeline.is_write() {

@@ -1,10 +1,10 @@
 //! Describes what a fault would do, before it is injected.
 
 use protocol::Fault;
-use protocol::query::{Cluster, Host, Link, Member};
+use protocol::query::network::{Network, Outlook, is_degraded};
+use protocol::query::{Cluster, Host, Link, Member, Startup};
 
 use crate::state::views::raft::faults::Action;
-use crate::state::views::raft::quorum::{Network, Outlook, is_degraded};
 use i18n::{T, msg, say};
 
 /// Returns the second half of a sentence that starts with a condition.
@@ -28,11 +28,6 @@ fn outlook(t: T, network: Network, faults: &[Fault]) -> String {
     }
 }
 
-/// Returns the leader that can transfer its leadership to a member.
-pub fn transferor<'a>(network: Network<'a>, to: &'a Member) -> Option<&'a Member> {
-    network.others(to).find(|leader| network.keeps_leadership(leader) && network.reaches(leader, to))
-}
-
 /// Returns a condition ("If you crash m1,") and its consequence.
 pub fn of_action(t: T, network: Network, m: &Member, action: Action) -> (String, String) {
     let name = &m.name;
@@ -45,7 +40,7 @@ pub fn of_action(t: T, network: Network, m: &Member, action: Action) -> (String,
         Action::Resume => say!(t, msg::RAFT_IF_RESUME, name),
         Action::Lead => say!(t, msg::RAFT_IF_LEAD, name),
     };
-    let consequence = match (action, transferor(network, m)) {
+    let consequence = match (action, network.leader_of(m)) {
         (Action::Lead, Some(leader)) => {
             // The target needs the leader's entries, and then the votes of the others.
             let mut links =
@@ -57,6 +52,7 @@ pub fn of_action(t: T, network: Network, m: &Member, action: Action) -> (String,
             };
             say!(t, key, leader = leader.name, name)
         }
+        (Action::Restart, _) if m.startup != Startup::Possible => t.s(msg::RAFT_THEN_DOUBTFUL).into(),
         (Action::Lead, None) => say!(t, msg::RAFT_THEN_NO_TRANSFER, name),
         _ => outlook(t, network, &action.faults(network, m)),
     };

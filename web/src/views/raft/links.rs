@@ -2,13 +2,13 @@
 
 use protocol::Fault;
 use protocol::query::net::{HoldRule, Messages};
+use protocol::query::network::Network;
 use protocol::query::{Cluster, Link};
 use yew::prelude::*;
 
 use super::{consequences, faults};
 use crate::actions::cluster;
 use crate::components::glossary::Prose;
-use crate::state::views::raft::quorum::Network;
 use crate::ui::Ui;
 use i18n::{Msg, T, duration, msg, say, vars};
 

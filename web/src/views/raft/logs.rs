@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use protocol::lesson::Part;
+use protocol::query::network::Network;
 use protocol::query::replication::{Replica, Replication};
 use protocol::query::{Entry, Member};
 use yew::prelude::*;
@@ -11,7 +12,6 @@ use super::term_color;
 use crate::state::view::ViewAction;
 use crate::state::views::raft::RaftAction;
 use crate::state::views::raft::log::EntryState;
-use crate::state::views::raft::quorum::Network;
 use crate::ui::Ui;
 use i18n::{T, msg, num, say};
 

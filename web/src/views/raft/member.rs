@@ -1,15 +1,14 @@
 //! The Raft view's detail panel: the state of one member, its faults, and a preview of their consequences.
 
 use protocol::query::net::Messages;
-use protocol::query::{Cluster, Member, RaftRole};
+use protocol::query::network::Network;
+use protocol::query::{Cluster, Member, RaftRole, Startup};
 use yew::prelude::*;
 
+use super::consequences;
 use super::faults;
-use super::{consequences, role_key};
 use crate::state::Ptr;
-use crate::state::session::cluster_changes::newest_leader;
 use crate::state::views::raft::faults::Action;
-use crate::state::views::raft::quorum::Network;
 use crate::ui::Ui;
 use i18n::{msg, num, say};
 
@@ -24,7 +23,7 @@ pub struct Props {
 /// Returns the selected member, or else the leader of the highest term, or else the first member.
 pub fn shown<'a>(cluster: &'a Cluster, selected: Option<&str>) -> Option<&'a Member> {
     let selected = cluster.members.iter().find(|m| Some(m.name.as_str()) == selected);
-    selected.or_else(|| newest_leader(cluster)).or(cluster.members.first())
+    selected.or_else(|| cluster.leader()).or(cluster.members.first())
 }
 
 #[component(MemberDetail)]
@@ -37,11 +36,11 @@ pub fn member_detail(Props { ui, cluster, messages, selected }: &Props) -> Html 
         network.others(m).partition(|peer| network.reaches(m, peer));
     let names = |members: &[&Member]| members.iter().map(|m| m.name.as_str()).collect::<Vec<_>>().join(", ");
     let actions = Action::available(network, m);
-    let previewed = pointed.filter(|action| actions.contains(action)).unwrap_or(actions[0]);
-    let (condition, consequence) = consequences::of_action(t, network, m, previewed);
+    let previewed = pointed.filter(|action| actions.contains(action)).or(actions.first().copied());
+    let preview = previewed.map(|action| consequences::of_action(t, network, m, action));
     let button = |&action: &Action| {
         let (hover, focus) = (pointed.setter(), pointed.setter());
-        let disabled = action == Action::Lead && consequences::transferor(network, m).is_none();
+        let disabled = action == Action::Lead && network.leader_of(m).is_none();
         html! {
             <button
                 class="btn sm"
@@ -57,6 +56,7 @@ pub fn member_detail(Props { ui, cluster, messages, selected }: &Props) -> Html 
         }
     };
     let (last, commit) = (num(m.last_index), num(m.commit));
+    let role = t.s(i18n::raft::caption(cluster, m));
     let stopped = m.role == RaftRole::Stopped;
     let log = if stopped {
         say!(t, msg::RAFT_MEMBER_ON_DISK, commit, last)
@@ -64,31 +64,32 @@ pub fn member_detail(Props { ui, cluster, messages, selected }: &Props) -> Html 
         say!(t, msg::RAFT_MEMBER_INDEXES, applied = num(m.applied), commit, last)
     };
     html! {
-        <div class="member-detail scroll" tabindex="0" role="group" aria-label={m.name.clone()}>
-            <h3>
-                { say!(t, msg::RAFT_MEMBER_TITLE, name = m.name, role = t.s(role_key(m.role)), term = num(m.term)) }
-            </h3>
-            <dl class="facts">
-                <div><dt>{ t.s(msg::MEMBER_ID) }</dt><dd class="mono">{ format!("{:x}", m.id) }</dd></div>
-                <div><dt>{ t.s(msg::RAFT_MEMBER_LOG) }</dt><dd>{ log }</dd></div>
-                if !stopped {
-                    <div>
-                        <dt>{ t.s(msg::RAFT_MEMBER_REVISION) }</dt>
-                        <dd data-cell="member-revision">{ num(m.revision) }</dd>
-                    </div>
-                }
-                if !reachable.is_empty() {
-                    <div><dt>{ t.s(msg::MEMBER_REACHES) }</dt><dd>{ names(&reachable) }</dd></div>
-                }
-                if !unreachable.is_empty() {
-                    <div>
-                        <dt>{ t.s(msg::MEMBER_UNREACHABLE) }</dt>
-                        <dd class="bad">{ "✕ " }{ names(&unreachable) }</dd>
-                    </div>
-                }
-            </dl>
-            <div class="row wrap">{ for actions.iter().map(button) }</div>
-            <p id="fault-preview"><b>{ condition }</b>{ " " }{ consequence }</p>
-        </div>
-    }
+            <div class="member-detail scroll" tabindex="0" role="group" aria-label={m.name.clone()}>
+                <h3>
+                    { say!(t, msg::RAFT_MEMBER_TITLE, name = m.name, role, term = num(m.term)) }
+                </h3>
+                <dl class="facts">
+                    <div><dt>{ t.s(msg::MEMBER_ID) }</dt><dd class="mono">{ format!("{:x}", m.id) }</dd></div>
+                    <div><dt>{ t.s(msg::RAFT_MEMBER_LOG) }</dt><dd>{ log }</dd></div>
+                    if !stopped {
+                        <div>
+                            <dt>{ t.s(msg::RAFT_MEMBER_REVISION) }</dt>
+                            <dd data-cell="member-revision">{ num(m.revision) }</dd>
+                        </div>
+                    }
+                    if !reachable.is_empty() {
+                        <div><dt>{ t.s(msg::MEMBER_REACHES) }</dt><dd>{ names(&reachable) }</dd></div>
+                    }
+                    if !unreachable.is_empty() {
+                        <div>
+                            <dt>{ t.s(msg::MEMBER_UNREACHABLE) }</dt>
+                            <dd class="bad">{ "✕ " }{ names(&unreachable) }</dd>
+                        </div>
+                    }
+                </dl>
+                <div class="row wrap">{ for actions.iter().map(button) }</div>
+                if let Some((condition, consequence)) = preview {<p id="fault-preview"><b>{ condition }</b>{ " " }{ consequence }</p>}
+    if stopped && m.startup == Startup::Impossible { <p>{ t.s(msg::RAFT_MEMBER_UNSTARTABLE) }</p> }
+            </div>
+        }
 }

@@ -18,11 +18,12 @@ mod topology;
 mod traffic;
 mod write_outcome;
 
-use i18n::{msg, say};
+use i18n::msg;
 use protocol::TermId;
 use protocol::lesson::RaftTab;
 use protocol::query::guarantees::WorkloadRun;
 use protocol::query::net::{Message, Messages};
+use protocol::query::network::Network;
 use protocol::query::replication::Replication;
 use protocol::query::{Cluster, GuaranteesQuery};
 use yew::prelude::*;
@@ -33,14 +34,12 @@ pub use self::scenario_controls::describe as describe_scenario;
 use self::scenario_controls::{ScenarioMenu, scenario_bar};
 use self::sequence::SequenceDiagram;
 use crate::actions;
-use crate::components::processes::role_key;
 use crate::components::size::{Size, use_size};
 use crate::query::use_query;
 use crate::state::Ptr;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
 use crate::state::views::raft::RaftAction;
-use crate::state::views::raft::quorum::Network;
 use crate::state::views::raft::scenario::{Progress, Step};
 use crate::ui::{Seg, Ui};
 
@@ -92,7 +91,7 @@ impl Props {
 fn heal(props: &Props) {
     match props.scenario.clone() {
         Some(next) if next.step() == Some(Step::Heal) && !next.is_running() => {
-            actions::scenario::begin_step(&props.ui, props.network(), &props.replication, props.event, next);
+            actions::scenario::begin_step(&props.ui, props.network(), props.event, next);
         }
         scenario => {
             faults::inject(&crate::state::views::raft::faults::heal(&props.cluster));
@@ -197,14 +196,10 @@ fn raft_view(props: &Props) -> Html {
         },
     };
     let heal_label = if network.groups().len() > 1 { msg::RAFT_HEAL_PARTITION } else { msg::RAFT_HEAL_LINKS };
-    let title = match props.cluster.separate_clusters().len() {
-        0 => say!(t, msg::RAFT_TITLE, n = props.cluster.members.len(), quorum = network.quorum()),
-        n => say!(t, msg::RAFT_TITLE_SEPARATE, n),
-    };
     html! {
         <div class="raft">
             <div class="ph">
-                <h2>{ title }</h2>
+                <h2>{ i18n::raft::quorum(t, &props.cluster) }</h2>
                 <span class="sp" />
                 if chosen != 3 && props.workload.as_ref().is_some_and(|run| run.phase.is_active()) {
                     <span class="tag">{ t.s(msg::WORKLOAD_ACTIVE) }</span>

@@ -1,13 +1,13 @@
 //! One member in the topology: its term, role and election timer, and its most common faults.
 
 use i18n::{msg, say};
-use protocol::query::{Member, RaftRole};
+use protocol::query::{Member, RaftRole, Standing};
 use yew::prelude::*;
 
 use super::faults;
 use super::layout::{Point, Rect, Space, text_width};
 use super::topology::at;
-use super::{Props, consequences, member, role_key, term_color};
+use super::{Props, consequences, member, term_color};
 use crate::evidence::Item;
 use crate::state::view::ViewAction;
 use crate::state::views::raft::RaftAction;
@@ -39,6 +39,9 @@ fn election_timer(props: &Props, m: &Member) -> Option<(u64, u64)> {
 /// Returns a member's role, and a line about its timer or its election.
 pub fn caption(props: &Props, m: &Member) -> (&'static str, String) {
     let (t, network) = (props.ui.t, props.network());
+    if let Some(standing) = i18n::raft::standing(&props.cluster, m) {
+        return (t.s(standing), String::new());
+    }
     // The terms and quorums of separate clusters are unrelated.
     let leads_apart = m.role == RaftRole::Leader && !props.cluster.separate_clusters().is_empty();
     let stale = m.role == RaftRole::Leader
@@ -47,15 +50,17 @@ pub fn caption(props: &Props, m: &Member) -> (&'static str, String) {
     let role = match m.role {
         _ if stale => t.s(msg::RAFT_ROLE_STALE),
         RaftRole::PreCandidate => t.s(msg::RAFT_ROLE_PRE_CANDIDATE),
-        role => t.s(role_key(role)),
+        role => t.s(i18n::raft::role(role)),
     };
     let replica = props.replication.members.iter().find(|replica| replica.name == m.name);
     let detail = if network.is_paused(m) {
         t.s(msg::PROCESS_PAUSED).to_string()
+    } else if m.role == RaftRole::Learner {
+        t.s(msg::RAFT_NO_VOTE).into()
     } else if leads_apart {
         String::new()
     } else if network.keeps_leadership(m) {
-        let voters = props.cluster.members.iter().filter(|peer| (peer.term, peer.vote) == (m.term, m.id));
+        let voters = props.cluster.voters().filter(|peer| (peer.term, peer.vote) == (m.term, m.id));
         // A member that has lost its disk no longer knows how it voted.
         let votes = Some(voters.count()).filter(|votes| *votes >= network.quorum());
         votes.map(|n| say!(t, msg::RAFT_VOTES, n, all = network.voters())).unwrap_or_default()
@@ -103,7 +108,7 @@ pub fn node(props: &Props, m: &Member, place: Placement, space: &mut Space) -> H
     // The default member has no selection mark, which would answer a lesson that asks for the leader.
     let selected = props.selected.as_ref() == Some(&m.name);
     let is_shown =
-        member::shown(&props.cluster, props.selected.as_deref()).is_some_and(|shown| shown.id == m.id);
+        member::shown(&props.cluster, props.selected.as_deref()).is_some_and(|shown| shown.name == m.name);
     let [right, left] = action_areas(props, m, place.disc);
     let offers = selected || is_shown && network.groups().len() == 1;
     let offered = offers.then(|| space.take([right, left])).flatten();
@@ -130,6 +135,7 @@ pub fn node(props: &Props, m: &Member, place: Placement, space: &mut Space) -> H
     let class = classes!(
         "mem",
         selected.then_some("selected"),
+        (m.standing == Standing::Removed).then_some("former"),
         (place.caption.centre.1 < centre.1).then_some("above"),
         offered.is_some().then_some("offers-actions"),
         (side.centre.0 < centre.0).then_some("flip")

@@ -1,11 +1,11 @@
 //! Scripted failures. Each step injects faults or types a command, and ends when the cluster reaches its goal state.
 
+use protocol::query::network::{Network, Outlook};
 use protocol::query::replication::Replication;
 use protocol::query::{Member, RaftRole};
 
 use super::write_outcome::{self, WriteOutcome};
 use crate::state::views::raft::faults;
-use crate::state::views::raft::quorum::{Network, Outlook};
 use crate::state::views::raft::scenario::Step;
 
 /// Reports whether the step has had its effect. `command_running` refers to the scenario's command.
@@ -35,6 +35,7 @@ pub fn is_done(
             let caught_up = |new: &Member| {
                 members
                     .iter()
+                    .filter(|m| m.is_voter())
                     .all(|m| m.role != RaftRole::Stopped && m.term == new.term && m.commit == new.commit)
             };
             decided && established.is_some_and(caught_up)

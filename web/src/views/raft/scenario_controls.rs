@@ -31,7 +31,7 @@ pub fn scenario_menu(props: &Props) -> Html {
             let Some((leader, terminal)) = start.clone() else { return };
             let previous_write = props.replication.write.as_ref().map(|write| write.trace);
             let progress = Progress { scenario, leader, terminal, previous_write, boundaries: Vec::new() };
-            begin_step(&props.ui, props.network(), &props.replication, props.event, progress);
+            begin_step(&props.ui, props.network(), props.event, progress);
             close.emit(());
         };
         html! {

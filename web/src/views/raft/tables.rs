@@ -24,7 +24,7 @@ pub fn members(props: &Props) -> Html {
             props.cluster.members.iter().find(|peer| peer.id == m.vote).map_or("–", |peer| &peer.name);
         let button = |action: Action| {
             let (condition, consequence) = consequences::of_action(t, network, m, action);
-            let disabled = action == Action::Lead && consequences::transferor(network, m).is_none();
+            let disabled = action == Action::Lead && network.leader_of(m).is_none();
             html! {
                 <>
                     { " " }

@@ -1,13 +1,13 @@
 //! The members, the links between them, and the sides of a partition.
 
 use protocol::query::Member;
+use protocol::query::network::{Network, Outlook};
 use yew::prelude::*;
 
 use super::layout::{self, Point, Rect, Space, between, text_width};
 use super::traffic::traffic;
 use super::{Props, consequences, faults, node};
 use crate::state::views::raft::faults::set_link;
-use crate::state::views::raft::quorum::{Network, Outlook, is_voter};
 use i18n::{T, msg, say};
 
 /// Returns the style that positions an element at a point.
@@ -85,7 +85,7 @@ fn side(
     (left, right): (f64, f64),
     compact: bool,
 ) -> Html {
-    let voters = group.iter().filter(|m| is_voter(m)).count();
+    let voters = group.iter().filter(|m| m.is_voter()).count();
     let majority = voters >= network.quorum();
     let side = if majority { msg::RAFT_SIDE_MAJORITY } else { msg::RAFT_SIDE_MINORITY };
     let (class, status) = match outlook {

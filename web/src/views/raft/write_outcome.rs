@@ -1,10 +1,10 @@
 //! Determines the outcome of the user's latest write from the members' logs.
 
 use protocol::lesson::Part;
+use protocol::query::network::{Network, Outlook};
 use protocol::query::replication::{Replica, Replication, UserWrite};
 use yew::prelude::*;
 
-use crate::state::views::raft::quorum::{Network, Outlook};
 use i18n::{T, msg, num, say};
 
 /// The state of a write's log entry.
@@ -74,7 +74,7 @@ pub fn summary(t: T, network: Network, replication: &Replication) -> Html {
     let leader = write.leader.clone().unwrap_or_default();
     let replicating =
         matches!(network.outlook(), Outlook::Commits { leader: current, .. } if current == leader);
-    let (n, all) = (holders.len(), network.cluster.members.len());
+    let (n, all) = (holders.len(), network.cluster.size());
     let (index, quorum) = (num(write.entry.index), network.quorum());
     let ((name, class, mark), title, text) = match outcome {
         WriteOutcome::NotAppended => (

@@ -305,6 +305,14 @@ impl StaticPod {
         self.host_stopped.get()
     }
 
+    /// Reports whether the program last ran without an error, and from the container that the manifest has now.
+    pub fn starts_as_before(&self) -> bool {
+        self.error().is_none()
+            && self
+                .latest()
+                .is_some_and(|last| self.container().is_ok_and(|now| now.pod == last.container.pod))
+    }
+
     /// Reads the container from the manifest.
     pub(crate) fn container(&self) -> Result<Container, String> {
         let PodSpec { process, manifest, profile, .. } = &self.spec;

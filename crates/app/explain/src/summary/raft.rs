@@ -50,9 +50,9 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Gives each voter a lane. If no quorum has named them, they are the cluster's present members.
+    /// Gives each voter a lane. If no quorum has named them, they are the cluster's present voters.
     fn finish(self, walk: &Walk, voters: Option<&[String]>, leader: Option<&str>) -> Sequence {
-        let members = walk.context.members();
+        let members = walk.context.voters();
         let mut names: BTreeSet<_> = self.nodes.iter().map(|(member, ..)| (*member).to_owned()).collect();
         names.extend(leader.map(str::to_owned));
         match voters {

@@ -1,9 +1,7 @@
 //! Detects crashes, restarts and elections by comparing consecutive results of the cluster query.
 
-use protocol::query::{Cluster, Member, RaftRole};
+use protocol::query::{Cluster, Member};
 use trace::{ClusterEvent, ClusterEventKind};
-
-use i18n::{T, msg, say};
 
 /// The latest change to the cluster's processes or leader.
 #[derive(Clone, Debug, Default)]
@@ -41,7 +39,7 @@ fn since(before: &Cluster, now: &Cluster, time: u64) -> Option<ClusterEvent> {
         };
         Some(event(&p.name, kind))
     });
-    let leader = |c: &Cluster| newest_leader(c).map(|m| (m.name.clone(), m.term));
+    let leader = |c: &Cluster| c.leader().map(|m| (m.name.clone(), m.term));
     let elected =
         leader(now).filter(|new| !before.members.is_empty() && leader(before).as_ref() != Some(new));
     elected
@@ -52,45 +50,13 @@ fn since(before: &Cluster, now: &Cluster, time: u64) -> Option<ClusterEvent> {
 /// Returns the current leader's election as an event.
 pub fn leadership(c: &Cluster, time: u64) -> Option<ClusterEvent> {
     let of = |m: &Member| (m.name.clone(), ClusterEventKind::BecameLeader(m.term));
-    newest_leader(c).map(of).map(|(process, kind)| ClusterEvent {
-        time,
-        process,
-        kind,
-        log_line: String::new(),
-    })
-}
-
-/// Returns the leader of the highest term. A partitioned member can still be the leader of an earlier one.
-pub fn newest_leader(c: &Cluster) -> Option<&Member> {
-    c.members.iter().filter(|m| m.role == RaftRole::Leader).max_by_key(|m| m.term)
-}
-
-/// If there is no leader, describes the state of the election and what would end it.
-pub fn election(t: T, c: &Cluster) -> Option<(String, String)> {
-    if c.members.is_empty() || newest_leader(c).is_some() {
-        return None;
-    }
-    let voters = c.members.iter().filter(|m| m.role != RaftRole::Learner);
-    let up = voters.clone().filter(|m| m.role != RaftRole::Stopped).count();
-    let all = voters.count();
-    let quorum = all / 2 + 1;
-    if up < quorum {
-        return Some((say!(t, msg::NOW_QUORUM, all, up), say!(t, msg::THEN_QUORUM, all, n = quorum)));
-    }
-    let with_role = |role| c.members.iter().find(|m| m.role == role);
-    let now = match (with_role(RaftRole::Candidate), with_role(RaftRole::PreCandidate)) {
-        (Some(m), _) => say!(t, msg::STORY_CAMPAIGNS, process = m.name, term = m.term),
-        (_, Some(m)) => say!(t, msg::NOW_PREVOTE, process = m.name),
-        _ => t.s(msg::NOW_LEADERLESS).into(),
-    };
-    Some((now, say!(t, msg::THEN_ELECTION, all, n = quorum)))
+    c.leader().map(of).map(|(process, kind)| ClusterEvent { time, process, kind, log_line: String::new() })
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use i18n::Lang;
-    use protocol::query::Process;
+    use protocol::query::{Process, RaftRole};
 
     fn cluster(roles: [RaftRole; 3], term: u64) -> Cluster {
         let names = ["m1", "m2", "m3"].map(String::from);
@@ -106,7 +72,7 @@ mod tests {
     #[test]
     fn a_killed_leader_is_reported_until_another_is_elected() {
         use RaftRole::{Candidate, Follower, Leader, Stopped};
-        let t = T(Lang::En);
+
         let unknown = Cluster::default();
         let healthy = cluster([Leader, Follower, Follower], 2);
         let killed = cluster([Stopped, Follower, Follower], 2);
@@ -118,11 +84,5 @@ mod tests {
         assert_eq!(event(&healthy, &killed), Some(("m1".into(), ClusterEventKind::Crashed)));
         assert_eq!(event(&killed, &campaigning), None);
         assert_eq!(event(&campaigning, &elected), Some(("m2".into(), ClusterEventKind::BecameLeader(3))));
-        assert_eq!(election(t, &healthy), None);
-        assert_eq!(election(t, &campaigning).unwrap().0, "m2 requests votes for term 3");
-        assert_eq!(
-            election(t, &cluster([Stopped, Follower, Stopped], 2)).unwrap().1,
-            "Start a member again: 2 of 3 must run"
-        );
     }
 }

@@ -5,8 +5,10 @@ use serde::{Deserialize, Serialize};
 /// The processes of the cluster and the links between etcd members.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Cluster {
-    /// Sorted by name.
+    /// The etcd processes by name, including those that are no longer members, and then the other members.
     pub members: Vec<Member>,
+    /// The member whose applied configuration gives each [`Member::standing`]; `None` if none has one.
+    pub configuration_of: Option<String>,
     /// Event index of the last leader election, or 0.
     pub elected: u64,
     /// The members, the API servers and the controllers.
@@ -42,6 +44,26 @@ pub struct Program {
 }
 
 impl Cluster {
+    /// Returns the voters, running or not.
+    pub fn voters(&self) -> impl Iterator<Item = &Member> {
+        self.members.iter().filter(|m| m.is_voter())
+    }
+
+    /// Counts the voters and the learners, as `etcdctl member list` does.
+    pub fn size(&self) -> usize {
+        self.members.iter().filter(|m| m.is_member()).count()
+    }
+
+    /// Returns the smallest majority of the voters.
+    pub fn quorum(&self) -> usize {
+        self.voters().count() / 2 + 1
+    }
+
+    /// Returns the leader of the highest term. A partitioned member can still be the leader of an earlier one.
+    pub fn leader(&self) -> Option<&Member> {
+        self.members.iter().filter(|m| m.role == RaftRole::Leader).max_by_key(|m| m.term)
+    }
+
     /// Returns the IDs and members of the clusters that the members form, or none if they form only one.
     pub fn separate_clusters(&self) -> &[(u64, Vec<String>)] {
         let clusters = self.outages.iter().find_map(|outage| match &outage.cause {
@@ -123,6 +145,10 @@ pub struct Member {
     pub name: String,
     /// The member ID, conventionally shown in hexadecimal.
     pub id: u64,
+    /// The URL for `etcdctl --endpoints`. It is empty if the member has no process.
+    pub client_url: String,
+    pub standing: Standing,
+    pub startup: Startup,
     pub role: RaftRole,
     pub term: u64,
     /// The member it voted for in this term; 0: none.
@@ -141,6 +167,44 @@ pub struct Member {
     pub db_size: u64,
     /// The newest entries, oldest first.
     pub log: Vec<Entry>,
+}
+
+impl Member {
+    /// Reports whether it counts in a quorum.
+    pub fn is_voter(&self) -> bool {
+        self.standing == Standing::Voter
+    }
+
+    /// Reports whether it is a voter or a learner.
+    pub fn is_member(&self) -> bool {
+        matches!(self.standing, Standing::Voter | Standing::Learner)
+    }
+}
+
+/// A member's place in the Raft configuration, whether or not it is running.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Standing {
+    /// It counts in a quorum.
+    #[default]
+    Voter,
+    /// It receives the log, and has no vote.
+    Learner,
+    /// It was a member. Its ID cannot join again.
+    Removed,
+    /// It has not been added, or belongs to another cluster.
+    Outsider,
+}
+
+/// What [`crate::Fault::Restart`] can do for a stopped member.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Startup {
+    /// It starts from its disk.
+    #[default]
+    Possible,
+    /// It has exited by itself or is not a member, or its manifest or data directory has changed.
+    Doubtful,
+    /// Nothing, because it has no process or no manifest.
+    Impossible,
 }
 
 /// A member's Raft state (`StateType` in `go.etcd.io/raft/v3`).

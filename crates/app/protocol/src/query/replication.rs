@@ -25,8 +25,6 @@ pub struct Replication {
 pub struct Replica {
     /// The member's name.
     pub name: String,
-    /// The URL for `etcdctl --endpoints`.
-    pub client_url: String,
     /// The whole log except compacted entries, oldest first.
     pub terms: Vec<TermRange>,
     /// The highest commit index that the member has had. A crash can leave it with a lower one, because a change of

@@ -5,6 +5,7 @@ use checker::watch::InvariantViolation::Mismatch;
 use cluster::World;
 use etcd_server::ExitReason;
 use etcd_soak::{LiveReport, Outcome, Report, Violation};
+use protocol::query::Standing;
 use protocol::query::guarantees::UnknownReason::{Incomplete, MemberDown, OtherWriter, Restricted};
 use protocol::query::guarantees::{Check, Guarantee, Operation, Request, Response, Verdict};
 use sim::{TraceId, TraceRecord};
@@ -62,7 +63,11 @@ fn has_voter_down(world: &World) -> bool {
         )
     };
     world.member_indexes().into_iter().any(|slot| !etcd.process(slot).alive() && !is_damaged(slot))
-        || world.guests().iter().any(|guest| guest.etcd.is_none() && !guest.is_learner)
+        || world
+            .roster()
+            .entries
+            .iter()
+            .any(|entry| entry.slot.is_none() && entry.standing == Standing::Voter)
 }
 
 /// Returns the index of the operation whose response is impossible, or of the write that a watcher missed.

@@ -16,8 +16,8 @@ pub(super) fn during(world: &World, t: &TraceRecord) -> Vec<ClusterEvent> {
     let end = t.end().map_or(u64::MAX, |end| end.0.saturating_add(GRACE_PERIOD));
     let mut events = world.sim().trace().cluster_events(|event| (t.start.0..=end).contains(&event.time));
     // A standalone etcd started from a terminal holds elections too.
-    let slots = crate::raft_state::slots(world);
-    let is_member = |name: &str| slots.iter().any(|(etcd, index)| etcd.process(*index).name() == name);
+    let slots = world.slots();
+    let is_member = |name: &str| slots.iter().any(|slot| slot.name() == name);
     events.retain(|e| !matches!(e.kind, BecameCandidate(_) | BecameLeader(_)) || is_member(&e.process));
     events.truncate(MAX_EVENTS);
     events

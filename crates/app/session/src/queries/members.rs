@@ -1,8 +1,10 @@
 //! Members, processes and links.
 
 use crate::raft_state::{MAX_LOG_ENTRIES, entry};
-use cluster::{ApiServerSupervisor, World};
-use protocol::query::{Cluster, Link, Member, Outage, OutageCause, Process, ProcessState, RaftRole, Setting};
+use cluster::{ApiServerSupervisor, RosterEntry, Slot, World};
+use protocol::query::{
+    Cluster, Link, Member, Outage, OutageCause, Process, ProcessState, RaftRole, Setting, Standing, Startup,
+};
 use raft::StateRole;
 use std::collections::BTreeMap;
 
@@ -22,21 +24,31 @@ fn writing_providers(server: &apiserver::ApiServer) -> Vec<(String, String)> {
     transformers.entries().map(|(resource, t)| (resource.to_string(), t.write_prefix())).collect()
 }
 
-/// Adds the member in slot `index` and its process. `on_disk` is its state while it is stopped.
-fn add_member(out: &mut Cluster, etcd: &etcd_server::Cluster, index: usize, on_disk: Option<&Member>) {
-    let process = etcd.process(index);
-    out.processes.push(row(&process, true));
-    let Some(s) = etcd.status(index, MAX_LOG_ENTRIES) else {
-        let (name, id) = (process.name().to_owned(), etcd.member_id(index));
-        return out.members.push(Member {
-            name,
-            id,
-            role: RaftRole::Stopped,
-            ..on_disk.cloned().unwrap_or_default()
-        });
+/// Decides whether a restart would bring a stopped member back.
+fn startup(world: &World, entry: &RosterEntry) -> Startup {
+    let pod = world.static_pod(&entry.name);
+    let Some(slot) = entry.slot.as_ref().filter(|_| pod.is_none_or(|pod| pod.has_manifest())) else {
+        return Startup::Impossible;
+    };
+    let is_intact = matches!(entry.standing, Standing::Voter | Standing::Learner)
+        && slot.ids().1 == entry.id
+        && slot.etcd.exit_reason(slot.index).is_none()
+        && pod.is_none_or(|pod| pod.starts_as_before() && !world.is_wal_removed(slot.index));
+    if is_intact { Startup::Possible } else { Startup::Doubtful }
+}
+
+/// Adds a member and its process. `on_disk` is its state while it is stopped.
+fn add_member(out: &mut Cluster, world: &World, listed: &RosterEntry, on_disk: Option<&Member>) {
+    let (name, id, standing, slot) = (listed.name.clone(), listed.id, listed.standing, listed.slot.as_ref());
+    let client_url = slot.map(Slot::client_url).unwrap_or_default();
+    out.processes.extend(slot.map(|slot| row(&slot.etcd.process(slot.index), true)));
+    let Some(s) = slot.and_then(|slot| slot.etcd.status(slot.index, MAX_LOG_ENTRIES)) else {
+        let (startup, role, on_disk) =
+            (startup(world, listed), RaftRole::Stopped, on_disk.cloned().unwrap_or_default());
+        return out.members.push(Member { name, id, client_url, standing, startup, role, ..on_disk });
     };
     let role = match s.role {
-        _ if !process.alive() => RaftRole::Stopped,
+        _ if !s.alive => RaftRole::Stopped,
         _ if s.is_learner => RaftRole::Learner,
         StateRole::Follower => RaftRole::Follower,
         StateRole::Candidate => RaftRole::Candidate,
@@ -45,8 +57,11 @@ fn add_member(out: &mut Cluster, etcd: &etcd_server::Cluster, index: usize, on_d
     };
     out.elected = out.elected.max(s.elected_in);
     out.members.push(Member {
-        name: s.name,
-        id: s.id,
+        name,
+        id,
+        client_url,
+        standing,
+        startup: Startup::Possible,
         role,
         term: s.term,
         vote: s.vote,
@@ -85,23 +100,16 @@ pub(super) fn cluster(
     crashed: &BTreeMap<usize, Member>,
 ) -> Cluster {
     let cluster = world.etcd();
-    let sim = world.sim();
+    let (sim, roster) = (world.sim(), world.roster());
     let mut out = Cluster {
+        configuration_of: roster.according_to,
         profile: world.config().profile,
         hosts: world.hosts(),
         safeguards: sim.safeguards(),
         ..Cluster::default()
     };
-    for i in world.member_indexes() {
-        add_member(&mut out, cluster, i, crashed.get(&i));
-    }
-    for guest in world.guests() {
-        // A learner has no vote even while it is stopped.
-        let role = if guest.is_learner { RaftRole::Learner } else { RaftRole::Stopped };
-        match guest.etcd {
-            Some(etcd) => add_member(&mut out, &etcd, 0, None),
-            None => out.members.push(Member { name: guest.name, id: guest.id, role, ..Member::default() }),
-        }
+    for entry in &roster.entries {
+        add_member(&mut out, world, entry, world.member_index(&entry.name).and_then(|i| crashed.get(&i)));
     }
     out.apiservers = super::apiservers::apiservers(world);
     out.processes.extend(out.apiservers.iter().map(|server| server.process.clone()));

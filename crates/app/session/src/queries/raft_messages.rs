@@ -1,7 +1,7 @@
 //! Lists Raft messages from the network log.
 
 use bytes::Bytes;
-use cluster::World;
+use cluster::{Slot, World};
 use protocol::query::net::{Delivery, HoldRule, Message, Messages, Timer};
 use sim::{DeliveryStatus, Time};
 use wire::Message as _;
@@ -39,8 +39,7 @@ fn message(
 
 /// Returns the latest messages between the cluster's members. Terminals can run other clusters on the same network.
 fn message_log(world: &World, count: usize, heartbeats: bool) -> Vec<sim::MessageRecord> {
-    let processes: Vec<_> =
-        crate::raft_state::slots(world).iter().map(|(etcd, index)| etcd.process(*index)).collect();
+    let processes: Vec<_> = world.slots().iter().map(|slot| slot.etcd.process(slot.index)).collect();
     let is_member = |name: &str| processes.iter().any(|process| process.name() == name);
     world.sim().net().message_log(count, |m| {
         (heartbeats || !m.kind.starts_with("MsgHeartbeat")) && is_member(&m.from) && is_member(&m.to)
@@ -77,7 +76,7 @@ pub(super) fn newest_per_link(world: &World) -> Vec<Message> {
 }
 
 fn timers(world: &World) -> Vec<Timer> {
-    let timer = |(cluster, index): (etcd_server::Cluster, usize)| {
+    let timer = |Slot { etcd: cluster, index }| {
         let (s, tick) = (cluster.status(index, 0).filter(|s| s.alive)?, cluster.config(index)?.heartbeat);
         let time = |ticks: u32| (tick * ticks).as_nanos() as u64;
         // A leader sends a heartbeat with every tick.
@@ -85,5 +84,5 @@ fn timers(world: &World) -> Vec<Timer> {
         let (elapsed, timeout) = if leads { (0, 1) } else { s.election_timer };
         Some(Timer { member: s.name, elapsed: time(elapsed), timeout: time(timeout) })
     };
-    crate::raft_state::slots(world).into_iter().filter_map(timer).collect()
+    world.slots().into_iter().filter_map(timer).collect()
 }

@@ -3,7 +3,7 @@
 use super::{members, raft_messages};
 use crate::faults::FaultInjector;
 use crate::raft_state::{self, term_ranges};
-use cluster::World;
+use cluster::{RosterEntry, World};
 use etcd_server::{Cluster, EntryView, MemberStatus};
 use explain::request_trace::outcome;
 use protocol::query::replication::{Replica, Replication, UserWrite};
@@ -19,22 +19,21 @@ const RECENT_WRITES: usize = 4;
 pub(super) fn replication(world: &World, faults: &FaultInjector) -> Replication {
     let write = world.sim().trace().scan(TraceId(0), |all| all.rev().find_map(user_write));
     let replica = |etcd: &Cluster, i: usize| {
-        let (name, client_url) = (etcd.process(i).name().to_owned(), etcd.client_urls().swap_remove(i));
+        let name = etcd.process(i).name().to_owned();
         let Some(status) = etcd.status(i, 0) else {
-            return Replica { name, client_url, ..Replica::default() };
+            return Replica { name, ..Replica::default() };
         };
         let term_at = |index| etcd.log_entry(i, index).map_or(0, |entry| entry.term);
         let entry = write.as_ref().and_then(|write| etcd.log_entry(i, write.entry.index));
         Replica {
             name,
-            client_url,
             terms: term_ranges(status.first_index, status.last_index, term_at),
             highest_commit: status.commit,
             entry_at_write: entry.map(|entry| raft_state::entry(&EntryView::new(&entry))),
             steps_down_in: steps_down_in(etcd, i, &status),
         }
     };
-    let own = world.member_indexes().into_iter().map(|i| {
+    let own = |i| {
         let mut replica = replica(world.etcd(), i);
         if world.etcd().status(i, 0).is_none() {
             replica.terms = faults.crashed_terms.get(&i).cloned().unwrap_or_default();
@@ -45,12 +44,13 @@ pub(super) fn replication(world: &World, faults: &FaultInjector) -> Replication 
             faults.committed.get(&i).filter(|entry| replica.term_at(entry.index) == Some(entry.term));
         replica.highest_commit = earlier.map_or(0, |entry| entry.index).max(replica.highest_commit);
         replica
-    });
-    let guests = world.guests().into_iter().map(|guest| match guest.etcd {
-        Some(etcd) => replica(&etcd, 0),
-        None => Replica { name: guest.name, ..Replica::default() },
-    });
-    let members: Vec<Replica> = own.chain(guests).collect();
+    };
+    let describe = |entry: RosterEntry| match (entry.slot, world.member_index(&entry.name)) {
+        (Some(_), Some(index)) => own(index),
+        (Some(slot), None) => replica(&slot.etcd, slot.index),
+        (None, _) => Replica { name: entry.name, ..Replica::default() },
+    };
+    let members: Vec<Replica> = world.roster().entries.into_iter().map(describe).collect();
     let mut overwritten: Vec<_> = world
         .sim()
         .trace()
@@ -73,8 +73,10 @@ pub(super) fn replication(world: &World, faults: &FaultInjector) -> Replication 
 fn steps_down_in(etcd: &Cluster, member: usize, status: &MemberStatus) -> Option<u64> {
     let config = etcd.config(member)?;
     let next_check = config.election.saturating_sub(config.heartbeat * status.election_timer.0);
-    let active = status.progress.iter().filter(|peer| peer.recent_active || peer.id == status.id).count();
-    let left = if active > status.progress.len() / 2 { next_check + config.election } else { next_check };
+    let voters = etcd.conf_state(member)?.voters;
+    let active = status.progress.iter().filter(|peer| peer.recent_active || peer.id == status.id);
+    let active = active.filter(|peer| voters.contains(&peer.id)).count();
+    let left = if active > voters.len() / 2 { next_check + config.election } else { next_check };
     (status.role == raft::StateRole::Leader).then_some(left.as_nanos() as u64)
 }
 

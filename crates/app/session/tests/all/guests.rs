@@ -1,7 +1,7 @@
 //! A member that is added and started in a terminal appears beside those of the cluster.
 
 use crate::common::Page;
-use protocol::query::{ClusterQuery, RaftRole, ReplicationQuery};
+use protocol::query::{ClusterQuery, RaftRole, ReplicationQuery, Standing};
 use protocol::{Config, Fault};
 
 fn rows(page: &mut Page) -> Vec<(String, RaftRole)> {
@@ -18,7 +18,8 @@ fn a_member_in_a_terminal_is_listed_and_takes_faults() {
         1,
         "etcdctl member add n --learner --peer-urls http://127.0.0.1:3380 | awk 'NR==1 {print $2}'",
     );
-    assert_eq!(rows(&mut page)[1], (id.trim().to_owned(), RaftRole::Learner));
+    assert_eq!(rows(&mut page)[1], (id.trim().to_owned(), RaftRole::Stopped));
+    assert_eq!(page.query(ClusterQuery {}).members[1].standing, Standing::Learner);
     page.enter(
         2,
         "etcd --name n --listen-client-urls http://127.0.0.1:3379 --advertise-client-urls http://127.0.0.1:3379 \

@@ -25,7 +25,6 @@ use crate::components::size::Size;
 use crate::state::Ptr;
 use crate::state::frame::transport;
 use crate::state::highlight::{HighlightAction, use_highlight};
-use crate::state::session::cluster_changes::newest_leader;
 use crate::state::stepper::{self, Position, Screen, StepperAction};
 use crate::ui::Seg;
 use i18n::{T, duration, explain, msg, say, terms};
@@ -299,7 +298,7 @@ fn repetitions(scene: &Scene, shown: &StageSpan) -> Html {
 /// Offers to hold the request before its next stage, or to crash the leader.
 fn interventions(scene: &Scene) -> Html {
     let (t, trace, speed) = (scene.ui.t, scene.path.request.trace, scene.speed);
-    let leader = newest_leader(&scene.cluster).map(|m| m.name.clone());
+    let leader = scene.cluster.leader().map(|m| m.name.clone());
     html! {
         <div class="row wrap">
             if let Some(stage) = transport::next_holdable(&scene.path.steps).filter(|_| !scene.path.request.held) {

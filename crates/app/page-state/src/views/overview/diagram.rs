@@ -3,7 +3,7 @@
 //! This selects from the request's [`Explanation`] by step. It adds nothing but the present state of the members.
 
 use protocol::explanation::{Endpoint, Explanation, MessageKind, PhaseReport, PhaseState, Summary};
-use protocol::query::{Cluster, Path, Pipeline, RaftRole};
+use protocol::query::{Cluster, Path, Pipeline, RaftRole, Standing};
 use trace::{Phase, Stage};
 
 use crate::stepper::{Cursor, Screen};
@@ -39,6 +39,8 @@ pub struct MemberRow {
     pub name: String,
     /// Its role at the time of the request.
     pub role: RaftRole,
+    /// Its role or, if that is also its present one, why it has no vote.
+    pub caption: i18n::Msg,
     /// Whether its WAL has the request's entry.
     pub appended: bool,
     /// The revision that it created for the request, or read at.
@@ -124,12 +126,19 @@ impl Builder<'_> {
             let role = match (leader, member.role) {
                 (Some(_), RaftRole::Stopped) if !took_part => RaftRole::Stopped,
                 (Some(leader), _) if *leader == member.name => RaftRole::Leader,
-                (Some(_), role) if role != RaftRole::Learner && report.is_some() => RaftRole::Follower,
+                (Some(_), _) if member.standing != Standing::Learner && report.is_some() => {
+                    RaftRole::Follower
+                }
                 (_, role) => role,
             };
             MemberRow {
                 name: member.name.clone(),
                 role,
+                caption: if role == member.role {
+                    i18n::raft::caption(cluster, member)
+                } else {
+                    i18n::raft::role(role)
+                },
                 appended: report.and_then(|report| report.appended).is_some_and(|step| shown(&step)),
                 revision: report
                     .and_then(|report| report.revision)

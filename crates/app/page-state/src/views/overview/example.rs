@@ -6,12 +6,10 @@
 use i18n::{Msg, msg};
 use protocol::TermId;
 use protocol::query::encryption::Encryption;
-use protocol::query::replication::Replication;
-use protocol::query::{Cluster, Keys, Member, ProcessState, RaftRole};
+use protocol::query::{Cluster, Keys, Member, ProcessState};
 use trace::Phase;
 
 use crate::session::Session;
-use crate::session::cluster_changes::newest_leader;
 use crate::views::encryption::turn_on::TurnOn;
 
 /// An example is abandoned if a step has waited for this long, in virtual nanoseconds.
@@ -127,7 +125,7 @@ impl Example {
     pub fn is_available(self, session: &Session) -> bool {
         match self {
             Example::LeaderCrash => {
-                session.cluster.members.is_empty() || voters(&session.cluster).count() >= 3
+                session.cluster.members.is_empty() || session.cluster.voters().count() >= 3
             }
             _ => session.has_api_server(),
         }
@@ -152,8 +150,6 @@ pub struct Observed<'a> {
     pub server: usize,
     /// That server's encryption.
     pub encryption: &'a Encryption,
-    /// The members' URLs.
-    pub replication: &'a Replication,
     /// The keys that contain the first part of [`Example::object`].
     pub keys: &'a Keys,
 }
@@ -256,8 +252,8 @@ impl Progress {
     fn ready_leader<'a>(&self, observed: Observed<'a>) -> Option<(&'a str, &'a str)> {
         let (session, cluster) = (observed.session, &*observed.session.cluster);
         let (done, remaining) = self.example.steps().split_at(self.performed);
-        let leader = newest_leader(cluster).filter(|leader| self.crashed.as_ref() != Some(&leader.name))?;
-        let quorum = voters(cluster).count() / 2 + 1;
+        let leader = cluster.leader().filter(|leader| self.crashed.as_ref() != Some(&leader.name))?;
+        let quorum = cluster.quorum();
         let has_quorum =
             up_to_date(cluster, leader) >= quorum + usize::from(remaining.contains(&Step::CrashLeader));
         let has_server = self.example == Example::LeaderCrash
@@ -269,20 +265,16 @@ impl Progress {
             Some(Step::Encrypt(resource)) => TurnOn::plan(observed.encryption, resource) == TurnOn::Done,
             _ => session.terminals.ended(self.terminal) >= self.commands,
         };
-        let replica = observed.replication.members.iter().find(|replica| replica.name == leader.name)?;
         (has_quorum && has_server && had_effect && !session.busy(self.terminal))
-            .then_some((&leader.name, &replica.client_url))
+            .then_some((&leader.name, &leader.client_url))
     }
-}
-
-fn voters(cluster: &Cluster) -> impl Iterator<Item = &Member> {
-    cluster.members.iter().filter(|member| member.role != RaftRole::Learner)
 }
 
 /// Counts the running voters, including the leader, that are in its term and have every entry that it has committed.
 fn up_to_date(cluster: &Cluster, leader: &Member) -> usize {
     let is_running = |m: &Member| cluster.processes.iter().any(|p| p.name == m.name && p.alive && !p.paused);
-    voters(cluster)
+    cluster
+        .voters()
         .filter(|m| is_running(m) && m.term == leader.term && m.last_index >= leader.commit)
         .count()
 }

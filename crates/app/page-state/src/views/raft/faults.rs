@@ -2,9 +2,9 @@
 
 use i18n::{Msg, msg};
 use protocol::Fault;
-use protocol::query::{Cluster, Member, RaftRole};
+use protocol::query::network::{Network, is_degraded};
+use protocol::query::{Cluster, Member, RaftRole, Startup};
 
-use crate::views::raft::quorum::{Network, is_degraded, is_voter};
 use crate::views::raft::scenario::Step;
 
 /// Cuts or restores both directions of a link.
@@ -21,7 +21,7 @@ pub fn heal(cluster: &Cluster) -> Vec<Fault> {
 
 /// Restores every link, removes its delay and loss, releases held messages, and restarts or resumes every member.
 pub fn recover(network: Network) -> Vec<Fault> {
-    let down = network.cluster.members.iter().filter(|m| !network.is_running(m));
+    let down = network.cluster.members.iter().filter(|m| m.is_member() && !network.is_running(m));
     let start = down.flat_map(|m| {
         if m.role == RaftRole::Stopped { Action::Restart } else { Action::Resume }.faults(network, m)
     });
@@ -39,7 +39,7 @@ pub fn recover(network: Network) -> Vec<Fault> {
 /// Returns the faults that begin a scenario's step. `leader` was the leader when the scenario started.
 pub fn step_faults(step: Step, network: Network, leader: &Member) -> Vec<Fault> {
     // The leader loses a majority of the members and keeps the rest.
-    let followers: Vec<&Member> = network.others(leader).filter(|m| is_voter(m)).collect();
+    let followers: Vec<&Member> = network.others(leader).filter(|m| m.is_voter()).collect();
     let (kept, lost) = followers.split_at(followers.len().saturating_sub(network.quorum()));
     let crash = |m: &&Member| Fault::Crash { process: m.name.clone() };
     match step {
@@ -78,6 +78,7 @@ impl Action {
     pub fn available(network: Network, m: &Member) -> Vec<Action> {
         let link = if network.is_isolated(m) { Action::Reconnect } else { Action::Isolate };
         let mut actions = match m.role {
+            RaftRole::Stopped if m.startup == Startup::Impossible => vec![link],
             RaftRole::Stopped => vec![Action::Restart, link],
             _ if network.is_paused(m) => vec![Action::Resume, Action::Crash, link],
             RaftRole::Follower => vec![link, Action::Crash, Action::Pause, Action::Lead],
@@ -133,7 +134,7 @@ impl Action {
 mod tests {
     use super::*;
     use crate::fixtures::cluster;
-    use crate::views::raft::quorum::Outlook;
+    use protocol::query::network::Outlook;
 
     #[test]
     fn the_leader_loses_its_quorum_in_any_cluster_size() {

@@ -2,7 +2,6 @@
 
 pub mod faults;
 pub mod log;
-pub mod quorum;
 pub mod scenario;
 
 use std::collections::BTreeSet;

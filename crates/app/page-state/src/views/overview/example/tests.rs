@@ -1,6 +1,5 @@
 use protocol::query::encryption::EncryptionRule;
-use protocol::query::replication::Replica;
-use protocol::query::{ApiServer, KeyRow, Process};
+use protocol::query::{ApiServer, KeyRow, Process, RaftRole};
 
 use super::*;
 use crate::Ptr;
@@ -31,7 +30,14 @@ impl Fixture {
         let all = || NAMES.map(String::from).into_iter().zip(roles);
         let process = Process { state: server, ..Process::default() };
         self.session.cluster = Ptr::new(Cluster {
-            members: all().map(|(name, role)| Member { name, role, ..Member::default() }).collect(),
+            members: all()
+                .map(|(name, role)| Member {
+                    client_url: format!("http://{name}"),
+                    name,
+                    role,
+                    ..Member::default()
+                })
+                .collect(),
             processes: all()
                 .map(|(name, role)| Process { name, alive: role != Stopped, ..Process::default() })
                 .collect(),
@@ -41,20 +47,8 @@ impl Fixture {
     }
 
     fn next(&self) -> Next {
-        let replica = |name: &str| Replica {
-            name: name.into(),
-            client_url: format!("http://{name}"),
-            ..Replica::default()
-        };
-        let replication = &Replication { members: NAMES.map(replica).into(), ..Replication::default() };
         let Fixture { session, encryption, keys, progress } = self;
-        progress.as_ref().expect("it is running").next(Observed {
-            session,
-            server: 0,
-            encryption,
-            replication,
-            keys,
-        })
+        progress.as_ref().expect("it is running").next(Observed { session, server: 0, encryption, keys })
     }
 
     fn perform(&mut self) -> Action {

@@ -1,8 +1,8 @@
 //! Determines from reachability whether the cluster can commit, now or after a fault.
 
-use protocol::Fault;
-use protocol::query::net::HoldRule;
-use protocol::query::{Cluster, Link, Member, RaftRole};
+use crate::Fault;
+use crate::query::net::HoldRule;
+use crate::query::{Cluster, Link, Member, RaftRole};
 
 /// What the cluster does if nothing else changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,14 +28,14 @@ pub struct Network<'a> {
 }
 
 impl<'a> Network<'a> {
-    /// Counts the members that are not learners, running or not.
+    /// Counts the voters, running or not.
     pub fn voters(self) -> usize {
-        self.cluster.members.iter().filter(|m| is_voter(m)).count()
+        self.cluster.voters().count()
     }
 
     /// Returns the smallest majority of the voters.
     pub fn quorum(self) -> usize {
-        self.voters() / 2 + 1
+        self.cluster.quorum()
     }
 
     /// Reports whether the member's process is paused and has not crashed.
@@ -46,6 +46,11 @@ impl<'a> Network<'a> {
     /// Reports whether the member is neither stopped nor paused.
     pub fn is_running(self, m: &Member) -> bool {
         m.role != RaftRole::Stopped && !self.is_paused(m)
+    }
+
+    /// Counts the voters that are running.
+    pub fn running_voters(self) -> usize {
+        self.cluster.voters().filter(|m| self.is_running(m)).count()
     }
 
     /// Reports whether the link is cut in this direction.
@@ -74,9 +79,11 @@ impl<'a> Network<'a> {
             |from, to, kind| self.is_running(from) && !self.is_cut(from, to) && !self.is_held(from, to, kind);
         let separates =
             |(_, names): &(u64, Vec<String>)| names.contains(&from.name) != names.contains(&to.name);
-        !self.cluster.separate_clusters().iter().any(separates)
-            && passes(from, to, request)
-            && passes(to, from, &format!("{request}Resp"))
+        let are_peers = match self.cluster.separate_clusters() {
+            [] => from.is_member() && to.is_member(),
+            clusters => !clusters.iter().any(separates),
+        };
+        are_peers && passes(from, to, request) && passes(to, from, &format!("{request}Resp"))
     }
 
     /// Reports whether two members can exchange heartbeats or entries. Raft does not relay through a third member.
@@ -86,12 +93,13 @@ impl<'a> Network<'a> {
 
     /// Counts `m` and the voters that satisfy `supports`.
     fn support(self, m: &'a Member, supports: impl Fn(&Member) -> bool) -> usize {
-        1 + self.others(m).filter(|peer| is_voter(peer) && supports(peer)).count()
+        1 + self.others(m).filter(|peer| peer.is_voter() && supports(peer)).count()
     }
 
     /// Reports whether a member is a leader that will stay one: it reaches a quorum, and no member with a higher term.
     pub fn keeps_leadership(self, m: &'a Member) -> bool {
         m.role == RaftRole::Leader
+            && m.is_voter()
             && self.is_running(m)
             && self.support(m, |peer| self.reaches(m, peer)) >= self.quorum()
             && !self.others(m).any(|peer| peer.term > m.term && self.reaches(m, peer))
@@ -104,7 +112,7 @@ impl<'a> Network<'a> {
             position(m) >= position(peer)
                 && ["MsgPreVote", "MsgVote"].iter().all(|kind| self.round_trip(m, peer, kind))
         };
-        is_voter(m) && self.is_running(m) && self.support(m, votes) >= self.quorum()
+        m.is_voter() && self.is_running(m) && self.support(m, votes) >= self.quorum()
     }
 
     /// Predicts what the cluster does if nothing else changes.
@@ -120,11 +128,18 @@ impl<'a> Network<'a> {
         }
     }
 
+    /// Returns the leader that will stay one and is in contact with `m`, which can be that leader.
+    pub fn leader_of(self, m: &Member) -> Option<&'a Member> {
+        let mut leaders = self.cluster.members.iter().filter(|leader| self.keeps_leadership(leader));
+        leaders.find(|leader| leader.name == m.name || self.reaches(leader, m))
+    }
+
     /// Returns the outlook after crashes, pauses, cuts and their reversals. Other faults are ignored.
     pub fn outlook_after(self, faults: &[Fault]) -> Outlook {
         // Every frame previews several faults, so copy only the last entry of each log.
         let copy = |m: &Member| Member {
             name: m.name.clone(),
+            client_url: String::new(),
             log: m.log.last().cloned().into_iter().collect(),
             ..*m
         };
@@ -168,11 +183,6 @@ impl<'a> Network<'a> {
     }
 }
 
-/// Reports whether a member counts in a quorum, which a learner does not.
-pub fn is_voter(m: &Member) -> bool {
-    m.role != RaftRole::Learner
-}
-
 /// Reports whether a link has added delay or loses messages.
 pub fn is_degraded(link: &Link) -> bool {
     link.delay > 0 || link.loss > 0
@@ -203,10 +213,25 @@ fn apply(cluster: &mut Cluster, fault: &Fault) {
 
 #[cfg(test)]
 mod tests {
-    use protocol::query::RaftRole::{Follower, Leader, Stopped};
+    use crate::query::RaftRole::{Follower, Leader, Stopped};
 
     use super::*;
-    use crate::fixtures::cluster;
+    use crate::query::{Process, Standing};
+
+    /// Builds members `m1`, `m2`, … from their roles and terms. `cut` lists the pairs that are disconnected.
+    fn cluster(members: &[(RaftRole, u64)], cut: &[(u8, u8)]) -> Cluster {
+        let name = |n: u8| format!("m{n}");
+        let mut cluster = Cluster::default();
+        for (n, &(role, term)) in (1..).zip(members) {
+            cluster.members.push(Member { name: name(n), role, term, ..Member::default() });
+            cluster.processes.push(Process { name: name(n), ..Process::default() });
+            for peer in (1..=members.len() as u8).filter(|peer| *peer != n) {
+                let cut = cut.contains(&(n, peer)) || cut.contains(&(peer, n));
+                cluster.links.push(Link { from: name(n), to: name(peer), cut, ..Link::default() });
+            }
+        }
+        cluster
+    }
 
     const HEALTHY: [(RaftRole, u64); 3] = [(Leader, 2), (Follower, 2), (Follower, 2)];
 
@@ -268,5 +293,14 @@ mod tests {
         };
         assert_eq!(sizes(&[(1, 2)]), [3]);
         assert_eq!(sizes(&[(1, 3), (2, 3)]), [1, 2]);
+    }
+
+    #[test]
+    fn only_voters_count_in_a_quorum() {
+        let mut c = cluster(&[(Leader, 2), (Follower, 2), (Stopped, 2), (Follower, 2), (Stopped, 2)], &[]);
+        (c.members[3].standing, c.members[4].standing) = (Standing::Learner, Standing::Removed);
+        assert_eq!((c.size(), c.voters().count(), c.quorum()), (4, 3, 2));
+        assert_eq!(after(&c, &[]), commits("m1", 2));
+        assert_eq!(after(&c, &[crash("m2")]), Outlook::NoQuorum);
     }
 }

@@ -1,0 +1,76 @@
+//! Words the membership and the leadership of the cluster.
+
+use protocol::query::network::Network;
+use protocol::query::{Cluster, Member, RaftRole, Standing};
+
+use crate::{Msg, T, msg, say};
+
+/// Returns the name of a role.
+pub fn role(role: RaftRole) -> Msg {
+    match role {
+        RaftRole::Follower => msg::ROLE_FOLLOWER,
+        RaftRole::Leader => msg::ROLE_LEADER,
+        RaftRole::Candidate | RaftRole::PreCandidate => msg::ROLE_CANDIDATE,
+        RaftRole::Learner => msg::ROLE_LEARNER,
+        RaftRole::Stopped => msg::ROLE_STOPPED,
+    }
+}
+
+/// Says why a member has no vote, unless its role does.
+pub fn standing(cluster: &Cluster, m: &Member) -> Option<Msg> {
+    // Each of several clusters has a configuration of its own.
+    let is_known = cluster.configuration_of.is_some() && cluster.separate_clusters().is_empty();
+    match m.standing {
+        Standing::Learner if m.role == RaftRole::Stopped => Some(msg::ROLE_LEARNER_STOPPED),
+        Standing::Removed => Some(msg::ROLE_REMOVED),
+        Standing::Outsider if is_known => Some(msg::ROLE_OUTSIDER),
+        Standing::Voter | Standing::Learner | Standing::Outsider => None,
+    }
+}
+
+/// Returns the word below a member's name.
+pub fn caption(cluster: &Cluster, m: &Member) -> Msg {
+    standing(cluster, m).unwrap_or(role(m.role))
+}
+
+/// Gives the number of voters and their quorum, without a full stop.
+pub fn quorum(t: T, cluster: &Cluster) -> String {
+    match (cluster.separate_clusters().len(), cluster.voters().count()) {
+        (0, 0) => t.s(msg::RAFT_TITLE_UNKNOWN).into(),
+        (0, n) => say!(t, msg::RAFT_TITLE, n, quorum = cluster.quorum()),
+        (n, _) => say!(t, msg::RAFT_TITLE_SEPARATE, n),
+    }
+}
+
+/// Describes the state of the election, if there is no leader.
+pub fn election(t: T, network: Network) -> Option<String> {
+    let (cluster, up, all) = (network.cluster, network.running_voters(), network.voters());
+    if all == 0 || cluster.leader().is_some() {
+        return None;
+    }
+    let with_role = |role| cluster.voters().find(|m| m.role == role && network.is_running(m));
+    Some(match (with_role(RaftRole::Candidate), with_role(RaftRole::PreCandidate)) {
+        _ if up < cluster.quorum() => say!(t, msg::NOW_QUORUM, all, up),
+        (Some(m), _) => say!(t, msg::STORY_CAMPAIGNS, process = m.name, term = m.term),
+        (_, Some(m)) => say!(t, msg::NOW_PREVOTE, process = m.name),
+        _ => t.s(msg::NOW_LEADERLESS).into(),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use RaftRole::{Candidate, Follower, Leader, Stopped};
+
+    #[test]
+    fn an_election_is_described_until_there_is_a_leader() {
+        let text = |roles: [RaftRole; 3]| {
+            let member = |(n, role)| Member { name: format!("m{n}"), role, term: 3, ..Member::default() };
+            let cluster = &Cluster { members: (1..).zip(roles).map(member).collect(), ..Cluster::default() };
+            election(T::default(), Network { cluster, holds: &[] })
+        };
+        assert_eq!(text([Leader, Follower, Follower]), None);
+        assert_eq!(text([Stopped, Candidate, Follower]).unwrap(), "m2 requests votes for term 3");
+        assert!(text([Stopped, Follower, Stopped]).unwrap().starts_with("Running members: 1 of 3."));
+    }
+}
