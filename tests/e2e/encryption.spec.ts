@@ -69,18 +69,16 @@ test("encryption is enabled, all objects are rewritten, and the key is rotated",
   // The page shows how many values would be lost by removing the old key now.
   await app.expectText(".rot", /✕ \d+ values? would become unreadable/);
   // While etcd is down that is unknown, so no step is offered.
-  const onEveryMember = async (action: string) => {
-    await app.showView("raft");
-    for (const member of ["m1", "m2", "m3"]) {
-      await app.click(`.mem[data-member="${member}"] .disc`);
-      await app.click(`[data-action="${action}"]`);
-    }
-    await app.showView("encryption");
-  };
-  await onEveryMember("crash");
-  await app.expectText(".enc-sections", "Keep every key");
-  await app.expectAbsent(".rot");
-  await onEveryMember("restart");
+  await app.showView("raft");
+  for (const member of ["m1", "m2", "m3"]) {
+    await app.click(`.mem[data-member="${member}"] .disc`);
+    await app.click('[data-action="crash"]');
+  }
+  await app.showView("encryption");
+  await app.expectText(".answer-line", "Unknown: no etcd member is running.");
+  await app.expectText(".rot", "Cannot check which values still need it.");
+  await app.expectAbsent(".rot button:enabled");
+  await app.do("restart-members");
   await app.advanceTo(".rot", /✕ \d+ values? would become unreadable/);
   await app.advance(RESTART_MS);
   await rotate("rewrite");

@@ -84,6 +84,7 @@ pub fn download(ui: &Ui, view: &View, path: &str) {
 pub fn finish_download(ui: &Ui, file: &QueryState<Ptr<File>>) {
     match file {
         QueryState::Loading => return,
+        QueryState::Unavailable => {}
         QueryState::Found(file) => host::download(rules::file_name(&file.path), &file.data),
         QueryState::NotFound(path) => {
             prompt(ui, Prompt::CannotOpen { name: path.clone(), error: OpenError::Unreadable })

@@ -1,6 +1,6 @@
 //! Shows a value as text, as a tree of fields or as bytes, above the description of the highlighted field.
 
-use protocol::query::{Field, Form, Layer, Value};
+use protocol::query::{DataSource, Field, Form, Layer, Value};
 use yew::prelude::*;
 
 use super::field_footer::FieldFooter;
@@ -37,9 +37,12 @@ pub fn readable(value: &Value) -> Option<usize> {
     [Form::Yaml, Form::Json].into_iter().find_map(|form| value.layers.iter().position(|l| l.form == form))
 }
 
-/// Says that a key does not exist, now or at a revision.
-pub fn absent(t: T, revision: Option<i64>) -> String {
+/// Says that a key does not exist, now or at a revision. A stale copy speaks only for itself.
+pub fn absent(t: T, source: Option<&DataSource>, revision: Option<i64>) -> String {
     match revision {
+        _ if let Some(DataSource::Stale(copy, _)) = source => {
+            say!(t, msg::KEYS_ABSENT_MEMBER, member = copy.member)
+        }
         Some(at) => say!(t, msg::KEYS_ABSENT_AT, n = num(at.unsigned_abs())),
         None => t.s(msg::KEYS_ABSENT).to_string(),
     }

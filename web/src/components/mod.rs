@@ -1,5 +1,6 @@
 //! The components that the views and the frame are built from.
 
+pub mod answer_line;
 pub mod api_servers;
 pub mod cells;
 pub mod chart;

@@ -4,7 +4,7 @@ use protocol::query::{EncryptionQuery, MessagesQuery};
 use yew::prelude::*;
 
 use crate::actions::example;
-use crate::query::{self, use_query};
+use crate::query::{self, QueryState, use_query};
 use crate::state::components::notice::Topic;
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::StepperAction;
@@ -19,7 +19,12 @@ pub fn use_example(ui: &Ui, session: &UseReducerHandle<Session>, view: &View) {
     let running = view.overview.example.as_ref();
     let encryption = use_query(running.map(|_| EncryptionQuery { draft: None })).found();
     let messages = use_query(running.map(|_| MessagesQuery { count: 0, heartbeats: false })).found();
-    let keys = use_query(running.map(|progress| query::keys_containing(progress.example.object().0))).found();
+    let keys = use_query(running.map(|progress| query::keys_containing(progress.example.object().0)));
+    let keys = match keys {
+        // The first step restarts the members.
+        QueryState::Unavailable => Some(Vec::new()),
+        keys => keys.found().map(|keys| keys.rows.clone()),
+    };
     let results = encryption.zip(keys.zip(messages));
     let (ui, session) = (ui.clone(), session.clone());
     let next = running.zip(results.as_ref()).map(|(progress, (encryption, (keys, _)))| {

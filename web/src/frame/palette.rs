@@ -205,13 +205,14 @@ fn keyword_actions(props: &Props) -> Vec<Action> {
         );
     }
     let (cluster, paused) = (&props.session.cluster, props.session.paused());
-    let revision = props.session.progress.revision;
-    let compact = format!("etcdctl compact {revision}");
-    add(
-        msg::FIND_COMPACT,
-        say!(t, msg::PALETTE_COMPACT, n = num(revision)),
-        Box::new(move || command::run(&compact, paused)),
-    );
+    if let Some(revision) = cluster.source.copy().map(|copy| copy.revision) {
+        let compact = format!("etcdctl compact {revision}");
+        add(
+            msg::FIND_COMPACT,
+            say!(t, msg::PALETTE_COMPACT, n = num(revision)),
+            Box::new(move || command::run(&compact, paused)),
+        );
+    }
     let leader = cluster.leader().map(|m| &m.name);
     for (process, alive) in cluster.processes.iter().map(|p| (&p.name, p.alive)) {
         let name = match alive {

@@ -89,6 +89,7 @@ pub fn main(
             <BytesView
                 key={cluster}
                 {ui}
+                cluster={session.cluster.clone()}
                 subject={view.bytes.subject}
                 own={view.bytes.input.clone()}
                 key_name={view.keys.key.clone()}
@@ -112,6 +113,7 @@ pub fn main(
                 <KeysView
                     key={cluster}
                     {ui}
+                    cluster={session.cluster.clone()}
                     selection={view.keys.clone()}
                     {has_registry}
                     read_only={file}
@@ -130,6 +132,7 @@ pub fn main(
                 key={cluster}
                 held={watch_cache::hold(&session.now, &ui.server.name)}
                 ui={ui.clone()}
+                cluster={session.cluster.clone()}
                 now={session.progress.now}
                 name={view.cache.resource.clone()}
                 {table}
@@ -137,7 +140,15 @@ pub fn main(
             />
         },
         ViewKind::Encryption => {
-            html! { <EncryptionView {ui} selection={view.encryption.clone()} {paused} {size} /> }
+            html! {
+                <EncryptionView
+                    {ui}
+                    cluster={session.cluster.clone()}
+                    selection={view.encryption.clone()}
+                    {paused}
+                    {size}
+                />
+            }
         }
         ViewKind::Sizing => html! { <SizingView {ui} sizing={view.sizing.clone()} {table} /> },
         ViewKind::Storage => html! {
@@ -205,6 +216,7 @@ pub fn detail(ui: &Ui, session: &Session, view: &View, inspected: &Inspected) ->
         })
     };
     let message = |text: &str| html! { <p class="pad ink2">{ text }</p> };
+    let source = view.shown_file().is_none().then_some(&session.cluster.source);
     let empty = || message(t.s(msg::INSPECTOR_EMPTY));
     match view.view_kind {
         ViewKind::Changes => inspector(inspected.text.clone(), &[Tree, Text, Bytes]).unwrap_or_else(empty),
@@ -213,11 +225,16 @@ pub fn detail(ui: &Ui, session: &Session, view: &View, inspected: &Inspected) ->
             if inspected.is_other_object() { &[Text, Tree, Bytes] } else { &[Tree, Text, Bytes] },
         )
         .unwrap_or_else(empty),
+        ViewKind::Bytes | ViewKind::Keys if inspected.value == QueryState::Unavailable => {
+            message(t.s(msg::LINE_UNAVAILABLE))
+        }
         ViewKind::Bytes => inspector(inspected.value.found(), &[Tree, Text]).unwrap_or_else(empty),
         ViewKind::Keys if view.keys.key.is_none() => message(t.s(msg::DETAIL_VALUE_NONE)),
         ViewKind::Keys => inspector(inspected.value.found(), &[Text, Tree, Bytes]).unwrap_or_else(|| {
             match &inspected.value {
-                QueryState::NotFound(error) if error.is_empty() => message(&absent(t, view.keys.revision)),
+                QueryState::NotFound(error) if error.is_empty() => {
+                    message(&absent(t, source, view.keys.revision))
+                }
                 QueryState::NotFound(error) => html! { <p class="err"><code lang="en">{ error }</code></p> },
                 _ => Html::default(),
             }

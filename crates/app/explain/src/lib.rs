@@ -24,6 +24,7 @@ pub mod payload;
 mod phases;
 pub mod provenance;
 pub mod request_trace;
+pub mod source;
 pub mod stage_source;
 pub mod steps;
 mod subject;

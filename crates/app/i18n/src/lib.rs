@@ -22,6 +22,7 @@ pub mod outcome;
 pub mod raft;
 pub mod sizing;
 pub mod terms;
+pub mod view_answer;
 
 pub use message::{Argument, Msg, Variable, Variables, msg, variables, vars};
 

@@ -6,8 +6,8 @@ use std::any::Any;
 use std::rc::Rc;
 
 use protocol::query::{
-    ClientFilter, KeysQuery, MetricsQuery, PageMapQuery, PageQuery, Query, QueryResult, RequestsQuery,
-    Source, StageQuery, ValueQuery,
+    ClientFilter, KeysQuery, MetricsQuery, Missing, PageMapQuery, PageQuery, Query, QueryResult,
+    RequestsQuery, Source, StageQuery, ValueQuery,
 };
 use protocol::{SpanId, TraceId};
 
@@ -29,6 +29,8 @@ pub enum QueryState<T> {
     Loading,
     /// The subject does not exist. The text is upstream's error, the path of a file, or empty.
     NotFound(String),
+    /// The process that has the data is not running.
+    Unavailable,
     /// The latest result.
     Found(T),
 }
@@ -47,13 +49,15 @@ impl Erased {
     fn decode<Q: Query>(result: QueryResult) -> Erased {
         match result.decode::<Q>() {
             Ok(result) => QueryState::Found(Rc::new(result)),
-            Err(reason) => QueryState::NotFound(reason),
+            Err(Missing::NotFound(reason)) => QueryState::NotFound(reason),
+            Err(Missing::Unavailable) => QueryState::Unavailable,
         }
     }
 
     fn downcast<T: 'static>(&self) -> QueryState<Ptr<T>> {
         match self.clone() {
             QueryState::Loading => QueryState::Loading,
+            QueryState::Unavailable => QueryState::Unavailable,
             QueryState::NotFound(text) => QueryState::NotFound(text),
             QueryState::Found(any) => {
                 QueryState::Found(Ptr(any.downcast().expect("a query has one result type")))

@@ -4,6 +4,7 @@
 pub mod axis;
 pub mod cache;
 mod cluster;
+mod data_source;
 pub mod encryption;
 pub mod guarantees;
 mod keys;
@@ -21,11 +22,12 @@ pub use cluster::{
     ApiServer, Cluster, Entry, Host, Link, Member, Outage, OutageCause, Process, ProcessState, Program,
     RaftRole, Setting, Standing, Startup,
 };
+pub use data_source::{DataSource, Staleness, StoreCopy};
 pub use keys::{Key, KeyRow, Keys, Write};
 pub use path::{
     Held, Now, Path, Request, ResponseStatus, StageDetail, StageSpan, Strip, StripSpan, WatchEvent,
 };
-pub use result::{Query, QueryResult};
+pub use result::{Missing, Query, QueryResult};
 pub use steps::{Pipeline, RequestStep, Steps, Stride};
 pub use value::{
     Change, DecodeStage, Encoding, Field, Form, Layer, Mark, Origin, Part, Placement, Role, Step,
@@ -128,7 +130,7 @@ queries! {
     Lesson(LessonQuery { lang: Lang }) -> Lesson;
     /// The terms in each Raft log, and the entry of the user's latest write.
     Replication(ReplicationQuery {}) -> replication::Replication;
-    /// The summary of the database file of the member with this index. A stopped member's is not found.
+    /// The summary of the database file of the member with this index. A stopped member's is unavailable.
     Database(DatabaseQuery { member: usize }) -> storage::Database;
     /// A range of the pages of that file.
     PageMap(PageMapQuery { member: usize, first: u64, pages: u64 }) -> storage::PageMap;

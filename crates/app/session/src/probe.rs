@@ -144,7 +144,7 @@ impl Probe<'_> {
             });
             let (term, applied, revision, db_size) =
                 status.map(|s| (s.term, s.applied, s.revision, s.db_size)).unwrap_or_default();
-            let (id, quota) = (cluster.member_id(i), storage::quota(self.world, i));
+            let (id, quota) = (cluster.member_id(i), storage::quota(self.world.etcd(), i));
             MemberState { name: process.name().to_owned(), role, term, applied, id, revision, db_size, quota }
         };
         self.world.member_indexes().into_iter().map(member).collect()

@@ -7,7 +7,9 @@ use crate::guarantees::WorkloadRunner;
 use crate::outbox::Outbox;
 use crate::probe::Probe;
 use crate::queries::requests::{LastCommand, RequestCache, RequestQueries};
-use crate::queries::{QueryContext, diagnostics, manifest_completion, metrics, shell_completion, storage};
+use crate::queries::{
+    QueryContext, census, diagnostics, manifest_completion, metrics, shell_completion, storage,
+};
 use crate::saver::Saver;
 use crate::stepper::Stepper;
 use crate::subscriptions::Subscriptions;
@@ -41,6 +43,7 @@ pub struct Session {
     metrics: metrics::History,
     request_cache: RequestCache,
     analyses: storage::AnalysisCache,
+    censuses: census::CensusCache,
     last_command: Option<LastCommand>,
     /// User-supplied input for the value decoder.
     decoder_input: Vec<u8>,
@@ -72,6 +75,7 @@ impl Session {
             metrics: metrics::History::default(),
             request_cache: RequestCache::default(),
             analyses: storage::AnalysisCache::default(),
+            censuses: census::CensusCache::default(),
             last_command: None,
             decoder_input: Vec::new(),
             selected_apiserver: 0,
@@ -358,6 +362,7 @@ impl Session {
             metrics: &self.metrics,
             decoder_input: &self.decoder_input,
             analyses: &self.analyses,
+            censuses: &self.censuses,
             lesson: &|lang| render(self, lang),
         };
         subscriptions.refresh(&context, &self.outbox);

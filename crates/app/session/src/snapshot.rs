@@ -134,7 +134,7 @@ impl OpenFile {
             AnyQuery::Keys(q @ KeysQuery { search, first, count, at, find, open }) => {
                 let (revision, compacted) =
                     (at.unwrap_or(summary.revision).max(0) as u64, summary.compacted as u64);
-                let empty = Keys { revision, compacted, first: *first, ..Keys::default() };
+                let empty = Keys::new(revision, compacted, *first);
                 let live =
                     model.index().histories(b"").filter(|_| revision >= compacted).filter_map(|history| {
                         let row = history.put_at(*at)?;
@@ -172,7 +172,9 @@ impl OpenFile {
             key: key.to_vec(),
             compacted: summary.compacted,
             revision: summary.revision,
-            ..Key::default()
+            history: Vec::new(),
+            omitted: 0,
+            writes: Vec::new(),
         };
         let Some(history) = self.snapshot.model.index().history(key) else { return Ok(result) };
         let (revisions, max_size) = keys::DIFF_LIMITS;

@@ -7,6 +7,30 @@ use sim::TraceRecord;
 use std::rc::Rc;
 use wire::mvccpb::KeyValue;
 
+/// Identifies the contents of the store that the queries read. A revision alone does not, after a restore.
+#[derive(PartialEq)]
+pub struct Version {
+    member: String,
+    starts: u32,
+    revision: i64,
+    compacted: i64,
+    compacting: bool,
+}
+
+impl Version {
+    /// Returns `None` if no member is running.
+    pub fn of(world: &World) -> Option<Version> {
+        let slot = world.newest_member()?;
+        slot.with_store(|store| Version {
+            member: slot.name(),
+            starts: slot.etcd.process(slot.index).starts(),
+            revision: store.revision(),
+            compacted: store.compact_revision(),
+            compacting: store.compaction_pending(),
+        })
+    }
+}
+
 /// Returns the range of the keys that start with `prefix`.
 pub fn prefix_range(prefix: &str) -> KeyRange {
     let start = Bytes::copy_from_slice(prefix.as_bytes());

@@ -275,21 +275,6 @@ impl Cluster {
             .map(|(_, i)| i)
     }
 
-    /// Reports whether a leader has applied an entry of its own term, and a quorum is running in that term. Otherwise,
-    /// every running member may lack writes that an earlier or a later leader acknowledged (Raft paper, section 8).
-    pub fn has_current_leader(&self) -> bool {
-        let running = |index| self.shared.slot(index).running.borrow().clone();
-        let Some(leader) = self.leader().and_then(running) else { return false };
-        let status = leader.node.borrow().status();
-        let term = status.hard_state.term;
-        let peers = (0..self.len()).filter_map(running).filter(|m| m.cluster_id == leader.cluster_id);
-        let peers: Vec<_> = peers.map(|m| m.node.borrow().status()).collect();
-        let is_in_term = |id: u64| peers.iter().any(|peer| peer.id == id && peer.hard_state.term == term);
-        let voters = || status.progress.iter().filter(|(_, progress)| !progress.is_learner);
-        leader.raft.applied_term.get() == term
-            && voters().filter(|(id, _)| is_in_term(**id)).count() > voters().count() / 2
-    }
-
     /// Starts a leadership transfer to member `to`. Returns false if there is no leader.
     pub fn transfer_leader(&self, to: usize) -> bool {
         self.transfer_leader_to_id(self.member_id(to))

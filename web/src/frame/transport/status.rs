@@ -9,6 +9,7 @@ use crate::views::overview::cluster_events;
 use crate::views::raft;
 use i18n::{T, explain, msg, num, say};
 use protocol::ViewKind;
+use protocol::query::DataSource;
 
 /// How long a fault or an election is reported, in virtual nanoseconds.
 const RECENT: u64 = 10_000_000_000;
@@ -136,7 +137,8 @@ fn fault(t: T, s: &Session) -> Option<String> {
 }
 
 fn idle(t: T, s: &Session) -> String {
-    let revision = num(s.now.revision.max(s.progress.revision));
+    let DataSource::Current(copy) = &s.cluster.source else { return t.s(msg::NOW_UNCONFIRMED).into() };
+    let revision = num(copy.revision);
     match s.cluster.processes.iter().find(|p| !p.alive || p.paused) {
         Some(down) => say!(
             t,
@@ -154,7 +156,7 @@ mod tests {
     use super::*;
     use crate::state::Ptr;
     use i18n::Lang;
-    use protocol::query::{ApiServer, Cluster, Process};
+    use protocol::query::{ApiServer, Cluster, Process, StoreCopy};
 
     #[test]
     fn a_stopped_process_is_reported() {
@@ -162,14 +164,15 @@ mod tests {
             let process = Process { name: "kube-apiserver".into(), alive, ..Process::default() };
             let (processes, apiservers) =
                 (vec![process.clone()], vec![ApiServer { process, ..ApiServer::default() }]);
+            let source = DataSource::Current(StoreCopy { member: "m1".into(), revision: 7 });
             let session = Session {
                 lifecycle: Lifecycle::Ready,
-                cluster: Ptr::new(Cluster { processes, apiservers, ..Cluster::default() }),
+                cluster: Ptr::new(Cluster { processes, apiservers, source, ..Cluster::default() }),
                 ..Session::default()
             };
             status(T(Lang::En), &session, &View::new("~/a.yaml", "")).text
         };
-        assert_eq!(text(true), "The cluster is paused at revision 0");
-        assert_eq!(text(false), "kube-apiserver is not running. etcd is at revision 0");
+        assert_eq!(text(true), "The cluster is paused at revision 7");
+        assert_eq!(text(false), "kube-apiserver is not running. etcd is at revision 7");
     }
 }

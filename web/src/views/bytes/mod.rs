@@ -9,7 +9,8 @@ use std::rc::Rc;
 
 use protocol::ViewKind;
 use protocol::query::{
-    ClientFilter, DecodeStage, Form, Key, KeyQuery, Keys, Path, Request, StageSpan, Step, Stride, Value,
+    ClientFilter, Cluster, DecodeStage, Form, Key, KeyQuery, Keys, Path, Request, StageSpan, Step, Stride,
+    Value,
 };
 use trace::Stage;
 use yew::prelude::*;
@@ -18,6 +19,7 @@ use self::blocks::Blocks;
 use self::icicle::Icicle;
 use self::paste::DecoderForm;
 use self::tamper::TamperPanel;
+use crate::components::answer_line::answer_line;
 use crate::components::hex::{Hex, LayerRef};
 use crate::components::inspector::{absent, fields, layer};
 use crate::components::placement::placement;
@@ -28,7 +30,7 @@ use crate::state::Ptr;
 use crate::state::view::{DecoderInput, KeysAction, RequestSelection, Subject, ViewAction};
 use crate::state::views::bytes::BytesAction;
 use crate::ui::{Seg, Ui, key_text, typed};
-use i18n::{Msg, msg, num, say};
+use i18n::{Msg, msg, num, say, view_answer};
 
 /// Below this height in px, the layers and the hex do not fit together.
 const SHORT: i32 = 440;
@@ -38,6 +40,7 @@ const SHORT_IN_LESSON: i32 = 700;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
+    pub cluster: Ptr<Cluster>,
     pub subject: Subject,
     pub own: Rc<DecoderInput>,
     pub key_name: Option<Rc<[u8]>>,
@@ -107,16 +110,21 @@ pub fn bytes_view(props: &Props) -> Html {
         .filter(|_| props.subject == Subject::Stored && props.revision.is_none() && !props.read_only);
     let tamper_open = use_state(|| false);
     let tampered = current.as_ref().is_some_and(|(_, value)| value.tampered.is_some());
+    let source = (!props.read_only).then_some(&props.cluster.source);
+    let answer =
+        source.filter(|_| props.subject == Subject::Stored).and_then(|source| view_answer::doubt(t, source));
+    let is_unavailable =
+        props.subject == Subject::Stored && source.is_some_and(|source| source.copy().is_none());
     let toggle_tamper = tamper_open.clone();
     html! {
         <div class="by">
             <div class="ph">
                 <Seg label={t.s(msg::BYTES_SOURCE)} {options} {chosen} {choose} />
                 { match props.subject {
-                    Subject::Stored => stored(props, history.as_deref(), &suggestions.found().unwrap_or_default()),
-                    Subject::Request => request(props, &requests),
-                    Subject::Pasted => html! { <span class="lab cut">{ t.s(msg::OWN_PRIVATE) }</span> },
-                } }
+                        Subject::Stored => stored(props, history.as_deref(), suggestions.found().as_deref()),
+                        Subject::Request => request(props, &requests),
+                        Subject::Pasted => html! { <span class="lab cut">{ t.s(msg::OWN_PRIVATE) }</span> },
+                    } }
                 if current.is_some() && !tampered {
                     <button
                         class="btn sm"
@@ -136,6 +144,7 @@ pub fn bytes_view(props: &Props) -> Html {
                     />
                 }
             </div>
+            { answer_line(&props.ui, &props.cluster, answer) }
             if let Some((key_name, value)) = current.filter(|_| *tamper_open || tampered) {
                 <TamperPanel
                     key={key_text(&key_name)}
@@ -161,8 +170,8 @@ pub fn bytes_view(props: &Props) -> Html {
             } else if let Some(why) = props.not_found.as_ref().filter(|why| !why.is_empty()) {
                 <p class="err"><code lang="en">{ why }</code></p>
             } else if props.not_found.is_some() && props.subject == Subject::Stored {
-                <p class="pad ink2">{ absent(t, props.revision) }</p>
-            } else if props.subject != Subject::Pasted {
+                <p class="pad ink2">{ absent(t, source, props.revision) }</p>
+            } else if props.subject != Subject::Pasted && !is_unavailable {
                 { empty_state(props) }
             }
         </div>
@@ -301,7 +310,7 @@ fn request(props: &Props, requests: &[Request]) -> Html {
 }
 
 /// Renders the selectors for the key and its revision.
-fn stored(props: &Props, history: Option<&Key>, suggestions: &Keys) -> Html {
+fn stored(props: &Props, history: Option<&Key>, suggestions: Option<&Keys>) -> Html {
     let t = props.ui.t;
     let view = props.ui.view.clone();
     let key = Callback::from(move |e: Event| {
@@ -342,7 +351,9 @@ fn stored(props: &Props, history: Option<&Key>, suggestions: &Keys) -> Html {
                 placeholder="/registry/…"
             />
             <datalist id="suggestions">
-                { for suggestions.rows.iter().map(|row| html! { <option value={key_text(&row.key)} /> }) }
+                for row in suggestions.iter().flat_map(|keys| &keys.rows) {
+                    <option value={key_text(&row.key)} />
+                }
             </datalist>
             if !revisions.is_empty() {
                 <label class="lab">

@@ -110,9 +110,9 @@ pub fn configuration(Props { ui, draft, paused }: &Props) -> Html {
                 <div aria-live="polite">
                     if let Some(Err(why)) = &e.draft {
                         <p class="err"><code lang="en">{ why }</code></p>
-                    } else if e.lost > 0 && **text != *e.text {
-                        <p class="err">{ "✕ " }{ say!(t, msg::ROTATE_REMOVE_BREAKS, n = num(e.lost)) }</p>
-                    } else if !e.counted && !e.text.is_empty() && **text != *e.text {
+                    } else if let Some(n @ 1..) = e.lost.filter(|_| **text != *e.text) {
+                        <p class="err">{ "✕ " }{ say!(t, msg::ROTATE_REMOVE_BREAKS, n = num(n)) }</p>
+                    } else if e.lost.is_none() && !e.text.is_empty() && **text != *e.text {
                         <p class="err">{ t.s(msg::ENCRYPTION_UNCOUNTED) }</p>
                     }
                 </div>

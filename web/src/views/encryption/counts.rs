@@ -15,12 +15,14 @@ pub fn state_key(state: StoredState) -> Msg {
         StoredState::Current => msg::ENCRYPTION_CURRENT,
         StoredState::Stale => msg::ENCRYPTION_STALE,
         StoredState::Unreadable => msg::ENCRYPTION_UNREADABLE,
+        StoredState::Unserved => msg::ENCRYPTION_UNSERVED,
     }
 }
 
 /// Renders one row for each resource and prefix.
 pub fn table(ui: &Ui, e: &Encryption) -> Html {
     let t = ui.t;
+    let Some(stored) = &e.stored else { return Html::default() };
     html! {
         <div class="sec">
             <h3 data-part={Part::Counts.name()}>{ t.s(msg::ENCRYPTION_COUNTS) }</h3>
@@ -33,7 +35,7 @@ pub fn table(ui: &Ui, e: &Encryption) -> Html {
                         <th>{ t.s(msg::START_STATE) }</th>
                     </tr>
                 </thead>
-                <tbody>{ for e.stored.iter().map(|s| row(ui, s)) }</tbody>
+                <tbody>{ for stored.iter().map(|s| row(ui, s)) }</tbody>
             </table>
             <p class="lab">{ t.s(msg::ENCRYPTION_KEYS) }</p>
         </div>
@@ -44,7 +46,7 @@ fn row(ui: &Ui, s: &StoredValues) -> Html {
     let t = ui.t;
     let (class, mark) = match s.state {
         StoredState::Current => ("", "✓ "),
-        StoredState::Stale => ("warn", "○ "),
+        StoredState::Stale | StoredState::Unserved => ("warn", "○ "),
         StoredState::Unreadable => ("bad", "✕ "),
     };
     let (view, key) = (ui.view.clone(), s.key.clone());

@@ -20,7 +20,7 @@ pub struct Props {
     pub key_name: Option<Rc<[u8]>>,
     /// The user chose the key. Submitting an empty field returns to the automatic choice.
     pub pinned: bool,
-    pub suggestions: Ptr<Keys>,
+    pub suggestions: Option<Ptr<Keys>>,
 }
 
 #[component(KeyPicker)]
@@ -82,7 +82,7 @@ pub fn key_picker(props: &Props) -> Html {
         Callback::from(move |()| {
             let Some(text) = field.cast::<HtmlInputElement>().map(|field| field.value()) else { return };
             // Part of a key selects the first suggestion that contains it.
-            let keys = || suggestions.rows.iter().map(|row| row.key.as_slice());
+            let keys = || suggestions.iter().flat_map(|keys| &keys.rows).map(|row| row.key.as_slice());
             let found = keys()
                 .find(|key| key_text(key) == text)
                 .or_else(|| keys().find(|key| key_text(key).contains(&text)));
@@ -130,7 +130,9 @@ pub fn key_picker(props: &Props) -> Html {
                 onblur={move |_| searching.set(false)}
             />
             <datalist id={list}>
-                { for props.suggestions.rows.iter().map(|row| html! { <option value={key_text(&row.key)} /> }) }
+                for row in props.suggestions.iter().flat_map(|keys| &keys.rows) {
+                    <option value={key_text(&row.key)} />
+                }
             </datalist>
         </span>
     }

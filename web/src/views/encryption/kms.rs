@@ -100,9 +100,9 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                             <th>{ t.s(msg::START_STATE) }</th>
                         </tr>
                     </thead>
-                    <tbody>{ for kms.keys.iter().map(|key| kek(t, kms, key, e.counted, paused)) }</tbody>
+                    <tbody>{ for kms.keys.iter().map(|key| kek(t, kms, key, paused)) }</tbody>
                 </table>
-                if !e.counted { <p class="lab warn">{ t.s(msg::ENCRYPTION_UNCOUNTED) }</p> }
+                if e.lost.is_none() { <p class="lab warn">{ t.s(msg::ENCRYPTION_UNCOUNTED) }</p> }
                 <div class="row wrap">
                     { command("kms-rotate", t.s(msg::KMS_ROTATE).into(), "kms-plugin rotate".into(), paused) }
                     { command("kms-toggle", t.s(toggle).into(), format!("kms-plugin {verb}"), paused) }
@@ -150,19 +150,17 @@ fn provider(t: T, kms: &Kms, provider: &KmsProvider) -> Html {
     }
 }
 
-fn kek(t: T, kms: &Kms, key: &Kek, counted: bool, paused: bool) -> Html {
-    // KMS v1 values do not name their key, so they cannot be counted.
-    let uncounted = !counted || kms.providers.iter().any(|provider| provider.v1);
+fn kek(t: T, kms: &Kms, key: &Kek, paused: bool) -> Html {
     let in_use =
         kms.providers.iter().any(|provider| provider.seed.as_ref().is_some_and(|(id, _)| *id == key.id));
     let warning = match key.state {
         KekState::Current => None,
-        _ if key.values > 0 => Some(say!(
+        _ if let Some(n @ 1..) = key.values => Some(say!(
             t,
             if key.state == KekState::Old { msg::KMS_DESTROY_BREAKS } else { msg::KMS_DESTROYED_BREAKS },
-            n = num(key.values)
+            n = num(n)
         )),
-        _ => (uncounted || in_use).then(|| t.s(msg::KMS_DESTROY_IN_USE).into()),
+        _ => (key.values.is_none() || in_use).then(|| t.s(msg::KMS_DESTROY_IN_USE).into()),
     };
     let state = match key.state {
         KekState::Current => msg::KMS_CURRENT,
@@ -173,7 +171,7 @@ fn kek(t: T, kms: &Kms, key: &Kek, counted: bool, paused: bool) -> Html {
     html! {
         <tr key={key.id.clone()} data-kek={key.id.clone()}>
             <td lang="en"><code>{ &key.id }</code></td>
-            <td class="r">if !uncounted { { num(key.values) } }</td>
+            <td class="r">{ key.values.map_or("?".into(), num) }</td>
             <td>
                 <div class="row wrap">
                     { t.s(state) }

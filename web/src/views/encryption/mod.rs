@@ -11,13 +11,14 @@ mod servers;
 mod value;
 
 use protocol::lesson::EncryptionTab;
-use protocol::query::EncryptionQuery;
 use protocol::query::encryption::{Encryption, Outdated};
+use protocol::query::{Cluster, EncryptionQuery};
 use yew::prelude::*;
 
 pub use self::configuration::Configuration;
 use self::value::StoredValue;
 use crate::actions::encrypt;
+use crate::components::answer_line::answer_line;
 use crate::components::size::Size;
 use crate::query::use_query;
 use crate::state::Ptr;
@@ -25,7 +26,7 @@ use crate::state::frame::{FrameAction, Tab};
 use crate::state::view::ViewAction;
 use crate::state::views::encryption::{EncryptionAction, EncryptionSelection};
 use crate::ui::{Seg, Ui};
-use i18n::{Msg, T, msg, say};
+use i18n::{Msg, T, msg, say, view_answer};
 
 /// The tabs and the locale keys of their titles.
 const TABS: [(EncryptionTab, Msg); 4] = [
@@ -38,6 +39,7 @@ const TABS: [(EncryptionTab, Msg); 4] = [
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
+    pub cluster: Ptr<Cluster>,
     pub selection: EncryptionSelection,
     pub paused: bool,
     pub size: Size,
@@ -63,16 +65,11 @@ pub fn encryption_view(props: &Props) -> Html {
     let chosen = TABS.iter().position(|(tab, _)| *tab == selection.tab).unwrap_or(0);
     let view = ui.view.clone();
     let choose = move |i: usize| view.dispatch(ViewAction::Encryption(EncryptionAction::Tab(TABS[i].0)));
-    // A cluster of only etcd has no plugin, and nothing to count.
-    let unknown = !e.counted && e.kms.is_some();
     let warning = |text| html! { <div class="sec"><p class="warn" role="status">{ t.s(text) }</p></div> };
     let content = match selection.tab {
-        // While only the API server is down, etcd still has the bytes.
-        EncryptionTab::Values if unknown && (!e.stopped || e.examples.is_empty()) => {
-            warning(msg::ENCRYPTION_UNCOUNTED)
-        }
+        EncryptionTab::Values if props.cluster.source.copy().is_none() => Html::default(),
         EncryptionTab::Values => {
-            html! { <>{ values(props, e) }if !e.stopped { { counts::table(ui, e) } }</> }
+            html! { <>{ values(props, e) }{ counts::table(ui, e) }</> }
         }
         EncryptionTab::Rotation if e.stopped => {
             html! { <>{ warning(msg::ENCRYPTION_UNCOUNTED) }{ servers::table(ui, e) }</> }
@@ -92,9 +89,6 @@ pub fn encryption_view(props: &Props) -> Html {
             kms::panel(ui, e, props.paused)
         }
         EncryptionTab::Kms => kms::panel(ui, e, props.paused),
-        EncryptionTab::Rotation if unknown => {
-            html! { <>{ warning(msg::ROTATE_NO_LEADER) }{ servers::table(ui, e) }</> }
-        }
         EncryptionTab::Rotation => {
             html! {
                 <>
@@ -128,6 +122,7 @@ pub fn encryption_view(props: &Props) -> Html {
                     {choose}
                 />
             </div>
+            { answer_line(ui, &props.cluster, view_answer::encryption(t, &props.cluster.source, e)) }
             if !e.error.is_empty() {
                 <p class="err">
                     <b>{ t.s(msg::ENCRYPTION_DOWN) }</b>

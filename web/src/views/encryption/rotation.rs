@@ -40,18 +40,22 @@ fn is_possible(action: &RotationAction) -> bool {
 
 fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Html {
     let t = ui.t;
-    let (id, what, after) = match s.kind {
-        Rotation::Add => ("rotate.add", msg::ROTATE_ADD, t.s(msg::ROTATE_ADD_AFTER).into()),
-        Rotation::Promote => ("rotate.promote", msg::ROTATE_PROMOTE, t.s(msg::ROTATE_PROMOTE_AFTER).into()),
-        Rotation::Rewrite => {
-            ("rotate.rewrite", msg::ROTATE_REWRITE, say!(t, msg::ROTATE_REWRITE_AFTER, n = num(s.values)))
-        }
-        Rotation::Remove if s.values > 0 => {
-            ("rotate.remove", msg::ROTATE_REMOVE, say!(t, msg::ROTATE_REMOVE_BREAKS, n = num(s.values)))
-        }
-        Rotation::Remove => ("rotate.remove", msg::ROTATE_REMOVE, t.s(msg::ROTATE_REMOVE_AFTER).into()),
+    let (id, what) = match s.kind {
+        Rotation::Add => ("rotate.add", msg::ROTATE_ADD),
+        Rotation::Promote => ("rotate.promote", msg::ROTATE_PROMOTE),
+        Rotation::Rewrite => ("rotate.rewrite", msg::ROTATE_REWRITE),
+        Rotation::Remove => ("rotate.remove", msg::ROTATE_REMOVE),
     };
-    let breaks = s.kind == Rotation::Remove && s.values > 0;
+    let (tone, after) = match (s.kind, s.values) {
+        (Rotation::Add, _) => (None, t.s(msg::ROTATE_ADD_AFTER).into()),
+        (Rotation::Promote, _) => (None, t.s(msg::ROTATE_PROMOTE_AFTER).into()),
+        (Rotation::Rewrite | Rotation::Remove, None) => (Some("warn"), t.s(msg::ROTATE_UNKNOWN).into()),
+        (Rotation::Rewrite, Some(n)) => (None, say!(t, msg::ROTATE_REWRITE_AFTER, n = num(n))),
+        (Rotation::Remove, Some(0)) => (None, t.s(msg::ROTATE_REMOVE_AFTER).into()),
+        (Rotation::Remove, Some(n)) => {
+            (Some("bad"), format!("✕ {}", say!(t, msg::ROTATE_REMOVE_BREAKS, n = num(n))))
+        }
+    };
     let possible = s.actions.iter().any(is_possible);
     let command = rewrite_command(ui, e).filter(|_| s.kind == Rotation::Rewrite && possible);
     let recommended = s.actions.iter().find(|action| s.next && action.state != ActionState::Done);
@@ -93,10 +97,7 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
             <span class="num">{ n }</span>
             <span class="what">
                 <b>{ say!(t, what, key = s.key) }</b>
-                <span class={classes!("lab", breaks.then_some("bad"))}>
-                    { if breaks { "✕ " } else { "" } }
-                    { after }
-                </span>
+                <span class={classes!("lab", tone)}>{ after }</span>
                 if s.actions.iter().any(|action| action.state == ActionState::Premature) {
                     <span class="lab bad" data-cell="premature">
                         { "✕ " }
@@ -115,8 +116,13 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
 
 /// Returns the command that writes every resource with stale values again, or `None` if there is none.
 pub fn rewrite_command(ui: &Ui, e: &Encryption) -> Option<String> {
-    let mut names: Vec<&str> =
-        e.stored.iter().filter(|s| s.state == StoredState::Stale).map(|s| s.resource.as_str()).collect();
+    let mut names: Vec<&str> = e
+        .stored
+        .iter()
+        .flatten()
+        .filter(|s| s.state == StoredState::Stale)
+        .map(|s| s.resource.as_str())
+        .collect();
     names.dedup();
     let list = Some(names.join(",")).filter(|list| !list.is_empty())?;
     // `replace` also rewrites the last-applied annotation, after which a Pod can no longer be applied.

@@ -10,15 +10,19 @@ use i18n::{msg, num, say};
 
 /// Names the servers that cannot read some of the stored values.
 pub fn alerts(ui: &Ui, e: &Encryption) -> Html {
-    let alert = |s: &ServerKeys| {
+    let alert = |(s, n): (&ServerKeys, u32)| {
         html! {
             <p class="outdated bad" role="status" data-cell="server-unreadable">
                 { "✕ " }
-                { say!(ui.t, msg::SERVERS_UNREADABLE, name = s.server, n = num(s.unreadable)) }
+                { say!(ui.t, msg::SERVERS_UNREADABLE, name = s.server, n = num(n)) }
             </p>
         }
     };
-    e.servers.iter().filter(|server| server.unreadable > 0).map(alert).collect()
+    e.servers
+        .iter()
+        .filter_map(|server| Some((server, server.unreadable.filter(|n| *n > 0)?)))
+        .map(alert)
+        .collect()
 }
 
 /// Lists the keys of each server's first rule, which is the one that a rotation changes.

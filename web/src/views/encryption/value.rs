@@ -47,7 +47,7 @@ pub fn stored_value(props: &Props) -> Html {
                 side={props.side}
                 key_name={props.key_name.clone()}
                 pinned={props.pinned}
-                suggestions={suggestions.found().unwrap_or_default()}
+                suggestions={suggestions.found()}
             />
             if let Some(((value, layer), key)) = stored.zip(key) {
                 { facts(t, value, layer, state(&props.encryption, key, layer)) }
@@ -69,6 +69,7 @@ fn state(encryption: &Encryption, key: &[u8], layer: &Layer) -> Option<StoredSta
     let groups = encryption
         .stored
         .iter()
+        .flatten()
         .filter(|group| !group.key_prefix.is_empty() && key.starts_with(&group.key_prefix));
     let mut matching = groups.filter(|group| match layer.form {
         Form::Protobuf => group.prefix == r"k8s\0",

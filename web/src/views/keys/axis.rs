@@ -25,6 +25,8 @@ pub struct Props {
     pub now: Option<u64>,
     /// Whether the keys come from a database file, which cannot be rewound.
     pub read_only: bool,
+    /// Whether the newest revision of the axis can be called the latest.
+    pub is_current: bool,
     pub table: bool,
 }
 
@@ -64,6 +66,7 @@ pub fn axis_view(props: &Props) -> Html {
     let x = move |rev: i64| format!("{:.2}%", (rev - first).max(0) as f64 / span as f64 * 100.0);
     let at = props.at.unwrap_or(a.last);
     let past = props.at.is_some() || props.now.is_some();
+    let label = if past || !props.is_current { msg::AXIS_AT } else { msg::AXIS_NOW };
     // Dragging the slider reads at that revision. Releasing it rewinds the cluster.
     let view = props.ui.view.clone();
     let slide = Callback::from(move |e: InputEvent| {
@@ -95,9 +98,7 @@ pub fn axis_view(props: &Props) -> Html {
             <div class="row"><span class="sp" /><TableToggle ui={props.ui.clone()} table=false /></div>
             <div class="ar">
                 <span class="lab">
-                    <label for="revision">
-                        { say!(t, if past { msg::AXIS_AT } else { msg::AXIS_NOW }, n = num(at.unsigned_abs())) }
-                    </label>
+                    <label for="revision">{ say!(t, label, n = num(at.unsigned_abs())) }</label>
                     if past { { " " }<button class="l" onclick={back}>{ t.s(msg::DO_RETURN) }</button> }
                 </span>
                 <span class="ax">

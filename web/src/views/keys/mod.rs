@@ -5,11 +5,12 @@ mod history;
 
 use std::rc::Rc;
 
-use protocol::query::{AxisQuery, KeyQuery, KeyRow, Keys};
+use protocol::query::{AxisQuery, Cluster, KeyQuery, KeyRow, Keys};
 use yew::prelude::*;
 
 use self::axis::AxisView;
 use self::history::History;
+use crate::components::answer_line::answer_line;
 use crate::evidence::Item;
 use crate::query::{self, use_query};
 use crate::state::Ptr;
@@ -17,7 +18,7 @@ use crate::state::view::{KeysAction, ViewAction};
 use crate::state::views::keys::KeySelection;
 use crate::state::views::keys::list::KeyListAction;
 use crate::ui::{Ui, key_text};
-use i18n::{msg, num, say};
+use i18n::{msg, num, say, view_answer};
 
 /// Height of a row, px.
 const ROW: i32 = 24;
@@ -31,6 +32,7 @@ const STEP: u32 = 2;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
+    pub cluster: Ptr<Cluster>,
     pub selection: KeySelection,
     /// Whether the keys are those of an API server.
     pub has_registry: bool,
@@ -50,13 +52,11 @@ pub fn keys_view(props: &Props) -> Html {
     let t = props.ui.t;
     let KeySelection { key: selected, revision, base, at, list, .. } = &props.selection;
     let keys = use_query(Some(query::key_list(&props.selection, COUNT))).found();
-    let (loaded, keys) = (keys.is_some(), keys.unwrap_or_default());
     let axis = use_query(Some(AxisQuery {
         prefix: list.axis_prefix(props.has_registry).into(),
         selected: selected.as_deref().map(<[u8]>::to_vec),
     }))
-    .found()
-    .unwrap_or_default();
+    .found();
     let key_history = use_query(selected.as_deref().map(|key| KeyQuery { key: key.to_vec() })).found();
     let view = props.ui.view.clone();
     let search = Callback::from(move |e: InputEvent| {
@@ -65,7 +65,17 @@ pub fn keys_view(props: &Props) -> Html {
         }
     });
     let history = key_history.filter(|key| selected.as_deref() == Some(key.key.as_slice()));
-    html! {
+    let source = (!props.read_only).then_some(&props.cluster.source);
+    let Some(keys) = keys else {
+        return answer_line(
+            &props.ui,
+            &props.cluster,
+            source.and_then(|source| view_answer::doubt(t, source)),
+        );
+    };
+    let answer = view_answer::keys(t, source, &keys, !list.search.is_empty());
+    let axis_rows = axis.as_ref().map_or(0, |axis| axis.rows.len() as u32);
+    let columns = html! {
         <div
             class={classes!("ks", selected.is_some().then_some("with-key"))}
             style={format!("--digits:{}", keys.revision.to_string().len())}
@@ -82,9 +92,11 @@ pub fn keys_view(props: &Props) -> Html {
                         oninput={search}
                         spellcheck="false"
                     />
-                    <span class="lab">
-                        { say!(t, msg::KEYS_COUNT, n = num(keys.keys), revision = num(keys.revision)) }
-                    </span>
+                    if props.ui.in_lesson() && !keys.is_compacted() {
+                        <span class="lab">
+                            { say!(t, msg::KEYS_COUNT, n = num(keys.keys), revision = num(keys.revision)) }
+                        </span>
+                    }
                 </div>
                 <div class="kr head" aria-hidden="true">
                     <span>{ t.s(msg::KEYS_KEY) }</span>
@@ -93,10 +105,9 @@ pub fn keys_view(props: &Props) -> Html {
                     <span class="r" lang="en">{ "version" }</span>
                     <span class="r">{ t.s(msg::TREE_BYTES) }</span>
                 </div>
-                if at.is_some_and(|at| at.unsigned_abs() < keys.compacted) {
+                if keys.is_compacted() {
                     <p class="pad err" role="status"><code lang="en">{ COMPACTED }</code></p>
-                }
-                if loaded && keys.total == 0 && !list.search.is_empty() {
+                } else if keys.total == 0 && !list.search.is_empty() {
                     <p class="pad ink2" role="status">{ t.s(msg::KEYS_UNMATCHED) }</p>
                 }
                 <KeyGrid
@@ -105,7 +116,7 @@ pub fn keys_view(props: &Props) -> Html {
                     keys={keys.clone()}
                     selected={selected.clone()}
                     groups={list.groups()}
-                    rows={props.rows.saturating_sub(axis.rows.len() as u32 * 2 / 3).max(8)}
+                    rows={props.rows.saturating_sub(axis_rows * 2 / 3).max(8)}
                 />
             </section>
             if let Some(history) = history.clone() {
@@ -115,18 +126,22 @@ pub fn keys_view(props: &Props) -> Html {
                     if selected.is_none() { <p class="ink2">{ t.s(msg::KEYS_CHOOSE) }</p> }
                 </section>
             }
-            <AxisView
-                ui={props.ui.clone()}
-                axis={axis.clone()}
-                at={*at}
-                table={props.table}
-                read_only={props.read_only}
-                latest={props.latest}
-                now={props.now}
-                {history}
-            />
+            if let Some(axis) = axis {
+                <AxisView
+                    ui={props.ui.clone()}
+                    {axis}
+                    is_current={source.is_none_or(|source| source.is_current())}
+                    at={*at}
+                    table={props.table}
+                    read_only={props.read_only}
+                    latest={props.latest}
+                    now={props.now}
+                    {history}
+                />
+            }
         </div>
-    }
+    };
+    html! { <div class="keys-view">{ answer_line(&props.ui, &props.cluster, answer) }{ columns }</div> }
 }
 
 #[derive(Clone, Properties, PartialEq)]

@@ -64,32 +64,34 @@ pub fn member_detail(Props { ui, cluster, messages, selected }: &Props) -> Html 
         say!(t, msg::RAFT_MEMBER_INDEXES, applied = num(m.applied), commit, last)
     };
     html! {
-            <div class="member-detail scroll" tabindex="0" role="group" aria-label={m.name.clone()}>
-                <h3>
-                    { say!(t, msg::RAFT_MEMBER_TITLE, name = m.name, role, term = num(m.term)) }
-                </h3>
-                <dl class="facts">
-                    <div><dt>{ t.s(msg::MEMBER_ID) }</dt><dd class="mono">{ format!("{:x}", m.id) }</dd></div>
-                    <div><dt>{ t.s(msg::RAFT_MEMBER_LOG) }</dt><dd>{ log }</dd></div>
-                    if !stopped {
-                        <div>
-                            <dt>{ t.s(msg::RAFT_MEMBER_REVISION) }</dt>
-                            <dd data-cell="member-revision">{ num(m.revision) }</dd>
-                        </div>
-                    }
-                    if !reachable.is_empty() {
-                        <div><dt>{ t.s(msg::MEMBER_REACHES) }</dt><dd>{ names(&reachable) }</dd></div>
-                    }
-                    if !unreachable.is_empty() {
-                        <div>
-                            <dt>{ t.s(msg::MEMBER_UNREACHABLE) }</dt>
-                            <dd class="bad">{ "✕ " }{ names(&unreachable) }</dd>
-                        </div>
-                    }
-                </dl>
-                <div class="row wrap">{ for actions.iter().map(button) }</div>
-                if let Some((condition, consequence)) = preview {<p id="fault-preview"><b>{ condition }</b>{ " " }{ consequence }</p>}
-    if stopped && m.startup == Startup::Impossible { <p>{ t.s(msg::RAFT_MEMBER_UNSTARTABLE) }</p> }
-            </div>
-        }
+        <div class="member-detail scroll" tabindex="0" role="group" aria-label={m.name.clone()}>
+            <h3>{ say!(t, msg::RAFT_MEMBER_TITLE, name = m.name, role, term = num(m.term)) }</h3>
+            <dl class="facts">
+                <div><dt>{ t.s(msg::MEMBER_ID) }</dt><dd class="mono">{ format!("{:x}", m.id) }</dd></div>
+                <div><dt>{ t.s(msg::RAFT_MEMBER_LOG) }</dt><dd>{ log }</dd></div>
+                if !stopped {
+                    <div>
+                        <dt>{ t.s(msg::RAFT_MEMBER_REVISION) }</dt>
+                        <dd data-cell="member-revision">{ num(m.revision) }</dd>
+                    </div>
+                }
+                if !reachable.is_empty() {
+                    <div><dt>{ t.s(msg::MEMBER_REACHES) }</dt><dd>{ names(&reachable) }</dd></div>
+                }
+                if !unreachable.is_empty() {
+                    <div>
+                        <dt>{ t.s(msg::MEMBER_UNREACHABLE) }</dt>
+                        <dd class="bad">{ "✕ " }{ names(&unreachable) }</dd>
+                    </div>
+                }
+            </dl>
+            <div class="row wrap">{ for actions.iter().map(button) }</div>
+            if let Some((condition, consequence)) = preview {
+                <p id="fault-preview"><b>{ condition }</b>{ " " }{ consequence }</p>
+            }
+            if stopped && m.startup == Startup::Impossible {
+                <p>{ t.s(msg::RAFT_MEMBER_UNSTARTABLE) }</p>
+            }
+        </div>
+    }
 }

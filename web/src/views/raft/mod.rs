@@ -18,7 +18,7 @@ mod topology;
 mod traffic;
 mod write_outcome;
 
-use i18n::msg;
+use i18n::{msg, view_answer};
 use protocol::TermId;
 use protocol::lesson::RaftTab;
 use protocol::query::guarantees::WorkloadRun;
@@ -34,6 +34,7 @@ pub use self::scenario_controls::describe as describe_scenario;
 use self::scenario_controls::{ScenarioMenu, scenario_bar};
 use self::sequence::SequenceDiagram;
 use crate::actions;
+use crate::components::answer_line::answer_line;
 use crate::components::size::{Size, use_size};
 use crate::query::use_query;
 use crate::state::Ptr;
@@ -199,7 +200,7 @@ fn raft_view(props: &Props) -> Html {
     html! {
         <div class="raft">
             <div class="ph">
-                <h2>{ i18n::raft::quorum(t, &props.cluster) }</h2>
+                if props.ui.in_lesson() { <h2>{ i18n::raft::quorum(t, &props.cluster) }</h2> }
                 <span class="sp" />
                 if chosen != 3 && props.workload.as_ref().is_some_and(|run| run.phase.is_active()) {
                     <span class="tag">{ t.s(msg::WORKLOAD_ACTIVE) }</span>
@@ -210,7 +211,11 @@ fn raft_view(props: &Props) -> Html {
                 <ScenarioMenu ..props.clone() />
                 <Seg label={t.s(msg::RAFT_TABS)} {options} {chosen} {choose} />
             </div>
-            if let Some(progress) = &props.scenario { { scenario_bar(&props.ui, progress) } }
+            if let Some(progress) = &props.scenario {
+                { scenario_bar(&props.ui, progress) }
+            } else {
+                { answer_line(&props.ui, &props.cluster, view_answer::raft(t, network)) }
+            }
             <div
                 class="raft-body scroll"
                 ref={body}

@@ -9,18 +9,20 @@ mod sizes;
 
 use std::cell::RefCell;
 
-use i18n::{Msg, msg, say};
+use i18n::{Msg, msg, view_answer};
 use protocol::lesson::StorageTab;
+use protocol::query::network::Network;
 use protocol::query::storage::Owner;
-use protocol::query::{Cluster, DatabaseQuery, RaftRole};
+use protocol::query::{Cluster, DatabaseQuery};
 use yew::prelude::*;
 
 pub use self::page_detail::PageDetail;
 use self::page_map::PageMapPanel;
 use self::page_scale::PeakSizes;
 use crate::actions::upload;
+use crate::components::answer_line::answer_line;
 use crate::components::size::Size;
-use crate::query::{self, use_query};
+use crate::query::{self, QueryState, use_query};
 use crate::state::Ptr;
 use crate::state::components::files::upload::Target;
 use crate::state::components::files::{Download, FilesAction};
@@ -62,7 +64,8 @@ fn etcdctl(owner: &Owner, arguments: &str) -> String {
 pub fn storage_view(props: &Props) -> Html {
     let Props { ui, selection, size, .. } = props;
     let t = ui.t;
-    let database = use_query(Some(DatabaseQuery { member: selection.member })).found();
+    let result = use_query(Some(DatabaseQuery { member: selection.member }));
+    let database = result.found();
     let page = use_query(query::page(selection)).found();
     let zoomed =
         page.as_ref().filter(|_| selection.zoomed).map(|page| query::page_map(selection.member, page.id));
@@ -74,15 +77,20 @@ pub fn storage_view(props: &Props) -> Html {
     // In a lesson, the other sections can give away an answer.
     let tabbed = size.height < MIN_FULL_HEIGHT || ui.in_lesson();
     let shows = |tab| !tabbed || selection.tab == tab;
-    let stopped = props
-        .cluster
-        .members
-        .get(selection.member)
-        .filter(|member| member.role == RaftRole::Stopped && !props.read_only);
+    let network = Network { cluster: &props.cluster, holds: &[] };
+    let member = props.cluster.members.get(selection.member).filter(|_| !props.read_only);
+    let answer = match &result {
+        QueryState::Found(database) => {
+            Some(view_answer::storage(t, member.map(|m| network.source_of(m)).as_ref(), database))
+        }
+        QueryState::Unavailable => Some(view_answer::storage_unavailable(t, &props.cluster.source)),
+        QueryState::Loading | QueryState::NotFound(_) => None,
+    };
     html! {
         <div class={classes!("storage", tabbed.then_some("tabbed"))}>
             { page_map::patterns() }
             { header(props, tabbed, database.is_some()) }
+            { answer_line(ui, &props.cluster, answer) }
             if let Some(database) = &database {
                 <div
                     class="storage-body scroll"
@@ -106,8 +114,6 @@ pub fn storage_view(props: &Props) -> Html {
                     }
                     if shows(StorageTab::Maintenance) { { previews::panels(ui, database, props.paused) } }
                 </div>
-            } else if let Some(member) = stopped {
-                <p class="pad ink2" role="status">{ say!(t, msg::STORAGE_STOPPED, name = member.name) }</p>
             }
         </div>
     }

@@ -31,7 +31,9 @@ pub fn page_detail(Props { ui, selection }: &Props) -> Html {
         return Html::default();
     }
     let Some(page) = &page.found() else {
-        let text = if matches!(selected, Some(PageRef::Row { .. })) {
+        let text = if page == QueryState::Unavailable {
+            msg::LINE_STORAGE_STOPPED
+        } else if matches!(selected, Some(PageRef::Row { .. })) {
             msg::STORAGE_PAGE_NO_ROW
         } else {
             msg::STORAGE_PAGE_SELECT

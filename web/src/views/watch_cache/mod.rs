@@ -6,7 +6,7 @@ mod short_names;
 
 use protocol::lesson::Part;
 use protocol::query::cache::{Cache, CacheWatcher, Closed};
-use protocol::query::{CacheQuery, Held, Now};
+use protocol::query::{CacheQuery, Cluster, Held, Now};
 use trace::Stage;
 use yew::prelude::*;
 
@@ -15,17 +15,19 @@ pub use self::reads::ReadDetail;
 use self::ring::TRACKS;
 use self::short_names::short_names;
 use crate::actions::{self, command};
+use crate::components::answer_line::answer_line;
 use crate::components::glossary::Prose;
 use crate::query::{QueryState, use_query};
 use crate::state::Ptr;
 use crate::state::view::ViewAction;
 use crate::state::views::watch_cache::CacheAction;
 use crate::ui::{TableToggle, Ui};
-use i18n::{duration, msg, num, say};
+use i18n::{duration, msg, num, say, view_answer};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
+    pub cluster: Ptr<Cluster>,
     /// The selected resource.
     pub name: String,
     /// Virtual time, ns.
@@ -53,11 +55,11 @@ pub fn cache_view(props: &Props) -> Html {
     let t = props.ui.t;
     let chosen = use_state(|| None::<u64>);
     let cache = use_query(Some(CacheQuery { name: props.name.clone() }));
-    if cache == QueryState::Loading {
-        return Html::default();
-    }
-    let Some(c) = &cache.found().filter(|c| c.name == props.name) else {
-        return html! { <p class="pad ink2">{ say!(t, msg::CACHE_NONE, name = props.ui.server.name) }</p> };
+    let c = match &cache {
+        QueryState::Found(c) if c.name == props.name => c,
+        QueryState::Loading | QueryState::Found(_) => return Html::default(),
+        QueryState::Unavailable => return server_down(props),
+        QueryState::NotFound(_) => return uncached(props),
     };
     let paused = props.paused;
     let view = props.ui.view.clone();
@@ -79,6 +81,7 @@ pub fn cache_view(props: &Props) -> Html {
         None => actions::hold::all(REFLECTOR, process.clone()),
     };
     let hold_label = t.s(if server.several { msg::CACHE_HOLD_SERVER } else { msg::CACHE_HOLD });
+    let answer = view_answer::cache(t, &props.cluster.source, c, &server.name);
     let restart_label = say!(t, msg::CACHE_RESTART, name = server.name);
     html! {
         <div class="wc">
@@ -108,6 +111,7 @@ pub fn cache_view(props: &Props) -> Html {
                 </button>
                 <TableToggle ui={props.ui.clone()} table={props.table} />
             </div>
+            { answer_line(&props.ui, &props.cluster, answer) }
             <div class="wcbody">
                 if props.table { { table(props, c) } } else { { diagram(props, c, at, &choose) } }
                 <div
@@ -121,6 +125,37 @@ pub fn cache_view(props: &Props) -> Html {
                     <Experiments ui={props.ui.clone()} cache={c.clone()} paused={props.paused} />
                 </div>
             </div>
+        </div>
+    }
+}
+
+/// Says that the API server is down, and offers to start it.
+fn server_down(Props { ui, paused, .. }: &Props) -> Html {
+    let (server, paused) = (ui.server.clone(), *paused);
+    html! {
+        <div class="pad row wrap">
+            <b class="warn">{ say!(ui.t, msg::CACHE_STOPPED, name = ui.server.name) }</b>
+            <button class="btn sm" onclick={move |_| command::restart_server(&server, paused)}>
+                { say!(ui.t, msg::CACHE_RESTART, name = ui.server.name) }
+            </button>
+        </div>
+    }
+}
+
+/// Says that the resource has no cache. Its definition may have been deleted, so another is offered.
+fn uncached(Props { ui, cluster, name, .. }: &Props) -> Html {
+    let view = ui.view.clone();
+    let onclick = move |_| view.dispatch(ViewAction::Cache(CacheAction::Resource("pods".into())));
+    html! {
+        <div class="pad row wrap">
+            if cluster.apiservers.is_empty() {
+                <b>{ ui.t.s(msg::LINE_NO_API_SERVER) }</b>
+            } else {
+                <b>{ say!(ui.t, msg::CACHE_UNCACHED, name = ui.server.name, resource = name) }</b>
+            }
+            if name != "pods" {
+                <button class="btn sm" {onclick}>{ ui.t.s(msg::CACHE_SHOW_PODS) }</button>
+            }
         </div>
     }
 }
@@ -268,10 +303,7 @@ fn watchers(props: &Props, c: &Cache) -> Html {
         >
             <li class="lab">
                 { say!(t, msg::CACHE_WATCHING, n = num(c.watchers.len() as u64)) }
-                if c.ready {
-                    <br />
-                    { say!(t, msg::CACHE_REFLECTOR, loaded = num(c.loaded), etcd = num(c.etcd)) }
-                }
+                if c.ready { <br />{ say!(t, msg::CACHE_REFLECTOR, loaded = num(c.loaded)) } }
             </li>
             { for ring::tracked(c).map(|w| watcher(props, c, w)) }
             if c.watchers.len() > TRACKS {

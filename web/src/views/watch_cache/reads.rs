@@ -116,7 +116,7 @@ pub fn read_detail(DetailProps { ui, name, selected }: &DetailProps) -> Html {
             if let Some((cache, read)) = read {
                 { response(ui.t, cache, read) }
                 if cache.reads.len() > 1 { { recent(ui, cache, read.trace) } }
-            } else {
+            } else if cache.is_some() {
                 <p class="ink2">{ ui.t.s(msg::READS_NONE) }</p>
             }
         </div>

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 /// The store's revision range and the changes to the keys under a prefix.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Axis {
     /// Where the axis begins: 1, unless a long compacted range is left out.
     pub first: i64,

@@ -27,8 +27,9 @@ pub struct Cache {
     pub loaded: u64,
     /// A watch from an earlier resourceVersion fails with 410 Gone.
     pub oldest: u64,
-    /// The revision of etcd itself.
-    pub etcd: u64,
+    /// The number of keys that it lacks, has in excess or has at another revision than etcd. It is known only from a
+    /// current store.
+    pub differing: Option<u32>,
     /// Events that the ring can hold.
     pub capacity: u32,
     /// Index of the ring's oldest event, counted since the server's start.

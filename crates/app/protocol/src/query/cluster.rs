@@ -9,6 +9,8 @@ pub struct Cluster {
     pub members: Vec<Member>,
     /// The member whose applied configuration gives each [`Member::standing`]; `None` if none has one.
     pub configuration_of: Option<String>,
+    /// Whose store the other queries read.
+    pub source: super::DataSource,
     /// Event index of the last leader election, or 0.
     pub elected: u64,
     /// The members, the API servers and the controllers.

@@ -21,13 +21,10 @@ pub struct Encryption {
     pub rules: Vec<EncryptionRule>,
     /// The rules of the draft configuration, or its validation error.
     pub draft: Option<Result<Vec<EncryptionRule>, String>>,
-    /// Whether the counts include every stored value. While etcd has no leader or the API server is down they may
-    /// not, so a count of 0 does not show that a key is unused, and there is no `rotation`.
-    pub counted: bool,
-    /// Number of readable values that the draft would make unreadable.
-    pub lost: u32,
-    /// Stored values, grouped by resource and prefix.
-    pub stored: Vec<StoredValues>,
+    /// Number of readable values that the draft would make unreadable. It is known only from a current store.
+    pub lost: Option<u32>,
+    /// The values of the [`super::DataSource`], grouped; `None` while that or the API server is down.
+    pub stored: Option<Vec<StoredValues>>,
     /// The keys of up to two values that are worth comparing, in order of creation.
     pub examples: Vec<Vec<u8>>,
     /// The next steps of a key rotation, in the order in which they are done.
@@ -45,8 +42,8 @@ pub struct ServerKeys {
     pub rules: Option<Vec<EncryptionRule>>,
     /// Whether it is running but not ready.
     pub starting: bool,
-    /// The number of stored values that it cannot decrypt.
-    pub unreadable: u32,
+    /// The number of stored values that it cannot decrypt; `None` while it or etcd is down.
+    pub unreadable: Option<u32>,
 }
 
 /// The reason why a changed configuration file is not in force.
@@ -81,8 +78,8 @@ pub struct Kek {
     /// The key ID, such as `key-1`.
     pub id: String,
     pub state: KekState,
-    /// The number of KMS v2 values that refer to it.
-    pub values: u32,
+    /// The number of KMS v2 values that refer to it, if all values can be checked.
+    pub values: Option<u32>,
 }
 
 /// What the plugin can do with a key encryption key.
@@ -118,10 +115,10 @@ pub struct EncryptionRule {
     pub prefixes: Vec<String>,
 }
 
-/// A group of stored values with the same resource, prefix and key ID.
+/// A group of stored values with the same resource, prefix, key ID and state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StoredValues {
-    /// The resource, or empty for the unencrypted resources that no rule matches.
+    /// The resource, or empty for the unencrypted resources that no rule matches and for unserved values.
     pub resource: String,
     /// The prefix of the resource's keys, such as `/registry/secrets/`; empty if `resource` is.
     pub key_prefix: Vec<u8>,
@@ -137,8 +134,20 @@ pub struct StoredValues {
     pub error: String,
 }
 
+impl StoredValues {
+    /// Reports whether the values are ciphertext.
+    pub fn is_encrypted(&self) -> bool {
+        self.prefix.starts_with("k8s:enc:")
+    }
+}
+
+/// Adds up the values of the groups that match.
+pub fn count(groups: &[StoredValues], matches: impl Fn(&StoredValues) -> bool) -> u32 {
+    groups.iter().filter(|group| matches(group)).map(|group| group.count).sum()
+}
+
 /// The state of a stored value under the active configuration.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum StoredState {
     /// Written with the primary provider and key.
     #[default]
@@ -147,6 +156,8 @@ pub enum StoredState {
     Stale,
     /// No provider can decrypt it.
     Unreadable,
+    /// It is encrypted, and the API server serves no resource with its key, as before it has loaded a definition.
+    Unserved,
 }
 
 /// A step of a key rotation and its effect.
@@ -157,10 +168,10 @@ pub struct RotationStep {
     pub key: String,
     /// The step on each API server. For [`Rotation::Rewrite`], which is done once, on the selected one.
     pub actions: Vec<RotationAction>,
-    /// Whether this is the recommended next step. True for exactly one.
+    /// Whether this is the recommended next step. True for exactly one, if `values` is known.
     pub next: bool,
-    /// Number of values that the step would rewrite or make unreadable.
-    pub values: u32,
+    /// Number of values that the step would rewrite or make unreadable. It is known only from a current store.
+    pub values: Option<u32>,
 }
 
 /// A step of a key rotation on one API server.

@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-/// A page of the keys under a prefix.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+/// A page of the keys under a prefix. It has no default, which could be drawn in place of an unavailable store.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Keys {
     /// The store's revision that is shown.
     pub revision: u64,
@@ -19,6 +19,18 @@ pub struct Keys {
     pub found: Option<(Vec<u8>, u32)>,
     /// Sorted by key.
     pub rows: Vec<KeyRow>,
+}
+
+impl Keys {
+    /// Starts a page at row `first`, before any key has been counted.
+    pub fn new(revision: u64, compacted: u64, first: u32) -> Keys {
+        Keys { revision, compacted, keys: 0, total: 0, first, found: None, rows: Vec::new() }
+    }
+
+    /// Reports whether etcd would refuse to read at this revision. No key is then counted.
+    pub fn is_compacted(&self) -> bool {
+        self.revision < self.compacted
+    }
 }
 
 /// One revision of a key, or a group of keys. Revisions and versions are those of `mvccpb.KeyValue`.
@@ -47,7 +59,7 @@ pub struct KeyRow {
 }
 
 /// The history of a key.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Key {
     pub key: Vec<u8>,
     /// The compaction revision.

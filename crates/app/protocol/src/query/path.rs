@@ -27,8 +27,6 @@ pub struct Now {
     pub typed: Option<TraceId>,
     /// The number of requests in flight.
     pub open: u32,
-    /// The store's current revision.
-    pub revision: u64,
     /// The active holds.
     pub holds: Vec<Held>,
 }

@@ -21,7 +21,7 @@ use super::AnyQuery;
 ///
 /// ```compile_fail,E0308
 /// # use protocol::query::*;
-/// let result = ClusterQuery {}.found(Keys::default());
+/// let result = ClusterQuery {}.found(Keys::new(1, 0, 0));
 /// ```
 ///
 /// and the page cannot expect one:
@@ -44,26 +44,43 @@ pub trait Query: Into<AnyQuery> + 'static {
     fn found_if_some(&self, result: Option<Self::Result>) -> QueryResult {
         result.map_or_else(|| QueryResult::not_found(""), |result| self.found(result))
     }
+
+    /// Encodes what was read from a member. `None` means that it is not running.
+    fn found_if_available(&self, result: Option<Self::Result>) -> QueryResult {
+        result.map_or(QueryResult::UNAVAILABLE, |result| self.found(result))
+    }
 }
 
-/// The encoded result of a [`Query`], or the reason why its subject was not found.
+/// Why a query has no result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct QueryResult(Result<ByteBuf, String>);
+pub enum Missing {
+    /// The subject does not exist. The text is upstream's error, the path of a file, or empty.
+    NotFound(String),
+    /// The subject may exist, but the process that has it is not running.
+    Unavailable,
+}
+
+/// The encoded result of a [`Query`], or the reason why it has none.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct QueryResult(Result<ByteBuf, Missing>);
 
 impl QueryResult {
+    /// See [`Missing::Unavailable`].
+    pub const UNAVAILABLE: QueryResult = QueryResult(Err(Missing::Unavailable));
+
     /// Reports that the subject does not exist. `reason` is upstream's error message, the path of a file, or empty.
     pub fn not_found(reason: impl ToString) -> QueryResult {
-        QueryResult(Err(reason.to_string()))
+        QueryResult(Err(Missing::NotFound(reason.to_string())))
     }
 
     /// Decodes the result of a query of type `Q`.
     ///
     /// # Errors
-    /// Returns the reason if the subject was not found.
+    /// Returns why there is no result.
     ///
     /// # Panics
     /// May panic if this is the response to a query of another type.
-    pub fn decode<Q: Query>(self) -> Result<Q::Result, String> {
+    pub fn decode<Q: Query>(self) -> Result<Q::Result, Missing> {
         Ok(crate::decode(&self.0?).expect("a result has the type that its query declares"))
     }
 }

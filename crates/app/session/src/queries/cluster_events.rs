@@ -40,5 +40,6 @@ pub(super) fn count_writes(world: &World) -> (u32, u32) {
         });
         (acknowledged, retained)
     };
-    world.with_store(count).unwrap_or_default()
+    // A write that a stale copy lacks has not been lost.
+    world.with_store(count).filter(|_| explain::source::of(world).is_current()).unwrap_or_default()
 }

@@ -85,13 +85,9 @@ pub(super) fn keys(
     find: Option<&[u8]>,
     open: Option<&[Vec<u8>]>,
 ) -> Keys {
-    let keys = Keys {
-        revision: at.unwrap_or(s.revision()).max(0) as u64,
-        compacted: s.compact_revision().max(0) as u64,
-        first,
-        ..Keys::default()
-    };
-    if at.is_some_and(|at| at < s.compact_revision()) {
+    let revision = at.unwrap_or(i64::MAX).clamp(0, s.revision());
+    let keys = Keys::new(revision as u64, s.compact_revision().max(0) as u64, first);
+    if keys.is_compacted() {
         return keys; // etcd refuses this
     }
     // Counting needs only the index. The backend is read for the requested page.
@@ -132,7 +128,7 @@ pub(crate) fn list<'a>(
     keys
 }
 
-pub(super) fn key(world: &World, server: Option<&ApiServerSupervisor>, key: &[u8]) -> Key {
+pub(super) fn key(world: &World, server: Option<&ApiServerSupervisor>, key: &[u8]) -> Option<Key> {
     let look = |s: &Store| {
         let revs =
             s.key_index(key).into_iter().flat_map(|ki| ki.generations().iter().flat_map(|g| g.revs.clone()));
@@ -149,13 +145,14 @@ pub(super) fn key(world: &World, server: Option<&ApiServerSupervisor>, key: &[u8
             compacted: s.compact_revision(),
             revision: s.revision(),
             history: history.collect(),
-            ..Key::default()
+            omitted: 0,
+            writes: Vec::new(),
         }
     };
-    let mut result = world.with_store(look).unwrap_or_default();
+    let mut result = world.with_store(look)?;
     let newest = result.history.iter().rev().enumerate();
     result.writes = newest.map(|(age, row)| write_of(world, server, row, age < DIFF_LIMITS.0)).collect();
-    result
+    Some(result)
 }
 
 fn write_of(world: &World, server: Option<&ApiServerSupervisor>, row: &KeyRow, with_fields: bool) -> Write {
@@ -178,7 +175,7 @@ mod tests {
     fn keys_are_grouped_by_their_paths() {
         let list = |open: &[&str]| {
             let open: Vec<Vec<u8>> = open.iter().map(|o| o.as_bytes().to_vec()).collect();
-            let mut keys = Keys::default();
+            let mut keys = Keys::new(1, 0, 0);
             let mut groups = Groups { open: &open, path: Vec::new() };
             for key in ["/r/a/x", "/r/a/y", "/r/b", "/r/c/d/z"] {
                 if let Some(depth) = groups.enter(key.as_bytes(), &mut keys, 10) {

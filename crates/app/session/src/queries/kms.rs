@@ -3,7 +3,7 @@
 use apimachinery::json::Json;
 use apimachinery::yaml;
 use cluster::{ApiServerSupervisor, World};
-use protocol::query::encryption::{Kek, KekState, Kms, KmsProvider, StoredValues};
+use protocol::query::encryption::{Kek, KekState, Kms, KmsProvider, StoredValues, count};
 
 const PROVIDER_NAME: &str = "my-kms-plugin";
 
@@ -12,14 +12,22 @@ pub(super) fn kms(
     world: &World,
     server: &ApiServerSupervisor,
     config: &str,
-    stored: &[StoredValues],
+    stored: Option<&[StoredValues]>,
 ) -> Option<Kms> {
     let plugin = world.kms_plugin()?;
     let (existing, current) = (plugin.key_ids(), plugin.current_key_id());
-    let mut ids: Vec<&String> =
-        stored.iter().map(|group| &group.key_id).filter(|id| !id.is_empty()).chain(&existing).collect();
+    let mut ids: Vec<&String> = stored
+        .into_iter()
+        .flatten()
+        .map(|group| &group.key_id)
+        .filter(|id| !id.is_empty())
+        .chain(&existing)
+        .collect();
     ids.sort_by_key(|id| (id.len(), *id));
     ids.dedup();
+    // KMS v1 values do not name their key.
+    let countable =
+        stored.filter(|groups| !groups.iter().any(|group| group.prefix.starts_with("k8s:enc:kms:v1:")));
     let kek = |id: &String| Kek {
         id: id.clone(),
         state: match existing.contains(id) {
@@ -27,7 +35,7 @@ pub(super) fn kms(
             true => KekState::Old,
             false => KekState::Destroyed,
         },
-        values: stored.iter().filter(|group| group.key_id == *id).map(|group| group.count).sum(),
+        values: countable.map(|groups| count(groups, |group| group.key_id == *id)),
     };
     let now = world.sim().now();
     let providers = server.with_server(|server| {

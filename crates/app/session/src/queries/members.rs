@@ -76,21 +76,9 @@ fn add_member(out: &mut Cluster, world: &World, listed: &RosterEntry, on_disk: O
 }
 
 /// Reports running members that belong to different clusters, under the name of one in the smallest.
-pub(super) fn cluster_id_mismatch(etcd: &etcd_server::Cluster) -> Option<Outage> {
-    let mut members: BTreeMap<(u64, usize), Vec<String>> = BTreeMap::new();
-    let running = || (0..etcd.len()).filter(|index| etcd.applied(*index).is_some());
-    let ids = |index| (etcd.cluster_id(index), etcd.member_id(index));
-    for index in running() {
-        // Restores with the default flags give separate clusters that have the same cluster and member IDs.
-        let copy = running().filter(|other| *other < index && ids(*other) == ids(index)).count();
-        members
-            .entry((etcd.cluster_id(index), copy))
-            .or_default()
-            .push(etcd.process(index).name().to_owned());
-    }
-    let mut clusters: Vec<_> = members.into_iter().map(|((id, _), names)| (id, names)).collect();
-    clusters.sort_by_key(|(_, names)| (names.len(), names.clone()));
-    let [(_, smallest), _, ..] = clusters.as_slice() else { return None };
+fn cluster_id_mismatch(world: &World) -> Option<Outage> {
+    let clusters = explain::source::separate_clusters(world);
+    let (_, smallest) = clusters.first()?;
     Some(Outage { process: smallest[0].clone(), cause: OutageCause::ClusterIdMismatch { clusters } })
 }
 
@@ -99,10 +87,10 @@ pub(super) fn cluster(
     selected: Option<&ApiServerSupervisor>,
     crashed: &BTreeMap<usize, Member>,
 ) -> Cluster {
-    let cluster = world.etcd();
     let (sim, roster) = (world.sim(), world.roster());
     let mut out = Cluster {
         configuration_of: roster.according_to,
+        source: explain::source::of(world),
         profile: world.config().profile,
         hosts: world.hosts(),
         safeguards: sim.safeguards(),
@@ -131,7 +119,7 @@ pub(super) fn cluster(
         Some(Outage { process: server.instance().name(), cause: OutageCause::MissedRestore { from, to } })
     });
     // A restart helps only once etcd has the right data.
-    out.outages.extend(cluster_id_mismatch(cluster));
+    out.outages.extend(cluster_id_mismatch(world));
     if out.outages.is_empty() {
         out.outages.extend(stale);
     }

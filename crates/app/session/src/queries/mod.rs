@@ -1,6 +1,7 @@
 //! Evaluates the page's queries. A query only reads: it sends no request and draws no randomness.
 
 mod apiservers;
+pub mod census;
 mod cluster_events;
 pub mod diagnostics;
 mod encryption;
@@ -56,6 +57,7 @@ pub struct QueryContext<'a> {
     pub metrics: &'a metrics::History,
     pub decoder_input: &'a [u8],
     pub analyses: &'a storage::AnalysisCache,
+    pub censuses: &'a census::CensusCache,
     /// Renders the running lesson, if there is one.
     pub lesson: &'a dyn Fn(Lang) -> Option<Lesson>,
 }
@@ -65,11 +67,7 @@ pub struct QueryContext<'a> {
 pub enum Fingerprint {
     /// The result depends only on the query itself.
     Constant,
-    Store {
-        revision: i64,
-        compacted: i64,
-        compacting: bool,
-    },
+    Store(store::Version),
     StoredValue {
         revision: i64,
         compacted: i64,
@@ -91,6 +89,7 @@ pub enum Fingerprint {
     Journal {
         version: (u64, usize, Option<u64>),
         command: Option<u64>,
+        store: Option<store::Version>,
         unread: usize,
         second: u64,
     },
@@ -111,11 +110,7 @@ impl QueryContext<'_> {
                 Some(Fingerprint::Database(self.analysis(*member)?.version))
             }
             AnyQuery::Keys(_) | AnyQuery::Key(_) | AnyQuery::Axis(_) => {
-                world.with_store(|s| Fingerprint::Store {
-                    revision: s.revision(),
-                    compacted: s.compact_revision(),
-                    compacting: s.compaction_pending(),
-                })
+                store::Version::of(world).map(Fingerprint::Store)
             }
             AnyQuery::Value(ValueQuery { source: Source::Request { trace, .. }, .. })
             | AnyQuery::Stage(StageQuery { trace, .. }) => {
@@ -146,6 +141,7 @@ impl QueryContext<'_> {
                     } else {
                         0
                     },
+                    store: store::Version::of(world),
                     second: world.sim().now().0 / 1_000_000_000,
                 })
             }
@@ -170,9 +166,9 @@ impl QueryContext<'_> {
                 let keys = world.with_store(|s| {
                     keys::keys(s, &q.search, (q.first, q.count), q.at, q.find.as_deref(), q.open.as_deref())
                 });
-                q.found(keys.unwrap_or_default())
+                q.found_if_available(keys)
             }
-            AnyQuery::Key(q) => q.found(keys::key(world, server, &q.key)),
+            AnyQuery::Key(q) => q.found_if_available(keys::key(world, server, &q.key)),
             AnyQuery::Compare(q) => {
                 let values = Values::read(world, &decrypt, &q.key, q.from, q.to);
                 q.found(values.map_or_else(|reason| reason, |v| v.comparison()))
@@ -190,14 +186,19 @@ impl QueryContext<'_> {
                 ..members::cluster(world, server, &self.faults.crashed_members)
             }),
             AnyQuery::Replication(q) => q.found(replication::replication(world, self.faults)),
+            AnyQuery::Cache(_) if server.is_some_and(|server| server.with_server(|_| ()).is_none()) => {
+                QueryResult::UNAVAILABLE
+            }
             AnyQuery::Cache(q) => {
                 q.found_if_some(server.and_then(|server| watch_cache::cache(world, server, &q.name)))
             }
-            AnyQuery::Encryption(q) => q.found(encryption::encryption(world, server, q.draft.as_deref())),
+            AnyQuery::Encryption(q) => {
+                q.found(encryption::encryption(world, self.censuses, server, q.draft.as_deref()))
+            }
             AnyQuery::Messages(q) => q.found(raft_messages::messages(world, q.count, q.heartbeats)),
             AnyQuery::Axis(q) => {
                 let axis = world.with_store(|s| revision_axis::axis(s, &q.prefix, q.selected.as_deref()));
-                q.found(axis.unwrap_or_default())
+                q.found_if_available(axis)
             }
             AnyQuery::Metrics(q) => q.found(self.metrics.query(world, q.tab, q.range)),
             AnyQuery::Files(q) => q.found(files::list(world.files(), &home_path(&q.dir))),
@@ -206,14 +207,14 @@ impl QueryContext<'_> {
                 Err(_) => QueryResult::not_found(&q.path),
             },
             AnyQuery::Database(q) => {
-                q.found_if_some(self.analysis(q.member).map(|file| storage::database(world, &file)))
+                q.found_if_available(self.analysis(q.member).map(|file| storage::database(&file)))
             }
             AnyQuery::PageMap(q) => {
-                q.found_if_some(self.analysis(q.member).map(|file| file.model.map(q.first, q.pages)))
+                q.found_if_available(self.analysis(q.member).map(|file| file.model.map(q.first, q.pages)))
             }
-            AnyQuery::Page(q) => {
-                q.found_if_some(self.analysis(q.member).and_then(|file| file.model.selected_page(&q.page)))
-            }
+            AnyQuery::Page(q) => self
+                .analysis(q.member)
+                .map_or(QueryResult::UNAVAILABLE, |file| q.found_if_some(file.model.selected_page(&q.page))),
             AnyQuery::SnapshotFile(q) => match storage::snapshot_file(world, q.member) {
                 Some(file) => q.found(file),
                 None => QueryResult::not_found("member/snap/db"),
@@ -234,7 +235,7 @@ impl QueryContext<'_> {
                 Some(Ok(kv)) => kv
                     .map(|kv| value::stored_value(world, self.server, &kv, self.tamperer.effect(&kv), slice)),
                 Some(Err(reason)) => return QueryResult::not_found(reason),
-                None => None,
+                None => return QueryResult::UNAVAILABLE,
             },
             Source::Text { text } => Some(decode_manifest(text)),
             Source::DecoderInput { key, config, .. } => {

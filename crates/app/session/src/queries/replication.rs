@@ -1,6 +1,6 @@
 //! The terms in each member's log, and the log entry of the user's latest write.
 
-use super::{members, raft_messages};
+use super::raft_messages;
 use crate::faults::FaultInjector;
 use crate::raft_state::{self, term_ranges};
 use cluster::{RosterEntry, World};
@@ -61,7 +61,7 @@ pub(super) fn replication(world: &World, faults: &FaultInjector) -> Replication 
     });
     overwritten.reverse();
     // An index and a term identify an entry only within one cluster, and a restore creates another.
-    let is_split = members::cluster_id_mismatch(world.etcd()).is_some();
+    let is_split = !explain::source::separate_clusters(world).is_empty();
     let write = write.filter(|UserWrite { entry, .. }| {
         let mut copies = members.iter().filter_map(|replica| replica.entry_at_write.as_ref());
         !is_split && copies.all(|copy| copy.term != entry.term || copy.key == entry.key)

@@ -105,7 +105,7 @@ impl RequestQueries<'_> {
     }
 
     pub fn now(&self) -> Now {
-        let mut now = Now { revision: self.world.revision(), holds: self.holds(), ..Now::default() };
+        let mut now = Now { holds: self.holds(), ..Now::default() };
         self.world.sim().trace().for_each(|t| now.open += u32::from(t.is_open()));
         now.typed = self.typed_request().map(|trace| trace.0);
         let Some(t) = self.still_followed() else { return now };

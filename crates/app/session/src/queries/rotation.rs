@@ -13,7 +13,7 @@ use apimachinery::json::Json;
 use apimachinery::{json, yaml};
 use protocol::query::encryption::ActionState::{self, Available, Done, Premature, Unavailable};
 use protocol::query::encryption::{
-    Rotation, RotationAction, RotationStep, SECRET, StoredState, StoredValues,
+    Rotation, RotationAction, RotationStep, SECRET, StoredState, StoredValues, count,
 };
 use std::cmp::Reverse;
 
@@ -81,12 +81,13 @@ impl Keyring {
 }
 
 /// Returns the steps that rotate the key of the first provider. `stored` is as the `selected` server reads it.
+/// If it is unknown, no step is offered.
 ///
 /// Returns `None` if that provider has no keys, or if the servers differ in more than the list of keys.
 pub(super) fn plan(
     servers: &[ServerConfig],
     selected: usize,
-    stored: &[StoredValues],
+    stored: Option<&[StoredValues]>,
 ) -> Option<Vec<RotationStep>> {
     let rings: Vec<Keyring> =
         servers.iter().map(|server| Keyring::parse(&server.text)).collect::<Option<_>>()?;
@@ -100,9 +101,8 @@ pub(super) fn plan(
     // With only one key, the steps refer to the key that will be added.
     let (new, old) = keys().rfind(|key| *key != newest).map_or((&generated, newest), |old| (newest, old));
 
-    let count = |matches: &dyn Fn(&StoredValues) -> bool| -> u32 {
-        stored.iter().filter(|group| matches(group)).map(|group| group.count).sum()
-    };
+    let is_known = stored.is_some();
+    let count = |matches: &dyn Fn(&StoredValues) -> bool| count(stored.unwrap_or_default(), matches);
     let prefix = |key| format!("k8s:enc:{}:v1:{}:", rings[0].provider, name(key));
     let stale = count(&|group| group.state == StoredState::Stale);
     let lost = count(&|group| group.prefix == prefix(old));
@@ -111,7 +111,7 @@ pub(super) fn plan(
     let action = |server, state: ActionState, config, waits| RotationAction {
         server,
         config,
-        state: if waits && state != Done { Unavailable } else { state },
+        state: if (waits || !is_known) && state != Done { Unavailable } else { state },
     };
     let on_each = |change: &dyn Fn(&Keyring) -> (ActionState, String)| -> Vec<RotationAction> {
         let changes = rings.iter().map(change).enumerate();
@@ -124,7 +124,13 @@ pub(super) fn plan(
     // If encryption was just enabled, the existing values must be encrypted before any rotation.
     if *new == generated && stale > 0 {
         let (key, actions) = (name(old).to_owned(), rewrite(Available));
-        return Some(vec![RotationStep { kind: Rotation::Rewrite, key, actions, next: true, values: stale }]);
+        return Some(vec![RotationStep {
+            kind: Rotation::Rewrite,
+            key,
+            actions,
+            next: true,
+            values: Some(stale),
+        }]);
     }
     let added = rings.iter().all(|ring| ring.has(new));
     let promoted = rings.iter().all(|ring| ring.encrypts_with(new));
@@ -160,8 +166,8 @@ pub(super) fn plan(
         kind,
         key: name(key).to_owned(),
         actions,
-        next: kind == next,
-        values,
+        next: is_known && kind == next,
+        values: is_known.then_some(values),
     };
     Some(vec![
         step(Rotation::Add, new, add, 0),
@@ -189,11 +195,11 @@ mod tests {
     }
 
     fn next(keys: &[&str], stored: &[StoredValues]) -> (Rotation, String, u32) {
-        let steps = plan(&[config(keys)], 0, stored).expect("a keyed provider comes first");
+        let steps = plan(&[config(keys)], 0, Some(stored)).expect("a keyed provider comes first");
         let next: Vec<&RotationStep> = steps.iter().filter(|s| s.next).collect();
         assert_eq!(next.len(), 1);
         assert_eq!(next[0].actions[0].state, Available);
-        (next[0].kind, next[0].key.clone(), next[0].values)
+        (next[0].kind, next[0].key.clone(), next[0].values.unwrap())
     }
 
     #[test]
@@ -220,24 +226,24 @@ mod tests {
     #[test]
     fn the_steps_name_the_same_keys_throughout() {
         for keys in [&["key1"][..], &["key1", "key2"], &["key2", "key1"]] {
-            let steps = plan(&[config(keys)], 0, &[]).expect("a keyed provider comes first");
+            let steps = plan(&[config(keys)], 0, Some(&[])).expect("a keyed provider comes first");
             assert_eq!(steps.iter().map(|s| &s.key).collect::<Vec<_>>(), ["key2", "key2", "key2", "key1"]);
         }
     }
 
     #[test]
     fn early_removal_counts_unreadable_values() {
-        let steps = plan(&[config(&["key2", "key1"])], 0, &[stored("key1", 3, StoredState::Stale)]);
+        let steps = plan(&[config(&["key2", "key1"])], 0, Some(&[stored("key1", 3, StoredState::Stale)]));
         let remove = steps.expect("a keyed provider comes first").remove(3);
-        assert_eq!((remove.kind, remove.key.as_str(), remove.values), (Rotation::Remove, "key1", 3));
+        assert_eq!((remove.kind, remove.key.as_str(), remove.values.unwrap()), (Rotation::Remove, "key1", 3));
         let config = &remove.actions[0].config;
         assert!(!remove.next && config.contains("key2") && !config.contains("key1"));
     }
 
     /// Returns the next step, and the state of each step on the two servers.
     fn states(first: &[&str], second: &[&str]) -> (Rotation, Vec<Vec<ActionState>>) {
-        let steps =
-            plan(&[config(first), config(second)], 0, &[]).expect("the servers differ only in their keys");
+        let steps = plan(&[config(first), config(second)], 0, Some(&[]))
+            .expect("the servers differ only in their keys");
         let changes = steps.iter().filter(|step| step.kind != Rotation::Rewrite);
         let states = changes.map(|step| step.actions.iter().map(|action| action.state).collect()).collect();
         (steps.iter().find(|step| step.next).unwrap().kind, states)
@@ -264,19 +270,19 @@ mod tests {
     #[test]
     fn a_rewrite_is_premature_while_a_server_lacks_the_key() {
         let servers = [config(&["key2", "key1"]), config(&["key1"])];
-        let steps = plan(&servers, 0, &[stored("key1", 3, StoredState::Stale)]).unwrap();
+        let steps = plan(&servers, 0, Some(&[stored("key1", 3, StoredState::Stale)])).unwrap();
         assert_eq!((steps[2].kind, steps[2].actions[0].state), (Rotation::Rewrite, Premature));
     }
 
     #[test]
     fn a_key_is_copied_from_the_server_that_has_it() {
-        let steps = plan(&[config(&["key1", "key2"]), config(&["key1"])], 0, &[]).unwrap();
+        let steps = plan(&[config(&["key1", "key2"]), config(&["key1"])], 0, Some(&[])).unwrap();
         assert_eq!(steps[0].actions[1].config.matches("secret: eA==").count(), 2);
     }
 
     #[test]
     fn servers_with_different_secrets_have_no_plan() {
         let other = ServerConfig { text: config(&["key1"]).text.replace("eA==", "eQ=="), starting: false };
-        assert_eq!(plan(&[config(&["key1"]), other], 0, &[]), None);
+        assert_eq!(plan(&[config(&["key1"]), other], 0, Some(&[])), None);
     }
 }

@@ -1,6 +1,6 @@
 //! The Storage view's queries about a running member's database file.
 
-use cluster::World;
+use cluster::{Slot, World};
 use inspect::database::Model;
 use mvcc::backend::Value;
 use protocol::query::File;
@@ -18,6 +18,7 @@ const LIFETIME_PER_ROW: Duration = Duration::from_micros(40);
 pub struct FileVersion {
     member: usize,
     member_id: u64,
+    starts: u32,
     transaction: u64,
     size: u64,
 }
@@ -26,6 +27,7 @@ pub struct FileVersion {
 pub struct Analysis {
     pub version: FileVersion,
     pub model: Model<Value>,
+    owner: Owner,
     expires: Time,
 }
 
@@ -37,19 +39,25 @@ impl AnalysisCache {
     /// Returns the analysis of the file of the member at `position` in the Cluster query, or `None` if the member
     /// is not running. It is up to date if `paused`.
     pub fn get(&self, world: &World, position: usize, paused: bool) -> Option<Rc<Analysis>> {
-        let (etcd, now) = (world.etcd(), world.sim().now());
-        let member = *world.member_indexes().get(position)?;
-        etcd.with_backend(member, |backend| {
+        let (slot, now) = (slot(world, position)?, world.sim().now());
+        let (member_id, starts) = (slot.ids().1, slot.etcd.process(slot.index).starts());
+        slot.with_backend(|backend| {
             let (transaction, size) = (backend.database().txid(), backend.size());
-            let version = FileVersion { member, member_id: etcd.member_id(member), transaction, size };
+            let version = FileVersion { member: position, member_id, starts, transaction, size };
             let mut cached = self.0.borrow_mut();
             cached.take_if(|old| {
-                old.version != version && (paused || old.version.member != member || old.expires <= now)
+                let is_same_file = FileVersion { transaction, size, ..old.version } == version;
+                old.version != version && (paused || !is_same_file || old.expires <= now)
             });
             let analyse = || {
                 let model = Model::from_backend(backend);
                 let expires = now + LIFETIME_PER_ROW * model.index().rows().len() as u32;
-                Rc::new(Analysis { version, model, expires })
+                let owner = Owner {
+                    name: slot.name(),
+                    client_url: slot.client_url(),
+                    quota: quota(&slot.etcd, slot.index),
+                };
+                Rc::new(Analysis { version, model, owner, expires })
             };
             cached.get_or_insert_with(analyse).clone()
         })
@@ -62,25 +70,22 @@ impl AnalysisCache {
 }
 
 /// Summarizes a file, and names the member that owns it.
-pub fn database(world: &World, analysis: &Analysis) -> Database {
-    let (etcd, member) = (world.etcd(), analysis.version.member);
-    let owner = Owner {
-        name: etcd.process(member).name().to_owned(),
-        client_url: etcd.client_urls().swap_remove(member),
-        quota: quota(world, member),
-    };
-    Database { owner: Some(owner), ..analysis.model.summary() }
+pub fn database(analysis: &Analysis) -> Database {
+    Database { owner: Some(analysis.owner.clone()), ..analysis.model.summary() }
+}
+
+fn slot(world: &World, position: usize) -> Option<Slot> {
+    world.roster().entries.into_iter().nth(position)?.slot
 }
 
 /// Returns a member's quota in bytes, unless it has none.
-pub fn quota(world: &World, member: usize) -> Option<u64> {
-    Some(world.etcd().config(member)?.quota_backend_bytes).filter(|bytes| *bytes != u64::MAX)
+pub fn quota(etcd: &etcd_server::Cluster, member: usize) -> Option<u64> {
+    Some(etcd.config(member)?.quota_backend_bytes).filter(|bytes| *bytes != u64::MAX)
 }
 
 /// Returns the snapshot of the member at `position`, under a name such as `m1-revision-318.db`.
 pub fn snapshot_file(world: &World, position: usize) -> Option<File> {
-    let etcd = world.etcd();
-    let member = *world.member_indexes().get(position)?;
+    let Slot { etcd, index: member } = slot(world, position)?;
     let revision = etcd.with_store(member, mvcc::Store::revision)?;
     let path = format!("{}-revision-{revision}.db", etcd.process(member).name());
     Some(File { path, data: etcd.snapshot_file(member)?.into() })

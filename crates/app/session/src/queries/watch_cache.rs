@@ -5,6 +5,7 @@ use cluster::{ApiServerSupervisor, World};
 use explain::request_trace::{self, full_target, info, outcome};
 use protocol::query::cache::{Cache, CacheEvent, CacheRow, CacheWatcher, Change, Closed, EVENTS, Read, Rule};
 use sim::{TraceId, TraceRecord};
+use std::collections::BTreeMap;
 use storage::EventType;
 use storage::cacher::CacheView;
 use trace::Attribute;
@@ -95,12 +96,23 @@ fn row(c: &CacheView) -> CacheRow {
 pub(super) fn cache(world: &World, server: &ApiServerSupervisor, name: &str) -> Option<Cache> {
     let (resource, group) = name.split_once('.').unwrap_or((name, ""));
     let snapshot = server.with_server(|s| {
-        let version = s.registry(group, resource).map(|r| r.info.hub.version.clone());
+        let registry = s.registry(group, resource);
         let all: Vec<CacheRow> = s.watch_caches().iter().map(row).collect();
-        (all, s.watch_cache(group, resource, EVENTS, MAX_OBJECTS), version.unwrap_or_default())
+        (all, s.watch_cache(group, resource, EVENTS, usize::MAX), registry)
     });
-    let (all, found, version) = snapshot?;
-    let c = found?;
+    let (all, found, registry) = snapshot?;
+    let (c, registry) = found.zip(registry)?;
+    let (version, storage) = (&registry.info.hub.version, &registry.storage.store);
+    let differing = world.with_store(|store| {
+        let rows = crate::store::list(store, &storage.etcd_prefix());
+        let mut stored: BTreeMap<_, _> =
+            rows.iter().map(|kv| (&kv.key[..], kv.mod_revision.unsigned_abs())).collect();
+        let unequal = c
+            .store
+            .iter()
+            .filter(|(key, revision)| stored.remove(storage.etcd_key(key).as_bytes()) != Some(*revision));
+        (unequal.count() + stored.len()) as u32
+    });
     let event = |e: &storage::cacher::RingEventView| CacheEvent {
         change: match e.kind {
             EventType::Deleted => Change::Deleted,
@@ -151,11 +163,11 @@ pub(super) fn cache(world: &World, server: &ApiServerSupervisor, name: &str) -> 
         ready: c.ready,
         error: c.last_error.clone(),
         objects: c.objects as u32,
-        store: c.store.clone(),
+        store: c.store.iter().take(MAX_OBJECTS).cloned().collect(),
         revision: c.resource_version,
         loaded: c.list_resource_version,
         oldest: c.oldest.saturating_sub(1),
-        etcd: world.revision(),
+        differing: differing.filter(|_| explain::source::of(world).is_current()),
         capacity: c.capacity as u32,
         start: c.start_index,
         count: c.count as u32,

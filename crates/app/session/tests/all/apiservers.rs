@@ -43,7 +43,10 @@ fn a_key_promoted_too_early_fails_reads_on_the_other_server() {
         "Error from server (InternalError): Internal error occurred: no matching key was found for the provided AES transformer\n"
     );
     assert_eq!(apiservers(&mut page).iter().map(|s| s.encryption_differs).collect::<Vec<_>>(), [false, true]);
-    assert_eq!(encryption(&mut page).servers.iter().map(|s| s.unreadable).collect::<Vec<_>>(), [0, 1]);
+    assert_eq!(
+        encryption(&mut page).servers.iter().map(|s| s.unreadable.unwrap()).collect::<Vec<_>>(),
+        [0, 1]
+    );
 
     page.input(Input::Encryption { config: Some(configuration(&[KEY1, KEY2])), server: Some(1) });
     page.pass(5);
@@ -78,7 +81,10 @@ fn the_assistants_order_never_fails_a_read() {
         applied,
         [(Add, 0), (Add, 1), (Promote, 0), (Promote, 1), (Rewrite, 0), (Remove, 0), (Remove, 1)]
     );
-    assert_eq!(encryption(&mut page).servers.iter().map(|s| s.unreadable).collect::<Vec<_>>(), [0, 0]);
+    assert_eq!(
+        encryption(&mut page).servers.iter().map(|s| s.unreadable.unwrap()).collect::<Vec<_>>(),
+        [0, 0]
+    );
     assert!(apiservers(&mut page).iter().all(|server| !server.encryption_differs));
 }
 
@@ -94,14 +100,14 @@ fn no_key_is_called_unused_while_etcd_is_down_or_behind() {
     page.pass(5);
     assert_eq!(page.enter(1, "kubectl create secret generic a"), "secret/a created\n");
     page.input(Input::Encryption { config: Some(configuration(&[KEY2, KEY1])), server: None });
-    // Returns whether the values are counted, whether removing key1 is the next step, and how many values need it.
+    // Returns whether removing key1 is the next step, and how many values need it.
     let removal = |page: &mut Page| {
         page.pass(5);
         let e = encryption(page);
         assert!(!e.stopped);
-        (e.counted, e.rotation.last().map(|step| (step.next, step.values)))
+        (e.rotation[3].next, e.rotation[3].values)
     };
-    assert_eq!(removal(&mut page), (true, Some((false, 1))));
+    assert_eq!(removal(&mut page), (false, Some(1)));
 
     page.fault(Fault::Crash { process: "m1".into() });
     page.fault(Fault::Crash { process: "m2".into() });
@@ -109,11 +115,11 @@ fn no_key_is_called_unused_while_etcd_is_down_or_behind() {
     page.fault(Fault::Restart { process: "m3".into() });
     assert_eq!(removal(&mut page), (false, None));
     page.fault(Fault::Restart { process: "m1".into() });
-    assert_eq!(removal(&mut page), (true, Some((false, 1))));
+    assert_eq!(removal(&mut page), (false, Some(1)));
 
     // A value counts even if the API server does not serve its resource.
     page.enter(1, "etcdctl put /registry/example.com/widgets/a k8s:enc:aesgcm:v1:key1:x");
-    assert_eq!(removal(&mut page), (true, Some((false, 2))));
+    assert_eq!(removal(&mut page), (false, Some(2)));
 }
 
 #[test]
@@ -122,13 +128,13 @@ fn values_are_not_counted_on_a_deposed_leader() {
     let old = page.leader().unwrap();
     page.fault(Fault::Pause { process: old.clone() });
     page.pass(5);
-    assert!(encryption(&mut page).counted);
+    assert_eq!(encryption(&mut page).lost, Some(0));
     for name in ["m1", "m2", "m3"].into_iter().filter(|name| *name != old) {
         page.fault(Fault::Crash { process: name.into() });
     }
     page.fault(Fault::Resume { process: old.clone() });
     assert_eq!(page.leader(), Some(old));
-    assert!(!encryption(&mut page).counted);
+    assert_eq!(encryption(&mut page).lost, None);
 }
 
 #[test]

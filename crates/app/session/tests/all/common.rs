@@ -2,7 +2,7 @@
 
 use protocol::host::Boot;
 use protocol::query::{
-    ClientFilter, Path, PathQuery, Query, QueryResult, Request, RequestsQuery, SubscriptionId,
+    ClientFilter, Missing, Path, PathQuery, Query, QueryResult, Request, RequestsQuery, SubscriptionId,
 };
 use protocol::view::Follow;
 use protocol::{Command, Config, Event, Fault, Input, Mode, Run, TermId, View};
@@ -96,7 +96,7 @@ impl Page {
     }
 
     /// Evaluates a query. Fails with the reason if its subject is not found.
-    pub fn try_query<Q: Query>(&mut self, query: Q) -> Result<Q::Result, String> {
+    pub fn try_query<Q: Query>(&mut self, query: Q) -> Result<Q::Result, Missing> {
         self.events();
         self.session.handle(Command::View(View::Subscribe { id: SubscriptionId(9), query: query.into() }));
         self.events().pop().expect("a result is sent at once").decode::<Q>()

@@ -58,11 +58,16 @@ fn values_are_counted_by_their_key() {
     );
     page.enter(1, "kms-plugin rotate; kms-plugin destroy key-1");
     let e = encryption(&mut page);
-    let states: Vec<_> =
-        e.stored.iter().filter(|s| s.resource == "secrets").map(|s| (&*s.key_id, s.state)).collect();
+    let states: Vec<_> = e
+        .stored
+        .iter()
+        .flatten()
+        .filter(|s| s.resource == "secrets")
+        .map(|s| (&*s.key_id, s.state))
+        .collect();
     assert_eq!(states, [("key-1", StoredState::Stale), ("key-2", StoredState::Current)]);
     let kms = e.kms.unwrap();
-    let keys: Vec<_> = kms.keys.iter().map(|key| (key.state, key.values)).collect();
+    let keys: Vec<_> = kms.keys.iter().map(|key| (key.state, key.values.unwrap())).collect();
     assert_eq!(keys, [(KekState::Destroyed, 1), (KekState::Old, 1), (KekState::Current, 0)]);
     assert_eq!((kms.enable, kms.providers[0].seed.as_ref().unwrap().0.as_str()), (None, "key-2"));
 }

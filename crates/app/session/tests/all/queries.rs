@@ -213,7 +213,7 @@ fn a_get_reports_the_revision_that_was_read_and_not_the_objects() {
         let cache = page.query(CacheQuery { name: "configmaps".into() });
         let read = &cache.reads[0];
         assert_eq!(read.source, Some(source));
-        assert!((later..=cache.etcd).contains(&read.revision.unwrap()), "{read:?}");
+        assert!((later..=page.session.world().revision()).contains(&read.revision.unwrap()), "{read:?}");
     }
 }
 
@@ -302,6 +302,7 @@ fn stored_values_are_classified_by_staleness() {
     let of = |e: &protocol::query::encryption::Encryption| {
         e.stored
             .iter()
+            .flatten()
             .filter(|s| s.resource == "configmaps")
             .map(|s| (s.prefix.clone(), s.state))
             .collect::<Vec<_>>()

@@ -24,7 +24,7 @@ fn search(registry: &mut Registry, observer: ObserverId, text: &str) -> Option<u
 }
 
 fn respond(registry: &mut Registry, origin: Origin, id: u32, total: u32) {
-    let result = query::key_suggestions("", None).found(Keys { total, ..Keys::default() });
+    let result = query::key_suggestions("", None).found(Keys { total, ..Keys::new(1, 0, 0) });
     registry.receive(origin, SubscriptionId(id), result);
 }
 

@@ -6,7 +6,7 @@
 use i18n::{Msg, msg};
 use protocol::TermId;
 use protocol::query::encryption::Encryption;
-use protocol::query::{Cluster, Keys, Member, ProcessState};
+use protocol::query::{Cluster, KeyRow, Member, ProcessState};
 use trace::Phase;
 
 use crate::session::Session;
@@ -132,10 +132,10 @@ impl Example {
     }
 
     /// Returns the first of `nginx`, `nginx-2`, … that no key ends with, so that no existing object is touched.
-    fn unused_name(self, keys: &Keys) -> String {
+    fn unused_name(self, keys: &[KeyRow]) -> String {
         let base = self.object().1;
         let is_unused =
-            |name: &String| !keys.rows.iter().any(|row| row.key.ends_with(format!("/{name}").as_bytes()));
+            |name: &String| !keys.iter().any(|row| row.key.ends_with(format!("/{name}").as_bytes()));
         let mut names = [base.to_owned()].into_iter().chain((2..).map(|n| format!("{base}-{n}")));
         names.find(is_unused).expect("there are more names than keys")
     }
@@ -150,8 +150,8 @@ pub struct Observed<'a> {
     pub server: usize,
     /// That server's encryption.
     pub encryption: &'a Encryption,
-    /// The keys that contain the first part of [`Example::object`].
-    pub keys: &'a Keys,
+    /// The keys that contain the first part of [`Example::object`]. A name is chosen only once etcd has recovered.
+    pub keys: &'a [KeyRow],
 }
 
 /// A [`Step`], resolved in the cluster.

@@ -19,6 +19,15 @@ pub fn heal(cluster: &Cluster) -> Vec<Fault> {
     cut.map(|link| Fault::Heal { from: link.from.clone(), to: link.to.clone(), both: false }).collect()
 }
 
+/// Restarts the stopped members that have a process.
+pub fn restart_members(cluster: &Cluster) -> Vec<Fault> {
+    let stopped = cluster.members.iter().filter(|m| m.role == RaftRole::Stopped && m.is_member());
+    stopped
+        .filter(|m| m.startup != Startup::Impossible)
+        .map(|m| Fault::Restart { process: m.name.clone() })
+        .collect()
+}
+
 /// Restores every link, removes its delay and loss, releases held messages, and restarts or resumes every member.
 pub fn recover(network: Network) -> Vec<Fault> {
     let down = network.cluster.members.iter().filter(|m| m.is_member() && !network.is_running(m));

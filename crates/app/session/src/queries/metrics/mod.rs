@@ -139,7 +139,7 @@ impl History {
             uncounted: series.iter().any(lacks_resources).then(|| cached_objects(world)),
             series,
             marks: self.marks.iter().filter(|mark| mark.time >= samples[0].time.0).copied().collect(),
-            quota: running.filter_map(|index| storage::quota(world, index)).min(),
+            quota: running.filter_map(|index| storage::quota(world.etcd(), index)).min(),
         }
     }
 }

@@ -1,5 +1,5 @@
 use protocol::query::encryption::EncryptionRule;
-use protocol::query::{ApiServer, KeyRow, Process, RaftRole};
+use protocol::query::{ApiServer, Process, RaftRole};
 
 use super::*;
 use crate::Ptr;
@@ -12,7 +12,7 @@ const NAMES: [&str; 3] = ["m1", "m2", "m3"];
 struct Fixture {
     session: Session,
     encryption: Encryption,
-    keys: Keys,
+    keys: Vec<KeyRow>,
     progress: Option<Progress>,
 }
 
@@ -20,8 +20,7 @@ impl Fixture {
     fn new(example: Example) -> Fixture {
         let session = Session { lifecycle: Lifecycle::Ready, ..Session::default() };
         let progress = Some(Progress::new(example, 1));
-        let mut fixture =
-            Fixture { session, encryption: Encryption::default(), keys: Keys::default(), progress };
+        let mut fixture = Fixture { session, encryption: Encryption::default(), keys: Vec::new(), progress };
         fixture.set_cluster([Leader, Follower, Follower], ProcessState::Ready);
         fixture
     }
@@ -97,10 +96,10 @@ fn a_later_run_keeps_to_an_object_of_its_own() {
     let mut f = Fixture::new(Example::Conflict);
     let row =
         |name| KeyRow { key: format!("/registry/configmaps/default/{name}").into(), ..KeyRow::default() };
-    f.keys.rows = vec![row("settings"), row("my-settings-2")];
+    f.keys = vec![row("settings"), row("my-settings-2")];
     f.perform();
     assert_eq!(f.perform(), typed("kubectl create configmap settings-2 --from-literal=color=teal"));
-    f.keys.rows.push(row("settings-2"));
+    f.keys.push(row("settings-2"));
     f.session.terminals.ended.insert(1, 1);
     assert_eq!(f.perform(), typed("kubectl get configmap settings-2 -o yaml > /tmp/settings-2.yaml"));
 }

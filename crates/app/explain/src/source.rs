@@ -1,0 +1,55 @@
+//! Decides whose data the views show, and whether it is the latest.
+
+use cluster::{Slot, World};
+use protocol::query::{DataSource, Staleness, StoreCopy};
+use std::collections::BTreeMap;
+
+/// Describes the store that [`World::with_store`] reads.
+pub fn of(world: &World) -> DataSource {
+    let Some((slot, status)) = world.newest_member().and_then(|slot| Some((slot.clone(), slot.status()?)))
+    else {
+        let has_data =
+            |index| !world.is_wal_removed(index) && world.etcd().membership_on_disk(index).is_some();
+        return DataSource::Unavailable { on_disk: (0..world.etcd().len()).any(has_data) };
+    };
+    let copy = StoreCopy { member: status.name, revision: status.revision.unsigned_abs() };
+    if !separate_clusters(world).is_empty() {
+        DataSource::Stale(copy, Staleness::SeparateClusters)
+    } else if has_current_leader(world, &slot, status.term) {
+        DataSource::Current(copy)
+    } else {
+        DataSource::Stale(copy, Staleness::NoLeader)
+    }
+}
+
+/// Reports whether a member has applied an entry of its `term`, and that term's leader and a quorum are running in it.
+/// Otherwise it may lack writes that an earlier or a later leader acknowledged (Raft paper, section 8).
+fn has_current_leader(world: &World, member: &Slot, term: u64) -> bool {
+    let mut peers = world.slots();
+    peers.retain(|peer| {
+        peer.ids().0 == member.ids().0 && peer.status().is_some_and(|status| status.term == term)
+    });
+    let leaders = peers.iter().filter(|peer| peer.etcd.is_leader(peer.index));
+    let mut configurations = leaders.filter_map(|leader| leader.etcd.conf_state(leader.index));
+    member.etcd.applied_term(member.index) == Some(term)
+        && configurations.any(|conf| {
+            let in_term = conf.voters.iter().filter(|id| peers.iter().any(|peer| peer.ids().1 == **id));
+            let has_member = conf.voters.iter().chain(&conf.learners).any(|id| *id == member.ids().1);
+            has_member && in_term.count() > conf.voters.len() / 2
+        })
+}
+
+/// Returns the ID and the running members of each cluster, smallest first, or nothing if they form only one.
+pub fn separate_clusters(world: &World) -> Vec<(u64, Vec<String>)> {
+    let mut running = world.slots();
+    running.retain(|slot| slot.etcd.applied(slot.index).is_some());
+    let mut members: BTreeMap<(u64, usize), Vec<String>> = BTreeMap::new();
+    for (position, slot) in running.iter().enumerate() {
+        // Restores with the default flags give separate clusters that have the same cluster and member IDs.
+        let copy = running[..position].iter().filter(|other| other.ids() == slot.ids()).count();
+        members.entry((slot.ids().0, copy)).or_default().push(slot.name());
+    }
+    let mut clusters: Vec<_> = members.into_iter().map(|((id, _), names)| (id, names)).collect();
+    clusters.sort_by_key(|(_, names)| (names.len(), names.clone()));
+    if clusters.len() > 1 { clusters } else { Vec::new() }
+}
