@@ -13,6 +13,7 @@
 mod apiserver_instance;
 mod apiserver_manifest;
 mod apiserver_supervisor;
+mod bumps;
 mod commands;
 mod control_plane;
 pub mod etcd_launch;

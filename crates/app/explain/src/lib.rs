@@ -18,6 +18,7 @@ pub mod compare;
 mod context;
 mod diff;
 mod ending;
+pub mod fate;
 mod messages;
 mod outcome;
 pub mod payload;
@@ -67,10 +68,8 @@ pub fn request<'a>(cluster: impl Into<Context<'a>>, t: &TraceRecord) -> Explanat
         ..Explanation::default()
     };
     explanation.outcome = outcome::of(&walk, &explanation);
-    let journal = walk.context.sim.journal().records();
-    let own =
-        |revision| journal.at(revision).find(|change| change.ctx().is_some_and(|ctx| ctx.trace == t.id));
-    explanation.change = explanation.outcome.stored_at().and_then(own).map(|change| change.id);
+    explanation.change =
+        explanation.outcome.stored_at().and_then(|revision| fate::change_id(walk.context.sim, t, revision));
     let undecided = matches!(explanation.outcome, Outcome::Unknown { .. });
     for report in explanation.phases.iter_mut().filter(|report| Some(report.phase) != failing) {
         report.state = phases::state(&walk, report.phase, undecided);
@@ -102,8 +101,8 @@ pub struct Progress {
     steps: Steps,
     /// The numbers of attributes, of payloads and of ended spans.
     recorded: [usize; 3],
-    /// What has become of its last log entry, unless that was applied.
-    fate: Option<context::Fate>,
+    /// What has become of its write.
+    fate: fate::Fate,
     /// The number of changes that its last revision has caused.
     effects: usize,
 }
@@ -117,11 +116,7 @@ impl Progress {
             count(|span| usize::from(span.has_payload())),
             count(|span| usize::from(span.end.is_some())),
         ];
-        let context = Context::from(world);
-        let unapplied = |span: &&sim::SpanRecord| t.spans_of(Stage::Apply).all(|apply| apply.id < span.id);
-        let unapplied = t.spans_of(Stage::Propose).next_back().filter(unapplied);
-        let fate =
-            unapplied.and_then(|_| t.spans_of(Stage::Append).rev().find_map(|span| context.fate(span)));
+        let fate = fate::Write::of(world, t).fate;
         let revision =
             |span: &sim::SpanRecord| find!(span.attributes, Attribute::Mvcc { revision, .. } => *revision);
         let revision = t.spans_of(Stage::Mvcc).rev().find_map(revision);

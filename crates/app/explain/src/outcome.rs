@@ -1,8 +1,8 @@
 //! Decides what came of a request. The store comes first, and then the response: they can disagree.
 
-use crate::context::Fate;
+use crate::fate::{Fate, Write};
 use crate::request_trace::info;
-use crate::steps::{is_open, wrote};
+use crate::steps::is_open;
 use crate::walk::Walk;
 use crate::{ending, summary};
 use apimachinery::json::Json;
@@ -19,18 +19,23 @@ use wire::etcdserverpb::DeleteRangeResponse;
 pub(crate) fn of(walk: &Walk, e: &Explanation) -> Outcome {
     let t = walk.t;
     let applied = walk.last(Phase::Store, Stage::Mvcc).filter(|span| span.passed);
-    let revision = applied
-        .filter(|span| wrote(span))
-        .and_then(|span| find!(span.attributes, Attribute::Mvcc { revision, .. } => *revision));
+    let write = Write::of_walk(walk);
+    let revision = write.applied.map(|(_, revision)| revision);
     let admission = match e.summary(Phase::Admission) {
         Some(Summary::Admission(admission)) => Some(&**admission),
         _ => None,
     };
+    let has_response = ending::response(t).is_some() || ending::handled(t).is_some();
     match (ending::failure(t), revision) {
+        (failure, Some(revision)) if write.fate == Fate::Discarded && (failure.is_some() || has_response) => {
+            Outcome::Discarded { revision, failure }
+        }
         (Some(failure), Some(revision)) => Outcome::StoredDespiteFailure { revision, failure },
-        (Some(failure), None) if applied.is_none() && may_be_applied(walk, &failure) => undecided(walk),
+        (Some(failure), None) if applied.is_none() && may_be_applied(walk, &failure) => {
+            undecided(walk, write)
+        }
         (Some(failure), None) => rejected(failure, admission, walk),
-        (None, _) if ending::response(t).is_none() && ending::handled(t).is_none() => Outcome::InProgress,
+        (None, _) if !has_response => Outcome::InProgress,
         (None, Some(revision)) => {
             let conflicts = admission.map_or(0, |admission| admission.earlier.conflicts);
             Outcome::Stored { change: change(walk, e, admission), revision, conflicts }
@@ -63,12 +68,13 @@ fn may_be_applied(walk: &Walk, failure: &Failure) -> bool {
 }
 
 /// Returns the outcome of a write that no member has applied, from the members' logs as they are now.
-fn undecided(walk: &Walk) -> Outcome {
-    let applying = walk.caused(Stage::Apply).next().is_some();
-    match walk.caused(Stage::Append).find_map(|span| walk.context.fate(span)) {
-        Some(Fate::Replaced(index)) if !applying => Outcome::Overwritten(index),
-        Some(Fate::Held(holders)) => Outcome::Unknown { holders },
-        _ => Outcome::Unknown { holders: summary::holders(walk) },
+fn undecided(walk: &Walk, write: Write) -> Outcome {
+    match write.fate {
+        Fate::Superseded { index, is_replaced: true, .. } => Outcome::Overwritten(index),
+        Fate::Superseded { index, .. } => Outcome::Superseded(index),
+        Fate::Uncommitted(holders) => Outcome::Unknown { holders },
+        Fate::Committed | Fate::Discarded => Outcome::Unknown { holders: write.holders(walk.context) },
+        Fate::NotAppended => Outcome::Unknown { holders: summary::holders(walk) },
     }
 }
 

@@ -136,6 +136,8 @@ fn of_last_call(t: T, e: &Explanation) -> String {
             1 => say!(t, msg::OUTCOME_UNKNOWN_ONE, names = holders[0]),
             _ => say!(t, msg::OUTCOME_UNKNOWN_MANY, names = t.list(holders)),
         },
+        Outcome::Discarded { revision, .. } => say!(t, msg::OUTCOME_DISCARDED, revision),
+        Outcome::Superseded(index) => say!(t, msg::OUTCOME_SUPERSEDED, index),
         Outcome::Overwritten(index) => say!(t, msg::OUTCOME_OVERWRITTEN, index),
         Outcome::Conflict { given, current } => {
             say!(t, msg::OUTCOME_CONFLICT, given, current)

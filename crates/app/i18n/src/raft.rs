@@ -1,7 +1,7 @@
 //! Words the membership and the leadership of the cluster.
 
 use protocol::query::network::Network;
-use protocol::query::{Cluster, Member, RaftRole, Standing};
+use protocol::query::{Cluster, EntryState, Member, RaftRole, Standing};
 
 use crate::{Msg, T, msg, say};
 
@@ -13,6 +13,15 @@ pub fn role(role: RaftRole) -> Msg {
         RaftRole::Candidate | RaftRole::PreCandidate => msg::ROLE_CANDIDATE,
         RaftRole::Learner => msg::ROLE_LEARNER,
         RaftRole::Stopped => msg::ROLE_STOPPED,
+    }
+}
+
+/// Returns the name of a log entry's state.
+pub fn entry_state(state: EntryState) -> Msg {
+    match state {
+        EntryState::Committed => msg::CLUSTER_COMMITTED,
+        EntryState::CommitPending => msg::CLUSTER_COMMIT_PENDING,
+        EntryState::Uncommitted => msg::CLUSTER_UNCOMMITTED,
     }
 }
 

@@ -6,6 +6,7 @@ pub mod cache;
 mod cluster;
 mod data_source;
 pub mod encryption;
+mod entry_state;
 pub mod guarantees;
 mod keys;
 pub mod metrics;
@@ -23,6 +24,7 @@ pub use cluster::{
     RaftRole, Setting, Standing, Startup,
 };
 pub use data_source::{DataSource, Staleness, StoreCopy};
+pub use entry_state::EntryState;
 pub use keys::{Key, KeyRow, Keys, Write};
 pub use path::{
     Held, Now, Path, Request, ResponseStatus, StageDetail, StageSpan, Strip, StripSpan, WatchEvent,

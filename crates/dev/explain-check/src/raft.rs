@@ -129,6 +129,7 @@ fn entry(case: &Case, replicate: &ReplicateSummary) -> Verdict {
         Outcome::Overwritten(_) => {
             ensure!(!is_own && !applied.is_empty(), "entry {index} has not been replaced")
         }
+        Outcome::Superseded(_) => ensure!(!is_own, "entry {index} has been applied"),
         Outcome::Unknown { holders } => {
             let etcd = case.context.etcd;
             for slot in (0..etcd.len()).filter(|slot| etcd.applied(*slot).is_some()) {

@@ -37,6 +37,7 @@ pub fn outcome_line(props: &Props) -> Html {
         Outcome::InProgress => (None, ""),
         Outcome::Unknown { .. } | Outcome::StoredDespiteFailure { .. } => (Some("uncertain"), "? "),
         Outcome::Stored { change: Change::Terminating { .. }, .. } => (None, ""),
+        Outcome::Discarded { .. } => (Some("failed"), "✕ "),
         outcome if outcome.is_failure() => (Some("failed"), "✕ "),
         _ if explanation.other_errors() > 0 => (Some("uncertain"), ""),
         _ => (Some("succeeded"), "✓ "),

@@ -5,13 +5,12 @@ use std::collections::BTreeSet;
 use protocol::lesson::Part;
 use protocol::query::network::Network;
 use protocol::query::replication::{Replica, Replication};
-use protocol::query::{Entry, Member};
+use protocol::query::{Entry, EntryState, Member};
 use yew::prelude::*;
 
 use super::term_color;
 use crate::state::view::ViewAction;
 use crate::state::views::raft::RaftAction;
-use crate::state::views::raft::log::EntryState;
 use crate::ui::Ui;
 use i18n::{T, msg, num, say};
 
@@ -104,7 +103,9 @@ fn cell(
             >
                 <b>{ say!(t, msg::RAFT_TERM, n = terms) }</b>
                 <span class="cut">{ text }</span>
-                if state != EntryState::Committed { <span class="vh">{ t.s(state.key()) }</span> }
+                if state != EntryState::Committed {
+                    <span class="vh">{ t.s(i18n::raft::entry_state(state)) }</span>
+                }
             </div>
         </td>
     }
@@ -163,7 +164,7 @@ pub fn logs(ui: &Ui, network: Network, replication: &Replication, limit: usize) 
             }
             <p class="raft-legend lab" aria-hidden="true">
                 for state in [EntryState::Committed, EntryState::Uncommitted, EntryState::CommitPending] {
-                    <span><i class={entry_class(state)} />{ t.s(state.key()) }</span>
+                    <span><i class={entry_class(state)} />{ t.s(i18n::raft::entry_state(state)) }</span>
                 }
             </p>
         </section>

@@ -1,10 +1,9 @@
 //! Scripted failures. Each step injects faults or types a command, and ends when the cluster reaches its goal state.
 
 use protocol::query::network::{Network, Outlook};
-use protocol::query::replication::Replication;
+use protocol::query::replication::{Replication, WriteState};
 use protocol::query::{Member, RaftRole};
 
-use super::write_outcome::{self, WriteOutcome};
 use crate::state::views::raft::faults;
 use crate::state::views::raft::scenario::Step;
 
@@ -17,8 +16,8 @@ pub fn is_done(
     command_running: bool,
 ) -> bool {
     let members = &network.cluster.members;
-    let outcome = write_outcome::of(replication);
-    let decided = !matches!(outcome, Some(WriteOutcome::Uncommitted));
+    let write = replication.write.as_ref();
+    let decided = write.is_none_or(|write| write.state != WriteState::Uncommitted);
     // A new leader is established once it has committed an entry of its own term.
     let established = members.iter().find(|m| {
         network.keeps_leadership(m)
@@ -27,7 +26,7 @@ pub fn is_done(
     match step {
         Step::Write | Step::AwaitTimeout => !command_running,
         Step::PartitionAndWrite | Step::CrashFollowersAndWrite => {
-            write_outcome::holders(replication).len() + network.quorum() >= network.voters()
+            write.map_or(0, |write| write.holders.len()) + network.quorum() >= network.voters()
                 || !command_running
         }
         Step::CrashLeader | Step::AwaitElection => established.is_some_and(|m| m.name != leader),

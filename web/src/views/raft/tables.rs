@@ -3,13 +3,12 @@
 use std::collections::BTreeMap;
 
 use protocol::Fault;
-use protocol::query::{Entry, Member, RaftRole};
+use protocol::query::{Entry, EntryState, Member, RaftRole};
 use yew::prelude::*;
 
 use super::faults;
 use super::{Props, consequences, node};
 use crate::state::views::raft::faults::Action;
-use crate::state::views::raft::log::EntryState;
 use i18n::{msg, num, terms};
 
 /// The number of log entries listed.
@@ -84,7 +83,7 @@ pub fn entries(props: &Props) -> Html {
         let replica = props.replication.members.iter().find(|replica| replica.name == m.name);
         match replica.and_then(|replica| replica.term_at(entry.index)) {
             term if term != Some(entry.term) => t.s(msg::CLUSTER_ABSENT),
-            _ => t.s(EntryState::of(&props.replication, m, entry.index, entry.term).key()),
+            _ => t.s(i18n::raft::entry_state(EntryState::of(&props.replication, m, entry.index, entry.term))),
         }
     };
     html! {

@@ -30,6 +30,7 @@ pub(super) fn replicate(t: T, e: &Explanation, report: &PhaseReport, r: &Replica
         _ if matches!(e.outcome, Outcome::Overwritten(_)) => {
             Answer::new(say!(t, msg::ANSWER_REPLICATE_OVERWRITTEN, index), "")
         }
+        _ if matches!(e.outcome, Outcome::Superseded(_)) => Answer::new(outcome::sentence(t, e), ""),
         _ if r.index.is_some() => {
             let holders = say!(t, msg::ANSWER_REPLICATE_HOLDERS, names = t.list(&r.holders));
             Answer::new(

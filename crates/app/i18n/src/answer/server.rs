@@ -234,7 +234,9 @@ pub(super) fn respond(
                 Outcome::StoredDespiteFailure { revision, .. } => {
                     say!(t, msg::ANSWER_RESPOND_STORED, revision)
                 }
-                Outcome::Unknown { .. } | Outcome::Overwritten(_) => t.s(msg::ANSWER_RESPOND_UNKNOWN).into(),
+                Outcome::Unknown { .. } | Outcome::Overwritten(_) | Outcome::Superseded(_) => {
+                    t.s(msg::ANSWER_RESPOND_UNKNOWN).into()
+                }
                 _ => String::new(),
             };
             let full = e.phases.iter().any(|report| matches!(report.failure, Some(Failure::NoSpace(_))));

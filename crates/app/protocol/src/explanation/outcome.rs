@@ -97,6 +97,13 @@ pub enum Outcome {
         /// What the client saw.
         failure: Failure,
     },
+    /// The write was applied, but etcd has since continued from data that lacks it, as after a restore.
+    Discarded {
+        /// The revision that held it.
+        revision: i64,
+        /// What the client saw, unless it was a success.
+        failure: Option<Failure>,
+    },
     /// The write succeeded without creating a revision.
     NotWritten(NoWrite),
     /// The write was sent to etcd and has not been applied, so it may or may not take effect.
@@ -106,6 +113,8 @@ pub enum Outcome {
     },
     /// The client could not know the outcome, and the entry at this index has since been replaced.
     Overwritten(u64),
+    /// Like [`Outcome::Overwritten`], but the log that rules the entry out has not reached its index yet.
+    Superseded(u64),
     /// The request's resourceVersion is not the object's.
     Conflict {
         /// The request's.
@@ -138,15 +147,24 @@ impl Outcome {
     /// Reports whether the client saw a failure.
     pub fn is_failure(&self) -> bool {
         use Outcome::*;
-        !matches!(self, InProgress | Stored { .. } | NotWritten(_) | Read { .. } | WatchOpened | Responded(_))
+        !matches!(
+            self,
+            InProgress
+                | Stored { .. }
+                | Discarded { failure: None, .. }
+                | NotWritten(_)
+                | Read { .. }
+                | WatchOpened
+                | Responded(_)
+        )
     }
 
-    /// Returns the revision that holds the request's write.
+    /// Returns the revision that the request's write created, even if it has been discarded since.
     pub fn stored_at(&self) -> Option<i64> {
         match self {
-            Outcome::Stored { revision, .. } | Outcome::StoredDespiteFailure { revision, .. } => {
-                Some(*revision)
-            }
+            Outcome::Stored { revision, .. }
+            | Outcome::StoredDespiteFailure { revision, .. }
+            | Outcome::Discarded { revision, .. } => Some(*revision),
             _ => None,
         }
     }

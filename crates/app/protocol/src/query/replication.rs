@@ -12,7 +12,7 @@ use crate::TraceId;
 pub struct Replication {
     /// In the order of [`super::Cluster::members`].
     pub members: Vec<Replica>,
-    /// The latest write from a terminal that was proposed to Raft.
+    /// The latest write from a terminal; `None` while the members form separate clusters.
     pub write: Option<UserWrite>,
     /// The recent writes from a terminal that a leader appended and that no log has any more, oldest first.
     pub overwritten: Vec<UserWrite>,
@@ -56,12 +56,37 @@ pub struct TermRange {
 pub struct UserWrite {
     pub trace: TraceId,
     pub client: Client,
-    /// The member that received the request from the client or the API server.
+    /// The member that received the request from the client or the API server; empty if none has.
     pub proposer: String,
     /// The leader that appended the entry, once one has.
     pub leader: Option<String>,
-    /// The entry. Its index and term are 0 until a leader appends it.
+    /// The entry. Its index and term are 0 until a leader appends it, and after the logs have been replaced.
     pub entry: Entry,
+    pub state: WriteState,
+    /// The voters and learners that have the entry, or have compacted their log after applying it.
+    pub holders: Vec<String>,
     /// The response, or the error with which the client gave up.
     pub outcome: Option<ResponseStatus>,
+}
+
+/// How far a write has come in Raft.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum WriteState {
+    /// No member has proposed it. The request's outcome says why.
+    #[default]
+    NotProposed,
+    /// No leader has appended the entry.
+    NotAppended,
+    /// The entry may still be committed or overwritten.
+    Uncommitted,
+    /// No election can undo it.
+    Committed,
+    /// Some members have the entry, but a conflicting entry of this term is committed.
+    Superseded(u64),
+    /// An entry of this term is committed in its place, and no member has it any more.
+    Overwritten(u64),
+    /// The cluster has other logs now, as after a restore. The request's outcome says whether it was stored.
+    LogReplaced,
+    /// It was applied, and the cluster's present data lacks it.
+    Discarded,
 }

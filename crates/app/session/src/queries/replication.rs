@@ -3,12 +3,14 @@
 use super::raft_messages;
 use crate::faults::FaultInjector;
 use crate::raft_state::{self, term_ranges};
-use cluster::{RosterEntry, World};
+use cluster::{RosterEntry, Slot, World};
 use etcd_server::{Cluster, EntryView, MemberStatus};
+use explain::fate::{Fate, Write};
 use explain::request_trace::outcome;
-use protocol::query::replication::{Replica, Replication, UserWrite};
+use protocol::query::Standing;
+use protocol::query::replication::{Replica, Replication, UserWrite, WriteState};
 use sim::{TraceId, TraceRecord};
-use trace::{Attribute, Stage, find};
+use trace::Stage;
 use wire::Message;
 use wire::etcdserverpb::{InternalRaftRequest, alarm_request::AlarmAction};
 use wire::raftpb::{ENTRY_CONF_CHANGE, ENTRY_NORMAL};
@@ -17,7 +19,8 @@ use wire::raftpb::{ENTRY_CONF_CHANGE, ENTRY_NORMAL};
 const RECENT_WRITES: usize = 4;
 
 pub(super) fn replication(world: &World, faults: &FaultInjector) -> Replication {
-    let write = world.sim().trace().scan(TraceId(0), |all| all.rev().find_map(user_write));
+    let latest = world.sim().trace().scan(TraceId(0), |all| all.rev().find_map(|t| user_write(world, t)));
+    let mut write = latest.filter(|_| explain::source::separate_clusters(world).is_empty());
     let replica = |etcd: &Cluster, i: usize| {
         let name = etcd.process(i).name().to_owned();
         let Some(status) = etcd.status(i, 0) else {
@@ -45,27 +48,23 @@ pub(super) fn replication(world: &World, faults: &FaultInjector) -> Replication 
         replica.highest_commit = earlier.map_or(0, |entry| entry.index).max(replica.highest_commit);
         replica
     };
-    let describe = |entry: RosterEntry| match (entry.slot, world.member_index(&entry.name)) {
+    let describe = |entry: &RosterEntry| match (&entry.slot, world.member_index(&entry.name)) {
         (Some(_), Some(index)) => own(index),
         (Some(slot), None) => replica(&slot.etcd, slot.index),
-        (None, _) => Replica { name: entry.name, ..Replica::default() },
+        (None, _) => Replica { name: entry.name.clone(), ..Replica::default() },
     };
-    let members: Vec<Replica> = world.roster().entries.into_iter().map(describe).collect();
-    let mut overwritten: Vec<_> = world
-        .sim()
-        .trace()
-        .scan(TraceId(0), |all| all.rev().filter_map(user_write).take(RECENT_WRITES).collect());
-    overwritten.retain(|UserWrite { entry, .. }| {
-        let terms = || members.iter().filter_map(|replica| replica.term_at(entry.index));
-        terms().next().is_some() && terms().all(|term| term != entry.term)
+    let roster = world.roster().entries;
+    let members: Vec<Replica> = roster.iter().map(describe).collect();
+    if let Some(write) = &mut write {
+        locate(world, &roster, &members, write);
+    }
+    let mut overwritten: Vec<_> = world.sim().trace().scan(TraceId(0), |all| {
+        let recent = all.rev().filter(|t| t.client.is_user() && t.spans_of(Stage::Propose).next().is_some());
+        let unapplied = recent.take(RECENT_WRITES).filter(|t| t.spans_of(Stage::Apply).next().is_none());
+        unapplied.filter_map(|t| user_write(world, t)).collect()
     });
+    overwritten.retain(|write| matches!(write.state, WriteState::Overwritten(_)));
     overwritten.reverse();
-    // An index and a term identify an entry only within one cluster, and a restore creates another.
-    let is_split = !explain::source::separate_clusters(world).is_empty();
-    let write = write.filter(|UserWrite { entry, .. }| {
-        let mut copies = members.iter().filter_map(|replica| replica.entry_at_write.as_ref());
-        !is_split && copies.all(|copy| copy.term != entry.term || copy.key == entry.key)
-    });
     Replication { members, write, overwritten, messages: raft_messages::newest_per_link(world) }
 }
 
@@ -80,17 +79,45 @@ fn steps_down_in(etcd: &Cluster, member: usize, status: &MemberStatus) -> Option
     (status.role == raft::StateRole::Leader).then_some(left.as_nanos() as u64)
 }
 
-/// Returns the last proposal of a request from a terminal.
-fn user_write(t: &TraceRecord) -> Option<UserWrite> {
-    if !t.client.is_user() {
+/// Finds the members that have a write's entry, and notices if the logs have been replaced since it was committed.
+fn locate(world: &World, roster: &[RosterEntry], replicas: &[Replica], write: &mut UserWrite) {
+    let UserWrite { entry, state, holders, .. } = write;
+    if *state == WriteState::Committed {
+        let holds = |replica: &&Replica| match replica.term_at(entry.index) {
+            Some(term) => {
+                term == entry.term
+                    && replica.entry_at_write.as_ref().is_none_or(|copy| copy == entry || entry.size == 0)
+            }
+            None => replica.terms.first().is_some_and(|range| range.first > entry.index),
+        };
+        *holders = replicas.iter().filter(holds).map(|replica| replica.name.clone()).collect();
+        // The member that has applied the most can be a follower that is still to receive the entry.
+        let leads = |name: &String| {
+            world.slots().iter().any(|slot| slot.name() == *name && slot.etcd.is_leader(slot.index))
+        };
+        if holders.is_empty() || explain::source::of(world).is_current() && !holders.iter().any(leads) {
+            *state = WriteState::LogReplaced;
+        }
+    }
+    let is_member = |listed: &&RosterEntry| matches!(listed.standing, Standing::Voter | Standing::Learner);
+    holders.retain(|name| roster.iter().filter(is_member).any(|listed| listed.name == *name));
+    if matches!(state, WriteState::LogReplaced | WriteState::Discarded) {
+        (entry.index, entry.term, *holders) = (0, 0, Vec::new());
+    }
+}
+
+/// Describes a request from a terminal, if it is a write to this cluster.
+fn user_write(world: &World, t: &TraceRecord) -> Option<UserWrite> {
+    if !t.client.is_user() || !t.request.is_write() && t.spans_of(Stage::Propose).next().is_none() {
         return None;
     }
-    let proposal = t.spans_of(Stage::Propose).rfind(|span| span.output().is_some())?;
-    let appended = t.spans_of(Stage::Append).filter(|span| span.id > proposal.id).find_map(|span| {
-        find!(span.attributes, Attribute::Append { leader: true, term, index } => (&span.process, *term, *index))
-    });
+    let Write { proposal, appended, fate, .. } = Write::of(world, t);
+    let request =
+        UserWrite { trace: t.id.0, client: t.client.clone(), outcome: outcome(t), ..UserWrite::default() };
+    let Some(proposal) = proposal else { return t.request.is_write().then_some(request) };
+    let proposer = world.slots().iter().map(Slot::name).find(|name| **name == *proposal.process)?;
     let (term, index) = appended.map_or((0, 0), |(_, term, index)| (term, index));
-    let data = proposal.output().cloned()?;
+    let data = proposal.output().cloned().unwrap_or_default();
     let r#type = match InternalRaftRequest::decode(data.clone()) {
         // Listing the alarms goes through the log, but changes nothing.
         Ok(InternalRaftRequest { alarm: Some(alarm), .. }) if alarm.action() == AlarmAction::Get => {
@@ -99,13 +126,20 @@ fn user_write(t: &TraceRecord) -> Option<UserWrite> {
         Ok(_) => ENTRY_NORMAL,
         Err(_) => ENTRY_CONF_CHANGE,
     };
-    let entry = wire::raftpb::Entry { term, index, r#type, data: Some(data) };
-    Some(UserWrite {
-        trace: t.id.0,
-        client: t.client.clone(),
-        proposer: proposal.process.to_string(),
-        leader: appended.map(|(leader, ..)| leader.to_string()),
-        entry: raft_state::entry(&EntryView::new(&entry)),
-        outcome: outcome(t),
-    })
+    let (state, holders) = match fate {
+        Fate::NotAppended => (WriteState::NotAppended, Vec::new()),
+        Fate::Uncommitted(holders) => (WriteState::Uncommitted, holders),
+        // Within one cluster, only a later leader replaces an entry.
+        Fate::Superseded { term: other, .. } if other <= term => (WriteState::LogReplaced, Vec::new()),
+        Fate::Superseded { term, holders, .. } if holders.is_empty() => {
+            (WriteState::Overwritten(term), holders)
+        }
+        Fate::Superseded { term, holders, .. } => (WriteState::Superseded(term), holders),
+        Fate::Committed => (WriteState::Committed, Vec::new()),
+        Fate::Discarded => (WriteState::Discarded, Vec::new()),
+    };
+    let entry =
+        raft_state::entry(&EntryView::new(&wire::raftpb::Entry { term, index, r#type, data: Some(data) }));
+    let leader = appended.map(|(leader, ..)| leader.to_owned());
+    Some(UserWrite { proposer, leader, entry, state, holders, ..request })
 }

@@ -21,6 +21,8 @@ use std::collections::BTreeMap;
 use trace::{Attribute, Client, Stage, StorageOp, find};
 
 const MAX_CACHED_SPANS: usize = 2000;
+/// The followed request is not the only one that a view can explain.
+const MAX_CACHED_EXPLANATIONS: usize = 4;
 const MAX_WATCH_EVENTS: usize = 8;
 
 /// While the simulation runs, a followed request is shown for this long after it ends.
@@ -31,7 +33,7 @@ const FOLLOW_TIMEOUT: Duration = Duration::from_secs(30);
 pub struct RequestCache {
     /// The number of fields that each finished span changed.
     changed_fields: RefCell<BTreeMap<SpanId, u32>>,
-    explanation: RefCell<Option<(TraceId, explain::Progress, Explanation)>>,
+    explanations: RefCell<BTreeMap<TraceId, (explain::Progress, Explanation)>>,
 }
 
 /// The command that the user ran last.
@@ -99,9 +101,10 @@ impl RequestQueries<'_> {
 
     fn explanation(&self, t: &TraceRecord, steps: &Steps) -> Explanation {
         let progress = explain::Progress::of(self.world, t, steps);
-        let mut cached = self.cache.explanation.borrow_mut();
-        cached.take_if(|(id, at, _)| *id != t.id || *at != progress);
-        cached.get_or_insert_with(|| (t.id, progress, explain::request(self.world, t))).2.clone()
+        let mut cached = self.cache.explanations.borrow_mut();
+        let is_full = cached.len() > MAX_CACHED_EXPLANATIONS;
+        cached.retain(|id, (at, _)| if *id == t.id { *at == progress } else { !is_full });
+        cached.entry(t.id).or_insert_with(|| (progress, explain::request(self.world, t))).1.clone()
     }
 
     pub fn now(&self) -> Now {

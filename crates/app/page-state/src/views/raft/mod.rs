@@ -1,7 +1,6 @@
 //! The state of the Raft view.
 
 pub mod faults;
-pub mod log;
 pub mod scenario;
 
 use std::collections::BTreeSet;

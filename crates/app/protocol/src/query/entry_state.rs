@@ -3,9 +3,8 @@
 //! That is a property of the entry, and a member's own commit index is only what the member knows of it. A follower
 //! learns it from the leader's next message, and a crash can lose it.
 
-use i18n::{Msg, msg};
-use protocol::query::replication::{Replica, Replication};
-use protocol::query::{Member, RaftRole};
+use crate::query::replication::{Replica, Replication};
+use crate::query::{Member, RaftRole};
 
 /// The state of an entry in one member's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,22 +36,13 @@ impl EntryState {
             EntryState::CommitPending
         }
     }
-
-    /// Returns the locale key of its name.
-    pub fn key(self) -> Msg {
-        match self {
-            EntryState::Committed => msg::CLUSTER_COMMITTED,
-            EntryState::CommitPending => msg::CLUSTER_COMMIT_PENDING,
-            EntryState::Uncommitted => msg::CLUSTER_UNCOMMITTED,
-        }
-    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::EntryState::*;
     use super::*;
-    use protocol::query::replication::TermRange;
+    use crate::query::replication::TermRange;
 
     /// Returns the state of entry 10 of term 2 in a member whose commit index is 9. The other member has committed up
     /// to `highest_commit`, in a log of `(term, first, last)`.

@@ -1,0 +1,180 @@
+//! Decides what has become of a write since its trace recorded it. The outcome, Raft and Bytes all use this.
+//!
+//! An entry that no member has applied is looked up in the Raft logs. One that was applied is looked up in the store,
+//! because a restore replaces the logs whether or not it keeps the write.
+
+use crate::steps::wrote;
+use crate::walk::Walk;
+use crate::{Context, source};
+use cluster::{Slot, World};
+use mvcc::Revision;
+use sim::journal::Gap;
+use sim::{Sim, SpanRecord, TraceRecord};
+use trace::{Attribute, Phase, Stage, find};
+use wire::Message;
+use wire::mvccpb::KeyValue;
+
+/// The state of a write.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Fate {
+    /// No leader of this cluster has appended an entry.
+    NotAppended,
+    /// The entry may still be committed. These members have it.
+    Uncommitted(Vec<String>),
+    /// The entry can no longer be committed.
+    Superseded {
+        /// The entry's index.
+        index: u64,
+        /// The term of the log that rules it out.
+        term: u64,
+        /// Whether that log has applied another entry at the index.
+        is_replaced: bool,
+        /// The members that still have it.
+        holders: Vec<String>,
+    },
+    /// The entry was committed.
+    Committed,
+    /// It created a revision that the cluster's present data lacks, as after a restore.
+    Discarded,
+}
+
+/// The write that a request's outcome is about. Other proposals of the request, such as allocations, are left out.
+pub struct Write<'a> {
+    /// Its propose stage.
+    pub proposal: Option<&'a SpanRecord>,
+    /// The leader that appended it, and the term and index of the entry.
+    pub appended: Option<(&'a str, u64, u64)>,
+    /// The MVCC stage that created a revision, and that revision.
+    pub applied: Option<(&'a SpanRecord, i64)>,
+    /// What has become of it.
+    pub fate: Fate,
+}
+
+impl<'a> Write<'a> {
+    /// Follows the write of a request.
+    pub fn of(cluster: impl Into<Context<'a>>, t: &'a TraceRecord) -> Write<'a> {
+        Write::of_walk(&Walk::new(cluster.into(), t))
+    }
+
+    pub(crate) fn of_walk(walk: &Walk<'a>) -> Write<'a> {
+        let proposal = walk.last(Phase::Replicate, Stage::Propose);
+        let appended = walk.caused(Stage::Append).find_map(|span| {
+            find!(span.attributes, Attribute::Append { term, index, .. } => (&*span.process, *term, *index))
+        });
+        let applied = walk.last(Phase::Store, Stage::Mvcc).filter(|span| span.passed && wrote(span));
+        let applied = applied
+            .and_then(|span| find!(span.attributes, Attribute::Mvcc { revision, .. } => (span, *revision)));
+        let mut write = Write { proposal, appended, applied, fate: Fate::NotAppended };
+        let slots = walk.context.slots();
+        // A terminal can run an etcd of its own.
+        let Some((_, term, index)) =
+            appended.filter(|(leader, ..)| slots.iter().any(|slot| slot.name() == *leader))
+        else {
+            return write;
+        };
+        let has_quorum =
+            |span: &SpanRecord| find!(span.attributes, Attribute::QuorumReached { .. } => ()).is_some();
+        write.fate = if walk.context.world().is_some_and(|world| write.is_discarded(world, walk.t)) {
+            Fate::Discarded
+        } else if walk.caused(Stage::Apply).next().is_some() {
+            Fate::Committed
+        } else {
+            match write.in_logs(walk.context, term, index) {
+                // A crash can lose the commit index, but not the commit.
+                Fate::Uncommitted(_) if walk.caused(Stage::Quorum).any(has_quorum) => Fate::Committed,
+                fate => fate,
+            }
+        };
+        write
+    }
+
+    /// Returns the first row of its revision, unless the payload has been evicted.
+    pub fn row(&self) -> Option<KeyValue> {
+        KeyValue::decode(self.applied?.0.output()?.clone()).ok()
+    }
+
+    /// Reports whether a store has that row.
+    pub fn is_in(&self, store: &mvcc::Store) -> bool {
+        let found = self.applied.and_then(|(_, revision)| store.row(Revision::new(revision, 0)));
+        found.is_some_and(|found| self.row().is_none_or(|row| *found.kv == row))
+    }
+
+    /// Returns the members that have the entry in their log, by name. That reads the WAL of each stopped one.
+    pub(crate) fn holders(&self, context: Context) -> Vec<String> {
+        let Some((_, term, index)) = self.appended else { return Vec::new() };
+        // An index and a term identify an entry only until a restore starts another log.
+        let data = self.proposal.and_then(SpanRecord::output);
+        let holds = |Slot { etcd, index: slot }: &Slot| match etcd.applied(*slot) {
+            Some(_) => etcd.log_entry(*slot, index).is_some_and(|entry| {
+                entry.term == term && data.is_none_or(|data| entry.data.as_ref() == Some(data))
+            }),
+            None => etcd.read_wal(*slot, usize::MAX).is_some_and(|(_, entries)| {
+                let entry = entries.iter().find(|entry| (entry.index, entry.term) == (index, term));
+                entry.is_some_and(|entry| data.is_none_or(|data| data.len() as u64 == entry.bytes))
+            }),
+        };
+        let mut names: Vec<_> = context.slots().into_iter().filter(holds).map(|slot| slot.name()).collect();
+        names.sort();
+        names
+    }
+
+    fn in_logs(&self, context: Context, term: u64, index: u64) -> Fate {
+        let holders = self.holders(context);
+        if context.world().is_some_and(|world| !source::separate_clusters(world).is_empty()) {
+            return Fate::Uncommitted(holders);
+        }
+        let is_current = context.world().is_some_and(|world| source::of(world).is_current());
+        let slots = context.slots();
+        let newest_term = slots.iter().filter_map(|slot| Some(slot.status()?.term)).max();
+        let rules_out = |slot: &Slot| {
+            let (status, applied_term) = slot.status().zip(slot.etcd.applied_term(slot.index))?;
+            let leads = is_current && status.lead == status.id && Some(status.term) == newest_term;
+            let in_its_place = slot.etcd.log_entry(slot.index, index.min(status.applied));
+            // Terms never decrease along a log, so a higher one at an earlier index rules the entry out too.
+            (status.applied >= index || applied_term > term || leads)
+                .then(|| (status.applied >= index, in_its_place.map_or(applied_term, |entry| entry.term)))
+        };
+        let (with, without): (Vec<_>, Vec<_>) = slots.iter().partition(|slot| holders.contains(&slot.name()));
+        match without.into_iter().filter_map(rules_out).max() {
+            _ if with.iter().any(|slot| slot.status().is_some_and(|status| status.commit >= index)) => {
+                Fate::Committed
+            }
+            Some((is_replaced, term)) => Fate::Superseded { index, term, is_replaced, holders },
+            None => Fate::Uncommitted(holders),
+        }
+    }
+
+    fn is_discarded(&self, world: &World, t: &TraceRecord) -> bool {
+        let Some((applied, revision)) = self.applied else { return false };
+        if world.with_store(|store| self.is_in(store)) == Some(true)
+            || !source::separate_clusters(world).is_empty()
+        {
+            return false;
+        }
+        let applier = world.slots().into_iter().find(|slot| slot.name() == *applied.process);
+        let is_same_cluster = applier.zip(world.newest_member()).is_none_or(|(a, b)| a.ids().0 == b.ids().0);
+        // The journal starts again when etcd continues from other data, so what it has was not discarded.
+        if is_same_cluster && change_id(world.sim(), t, revision).is_some() {
+            return false;
+        }
+        if source::of(world).is_current()
+            && world.with_store(|store| revision > store.compact_revision()) == Some(true)
+        {
+            return true;
+        }
+        // The row may have been compacted, or be missing only from this copy.
+        let Some((Gap::Restore, first)) = world.sim().journal().records().gap() else { return false };
+        // The journal keeps only the latest periodic writes of the components.
+        let may_be_evicted = revision >= first && !t.client.is_user();
+        revision > world.revision_before_bump(first - 1) && !may_be_evicted
+    }
+}
+
+/// Returns the ID of the change that a request made at `revision`, if the journal has it.
+pub(crate) fn change_id(sim: &Sim, t: &TraceRecord, revision: i64) -> Option<u64> {
+    let journal = sim.journal().records();
+    journal
+        .at(revision)
+        .find(|change| change.ctx().is_some_and(|ctx| ctx.trace == t.id))
+        .map(|change| change.id)
+}
