@@ -1,6 +1,6 @@
 //! Shows a value as text, as a tree of fields or as bytes, above the description of the highlighted field.
 
-use protocol::query::{DataSource, Field, Form, Layer, Value};
+use protocol::query::{DataSource, Field, Form, Layer, StoredRow, Value};
 use yew::prelude::*;
 
 use super::field_footer::FieldFooter;
@@ -69,6 +69,14 @@ pub fn inspector(props: &Props) -> Html {
     let choose = Callback::from(move |i: usize| view.dispatch(ViewAction::ValueFormat(formats[i])));
     let binary = value.layers.iter().position(|l| matches!(l.form, Form::Protobuf | Form::Cbor));
     let index = selected_layer.filter(|i| *i < value.layers.len()).or(binary).unwrap_or(0);
+    // Of the layers, only the ciphertext and the row around it are shown as they are stored.
+    let is_decoded = match (format, &value.row) {
+        (Some(ValueFormat::Bytes), Some(StoredRow::Value { prefix: Some(_), .. })) => {
+            !matches!(value.layers[index].form, Form::Stored | Form::Message)
+        }
+        (format, _) => matches!(format, Some(ValueFormat::Text | ValueFormat::Tree)),
+    };
+    let note = i18n::view_answer::decoded(t, value).filter(|_| is_decoded);
     let at = |index| LayerRef { result: value.clone(), fields, layer, index };
     html! {
         <div class="inspector">
@@ -83,18 +91,19 @@ pub fn inspector(props: &Props) -> Html {
                     </span>
                 }
             </div>
+            if let Some(note) = note { <p class="lab padx" data-cell="decoded">{ note }</p> }
             <div class="inspector-body" ref={body}>
                 if let Some(error) = &value.error { <p class="err"><code lang="en">{ error }</code></p> }
                 { match (format, text) {
-                    (Some(ValueFormat::Text), Some(text)) => html! {
-                        <Text<Value> ui={ui.clone()} at={at(text)} label={value.title.clone()} numbers=true />
-                    },
-                    (Some(ValueFormat::Tree), _) => html! {
-                        <Tree ui={ui.clone()} rows={(size.height / 20) as usize} value={value.clone()} />
-                    },
-                    (Some(ValueFormat::Bytes), _) => bytes(ui, at(index), size),
-                    _ => html! { <p class="pad ink2">{ t.s(msg::INSPECTOR_UNREADABLE) }</p> },
-                } }
+                        (Some(ValueFormat::Text), Some(text)) => html! {
+                            <Text<Value> ui={ui.clone()} at={at(text)} label={value.title.clone()} numbers=true />
+                        },
+                        (Some(ValueFormat::Tree), _) => html! {
+                            <Tree ui={ui.clone()} rows={(size.height / 20) as usize} value={value.clone()} />
+                        },
+                        (Some(ValueFormat::Bytes), _) => bytes(ui, at(index), size),
+                        _ => html! { <p class="pad ink2">{ t.s(msg::INSPECTOR_UNREADABLE) }</p> },
+                    } }
             </div>
             <FieldFooter ui={ui.clone()} value={Some(value.clone())} />
         </div>

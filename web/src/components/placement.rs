@@ -1,6 +1,7 @@
 //! The position of a row in its database page: the offsets in words, and the page drawn to scale.
 
 use protocol::ViewKind;
+use protocol::query::Cluster;
 use protocol::query::storage::PageRef;
 use trace::RowLocation;
 use yew::prelude::*;
@@ -11,7 +12,7 @@ use crate::ui::Ui;
 use i18n::{msg, num, say};
 
 /// Renders `row`. `member` owns the file, unless it is a snapshot file.
-pub fn placement(ui: &Ui, member: Option<&str>, row: &RowLocation) -> Html {
+pub fn placement(ui: &Ui, cluster: &Cluster, member: Option<&str>, row: &RowLocation) -> Html {
     let t = ui.t;
     let capacity = (row.overflow + 1) * row.page_size;
     let part = |class: &'static str, name: &str, size: u32| {
@@ -25,7 +26,7 @@ pub fn placement(ui: &Ui, member: Option<&str>, row: &RowLocation) -> Html {
         }
     };
     let (view, key, revision) = (ui.view.clone(), row.etcd_key.clone(), Some(row.revision));
-    let index = member.and_then(|name| name.strip_prefix('m')?.parse::<usize>().ok()?.checked_sub(1));
+    let index = member.and_then(|name| cluster.members.iter().position(|m| m.name == name));
     let onclick = move |_| {
         index.into_iter().for_each(|index| view.dispatch(ViewAction::Storage(StorageAction::Member(index))));
         view.dispatch(ViewAction::Storage(StorageAction::Page(Some(PageRef::Row {
@@ -62,7 +63,14 @@ pub fn placement(ui: &Ui, member: Option<&str>, row: &RowLocation) -> Html {
                     { say!(t, msg::PLACEMENT_PATH, pages = path.join(" → ")) }
                 </span>
                 <span class="sp" />
-                <button class="btn sm" data-do="open-page" {onclick}>{ t.s(msg::PLACEMENT_OPEN) }</button>
+                <button
+                    class="btn sm"
+                    data-do="open-page"
+                    title={member.map(|_| t.s(msg::PLACEMENT_MOVES))}
+                    {onclick}
+                >
+                    { t.s(msg::PLACEMENT_OPEN) }
+                </button>
             </div>
             <div class="page-bar" aria-hidden="true">
                 { part("", t.s(msg::PLACEMENT_BEFORE), row.key.start) }

@@ -2,11 +2,12 @@
 //!
 //! Doubt about the data comes first. A view whose store is stale or unavailable says that instead of its answer.
 
+use protocol::explanation::{Explanation, Outcome};
 use protocol::query::cache::Cache;
 use protocol::query::encryption::{Encryption, StoredState, count};
 use protocol::query::network::{Network, Outlook};
 use protocol::query::storage::{AlarmKind, Database};
-use protocol::query::{DataSource, Keys, Staleness, StoreCopy};
+use protocol::query::{DataSource, Form, Keys, Staleness, StoreCopy, StoredRow, Value};
 
 use crate::{T, msg, num, say, size};
 
@@ -89,6 +90,79 @@ pub fn keys(t: T, source: Option<&DataSource>, keys: &Keys, is_search: bool) -> 
     };
     AnswerLine::new(if keys.is_compacted() { Tone::Warning } else { Tone::Plain }, lead, rest)
         .according_to(t, source)
+}
+
+/// Answers what a value's bytes are. `request` is the request that they are from. A file has no `source`.
+pub fn bytes(
+    t: T,
+    source: Option<&DataSource>,
+    value: &Value,
+    request: Option<&Explanation>,
+) -> Option<AnswerLine> {
+    let (lead, rest) = match &value.row {
+        Some(StoredRow::Value { size, prefix: Some(prefix) }) => {
+            let lead = match crate::explain::provider(prefix) {
+                Some((provider, key)) => say!(t, msg::LINE_BYTES_ENCRYPTED, n = num(*size), provider, key),
+                None => say!(t, msg::LINE_BYTES_DAMAGED, n = num(*size)),
+            };
+            (
+                lead,
+                t.s(if value.error.is_some() {
+                    msg::LINE_BYTES_UNREADABLE
+                } else {
+                    msg::LINE_BYTES_ENCRYPTED_REST
+                })
+                .into(),
+            )
+        }
+        Some(StoredRow::Value { size, prefix: None }) => (
+            say!(t, msg::LINE_BYTES_PLAIN, n = num(*size)),
+            t.s(if value.error.is_some() { msg::LINE_BYTES_UNREADABLE } else { msg::LINE_BYTES_PLAIN_REST })
+                .into(),
+        ),
+        Some(StoredRow::Tombstone { previous }) => {
+            let rest = previous.map(|revision| say!(t, msg::LINE_BYTES_TOMBSTONE_REST, revision));
+            (t.s(msg::LINE_BYTES_TOMBSTONE).into(), rest.unwrap_or_default())
+        }
+        None => return Some(of_request(t, request?)),
+    };
+    // The client of a stored write may have seen an error.
+    let rest = request.filter(|e| e.outcome.is_failure()).map_or(rest, |e| crate::outcome::sentence(t, e));
+    let tone = if value.error.is_some() { Tone::Warning } else { Tone::Plain };
+    let mut line = AnswerLine::new(tone, lead, rest).according_to(t, source);
+    if let Some(DataSource::Current(StoreCopy { member, .. })) = source {
+        line.source = say!(
+            t,
+            if value.placement.is_some() { msg::LINE_SOURCE_DISK } else { msg::LINE_SOURCE_WAL },
+            member
+        );
+    }
+    Some(line)
+}
+
+/// Answers for bytes that are not a row of the store.
+fn of_request(t: T, e: &Explanation) -> AnswerLine {
+    let tone = match e.outcome {
+        Outcome::Unknown { .. } | Outcome::StoredDespiteFailure { .. } => Tone::Warning,
+        Outcome::Discarded { .. } => Tone::Failure,
+        _ if e.outcome.is_failure() => Tone::Failure,
+        _ => Tone::Plain,
+    };
+    AnswerLine::new(tone, crate::outcome::sentence(t, e), t.s(msg::LINE_BYTES_REQUEST))
+}
+
+/// Says how the readable form of a stored value differs from its bytes. Returns `None` if it is not stored or decoded.
+pub fn decoded(t: T, value: &Value) -> Option<String> {
+    let Some(StoredRow::Value { prefix, .. }) = &value.row else { return None };
+    let has = |form| value.layers.iter().any(|layer| layer.form == form);
+    let form = [Form::Protobuf, Form::Cbor, Form::Json].into_iter().find(|form| has(*form))?;
+    let is_secret =
+        value.fields.iter().any(|field| field.path == "kind" && field.value.trim_matches('"') == "Secret");
+    Some(match prefix {
+        Some(_) => t.s(msg::INSPECTOR_DECRYPTED).into(),
+        None if is_secret && form == Form::Protobuf => t.s(msg::INSPECTOR_DECODED_SECRET).into(),
+        None => say!(t, msg::INSPECTOR_DECODED, format = crate::answer::format_name(form)),
+    })
 }
 
 /// Answers who votes, and whether they can commit.

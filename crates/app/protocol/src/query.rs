@@ -33,7 +33,7 @@ pub use result::{Missing, Query, QueryResult};
 pub use steps::{Pipeline, RequestStep, Steps, Stride};
 pub use value::{
     Change, DecodeStage, Encoding, Field, Form, Layer, Mark, Origin, Part, Placement, Role, Step,
-    StorageSupport, TamperEffect, Value,
+    StorageSupport, StoredRow, TamperEffect, Value,
 };
 
 use serde::{Deserialize, Serialize};

@@ -229,6 +229,7 @@ impl OpenFile {
         let decrypted = self.decrypter.decrypt(&kv).map_err(|e| e.to_string());
         let location = etcd_server::backend::locate(self.snapshot.model.tree(), row.bucket_key(), &kv.key);
         let mut value = Value {
+            row: Some(crate::queries::value::stored_row(&kv.value)),
             placement: location.map(|row| Placement { member: None, row }),
             title: String::from_utf8_lossy(&kv.key).into_owned(),
             revision: Some(row.revision),

@@ -30,7 +30,7 @@ use crate::state::Ptr;
 use crate::state::view::{DecoderInput, KeysAction, RequestSelection, Subject, ViewAction};
 use crate::state::views::bytes::BytesAction;
 use crate::ui::{Seg, Ui, key_text, typed};
-use i18n::{Msg, msg, num, say, view_answer};
+use i18n::{msg, num, say, view_answer};
 
 /// Below this height in px, the layers and the hex do not fit together.
 const SHORT: i32 = 440;
@@ -111,8 +111,14 @@ pub fn bytes_view(props: &Props) -> Html {
     let tamper_open = use_state(|| false);
     let tampered = current.as_ref().is_some_and(|(_, value)| value.tampered.is_some());
     let source = (!props.read_only).then_some(&props.cluster.source);
-    let answer =
-        source.filter(|_| props.subject == Subject::Stored).and_then(|source| view_answer::doubt(t, source));
+    let answer = match (props.subject, &props.value) {
+        (Subject::Stored, Some(value)) => view_answer::bytes(t, source, value, None),
+        (Subject::Stored, None) => source.and_then(|source| view_answer::doubt(t, source)),
+        (Subject::Request, Some(value)) if shown > 0 => {
+            view_answer::bytes(t, Some(&props.cluster.source), value, Some(&props.path.explanation))
+        }
+        (Subject::Request | Subject::Pasted, _) => None,
+    };
     let is_unavailable =
         props.subject == Subject::Stored && source.is_some_and(|source| source.copy().is_none());
     let toggle_tamper = tamper_open.clone();
@@ -161,7 +167,7 @@ pub fn bytes_view(props: &Props) -> Html {
             if let Some(value) = &props.value {
                 if props.size.height >= SHORT || *show_layers || failed { { steps(props, value) } }
                 if let Some(at) = value.placement.as_ref().filter(|_| !short || *show_layers) {
-                    { placement(&props.ui, at.member.as_deref(), &at.row) }
+                    { placement(&props.ui, &props.cluster, at.member.as_deref(), &at.row) }
                 }
                 if !short || *show_layers {
                     <Icicle ui={props.ui.clone()} value={value.clone()} size={props.size} />
@@ -412,21 +418,6 @@ fn steps(props: &Props, value: &Value) -> Html {
     }
 }
 
-/// Returns the locale keys of the ciphertext and plaintext headings. A request is on disk only once it is applied.
-fn headings(props: &Props) -> [Msg; 2] {
-    let passed = |stage| props.path.spans.iter().any(|s| s.passed && s.stage == stage);
-    let applied = passed(Stage::Apply) && props.path.request.outcome.as_ref().is_none_or(|o| o.code < 400);
-    match props.subject {
-        Subject::Request if props.selection.span.is_some() => {
-            [msg::BYTES_ENCRYPTED_THEN, msg::INSPECTOR_BYTES]
-        }
-        Subject::Request if applied => [msg::BYTES_ENCRYPTED, msg::BYTES_STORED],
-        Subject::Request if passed(Stage::Transformer) => [msg::BYTES_ENCRYPTED_THEN, msg::BYTES_STORED_THEN],
-        Subject::Request => [msg::BYTES_ENCRYPTED_THEN, msg::INSPECTOR_BYTES],
-        Subject::Stored | Subject::Pasted => [msg::BYTES_ENCRYPTED, msg::BYTES_STORED],
-    }
-}
-
 fn hex(props: &Props, value: &Ptr<Value>) -> Html {
     let t = props.ui.t;
     let at = |form: Form| value.layers.iter().position(|l| l.form == form);
@@ -441,7 +432,12 @@ fn hex(props: &Props, value: &Ptr<Value>) -> Html {
             n => (n - 1, None),
         },
     };
-    let [cipher_heading, plain_heading] = headings(props);
+    let [cipher_heading, plain_heading] = match props.subject {
+        _ if value.row.is_some() && value.layers[plain].form == Form::Message => [msg::BYTES_STORED_ROW; 2],
+        _ if value.row.is_some() => [msg::BYTES_ENCRYPTED, msg::BYTES_STORED],
+        Subject::Request => [msg::BYTES_REQUEST_ENCRYPTED, msg::BYTES_REQUEST],
+        Subject::Stored | Subject::Pasted => [msg::ENCRYPTION_VALUE_ENCRYPTED, msg::INSPECTOR_BYTES],
+    };
     let single_layer = |index, head| {
         html! {
             <div class="padx">

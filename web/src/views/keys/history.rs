@@ -1,5 +1,6 @@
 //! The revisions of the selected key, and beside them the difference between two.
 
+use protocol::explanation::Comparison;
 use protocol::lesson::Part;
 use protocol::query::{CompareQuery, Key, KeyRow, Write};
 use web_sys::HtmlSelectElement;
@@ -41,6 +42,8 @@ pub fn history(Props { ui, history: key, revision, base }: &Props) -> Html {
     let pair = at.map(|at| (base.map(|base| base.min(at)), base.unwrap_or(at).max(at)));
     let difference =
         use_query(pair.map(|(from, to)| CompareQuery { key: key.key.clone(), from, to })).found();
+    let is_decrypted = matches!(difference.as_deref(), Some(Comparison::Diff(_)))
+        && entry.is_some_and(|row| i18n::explain::provider(&row.prefix).is_some());
     let pane = use_node_ref();
     use_effect_with((pane.clone(), key.key.clone(), at), |(pane, ..)| scroll_to_selected(pane));
     let view = ui.view.clone();
@@ -102,6 +105,7 @@ pub fn history(Props { ui, history: key, revision, base }: &Props) -> Html {
                             </select>
                         </label>
                         { difference.map(|difference| comparison(ui, &difference, DIFF_ROWS, Some(Part::Diff.name()))) }
+                        if is_decrypted { <p class="lab">{ t.s(msg::INSPECTOR_DECRYPTED) }</p> }
                     </section>
                 }
             </div>

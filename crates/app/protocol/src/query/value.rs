@@ -192,8 +192,19 @@ pub struct Value {
     pub tampered: Option<TamperEffect>,
     /// If the tampering flipped a bit: the offset of its byte in the stored value.
     pub flipped: Option<u32>,
-    /// Where the value is in a database file, once a backend commit has written it.
+    /// Set if these bytes are a row of the [`super::DataSource`] or the opened file now. Only then are they stored.
+    pub row: Option<StoredRow>,
+    /// Where that row is in the database file now, once a backend commit has written it.
     pub placement: Option<Placement>,
+}
+
+/// A row of a store.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum StoredRow {
+    /// A put of `size` bytes. If they are encrypted, `prefix` names the provider and key.
+    Value { size: u32, prefix: Option<String> },
+    /// A delete. `previous` is the revision of the deleted value, unless that has been compacted.
+    Tombstone { previous: Option<i64> },
 }
 
 /// The position of a value in a database file.

@@ -69,7 +69,7 @@ pub enum Fingerprint {
     Constant,
     Store(store::Version),
     StoredValue {
-        revision: i64,
+        kv: Rc<wire::mvccpb::KeyValue>,
         compacted: i64,
         error: Option<String>,
         placement: Option<protocol::query::Placement>,
@@ -77,7 +77,7 @@ pub enum Fingerprint {
     FinishedRequest {
         trace: TraceId,
         spans: usize,
-        revision: u64,
+        in_store: Option<value::InStore>,
     },
     Metrics {
         next_sample: Time,
@@ -115,18 +115,19 @@ impl QueryContext<'_> {
             AnyQuery::Value(ValueQuery { source: Source::Request { trace, .. }, .. })
             | AnyQuery::Stage(StageQuery { trace, .. }) => {
                 let id = trace.map(TraceId).or(self.requests.followed)?;
-                let spans = world.sim().trace().scan(TraceId(id.0.saturating_sub(1)), |from| {
-                    from.next().filter(|t| t.id == id && !t.is_open()).map(|t| t.spans.len())
-                })?;
-                Some(Fingerprint::FinishedRequest { trace: id, spans, revision: world.revision() })
+                world.sim().trace().scan(TraceId(id.0.saturating_sub(1)), |from| {
+                    let t = from.next().filter(|t| t.id == id && !t.is_open())?;
+                    let in_store = value::InStore::of(world, &explain::fate::Write::of(world, t));
+                    Some(Fingerprint::FinishedRequest { trace: id, spans: t.spans.len(), in_store })
+                })
             }
             AnyQuery::Value(ValueQuery { source: Source::Stored { key, revision }, .. }) => {
                 let (kv, compacted) =
                     world.with_store(|s| (store::get(s, key, *revision), s.compact_revision()))?;
                 let kv = kv.ok()??;
                 let error = store::decrypt(self.server, key, &kv.value).err();
-                let placement = value::placement(world, &kv);
-                Some(Fingerprint::StoredValue { revision: kv.mod_revision, compacted, error, placement })
+                let placement = value::placement(world, key, kv.mod_revision);
+                Some(Fingerprint::StoredValue { kv, compacted, error, placement })
             }
             AnyQuery::Changes(_) | AnyQuery::Compare(_) | AnyQuery::CommandWrites(_) => {
                 Some(Fingerprint::Journal {

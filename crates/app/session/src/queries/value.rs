@@ -4,14 +4,15 @@ use crate::store;
 use crate::tamper::Tampering;
 use bytes::Bytes;
 use cluster::{ApiServerSupervisor, World};
+use explain::fate::{Fate, Write};
 use explain::request_trace::kubectl_get;
 use explain::{payload, provenance};
 use inspect::decode::{self, add_layers};
 use inspect::layers::ValueBytes;
 use mvcc::{BucketKey, Store};
-use protocol::query::{Placement, Value};
+use protocol::query::{Placement, StoredRow, Value};
 use sim::{TraceId, TraceRecord};
-use trace::{Attribute, Stage, find};
+use trace::Stage;
 use wire::Message;
 use wire::mvccpb::KeyValue;
 
@@ -33,7 +34,8 @@ pub(super) fn stored_value(
         read_command,
         tampered: tampering.map(|t| t.effect),
         flipped: tampering.and_then(|t| t.flipped),
-        placement: placement(world, kv),
+        row: Some(stored_row(&kv.value)),
+        placement: placement(world, &kv.key, kv.mod_revision),
         ..Value::default()
     };
     value.siblings = world.with_store(|s| siblings(s, &value.title)).unwrap_or_default();
@@ -47,19 +49,51 @@ pub(super) fn stored_value(
     value
 }
 
-/// Finds the row of `kv` in the file of the first running member that has committed it.
-pub(super) fn placement(world: &World, kv: &KeyValue) -> Option<Placement> {
-    let revision = |s: &Store| {
-        let mut revisions = s.key_index(&kv.key)?.generations().iter().flat_map(|g| &g.revs);
-        revisions.rfind(|r| r.main == kv.mod_revision).copied()
-    };
-    let row = BucketKey { rev: world.with_store(revision)??, tombstone: false };
-    let etcd = world.etcd();
-    (0..etcd.len()).find_map(|i| {
-        let row =
-            etcd.with_backend(i, |backend| etcd_server::backend::locate(backend.database(), row, &kv.key))??;
-        Some(Placement { member: Some(etcd.process(i).name().to_owned()), row })
-    })
+/// Describes the row of a put.
+pub(crate) fn stored_row(value: &[u8]) -> StoredRow {
+    let prefix = value.starts_with(inspect::ENCRYPTED_PREFIX).then(|| decode::value_prefix(value));
+    StoredRow::Value { size: value.len() as u32, prefix }
+}
+
+/// Finds the row of `key` at `revision` in the file of the member whose store is shown, if it has committed it.
+pub(super) fn placement(world: &World, key: &[u8], revision: i64) -> Option<Placement> {
+    let member = world.newest_member()?;
+    let row = member.with_store(|store| {
+        let mut revisions = store.key_index(key)?.generations().iter().flat_map(|g| &g.revs);
+        let rev = *revisions.rfind(|rev| rev.main == revision)?;
+        Some(BucketKey { rev, tombstone: store.row(rev)?.tombstone })
+    })??;
+    let row = member.with_backend(|backend| etcd_server::backend::locate(backend.database(), row, key))??;
+    Some(Placement { member: Some(member.name()), row })
+}
+
+/// What the store has of a request's write now.
+#[derive(Default, PartialEq)]
+pub struct InStore {
+    row: Option<StoredRow>,
+    placement: Option<Placement>,
+    /// The key and its latest revision, if it has been overwritten.
+    newer: Option<(Vec<u8>, i64)>,
+}
+
+impl InStore {
+    /// Returns `None` if there is no write, it has been discarded, or no member is running.
+    pub(super) fn of(world: &World, write: &Write) -> Option<InStore> {
+        let ((_, revision), kv) = write.applied.zip(write.row()).filter(|_| write.fate == Fate::Committed)?;
+        world.with_store(|store| {
+            let index = store.key_index(&kv.key)?;
+            let row = write.is_in(store).then(|| match kv.version {
+                0 => StoredRow::Tombstone { previous: index.put_at(revision - 1).map(|rev| rev.main) },
+                _ => stored_row(&kv.value),
+            });
+            let newest = index.put_at(i64::MAX).map(|rev| rev.main).filter(|newest| *newest > revision);
+            Some(InStore {
+                placement: row.as_ref().and_then(|_| placement(world, &kv.key, revision)),
+                row,
+                newer: newest.map(|newest| (kv.key.to_vec(), newest)),
+            })
+        })?
+    }
 }
 
 /// Returns the first other keys that exist below the same parent as `key`.
@@ -91,17 +125,20 @@ pub(super) fn request_value(
     let t = world.sim().trace().get(trace)?;
     let at = span.and_then(|span| t.spans.iter().position(|s| s.id == sim::SpanId(span)));
     let spans = &t.spans[..at.map_or(t.spans.len(), |at| at + 1)];
-    let newer = newer(world, &t);
-    // Of an earlier stage, the bytes are not yet in a file.
-    let placement = spans[at.unwrap_or(0)..].iter().find_map(|span| {
-        let row = find!(span.attributes, Attribute::DbRow(row) => trace::RowLocation::clone(row))?;
-        Some(Placement { member: Some(span.process.to_string()), row })
-    });
-    let mut value = Value { title: t.request.to_string(), newer, placement, ..Value::default() };
+    let write = Write::of(world, &t);
+    let InStore { row, placement, newer } = InStore::of(world, &write).unwrap_or_default();
+    let mut value = Value { title: t.request.to_string(), newer, ..Value::default() };
     let (mut known, mut entry) = carried(&t, spans);
-    // By default a write that has reached a page is shown as the row in that page.
-    let committed = || spans.iter().find(|s| s.stage == Some(Stage::DbPage) && value.placement.is_some());
-    let shown = at.map(|at| &t.spans[at]).or_else(committed);
+    let mut shown = at.map(|at| &t.spans[at]);
+    // By default, and at the stages that store it, a write that has been applied is shown as its row.
+    if let Some((applied, revision)) = write.applied
+        && let Some(bytes) = applied.output()
+        && shown.is_none_or(|span| payload::source(&t, span).output() == Some(bytes))
+    {
+        (value.revision, value.row, value.placement) = (row.as_ref().map(|_| revision), row, placement);
+        known = payload::value_of(&t, applied).unwrap_or_default();
+        (entry, shown) = (Some((bytes.clone(), "mvccpb.KeyValue")), None);
+    }
     if let Some((bytes, name, all)) = shown.and_then(|span| payload::primary(payload::source(&t, span))) {
         let bytes = Some(bytes);
         if all {
@@ -128,14 +165,6 @@ pub(super) fn request_value(
         add_layers(&mut value, &known, from, entry.as_ref().map(|(b, n)| (b, *n)), window);
     }
     Some(value)
-}
-
-/// Returns the key that a request wrote and its latest revision, if it has been overwritten.
-fn newer(world: &World, t: &TraceRecord) -> Option<(Vec<u8>, i64)> {
-    let (key, revision) = explain::request_trace::written(t)?;
-    let key = key.as_bytes();
-    let newest = world.with_store(|s| Some(s.key_index(key)?.modified().main)).flatten()?;
-    (newest > revision).then(|| (key.to_vec(), newest))
 }
 
 /// Returns the value produced by these spans and the latest message that contains it.

@@ -173,8 +173,12 @@ fn payload(props: &Props) -> Html {
                 if events_first { { cluster_events(t, path) } }
                 { find!(span.attributes, Attribute::Envelope(keys) => envelope::key_chain(t, span.stage, keys)) }
                 if phase == Phase::Notify && span.stage != Stage::DbPage { { watchers(t, path) } }
-                { find!(span.attributes, Attribute::DbRow(row) => placement(&scene.ui, Some(&span.process), row)) }
-                if in_raft { { members(t, path, &scene.cluster) } }
+                if let Some(row) = find!(span.attributes, Attribute::DbRow(row) => row) {
+                    { placement(&scene.ui, &scene.cluster, Some(&span.process), row) }
+                }
+                if in_raft {
+                    { members(t, path, &scene.cluster) }
+                }
                 if let Some(detail) = detail {
                     { encodings(t, &detail.encodings) }
                     if !detail.changes.is_empty() { { changes(&scene.ui, &highlight, &detail.changes) } }

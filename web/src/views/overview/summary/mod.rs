@@ -59,7 +59,7 @@ pub fn summary_view(props: &Props) -> Html {
             };
             let picture = html! {
                 <>
-                    { placement(&scene.ui, Some(&disk.member), &disk.row) }
+                    { placement(&scene.ui, &scene.cluster, Some(&disk.member), &disk.row) }
                     <div class="panes">
                         { detail.map(|detail| layers(&scene.ui, &highlight, detail, size)) }
                     </div>
