@@ -20,6 +20,7 @@ mod message;
 pub mod metrics;
 pub mod outcome;
 pub mod raft;
+pub mod read;
 pub mod sizing;
 pub mod terms;
 pub mod view_answer;

@@ -10,7 +10,7 @@ use crate::actions::command;
 use crate::query::use_query;
 use crate::state::Ptr;
 use crate::state::view::ViewAction;
-use crate::state::views::watch_cache::{CacheAction, freshness};
+use crate::state::views::watch_cache::CacheAction;
 use crate::ui::Ui;
 use i18n::{Msg, T, msg, num, say};
 
@@ -125,9 +125,11 @@ pub fn read_detail(DetailProps { ui, name, selected }: &DetailProps) -> Html {
 
 fn response(t: T, cache: &Cache, r: &Read) -> Html {
     let failed = r.code >= 400;
+    let is_served = !failed && (r.code > 0 || r.source.is_none());
     let by = match r.source {
         Some(ReadSource::Etcd) => t.s(msg::BY_ETCD).to_string(),
         None => t.s(msg::BY_NOBODY).to_string(),
+        Some(ReadSource::WatchCache) if !is_served => t.s(msg::OUTCOME_CACHE).into(),
         Some(ReadSource::WatchCache) if r.etcd.is_some() => say!(t, msg::BY_ASKED, name = cache.name),
         Some(ReadSource::WatchCache) => say!(t, msg::BY_CACHE, name = cache.name),
     };
@@ -151,32 +153,26 @@ fn response(t: T, cache: &Cache, r: &Read) -> Html {
             </p>
             if !r.error.is_empty() {
                 <p class="err"><code lang="en">{ &r.error }</code></p>
-                if matches!(r.code, 410 | 504) {
-                    <p>
-                        if r.code == 410 {
-                            { say!(t, msg::REFUSED_410, oldest = num(cache.oldest)) }
-                        } else {
-                            { t.s(msg::REFUSED_504) }
-                        }
-                    </p>
-                }
+                if let Some(refusal) = r.refusal { <p>{ i18n::read::refusal(t, cache, refusal) }</p> }
             }
             <dl
                 class="facts"
                 data-part={Part::Read.name()}
                 data-part-rows="2"
             >
-                if !failed || r.source.is_some() { <div><dt>{ t.s(msg::READS_BY) }</dt><dd>{ by }</dd></div> }
-                if !failed && r.source.is_some() {
+                if !failed || r.source.is_some() {
+                    <div>
+                        <dt>{ t.s(if is_served { msg::READS_BY } else { msg::READS_ROUTED }) }</dt>
+                        <dd>{ by }</dd>
+                    </div>
+                }
+                if is_served && r.source.is_some() {
                     <div><dt>{ t.s(msg::READS_FROM) }</dt><dd>{ t.s(source(r)) }</dd></div>
-                    if let Some(text) = freshness::describe(t, r) {
+                    if let Some(text) = i18n::read::freshness(t, r) {
                         <div><dt>{ t.s(msg::READS_FRESH) }</dt><dd>{ text }</dd></div>
                     }
                 }
-                <div>
-                    <dt>{ t.s(msg::READS_WHY) }</dt>
-                    <dd>{ t.s(reason_key(r.rule)) }</dd>
-                </div>
+                <div><dt>{ t.s(msg::READS_WHY) }</dt><dd>{ t.s(reason_key(r.rule)) }</dd></div>
             </dl>
         </div>
     }
@@ -188,6 +184,8 @@ fn variants(props: &Props, exact: u64) -> Html {
     let t = props.ui.t;
     let c = &props.cache;
     let old = c.oldest.saturating_sub(1);
+    // A restore can bump the revision past any fixed number.
+    let future = (c.revision + 100_000).next_multiple_of(1_000_000) - 1;
     let requests = [
         ("–".to_string(), String::new(), msg::RULE_LATEST),
         ("0".to_string(), "?resourceVersion=0".to_string(), msg::RULE_ANY),
@@ -197,7 +195,7 @@ fn variants(props: &Props, exact: u64) -> Html {
             format!("?resourceVersion={exact}&resourceVersionMatch=Exact"),
             msg::RULE_EXACT,
         ),
-        ("999999".to_string(), "?resourceVersion=999999".to_string(), msg::RULE_FUTURE),
+        (future.to_string(), format!("?resourceVersion={future}"), msg::RULE_FUTURE),
         (format!("watch {old}"), format!("?watch=1&resourceVersion={old}&timeoutSeconds=5"), msg::RULE_OLD),
     ];
     // No revision is too old until the cache has been reloaded or has dropped an event.

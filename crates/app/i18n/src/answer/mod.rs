@@ -10,9 +10,9 @@ pub use server::earlier;
 
 use protocol::explanation::{DiskSummary, Explanation, Failure, PhaseReport, PhaseState, Subject, Summary};
 use protocol::query::Form;
-use trace::Phase;
+use trace::{Phase, RouteReason};
 
-use crate::{T, msg, outcome, say};
+use crate::{Msg, T, msg, outcome, say};
 
 /// The answer to a phase's question.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -113,6 +113,11 @@ fn general(t: T, e: &Explanation, report: &PhaseReport) -> Answer {
         }
         (_, PhaseState::Pending, _) => msg::ANSWER_PENDING,
         (_, PhaseState::Done | PhaseState::Failed, _) => msg::ANSWER_DONE,
+        _ if report.phase == Phase::Cache
+            && let Some(key) = bypassed_cache(e) =>
+        {
+            key
+        }
         _ if report.phase == Phase::Notify && e.outcome.stored_at().is_some() => msg::ANSWER_UNWATCHED,
         // A follower passes the promotion of a learner to the leader in a request of its own.
         (.., Responded(0)) if matches!(report.phase, Phase::Replicate | Phase::Store) => msg::ANSWER_UNTRACED,
@@ -120,6 +125,17 @@ fn general(t: T, e: &Explanation, report: &PhaseReport) -> Answer {
         _ => msg::ANSWER_UNUSED,
     };
     Answer::new(t.s(key), "")
+}
+
+/// Says why a read that was meant for the cache went to etcd.
+fn bypassed_cache(e: &Explanation) -> Option<Msg> {
+    let Summary::Route(route) = e.summary(Phase::Route)? else { return None };
+    match route.reason {
+        RouteReason::CacheTimeout => Some(msg::ANSWER_CACHE_TIMED_OUT),
+        RouteReason::CacheNotReady => Some(msg::ANSWER_CACHE_NOT_READY),
+        RouteReason::NoSnapshot(_) => Some(msg::ANSWER_CACHE_NO_SNAPSHOT),
+        _ => None,
+    }
 }
 
 /// Answers which bytes are on disk.

@@ -160,6 +160,8 @@ pub struct Read {
     pub waited: String,
     /// Upstream's error message, or empty.
     pub error: String,
+    /// Why it failed, if its trace shows more than the error does.
+    pub refusal: Option<Refusal>,
     /// The HTTP status or the code of a watch's ERROR event; 0 while pending.
     pub code: u16,
     /// Whether `code` is that of an ERROR event, in a watch that opened with status 200.
@@ -171,6 +173,19 @@ impl Read {
     pub fn status(&self) -> String {
         if self.is_error_event { format!("200, ERROR {}", self.code) } else { self.code.to_string() }
     }
+}
+
+/// Why a read failed. Several causes share a status code, so this comes from the stage that failed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Refusal {
+    /// The cache did not reach this revision in time.
+    NotReached(u64),
+    /// The ring buffer no longer has the events that the watch needs.
+    TooOld,
+    /// etcd has compacted the revision.
+    Compacted,
+    /// No quorum confirmed etcd's current revision.
+    NoQuorum,
 }
 
 /// The resourceVersion semantics of a read.

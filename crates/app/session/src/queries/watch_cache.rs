@@ -3,12 +3,14 @@
 use apimachinery::errors::qualified;
 use cluster::{ApiServerSupervisor, World};
 use explain::request_trace::{self, full_target, info, outcome};
-use protocol::query::cache::{Cache, CacheEvent, CacheRow, CacheWatcher, Change, Closed, EVENTS, Read, Rule};
-use sim::{TraceId, TraceRecord};
+use protocol::query::cache::{
+    Cache, CacheEvent, CacheRow, CacheWatcher, Change, Closed, EVENTS, Read, Refusal, Rule,
+};
+use sim::{SpanId, Time, TraceId, TraceRecord};
 use std::collections::BTreeMap;
 use storage::EventType;
 use storage::cacher::CacheView;
-use trace::Attribute;
+use trace::{Attribute, ReadSource, Stage, find};
 
 const MAX_OBJECTS: usize = 12;
 const MAX_READS: usize = 12;
@@ -36,7 +38,7 @@ pub(super) fn rule(verb: &str, target: &str) -> Rule {
 }
 
 /// Describes a request if it is a read of `resource`.
-fn read(t: &TraceRecord, group: &str, resource: &str) -> Option<Read> {
+fn read(t: &TraceRecord, group: &str, resource: &str, now: Time) -> Option<Read> {
     let info = info(t).filter(|i| i.resource == resource && i.group == group && i.subresource.is_empty())?;
     let verb = info.verb.as_str();
     if !matches!(verb, "get" | "list" | "watch") {
@@ -80,7 +82,23 @@ fn read(t: &TraceRecord, group: &str, resource: &str) -> Option<Read> {
     if verb == "get" {
         out.revision = out.revision.and(read_at);
     }
+    out.refusal = refusal(t, &out, now);
     Some(out)
+}
+
+/// Returns the cause of a failure, from the step that Overview marks as failed.
+fn refusal(t: &TraceRecord, read: &Read, now: Time) -> Option<Refusal> {
+    let steps = (read.code >= 400).then(|| explain::steps::of(t, now))?;
+    let failed = t.span(SpanId(steps.passed[steps.failure?].span))?;
+    match (failed.stage?, failed.attributes.error()) {
+        (Stage::CacheWait, Some(_)) => {
+            find!(failed.attributes, Attribute::CacheWait { required, .. } => Refusal::NotReached(*required))
+        }
+        (Stage::ReadIndex, _) => Some(Refusal::NoQuorum),
+        (Stage::Range, Some(error)) if error == wire::rpc::errors::COMPACTED.text => Some(Refusal::Compacted),
+        _ => (read.is_error_event && read.code == 410 && read.source == Some(ReadSource::WatchCache))
+            .then_some(Refusal::TooOld),
+    }
 }
 
 fn row(c: &CacheView) -> CacheRow {
@@ -124,7 +142,7 @@ pub(super) fn cache(world: &World, server: &ApiServerSupervisor, name: &str) -> 
         time: e.time.0,
     };
     use storage::cacher::CloseReason;
-    let closed = |(why, at): (CloseReason, sim::Time)| {
+    let closed = |(why, at): (CloseReason, Time)| {
         let why = match why {
             CloseReason::Client => Closed::Client,
             CloseReason::Deadline => Closed::Deadline,
@@ -151,7 +169,11 @@ pub(super) fn cache(world: &World, server: &ApiServerSupervisor, name: &str) -> 
     };
     let received = |t: &&TraceRecord| request_trace::server(t) == Some(server.process().name());
     let reads = world.sim().trace().scan(TraceId(0), |all| {
-        all.rev().filter(received).filter_map(|t| read(t, group, resource)).take(MAX_READS).collect()
+        all.rev()
+            .filter(received)
+            .filter_map(|t| read(t, group, resource, world.sim().now()))
+            .take(MAX_READS)
+            .collect()
     });
     Some(Cache {
         all,

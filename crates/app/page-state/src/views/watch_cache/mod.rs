@@ -1,7 +1,5 @@
 //! The state of the Watch cache view.
 
-pub mod freshness;
-
 use protocol::TraceId;
 
 /// What is selected in the Watch cache view.

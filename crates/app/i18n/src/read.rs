@@ -1,11 +1,11 @@
-//! How recent the data of a read was.
+//! Words how recent the data of a read was, or why it failed.
 
-use i18n::{T, msg, num, say};
-use protocol::query::cache::{Read, Rule};
+use crate::{T, msg, num, say};
+use protocol::query::cache::{Cache, Read, Refusal, Rule};
 use trace::ReadSource;
 
 /// Describes the freshness of a read. Returns `None` until a get or list has been served.
-pub fn describe(t: T, read: &Read) -> Option<String> {
+pub fn freshness(t: T, read: &Read) -> Option<String> {
     if matches!(read.rule, Rule::State | Rule::Events) {
         return Some(t.s(msg::FRESH_WATCH).to_owned());
     }
@@ -24,6 +24,16 @@ pub fn describe(t: T, read: &Read) -> Option<String> {
     })
 }
 
+/// Explains why a read of this cache's resource failed.
+pub fn refusal(t: T, cache: &Cache, refusal: Refusal) -> String {
+    match refusal {
+        Refusal::NotReached(revision) => say!(t, msg::REFUSED_NOT_REACHED, revision = num(revision)),
+        Refusal::TooOld => say!(t, msg::REFUSED_410, oldest = num(cache.oldest)),
+        Refusal::Compacted => t.s(msg::REFUSED_COMPACTED).into(),
+        Refusal::NoQuorum => t.s(msg::REFUSED_NO_QUORUM).into(),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -34,7 +44,7 @@ mod tests {
 
     #[test]
     fn only_a_read_that_the_cache_served_is_described_by_the_cache() {
-        let text = |read: Read| describe(T::default(), &read).unwrap();
+        let text = |read: Read| freshness(T::default(), &read).unwrap();
         let waited = |source| Read {
             etcd: Some(305),
             cache_revision: Some(300),
@@ -56,6 +66,6 @@ mod tests {
     #[test]
     fn a_pending_read_has_no_freshness() {
         let pending = Read { revision: None, ..served(Rule::Quorum, ReadSource::Etcd) };
-        assert_eq!(describe(T::default(), &pending), None);
+        assert_eq!(freshness(T::default(), &pending), None);
     }
 }
