@@ -26,8 +26,8 @@ pub struct Props {
     pub beside_snapshot: bool,
     /// The command waits for a document that the editor is not showing.
     pub waits_for_editor: bool,
-    /// Another member's endpoint, while etcdctl's default endpoint is stopped.
-    pub other_endpoint: Option<&'static str>,
+    /// The name and endpoint of a member that can serve, while etcdctl's default endpoint is stopped.
+    pub other_endpoint: Option<(String, String)>,
     /// The speed to resume at, in thousandths of real time.
     pub speed: u32,
 }
@@ -88,7 +88,9 @@ fn note(props: &Props) -> Option<Html> {
                 </button>
             </>
         },
-        false => say!(t, msg::TERMINAL_UNREACHED, endpoint = props.other_endpoint?).into(),
+        false if let Some((member, endpoint)) = &props.other_endpoint => {
+            say!(t, msg::TERMINAL_UNREACHED, endpoint, member).into()
+        }
         _ => return None,
     };
     Some(html! { <p class={classes!("terminal-note", props.busy.then_some("waiting"))}>{ content }</p> })

@@ -4,8 +4,7 @@
 //! editor and the terminals stay mounted in both forms, so they keep their history.
 
 use i18n::{msg, say};
-use protocol::query::RaftRole;
-use protocol::{Profile, ViewKind};
+use protocol::ViewKind;
 use yew::prelude::*;
 
 use super::layout::{Layout, Mode};
@@ -117,13 +116,7 @@ pub fn dock(props: &Props) -> Html {
     }
     let waiting = |id| view.editor.effects().any(|(_, terminal)| terminal == id);
     let shown_in_editor = |id| visible(Tab::Editor) && view.editor.doc.terminal() == Some(id);
-    let members = &session.cluster.members;
-    let stopped = |name| members.iter().find(|m| m.name == name).map(|m| m.role == RaftRole::Stopped);
-    let endpoint_down = stopped("m1") == Some(true) && stopped("m2") == Some(false);
-    let other_endpoint = endpoint_down.then_some(match session.cluster.profile {
-        Profile::Basic => "127.0.0.1:22379",
-        Profile::Kubeadm => "https://etcd2:2379",
-    });
+    let other_endpoint = session.network().other_endpoint().map(|m| (m.name.clone(), m.client_url.clone()));
     let file_buttons = visible(Tab::Editor).then(|| {
         html! {
             <FileButtons
@@ -201,7 +194,7 @@ pub fn dock(props: &Props) -> Html {
                             paused={session.paused()}
                             beside_snapshot={view.shown_file().is_some()}
                             waits_for_editor={waiting(id) && !shown_in_editor(id)}
-                            {other_endpoint}
+                            other_endpoint={other_endpoint.clone()}
                             speed={view.speed}
                         />
                     }

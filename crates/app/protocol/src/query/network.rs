@@ -147,6 +147,13 @@ impl<'a> Network<'a> {
         }
     }
 
+    /// Returns a voter that can serve a request, while m1, which has etcdctl's default endpoint, is stopped.
+    pub fn other_endpoint(self) -> Option<&'a Member> {
+        self.cluster.members.iter().find(|m| m.name == "m1" && m.role == RaftRole::Stopped)?;
+        let commits = self.cluster.source.is_current() && matches!(self.outlook(), Outlook::Commits { .. });
+        self.cluster.voters().find(|m| commits && self.leader_of(m).is_some())
+    }
+
     /// Returns the outlook after crashes, pauses, cuts and their reversals. Other faults are ignored.
     pub fn outlook_after(self, faults: &[Fault]) -> Outlook {
         // Every frame previews several faults, so copy only the last entry of each log.
