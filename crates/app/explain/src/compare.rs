@@ -5,6 +5,7 @@ use apimachinery::json::Json;
 use bytes::Bytes;
 use cluster::World;
 use inspect::decode::{object_json, value_prefix};
+use inspect::elide;
 use mvcc::Store;
 use protocol::explanation::{Comparison, Diff, DiffLine, LineKind};
 
@@ -117,14 +118,25 @@ impl Values {
             [None, Some(Some(new))] => diff::whole(&new, LineKind::Added),
             [Some(Some(old)), None] => diff::whole(&old, LineKind::Removed),
             _ => {
-                let sides = [(LineKind::Removed, &self.before), (LineKind::Added, &self.after)];
+                let [old, new] = [&self.before, &self.after].map(|value| {
+                    value.iter().flat_map(|value| value.split(|byte| *byte == b'\n')).collect::<Vec<_>>()
+                });
                 let mut diff = Diff::default();
-                for (kind, value) in sides {
-                    let mut lines = value.iter().flat_map(|value| value.split(|byte| *byte == b'\n'));
-                    let line =
-                        |line| DiffLine { kind, text: printable(line, MAX_LINE_CHARS), path: String::new() };
-                    diff.lines.extend(lines.by_ref().take(MAX_LINES / 2).map(line));
-                    diff.omitted += lines.count();
+                for (kind, own, other) in [(LineKind::Removed, &old, &new), (LineKind::Added, &new, &old)] {
+                    for (number, line) in own.iter().enumerate().take(MAX_LINES / 2) {
+                        let text = match (
+                            str::from_utf8(line),
+                            other.get(number).map(|other| str::from_utf8(other)),
+                        ) {
+                            (Ok(line), Some(Ok(other))) => printable(
+                                elide::common_start(line, other, MAX_LINE_CHARS).as_bytes(),
+                                MAX_LINE_CHARS,
+                            ),
+                            _ => printable(line, MAX_LINE_CHARS),
+                        };
+                        diff.lines.push(DiffLine { kind, text, path: String::new() });
+                    }
+                    diff.omitted += own.len().saturating_sub(MAX_LINES / 2);
                 }
                 diff
             }

@@ -51,14 +51,21 @@ fn texts(data: &[u8]) -> BTreeMap<String, String> {
     spans.iter().map(|s| (s.path.clone(), display_text(&json[s.value.clone()]))).collect()
 }
 
+/// The number of characters of a value that are displayed.
+pub(crate) const MAX_DISPLAYED: usize = 200;
+
 /// Formats a JSON value for display: strings are unquoted, and the result is cut to 200 characters.
 pub fn display_text(json: &[u8]) -> String {
+    unquoted(json).chars().take(MAX_DISPLAYED).collect()
+}
+
+/// Returns the text of a JSON string, or any other value as it is.
+pub(crate) fn unquoted(json: &[u8]) -> String {
     let s = String::from_utf8_lossy(json);
-    let plain = match apimachinery::json::Json::parse(json) {
+    match apimachinery::json::Json::parse(json) {
         Ok(apimachinery::json::Json::Str(s)) => s,
         _ => s.into_owned(),
-    };
-    plain.chars().take(200).collect()
+    }
 }
 
 impl Fields {

@@ -12,6 +12,7 @@
 
 pub mod database;
 pub mod decode;
+pub mod elide;
 pub mod encodings;
 pub mod etcd_message;
 pub mod indent;

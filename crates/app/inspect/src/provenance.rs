@@ -3,7 +3,8 @@
 //! Origins are marked from a request's trace, or recovered from the last-applied annotation. Unmarked fields are
 //! classified by their path, or reported as [`Origin::Unknown`].
 
-use crate::layers::display_text;
+use crate::elide;
+use crate::layers::{MAX_DISPLAYED, unquoted};
 use apimachinery::codec::spans::{FieldSpan, json_spans};
 use apimachinery::json::Json;
 use protocol::query::{Change, Origin};
@@ -32,12 +33,17 @@ pub fn differences(before: &[u8], after: &[u8], from: &Provenance) -> Vec<Change
     let mut paths: Vec<&String> = old.keys().chain(new.keys()).collect();
     paths.sort_unstable();
     paths.dedup();
+    let shown = |json: &[u8], other: Option<&[u8]>| {
+        let text =
+            elide::common_start(&unquoted(json), &other.map(unquoted).unwrap_or_default(), MAX_DISPLAYED);
+        text.chars().take(MAX_DISPLAYED).collect()
+    };
     let change = |p: &String| {
-        let (a, b) = (old.get(p), new.get(p));
+        let (a, b) = (old.get(p).map(|json| &json[..]), new.get(p).map(|json| &json[..]));
         (a != b).then(|| Change {
             path: p.clone(),
-            before: a.map(|text| display_text(text)),
-            after: b.map(|text| display_text(text)),
+            before: a.map(|text| shown(text, b)),
+            after: b.map(|text| shown(text, a)),
             origin: from.of(p, ""),
         })
     };

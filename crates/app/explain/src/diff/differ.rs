@@ -3,6 +3,7 @@
 use super::{MAX_LINE_CHARS, pairs, shorten};
 use apimachinery::json::{Json, Map, PathElem, append_path};
 use apimachinery::yaml;
+use inspect::elide;
 use protocol::explanation::{Diff, DiffLine, LineKind};
 use similar::DiffTag;
 use similar::algorithms::{Capture, Replace, myers};
@@ -192,8 +193,16 @@ fn leaf(at: &Place, sides: Sides) -> Vec<DiffLine> {
         };
         end = removed.end;
         lines.extend(context.iter().map(|line| at.line(LineKind::Context, line)));
-        lines.extend(old[removed].iter().map(|line| at.line(LineKind::Removed, line)));
-        lines.extend(new[added].iter().map(|line| at.line(LineKind::Added, line)));
+        let (removed, added) = (&old[removed], &new[added]);
+        for (kind, own, other) in [(LineKind::Removed, removed, added), (LineKind::Added, added, removed)] {
+            let limit = MAX_LINE_CHARS.saturating_sub(at.indent);
+            let others = other.iter().chain(std::iter::repeat(&""));
+            lines.extend(
+                own.iter()
+                    .zip(others)
+                    .map(|(line, other)| at.line(kind, &elide::common_start(line, other, limit))),
+            );
+        }
     }
     lines
 }

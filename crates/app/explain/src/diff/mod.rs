@@ -87,6 +87,16 @@ mod tests {
     }
 
     #[test]
+    fn a_long_value_is_cut_around_its_first_difference() {
+        let [old, new] =
+            ["old", "new"].map(|end| json(&format!(r#"{{"release":"{}{end}"}}"#, "x".repeat(500))));
+        assert_eq!(
+            text(&between(&old, &new).0),
+            ["-release: xxxxxxx…xxxxxxxxold", "+release: xxxxxxx…xxxxxxxxnew"]
+        );
+    }
+
+    #[test]
     fn a_change_is_shown_below_the_fields_that_contain_it() {
         let old = json(r#"{"a":1,"spec":{"list":[{"image":"x","name":"n"}],"z":1},"status":{}}"#);
         let new = json(
