@@ -118,6 +118,8 @@ pub fn logs(ui: &Ui, network: Network, replication: &Replication, limit: usize) 
     let pinned = replication.write.as_ref().map(|write| write.entry.index).filter(|index| *index > 0);
     let newest = network.cluster.members.iter().map(|m| m.last_index).max().unwrap_or(0);
     let columns = columns(newest, pinned, limit);
+    // Entries have the colour of their term, so the legend takes that of the newest.
+    let newest_term = replication.members.iter().filter_map(|replica| Some(replica.terms.last()?.term)).max();
     let is_pinned = |column: &Column| Some(column.0) == pinned;
     let class = |column: &Column| classes!(is_pinned(column).then_some("pinned"));
     let heading = |column: &Column| {
@@ -162,7 +164,7 @@ pub fn logs(ui: &Ui, network: Network, replication: &Replication, limit: usize) 
                         leader = write.leader.as_deref().unwrap_or_default()) }
                 </p>
             }
-            <p class="raft-legend lab" aria-hidden="true">
+            <p class="raft-legend lab" aria-hidden="true" style={newest_term.map(term_color)}>
                 for state in [EntryState::Committed, EntryState::Uncommitted, EntryState::CommitPending] {
                     <span><i class={entry_class(state)} />{ t.s(i18n::raft::entry_state(state)) }</span>
                 }
