@@ -10,6 +10,7 @@ use std::collections::BTreeMap;
 /// One revision in one member's store.
 pub struct Write {
     pub member: String,
+    pub cluster_id: u64,
     pub revision: i64,
     pub rows: Vec<Row>,
     /// The span that the members attributed it to.
@@ -20,8 +21,8 @@ pub struct Write {
 pub struct History {
     /// In the order in which they appeared. After a restore, a revision can appear again with other rows.
     pub writes: Vec<Write>,
-    /// The data of the entries that members have applied, by index.
-    pub entries: BTreeMap<u64, Vec<Bytes>>,
+    /// The data of the entries that members have applied, by index, each with its cluster's ID.
+    pub entries: BTreeMap<u64, Vec<(u64, Bytes)>>,
     /// The number of revisions that were looked up in the journal, and the rows that it lacked.
     pub revisions: usize,
     pub unattributed: Vec<String>,
@@ -60,7 +61,10 @@ impl History {
                 continue;
             };
             for entry in (*index + 1..=applied).filter_map(|index| etcd.log_entry(slot, index)) {
-                self.entries.entry(entry.index).or_default().push(entry.data.unwrap_or_default());
+                self.entries
+                    .entry(entry.index)
+                    .or_default()
+                    .push((etcd.cluster_id(slot), entry.data.unwrap_or_default()));
             }
             *index = applied;
             if *revision == 0 && !is_first {
@@ -71,6 +75,7 @@ impl History {
                     let rows: Vec<_> = store.rows_from(Revision::new(*revision + 1, 0)).collect();
                     self.writes.extend(rows.chunk_by(|a, b| a.0.main == b.0.main).map(|rows| Write {
                         member: etcd.process(slot).name().to_owned(),
+                        cluster_id: etcd.cluster_id(slot),
                         revision: rows[0].0.main,
                         rows: rows.iter().map(|(_, row)| (*row).clone()).collect(),
                         cause: etcd.request_of_revision(rows[0].0.main),
@@ -96,7 +101,9 @@ impl History {
     /// Returns the row of `key` that was the newest before a write.
     pub fn previous(&self, before: &Write, key: &[u8]) -> Option<&Row> {
         let earlier = self.writes.iter().take_while(|write| !std::ptr::eq(*write, before));
-        let rows = earlier.filter(|write| write.member == before.member).flat_map(|write| &write.rows);
+        let own =
+            earlier.filter(|write| (&write.member, write.cluster_id) == (&before.member, before.cluster_id));
+        let rows = own.flat_map(|write| &write.rows);
         rows.filter(|row| row.kv.key == key).last()
     }
 }

@@ -6,7 +6,8 @@
 //!                       the response's bytes, the elections ─────┘
 //! ```
 //!
-//! The journal of causes, and the Changes view, are checked against the same history.
+//! The journal of causes, and the Changes view, are checked against the same history. So are the other views,
+//! given as [`Screens`].
 //!
 //! The replay of the recorded scripts, the session's tests and some soak runs use it.
 
@@ -29,13 +30,17 @@ mod phases;
 mod raft;
 mod report;
 mod summaries;
+mod views;
 mod wording;
 
 pub use report::Report;
+pub use views::Screens;
 
 use case::Case;
+use cluster::World;
 use explain::Context;
 use history::History;
+use protocol::ViewKind;
 use protocol::explanation::Explanation;
 use sim::{Duration, TraceId, TraceRecord};
 
@@ -63,13 +68,20 @@ pub struct Checker {
     scope: Scope,
     after: TraceId,
     history: History,
+    /// The newest request whose write may have been discarded on purpose.
+    expendable: Option<TraceId>,
 }
 
 impl Checker {
     /// Starts with the cluster's present state.
     pub fn start<'a>(cluster: impl Into<Context<'a>>, scope: Scope) -> Checker {
         let context = cluster.into();
-        Checker { scope, after: context.sim.trace().newest(), history: History::start(context) }
+        Checker {
+            scope,
+            after: context.sim.trace().newest(),
+            history: History::start(context),
+            expendable: None,
+        }
     }
 
     /// Copies what is new in the stores and logs. Call it before a compaction or a restore can remove that.
@@ -95,6 +107,17 @@ impl Checker {
         };
         let checks = [outcome::check, phases::check, raft::check, summaries::check, wording::check];
         checks.iter().filter_map(|check| check(&case).err()).map(describe).collect()
+    }
+
+    /// Records that a restore or a forced new cluster may have discarded any write so far.
+    pub fn allow_loss(&mut self, world: &World) {
+        self.expendable = Some(world.sim().trace().newest());
+    }
+
+    /// Checks what the views show now, and returns the first violation of each.
+    pub fn check_views(&mut self, world: &World, screens: &Screens) -> Vec<(ViewKind, String)> {
+        self.history.copy(world.into());
+        views::check(&views::Evidence::new(world, &self.history, self.expendable, screens), screens)
     }
 
     /// Runs the cluster until the latest writes have had their effects, and checks all requests in the scope.

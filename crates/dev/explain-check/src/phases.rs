@@ -69,7 +69,9 @@ fn state(case: &Case, report: &PhaseReport) -> Verdict {
     if (*phase, *state) == (Phase::Request, PhaseState::Failed) {
         let call = case.t.spans_of(Stage::Etcdctl).next_back().map(|call| call.id);
         let later = [Stage::Mutate, Stage::Route, Stage::Propose, Stage::ReadIndex, Stage::Range];
-        let mut spans = later.iter().flat_map(|stage| case.t.spans_of(*stage));
+        // A member that was paused reads the request after its client has given up.
+        let in_time = |span: &&sim::SpanRecord| case.response().is_none_or(|response| span.id < response.id);
+        let mut spans = later.iter().flat_map(|stage| case.t.spans_of(*stage)).filter(in_time);
         ensure!(
             !spans.any(|span| call.is_none() || span.parent == call),
             "Request failed, but a later phase began"

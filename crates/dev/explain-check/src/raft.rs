@@ -119,19 +119,20 @@ fn entry(case: &Case, replicate: &ReplicateSummary) -> Verdict {
         return Ok(());
     };
     let applied = case.history.entries.get(&index).map_or(&[][..], Vec::as_slice);
-    let is_own = applied.iter().any(|data| proposals.contains(&data));
+    let is_own = applied.iter().any(|(_, data)| proposals.contains(&data));
     let stored = case.e.outcome.stored_at().is_some();
-    ensure!(
-        is_own || !stored && (applied.is_empty() || replicate.commit.is_none()),
-        "entry {index} is another"
-    );
+    // An entry is committed before it is applied, and the cluster before a restore can have applied another.
+    let etcd = case.context.etcd;
+    let receiver =
+        (0..etcd.len()).find(|slot| replicate.receiver.as_deref() == Some(etcd.process(*slot).name()));
+    let is_taken = applied.iter().any(|(id, _)| receiver.is_none_or(|slot| etcd.cluster_id(slot) == *id));
+    ensure!(is_own || !stored && (!is_taken || replicate.commit.is_none()), "entry {index} is another");
     match &case.e.outcome {
         Outcome::Overwritten(_) => {
             ensure!(!is_own && !applied.is_empty(), "entry {index} has not been replaced")
         }
         Outcome::Superseded(_) => ensure!(!is_own, "entry {index} has been applied"),
         Outcome::Unknown { holders } => {
-            let etcd = case.context.etcd;
             for slot in (0..etcd.len()).filter(|slot| etcd.applied(*slot).is_some()) {
                 let data = etcd.log_entry(slot, index).and_then(|entry| entry.data);
                 let (member, holds) =

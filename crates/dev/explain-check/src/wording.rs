@@ -56,7 +56,7 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Returns the words that have a digit: the numbers and the members' names.
-fn facts(text: &str) -> BTreeSet<&str> {
+pub fn facts(text: &str) -> BTreeSet<&str> {
     words(text).filter(|word| word.bytes().any(|b| b.is_ascii_digit())).collect()
 }
 

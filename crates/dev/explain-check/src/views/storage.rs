@@ -1,0 +1,34 @@
+//! The file is that of the selected member, with the sizes that the member reports and the keys in its rows.
+
+use super::{Evidence, Screens, answer};
+use crate::Verdict;
+use i18n::view_answer;
+use protocol::query::Missing;
+
+pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
+    let (position, result) = &screens.database;
+    let Some(member) = screens.cluster.members.get(*position) else { return Ok(()) };
+    let running = super::slot(evidence.world, &member.name).and_then(|slot| Some((slot.status()?, slot)));
+    let (database, (status, slot)) = match (result, running) {
+        (Ok(database), Some(running)) => (database, running),
+        (Err(Missing::Unavailable), None) => {
+            return answer(None, |t| Some(view_answer::storage_unavailable(t, &screens.cluster.source)));
+        }
+        _ => return Err(format!("the file of {} is {:?}", member.name, result.as_ref().map(drop))),
+    };
+    ensure!(
+        database.owner.as_ref().is_some_and(|owner| owner.name == member.name),
+        "{} is selected, but the file is of {:?}",
+        member.name,
+        database.owner
+    );
+    let sizes = (database.file.size, database.file.size_in_use);
+    ensure!(sizes == status.db_size, "sizes {sizes:?}, but {} reports {:?}", member.name, status.db_size);
+    // The file is behind the store until the next backend commit.
+    if database.revision >= status.compact_revision {
+        let keys = super::scan(&slot, database.revision).len();
+        ensure!(database.keys as usize == keys, "{} keys, but {} has {keys}", database.keys, member.name);
+    }
+    let source = screens.network().source_of(member);
+    answer(Some(&source), |t| Some(view_answer::storage(t, Some(&source), database)))
+}
