@@ -1,6 +1,6 @@
 //! Runs one scenario, treating a panic as a failure, and explains and reduces failures.
 
-use crate::workload::{Report, Scenario, period};
+use crate::workload::{Describe, Report, Scenario};
 use etcd_soak::Verdict;
 use std::cell::Cell;
 use std::fmt;
@@ -78,8 +78,12 @@ pub fn print_reduced<S: Scenario>(seed: u64, scenario: &S, failure: &Failure) {
         etcd_soak::reduce(faults, |some| failure.recurs_in(&run(&scenario.with_faults(some.to_vec()))));
     let mut reduced = scenario.with_faults(kept.iter().map(|index| faults[*index].clone()).collect());
     print_details(&reduced, &run(&reduced));
-    let disabled: String =
-        reduced.safeguards().disabled.iter().map(|s| format!(" --disable {}", s.name())).collect();
+    let disabled: String = reduced
+        .safeguards()
+        .iter()
+        .flat_map(|all| &all.disabled)
+        .map(|s| format!(" --disable {}", s.name()))
+        .collect();
     let kept: Vec<String> = kept.iter().map(usize::to_string).collect();
     let command = format!("cargo xtask soak{} --seed {seed}{disabled} --faults {}", S::FLAG, kept.join(","));
     println!("\nTo reproduce:\n  {}", command.trim_end());
@@ -89,13 +93,9 @@ pub fn print_reduced<S: Scenario>(seed: u64, scenario: &S, failure: &Failure) {
 pub fn print_details(scenario: &impl Scenario, outcome: &Outcome) {
     println!("{}", scenario.cluster());
     for (index, fault) in scenario.faults().iter().enumerate() {
-        match outcome.iter().flat_map(|report| &report.faults).find(|injected| injected.fault == index) {
-            Some(at) => {
-                let members: String = at.members.iter().map(|slot| format!(" m{}", slot + 1)).collect();
-                println!("  {}  {:?}{members}", period(at.start, at.end), fault.kind);
-            }
-            None => println!("  {fault:?}"),
-        }
+        let injected =
+            outcome.iter().flat_map(|report| &report.faults).find(|injected| injected.fault == index);
+        println!("  {}", fault.describe(injected));
     }
     let report = match outcome {
         Ok(report) => report,

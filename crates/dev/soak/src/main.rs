@@ -37,7 +37,7 @@ struct Cli {
     /// Run the scenario in a JSON file
     #[arg(long, value_name = "FILE", group = "single")]
     scenario: Option<PathBuf>,
-    /// Keep only the faults with these indexes
+    /// Keep only the faults, or the steps of a walk, with these indexes
     #[arg(long, value_name = "INDEXES", value_delimiter = ',', num_args = 0..=1, requires = "single")]
     faults: Option<Vec<usize>>,
     /// Print the scenario as JSON instead of running it
@@ -60,6 +60,8 @@ enum Workload {
     Etcd,
     /// Operations and watches on encrypted Secrets, through several API servers
     Kubernetes,
+    /// Whatever a person can do in the page, with every view checked after each step
+    Page,
 }
 
 fn safeguard_parser() -> impl TypedValueParser<Value = Safeguard> {
@@ -73,6 +75,10 @@ fn main() -> ExitCode {
     let passed = match cli.workload {
         Workload::Etcd => run::<etcd_soak::Scenario>(&cli),
         Workload::Kubernetes => run::<kube_soak::Scenario>(&cli),
+        Workload::Page if !cli.disable.is_empty() => {
+            Err("--disable does not apply to --workload page".into())
+        }
+        Workload::Page => run::<page_soak::Scenario>(&cli),
     };
     match passed {
         Ok(true) => ExitCode::SUCCESS,
@@ -88,7 +94,8 @@ fn main() -> ExitCode {
 fn run<S: Scenario>(cli: &Cli) -> Result<bool, String> {
     let mut single = single_scenario::<S>(cli)?;
     let switch = Safeguard::ModRevisionComparison;
-    let is_disabled = |scenario: &mut S| scenario.safeguards().disabled.contains(&switch);
+    let is_disabled =
+        |scenario: &mut S| scenario.safeguards().is_some_and(|all| all.disabled.contains(&switch));
     if cli.workload == Workload::Etcd && single.as_mut().map_or(cli.disable.contains(&switch), is_disabled) {
         return Err(format!("{} is a safeguard of the API server: use --workload kubernetes", switch.name()));
     }
@@ -105,14 +112,14 @@ fn single_scenario<S: Scenario>(cli: &Cli) -> Result<Option<S>, String> {
         }
         (None, None) => return Ok(None),
     };
-    scenario.safeguards().disabled.extend(&cli.disable);
+    scenario.safeguards().into_iter().for_each(|all| all.disabled.extend(&cli.disable));
     if let Some(indexes) = &cli.faults {
         let missing =
             |index| format!("--faults: {index} is not an index of the {} faults", scenario.faults().len());
         let fault = |index: &usize| scenario.faults().get(*index).cloned().ok_or_else(|| missing(*index));
         scenario = scenario.with_faults(indexes.iter().map(fault).collect::<Result<_, _>>()?);
     }
-    scenario.check().map_err(|e| e.to_string())?;
+    scenario.check()?;
     Ok(Some(scenario))
 }
 
@@ -139,7 +146,7 @@ fn run_seeds<S: Scenario>(cli: &Cli) -> bool {
             }
             let seed = u64::from(cli.first) + offset;
             let mut scenario = S::from_seed(seed);
-            scenario.safeguards().disabled.extend(&cli.disable);
+            scenario.safeguards().into_iter().for_each(|all| all.disabled.extend(&cli.disable));
             let outcome = failure::run(&scenario);
             lock(&summary).add(&outcome);
             if let Some(failure) = Failure::of(&outcome) {

@@ -1,6 +1,6 @@
 //! What the command needs from the scenarios and reports of each workload.
 
-use etcd_soak::{Fault, InjectedFault, ScenarioError, Verdict};
+use etcd_soak::{Fault, InjectedFault, Verdict};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
@@ -12,18 +12,40 @@ const CONTEXT: usize = 6;
 
 /// The scenario of a workload.
 pub trait Scenario: Clone + Send + Serialize + DeserializeOwned {
-    type FaultKind: Clone + Debug;
+    /// What a failure is reduced by: a fault, or a step of a walk.
+    type Fault: Clone + Describe;
     /// The flag that selects the workload, with a leading space, unless it is the default.
     const FLAG: &str;
 
     fn from_seed(seed: u64) -> Self;
-    fn safeguards(&mut self) -> &mut Safeguards;
-    fn faults(&self) -> &[Fault<Self::FaultKind>];
-    fn with_faults(&self, faults: Vec<Fault<Self::FaultKind>>) -> Self;
+    /// Returns `None` if they cannot be switched off.
+    fn safeguards(&mut self) -> Option<&mut Safeguards>;
+    fn faults(&self) -> &[Self::Fault];
+    fn with_faults(&self, faults: Vec<Self::Fault>) -> Self;
     /// Describes the cluster in one line.
     fn cluster(&self) -> String;
-    fn check(&self) -> Result<(), ScenarioError>;
-    fn run(&self) -> Result<Report, ScenarioError>;
+    fn check(&self) -> Result<(), String>;
+    fn run(&self) -> Result<Report, String>;
+}
+
+/// Words a fault or a step as one line.
+pub trait Describe {
+    /// `injected` is when and where a fault took effect, if it did.
+    fn describe(&self, injected: Option<&InjectedFault>) -> String;
+}
+
+impl<K: Debug> Describe for Fault<K> {
+    fn describe(&self, injected: Option<&InjectedFault>) -> String {
+        let Some(at) = injected else { return format!("{self:?}") };
+        let members: String = at.members.iter().map(|slot| format!(" m{}", slot + 1)).collect();
+        format!("{}  {:?}{members}", period(at.start, at.end), self.kind)
+    }
+}
+
+impl Describe for page_soak::Step {
+    fn describe(&self, _: Option<&InjectedFault>) -> String {
+        self.to_string()
+    }
 }
 
 /// The report of a run, with its findings as text.
@@ -44,15 +66,15 @@ pub struct Violation {
 }
 
 impl Scenario for etcd_soak::Scenario {
-    type FaultKind = etcd_soak::FaultKind;
+    type Fault = Fault;
     const FLAG: &str = "";
 
     fn from_seed(seed: u64) -> Self {
         etcd_soak::Scenario::from_seed(seed)
     }
 
-    fn safeguards(&mut self) -> &mut Safeguards {
-        &mut self.safeguards
+    fn safeguards(&mut self) -> Option<&mut Safeguards> {
+        Some(&mut self.safeguards)
     }
 
     fn faults(&self) -> &[Fault] {
@@ -67,12 +89,13 @@ impl Scenario for etcd_soak::Scenario {
         format!("{} members, {}", self.members, self.flags)
     }
 
-    fn check(&self) -> Result<(), ScenarioError> {
-        self.validate().map(drop)
+    fn check(&self) -> Result<(), String> {
+        self.validate().map(drop).map_err(|e| e.to_string())
     }
 
-    fn run(&self) -> Result<Report, ScenarioError> {
-        let etcd_soak::Report { verdicts, history, faults, coverage, end, .. } = etcd_soak::run(self)?;
+    fn run(&self) -> Result<Report, String> {
+        let etcd_soak::Report { verdicts, history, faults, coverage, end, .. } =
+            etcd_soak::run(self).map_err(|e| e.to_string())?;
         let line = |op: &etcd_soak::Operation| {
             let (period, client) = (period(op.start, op.end.unwrap_or(end)), op.client);
             let exchange = format!("{} {:?}: {:?}", op.key, op.request, op.outcome);
@@ -92,15 +115,15 @@ impl Scenario for etcd_soak::Scenario {
 }
 
 impl Scenario for kube_soak::Scenario {
-    type FaultKind = kube_soak::FaultKind;
+    type Fault = kube_soak::Fault;
     const FLAG: &str = " --workload kubernetes";
 
     fn from_seed(seed: u64) -> Self {
         kube_soak::Scenario::from_seed(seed)
     }
 
-    fn safeguards(&mut self) -> &mut Safeguards {
-        &mut self.safeguards
+    fn safeguards(&mut self) -> Option<&mut Safeguards> {
+        Some(&mut self.safeguards)
     }
 
     fn faults(&self) -> &[kube_soak::Fault] {
@@ -117,13 +140,14 @@ impl Scenario for kube_soak::Scenario {
         format!("{api_servers} API servers with {provider:?}{reload}, {members} members, {flags}")
     }
 
-    fn check(&self) -> Result<(), ScenarioError> {
-        self.validate().map(drop)
+    fn check(&self) -> Result<(), String> {
+        self.validate().map(drop).map_err(|e| e.to_string())
     }
 
-    fn run(&self) -> Result<Report, ScenarioError> {
+    fn run(&self) -> Result<Report, String> {
         use kube_soak::{Guarantee, Operation};
-        let kube_soak::Report { verdicts, history, faults, coverage, end } = kube_soak::run(self)?;
+        let kube_soak::Report { verdicts, history, faults, coverage, end } =
+            kube_soak::run(self).map_err(|e| e.to_string())?;
         let line = |op: &Operation| {
             let (period, Operation { client, server, name, .. }) =
                 (period(op.start, op.end.unwrap_or(end)), op);
@@ -148,6 +172,46 @@ impl Scenario for kube_soak::Scenario {
             coverage: coverage.into_iter().map(|(reached, count)| (reached.description(), count)).collect(),
             operations: history.len(),
         })
+    }
+}
+
+impl Scenario for page_soak::Scenario {
+    type Fault = page_soak::Step;
+    const FLAG: &str = " --workload page";
+
+    fn from_seed(seed: u64) -> Self {
+        page_soak::Scenario::from_seed(seed)
+    }
+
+    fn safeguards(&mut self) -> Option<&mut Safeguards> {
+        None
+    }
+
+    fn faults(&self) -> &[page_soak::Step] {
+        &self.steps
+    }
+
+    fn with_faults(&self, steps: Vec<page_soak::Step>) -> Self {
+        Self { steps, config: self.config.clone() }
+    }
+
+    fn cluster(&self) -> String {
+        page_soak::Scenario::cluster(self)
+    }
+
+    fn check(&self) -> Result<(), String> {
+        page_soak::run(&self.with_faults(Vec::new())).map(drop)
+    }
+
+    fn run(&self) -> Result<Report, String> {
+        let page_soak::Report { steps, violation, reached, predictions } = page_soak::run(self)?;
+        let verdict = violation.map_or(("Views".to_owned(), Verdict::Passed), |violation| {
+            let message = format!("after step {steps}: {}", violation.message);
+            (violation.subject.to_owned(), Verdict::Violated(Violation { message, operations: Vec::new() }))
+        });
+        let states = page_soak::Reached::ALL.map(|state| state.description).into_iter().zip(reached);
+        let coverage = states.chain([("advice that was followed", predictions)]).collect();
+        Ok(Report { verdicts: vec![verdict], faults: Vec::new(), coverage, operations: steps })
     }
 }
 
@@ -179,6 +243,6 @@ fn context<T>(
 }
 
 /// Formats two times, given in nanoseconds.
-pub fn period(start: u64, end: u64) -> String {
+fn period(start: u64, end: u64) -> String {
     format!("{:8.4} s to {:8.4} s", start as f64 / 1e9, end as f64 / 1e9)
 }

@@ -1,0 +1,164 @@
+//! Follows the page's advice, and compares what happens with what it predicted.
+
+use crate::Advice;
+use crate::page::Page;
+use explain_check::Screens;
+use page_state::views::raft::faults::{Action, restart_members};
+use protocol::query::encryption::{ActionState, Encryption, Rotation, SECRET, StoredState, count};
+use protocol::query::network::Outlook;
+use protocol::query::{
+    CacheQuery, ClusterQuery, DatabaseQuery, EncryptionQuery, OutageCause, ProcessState, Startup,
+};
+use protocol::{Fault, Input};
+
+/// Several election timeouts, in milliseconds.
+const SETTLE: u64 = 8000;
+/// The time that an API server takes to restart, in milliseconds.
+pub const RESTART: u64 = 3000;
+
+/// `None` if the page made no prediction. The error says how it was wrong.
+type Verdict = Option<Result<(), String>>;
+
+fn expect(holds: bool, otherwise: String) -> Verdict {
+    Some(if holds { Ok(()) } else { Err(otherwise) })
+}
+
+/// Follows one piece of advice, if the `screens` give it.
+pub fn follow(page: &mut Page, screens: &Screens, advice: &Advice) -> Verdict {
+    let (cluster, network) = (&screens.cluster, screens.network());
+    match advice {
+        Advice::Member(action, name) => {
+            let m = cluster
+                .members
+                .iter()
+                .find(|m| m.name == *name && Action::available(network, m).contains(action))?;
+            if *action == Action::Lead {
+                network.leader_of(m)?;
+            }
+            let faults = action.faults(network, m);
+            page.inject(faults.clone());
+            match action {
+                Action::Restart if m.startup != Startup::Possible => None,
+                Action::Lead => {
+                    page.wait(1000);
+                    let leader = page.get(ClusterQuery {}).leader().map(|leader| leader.name.clone());
+                    expect(
+                        leader.as_ref() == Some(name),
+                        format!("{name} was to take over, but {leader:?} leads"),
+                    )
+                }
+                _ => outlook(page, screens, &faults),
+            }
+        }
+        Advice::RaftAnswer => outlook(page, screens, &[]),
+        Advice::Rotate(step) => rotate(page, &screens.encryption, *step),
+        Advice::Maintain => maintain(page),
+        Advice::RestartMembers => {
+            let faults = Some(restart_members(cluster))
+                .filter(|all| !all.is_empty() && cluster.source.copy().is_none())?;
+            page.inject(faults);
+            page.wait(RESTART);
+            expect(
+                page.get(ClusterQuery {}).source.copy().is_some(),
+                "no member runs after the restart".into(),
+            )
+        }
+        Advice::OtherEndpoint => {
+            let m = network.other_endpoint()?;
+            expect(commits(page, &m.client_url), format!("the suggested {} does not serve", m.name))
+        }
+        Advice::RestartAfterRestore => {
+            cluster
+                .outages
+                .iter()
+                .find(|outage| matches!(outage.cause, OutageCause::MissedRestore { .. }))?;
+            page.command("pkill 'kube-|kubelet'; sleep 8", 10);
+            let cache =
+                page.query(CacheQuery { name: "configmaps".into() }).ok().filter(|cache| cache.ready)?;
+            expect(cache.differing? == 0, "the cache still differs from etcd".into())
+        }
+    }
+}
+
+/// Reports whether a member commits and applies an entry. A delete works even while the database is full.
+fn commits(page: &mut Page, url: &str) -> bool {
+    page.succeeds(&format!("etcdctl del /probe --command-timeout 2s --endpoints {url}"))
+}
+
+/// Compares the outlook after `faults`, which have been injected, with a write to the leader some time later.
+fn outlook(page: &mut Page, screens: &Screens, faults: &[Fault]) -> Verdict {
+    let network = screens.network();
+    let predicted = network.outlook_after(faults);
+    page.wait(SETTLE);
+    let after = page.get(ClusterQuery {});
+    // A prediction holds if nothing else changes, but a change of the members may have been under way.
+    let has_same_voters = after.voters().map(|m| m.id).eq(screens.cluster.voters().map(|m| m.id));
+    if !has_same_voters
+        || !after.separate_clusters().is_empty()
+        || !screens.cluster.separate_clusters().is_empty()
+    {
+        return None;
+    }
+    let is_paused =
+        |name: &str| after.processes.iter().any(|p| p.name == name && p.state == ProcessState::Paused);
+    let leader = after.leader().filter(|leader| !is_paused(&leader.name));
+    let (name, committed) = (leader.map(|m| &m.name), leader.is_some_and(|m| commits(page, &m.client_url)));
+    let holds = match &predicted {
+        Outlook::Commits { leader, .. } => committed && name == Some(leader),
+        Outlook::Held { leader } => !committed && name == Some(leader),
+        Outlook::Election => committed || name.is_some() && !screens.holds.is_empty(),
+        Outlook::NoQuorum => !committed,
+    };
+    expect(
+        holds,
+        format!("predicted {predicted:?}, but {name:?} leads, and a write is committed: {committed}"),
+    )
+}
+
+/// Fills in the secret of a new key.
+pub fn with_secret(page: &Page, config: &str) -> String {
+    // 43 characters of base64 are 32 bytes.
+    config.replace(SECRET, &format!("{:042}A=", page.session.progress().event))
+}
+
+fn rotate(page: &mut Page, before: &Encryption, kind: Rotation) -> Verdict {
+    let unreadable =
+        |e: &Encryption| Some(count(e.stored.as_ref()?, |group| group.state == StoredState::Unreadable));
+    let step = before.rotation.iter().find(|step| step.kind == kind)?;
+    let secret_of = |config: &str| with_secret(page, config);
+    let available = step.actions.iter().filter(|action| action.state == ActionState::Available);
+    let actions: Vec<_> = available.map(|action| (action.server, secret_of(&action.config))).collect();
+    actions.iter().find(|(server, _)| *server == 0)?;
+    for (server, config) in actions {
+        match kind {
+            Rotation::Rewrite => page.command("kubectl annotate configmaps,pods,secrets --all --all-namespaces --overwrite rewritten=$(date +%s)", 20),
+            _ => page.input(Input::Encryption { config: Some(config), server: Some(server) }),
+        }
+    }
+    page.wait(RESTART);
+    let lost = unreadable(&page.get(EncryptionQuery { draft: None }))?.saturating_sub(unreadable(before)?);
+    let predicted = if kind == Rotation::Remove { step.values? } else { 0 };
+    // The prediction includes values that are already damaged, and the kubelet can replace one in the meantime.
+    let is_exact = unreadable(before) == Some(0) && !page.session.world().config().controllers;
+    expect(
+        lost == predicted || lost < predicted && !is_exact,
+        format!("{predicted} values were to become unreadable, but {lost} did"),
+    )
+}
+
+fn maintain(page: &mut Page) -> Verdict {
+    page.wait(200);
+    let before = page.query(DatabaseQuery { member: 0 }).ok()?;
+    let (revision, url) = (before.revision, &before.owner.as_ref()?.client_url);
+    page.succeeds(&format!(
+        "etcdctl compaction {revision} --physical --endpoints {url} && etcdctl defrag --endpoints {url}"
+    ))
+    .then_some(())?;
+    let after = page.query(DatabaseQuery { member: 0 }).ok().filter(|after| after.revision == revision)?;
+    let (predicted, size) = (before.after_both.size, after.file.size);
+    // A commit after the defragmentation copies a few pages.
+    expect(
+        size.abs_diff(predicted) <= 4 * u64::from(after.page_size),
+        format!("the file was to have {predicted} bytes, but has {size}"),
+    )
+}

@@ -1,0 +1,258 @@
+//! Draws a scenario from a seed.
+//!
+//! Independent faults would leave the cluster dead for most of a walk. So steps come in episodes: break something, use
+//! the cluster, and usually repair it.
+
+use crate::{Advice, Scenario, Step, scripts};
+use page_state::views::raft::faults::Action;
+use protocol::query::encryption::Rotation;
+use protocol::{Config, Fault, Profile};
+use sim::Rng;
+
+const STEPS: usize = 40;
+
+const ETCD_COMMANDS: [&str; 6] = [
+    "etcdctl put /NAME NUMBER",
+    "etcdctl put /once/NUMBER yes",
+    "etcdctl put /NAME NUMBER --endpoints https://etcdMEMBER:2379",
+    "etcdctl del /NAME",
+    "etcdctl get /NAME --endpoints https://etcdMEMBER:2379",
+    "etcdctl lease grant 600",
+];
+
+const KUBECTL_COMMANDS: [&str; 14] = [
+    "kubectl create configmap NAME --from-literal=n=NUMBER",
+    "kubectl create configmap once-NUMBER",
+    "kubectl create secret generic NAME --from-literal=n=NUMBER",
+    "kubectl label --overwrite configmap NAME n=NUMBER",
+    "kubectl delete configmap NAME --wait=false",
+    "kubectl delete secret NAME --wait=false",
+    "kubectl create configmap Invalid_",
+    "kubectl create secret generic dry --dry-run=server",
+    "kubectl run NAME --image=nginx",
+    "kubectl get secrets",
+    "kubectl get configmaps",
+    "kubectl get secret NAME",
+    "kubectl get --raw '/api/v1/secrets?resourceVersion=99999999'",
+    "kubectl get --raw '/api/v1/configmaps?resourceVersion=9&resourceVersionMatch=Exact'",
+];
+
+impl Scenario {
+    /// Draws a cluster and at least 40 steps.
+    pub fn from_seed(seed: u64) -> Scenario {
+        let config = Config { seed, profile: Profile::Kubeadm, ..Config::default() };
+        let mut g = Generator { rng: Rng::new(seed, "page walk"), config, steps: Vec::new() };
+        g.cluster();
+        while g.steps.len() < STEPS {
+            g.episode();
+        }
+        Scenario { config: g.config, steps: g.steps }
+    }
+}
+
+struct Generator {
+    rng: Rng,
+    config: Config,
+    steps: Vec<Step>,
+}
+
+impl Generator {
+    fn pick<T: Clone>(&self, options: &[T]) -> T {
+        options[self.rng.below(options.len() as u64) as usize].clone()
+    }
+
+    fn percent(&self, chance: u32) -> bool {
+        self.rng.chance(chance * 10_000)
+    }
+
+    fn number(&self) -> u8 {
+        1 + self.rng.below(self.config.members.into()) as u8
+    }
+
+    fn member(&self) -> String {
+        format!("m{}", self.number())
+    }
+
+    fn run(&mut self, line: impl Into<String>) {
+        self.steps.push(Step::Command(line.into(), 12));
+    }
+
+    fn follow(&mut self, advice: Advice) {
+        self.steps.push(Step::Follow(advice));
+    }
+
+    fn fault(&mut self, fault: Fault) {
+        self.steps.push(Step::Fault(fault));
+    }
+
+    fn cluster(&mut self) {
+        self.config.members = self.pick(&[1, 3, 3, 3, 5]);
+        self.config.kube = self.percent(75);
+        self.config.apiservers =
+            if self.config.kube && self.config.members > 1 && self.percent(15) { 2 } else { 1 };
+        self.config.controllers = self.percent(25);
+        self.config.nodes = self.config.controllers.into();
+        if self.percent(40) {
+            self.config.etcd_flags = "--quota-backend-bytes=1200000".into();
+        }
+        if self.config.kube {
+            self.run("kubectl create configmap a; kubectl create secret generic a");
+        }
+    }
+
+    fn command(&self) -> String {
+        let template = if self.config.kube && self.percent(65) {
+            self.pick(&KUBECTL_COMMANDS)
+        } else {
+            self.pick(&ETCD_COMMANDS)
+        };
+        let named =
+            template.replace("NAME", self.pick(&["a", "b"])).replace("MEMBER", &self.number().to_string());
+        named.replace("NUMBER", &self.steps.len().to_string())
+    }
+
+    /// Adds one or two commands or waits.
+    fn activity(&mut self) {
+        for _ in 0..=self.rng.below(2) {
+            self.steps.push(match self.rng.below(10) {
+                0 => Step::Wait(self.pick(&[50, 1500, 6000, 30_000])),
+                1 => Step::Follow(self.pick(&[Advice::RaftAnswer, Advice::OtherEndpoint])),
+                _ => Step::Command(self.command(), self.pick(&[1, 8, 8, 8, 65])),
+            });
+        }
+    }
+
+    fn episode(&mut self) {
+        match self.rng.below(20) {
+            0..8 => self.outage(),
+            8..11 => self.membership(),
+            11..13 => self.restore(),
+            13..15 => self.maintenance(),
+            15..19 if self.config.kube => self.encryption(),
+            _ => {}
+        }
+        self.activity();
+    }
+
+    fn outage(&mut self) {
+        use Action::*;
+        for _ in 0..=self.rng.below(3) {
+            if self.percent(30) {
+                self.steps.push(Step::StepThrough(self.command(), 1 + self.rng.below(self.pick(&[8, 24]))));
+            }
+            let (from, to) = (self.member(), self.member());
+            match self.rng.below(14) {
+                0 | 1 => self.total_outage(),
+                2 => self.fault(Fault::StopHost { host: format!("cp{}", self.number()) }),
+                3 if from != to => self.fault(Fault::Cut { from, to, both: self.percent(50) }),
+                4 if from != to => self.fault(Fault::HoldMessages { from, to, kind: "MsgApp".into() }),
+                5 if self.config.kube => self.fault(Fault::Crash { process: "kube-apiserver".into() }),
+                6 | 9 => self.isolate_and_write(self.pick(&[1, self.number()])),
+                7 | 8 => self.fault(Fault::Crash { process: from }),
+                _ => self.follow(Advice::Member(
+                    self.pick(&[Isolate, Isolate, Crash, Crash, Pause, Lead, Restart, Reconnect, Resume]),
+                    from,
+                )),
+            }
+            self.activity();
+        }
+        if self.percent(85) {
+            self.steps.push(Step::Recover);
+        }
+    }
+
+    /// A leader that is cut off still appends the write.
+    fn isolate_and_write(&mut self, number: u8) {
+        let member = &format!("m{number}");
+        for to in (1..=self.config.members).map(|n| format!("m{n}")).filter(|other| other != member) {
+            self.fault(Fault::Cut { from: member.into(), to, both: true });
+        }
+        self.run(format!("etcdctl put /a isolated --endpoints https://etcd{number}:2379"));
+    }
+
+    fn total_outage(&mut self) {
+        for n in 1..=self.config.members {
+            self.fault(Fault::Crash { process: format!("m{n}") });
+        }
+        self.activity();
+        self.follow(self.pick(&[Advice::RestartMembers, Advice::Member(Action::Restart, self.member())]));
+    }
+
+    fn membership(&mut self) {
+        // etcd counts a peer as healthy only after five seconds.
+        self.steps.push(Step::Wait(6000));
+        match self.rng.below(8) {
+            0 | 1 => self.run(scripts::ADD_LEARNER),
+            2 if self.config.members > 1 => self.run(scripts::ADD_VOTER),
+            3 | 4 => {
+                let (member, directory) = (self.number(), format!("new{}", self.steps.len()));
+                self.run(if self.percent(40) {
+                    scripts::stop(member)
+                } else {
+                    scripts::replace(member, &directory)
+                });
+                self.activity();
+                self.run(scripts::start_all());
+            }
+            _ => self.run(scripts::remove(&format!(", {},", self.member()))),
+        }
+    }
+
+    fn restore(&mut self) {
+        self.run(scripts::BACK_UP);
+        self.activity();
+        let (token, bump) = (format!("restored{}", self.steps.len()), self.percent(40));
+        self.steps.push(Step::Restore(match self.rng.below(6) {
+            0 => scripts::force_new_cluster(),
+            1 => scripts::restore(1, &token, bump),
+            _ => scripts::restore(self.config.members, &token, bump),
+        }));
+        self.activity();
+        self.follow(Advice::RestartAfterRestore);
+    }
+
+    fn maintenance(&mut self) {
+        let has_quota = !self.config.etcd_flags.is_empty();
+        if has_quota {
+            self.run(scripts::FILL);
+            self.activity();
+        }
+        self.follow(Advice::Maintain);
+        if has_quota {
+            self.run("etcdctl defrag --cluster; etcdctl alarm disarm");
+        }
+    }
+
+    fn encryption(&mut self) {
+        let uses_kms = self.percent(30);
+        self.steps.push(if uses_kms { Step::EnableKms } else { Step::Encrypt });
+        self.run(format!(
+            "kubectl create secret generic b; kubectl label --overwrite secrets --all n={}",
+            self.steps.len()
+        ));
+        match self.rng.below(3) {
+            0 => {
+                self.steps.push(Step::Tamper(format!("/registry/secrets/default/{}", self.pick(&["a", "b"]))))
+            }
+            1 if uses_kms => {
+                self.run("kms-plugin rotate; kms-plugin destroy key-1; pkill kube-apiserver; sleep 4")
+            }
+            _ if uses_kms => {
+                self.run("kms-plugin stop");
+                self.steps.push(Step::Wait(self.pick(&[1000, 270_000])));
+                self.run("kubectl create secret generic unencrypted");
+            }
+            _ => {
+                [Rotation::Rewrite, Rotation::Add, Rotation::Promote]
+                    .into_iter()
+                    .for_each(|step| self.follow(Advice::Rotate(step)));
+                match self.rng.below(3) {
+                    0 => self.follow(Advice::Rotate(Rotation::Rewrite)),
+                    1 => self.total_outage(),
+                    _ => {}
+                }
+                self.follow(Advice::Rotate(Rotation::Remove));
+            }
+        }
+    }
+}

@@ -1,0 +1,26 @@
+//! Random walks through what a person can do in the page, without a browser.
+//!
+//! ```text
+//!   seed ─▶ Scenario: a cluster and about 40 steps
+//!             each step ─▶ Page: inputs and virtual time ─▶ every view's queries ─▶ explain-check
+//!                 └─ a step that follows the page's advice also compares the result with the prediction
+//! ```
+//!
+//! `cargo xtask soak --workload page` runs many seeds, and reduces a failure to a few steps.
+
+#![warn(missing_docs)]
+
+mod advice;
+mod coverage;
+mod generate;
+mod page;
+mod run;
+mod scenario;
+mod scripts;
+
+pub use coverage::Reached;
+pub use run::{Report, Violation, run};
+pub use scenario::{Advice, Scenario, Step};
+
+#[cfg(test)]
+mod tests;
