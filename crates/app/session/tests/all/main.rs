@@ -1,6 +1,7 @@
 //! Drives sessions through the protocol, as the page does.
 
 mod apiservers;
+mod broken_cluster;
 mod changes;
 mod common;
 mod database;

@@ -1,0 +1,188 @@
+//! What the views say while the cluster is broken. The random walks check many more states, but not the words.
+
+use crate::common::Page;
+use crate::operations::{procedure, run};
+use i18n::view_answer::{self, AnswerLine};
+use i18n::{Lang, T};
+use protocol::explanation::{Explanation, Outcome};
+use protocol::query::cache::Refusal;
+use protocol::query::encryption::StoredState;
+use protocol::query::network::Network;
+use protocol::query::replication::WriteState;
+use protocol::query::*;
+use protocol::{Config, Fault, Input, Profile, Tamper};
+use trace::{Phase, Stage};
+
+const EN: T = T(Lang::En);
+
+fn etcd(members: u8) -> Page {
+    Page::new(Config { kube: false, members, profile: Profile::Kubeadm, ..Config::default() }, 1)
+}
+
+fn crash(page: &mut Page, names: &[&str]) {
+    names.iter().for_each(|name| page.fault(Fault::Crash { process: (*name).into() }));
+}
+
+fn text(line: AnswerLine) -> String {
+    EN.join(&[&line.lead, &line.rest])
+}
+
+fn doubt(page: &mut Page) -> Option<String> {
+    view_answer::doubt(EN, &page.query(ClusterQuery {}).source).map(text)
+}
+
+fn raft_answer(page: &mut Page) -> String {
+    text(view_answer::raft(EN, Network { cluster: &page.query(ClusterQuery {}), holds: &[] }))
+}
+
+/// Runs a command, and returns its main request.
+fn request(page: &mut Page, line: &str) -> Option<u64> {
+    page.enter(1, line);
+    page.query(NowQuery {}).typed
+}
+
+fn value(source: Source) -> ValueQuery {
+    ValueQuery { source, at: 0, len: 4096 }
+}
+
+fn stored(key: &str) -> ValueQuery {
+    value(Source::Stored { key: key.into(), revision: None })
+}
+
+fn write_state(page: &mut Page) -> WriteState {
+    page.query(ReplicationQuery {}).write.unwrap().state
+}
+
+#[test]
+fn one_member_is_not_the_cluster_and_none_is_not_an_empty_one() {
+    let page = &mut etcd(3);
+    for to in ["m1", "m2"] {
+        page.fault(Fault::Cut { from: "m3".into(), to: to.into(), both: true });
+    }
+    assert_eq!(page.enter(1, "sleep 5; etcdctl put /acked yes"), "OK\n");
+    assert_eq!(doubt(page), None);
+    crash(page, &["m1", "m2"]);
+    assert_eq!(
+        doubt(page).unwrap(),
+        "This is m3's copy, at revision 1, and may be out of date. m3 has no working leader."
+    );
+    crash(page, &["m3"]);
+    assert_eq!(doubt(page).unwrap(), "Unknown: no etcd member is running. The data is still on their disks.");
+    assert_eq!(page.try_query(stored("/acked")), Err(Missing::Unavailable));
+    assert_eq!(page.try_query(KeyQuery { key: "/acked".into() }), Err(Missing::Unavailable));
+    page.enter(1, "rm -rf /var/lib/etcd*");
+    assert_eq!(doubt(page).unwrap(), "Unknown: no etcd member is running.");
+}
+
+#[test]
+fn removed_members_and_learners_have_no_vote() {
+    let page = &mut etcd(5);
+    run(
+        page,
+        "for m in m4 m5; do sleep 6; etcdctl member remove $(etcdctl member list | grep $m, | cut -d, -f1); done",
+    );
+    run(page, "sleep 6; etcdctl member add n --learner --peer-urls https://etcd8:2380; sleep 1");
+    crash(page, &["m3"]);
+    page.pass(5);
+    assert_eq!(
+        raft_answer(page),
+        "3 voters; a quorum is 2. 2 are running, so the next failure stops writes."
+    );
+    crash(page, &["m1", "m2"]);
+    assert_eq!(raft_answer(page), "3 voters; a quorum is 2. 0 are running, so no write can be committed.");
+    let standings: Vec<_> = page.query(ClusterQuery {}).members.iter().map(|m| m.standing).collect();
+    assert_eq!(standings[2..], [Standing::Voter, Standing::Removed, Standing::Removed, Standing::Learner]);
+}
+
+#[test]
+fn a_restore_discards_only_the_writes_after_its_snapshot() {
+    let bumped = procedure("Restore one member");
+    for restore in [bumped, &bumped.replace("--bump-revision 1000000000 --mark-compacted", "")] {
+        let page = &mut etcd(1);
+        let overwritten = request(page, "etcdctl put a 1");
+        page.enter(1, "etcdctl put a 2; etcdctl snapshot save backup.db");
+        let lost = request(page, "etcdctl put b 1");
+        assert!(matches!(page.path(lost).explanation.outcome, Outcome::Stored { revision: 4, .. }));
+        run(page, restore);
+        assert_eq!(write_state(page), WriteState::Discarded);
+        // Another write takes its revision, and is compacted.
+        page.enter(1, "etcdctl put c 1; etcdctl put c 2; etcdctl compact 5 --physical");
+        assert_eq!(page.path(lost).explanation.outcome, Outcome::Discarded { revision: 4, failure: None });
+        assert_eq!(page.query(value(Source::Request { trace: lost, span: None })).row, None);
+        assert!(matches!(page.path(overwritten).explanation.outcome, Outcome::Stored { revision: 2, .. }));
+    }
+}
+
+#[test]
+fn only_a_row_is_called_stored() {
+    let page = &mut Page::bare(1, 1);
+    let bytes = |page: &mut Page, trace| page.query(value(Source::Request { trace, span: None }));
+    let created = request(page, "kubectl create secret generic a --from-literal=password=hunter2; sleep 1");
+    let first = bytes(page, created);
+    assert_eq!(
+        view_answer::decoded(EN, &first).unwrap(),
+        "Decoded. etcd stores the Secret's data as raw bytes, not as base64."
+    );
+    let refused = request(page, "kubectl create secret generic a");
+    assert_eq!(bytes(page, refused).row, None);
+
+    let deleted = request(page, "kubectl delete secret a --wait=false; sleep 1");
+    let tombstone = bytes(page, deleted);
+    assert_eq!(tombstone.row, Some(StoredRow::Tombstone { previous: first.revision }));
+    assert_eq!(tombstone.layers.iter().map(|layer| &layer.name).collect::<Vec<_>>(), ["mvccpb.KeyValue"]);
+    // The commit of the tombstone has copied the page.
+    assert_ne!(bytes(page, created).placement.unwrap().row.page, first.placement.unwrap().row.page);
+
+    assert_eq!(write_state(page), WriteState::Committed);
+    page.enter(1, "kubectl create secret generic Invalid_");
+    assert_eq!(write_state(page), WriteState::NotProposed);
+}
+
+#[test]
+fn reads_that_time_out_are_told_apart() {
+    let page = &mut Page::bare(1, 1);
+    page.input(Input::Hold { trace: None, stage: Stage::Reflector, process: None });
+    let fallback = request(page, "kubectl create configmap a; kubectl get configmaps");
+    let e: Explanation = page.path(fallback).explanation;
+    let cache = e.phases.iter().find(|report| report.phase == Phase::Cache).unwrap();
+    assert!(i18n::answer::phase(EN, &e, cache).lead.starts_with("The read waited for the cache"));
+    assert_eq!(page.query(CacheQuery { name: "configmaps".into() }).differing, Some(1));
+
+    let failure = |page: &mut Page, line| {
+        let trace = request(page, line);
+        let reads = page.query(CacheQuery { name: "pods".into() }).reads;
+        reads.iter().find(|read| Some(read.trace) == trace).map(|read| (read.code, read.refusal)).unwrap()
+    };
+    assert_eq!(
+        failure(page, "kubectl get --raw /api/v1/pods?resourceVersion=9999"),
+        (504, Some(Refusal::NotReached(9999)))
+    );
+    crash(page, &["m2", "m3"]);
+    assert_eq!(failure(page, "kubectl get pods"), (504, Some(Refusal::NoQuorum)));
+}
+
+#[test]
+fn another_endpoint_is_suggested_only_with_a_quorum() {
+    let page = &mut etcd(3);
+    let mut after_crash = |name| {
+        crash(page, &[name]);
+        page.pass(5);
+        Network { cluster: &page.query(ClusterQuery {}), holds: &[] }.other_endpoint().map(|m| m.name.clone())
+    };
+    assert_eq!(after_crash("m1").unwrap(), "m2");
+    assert_eq!(after_crash("m3"), None);
+}
+
+#[test]
+fn a_damaged_value_is_counted_apart_from_its_neighbours() {
+    let page = &mut Page::bare(1, 1);
+    let config = include_str!("../../../../../static/manifests/encryption.yaml").replace("aescbc", "aesgcm");
+    page.input(Input::Encryption { config: Some(config), server: None });
+    page.enter(1, "sleep 5; for name in a b c; do kubectl create secret generic $name; done");
+    page.input(Input::Tamper(Tamper::Flip { key: "/registry/secrets/default/b".into(), offset: 60 }));
+    page.pass(1);
+    let groups = page.query(EncryptionQuery { draft: None }).stored.unwrap();
+    let secrets: Vec<_> =
+        groups.iter().filter(|g| g.resource == "secrets").map(|g| (g.state, g.count)).collect();
+    assert_eq!(secrets, [(StoredState::Current, 2), (StoredState::Unreadable, 1)]);
+}
