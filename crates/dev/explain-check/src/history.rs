@@ -10,11 +10,20 @@ use std::collections::BTreeMap;
 /// One revision in one member's store.
 pub struct Write {
     pub member: String,
+    /// How often the member had started. Each start copies all rows again, which can be those of another history.
+    pub starts: u32,
     pub cluster_id: u64,
     pub revision: i64,
     pub rows: Vec<Row>,
     /// The span that the members attributed it to.
     pub cause: Option<Ctx>,
+}
+
+impl Write {
+    /// Reports whether both are from one member, without a restart in between.
+    pub fn shares_store(&self, other: &Write) -> bool {
+        self.member == other.member && self.starts == other.starts
+    }
 }
 
 #[derive(Default)]
@@ -28,8 +37,8 @@ pub struct History {
     pub unattributed: Vec<String>,
     /// The newest of those revisions.
     newest: i64,
-    /// Each member's revision and applied index.
-    copied: Vec<(i64, u64)>,
+    /// Each member's number of starts, revision and applied index.
+    copied: Vec<(u32, i64, u64)>,
     /// The number of stages that all requests had passed at the last observation.
     completions: u64,
 }
@@ -53,13 +62,13 @@ impl History {
     pub fn copy(&mut self, context: Context) {
         let (etcd, is_first, known) = (context.etcd, self.copied.is_empty(), self.writes.len());
         let mut restarted = Vec::new();
-        self.copied.resize(etcd.len(), (0, 0));
-        for (slot, (revision, index)) in self.copied.iter_mut().enumerate() {
-            let Some(applied) = etcd.applied(slot) else {
-                // It may restart from other data.
-                (*revision, *index) = (0, 0);
-                continue;
-            };
+        self.copied.resize(etcd.len(), (0, 0, 0));
+        for (slot, (starts, revision, index)) in self.copied.iter_mut().enumerate() {
+            let Some(applied) = etcd.applied(slot) else { continue };
+            // It may have restarted from other data, even between two observations.
+            if *starts != etcd.process(slot).starts() {
+                (*starts, *revision, *index) = (etcd.process(slot).starts(), 0, 0);
+            }
             for entry in (*index + 1..=applied).filter_map(|index| etcd.log_entry(slot, index)) {
                 self.entries
                     .entry(entry.index)
@@ -75,6 +84,7 @@ impl History {
                     let rows: Vec<_> = store.rows_from(Revision::new(*revision + 1, 0)).collect();
                     self.writes.extend(rows.chunk_by(|a, b| a.0.main == b.0.main).map(|rows| Write {
                         member: etcd.process(slot).name().to_owned(),
+                        starts: *starts,
                         cluster_id: etcd.cluster_id(slot),
                         revision: rows[0].0.main,
                         rows: rows.iter().map(|(_, row)| (*row).clone()).collect(),
@@ -101,8 +111,7 @@ impl History {
     /// Returns the row of `key` that was the newest before a write.
     pub fn previous(&self, before: &Write, key: &[u8]) -> Option<&Row> {
         let earlier = self.writes.iter().take_while(|write| !std::ptr::eq(*write, before));
-        let own =
-            earlier.filter(|write| (&write.member, write.cluster_id) == (&before.member, before.cluster_id));
+        let own = earlier.filter(|write| write.shares_store(before));
         let rows = own.flat_map(|write| &write.rows);
         rows.filter(|row| row.kv.key == key).last()
     }

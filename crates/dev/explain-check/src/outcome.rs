@@ -184,12 +184,22 @@ fn read(case: &Case, count: Option<usize>, source: &Source, revision: i64) -> Ve
     } else if let Some((version, key)) = version.zip(case.t.spans_of(Stage::Route).next_back()) {
         let key = key.attributes.key().unwrap_or_default().as_bytes();
         let has_key = |write: &&Write| write.rows.iter().any(|row| row.kv.key == key);
-        // A restore replaces the later revisions, so only those before the read's own count.
-        let mut later =
-            case.history.writes.iter().filter(has_key).skip_while(|write| write.revision != version);
-        let next = later.find(|write| write.revision > version).map_or(i64::MAX, |write| write.revision);
+        // A restore replaces the later revisions, so one of the stores that had both revisions must agree.
+        let writes: Vec<_> = case.history.writes.iter().filter(has_key).collect();
+        let next = |own: &&Write| {
+            let later = writes.iter().find(|write| write.shares_store(own) && write.revision > version);
+            later.map_or(i64::MAX, |write| write.revision)
+        };
+        let reaches = |own: &Write| {
+            case.history
+                .writes
+                .iter()
+                .rev()
+                .any(|write| write.shares_store(own) && write.revision >= revision)
+        };
+        let next = writes.iter().filter(|write| write.revision == version && reaches(write)).map(next).max();
         ensure!(
-            (version..next).contains(&revision),
+            (version..next.unwrap_or(i64::MAX)).contains(&revision),
             "the object of revision {version} is not that at {revision}"
         );
     }
