@@ -44,6 +44,11 @@ impl Grid {
     }
 }
 
+/// Fits a column to the `available` px, but never makes it narrower than a revision of this many digits.
+fn column_width(available: i32, digits: i32) -> i32 {
+    available.min(MAX_COLUMN).max(digits.max(3) * 7 + 3)
+}
+
 #[component(Diagram)]
 pub fn diagram(Props { ui, changes, width }: &Props) -> Html {
     let selected = changes.detail.as_ref().map(|detail| detail.write.id);
@@ -52,10 +57,7 @@ pub fn diagram(Props { ui, changes, width }: &Props) -> Html {
     let count = changes.columns.len() as i32;
     // The labels take the width that a few columns leave, so that a whole key fits.
     let labels = LABELS.max(width / 5).max((width - MARGIN - count * MAX_COLUMN).min(width / 3));
-    let grid = Grid {
-        labels,
-        column: ((width - labels - MARGIN) / count.max(1)).clamp(digits.max(3) * 7 + 3, MAX_COLUMN),
-    };
+    let grid = Grid { labels, column: column_width((width - labels - MARGIN) / count.max(1), digits) };
     let current = changes.marks.iter().find(|mark| Some(mark.write.id) == selected).map(|mark| mark.column);
     let centres: Vec<_> = changes.marks.iter().map(|mark| grid.centre(mark)).collect();
     let style = format!(
@@ -168,5 +170,16 @@ pub fn fold_button(ui: &Ui, folded: &Folded) -> Html {
             <span aria-hidden="true">{ if folded.is_open { "▾ " } else { "▸ " } }</span>
             { i18n::changes::fold(ui.t, folded.fold, folded.count) }
         </button>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_bumped_revision_widens_its_column() {
+        assert_eq!(
+            [(10, 3), (500, 3), (500, 10)].map(|(px, digits)| super::column_width(px, digits)),
+            [24, 64, 73]
+        );
     }
 }
