@@ -65,7 +65,10 @@ impl World {
         let Membership { mut members, removed, .. } = known.unwrap_or_default();
         let slots = self.slots();
         let mut entries = Vec::new();
-        for slot in self.member_indexes().into_iter().map(|index| &slots[index]) {
+        let guests = &slots[self.etcd().len()..];
+        for own in self.member_indexes().into_iter().map(|index| &slots[index]) {
+            // Someone may have started the member by hand instead.
+            let slot = guests.iter().find(|guest| guest.ids() == own.ids()).unwrap_or(own);
             let (name, (cluster_id, id)) = (slot.name(), slot.ids());
             let belongs = source.as_ref().is_some_and(|source| {
                 source.ids().0 == cluster_id && (source.ids().1 != id || source.name() == name)
@@ -83,7 +86,7 @@ impl World {
             entries.push(RosterEntry { name, id, standing, slot: Some(slot.clone()) });
         }
         for member in members.values() {
-            let slot = slots[self.etcd().len()..].iter().find(|slot| slot.ids().1 == member.id).cloned();
+            let slot = guests.iter().find(|slot| slot.ids().1 == member.id).cloned();
             let is_taken = entries.iter().any(|entry| entry.name == member.name);
             let name = match &slot {
                 Some(slot) => slot.name(),

@@ -51,9 +51,10 @@ impl World {
         let mut slots: Vec<_> =
             (0..self.etcd().len()).map(|index| Slot { etcd: self.etcd().clone(), index }).collect();
         for guest in guests::all(self.sim()).into_iter().map(|etcd| Slot { etcd, index: 0 }) {
-            // The same flags give a separate cluster with the same IDs.
-            let is_copy = slots.iter().any(|slot| slot.ids() == guest.ids());
-            if !is_copy && slots.iter().any(|slot| slot.ids().0 == guest.ids().0) {
+            // The same flags give a separate cluster with the same IDs, unless they take a stopped member's place.
+            let is_copy =
+                slots.iter().any(|slot| slot.ids() == guest.ids() && slot.etcd.applied(slot.index).is_some());
+            if !is_copy && guest.ids().0 != 0 && slots.iter().any(|slot| slot.ids().0 == guest.ids().0) {
                 slots.push(guest);
             }
         }

@@ -25,12 +25,15 @@ pub fn entry_state(state: EntryState) -> Msg {
     }
 }
 
-/// Says why a member has no vote, unless its role does.
+/// Says why a member cannot vote, unless its role does.
 pub fn standing(cluster: &Cluster, m: &Member) -> Option<Msg> {
     // Each of several clusters has a configuration of its own.
     let is_known = cluster.configuration_of.is_some() && cluster.separate_clusters().is_empty();
     match m.standing {
         Standing::Learner if m.role == RaftRole::Stopped => Some(msg::ROLE_LEARNER_STOPPED),
+        Standing::Voter if m.client_url.is_empty() && m.role == RaftRole::Stopped => {
+            Some(msg::ROLE_NO_PROCESS)
+        }
         Standing::Removed => Some(msg::ROLE_REMOVED),
         Standing::Outsider if is_known => Some(msg::ROLE_OUTSIDER),
         Standing::Voter | Standing::Learner | Standing::Outsider => None,

@@ -186,3 +186,18 @@ fn a_damaged_value_is_counted_apart_from_its_neighbours() {
         groups.iter().filter(|g| g.resource == "secrets").map(|g| (g.state, g.count)).collect();
     assert_eq!(secrets, [(StoredState::Current, 2), (StoredState::Unreadable, 1)]);
 }
+
+#[test]
+fn a_member_that_is_started_by_hand_takes_its_own_place() {
+    let page = &mut etcd(3);
+    page.enter(1, "mv /etc/kubernetes/manifests/etcd-3.yaml ~; sleep 4");
+    page.enter(1, "etcd $(grep -o -- ' --.*' etcd-3.yaml) 2> log & sleep 4");
+    crash(page, &["m2"]);
+    assert_eq!(page.enter(1, "sleep 5; etcdctl put a 1"), "OK\n");
+    assert_eq!(
+        raft_answer(page),
+        "3 voters; a quorum is 2. 2 are running, so the next failure stops writes."
+    );
+    assert_eq!(page.query(ReplicationQuery {}).write.unwrap().holders, ["m1", "m3@1"]);
+    assert_eq!((doubt(page), page.query(ClusterQuery {}).outages), (None, vec![]));
+}
