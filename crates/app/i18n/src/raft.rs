@@ -42,7 +42,11 @@ pub fn standing(cluster: &Cluster, m: &Member) -> Option<Msg> {
 
 /// Returns the word below a member's name.
 pub fn caption(cluster: &Cluster, m: &Member) -> Msg {
-    standing(cluster, m).unwrap_or(role(m.role))
+    standing(cluster, m).unwrap_or(if cluster.is_stale_leader(m) {
+        msg::RAFT_ROLE_STALE
+    } else {
+        role(m.role)
+    })
 }
 
 /// Gives the number of voters and their quorum, without a full stop.

@@ -44,14 +44,10 @@ pub fn caption(props: &Props, m: &Member) -> (&'static str, String) {
     }
     // The terms and quorums of separate clusters are unrelated.
     let leads_apart = m.role == RaftRole::Leader && !props.cluster.separate_clusters().is_empty();
-    let stale = m.role == RaftRole::Leader
-        && !leads_apart
-        && network.others(m).any(|peer| peer.role == RaftRole::Leader && peer.term > m.term);
-    let role = match m.role {
-        _ if stale => t.s(msg::RAFT_ROLE_STALE),
-        RaftRole::PreCandidate => t.s(msg::RAFT_ROLE_PRE_CANDIDATE),
-        role => t.s(i18n::raft::role(role)),
-    };
+    let role = t.s(match m.role {
+        RaftRole::PreCandidate => msg::RAFT_ROLE_PRE_CANDIDATE,
+        _ => i18n::raft::caption(&props.cluster, m),
+    });
     let replica = props.replication.members.iter().find(|replica| replica.name == m.name);
     let detail = if network.is_paused(m) {
         t.s(msg::PROCESS_PAUSED).to_string()

@@ -66,6 +66,13 @@ impl Cluster {
         self.members.iter().filter(|m| m.role == RaftRole::Leader).max_by_key(|m| m.term)
     }
 
+    /// Reports whether a member takes itself for the leader, although its cluster has elected another since.
+    pub fn is_stale_leader(&self, m: &Member) -> bool {
+        m.role == RaftRole::Leader
+            && self.separate_clusters().is_empty()
+            && self.leader().is_some_and(|leader| leader.term > m.term)
+    }
+
     /// Returns the IDs and members of the clusters that the members form, or none if they form only one.
     pub fn separate_clusters(&self) -> &[(u64, Vec<String>)] {
         let clusters = self.outages.iter().find_map(|outage| match &outage.cause {

@@ -39,7 +39,7 @@ pub struct MemberRow {
     pub name: String,
     /// Its role at the time of the request.
     pub role: RaftRole,
-    /// Its role or, if that is also its present one, why it has no vote.
+    /// Names its role, and says so if that is no longer its present one.
     pub caption: i18n::Msg,
     /// Whether its WAL has the request's entry.
     pub appended: bool,
@@ -134,10 +134,12 @@ impl Builder<'_> {
             MemberRow {
                 name: member.name.clone(),
                 role,
-                caption: if role == member.role {
-                    i18n::raft::caption(cluster, member)
-                } else {
-                    i18n::raft::role(role)
+                caption: match role {
+                    RaftRole::Leader if role != member.role => i18n::msg::ROLE_WAS_LEADER,
+                    RaftRole::Follower if role != member.role && !cluster.is_stale_leader(member) => {
+                        i18n::msg::ROLE_WAS_FOLLOWER
+                    }
+                    _ => i18n::raft::caption(cluster, member),
                 },
                 appended: report.and_then(|report| report.appended).is_some_and(|step| shown(&step)),
                 revision: report

@@ -108,6 +108,13 @@ fn a_rejected_request_returns_without_reaching_etcd() {
 }
 
 #[test]
+fn a_role_that_has_changed_since_the_request_is_marked_as_past() {
+    let rows = at(&forwarded_write(), &cluster(AFTER_ELECTION), Phase::Replicate).rows;
+    let captions: Vec<_> = rows.iter().map(|row| i18n::T::default().s(row.caption)).collect();
+    assert_eq!(captions, ["was leader", "follower", "was follower"]);
+}
+
+#[test]
 fn a_leader_that_stopped_before_the_proposal_arrived_is_drawn_as_stopped() {
     let mut path = forwarded_write();
     path.explanation.messages.truncate(2);
