@@ -61,7 +61,7 @@ pub fn main(
                 stepper: view.stepper.clone(),
                 live,
                 paused: session.paused(),
-                lost: session.following.trace.filter(|_| session.trace().is_none()),
+                lost: session.following.trace.filter(|_| session.trace().is_none() && !session.is_rewound()),
                 speed: view.speed,
             };
             let context = StartContext { session: session.clone(), view: view.clone() };

@@ -49,7 +49,7 @@ pub struct Scene {
     /// The followed request can be held or interrupted: it is in progress and the cluster is not in the past.
     pub live: bool,
     pub paused: bool,
-    /// The followed request, if its path has not arrived.
+    /// The followed request, if its path has not arrived. In the past, it may simply not have begun.
     pub lost: Option<TraceId>,
     /// The speed at which the cluster resumes, in thousandths of real time.
     pub speed: u32,
