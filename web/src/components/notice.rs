@@ -67,8 +67,7 @@ fn safeguards(ui: &Ui, session: &Session) -> Html {
 fn outages(ui: &Ui, session: &Session) -> Html {
     let (t, outages) = (ui.t, &session.cluster.outages);
     // A lesson lets the learner find out what a restore does to the caches.
-    let is_hidden =
-        |o: &Outage| session.lesson.is_some() && matches!(o.cause, OutageCause::MissedRestore { .. });
+    let is_hidden = |o: &Outage| session.lesson.is_some() && matches!(o.cause, OutageCause::MissedRestore);
     if outages.iter().all(is_hidden) || session.notices.outages_dismissed || ui.in_incident() {
         return Html::default();
     }
@@ -86,10 +85,10 @@ fn outages(ui: &Ui, session: &Session) -> Html {
         OutageCause::DataNotMounted { path } => {
             html! { <p>{ say!(t, msg::NOTICE_DATA_NOT_MOUNTED, path, process) }</p> }
         }
-        OutageCause::MissedRestore { from, to } => {
+        OutageCause::MissedRestore => {
             html! {
                 <p>
-                    { say!(t, msg::NOTICE_MISSED_RESTORE, from, process, to) }
+                    { say!(t, msg::NOTICE_MISSED_RESTORE, process) }
                     { " " }
                     <code lang="en">{ "pkill 'kube-|kubelet'" }</code>
                 </p>

@@ -55,7 +55,7 @@ struct ApiServerProgram {
     process: Process,
     server: Rc<RefCell<Option<Rc<ApiServer>>>>,
     etcd: Cluster,
-    missed_restore: Rc<Cell<Option<(i64, i64)>>>,
+    missed_restore: Rc<Cell<bool>>,
 }
 
 impl ApiServerProgram {
@@ -117,8 +117,10 @@ impl Program for ApiServerProgram {
             self.process.spawn(self.clone().require_etcd(pod.clone()));
             let Self { sim, etcd, missed_restore, .. } = self.clone();
             missed_restore.take();
-            self.process
-                .spawn(async move { missed_restore.set(Some(revision_went_back(&sim, &etcd).await)) });
+            self.process.spawn(async move {
+                revision_went_back(&sim, &etcd).await;
+                missed_restore.set(true);
+            });
         }
         Ok(())
     }
@@ -244,9 +246,9 @@ impl ApiServerSupervisor {
         self.program.instance
     }
 
-    /// Returns the revisions before and after, if etcd has gone back while the server has been running.
-    pub fn missed_restore(&self) -> Option<(i64, i64)> {
-        self.program.missed_restore.get().filter(|_| self.program.is_running())
+    /// Reports whether etcd has gone back while the server has been running.
+    pub fn missed_restore(&self) -> bool {
+        self.program.missed_restore.get() && self.program.is_running()
     }
 
     /// The server's process.

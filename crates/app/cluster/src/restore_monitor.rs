@@ -8,8 +8,8 @@ use std::collections::BTreeMap;
 
 const INTERVAL: Duration = Duration::from_secs(1);
 
-/// Waits until the leader has a lower revision than it had before, and returns the old and the new one.
-pub(crate) async fn revision_went_back(sim: &Sim, etcd: &Cluster) -> (i64, i64) {
+/// Waits until the leader has a lower revision than it had before.
+pub(crate) async fn revision_went_back(sim: &Sim, etcd: &Cluster) {
     let mut highest = BTreeMap::new();
     loop {
         sim.sleep(INTERVAL).await;
@@ -21,7 +21,7 @@ pub(crate) async fn revision_went_back(sim: &Sim, etcd: &Cluster) -> (i64, i64) 
             if revision < *highest
                 && etcd.status(index, 0).is_some_and(|s| s.lead == s.id && s.applied == s.last_index)
             {
-                return (*highest, revision);
+                return;
             }
         }
     }

@@ -68,10 +68,7 @@ pub fn follow(page: &mut Page, screens: &Screens, advice: &Advice) -> Verdict {
             expect(commits(page, &m.client_url), format!("the suggested {} does not serve", m.name))
         }
         Advice::RestartAfterRestore => {
-            cluster
-                .outages
-                .iter()
-                .find(|outage| matches!(outage.cause, OutageCause::MissedRestore { .. }))?;
+            cluster.outages.iter().find(|outage| matches!(outage.cause, OutageCause::MissedRestore))?;
             page.command("pkill 'kube-|kubelet'; sleep 8", 10);
             let cache =
                 page.query(CacheQuery { name: "configmaps".into() }).ok().filter(|cache| cache.ready)?;

@@ -118,8 +118,8 @@ pub enum OutageCause {
     NotMounted { path: String },
     /// No volume provides the data directory `path`, so the member has started with an empty one.
     DataNotMounted { path: String },
-    /// etcd went back from revision `from` to `to` while this API server was running, so its caches may be stale.
-    MissedRestore { from: i64, to: i64 },
+    /// etcd went back to an earlier revision while this API server was running, so its caches may be stale.
+    MissedRestore,
     /// The running members form several clusters. Each one's ID is listed with the names of its members.
     ClusterIdMismatch { clusters: Vec<(u64, Vec<String>)> },
 }

@@ -114,10 +114,9 @@ pub(super) fn cluster(
         let causes = pod.outages().into_iter().filter(|_| is_listed || pod.has_manifest());
         out.outages.extend(causes.map(|cause| Outage { process: pod.name().to_owned(), cause }));
     }
-    let stale = world.apiservers().iter().filter_map(|server| {
-        let (from, to) = server.missed_restore()?;
-        Some(Outage { process: server.instance().name(), cause: OutageCause::MissedRestore { from, to } })
-    });
+    let stale = world.apiservers().iter().filter(|server| server.missed_restore());
+    let stale =
+        stale.map(|server| Outage { process: server.instance().name(), cause: OutageCause::MissedRestore });
     // A restart helps only once etcd has the right data.
     out.outages.extend(cluster_id_mismatch(world));
     if out.outages.is_empty() {

@@ -170,10 +170,7 @@ fn after_a_plain_restore_the_watch_cache_is_stale_until_a_restart() {
         run(&mut page, "sleep 60");
         assert_eq!(cached(&mut page), "", "{members} members, a minute later");
         let outages = cluster(&mut page).outages;
-        assert!(
-            matches!(outages[..], [Outage { cause: OutageCause::MissedRestore { from, to }, .. }] if to < from),
-            "{outages:?}"
-        );
+        assert!(matches!(outages[..], [Outage { cause: OutageCause::MissedRestore, .. }]), "{outages:?}");
         run(&mut page, procedure("Restart kube-apiserver"));
         assert_eq!(cluster(&mut page).outages, []);
         assert_eq!(cached(&mut page), "web\n", "{members} members");
