@@ -335,12 +335,10 @@ fn stored(props: &Props, history: Option<&Key>, suggestions: Option<&Keys>) -> H
     let view = props.ui.view.clone();
     let typing = Callback::from(move |e| view.dispatch(ViewAction::Keys(KeysAction::Typing(typed(&e)))));
     let name = props.typing.clone().or(props.key_name.as_deref().map(key_text)).unwrap_or_default();
-    let revisions: Vec<i64> = history
-        .iter()
-        .filter(|k| Some(k.key.as_slice()) == props.key_name.as_deref())
-        .flat_map(|k| k.history.iter().rev().filter(|r| r.version > 0).map(|r| r.mod_revision))
-        .collect();
-    let shown = props.revision.or(revisions.first().copied());
+    let history = history.filter(|k| Some(k.key.as_slice()) == props.key_name.as_deref());
+    let revisions: Vec<_> = history.iter().flat_map(|k| k.history.iter().rev()).collect();
+    // The row that was current at the selected revision.
+    let shown = revisions.iter().map(|r| r.mod_revision).find(|r| props.revision.is_none_or(|at| *r <= at));
     html! {
         <>
             <input
@@ -367,7 +365,16 @@ fn stored(props: &Props, history: Option<&Key>, suggestions: Option<&Keys>) -> H
                     { " " }
                     <select class="pick mono" onchange={at}>
                         for r in revisions.iter() {
-                            <option value={r.to_string()} selected={Some(*r) == shown}>{ *r }</option>
+                            <option
+                                value={r.mod_revision.to_string()}
+                                selected={Some(r.mod_revision) == shown}
+                            >
+                                if r.version > 0 {
+                                    { r.mod_revision }
+                                } else {
+                                    { say!(t, msg::BYTES_REVISION_DELETED, revision = r.mod_revision) }
+                                }
+                            </option>
                         }
                     </select>
                 </label>
@@ -402,7 +409,9 @@ fn steps(props: &Props, value: &Value) -> Html {
     let hint = failed.and_then(|s| match s.stage {
         _ if value.tampered.is_some() => None,
         _ if s.missing > 0 => Some(say!(t, msg::HINT_CUT, n = num(s.missing))),
-        DecodeStage::Transformer if s.partial_block => Some(t.s(msg::HINT_BLOCKS).into()),
+        DecodeStage::Transformer if s.partial_block => {
+            (props.subject == Subject::Pasted).then(|| t.s(msg::HINT_BLOCKS).into())
+        }
         DecodeStage::Transformer => Some(t.s(msg::HINT_TRANSFORMER).into()),
         DecodeStage::Codec => Some(t.s(msg::HINT_CODEC).into()),
         DecodeStage::Input => Some(t.s(msg::HINT_INPUT).into()),
