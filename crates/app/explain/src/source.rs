@@ -15,28 +15,29 @@ pub fn of(world: &World) -> DataSource {
     let copy = StoreCopy { member: status.name, revision: status.revision.unsigned_abs() };
     if !separate_clusters(world).is_empty() {
         DataSource::Stale(copy, Staleness::SeparateClusters)
-    } else if has_current_leader(world, &slot, status.term) {
-        DataSource::Current(copy)
-    } else {
+    } else if !has_leader(world, &slot, status.term) {
         DataSource::Stale(copy, Staleness::NoLeader)
+    } else if slot.etcd.applied_term(slot.index) != Some(status.term) {
+        // It may lack writes that an earlier leader acknowledged (Raft paper, section 8).
+        DataSource::Stale(copy, Staleness::NewLeader)
+    } else {
+        DataSource::Current(copy)
     }
 }
 
-/// Reports whether a member has applied an entry of its `term`, and that term's leader and a quorum are running in it.
-/// Otherwise it may lack writes that an earlier or a later leader acknowledged (Raft paper, section 8).
-fn has_current_leader(world: &World, member: &Slot, term: u64) -> bool {
+/// Reports whether a leader and a quorum are running in a member's `term`, which rules out a later leader.
+fn has_leader(world: &World, member: &Slot, term: u64) -> bool {
     let mut peers = world.slots();
     peers.retain(|peer| {
         peer.ids().0 == member.ids().0 && peer.status().is_some_and(|status| status.term == term)
     });
     let leaders = peers.iter().filter(|peer| peer.etcd.is_leader(peer.index));
     let mut configurations = leaders.filter_map(|leader| leader.etcd.conf_state(leader.index));
-    member.etcd.applied_term(member.index) == Some(term)
-        && configurations.any(|conf| {
-            let in_term = conf.voters.iter().filter(|id| peers.iter().any(|peer| peer.ids().1 == **id));
-            let has_member = conf.voters.iter().chain(&conf.learners).any(|id| *id == member.ids().1);
-            has_member && in_term.count() > conf.voters.len() / 2
-        })
+    configurations.any(|conf| {
+        let in_term = conf.voters.iter().filter(|id| peers.iter().any(|peer| peer.ids().1 == **id));
+        let has_member = conf.voters.iter().chain(&conf.learners).any(|id| *id == member.ids().1);
+        has_member && in_term.count() > conf.voters.len() / 2
+    })
 }
 
 /// Returns the ID and the running members of each cluster, smallest first, or nothing if they form only one.

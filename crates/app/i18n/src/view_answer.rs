@@ -65,6 +65,8 @@ pub fn doubt(t: T, source: &DataSource) -> Option<AnswerLine> {
         DataSource::Stale(StoreCopy { member, revision }, why) => {
             let rest = match why {
                 Staleness::NoLeader => say!(t, msg::LINE_STALE_NO_LEADER, member),
+                Staleness::NewLeader => t.s(msg::LINE_STALE_NEW_LEADER).into(),
+                Staleness::Behind(newest) => say!(t, msg::LINE_STALE_BEHIND, revision = num(*newest)),
                 Staleness::SeparateClusters => t.s(msg::LINE_STALE_SEPARATE).into(),
             };
             AnswerLine::new(Tone::Stale, say!(t, msg::LINE_STALE, member, revision = num(*revision)), rest)

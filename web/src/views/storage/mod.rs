@@ -11,7 +11,6 @@ use std::cell::RefCell;
 
 use i18n::{Msg, msg, view_answer};
 use protocol::lesson::StorageTab;
-use protocol::query::network::Network;
 use protocol::query::storage::Owner;
 use protocol::query::{Cluster, DatabaseQuery};
 use yew::prelude::*;
@@ -77,11 +76,10 @@ pub fn storage_view(props: &Props) -> Html {
     // In a lesson, the other sections can give away an answer.
     let tabbed = size.height < MIN_FULL_HEIGHT || ui.in_lesson();
     let shows = |tab| !tabbed || selection.tab == tab;
-    let network = Network { cluster: &props.cluster, holds: &[] };
     let member = props.cluster.members.get(selection.member).filter(|_| !props.read_only);
     let answer = match &result {
         QueryState::Found(database) => {
-            Some(view_answer::storage(t, member.map(|m| network.source_of(m)).as_ref(), database))
+            Some(view_answer::storage(t, member.map(|m| props.cluster.source_of(m)).as_ref(), database))
         }
         QueryState::Unavailable => Some(view_answer::storage_unavailable(t, &props.cluster.source)),
         QueryState::Loading | QueryState::NotFound(_) => None,

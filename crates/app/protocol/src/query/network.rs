@@ -2,7 +2,7 @@
 
 use crate::Fault;
 use crate::query::net::HoldRule;
-use crate::query::{Cluster, DataSource, Link, Member, RaftRole, Staleness, StoreCopy};
+use crate::query::{Cluster, Link, Member, RaftRole};
 
 /// What the cluster does if nothing else changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -132,19 +132,6 @@ impl<'a> Network<'a> {
     pub fn leader_of(self, m: &Member) -> Option<&'a Member> {
         let mut leaders = self.cluster.members.iter().filter(|leader| self.keeps_leadership(leader));
         leaders.find(|leader| leader.name == m.name || self.reaches(leader, m))
-    }
-
-    /// Describes the copy of one running member. One that is in contact with the leader counts as current, although it
-    /// can be a message behind.
-    pub fn source_of(self, m: &Member) -> DataSource {
-        let copy = StoreCopy { member: m.name.clone(), revision: m.revision };
-        match &self.cluster.source {
-            DataSource::Current(newest) if newest.revision == m.revision || self.leader_of(m).is_some() => {
-                DataSource::Current(copy)
-            }
-            DataSource::Stale(_, why) => DataSource::Stale(copy, *why),
-            _ => DataSource::Stale(copy, Staleness::NoLeader),
-        }
     }
 
     /// Returns a voter that can serve a request, while m1, which has etcdctl's default endpoint, is stopped.

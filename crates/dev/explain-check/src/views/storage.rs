@@ -29,6 +29,17 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
         let keys = super::scan(&slot, database.revision).len();
         ensure!(database.keys as usize == keys, "{} keys, but {} has {keys}", database.keys, member.name);
     }
-    let source = screens.network().source_of(member);
+    let source = screens.cluster.source_of(member);
+    let applied = evidence
+        .source
+        .as_ref()
+        .and_then(|newest| newest.status())
+        .filter(|newest| newest.revision > status.revision)
+        .map(|newest| newest.applied);
+    ensure!(
+        !source.is_current() || applied <= Some(status.last_index),
+        "{} lacks entries, without a warning",
+        member.name
+    );
     answer(Some(&source), |t| Some(view_answer::storage(t, Some(&source), database)))
 }

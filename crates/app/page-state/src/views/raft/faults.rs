@@ -19,11 +19,11 @@ pub fn heal(cluster: &Cluster) -> Vec<Fault> {
     cut.map(|link| Fault::Heal { from: link.from.clone(), to: link.to.clone(), both: false }).collect()
 }
 
-/// Restarts the stopped members that have a process.
+/// Restarts the stopped members that need no repair.
 pub fn restart_members(cluster: &Cluster) -> Vec<Fault> {
     let stopped = cluster.members.iter().filter(|m| m.role == RaftRole::Stopped && m.is_member());
     stopped
-        .filter(|m| m.startup != Startup::Impossible)
+        .filter(|m| m.startup == Startup::Possible)
         .map(|m| Fault::Restart { process: m.name.clone() })
         .collect()
 }
