@@ -64,8 +64,15 @@ fn row(ui: &Ui, s: &StoredValues) -> Html {
                 }
             </td>
             <td>
-                <code lang="en">{ &s.prefix }</code>
-                if !s.key_id.is_empty() { <br /><span class="lab" lang="en">{ "keyID " }{ &s.key_id }</span> }
+                if s.prefix.is_empty() {
+                    { t.s(msg::ENCRYPTION_PLAIN) }
+                } else {
+                    <code lang="en">{ &s.prefix }</code>
+                }
+                if !s.key_id.is_empty() {
+                    <br />
+                    <span class="lab" lang="en">{ "keyID " }{ &s.key_id }</span>
+                }
             </td>
             <td class="r">
                 if s.key.is_empty() {

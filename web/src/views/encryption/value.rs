@@ -50,7 +50,7 @@ pub fn stored_value(props: &Props) -> Html {
                 suggestions={suggestions.found()}
             />
             if let Some(((value, layer), key)) = stored.zip(key) {
-                { facts(t, value, layer, state(&props.encryption, key, layer)) }
+                { facts(t, value, layer, state(&props.encryption, key, layer), props.encryption.stopped) }
                 if let Some(error) = &value.error { <p class="bad"><code lang="en">{ error }</code></p> }
                 { dump(t, layer, &Excerpt::new(layer, &value.fields, props.rows)) }
             } else if key.is_none() {
@@ -84,9 +84,9 @@ fn state(encryption: &Encryption, key: &[u8], layer: &Layer) -> Option<StoredSta
     matching.find(|group| key_id.is_none_or(|id| id == group.key_id.as_bytes())).map(|group| group.state)
 }
 
-fn facts(t: T, value: &Value, layer: &Layer, state: Option<StoredState>) -> Html {
+fn facts(t: T, value: &Value, layer: &Layer, state: Option<StoredState>, is_server_down: bool) -> Html {
     let (class, mark, word) = match layer.form {
-        _ if value.error.is_some() => ("bad", "✕ ", msg::ENCRYPTION_VALUE_UNREADABLE),
+        _ if value.error.is_some() && !is_server_down => ("bad", "✕ ", msg::ENCRYPTION_VALUE_UNREADABLE),
         Form::Stored => ("ok", "✓ ", msg::ENCRYPTION_VALUE_ENCRYPTED),
         _ => ("bad", "✕ ", msg::ENCRYPTION_VALUE_PLAINTEXT),
     };

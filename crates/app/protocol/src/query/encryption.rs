@@ -122,7 +122,7 @@ pub struct StoredValues {
     pub resource: String,
     /// The prefix of the resource's keys, such as `/registry/secrets/`; empty if `resource` is.
     pub key_prefix: Vec<u8>,
-    /// `k8s:enc:aescbc:v1:key1:`, `k8s\0`, `{`
+    /// `k8s:enc:aescbc:v1:key1:`, `k8s\0` or `{`; empty for the unencrypted resources that no rule matches.
     pub prefix: String,
     /// The ID of the key encryption key, for KMS v2 values; otherwise empty.
     pub key_id: String,
@@ -154,7 +154,7 @@ pub enum StoredState {
     Current,
     /// Readable. The next update rewrites it even if the object is unchanged.
     Stale,
-    /// No provider can decrypt it.
+    /// No provider can decrypt it, or the result cannot be decoded.
     Unreadable,
     /// It is encrypted, and the API server serves no resource with its key, as before it has loaded a definition.
     Unserved,

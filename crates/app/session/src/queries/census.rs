@@ -7,7 +7,7 @@ use apiserver::ApiServer;
 use cluster::{ApiServerSupervisor, World};
 use encryption::{Transformer, TransformerMap};
 use inspect::ENCRYPTED_PREFIX;
-use inspect::decode::value_prefix;
+use inspect::decode::{object_json, value_prefix};
 use mvcc::Store;
 use protocol::query::encryption::{StoredState, StoredValues};
 use std::cell::RefCell;
@@ -86,6 +86,8 @@ fn state(transformer: &Transformer, kv: &KeyValue) -> (StoredState, String) {
     }
     match transformer.decrypt_locally(&kv.value, &kv.key).result {
         Err(e) => (StoredState::Unreadable, e.to_string()),
+        // AES-CBC decrypts most damaged values, so only the decoder notices.
+        Ok((plain, _)) if let Err(error) = object_json(&plain) => (StoredState::Unreadable, error),
         Ok((_, true)) => (StoredState::Stale, String::new()),
         Ok((_, false)) => (StoredState::Current, String::new()),
     }
@@ -128,6 +130,6 @@ fn take(store: &Store, server: &ApiServer, draft: Option<&TransformerMap>) -> Ce
         group.count += 1;
     }
     // Unencrypted resources that no rule matches share one row.
-    let rest = StoredValues { prefix: "k8s\\0".to_owned(), count: plain, ..StoredValues::default() };
+    let rest = StoredValues { count: plain, ..StoredValues::default() };
     Census { groups: groups.into_values().chain((plain > 0).then_some(rest)).collect(), lost }
 }

@@ -176,7 +176,7 @@ fn another_endpoint_is_suggested_only_with_a_quorum() {
 #[test]
 fn a_damaged_value_is_counted_apart_from_its_neighbours() {
     let page = &mut Page::bare(1, 1);
-    let config = include_str!("../../../../../static/manifests/encryption.yaml").replace("aescbc", "aesgcm");
+    let config = include_str!("../../../../../static/manifests/encryption.yaml").to_owned();
     page.input(Input::Encryption { config: Some(config), server: None });
     page.enter(1, "sleep 5; for name in a b c; do kubectl create secret generic $name; done");
     page.input(Input::Tamper(Tamper::Flip { key: "/registry/secrets/default/b".into(), offset: 60 }));

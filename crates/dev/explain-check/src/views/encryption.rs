@@ -29,8 +29,14 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
             let (prefix, transformer) =
                 (registry.storage.store.etcd_prefix(), registry.storage.store.transformer());
             let own = || values().filter(|kv| kv.key.starts_with(prefix.as_bytes()));
-            let failing =
-                own().filter(|kv| transformer.decrypt_locally(&kv.value, &kv.key).result.is_err()).count();
+            let failing = own()
+                .filter(|kv| {
+                    !transformer
+                        .decrypt_locally(&kv.value, &kv.key)
+                        .result
+                        .is_ok_and(|(plain, _)| inspect::decode::object_json(&plain).is_ok())
+                })
+                .count();
             let all = count(groups, |group| group.key_prefix == prefix.as_bytes());
             let unreadable = count(groups, |group| {
                 group.key_prefix == prefix.as_bytes() && group.state == StoredState::Unreadable
