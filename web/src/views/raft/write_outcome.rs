@@ -38,7 +38,7 @@ pub fn summary(t: T, network: Network, replication: &Replication) -> Html {
         };
     };
     let (holders, outcome) = (&write.holders, write.state);
-    let without_entry = |name: &'static str, class: &'static str, title| {
+    let with_outcome = |name: &'static str, class: &'static str, title| {
         html! {
             <section class="write-outcome" data-outcome={name}>
                 <h3 data-part={Part::Commit.name()} {class} aria-live="polite">{ t.s(title) }</h3>
@@ -67,6 +67,9 @@ pub fn summary(t: T, network: Network, replication: &Replication) -> Html {
             say!(t, msg::RAFT_OUTCOME_UNCOMMITTED, all, n),
             say!(t, msg::RAFT_OUTCOME_UNCOMMITTED_TEXT, index, leader, quorum),
         ),
+        WriteState::Committed if write.rejected => {
+            return with_outcome("rejected", "warn", msg::RAFT_OUTCOME_REJECTED);
+        }
         WriteState::Committed => (
             ("committed", "good", "✓ "),
             say!(t, msg::RAFT_OUTCOME_COMMITTED, all, n),
@@ -89,9 +92,9 @@ pub fn summary(t: T, network: Network, replication: &Replication) -> Html {
             t.s(msg::RAFT_OUTCOME_OVERWRITTEN).into(),
             say!(t, msg::RAFT_OUTCOME_OVERWRITTEN_TEXT, index, leader, term = num(term)),
         ),
-        WriteState::NotProposed => return without_entry("not_proposed", "", msg::RAFT_OUTCOME_NOT_PROPOSED),
-        WriteState::LogReplaced => return without_entry("replaced", "", msg::RAFT_OUTCOME_REPLACED),
-        WriteState::Discarded => return without_entry("discarded", "bad", msg::RAFT_OUTCOME_DISCARDED),
+        WriteState::NotProposed => return with_outcome("not_proposed", "", msg::RAFT_OUTCOME_NOT_PROPOSED),
+        WriteState::LogReplaced => return with_outcome("replaced", "", msg::RAFT_OUTCOME_REPLACED),
+        WriteState::Discarded => return with_outcome("discarded", "bad", msg::RAFT_OUTCOME_DISCARDED),
     };
     let error = write.outcome.as_ref().filter(|outcome| outcome.failed);
     let lost = matches!(outcome, WriteState::Superseded(_) | WriteState::Overwritten(_));

@@ -63,6 +63,8 @@ pub struct UserWrite {
     /// The entry. Its index and term are 0 until a leader appends it, and after the logs have been replaced.
     pub entry: Entry,
     pub state: WriteState,
+    /// Whether it was applied without changing a key, and the client got an error.
+    pub rejected: bool,
     /// The voters and learners that have the entry, or have compacted their log after applying it.
     pub holders: Vec<String>,
     /// The response, or the error with which the client gave up.

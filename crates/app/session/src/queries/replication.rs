@@ -111,7 +111,7 @@ fn user_write(world: &World, t: &TraceRecord) -> Option<UserWrite> {
     if !t.client.is_user() || !t.request.is_write() && t.spans_of(Stage::Propose).next().is_none() {
         return None;
     }
-    let Write { proposal, appended, fate, .. } = Write::of(world, t);
+    let Write { proposal, appended, fate, applied } = Write::of(world, t);
     let request =
         UserWrite { trace: t.id.0, client: t.client.clone(), outcome: outcome(t), ..UserWrite::default() };
     let Some(proposal) = proposal else { return t.request.is_write().then_some(request) };
@@ -141,5 +141,8 @@ fn user_write(world: &World, t: &TraceRecord) -> Option<UserWrite> {
     let entry =
         raft_state::entry(&EntryView::new(&wire::raftpb::Entry { term, index, r#type, data: Some(data) }));
     let leader = appended.map(|(leader, ..)| leader.to_owned());
-    Some(UserWrite { proposer, leader, entry, state, holders, ..request })
+    let has_run = t.spans_of(Stage::Mvcc).any(|span| span.passed && span.id > proposal.id);
+    let rejected =
+        has_run && applied.is_none() && request.outcome.as_ref().is_some_and(|status| status.failed);
+    Some(UserWrite { proposer, leader, rejected, entry, state, holders, ..request })
 }

@@ -87,7 +87,7 @@ fn pinned(evidence: &Evidence, screens: &Screens, write: &UserWrite) -> Verdict 
         Outcome::InProgress => true,
         Outcome::Discarded { .. } => *state == Discarded,
         Outcome::Stored { .. } | Outcome::StoredDespiteFailure { .. } => {
-            matches!(state, Committed | LogReplaced)
+            matches!(state, Committed | LogReplaced) && !write.rejected
         }
         Outcome::Overwritten(_) | Outcome::Superseded(_) => {
             matches!(state, Overwritten(_) | Superseded(_) | LogReplaced)
@@ -97,6 +97,7 @@ fn pinned(evidence: &Evidence, screens: &Screens, write: &UserWrite) -> Verdict 
                 && holders.iter().all(|name| named.contains(name))
         }
         // An entry can be committed and then fail, or change nothing.
+        Outcome::Failed(failure) if *state == Committed && failure.message().is_some() => write.rejected,
         _ => matches!(state, NotProposed | Committed | LogReplaced),
     };
     ensure!(agrees, "Raft says {state:?} on {holders:?}, and Overview {outcome:?}");
