@@ -77,6 +77,7 @@ pub fn inspector(props: &Props) -> Html {
         (format, _) => matches!(format, Some(ValueFormat::Text | ValueFormat::Tree)),
     };
     let note = i18n::view_answer::decoded(t, value).filter(|_| is_decoded);
+    let no_fields = if value.error.is_some() { msg::INSPECTOR_UNREADABLE } else { msg::INSPECTOR_NO_OBJECT };
     let at = |index| LayerRef { result: value.clone(), fields, layer, index };
     html! {
         <div class="inspector">
@@ -102,7 +103,7 @@ pub fn inspector(props: &Props) -> Html {
                             <Tree ui={ui.clone()} rows={(size.height / 20) as usize} value={value.clone()} />
                         },
                         (Some(ValueFormat::Bytes), _) => bytes(ui, at(index), size),
-                        _ => html! { <p class="pad ink2">{ t.s(msg::INSPECTOR_UNREADABLE) }</p> },
+                        _ => html! { <p class="pad ink2">{ t.s(no_fields) }</p> },
                     } }
             </div>
             <FieldFooter ui={ui.clone()} value={Some(value.clone())} />

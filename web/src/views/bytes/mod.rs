@@ -9,8 +9,8 @@ use std::rc::Rc;
 
 use protocol::ViewKind;
 use protocol::query::{
-    ClientFilter, Cluster, DecodeStage, Form, Key, KeyQuery, Keys, Path, Request, StageSpan, Step, Stride,
-    Value,
+    ClientFilter, Cluster, DecodeStage, Form, Key, KeyQuery, Keys, Path, Request, StageSpan, Step, StoredRow,
+    Stride, Value,
 };
 use trace::Stage;
 use yew::prelude::*;
@@ -121,16 +121,17 @@ pub fn bytes_view(props: &Props) -> Html {
     };
     let is_unavailable =
         props.subject == Subject::Stored && source.is_some_and(|source| source.copy().is_none());
+    let selectors = match props.subject {
+        Subject::Stored => stored(props, history.as_deref(), suggestions.found().as_deref()),
+        Subject::Request => request(props, &requests),
+        Subject::Pasted => html! { <span class="lab cut">{ t.s(msg::OWN_PRIVATE) }</span> },
+    };
     let toggle_tamper = tamper_open.clone();
     html! {
         <div class="by">
             <div class="ph">
                 <Seg label={t.s(msg::BYTES_SOURCE)} {options} {chosen} {choose} />
-                { match props.subject {
-                        Subject::Stored => stored(props, history.as_deref(), suggestions.found().as_deref()),
-                        Subject::Request => request(props, &requests),
-                        Subject::Pasted => html! { <span class="lab cut">{ t.s(msg::OWN_PRIVATE) }</span> },
-                    } }
+                { selectors }
                 if current.is_some() && !tampered {
                     <button
                         class="btn sm"
@@ -169,7 +170,7 @@ pub fn bytes_view(props: &Props) -> Html {
                 if let Some(at) = value.placement.as_ref().filter(|_| !short || *show_layers) {
                     { placement(&props.ui, &props.cluster, at.member.as_deref(), &at.row) }
                 }
-                if !short || *show_layers {
+                if (!short || *show_layers) && !matches!(value.row, Some(StoredRow::Tombstone { .. })) {
                     <Icicle ui={props.ui.clone()} value={value.clone()} size={props.size} />
                 }
                 if !short || !*show_layers { { hex(props, value) } }

@@ -42,8 +42,16 @@ pub fn history(Props { ui, history: key, revision, base }: &Props) -> Html {
     let pair = at.map(|at| (base.map(|base| base.min(at)), base.unwrap_or(at).max(at)));
     let difference =
         use_query(pair.map(|(from, to)| CompareQuery { key: key.key.clone(), from, to })).found();
+    let deleted = || {
+        key.history
+            .iter()
+            .rfind(|row| base.map_or(Some(row.mod_revision) < at, |base| row.mod_revision == base))
+    };
     let is_decrypted = matches!(difference.as_deref(), Some(Comparison::Diff(_)))
-        && entry.is_some_and(|row| i18n::explain::provider(&row.prefix).is_some());
+        && entry
+            .filter(|row| row.version > 0)
+            .or_else(deleted)
+            .is_some_and(|row| i18n::explain::provider(&row.prefix).is_some());
     let pane = use_node_ref();
     use_effect_with((pane.clone(), key.key.clone(), at), |(pane, ..)| scroll_to_selected(pane));
     let view = ui.view.clone();
