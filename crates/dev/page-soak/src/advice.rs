@@ -5,7 +5,7 @@ use crate::page::Page;
 use explain_check::Screens;
 use page_state::views::raft::faults::{Action, restart_members};
 use protocol::query::encryption::{ActionState, Encryption, Rotation, SECRET, StoredState, count};
-use protocol::query::network::Outlook;
+use protocol::query::network::{Outlook, Transfer};
 use protocol::query::{
     CacheQuery, ClusterQuery, DatabaseQuery, EncryptionQuery, OutageCause, ProcessState, Startup,
 };
@@ -32,19 +32,18 @@ pub fn follow(page: &mut Page, screens: &Screens, advice: &Advice) -> Verdict {
                 .members
                 .iter()
                 .find(|m| m.name == *name && Action::available(network, m).contains(action))?;
-            if *action == Action::Lead {
-                network.leader_of(m)?;
-            }
+            let transfer = if *action == Action::Lead { Some(network.transfer_to(m)?.1) } else { None };
             let faults = action.faults(network, m);
             page.inject(faults.clone());
             match action {
                 Action::Restart if m.startup != Startup::Possible => None,
+                Action::Lead if transfer == Some(Transfer::Uncertain) => None,
                 Action::Lead => {
                     page.wait(1000);
                     let leader = page.get(ClusterQuery {}).leader().map(|leader| leader.name.clone());
                     expect(
-                        leader.as_ref() == Some(name),
-                        format!("{name} was to take over, but {leader:?} leads"),
+                        (leader.as_ref() == Some(name)) == (transfer == Some(Transfer::Succeeds)),
+                        format!("predicted {transfer:?} for {name}, but {leader:?} leads"),
                     )
                 }
                 _ => outlook(page, screens, &faults),

@@ -1,7 +1,7 @@
 //! Describes what a fault would do, before it is injected.
 
 use protocol::Fault;
-use protocol::query::network::{Network, Outlook, is_degraded};
+use protocol::query::network::{Network, Outlook, Transfer};
 use protocol::query::{Cluster, Host, Link, Member, Startup};
 
 use crate::state::views::raft::faults::Action;
@@ -40,15 +40,12 @@ pub fn of_action(t: T, network: Network, m: &Member, action: Action) -> (String,
         Action::Resume => say!(t, msg::RAFT_IF_RESUME, name),
         Action::Lead => say!(t, msg::RAFT_IF_LEAD, name),
     };
-    let consequence = match (action, network.leader_of(m)) {
-        (Action::Lead, Some(leader)) => {
-            // The target needs the leader's entries, and then the votes of the others.
-            let mut links =
-                network.cluster.links.iter().filter(|link| link.from == m.name || link.to == m.name);
-            let key = if links.any(is_degraded) {
-                msg::RAFT_THEN_TRANSFER_DEGRADED
-            } else {
-                msg::RAFT_THEN_TRANSFER
+    let consequence = match (action, network.transfer_to(m)) {
+        (Action::Lead, Some((leader, transfer))) => {
+            let key = match transfer {
+                Transfer::Succeeds => msg::RAFT_THEN_TRANSFER,
+                Transfer::Uncertain => msg::RAFT_THEN_TRANSFER_DEGRADED,
+                Transfer::LacksVotes => msg::RAFT_THEN_TRANSFER_LOST,
             };
             say!(t, key, leader = leader.name, name)
         }

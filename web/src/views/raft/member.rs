@@ -40,7 +40,7 @@ pub fn member_detail(Props { ui, cluster, messages, selected }: &Props) -> Html 
     let preview = previewed.map(|action| consequences::of_action(t, network, m, action));
     let button = |&action: &Action| {
         let (hover, focus) = (pointed.setter(), pointed.setter());
-        let disabled = action == Action::Lead && network.leader_of(m).is_none();
+        let disabled = action == Action::Lead && network.transfer_to(m).is_none();
         html! {
             <button
                 class="btn sm"

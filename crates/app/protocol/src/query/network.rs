@@ -18,6 +18,17 @@ pub enum Outlook {
     NoQuorum,
 }
 
+/// What becomes of a leadership transfer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Transfer {
+    /// The member takes over.
+    Succeeds,
+    /// It needs messages that are held, delayed or lost, and is aborted after an election timeout.
+    Uncertain,
+    /// The member starts an election, which deposes the leader, and cannot win it.
+    LacksVotes,
+}
+
 /// The members and the state of the network between them.
 #[derive(Clone, Copy)]
 pub struct Network<'a> {
@@ -132,6 +143,21 @@ impl<'a> Network<'a> {
     pub fn leader_of(self, m: &Member) -> Option<&'a Member> {
         let mut leaders = self.cluster.members.iter().filter(|leader| self.keeps_leadership(leader));
         leaders.find(|leader| leader.name == m.name || self.reaches(leader, m))
+    }
+
+    /// Predicts a leadership transfer to `m`, and names the leader that hands over. Returns `None` if `m` has no leader.
+    pub fn transfer_to(self, m: &'a Member) -> Option<(&'a Member, Transfer)> {
+        let leader = self.leader_of(m).filter(|_| m.is_voter())?;
+        let mut links = self.cluster.links.iter().filter(|link| link.from == m.name || link.to == m.name);
+        // The member needs the leader's entries, and then the votes of the others. It skips the pre-vote.
+        let transfer = if !self.round_trip(leader, m, "MsgApp") || links.any(is_degraded) {
+            Transfer::Uncertain
+        } else if self.support(m, |peer| self.round_trip(m, peer, "MsgVote")) < self.quorum() {
+            Transfer::LacksVotes
+        } else {
+            Transfer::Succeeds
+        };
+        Some((leader, transfer))
     }
 
     /// Returns a voter that can serve a request, while m1, which has etcdctl's default endpoint, is stopped.
@@ -300,6 +326,17 @@ mod tests {
         };
         assert_eq!(sizes(&[(1, 2)]), [3]);
         assert_eq!(sizes(&[(1, 3), (2, 3)]), [1, 2]);
+    }
+
+    #[test]
+    fn a_transfer_needs_the_leader_and_the_votes_of_a_quorum() {
+        let transfer = |cut| {
+            let cluster = &cluster(&[(Leader, 2), (Follower, 2), (Follower, 2), (Stopped, 2)], cut);
+            Network { cluster, holds: &[] }.transfer_to(&cluster.members[1]).map(|(_, transfer)| transfer)
+        };
+        assert_eq!(transfer(&[]), Some(Transfer::Succeeds));
+        assert_eq!(transfer(&[(2, 3)]), Some(Transfer::LacksVotes));
+        assert_eq!(transfer(&[(1, 2)]), None);
     }
 
     #[test]
