@@ -1,5 +1,6 @@
 //! Reads etcd's store directly. No request is sent, so the simulation and its metrics are unaffected.
 
+use apiserver::registry::Registry;
 use bytes::Bytes;
 use cluster::{ApiServerSupervisor, World};
 use mvcc::{KeyRange, Store, prefix_end};
@@ -71,12 +72,19 @@ pub fn decrypt(server: Option<&ApiServerSupervisor>, key: &[u8], stored: &Bytes)
     }
 }
 
+/// Returns the resource that an etcd key belongs to.
+fn owner(server: &apiserver::ApiServer, key: &[u8]) -> Option<Rc<Registry>> {
+    server.registries().into_iter().find(|r| key.starts_with(r.storage.store.etcd_prefix().as_bytes()))
+}
+
+/// Returns the error with which a running API server rejects the plaintext at the key of one of its objects.
+pub fn decode_error(server: &ApiServerSupervisor, key: &[u8], plain: &[u8]) -> Option<String> {
+    server.with_server(|server| owner(server, key)?.storage.store.codec.decode(plain).err())?
+}
+
 /// Decrypts a stored value with the transformer of the resource that `key` belongs to.
 pub fn decrypt_with(server: &apiserver::ApiServer, key: &[u8], stored: &Bytes) -> Result<Bytes, String> {
-    let text = String::from_utf8_lossy(key);
-    let below = |r: &apiserver::registry::Registry| r.storage.store.etcd_prefix();
-    let owner = server.registries().into_iter().find(|r| text.starts_with(&below(r)));
-    let transformer = match owner {
+    let transformer = match owner(server, key) {
         Some(r) => r.storage.store.transformer(),
         None => encryption::Transformer::identity(),
     };

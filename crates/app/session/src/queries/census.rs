@@ -7,11 +7,12 @@ use apiserver::ApiServer;
 use cluster::{ApiServerSupervisor, World};
 use encryption::{Transformer, TransformerMap};
 use inspect::ENCRYPTED_PREFIX;
-use inspect::decode::{object_json, value_prefix};
+use inspect::decode::value_prefix;
 use mvcc::Store;
 use protocol::query::encryption::{StoredState, StoredValues};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
+use storage::Codec;
 use wire::mvccpb::KeyValue;
 
 /// The values in one store, as one API server reads them.
@@ -74,20 +75,21 @@ impl CensusCache {
 struct Resource {
     name: String,
     key_prefix: Vec<u8>,
+    codec: Codec,
     transformer: Transformer,
     /// The transformer under the draft configuration.
     next: Option<Transformer>,
 }
 
 /// Returns the state of a value, and the error if it is unreadable.
-fn state(transformer: &Transformer, kv: &KeyValue) -> (StoredState, String) {
+fn state(transformer: &Transformer, codec: &Codec, kv: &KeyValue) -> (StoredState, String) {
     if !transformer.is_chain() && !kv.value.starts_with(ENCRYPTED_PREFIX) {
         return (StoredState::Current, String::new());
     }
     match transformer.decrypt_locally(&kv.value, &kv.key).result {
         Err(e) => (StoredState::Unreadable, e.to_string()),
         // AES-CBC decrypts most damaged values, so only the decoder notices.
-        Ok((plain, _)) if let Err(error) = object_json(&plain) => (StoredState::Unreadable, error),
+        Ok((plain, _)) if let Err(error) = codec.decode(&plain) => (StoredState::Unreadable, error),
         Ok((_, true)) => (StoredState::Stale, String::new()),
         Ok((_, false)) => (StoredState::Current, String::new()),
     }
@@ -98,6 +100,7 @@ fn take(store: &Store, server: &ApiServer, draft: Option<&TransformerMap>) -> Ce
     let resources = registries.iter().map(|r| Resource {
         name: r.qualified(),
         key_prefix: r.storage.store.etcd_prefix().into(),
+        codec: r.storage.store.codec.clone(),
         transformer: transformers.lookup(&r.info.group, &r.info.resource),
         next: draft.map(|draft| draft.lookup(&r.info.group, &r.info.resource)),
     });
@@ -106,9 +109,12 @@ fn take(store: &Store, server: &ApiServer, draft: Option<&TransformerMap>) -> Ce
     for kv in store::list(store, "") {
         let resource = resources.iter().find(|resource| kv.key.starts_with(&resource.key_prefix));
         let (now, error) =
-            resource.map_or((StoredState::Unserved, String::new()), |r| state(&r.transformer, &kv));
-        let next = resource.and_then(|r| r.next.as_ref()).filter(|_| now != StoredState::Unreadable);
-        lost += u32::from(next.is_some_and(|next| state(next, &kv).0 == StoredState::Unreadable));
+            resource.map_or((StoredState::Unserved, String::new()), |r| state(&r.transformer, &r.codec, &kv));
+        let next = resource
+            .and_then(|r| Some((r.next.as_ref()?, &r.codec)))
+            .filter(|_| now != StoredState::Unreadable);
+        lost +=
+            u32::from(next.is_some_and(|(next, codec)| state(next, codec, &kv).0 == StoredState::Unreadable));
         if !kv.value.starts_with(ENCRYPTED_PREFIX) && !resource.is_some_and(|r| r.transformer.is_chain()) {
             plain += u32::from(resource.is_some());
             continue;

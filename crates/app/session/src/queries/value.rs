@@ -41,7 +41,10 @@ pub(super) fn stored_value(
     value.siblings = world.with_store(|s| siblings(s, &value.title)).unwrap_or_default();
     let decrypted = store::decrypt(server, &kv.key, &kv.value);
     value.steps = decode::steps(&kv.value, &decrypted);
-    value.error = decrypted.as_ref().err().cloned();
+    value.error = match &decrypted {
+        Ok(plain) => server.and_then(|server| store::decode_error(server, &kv.key, plain)),
+        Err(error) => Some(error.clone()),
+    };
     let plain = decrypted.ok();
     let from = store::trace_of_revision(world, kv.mod_revision).as_ref().map(provenance::of_trace);
     let known = ValueBytes { plain, stored: Some(kv.value.clone()) };

@@ -179,12 +179,17 @@ fn a_damaged_value_is_counted_apart_from_its_neighbours() {
     let config = include_str!("../../../../../static/manifests/encryption.yaml").to_owned();
     page.input(Input::Encryption { config: Some(config), server: None });
     page.enter(1, "sleep 5; for name in a b c; do kubectl create secret generic $name; done");
-    page.input(Input::Tamper(Tamper::Flip { key: "/registry/secrets/default/b".into(), offset: 60 }));
-    page.pass(1);
+    // The first byte of the IV changes only the magic number, and the other offset garbles a block.
+    for (name, offset) in [("a", "k8s:enc:aescbc:v1:key1:".len() as u32), ("b", 60)] {
+        let key = format!("/registry/secrets/default/{name}");
+        page.input(Input::Tamper(Tamper::Flip { key: key.clone().into(), offset }));
+        page.pass(1);
+        assert!(page.query(stored(&key)).error.is_some(), "{name}");
+    }
     let groups = page.query(EncryptionQuery { draft: None }).stored.unwrap();
     let secrets: Vec<_> =
         groups.iter().filter(|g| g.resource == "secrets").map(|g| (g.state, g.count)).collect();
-    assert_eq!(secrets, [(StoredState::Current, 2), (StoredState::Unreadable, 1)]);
+    assert_eq!(secrets, [(StoredState::Current, 1), (StoredState::Unreadable, 2)]);
 }
 
 #[test]

@@ -34,7 +34,7 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
                     !transformer
                         .decrypt_locally(&kv.value, &kv.key)
                         .result
-                        .is_ok_and(|(plain, _)| inspect::decode::object_json(&plain).is_ok())
+                        .is_ok_and(|(plain, _)| registry.storage.store.codec.decode(&plain).is_ok())
                 })
                 .count();
             let all = count(groups, |group| group.key_prefix == prefix.as_bytes());
