@@ -66,12 +66,12 @@ impl<'a> Write<'a> {
             .and_then(|span| find!(span.attributes, Attribute::Mvcc { revision, .. } => (span, *revision)));
         let mut write = Write { proposal, appended, applied, fate: Fate::NotAppended };
         let slots = walk.context.slots();
-        // A terminal can run an etcd of its own.
-        let Some((_, term, index)) =
-            appended.filter(|(leader, ..)| slots.iter().any(|slot| slot.name() == *leader))
-        else {
-            return write;
+        // A terminal can run an etcd of its own, or a leader of this cluster that has exited since.
+        let took_part = |slot: &Slot| {
+            let process = slot.etcd.process(slot.index);
+            walk.t.spans.iter().any(|span| *span.process == *process.name())
         };
+        let Some((_, term, index)) = appended.filter(|_| slots.iter().any(took_part)) else { return write };
         let has_quorum =
             |span: &SpanRecord| find!(span.attributes, Attribute::QuorumReached { .. } => ()).is_some();
         write.fate = if walk.context.world().is_some_and(|world| write.is_discarded(world, walk.t)) {

@@ -205,4 +205,11 @@ fn a_member_that_is_started_by_hand_takes_its_own_place() {
     );
     assert_eq!(page.query(ReplicationQuery {}).write.unwrap().holders, ["m1", "m3@1"]);
     assert_eq!((doubt(page), page.query(ClusterQuery {}).outages), (None, vec![]));
+
+    page.fault(Fault::Restart { process: "m2".into() });
+    page.fault(Fault::Lead { process: "m3@1".into() });
+    page.enter(1, "sleep 5; etcdctl put a 2; kill %1; sleep 5");
+    let write = page.query(ReplicationQuery {}).write.unwrap();
+    assert_eq!((write.leader.as_deref(), write.state), (Some("m3@1"), WriteState::Committed));
+    assert_eq!(write.holders[..2], ["m1", "m2"]);
 }
