@@ -3,7 +3,7 @@
 use protocol::lesson::Part;
 use protocol::query::CacheQuery;
 use protocol::query::cache::{Cache, Read, Rule};
-use trace::{Client, ReadSource};
+use trace::ReadSource;
 use yew::prelude::*;
 
 use crate::actions::command;
@@ -69,7 +69,7 @@ fn recent(ui: &Ui, cache: &Cache, selected: u64) -> Html {
                     <li>
                         <button class={classes!("rdrow", on.then_some("on"))} aria-pressed={on.to_string()} {onclick}>
                             <code lang="en">{ format!("{} {}", r.verb, r.target) }</code>
-                            <span class="lab cut" lang="en">{ &r.client }</span>
+                            <span class="lab cut" lang="en">{ r.client.name() }</span>
                             <span class="lab" lang="en">{ outcome }</span>
                         </button>
                     </li>
@@ -82,8 +82,7 @@ fn recent(ui: &Ui, cache: &Cache, selected: u64) -> Html {
 
 /// Returns the selected read, or else the user's latest, or else the latest of any client.
 fn shown(cache: &Cache, selected: Option<u64>) -> Option<&Read> {
-    let by_user = || cache.reads.iter().find(|read| read.client == Client::Kubectl.name());
-    cache.reads.iter().find(|read| Some(read.trace) == selected).or_else(by_user).or(cache.reads.first())
+    cache.reads.iter().find(|read| Some(read.trace) == selected).or(cache.reads.first())
 }
 
 #[derive(Properties, PartialEq)]
@@ -138,7 +137,7 @@ fn response(t: T, cache: &Cache, r: &Read) -> Html {
         <div aria-live="polite">
             <h3 class="asked"><code lang="en">{ format!("{verb} {}", r.target) }</code></h3>
             <p class="lab">
-                <span lang="en">{ &r.client }</span>
+                <span lang="en">{ r.client.name() }</span>
                 if r.code > 0 {
                     { " · " }
                     <span class={classes!("tag", failed.then_some("bad"))}>

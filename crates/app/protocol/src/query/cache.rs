@@ -42,7 +42,8 @@ pub struct Cache {
     pub watchers: Vec<CacheWatcher>,
     /// Terminated watchers, most recent first.
     pub gone: Vec<CacheWatcher>,
-    /// Lists, gets and watches of the resource that this server received, newest first.
+    /// Lists, gets and watches of the resource that this server received: the user's and then the components', each
+    /// newest first.
     pub reads: Vec<Read>,
     /// This resource's cache in each running API server, if the cluster has several.
     pub replicas: Vec<CacheReplica>,
@@ -137,8 +138,7 @@ pub enum Closed {
 pub struct Read {
     /// The request, for [`super::PathQuery`].
     pub trace: TraceId,
-    /// Name of the client process.
-    pub client: String,
+    pub client: trace::Client,
     /// `get`, `list` or `watch`.
     pub verb: String,
     /// Path and query.

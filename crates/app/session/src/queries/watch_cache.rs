@@ -13,7 +13,8 @@ use storage::cacher::CacheView;
 use trace::{Attribute, ReadSource, Stage, find};
 
 const MAX_OBJECTS: usize = 12;
-const MAX_READS: usize = 12;
+/// Of the user's reads, and of the components'. Their retries in an outage must not displace the user's.
+const MAX_READS: usize = 8;
 
 fn parameter<'a>(target: &'a str, name: &str) -> Option<&'a str> {
     let (_, query) = target.split_once('?')?;
@@ -47,7 +48,7 @@ fn read(t: &TraceRecord, group: &str, resource: &str, now: Time) -> Option<Read>
     let target = full_target(t);
     let mut out = Read {
         trace: t.id.0,
-        client: t.client.name().to_owned(),
+        client: t.client.clone(),
         verb: verb.to_owned(),
         start: t.start.0,
         rule: rule(verb, &target),
@@ -168,13 +169,13 @@ pub(super) fn cache(world: &World, server: &ApiServerSupervisor, name: &str) -> 
         closed: w.closed.map(closed),
     };
     let received = |t: &&TraceRecord| request_trace::server(t) == Some(server.process().name());
-    let reads = world.sim().trace().scan(TraceId(0), |all| {
-        all.rev()
-            .filter(received)
-            .filter_map(|t| read(t, group, resource, world.sim().now()))
-            .take(MAX_READS)
-            .collect()
-    });
+    let latest = |is_user| -> Vec<Read> {
+        world.sim().trace().scan(TraceId(0), |all| {
+            let own = all.rev().filter(|t| t.client.is_user() == is_user).filter(received);
+            own.filter_map(|t| read(t, group, resource, world.sim().now())).take(MAX_READS).collect()
+        })
+    };
+    let reads = [latest(true), latest(false)].concat();
     Some(Cache {
         all,
         name: name.to_owned(),

@@ -29,6 +29,19 @@ pub fn check(evidence: &Evidence, screens: &Screens, cache: &Cache) -> Verdict {
         cache.objects,
         cache.name
     );
+    if let Some((path, _)) = screens.requests.first()
+        && !path.request.write
+        && path.request.server.as_deref() == Some("kube-apiserver")
+        && path.request.target.split('?').next().is_some_and(|path| path.ends_with(&cache.name))
+        && path.explanation.outcome.is_failure()
+        && let Some(t) = evidence.world.sim().trace().get(sim::TraceId(path.request.trace))
+        && t.spans_of(trace::Stage::Route).next().is_some()
+    {
+        ensure!(
+            cache.reads.first().is_some_and(|read| read.trace == t.id.0),
+            "the user's failed read is not shown"
+        );
+    }
     for read in &cache.reads {
         let by_message = match read.refusal {
             Some(Refusal::NotReached(revision)) => {
