@@ -294,6 +294,7 @@ fn replicas(props: &Props, c: &Cache) -> Html {
 
 fn watchers(props: &Props, c: &Cache) -> Html {
     let t = props.ui.t;
+    let heading = if c.is_confirmed() { msg::CACHE_WATCHING } else { msg::CACHE_WATCHING_COUNT };
     html! {
         <ol
             class="sec watchers"
@@ -302,7 +303,7 @@ fn watchers(props: &Props, c: &Cache) -> Html {
             aria-label={t.s(msg::CACHE_WATCHERS)}
         >
             <li class="lab">
-                { say!(t, msg::CACHE_WATCHING, n = num(c.watchers.len() as u64)) }
+                { say!(t, heading, n = num(c.watchers.len() as u64)) }
                 if c.ready { <br />{ say!(t, msg::CACHE_REFLECTOR, loaded = num(c.loaded)) } }
             </li>
             { for ring::tracked(c).map(|w| watcher(props, c, w)) }

@@ -11,6 +11,7 @@ use crate::query::use_query;
 use crate::state::Ptr;
 use crate::state::view::ViewAction;
 use crate::state::views::watch_cache::CacheAction;
+use crate::state::views::watch_cache::requests::{Expected, SampleRequest, samples};
 use crate::ui::Ui;
 use i18n::{Msg, T, msg, num, say};
 
@@ -43,6 +44,20 @@ fn source(r: &Read) -> Msg {
         (_, Rule::State) => msg::FROM_STATE,
         (_, Rule::Events) => msg::FROM_RING,
         _ => msg::FROM_STORE,
+    }
+}
+
+fn expectation(expected: Expected) -> Msg {
+    match expected {
+        Expected::Latest => msg::RULE_LATEST,
+        Expected::NeedsQuorum => msg::RULE_NEEDS_QUORUM,
+        Expected::Any => msg::RULE_ANY,
+        Expected::AtLeast => msg::RULE_AT_LEAST,
+        Expected::Exact => msg::RULE_EXACT,
+        Expected::Future => msg::RULE_FUTURE,
+        Expected::TooOld => msg::RULE_OLD,
+        Expected::NoneTooOld => msg::RULE_OLD_NONE,
+        Expected::NotReady => msg::RULE_NOT_READY,
     }
 }
 
@@ -182,23 +197,6 @@ fn response(t: T, cache: &Cache, r: &Read) -> Html {
 fn variants(props: &Props, exact: u64) -> Html {
     let t = props.ui.t;
     let c = &props.cache;
-    let old = c.oldest.saturating_sub(1);
-    // A restore can bump the revision past any fixed number.
-    let future = (c.revision + 100_000).next_multiple_of(1_000_000) - 1;
-    let requests = [
-        ("–".to_string(), String::new(), msg::RULE_LATEST),
-        ("0".to_string(), "?resourceVersion=0".to_string(), msg::RULE_ANY),
-        (exact.to_string(), format!("?resourceVersion={exact}"), msg::RULE_AT_LEAST),
-        (
-            format!("{exact} Exact"),
-            format!("?resourceVersion={exact}&resourceVersionMatch=Exact"),
-            msg::RULE_EXACT,
-        ),
-        (future.to_string(), format!("?resourceVersion={future}"), msg::RULE_FUTURE),
-        (format!("watch {old}"), format!("?watch=1&resourceVersion={old}&timeoutSeconds=5"), msg::RULE_OLD),
-    ];
-    // No revision is too old until the cache has been reloaded or has dropped an event.
-    let none_old = old == 0;
     html! {
         <div class="sec wide">
             <h3>{ t.s(msg::READS_OTHER) }</h3>
@@ -212,13 +210,10 @@ fn variants(props: &Props, exact: u64) -> Html {
                     </tr>
                 </thead>
                 <tbody>
-                    { for requests.into_iter().map(|(name, query, rule)| {
-                    let target = format!("{}{query}", c.path);
+                    { for samples(c, exact).into_iter().map(|SampleRequest { label: name, target, expected }| {
                     // The latest response to this request, if it was sent.
                     let response = c.reads.iter().find(|r| r.target == target);
                     let paused = props.paused;
-                    let off = none_old && rule == msg::RULE_OLD;
-                    let (name, rule) = if off { ("watch".to_string(), msg::RULE_OLD_NONE) } else { (name, rule) };
                     let (view, server) = (props.ui.view.clone(), props.ui.server.clone());
                     let click = Callback::from(move |_: MouseEvent| {
                         view.dispatch(ViewAction::Cache(CacheAction::Read(None)));
@@ -231,12 +226,12 @@ fn variants(props: &Props, exact: u64) -> Html {
                     html! {
                         <tr>
                             <td class="mono" lang="en">{ name.clone() }</td>
-                            <td class="wrap">{ t.s(rule) }</td>
+                            <td class="wrap">{ t.s(expectation(expected)) }</td>
                             <td class="r">{ outcome.unwrap_or_default() }</td>
                             <td class="r">
                                 <button
                                     class="btn sm"
-                                    disabled={off}
+                                    disabled={expected == Expected::NoneTooOld}
                                     aria-label={say!(t, msg::READS_SEND_LABEL, version = name)}
                                     onclick={click}
                                 >

@@ -49,6 +49,13 @@ pub struct Cache {
     pub replicas: Vec<CacheReplica>,
 }
 
+impl Cache {
+    /// Reports whether it is ready, and etcd has a quorum that can confirm its revision.
+    pub fn is_confirmed(&self) -> bool {
+        self.ready && self.differing.is_some()
+    }
+}
+
 /// The cache of a resource in one API server.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CacheReplica {

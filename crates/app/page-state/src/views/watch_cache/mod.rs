@@ -1,5 +1,7 @@
 //! The state of the Watch cache view.
 
+pub mod requests;
+
 use protocol::TraceId;
 
 /// What is selected in the Watch cache view.
