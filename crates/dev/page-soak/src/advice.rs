@@ -3,6 +3,8 @@
 use crate::Advice;
 use crate::page::Page;
 use explain_check::Screens;
+use page_state::components::api_server::SelectedServer;
+use page_state::views::encryption::rewrite_command;
 use page_state::views::raft::faults::{Action, restart_members};
 use protocol::query::encryption::{ActionState, Encryption, Rotation, SECRET, StoredState, count};
 use protocol::query::network::{Outlook, Transfer};
@@ -127,7 +129,7 @@ fn rotate(page: &mut Page, before: &Encryption, kind: Rotation) -> Verdict {
     actions.iter().find(|(server, _)| *server == 0)?;
     for (server, config) in actions {
         match kind {
-            Rotation::Rewrite => page.command("kubectl annotate configmaps,pods,secrets --all --all-namespaces --overwrite rewritten=$(date +%s)", 20),
+            Rotation::Rewrite => page.command(&rewrite_command(&SelectedServer::default(), before)?, 20),
             _ => page.input(Input::Encryption { config: Some(config), server: Some(server) }),
         }
     }

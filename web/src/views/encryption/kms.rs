@@ -4,9 +4,9 @@ use protocol::lesson::Part;
 use protocol::query::encryption::{Encryption, Kek, KekState, Kms, KmsProvider};
 use yew::prelude::*;
 
-use super::rotation::rewrite_command;
 use super::servers::restart_note;
 use crate::actions::{apply, command, encrypt};
+use crate::state::views::encryption::rewrite_command;
 use crate::ui::Ui;
 use i18n::{T, duration, msg, num, say};
 
@@ -71,7 +71,7 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                         <button class="btn sm" data-do="kms-wait" onclick={wait}>
                             { t.s(msg::KMS_WAIT) }
                         </button>
-                        if let Some(rewrite) = rewrite_command(ui, e).filter(|_| can_write) {
+                        if let Some(rewrite) = rewrite_command(&ui.server, e).filter(|_| can_write) {
                             { command("kms-rewrite", t.s(msg::KMS_REWRITE).into(), rewrite, paused) }
                         }
                         <button

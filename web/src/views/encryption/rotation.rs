@@ -2,11 +2,12 @@
 
 use protocol::lesson::Part;
 use protocol::query::encryption::{
-    ActionState, Encryption, Rotation, RotationAction, RotationStep, SECRET, StoredState,
+    ActionState, Encryption, Rotation, RotationAction, RotationStep, SECRET,
 };
 use yew::prelude::*;
 
 use crate::actions::{command, encrypt};
+use crate::state::views::encryption::rewrite_command;
 use crate::ui::{Ui, icon};
 use i18n::{msg, num, say};
 
@@ -57,7 +58,7 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
         }
     };
     let possible = s.actions.iter().any(is_possible);
-    let command = rewrite_command(ui, e).filter(|_| s.kind == Rotation::Rewrite && possible);
+    let command = rewrite_command(&ui.server, e).filter(|_| s.kind == Rotation::Rewrite && possible);
     let recommended = s.actions.iter().find(|action| s.next && action.state != ActionState::Done);
     let button = |action: &RotationAction| {
         let (RotationAction { server, config, state }, command) = (action.clone(), command.clone());
@@ -112,23 +113,4 @@ fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Ht
             if let [action] = s.actions.as_slice() { { button(action) } }
         </li>
     }
-}
-
-/// Returns the command that writes every resource with stale values again, or `None` if there is none.
-pub fn rewrite_command(ui: &Ui, e: &Encryption) -> Option<String> {
-    let mut names: Vec<&str> = e
-        .stored
-        .iter()
-        .flatten()
-        .filter(|s| s.state == StoredState::Stale)
-        .map(|s| s.resource.as_str())
-        .collect();
-    names.dedup();
-    let list = Some(names.join(",")).filter(|list| !list.is_empty())?;
-    // `replace` also rewrites the last-applied annotation, after which a Pod can no longer be applied.
-    let kubectl = ui.server.address("kubectl ");
-    Some(match names.contains(&"pods") {
-        true => format!("{kubectl}annotate {list} --all --all-namespaces --overwrite rewritten=$(date +%s)"),
-        false => format!("{kubectl}get {list} --all-namespaces -o json | {kubectl}replace -f -"),
-    })
 }

@@ -5,6 +5,9 @@ pub mod turn_on;
 use std::rc::Rc;
 
 use protocol::lesson::EncryptionTab;
+use protocol::query::encryption::{Encryption, StoredState};
+
+use crate::components::api_server::SelectedServer;
 
 /// What is selected and being edited in the Encryption view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -54,4 +57,23 @@ impl EncryptionSelection {
             both => both.clone(),
         }
     }
+}
+
+/// Returns the command that writes every resource with stale values again, or `None` if there is none.
+pub fn rewrite_command(server: &SelectedServer, e: &Encryption) -> Option<String> {
+    let mut names: Vec<&str> = e
+        .stored
+        .iter()
+        .flatten()
+        .filter(|s| s.state == StoredState::Stale)
+        .map(|s| s.resource.as_str())
+        .collect();
+    names.dedup();
+    let list = Some(names.join(",")).filter(|list| !list.is_empty())?;
+    // `replace` also rewrites the last-applied annotation, after which a Pod can no longer be applied.
+    let kubectl = server.address("kubectl ");
+    Some(match names.contains(&"pods") {
+        true => format!("{kubectl}annotate {list} --all --all-namespaces --overwrite rewritten=$(date +%s)"),
+        false => format!("{kubectl}get {list} --all-namespaces -o json | {kubectl}replace -f -"),
+    })
 }
