@@ -1,7 +1,7 @@
 //! Words the membership and the leadership of the cluster.
 
 use protocol::query::network::Network;
-use protocol::query::{Cluster, EntryState, Member, RaftRole, Standing};
+use protocol::query::{Cluster, EntryState, Member, RaftRole, Standing, Startup};
 
 use crate::{Msg, T, msg, say};
 
@@ -30,6 +30,7 @@ pub fn standing(cluster: &Cluster, m: &Member) -> Option<Msg> {
     // Each of several clusters has a configuration of its own.
     let is_known = cluster.configuration_of.is_some() && cluster.separate_clusters().is_empty();
     match m.standing {
+        Standing::Voter | Standing::Learner if m.startup == Startup::Underway => Some(msg::PROCESS_STARTING),
         Standing::Learner if m.role == RaftRole::Stopped => Some(msg::ROLE_LEARNER_STOPPED),
         Standing::Voter if m.client_url.is_empty() && m.role == RaftRole::Stopped => {
             Some(msg::ROLE_NO_PROCESS)

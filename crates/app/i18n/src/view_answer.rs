@@ -174,6 +174,7 @@ pub fn raft(t: T, network: Network) -> AnswerLine {
         _ if !cluster.separate_clusters().is_empty() => (Tone::Failure, t.s(msg::LINE_RAFT_SEPARATE).into()),
         Outlook::NoQuorum if n < cluster.quorum() => (Tone::Failure, say!(t, msg::LINE_RAFT_TOO_FEW, n)),
         Outlook::NoQuorum => (Tone::Failure, t.s(msg::LINE_RAFT_DISCONNECTED).into()),
+        Outlook::Starting => (Tone::Warning, t.s(msg::LINE_RAFT_STARTING).into()),
         Outlook::Election => (Tone::Warning, t.s(msg::LINE_RAFT_ELECTION).into()),
         Outlook::Held { leader } => (Tone::Warning, say!(t, msg::RAFT_THEN_HELD, leader)),
         _ if network.depends_on_degraded_links(&[]) => (Tone::Warning, t.s(msg::LINE_RAFT_DEGRADED).into()),

@@ -58,7 +58,7 @@ pub fn follow(page: &mut Page, screens: &Screens, advice: &Advice) -> Verdict {
             let faults = Some(restart_members(cluster))
                 .filter(|all| !all.is_empty() && cluster.source.copy().is_none())?;
             page.inject(faults);
-            page.wait(RESTART);
+            finish_starting(page);
             expect(
                 page.get(ClusterQuery {}).source.copy().is_some(),
                 "no member runs after the restart".into(),
@@ -78,6 +78,16 @@ pub fn follow(page: &mut Page, screens: &Screens, advice: &Advice) -> Verdict {
     }
 }
 
+/// Waits for at most a minute while a member is shown as starting.
+fn finish_starting(page: &mut Page) {
+    for _ in 0..60 {
+        if page.get(ClusterQuery {}).members.iter().all(|m| m.startup != Startup::Underway) {
+            return;
+        }
+        page.wait(1000);
+    }
+}
+
 /// Reports whether a member commits and applies an entry. A delete works even while the database is full.
 fn commits(page: &mut Page, url: &str) -> bool {
     page.succeeds(&format!("etcdctl del /probe --command-timeout 2s --endpoints {url}"))
@@ -87,6 +97,7 @@ fn commits(page: &mut Page, url: &str) -> bool {
 fn outlook(page: &mut Page, screens: &Screens, faults: &[Fault]) -> Verdict {
     let network = screens.network();
     let predicted = network.outlook_after(faults);
+    finish_starting(page);
     page.wait(SETTLE);
     let after = page.get(ClusterQuery {});
     // A prediction holds if nothing else changes, but a change of the members may have been under way.
@@ -104,7 +115,7 @@ fn outlook(page: &mut Page, screens: &Screens, faults: &[Fault]) -> Verdict {
     let holds = match &predicted {
         Outlook::Commits { leader, .. } => committed && name == Some(leader),
         Outlook::Held { leader } => !committed && name == Some(leader),
-        Outlook::Election => committed || name.is_some() && !screens.holds.is_empty(),
+        Outlook::Election | Outlook::Starting => committed || name.is_some() && !screens.holds.is_empty(),
         Outlook::NoQuorum => !committed,
     };
     expect(

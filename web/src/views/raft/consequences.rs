@@ -24,6 +24,7 @@ fn outlook(t: T, network: Network, faults: &[Fault]) -> String {
         }
         Outlook::Election if degraded => t.s(msg::RAFT_THEN_ELECTION_DEGRADED).into(),
         Outlook::Election => t.s(msg::RAFT_THEN_ELECTION).into(),
+        Outlook::Starting => t.s(msg::RAFT_THEN_STARTING).into(),
         Outlook::NoQuorum => say!(t, msg::RAFT_THEN_NO_QUORUM, quorum = network.quorum()),
     }
 }

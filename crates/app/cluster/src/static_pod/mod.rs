@@ -148,10 +148,12 @@ impl StaticPod {
         }
     }
 
+    fn is_kubelet_down(&self) -> bool {
+        self.kubelet.borrow().as_ref().is_some_and(|kubelet| !kubelet.alive() || kubelet.paused())
+    }
+
     async fn wait_for_kubelet(&self) {
-        while self.kubelet.borrow().as_ref().is_some_and(|kubelet| !kubelet.alive() || kubelet.paused())
-            && !self.host_stopped.get()
-        {
+        while self.is_kubelet_down() && !self.host_stopped.get() {
             self.sim.sleep(Duration::from_secs(1)).await;
         }
     }
@@ -311,6 +313,11 @@ impl StaticPod {
             && self
                 .latest()
                 .is_some_and(|last| self.container().is_ok_and(|now| now.pod == last.container.pod))
+    }
+
+    /// Reports whether a signal has ended the program, and the kubelet is about to start it again.
+    pub fn is_restarting(&self) -> bool {
+        self.retry.borrow().is_some() && self.error().is_none() && !self.is_kubelet_down()
     }
 
     /// Reads the container from the manifest.

@@ -210,6 +210,8 @@ pub enum Startup {
     /// It starts from its disk.
     #[default]
     Possible,
+    /// It is starting already. The initial corruption check can wait several seconds for each unreachable peer.
+    Underway,
     /// It has exited by itself or is not a member, or its manifest or data directory has changed.
     Doubtful,
     /// Nothing, because it has no process or no manifest.

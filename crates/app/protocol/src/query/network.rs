@@ -2,7 +2,7 @@
 
 use crate::Fault;
 use crate::query::net::HoldRule;
-use crate::query::{Cluster, Link, Member, RaftRole};
+use crate::query::{Cluster, Link, Member, RaftRole, Startup};
 
 /// What the cluster does if nothing else changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -14,6 +14,8 @@ pub enum Outlook {
     Held { leader: String },
     /// No leader has a quorum, but a member can win an election.
     Election,
+    /// A quorum needs members that are still starting.
+    Starting,
     /// No member can reach a quorum.
     NoQuorum,
 }
@@ -135,8 +137,16 @@ impl<'a> Network<'a> {
                 _ => Outlook::Held { leader: m.name.clone() },
             },
             None if members.iter().any(|m| self.can_win(m)) => Outlook::Election,
+            None if self.awaits_startup() => Outlook::Starting,
             None => Outlook::NoQuorum,
         }
+    }
+
+    /// Reports whether the members that are starting would complete a quorum.
+    fn awaits_startup(self) -> bool {
+        let starting = self.cluster.members.iter().filter(|m| m.startup == Startup::Underway);
+        let started: Vec<_> = starting.map(|m| Fault::Restart { process: m.name.clone() }).collect();
+        !started.is_empty() && self.outlook_after(&started) != Outlook::NoQuorum
     }
 
     /// Returns the leader that will stay one and is in contact with `m`, which can be that leader.
@@ -193,7 +203,7 @@ impl<'a> Network<'a> {
             && matches!(
                 (self.outlook_after(faults), self.outlook_after(&without)),
                 (Outlook::Commits { .. }, Outlook::Election | Outlook::Held { .. })
-                    | (Outlook::Commits { .. } | Outlook::Election, Outlook::NoQuorum)
+                    | (Outlook::Commits { .. } | Outlook::Election, Outlook::Starting | Outlook::NoQuorum)
             )
     }
 
@@ -226,7 +236,9 @@ fn apply(cluster: &mut Cluster, fault: &Fault) {
         Fault::Crash { process } | Fault::Restart { process } => {
             let role =
                 if matches!(fault, Fault::Crash { .. }) { RaftRole::Stopped } else { RaftRole::Follower };
-            cluster.members.iter_mut().filter(|m| m.name == *process).for_each(|m| m.role = role);
+            for m in cluster.members.iter_mut().filter(|m| m.name == *process) {
+                (m.role, m.startup) = (role, Startup::Possible);
+            }
             apply(cluster, &Fault::Resume { process: process.clone() });
         }
         Fault::Pause { process } | Fault::Resume { process } => {

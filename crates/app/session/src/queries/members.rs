@@ -30,6 +30,9 @@ fn startup(world: &World, entry: &RosterEntry) -> Startup {
     let Some(slot) = entry.slot.as_ref().filter(|_| pod.is_none_or(|pod| pod.has_manifest())) else {
         return Startup::Impossible;
     };
+    if slot.etcd.process(slot.index).alive() || pod.is_some_and(|pod| pod.is_restarting()) {
+        return Startup::Underway;
+    }
     let is_intact = matches!(entry.standing, Standing::Voter | Standing::Learner)
         && slot.ids().1 == entry.id
         && slot.etcd.exit_reason(slot.index).is_none()
@@ -41,8 +44,9 @@ fn startup(world: &World, entry: &RosterEntry) -> Startup {
 fn add_member(out: &mut Cluster, world: &World, listed: &RosterEntry, on_disk: Option<&Member>) {
     let (name, id, standing, slot) = (listed.name.clone(), listed.id, listed.standing, listed.slot.as_ref());
     let client_url = slot.map(Slot::client_url).unwrap_or_default();
-    out.processes.extend(slot.map(|slot| row(&slot.etcd.process(slot.index), true)));
-    let Some(s) = slot.and_then(|slot| slot.etcd.status(slot.index, MAX_LOG_ENTRIES)) else {
+    let status = slot.and_then(|slot| slot.etcd.status(slot.index, MAX_LOG_ENTRIES));
+    out.processes.extend(slot.map(|slot| row(&slot.etcd.process(slot.index), status.is_some())));
+    let Some(s) = status else {
         let (startup, role, on_disk) =
             (startup(world, listed), RaftRole::Stopped, on_disk.cloned().unwrap_or_default());
         return out.members.push(Member { name, id, client_url, standing, startup, role, ..on_disk });

@@ -213,3 +213,41 @@ fn a_member_that_is_started_by_hand_takes_its_own_place() {
     assert_eq!((write.leader.as_deref(), write.state), (Some("m3@1"), WriteState::Committed));
     assert_eq!(write.holders[..2], ["m1", "m2"]);
 }
+
+#[test]
+fn a_member_that_waits_for_its_corruption_check_is_starting() {
+    let page = &mut etcd(3);
+    // A peer that is cut off makes the check wait, whereas a stopped one refuses the connection.
+    for to in ["m2", "m3"] {
+        page.fault(Fault::Cut { from: "m1".into(), to: to.into(), both: true });
+    }
+    crash(page, &["m2"]);
+    page.fault(Fault::Restart { process: "m2".into() });
+    page.pass(3);
+    let cluster = page.query(ClusterQuery {});
+    assert_eq!(EN.s(i18n::raft::caption(&cluster, &cluster.members[1])), "starting");
+    assert!(raft_answer(page).ends_with("until more of them have finished starting."));
+    assert_eq!(page.enter(1, "sleep 10; etcdctl put a 1 --endpoints https://etcd2:2379"), "OK\n");
+}
+
+#[test]
+fn bytes_follows_the_store_rather_than_the_response() {
+    let page = &mut Page::bare(1, 1);
+    page.enter(1, "kubectl get configmaps");
+    let leader = page.leader().unwrap();
+    let followers = ["m1", "m2", "m3"].into_iter().filter(|name| *name != leader);
+    let rules: Vec<_> =
+        followers.map(|from| (from.to_owned(), leader.clone(), "MsgAppResp".to_owned())).collect();
+    for (from, to, kind) in rules.clone() {
+        page.fault(Fault::HoldMessages { from, to, kind });
+    }
+    let trace = request(page, "kubectl create configmap late");
+    let row = |page: &mut Page| page.query(value(Source::Request { trace, span: None })).row;
+    assert_eq!(row(page), None);
+    for (from, to, kind) in rules {
+        page.fault(Fault::ReleaseMessages { from, to, kind });
+    }
+    page.pass(2);
+    assert!(matches!(page.path(trace).explanation.outcome, Outcome::StoredDespiteFailure { .. }));
+    assert_eq!(row(page), page.query(stored("/registry/configmaps/default/late")).row);
+}

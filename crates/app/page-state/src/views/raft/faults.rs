@@ -88,6 +88,7 @@ impl Action {
         let link = if network.is_isolated(m) { Action::Reconnect } else { Action::Isolate };
         let mut actions = match m.role {
             RaftRole::Stopped if m.startup == Startup::Impossible => vec![link],
+            RaftRole::Stopped if m.startup == Startup::Underway => vec![link, Action::Crash],
             RaftRole::Stopped => vec![Action::Restart, link],
             _ if network.is_paused(m) => vec![Action::Resume, Action::Crash, link],
             RaftRole::Follower => vec![link, Action::Crash, Action::Pause, Action::Lead],
