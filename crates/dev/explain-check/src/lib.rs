@@ -120,6 +120,12 @@ impl Checker {
         views::check(&views::Evidence::new(world, &self.history, self.expendable, screens), screens)
     }
 
+    /// Checks the cause of every write, and what Changes shows for each command. Returns the violations.
+    pub fn check_changes(&mut self, world: &World) -> Vec<String> {
+        self.history.copy(world.into());
+        causes::check(world.into(), &self.history).violations
+    }
+
     /// Runs the cluster until the latest writes have had their effects, and checks all requests in the scope.
     pub fn finish<'a>(&mut self, cluster: impl Into<Context<'a>>) -> Report {
         let context = cluster.into();

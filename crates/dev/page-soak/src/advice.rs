@@ -5,7 +5,9 @@ use crate::page::Page;
 use explain_check::Screens;
 use page_state::components::api_server::SelectedServer;
 use page_state::views::encryption::rewrite_command;
-use page_state::views::raft::faults::{Action, restart_members};
+use page_state::views::raft::faults::{Action, host_crashes, recover, restart_members};
+use page_state::views::watch_cache::requests::{Expected, samples};
+use protocol::query::cache::Refusal;
 use protocol::query::encryption::{ActionState, Encryption, Rotation, SECRET, StoredState, count};
 use protocol::query::network::{Outlook, Transfer};
 use protocol::query::{
@@ -51,6 +53,21 @@ pub fn follow(page: &mut Page, screens: &Screens, advice: &Advice) -> Verdict {
                 _ => outlook(page, screens, &faults),
             }
         }
+        Advice::Link(from, to) => {
+            let link = cluster.links.iter().find(|link| (&link.from, &link.to) == (from, to))?;
+            let (from, to, both) = (from.clone(), to.clone(), false);
+            let toggle =
+                if link.cut { Fault::Heal { from, to, both } } else { Fault::Cut { from, to, both } };
+            page.inject(vec![toggle.clone()]);
+            outlook(page, screens, &[toggle])
+        }
+        Advice::Host(name) => {
+            let host = cluster.hosts.iter().find(|host| host.name == *name && host.running)?;
+            page.inject(vec![Fault::StopHost { host: name.clone() }]);
+            outlook(page, screens, &host_crashes(host))
+        }
+        Advice::CacheRequest(row) => cache_request(page, screens, *row),
+        Advice::ReadSecret => read_secret(page, screens),
         Advice::RaftAnswer => outlook(page, screens, &[]),
         Advice::Rotate(step) => rotate(page, &screens.encryption, *step),
         Advice::Maintain => maintain(page),
@@ -103,6 +120,7 @@ fn outlook(page: &mut Page, screens: &Screens, faults: &[Fault]) -> Verdict {
     // A prediction holds if nothing else changes, but a change of the members may have been under way.
     let has_same_voters = after.voters().map(|m| m.id).eq(screens.cluster.voters().map(|m| m.id));
     if !has_same_voters
+        || network.depends_on_degraded_links(faults)
         || !after.separate_clusters().is_empty()
         || !screens.cluster.separate_clusters().is_empty()
     {
@@ -121,6 +139,42 @@ fn outlook(page: &mut Page, screens: &Screens, faults: &[Fault]) -> Verdict {
     expect(
         holds,
         format!("predicted {predicted:?}, but {name:?} leads, and a write is committed: {committed}"),
+    )
+}
+
+fn cache_request(page: &mut Page, screens: &Screens, row: usize) -> Verdict {
+    let before = screens.caches.iter().find(|cache| cache.name == "secrets")?;
+    let request = samples(before, before.revision.max(1)).into_iter().nth(row)?;
+    let start = page.session.progress().now;
+    page.command(&format!("kubectl get --raw '{}'", request.target), 4);
+    let after = page.query(CacheQuery { name: before.name.clone() }).ok()?;
+    // kubectl repeats a request that gets Retry-After, and the prediction is about the first.
+    let read = after.reads.iter().rfind(|read| read.client.is_user() && read.start >= start)?;
+    let holds = match request.expected {
+        Expected::NoneTooOld => return None,
+        Expected::Latest | Expected::NeedsQuorum if after.is_confirmed() != before.is_confirmed() => {
+            return None;
+        }
+        Expected::Latest | Expected::Any | Expected::AtLeast => read.code == 200,
+        Expected::Exact => read.source.is_some(),
+        Expected::NeedsQuorum => read.code != 200,
+        Expected::Future => matches!(read.refusal, Some(Refusal::NotReached(_))),
+        Expected::TooOld => read.refusal == Some(Refusal::TooOld),
+        Expected::NotReady => read.code == 429,
+    };
+    expect(holds, format!("expected {:?}, but got {read:?}", request.expected))
+}
+
+fn read_secret(page: &mut Page, screens: &Screens) -> Verdict {
+    let (_, value) = screens.values.iter().find(|(key, _)| key.ends_with(b"/secrets/default/a"))?;
+    let value = value.as_ref().ok().filter(|_| screens.cluster.source.is_current())?;
+    let is_healthy = recover(screens.network()).is_empty();
+    let command = value.read_command.as_ref().filter(|_| is_healthy)?;
+    page.succeeds("kubectl get namespace default").then_some(())?;
+    let is_read = page.succeeds(command);
+    expect(
+        is_read == value.error.is_none(),
+        format!("Bytes has the error {:?}, but kubectl reads it: {is_read}", value.error),
     )
 }
 

@@ -117,6 +117,7 @@ impl Generator {
             self.steps.push(match self.rng.below(10) {
                 0 => Step::Wait(self.pick(&[50, 1500, 6000, 30_000])),
                 1 => Step::Follow(self.pick(&[Advice::RaftAnswer, Advice::OtherEndpoint])),
+                2 if self.config.kube => Step::Follow(Advice::CacheRequest(self.rng.below(6) as usize)),
                 _ => Step::Command(self.command(), self.pick(&[1, 8, 8, 8, 65])),
             });
         }
@@ -141,13 +142,19 @@ impl Generator {
                 self.steps.push(Step::StepThrough(self.command(), 1 + self.rng.below(self.pick(&[8, 24]))));
             }
             let (from, to) = (self.member(), self.member());
-            match self.rng.below(14) {
+            match self.rng.below(18) {
                 0 | 1 => self.total_outage(),
                 2 => self.fault(Fault::StopHost { host: format!("cp{}", self.number()) }),
                 3 if from != to => self.fault(Fault::Cut { from, to, both: self.percent(50) }),
                 4 if from != to => self.fault(Fault::HoldMessages { from, to, kind: "MsgApp".into() }),
                 5 if self.config.kube => self.fault(Fault::Crash { process: "kube-apiserver".into() }),
                 6 | 9 => self.isolate_and_write(self.pick(&[1, self.number()])),
+                10 if from != to => self.follow(Advice::Link(from, to)),
+                11 => self.follow(Advice::Host(format!("cp{}", self.number()))),
+                12 if from != to => {
+                    let (delay, loss) = self.pick(&[(100_000_000, 0), (2_000_000_000, 0), (0, 300)]);
+                    self.fault(Fault::Link { from, to, delay, loss });
+                }
                 7 | 8 => self.fault(Fault::Crash { process: from }),
                 _ => self.follow(Advice::Member(
                     self.pick(&[Isolate, Isolate, Crash, Crash, Pause, Lead, Restart, Reconnect, Resume]),
@@ -232,7 +239,8 @@ impl Generator {
         ));
         match self.rng.below(3) {
             0 => {
-                self.steps.push(Step::Tamper(format!("/registry/secrets/default/{}", self.pick(&["a", "b"]))))
+                let offset = self.pick(&[self.rng.below(64) as u32, self.rng.below(400) as u32]);
+                self.steps.push(Step::Tamper("/registry/secrets/default/a".into(), offset));
             }
             1 if uses_kms => {
                 self.run("kms-plugin rotate; kms-plugin destroy key-1; pkill kube-apiserver; sleep 4")
@@ -254,5 +262,6 @@ impl Generator {
                 self.follow(Advice::Rotate(Rotation::Remove));
             }
         }
+        self.follow(Advice::ReadSecret);
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::advice::{self, RESTART};
 use crate::page::Page;
-use crate::{Reached, Scenario, Step};
+use crate::{Advice, Reached, Scenario, Step};
 use explain_check::Screens;
 use i18n::{T, terms};
 use page_state::views::encryption::turn_on::TurnOn;
@@ -19,8 +19,8 @@ pub struct Report {
     pub violation: Option<Violation>,
     /// For each of [`Reached::ALL`], the number of steps after which it held.
     pub reached: [u64; Reached::ALL.len()],
-    /// The number of predictions that were compared with what happened.
-    pub predictions: u64,
+    /// For each of [`Advice::KINDS`], the number of predictions that were compared with what happened.
+    pub predictions: [u64; Advice::KINDS.len()],
 }
 
 /// Something false that the page said.
@@ -42,7 +42,9 @@ pub fn run(scenario: &Scenario) -> Result<Report, String> {
     for step in &scenario.steps {
         let verdict = take(&mut page, &screens, step);
         report.steps += 1;
-        report.predictions += u64::from(verdict.is_some());
+        if let Step::Follow(advice) = step {
+            report.predictions[advice.kind()] += u64::from(verdict.is_some());
+        }
         // Storage stays on one member for several steps.
         screens = page.screens(report.steps / 8);
         for (count, state) in report.reached.iter_mut().zip(&Reached::ALL) {
@@ -52,9 +54,11 @@ pub fn run(scenario: &Scenario) -> Result<Report, String> {
             verdict.and_then(Result::err).map(|message| Violation { subject: "Advice", message });
         report.violation = wrong_advice.or_else(|| check(&mut page, &screens));
         if report.violation.is_some() {
-            break;
+            return Ok(report);
         }
     }
+    let of_changes = page.checker.check_changes(page.session.world()).into_iter().next();
+    report.violation = of_changes.map(|message| violation(ViewKind::Changes, message));
     Ok(report)
 }
 
@@ -68,7 +72,11 @@ fn check(page: &mut Page, screens: &Screens) -> Option<Violation> {
         violations.extend(of_overview.into_iter().map(|message| (ViewKind::Overview, message)));
     }
     let (view, message) = violations.into_iter().next()?;
-    Some(Violation { subject: T::default().s(terms::view(view)), message })
+    Some(violation(view, message))
+}
+
+fn violation(view: ViewKind, message: String) -> Violation {
+    Violation { subject: T::default().s(terms::view(view)), message }
 }
 
 /// Takes a step. Returns whether the page's prediction was right, if it made one.
@@ -98,11 +106,11 @@ fn take(page: &mut Page, screens: &Screens, step: &Step) -> Option<Result<(), St
             configure(page, &config);
         }
         Step::EnableKms => configure(page, screens.encryption.kms.as_ref()?.enable.as_ref()?),
-        Step::Tamper(key) => {
+        Step::Tamper(key, offset) => {
             let row = screens.keys.as_ref().ok()?.rows.iter().find(|row| row.key == key.as_bytes())?;
             page.input(Input::Tamper(Tamper::Flip {
                 key: row.key.clone(),
-                offset: row.size.checked_sub(1)?,
+                offset: row.size.checked_sub(1)?.min(*offset),
             }));
             page.wait(200);
         }

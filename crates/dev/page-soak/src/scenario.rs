@@ -34,8 +34,8 @@ pub enum Step {
     Encrypt,
     /// Puts a KMS provider first.
     EnableKms,
-    /// Flips a bit in the last byte of a key's value.
-    Tamper(String),
+    /// Flips a bit in a key's value, at this offset or else in its last byte.
+    Tamper(String, u32),
     /// Does what the page describes, and compares the result with its prediction.
     Follow(Advice),
 }
@@ -45,6 +45,14 @@ pub enum Step {
 pub enum Advice {
     /// "If you isolate m1, …".
     Member(#[serde(with = "ActionName")] Action, String),
+    /// "If you cut this link, …", from one member to another.
+    Link(String, String),
+    /// What stopping this host does to etcd.
+    Host(String),
+    /// How the request in this row of Watch cache's table would be served, for Secrets.
+    CacheRequest(usize),
+    /// Whether Bytes calls a Secret readable.
+    ReadSecret,
     /// Raft's answer to whether writes can be committed.
     RaftAnswer,
     /// A step of the key rotation, and how many values it makes unreadable.
@@ -57,6 +65,40 @@ pub enum Advice {
     OtherEndpoint,
     /// The command in the notice about caches that have missed a restore.
     RestartAfterRestore,
+}
+
+impl Advice {
+    /// The kinds of advice, in the words of the summary.
+    pub const KINDS: [&str; 11] = [
+        "followed: a member's preview",
+        "followed: a link's preview",
+        "followed: a host's preview",
+        "followed: a request in Watch cache",
+        "followed: reading a Secret",
+        "followed: Raft's answer",
+        "followed: a step of a key rotation",
+        "followed: compaction and defragmentation",
+        "followed: restarting the members",
+        "followed: another endpoint",
+        "followed: the restart after a restore",
+    ];
+
+    /// Returns its position in [`Advice::KINDS`].
+    pub(crate) fn kind(&self) -> usize {
+        match self {
+            Advice::Member(..) => 0,
+            Advice::Link(..) => 1,
+            Advice::Host(_) => 2,
+            Advice::CacheRequest(_) => 3,
+            Advice::ReadSecret => 4,
+            Advice::RaftAnswer => 5,
+            Advice::Rotate(_) => 6,
+            Advice::Maintain => 7,
+            Advice::RestartMembers => 8,
+            Advice::OtherEndpoint => 9,
+            Advice::RestartAfterRestore => 10,
+        }
+    }
 }
 
 #[derive(Serialize, Deserialize)]
@@ -100,9 +142,19 @@ impl fmt::Display for Step {
             }
             Step::Encrypt => f.write_str("In Encryption, press Turn on"),
             Step::EnableKms => f.write_str("In Encryption, turn on KMS"),
-            Step::Tamper(key) => write!(f, "In Bytes, flip the last byte of {key}"),
+            Step::Tamper(key, offset) => write!(f, "In Bytes, flip byte {offset} of {key}, or else its last"),
             Step::Follow(Advice::Member(action, name)) => {
                 write!(f, "In Raft, read the preview and press {action:?} on {name}")
+            }
+            Step::Follow(Advice::Link(from, to)) => {
+                write!(f, "In Raft, read the preview and cut or heal {from} → {to}")
+            }
+            Step::Follow(Advice::Host(name)) => write!(f, "In Cluster, read the preview and stop {name}"),
+            Step::Follow(Advice::CacheRequest(row)) => {
+                write!(f, "In Watch cache, select secrets and send request {}", row + 1)
+            }
+            Step::Follow(Advice::ReadSecret) => {
+                f.write_str("Open the Secret a in Bytes, and get it with kubectl")
             }
             Step::Follow(Advice::RaftAnswer) => {
                 f.write_str("Read Raft's answer, wait, and send a write to the leader")

@@ -60,7 +60,7 @@ enum Workload {
     Etcd,
     /// Operations and watches on encrypted Secrets, through several API servers
     Kubernetes,
-    /// Whatever a person can do in the page, with every view checked after each step
+    /// Commands and faults in the page, with its views checked after each step
     Page,
 }
 

@@ -210,7 +210,7 @@ impl Scenario for page_soak::Scenario {
             (violation.subject.to_owned(), Verdict::Violated(Violation { message, operations: Vec::new() }))
         });
         let states = page_soak::Reached::ALL.map(|state| state.description).into_iter().zip(reached);
-        let coverage = states.chain([("advice that was followed", predictions)]).collect();
+        let coverage = states.chain(page_soak::Advice::KINDS.into_iter().zip(predictions)).collect();
         Ok(Report { verdicts: vec![verdict], faults: Vec::new(), coverage, operations: steps })
     }
 }

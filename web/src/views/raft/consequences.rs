@@ -4,7 +4,7 @@ use protocol::Fault;
 use protocol::query::network::{Network, Outlook, Transfer};
 use protocol::query::{Cluster, Host, Link, Member, Startup};
 
-use crate::state::views::raft::faults::Action;
+use crate::state::views::raft::faults::{Action, host_crashes};
 use i18n::{T, msg, say};
 
 /// Returns the second half of a sentence that starts with a condition.
@@ -66,7 +66,7 @@ pub fn of_link(t: T, network: Network, toggle: &Fault) -> String {
 
 /// Describes the effect of stopping a host, on etcd and on the Kubernetes API.
 pub fn of_host(t: T, network: Network, host: &Host) -> String {
-    let faults: Vec<_> = host.processes.iter().map(|name| Fault::Crash { process: name.clone() }).collect();
+    let faults = host_crashes(host);
     let servers = network.cluster.apiservers.iter().filter(|server| server.process.alive);
     let (lost, left): (Vec<_>, Vec<_>) =
         servers.partition(|server| host.processes.contains(&server.process.name));

@@ -3,7 +3,7 @@
 use i18n::{Msg, msg};
 use protocol::Fault;
 use protocol::query::network::{Network, is_degraded};
-use protocol::query::{Cluster, Member, RaftRole, Startup};
+use protocol::query::{Cluster, Host, Member, RaftRole, Startup};
 
 use crate::views::raft::scenario::Step;
 
@@ -17,6 +17,11 @@ pub fn set_link(a: &Member, b: &Member, cut: bool) -> Fault {
 pub fn heal(cluster: &Cluster) -> Vec<Fault> {
     let cut = cluster.links.iter().filter(|link| link.cut);
     cut.map(|link| Fault::Heal { from: link.from.clone(), to: link.to.clone(), both: false }).collect()
+}
+
+/// Returns the crashes that stopping a host amounts to.
+pub fn host_crashes(host: &Host) -> Vec<Fault> {
+    host.processes.iter().map(|name| Fault::Crash { process: name.clone() }).collect()
 }
 
 /// Restarts the stopped members that need no repair.
