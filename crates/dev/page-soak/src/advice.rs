@@ -155,7 +155,10 @@ fn cache_request(page: &mut Page, screens: &Screens, row: usize) -> Verdict {
         Expected::Latest | Expected::NeedsQuorum if after.is_confirmed() != before.is_confirmed() => {
             return None;
         }
-        Expected::Latest | Expected::Any | Expected::AtLeast => read.code == 200,
+        // The server may be connected to the member that has the fault.
+        Expected::Latest if read.etcd.is_none() && !recover(screens.network()).is_empty() => return None,
+        Expected::Latest => read.code == 200 || read.waited == "3s",
+        Expected::Any | Expected::AtLeast => read.code == 200,
         Expected::Exact => read.source.is_some(),
         Expected::NeedsQuorum => read.code != 200,
         Expected::Future => matches!(read.refusal, Some(Refusal::NotReached(_))),

@@ -16,7 +16,7 @@ pub struct SampleRequest {
 /// How a request would be served.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Expected {
-    /// From the cache, once it has reached etcd's current revision.
+    /// From the cache if it reaches etcd's current revision in time, or else from etcd.
     Latest,
     /// It needs etcd's current revision, which no quorum confirms now.
     NeedsQuorum,
