@@ -5,7 +5,7 @@ use bytes::Bytes;
 use explain::Context;
 use mvcc::{Revision, Row};
 use sim::Ctx;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// One revision in one member's store.
 pub struct Write {
@@ -97,7 +97,11 @@ impl History {
         // A member that has just started may have restored data, which nobody in this cluster wrote.
         let journal = context.sim.journal().records();
         let first = journal.gap().map_or(0, |(_, first)| first);
-        for write in self.writes[known..].iter().filter(|_| context.world().is_some()) {
+        // Of several clusters, the journal has only the one that was written last, and Changes says so.
+        let clusters: BTreeSet<_> =
+            (0..etcd.len()).map(|slot| etcd.cluster_id(slot)).filter(|id| *id != 0).collect();
+        for write in self.writes[known..].iter().filter(|_| context.world().is_some() && clusters.len() == 1)
+        {
             if write.revision >= first && !restarted.contains(&write.member) {
                 self.revisions += usize::from(write.revision > self.newest);
                 self.newest = self.newest.max(write.revision);

@@ -76,7 +76,11 @@ pub fn changes_view(props: &Props) -> Html {
                 if !narrow { <TableToggle ui={ui.clone()} table={props.table} /> }
             </header>
             { stopped(t, &props.cluster, &changes) }
-            if let Some(gap) = changes.gap { <p class="gap lab">{ i18n::changes::gap(t, gap) }</p> }
+            if !props.cluster.separate_clusters().is_empty() {
+                <p class="gap lab">{ t.s(msg::CHANGES_SEPARATE) }</p>
+            } else if let Some(gap) = changes.gap {
+                <p class="gap lab">{ i18n::changes::gap(t, gap) }</p>
+            }
             if props.connected && changes.totals.is_some_and(|totals| totals.scope != Scope::Everything) {
                 <p class="gap lab">{ t.s(msg::CHANGES_EXTERNAL) }</p>
             }
