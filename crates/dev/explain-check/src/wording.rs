@@ -113,6 +113,7 @@ fn is_supported(case: &Case, before: &str, word: &str, after: &str) -> bool {
         ("revision" | "mod_revision" | "resourceversion", _) => {
             has(revisions) || is_stored(case, n) || in_message() || is_compaction_to(case, word)
         }
+        ("the", "members") if has(voter_counts) => true,
         ("entry" | "index", _) => has(indexes) || in_message(),
         (_, "byte" | "bytes") => {
             is_size()
@@ -129,6 +130,13 @@ fn is_supported(case: &Case, before: &str, word: &str, after: &str) -> bool {
         (_, "keys") if case.t.spans_of(trace::Stage::Range).count() > 1 => true,
         (_, "objects") if case.t.spans_of(trace::Stage::Deserialize).count() > 1 => true,
         _ => is_size() || is_quoted(case, &n.to_string()),
+    }
+}
+
+fn voter_counts(attribute: &Attribute) -> Vec<u64> {
+    match attribute {
+        Attribute::Acknowledged { voters, .. } => vec![voters.len() as u64],
+        _ => Vec::new(),
     }
 }
 
