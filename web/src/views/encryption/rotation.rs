@@ -1,9 +1,7 @@
 //! The four steps of a key rotation. Each is applied to the running cluster.
 
 use protocol::lesson::Part;
-use protocol::query::encryption::{
-    ActionState, Encryption, Rotation, RotationAction, RotationStep, SECRET,
-};
+use protocol::query::encryption::{ActionState, Encryption, Rotation, RotationAction, RotationStep, SECRET};
 use yew::prelude::*;
 
 use crate::actions::{command, encrypt};
