@@ -8,7 +8,6 @@ use crate::walk::Walk;
 use crate::{Context, source};
 use cluster::{Slot, World};
 use mvcc::Revision;
-use sim::journal::Gap;
 use sim::{Sim, SpanRecord, TraceRecord};
 use trace::{Attribute, Phase, Stage, find};
 use wire::Message;
@@ -163,10 +162,18 @@ impl<'a> Write<'a> {
             return true;
         }
         // The row may have been compacted, or be missing only from this copy.
-        let Some((Gap::Restore, first)) = world.sim().journal().records().gap() else { return false };
-        // The journal keeps only the latest periodic writes of the components.
-        let may_be_evicted = revision >= first && !t.client.is_user();
-        revision > world.revision_before_bump(first - 1) && !may_be_evicted
+        let journal = world.sim().journal().records();
+        let mut abandoned_at = None;
+        for restore in
+            journal.restores().iter().filter(|restore| restore.time > applied.end.unwrap_or(applied.start))
+        {
+            abandoned_at = match abandoned_at {
+                // Going back to the old data directories undoes a restore.
+                Some(end) => (restore.to != end).then_some(end),
+                None => (revision > world.revision_before_bump(restore.to)).then_some(restore.from),
+            };
+        }
+        abandoned_at.is_some()
     }
 }
 

@@ -107,6 +107,9 @@ fn a_restore_discards_only_the_writes_after_its_snapshot() {
         assert_eq!(write_state(page), WriteState::Discarded);
         // Another write takes its revision, and is compacted.
         page.enter(1, "etcdctl put c 1; etcdctl put c 2; etcdctl compact 5 --physical");
+        // A later restore, which has that revision, does not bring the write back.
+        page.enter(1, "etcdctl snapshot save backup.db; etcdctl put d 1");
+        run(page, &restore.replace("restored", "again").replace("lib/etcd$", "lib/restored$"));
         assert_eq!(page.path(lost).explanation.outcome, Outcome::Discarded { revision: 4, failure: None });
         assert_eq!(page.query(value(Source::Request { trace: lost, span: None })).row, None);
         assert!(matches!(page.path(overwritten).explanation.outcome, Outcome::Stored { revision: 2, .. }));

@@ -13,7 +13,7 @@ mod tests;
 
 pub use change::{Change, Effect, ObjectName, Subject, TracedRequest};
 
-use crate::{Attribution, Cause, Command, Ctx, Detail, Sim, Trigger};
+use crate::{Attribution, Cause, Command, Ctx, Detail, Sim, Time, Trigger};
 use bytes::Bytes;
 use std::cell::Ref;
 use std::collections::{BTreeMap, VecDeque};
@@ -30,6 +30,19 @@ const MAX_PROPOSALS: usize = 16_384;
 const MAX_COMMANDS: usize = 50;
 /// The recorder prefers to keep the traces of the effects of this many commands.
 const TRACED_COMMANDS: usize = 20;
+/// The number of restores that are remembered. Writes that alternate between separate clusters count as one each.
+const MAX_RESTORES: usize = 256;
+
+/// A moment at which the store continued from other data.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Restore {
+    /// When the first entry was applied to that data.
+    pub time: Time,
+    /// The revision that the store had reached.
+    pub from: i64,
+    /// The revision of the other data.
+    pub to: i64,
+}
 
 /// Why the journal lacks the revisions before its first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -68,6 +81,7 @@ pub struct Records {
     /// The IDs of the latest commands that wrote.
     writing: VecDeque<u64>,
     gap: Option<(Gap, i64)>,
+    restores: VecDeque<Restore>,
     revision: i64,
     last_id: u64,
     last_proposal: u64,
@@ -111,6 +125,11 @@ impl Records {
     /// Returns why earlier revisions are missing, and the first that is not.
     pub fn gap(&self) -> Option<(Gap, i64)> {
         self.gap
+    }
+
+    /// Returns the latest restores, oldest first.
+    pub fn restores(&self) -> &VecDeque<Restore> {
+        &self.restores
     }
 
     /// Returns a value that differs whenever the contents do.
@@ -157,11 +176,13 @@ impl Records {
 
     /// Follows an entry that took the store from revision `before` to `after`. If the last one did not end at
     /// `before`, this is another history. Every member proposes an entry when it starts, so that is noticed at once.
-    fn advance(&mut self, before: i64, after: i64) {
+    fn advance(&mut self, before: i64, after: i64, time: Time) {
         if self.revision == 0 {
             // An empty store is at revision 1.
             self.gap = (before > 1).then_some((Gap::Reload, before + 1));
         } else if before != self.revision {
+            self.restores.push_back(Restore { time, from: self.revision, to: before });
+            self.restores.drain(..self.restores.len().saturating_sub(MAX_RESTORES));
             let replaced = core::mem::take(&mut self.changes);
             self.replaced.extend(replaced.into_iter().filter(|_| self.unbounded));
             self.commands.clear();
@@ -251,7 +272,7 @@ impl<'a> Journal<'a> {
         self.update(|records| {
             let Some((_, attribution)) = records.proposals.remove(&request_id) else { return };
             let rows = rows();
-            records.advance(revision - i64::from(!rows.is_empty()), revision);
+            records.advance(revision - i64::from(!rows.is_empty()), revision, self.0.now());
             if !rows.is_empty() {
                 self.record(records, attribution, self.0.trace().linked(request_id), rows);
             }
