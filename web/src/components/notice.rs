@@ -94,7 +94,7 @@ fn outages(ui: &Ui, session: &Session) -> Html {
                 </p>
             }
         }
-        OutageCause::ClusterIdMismatch { clusters } => html! {
+        OutageCause::ClusterIdMismatch { clusters, is_forced } => html! {
             <>
                 <p>
                     <b>{ t.s(msg::NOTICE_CLUSTER_ID) }</b>
@@ -103,7 +103,7 @@ fn outages(ui: &Ui, session: &Session) -> Html {
                         <code lang="en">{ format!("{id:x} ({})", members.join(", ")) }</code>
                     }
                 </p>
-                <p>{ t.s(msg::NOTICE_CLUSTER_ID_TEXT) }</p>
+                <p>{ t.s(if *is_forced { msg::NOTICE_CLUSTER_ID_FORCED } else { msg::NOTICE_CLUSTER_ID_TEXT }) }</p>
             </>
         },
         OutageCause::Failed { error, log } => {

@@ -151,7 +151,12 @@ impl<'a> Write<'a> {
             return false;
         }
         let applier = world.slots().into_iter().find(|slot| slot.name() == *applied.process);
-        let is_same_cluster = applier.zip(world.newest_member()).is_none_or(|(a, b)| a.ids().0 == b.ids().0);
+        let is_same_cluster = applier.zip(world.newest_member()).is_none_or(|(a, b)| {
+            // A forced new cluster keeps the ID, and removes the other members.
+            let is_removed =
+                b.etcd.applied_membership(b.index).is_some_and(|known| known.removed.contains(&a.ids().1));
+            a.ids().0 == b.ids().0 && !is_removed
+        });
         // The journal starts again when etcd continues from other data, so what it has was not discarded.
         if is_same_cluster && change_id(world.sim(), t, revision).is_some() {
             return false;

@@ -35,6 +35,8 @@ pub struct History {
     /// The number of revisions that were looked up in the journal, and the rows that it lacked.
     pub revisions: usize,
     pub unattributed: Vec<String>,
+    /// Whether `--force-new-cluster` has made two histories with one cluster ID. Either lacks the other's writes.
+    pub is_forked: bool,
     /// The newest of those revisions.
     newest: i64,
     /// Each member's number of starts, revision and applied index.
@@ -94,14 +96,16 @@ impl History {
                 *revision = store.revision();
             });
         }
+        self.is_forked |=
+            self.writes.len() > known && context.world().is_some_and(explain::source::is_forced_apart);
         // A member that has just started may have restored data, which nobody in this cluster wrote.
         let journal = context.sim.journal().records();
         let first = journal.gap().map_or(0, |(_, first)| first);
         // Of several clusters, the journal has only the one that was written last, and Changes says so.
         let clusters: BTreeSet<_> =
             (0..etcd.len()).map(|slot| etcd.cluster_id(slot)).filter(|id| *id != 0).collect();
-        for write in self.writes[known..].iter().filter(|_| context.world().is_some() && clusters.len() == 1)
-        {
+        let has_one_history = context.world().is_some() && clusters.len() == 1 && !self.is_forked;
+        for write in self.writes[known..].iter().filter(|_| has_one_history) {
             if write.revision >= first && !restarted.contains(&write.member) {
                 self.revisions += usize::from(write.revision > self.newest);
                 self.newest = self.newest.max(write.revision);

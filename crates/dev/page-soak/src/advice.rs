@@ -40,6 +40,7 @@ pub fn follow(page: &mut Page, screens: &Screens, advice: &Advice) -> Verdict {
             let faults = action.faults(network, m);
             page.inject(faults.clone());
             match action {
+                _ if !cluster.separate_clusters().is_empty() => None,
                 Action::Restart if m.startup != Startup::Possible => None,
                 Action::Lead if transfer == Some(Transfer::Uncertain) => None,
                 Action::Lead => {

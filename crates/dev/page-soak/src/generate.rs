@@ -209,8 +209,13 @@ impl Generator {
         self.run(scripts::BACK_UP);
         self.activity();
         let (token, bump) = (format!("restored{}", self.steps.len()), self.percent(40));
-        self.steps.push(Step::Restore(match self.rng.below(6) {
-            0 => scripts::force_new_cluster(),
+        let kind = self.rng.below(7);
+        if kind == 2 {
+            self.isolate_and_write(1);
+        }
+        self.steps.push(Step::Restore(match kind {
+            0 => scripts::force_new_cluster("etcd*.yaml"),
+            2 => scripts::force_new_cluster("etcd.yaml"),
             1 => scripts::restore(1, &token, bump),
             _ => scripts::restore(self.config.members, &token, bump),
         }));

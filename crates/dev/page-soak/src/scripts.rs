@@ -52,10 +52,10 @@ pub fn restore(members: u8, token: &str, bump: bool) -> String {
     )
 }
 
-/// Stops every member, and makes m1 a cluster of its own.
-pub fn force_new_cluster() -> String {
+/// Stops the members whose manifests match a pattern, and makes m1 a cluster of its own.
+pub fn force_new_cluster(stopped: &str) -> String {
     format!(
-        "mv {MANIFESTS}/etcd*.yaml ~; sleep 1; \
+        "mv {MANIFESTS}/{stopped} ~; sleep 1; \
          sed '/--data-dir/a\\    - --force-new-cluster' etcd.yaml > {MANIFESTS}/etcd.yaml; sleep 3; \
          mv etcd.yaml {MANIFESTS}; sleep 3"
     )

@@ -42,6 +42,7 @@ pub fn of_action(t: T, network: Network, m: &Member, action: Action) -> (String,
         Action::Lead => say!(t, msg::RAFT_IF_LEAD, name),
     };
     let consequence = match (action, network.transfer_to(m)) {
+        _ if !network.cluster.separate_clusters().is_empty() => t.s(msg::RAFT_THEN_SEPARATE).into(),
         (Action::Lead, Some((leader, transfer))) => {
             let key = match transfer {
                 Transfer::Succeeds => msg::RAFT_THEN_TRANSFER,

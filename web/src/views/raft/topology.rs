@@ -85,6 +85,10 @@ fn side(
     (left, right): (f64, f64),
     compact: bool,
 ) -> Html {
+    // Separate clusters have no majority in common.
+    if !network.cluster.separate_clusters().is_empty() {
+        return Html::default();
+    }
     let voters = group.iter().filter(|m| m.is_voter()).count();
     let majority = voters >= network.quorum();
     let side = if majority { msg::RAFT_SIDE_MAJORITY } else { msg::RAFT_SIDE_MINORITY };

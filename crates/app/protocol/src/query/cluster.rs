@@ -76,7 +76,7 @@ impl Cluster {
     /// Returns the IDs and members of the clusters that the members form, or none if they form only one.
     pub fn separate_clusters(&self) -> &[(u64, Vec<String>)] {
         let clusters = self.outages.iter().find_map(|outage| match &outage.cause {
-            OutageCause::ClusterIdMismatch { clusters } => Some(clusters.as_slice()),
+            OutageCause::ClusterIdMismatch { clusters, .. } => Some(clusters.as_slice()),
             _ => None,
         });
         clusters.unwrap_or_default()
@@ -121,7 +121,8 @@ pub enum OutageCause {
     /// etcd went back to an earlier revision while this API server was running, so its caches may be stale.
     MissedRestore,
     /// The running members form several clusters. Each one's ID is listed with the names of its members.
-    ClusterIdMismatch { clusters: Vec<(u64, Vec<String>)> },
+    /// `is_forced` if that is due to `--force-new-cluster` rather than a restore.
+    ClusterIdMismatch { clusters: Vec<(u64, Vec<String>)>, is_forced: bool },
 }
 
 /// An API server, and how it disagrees with the others.

@@ -83,7 +83,11 @@ fn add_member(out: &mut Cluster, world: &World, listed: &RosterEntry, on_disk: O
 fn cluster_id_mismatch(world: &World) -> Option<Outage> {
     let clusters = explain::source::separate_clusters(world);
     let (_, smallest) = clusters.first()?;
-    Some(Outage { process: smallest[0].clone(), cause: OutageCause::ClusterIdMismatch { clusters } })
+    let is_forced = explain::source::is_forced_apart(world);
+    Some(Outage {
+        process: smallest[0].clone(),
+        cause: OutageCause::ClusterIdMismatch { clusters, is_forced },
+    })
 }
 
 pub(super) fn cluster(

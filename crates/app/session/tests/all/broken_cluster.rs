@@ -254,3 +254,28 @@ fn bytes_follows_the_store_rather_than_the_response() {
     assert!(matches!(page.path(trace).explanation.outcome, Outcome::StoredDespiteFailure { .. }));
     assert_eq!(row(page), page.query(stored("/registry/configmaps/default/late")).row);
 }
+
+#[test]
+fn forcing_a_new_cluster_beside_running_members_splits_it() {
+    let force = "sed -i '/--data-dir/a\\    - --force-new-cluster' /etc/kubernetes/manifests/etcd-3.yaml";
+    let remove = "etcdctl member remove $(etcdctl member list | grep m3, | cut -d, -f1)";
+    for (command, sides) in [(force, &["m3", "m1 m2"][..]), (remove, &[])] {
+        let page = &mut etcd(3);
+        for to in ["m1", "m2"] {
+            page.fault(Fault::Cut { from: "m3".into(), to: to.into(), both: true });
+        }
+        run(page, &format!("sleep 9; {command}; sleep 20"));
+        let cluster = page.query(ClusterQuery {});
+        let found: Vec<_> = cluster.separate_clusters().iter().map(|(_, names)| names.join(" ")).collect();
+        assert_eq!(found, sides);
+        assert_eq!(cluster.source.is_current(), sides.is_empty());
+
+        let trace = request(page, "etcdctl put a 1");
+        for to in ["m1", "m2"] {
+            page.fault(Fault::Heal { from: "m3".into(), to: to.into(), both: true });
+        }
+        page.pass(5);
+        let outcome = page.path(trace).explanation.outcome;
+        assert_eq!(matches!(outcome, Outcome::Discarded { .. }), command == force, "{outcome:?}");
+    }
+}

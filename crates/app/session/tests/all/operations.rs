@@ -118,7 +118,10 @@ fn a_partial_restore_is_reported_until_it_is_undone() {
     let clusters = vec![(0xcdf818194e3a8c32, vec!["m1".into()]), (old, vec!["m2".into(), "m3".into()])];
     assert_eq!(
         cluster(page).outages,
-        [Outage { process: "m1".into(), cause: OutageCause::ClusterIdMismatch { clusters } }]
+        [Outage {
+            process: "m1".into(),
+            cause: OutageCause::ClusterIdMismatch { clusters, is_forced: false }
+        }]
     );
     // The other cluster has an entry with the same index and term, which is not a copy of this write.
     let has_write = |page: &mut Page| {
@@ -143,7 +146,7 @@ fn members_that_are_each_restored_alone_are_reported() {
     );
     run(page, "sed -i 's#path: /var/lib#path: /srv#' /etc/kubernetes/manifests/*; sleep 5");
     let clusters = ["m1", "m2", "m3"].map(|name| (0xcdf818194e3a8c32, vec![name.to_owned()])).into();
-    assert_eq!(cluster(page).outages[0].cause, OutageCause::ClusterIdMismatch { clusters });
+    assert_eq!(cluster(page).outages[0].cause, OutageCause::ClusterIdMismatch { clusters, is_forced: false });
 }
 
 #[test]

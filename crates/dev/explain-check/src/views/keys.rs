@@ -38,7 +38,7 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
             "the row of {key:?} differs"
         );
     }
-    if source.is_current() {
+    if source.is_current() && !evidence.history.is_forked {
         latest(evidence, slot, keys.compacted as i64)?;
     }
     answer(Some(source), |t| Some(view_answer::keys(t, Some(source), keys, false)))

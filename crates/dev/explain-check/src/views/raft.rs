@@ -34,6 +34,14 @@ fn membership(evidence: &Evidence, cluster: &Cluster) -> Verdict {
             m.role
         );
     }
+    let peers = cluster.members.iter().filter(|m| m.is_member() && cluster.separate_clusters().is_empty());
+    let peers: Vec<_> = peers.filter_map(|m| Some((m, super::slot(evidence.world, &m.name)?))).collect();
+    for ((a, first), (b, second)) in peers.iter().zip(peers.iter().cycle().skip(1)) {
+        let index = a.commit.min(b.commit);
+        let [ours, theirs] = [first, second].map(|slot| slot.etcd.log_entry(slot.index, index));
+        let agree = ours.zip(theirs).is_none_or(|(a, b)| (a.term, a.payload()) == (b.term, b.payload()));
+        ensure!(agree, "{} and {} are shown as one cluster, but differ in entry {index}", a.name, b.name);
+    }
     let named = cluster.configuration_of.as_ref().and_then(|name| super::slot(evidence.world, name));
     // A member that has restarted gives its node the configuration as it replays its log.
     let named =
