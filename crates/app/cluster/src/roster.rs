@@ -42,12 +42,27 @@ fn awaits(slot: &Slot, member: &MemberInfo) -> bool {
     }
 }
 
+/// Returns the configuration that a running member's Raft node uses.
+///
+/// That is the one in its database, unless a crash has lost the commit index of a change that the database has. The node
+/// then needs a quorum of the earlier configuration to commit the change again.
+fn in_raft(slot: &Slot) -> Option<Membership> {
+    let (mut known, status) = slot.etcd.applied_membership(slot.index).zip(slot.status())?;
+    let conf = slot.etcd.conf_state(slot.index)?;
+    if (status.commit..status.consistent_index).contains(&status.applied) && !conf.voters.is_empty() {
+        let member = |&id| {
+            let info = known.members.get(&id).cloned().unwrap_or_default();
+            (id, MemberInfo { id, is_learner: conf.learners.contains(&id), ..info })
+        };
+        known.members = conf.voters.iter().chain(&conf.learners).map(member).collect();
+    }
+    Some(known)
+}
+
 impl World {
     /// Returns the configuration of the newest running member, or else the newest on a disk.
     fn configuration(&self) -> Option<(Slot, Membership)> {
-        let running = self
-            .newest_member()
-            .and_then(|slot| Some((slot.clone(), slot.etcd.applied_membership(slot.index)?)));
+        let running = self.newest_member().and_then(|slot| Some((slot.clone(), in_raft(&slot)?)));
         // A member that is joining has none yet.
         running.filter(|(_, known)| !known.members.is_empty()).or_else(|| {
             let etcd = self.etcd();
