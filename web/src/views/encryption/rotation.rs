@@ -1,7 +1,7 @@
 //! The four steps of a key rotation. Each is applied to the running cluster.
 
 use protocol::lesson::Part;
-use protocol::query::encryption::{ActionState, Encryption, Rotation, RotationAction, RotationStep, SECRET};
+use protocol::query::encryption::{ActionState, Encryption, Rotation, RotationAction, RotationStep, SECRET, StoredState};
 use yew::prelude::*;
 
 use crate::actions::{command, encrypt};
@@ -23,8 +23,10 @@ pub fn steps(ui: &Ui, e: &Encryption, paused: bool) -> Html {
         Some(server) => say!(ui.t, msg::ROTATE_WAITING, name = server.server),
         None => ui.t.s(msg::ROTATE_ORDER).into(),
     };
+    let has_unreadable = e.stored.iter().flatten().any(|group| group.state == StoredState::Unreadable);
     html! {
         <>
+            if has_unreadable { <p class="warn">{ ui.t.s(msg::ROTATE_UNREADABLE) }</p> }
             if ui.server.several { <p class="lab">{ order }</p> }
             <ol class="plain rot" data-part={Part::Rotation.name()}>
                 { for (1..).zip(&e.rotation).map(|(n, s)| step(ui, e, n, s, paused)) }

@@ -106,6 +106,9 @@ pub(super) fn plan(
     let prefix = |key| format!("k8s:enc:{}:v1:{}:", rings[0].provider, name(key));
     let stale = count(&|group| group.state == StoredState::Stale);
     let lost = count(&|group| group.prefix == prefix(old));
+    let unreadable = |group: &StoredValues| group.state == StoredState::Unreadable;
+    // No step of a rotation helps a value whose key is gone.
+    let orphaned = count(&|group| unreadable(group) && keys().all(|key| group.prefix != prefix(key)));
 
     let starting = servers.iter().any(|server| server.starting);
     let action = |server, state: ActionState, config, waits| RotationAction {
@@ -158,7 +161,7 @@ pub(super) fn plan(
     });
     let rewrites = rings[selected].encrypts_with(new);
     let behind = if rewrites {
-        stale
+        stale + count(&|group| unreadable(group) && group.prefix != prefix(new))
     } else {
         count(&|group| !group.resource.is_empty() && group.prefix != prefix(new))
     };
@@ -166,7 +169,7 @@ pub(super) fn plan(
         kind,
         key: name(key).to_owned(),
         actions,
-        next: is_known && kind == next,
+        next: is_known && orphaned == 0 && kind == next,
         values: is_known.then_some(values),
     };
     Some(vec![

@@ -3,7 +3,7 @@
 use super::{Evidence, Screens, answer};
 use crate::Verdict;
 use i18n::view_answer;
-use protocol::query::encryption::{StoredState, count};
+use protocol::query::encryption::{Rotation, StoredState, count};
 
 pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
     let (e, source) = (&screens.encryption, &screens.cluster.source);
@@ -11,6 +11,11 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
         || e.rotation.iter().any(|step| step.next || step.values.is_some())
         || e.kms.iter().flat_map(|kms| &kms.keys).any(|key| key.values.is_some());
     ensure!(source.is_current() || !advises, "advice from {source:?}");
+    for step in e.rotation.iter().filter(|step| step.kind == Rotation::Rewrite && step.values == Some(0)) {
+        let mut names =
+            evidence.live.values().filter_map(|row| row.kv.value.strip_prefix(b"k8s:enc:aescbc:v1:"));
+        ensure!(names.all(|name| name.starts_with(step.key.as_bytes())), "not all values have {}", step.key);
+    }
     let registries =
         evidence.world.apiservers().first().and_then(|server| server.with_server(|s| s.registries()));
     ensure!(
