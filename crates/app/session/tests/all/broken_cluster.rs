@@ -82,6 +82,9 @@ fn removed_members_and_learners_have_no_vote() {
         "for m in m4 m5; do sleep 6; etcdctl member remove $(etcdctl member list | grep $m, | cut -d, -f1); done",
     );
     run(page, "sleep 6; etcdctl member add n --learner --peer-urls https://etcd8:2380; sleep 1");
+    assert_eq!(write_state(page), WriteState::Committed);
+    page.enter(1, "etcdctl member promote $(etcdctl member list | grep unstarted | cut -d, -f1)");
+    assert_eq!(write_state(page), WriteState::NotProposed);
     crash(page, &["m3"]);
     page.pass(5);
     assert_eq!(
