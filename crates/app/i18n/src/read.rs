@@ -5,12 +5,13 @@ use protocol::query::cache::{Cache, Read, Refusal, Rule};
 use trace::ReadSource;
 
 /// Describes the freshness of a read. Returns `None` until a get or list has been served.
-pub fn freshness(t: T, read: &Read) -> Option<String> {
+pub fn freshness(t: T, cache: &Cache, read: &Read) -> Option<String> {
     if matches!(read.rule, Rule::State | Rule::Events) {
         return Some(t.s(msg::FRESH_WATCH).to_owned());
     }
     let revision = num(read.revision?);
     Some(match (read.rule, read.source?, read.etcd, read.cache_revision) {
+        (_, ReadSource::WatchCache, ..) if cache.missed_restore => say!(t, msg::FRESH_RESTORED, revision),
         (Rule::Exact | Rule::Continue, ..) => say!(t, msg::FRESH_EXACT, revision),
         (Rule::AtLeast, ..) => say!(t, msg::FRESH_AT_LEAST, revision),
         // This includes the reads that a cache was not ready for, or waited for in vain.
@@ -43,8 +44,16 @@ mod tests {
     }
 
     #[test]
+    fn a_cache_that_missed_a_restore_is_not_called_latest() {
+        let cache = Cache { missed_restore: true, ..Cache::default() };
+        let text = |source| freshness(T::default(), &cache, &served(Rule::Latest, source)).unwrap();
+        assert!(text(ReadSource::WatchCache).ends_with("may be from before the restore."));
+        assert_eq!(text(ReadSource::Etcd), "Latest: revision 305.");
+    }
+
+    #[test]
     fn only_a_read_that_the_cache_served_is_described_by_the_cache() {
-        let text = |read: Read| freshness(T::default(), &read).unwrap();
+        let text = |read: Read| freshness(T::default(), &Cache::default(), &read).unwrap();
         let waited = |source| Read {
             etcd: Some(305),
             cache_revision: Some(300),
@@ -66,6 +75,6 @@ mod tests {
     #[test]
     fn a_pending_read_has_no_freshness() {
         let pending = Read { revision: None, ..served(Rule::Quorum, ReadSource::Etcd) };
-        assert_eq!(freshness(T::default(), &pending), None);
+        assert_eq!(freshness(T::default(), &Cache::default(), &pending), None);
     }
 }

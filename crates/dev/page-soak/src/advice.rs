@@ -143,6 +143,10 @@ fn outlook(page: &mut Page, screens: &Screens, faults: &[Fault]) -> Verdict {
     )
 }
 
+fn is_healthy(screens: &Screens) -> bool {
+    screens.cluster.source.is_current() && recover(screens.network()).is_empty()
+}
+
 fn cache_request(page: &mut Page, screens: &Screens, row: usize) -> Verdict {
     let before = screens.caches.iter().find(|cache| cache.name == "secrets")?;
     let request = samples(before, before.revision.max(1)).into_iter().nth(row)?;
@@ -152,12 +156,14 @@ fn cache_request(page: &mut Page, screens: &Screens, row: usize) -> Verdict {
     // kubectl repeats a request that gets Retry-After, and the prediction is about the first.
     let read = after.reads.iter().rfind(|read| read.client.is_user() && read.start >= start)?;
     let holds = match request.expected {
+        // The cache's state can change while the request is on its way.
+        _ if after.ready != before.ready => return None,
         Expected::NoneTooOld => return None,
-        Expected::Latest | Expected::NeedsQuorum if after.is_confirmed() != before.is_confirmed() => {
+        Expected::Latest | Expected::NeedsQuorum if after.is_confirmed != before.is_confirmed => {
             return None;
         }
         // The server may be connected to the member that has the fault.
-        Expected::Latest if read.etcd.is_none() && !recover(screens.network()).is_empty() => return None,
+        Expected::Latest if read.etcd.is_none() && !is_healthy(screens) => return None,
         Expected::Latest => read.code == 200 || read.waited == "3s",
         Expected::Any | Expected::AtLeast => read.code == 200,
         Expected::Exact => read.source.is_some(),
@@ -171,14 +177,13 @@ fn cache_request(page: &mut Page, screens: &Screens, row: usize) -> Verdict {
 
 fn read_secret(page: &mut Page, screens: &Screens) -> Verdict {
     let (_, value) = screens.values.iter().find(|(key, _)| key.ends_with(b"/secrets/default/a"))?;
-    let value = value.as_ref().ok().filter(|_| screens.cluster.source.is_current())?;
-    let is_healthy = recover(screens.network()).is_empty();
-    let command = value.read_command.as_ref().filter(|_| is_healthy)?;
+    let value = value.as_ref().ok().filter(|_| is_healthy(screens))?;
+    let command = value.read_command.as_ref()?;
     page.succeeds("kubectl get namespace default").then_some(())?;
     let is_read = page.succeeds(command);
     expect(
         is_read == value.error.is_none(),
-        format!("Bytes has the error {:?}, but kubectl reads it: {is_read}", value.error),
+        format!("Bytes has the error {:?}, but kubectl prints {:?}", value.error, page.output),
     )
 }
 

@@ -25,7 +25,8 @@ pub struct Page {
     pub checker: Checker,
     /// They stay open from step to step, so that a result which the engine fails to update is noticed.
     subscriptions: BTreeMap<SubscriptionId, Subscription>,
-    output: String,
+    /// What the terminal has printed since the last [`Page::succeeds`] began.
+    pub output: String,
 }
 
 impl Page {

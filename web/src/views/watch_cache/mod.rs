@@ -294,7 +294,7 @@ fn replicas(props: &Props, c: &Cache) -> Html {
 
 fn watchers(props: &Props, c: &Cache) -> Html {
     let t = props.ui.t;
-    let heading = if c.is_confirmed() { msg::CACHE_WATCHING } else { msg::CACHE_WATCHING_COUNT };
+    let heading = if c.is_confirmed { msg::CACHE_WATCHING } else { msg::CACHE_WATCHING_COUNT };
     html! {
         <ol
             class="sec watchers"

@@ -182,7 +182,7 @@ fn response(t: T, cache: &Cache, r: &Read) -> Html {
                 }
                 if is_served && r.source.is_some() {
                     <div><dt>{ t.s(msg::READS_FROM) }</dt><dd>{ t.s(source(r)) }</dd></div>
-                    if let Some(text) = i18n::read::freshness(t, r) {
+                    if let Some(text) = i18n::read::freshness(t, cache, r) {
                         <div><dt>{ t.s(msg::READS_FRESH) }</dt><dd>{ text }</dd></div>
                     }
                 }

@@ -30,6 +30,10 @@ pub struct Cache {
     /// The number of keys that it lacks, has in excess or has at another revision than etcd. It is known only from a
     /// current store.
     pub differing: Option<u32>,
+    /// Whether it is ready, and etcd has a quorum that can confirm its revision.
+    pub is_confirmed: bool,
+    /// Whether etcd has gone back to an earlier revision since the server started.
+    pub missed_restore: bool,
     /// Events that the ring can hold.
     pub capacity: u32,
     /// Index of the ring's oldest event, counted since the server's start.
@@ -47,13 +51,6 @@ pub struct Cache {
     pub reads: Vec<Read>,
     /// This resource's cache in each running API server, if the cluster has several.
     pub replicas: Vec<CacheReplica>,
-}
-
-impl Cache {
-    /// Reports whether it is ready, and etcd has a quorum that can confirm its revision.
-    pub fn is_confirmed(&self) -> bool {
-        self.ready && self.differing.is_some()
-    }
 }
 
 /// The cache of a resource in one API server.

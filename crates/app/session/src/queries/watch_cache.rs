@@ -6,6 +6,7 @@ use explain::request_trace::{self, full_target, info, outcome};
 use protocol::query::cache::{
     Cache, CacheEvent, CacheRow, CacheWatcher, Change, Closed, EVENTS, Read, Refusal, Rule,
 };
+use protocol::query::{DataSource, Staleness};
 use sim::{SpanId, Time, TraceId, TraceRecord};
 use std::collections::BTreeMap;
 use storage::EventType;
@@ -176,6 +177,7 @@ pub(super) fn cache(world: &World, server: &ApiServerSupervisor, name: &str) -> 
         })
     };
     let reads = [latest(true), latest(false)].concat();
+    let source = explain::source::of(world);
     Some(Cache {
         all,
         name: name.to_owned(),
@@ -190,7 +192,10 @@ pub(super) fn cache(world: &World, server: &ApiServerSupervisor, name: &str) -> 
         revision: c.resource_version,
         loaded: c.list_resource_version,
         oldest: c.oldest.saturating_sub(1),
-        differing: differing.filter(|_| explain::source::of(world).is_current()),
+        differing: differing.filter(|_| source.is_current()),
+        is_confirmed: c.ready
+            && matches!(source, DataSource::Current(_) | DataSource::Stale(_, Staleness::SeparateClusters)),
+        missed_restore: server.missed_restore(),
         capacity: c.capacity as u32,
         start: c.start_index,
         count: c.count as u32,

@@ -41,7 +41,7 @@ pub fn samples(cache: &Cache, recent: u64) -> [SampleRequest; 6] {
     let old = cache.oldest.saturating_sub(1);
     // A restore can bump the revision past any fixed number.
     let future = (cache.revision + 100_000).next_multiple_of(1_000_000) - 1;
-    let latest = if cache.is_confirmed() { Expected::Latest } else { Expected::NeedsQuorum };
+    let latest = if cache.is_confirmed { Expected::Latest } else { Expected::NeedsQuorum };
     let (watch, too_old) = match old {
         0 => ("watch".to_owned(), Expected::NoneTooOld),
         _ => (format!("watch {old}"), Expected::TooOld),
