@@ -89,7 +89,7 @@ pub fn diagram_view(props: &Props) -> Html {
                 style={geometry::ETCD.style()}
             >
                 <b lang="en">{ "etcd" }</b>
-                if !cluster.hosts.is_empty() {
+                if !cluster.hosts.is_empty() && !diagram.is_elsewhere {
                     <button
                         class="l"
                         data-do="hosts"
@@ -102,7 +102,7 @@ pub fn diagram_view(props: &Props) -> Html {
                 <span
                     class="sp"
                 />
-                if cluster.size() > 0 { <span class="lab">{ i18n::raft::quorum(t, cluster) }</span> }
+                if diagram.is_elsewhere { <span class="warn">{ t.s(msg::OVERVIEW_ELSEWHERE) }</span> } else if cluster.size() > 0 { <span class="lab">{ i18n::raft::quorum(t, cluster) }</span> }
             </div>
             if diagram.pipeline.is_write() {
                 <div class="process watch-clients" style={geometry::WATCHERS.style()}>

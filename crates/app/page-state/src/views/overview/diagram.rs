@@ -2,8 +2,10 @@
 //!
 //! This selects from the request's [`Explanation`] by step. It adds nothing but the present state of the members.
 
-use protocol::explanation::{Endpoint, Explanation, MessageKind, PhaseReport, PhaseState, Summary};
-use protocol::query::{Cluster, Path, Pipeline, RaftRole, Standing};
+use protocol::explanation::{
+    Endpoint, Explanation, MemberReport, MessageKind, PhaseReport, PhaseState, Summary,
+};
+use protocol::query::{Cluster, Member, Path, Pipeline, RaftRole, Standing};
 use trace::{Phase, Stage};
 
 use crate::stepper::{Cursor, Screen};
@@ -17,6 +19,8 @@ pub struct Diagram {
     pub boxes: Vec<PhaseBox>,
     /// One for each member of the cluster, in its order.
     pub rows: Vec<MemberRow>,
+    /// Whether another etcd, as in a terminal, served the request. The rows are then its members that took part.
+    pub is_elsewhere: bool,
     /// Every arrow, and whether the request has travelled it.
     pub wires: Vec<(Wire, bool)>,
 }
@@ -103,9 +107,18 @@ impl Diagram {
             let state = if ahead { PhaseState::Pending } else { report.state };
             PhaseBox { report, state, current: cursor.screen == Screen::Phase(*phase) }
         };
-        let rows = b.rows(cluster, cursor.screen);
+        let other = b.other_cluster(cluster);
+        let mut rows = b.rows(other.as_ref().unwrap_or(cluster), cursor.screen);
+        // The roles in another cluster are known only for some requests.
+        rows.iter_mut().filter(|_| other.is_some()).for_each(|row| row.caption = i18n::msg::ROLE_MEMBER);
         let wires = b.wires(pipeline, &rows, kms);
-        Diagram { pipeline, boxes: pipeline.phases().iter().map(phase_box).collect(), rows, wires }
+        Diagram {
+            pipeline,
+            boxes: pipeline.phases().iter().map(phase_box).collect(),
+            rows,
+            is_elsewhere: other.is_some(),
+            wires,
+        }
     }
 }
 
@@ -114,12 +127,24 @@ impl Builder<'_> {
         self.path.steps.passed[..self.count].iter().any(|step| step.phase == phase)
     }
 
+    /// Returns the members that took part, if `cluster` has none of them.
+    fn other_cluster(&self, cluster: &Cluster) -> Option<Cluster> {
+        let is_foreign = |report: &MemberReport| cluster.members.iter().all(|m| m.name != report.name);
+        let member = |report: &MemberReport| Member {
+            name: report.name.clone(),
+            role: if report.leads_from.is_some() { RaftRole::Leader } else { RaftRole::Follower },
+            ..Member::default()
+        };
+        (!cluster.members.is_empty() && !self.e.members.is_empty() && self.e.members.iter().all(is_foreign))
+            .then(|| Cluster { members: self.e.members.iter().map(member).collect(), ..Cluster::default() })
+    }
+
     fn rows(&self, cluster: &Cluster, screen: Screen) -> Vec<MemberRow> {
         let shown = |step: &usize| *step < self.count;
         let leads = self.e.members.iter().filter_map(|m| Some((m.leads_from.filter(shown)?, &m.name)));
         // While a request runs, the cluster is at its time. Afterwards only the trace knows who led.
         let leader = leads.max().map(|(_, name)| name).filter(|_| self.path.steps.finished);
-        let row = |member: &protocol::query::Member| {
+        let row = |member: &Member| {
             let report = self.e.members.iter().find(|report| report.name == member.name);
             let took_part = report.is_some_and(|r| r.appended.is_some() || r.revision.is_some())
                 || self.e.messages.iter().any(|message| is_member(&message.from, &member.name));

@@ -123,3 +123,17 @@ fn a_leader_that_stopped_before_the_proposal_arrived_is_drawn_as_stopped() {
     assert_eq!(diagram.rows[0].role, RaftRole::Stopped);
     assert_eq!(between_members(&diagram), [Wire::Forward(1, 0)]);
 }
+
+#[test]
+fn a_request_to_another_etcd_is_not_drawn_on_the_cluster() {
+    let mut path = forwarded_write();
+    assert!(!at(&path, &cluster(STEADY), Phase::Store).is_elsewhere);
+    path.explanation.members.truncate(1);
+    path.explanation.members[0].name = "default@1".into();
+    let Diagram { rows, is_elsewhere, .. } = at(&path, &cluster(STEADY), Phase::Store);
+    assert!(is_elsewhere);
+    assert_eq!(
+        rows.iter().map(|row| (&*row.name, row.revision)).collect::<Vec<_>>(),
+        [("default@1", Some(258))]
+    );
+}
