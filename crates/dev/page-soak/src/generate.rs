@@ -20,7 +20,7 @@ const ETCD_COMMANDS: [&str; 6] = [
     "etcdctl lease grant 600",
 ];
 
-const KUBECTL_COMMANDS: [&str; 14] = [
+const KUBECTL_COMMANDS: [&str; 16] = [
     "kubectl create configmap NAME --from-literal=n=NUMBER",
     "kubectl create configmap once-NUMBER",
     "kubectl create secret generic NAME --from-literal=n=NUMBER",
@@ -32,6 +32,8 @@ const KUBECTL_COMMANDS: [&str; 14] = [
     "kubectl run NAME --image=nginx",
     "kubectl get secrets",
     "kubectl get configmaps",
+    "kubectl create serviceaccount NAME; kubectl create token NAME",
+    "kubectl patch configmap NAME -p 'data: {in/valid: x}'",
     "kubectl get secret NAME",
     "kubectl get --raw '/api/v1/secrets?resourceVersion=99999999'",
     "kubectl get --raw '/api/v1/configmaps?resourceVersion=9&resourceVersionMatch=Exact'",

@@ -188,5 +188,10 @@ fn carried(t: &TraceRecord, spans: &[sim::SpanRecord]) -> (ValueBytes, Option<(B
     let known = value.unwrap_or(ValueBytes { plain: object, stored: None });
     let entry = wrote(Stage::Append).map(|b| (b, "walpb.Record"));
     let entry = entry.or_else(|| wrote(Stage::Propose).map(|b| (b, "etcdserverpb.InternalRaftRequest")));
-    (known, entry.or_else(|| wrote(Stage::Range).filter(|_| !written).map(|b| (b, "mvccpb.KeyValue"))))
+    // A write, a list and a request for a token also read rows that hold something else.
+    let shown = known.stored.clone().or(known.plain.clone());
+    let holds_value = |row: &Bytes| {
+        !written && shown.is_none_or(|shown| KeyValue::decode(row.clone()).is_ok_and(|kv| kv.value == shown))
+    };
+    (known, entry.or_else(|| wrote(Stage::Range).filter(holds_value).map(|b| (b, "mvccpb.KeyValue"))))
 }

@@ -77,6 +77,12 @@ fn request(evidence: &Evidence, screens: &Screens, path: &Path, value: Option<&V
     let is_discarded = matches!(outcome, Outcome::Discarded { .. });
     ensure!(!is_discarded || evidence.expendable.is_some(), "lost, although nothing was restored");
     let Some(value) = value else { return Ok(()) };
+    if let [.., inner, row] = &value.layers[..]
+        && row.name == "mvccpb.KeyValue"
+        && let Ok(kv) = wire::mvccpb::KeyValue::decode(&row.data[..])
+    {
+        ensure!(kv.value == inner.data, "{} is drawn in a row that has another value", inner.name);
+    }
     answer(value.row.as_ref().and(Some(source)), |t| {
         view_answer::bytes(t, Some(source), value, Some(&path.explanation))
     })?;
