@@ -245,7 +245,12 @@ pub fn storage(t: T, source: Option<&DataSource>, database: &Database) -> Answer
             AnswerLine::new(Tone::Plain, say!(t, msg::LINE_STORAGE, n = num(database.keys), size = now), rest)
         }
     };
-    line.according_to(t, source)
+    let mut source = source.cloned();
+    // The file is behind the member's store until the next backend commit.
+    if let Some(DataSource::Current(copy) | DataSource::Stale(copy, _)) = &mut source {
+        copy.revision = database.revision.unsigned_abs();
+    }
+    line.according_to(t, source.as_ref())
 }
 
 /// Says that the file of the selected member cannot be shown.

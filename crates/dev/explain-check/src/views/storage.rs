@@ -41,5 +41,11 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
         "{} lacks entries, without a warning",
         member.name
     );
+    let line = view_answer::storage(i18n::T::default(), Some(&source), database);
+    let counted_at = i18n::num(database.revision.unsigned_abs());
+    ensure!(
+        !source.is_current() || line.source.ends_with(&counted_at),
+        "{line:?} was counted at {counted_at}"
+    );
     answer(Some(&source), |t| Some(view_answer::storage(t, Some(&source), database)))
 }
