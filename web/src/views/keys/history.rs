@@ -14,6 +14,7 @@ use crate::query::use_query;
 use crate::state::Ptr;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::state::views::changes::ChangesAction;
+use crate::state::views::keys::compares_ciphertext;
 use crate::ui::{Ui, key_text};
 use i18n::{T, msg, num, say};
 
@@ -42,16 +43,8 @@ pub fn history(Props { ui, history: key, revision, base }: &Props) -> Html {
     let pair = at.map(|at| (base.map(|base| base.min(at)), base.unwrap_or(at).max(at)));
     let difference =
         use_query(pair.map(|(from, to)| CompareQuery { key: key.key.clone(), from, to })).found();
-    let deleted = || {
-        key.history
-            .iter()
-            .rfind(|row| base.map_or(Some(row.mod_revision) < at, |base| row.mod_revision == base))
-    };
     let is_decrypted = matches!(difference.as_deref(), Some(Comparison::Diff(_)))
-        && entry
-            .filter(|row| row.version > 0)
-            .or_else(deleted)
-            .is_some_and(|row| i18n::explain::provider(&row.prefix).is_some());
+        && pair.is_some_and(|(from, to)| compares_ciphertext(key, from, to));
     let pane = use_node_ref();
     use_effect_with((pane.clone(), key.key.clone(), at), |(pane, ..)| scroll_to_selected(pane));
     let view = ui.view.clone();
@@ -113,7 +106,7 @@ pub fn history(Props { ui, history: key, revision, base }: &Props) -> Html {
                             </select>
                         </label>
                         { difference.map(|difference| comparison(ui, &difference, DIFF_ROWS, Some(Part::Diff.name()))) }
-                        if is_decrypted { <p class="lab">{ t.s(msg::INSPECTOR_DECRYPTED) }</p> }
+                        if is_decrypted { <p class="lab">{ t.s(msg::COMPARE_DECRYPTED) }</p> }
                     </section>
                 }
             </div>

@@ -6,6 +6,8 @@ use std::rc::Rc;
 
 use crate::views::keys::list::{KeyList, KeyListAction};
 
+use protocol::query::Key;
+
 /// The selection of Keys and Bytes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct KeySelection {
@@ -59,5 +61,32 @@ impl KeySelection {
             KeysAction::Typing(text) => self.typing = Some(text),
             KeysAction::List(action) => self.list.apply(action),
         }
+    }
+}
+
+/// Reports whether either side of a comparison is stored encrypted. `from` is by default the revision before `to`.
+pub fn compares_ciphertext(key: &Key, from: Option<i64>, to: i64) -> bool {
+    let row_at = |revision| key.history.iter().rfind(|row| row.mod_revision <= revision);
+    let mut rows = [from.unwrap_or(to - 1), to].into_iter().filter_map(row_at);
+    rows.any(|row| i18n::explain::provider(&row.prefix).is_some())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use protocol::query::KeyRow;
+
+    #[test]
+    fn either_side_of_a_comparison_can_be_encrypted() {
+        let row = |(mod_revision, prefix): (i64, &str)| KeyRow {
+            mod_revision,
+            prefix: prefix.into(),
+            ..KeyRow::default()
+        };
+        let history =
+            [(2, "plain"), (4, "k8s:enc:aescbc:v1:key1:"), (6, "junk"), (8, "junk")].map(row).into();
+        let key = Key { history, key: Vec::new(), compacted: 0, revision: 8, omitted: 0, writes: Vec::new() };
+        assert_eq!([2, 4, 6, 8].map(|to| compares_ciphertext(&key, None, to)), [false, true, true, false]);
+        assert!(compares_ciphertext(&key, Some(4), 8));
     }
 }
