@@ -79,7 +79,7 @@ test("previews count only reachable members", async ({ app }) => {
 test("the status bar reports a leader crash, the election and the new leader", async ({ app }) => {
   const leader = await leaderOf(app);
   await app.do(`crash-${leader}`);
-  await app.expectText(STATUS, `${leader} has crashed`);
+  await app.expectText(STATUS, `${leader} has stopped`);
   await app.advanceTo(STATUS, /requests votes|There is no leader/, 100);
   await app.advanceTo(STATUS, /m\d is the leader of term \d+/, 500);
   // The election can be revisited.
