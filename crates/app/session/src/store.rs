@@ -1,5 +1,6 @@
 //! Reads etcd's store directly. No request is sent, so the simulation and its metrics are unaffected.
 
+use apimachinery::json::Json;
 use apiserver::registry::Registry;
 use bytes::Bytes;
 use cluster::{ApiServerSupervisor, World};
@@ -79,7 +80,13 @@ fn owner(server: &apiserver::ApiServer, key: &[u8]) -> Option<Rc<Registry>> {
 
 /// Returns the error with which a running API server rejects the plaintext at the key of one of its objects.
 pub fn decode_error(server: &ApiServerSupervisor, key: &[u8], plain: &[u8]) -> Option<String> {
-    server.with_server(|server| owner(server, key)?.storage.store.codec.decode(plain).err())?
+    server.with_server(|server| check_object(&owner(server, key)?.storage.store.codec, plain).err())?
+}
+
+/// Checks that plaintext can be served to kubectl. The error is that of the decoder.
+pub fn check_object(codec: &storage::Codec, plain: &[u8]) -> Result<(), String> {
+    // Protobuf carries managedFields as raw JSON, so damage there shows only in the response.
+    Json::parse(&codec.decode(plain)?.to_text()).map(drop).map_err(|error| error.to_string())
 }
 
 /// Decrypts a stored value with the transformer of the resource that `key` belongs to.

@@ -89,7 +89,9 @@ fn state(transformer: &Transformer, codec: &Codec, kv: &KeyValue) -> (StoredStat
     match transformer.decrypt_locally(&kv.value, &kv.key).result {
         Err(e) => (StoredState::Unreadable, e.to_string()),
         // AES-CBC decrypts most damaged values, so only the decoder notices.
-        Ok((plain, _)) if let Err(error) = codec.decode(&plain) => (StoredState::Unreadable, error),
+        Ok((plain, _)) if let Err(error) = store::check_object(codec, &plain) => {
+            (StoredState::Unreadable, error)
+        }
         Ok((_, true)) => (StoredState::Stale, String::new()),
         Ok((_, false)) => (StoredState::Current, String::new()),
     }

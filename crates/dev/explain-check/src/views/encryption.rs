@@ -2,6 +2,7 @@
 
 use super::{Evidence, Screens, answer};
 use crate::Verdict;
+use apimachinery::json::Json;
 use i18n::view_answer;
 use protocol::query::encryption::{Rotation, StoredState, count};
 
@@ -36,10 +37,14 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
             let own = || values().filter(|kv| kv.key.starts_with(prefix.as_bytes()));
             let failing = own()
                 .filter(|kv| {
-                    !transformer
-                        .decrypt_locally(&kv.value, &kv.key)
-                        .result
-                        .is_ok_and(|(plain, _)| registry.storage.store.codec.decode(&plain).is_ok())
+                    !transformer.decrypt_locally(&kv.value, &kv.key).result.is_ok_and(|(plain, _)| {
+                        registry
+                            .storage
+                            .store
+                            .codec
+                            .decode(&plain)
+                            .is_ok_and(|object| Json::parse(&object.to_text()).is_ok())
+                    })
                 })
                 .count();
             let all = count(groups, |group| group.key_prefix == prefix.as_bytes());
