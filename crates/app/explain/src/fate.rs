@@ -8,7 +8,8 @@ use crate::walk::Walk;
 use crate::{Context, source};
 use cluster::{Slot, World};
 use mvcc::Revision;
-use sim::{Sim, SpanRecord, TraceRecord};
+use sim::journal::Restore;
+use sim::{Sim, SpanRecord, Time, TraceRecord};
 use trace::{Attribute, Phase, Stage, find};
 use wire::Message;
 use wire::mvccpb::KeyValue;
@@ -151,35 +152,39 @@ impl<'a> Write<'a> {
             return false;
         }
         let applier = world.slots().into_iter().find(|slot| slot.name() == *applied.process);
-        let is_same_cluster = applier.zip(world.newest_member()).is_none_or(|(a, b)| {
-            // A forced new cluster keeps the ID, and removes the other members.
-            let is_removed =
-                b.etcd.applied_membership(b.index).is_some_and(|known| known.removed.contains(&a.ids().1));
-            a.ids().0 == b.ids().0 && !is_removed
+        let pair = applier.zip(world.newest_member());
+        let is_other_cluster = pair.as_ref().is_some_and(|(a, b)| a.ids().0 != b.ids().0);
+        // A forced new cluster keeps the ID, and removes the other members.
+        let is_removed = pair.is_some_and(|(a, b)| {
+            b.etcd.applied_membership(b.index).is_some_and(|known| known.removed.contains(&a.ids().1))
         });
-        // The journal starts again when etcd continues from other data, so what it has was not discarded.
-        if is_same_cluster && change_id(world.sim(), t, revision).is_some() {
-            return false;
+        // The journal starts again when etcd continues from other data, so what it has is still in its cluster.
+        let is_in_journal = change_id(world.sim(), t, revision).is_some();
+        if is_in_journal && !is_removed {
+            return is_other_cluster && source::of(world).is_current();
         }
-        if source::of(world).is_current()
-            && world.with_store(|store| revision > store.compact_revision()) == Some(true)
-        {
-            return true;
-        }
-        // The row may have been compacted, or be missing only from this copy.
-        let journal = world.sim().journal().records();
-        let mut abandoned_at = None;
-        for restore in
-            journal.restores().iter().filter(|restore| restore.time > applied.end.unwrap_or(applied.start))
-        {
-            abandoned_at = match abandoned_at {
-                // Going back to the old data directories undoes a restore.
-                Some(end) => (restore.to != end).then_some(end),
-                None => (revision > world.revision_before_bump(restore.to)).then_some(restore.from),
-            };
-        }
-        abandoned_at.is_some()
+        // Otherwise the row may have been compacted, or be missing only from this copy.
+        let would_be_there = source::of(world).is_current()
+            && world.with_store(|store| revision > store.compact_revision()) == Some(true);
+        would_be_there || is_abandoned(world, revision, applied.end.unwrap_or(applied.start))
     }
+}
+
+/// Reports whether the restores since `written` have left the history that has `revision`.
+fn is_abandoned(world: &World, revision: i64, written: Time) -> bool {
+    let journal = world.sim().journal().records();
+    let (earlier, later): (Vec<&Restore>, Vec<_>) =
+        journal.restores().iter().partition(|restore| restore.time <= written);
+    // Going back to the old data directories continues a history at the revision at which it was left.
+    let mut left_at = None;
+    for Restore { from, to, .. } in later {
+        let is_older = earlier.last().is_some_and(|previous| previous.from == *to);
+        left_at = match left_at {
+            Some(end) => (to != end).then_some(end),
+            None => (is_older || revision > world.revision_before_bump(*to)).then_some(from),
+        };
+    }
+    left_at.is_some()
 }
 
 /// Returns the ID of the change that a request made at `revision`, if the journal has it.
