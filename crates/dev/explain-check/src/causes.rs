@@ -72,11 +72,17 @@ fn causes(context: Context, journal: &Records, change: &Change, deliveries: &mut
         let Some(cause) = journal.at(trigger.revision).next() else { continue };
         ensure!(cause.time <= change.time, "revision {} is later", cause.revision);
         let sent_to = |stage, t: &sim::TraceRecord| {
-            t.spans_of(stage).filter(|span| span.start <= change.time).any(|span| {
-                let client = find!(span.attributes, Attribute::Watcher { client, .. } => client.as_str());
-                // etcd does not name its watchers.
-                client.is_none_or(|client| *client == *change.writer.process)
-            })
+            // A watch that catches up gets several revisions in one response, which continues only the last one's trace.
+            let is_cut_short = t.spans_of(Stage::EtcdWatch).next().is_some()
+                && t.spans
+                    .iter()
+                    .all(|span| find!(span.attributes, Attribute::EtcdWatchReceived { .. } => ()).is_none());
+            is_cut_short
+                || t.spans_of(stage).filter(|span| span.start <= change.time).any(|span| {
+                    let client = find!(span.attributes, Attribute::Watcher { client, .. } => client.as_str());
+                    // etcd does not name its watchers.
+                    client.is_none_or(|client| *client == *change.writer.process)
+                })
         };
         let is_server = change.writer.name.starts_with("kube-apiserver");
         let stage = if is_server { Stage::EtcdWatch } else { Stage::Watcher };
