@@ -35,9 +35,9 @@ pub fn standing(cluster: &Cluster, m: &Member) -> Option<Msg> {
         Standing::Voter if m.client_url.is_empty() && m.role == RaftRole::Stopped => {
             Some(msg::ROLE_NO_PROCESS)
         }
-        Standing::Removed => Some(msg::ROLE_REMOVED),
+        Standing::Removed if is_known || m.role == RaftRole::Stopped => Some(msg::ROLE_REMOVED),
         Standing::Outsider if is_known => Some(msg::ROLE_OUTSIDER),
-        Standing::Voter | Standing::Learner | Standing::Outsider => None,
+        Standing::Voter | Standing::Learner | Standing::Removed | Standing::Outsider => None,
     }
 }
 

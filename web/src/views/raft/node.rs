@@ -1,7 +1,7 @@
 //! One member in the topology: its term, role and election timer, and its most common faults.
 
 use i18n::{msg, say};
-use protocol::query::{Member, RaftRole, Standing};
+use protocol::query::{Member, RaftRole};
 use yew::prelude::*;
 
 use super::faults;
@@ -131,7 +131,7 @@ pub fn node(props: &Props, m: &Member, place: Placement, space: &mut Space) -> H
     let class = classes!(
         "mem",
         selected.then_some("selected"),
-        (m.standing == Standing::Removed).then_some("former"),
+        (i18n::raft::standing(&props.cluster, m) == Some(msg::ROLE_REMOVED)).then_some("former"),
         (place.caption.centre.1 < centre.1).then_some("above"),
         offered.is_some().then_some("offers-actions"),
         (side.centre.0 < centre.0).then_some("flip")

@@ -271,6 +271,8 @@ fn forcing_a_new_cluster_beside_running_members_splits_it() {
         let cluster = page.query(ClusterQuery {});
         let found: Vec<_> = cluster.separate_clusters().iter().map(|(_, names)| names.join(" ")).collect();
         assert_eq!(found, sides);
+        let removed = cluster.members.iter().filter(|m| EN.s(i18n::raft::caption(&cluster, m)) == "removed");
+        assert_eq!(removed.count(), usize::from(command == remove));
         assert_eq!(cluster.source.is_current(), sides.is_empty());
 
         let trace = request(page, "etcdctl put a 1");
