@@ -22,9 +22,10 @@ pub struct Props {
     pub paused: bool,
 }
 
-/// Returns the locale key of a rule's explanation.
-fn reason_key(rule: Rule) -> Msg {
-    match rule {
+/// Returns the locale key of the reason for a read's route.
+fn reason_key(read: &Read) -> Msg {
+    match read.rule {
+        _ if read.bypassed_cache => msg::WHY_NOT_READY,
         Rule::Latest => msg::WHY_LATEST,
         Rule::Any => msg::WHY_ANY,
         Rule::AtLeast => msg::WHY_AT_LEAST,
@@ -186,7 +187,7 @@ fn response(t: T, cache: &Cache, r: &Read) -> Html {
                         <div><dt>{ t.s(msg::READS_FRESH) }</dt><dd>{ text }</dd></div>
                     }
                 }
-                <div><dt>{ t.s(msg::READS_WHY) }</dt><dd>{ t.s(reason_key(r.rule)) }</dd></div>
+                <div><dt>{ t.s(msg::READS_WHY) }</dt><dd>{ t.s(reason_key(r)) }</dd></div>
             </dl>
         </div>
     }

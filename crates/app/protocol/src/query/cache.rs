@@ -152,6 +152,8 @@ pub struct Read {
     pub rule: Rule,
     /// The component that served the read, if any has.
     pub source: Option<trace::ReadSource>,
+    /// Whether it went to etcd because the cache was not ready.
+    pub bypassed_cache: bool,
     /// Number of objects returned, if the storage layer counted them.
     pub items: Option<u32>,
     /// The revision at which the data was read, once it has been. An object may have an older resourceVersion.

@@ -11,7 +11,7 @@ use sim::{SpanId, Time, TraceId, TraceRecord};
 use std::collections::BTreeMap;
 use storage::EventType;
 use storage::cacher::CacheView;
-use trace::{Attribute, ReadSource, Stage, find};
+use trace::{Attribute, ReadSource, RouteReason, Stage, find};
 
 const MAX_OBJECTS: usize = 12;
 /// Of the user's reads, and of the components'. Their retries in an outage must not displace the user's.
@@ -62,7 +62,10 @@ fn read(t: &TraceRecord, group: &str, resource: &str, now: Time) -> Option<Read>
     let mut read_at = None;
     for attribute in t.spans.iter().flat_map(|span| &span.attributes.0) {
         match attribute {
-            Attribute::Route(reason) => out.source = Some(reason.source()),
+            Attribute::Route(reason) => {
+                out.source = Some(reason.source());
+                out.bypassed_cache = *reason == RouteReason::CacheNotReady;
+            }
             Attribute::Served { items, resource_version, .. } => {
                 (out.items, out.revision) = (items.map(|items| items as u32), *resource_version);
             }
