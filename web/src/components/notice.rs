@@ -103,7 +103,9 @@ fn outages(ui: &Ui, session: &Session) -> Html {
                         <code lang="en">{ format!("{id:x} ({})", members.join(", ")) }</code>
                     }
                 </p>
-                <p>{ t.s(if *is_forced { msg::NOTICE_CLUSTER_ID_FORCED } else { msg::NOTICE_CLUSTER_ID_TEXT }) }</p>
+                <p>
+                    { t.s(if *is_forced { msg::NOTICE_CLUSTER_ID_FORCED } else { msg::NOTICE_CLUSTER_ID_TEXT }) }
+                </p>
             </>
         },
         OutageCause::Failed { error, log } => {

@@ -1,7 +1,9 @@
 //! The four steps of a key rotation. Each is applied to the running cluster.
 
 use protocol::lesson::Part;
-use protocol::query::encryption::{ActionState, Encryption, Rotation, RotationAction, RotationStep, SECRET, StoredState};
+use protocol::query::encryption::{
+    ActionState, Encryption, Rotation, RotationAction, RotationStep, SECRET, StoredState,
+};
 use yew::prelude::*;
 
 use crate::actions::{command, encrypt};

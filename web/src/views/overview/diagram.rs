@@ -102,7 +102,11 @@ pub fn diagram_view(props: &Props) -> Html {
                 <span
                     class="sp"
                 />
-                if diagram.is_elsewhere { <span class="warn">{ t.s(msg::OVERVIEW_ELSEWHERE) }</span> } else if cluster.size() > 0 { <span class="lab">{ i18n::raft::quorum(t, cluster) }</span> }
+                if diagram.is_elsewhere {
+                    <span class="warn">{ t.s(msg::OVERVIEW_ELSEWHERE) }</span>
+                } else if cluster.size() > 0 {
+                    <span class="lab">{ i18n::raft::quorum(t, cluster) }</span>
+                }
             </div>
             if diagram.pipeline.is_write() {
                 <div class="process watch-clients" style={geometry::WATCHERS.style()}>
@@ -166,7 +170,11 @@ fn member(scene: &Scene, pipeline: Pipeline, row: &MemberRow, at: Rect, show_hos
         row.revision.map_or(t.s(msg::OVERVIEW_DATABASE).into(), |n| say!(t, msg::LABEL_REVISION, n));
     html! {
         <div class={classes!("member", role)} style={at.style()} data-member={row.name.clone()}>
-            <span class="name" title={format!("{} {}", row.name, t.s(row.caption))}><b lang="en">{ &row.name }</b>{ " " }<span>{ t.s(row.caption) }</span></span>
+            <span class="name" title={format!("{} {}", row.name, t.s(row.caption))}>
+                <b lang="en">{ &row.name }</b>
+                { " " }
+                <span>{ t.s(row.caption) }</span>
+            </span>
             { host(scene, &row.name, show_host) }
             if pipeline.is_write() {
                 <span class={classes!("wal", row.appended.then_some("done"))} lang="en">
