@@ -44,8 +44,8 @@ fn awaits(slot: &Slot, member: &MemberInfo) -> bool {
 
 /// Returns the configuration that a running member's Raft node uses.
 ///
-/// That is the one in its database, unless a crash has lost the commit index of a change that the database has. The node
-/// then needs a quorum of the earlier configuration to commit the change again.
+/// That is the one in its database, unless a crash has lost the commit index of a change that the database has. The
+/// node then needs a quorum of the earlier configuration to commit the change again.
 fn in_raft(slot: &Slot) -> Option<Membership> {
     let (mut known, status) = slot.etcd.applied_membership(slot.index).zip(slot.status())?;
     let conf = slot.etcd.conf_state(slot.index)?;

@@ -72,7 +72,7 @@ fn causes(context: Context, journal: &Records, change: &Change, deliveries: &mut
         let Some(cause) = journal.at(trigger.revision).next() else { continue };
         ensure!(cause.time <= change.time, "revision {} is later", cause.revision);
         let sent_to = |stage, t: &sim::TraceRecord| {
-            // A watch that catches up gets several revisions in one response, which continues only the last one's trace.
+            // A watch that catches up gets several revisions in one response, which continues only the last trace.
             let is_cut_short = t.spans_of(Stage::EtcdWatch).next().is_some()
                 && t.spans
                     .iter()

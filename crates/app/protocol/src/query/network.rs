@@ -155,7 +155,7 @@ impl<'a> Network<'a> {
         leaders.find(|leader| leader.name == m.name || self.reaches(leader, m))
     }
 
-    /// Predicts a leadership transfer to `m`, and names the leader that hands over. Returns `None` if `m` has no leader.
+    /// Predicts a leadership transfer to `m`, and names the leader that hands over. `None` if `m` has no leader.
     pub fn transfer_to(self, m: &'a Member) -> Option<(&'a Member, Transfer)> {
         let leader = self.leader_of(m).filter(|_| m.is_voter())?;
         let mut links = self.cluster.links.iter().filter(|link| link.from == m.name || link.to == m.name);
