@@ -1,4 +1,5 @@
-use crate::{Advice, Reached, Scenario, run};
+use crate::{Advice, Reached, Scenario, Step, run, scripts};
+use protocol::{Config, Fault, Profile};
 
 /// Together, these reach every kind of state, and follow every kind of advice.
 const SEEDS: [u64; 5] = [22, 24, 30, 32, 43];
@@ -19,4 +20,44 @@ fn every_view_is_true_on_a_few_walks() {
             state.description
         );
     }
+}
+
+/// Takes the steps in a cluster, and asserts that the last one was a prediction that held.
+fn assert_predicted(seed: u64, members: u8, kube: bool, steps: Vec<Step>) {
+    let Some(Step::Follow(advice)) = steps.last().cloned() else { panic!("the last step is not advice") };
+    let profile = Profile::Kubeadm;
+    let config = Config { seed, members, kube, profile, nodes: 0, controllers: false, ..Config::default() };
+    let report = run(&Scenario { config, steps }).unwrap();
+    assert_eq!((report.violation, report.predictions[advice.kind()]), (None, 1));
+}
+
+#[test]
+fn a_removal_whose_commit_index_was_lost_leaves_no_quorum() {
+    let remove = |name| Step::Command(scripts::remove(name), 12);
+    let steps = vec![
+        Step::Wait(6000),
+        remove(", m3,"),
+        remove(", m1,"),
+        Step::Command("etcdctl put /b 18".into(), 8),
+        Step::Fault(Fault::Crash { process: "m2".into() }),
+        Step::Wait(1500),
+        Step::Follow(Advice::RestartMembers),
+        Step::Follow(Advice::RaftAnswer),
+    ];
+    assert_predicted(368, 3, false, steps);
+}
+
+#[test]
+fn damage_within_managed_fields_makes_a_secret_unreadable() {
+    let steps = vec![
+        Step::Command("kubectl create configmap a; kubectl create secret generic a".into(), 12),
+        Step::Encrypt,
+        Step::Command(
+            "kubectl create secret generic b; kubectl label --overwrite secrets --all n=2".into(),
+            12,
+        ),
+        Step::Tamper("/registry/secrets/default/a".into(), 286),
+        Step::Follow(Advice::ReadSecret),
+    ];
+    assert_predicted(323, 1, true, steps);
 }

@@ -243,6 +243,14 @@ mod tests {
         assert!(!remove.next && config.contains("key2") && !config.contains("key1"));
     }
 
+    #[test]
+    fn no_step_is_recommended_while_the_key_of_a_value_is_missing() {
+        let orphans = [stored("key1", 3, StoredState::Unreadable)];
+        let steps = plan(&[config(&["key3", "key2"])], 0, Some(&orphans)).unwrap();
+        assert_eq!((steps[2].kind, steps[2].values), (Rotation::Rewrite, Some(3)));
+        assert!(steps.iter().all(|step| !step.next));
+    }
+
     /// Returns the next step, and the state of each step on the two servers.
     fn states(first: &[&str], second: &[&str]) -> (Rotation, Vec<Vec<ActionState>>) {
         let steps = plan(&[config(first), config(second)], 0, Some(&[]))
