@@ -151,22 +151,21 @@ impl<'a> Write<'a> {
         {
             return false;
         }
-        let applier = world.slots().into_iter().find(|slot| slot.name() == *applied.process);
-        let pair = applier.zip(world.newest_member());
-        let is_other_cluster = pair.as_ref().is_some_and(|(a, b)| a.ids().0 != b.ids().0);
-        // A forced new cluster keeps the ID, and removes the other members.
-        let is_removed = pair.is_some_and(|(a, b)| {
-            b.etcd.applied_membership(b.index).is_some_and(|known| known.removed.contains(&a.ids().1))
-        });
-        // The journal starts again when etcd continues from other data, so what it has is still in its cluster.
-        let is_in_journal = change_id(world.sim(), t, revision).is_some();
-        if is_in_journal && !is_removed {
-            return is_other_cluster && source::of(world).is_current();
-        }
+        let current = world.newest_member().filter(|_| source::of(world).is_current());
         // Otherwise the row may have been compacted, or be missing only from this copy.
-        let would_be_there = source::of(world).is_current()
-            && world.with_store(|store| revision > store.compact_revision()) == Some(true);
-        would_be_there || is_abandoned(world, revision, applied.end.unwrap_or(applied.start))
+        let would_be_there =
+            current.is_some() && world.with_store(|store| revision > store.compact_revision()) == Some(true);
+        // The journal starts again when etcd continues from other data.
+        if change_id(world.sim(), t, revision).is_none() {
+            return would_be_there || is_abandoned(world, revision, applied.end.unwrap_or(applied.start));
+        }
+        // It is in the history that was written last, but only the members of another may be left.
+        let slots = world.slots();
+        let applier = slots.iter().find(|slot| slot.name() == *applied.process);
+        let leads =
+            |name: &String| slots.iter().any(|slot| slot.name() == *name && slot.etcd.is_leader(slot.index));
+        applier.zip(current).is_some_and(|(a, b)| a.ids().0 != b.ids().0)
+            || would_be_there && !self.holders(world.into()).iter().any(leads)
     }
 }
 
