@@ -21,4 +21,14 @@ impl World {
     pub fn revision_before_bump(&self, revision: i64) -> i64 {
         self.sim().extension::<Bumps>().0.borrow().get(&revision).copied().unwrap_or(revision)
     }
+
+    /// Reports whether a store at revision `end` has been through `revision`, rather than skipped or not reached it.
+    pub fn has_been_at(&self, mut end: i64, revision: i64) -> bool {
+        for (raised, latest) in self.sim().extension::<Bumps>().0.borrow().iter().rev() {
+            if (revision..=end).contains(raised) {
+                end = *latest;
+            }
+        }
+        revision <= end
+    }
 }

@@ -170,18 +170,19 @@ impl<'a> Write<'a> {
 }
 
 /// Reports whether the restores since `written` have left the history that has `revision`.
+///
+/// Histories are told apart by their revisions alone, so this is only for a row that the store cannot confirm.
 fn is_abandoned(world: &World, revision: i64, written: Time) -> bool {
     let journal = world.sim().journal().records();
-    let (earlier, later): (Vec<&Restore>, Vec<_>) =
-        journal.restores().iter().partition(|restore| restore.time <= written);
-    // Going back to the old data directories continues a history at the revision at which it was left.
-    let mut left_at = None;
-    for Restore { from, to, .. } in later {
-        let is_older = earlier.last().is_some_and(|previous| previous.from == *to);
-        left_at = match left_at {
-            Some(end) => (to != end).then_some(end),
-            None => (is_older || revision > world.revision_before_bump(*to)).then_some(from),
-        };
+    // A history continues at the revision at which it was left, as when the old data directories are used again.
+    let (mut left_at, mut other_left_at) = (None, None);
+    for &Restore { time, from, to } in journal.restores() {
+        let snapshot = Some(world.revision_before_bump(to));
+        if time <= written || left_at == snapshot {
+            (left_at, other_left_at) = (None, Some(from));
+        } else if other_left_at == snapshot || !world.has_been_at(to, revision) {
+            left_at = left_at.or(Some(from));
+        }
     }
     left_at.is_some()
 }
