@@ -42,9 +42,9 @@ pub fn follow(page: &mut Page, screens: &Screens, advice: &Advice) -> Verdict {
             match action {
                 _ if !cluster.separate_clusters().is_empty() => None,
                 Action::Restart if m.startup != Startup::Possible => None,
-                Action::Lead if transfer == Some(Transfer::Uncertain) => None,
                 Action::Lead => {
                     page.wait(1000);
+                    transfer.filter(|transfer| *transfer != Transfer::Uncertain)?;
                     let leader = page.get(ClusterQuery {}).leader().map(|leader| leader.name.clone());
                     expect(
                         (leader.as_ref() == Some(name)) == (transfer == Some(Transfer::Succeeds)),
