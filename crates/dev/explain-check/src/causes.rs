@@ -25,7 +25,7 @@ pub fn check(context: Context, history: &History) -> Checked {
     checked.violations.clone_from(&history.unattributed);
     let journal = &*context.sim.journal().records();
     for change in journal.changes() {
-        let verdict = causes(context, journal, change, &mut checked.deliveries);
+        let verdict = causes(context, history, journal, change, &mut checked.deliveries);
         let write = || words::write(T::default(), &explain::changes::describe(change));
         checked.violations.extend(verdict.err().map(|e| format!("{e} | {}: {}", change.revision, write())));
     }
@@ -49,7 +49,13 @@ pub fn is_attributed(journal: &Records, revision: i64, row: &mvcc::Row) -> bool 
     journal.at(revision).any(|change| change.subject.key == row.kv.key && change.effect == effect)
 }
 
-fn causes(context: Context, journal: &Records, change: &Change, deliveries: &mut usize) -> Verdict {
+fn causes(
+    context: Context,
+    history: &History,
+    journal: &Records,
+    change: &Change,
+    deliveries: &mut usize,
+) -> Verdict {
     let (origin, triggers) = (change.cause.origin(), change.cause.triggers());
     let has_restore = journal.gap().is_some();
     match origin {
@@ -73,7 +79,8 @@ fn causes(context: Context, journal: &Records, change: &Change, deliveries: &mut
         ensure!(cause.time <= change.time, "revision {} is later", cause.revision);
         let sent_to = |stage, t: &sim::TraceRecord| {
             // A watch that catches up gets several revisions in one response, which continues only the last trace.
-            let is_cut_short = t.spans_of(Stage::EtcdWatch).next().is_some()
+            let is_cut_short = history.allows_gaps
+                && t.spans_of(Stage::EtcdWatch).next().is_some()
                 && t.spans
                     .iter()
                     .all(|span| find!(span.attributes, Attribute::EtcdWatchReceived { .. } => ()).is_none());

@@ -35,10 +35,12 @@ pub struct History {
     /// The number of revisions that were looked up in the journal, and the rows that it lacked.
     pub revisions: usize,
     pub unattributed: Vec<String>,
-    /// Whether `--force-new-cluster` has made two histories with one cluster ID. Either lacks the other's writes.
-    pub is_forked: bool,
     /// The newest of those revisions.
     newest: i64,
+    /// Whether `--force-new-cluster` has made two histories with one cluster ID. Either lacks the other's writes.
+    pub is_forked: bool,
+    /// See [`crate::Checker::allow_gaps`].
+    pub allows_gaps: bool,
     /// Each member's number of starts, revision and applied index.
     copied: Vec<(u32, i64, u64)>,
     /// The number of stages that all requests had passed at the last observation.
@@ -104,8 +106,8 @@ impl History {
         // Of several clusters, the journal has only the one that was written last, and Changes says so.
         let clusters: BTreeSet<_> =
             (0..etcd.len()).map(|slot| etcd.cluster_id(slot)).filter(|id| *id != 0).collect();
-        let has_one_history = context.world().is_some() && clusters.len() == 1 && !self.is_forked;
-        for write in self.writes[known..].iter().filter(|_| has_one_history) {
+        let is_excused = self.allows_gaps && (clusters.len() > 1 || self.is_forked);
+        for write in self.writes[known..].iter().filter(|_| context.world().is_some() && !is_excused) {
             if write.revision >= first && !restarted.contains(&write.member) {
                 self.revisions += usize::from(write.revision > self.newest);
                 self.newest = self.newest.max(write.revision);

@@ -109,6 +109,12 @@ impl Checker {
         checks.iter().filter_map(|check| check(&case).err()).map(describe).collect()
     }
 
+    /// Accepts two gaps that arbitrary faults leave in the evidence: the journal follows only one of several clusters,
+    /// and the trace of a write ends in etcd if a watch catches up past it.
+    pub fn allow_gaps(&mut self) {
+        self.history.allows_gaps = true;
+    }
+
     /// Records that a restore or a forced new cluster may have discarded any write so far.
     pub fn allow_loss(&mut self, world: &World) {
         self.expendable = Some(world.sim().trace().newest());

@@ -34,6 +34,7 @@ impl Page {
         let session = Session::boot(Boot { config, ..Boot::default() })?;
         let checker = Checker::start(session.world(), Scope::Commands);
         let mut page = Page { session, checker, subscriptions: BTreeMap::new(), output: String::new() };
+        page.checker.allow_gaps();
         page.session.disable_metrics();
         page.input(Input::TermOpen { term: TERMINAL, cols: 80, rows: 24 });
         Ok(page)
