@@ -22,13 +22,15 @@ fn every_view_is_true_on_a_few_walks() {
     }
 }
 
-/// Takes the steps in a cluster, and asserts that the last one was a prediction that held.
-fn assert_predicted(seed: u64, members: u8, kube: bool, steps: Vec<Step>) {
+/// Takes the steps in a cluster, and asserts that they reach a `state` and end with a prediction that holds.
+fn assert_predicted(seed: u64, members: u8, kube: bool, steps: Vec<Step>, state: &str) {
     let Some(Step::Follow(advice)) = steps.last().cloned() else { panic!("the last step is not advice") };
     let profile = Profile::Kubeadm;
     let config = Config { seed, members, kube, profile, nodes: 0, controllers: false, ..Config::default() };
     let report = run(&Scenario { config, steps }).unwrap();
     assert_eq!((report.violation, report.predictions[advice.kind()]), (None, 1));
+    let index = Reached::ALL.iter().position(|reached| reached.description == state).unwrap();
+    assert!(report.reached[index] > 0, "not reached: {state}");
 }
 
 #[test]
@@ -44,7 +46,7 @@ fn a_removal_whose_commit_index_was_lost_leaves_no_quorum() {
         Step::Follow(Advice::RestartMembers),
         Step::Follow(Advice::RaftAnswer),
     ];
-    assert_predicted(368, 3, false, steps);
+    assert_predicted(368, 3, false, steps, "no quorum");
 }
 
 #[test]
@@ -59,5 +61,5 @@ fn damage_within_managed_fields_makes_a_secret_unreadable() {
         Step::Tamper("/registry/secrets/default/a".into(), 286),
         Step::Follow(Advice::ReadSecret),
     ];
-    assert_predicted(323, 1, true, steps);
+    assert_predicted(323, 1, true, steps, "an undecryptable value");
 }
