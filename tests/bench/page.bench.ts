@@ -155,6 +155,18 @@ test("changes", async ({ open }) => {
   row("Changes opens on a rollout of 1,000 replicas, ms", time, 300);
 });
 
+// Measures the CPU time of all of the browser's processes while nobody uses the page.
+test("idle", async ({ app, page, browser }) => {
+  const session = await browser.newBrowserCDPSession();
+  const cpuSeconds = async () =>
+    (await session.send("SystemInfo.getProcessInfo")).processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
+  await run(app, "kubectl create configmap a");
+  await page.waitForTimeout(5000);
+  const before = await cpuSeconds();
+  await page.waitForTimeout(20_000);
+  row("an idle Overview, % of a core", (((await cpuSeconds()) - before) / 20) * 100, 7);
+});
+
 // Counts frames for five seconds, during Play and in the Raft view.
 test("animation", async ({ app, page }) => {
   const rate = () =>
