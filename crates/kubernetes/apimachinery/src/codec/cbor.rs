@@ -14,7 +14,7 @@
 //! assert_eq!(cbor::decode(&bytes), Ok(object));
 //! ```
 
-use super::spans::FieldSpan;
+use super::spans::{Content, Damage, FieldSpan};
 use crate::json::{Json, MAX_TREE_DEPTH, Map, PathElem, append_path};
 use ciborium_ll::{Decoder, Encoder, Header, simple, tag};
 use gocompat::strconv::quote;
@@ -104,10 +104,23 @@ pub fn decode(data: &[u8]) -> Result<Json, CborError> {
 /// Returns the spans of an object in byte order. A member's key is its `tag`, and the header of a string, array or
 /// map is its `len`.
 pub fn spans(data: &[u8]) -> Result<Vec<FieldSpan>, CborError> {
+    let (spans, result) = parse_spans(data);
+    result.map(|_| spans)
+}
+
+/// See [`super::spans::readable_spans`].
+pub(super) fn readable_spans(data: &[u8]) -> (Vec<FieldSpan>, Option<Damage>) {
+    let (spans, result) = parse_spans(data);
+    // A span has neither a header nor content until its value has been parsed.
+    let offset = spans.last().map_or(0, |s| if s.value.end == s.tag.end { s.tag.start } else { s.value.end });
+    (spans, result.err().map(|error| Damage { offset, message: error.to_string() }))
+}
+
+fn parse_spans(data: &[u8]) -> (Vec<FieldSpan>, Result<Json, CborError>) {
     let magic = FieldSpan { value: 0..MAGIC.len(), ..empty_span(String::new(), "magic", 0..0, 1) };
     let mut parser = Parser::new(data, Some(Vec::from_iter(data.starts_with(&MAGIC).then_some(magic))));
-    parser.object()?;
-    Ok(parser.spans.unwrap_or_default())
+    let result = parser.object();
+    (parser.spans.unwrap_or_default(), result)
 }
 
 /// Formats well-formed data in CBOR's diagnostic notation, as upstream does in its errors.
@@ -116,7 +129,17 @@ pub fn diagnostic(data: &[u8]) -> String {
 }
 
 fn empty_span(path: String, label: &'static str, tag: Range<usize>, depth: u16) -> FieldSpan {
-    FieldSpan { path, label, number: 0, wire: 2, len: tag.end..tag.end, value: tag.end..tag.end, tag, depth }
+    FieldSpan {
+        path,
+        label,
+        number: 0,
+        wire: 2,
+        len: tag.end..tag.end,
+        value: tag.end..tag.end,
+        tag,
+        depth,
+        content: Content::Other,
+    }
 }
 
 fn malformed(text: impl std::fmt::Display) -> CborError {

@@ -26,6 +26,46 @@ pub struct FieldSpan {
     pub value: Range<usize>,
     /// Nesting depth; 0 for the fields of the envelope.
     pub depth: u16,
+    /// What the schema says that a protobuf field holds.
+    pub content: Content,
+}
+
+/// The declared type of a protobuf field, as far as it decides how the bytes are read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Content {
+    /// A nested message, whose fields follow as spans.
+    Message,
+    /// A message whose spans `key` and `value` follow.
+    MapEntry,
+    /// A UTF-8 string.
+    Text,
+    /// Raw bytes, which JSON has in base64.
+    Bytes,
+    /// A varint of 0 or 1.
+    Bool,
+    /// Anything else, and everything in JSON and CBOR.
+    Other,
+}
+
+impl Content {
+    fn of(kind: &Kind) -> Content {
+        match kind {
+            Kind::Struct(_) => Content::Message,
+            Kind::Str => Content::Text,
+            Kind::Bytes => Content::Bytes,
+            Kind::Bool => Content::Bool,
+            _ => Content::Other,
+        }
+    }
+}
+
+/// The point from which a value cannot be parsed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Damage {
+    /// The offset of the first field that cannot be read.
+    pub offset: usize,
+    /// The parser's error.
+    pub message: String,
 }
 
 impl FieldSpan {
@@ -43,35 +83,54 @@ pub fn spans(data: &[u8]) -> Result<Vec<FieldSpan>, ProtoError> {
     if !data.starts_with(&MAGIC) && data.iter().find(|c| !c.is_ascii_whitespace()) == Some(&b'{') {
         return json_spans(data).map_err(|e| ProtoError::Value(e.message));
     }
-    let e = envelope(data)?;
-    let ty = schema().kind(&e.gvk.group, &e.gvk.version, &e.gvk.kind).map(|t| t.id);
-    let mut w = SpanCollector { data, out: Vec::new() };
-    w.push("", "magic", 0, 2, [0, 0, 0, 4], 0);
-    let mut r = Reader { b: data, at: 4 };
-    while let Some((n, wire, start, tag_end)) = w.tag(&mut r)? {
-        let label = match n {
-            1 => "typeMeta",
-            2 => "raw",
-            3 => "contentEncoding",
-            4 => "contentType",
-            _ => "unknown",
-        };
-        let (a, b) = w.content(&mut r, wire)?;
-        w.push("", label, n, wire, [start, tag_end, a, b], 0);
-        match (n, ty) {
-            (1, _) => {
-                let mut t = Reader { b: &data[..b], at: a };
-                while let Some((n, wire, start, tag_end)) = w.tag(&mut t)? {
-                    let (a, b) = w.content(&mut t, wire)?;
-                    let name = if n == 1 { "apiVersion" } else { "kind" };
-                    w.push(name, name, n, wire, [start, tag_end, a, b], 1);
-                }
-            }
-            (2, Some(ty)) => w.message(ty, &schema().ty(ty).steps, a, b, "", 1)?,
+    envelope(data)?;
+    let mut collector = SpanCollector { data, out: Vec::new(), field_start: 0 };
+    collector.envelope()?;
+    Ok(collector.out)
+}
+
+/// Like [`spans`], but also returns those that start before any damage. Their ranges can extend past it.
+pub fn readable_spans(data: &[u8]) -> (Vec<FieldSpan>, Option<Damage>) {
+    let (mut spans, damage) = if data.starts_with(&cbor::MAGIC) {
+        cbor::readable_spans(data)
+    } else if data.starts_with(&MAGIC) {
+        let mut collector = SpanCollector { data, out: Vec::new(), field_start: 0 };
+        let error = collector.envelope().err();
+        (
+            collector.out,
+            error.map(|error| Damage { offset: collector.field_start, message: error.to_string() }),
+        )
+    } else {
+        json_spans(data).map_or_else(|error| json_spans_before(data, error), |spans| (spans, None))
+    };
+    spans.retain(|span| damage.as_ref().is_none_or(|damage| span.tag.start < damage.offset));
+    (spans, damage)
+}
+
+/// Parses a JSON document up to the last comma before an error, by closing the brackets that are open there.
+fn json_spans_before(text: &[u8], error: JsonError) -> (Vec<FieldSpan>, Option<Damage>) {
+    let (mut in_string, mut escaped) = (false, false);
+    let is_structural = |(_, byte): &(usize, &u8)| {
+        in_string ^= **byte == b'"' && !escaped;
+        escaped = in_string && **byte == b'\\' && !escaped;
+        !in_string
+    };
+    let structure: Vec<_> =
+        text.iter().enumerate().take(error.offset.saturating_sub(1)).filter(is_structural).collect();
+    let comma = structure.iter().rfind(|(_, byte)| **byte == b',').map_or(0, |(at, _)| *at);
+    let mut closers = Vec::new();
+    for (_, byte) in structure.iter().take_while(|(at, _)| *at < comma) {
+        match byte {
+            b'{' => closers.push(b'}'),
+            b'[' => closers.push(b']'),
+            b'}' | b']' => drop(closers.pop()),
             _ => {}
         }
     }
-    Ok(w.out)
+    closers.reverse();
+    let spans = json_spans(&[&text[..comma], &closers].concat()).unwrap_or_default();
+    let offset = if spans.is_empty() { 0 } else { comma + 1 };
+    (spans, Some(Damage { offset, message: error.message }))
 }
 
 /// Returns the spans of a JSON document, with each key as the `tag`.
@@ -101,6 +160,7 @@ fn walk_json(
         tag,
         value,
         depth,
+        content: Content::Other,
     });
     match &n.kind {
         NodeKind::Obj(m) => {
@@ -124,11 +184,58 @@ fn walk_json(
 struct SpanCollector<'a> {
     data: &'a [u8],
     out: Vec<FieldSpan>,
+    /// The offset of the last tag that was read.
+    field_start: usize,
 }
 
 impl SpanCollector<'_> {
+    fn envelope(&mut self) -> Result<(), ProtoError> {
+        let data = self.data;
+        let type_in = |data| {
+            let gvk = envelope(data).ok()?.gvk;
+            schema().kind(&gvk.group, &gvk.version, &gvk.kind).map(|t| t.id)
+        };
+        let mut ty = type_in(data);
+        self.push("", ("magic", Content::Other), 0, 2, [0, 0, 0, 4], 0);
+        let mut r = Reader { b: data, at: 4 };
+        while let Some((n, wire, start, tag_end)) = self.tag(&mut r)? {
+            let field = match n {
+                1 => ("typeMeta", Content::Message),
+                2 => ("raw", Content::Message),
+                3 => ("contentEncoding", Content::Text),
+                4 => ("contentType", Content::Text),
+                _ => ("unknown", Content::Other),
+            };
+            let (a, b) = self.content(&mut r, wire)?;
+            self.push("", field, n, wire, [start, tag_end, a, b], 0);
+            match (n, ty) {
+                (1, _) => {
+                    // The rest of the envelope may be damaged.
+                    ty = ty.or_else(|| type_in(&data[..b]));
+                    let mut t = Reader { b: &data[..b], at: a };
+                    while let Some((n, wire, start, tag_end)) = self.tag(&mut t)? {
+                        let (a, b) = self.content(&mut t, wire)?;
+                        let name = if n == 1 { "apiVersion" } else { "kind" };
+                        self.push(name, (name, Content::Text), n, wire, [start, tag_end, a, b], 1);
+                    }
+                }
+                (2, Some(ty)) => self.message(ty, &schema().ty(ty).steps, a, b, "", 1)?,
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+
     /// Records a span. `at` holds the tag's start and end, then the content's start and end.
-    fn push(&mut self, path: &str, label: &'static str, number: u32, wire: u64, at: [usize; 4], depth: u16) {
+    fn push(
+        &mut self,
+        path: &str,
+        (label, content): (&'static str, Content),
+        number: u32,
+        wire: u64,
+        at: [usize; 4],
+        depth: u16,
+    ) {
         self.out.push(FieldSpan {
             path: path.to_string(),
             label,
@@ -137,12 +244,14 @@ impl SpanCollector<'_> {
             tag: at[0]..at[1],
             len: at[1]..at[2],
             value: at[2]..at[3],
+            content,
             depth,
         });
     }
 
-    fn tag(&self, r: &mut Reader<'_>) -> Result<Option<(u32, u64, usize, usize)>, ProtoError> {
+    fn tag(&mut self, r: &mut Reader<'_>) -> Result<Option<(u32, u64, usize, usize)>, ProtoError> {
         let start = r.at;
+        self.field_start = start;
         Ok(r.tag("Message")?.map(|(n, w)| (n, w, start, r.at)))
     }
 
@@ -183,9 +292,9 @@ impl SpanCollector<'_> {
                 ProtoStep::Wrapper { number, .. } => *number == n,
             });
             match step {
-                None => self.push(path, "unknown", n, wire, at, depth),
+                None => self.push(path, ("unknown", Content::Other), n, wire, at, depth),
                 Some(ProtoStep::Wrapper { go_name, steps, .. }) => {
-                    self.push(path, go_name, n, wire, at, depth);
+                    self.push(path, (go_name, Content::Message), n, wire, at, depth);
                     self.message(ty, steps, a, b, path, depth + 1)?;
                 }
                 Some(ProtoStep::Field { id, .. }) => {
@@ -205,7 +314,7 @@ impl SpanCollector<'_> {
                         }
                         k => k,
                     };
-                    self.push(&p, f.name, n, wire, at, depth);
+                    self.push(&p, (f.name, Content::of(kind)), n, wire, at, depth);
                     self.descend(kind, a, b, &p, depth)?;
                 }
             }
@@ -233,8 +342,11 @@ impl SpanCollector<'_> {
         let mut parts = Vec::new();
         let mut key = String::new();
         let mut r = Reader { b: &data[..at[3]], at: at[2] };
-        while let Some((n, wire, start, tag_end)) = self.tag(&mut r)? {
-            let (a, b) = self.content(&mut r, wire)?;
+        // Without its key, an entry has no path, so damage inside counts from its start.
+        while let Some((n, wire, start, tag_end)) =
+            self.tag(&mut r).inspect_err(|_| self.field_start = at[0])?
+        {
+            let (a, b) = self.content(&mut r, wire).inspect_err(|_| self.field_start = at[0])?;
             if n == 1 {
                 key = String::from_utf8_lossy(&data[a..b]).into_owned();
             }
@@ -242,9 +354,10 @@ impl SpanCollector<'_> {
         }
         let mut p = path.to_string();
         append_path(&mut p, &PathElem::Key(key));
-        self.push(&p, label, number, 2, at, depth);
+        self.push(&p, (label, Content::MapEntry), number, 2, at, depth);
         for (n, wire, at) in parts {
-            self.push(&p, if n == 1 { "key" } else { "value" }, n, wire, at, depth + 1);
+            let field = if n == 1 { ("key", Content::Text) } else { ("value", Content::of(elem)) };
+            self.push(&p, field, n, wire, at, depth + 1);
             if n == 2 {
                 self.descend(elem, at[2], at[3], &p, depth + 1)?;
             }
