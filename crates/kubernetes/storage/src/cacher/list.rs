@@ -66,11 +66,17 @@ impl State {
 impl Cacher {
     /// Returns whether there is a snapshot for `revision`, or may be one when the cache has reached it.
     pub(crate) fn can_list_at(&self, revision: u64) -> bool {
+        self.snapshots && revision > self.resource_version()
+            || self.oldest_snapshot().is_some_and(|o| o <= revision)
+    }
+
+    /// Returns the oldest revision at which the cache can list.
+    pub fn oldest_snapshot(&self) -> Option<u64> {
         let state = self.state.borrow();
         let listed = Some(state.list_resource_version).filter(|_| !state.ring.has_evicted());
         let events = state.ring.after(state.compact_revision.saturating_sub(1)).map(|e| e.revision);
         let oldest = listed.into_iter().chain(events).find(|snapshot| *snapshot >= state.compact_revision);
-        self.snapshots && (revision > state.resource_version || oldest.is_some_and(|o| o <= revision))
+        oldest.filter(|_| self.snapshots)
     }
 
     /// Drops the snapshots before `revision`, to which etcd has been compacted. Watches are not affected.

@@ -22,7 +22,7 @@ mod watcher_index;
 
 pub(crate) use list::CacheListOptions;
 
-pub use view::{CacheView, RingEventView, WatcherView};
+pub use view::{CacheView, Delivery, RingEventView, WatcherView};
 pub use watcher::{CacheWatch, CloseReason};
 
 use crate::env::{Env, OptionalSpan};

@@ -1,9 +1,11 @@
 //! Read-only snapshots of a watch cache, for inspection.
 
-use super::watcher::WatcherState;
-use super::{Cacher, CloseReason};
+use super::watcher::{WatcherState, selected_type};
+use super::{Cacher, CloseReason, RingEvent};
 use crate::interface::EventType;
 use sim::Time;
+use std::ops::RangeInclusive;
+use std::rc::Rc;
 
 /// A snapshot of a watch cache.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -74,13 +76,54 @@ pub struct WatcherView {
     pub queue: Vec<u64>,
     /// The capacity of the queue.
     pub capacity: u64,
+    /// The watch is for the events after this revision.
+    pub start: u64,
     /// The number of events delivered.
     pub sent: u64,
     /// Why and when the watcher was closed.
     pub closed: Option<(CloseReason, Time)>,
 }
 
+/// What has become of an event for one watcher.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Delivery {
+    /// It was sent, with this type.
+    Sent(EventType),
+    /// It is yet to be sent.
+    Waiting,
+    /// The watcher's key or selectors exclude it.
+    Filtered,
+    /// The watch starts after it, or was closed without it.
+    NotWatching,
+}
+
 impl Cacher {
+    /// Reports what a watcher has got of each buffered event in `revisions`, oldest first. It is empty if the watcher is
+    /// neither open nor recently closed.
+    pub fn deliveries(&self, watcher: u64, revisions: RangeInclusive<u64>) -> Vec<Delivery> {
+        let (state, open, closed) =
+            (self.state.borrow(), self.watchers.borrow(), self.closed_watchers.borrow());
+        let Some(w) = open.iter().chain(&*closed).find(|w| w.id == watcher) else { return Vec::new() };
+        // Events are sent in order. Those of one transaction share a revision, so they are counted.
+        let mut position = (0, 0);
+        let delivery = |e: &Rc<RingEvent>| {
+            if e.revision <= w.start || w.closed.get().is_some_and(|(_, at)| at < e.time) {
+                return Delivery::NotWatching;
+            }
+            let Some(kind) = selected_type(e, &w.predicate).filter(|_| w.is_in_scope(e)) else {
+                return Delivery::Filtered;
+            };
+            position = (e.revision, if e.revision == position.0 { position.1 + 1 } else { 1 });
+            match w.closed.get() {
+                _ if position <= w.last_sent.get() => Delivery::Sent(kind),
+                Some(_) => Delivery::NotWatching,
+                None => Delivery::Waiting,
+            }
+        };
+        let events = state.ring.after(revisions.start().saturating_sub(1));
+        events.take_while(|e| revisions.contains(&e.revision)).map(delivery).collect()
+    }
+
     /// Takes a snapshot with at most `events` recent events and the first `objects` objects.
     pub fn view(&self, events: usize, objects: usize) -> CacheView {
         let s = self.state.borrow();
@@ -132,6 +175,7 @@ impl WatcherView {
             read: w.read.get(),
             queue: w.queue.borrow().iter().map(|e| e.revision).collect(),
             capacity: w.capacity as u64,
+            start: w.start,
             sent: w.sent.get(),
             closed: w.closed.get(),
         }

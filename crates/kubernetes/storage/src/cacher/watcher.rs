@@ -50,6 +50,10 @@ pub(super) struct WatcherState {
     pub(super) capacity: usize,
     pub(super) closed: Cell<Option<(CloseReason, Time)>>,
     pub(super) sent: Cell<u64>,
+    /// The watch is for the events after this revision.
+    pub(super) start: u64,
+    /// The revision of the last event sent, and how many events of that revision have been sent.
+    pub(super) last_sent: Cell<(u64, usize)>,
     /// The revision up to which events have been dequeued.
     pub(super) read: Cell<u64>,
     pub(super) client: (String, String),
@@ -77,6 +81,12 @@ impl WatcherState {
     /// Returns whether the client will receive an event that is in scope.
     pub(super) fn selects(&self, e: &RingEvent) -> bool {
         e.object.iter().chain(&e.previous).any(|c| self.predicate.matches(&c.attributes))
+    }
+
+    fn count_sent(&self, event: &WatchEvent) {
+        let (revision, count) = self.last_sent.get();
+        self.last_sent.set((event.revision, if event.revision == revision { count + 1 } else { 1 }));
+        self.sent.set(self.sent.get() + 1);
     }
 
     /// Enqueues an event. Returns false if the queue is full.
@@ -189,6 +199,8 @@ impl Cacher {
             capacity,
             closed: Cell::default(),
             sent: Cell::new(0),
+            start: if initial_events { self.resource_version() } else { wanted },
+            last_sent: Cell::default(),
             read: Cell::new(0),
             client: start.client.clone(),
             predicate: start.predicate.clone(),
@@ -281,24 +293,17 @@ impl Cacher {
         size.clamp(10, max) as usize
     }
 
-    /// Filters an event. An object that starts or stops matching appears as added or deleted.
-    ///
-    /// This keeps the client's copy equal to a list with the same selector (`convertToWatchEvent`).
+    /// Converts an event for a client, unless its selector filters it out.
     pub(super) fn select(&self, e: &RingEvent, predicate: &SelectionPredicate) -> Option<WatchEvent> {
-        let matches =
-            |c: &Option<Rc<CachedObject>>| c.as_ref().is_some_and(|c| predicate.matches(&c.attributes));
-        let now = e.kind != EventType::Deleted && matches(&e.object);
-        let before = matches(&e.previous);
-        let (kind, object) = match (before, now) {
-            (false, true) => (EventType::Added, self.object(e.object.as_ref()?)),
-            (true, true) => (EventType::Modified, self.object(e.object.as_ref()?)),
-            (true, false) => {
+        let kind = selected_type(e, predicate)?;
+        let object = match kind {
+            EventType::Deleted => {
                 let mut last = (*self.object(e.previous.as_ref()?)).clone();
                 // Clients resume from the last object's resourceVersion. The old one would move them backwards.
                 last.set_resource_version(i64::try_from(e.revision).unwrap_or(i64::MAX));
-                (EventType::Deleted, Rc::new(last))
+                Rc::new(last)
             }
-            (false, false) => return None,
+            _ => self.object(e.object.as_ref()?),
         };
         Some(WatchEvent {
             kind,
@@ -307,6 +312,20 @@ impl Cacher {
             initial_events_end: false,
             ctx: e.ctx,
         })
+    }
+}
+
+/// Returns the type with which a client sees an event. An object that starts or stops matching appears as added or
+/// deleted.
+///
+/// This keeps the client's copy equal to a list with the same selector (`convertToWatchEvent`).
+pub(super) fn selected_type(e: &RingEvent, predicate: &SelectionPredicate) -> Option<EventType> {
+    let matches = |c: &Option<Rc<CachedObject>>| c.as_ref().is_some_and(|c| predicate.matches(&c.attributes));
+    match (matches(&e.previous), e.kind != EventType::Deleted && matches(&e.object)) {
+        (false, true) => Some(EventType::Added),
+        (true, true) => Some(EventType::Modified),
+        (true, false) => Some(EventType::Deleted),
+        (false, false) => None,
     }
 }
 
@@ -322,7 +341,7 @@ impl CacheWatch {
     /// Waits for the next event. Returns `None` at the deadline or if the watcher was terminated.
     pub async fn next(&mut self) -> Option<WatchEvent> {
         if let Some(e) = self.initial.pop_front() {
-            self.state.sent.set(self.state.sent.get() + 1);
+            self.state.count_sent(&e);
             return Some(e);
         }
         loop {
@@ -340,7 +359,7 @@ impl CacheWatch {
                     }
                     self.state.read.set(e.revision);
                     if let Some(c) = self.cacher.select(&e, &self.state.predicate) {
-                        self.state.sent.set(self.state.sent.get() + 1);
+                        self.state.count_sent(&c);
                         return Some(c);
                     }
                 }
