@@ -177,8 +177,8 @@ pub fn decode_input(
     }
     // The input may be only the first lines of a dump: decode as much as is there.
     let short = decrypted.as_ref().ok().and_then(|b| codec::truncated::repair(b));
-    let missing = short.as_ref().map_or(0, |(short, whole)| whole - short.len());
     let pasted = decrypted.clone().unwrap_or_default();
+    let missing = short.as_ref().map_or(0, |(_, whole)| whole - pasted.len());
     if let Some((short, _)) = short {
         decrypted = Ok(short.into());
     }
@@ -193,8 +193,8 @@ pub fn decode_input(
     add_layers(&mut out, &known, None, None, window);
     // Length prefixes were adjusted for decoding. Show the bytes as supplied.
     for layer in out.layers.iter_mut().filter(|l| missing > 0 && l.form == Form::Protobuf) {
-        let shown = pasted.get(layer.at as usize..).unwrap_or_default();
-        layer.data.iter_mut().zip(shown).for_each(|(to, from)| *to = *from);
+        layer.data = pasted.iter().skip(layer.at as usize).take(window.1 as usize).copied().collect();
+        layer.total = pasted.len() as u32;
     }
     Some(out)
 }

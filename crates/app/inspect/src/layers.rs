@@ -169,7 +169,7 @@ fn is_status(b: &[u8]) -> bool {
 }
 
 /// Returns the offset of the object in a protobuf watch event: a length of four bytes, then a `WatchEvent`.
-fn watch_event_object(b: &[u8]) -> Option<usize> {
+pub(crate) fn watch_event_object(b: &[u8]) -> Option<usize> {
     let (length, message) = b.split_first_chunk()?;
     if u32::from_be_bytes(*length) as usize != message.len() {
         return None;

@@ -18,6 +18,7 @@ pub mod etcd_message;
 pub mod indent;
 mod input_format;
 pub mod layers;
+pub mod outline;
 pub mod provenance;
 pub mod snapshot;
 

@@ -105,7 +105,7 @@ pub fn keys_containing(search: &str) -> KeysQuery {
 
 /// Requests a value in all its representations, with `len` bytes of each.
 pub fn value(source: Source, len: u32) -> ValueQuery {
-    ValueQuery { source, at: 0, len }
+    ValueQuery { source, len, outline: false }
 }
 
 /// Requests the metrics of the selected tab.

@@ -12,6 +12,7 @@ mod keys;
 pub mod metrics;
 pub mod net;
 pub mod network;
+pub mod outline;
 mod path;
 pub mod replication;
 mod result;
@@ -110,8 +111,8 @@ queries! {
     Changes(ChangesQuery { selection: changes::Selection }) -> changes::Changes;
     /// What the last command of a terminal has written. It is not found if that is nothing.
     CommandWrites(CommandWritesQuery { term: TermId }) -> changes::Totals;
-    /// A value in all its representations, with `len` bytes of each from offset `at`.
-    Value(ValueQuery { source: Source, at: u32, len: u32 }) -> Value;
+    /// A value in all its representations, with the first `len` bytes of each, and optionally their outlines.
+    Value(ValueQuery { source: Source, len: u32, outline: bool }) -> Value;
     /// Members, links and processes.
     Cluster(ClusterQuery {}) -> Cluster;
     /// The watch cache of a resource, such as `pods` or `deployments.apps`.
@@ -158,7 +159,8 @@ pub enum ClientFilter {
 /// The value to decode.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Source {
-    /// A stored key at a revision, by default the latest. A compacted revision is not found.
+    /// A stored key at a revision, by default the latest. If a row of the key has exactly that revision, it is the
+    /// result, even as a tombstone. Any other compacted revision is not found.
     Stored { key: Vec<u8>, revision: Option<i64> },
     /// The payload of a request at a stage. The defaults are the followed request and its latest stage.
     Request { trace: Option<TraceId>, span: Option<SpanId> },

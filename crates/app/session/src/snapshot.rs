@@ -2,7 +2,7 @@
 //!
 //! A request that needs a row's value fails with its byte range, and is evaluated again once that has arrived.
 
-use crate::queries::{keys, revision_axis};
+use crate::queries::{keys, revision_axis, value};
 use bytes::Bytes;
 use explain::compare::Values;
 use inspect::database::Row;
@@ -158,6 +158,15 @@ impl OpenFile {
             AnyQuery::Value(q @ ValueQuery { source: Source::Stored { key, revision }, .. }) => {
                 match self.snapshot.find(key, *revision) {
                     Ok((_, row)) => self.value(row, q)?,
+                    Err(LookupError::Deleted(at)) if Some(at) == *revision => value::respond(q, |window| {
+                        let history = model.index().history(key)?;
+                        let row = history.rows().rfind(|row| row.revision == at)?;
+                        let previous = history.previous(row).map(|put| put.revision);
+                        Some(Value {
+                            placement: self.placement(row, key),
+                            ..value::tombstone(key, at, previous, window)
+                        })
+                    }),
                     Err(LookupError::Absent | LookupError::Deleted(_)) => QueryResult::not_found(""),
                     Err(error) => QueryResult::not_found(error),
                 }
@@ -227,10 +236,9 @@ impl OpenFile {
             Err(error) => return Ok(QueryResult::not_found(error)),
         };
         let decrypted = self.decrypter.decrypt(&kv).map_err(|e| e.to_string());
-        let location = etcd_server::backend::locate(self.snapshot.model.tree(), row.bucket_key(), &kv.key);
         let mut value = Value {
-            row: Some(crate::queries::value::stored_row(&kv.value)),
-            placement: location.map(|row| Placement { member: None, row }),
+            row: Some(value::stored_row(&kv.value)),
+            placement: self.placement(row, &kv.key),
             title: String::from_utf8_lossy(&kv.key).into_owned(),
             revision: Some(row.revision),
             steps: decode::steps(&kv.value, &decrypted),
@@ -238,8 +246,20 @@ impl OpenFile {
             ..Value::default()
         };
         let known = ValueBytes { plain: decrypted.ok(), stored: Some(kv.value.clone()) };
-        let window = (query.at, query.len);
-        add_layers(&mut value, &known, None, Some((&kv.encode_to_vec().into(), "mvccpb.KeyValue")), window);
-        Ok(query.found(value))
+        Ok(value::respond(query, |window| {
+            add_layers(
+                &mut value,
+                &known,
+                None,
+                Some((&kv.encode_to_vec().into(), "mvccpb.KeyValue")),
+                window,
+            );
+            Some(value)
+        }))
+    }
+
+    fn placement(&self, row: &Row, key: &[u8]) -> Option<Placement> {
+        let location = etcd_server::backend::locate(self.snapshot.model.tree(), row.bucket_key(), key)?;
+        Some(Placement { member: None, row: location, row_key: row.bucket_key().to_bytes().to_vec() })
     }
 }

@@ -116,7 +116,7 @@ fn browse(file: &Bytes) -> Result<(), String> {
     let keys = result.decode::<KeysQuery>().expect("a file has a list of keys");
     for row in keys.rows {
         let source = Source::Stored { key: row.key.clone(), revision: None };
-        send(query(ValueQuery { source, at: 0, len: 64 }.into()));
+        send(query(ValueQuery { source, outline: true, len: 64 }.into()));
         send(query(KeyQuery { key: row.key.clone() }.into()));
         send(Request::Export { key: row.key, revision: row.mod_revision });
     }

@@ -21,7 +21,8 @@ pub fn run(data: &[u8]) {
     let transformers = TRANSFORMERS.with(Clone::clone);
     let pasted = encrypt(&transformers, usize::from(*mode) % RESOURCES.len(), plain);
     let key = if *mode < 128 { KEY } else { "" };
-    if let Some(value) = decode_input(&pasted, key, "", Some(transformers), (0, u32::MAX)) {
+    if let Some(mut value) = decode_input(&pasted, key, "", Some(transformers), (0, u32::MAX)) {
+        inspect::outline::add(&mut value);
         assert_ranges(&value);
     }
     assert_round_trips(plain);
@@ -44,6 +45,7 @@ pub fn assert_ranges(value: &Value) {
             );
         }
         assert!(layer.marks.iter().all(|mark| (mark.field as usize) < value.fields.len()));
+        assert!(layer.outline.is_sorted_by_key(|node| node.range.start));
     }
 }
 

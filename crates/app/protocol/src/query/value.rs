@@ -119,6 +119,8 @@ pub struct Layer {
     pub block_start: u32,
     /// The fields and values of an etcd message. A transaction uses `etcdctl txn` syntax.
     pub rows: Vec<(String, String)>,
+    /// What each byte is for, if the query asks for that. YAML has none.
+    pub outline: Vec<super::outline::Node>,
 }
 
 /// The byte range `start..end` of a field in a layer.
@@ -213,6 +215,8 @@ pub struct Placement {
     /// The name of the member that owns the file; `None` for a snapshot file.
     pub member: Option<String>,
     pub row: trace::RowLocation,
+    /// The row's key in the file: the main revision, `_`, the sub-revision, and `t` for a tombstone.
+    pub row_key: Vec<u8>,
 }
 
 /// The consequence of tampering, which depends on the provider and on the part of the value.

@@ -37,7 +37,7 @@ use protocol::explanation::changes::Scope;
 use protocol::lesson::{Lang, Lesson};
 use protocol::query::{
     AnyQuery, Cluster, CommandWritesQuery, DatabaseQuery, File, PageMapQuery, PageQuery, Query, QueryResult,
-    Source, StageQuery, ValueQuery,
+    Source, StageQuery, Value, ValueQuery,
 };
 use requests::RequestQueries;
 use sim::{Time, TraceId};
@@ -123,10 +123,14 @@ impl QueryContext<'_> {
             }
             AnyQuery::Value(ValueQuery { source: Source::Stored { key, revision }, .. }) => {
                 let (kv, compacted) =
-                    world.with_store(|s| (store::get(s, key, *revision), s.compact_revision()))?;
+                    world.with_store(|s| (value::find_row(s, key, *revision), s.compact_revision()))?;
                 let kv = kv.ok()??;
                 let error = store::decrypt(self.server, key, &kv.value).err();
-                let placement = value::placement(world, key, kv.mod_revision);
+                let placement = value::placement(
+                    world,
+                    key,
+                    if kv.version == 0 { (*revision)? } else { kv.mod_revision },
+                );
                 Some(Fingerprint::StoredValue { kv, compacted, error, placement })
             }
             AnyQuery::Changes(_) | AnyQuery::Compare(_) | AnyQuery::CommandWrites(_) => {
@@ -230,25 +234,38 @@ impl QueryContext<'_> {
     }
 
     fn value(&self, query: &ValueQuery) -> QueryResult {
-        let (world, slice) = (self.world, (query.at, query.len));
-        let value = match &query.source {
-            Source::Stored { key, revision } => match world.with_store(|s| store::get(s, key, *revision)) {
-                Some(Ok(kv)) => kv
-                    .map(|kv| value::stored_value(world, self.server, &kv, self.tamperer.effect(&kv), slice)),
-                Some(Err(reason)) => return QueryResult::not_found(reason),
-                None => return QueryResult::UNAVAILABLE,
-            },
-            Source::Text { text } => Some(decode_manifest(text)),
+        let world = self.world;
+        match &query.source {
+            Source::Stored { key, revision } => {
+                match world.with_store(|s| value::find_row(s, key, *revision)) {
+                    Some(Ok(Some(kv))) if kv.version == 0 => value::respond(query, |window| {
+                        let revision = (*revision)?;
+                        let previous =
+                            world.with_store(|s| s.key_index(key)?.put_at(revision - 1))?.map(|rev| rev.main);
+                        let placement = value::placement(world, key, revision);
+                        Some(Value { placement, ..value::tombstone(key, revision, previous, window) })
+                    }),
+                    Some(Ok(kv)) => value::respond(query, |window| {
+                        kv.map(|kv| {
+                            value::stored_value(world, self.server, &kv, self.tamperer.effect(&kv), window)
+                        })
+                    }),
+                    Some(Err(reason)) => QueryResult::not_found(reason),
+                    None => QueryResult::UNAVAILABLE,
+                }
+            }
+            Source::Text { text } => query.found(decode_manifest(text)),
             Source::DecoderInput { key, config, .. } => {
                 let transformers =
                     self.server.and_then(|server| server.with_server(|s| s.transformers().clone()));
-                decode_input(self.decoder_input, key, config, transformers, slice)
+                value::respond(query, |window| {
+                    decode_input(self.decoder_input, key, config, transformers, window)
+                })
             }
             Source::Request { trace, span } => {
                 let trace = trace.map(TraceId).or(self.requests.followed);
-                trace.and_then(|trace| value::request_value(world, trace, *span, slice))
+                value::respond(query, |window| value::request_value(world, trace?, *span, window))
             }
-        };
-        query.found_if_some(value)
+        }
     }
 }

@@ -10,13 +10,51 @@ use explain::{payload, provenance};
 use inspect::decode::{self, add_layers};
 use inspect::layers::ValueBytes;
 use mvcc::{BucketKey, Store};
-use protocol::query::{Placement, StoredRow, Value};
+use protocol::query::{Placement, Query, QueryResult, StoredRow, Value, ValueQuery};
 use sim::{TraceId, TraceRecord};
+use std::rc::Rc;
 use trace::Stage;
 use wire::Message;
 use wire::mvccpb::KeyValue;
 
 const MAX_SIBLINGS: usize = 20;
+
+/// Builds the result of a query. `decode` is given the offset and length of the bytes to put in each layer.
+pub(crate) fn respond(query: &ValueQuery, decode: impl FnOnce((u32, u32)) -> Option<Value>) -> QueryResult {
+    let mut value = decode((0, if query.outline { u32::MAX } else { query.len }));
+    if let Some(value) = value.as_mut().filter(|_| query.outline) {
+        inspect::outline::add(value);
+        value.layers.iter_mut().for_each(|layer| layer.data.truncate(query.len as usize));
+    }
+    query.found_if_some(value)
+}
+
+/// Finds the row of a [`protocol::query::Source::Stored`]. The error is etcd's.
+pub(super) fn find_row(
+    store: &Store,
+    key: &[u8],
+    revision: Option<i64>,
+) -> Result<Option<Rc<KeyValue>>, String> {
+    let mut revisions =
+        store.key_index(key).into_iter().flat_map(|index| index.generations()).flat_map(|g| &g.revs);
+    match revision.and_then(|at| store.row(*revisions.rfind(|rev| rev.main == at)?)) {
+        Some(row) => Ok(Some(row.kv.clone())),
+        None => store::get(store, key, revision),
+    }
+}
+
+/// Decodes the row that deleted `key` at `revision`. `previous` is as in [`StoredRow::Tombstone`].
+pub(crate) fn tombstone(key: &[u8], revision: i64, previous: Option<i64>, window: (u32, u32)) -> Value {
+    let mut value = Value {
+        title: String::from_utf8_lossy(key).into_owned(),
+        revision: Some(revision),
+        row: Some(StoredRow::Tombstone { previous }),
+        ..Value::default()
+    };
+    let row = KeyValue { key: Bytes::copy_from_slice(key), ..KeyValue::default() }.encode_to_vec().into();
+    add_layers(&mut value, &ValueBytes::default(), None, Some((&row, "mvccpb.KeyValue")), window);
+    value
+}
 
 /// Decodes a stored value: as YAML, as encoded, as encrypted, and in its backend row.
 pub(super) fn stored_value(
@@ -66,8 +104,9 @@ pub(super) fn placement(world: &World, key: &[u8], revision: i64) -> Option<Plac
         let rev = *revisions.rfind(|rev| rev.main == revision)?;
         Some(BucketKey { rev, tombstone: store.row(rev)?.tombstone })
     })??;
+    let row_key = row.to_bytes().to_vec();
     let row = member.with_backend(|backend| etcd_server::backend::locate(backend.database(), row, key))??;
-    Some(Placement { member: Some(member.name()), row })
+    Some(Placement { member: Some(member.name()), row, row_key })
 }
 
 /// What the store has of a request's write now.

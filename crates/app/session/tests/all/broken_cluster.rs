@@ -42,7 +42,7 @@ fn request(page: &mut Page, line: &str) -> Option<u64> {
 }
 
 fn value(source: Source) -> ValueQuery {
-    ValueQuery { source, at: 0, len: 4096 }
+    ValueQuery { source, outline: true, len: 4096 }
 }
 
 fn stored(key: &str) -> ValueQuery {

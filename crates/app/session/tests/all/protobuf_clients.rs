@@ -49,7 +49,7 @@ fn a_binary_body_is_decoded_in_the_summary_and_separate_from_the_head() {
 fn bytes_shows_the_object_in_a_watch_event_and_not_the_stored_one() {
     let (mut page, path) = request("kubectl create role r --verb=get --resource=pods", "POST", "/roles");
     let source = Source::Request { trace: Some(path.request.trace), span: Some(span(&path, Stage::Watcher)) };
-    let value = page.query(ValueQuery { source, at: 0, len: 4096 });
+    let value = page.query(ValueQuery { source, outline: true, len: 4096 });
     let names: Vec<_> = value.layers.iter().map(|layer| &layer.name).collect();
     assert_eq!(names, ["YAML", "v1.PartialObjectMetadata", "v1.WatchEvent"]);
     assert!(value.layers[2].data.ends_with(&value.layers[1].data));
@@ -62,7 +62,7 @@ fn bytes_shows_a_json_watch_event_as_it_was_sent() {
     let watchers = path.spans.iter().filter(|span| span.stage == Stage::Watcher);
     let events = watchers.map(|span| {
         let source = Source::Request { trace: Some(path.request.trace), span: Some(span.span) };
-        let value = page.query(ValueQuery { source, at: 0, len: 4096 });
+        let value = page.query(ValueQuery { source, outline: true, len: 4096 });
         value.layers[1].data.clone()
     });
     assert_eq!(events.filter(|event| event.starts_with(br#"{"type":"ADDED","object":"#)).count(), 1);

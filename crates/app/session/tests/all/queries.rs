@@ -32,7 +32,7 @@ resources:
 impl Page {
     fn stored(&mut self, key: &str) -> Value {
         let source = Source::Stored { key: key.as_bytes().to_vec(), revision: None };
-        self.query(ValueQuery { source, at: 0, len: 65_536 })
+        self.query(ValueQuery { source, outline: true, len: 65_536 })
     }
 
     fn stage(&mut self, stage: Stage) -> StageDetail {
@@ -95,7 +95,7 @@ fn a_request_is_shown_as_it_was_at_each_stage() {
         let path = page.path(None);
         let span = path.spans.iter().find(|s| s.stage == stage).map(|s| s.span);
         let source = Source::Request { trace: None, span };
-        let value = page.query(ValueQuery { source, at: 0, len: 65_536 });
+        let value = page.query(ValueQuery { source, outline: true, len: 65_536 });
         value.layers.into_iter().map(|l| l.name).collect::<Vec<_>>()
     };
     let ciphertext = "k8s:enc:aescbc:v1:key1:";
@@ -264,7 +264,7 @@ fn bytes_from_elsewhere_are_decoded_or_the_failing_stage_is_named() {
     page.session.handle(Command::View(View::SetDecoderInput { data: json }));
     let mut own = |config: &str| {
         let source = Source::DecoderInput { number: 1, key: String::new(), config: config.to_owned() };
-        page.query(ValueQuery { source, at: 0, len: 65_536 })
+        page.query(ValueQuery { source, outline: true, len: 65_536 })
     };
     let found = |v: &Value| v.steps.iter().map(|s| s.found.clone()).collect::<Vec<_>>();
     let v = own(AESCBC);
@@ -281,7 +281,7 @@ fn bytes_from_elsewhere_are_decoded_or_the_failing_stage_is_named() {
     let head = own("").layers[1].data[..100].to_vec();
     page.session.handle(Command::View(View::SetDecoderInput { data: head.clone() }));
     let source = Source::DecoderInput { number: 2, key: String::new(), config: String::new() };
-    let v = page.query(ValueQuery { source, at: 0, len: 65_536 });
+    let v = page.query(ValueQuery { source, outline: true, len: 65_536 });
     assert_eq!(v.error.as_deref(), Some("unexpected EOF"));
     assert_eq!(bytes(&v, 1, "metadata.name", Role::Value), b"color");
     assert!(head.starts_with(&v.layers[1].data), "what was given is shown");

@@ -61,7 +61,7 @@ impl Worker {
     fn value(&mut self, key: &[u8]) -> Value {
         self.query(ValueQuery {
             source: Source::Stored { key: key.to_vec(), revision: None },
-            at: 0,
+            outline: true,
             len: 64,
         })
     }

@@ -185,7 +185,7 @@ fn a_write_and_its_read_back_take_few_moves_by_phase() {
     assert_eq!(page.detail(&path, Stage::DbPage).after.expect("the row").name, "mvccpb.KeyValue");
     let row = find!(attributes(&path, Stage::DbPage), Attribute::DbRow(row) => row.clone()).unwrap();
     let source = protocol::query::Source::Stored { key: row.etcd_key.clone(), revision: Some(row.revision) };
-    let value = page.query(ValueQuery { source, at: 0, len: 0 });
+    let value = page.query(ValueQuery { source, outline: true, len: 0 });
     assert_eq!(value.placement.unwrap().row.value.len(), row.value.len());
     assert_eq!(path.read_back.as_deref(), Some("kubectl get pods dnsutils -o yaml"));
     let (read, _) = phases(&mut page, &path.read_back.unwrap());

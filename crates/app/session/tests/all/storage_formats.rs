@@ -42,7 +42,7 @@ fn stage_of(page: &mut Page, command: &str, stage: Stage) -> StageDetail {
 }
 
 fn value(page: &mut Page, source: Source) -> Value {
-    page.query(ValueQuery { source, at: 0, len: 65_536 })
+    page.query(ValueQuery { source, outline: true, len: 65_536 })
 }
 
 fn pasted(page: &mut Page, command: &str) -> Value {

@@ -29,7 +29,11 @@ fn cluster(provider: &str) -> Page {
 }
 
 fn value(page: &mut Page) -> Value {
-    page.query(ValueQuery { source: Source::Stored { key: A.into(), revision: None }, at: 0, len: 4096 })
+    page.query(ValueQuery {
+        source: Source::Stored { key: A.into(), revision: None },
+        outline: true,
+        len: 4096,
+    })
 }
 
 /// Tampers, reads Secret a, and checks that restoring repairs it. Returns the announced effect and the read's output.
