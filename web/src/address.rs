@@ -4,6 +4,7 @@
 use std::rc::Rc;
 
 use protocol::ViewKind;
+use protocol::lesson::BytesTab;
 use trace::Stage;
 use yew::Reducible;
 
@@ -61,6 +62,7 @@ pub fn read(view: View) -> View {
         v.sizing.form = Form::from_params(host::param);
     }
     v.presentation_mut().table = host::param("table").is_some();
+    v.bytes.tab = host::param("hex").map(|_| BytesTab::Hex);
     let subject = host::param("source");
     v.bytes.subject =
         Subject::ALL.into_iter().find(|s| subject.as_deref() == Some(s.name())).unwrap_or(v.bytes.subject);
@@ -103,6 +105,9 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     }
     if v.view_kind == ViewKind::Bytes && v.bytes.subject != Subject::default() {
         out.push(("source", v.bytes.subject.name().to_string()));
+    }
+    if v.view_kind == ViewKind::Bytes && v.bytes.is_hex() {
+        out.push(("hex", String::new()));
     }
     let stage = match v.stepper.position(&s.path) {
         Position::Stage(stage) => Some(stage),

@@ -44,6 +44,18 @@ pub fn scroll_to_top(selector: &str, margin: i32) {
     }
 }
 
+/// Scrolls only an element's own pane, by the least distance that shows it below a header of `header` px.
+pub fn reveal_in_pane(selector: &str, header: i32) {
+    if let Some(element) = find(selector)
+        && let Ok(Some(pane)) = element.closest(".scroll")
+    {
+        let (outer, inner) = (pane.get_bounding_client_rect(), element.get_bounding_client_rect());
+        let hidden =
+            (inner.bottom() - outer.bottom()).max(0.0).min(inner.top() - outer.top() - f64::from(header));
+        pane.set_scroll_top(pane.scroll_top() + hidden.ceil() as i32);
+    }
+}
+
 /// Scrolls an element into view if it exists.
 pub fn reveal(selector: &str) {
     if let Some(element) = document().and_then(|d| d.query_selector(selector).ok().flatten()) {

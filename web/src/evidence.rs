@@ -36,7 +36,8 @@ impl Item<'_> {
 }
 
 /// A field or bytes have no element of their own: their highlight is outlined, as whole lines if possible.
-const HIGHLIGHTED: [&str; 4] = [
+const HIGHLIGHTED: [&str; 5] = [
+    ".main .byte-row.linked",
     ".main .yaml-diff .linked",
     ".main .blocks .hx:has(.highlighted)",
     ".main .yl.highlighted",

@@ -156,6 +156,11 @@ pub fn typed(e: &InputEvent) -> String {
     value.and_then(|v| v.as_string()).unwrap_or_default()
 }
 
+/// Formats bytes as in `6b 38 73 00`.
+pub fn hex_text(bytes: &[u8]) -> String {
+    bytes.iter().map(|byte| format!("{byte:02x}")).collect::<Vec<_>>().join(" ")
+}
+
 /// Whether a character has no width, or changes the direction of the text.
 fn is_invisible(c: char) -> bool {
     matches!(c, '\u{ad}' | '\u{61c}' | '\u{feff}')

@@ -25,16 +25,7 @@ pub fn placement(ui: &Ui, cluster: &Cluster, member: Option<&str>, row: &RowLoca
             }
         }
     };
-    let (view, key, revision) = (ui.view.clone(), row.etcd_key.clone(), Some(row.revision));
-    let index = member.and_then(|name| cluster.members.iter().position(|m| m.name == name));
-    let onclick = move |_| {
-        index.into_iter().for_each(|index| view.dispatch(ViewAction::Storage(StorageAction::Member(index))));
-        view.dispatch(ViewAction::Storage(StorageAction::Page(Some(PageRef::Row {
-            key: key.clone(),
-            revision,
-        }))));
-        view.dispatch(ViewAction::Show(ViewKind::Storage));
-    };
+    let onclick = open_in_storage(ui, cluster, member, row);
     let path: Vec<_> = row.ancestors.iter().chain([&row.page]).map(u64::to_string).collect();
     let size = say!(t, msg::BYTES, n = num(row.value.len() as u32));
     html! {
@@ -81,4 +72,23 @@ pub fn placement(ui: &Ui, cluster: &Cluster, member: Option<&str>, row: &RowLoca
             </div>
         </div>
     }
+}
+
+/// Returns a click handler that shows the page of `row` in Storage.
+pub fn open_in_storage(
+    ui: &Ui,
+    cluster: &Cluster,
+    member: Option<&str>,
+    row: &RowLocation,
+) -> Callback<MouseEvent> {
+    let (view, key, revision) = (ui.view.clone(), row.etcd_key.clone(), Some(row.revision));
+    let index = member.and_then(|name| cluster.members.iter().position(|m| m.name == name));
+    Callback::from(move |_| {
+        index.into_iter().for_each(|index| view.dispatch(ViewAction::Storage(StorageAction::Member(index))));
+        view.dispatch(ViewAction::Storage(StorageAction::Page(Some(PageRef::Row {
+            key: key.clone(),
+            revision,
+        }))));
+        view.dispatch(ViewAction::Show(ViewKind::Storage));
+    })
 }

@@ -204,7 +204,7 @@ pub fn tree(props: &Props) -> Html {
                 <span>{ t.s(msg::TREE_FIELD) }</span>
                 <span>{ t.s(msg::TREE_NUMBER) }</span>
                 <span>{ t.s(msg::TREE_BYTES) }</span>
-                <span class="ln">{ t.s(msg::TREE_LENGTH) }</span>
+                <span class="ln">{ t.s(msg::BYTES_SIZE) }</span>
             </div>
             <div
                 class="tree scroll"

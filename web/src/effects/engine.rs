@@ -5,6 +5,7 @@ use protocol::ViewKind;
 use protocol::lesson::Lang;
 use protocol::query::{
     ClusterQuery, LessonQuery, MessagesQuery, NowQuery, PathQuery, Query, ReplicationQuery, Source,
+    ValueQuery,
 };
 use yew::prelude::*;
 
@@ -69,8 +70,9 @@ fn use_in_session<Q: Query>(ui: &Ui, query: Option<Q>, action: fn(Option<Ptr<Q::
 /// Returns the current view's value and the editor's parsed text.
 #[hook]
 pub fn use_inspected(session: &Session, view: &View) -> Inspected {
-    let len = if view.view_kind == ViewKind::Bytes { WHOLE } else { EXCERPT };
-    let value = use_query(inspected::source(session, view).map(|source| query::value(source, len)));
+    let outline = view.view_kind == ViewKind::Bytes;
+    let len = if outline && view.bytes.is_hex() { WHOLE } else { EXCERPT };
+    let value = use_query(inspected::source(session, view).map(|source| ValueQuery { source, len, outline }));
     let text =
         use_query(Some(query::value(Source::Text { text: view.editor.doc.text.to_string() }, EXCERPT)));
     Inspected { value, text: text.found() }

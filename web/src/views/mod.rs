@@ -91,6 +91,8 @@ pub fn main(
                 {ui}
                 cluster={session.cluster.clone()}
                 subject={view.bytes.subject}
+                hex={view.bytes.is_hex()}
+                level={view.bytes.level}
                 own={view.bytes.input.clone()}
                 key_name={view.keys.key.clone()}
                 typing={view.keys.typing.clone()}
@@ -174,7 +176,8 @@ pub fn use_needs_detail(view: &View) -> bool {
         (view.view_kind == ViewKind::Encryption).then(|| EncryptionQuery { draft: draft.map(String::from) }),
     );
     match view.view_kind {
-        ViewKind::Bytes | ViewKind::Cache => true,
+        ViewKind::Bytes => view.bytes.is_hex(),
+        ViewKind::Cache => true,
         // Once there is a configuration, the stored values take the full width.
         ViewKind::Encryption => {
             view.encryption.tab != EncryptionTab::Values

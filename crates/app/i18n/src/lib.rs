@@ -19,6 +19,7 @@ pub mod lesson;
 mod message;
 pub mod metrics;
 pub mod outcome;
+pub mod outline;
 pub mod raft;
 pub mod read;
 pub mod sizing;

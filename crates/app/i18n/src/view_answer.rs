@@ -118,7 +118,10 @@ pub fn bytes(
             )
         }
         Some(StoredRow::Value { size, prefix: None }) => (
-            say!(t, msg::LINE_BYTES_PLAIN, n = num(*size)),
+            match encoding(value) {
+                Some(format) => say!(t, msg::LINE_BYTES_ENCODED, n = num(*size), format),
+                None => say!(t, msg::LINE_BYTES_PLAIN, n = num(*size)),
+            },
             t.s(if value.error.is_some() { msg::LINE_BYTES_UNREADABLE } else { msg::LINE_BYTES_PLAIN_REST })
                 .into(),
         ),
@@ -140,6 +143,13 @@ pub fn bytes(
         );
     }
     Some(line)
+}
+
+/// Names the format of a value that can be decoded.
+fn encoding(value: &Value) -> Option<&'static str> {
+    let layer =
+        value.layers.iter().find(|layer| matches!(layer.form, Form::Protobuf | Form::Cbor | Form::Json))?;
+    value.layers.iter().any(|layer| layer.form == Form::Yaml).then(|| crate::answer::format_name(layer.form))
 }
 
 /// Answers for bytes that are not a row of the store.

@@ -202,7 +202,8 @@ impl FieldHighlight {
 
     /// Returns a field's hue and pattern, or zeros if it has no slot.
     pub fn style(&self, path: &str) -> (u8, u8) {
-        self.slots.get(path).map_or((0, 0), |s| (s.hue, s.pattern))
+        let as_stored = || self.slots.get(&format!("data{}", path.strip_prefix("stringData")?));
+        self.slots.get(path).or_else(as_stored).map_or((0, 0), |s| (s.hue, s.pattern))
     }
 }
 
@@ -211,8 +212,10 @@ pub fn parent(path: &str) -> Option<&str> {
     ends(path).iter().rev().nth(1).map(|end| &path[..*end])
 }
 
-/// Whether `path` is the field `active`, or part of it.
+/// Whether `path` is the field `active`, or part of it. A Secret's `stringData` is stored as its `data`.
 pub fn related(active: &str, path: &str) -> bool {
+    let in_data = |path| str::strip_prefix(path, "stringData").or(str::strip_prefix(path, "data"));
+    let (active, path) = in_data(active).zip(in_data(path)).unwrap_or((active, path));
     path.strip_prefix(active).is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
 }
 
@@ -277,6 +280,11 @@ mod tests {
     fn a_parent_highlights_its_parts() {
         assert!(related("spec.containers[0]", "spec.containers[0].image"));
         assert!(related("spec", "spec"));
+        assert!(
+            related("stringData.a", "data.a")
+                && related("data", "stringData.a")
+                && !related("data", "database")
+        );
         assert!(!related("spec.containers[0]", "spec.containers[01]"));
         assert!(!related("metadata.name", "metadata.namespace"));
     }

@@ -7,6 +7,7 @@ use crate::Ptr;
 use crate::query::QueryState;
 use crate::session::Session;
 use crate::view::{Subject, View};
+use crate::views::bytes::layers::default_span;
 
 /// The selected value, and the editor's text.
 #[derive(Clone, PartialEq)]
@@ -50,7 +51,10 @@ pub fn source(session: &Session, view: &View) -> Option<Source> {
     let input = &view.bytes.input;
     match (view.view_kind, view.bytes.subject) {
         (ViewKind::Bytes, Subject::Stored) => stored,
-        (ViewKind::Bytes, Subject::Request) => request(view.bytes.request.span),
+        (ViewKind::Bytes, Subject::Request) => {
+            let has_path = self::request(session, view) == Some(session.path.request.trace);
+            request(view.bytes.request.span.or(default_span(&session.path).filter(|_| has_path)))
+        }
         (ViewKind::Bytes, Subject::Pasted) => Some(Source::DecoderInput {
             number: input.number,
             key: input.key.clone(),

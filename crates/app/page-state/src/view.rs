@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use protocol::ViewKind;
-use protocol::lesson::{self, ViewSelection};
+use protocol::lesson::{self, BytesTab, SelectionKind, ViewSelection};
 use protocol::view::Breakpoint;
 use yew::Reducible;
 
@@ -306,7 +306,13 @@ impl Reducible for View {
             ViewAction::Panel(panel) => v.panel = panel,
             ViewAction::TogglePanel(panel) => v.panel = (v.panel != Some(panel)).then_some(panel),
             ViewAction::Glossary(term) => (v.glossary_term, v.panel) = (Some(term), Some(Panel::Glossary)),
-            ViewAction::Frame(action) => v.frame.apply(action),
+            ViewAction::Frame(action) => {
+                v.frame.apply(action);
+                // Only the dump offers every offset.
+                if v.frame.lesson.needs.selects == Some(SelectionKind::Bytes) {
+                    v.bytes.tab.get_or_insert(BytesTab::Hex);
+                }
+            }
             ViewAction::Editor(action) => v.edit(action),
             ViewAction::Opening(path) => {
                 if path.is_some() {
@@ -320,7 +326,7 @@ impl Reducible for View {
             ViewAction::Overview(action) => v.overview.apply(action),
             ViewAction::Changes(action) => v.changes.apply(action),
             ViewAction::Keys(action) => {
-                if matches!(action, KeysAction::Select(_)) {
+                if matches!(action, KeysAction::Select(_)) && v.view_kind == ViewKind::Keys {
                     v.frame.side_tab = Tab::Detail;
                 }
                 let changes_list = matches!(action, KeysAction::List(_));
@@ -329,7 +335,12 @@ impl Reducible for View {
                     v.select_latest_write();
                 }
             }
-            ViewAction::Bytes(action) => v.bytes.apply(action),
+            ViewAction::Bytes(action) => {
+                if let BytesAction::Tab(tab) = action {
+                    v.frame.side_tab = if tab == BytesTab::Hex { Tab::Detail } else { Tab::Editor };
+                }
+                v.bytes.apply(action);
+            }
             ViewAction::Raft(action) => {
                 if matches!(action, RaftAction::Member(_)) {
                     v.frame.side_tab = Tab::Detail;

@@ -1,7 +1,7 @@
 //! Plays the role of the page: sends inputs, moves time, and subscribes to the views' queries.
 
 use explain_check::{Checker, Scope, Screens};
-use page_state::query::{WHOLE, keys_containing, value};
+use page_state::query::{WHOLE, keys_containing};
 use protocol::host::Boot;
 use protocol::query::*;
 use protocol::view::Follow;
@@ -134,6 +134,7 @@ impl Page {
         self.subscriptions.values_mut().for_each(|subscription| subscription.is_used = false);
         let cluster = self.get(ClusterQuery {});
         let member = turn % cluster.members.len().max(1);
+        let value = |source, len| ValueQuery { source, len, outline: true };
         let latest = |count, writes| RequestsQuery { count, writes, by: ClientFilter::Users };
         let mut requests = [self.get(latest(1, false)), self.get(latest(2, true))].concat();
         requests.dedup_by_key(|request| request.trace);

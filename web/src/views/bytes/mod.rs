@@ -1,35 +1,39 @@
-//! Bytes: a stored value, a request's payload or pasted bytes, as decoding steps, layers on one scale and hex.
+//! Bytes: a stored value, a request's payload or pasted bytes, explained field by field or as a dump.
 
 mod blocks;
+mod explained;
 pub mod icicle;
+mod layer_bar;
+mod node_panel;
 mod paste;
+mod selectors;
 mod tamper;
 
 use std::rc::Rc;
 
 use protocol::ViewKind;
+use protocol::lesson::BytesTab;
 use protocol::query::{
-    ClientFilter, Cluster, DecodeStage, Form, Key, KeyQuery, Keys, Path, Request, StageSpan, Step, StoredRow,
-    Stride, Value,
+    ClientFilter, Cluster, DecodeStage, Form, KeyQuery, Path, Request, Step, StoredRow, Stride, Value,
 };
-use trace::Stage;
 use yew::prelude::*;
 
 use self::blocks::Blocks;
+use self::explained::Explained;
 use self::icicle::Icicle;
 use self::paste::DecoderForm;
 use self::tamper::TamperPanel;
+use crate::actions::changes;
 use crate::components::answer_line::answer_line;
 use crate::components::hex::{Hex, LayerRef};
 use crate::components::inspector::{absent, fields, layer};
-use crate::components::placement::placement;
 use crate::components::size::Size;
-use crate::evidence::Item;
 use crate::query::{self, use_query};
 use crate::state::Ptr;
 use crate::state::view::{DecoderInput, KeysAction, RequestSelection, Subject, ViewAction};
 use crate::state::views::bytes::BytesAction;
-use crate::ui::{Seg, Ui, key_text, typed};
+use crate::state::views::bytes::layers::{self, Level};
+use crate::ui::{Seg, Ui, key_text};
 use i18n::{msg, num, say, view_answer};
 
 /// Below this height in px, the layers and the hex do not fit together.
@@ -42,6 +46,9 @@ pub struct Props {
     pub ui: Ui,
     pub cluster: Ptr<Cluster>,
     pub subject: Subject,
+    /// Whether the Hex tab is selected.
+    pub hex: bool,
+    pub level: Level,
     pub own: Rc<DecoderInput>,
     pub key_name: Option<Rc<[u8]>>,
     /// An incomplete key.
@@ -65,11 +72,15 @@ pub struct Props {
 pub fn bytes_view(props: &Props) -> Html {
     let t = props.ui.t;
     let view = props.ui.view.clone();
-    let choose = Callback::from(move |i: usize| {
-        view.dispatch(ViewAction::Bytes(BytesAction::Subject(Subject::ALL[i])))
-    });
-    let options: Vec<AttrValue> = Subject::ALL.iter().map(|f| t.s(f.key()).into()).collect();
-    let chosen = Subject::ALL.iter().position(|f| *f == props.subject).unwrap_or(0);
+    let choose = move |i: usize| {
+        view.dispatch(ViewAction::Bytes(BytesAction::Tab([BytesTab::Explained, BytesTab::Hex][i])))
+    };
+    let options: Vec<AttrValue> = vec![t.s(msg::BYTES_EXPLAINED).into(), t.s(msg::BYTES_HEX).into()];
+    let other_source = |subject: Subject| {
+        let view = props.ui.view.clone();
+        let onclick = move |_| view.dispatch(ViewAction::Bytes(BytesAction::Subject(subject)));
+        html! { <button class="tool" data-source={subject.name()} {onclick}>{ t.s(subject.key()) }</button> }
+    };
     let writes = (props.subject == Subject::Request).then(|| query::writes(12, ClientFilter::All));
     let requests = use_query(writes).found().unwrap_or_default();
     let key = props.key_name.as_deref().filter(|_| props.subject == Subject::Stored);
@@ -97,7 +108,7 @@ pub fn bytes_view(props: &Props) -> Html {
     let show_layers = use_state(|| false);
     let failed =
         props.value.as_ref().is_some_and(|value| value.steps.iter().any(|step| step.error.is_some()));
-    let sections: Vec<AttrValue> = vec![t.s(msg::BYTES_HEX).into(), t.s(msg::BYTES_LAYERS).into()];
+    let sections: Vec<AttrValue> = vec![t.s(msg::TREE_BYTES).into(), t.s(msg::BYTES_LAYERS).into()];
     let choose_section = {
         let show_layers = show_layers.setter();
         Callback::from(move |i| show_layers.set(i == 1))
@@ -122,19 +133,19 @@ pub fn bytes_view(props: &Props) -> Html {
     let is_unavailable =
         props.subject == Subject::Stored && source.is_some_and(|source| source.copy().is_none());
     let selectors = match props.subject {
-        Subject::Stored => stored(props, history.as_deref(), suggestions.found().as_deref()),
-        Subject::Request => request(props, &requests),
+        Subject::Stored => selectors::stored(props, history.as_deref(), suggestions.found().as_deref()),
+        Subject::Request => selectors::request(props, &requests),
         Subject::Pasted => html! { <span class="lab cut">{ t.s(msg::OWN_PRIVATE) }</span> },
     };
     let toggle_tamper = tamper_open.clone();
     html! {
         <div class="by">
             <div class="ph">
-                <Seg label={t.s(msg::BYTES_SOURCE)} {options} {chosen} {choose} />
                 { selectors }
+                <span class="sp" />
                 if current.is_some() && !tampered {
                     <button
-                        class="btn sm"
+                        class="tool"
                         data-do="tamper"
                         aria-expanded={tamper_open.to_string()}
                         onclick={move |_| toggle_tamper.set(!*toggle_tamper)}
@@ -142,7 +153,15 @@ pub fn bytes_view(props: &Props) -> Html {
                         { t.s(msg::TAMPER_OPEN) }
                     </button>
                 }
-                if short && props.value.is_some() {
+                <span
+                    class="row other-sources"
+                    role="group"
+                    aria-label={t.s(msg::BYTES_SOURCE)}
+                >
+                    { for Subject::ALL.into_iter().filter(|subject| *subject != props.subject).map(other_source) }
+                </span>
+                <Seg label={t.s(msg::INSPECTOR_FORMAT)} {options} chosen={usize::from(props.hex)} {choose} />
+                if props.hex && short && props.value.is_some() {
                     <Seg
                         label={t.s(msg::VIEW_SECTION)}
                         options={sections}
@@ -165,15 +184,21 @@ pub fn bytes_view(props: &Props) -> Html {
             if props.subject == Subject::Pasted {
                 <DecoderForm ui={props.ui.clone()} own={props.own.clone()} small={props.value.is_some()} />
             }
-            if let Some(value) = &props.value {
-                if props.size.height >= SHORT || *show_layers || failed { { steps(props, value) } }
-                if let Some(at) = value.placement.as_ref().filter(|_| !short || *show_layers) {
-                    { placement(&props.ui, &props.cluster, at.member.as_deref(), &at.row) }
+            if let Some(value) = props.value.as_ref().filter(|_| !props.hex) {
+                if props.subject == Subject::Pasted {
+                    { steps(props, value) }
+                } else if let Some(error) = &value.error {
+                    <p class="err"><code lang="en">{ error }</code></p>
                 }
+                { explained(props, value) }
+            } else if let Some(value) = &props.value {
+                if props.size.height >= SHORT || *show_layers || failed { { steps(props, value) } }
                 if (!short || *show_layers) && !matches!(value.row, Some(StoredRow::Tombstone { .. })) {
                     <Icicle ui={props.ui.clone()} value={value.clone()} size={props.size} />
                 }
-                if !short || !*show_layers { { hex(props, value) } }
+                if !short || !*show_layers {
+                    { hex(props, value) }
+                }
             } else if let Some(why) = props.not_found.as_ref().filter(|why| !why.is_empty()) {
                 <p class="err"><code lang="en">{ why }</code></p>
             } else if props.not_found.is_some() && props.subject == Subject::Stored {
@@ -182,6 +207,40 @@ pub fn bytes_view(props: &Props) -> Html {
                 { empty_state(props) }
             }
         </div>
+    }
+}
+
+/// Renders the layers, and the rows of the selected one.
+fn explained(props: &Props, value: &Ptr<Value>) -> Html {
+    let ui = &props.ui;
+    let by_stage = props.subject == Subject::Request && value.row.is_none();
+    let Some((level, layer)) = layers::shown(value, if by_stage { Level::Value } else { props.level }) else {
+        return Html::default();
+    };
+    let action = value.trace.filter(|_| !ui.in_lesson()).map(|trace| {
+        let (ui, label) = (ui.clone(), ui.t.s(msg::CHANGES_STEP));
+        html! {
+            <button class="btn sm" data-do="step-write" onclick={move |_| changes::step_through(&ui, trace)}>
+                { label }
+            </button>
+        }
+    });
+    html! {
+        <>
+            if by_stage {
+                { layer_bar::of_request(ui, &props.path, props.selection.span.or(layers::default_span(&props.path))) }
+            } else if layers::levels(value).len() > 1 {
+                { layer_bar::of_value(ui, &props.cluster, value, level) }
+            }
+            <Explained
+                key={format!("{} {layer}", value.title)}
+                ui={ui.clone()}
+                value={value.clone()}
+                {layer}
+                flipped={value.flipped.filter(|_| level == Level::Value)}
+                action={action.unwrap_or_default()}
+            />
+        </>
     }
 }
 
@@ -217,170 +276,6 @@ fn empty_state(props: &Props) -> Html {
                 <button class="btn sm" onclick={open}>{ t.s(msg::VIEW_KEYS) }</button>
             </div>
         </div>
-    }
-}
-
-/// Names a span by its stage. A repeated stage is qualified by its process, watcher or attempt.
-fn stage(path: &Path, span: &StageSpan) -> String {
-    let others = || path.spans.iter().filter(|s| s.stage == span.stage);
-    let name = span.stage.name();
-    match (others().any(|s| s.process != span.process), span.attributes.watcher(), span.attributes.attempt())
-    {
-        (true, ..) => format!("{name}, {}", span.process),
-        (_, Some(client), _) if others().count() > 1 => format!("{name}, {client}"),
-        (.., 2..) => format!("{name}, {}", span.attributes.attempt()),
-        _ => name.into(),
-    }
-}
-
-/// Returns the spans that have a payload, one for each name.
-fn stages(path: &Path) -> Vec<(String, &StageSpan)> {
-    let has_payload = |s: &&StageSpan| {
-        s.passed && (s.stage == Stage::DbPage || s.before.or(s.after).is_some_and(|n| n > 0))
-    };
-    let mut out: Vec<(String, &StageSpan)> = Vec::new();
-    for span in path.spans.iter().filter(has_payload) {
-        let name = stage(path, span);
-        if out.iter().all(|(known, _)| *known != name) {
-            out.push((name, span));
-        }
-    }
-    out
-}
-
-/// Renders the selectors for the request and its stage.
-fn request(props: &Props, requests: &[Request]) -> Html {
-    let t = props.ui.t;
-    let shown = &props.path.request;
-    let choose = |selection: fn(u64, Option<u64>) -> RequestSelection| {
-        let (view, now) = (props.ui.view.clone(), shown.trace);
-        Callback::from(move |e: Event| {
-            if let Some(select) = e.target_dyn_into::<web_sys::HtmlSelectElement>() {
-                view.dispatch(ViewAction::Bytes(BytesAction::Request(selection(
-                    now,
-                    select.value().parse().ok(),
-                ))));
-            }
-        })
-    };
-    let other = choose(|_, trace| RequestSelection { trace, span: None });
-    let at = choose(|now, span| RequestSelection { trace: Some(now), span });
-    let newer = props.value.as_ref().and_then(|v| v.newer.clone()).map(|(key, revision)| {
-        let view = props.ui.view.clone();
-        let open = Callback::from(move |_: MouseEvent| {
-            view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
-            view.dispatch(ViewAction::Bytes(BytesAction::Subject(Subject::Stored)));
-        });
-        html! {
-            <button class="btn sm" data-do="newer" onclick={open}>
-                { say!(t, msg::BYTES_NEWER, n = revision) }
-            </button>
-        }
-    });
-    let older = Some(shown).filter(|r| r.trace > 0 && !requests.iter().any(|o| o.trace == r.trace));
-    html! {
-        <>
-            <select
-                class="pick wide mono"
-                lang="en"
-                aria-label={t.s(msg::SOURCE_REQUEST)}
-                data-do="request"
-                onchange={other}
-            >
-                for r in older.into_iter().chain(requests.iter()) {
-                    <option value={r.trace.to_string()} selected={r.trace == shown.trace}>
-                        { format!("{} {} · {}", r.verb, r.target, r.client.name()) }
-                    </option>
-                }
-            </select>
-            <label class="lab">
-                { t.s(msg::BYTES_STAGE) }
-                { " " }
-                <select class="pick mono" data-do="stage" onchange={at}>
-                    <option value="" selected={props.selection.span.is_none()}>
-                        { t.s(msg::BYTES_STAGE_LAST) }
-                    </option>
-                    for (name, s) in stages(&props.path) {
-                        <option
-                            lang="en"
-                            value={s.span.to_string()}
-                            selected={props.selection.span == Some(s.span)}
-                        >
-                            { name }
-                        </option>
-                    }
-                </select>
-            </label>
-            { for newer }
-        </>
-    }
-}
-
-/// Renders the selectors for the key and its revision.
-fn stored(props: &Props, history: Option<&Key>, suggestions: Option<&Keys>) -> Html {
-    let t = props.ui.t;
-    let view = props.ui.view.clone();
-    let key = Callback::from(move |e: Event| {
-        if let Some(input) = e.target_dyn_into::<web_sys::HtmlInputElement>() {
-            let text = input.value();
-            let key = (!text.is_empty()).then(|| Rc::from(text.as_bytes()));
-            view.dispatch(ViewAction::Keys(KeysAction::Select(key)));
-        }
-    });
-    let view = props.ui.view.clone();
-    let at = Callback::from(move |e: Event| {
-        if let Some(select) = e.target_dyn_into::<web_sys::HtmlSelectElement>() {
-            view.dispatch(ViewAction::Keys(KeysAction::Revision(select.value().parse().ok())));
-        }
-    });
-    let view = props.ui.view.clone();
-    let typing = Callback::from(move |e| view.dispatch(ViewAction::Keys(KeysAction::Typing(typed(&e)))));
-    let name = props.typing.clone().or(props.key_name.as_deref().map(key_text)).unwrap_or_default();
-    let history = history.filter(|k| Some(k.key.as_slice()) == props.key_name.as_deref());
-    let revisions: Vec<_> = history.iter().flat_map(|k| k.history.iter().rev()).collect();
-    // The row that was current at the selected revision.
-    let shown = revisions.iter().map(|r| r.mod_revision).find(|r| props.revision.is_none_or(|at| *r <= at));
-    html! {
-        <>
-            <input
-                class="prefix mono"
-                data-part={Item::Key.name()}
-                lang="en"
-                aria-label={t.s(msg::KEYS_KEY)}
-                value={name}
-                oninput={typing}
-                onchange={key}
-                list="suggestions"
-                autocomplete="off"
-                spellcheck="false"
-                placeholder="/registry/…"
-            />
-            <datalist id="suggestions">
-                for row in suggestions.iter().flat_map(|keys| &keys.rows) {
-                    <option value={key_text(&row.key)} />
-                }
-            </datalist>
-            if !revisions.is_empty() {
-                <label class="lab">
-                    { t.s(msg::BYTES_REVISION) }
-                    { " " }
-                    <select class="pick mono" onchange={at}>
-                        for r in revisions.iter() {
-                            <option
-                                value={r.mod_revision.to_string()}
-                                selected={Some(r.mod_revision) == shown}
-                            >
-                                if r.version > 0 {
-                                    { r.mod_revision }
-                                } else {
-                                    { say!(t, msg::BYTES_REVISION_DELETED, revision = r.mod_revision) }
-                                }
-                            </option>
-                        }
-                    </select>
-                </label>
-            }
-        </>
     }
 }
 

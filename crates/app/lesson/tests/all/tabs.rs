@@ -28,8 +28,8 @@ fn the_tab_is_optional_and_validated() {
     let unknown = r#""keys" is not one of values, providers, rotation, kms"#;
     assert_eq!(tab("{view: encryption, tab: keys}"), Err(unknown.into()));
     assert_eq!(
-        tab("{view: keys, tab: values}"),
-        Err("requires view: raft, encryption, storage, metrics or sizing".into())
+        tab("{view: changes, tab: values}"),
+        Err("requires view: bytes, raft, encryption, storage, metrics or sizing".into())
     );
 }
 

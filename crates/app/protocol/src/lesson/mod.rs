@@ -230,6 +230,17 @@ pub enum ViewTab {
     Metrics(crate::query::metrics::MetricsTab),
     Sizing(SizingTab),
     Raft(RaftTab),
+    Bytes(BytesTab),
+}
+
+/// A tab of the Bytes view.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum BytesTab {
+    /// A row for each field.
+    #[default]
+    Explained,
+    /// The dump, with the field tree and the size breakdown.
+    Hex,
 }
 
 /// A tab of the Raft view.

@@ -176,6 +176,8 @@ pub struct Value {
     pub title: String,
     /// The store's revision that wrote it, where that is known.
     pub revision: Option<i64>,
+    /// The request that stored it, while its trace is kept.
+    pub trace: Option<crate::TraceId>,
     /// The fields of all layers.
     pub fields: Vec<Field>,
     /// Those that exist of: YAML, protobuf or JSON, ciphertext, enclosing message.

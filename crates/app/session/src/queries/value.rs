@@ -84,7 +84,9 @@ pub(super) fn stored_value(
         Err(error) => Some(error.clone()),
     };
     let plain = decrypted.ok();
-    let from = store::trace_of_revision(world, kv.mod_revision).as_ref().map(provenance::of_trace);
+    let trace = store::trace_of_revision(world, kv.mod_revision);
+    value.trace = trace.as_ref().map(|t| t.id.0);
+    let from = trace.as_ref().map(provenance::of_trace);
     let known = ValueBytes { plain, stored: Some(kv.value.clone()) };
     add_layers(&mut value, &known, from, Some((&kv.encode_to_vec().into(), "mvccpb.KeyValue")), window);
     value
@@ -178,6 +180,7 @@ pub(super) fn request_value(
         && shown.is_none_or(|span| payload::source(&t, span).output() == Some(bytes))
     {
         (value.revision, value.row, value.placement) = (row.as_ref().map(|_| revision), row, placement);
+        value.trace = Some(trace.0);
         known = payload::value_of(&t, applied).unwrap_or_default();
         (entry, shown) = (Some((bytes.clone(), "mvccpb.KeyValue")), None);
     }

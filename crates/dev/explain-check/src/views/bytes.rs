@@ -4,7 +4,9 @@ use super::{Evidence, Screens, answer};
 use crate::Verdict;
 use i18n::view_answer;
 use mvcc::Row;
+use page_state::views::bytes::rows::Folding;
 use protocol::explanation::Outcome;
+use protocol::query::outline::SegmentKind;
 use protocol::query::{Form, Missing, Path, StoredRow, Value};
 use wire::Message;
 
@@ -34,7 +36,45 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
     Ok(())
 }
 
+/// Checks that each byte is in exactly one row, as the view opens and with every branch open, and is shown as it is.
+fn rows_cover_bytes(value: &Value) -> Verdict {
+    for layer in value.layers.iter().filter(|layer| layer.form != Form::Yaml) {
+        let mut opened = Folding::default();
+        layer.outline.iter().for_each(|node| opened.set_open(node, true));
+        for folding in [Folding::default(), opened] {
+            let covered = folding.rows(&layer.outline).into_iter().flat_map(|row| row.bytes);
+            ensure!(covered.eq(0..layer.total), "the rows of {} do not cover each byte once", layer.name);
+        }
+        for node in &layer.outline {
+            let covered = node.segments.iter().flat_map(|segment| segment.range.clone());
+            ensure!(covered.eq(node.range.clone()), "the segments do not cover {node:?}");
+            for segment in &node.segments {
+                let number =
+                    || segment.head.iter().rev().fold(0, |sum, byte| sum * 128 + u64::from(byte % 128));
+                let is_computed = match segment.kind {
+                    SegmentKind::Tag { number: field, wire } => {
+                        u64::from(field) * 8 + u64::from(wire) == number()
+                    }
+                    SegmentKind::Length(length) => {
+                        value.error.is_some() || length == u64::from(node.range.end - segment.range.end)
+                    }
+                    _ => true,
+                };
+                let is_copied = layer
+                    .data
+                    .iter()
+                    .skip(segment.range.start as usize)
+                    .zip(&segment.head)
+                    .all(|(a, b)| a == b);
+                ensure!(is_computed && is_copied, "{segment:?} of {} is not what the bytes say", node.id);
+            }
+        }
+    }
+    Ok(())
+}
+
 fn is_row(evidence: &Evidence, value: &Value, row: &Row) -> Verdict {
+    rows_cover_bytes(value)?;
     // The view draws the innermost bytes that are not decrypted.
     let drawn =
         value.layers.iter().rfind(|layer| layer.form != Form::Yaml && layer.name != "mvccpb.KeyValue");
@@ -77,6 +117,7 @@ fn request(evidence: &Evidence, screens: &Screens, path: &Path, value: Option<&V
     let is_discarded = matches!(outcome, Outcome::Discarded { .. });
     ensure!(!is_discarded || evidence.expendable.is_some(), "lost, although nothing was restored");
     let Some(value) = value else { return Ok(()) };
+    rows_cover_bytes(value)?;
     if let [.., inner, row] = &value.layers[..]
         && row.name == "mvccpb.KeyValue"
         && let Ok(kv) = wire::mvccpb::KeyValue::decode(&row.data[..])

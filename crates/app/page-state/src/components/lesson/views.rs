@@ -9,7 +9,7 @@ use crate::components::files::rules::abbreviate;
 use crate::frame::{FrameAction, Tab};
 use crate::stepper::{Position, StepperAction};
 use crate::view::{View, ViewAction};
-use crate::views::bytes::Subject;
+use crate::views::bytes::{BytesAction, Subject};
 use crate::views::changes::ChangesAction;
 use crate::views::encryption::EncryptionAction;
 use crate::views::keys::KeysAction;
@@ -75,6 +75,7 @@ impl View {
             Some(ViewTab::Metrics(tab)) => self.metrics.apply(MetricsAction::Tab(tab)),
             Some(ViewTab::Raft(tab)) => self.raft.apply(RaftAction::Tab(tab)),
             Some(ViewTab::Sizing(tab)) => self.sizing.apply(SizingAction::Tab(tab)),
+            Some(ViewTab::Bytes(tab)) => self.bytes.tab = Some(tab),
             None => {}
         }
         if let Some(values) = selection.sizing {
@@ -120,7 +121,7 @@ impl View {
         self.keys.apply(KeysAction::At(None));
         self.keys.apply(KeysAction::Select(Some(key.as_bytes().into())));
         self.keys.apply(KeysAction::Revision(revision));
-        self.bytes.subject = Subject::Stored;
+        self.bytes.apply(BytesAction::Subject(Subject::Stored));
     }
 }
 

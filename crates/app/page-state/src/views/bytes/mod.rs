@@ -1,9 +1,15 @@
 //! The source of the Bytes view: a stored key, a request, or bytes supplied by the user.
 
+pub mod layers;
+pub mod rows;
+
 use std::rc::Rc;
 
 use i18n::{Msg, msg};
+use protocol::lesson::BytesTab;
 use protocol::{SpanId, TraceId};
+
+use self::layers::Level;
 
 /// The selection of the Bytes view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -14,6 +20,10 @@ pub struct BytesSource {
     pub request: RequestSelection,
     /// The bytes, for [`Subject::Pasted`].
     pub input: Rc<DecoderInput>,
+    /// The tab that the user or a lesson has chosen.
+    pub tab: Option<BytesTab>,
+    /// The chosen layer of a stored or pasted value.
+    pub level: Level,
 }
 
 /// A change to the [`BytesSource`].
@@ -24,13 +34,24 @@ pub enum BytesAction {
     Request(RequestSelection),
     /// Changes the decoder's input.
     Decoder(DecoderAction),
+    /// Selects a tab.
+    Tab(BytesTab),
+    /// Selects a layer.
+    Level(Level),
 }
 
 impl BytesSource {
+    /// Reports whether the Hex tab is shown.
+    pub fn is_hex(&self) -> bool {
+        self.tab == Some(BytesTab::Hex)
+    }
+
     /// Applies an action.
     pub fn apply(&mut self, action: BytesAction) {
         match action {
-            BytesAction::Subject(subject) => self.subject = subject,
+            BytesAction::Subject(subject) => (self.subject, self.level) = (subject, Level::default()),
+            BytesAction::Tab(tab) => self.tab = Some(tab),
+            BytesAction::Level(level) => self.level = level,
             BytesAction::Request(request) => self.request = request,
             BytesAction::Decoder(action) => Rc::make_mut(&mut self.input).apply(action),
         }

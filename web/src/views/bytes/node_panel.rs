@@ -1,0 +1,69 @@
+//! The panel for the selected row: its bytes, split into tag, length and content.
+
+use i18n::outline as words;
+use protocol::query::outline::{Node, NodeKind, Segment, SegmentKind};
+use yew::prelude::*;
+
+use crate::state::view::ViewAction;
+use crate::ui::{Ui, hex_text};
+
+/// Formats the first bytes of a segment that are before `end`, with an ellipsis if it has more.
+pub fn segment_hex(segment: &Segment, end: u32) -> String {
+    let count = (segment.range.start..end.min(segment.range.end)).len();
+    segment.head.get(..count).map_or_else(|| hex_text(&segment.head) + " …", hex_text)
+}
+
+/// Renders the panel. If `has_offsets`, the layer is the one whose bytes a lesson can ask for.
+pub fn node_panel(ui: &Ui, node: &Node, hue: u8, has_offsets: bool, action: Html) -> Html {
+    let t = ui.t;
+    let segment = |segment: &Segment| {
+        let ((name, detail), view, offset) =
+            (words::segment(t, node, segment), ui.view.clone(), segment.range.start);
+        let (class, end) = match segment.kind {
+            SegmentKind::Value => (Some("value"), u32::MAX),
+            _ => (None, offset + 4),
+        };
+        let bytes = segment_hex(segment, end) + if end < segment.range.end { " …" } else { "" };
+        html! {
+            <li {class}>
+                if has_offsets && ui.in_lesson() {
+                    <button
+                        class="mono digits"
+                        data-offset={offset.to_string()}
+                        aria-label={format!("{name} {bytes}")}
+                        onclick={move |_| view.dispatch(ViewAction::Byte(offset))}
+                    >
+                        { bytes }
+                    </button>
+                } else {
+                    <code class="digits">{ bytes }</code>
+                }
+                { name }
+                <span class="lab">{ detail }</span>
+            </li>
+        }
+    };
+    let has_path = !node.path.is_empty() && node.kind != NodeKind::LastApplied;
+    html! {
+        <section
+            class={classes!("phase-panel", "node-panel", node.is_damage().then_some("failed"))}
+            aria-labelledby="node-title"
+        >
+            <header>
+                <h2 id="node-title">
+                    <span class="phase-name">
+                        { if has_path { node.path.clone() } else { words::name(t, node) } }
+                    </span>
+                    { " " }
+                    { words::headline(t, node) }
+                </h2>
+                <span class="sp" />
+                { action }
+            </header>
+            <ol class="segments" data-h={(hue > 0).then(|| hue.to_string())}>
+                { for node.segments.iter().map(segment) }
+            </ol>
+            <p class="ink2">{ words::note(t, node) }</p>
+        </section>
+    }
+}

@@ -1,0 +1,178 @@
+//! The selectors of a key and its revision, or of a request and its stage.
+
+use std::rc::Rc;
+
+use i18n::{msg, say};
+use protocol::query::{Key, Keys, Path, Request, StageSpan};
+use trace::Stage;
+use yew::prelude::*;
+
+use super::Props;
+use crate::evidence::Item;
+use crate::state::view::{KeysAction, RequestSelection, Subject, ViewAction};
+use crate::state::views::bytes::BytesAction;
+use crate::ui::{key_text, typed};
+
+/// Names a span by its stage. A repeated stage is qualified by its process, watcher or attempt.
+fn stage(path: &Path, span: &StageSpan) -> String {
+    let others = || path.spans.iter().filter(|s| s.stage == span.stage);
+    let name = span.stage.name();
+    match (others().any(|s| s.process != span.process), span.attributes.watcher(), span.attributes.attempt())
+    {
+        (true, ..) => format!("{name}, {}", span.process),
+        (_, Some(client), _) if others().count() > 1 => format!("{name}, {client}"),
+        (.., 2..) => format!("{name}, {}", span.attributes.attempt()),
+        _ => name.into(),
+    }
+}
+
+/// Returns the spans that have a payload, one for each name.
+fn stages(path: &Path) -> Vec<(String, &StageSpan)> {
+    let has_payload = |s: &&StageSpan| {
+        s.passed && (s.stage == Stage::DbPage || s.before.or(s.after).is_some_and(|n| n > 0))
+    };
+    let mut out: Vec<(String, &StageSpan)> = Vec::new();
+    for span in path.spans.iter().filter(has_payload) {
+        let name = stage(path, span);
+        if out.iter().all(|(known, _)| *known != name) {
+            out.push((name, span));
+        }
+    }
+    out
+}
+
+/// Renders the selectors for the request and its stage.
+pub fn request(props: &Props, requests: &[Request]) -> Html {
+    let t = props.ui.t;
+    let shown = &props.path.request;
+    let choose = |selection: fn(u64, Option<u64>) -> RequestSelection| {
+        let (view, now) = (props.ui.view.clone(), shown.trace);
+        Callback::from(move |e: Event| {
+            if let Some(select) = e.target_dyn_into::<web_sys::HtmlSelectElement>() {
+                view.dispatch(ViewAction::Bytes(BytesAction::Request(selection(
+                    now,
+                    select.value().parse().ok(),
+                ))));
+            }
+        })
+    };
+    let other = choose(|_, trace| RequestSelection { trace, span: None });
+    let at = choose(|now, span| RequestSelection { trace: Some(now), span });
+    let newer = props.value.as_ref().and_then(|v| v.newer.clone()).map(|(key, revision)| {
+        let view = props.ui.view.clone();
+        let open = Callback::from(move |_: MouseEvent| {
+            view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
+            view.dispatch(ViewAction::Bytes(BytesAction::Subject(Subject::Stored)));
+        });
+        html! {
+            <button class="btn sm" data-do="newer" onclick={open}>
+                { say!(t, msg::BYTES_NEWER, n = revision) }
+            </button>
+        }
+    });
+    let older = Some(shown).filter(|r| r.trace > 0 && !requests.iter().any(|o| o.trace == r.trace));
+    html! {
+        <>
+            <select
+                class="pick wide mono"
+                lang="en"
+                aria-label={t.s(msg::SOURCE_REQUEST)}
+                data-do="request"
+                onchange={other}
+            >
+                for r in older.into_iter().chain(requests.iter()) {
+                    <option value={r.trace.to_string()} selected={r.trace == shown.trace}>
+                        { format!("{} {} · {}", r.verb, r.target, r.client.name()) }
+                    </option>
+                }
+            </select>
+            <label class="lab">
+                { t.s(msg::BYTES_STAGE) }
+                { " " }
+                <select class="pick mono" data-do="stage" onchange={at}>
+                    <option value="" selected={props.selection.span.is_none()}>
+                        { t.s(msg::BYTES_STAGE_LAST) }
+                    </option>
+                    for (name, s) in stages(&props.path) {
+                        <option
+                            lang="en"
+                            value={s.span.to_string()}
+                            selected={props.selection.span == Some(s.span)}
+                        >
+                            { name }
+                        </option>
+                    }
+                </select>
+            </label>
+            { for newer }
+        </>
+    }
+}
+
+/// Renders the selectors for the key and its revision.
+pub fn stored(props: &Props, history: Option<&Key>, suggestions: Option<&Keys>) -> Html {
+    let t = props.ui.t;
+    let view = props.ui.view.clone();
+    let key = Callback::from(move |e: Event| {
+        if let Some(input) = e.target_dyn_into::<web_sys::HtmlInputElement>() {
+            let text = input.value();
+            let key = (!text.is_empty()).then(|| Rc::from(text.as_bytes()));
+            view.dispatch(ViewAction::Keys(KeysAction::Select(key)));
+        }
+    });
+    let view = props.ui.view.clone();
+    let at = Callback::from(move |e: Event| {
+        if let Some(select) = e.target_dyn_into::<web_sys::HtmlSelectElement>() {
+            view.dispatch(ViewAction::Keys(KeysAction::Revision(select.value().parse().ok())));
+        }
+    });
+    let view = props.ui.view.clone();
+    let typing = Callback::from(move |e| view.dispatch(ViewAction::Keys(KeysAction::Typing(typed(&e)))));
+    let name = props.typing.clone().or(props.key_name.as_deref().map(key_text)).unwrap_or_default();
+    let history = history.filter(|k| Some(k.key.as_slice()) == props.key_name.as_deref());
+    let revisions: Vec<_> = history.iter().flat_map(|k| k.history.iter().rev()).collect();
+    // The row that was current at the selected revision.
+    let shown = revisions.iter().map(|r| r.mod_revision).find(|r| props.revision.is_none_or(|at| *r <= at));
+    html! {
+        <>
+            <input
+                class="prefix mono"
+                data-part={Item::Key.name()}
+                lang="en"
+                aria-label={t.s(msg::KEYS_KEY)}
+                value={name}
+                oninput={typing}
+                onchange={key}
+                list="suggestions"
+                autocomplete="off"
+                spellcheck="false"
+                placeholder="/registry/…"
+            />
+            <datalist id="suggestions">
+                for row in suggestions.iter().flat_map(|keys| &keys.rows) {
+                    <option value={key_text(&row.key)} />
+                }
+            </datalist>
+            if !revisions.is_empty() {
+                <label class="lab">
+                    { t.s(msg::BYTES_REVISION) }
+                    { " " }
+                    <select class="pick mono" onchange={at}>
+                        for r in revisions.iter() {
+                            <option
+                                value={r.mod_revision.to_string()}
+                                selected={Some(r.mod_revision) == shown}
+                            >
+                                if r.version > 0 {
+                                    { r.mod_revision }
+                                } else {
+                                    { say!(t, msg::BYTES_REVISION_DELETED, revision = r.mod_revision) }
+                                }
+                            </option>
+                        }
+                    </select>
+                </label>
+            }
+        </>
+    }
+}
