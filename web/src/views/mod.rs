@@ -108,24 +108,19 @@ pub fn main(
                 {size}
             />
         },
-        ViewKind::Keys => {
-            let has_registry =
-                view.snapshot.file().map_or(session.has_api_server(), |file| file.info.has_registry);
-            html! {
-                <KeysView
-                    key={cluster}
-                    {ui}
-                    cluster={session.cluster.clone()}
-                    selection={view.keys.clone()}
-                    {has_registry}
-                    read_only={file}
-                    latest={if file { 0 } else { session.timeline.newest_revision as i64 }}
-                    now={(session.is_rewound() && !file).then_some(session.timeline.newest)}
-                    {table}
-                    rows={(size.height / 24).max(8) as u32}
-                />
-            }
-        }
+        ViewKind::Keys => html! {
+            <KeysView
+                key={cluster}
+                {ui}
+                cluster={session.cluster.clone()}
+                selection={view.keys.clone()}
+                value={inspected.value.found()}
+                read_only={file}
+                {table}
+                {paused}
+                {size}
+            />
+        },
         ViewKind::Raft => {
             html! { <Raft key={cluster} {ui} session={session.clone()} view={view.clone()} {size} /> }
         }

@@ -24,6 +24,7 @@ pub mod raft;
 pub mod read;
 pub mod sizing;
 pub mod terms;
+pub mod versions;
 pub mod view_answer;
 
 pub use message::{Argument, Msg, Variable, Variables, msg, variables, vars};

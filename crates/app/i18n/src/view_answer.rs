@@ -7,6 +7,7 @@ use protocol::query::cache::Cache;
 use protocol::query::encryption::{Encryption, StoredState, count};
 use protocol::query::network::{Network, Outlook};
 use protocol::query::storage::{AlarmKind, Database};
+use protocol::query::versions::Versions;
 use protocol::query::{DataSource, Form, Keys, Staleness, StoreCopy, StoredRow, Value};
 
 use crate::{T, msg, num, say, size};
@@ -94,6 +95,36 @@ pub fn keys(t: T, source: Option<&DataSource>, keys: &Keys, is_search: bool) -> 
         .according_to(t, source)
 }
 
+/// Answers how many keys a folder had at the cursor, or else what a compaction to there would drop.
+pub fn folder(
+    t: T,
+    source: Option<&DataSource>,
+    versions: &Versions,
+    previews_compaction: bool,
+) -> AnswerLine {
+    let revision = num(versions.cursor.unsigned_abs());
+    let line = match versions.keys {
+        None => AnswerLine::new(
+            Tone::Warning,
+            say!(t, msg::LINE_KEYS_COMPACTED, revision),
+            say!(t, msg::LINE_KEYS_HISTORY, revision = num(versions.compacted.unsigned_abs())),
+        ),
+        Some(_) if previews_compaction => AnswerLine::new(
+            Tone::Warning,
+            say!(t, msg::LINE_FOLDER_COMPACT, revision, n = num(versions.droppable)),
+            t.s(msg::LINE_FOLDER_COMPACT_REST),
+        ),
+        Some(n) => {
+            let lead =
+                if versions.cursor < versions.latest { msg::LINE_FOLDER_PAST } else { msg::LINE_FOLDER };
+            let rest =
+                if versions.has_subfolders { msg::LINE_FOLDER_SUBFOLDERS } else { msg::LINE_FOLDER_REST };
+            AnswerLine::new(Tone::Plain, say!(t, lead, revision, n = num(n)), t.s(rest))
+        }
+    };
+    line.according_to(t, source)
+}
+
 /// Answers what a value's bytes are. `request` is the request that they are from. A file has no `source`.
 pub fn bytes(
     t: T,
@@ -168,13 +199,19 @@ pub fn decoded(t: T, value: &Value) -> Option<String> {
     let Some(StoredRow::Value { prefix, .. }) = &value.row else { return None };
     let has = |form| value.layers.iter().any(|layer| layer.form == form);
     let form = [Form::Protobuf, Form::Cbor, Form::Json].into_iter().find(|form| has(*form))?;
-    let is_secret =
-        value.fields.iter().any(|field| field.path == "kind" && field.value.trim_matches('"') == "Secret");
     Some(match prefix {
         Some(_) => t.s(msg::INSPECTOR_DECRYPTED).into(),
-        None if is_secret && form == Form::Protobuf => t.s(msg::INSPECTOR_DECODED_SECRET).into(),
+        None if has_raw_secret(value) => t.s(msg::INSPECTOR_DECODED_SECRET).into(),
         None => say!(t, msg::INSPECTOR_DECODED, format = crate::answer::format_name(form)),
     })
+}
+
+/// Reports whether a value is a Secret whose data can be read in the stored bytes, without even base64.
+pub fn has_raw_secret(value: &Value) -> bool {
+    let is_secret =
+        value.fields.iter().any(|field| field.path == "kind" && field.value.trim_matches('"') == "Secret");
+    let has = |form| value.layers.iter().any(|layer| layer.form == form);
+    is_secret && has(Form::Protobuf) && !has(Form::Stored)
 }
 
 /// Answers who votes, and whether they can commit.

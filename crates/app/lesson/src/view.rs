@@ -3,7 +3,9 @@
 use crate::reader::Node;
 use cel::Program;
 use protocol::ViewKind;
-use protocol::lesson::{self as page, BytesTab, EncryptionTab, RaftTab, SizingTab, StorageTab, ViewTab};
+use protocol::lesson::{
+    self as page, BytesTab, EncryptionTab, KeysTab, RaftTab, SizingTab, StorageTab, ViewTab,
+};
 use protocol::query::metrics::MetricsTab;
 use protocol::sizing::{Parameter, Parameters, Tier};
 use trace::{Phase, Stage};
@@ -62,6 +64,9 @@ pub fn view_kind(node: &Node) -> Option<ViewKind> {
 /// Returns the tabs of a view, with their names in lesson files.
 fn tabs(view: ViewKind) -> &'static [(&'static str, ViewTab)] {
     match view {
+        ViewKind::Keys => {
+            &[("diagram", ViewTab::Keys(KeysTab::Diagram)), ("table", ViewTab::Keys(KeysTab::Table))]
+        }
         ViewKind::Bytes => {
             &[("explained", ViewTab::Bytes(BytesTab::Explained)), ("hex", ViewTab::Bytes(BytesTab::Hex))]
         }
@@ -92,7 +97,7 @@ fn tabs(view: ViewKind) -> &'static [(&'static str, ViewTab)] {
             ("projected", ViewTab::Sizing(SizingTab::Projected)),
             ("quoted", ViewTab::Sizing(SizingTab::Quoted)),
         ],
-        ViewKind::Overview | ViewKind::Changes | ViewKind::Keys | ViewKind::Cache => &[],
+        ViewKind::Overview | ViewKind::Changes | ViewKind::Cache => &[],
     }
 }
 

@@ -95,8 +95,6 @@ pub struct Timeline {
     pub first: u64,
     /// The furthest event reached.
     pub newest: u64,
-    /// The newest revision, even while the cluster is rewound.
-    pub newest_revision: u64,
     /// Counts the rewinds and cluster starts. Each replaces the engine's memory, including what the page has set there.
     pub restores: u32,
     /// The abandoned branch, until its notice is closed.
@@ -386,9 +384,6 @@ impl Session {
         }
         self.progress = progress;
         self.timeline.newest = newest.max(progress.event);
-        if !self.is_rewound() {
-            self.timeline.newest_revision = progress.revision;
-        }
         // A rewind that ends after the event requested last is an earlier request's.
         let is_earlier = |event| (self.timeline.first..progress.event).contains(&event);
         self.lifecycle = match (cause, self.lifecycle) {

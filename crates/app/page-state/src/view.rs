@@ -256,7 +256,6 @@ impl View {
             let follows_writes = self.keys.follows_writes;
             self.keys.apply(KeysAction::Select(Some(key.into())));
             self.keys.follows_writes = follows_writes;
-            self.frame.side_tab = Tab::Detail;
         }
     }
 
@@ -326,7 +325,8 @@ impl Reducible for View {
             ViewAction::Overview(action) => v.overview.apply(action),
             ViewAction::Changes(action) => v.changes.apply(action),
             ViewAction::Keys(action) => {
-                if matches!(action, KeysAction::Select(_)) && v.view_kind == ViewKind::Keys {
+                // The editor has nothing to do with an opened file.
+                if matches!(action, KeysAction::Select(_)) && v.snapshot.file().is_some() {
                     v.frame.side_tab = Tab::Detail;
                 }
                 let changes_list = matches!(action, KeysAction::List(_));

@@ -1,7 +1,6 @@
 //! Queries that views subscribe to, and their results. Results contain data and upstream's names; the page
 //! supplies the translated text. In a query, a `trace` of `None` means the followed request.
 
-pub mod axis;
 pub mod cache;
 mod cluster;
 mod data_source;
@@ -19,6 +18,7 @@ mod result;
 mod steps;
 pub mod storage;
 mod value;
+pub mod versions;
 
 pub use cluster::{
     ApiServer, Cluster, Entry, Host, Link, Member, Outage, OutageCause, Process, ProcessState, Program,
@@ -103,8 +103,8 @@ queries! {
         /// The prefixes of the expanded groups in a tree, or `None` for a flat list.
         open: Option<Vec<Vec<u8>>>,
     }) -> Keys;
-    /// The history of a key.
-    Key(KeyQuery { key: Vec<u8> }) -> Key;
+    /// The history of a key. Of a long one, it has the part around a revision, by default the latest.
+    Key(KeyQuery { key: Vec<u8>, around: Option<i64> }) -> Key;
     /// The difference of a key between two revisions. By default, `from` is the one before `to`.
     Compare(CompareQuery { key: Vec<u8>, from: Option<i64>, to: i64 }) -> Comparison;
     /// The writes that a command caused, or all writes.
@@ -121,8 +121,18 @@ queries! {
     Encryption(EncryptionQuery { draft: Option<String> }) -> encryption::Encryption;
     /// The latest `count` Raft messages, optionally including heartbeats.
     Messages(MessagesQuery { count: u16, heartbeats: bool }) -> net::Messages;
-    /// The revisions that changed the keys under a prefix. The group of the `selected` key always has a row.
-    Axis(AxisQuery { prefix: String, selected: Option<Vec<u8>> }) -> axis::Axis;
+    /// The versions of a folder's keys, in a window of at most `rows` and `columns`.
+    Versions(VersionsQuery {
+        folder: versions::Folder,
+        /// The revision to read at; `None` for the latest.
+        at: Option<i64>,
+        /// A revision that the window includes; by default `at`.
+        around: Option<i64>,
+        /// The first row; by default, the window includes the key of [`versions::Folder::Of`].
+        first: Option<u32>,
+        rows: u16,
+        columns: u16,
+    }) -> versions::Versions;
     /// Metrics over virtual time.
     Metrics(MetricsQuery { tab: metrics::MetricsTab, range: metrics::TimeRange }) -> metrics::Metrics;
     /// The files under a directory, sorted by path.

@@ -41,8 +41,6 @@ pub struct FileInfo {
     pub checksum: Checksum,
     /// The cluster version, such as `3.6.0`; empty if none is stored.
     pub version: String,
-    /// Whether any key starts with `/registry/`.
-    pub has_registry: bool,
 }
 
 /// The state of the SHA-256 that `etcdctl snapshot save` appends.
@@ -67,7 +65,7 @@ pub fn supports(query: &AnyQuery) -> bool {
             | AnyQuery::Keys(_)
             | AnyQuery::Key(_)
             | AnyQuery::Compare(_)
-            | AnyQuery::Axis(_)
+            | AnyQuery::Versions(_)
             | AnyQuery::Value(ValueQuery { source: Source::Stored { .. }, .. })
     )
 }

@@ -2,7 +2,7 @@
 //!
 //! A request that needs a row's value fails with its byte range, and is evaluated again once that has arrived.
 
-use crate::queries::{keys, revision_axis, value};
+use crate::queries::{keys, value, versions};
 use bytes::Bytes;
 use explain::compare::Values;
 use inspect::database::Row;
@@ -11,17 +11,13 @@ use inspect::layers::ValueBytes;
 use inspect::snapshot::{Decrypter, LookupError, Scan, Snapshot, ValueError, decode_row};
 use protocol::explanation::Comparison;
 use protocol::query::{
-    AnyQuery, AxisQuery, Key, Keys, KeysQuery, Placement, Query, QueryResult, Source, Value, ValueQuery,
-    Write,
+    AnyQuery, Key, KeyQuery, Keys, KeysQuery, Placement, Query, QueryResult, Source, Value, ValueQuery, Write,
 };
 use protocol::snapshot::{Reply, Request, Step};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use wire::Message;
 use wire::mvccpb::KeyValue;
-
-/// The maximum length of a key's history. A Lease in a cluster without compaction has millions of revisions.
-const MAX_HISTORY: usize = 1000;
 
 /// A database file, from its first byte until it is closed.
 #[derive(Default)]
@@ -142,19 +138,14 @@ impl OpenFile {
                     });
                 q.found(keys::list(empty, live, search, *count, find.as_deref(), open.as_deref()))
             }
-            AnyQuery::Key(q) => q.found(self.key(&q.key)?),
+            AnyQuery::Key(q) => q.found(self.key(q)?),
             AnyQuery::Compare(q) => q.found(self.compare(&q.key, q.from, q.to)?),
-            AnyQuery::Axis(q @ AxisQuery { prefix, selected }) => {
-                let keys = model.index().histories(prefix.as_bytes());
-                let keys = keys.map(|h| (h.key, h.rows().map(|row| (row.revision, row.is_tombstone()))));
-                q.found(revision_axis::of_keys(
-                    keys,
-                    prefix,
-                    selected.as_deref(),
-                    summary.revision,
-                    summary.compacted,
-                ))
-            }
+            AnyQuery::Versions(q) => q.found(versions::of_keys(
+                model.index().histories(q.folder.prefix()),
+                q,
+                summary.revision,
+                summary.compacted,
+            )),
             AnyQuery::Value(q @ ValueQuery { source: Source::Stored { key, revision }, .. }) => {
                 match self.snapshot.find(key, *revision) {
                     Ok((_, row)) => self.value(row, q)?,
@@ -175,21 +166,23 @@ impl OpenFile {
         })
     }
 
-    fn key(&self, key: &[u8]) -> Result<Key, Missing> {
+    fn key(&self, KeyQuery { key, around }: &KeyQuery) -> Result<Key, Missing> {
         let summary = &self.snapshot.summary;
         let mut result = Key {
             key: key.to_vec(),
             compacted: summary.compacted,
             revision: summary.revision,
             history: Vec::new(),
-            omitted: 0,
+            omitted: [0; 2],
             writes: Vec::new(),
         };
         let Some(history) = self.snapshot.model.index().history(key) else { return Ok(result) };
         let (revisions, max_size) = keys::DIFF_LIMITS;
         let is_small = |row: &Row| !row.is_tombstone() && row.size <= max_size;
+        let [older, newer] = keys::omitted(history.rows().map(|row| row.revision), *around);
+        let listed = || history.rows().take(history.rows().len() - newer).skip(older);
         // Read every row before decoding any, because each missing one restarts the request.
-        let newest = || history.rows().rev();
+        let newest = || listed().rev();
         newest()
             .take(revisions + 1)
             .filter(|row| is_small(row))
@@ -201,9 +194,8 @@ impl OpenFile {
             let fields = values.map(|values| values.summary()).unwrap_or_default();
             result.writes.push(Write { writer: None, fields });
         }
-        let omitted = history.rows().len().saturating_sub(MAX_HISTORY);
-        result.history = history.rows().skip(omitted).map(|row| history.describe(row)).collect();
-        result.omitted = omitted as u32;
+        result.history = listed().map(|row| history.describe(row)).collect();
+        result.omitted = [older as u32, newer as u32];
         Ok(result)
     }
 

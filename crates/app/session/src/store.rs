@@ -34,10 +34,10 @@ impl Version {
 }
 
 /// Returns the range of the keys that start with `prefix`.
-pub fn prefix_range(prefix: &str) -> KeyRange {
-    let start = Bytes::copy_from_slice(prefix.as_bytes());
-    match prefix {
-        "" => KeyRange::From(Bytes::from_static(&[0])),
+pub fn prefix_range(prefix: &(impl AsRef<[u8]> + ?Sized)) -> KeyRange {
+    let start = Bytes::copy_from_slice(prefix.as_ref());
+    match &start[..] {
+        b"" => KeyRange::From(Bytes::from_static(&[0])),
         _ => KeyRange::new(&start, &prefix_end(&start)),
     }
 }

@@ -9,7 +9,8 @@ use bytes::Bytes;
 use etcd_server::restore::RestoreTarget;
 use mvcc::{Backend, Bucket, BucketKey, Revision, Write};
 use protocol::query::storage::PageRef;
-use protocol::query::{AxisQuery, KeyQuery, KeysQuery, PageQuery, Source, SubscriptionId, ValueQuery};
+use protocol::query::versions::Folder;
+use protocol::query::{KeyQuery, KeysQuery, PageQuery, Source, SubscriptionId, ValueQuery, VersionsQuery};
 use protocol::snapshot::{Reply, Request, Step};
 use session::SnapshotSession;
 use wire::mvccpb::KeyValue;
@@ -107,7 +108,17 @@ fn browse(file: &Bytes) -> Result<(), String> {
     };
     let query = |query| Request::Query { id: SubscriptionId(1), query };
     send(Request::Configure(CONFIG.to_owned()));
-    send(query(AxisQuery { prefix: String::new(), selected: None }.into()));
+    send(query(
+        VersionsQuery {
+            folder: Folder::Prefix(Vec::new()),
+            at: None,
+            around: None,
+            first: None,
+            rows: 8,
+            columns: 8,
+        }
+        .into(),
+    ));
     for id in 0..16 {
         send(query(PageQuery { member: 0, page: PageRef::Id(id) }.into()));
     }
@@ -117,7 +128,7 @@ fn browse(file: &Bytes) -> Result<(), String> {
     for row in keys.rows {
         let source = Source::Stored { key: row.key.clone(), revision: None };
         send(query(ValueQuery { source, outline: true, len: 64 }.into()));
-        send(query(KeyQuery { key: row.key.clone() }.into()));
+        send(query(KeyQuery { key: row.key.clone(), around: None }.into()));
         send(Request::Export { key: row.key, revision: row.mod_revision });
     }
     Ok(())

@@ -3,6 +3,7 @@
 use explain_check::{Checker, Scope, Screens};
 use page_state::query::{WHOLE, keys_containing};
 use protocol::host::Boot;
+use protocol::query::versions::Folder;
 use protocol::query::*;
 use protocol::view::Follow;
 use protocol::{Command, Config, Event, Fault, Input, Mode, Run, TermId, View};
@@ -146,9 +147,21 @@ impl Page {
             )
         });
         let stored = |key: &str| value(Source::Stored { key: key.into(), revision: None }, WHOLE);
+        let revision = cluster.source.copy().map_or(1, |copy| copy.revision as i64);
+        let at = Some((revision - turn as i64 % 7).max(1));
+        let folders = [
+            Folder::Of(KEYS[0].into()),
+            Folder::Of(KEYS[1].into()),
+            Folder::Prefix("/registry/secrets/".into()),
+        ];
+        let versions = |folder| VersionsQuery { folder, at, around: None, first: None, rows: 4, columns: 6 };
         let screens = Screens {
             requests: requests.collect(),
             cluster,
+            versions: folders
+                .into_iter()
+                .filter_map(|folder| Some((folder.clone(), self.query(versions(folder)).ok()?)))
+                .collect(),
             holds: self.get(MessagesQuery { count: 0, heartbeats: false }).rules,
             replication: self.get(ReplicationQuery {}),
             keys: self.query(keys_containing("")),

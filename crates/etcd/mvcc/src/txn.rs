@@ -34,9 +34,13 @@ impl Store {
     /// The revision is compacted or in the future.
     pub fn range(&mut self, r: &RangeRequest) -> Result<RangeResponse, Status> {
         self.counters.ranges += 1;
-        let s = &*self;
+        self.peek_range(r)
+    }
+
+    /// Like [`Store::range`], with the same errors, but leaves the metrics unchanged.
+    pub fn peek_range(&self, r: &RangeRequest) -> Result<RangeResponse, Status> {
         Ok(execute_range(r, |range, rev, limit, count| {
-            s.range_keys(range, s.current_rev, rev, limit, count)
+            self.range_keys(range, self.current_rev, rev, limit, count)
         })?)
     }
 

@@ -84,7 +84,7 @@ pub fn bytes_view(props: &Props) -> Html {
     let writes = (props.subject == Subject::Request).then(|| query::writes(12, ClientFilter::All));
     let requests = use_query(writes).found().unwrap_or_default();
     let key = props.key_name.as_deref().filter(|_| props.subject == Subject::Stored);
-    let history = use_query(key.map(|key| KeyQuery { key: key.to_vec() })).found();
+    let history = use_query(key.map(|key| KeyQuery { key: key.to_vec(), around: props.revision })).found();
     let suggestions =
         use_query(props.typing.as_deref().map(|search| query::key_suggestions(search, props.at)));
     // If no request is followed, select the user's latest write, or else a component's. Later writes are ignored.

@@ -1,372 +1,205 @@
-//! Keys: a virtualized tree of all keys or the matches of a search, and the history of the selected key.
+//! Keys: the tree of keys, the versions of a folder's keys over revisions, and the selected version.
 
-mod axis;
+mod cursor;
+mod diagram;
 mod history;
+mod tree;
+mod version;
 
-use std::rc::Rc;
-
-use protocol::query::{AxisQuery, Cluster, KeyQuery, KeyRow, Keys};
+use i18n::{msg, say, view_answer};
+use protocol::query::{Cluster, DataSource, KeyQuery, Keys, Value, VersionsQuery};
 use yew::prelude::*;
 
-use self::axis::AxisView;
 use self::history::History;
+use self::tree::KeyGrid;
+use self::version::VersionPanel;
+use crate::actions::{command, step};
 use crate::components::answer_line::answer_line;
-use crate::evidence::Item;
+use crate::components::size::Size;
 use crate::query::{self, use_query};
 use crate::state::Ptr;
 use crate::state::view::{KeysAction, ViewAction};
 use crate::state::views::keys::KeySelection;
 use crate::state::views::keys::list::KeyListAction;
-use crate::ui::{Ui, key_text};
-use i18n::{msg, num, say, view_answer};
+use crate::ui::{TableToggle, Ui, key_text, typed};
 
-/// Height of a row, px.
-const ROW: i32 = 24;
 /// etcd's error for a read before the last compaction.
 const COMPACTED: &str = "etcdserver: mvcc: required revision has been compacted";
-/// Rows requested at once.
-const COUNT: u16 = 400;
-/// Rows are drawn in steps, so that most scrolling changes nothing.
-const STEP: u32 = 2;
+/// Below this width in px, the table replaces the diagram.
+const MIN_DIAGRAM_WIDTH: i32 = 760;
 
-#[derive(Properties, PartialEq)]
+#[derive(Clone, Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
     pub cluster: Ptr<Cluster>,
     pub selection: KeySelection,
-    /// Whether the keys are those of an API server.
-    pub has_registry: bool,
-    /// The latest revision, even while the cluster is rewound.
-    pub latest: i64,
-    /// While the cluster is rewound, the index of the latest event.
-    pub now: Option<u64>,
-    /// Whether the keys come from a database file, which cannot be rewound.
+    /// The selected version.
+    pub value: Option<Ptr<Value>>,
+    /// Whether the keys come from a database file, which commands do not reach.
     pub read_only: bool,
     pub table: bool,
-    /// The number of rows that would fit without the axis.
-    pub rows: u32,
+    pub paused: bool,
+    pub size: Size,
+}
+
+impl Props {
+    /// Returns whose keys are shown, unless they are a file's.
+    fn source(&self) -> Option<&DataSource> {
+        (!self.read_only).then_some(&self.cluster.source)
+    }
+
+    /// Returns an etcdctl command for the member that is shown, if its copy is current.
+    fn etcdctl(&self, arguments: &str) -> Option<String> {
+        let DataSource::Current(copy) = self.source()? else { return None };
+        let members = &self.cluster.members;
+        // etcdctl's default endpoint is the first member.
+        let other = members.iter().skip(1).find(|member| member.name == copy.member);
+        let endpoint = other.map(|member| format!(" --endpoints={}", member.client_url));
+        Some(format!("etcdctl {arguments}{}", endpoint.unwrap_or_default()))
+    }
+}
+
+fn select(ui: &Ui, action: KeysAction) {
+    ui.view.dispatch(ViewAction::Keys(action));
 }
 
 #[component(KeysView)]
 pub fn keys_view(props: &Props) -> Html {
-    let t = props.ui.t;
-    let KeySelection { key: selected, revision, base, at, list, .. } = &props.selection;
-    let keys = use_query(Some(query::key_list(&props.selection, COUNT))).found();
-    let axis = use_query(Some(AxisQuery {
-        prefix: list.axis_prefix(props.has_registry).into(),
-        selected: selected.as_deref().map(<[u8]>::to_vec),
-    }))
-    .found();
-    let key_history = use_query(selected.as_deref().map(|key| KeyQuery { key: key.to_vec() })).found();
-    let view = props.ui.view.clone();
-    let search = Callback::from(move |e: InputEvent| {
-        if let Some(input) = e.target_dyn_into::<web_sys::HtmlInputElement>() {
-            view.dispatch(ViewAction::Keys(KeysAction::List(KeyListAction::Search(input.value()))));
-        }
-    });
-    let history = key_history.filter(|key| selected.as_deref() == Some(key.key.as_slice()));
-    let source = (!props.read_only).then_some(&props.cluster.source);
-    let Some(keys) = keys else {
-        return answer_line(
-            &props.ui,
-            &props.cluster,
-            source.and_then(|source| view_answer::doubt(t, source)),
-        );
+    let Props { ui, selection, size, .. } = props;
+    let (t, source, is_search) = (ui.t, props.source(), !selection.list.search.is_empty());
+    let table = props.table || size.width < MIN_DIAGRAM_WIDTH;
+    let (rows, columns) = diagram::capacity(*size, selection.key.is_some(), is_search);
+    let keys = use_query(Some(query::key_list(selection, tree::COUNT))).found();
+    let versions = use_query(Some(VersionsQuery {
+        folder: selection.shown_folder(),
+        at: selection.at,
+        around: selection.revision,
+        first: selection.first_row,
+        rows: if table && selection.key.is_some() { 1 } else { rows },
+        columns,
+    }));
+    let history = use_query(
+        selection.key.as_ref().map(|key| KeyQuery { key: key.to_vec(), around: selection.revision }),
+    );
+    let history = history.found().filter(|key| selection.key.as_deref() == Some(&key.key));
+    let points_at_compact = use_state_eq(|| false);
+    let Some((keys, versions)) = keys.zip(versions.found()) else {
+        return answer_line(ui, &props.cluster, source.and_then(|source| view_answer::doubt(t, source)));
     };
-    let answer = view_answer::keys(t, source, &keys, !list.search.is_empty());
-    let axis_rows = axis.as_ref().map_or(0, |axis| axis.rows.len() as u32);
-    let columns = html! {
-        <div
-            class={classes!("ks", selected.is_some().then_some("with-key"))}
-            style={format!("--digits:{}", keys.revision.to_string().len())}
-        >
-            <section class="kcol" aria-label={t.s(msg::KEYS_LABEL)}>
-                <div class="ph">
-                    <b>{ t.s(msg::KEYS_TITLE) }</b>
-                    <input
-                        class="prefix mono"
-                        lang="en"
-                        aria-label={t.s(msg::KEYS_SEARCH)}
-                        placeholder={t.s(msg::KEYS_SEARCH)}
-                        value={list.search.clone()}
-                        oninput={search}
-                        spellcheck="false"
-                    />
-                    if props.ui.in_lesson() && !keys.is_compacted() {
-                        <span class="lab">
-                            { say!(t, msg::KEYS_COUNT, n = num(keys.keys), revision = num(keys.revision)) }
-                        </span>
-                    }
-                </div>
-                <div class="kr head" aria-hidden="true">
-                    <span>{ t.s(msg::KEYS_KEY) }</span>
-                    <span class="r" lang="en">{ "create" }</span>
-                    <span class="r" lang="en">{ "mod" }</span>
-                    <span class="r" lang="en">{ "version" }</span>
-                    <span class="r">{ t.s(msg::TREE_BYTES) }</span>
-                </div>
-                if keys.is_compacted() {
-                    <p class="pad err" role="status"><code lang="en">{ COMPACTED }</code></p>
-                } else if keys.total == 0 && !list.search.is_empty() {
-                    <p class="pad ink2" role="status">{ t.s(msg::KEYS_UNMATCHED) }</p>
-                }
-                <KeyGrid
-                    search={list.search.clone()}
-                    ui={props.ui.clone()}
-                    keys={keys.clone()}
-                    selected={selected.clone()}
-                    groups={list.groups()}
-                    rows={props.rows.saturating_sub(axis_rows * 2 / 3).max(8)}
-                />
-            </section>
-            if let Some(history) = history.clone() {
-                <History ui={props.ui.clone()} {history} revision={*revision} base={*base} />
-            } else {
-                <section class="kcol empty">
-                    if selected.is_none() { <p class="ink2">{ t.s(msg::KEYS_CHOOSE) }</p> }
-                </section>
-            }
-            if let Some(axis) = axis {
-                <AxisView
-                    ui={props.ui.clone()}
-                    {axis}
-                    is_current={source.is_none_or(|source| source.is_current())}
-                    at={*at}
-                    table={props.table}
-                    read_only={props.read_only}
-                    latest={props.latest}
-                    now={props.now}
-                    {history}
-                />
-            }
-        </div>
+    let (cursor, paused) = (versions.cursor, props.paused);
+    let compact = props.etcdctl(&format!("compaction {cursor}")).filter(|_| cursor > versions.compacted);
+    let previews = *points_at_compact && compact.is_some();
+    let answer = match !previews && (is_search || table || versions.prefix.is_empty()) {
+        true => view_answer::keys(t, source, &keys, is_search),
+        false => view_answer::folder(t, source, &versions, previews),
     };
-    html! { <div class="keys-view">{ answer_line(&props.ui, &props.cluster, answer) }{ columns }</div> }
-}
-
-#[derive(Clone, Properties, PartialEq)]
-struct GridProps {
-    search: String,
-    ui: Ui,
-    keys: Ptr<Keys>,
-    selected: Option<Rc<[u8]>>,
-    groups: Option<Vec<Vec<u8>>>,
-    rows: u32,
-}
-
-impl GridProps {
-    fn open(&self, group: &[u8]) -> bool {
-        self.groups.iter().flatten().any(|open| open == group)
-    }
-}
-
-#[component(KeyGrid)]
-fn key_grid(props: &GridProps) -> Html {
-    let t = props.ui.t;
-    let node = use_node_ref();
-    let cursor = use_state(|| 0u32);
-    // The first visible row, rounded down to a multiple of `STEP`.
-    let top = use_state_eq(|| 0u32);
-    let keys = &props.keys;
-    // A new search starts at the top of the list.
-    {
-        let (node, cursor, scrolled) = (node.clone(), cursor.setter(), *top > 0);
-        use_effect_with(props.search.clone(), move |_| {
-            if let Some(element) = node.cast::<web_sys::Element>().filter(|_| scrolled) {
-                element.set_scroll_top(0);
-                cursor.set(0);
-            }
-        });
-    }
-    // Scroll to a key that was selected elsewhere.
-    {
-        // A result for the previous search can still arrive.
-        let found =
-            keys.found.clone().filter(|(key, _)| String::from_utf8_lossy(key).contains(&props.search));
-        let (node, cursor) = (node.clone(), cursor.clone());
-        // Its position changes when a search begins or ends.
-        let is_tree = keys.rows.iter().any(|row| row.depth > 0);
-        use_effect_with((found.as_ref().map(|(key, _)| key.clone()), is_tree), move |_| {
-            if let (Some((_, index)), Some(element)) = (found, node.cast::<web_sys::Element>()) {
-                let (y, top, height) = (index as i32 * ROW, element.scroll_top(), element.client_height());
-                if y < top || y + ROW > top + height {
-                    element.set_scroll_top(y - height / 2);
-                }
-                cursor.set(index);
-            }
-        });
-    }
-    let (view, first_visible) = (props.ui.view.clone(), top.clone());
-    let onscroll = Callback::from(move |e: Event| {
-        let Some(element) = e.target_dyn_into::<web_sys::Element>() else { return };
-        let top = (element.scroll_top() / ROW).max(0) as u32;
-        let step = top / STEP * STEP;
-        first_visible.set(step);
-        // The visible rows start in the second quarter of the requested page, so the next page arrives in time.
-        let quarter = u32::from(COUNT) / 4;
-        view.dispatch(ViewAction::Keys(KeysAction::List(KeyListAction::Scroll(
-            (top / quarter).saturating_sub(1) * quarter,
-        ))));
-    });
-    // If the cursor has moved to a row that is not loaded yet, its key is selected when it arrives.
-    let awaited = use_state(|| u32::MAX);
-    if let Some(row) = awaited.checked_sub(keys.first).and_then(|i| keys.rows.get(i as usize)) {
-        awaited.set(u32::MAX);
-        if row.below == 0 {
-            props.ui.view.dispatch(ViewAction::Keys(KeysAction::Select(Some(row.key.as_slice().into()))));
-        }
-    }
-    let onkeydown = {
-        let (cursor, keys, view, node) =
-            (cursor.clone(), props.keys.clone(), props.ui.view.clone(), node.clone());
-        let props = props.clone();
-        Callback::from(move |e: KeyboardEvent| {
-            if e.alt_key() || e.ctrl_key() || e.meta_key() || keys.total == 0 {
-                return;
-            }
-            let last = keys.total - 1;
-            let next = match e.key().as_str() {
-                "ArrowDown" => *cursor + 1,
-                "ArrowUp" => cursor.saturating_sub(1),
-                "PageDown" => *cursor + 20,
-                "PageUp" => cursor.saturating_sub(20),
-                "Home" => 0,
-                "End" => last,
-                "Enter" => *cursor,
-                "ArrowRight" | "ArrowLeft" if props.groups.is_some() => *cursor,
-                _ => return,
-            }
-            .min(last);
-            e.prevent_default();
-            cursor.set(next);
-            if let Some(row) = next.checked_sub(keys.first).and_then(|i| keys.rows.get(i as usize)) {
-                let toggle_key = if props.open(&row.key) { "ArrowLeft" } else { "ArrowRight" };
-                if row.below == 0 {
-                    view.dispatch(ViewAction::Keys(KeysAction::Select(Some(row.key.as_slice().into()))));
-                } else if e.key() == "Enter" || e.key() == toggle_key {
-                    view.dispatch(ViewAction::Keys(KeysAction::List(KeyListAction::Toggle(row.key.clone()))));
-                }
-            } else {
-                awaited.set(next);
-            }
-            if let Some(element) = node.cast::<web_sys::Element>() {
-                let (y, height) = (next as i32 * ROW, element.client_height());
-                if y < element.scroll_top() {
-                    element.set_scroll_top(y);
-                } else if y + ROW > element.scroll_top() + height {
-                    element.set_scroll_top(y + ROW - height);
-                }
-            }
-        })
+    let point = |on| {
+        let setter = points_at_compact.setter();
+        Callback::from(move |()| setter.set(on))
     };
-    let selected_at = keys.rows.iter().position(|r| props.selected.as_deref() == Some(r.key.as_slice()));
-    let selected_at = selected_at.map(|i| keys.first + i as u32);
-    let from = top.saturating_sub(STEP).max(keys.first);
-    let shown = (props.rows + 2 * STEP) as usize;
-    let rows = (from..).zip(keys.rows.iter().skip((from - keys.first) as usize)).take(shown);
+    let title = key_text(selection.key.as_deref().filter(|_| table).unwrap_or(&versions.prefix));
+    let entry =
+        history.as_ref().filter(|key| !selection.is_compacted(key)).and_then(|key| selection.entry(key));
+    let selected = entry.map(|(row, _)| row.mod_revision);
+    let (searcher, rewinder) = (ui.clone(), ui.clone());
+    let is_list = table && selection.key.is_none();
     html! {
-        <div
-            class="scroll fill"
-            ref={node}
-            {onscroll}
-            {onkeydown}
-            role={if props.groups.is_some() { "treegrid" } else { "grid" }}
-            tabindex="0"
-            aria-label={t.s(msg::KEYS_GRID)}
-            aria-rowcount={keys.total.to_string()}
-            aria-activedescendant={selected_at.map(|i| format!("k{i}"))}
-        >
-            <div role="presentation" style={format!("height:{}px", keys.total as i32 * ROW)}>
-                // Translating the rows inside a fixed-size box avoids a layout of the surrounding elements.
-                <div role="presentation" style={format!("translate:0 {}px", from as i32 * ROW)}>
-                    { for rows.map(|(at, row)| key_row(props, at, row, &cursor)) }
+        <div class={classes!("keys-view", is_search.then_some("searching"), is_list.then_some("only-list"))}>
+            <div class="ph">
+                <input
+                    class="prefix mono"
+                    lang="en"
+                    aria-label={t.s(msg::KEYS_SEARCH)}
+                    placeholder={t.s(msg::KEYS_SEARCH)}
+                    value={selection.list.search.clone()}
+                    spellcheck="false"
+                    oninput={move |e| select(&searcher, KeysAction::List(KeyListAction::Search(typed(&e))))}
+                />
+                if title.is_empty() || is_list {
+                    <span class="sp folder">if !is_list { { t.s(msg::VERSIONS_ALL) } }</span>
+                } else {
+                    <code class="sp folder cut" lang="en" title={title.clone()}><bdi>{ title }</bdi></code>
+                }
+                if table { { cursor::handle(ui, &versions) } }
+                if selection.at.is_some() {
+                    <button
+                        class="tool"
+                        data-do="latest"
+                        onclick={cursor::move_to(ui, &versions, versions.latest)}
+                    >
+                        { t.s(msg::VERSIONS_LATEST) }
+                    </button>
+                    if !props.read_only {
+                        <button
+                            class="tool"
+                            data-do="rewind"
+                            title={t.s(msg::VERSIONS_REWIND_ABOUT)}
+                            onclick={move |_| step::to_revision(&rewinder, cursor)}
+                        >
+                            { t.s(msg::VERSIONS_REWIND) }
+                        </button>
+                    }
+                }
+                if !props.read_only && !table && !ui.in_lesson() {
+                    <button
+                        class="btn sm"
+                        data-do="compact"
+                        aria-disabled={compact.is_none().to_string()}
+                        onmouseenter={point(true).reform(drop)}
+                        onmouseleave={point(false).reform(drop)}
+                        onfocus={point(true).reform(drop)}
+                        onblur={point(false).reform(drop)}
+                        onclick={point(false).reform(move |_| compact.iter().for_each(|line| command::run(line, paused)))}
+                    >
+                        { say!(t, msg::VERSIONS_COMPACT, revision = cursor) }
+                    </button>
+                }
+                if size.width >= MIN_DIAGRAM_WIDTH { <TableToggle ui={ui.clone()} {table} /> }
+            </div>
+            { answer_line(ui, &props.cluster, answer) }
+            <div class="ks" style={format!("--digits:{}", keys.revision.to_string().len())}>
+                { key_list(props, &keys) }
+                <div class="kcol key-detail">
+                    if !table {
+                        { diagram::diagram(ui, &versions, diagram::Marks { key: selection.key.as_deref(), selected, previews }, rows) }
+                    } else if let Some(history) = history.clone() {
+                        <History ui={ui.clone()} {history} {selected} />
+                    }
+                    if let Some(history) = history {
+                        <VersionPanel view={props.clone()} {history} />
+                    } else if selection.key.is_none() {
+                        <p class="padx ink2">{ t.s(msg::KEYS_CHOOSE) }</p>
+                    }
                 </div>
             </div>
         </div>
     }
 }
 
-fn key_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u32>) -> Html {
-    if row.below > 0 {
-        return group_row(props, at, row, cursor);
-    }
-    let on = props.selected.as_deref() == Some(row.key.as_slice());
-    let name = if props.groups.is_some() { last_segment(&row.key) } else { &row.key[..] };
-    let (view, key, cursor) = (props.ui.view.clone(), row.key.clone(), cursor.clone());
-    let click = Callback::from(move |_: MouseEvent| {
-        cursor.set(at);
-        view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
-    });
+fn key_list(Props { ui, selection, size, .. }: &Props, keys: &Ptr<Keys>) -> Html {
+    let (t, list) = (ui.t, &selection.list);
     html! {
-        <div
-            class={classes!("kr", on.then_some("on"))}
-            data-part={on.then(|| Item::Key.name())}
-            role="row"
-            id={on.then(|| format!("k{at}"))}
-            aria-selected={on.to_string()}
-            aria-rowindex={(at + 1).to_string()}
-            onclick={click}
-        >
-            <span
-                class="mono name"
-                role="gridcell"
-                lang="en"
-                title={key_text(&row.key)}
-                style={indent(props, row)}
-            >
-                <bdi>{ key_text(name) }</bdi>
-            </span>
-            <span class="r" role="gridcell">{ row.create_revision }</span>
-            <span class="r" role="gridcell">{ row.mod_revision }</span>
-            <span class="r" role="gridcell">{ row.version }</span>
-            <span class="r" role="gridcell">{ num(row.size) }</span>
-        </div>
-    }
-}
-
-/// Returns the last path segment of a key or group.
-fn last_segment(key: &[u8]) -> &[u8] {
-    let end = key.len().saturating_sub(1);
-    let from = key[..end].iter().rposition(|b| *b == b'/').map_or(0, |i| i + 1);
-    &key[from..]
-}
-
-fn indent(props: &GridProps, row: &KeyRow) -> Option<String> {
-    props
-        .groups
-        .as_ref()
-        .map(|_| format!("padding-left:{}px", row.depth * 14 + u16::from(row.below == 0) * 14))
-}
-
-/// Renders a group of keys with a common prefix. A click expands or collapses it.
-fn group_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u32>) -> Html {
-    let t = props.ui.t;
-    let (open, here) = (props.open(&row.key), **cursor == at);
-    let (view, key, cursor) = (props.ui.view.clone(), row.key.clone(), cursor.clone());
-    let click = Callback::from(move |_: MouseEvent| {
-        cursor.set(at);
-        view.dispatch(ViewAction::Keys(KeysAction::List(KeyListAction::Toggle(key.clone()))));
-    });
-    html! {
-        <div
-            class={classes!("kr", "group", here.then_some("at"))}
-            role="row"
-            aria-expanded={open.to_string()}
-            aria-level={(row.depth + 1).to_string()}
-            aria-rowindex={(at + 1).to_string()}
-            onclick={click}
-        >
-            <span
-                class="mono cut"
-                role="gridcell"
-                lang="en"
-                title={key_text(&row.key)}
-                style={indent(props, row)}
-            >
-                <span class="tw" aria-hidden="true">{ if open { "▾" } else { "▸" } }</span>
-                { key_text(last_segment(&row.key)) }
-            </span>
-            <span class="r" role="gridcell">{ say!(t, msg::KEYS_BELOW, n = num(row.below)) }</span>
-        </div>
+        <section class="kcol key-list" aria-label={t.s(msg::KEYS_LABEL)}>
+            <div class="kr head" aria-hidden="true">
+                <span>{ t.s(msg::KEYS_KEY) }</span>
+                <span class="r" lang="en">{ "create" }</span>
+                <span class="r" lang="en">{ "mod" }</span>
+                <span class="r" lang="en">{ "version" }</span>
+                <span class="r">{ t.s(msg::TREE_BYTES) }</span>
+            </div>
+            if keys.is_compacted() {
+                <p class="pad err" role="status"><code lang="en">{ COMPACTED }</code></p>
+            } else if keys.total == 0 && !list.search.is_empty() {
+                <p class="pad ink2" role="status">{ t.s(msg::KEYS_UNMATCHED) }</p>
+            }
+            <KeyGrid
+                search={list.search.clone()}
+                ui={ui.clone()}
+                keys={keys.clone()}
+                selected={selection.key.clone()}
+                groups={list.groups()}
+                rows={(size.height / tree::ROW).max(8) as u32}
+            />
+        </section>
     }
 }

@@ -1,7 +1,7 @@
 //! Reads a file once for its pages, and once more for its SHA-256 if it has one.
 
 use super::Snapshot;
-use crate::database::{ContentsBuilder, Model, REGISTRY, REVISION_SIZE};
+use crate::database::{ContentsBuilder, Model, REVISION_SIZE};
 use bolt::read::{self, Reader};
 use bytes::Bytes;
 use mvcc::Bucket;
@@ -116,7 +116,6 @@ impl Scan {
             size: self.size,
             checksum: self.checksum.unwrap_or_default(),
             version: model.cluster_version().to_owned(),
-            has_registry: model.index().histories(REGISTRY.as_bytes()).next().is_some(),
         };
         Ok(Snapshot { info, summary: model.summary(), model })
     }

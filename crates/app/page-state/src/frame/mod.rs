@@ -206,11 +206,12 @@ impl Frame {
 
     /// Puts the panel that belongs to a view above the terminal.
     pub fn follow_view(&mut self, kind: ViewKind) {
-        self.side_tab = if matches!(kind, ViewKind::Overview | ViewKind::Changes | ViewKind::Bytes) {
-            Tab::Editor
-        } else {
-            Tab::Detail
-        };
+        self.side_tab =
+            if matches!(kind, ViewKind::Overview | ViewKind::Changes | ViewKind::Keys | ViewKind::Bytes) {
+                Tab::Editor
+            } else {
+                Tab::Detail
+            };
     }
 
     fn select(&mut self, tab: Tab) {

@@ -231,6 +231,16 @@ pub enum ViewTab {
     Sizing(SizingTab),
     Raft(RaftTab),
     Bytes(BytesTab),
+    Keys(KeysTab),
+}
+
+/// A tab of the Keys view.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum KeysTab {
+    /// The versions of a folder's keys.
+    Diagram,
+    /// The history of one key, with writers and sizes.
+    Table,
 }
 
 /// A tab of the Bytes view.

@@ -68,8 +68,8 @@ pub struct Key {
     pub revision: i64,
     /// Oldest first; a tombstone has version 0 and no value.
     pub history: Vec<KeyRow>,
-    /// The number of older revisions that `history` leaves out.
-    pub omitted: u32,
+    /// The numbers of older and of newer revisions that `history` leaves out.
+    pub omitted: [u32; 2],
     /// Details of the entries of `history`, newest first. Only the first few have their fields.
     pub writes: Vec<Write>,
 }

@@ -5,12 +5,24 @@ use cluster::{ApiServerSupervisor, World};
 use explain::compare::Values;
 use inspect::decode::value_prefix;
 use mvcc::{Row, Store};
-use protocol::query::{Key, KeyRow, Keys, Write};
+use protocol::query::{Key, KeyQuery, KeyRow, Keys, Write};
 
 /// Limits for computing changed fields: the number of revisions and the value size in bytes.
 pub(crate) const DIFF_LIMITS: (usize, u32) = (16, 16 * 1024);
 
-fn row(r: &Row) -> KeyRow {
+/// The number of revisions in a history. A Lease in a cluster without compaction has millions.
+const MAX_HISTORY: usize = 200;
+
+/// Returns how many of a key's oldest and newest `revisions` to leave out of its history.
+pub(crate) fn omitted(revisions: impl ExactSizeIterator<Item = i64>, around: Option<i64>) -> [usize; 2] {
+    let count = revisions.len();
+    let later = revisions.filter(|revision| around.is_some_and(|around| *revision > around)).count();
+    // The window moves by half of its length, so it has some revisions on both sides.
+    let newer = later.saturating_sub(MAX_HISTORY / 4) / (MAX_HISTORY / 2) * (MAX_HISTORY / 2);
+    [(count - newer).saturating_sub(MAX_HISTORY), newer]
+}
+
+pub(super) fn row(r: &Row) -> KeyRow {
     let kv = &r.kv;
     KeyRow {
         key: kv.key.to_vec(),
@@ -128,11 +140,17 @@ pub(crate) fn list<'a>(
     keys
 }
 
-pub(super) fn key(world: &World, server: Option<&ApiServerSupervisor>, key: &[u8]) -> Option<Key> {
+pub(super) fn key(
+    world: &World,
+    server: Option<&ApiServerSupervisor>,
+    KeyQuery { key, around }: &KeyQuery,
+) -> Option<Key> {
     let look = |s: &Store| {
         let revs =
             s.key_index(key).into_iter().flat_map(|ki| ki.generations().iter().flat_map(|g| g.revs.clone()));
-        let history = revs.filter_map(|r| {
+        let revs: Vec<_> = revs.collect();
+        let [older, newer] = omitted(revs.iter().map(|rev| rev.main), *around);
+        let history = revs[older..revs.len() - newer].iter().filter_map(|&r| {
             let found = s.row(r)?;
             let mut line = row(found);
             if found.tombstone {
@@ -145,7 +163,7 @@ pub(super) fn key(world: &World, server: Option<&ApiServerSupervisor>, key: &[u8
             compacted: s.compact_revision(),
             revision: s.revision(),
             history: history.collect(),
-            omitted: 0,
+            omitted: [older as u32, newer as u32],
             writes: Vec::new(),
         }
     };

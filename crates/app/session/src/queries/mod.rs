@@ -15,12 +15,12 @@ pub mod metrics;
 mod raft_messages;
 mod replication;
 pub mod requests;
-pub(crate) mod revision_axis;
 mod rotation;
 pub mod shell_completion;
 pub mod storage;
 mod trace_strip;
 pub(crate) mod value;
+pub(crate) mod versions;
 pub mod watch_cache;
 
 use crate::faults::FaultInjector;
@@ -109,7 +109,7 @@ impl QueryContext<'_> {
             | AnyQuery::Page(PageQuery { member, .. }) => {
                 Some(Fingerprint::Database(self.analysis(*member)?.version))
             }
-            AnyQuery::Keys(_) | AnyQuery::Key(_) | AnyQuery::Axis(_) => {
+            AnyQuery::Keys(_) | AnyQuery::Key(_) | AnyQuery::Versions(_) => {
                 store::Version::of(world).map(Fingerprint::Store)
             }
             AnyQuery::Value(ValueQuery { source: Source::Request { trace, .. }, .. })
@@ -173,7 +173,7 @@ impl QueryContext<'_> {
                 });
                 q.found_if_available(keys)
             }
-            AnyQuery::Key(q) => q.found_if_available(keys::key(world, server, &q.key)),
+            AnyQuery::Key(q) => q.found_if_available(keys::key(world, server, q)),
             AnyQuery::Compare(q) => {
                 let values = Values::read(world, &decrypt, &q.key, q.from, q.to);
                 q.found(values.map_or_else(|reason| reason, |v| v.comparison()))
@@ -201,10 +201,7 @@ impl QueryContext<'_> {
                 q.found(encryption::encryption(world, self.censuses, server, q.draft.as_deref()))
             }
             AnyQuery::Messages(q) => q.found(raft_messages::messages(world, q.count, q.heartbeats)),
-            AnyQuery::Axis(q) => {
-                let axis = world.with_store(|s| revision_axis::axis(s, &q.prefix, q.selected.as_deref()));
-                q.found_if_available(axis)
-            }
+            AnyQuery::Versions(q) => q.found_if_available(world.with_store(|s| versions::of_store(s, q))),
             AnyQuery::Metrics(q) => q.found(self.metrics.query(world, q.tab, q.range)),
             AnyQuery::Files(q) => q.found(files::list(world.files(), &home_path(&q.dir))),
             AnyQuery::File(q) => match world.files().read(&home_path(&q.path)) {

@@ -23,4 +23,5 @@ mod static_pods;
 mod stepping;
 mod storage_formats;
 mod tamper;
+mod versions;
 mod write_conflict;

@@ -70,12 +70,12 @@ impl Worker {
 #[test]
 fn lists_keys_histories_and_pages() {
     let (mut worker, Reply::Opened(info)) = Worker::open(recording()).unwrap() else { panic!() };
-    assert_eq!((info.checksum, info.has_registry), (Checksum::Valid, true));
+    assert_eq!(info.checksum, Checksum::Valid);
     let all = KeysQuery { search: String::new(), first: 0, count: 5, at: None, find: None, open: None };
     let keys = worker.query(all);
     assert_eq!((keys.keys, keys.rows.len()), (400, 5));
 
-    let key = worker.query(KeyQuery { key: BIG.to_vec() });
+    let key = worker.query(KeyQuery { key: BIG.to_vec(), around: None });
     assert_eq!(key.history.iter().map(|row| row.version).collect::<Vec<_>>(), (1..=31).collect::<Vec<_>>());
     assert_eq!(key.writes[0].fields, "metadata.labels");
 
@@ -167,7 +167,7 @@ fn a_listed_key_leads_to_the_value_that_it_is_listed_for() {
 #[test]
 fn compares_revisions_of_the_file() {
     let (mut worker, _) = Worker::open(recording()).unwrap();
-    let key = worker.query(KeyQuery { key: BIG.to_vec() });
+    let key = worker.query(KeyQuery { key: BIG.to_vec(), around: None });
     let query = CompareQuery { key: BIG.to_vec(), from: None, to: key.history[1].mod_revision };
     let comparison = worker.query(query);
     assert!(format!("{comparison:?}").contains("labels"), "{comparison:?}");

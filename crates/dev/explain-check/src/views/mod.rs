@@ -9,6 +9,7 @@ mod encryption;
 mod keys;
 mod raft;
 mod storage;
+mod versions;
 
 use crate::Verdict;
 use crate::history::History;
@@ -24,6 +25,7 @@ use protocol::query::net::HoldRule;
 use protocol::query::network::Network;
 use protocol::query::replication::Replication;
 use protocol::query::storage::Database;
+use protocol::query::versions::{Folder, Versions};
 use protocol::query::{Cluster, DataSource, Keys, Missing, Path, Value};
 use sim::TraceId;
 use std::collections::BTreeMap;
@@ -38,6 +40,8 @@ pub struct Screens {
     pub replication: Replication,
     /// All keys at the latest revision, as a flat list.
     pub keys: Result<Keys, Missing>,
+    /// The diagrams of some folders, each read at some revision.
+    pub versions: Vec<(Folder, Versions)>,
     /// Some keys, each with its whole latest value.
     pub values: Vec<(Vec<u8>, Result<Value, Missing>)>,
     /// The user's latest requests, newest first, each with its whole value at its latest stage.
@@ -122,6 +126,7 @@ fn answer(source: Option<&DataSource>, line: impl Fn(T) -> Option<AnswerLine>) -
 pub fn check(evidence: &Evidence, screens: &Screens) -> Vec<(ViewKind, String)> {
     let verdicts = [
         (ViewKind::Keys, keys::check(evidence, screens)),
+        (ViewKind::Keys, versions::check(evidence, screens)),
         (ViewKind::Bytes, bytes::check(evidence, screens)),
         (ViewKind::Raft, raft::check(evidence, screens)),
         (ViewKind::Cache, screens.caches.iter().try_for_each(|cache| cache::check(evidence, screens, cache))),

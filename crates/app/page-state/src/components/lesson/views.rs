@@ -1,7 +1,7 @@
 //! Connects a lesson to the views: what a step opens, and what the learner has selected.
 
 use protocol::ViewKind;
-use protocol::lesson::{Selection, ViewSelection, ViewTab};
+use protocol::lesson::{KeysTab, Selection, ViewSelection, ViewTab};
 use protocol::query::metrics::METRICS;
 use protocol::query::storage::PageRef;
 
@@ -76,6 +76,9 @@ impl View {
             Some(ViewTab::Raft(tab)) => self.raft.apply(RaftAction::Tab(tab)),
             Some(ViewTab::Sizing(tab)) => self.sizing.apply(SizingAction::Tab(tab)),
             Some(ViewTab::Bytes(tab)) => self.bytes.tab = Some(tab),
+            Some(ViewTab::Keys(tab)) => {
+                self.presentations[ViewKind::Keys as usize].table = tab == KeysTab::Table
+            }
             None => {}
         }
         if let Some(values) = selection.sizing {

@@ -64,15 +64,6 @@ impl KeyList {
     pub fn groups(&self) -> Option<Vec<Vec<u8>>> {
         self.search.is_empty().then(|| self.expanded.clone())
     }
-
-    /// Returns the prefix whose keys the revision axis shows: the search if it is a path, or else the root.
-    pub fn axis_prefix(&self, has_api_server: bool) -> &str {
-        match self.search.starts_with('/') {
-            true => &self.search,
-            false if has_api_server => REGISTRY,
-            false => "",
-        }
-    }
 }
 
 #[cfg(test)]

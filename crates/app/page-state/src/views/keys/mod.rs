@@ -1,12 +1,14 @@
 //! The selected key and revision, which Keys and Bytes share, and the state of the list of keys.
 
+pub mod excerpt;
 pub mod list;
 
 use std::rc::Rc;
 
 use crate::views::keys::list::{KeyList, KeyListAction};
 
-use protocol::query::Key;
+use protocol::query::versions::Folder;
+use protocol::query::{Key, KeyRow, Write};
 
 /// The selection of Keys and Bytes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -19,6 +21,10 @@ pub struct KeySelection {
     pub base: Option<i64>,
     /// The revision at which all keys are listed.
     pub at: Option<i64>,
+    /// The prefix of the keys in the diagram while none is selected.
+    pub folder: Vec<u8>,
+    /// The diagram's first row, once the user has scrolled it.
+    pub first_row: Option<u32>,
     /// An incomplete key typed in Bytes.
     pub typing: Option<String>,
     /// Each of the user's writes selects its key, until another is selected.
@@ -37,6 +43,10 @@ pub enum KeysAction {
     Base(Option<i64>),
     /// Reads all keys at a revision.
     At(Option<i64>),
+    /// Shows the keys with a prefix in place of the selected one.
+    Folder(Vec<u8>),
+    /// Sets [`KeySelection::first_row`].
+    FirstRow(u32),
     /// Sets the incomplete key.
     Typing(String),
     /// Turns on [`KeySelection::follows_writes`].
@@ -46,14 +56,37 @@ pub enum KeysAction {
 }
 
 impl KeySelection {
+    /// Returns the keys that the diagram shows.
+    pub fn shown_folder(&self) -> Folder {
+        self.key.as_ref().map_or_else(|| Folder::Prefix(self.folder.clone()), |key| Folder::Of(key.to_vec()))
+    }
+
+    /// Returns the row of a key's history that is selected, and what is known of its write.
+    pub fn entry<'a>(&self, key: &'a Key) -> Option<(&'a KeyRow, Option<&'a Write>)> {
+        let mut rows = key.history.iter().rev().enumerate();
+        let (age, row) = rows.find(|(_, row)| self.revision.is_none_or(|at| row.mod_revision <= at))?;
+        Some((row, key.writes.get(age)))
+    }
+
+    /// Reports whether the selection is a read that etcd refuses. A row that the compaction kept can still be selected.
+    pub fn is_compacted(&self, key: &Key) -> bool {
+        let is_kept = |at| self.at != Some(at) && key.history.iter().any(|row| row.mod_revision == at);
+        self.revision.is_some_and(|at| at < key.compacted && !is_kept(at))
+    }
+
     /// Applies an action.
     pub fn apply(&mut self, action: KeysAction) {
         match action {
             KeysAction::Select(key) => {
                 key.iter().for_each(|key| self.list.reveal(key));
-                (self.list.latest, self.follows_writes) = (None, false);
+                (self.list.latest, self.follows_writes, self.first_row) = (None, false, None);
                 (self.key, self.typing, self.revision, self.base) = (key, None, self.at, None);
             }
+            KeysAction::Folder(prefix) => {
+                self.apply(KeysAction::Select(None));
+                self.folder = prefix;
+            }
+            KeysAction::FirstRow(row) => self.first_row = Some(row),
             KeysAction::Revision(revision) => self.revision = revision,
             KeysAction::Base(base) => self.base = base,
             KeysAction::At(at) => (self.at, self.revision) = (at, at),
@@ -85,7 +118,8 @@ mod tests {
         };
         let history =
             [(2, "plain"), (4, "k8s:enc:aescbc:v1:key1:"), (6, "junk"), (8, "junk")].map(row).into();
-        let key = Key { history, key: Vec::new(), compacted: 0, revision: 8, omitted: 0, writes: Vec::new() };
+        let key =
+            Key { history, key: Vec::new(), compacted: 0, revision: 8, omitted: [0; 2], writes: Vec::new() };
         assert_eq!([2, 4, 6, 8].map(|to| compares_ciphertext(&key, None, to)), [false, true, true, false]);
         assert!(compares_ciphertext(&key, Some(4), 8));
     }

@@ -1,0 +1,72 @@
+//! The diagram of Keys, compared with what etcdctl does.
+
+use crate::common::Page;
+use protocol::query::versions::{Folder, ReadResult, Versions};
+use protocol::query::{KeyQuery, Source, StoredRow, ValueQuery, VersionsQuery};
+
+fn versions(page: &mut Page, key: &str, at: Option<i64>) -> Versions {
+    page.query(VersionsQuery {
+        folder: Folder::Of(key.into()),
+        at,
+        around: None,
+        first: None,
+        rows: 3,
+        columns: 12,
+    })
+}
+
+/// Makes seven writes, and returns the revision before them.
+fn write(page: &mut Page) -> i64 {
+    page.enter(1, "for op in 'put /f/a 1' 'put /f/b 1' 'put /f/a 2' 'del /f/b' 'put /f/c 1' 'put /f/b 2' 'put /f/d/e 1'; do etcdctl $op; done");
+    page.query(KeyQuery { key: "/f/a".into(), around: None }).history[0].mod_revision - 1
+}
+
+#[test]
+fn the_cursor_reads_the_past() {
+    let page = &mut Page::bare(1, 1);
+    let base = write(page);
+    let past = versions(page, "/f/a", Some(base + 4));
+    let reads: Vec<_> = past.rows.iter().map(|row| row.read).collect();
+    assert_eq!(
+        reads,
+        [ReadResult::Version { version: 2, revision: base + 3 }, ReadResult::Deleted, ReadResult::NotYet]
+    );
+    assert_eq!(page.enter(1, &format!("etcdctl get --prefix /f/ --rev {}", base + 4)), "/f/a\n2\n");
+    let bars: Vec<_> =
+        past.rows[1].bars.iter().map(|bar| (bar.version, bar.columns.clone(), bar.is_recreation)).collect();
+    assert_eq!(bars, [(1, 1..3, false), (0, 3..4, false), (1, 5..7, true)]);
+    assert_eq!((past.keys, past.has_subfolders), (Some(1), true));
+
+    let source = Source::Stored { key: "/f/b".into(), revision: Some(base + 4) };
+    let tombstone = page.query(ValueQuery { source, len: 64, outline: true });
+    assert_eq!(tombstone.row, Some(StoredRow::Tombstone { previous: Some(base + 2) }));
+    assert_eq!(tombstone.layers[0].data, b"\x0a\x04/f/b");
+}
+
+#[test]
+fn a_compaction_drops_exactly_the_marked_versions() {
+    let page = &mut Page::bare(1, 1);
+    let base = write(page);
+    for (at, dropped) in (base + 1..).zip([0, 0, 1, 1, 1, 0]) {
+        let bars = |versions: Versions| versions.rows.into_iter().flat_map(|row| row.bars);
+        let before = versions(page, "/f/a", Some(at));
+        assert_eq!(before.droppable, dropped);
+        page.enter(1, &format!("etcdctl compaction --physical {at}"));
+        let kept = bars(before).filter(|bar| !bar.is_droppable).map(|bar| bar.revision);
+        assert!(bars(versions(page, "/f/a", None)).map(|bar| bar.revision).eq(kept), "at {at}");
+        assert_eq!(versions(page, "/f/a", Some(at - 1)).rows[0].read, ReadResult::Compacted);
+    }
+}
+
+#[test]
+fn long_histories_and_large_folders_are_windowed_around_the_selection() {
+    let page = &mut Page::bare(1, 1);
+    page.enter(1, "for i in $(seq 10 29); do etcdctl put /f/$i v; done; for i in $(seq 399); do etcdctl put /f/20 $i; done");
+    let newest = page.query(KeyQuery { key: "/f/20".into(), around: None });
+    let created = newest.history[0].create_revision;
+    let oldest = page.query(KeyQuery { key: "/f/20".into(), around: Some(created) });
+    assert_eq!([newest.omitted, oldest.omitted], [[200, 0], [0, 300]]);
+    let window = versions(page, "/f/20", Some(created + 100));
+    assert_eq!((window.hidden_rows, window.columns.len()), ([9, 8], 12));
+    assert!(window.columns.contains(&window.cursor) && window.beyond.iter().all(Option::is_some));
+}

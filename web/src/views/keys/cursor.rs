@@ -1,0 +1,94 @@
+//! The handle that moves the revision at which all keys are read.
+
+use i18n::msg;
+use protocol::query::versions::Versions;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::state::view::KeysAction;
+use crate::ui::{Ui, icon};
+
+/// Returns a callback that moves the cursor. At the latest revision, it follows new writes.
+fn mover(ui: &Ui, versions: &Versions) -> Callback<i64> {
+    let (ui, latest) = (ui.clone(), versions.latest);
+    Callback::from(move |revision| {
+        super::select(&ui, KeysAction::At((1..latest).contains(&revision).then_some(revision)))
+    })
+}
+
+/// Returns an event handler that moves the cursor to a revision.
+pub fn move_to<E: 'static>(ui: &Ui, versions: &Versions, revision: i64) -> Callback<E> {
+    mover(ui, versions).reform(move |_| revision)
+}
+
+/// Renders the revision as a field, between buttons for the adjacent columns. The arrow keys work on either button.
+pub fn handle(ui: &Ui, versions: &Versions) -> Html {
+    let (t, go) = (ui.t, mover(ui, versions));
+    let ([previous, next], cursor) = (versions.neighbours, versions.cursor);
+    let onkeydown = go.filter_reform(move |e: KeyboardEvent| {
+        let to = match e.key().as_str() {
+            "ArrowLeft" if !e.alt_key() => previous,
+            "ArrowRight" if !e.alt_key() => next,
+            _ => return None,
+        };
+        e.prevent_default();
+        to
+    });
+    let onkeydown = Callback::from(move |e| _ = onkeydown.emit(e));
+    let button = |name: &'static str, label, to: Option<i64>| {
+        html! {
+            <button
+                data-do={format!("cursor-{name}")}
+                aria-label={t.s(label)}
+                aria-disabled={to.is_none().to_string()}
+                onclick={move_to(ui, versions, to.unwrap_or(cursor))}
+                onkeydown={onkeydown.clone()}
+            >
+                { icon(name) }
+            </button>
+        }
+    };
+    html! {
+        <span class="cursor-handle">
+            { button("left", msg::VERSIONS_PREVIOUS, previous) }
+            <label>{ t.s(msg::VERSIONS_CURSOR) }{ " " }<RevisionField {cursor} {go} /></label>
+            { button("right", msg::VERSIONS_NEXT, next) }
+        </span>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct FieldProps {
+    cursor: i64,
+    go: Callback<i64>,
+}
+
+/// Keeps what is being typed while other writes move the latest revision.
+#[component(RevisionField)]
+fn revision_field(FieldProps { cursor, go }: &FieldProps) -> Html {
+    let draft = use_state(|| None::<String>);
+    let value = (*draft).clone().unwrap_or_else(|| cursor.to_string());
+    let (go, setter) = (go.clone(), draft.setter());
+    let onchange = move |e: Event| {
+        setter.set(None);
+        e.target_unchecked_into::<HtmlInputElement>()
+            .value()
+            .trim()
+            .parse()
+            .into_iter()
+            .for_each(|to| go.emit(to));
+    };
+    let (style, leave) = (format!("width:{}ch", value.len().clamp(2, 19) + 1), draft.setter());
+    html! {
+        <input
+            id="revision"
+            inputmode="numeric"
+            autocomplete="off"
+            {style}
+            {value}
+            {onchange}
+            onblur={move |_| leave.set(None)}
+            oninput={move |e| draft.set(Some(crate::ui::typed(&e)))}
+        />
+    }
+}
