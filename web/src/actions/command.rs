@@ -11,11 +11,6 @@ const TERMINAL: u32 = 1;
 /// How long a paused cluster runs for a command, in virtual ns. It exceeds the API server's wait for a revision.
 const RUN_LIMIT: u64 = 8_000_000_000;
 
-/// GETs a path. A paused cluster runs until the response arrives.
-pub fn raw(server: &SelectedServer, path: &str, paused: bool) {
-    run(&server.address(&format!("kubectl get --raw '{path}' | head -c 400; echo")), paused);
-}
-
 /// Types a command. A paused cluster runs until it ends.
 pub fn run(command: &str, paused: bool) {
     run_in(TERMINAL, command, paused);

@@ -27,7 +27,7 @@ use self::overview::{Overview, Scene};
 use self::raft::{MemberDetail, Raft};
 use self::sizing::SizingView;
 use self::storage::{PageDetail, StorageView};
-use self::watch_cache::{CacheView, ReadDetail};
+use self::watch_cache::CacheView;
 use crate::components::inspector::{Inspector, absent};
 use crate::components::size::Size;
 use crate::query::{QueryState, use_query};
@@ -131,7 +131,8 @@ pub fn main(
                 ui={ui.clone()}
                 cluster={session.cluster.clone()}
                 now={session.progress.now}
-                name={view.cache.resource.clone()}
+                selection={view.cache.clone()}
+                {size}
                 {table}
                 {paused}
             />
@@ -172,7 +173,6 @@ pub fn use_needs_detail(view: &View) -> bool {
     );
     match view.view_kind {
         ViewKind::Bytes => view.bytes.is_hex(),
-        ViewKind::Cache => true,
         // Once there is a configuration, the stored values take the full width.
         ViewKind::Encryption => {
             view.encryption.tab != EncryptionTab::Values
@@ -183,6 +183,7 @@ pub fn use_needs_detail(view: &View) -> bool {
         | ViewKind::Changes
         | ViewKind::Keys
         | ViewKind::Raft
+        | ViewKind::Cache
         | ViewKind::Metrics
         | ViewKind::Sizing => false,
     }
@@ -191,10 +192,9 @@ pub fn use_needs_detail(view: &View) -> bool {
 /// Returns the locale key of the title of a view's detail panel.
 pub fn detail_title(kind: ViewKind) -> Msg {
     match kind {
-        ViewKind::Overview | ViewKind::Changes | ViewKind::Bytes => msg::DETAIL_FIELDS,
+        ViewKind::Overview | ViewKind::Changes | ViewKind::Bytes | ViewKind::Cache => msg::DETAIL_FIELDS,
         ViewKind::Keys => msg::DETAIL_VALUE,
         ViewKind::Raft => msg::DETAIL_MEMBER,
-        ViewKind::Cache => msg::DETAIL_READ,
         ViewKind::Encryption => msg::DETAIL_CONFIGURATION,
         ViewKind::Storage => msg::DETAIL_PAGE,
         ViewKind::Metrics => msg::DETAIL_METRIC,
@@ -217,7 +217,9 @@ pub fn detail(ui: &Ui, session: &Session, view: &View, inspected: &Inspected) ->
     let source = view.shown_file().is_none().then_some(&session.cluster.source);
     let empty = || message(t.s(msg::INSPECTOR_EMPTY));
     match view.view_kind {
-        ViewKind::Changes => inspector(inspected.text.clone(), &[Tree, Text, Bytes]).unwrap_or_else(empty),
+        ViewKind::Changes | ViewKind::Cache => {
+            inspector(inspected.text.clone(), &[Tree, Text, Bytes]).unwrap_or_else(empty)
+        }
         ViewKind::Overview => inspector(
             if session.trace().is_some() { inspected.value.found() } else { inspected.text.clone() },
             if inspected.is_other_object() { &[Text, Tree, Bytes] } else { &[Tree, Text, Bytes] },
@@ -246,9 +248,6 @@ pub fn detail(ui: &Ui, session: &Session, view: &View, inspected: &Inspected) ->
                     selected={view.raft.member.clone()}
                 />
             }
-        }
-        ViewKind::Cache => {
-            html! { <ReadDetail {ui} name={view.cache.resource.clone()} selected={view.cache.read} /> }
         }
         ViewKind::Encryption => {
             html! {

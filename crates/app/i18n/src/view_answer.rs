@@ -241,7 +241,9 @@ pub fn raft(t: T, network: Network) -> AnswerLine {
 
 /// Answers what the watch cache in `server` holds, and whether etcd agrees.
 pub fn cache(t: T, source: &DataSource, cache: &Cache, server: &str) -> AnswerLine {
+    let behind = cache.etcd.as_ref().map_or(0, |etcd| etcd.ahead);
     let lead = match cache.ready {
+        true if cache.is_blocked() && behind > 0 => say!(t, msg::LINE_CACHE_BEHIND, n = num(behind)),
         true => say!(t, msg::LINE_CACHE, n = num(cache.objects), revision = num(cache.revision)),
         false => t.s(msg::LINE_CACHE_NOT_READY).into(),
     };
@@ -249,6 +251,8 @@ pub fn cache(t: T, source: &DataSource, cache: &Cache, server: &str) -> AnswerLi
         (None, _) => (Tone::Unknown, t.s(msg::LINE_CACHE_NO_ETCD).into()),
         (_, None) => (Tone::Stale, say!(t, msg::SENTENCE, text = t.s(msg::NOW_UNCONFIRMED))),
         _ if !cache.ready => (Tone::Warning, t.s(msg::LINE_CACHE_LISTING).into()),
+        _ if cache.is_blocked() => (Tone::Warning, crate::cache::reflector(t, cache).1.into()),
+        _ if cache.missed_restore => (Tone::Warning, t.s(msg::LINE_CACHE_RESTORED).into()),
         (Some(copy), Some(0)) => (Tone::Plain, say!(t, msg::LINE_CACHE_EQUAL, revision = num(copy.revision))),
         (Some(copy), Some(n)) => {
             (Tone::Warning, say!(t, msg::LINE_CACHE_DIFFERS, n = num(n), revision = num(copy.revision)))

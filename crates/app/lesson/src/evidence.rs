@@ -57,8 +57,14 @@ impl Evidence {
         let implied = targets.iter().rev().find_map(|target| view_of(target.kind()));
         let view = view_kind(&node.get("view")).or(part.map(Part::view)).or(implied);
         let server = node.get("server").number(1, protocol::MAX_APISERVERS.into(), Some(0)) as usize;
+        let panel = match part {
+            Some(Part::Read) => Some(page::CacheTab::Reads),
+            Some(Part::Ring) => Some(page::CacheTab::Store),
+            Some(Part::Window) => Some(page::CacheTab::Ring),
+            _ => None,
+        };
         let view = ViewSelection {
-            tab: tab(&node.get("tab"), view),
+            tab: tab(&node.get("tab"), view).or(panel.map(page::ViewTab::Cache)),
             view,
             cache: node.get("cache").string(),
             server: server.checked_sub(1),

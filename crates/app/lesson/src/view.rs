@@ -4,7 +4,7 @@ use crate::reader::Node;
 use cel::Program;
 use protocol::ViewKind;
 use protocol::lesson::{
-    self as page, BytesTab, EncryptionTab, KeysTab, RaftTab, SizingTab, StorageTab, ViewTab,
+    self as page, BytesTab, CacheTab, EncryptionTab, KeysTab, RaftTab, SizingTab, StorageTab, ViewTab,
 };
 use protocol::query::metrics::MetricsTab;
 use protocol::sizing::{Parameter, Parameters, Tier};
@@ -75,6 +75,13 @@ fn tabs(view: ViewKind) -> &'static [(&'static str, ViewTab)] {
             ("sequence", ViewTab::Raft(RaftTab::Sequence)),
             ("guarantees", ViewTab::Raft(RaftTab::Guarantees)),
         ],
+        ViewKind::Cache => &[
+            ("request", ViewTab::Cache(CacheTab::Request)),
+            ("reads", ViewTab::Cache(CacheTab::Reads)),
+            ("reflector", ViewTab::Cache(CacheTab::Reflector)),
+            ("store", ViewTab::Cache(CacheTab::Store)),
+            ("ring", ViewTab::Cache(CacheTab::Ring)),
+        ],
         ViewKind::Encryption => &[
             ("values", ViewTab::Encryption(EncryptionTab::Values)),
             ("providers", ViewTab::Encryption(EncryptionTab::Providers)),
@@ -97,7 +104,7 @@ fn tabs(view: ViewKind) -> &'static [(&'static str, ViewTab)] {
             ("projected", ViewTab::Sizing(SizingTab::Projected)),
             ("quoted", ViewTab::Sizing(SizingTab::Quoted)),
         ],
-        ViewKind::Overview | ViewKind::Changes | ViewKind::Cache => &[],
+        ViewKind::Overview | ViewKind::Changes => &[],
     }
 }
 

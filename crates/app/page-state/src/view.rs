@@ -347,12 +347,7 @@ impl Reducible for View {
                 }
                 v.raft.apply(action);
             }
-            ViewAction::Cache(action) => {
-                if matches!(action, CacheAction::Read(_)) {
-                    v.frame.side_tab = Tab::Detail;
-                }
-                v.cache.apply(action);
-            }
+            ViewAction::Cache(action) => v.cache.apply(action),
             ViewAction::Encryption(action) => v.encryption.apply(action),
             ViewAction::Metrics(action) => {
                 // In a lesson, the definition would take the place of the terminal and the height of the charts.

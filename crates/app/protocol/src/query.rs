@@ -2,6 +2,7 @@
 //! supplies the translated text. In a query, a `trace` of `None` means the followed request.
 
 pub mod cache;
+pub mod cache_request;
 mod cluster;
 mod data_source;
 pub mod encryption;
@@ -116,7 +117,7 @@ queries! {
     /// Members, links and processes.
     Cluster(ClusterQuery {}) -> Cluster;
     /// The watch cache of a resource, such as `pods` or `deployments.apps`.
-    Cache(CacheQuery { name: String }) -> cache::Cache;
+    Cache(CacheQuery { name: String, window: cache::Window }) -> cache::Cache;
     /// The state of encryption at rest, and the effect that the `draft` configuration would have.
     Encryption(EncryptionQuery { draft: Option<String> }) -> encryption::Encryption;
     /// The latest `count` Raft messages, optionally including heartbeats.

@@ -6,8 +6,6 @@ use explain_check::Screens;
 use page_state::components::api_server::SelectedServer;
 use page_state::views::encryption::rewrite_command;
 use page_state::views::raft::faults::{Action, host_crashes, recover, restart_members};
-use page_state::views::watch_cache::requests::{Expected, samples};
-use protocol::query::cache::Refusal;
 use protocol::query::encryption::{ActionState, Encryption, Rotation, SECRET, StoredState, count};
 use protocol::query::network::{Outlook, Transfer};
 use protocol::query::{
@@ -21,9 +19,9 @@ const SETTLE: u64 = 8000;
 pub const RESTART: u64 = 3000;
 
 /// `None` if the page made no prediction. The error says how it was wrong.
-type Verdict = Option<Result<(), String>>;
+pub type Verdict = Option<Result<(), String>>;
 
-fn expect(holds: bool, otherwise: String) -> Verdict {
+pub fn expect(holds: bool, otherwise: String) -> Verdict {
     Some(if holds { Ok(()) } else { Err(otherwise) })
 }
 
@@ -67,7 +65,8 @@ pub fn follow(page: &mut Page, screens: &Screens, advice: &Advice) -> Verdict {
             page.inject(vec![Fault::StopHost { host: name.clone() }]);
             outlook(page, screens, &host_crashes(host))
         }
-        Advice::CacheRequest(row) => cache_request(page, screens, *row),
+        Advice::CacheRequest(row) => crate::cache::request(page, screens, *row),
+        Advice::CacheTicks => crate::cache::ticks(page),
         Advice::ReadSecret => read_secret(page, screens),
         Advice::RaftAnswer => outlook(page, screens, &[]),
         Advice::Rotate(step) => rotate(page, &screens.encryption, *step),
@@ -89,8 +88,10 @@ pub fn follow(page: &mut Page, screens: &Screens, advice: &Advice) -> Verdict {
         Advice::RestartAfterRestore => {
             cluster.outages.iter().find(|outage| matches!(outage.cause, OutageCause::MissedRestore))?;
             page.command("pkill 'kube-|kubelet'; sleep 8", 10);
-            let cache =
-                page.query(CacheQuery { name: "configmaps".into() }).ok().filter(|cache| cache.ready)?;
+            let cache = page
+                .query(CacheQuery { name: "configmaps".into(), window: Default::default() })
+                .ok()
+                .filter(|cache| cache.ready)?;
             expect(cache.differing? == 0, "the cache still differs from etcd".into())
         }
     }
@@ -143,36 +144,8 @@ fn outlook(page: &mut Page, screens: &Screens, faults: &[Fault]) -> Verdict {
     )
 }
 
-fn is_healthy(screens: &Screens) -> bool {
+pub fn is_healthy(screens: &Screens) -> bool {
     screens.cluster.source.is_current() && recover(screens.network()).is_empty()
-}
-
-fn cache_request(page: &mut Page, screens: &Screens, row: usize) -> Verdict {
-    let before = screens.caches.iter().find(|cache| cache.name == "secrets")?;
-    let request = samples(before, before.revision.max(1)).into_iter().nth(row)?;
-    let start = page.session.progress().now;
-    page.command(&format!("kubectl get --raw '{}'", request.target), 4);
-    let after = page.query(CacheQuery { name: before.name.clone() }).ok()?;
-    // kubectl repeats a request that gets Retry-After, and the prediction is about the first.
-    let read = after.reads.iter().rfind(|read| read.client.is_user() && read.start >= start)?;
-    let holds = match request.expected {
-        // The cache's state can change while the request is on its way.
-        _ if after.ready != before.ready => return None,
-        Expected::NoneTooOld => return None,
-        Expected::Latest | Expected::NeedsQuorum if after.is_confirmed != before.is_confirmed => {
-            return None;
-        }
-        // The server may be connected to the member that has the fault.
-        Expected::Latest if read.etcd.is_none() && !is_healthy(screens) => return None,
-        Expected::Latest => read.code == 200 || read.waited == "3s",
-        Expected::Any | Expected::AtLeast => read.code == 200,
-        Expected::Exact => read.source.is_some(),
-        Expected::NeedsQuorum => read.code != 200,
-        Expected::Future => matches!(read.refusal, Some(Refusal::NotReached(_))),
-        Expected::TooOld => read.refusal == Some(Refusal::TooOld),
-        Expected::NotReady => read.code == 429,
-    };
-    expect(holds, format!("expected {:?}, but got {read:?}", request.expected))
 }
 
 fn read_secret(page: &mut Page, screens: &Screens) -> Verdict {

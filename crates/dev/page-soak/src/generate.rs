@@ -119,22 +119,41 @@ impl Generator {
             self.steps.push(match self.rng.below(10) {
                 0 => Step::Wait(self.pick(&[50, 1500, 6000, 30_000])),
                 1 => Step::Follow(self.pick(&[Advice::RaftAnswer, Advice::OtherEndpoint])),
-                2 if self.config.kube => Step::Follow(Advice::CacheRequest(self.rng.below(6) as usize)),
+                2 if self.config.kube => Step::Follow(self.cache_advice()),
                 _ => Step::Command(self.command(), self.pick(&[1, 8, 8, 8, 65])),
             });
         }
     }
 
     fn episode(&mut self) {
-        match self.rng.below(20) {
+        match self.rng.below(22) {
             0..8 => self.outage(),
             8..11 => self.membership(),
             11..13 => self.restore(),
             13..15 => self.maintenance(),
             15..19 if self.config.kube => self.encryption(),
+            19..21 if self.config.kube => self.lagging_cache(),
             _ => {}
         }
         self.activity();
+    }
+
+    fn cache_advice(&self) -> Advice {
+        match self.rng.below(14) {
+            row @ ..11 => Advice::CacheRequest(row as usize),
+            _ => Advice::CacheTicks,
+        }
+    }
+
+    fn lagging_cache(&mut self) {
+        for is_paused in [true, false] {
+            self.steps.push(Step::PauseReflectors(is_paused));
+            self.run(format!("kubectl label --overwrite secret a n={}", self.steps.len()));
+            if self.percent(30) {
+                self.follow(Advice::Maintain);
+            }
+            (0..2).for_each(|_| self.follow(self.cache_advice()));
+        }
     }
 
     fn outage(&mut self) {
@@ -270,5 +289,6 @@ impl Generator {
             }
         }
         self.follow(Advice::ReadSecret);
+        self.follow(self.cache_advice());
     }
 }

@@ -86,10 +86,15 @@ impl Page {
 
     /// Runs a command, and reports whether it succeeded within ten seconds.
     pub fn succeeds(&mut self, line: &str) -> bool {
+        self.output_of(&format!("{line} && echo succeeded")).trim_end().ends_with("succeeded")
+    }
+
+    /// Runs a command for at most ten seconds, and returns what the terminal prints meanwhile.
+    pub fn output_of(&mut self, line: &str) -> &str {
         self.output.clear();
-        self.command(&format!("{line} && echo succeeded"), 10);
+        self.command(line, 10);
         self.receive();
-        self.output.trim_end().ends_with("succeeded")
+        &self.output
     }
 
     pub fn step_through(&mut self, line: &str, stages: u64) {
@@ -168,7 +173,9 @@ impl Page {
             values: KEYS.map(|key| (key.into(), self.query(stored(key)))).into(),
             caches: ["configmaps", "secrets"]
                 .into_iter()
-                .filter_map(|name| self.query(CacheQuery { name: name.into() }).ok())
+                .filter_map(|name| {
+                    self.query(CacheQuery { name: name.into(), window: Default::default() }).ok()
+                })
                 .collect(),
             encryption: self.get(EncryptionQuery { draft: None }),
             database: (member, self.query(DatabaseQuery { member })),

@@ -90,6 +90,12 @@ fn take(page: &mut Page, screens: &Screens, step: &Step) -> Option<Result<(), St
             page.checker.allow_loss(page.session.world());
         }
         Step::Fault(fault) => page.input(Input::Fault(fault.clone())),
+        Step::PauseReflectors(true) => {
+            page.input(Input::Hold { trace: None, stage: trace::Stage::Reflector, process: None })
+        }
+        Step::PauseReflectors(false) => {
+            page.input(Input::Release { trace: None, stage: trace::Stage::Reflector, process: None })
+        }
         Step::Wait(ms) => page.wait(*ms),
         Step::Recover => {
             page.inject(faults::recover(screens.network()));

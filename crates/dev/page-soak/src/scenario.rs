@@ -34,6 +34,8 @@ pub enum Step {
     Encrypt,
     /// Puts a KMS provider first.
     EnableKms,
+    /// Pauses or resumes the reflectors.
+    PauseReflectors(bool),
     /// Flips a bit in a key's value, at this offset or else in its last byte.
     Tamper(String, u32),
     /// Does what the page describes, and compares the result with its prediction.
@@ -49,8 +51,10 @@ pub enum Advice {
     Link(String, String),
     /// What stopping this host does to etcd.
     Host(String),
-    /// How the request in this row of Watch cache's table would be served, for Secrets.
+    /// What this one of the lists and watches in *Try a request* would return, for Secrets.
     CacheRequest(usize),
+    /// Which events Watch cache marks as sent to a watcher with a selector.
+    CacheTicks,
     /// Whether Bytes calls a Secret readable.
     ReadSecret,
     /// Raft's answer to whether writes can be committed.
@@ -89,7 +93,7 @@ impl Advice {
             Advice::Member(..) => 0,
             Advice::Link(..) => 1,
             Advice::Host(_) => 2,
-            Advice::CacheRequest(_) => 3,
+            Advice::CacheRequest(_) | Advice::CacheTicks => 3,
             Advice::ReadSecret => 4,
             Advice::RaftAnswer => 5,
             Advice::Rotate(_) => 6,
@@ -141,6 +145,9 @@ impl fmt::Display for Step {
                 f.write_str("Restore all members and links, start all hosts and processes, and wait for 5 s")
             }
             Step::Encrypt => f.write_str("In Encryption, press Turn on"),
+            Step::PauseReflectors(on) => {
+                write!(f, "In Watch cache, {} the reflectors", if *on { "pause" } else { "resume" })
+            }
             Step::EnableKms => f.write_str("In Encryption, turn on KMS"),
             Step::Tamper(key, offset) => write!(f, "In Bytes, flip byte {offset} of {key}, or else its last"),
             Step::Follow(Advice::Member(action, name)) => {
@@ -150,6 +157,9 @@ impl fmt::Display for Step {
                 write!(f, "In Raft, read the preview and cut or heal {from} → {to}")
             }
             Step::Follow(Advice::Host(name)) => write!(f, "In Cluster, read the preview and stop {name}"),
+            Step::Follow(Advice::CacheTicks) => {
+                write!(f, "Run `{}`, and read its ticks in Watch cache", crate::cache::WATCH_WRITES)
+            }
             Step::Follow(Advice::CacheRequest(row)) => {
                 write!(f, "In Watch cache, select secrets and send request {}", row + 1)
             }

@@ -1,26 +1,14 @@
-//! Explains how a list, get or watch was served, and offers the same list with other `resourceVersion` parameters.
+//! Explains how a list, get or watch was served.
 
+use i18n::{Msg, T, msg, num, say};
 use protocol::lesson::Part;
-use protocol::query::CacheQuery;
 use protocol::query::cache::{Cache, Read, Rule};
 use trace::ReadSource;
 use yew::prelude::*;
 
-use crate::actions::command;
-use crate::query::use_query;
-use crate::state::Ptr;
 use crate::state::view::ViewAction;
 use crate::state::views::watch_cache::CacheAction;
-use crate::state::views::watch_cache::requests::{Expected, SampleRequest, samples};
 use crate::ui::Ui;
-use i18n::{Msg, T, msg, num, say};
-
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    pub ui: Ui,
-    pub cache: Ptr<Cache>,
-    pub paused: bool,
-}
 
 /// Returns the locale key of the reason for a read's route.
 fn reason_key(read: &Read) -> Msg {
@@ -48,33 +36,9 @@ fn source(r: &Read) -> Msg {
     }
 }
 
-fn expectation(expected: Expected) -> Msg {
-    match expected {
-        Expected::Latest => msg::RULE_LATEST,
-        Expected::NeedsQuorum => msg::RULE_NEEDS_QUORUM,
-        Expected::Any => msg::RULE_ANY,
-        Expected::AtLeast => msg::RULE_AT_LEAST,
-        Expected::Exact => msg::RULE_EXACT,
-        Expected::Future => msg::RULE_FUTURE,
-        Expected::TooOld => msg::RULE_OLD,
-        Expected::NoneTooOld => msg::RULE_OLD_NONE,
-        Expected::NotReady => msg::RULE_NOT_READY,
-    }
-}
-
-/// Renders list requests that differ only in their `resourceVersion`.
-#[component(Experiments)]
-pub fn experiments(props: &Props) -> Html {
-    let c = &props.cache;
-    // The requests stay the same during later writes, so that their responses stay beside them.
-    let exact = *use_memo((c.name.clone(), c.revision > 0), |_| c.revision.max(1));
-    variants(props, exact)
-}
-
 fn recent(ui: &Ui, cache: &Cache, selected: u64) -> Html {
     html! {
         <div class="recent-reads">
-            <h4>{ ui.t.s(msg::READS_TITLE) }</h4>
             <ul class="plain">
                 { for cache.reads.iter().map(|r| {
                 let (view, trace, on) = (ui.view.clone(), r.trace, r.trace == selected);
@@ -101,37 +65,14 @@ fn shown(cache: &Cache, selected: Option<u64>) -> Option<&Read> {
     cache.reads.iter().find(|read| Some(read.trace) == selected).or(cache.reads.first())
 }
 
-#[derive(Properties, PartialEq)]
-pub struct DetailProps {
-    pub ui: Ui,
-    /// The selected resource.
-    pub name: String,
-    /// The trace of the selected read. `None` follows the latest.
-    pub selected: Option<u64>,
-}
-
-/// The view's detail panel: how the selected read was served.
-#[component(ReadDetail)]
-pub fn read_detail(DetailProps { ui, name, selected }: &DetailProps) -> Html {
-    let cache = use_query(Some(CacheQuery { name: name.clone() })).found();
-    let read = cache.as_ref().and_then(|cache| Some((cache, shown(cache, *selected)?)));
-    // The list is below the response, so selecting from it scrolls back up.
-    let pane = use_node_ref();
-    use_effect_with((*selected, pane.clone()), |(_, pane)| {
-        pane.cast::<web_sys::Element>().into_iter().for_each(|pane| pane.set_scroll_top(0))
-    });
+/// Renders the selected read beside the list of recent ones.
+pub fn reads(ui: &Ui, cache: &Cache, selected: Option<u64>) -> Html {
     html! {
-        <div
-            class="read-detail scroll pad"
-            ref={pane}
-            tabindex="0"
-            role="group"
-            aria-label={ui.t.s(msg::DETAIL_READ)}
-        >
-            if let Some((cache, read)) = read {
+        <div class="read-detail">
+            if let Some(read) = shown(cache, selected) {
                 { response(ui.t, cache, read) }
-                if cache.reads.len() > 1 { { recent(ui, cache, read.trace) } }
-            } else if cache.is_some() {
+                { recent(ui, cache, read.trace) }
+            } else {
                 <p class="ink2">{ ui.t.s(msg::READS_NONE) }</p>
             }
         </div>
@@ -189,62 +130,6 @@ fn response(t: T, cache: &Cache, r: &Read) -> Html {
                 }
                 <div><dt>{ t.s(msg::READS_WHY) }</dt><dd>{ t.s(reason_key(r)) }</dd></div>
             </dl>
-        </div>
-    }
-}
-
-/// Lists requests that differ only in their `resourceVersion`, each with a button that sends it from terminal 1.
-/// `exact` is a recent revision.
-fn variants(props: &Props, exact: u64) -> Html {
-    let t = props.ui.t;
-    let c = &props.cache;
-    html! {
-        <div class="sec wide">
-            <h3>{ t.s(msg::READS_OTHER) }</h3>
-            <table class="tbl read-variants">
-                <thead>
-                    <tr>
-                        <th lang="en">{ "resourceVersion" }</th>
-                        <th>{ t.s(msg::READS_RULE) }</th>
-                        <th class="r">{ t.s(msg::READS_GOT) }</th>
-                        <th><span class="vh">{ t.s(msg::TABLE_ACTIONS) }</span></th>
-                    </tr>
-                </thead>
-                <tbody>
-                    { for samples(c, exact).into_iter().map(|SampleRequest { label: name, target, expected }| {
-                    // The latest response to this request, if it was sent.
-                    let response = c.reads.iter().find(|r| r.target == target);
-                    let paused = props.paused;
-                    let (view, server) = (props.ui.view.clone(), props.ui.server.clone());
-                    let click = Callback::from(move |_: MouseEvent| {
-                        view.dispatch(ViewAction::Cache(CacheAction::Read(None)));
-                        command::raw(&server, &target, paused);
-                    });
-                    let outcome = response.map(|r| match r.code {
-                        400.. => format!("✕ {}", r.code),
-                        _ => r.revision.map(num).unwrap_or_default(),
-                    });
-                    html! {
-                        <tr>
-                            <td class="mono" lang="en">{ name.clone() }</td>
-                            <td class="wrap">{ t.s(expectation(expected)) }</td>
-                            <td class="r">{ outcome.unwrap_or_default() }</td>
-                            <td class="r">
-                                <button
-                                    class="btn sm"
-                                    disabled={expected == Expected::NoneTooOld}
-                                    aria-label={say!(t, msg::READS_SEND_LABEL, version = name)}
-                                    onclick={click}
-                                >
-                                    { t.s(msg::READS_SEND) }
-                                </button>
-                            </td>
-                        </tr>
-                    }
-                }) }
-                </tbody>
-            </table>
-            <p class="lab">{ t.s(msg::WHY_QUORUM) }</p>
         </div>
     }
 }

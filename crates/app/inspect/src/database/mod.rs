@@ -16,7 +16,6 @@ mod usage;
 
 pub(crate) use contents::ContentsBuilder;
 pub use index::{History, Index, Row};
-pub(crate) use resource::REGISTRY;
 
 use bolt::{Location, Value};
 use bytes::Bytes;

@@ -206,12 +206,9 @@ impl Frame {
 
     /// Puts the panel that belongs to a view above the terminal.
     pub fn follow_view(&mut self, kind: ViewKind) {
-        self.side_tab =
-            if matches!(kind, ViewKind::Overview | ViewKind::Changes | ViewKind::Keys | ViewKind::Bytes) {
-                Tab::Editor
-            } else {
-                Tab::Detail
-            };
+        use ViewKind::*;
+        let has_detail_below = matches!(kind, Overview | Changes | Keys | Bytes | Cache);
+        self.side_tab = if has_detail_below { Tab::Editor } else { Tab::Detail };
     }
 
     fn select(&mut self, tab: Tab) {

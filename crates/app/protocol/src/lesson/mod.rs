@@ -232,6 +232,22 @@ pub enum ViewTab {
     Raft(RaftTab),
     Bytes(BytesTab),
     Keys(KeysTab),
+    Cache(CacheTab),
+}
+
+/// A panel of the Watch cache view.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum CacheTab {
+    /// *Try a request*.
+    Request,
+    /// How recent reads were served.
+    Reads,
+    /// The reflector's state and error.
+    Reflector,
+    /// The cached objects.
+    Store,
+    /// The ring buffer's capacity and indexes.
+    Ring,
 }
 
 /// A tab of the Keys view.

@@ -4,6 +4,23 @@ use serde::{Deserialize, Serialize};
 
 use crate::TraceId;
 
+/// The events and watchers to include in a [`Cache`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Window {
+    /// The maximum number of events.
+    pub events: u16,
+    /// The index after the last event, as in [`Cache::start`]; `None` follows the newest.
+    pub end: Option<u64>,
+    /// The position of the first watcher.
+    pub first_watcher: u32,
+}
+
+impl Default for Window {
+    fn default() -> Window {
+        Window { events: 50, end: None, first_watcher: 0 }
+    }
+}
+
 /// A watch cache at one moment. Revisions are resourceVersions: the store's revisions in etcd.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Cache {
@@ -30,6 +47,16 @@ pub struct Cache {
     /// The number of keys that it lacks, has in excess or has at another revision than etcd. It is known only from a
     /// current store.
     pub differing: Option<u32>,
+    /// The first few of those keys.
+    pub differences: Vec<(String, Difference)>,
+    /// What feeds it.
+    pub reflector: Reflector,
+    /// The resource in the member that is shown, if one is running.
+    pub etcd: Option<InEtcd>,
+    /// The oldest revision at which it can serve an exact list.
+    pub oldest_snapshot: Option<u64>,
+    /// Whether a watch without a resourceVersion first waits for etcd's revision (the feature gate `WatchList`).
+    pub has_watch_list: bool,
     /// Whether it is ready, and etcd has a quorum that can confirm its revision.
     pub is_confirmed: bool,
     /// Whether etcd has gone back to an earlier revision since the server started.
@@ -40,17 +67,34 @@ pub struct Cache {
     pub start: u64,
     /// Events in the ring.
     pub count: u32,
-    /// The latest events, at most [`EVENTS`], oldest first.
+    /// The events in the [`Window`], oldest first.
     pub events: Vec<CacheEvent>,
-    /// Active watchers, oldest first.
+    /// The numbers of buffered events before and after those.
+    pub hidden_events: [u32; 2],
+    /// At most [`WATCHERS`] open and recently closed watchers. The user's are first.
     pub watchers: Vec<CacheWatcher>,
-    /// Terminated watchers, most recent first.
-    pub gone: Vec<CacheWatcher>,
+    /// The numbers of watchers before and after those.
+    pub hidden_watchers: [u32; 2],
+    /// The number of open watchers.
+    pub watching: u32,
     /// Lists, gets and watches of the resource that this server received: the user's and then the components', each
     /// newest first.
     pub reads: Vec<Read>,
     /// This resource's cache in each running API server, if the cluster has several.
     pub replicas: Vec<CacheReplica>,
+}
+
+impl Cache {
+    /// Reports whether its reflector has stopped at an event.
+    pub fn is_blocked(&self) -> bool {
+        let is_behind = self.etcd.as_ref().is_some_and(|etcd| etcd.ahead > 0) || self.differing > Some(0);
+        is_behind && self.reflector != Reflector::Watching
+    }
+
+    /// Returns the index of the first of [`Cache::events`].
+    pub fn first_index(&self) -> u64 {
+        self.start + u64::from(self.hidden_events[0])
+    }
 }
 
 /// The cache of a resource in one API server.
@@ -65,8 +109,68 @@ pub struct CacheReplica {
     pub lags: bool,
 }
 
-/// Maximum number of ring buffer events in a result.
-pub const EVENTS: usize = 400;
+/// The maximum number of watchers in a result.
+pub const WATCHERS: u32 = 20;
+
+/// The state of the task that copies etcd's events into a cache.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Reflector {
+    /// It applies events as they arrive.
+    #[default]
+    Watching,
+    /// It has yet to read all objects.
+    Listing,
+    /// A hold stops it at its next event.
+    Paused,
+    /// It cannot decrypt or decode its next event, with this error.
+    Stuck(String),
+    /// The whole API server is paused.
+    Suspended,
+}
+
+/// What etcd has of a cache's resource.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct InEtcd {
+    /// The store's newest revision.
+    pub revision: u64,
+    /// The compaction revision, or 0.
+    pub compacted: u64,
+    /// The number of objects.
+    pub objects: u32,
+    /// The number of events after the revision of a ready cache, unless a compaction has dropped them.
+    pub ahead: u32,
+    /// The first of those events. They have no time.
+    pub pending: Vec<CacheEvent>,
+}
+
+/// How a cached object differs from etcd.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Difference {
+    /// Only etcd has it.
+    Missing,
+    /// etcd has it at another revision.
+    Outdated,
+    /// Only the cache has it.
+    Extra,
+}
+
+/// What has become of an event for one watcher.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Delivery {
+    /// It was sent with this type, which differs if the object entered or left the watcher's selection.
+    Sent(Change),
+    /// It is yet to be sent.
+    Waiting,
+    /// The watcher's key or selectors exclude it.
+    Filtered,
+    /// The watch starts after it, or was closed without it.
+    NotWatching,
+}
+
+/// Returns the name in the key of an object.
+pub fn object_name(key: &str) -> &str {
+    key.rsplit('/').next().unwrap_or(key)
+}
 
 /// The object, event and watcher counts of one cache.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -85,6 +189,17 @@ pub enum Change {
     Added,
     Modified,
     Deleted,
+}
+
+impl Change {
+    /// Returns the `type` of the watch event.
+    pub fn name(self) -> &'static str {
+        match self {
+            Change::Added => "ADDED",
+            Change::Modified => "MODIFIED",
+            Change::Deleted => "DELETED",
+        }
+    }
 }
 
 /// One event of the ring.
@@ -108,20 +223,32 @@ pub struct CacheWatcher {
     pub client: String,
     /// The first word of its User-Agent.
     pub agent: String,
-    /// The key or prefix that it watches.
-    pub key: String,
+    /// The namespace or the object that it watches; empty for all.
+    pub scope: String,
     /// Field and label selectors, separated by commas.
     pub selectors: String,
-    /// The watcher has received all events up to this revision.
-    pub read: u64,
-    /// Revisions of the events that wait in its channel.
-    pub queue: Vec<u64>,
+    /// The watch is for the events after this revision.
+    pub start: u64,
+    /// One for each of [`Cache::events`].
+    pub deliveries: Vec<Delivery>,
+    /// The number of events that wait in its channel.
+    pub queued: u32,
     /// Events that fit into the channel.
     pub capacity: u32,
     /// Number of events sent.
     pub sent: u64,
     /// Why it ended, and when in virtual ns.
     pub closed: Option<(Closed, u64)>,
+}
+
+impl CacheWatcher {
+    /// Names it by its process, and a terminal's also by its program.
+    pub fn name(&self) -> String {
+        match trace::Client::from_process(&self.client).is_user() {
+            true => format!("{}, {}", self.agent, self.client),
+            false => self.client.clone(),
+        }
+    }
 }
 
 /// Why a watch has ended.

@@ -195,7 +195,7 @@ impl QueryContext<'_> {
                 QueryResult::UNAVAILABLE
             }
             AnyQuery::Cache(q) => {
-                q.found_if_some(server.and_then(|server| watch_cache::cache(world, server, &q.name)))
+                q.found_if_some(server.and_then(|server| watch_cache::cache(world, server, q)))
             }
             AnyQuery::Encryption(q) => {
                 q.found(encryption::encryption(world, self.censuses, server, q.draft.as_deref()))

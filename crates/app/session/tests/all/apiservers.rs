@@ -162,7 +162,7 @@ fn a_list_at_any_version_goes_back_in_time_on_a_lagging_server() {
     let lagging: Vec<_> = apiservers(&mut page).into_iter().map(|server| server.lagging_caches).collect();
     assert_eq!(lagging, [vec![], vec!["configmaps".to_owned()]]);
     page.session.handle(Command::View(View::SelectApiServer(1)));
-    let cache = page.query(CacheQuery { name: "configmaps".into() });
+    let cache = page.query(CacheQuery { name: "configmaps".into(), window: Default::default() });
     assert_eq!((cache.revision, cache.reads.len()), (older.0, 2));
 
     page.input(Input::Release { trace, stage, process });

@@ -152,11 +152,14 @@ fn reads_that_time_out_are_told_apart() {
     let e: Explanation = page.path(fallback).explanation;
     let cache = e.phases.iter().find(|report| report.phase == Phase::Cache).unwrap();
     assert!(i18n::answer::phase(EN, &e, cache).lead.starts_with("The read waited for the cache"));
-    assert_eq!(page.query(CacheQuery { name: "configmaps".into() }).differing, Some(1));
+    assert_eq!(
+        page.query(CacheQuery { name: "configmaps".into(), window: Default::default() }).differing,
+        Some(1)
+    );
 
     let failure = |page: &mut Page, line| {
         let trace = request(page, line);
-        let reads = page.query(CacheQuery { name: "pods".into() }).reads;
+        let reads = page.query(CacheQuery { name: "pods".into(), window: Default::default() }).reads;
         reads.iter().find(|read| Some(read.trace) == trace).map(|read| (read.code, read.refusal)).unwrap()
     };
     assert_eq!(

@@ -24,4 +24,5 @@ mod stepping;
 mod storage_formats;
 mod tamper;
 mod versions;
+mod watch_cache;
 mod write_conflict;

@@ -210,7 +210,7 @@ fn a_get_reports_the_revision_that_was_read_and_not_the_objects() {
         [("", trace::ReadSource::Etcd), ("?resourceVersion=0", trace::ReadSource::WatchCache)]
     {
         page.enter(1, &format!("kubectl get --raw '/api/v1/namespaces/default/configmaps/color{query}'"));
-        let cache = page.query(CacheQuery { name: "configmaps".into() });
+        let cache = page.query(CacheQuery { name: "configmaps".into(), window: Default::default() });
         let read = &cache.reads[0];
         assert_eq!(read.source, Some(source));
         assert!((later..=page.session.world().revision()).contains(&read.revision.unwrap()), "{read:?}");
@@ -221,7 +221,9 @@ fn a_get_reports_the_revision_that_was_read_and_not_the_objects() {
 fn reads_report_their_source_and_revision() {
     use protocol::query::cache::{Closed, Rule};
     let mut page = page_with_configmap(None);
-    let cache = |page: &mut Page| page.query(CacheQuery { name: "configmaps".to_owned() });
+    let cache = |page: &mut Page| {
+        page.query(CacheQuery { name: "configmaps".to_owned(), window: Default::default() })
+    };
     page.enter(1, "kubectl get configmaps");
     let c = cache(&mut page);
     let r = &c.reads[0];
@@ -237,7 +239,7 @@ fn reads_report_their_source_and_revision() {
     assert_eq!((r.verb.as_str(), r.source, r.rule), ("get", Some(trace::ReadSource::Etcd), Rule::Quorum));
 
     page.enter(1, "timeout 1 kubectl get configmaps -w; sleep 1");
-    let gone = cache(&mut page).gone.remove(0);
+    let gone = cache(&mut page).watchers.remove(0);
     assert_eq!((gone.client.as_str(), gone.closed.map(|c| c.0)), ("terminal 1", Some(Closed::Client)));
 
     // A restarted server lists at the latest revision, so earlier ones have expired.

@@ -4,7 +4,7 @@ use super::{Evidence, Screens, answer};
 use crate::Verdict;
 use i18n::view_answer;
 use protocol::explanation::{Outcome, Source};
-use protocol::query::cache::{Cache, Refusal};
+use protocol::query::cache::{Cache, Delivery, Refusal};
 use trace::ReadSource;
 
 pub fn check(evidence: &Evidence, screens: &Screens, cache: &Cache) -> Verdict {
@@ -40,6 +40,21 @@ pub fn check(evidence: &Evidence, screens: &Screens, cache: &Cache) -> Verdict {
         ensure!(
             cache.reads.first().is_some_and(|read| read.trace == t.id.0),
             "the user's failed read is not shown"
+        );
+    }
+    for watcher in &cache.watchers {
+        let ticks =
+            watcher.deliveries.iter().filter(|delivery| matches!(delivery, Delivery::Sent(_))).count();
+        ensure!(
+            watcher.deliveries.len() == cache.events.len() && ticks as u64 <= watcher.sent,
+            "{watcher:?} has {ticks} ticks"
+        );
+    }
+    for event in cache.etcd.iter().flat_map(|etcd| &etcd.pending) {
+        let row = evidence.row(format!("/registry{}", event.key).as_bytes(), event.revision as i64);
+        ensure!(
+            row.is_some() && !cache.store.contains(&(event.key.clone(), event.revision)),
+            "{event:?} is not only in etcd"
         );
     }
     for read in &cache.reads {

@@ -17,7 +17,7 @@ use crate::views::metrics::MetricsAction;
 use crate::views::raft::RaftAction;
 use crate::views::sizing::{Form, SizingAction};
 use crate::views::storage::StorageAction;
-use crate::views::watch_cache::CacheAction;
+use crate::views::watch_cache::{CacheAction, CachePanel};
 
 /// Something that the user, not the page or a lesson, has selected.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -79,6 +79,9 @@ impl View {
             Some(ViewTab::Keys(tab)) => {
                 self.presentations[ViewKind::Keys as usize].table = tab == KeysTab::Table
             }
+            Some(ViewTab::Cache(tab)) => self.cache.panel = CachePanel::Tab(tab),
+            // *Try a request* would give away what the learner is to predict.
+            None if selection.view == Some(ViewKind::Cache) => self.cache.apply(CacheAction::Read(None)),
             None => {}
         }
         if let Some(values) = selection.sizing {

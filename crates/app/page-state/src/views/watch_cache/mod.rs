@@ -1,8 +1,8 @@
 //! The state of the Watch cache view.
 
-pub mod requests;
-
 use protocol::TraceId;
+use protocol::lesson::CacheTab;
+use protocol::query::cache_request::CacheRequest;
 
 /// What is selected in the Watch cache view.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,28 +11,72 @@ pub struct CacheSelection {
     pub resource: String,
     /// The selected read. `None` is the latest.
     pub read: Option<TraceId>,
+    /// What the panel shows.
+    pub panel: CachePanel,
+    /// The choice in *Try a request*.
+    pub request: CacheRequest,
+    /// The index after the last event shown, once the user has scrolled back.
+    pub end: Option<u64>,
+    /// The position of the first watcher shown.
+    pub first_watcher: u32,
+}
+
+/// The subject of the panel below the picture.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CachePanel {
+    /// One that every cache has.
+    Tab(CacheTab),
+    /// The event with this index in the ring buffer.
+    Event(u64),
+    /// The watcher with this ID.
+    Watcher(u64),
 }
 
 impl Default for CacheSelection {
     fn default() -> Self {
-        CacheSelection { resource: "pods".into(), read: None }
+        CacheSelection {
+            resource: "pods".into(),
+            read: None,
+            panel: CachePanel::Tab(CacheTab::Request),
+            request: CacheRequest::default(),
+            end: None,
+            first_watcher: 0,
+        }
     }
 }
 
 /// A change to the [`CacheSelection`].
+#[derive(Clone)]
 pub enum CacheAction {
     /// Selects a resource's watch cache.
     Resource(String),
     /// Selects a read.
     Read(Option<TraceId>),
+    /// Sets [`CacheSelection::panel`].
+    Panel(CachePanel),
+    /// Sets [`CacheSelection::request`].
+    Request(CacheRequest),
+    /// Sets [`CacheSelection::end`].
+    End(Option<u64>),
+    /// Sets [`CacheSelection::first_watcher`].
+    FirstWatcher(u32),
 }
 
 impl CacheSelection {
     /// Applies an action.
     pub fn apply(&mut self, action: CacheAction) {
         match action {
-            CacheAction::Resource(name) => self.resource = name,
-            CacheAction::Read(trace) => self.read = trace,
+            CacheAction::Resource(name) => {
+                (self.resource, self.end, self.first_watcher) = (name, None, 0);
+                if !matches!(self.panel, CachePanel::Tab(_)) {
+                    self.panel = CachePanel::Tab(CacheTab::Request);
+                }
+            }
+            CacheAction::Read(trace) => (self.read, self.panel) = (trace, CachePanel::Tab(CacheTab::Reads)),
+            CacheAction::Panel(panel) => self.panel = panel,
+            CacheAction::Request(request) => self.request = request,
+            CacheAction::End(end) => self.end = end,
+            CacheAction::FirstWatcher(first) => self.first_watcher = first,
         }
     }
 }

@@ -1,19 +1,11 @@
-//! Describes a watch cache, and how recent reads of its resource were served.
+//! Describes how recent reads of a resource were served.
 
-use apimachinery::errors::qualified;
 use cluster::{ApiServerSupervisor, World};
 use explain::request_trace::{self, full_target, info, outcome};
-use protocol::query::cache::{
-    Cache, CacheEvent, CacheRow, CacheWatcher, Change, Closed, EVENTS, Read, Refusal, Rule,
-};
-use protocol::query::{DataSource, Staleness};
+use protocol::query::cache::{Read, Refusal, Rule};
 use sim::{SpanId, Time, TraceId, TraceRecord};
-use std::collections::BTreeMap;
-use storage::EventType;
-use storage::cacher::CacheView;
 use trace::{Attribute, ReadSource, RouteReason, Stage, find};
 
-const MAX_OBJECTS: usize = 12;
 /// Of the user's reads, and of the components'. Their retries in an outage must not displace the user's.
 const MAX_READS: usize = 8;
 
@@ -23,7 +15,7 @@ fn parameter<'a>(target: &'a str, name: &str) -> Option<&'a str> {
 }
 
 /// Returns the resourceVersion semantics of a read.
-pub(super) fn rule(verb: &str, target: &str) -> Rule {
+fn rule(verb: &str, target: &str) -> Rule {
     let version = parameter(target, "resourceVersion").unwrap_or_default();
     let has = |name: &str| parameter(target, name).is_some_and(|v| !v.is_empty() && v != "0");
     match (verb, version) {
@@ -106,72 +98,8 @@ fn refusal(t: &TraceRecord, read: &Read, now: Time) -> Option<Refusal> {
     }
 }
 
-fn row(c: &CacheView) -> CacheRow {
-    CacheRow {
-        name: qualified(&c.group, &c.resource),
-        objects: c.objects as u32,
-        events: c.count as u32,
-        watchers: c.watchers.len() as u32,
-    }
-}
-
-/// The cache called `name` (`pods`, `deployments.apps`); `None` if the server is down or has no such cache.
-pub(super) fn cache(world: &World, server: &ApiServerSupervisor, name: &str) -> Option<Cache> {
-    let (resource, group) = name.split_once('.').unwrap_or((name, ""));
-    let snapshot = server.with_server(|s| {
-        let registry = s.registry(group, resource);
-        let all: Vec<CacheRow> = s.watch_caches().iter().map(row).collect();
-        (all, s.watch_cache(group, resource, EVENTS, usize::MAX), registry)
-    });
-    let (all, found, registry) = snapshot?;
-    let (c, registry) = found.zip(registry)?;
-    let (version, storage) = (&registry.info.hub.version, &registry.storage.store);
-    let differing = world.with_store(|store| {
-        let rows = crate::store::list(store, &storage.etcd_prefix());
-        let mut stored: BTreeMap<_, _> =
-            rows.iter().map(|kv| (&kv.key[..], kv.mod_revision.unsigned_abs())).collect();
-        let unequal = c
-            .store
-            .iter()
-            .filter(|(key, revision)| stored.remove(storage.etcd_key(key).as_bytes()) != Some(*revision));
-        (unequal.count() + stored.len()) as u32
-    });
-    let event = |e: &storage::cacher::RingEventView| CacheEvent {
-        change: match e.kind {
-            EventType::Deleted => Change::Deleted,
-            EventType::Added => Change::Added,
-            _ => Change::Modified,
-        },
-        key: e.key.clone(),
-        revision: e.revision,
-        time: e.time.0,
-    };
-    use storage::cacher::CloseReason;
-    let closed = |(why, at): (CloseReason, Time)| {
-        let why = match why {
-            CloseReason::Client => Closed::Client,
-            CloseReason::Deadline => Closed::Deadline,
-            CloseReason::Slow => Closed::Slow,
-            CloseReason::Reinitialized => Closed::Reloaded,
-        };
-        (why, at.0)
-    };
-    let watcher = |w: &storage::cacher::WatcherView| CacheWatcher {
-        id: w.id,
-        client: w.client.clone(),
-        agent: w.agent.clone(),
-        key: w.key.clone(),
-        selectors: [w.fields.as_str(), w.labels.as_str()]
-            .into_iter()
-            .filter(|s| !s.is_empty())
-            .collect::<Vec<_>>()
-            .join(","),
-        read: if w.queue.is_empty() && w.closed.is_none() { c.resource_version.max(w.read) } else { w.read },
-        queue: w.queue.clone(),
-        capacity: w.capacity as u32,
-        sent: w.sent,
-        closed: w.closed.map(closed),
-    };
+/// Returns the latest reads of a resource that a server received: the user's and then the components'.
+pub(super) fn recent(world: &World, server: &ApiServerSupervisor, group: &str, resource: &str) -> Vec<Read> {
     let received = |t: &&TraceRecord| request_trace::server(t) == Some(server.process().name());
     let latest = |is_user| -> Vec<Read> {
         world.sim().trace().scan(TraceId(0), |all| {
@@ -179,33 +107,5 @@ pub(super) fn cache(world: &World, server: &ApiServerSupervisor, name: &str) -> 
             own.filter_map(|t| read(t, group, resource, world.sim().now())).take(MAX_READS).collect()
         })
     };
-    let reads = [latest(true), latest(false)].concat();
-    let source = explain::source::of(world);
-    Some(Cache {
-        all,
-        name: name.to_owned(),
-        path: match group {
-            "" => format!("/api/{version}/{resource}"),
-            _ => format!("/apis/{group}/{version}/{resource}"),
-        },
-        ready: c.ready,
-        error: c.last_error.clone(),
-        objects: c.objects as u32,
-        store: c.store.iter().take(MAX_OBJECTS).cloned().collect(),
-        revision: c.resource_version,
-        loaded: c.list_resource_version,
-        oldest: c.oldest.saturating_sub(1),
-        differing: differing.filter(|_| source.is_current()),
-        is_confirmed: c.ready
-            && matches!(source, DataSource::Current(_) | DataSource::Stale(_, Staleness::SeparateClusters)),
-        missed_restore: server.missed_restore(),
-        capacity: c.capacity as u32,
-        start: c.start_index,
-        count: c.count as u32,
-        events: c.events.iter().map(event).collect(),
-        watchers: c.watchers.iter().map(watcher).collect(),
-        gone: c.closed_watchers.iter().map(watcher).collect(),
-        reads,
-        replicas: super::apiservers::cache_replicas(world, group, resource),
-    })
+    [latest(true), latest(false)].concat()
 }

@@ -1,0 +1,63 @@
+//! The watchers as a list, and the events as rows, newest first.
+
+use i18n::{msg, num, say};
+use protocol::lesson::Part;
+use protocol::query::cache::{Cache, CacheEvent, Delivery, object_name};
+use yew::prelude::*;
+
+use super::Props;
+use super::events::{more_watchers, pagers, watcher};
+
+/// Renders both.
+pub fn table(props: &Props, c: &Cache) -> Html {
+    let (t, [older, newer]) = (props.ui.t, pagers(props, c));
+    let row = |event: &CacheEvent, class: Option<&'static str>, fate: String| {
+        html! {
+            <tr {class}>
+                <td class="r">{ event.revision }</td>
+                <td class="wrap" lang="en" title={event.key.clone()}>
+                    { event.change.name() }
+                    { " " }
+                    { object_name(&event.key) }
+                </td>
+                <td class="wrap">{ fate }</td>
+            </tr>
+        }
+    };
+    let receivers = |index: usize| {
+        let sent = c.watchers.iter().filter(|w| matches!(w.deliveries.get(index), Some(Delivery::Sent(_))));
+        t.list(&sent.map(|w| w.name()).collect::<Vec<_>>())
+    };
+    let (pending, ahead) = c.etcd.as_ref().map_or((&[][..], 0), |etcd| (&etcd.pending, etcd.ahead));
+    html! {
+        <>
+            <div class="watcher-list" data-part={Part::Watchers.name()} data-part-rows="2">
+                { for c.watchers.iter().map(|w| watcher(props, w)) }
+            </div>
+            { more_watchers(props, c) }
+            if ahead as usize > pending.len() {
+                <p class="warn">{ t.s(msg::CACHE_ZONE_ETCD) }{ ": " }{ num(ahead) }</p>
+            }
+            <table
+                class="tbl"
+            >
+                <thead>
+                    <tr>
+                        <th class="r">{ t.s(msg::START_REVISION) }</th>
+                        <th>{ t.s(msg::CACHE_CHANGE) }</th>
+                        <th>{ t.s(msg::CACHE_SENT) }</th>
+                    </tr>
+                </thead>
+                <tbody>
+                    { for pending.iter().rev().map(|event| row(event, Some("behind"), t.s(msg::CACHE_ZONE_ETCD).into())) }
+                    { for c.events.iter().enumerate().rev().map(|(index, event)| row(event, None, receivers(index))) }
+                </tbody>
+            </table>
+            <p class="legend">
+                { older }
+                { newer }
+                <span>{ say!(t, msg::CACHE_WINDOW, from = c.oldest) }</span>
+            </p>
+        </>
+    }
+}

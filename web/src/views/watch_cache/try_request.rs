@@ -1,0 +1,71 @@
+//! *Try a request*: a list or a watch, what it would return, and the command that sends it.
+
+use i18n::{cache as words, msg};
+use protocol::query::cache::Cache;
+use protocol::query::cache_request::{CacheRequest, Version};
+use protocol::query::network::Network;
+use yew::prelude::*;
+
+use super::Props;
+use crate::actions::command;
+use crate::state::view::ViewAction;
+use crate::state::views::raft::faults::recover;
+use crate::state::views::watch_cache::CacheAction;
+use crate::ui::Seg;
+
+/// Renders the form and the prediction.
+pub fn try_request(props: &Props, c: &Cache) -> Html {
+    let (t, wanted, paused) = (props.ui.t, props.selection.request, props.paused);
+    let offered = CacheRequest::all(c, wanted.is_watch);
+    let position = |version| offered.iter().position(|request| request.version == version);
+    let chosen = position(wanted.version).or(position(Version::Recent)).unwrap_or(0);
+    let (request, view) = (offered[chosen], props.ui.view.clone());
+    let set = Callback::from(move |request| view.dispatch(ViewAction::Cache(CacheAction::Request(request))));
+    let options: Vec<AttrValue> =
+        offered.iter().map(|request| words::version(t, c, *request).into()).collect();
+    let (lead, rest) = words::prediction(t, c, request);
+    let is_at_risk = request.predict(c).needs_etcd()
+        && !recover(Network { cluster: &props.cluster, holds: &[] }).is_empty();
+    let (line, target) = (props.ui.server.address(&request.command(c)), request.target(c));
+    let text = line.clone();
+    html! {
+        <div class="try-request">
+            <div class="row wrap">
+                <Seg
+                    label={t.s(msg::SOURCE_REQUEST)}
+                    options={vec![AttrValue::from("List"), "Watch".into()]}
+                    chosen={usize::from(request.is_watch)}
+                    choose={set.reform(move |i| CacheRequest { is_watch: i == 1, ..request })}
+                />
+                <span lang="en">{ "resourceVersion" }</span>
+                <Seg
+                    label="resourceVersion"
+                    {options}
+                    {chosen}
+                    choose={set.reform(move |i: usize| offered[i])}
+                />
+                <span class="sp" />
+                if let Some(read) = c.reads.first().filter(|read| read.target == target && read.code > 0) {
+                    <button class="l" data-do="last-read" onclick={props.on_click(CacheAction::Read(None))}>
+                        { t.s(msg::READS_GOT) }
+                        { ": " }
+                        { read.status() }
+                    </button>
+                }
+                <button
+                    class="btn sm strong"
+                    data-do="send"
+                    onclick={move |_| command::run(&line, paused)}
+                >
+                    { t.s(msg::READS_SEND) }
+                </button>
+            </div>
+            <p class="prediction" aria-live="polite">
+                <b>{ lead }</b>
+                { " " }
+                { t.join(&[&rest, if is_at_risk { t.s(msg::TRY_FAULT) } else { "" }]) }
+            </p>
+            <code class="ink2" lang="en">{ text }</code>
+        </div>
+    }
+}
