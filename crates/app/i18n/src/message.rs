@@ -91,28 +91,28 @@ impl T {
 /// ```
 /// # use i18n::{Lang, T, msg, say};
 /// let (t, to) = (T(Lang::En), 9);
-/// assert_eq!(say!(t, msg::RANGE, from = 7, to), "7–9");
+/// assert_eq!(say!(t, msg::FOOTER_BLOCKS, from = 7, to), "blocks 7–9");
 /// ```
 ///
 /// A misspelled key does not compile:
 ///
 /// ```compile_fail,E0425
 /// # use i18n::{T, msg, say};
-/// say!(T::default(), msg::RANG, from = 7, to = 9);
+/// say!(T::default(), msg::FOOTER_BLOCK, from = 7, to = 9);
 /// ```
 ///
 /// Nor does a wrong argument name:
 ///
 /// ```compile_fail,E0609
 /// # use i18n::{T, msg, say};
-/// say!(T::default(), msg::RANGE, from = 7, until = 9);
+/// say!(T::default(), msg::FOOTER_BLOCKS, from = 7, until = 9);
 /// ```
 ///
 /// Nor does a missing argument, for which the compiler expects "an array with a size of 2":
 ///
 /// ```compile_fail,E0308
 /// # use i18n::{T, msg, say};
-/// say!(T::default(), msg::RANGE, from = 7);
+/// say!(T::default(), msg::FOOTER_BLOCKS, from = 7);
 /// ```
 #[macro_export]
 macro_rules! say {

@@ -73,8 +73,7 @@ impl Provenance {
         for path in leaves(text.as_bytes()).into_keys() {
             if by_user || self.of(&path, "") == Origin::Unknown {
                 // The API server moves a Secret's `stringData` into `data`.
-                if let Some(key) = path.strip_prefix("stringData").filter(|_| json.str_at("kind") == "Secret")
-                {
+                if let Some(key) = path.strip_prefix("stringData") {
                     self.0.entry(format!("data{key}")).or_insert(Origin::User);
                 }
                 self.0.entry(path).or_insert(Origin::User);

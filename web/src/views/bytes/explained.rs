@@ -198,10 +198,11 @@ fn row_view(props: &RowProps) -> Html {
     let is_added = !matches!(node.origin, Origin::User | Origin::Unknown | Origin::Envelope);
     let is_prefix = matches!(node.kind, NodeKind::Prefix(_) | NodeKind::Iv | NodeKind::Nonce);
     let (link, path) = (props.ui.highlight.clone(), field(node).filter(|_| !is_open));
+    let is_damaged = node.is_damage() || props.flipped;
     let click = (row.index, Gesture::activating(row));
     html! {
         <div
-            class={classes!("byte-row", props.linked.then_some("linked"), (node.is_damage() || props.flipped).then_some("damaged"))}
+            class={classes!("byte-row", props.linked.then_some("linked"), is_damaged.then_some("damaged"))}
             role="row"
             id={props.selected.then_some("selected-node")}
             aria-selected={props.selected.to_string()}

@@ -88,7 +88,9 @@ pub fn keys_view(props: &Props) -> Html {
     };
     let (cursor, paused) = (versions.cursor, props.paused);
     let compact = props.etcdctl(&format!("compaction {cursor}")).filter(|_| cursor > versions.compacted);
-    let previews = *points_at_compact && compact.is_some();
+    let can_compact = compact.is_some();
+    let previews = *points_at_compact && can_compact;
+    let run_compaction = move |_| compact.iter().for_each(|line| command::run(line, paused));
     let answer = match !previews && (is_search || table || versions.prefix.is_empty()) {
         true => view_answer::keys(t, source, &keys, is_search),
         false => view_answer::folder(t, source, &versions, previews),
@@ -102,6 +104,10 @@ pub fn keys_view(props: &Props) -> Html {
         history.as_ref().filter(|key| !selection.is_compacted(key)).and_then(|key| selection.entry(key));
     let selected = entry.map(|(row, _)| row.mod_revision);
     let (searcher, rewinder) = (ui.clone(), ui.clone());
+    let marks = diagram::Marks { key: selection.key.as_deref(), selected, previews };
+    // The first few of a whole cluster's keys say nothing.
+    let has_diagram =
+        !table && (selection.key.is_some() || !versions.prefix.is_empty() || versions.hidden_rows == [0; 2]);
     let is_list = table && selection.key.is_none();
     html! {
         <div class={classes!("keys-view", is_search.then_some("searching"), is_list.then_some("only-list"))}>
@@ -116,11 +122,11 @@ pub fn keys_view(props: &Props) -> Html {
                     oninput={move |e| select(&searcher, KeysAction::List(KeyListAction::Search(typed(&e))))}
                 />
                 if title.is_empty() || is_list {
-                    <span class="sp folder">if !is_list { { t.s(msg::VERSIONS_ALL) } }</span>
+                    <span class="sp folder">if has_diagram { { t.s(msg::VERSIONS_ALL) } }</span>
                 } else {
                     <code class="sp folder cut" lang="en" title={title.clone()}><bdi>{ title }</bdi></code>
                 }
-                if table { { cursor::handle(ui, &versions) } }
+                if !has_diagram { { cursor::handle(ui, &versions) } }
                 if selection.at.is_some() {
                     <button
                         class="tool"
@@ -140,16 +146,16 @@ pub fn keys_view(props: &Props) -> Html {
                         </button>
                     }
                 }
-                if !props.read_only && !table && !ui.in_lesson() {
+                if !props.read_only && has_diagram && !ui.in_lesson() {
                     <button
                         class="btn sm"
                         data-do="compact"
-                        aria-disabled={compact.is_none().to_string()}
+                        aria-disabled={(!can_compact).to_string()}
                         onmouseenter={point(true).reform(drop)}
                         onmouseleave={point(false).reform(drop)}
                         onfocus={point(true).reform(drop)}
                         onblur={point(false).reform(drop)}
-                        onclick={point(false).reform(move |_| compact.iter().for_each(|line| command::run(line, paused)))}
+                        onclick={point(false).reform(run_compaction)}
                     >
                         { say!(t, msg::VERSIONS_COMPACT, revision = cursor) }
                     </button>
@@ -160,15 +166,15 @@ pub fn keys_view(props: &Props) -> Html {
             <div class="ks" style={format!("--digits:{}", keys.revision.to_string().len())}>
                 { key_list(props, &keys) }
                 <div class="kcol key-detail">
-                    if !table {
-                        { diagram::diagram(ui, &versions, diagram::Marks { key: selection.key.as_deref(), selected, previews }, rows) }
+                    if has_diagram {
+                        { diagram::diagram(ui, &versions, marks, rows) }
                     } else if let Some(history) = history.clone() {
                         <History ui={ui.clone()} {history} {selected} />
                     }
                     if let Some(history) = history {
                         <VersionPanel view={props.clone()} {history} />
                     } else if selection.key.is_none() {
-                        <p class="padx ink2">{ t.s(msg::KEYS_CHOOSE) }</p>
+                        <p class="pad ink2">{ t.s(msg::KEYS_CHOOSE) }</p>
                     }
                 </div>
             </div>

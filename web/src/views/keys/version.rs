@@ -67,6 +67,8 @@ pub fn version_panel(Props { view, history: key }: &Props) -> Html {
         .find(|line| line.kind == LineKind::Added && row.version > 1)
         .map(|line| line.path.clone());
     let value = view.value.clone().filter(|value| value.revision == Some(revision) && row.version > 0);
+    let stored =
+        value.as_ref().and_then(|value| view_answer::bytes(t, None, value, None)).map(|line| line.lead);
     let name = key_text(super::tree::last_segment(&key.key));
     html! {
         <section class="phase-panel version-panel" aria-labelledby="version-title">
@@ -102,7 +104,7 @@ pub fn version_panel(Props { view, history: key }: &Props) -> Html {
                         { " " }
                         <span class="lab">
                             if row.version == 0 { { t.s(msg::LINE_BYTES_TOMBSTONE) } }
-                            { value.as_ref().and_then(|value| view_answer::bytes(t, None, value, None)).map(|line| line.lead) }
+                            { stored }
                         </span>
                     </p>
                     if let Some(value) = value { <StoredBytes {t} {value} {changed} /> }
@@ -110,7 +112,11 @@ pub fn version_panel(Props { view, history: key }: &Props) -> Html {
                 <div class="key-diff">
                     <p>
                         <b>{ t.s(if is_decrypted { msg::BYTES_PLAIN } else { msg::VERSIONS_DECODED }) }</b>
-                        if is_decrypted { <span class="lab">{ t.s(msg::VERSIONS_DECODED_KEY) }</span> }
+                        if is_decrypted {
+                            <span class="lab">{ t.s(msg::VERSIONS_DECODED_KEY) }</span>
+                        } else if row.is_object {
+                            <span class="lab">{ t.s(msg::VERSIONS_DECODED_FORM) }</span>
+                        }
                         if !others.is_empty() { { base_select(ui, &others, base) } }
                         if row.version > 0 {
                             <button

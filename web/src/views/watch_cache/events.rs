@@ -148,7 +148,9 @@ pub fn events(props: &Props, c: &Cache) -> Html {
                         <tr key={w.id}>
                             <th scope="row">{ watcher(props, w) }</th>
                             <td class="too-old" />
-                            { for w.deliveries.iter().zip(&c.events).map(|(got, event)| delivery(t, *got, event.change)) }
+                            for (got, event) in w.deliveries.iter().zip(&c.events) {
+                                { delivery(t, *got, event.change) }
+                            }
                             { spare("") }
                             <td class={zone.clone()} />
                         </tr>

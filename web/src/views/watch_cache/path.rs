@@ -35,12 +35,13 @@ pub fn path(props: &Props, c: &Cache) -> Html {
         false => part(tab, Some("absent"), label(t.s(title), t.s(msg::CACHE_LOADING))),
     };
     let trouble = error(c).map(|_| "failed").or((!flows).then_some("halted"));
+    let objects = say!(t, msg::CACHE_STORE_STATE, n = num(c.objects), revision = c.revision);
     let inside = html! {
         <>
             { part(CacheTab::Reflector, trouble, label("Reflector", words::reflector(t, c).0)) }
             { link(String::new(), !flows) }
             <span class="cache-parts" data-part={Part::Ring.name()}>
-                { held(CacheTab::Store, msg::CACHE_STORE, say!(t, msg::CACHE_STORE_STATE, n = num(c.objects), revision = c.revision)) }
+                { held(CacheTab::Store, msg::CACHE_STORE, objects) }
                 { held(CacheTab::Ring, msg::CACHE_RING, say!(t, msg::CACHE_RING_STATE, n = num(c.count))) }
             </span>
         </>

@@ -49,7 +49,9 @@ pub fn table(props: &Props, c: &Cache) -> Html {
                     </tr>
                 </thead>
                 <tbody>
-                    { for pending.iter().rev().map(|event| row(event, Some("behind"), t.s(msg::CACHE_ZONE_ETCD).into())) }
+                    for event in pending.iter().rev() {
+                        { row(event, Some("behind"), t.s(msg::CACHE_ZONE_ETCD).into()) }
+                    }
                     { for c.events.iter().enumerate().rev().map(|(index, event)| row(event, None, receivers(index))) }
                 </tbody>
             </table>

@@ -98,8 +98,8 @@ pub enum Delivery {
 }
 
 impl Cacher {
-    /// Reports what a watcher has got of each buffered event in `revisions`, oldest first. It is empty if the watcher is
-    /// neither open nor recently closed.
+    /// Reports what a watcher has got of each buffered event in `revisions`, oldest first. It is empty if the watcher
+    /// is neither open nor recently closed.
     pub fn deliveries(&self, watcher: u64, revisions: RangeInclusive<u64>) -> Vec<Delivery> {
         let (state, open, closed) =
             (self.state.borrow(), self.watchers.borrow(), self.closed_watchers.borrow());

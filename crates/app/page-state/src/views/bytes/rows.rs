@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use protocol::query::Origin;
 use protocol::query::outline::{Node, NodeKind};
 
 use crate::highlight::related;
@@ -83,11 +82,10 @@ impl Folding {
 
 /// Returns the node to explain until the user selects one: any damage, or else what the value is about.
 pub fn featured(nodes: &[Node], rows: &[Row]) -> Option<usize> {
-    let preferences: [fn(&Node) -> bool; 6] = [
+    let preferences: [fn(&Node) -> bool; 5] = [
         Node::is_damage,
         |node| matches!(node.kind, NodeKind::Ciphertext { .. }),
         Node::is_data,
-        |node| node.origin == Origin::User && node.path.starts_with("spec"),
         |node| node.path == "metadata.name",
         |_| true,
     ];
