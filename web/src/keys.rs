@@ -70,6 +70,7 @@ impl Keys {
                 true if self.session.lesson.is_some() => _ = press(".file-buttons [data-do=apply]"),
                 true => primary::press_in_editor(&self.ui, &self.session, &self.view),
                 false if exists(".transport-slot[hidden]") => _ = press(".lesson .btn.primary:enabled"),
+                false if !transport::has_steps(&self.session, &self.view) => {}
                 false => primary::press(&self.ui, &self.session, &self.view),
             }
             e.prevent_default();
@@ -131,6 +132,9 @@ impl Keys {
         let (ui, s) = (&self.ui, &*self.session);
         let frame = &self.view.frame;
         match key {
+            "ArrowRight" | "ArrowLeft" | "Home" | "PageDown" if !transport::has_steps(s, &self.view) => {
+                return false;
+            }
             // Presentation clickers send these keys.
             "PageDown" if frame.presenting => primary::press(ui, s, &self.view),
             "PageUp" if frame.presenting => return self.press("ArrowLeft", false),

@@ -55,38 +55,44 @@ pub fn transport(props: &Props) -> Html {
     let can_play = !s.path.steps.passed.is_empty()
         || transport::steps_by_message(s, v)
         || transport::write_cursor(v).is_some();
+    let has_steps = transport::has_steps(s, v);
     let toggle = t.s(if running { msg::CLOCK_PAUSE } else { msg::DO_RESUME });
     html! {
-        <section class="transport" aria-label={t.s(msg::TRANSPORT_LABEL)}>
-            <button
-                class="btn"
-                data-do="back"
-                disabled={!transport::can_go_back(s, v)}
-                onclick={props.on_click(step::back)}
-            >
-                { icon("left") }
-                <span>{ t.s(msg::TRANSPORT_BACK) }</span>
-            </button>
-            <button
-                class="btn"
-                data-do="play"
-                disabled={!can_play}
-                onclick={props.on_click(step::toggle_play)}
-            >
-                { icon(if playing { "pause" } else { "run" }) }
-                <span>{ t.s(if playing { msg::TRANSPORT_PAUSE } else { msg::TRANSPORT_PLAY }) }</span>
-            </button>
-            // Not `disabled` during a step, which would take the keyboard focus away.
-            <button
-                class="btn primary"
-                id="primary"
-                disabled={action.is_disabled() && !action.is_waiting()}
-                aria-disabled={action.is_disabled().to_string()}
-                onclick={props.on_click(primary::press)}
-            >
-                { primary::label(t, s, v) }
-                if action.is_step() { { icon("right") } }
-            </button>
+        <section
+            class={classes!("transport", (!has_steps).then_some("only-clock"))}
+            aria-label={t.s(msg::TRANSPORT_LABEL)}
+        >
+            if has_steps {
+                <button
+                    class="btn"
+                    data-do="back"
+                    disabled={!transport::can_go_back(s, v)}
+                    onclick={props.on_click(step::back)}
+                >
+                    { icon("left") }
+                    <span>{ t.s(msg::TRANSPORT_BACK) }</span>
+                </button>
+                <button
+                    class="btn"
+                    data-do="play"
+                    disabled={!can_play}
+                    onclick={props.on_click(step::toggle_play)}
+                >
+                    { icon(if playing { "pause" } else { "run" }) }
+                    <span>{ t.s(if playing { msg::TRANSPORT_PAUSE } else { msg::TRANSPORT_PLAY }) }</span>
+                </button>
+                // Not `disabled` during a step, which would take the keyboard focus away.
+                <button
+                    class="btn primary"
+                    id="primary"
+                    disabled={action.is_disabled() && !action.is_waiting()}
+                    aria-disabled={action.is_disabled().to_string()}
+                    onclick={props.on_click(primary::press)}
+                >
+                    { primary::label(t, s, v) }
+                    if action.is_step() { { icon("right") } }
+                </button>
+            }
             <div
                 class={classes!("status", tone, status.is_long().then_some("long"))}
                 data-cell="now"
@@ -115,7 +121,7 @@ pub fn transport(props: &Props) -> Html {
                 onclick={props.on_click(step::toggle_run)}
             >
                 { icon(if running { "clock-pause" } else { "clock-run" }) }
-                <span class="vh">{ toggle }</span>
+                <span class={has_steps.then_some("vh")}>{ toggle }</span>
                 <span class="mono time">{ clock(s.progress.now).0 }</span>
             </button>
             <Options ui={props.ui.clone()} session={props.session.clone()} view={props.view.clone()} />
@@ -161,7 +167,9 @@ fn options(props: &Props) -> Html {
     let toggle = open.clone();
     let by_message = transport::steps_by_message(s, v);
     let by_write = transport::write_cursor(v).is_some();
-    let stride = if by_message {
+    let stride = if !transport::has_steps(s, v) {
+        msg::CLOCK_OPTIONS
+    } else if by_message {
         msg::STRIDE_MESSAGE
     } else if by_write {
         msg::STRIDE_WRITE

@@ -60,7 +60,7 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
         .filter(|_| in_raft && !s.in_real_time())
         .map(|(label, text)| Status { label, ..plain(text) });
     // The Raft view does not show the steps of the followed request.
-    let step = if in_raft { message } else { step(t, s, v) };
+    let step = if in_raft { message } else { step(t, s, v).filter(|_| transport::has_steps(s, v)) };
     if s.is_rewound() {
         let election = cluster_changes::leadership(&s.cluster, s.progress.now)
             .filter(|_| s.election() == Some(s.progress.event));

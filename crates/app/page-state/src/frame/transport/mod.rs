@@ -8,7 +8,21 @@ use protocol::query::Steps;
 use trace::{Phase, Stage};
 
 use crate::session::Session;
+use crate::stepper::Position;
 use crate::view::View;
+
+/// Reports whether Back, Play and Next are shown: in the views that they move through, and elsewhere while something is
+/// being stepped, held or rewound.
+pub fn has_steps(session: &Session, view: &View) -> bool {
+    let has_moved = matches!(view.stepper.position(&session.path), Position::Move(1.., _));
+    let in_request = session.trace().is_some() && (!session.path.steps.finished || has_moved);
+    matches!(view.view_kind, ViewKind::Overview | ViewKind::Changes | ViewKind::Raft)
+        || !session.in_real_time() && (in_request || session.pending_command().is_some())
+        || session.held().is_some()
+        || session.is_rewound()
+        || view.stepper.playing
+        || view.raft.active_scenario().is_some()
+}
 
 /// Returns the position that the transport moves, if Changes is shown and has a write.
 pub fn write_cursor(view: &View) -> Option<Cursor> {
@@ -63,6 +77,21 @@ pub fn next_holdable(steps: &Steps) -> Option<Stage> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::fixtures::{GET, path};
+    use protocol::Mode;
+
+    #[test]
+    fn storage_has_steps_only_while_a_request_is_paused() {
+        let shown = |view_kind, mode, next| {
+            let progress = protocol::RunProgress { mode, ..Default::default() };
+            let session =
+                Session { progress, path: crate::Ptr::new(path(&GET[..4], next)), ..Session::default() };
+            has_steps(&session, &View { view_kind, ..View::new("", "") })
+        };
+        let (running, next) = (Mode::RealTime { speed: 1000 }, Some(GET[4]));
+        assert!(shown(ViewKind::Overview, running, None) && shown(ViewKind::Storage, Mode::Paused, next));
+        assert!(!shown(ViewKind::Storage, running, next) && !shown(ViewKind::Storage, Mode::Paused, None));
+    }
 
     #[test]
     fn shared_stages_cannot_be_held() {
