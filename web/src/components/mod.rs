@@ -17,6 +17,7 @@ pub mod hex;
 pub mod inspector;
 pub mod lesson;
 pub mod menu;
+pub mod motion;
 pub mod notice;
 pub mod placement;
 pub mod popover;

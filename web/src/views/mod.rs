@@ -67,7 +67,7 @@ pub fn main(
             let context = StartContext { session: session.clone(), view: view.clone() };
             html! {
                 <ContextProvider<StartContext> {context}>
-                    <Overview {scene} holds={session.now.holds.clone()} {size} />
+                    <Overview {scene} holds={session.now.holds.clone()} is_stopped={paused} {size} />
                 </ContextProvider<StartContext>>
             }
         }

@@ -75,6 +75,7 @@ pub fn request<'a>(cluster: impl Into<Context<'a>>, t: &TraceRecord) -> Explanat
         report.state = phases::state(&walk, report.phase, undecided);
     }
     explanation.messages = messages::of(&walk, &explanation);
+    explanation.samples = summary::samples::of(&walk, &explanation);
     explanation.members = messages::members(&walk, &explanation);
     explanation
 }

@@ -7,14 +7,17 @@ use yew::prelude::*;
 
 use super::Scene;
 use super::geometry::{self, HEIGHT, Layout, Point, Rect, WIDTH, arrow_data};
+use crate::components::motion::travel;
 use crate::state::stepper::Position;
 use crate::state::views::overview::diagram::{Diagram, MemberRow, PhaseBox, Wire};
+use crate::state::views::overview::motion::Hop;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub scene: Scene,
     pub diagram: Diagram,
     pub scale: f64,
+    pub tokens: Html,
 }
 
 /// Renders an arrow along `points`.
@@ -45,6 +48,7 @@ pub fn diagram_view(props: &Props) -> Html {
         .filter(|p| !p.alive || p.paused)
         .map(|p| if p.alive { msg::PROCESS_PAUSED } else { msg::PROCESS_STOPPED });
     let mut wires = diagram.wires.clone();
+    wires.extend(diagram.lost.iter().map(|wire| (*wire, false)));
     wires.sort_by_key(|(_, travelled)| *travelled);
     let wire = |(wire, travelled): &(Wire, bool)| {
         let kind = match wire {
@@ -133,6 +137,18 @@ pub fn diagram_view(props: &Props) -> Html {
             for (index, phase) in diagram.boxes.iter().enumerate() {
                 { phase_button(scene, phase, index, Some(layout.phase(phase.report.phase))) }
             }
+            for wire in &diagram.lost {
+                <b
+                    class="token error"
+                    role="img"
+                    aria-label={t.s(msg::OVERVIEW_LOST)}
+                    title={t.s(msg::OVERVIEW_LOST)}
+                    style={travel(&layout.hop(Hop::Lost(*wire)))}
+                >
+                    { "✕" }
+                </b>
+            }
+            { props.tokens.clone() }
         </div>
     }
 }

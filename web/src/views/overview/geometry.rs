@@ -4,6 +4,7 @@ use protocol::query::Pipeline;
 use trace::Phase;
 
 use crate::state::views::overview::diagram::Wire;
+use crate::state::views::overview::motion::Hop;
 
 pub const WIDTH: f64 = 950.0;
 pub const HEIGHT: f64 = 240.0;
@@ -97,6 +98,48 @@ impl Layout {
     fn port(self, row: usize, lane: f64) -> Point {
         let member = self.member(row);
         (member.0, member.left().1 + lane * (member.3 / 3.6).round())
+    }
+
+    /// Returns where the token of a phase rests: below its box, or on the arrow by which it has left.
+    pub fn rest(self, phase: Phase, after: Option<Wire>) -> Point {
+        let (x, y) = self.phase(phase).bottom();
+        match after {
+            Some(Wire::Leave) if self.pipeline == Pipeline::Write => (170.0, ROWS[1] + 22.0),
+            Some(Wire::Leave) => (80.0, y + 12.0),
+            Some(Wire::ToWatchers) => (164.0, WATCHERS.right().1),
+            Some(_) => (WATCH_CACHE.top().0, WATCH_CACHE.1 - 10.0),
+            None if phase == Phase::Request => (x + 30.0, y + 11.0),
+            None => (x.min(WIDTH - 76.0), y + 9.0),
+        }
+    }
+
+    /// Returns the corners of a token's way.
+    pub fn hop(self, hop: Hop) -> Vec<Point> {
+        let (rest, middle) = (|phase| self.rest(phase, None), |row| self.member(row).left().1);
+        let wire = match hop {
+            Hop::Along(wire) => wire,
+            Hop::Lost(wire) => {
+                let points = self.wire(wire);
+                let (from, to) = (points[0], points[points.len() - 1]);
+                return vec![(points[1].0, from.1), (points[1].0, to.1 + 14.0f64.copysign(from.1 - to.1))];
+            }
+            Hop::Reply(_, from, to) => return vec![(BROADCAST, middle(from)), (BROADCAST, middle(to))],
+            Hop::Apply(row) => return vec![(WAL + 28.0, middle(row)), (WAL + 116.0, middle(row))],
+        };
+        let mut points = self.wire(wire);
+        match wire {
+            Wire::Enter => points = vec![(80.0, rest(Phase::Request).1), rest(Phase::Request)],
+            Wire::Next(from, to) => points = vec![rest(from), rest(to)],
+            Wire::ToEtcd(from, _) => points[0] = rest(from),
+            Wire::Leave => points[1] = self.rest(Phase::Respond, Some(wire)),
+            Wire::ToCache => points.push(self.rest(Phase::Notify, Some(wire))),
+            Wire::ToWatchers => points[1] = self.rest(Phase::Notify, Some(wire)),
+            Wire::FromEtcd(_, to) if to != Phase::Respond || self.pipeline.is_direct() => {
+                points.push(rest(to))
+            }
+            _ => {}
+        }
+        points
     }
 
     /// Returns the corners of an arrow.

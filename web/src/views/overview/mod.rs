@@ -11,6 +11,7 @@ mod panel;
 mod stages;
 pub mod start;
 mod summary;
+mod token;
 
 use i18n::explain::provider;
 use i18n::{msg, say};
@@ -22,11 +23,14 @@ use self::diagram::{DiagramView, phase_button};
 use self::outcome::OutcomeLine;
 use self::panel::Panel;
 use self::start::Start;
+use self::token::TokenLayer;
 use crate::actions::hold;
+use crate::components::motion::use_motion;
 use crate::components::size::Size;
 use crate::state::Ptr;
 use crate::state::stepper::{Cursor, Position, Screen, Stepper, StepperAction};
 use crate::state::views::overview::diagram::Diagram;
+use crate::state::views::overview::{motion, token::is_shown};
 use crate::ui::{Seg, Ui};
 
 /// Below this width the phases are a vertical list, in px.
@@ -71,6 +75,8 @@ impl Scene {
 pub struct Props {
     pub scene: Scene,
     pub holds: Vec<Held>,
+    /// Whether the cluster is paused or taking a step.
+    pub is_stopped: bool,
     pub size: Size,
 }
 
@@ -105,6 +111,26 @@ pub fn overview(props: &Props) -> Html {
 
     let kms = scene.cluster.encryption.iter().any(|(_, prefix)| matches!(provider(prefix), Some(("kms", _))));
     let diagram = Diagram::of(&scene.path, &scene.cluster, cursor, kms);
+    let has_token = is_shown(&scene.path, &scene.stepper, props.is_stopped);
+    let at = (scene.path.request.trace, cursor.step, has_token);
+    let moving = use_motion(at, (at, diagram.clone()), |((trace, step, had_token), before), _| {
+        let is_first = cursor.screen == Screen::Phase(trace::Phase::Request);
+        match () {
+            () if !has_token || position.is_some() || vertical || compact && *show_panel => Vec::new(),
+            () if *trace == at.0 && *step < cursor.step => motion::frames(before, &diagram),
+            () if is_first && (*trace != at.0 || !had_token) => {
+                motion::frames(&Diagram::of(&scene.path, &scene.cluster, Cursor::default(), kms), &diagram)
+            }
+            () => Vec::new(),
+        }
+    });
+    let layer = |hops| html! { <TokenLayer path={scene.path.clone()} diagram={diagram.clone()} {hops} /> };
+    let tokens = match &moving {
+        Some(moving) => moving.stage(layer(moving.frame().hops.clone())),
+        None if has_token => layer(Vec::new()),
+        None => Html::default(),
+    };
+    let diagram = moving.map_or(diagram, |moving| moving.frame().diagram.clone());
     let height = if vertical || compact { size.height } else { size.height - top_height };
     let panel = if cursor.screen == Screen::Start && cursor.missing.is_none() {
         html! { <Start ui={scene.ui.clone()} /> }
@@ -130,7 +156,7 @@ pub fn overview(props: &Props) -> Html {
                         for (index, phase) in diagram.boxes.iter().enumerate() {
                             <li>
                                 { phase_button(scene, phase, index, None) }
-                                if phase.current { { panel.clone() } }
+                                if phase.current { { tokens.clone() }{ panel.clone() } }
                             </li>
                         }
                         if cursor.screen == Screen::Disk { <li>{ panel.clone() }</li> }
@@ -139,7 +165,7 @@ pub fn overview(props: &Props) -> Html {
             } else {
                 if !compact || !*show_panel {
                     <OutcomeLine scene={scene.clone()} />
-                    <DiagramView scene={scene.clone()} {diagram} {scale} />
+                    <DiagramView scene={scene.clone()} {diagram} {scale} {tokens} />
                 }
                 { for holds }
                 if !compact || *show_panel {

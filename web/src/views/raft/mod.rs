@@ -35,6 +35,7 @@ use self::scenario_controls::{ScenarioMenu, scenario_bar};
 use self::sequence::SequenceDiagram;
 use crate::actions;
 use crate::components::answer_line::answer_line;
+use crate::components::motion::{Moving, use_motion};
 use crate::components::size::{Size, use_size};
 use crate::query::use_query;
 use crate::state::Ptr;
@@ -80,6 +81,15 @@ pub struct Props {
     pub event: u64,
     pub is_rewound: bool,
     pub size: Size,
+    /// While messages travel to their receivers, the rest is as it was before their arrival.
+    pub arriving: Option<Moving<Arrival>>,
+}
+
+/// The messages that a step delivers, and the view before it.
+#[derive(Clone, PartialEq)]
+pub struct Arrival {
+    messages: Vec<Message>,
+    before: Props,
 }
 
 impl Props {
@@ -140,7 +150,18 @@ pub fn raft(RaftProps { ui, session, view, size }: &RaftProps) -> Html {
         event: session.progress.event,
         is_rewound: session.is_rewound(),
         size: *size,
+        arriving: None,
     };
+    let (now, is_drawn) = (props.messages.now, props.tab == RaftTab::Topology && !props.table);
+    let moving = use_motion((now, props.event, props.paused, is_drawn), props.clone(), |before, _| {
+        let mut messages = before.replication.arrivals(before.messages.now, now);
+        let is_member = |name: &String| before.cluster.members.iter().any(|m| m.name == *name);
+        messages.retain(|message| is_member(&message.from) && is_member(&message.to));
+        let is_step = is_drawn && before.paused && props.paused && !messages.is_empty();
+        Vec::from_iter(is_step.then(|| Arrival { messages, before: before.clone() }))
+    });
+    let props = moving
+        .map_or(props, |moving| Props { arriving: Some(moving.clone()), ..moving.frame().before.clone() });
     html! { <RaftView ..props /> }
 }
 

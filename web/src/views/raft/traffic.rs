@@ -8,6 +8,7 @@ use super::layout::{Point, Space, along, text_width};
 use super::message_text::just_sent;
 use super::topology::at;
 use super::{Props, term_color};
+use crate::components::motion::travel;
 
 /// While time runs, a delivered message stays on its link for this long, in virtual ns: just over a heartbeat interval.
 const RECENT: u64 = 120_000_000;
@@ -29,7 +30,7 @@ pub fn traffic(props: &Props, members: &[(&Member, Point)], mut space: Space) ->
     let find = |name: &str| members.iter().find(|(m, _)| m.name == name);
     let sent = just_sent(&props.replication.messages, now);
     let current: Vec<&Message> = props.message.as_ref().map_or(sent, |selected| vec![selected]);
-    let mut links = Vec::new();
+    let (mut links, mut starts) = (Vec::new(), Vec::new());
     let packet = |message: &Message| {
         let (&(sender, from), &(receiver, to)) = find(&message.from).zip(find(&message.to))?;
         // A response follows within microseconds, so while time runs it would hide every request.
@@ -59,6 +60,11 @@ pub fn traffic(props: &Props, members: &[(&Member, Point)], mut space: Space) ->
         });
         links.push((from, to));
         let (dx, dy) = (to.0 - from.0, to.1 - from.1);
+        if props.arriving.as_ref().is_some_and(|moving| moving.frame().messages.contains(message)) {
+            let start = label.map_or(from, |(place, _)| place.centre);
+            starts.push((message.id, start));
+            return None;
+        }
         let is_current = paused && current.iter().any(|m| m.id == message.id);
         Some(html! {
             <div
@@ -66,9 +72,6 @@ pub fn traffic(props: &Props, members: &[(&Member, Point)], mut space: Space) ->
                 class={classes!("packet", state, is_current.then_some("current"))}
                 style={term_color(message.term)}
             >
-                if !paused && state.is_empty() {
-                    <i class="dot" style={format!("{}--dx:{dx}px;--dy:{dy}px", at(from))} />
-                }
                 if let Some((place, text)) = label {
                     <b class={text.is_none().then_some("heading-only")} style={at(place.centre)} lang="en">
                         { text }
@@ -83,8 +86,23 @@ pub fn traffic(props: &Props, members: &[(&Member, Point)], mut space: Space) ->
         messages.retain(|message| current.iter().all(|m| m.id != message.id));
         messages.splice(..0, current.iter().copied());
     } else {
-        // A fixed order keeps the labels still and the animations running.
+        // A fixed order keeps the labels still.
         messages.sort_by_key(|message| (&message.from, &message.to));
     }
-    messages.into_iter().filter_map(packet).collect()
+    let labels: Html = messages.into_iter().filter_map(packet).collect();
+    // A message continues from where its label was.
+    let token = |message: &Message| {
+        let (&(_, from), &(_, to)) = find(&message.from).zip(find(&message.to))?;
+        let start = starts.iter().find(|(id, _)| *id == message.id).map_or(from, |(_, start)| *start);
+        Some(html! {
+            <b class="token" lang="en" style={term_color(message.term) + &travel(&[start, to])}>
+                { label(message) }
+            </b>
+        })
+    };
+    let tokens = props
+        .arriving
+        .as_ref()
+        .map(|moving| moving.stage(moving.frame().messages.iter().filter_map(token).collect()));
+    html! { <>{ labels }{ tokens }</> }
 }

@@ -16,11 +16,12 @@ use yew::prelude::*;
 
 use crate::actions::{self, command};
 use crate::components::answer_line::answer_line;
+use crate::components::motion::use_motion;
 use crate::components::size::Size;
 use crate::query::{QueryState, use_query};
 use crate::state::Ptr;
 use crate::state::view::ViewAction;
-use crate::state::views::watch_cache::{CacheAction, CachePanel, CacheSelection};
+use crate::state::views::watch_cache::{CacheAction, CachePanel, CacheSelection, motion};
 use crate::ui::{TableToggle, Ui};
 
 #[derive(Properties, PartialEq)]
@@ -75,12 +76,20 @@ pub fn cache_view(props: &Props) -> Html {
     let events = if table { TABLE_ROWS } else { events::capacity(props.size) };
     let window = Window { events, end: selection.end, first_watcher: selection.first_watcher };
     let cache = use_query(Some(CacheQuery { name: selection.resource.clone(), window }));
+    let found = cache.found();
+    let newest = found.as_ref().map(|c| (c.name.clone(), c.start + u64::from(c.count)));
+    let moving = use_motion(newest, found.clone(), |before, was_moving| {
+        let both = before.as_ref().zip(found.as_ref()).filter(|_| !was_moving && !table);
+        both.map(|(before, after)| motion::frames(before, after)).unwrap_or_default()
+    });
     let c = match &cache {
         QueryState::Found(c) if c.name == selection.resource => c,
         QueryState::Loading | QueryState::Found(_) => return Html::default(),
         QueryState::Unavailable => return server_down(props),
         QueryState::NotFound(_) => return uncached(props),
     };
+    let drawn = moving.as_ref().map_or(&**c, |moving| &moving.frame().1);
+    let token = moving.as_ref().map(|moving| moving.stage(path::token(props, c, moving.frame().0)));
     let paused = props.paused;
     let view = props.ui.view.clone();
     let pick = Callback::from(move |e: Event| {
@@ -119,13 +128,14 @@ pub fn cache_view(props: &Props) -> Html {
                 if props.size.width >= MIN_DIAGRAM_WIDTH { <TableToggle ui={props.ui.clone()} {table} /> }
             </div>
             { answer_line(&props.ui, &props.cluster, answer) }
-            { path::path(props, c) }
+            <div class="cache-tokens">{ token }</div>
+            { path::path(props, drawn) }
             <div class="cache-events scroll" tabindex="0" role="group" aria-label={t.s(msg::CACHE_DRAWING)}>
                 if let Some(error) = path::error(c) { <p class="err"><code lang="en">{ error }</code></p> }
                 if c.ready && table {
                     { table::table(props, c) }
                 } else if c.ready {
-                    { events::events(props, c) }
+                    { events::events(props, drawn) }
                 }
             </div>
             { panel::panel(props, c) }

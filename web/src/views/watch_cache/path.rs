@@ -6,7 +6,9 @@ use protocol::query::cache::{Cache, Reflector};
 use yew::prelude::*;
 
 use super::Props;
+use crate::components::motion::travel;
 use crate::state::views::watch_cache::CachePanel;
+use crate::state::views::watch_cache::motion::Hop;
 
 fn label(title: &str, state: &str) -> Html {
     html! { <><b>{ title }</b><span class="lab">{ state }</span></> }
@@ -57,6 +59,18 @@ pub fn without_cache(props: &Props) -> Html {
     let inside =
         html! { <span class="path-box absent">{ label(t.s(msg::VIEW_CACHE), t.s(msg::CACHE_OFF)) }</span> };
     frame(props, link(String::new(), false), inside, link(String::new(), false))
+}
+
+/// Renders the cache's newest event on its way along the boxes.
+pub fn token(props: &Props, c: &Cache, hop: Hop) -> Html {
+    // The middle of etcd, of the ring buffer and of the watchers, as fractions of the width.
+    let way = match hop {
+        Hop::ToBuffer => [0.07, 0.68],
+        Hop::ToWatchers => [0.68, 0.93],
+    };
+    let style = travel(&way.map(|x| (x * f64::from(props.size.width), 22.0)));
+    let text = c.events.last().map(|event| format!("{} {}", event.change.name(), event.revision));
+    html! { <code class="token" lang="en" {style}>{ text }</code> }
 }
 
 fn frame(props: &Props, from_etcd: Html, inside: Html, to_watchers: Html) -> Html {

@@ -6,6 +6,7 @@ mod raft;
 mod read;
 mod request;
 mod respond;
+pub(crate) mod samples;
 mod store;
 mod value;
 

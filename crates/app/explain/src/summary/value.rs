@@ -21,7 +21,7 @@ const MAX_FIELDS: usize = 200;
 const HEAD: usize = 16;
 const MAX_TEXT_CHARS: usize = 40;
 
-fn head(bytes: &[u8]) -> Vec<u8> {
+pub(super) fn head(bytes: &[u8]) -> Vec<u8> {
     bytes[..bytes.len().min(HEAD)].to_vec()
 }
 
@@ -112,7 +112,7 @@ fn last_part(path: &str) -> &str {
 }
 
 /// Returns the bytes of the leaf fields that a learner may point at, starting with the first that is `featured`.
-fn leaf_spans(encoded: &[u8], object: &Json, featured: impl Fn(&str) -> bool) -> Vec<FieldSpan> {
+pub(super) fn leaf_spans(encoded: &[u8], object: &Json, featured: impl Fn(&str) -> bool) -> Vec<FieldSpan> {
     let json = object.to_vec();
     let (known, all) = (leaves(&json), spans::spans(encoded).unwrap_or_default());
     let is_leaf = |(i, span): &(usize, &FieldSpan)| {

@@ -21,7 +21,9 @@ pub use server::{
     NotifySummary, Receiver, Representation, RequestSummary, RespondSummary, ResponseBody, RouteSummary,
     Verdict, WriteKind,
 };
-pub use value::{CipherField, CipherPart, CipherSummary, CodecSummary, EncodedField, PartKind, Share};
+pub use value::{
+    CipherField, CipherPart, CipherSummary, CodecSummary, EncodedField, PartKind, Sample, SampleValue, Share,
+};
 
 use serde::{Deserialize, Serialize};
 use trace::{Phase, RowLocation};
@@ -45,6 +47,8 @@ pub struct Explanation {
     pub members: Vec<MemberReport>,
     /// The messages of the attempt that the phases describe, in the order of their steps.
     pub messages: Vec<Message>,
+    /// The fields of the object as each phase leaves it, if it is small. The one to show by default is first.
+    pub samples: Vec<(Phase, Vec<Sample>)>,
 }
 
 impl Explanation {

@@ -129,3 +129,23 @@ pub struct CipherField {
     /// The stored bytes at the corresponding position.
     pub stored: Vec<u8>,
 }
+
+/// One field of an object on its way, for the token in Overview.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Sample {
+    /// As in [`crate::query::Field::path`].
+    pub path: String,
+    /// The start of its value.
+    pub value: SampleValue,
+}
+
+/// The form that a field has at one point.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum SampleValue {
+    /// A member of a JSON object, with its name. An object in memory is shown as JSON.
+    Json(String),
+    /// Protobuf or CBOR.
+    Encoded(Vec<u8>),
+    /// The ciphertext at its position.
+    Encrypted(Vec<u8>),
+}

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use trace::Client;
 
-use super::net::Message;
+use super::net::{Delivery, Message};
 use super::{Entry, ResponseStatus};
 use crate::TraceId;
 
@@ -18,6 +18,14 @@ pub struct Replication {
     pub overwritten: Vec<UserWrite>,
     /// The newest message in each direction of each link, including heartbeats, oldest first.
     pub messages: Vec<Message>,
+}
+
+impl Replication {
+    /// Returns the messages that are in flight at `now` and arrive by `later`, both in virtual nanoseconds.
+    pub fn arrivals(&self, now: u64, later: u64) -> Vec<Message> {
+        let arrives = |m: &&Message| matches!(m.delivery, Delivery::Arrives(at) if now < at && at <= later);
+        self.messages.iter().filter(arrives).cloned().collect()
+    }
 }
 
 /// One member's copy of the log.

@@ -3,7 +3,9 @@
 use bytes::Bytes;
 use cluster::{Slot, World};
 use protocol::query::net::{Delivery, HoldRule, Message, Messages, Timer};
-use sim::{DeliveryStatus, Time};
+use sim::{DeliveryStatus, Time, TraceRecord};
+use std::collections::BTreeSet;
+use trace::Stage;
 use wire::Message as _;
 
 fn message(
@@ -73,6 +75,27 @@ pub(super) fn newest_per_link(world: &World) -> Vec<Message> {
     let superseded = |i: usize| log[i + 1..].iter().any(|m| m.from == log[i].from && m.to == log[i].to);
     let newest = (0..log.len()).filter(|i| !superseded(*i)).map(|i| &log[i]);
     newest.map(|m| message(m.id, &m.from, &m.to, m.kind, m.sent, m.status, &m.body)).collect()
+}
+
+/// Returns the links on which a message with a request's last proposal was lost.
+pub(super) fn lost(world: &World, t: &TraceRecord) -> Vec<(String, String)> {
+    let Some(data) = t.spans_of(Stage::Propose).next_back().and_then(|span| span.output()) else {
+        return Vec::new();
+    };
+    // A leader repeats the entry to a silent follower. Only the first attempts belong to the request's steps.
+    let end = t.spans_of(Stage::Quorum).next_back().and_then(|span| span.end).unwrap_or(world.sim().now());
+    let candidates = world.sim().net().message_log(usize::MAX, |m| {
+        matches!(m.status, DeliveryStatus::Lost | DeliveryStatus::Dropped)
+            && (t.start..=end).contains(&m.sent)
+            && m.body.len() > data.len()
+    });
+    let has_entry = |m: &&sim::MessageRecord| {
+        wire::raftpb::Message::decode(m.body.clone())
+            .is_ok_and(|m| m.entries.iter().any(|entry| entry.data.as_ref() == Some(data)))
+    };
+    let links: BTreeSet<_> =
+        candidates.iter().filter(has_entry).map(|m| (m.from.to_string(), m.to.to_string())).collect();
+    links.into_iter().collect()
 }
 
 fn timers(world: &World) -> Vec<Timer> {

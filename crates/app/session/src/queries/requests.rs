@@ -90,6 +90,7 @@ impl RequestQueries<'_> {
             spans,
             explanation: self.explanation(&t, &steps),
             steps,
+            lost: super::raft_messages::lost(self.world, &t),
             watch_events: self.watch_events(&t),
             written,
             read_back: read_back(&t),

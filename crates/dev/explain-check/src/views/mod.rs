@@ -1,4 +1,4 @@
-//! Checks Keys, Bytes, Raft, Watch cache, Encryption and Storage at one moment.
+//! Checks Overview's motion, Keys, Bytes, Raft, Watch cache, Encryption and Storage at one moment.
 //!
 //! The views read the key index, the membership and the traces. The evidence is the rows, the Raft nodes'
 //! configurations and the [`History`].
@@ -7,6 +7,7 @@ mod bytes;
 mod cache;
 mod encryption;
 mod keys;
+mod motion;
 mod raft;
 mod storage;
 mod versions;
@@ -125,6 +126,7 @@ fn answer(source: Option<&DataSource>, line: impl Fn(T) -> Option<AnswerLine>) -
 
 pub fn check(evidence: &Evidence, screens: &Screens) -> Vec<(ViewKind, String)> {
     let verdicts = [
+        (ViewKind::Overview, motion::check(evidence, screens)),
         (ViewKind::Keys, keys::check(evidence, screens)),
         (ViewKind::Keys, versions::check(evidence, screens)),
         (ViewKind::Bytes, bytes::check(evidence, screens)),

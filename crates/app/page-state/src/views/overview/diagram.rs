@@ -23,6 +23,10 @@ pub struct Diagram {
     pub is_elsewhere: bool,
     /// Every arrow, and whether the request has travelled it.
     pub wires: Vec<(Wire, bool)>,
+    /// The responses between members so far, with the rows of their senders and receivers. They have no arrows.
+    pub replies: Vec<(MessageKind, usize, usize)>,
+    /// The arrows between members on which the entry was lost, and has not arrived since.
+    pub lost: Vec<Wire>,
 }
 
 /// The box of a phase.
@@ -115,6 +119,8 @@ impl Diagram {
         Diagram {
             pipeline,
             boxes: pipeline.phases().iter().map(phase_box).collect(),
+            replies: b.replies(&rows),
+            lost: b.lost(&rows),
             rows,
             is_elsewhere: other.is_some(),
             wires,
@@ -267,6 +273,26 @@ impl Builder<'_> {
         }
         wires.extend(self.raft_wires(rows));
         wires
+    }
+
+    fn replies(&self, rows: &[MemberRow]) -> Vec<(MessageKind, usize, usize)> {
+        use MessageKind::*;
+        let all = self.e.messages.iter().filter(|m| {
+            m.step < self.count && matches!(m.kind, AppendAck | HeartbeatAck | ReadIndexResponse)
+        });
+        all.filter_map(|m| Some((m.kind, row_of(rows, &m.from)?, row_of(rows, &m.to)?))).collect()
+    }
+
+    fn lost(&self, rows: &[MemberRow]) -> Vec<Wire> {
+        let row = |name: &String| rows.iter().position(|row| row.name == *name);
+        let wire = |(from, to): &(String, String)| match (row(from)?, row(to)?) {
+            (_, to) if rows[to].appended => None,
+            (from, to) if rows[from].appended => Some(Wire::Broadcast(from, to)),
+            (from, to) => {
+                Some(Wire::Forward(from, to)).filter(|wire| self.raft_wires(rows).contains(&(*wire, true)))
+            }
+        };
+        self.path.lost.iter().filter_map(wire).collect()
     }
 
     /// Returns the arrows between members. Those of an earlier leader are left out, because its label has moved.

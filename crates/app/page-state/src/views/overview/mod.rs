@@ -2,6 +2,8 @@
 
 pub mod diagram;
 pub mod example;
+pub mod motion;
+pub mod token;
 
 /// The state that only Overview has. The position in the request is the [`crate::stepper::Stepper`]'s, which the
 /// transport moves in every view.

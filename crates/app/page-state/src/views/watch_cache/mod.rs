@@ -1,5 +1,7 @@
 //! The state of the Watch cache view.
 
+pub mod motion;
+
 use protocol::TraceId;
 use protocol::lesson::CacheTab;
 use protocol::query::cache_request::CacheRequest;

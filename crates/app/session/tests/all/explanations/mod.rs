@@ -4,6 +4,7 @@
 
 mod etcdctl;
 mod faults;
+mod motion;
 mod presses;
 mod reads;
 mod writes;

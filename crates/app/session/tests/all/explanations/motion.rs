@@ -1,0 +1,56 @@
+//! The tokens of each phase, frame by frame.
+
+use super::*;
+use page_state::stepper::{Cursor, Screen};
+use page_state::views::overview::diagram::Diagram;
+use page_state::views::overview::motion::frames;
+use page_state::views::overview::token::Tokens;
+use protocol::query::{ClusterQuery, Stride};
+
+/// Runs a command, and prints a line for each frame and for where the token then rests, with the WALs that are ticked.
+fn play(scene: &mut Scene, command: &str) -> String {
+    let id = scene.run(command);
+    let (path, cluster) = (scene.page.path(Some(id.0)), scene.page.query(ClusterQuery {}));
+    let tokens = Tokens { explanation: &path.explanation, field: None };
+    let wals = |diagram: &Diagram| {
+        diagram.rows.iter().map(|row| if row.appended { '✓' } else { '·' }).collect::<String>()
+    };
+    let (mut out, mut next) = (format!("$ {command}\n"), 0);
+    let mut before = Diagram::of(&path, &cluster, Cursor::default(), false);
+    while let Some(step) =
+        path.steps.landing(next, Stride::Phase).filter(|step| path.steps.passed[*step].stage != Stage::DbPage)
+    {
+        let phase = path.steps.passed[step].phase;
+        let after = Diagram::of(
+            &path,
+            &cluster,
+            Cursor { step: Some(step), screen: Screen::Phase(phase), ..Cursor::default() },
+            false,
+        );
+        for frame in frames(&before, &after) {
+            writeln!(out, "{}   {:?}: {}", wals(&frame.diagram), frame.hops, tokens.on(frame.hops[0]).text)
+                .unwrap();
+        }
+        let token = tokens.resting(&after, phase);
+        writeln!(out, "{} {phase:?}: {} ({:?})", wals(&after), token.text, token.kind).unwrap();
+        (before, next) = (after, step + 1);
+    }
+    out
+}
+
+#[test]
+fn motion_of_an_encrypted_write_and_its_read() {
+    let scene = &mut Scene::new(Config { encryption: encryption(AESCBC), ..bare() });
+    scene.page.type_line(2, "kubectl get secrets -w");
+    scene.page.pass(1);
+    let create = r#"echo '{apiVersion: v1, kind: Secret, metadata: {name: a}, stringData: {pin: abc}}' | kubectl apply -f -"#;
+    assert_explains!([create, "kubectl get secret a"].map(|command| play(scene, command)).join("\n"));
+}
+
+#[test]
+fn motion_of_a_lost_message_and_of_refusals() {
+    let scene = &mut Scene::led_by("m2");
+    scene.fault(Fault::Cut { from: "m2".into(), to: "m3".into(), both: false });
+    let commands = ["etcdctl put /a b", "kubectl create configmap A_", "kubectl get configmap missing"];
+    assert_explains!(commands.map(|command| play(scene, command)).join("\n"));
+}

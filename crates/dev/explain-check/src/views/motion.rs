@@ -1,0 +1,87 @@
+//! Every token is a message or a stage of the trace, and its receiver changes only after it has arrived.
+
+use super::{Evidence, Screens};
+use crate::Verdict;
+use page_state::stepper::{Cursor, Screen};
+use page_state::views::overview::diagram::{Diagram, Wire};
+use page_state::views::overview::motion::{Frame, Hop, frames};
+use protocol::explanation::{MessageKind, SampleValue};
+use protocol::query::Path;
+use sim::{TraceId, TraceRecord};
+use trace::{Attribute, Phase, Stage, find};
+
+pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
+    let Some((path, _)) = screens.requests.first() else { return Ok(()) };
+    let Some(t) = evidence.world.sim().trace().get(TraceId(path.request.trace)) else { return Ok(()) };
+    let at = |step| {
+        Diagram::of(path, &screens.cluster, Cursor { step, screen: Screen::Disk, ..Cursor::default() }, false)
+    };
+    for frame in frames(&at(None), &at(path.steps.passed.len().checked_sub(1))) {
+        for hop in &frame.hops {
+            ensure!(is_recorded(&t, path, &frame, *hop), "{hop:?} is not in the trace of {}", t.request);
+            let is_early = match *hop {
+                Hop::Along(Wire::Broadcast(_, to)) => frame.diagram.rows[to].appended,
+                Hop::Apply(row) => frame.diagram.rows[row].revision.is_some(),
+                _ => false,
+            };
+            ensure!(!is_early, "the effect of {hop:?} precedes it");
+        }
+    }
+    let payloads = || t.spans.iter().flat_map(|span| span.input().into_iter().chain(span.output()));
+    for sample in path.explanation.samples.iter().filter_map(|(_, samples)| samples.first()) {
+        let bytes = match &sample.value {
+            SampleValue::Json(text) => text.trim_end_matches('…').as_bytes(),
+            SampleValue::Encoded(bytes) | SampleValue::Encrypted(bytes) => bytes,
+        };
+        let occurs = bytes.is_empty()
+            || payloads().any(|payload| payload.windows(bytes.len()).any(|part| part == bytes));
+        ensure!(occurs, "{sample:?} is in no payload of {}", t.request);
+    }
+    Ok(())
+}
+
+fn is_recorded(t: &TraceRecord, path: &Path, frame: &Frame, hop: Hop) -> bool {
+    use Stage::*;
+    let name = |row: usize| &frame.diagram.rows[row].name;
+    let ran = |stages: &[Stage], row: Option<usize>| {
+        stages
+            .iter()
+            .flat_map(|stage| t.spans_of(*stage))
+            .any(|span| row.is_none_or(|row| *span.process == **name(row)))
+    };
+    let quorums = || {
+        t.spans.iter().filter_map(
+            |span| find!(span.attributes, Attribute::Acknowledged { members, voters } => (members, voters)),
+        )
+    };
+    let acknowledged = |row| quorums().any(|(members, _)| members.contains(name(row)));
+    let position = |phase: Phase| path.steps.pipeline.position(phase);
+    match hop {
+        Hop::Apply(row) => ran(&[Mvcc, Range], Some(row)),
+        Hop::Reply(MessageKind::ReadIndexResponse, _, to) => ran(&[ReadIndex], Some(to)),
+        Hop::Reply(_, from, _) => acknowledged(from),
+        Hop::Lost(Wire::Broadcast(from, _)) => ran(&[Append], Some(from)),
+        Hop::Along(wire) | Hop::Lost(wire) => match wire {
+            Wire::Enter => ran(&[Kubectl, Http], None),
+            // A request passes through the phases that it skips.
+            Wire::Next(_, to) => path.steps.passed.iter().any(|step| position(step.phase) >= position(to)),
+            Wire::ToEtcd(_, row) => ran(&[ClientTxn, Propose, ReadIndex, Range, TxnResponse, EtcdWatch], row),
+            Wire::FromEtcd(row, _) => ran(&[Range, TxnResponse, EtcdWatch], row),
+            Wire::Return(_) | Wire::Leave => ran(&[Response], None) || path.request.outcome.is_some(),
+            Wire::Forward(from, _) => ran(&[Propose, ReadIndex], Some(from)),
+            Wire::Broadcast(_, to) if path.steps.pipeline.is_write() => {
+                ran(&[Append], Some(to)) || acknowledged(to)
+            }
+            Wire::Broadcast(_, to) => quorums().any(|(_, voters)| voters.contains(name(to))),
+            Wire::Event(row) => ran(&[EtcdWatch], row),
+            Wire::ToCache => ran(&[WatchCache], None),
+            Wire::ToWatchers => {
+                ran(if path.steps.pipeline.is_direct() { &[EtcdWatch] } else { &[Watcher] }, None)
+            }
+            Wire::Kms(_) => t
+                .spans
+                .iter()
+                .any(|span| find!(span.attributes, Attribute::Envelope(keys) => keys.plugin_calls) > Some(0)),
+        },
+    }
+}
