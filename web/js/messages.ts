@@ -44,8 +44,14 @@ export type ToWorker =
   | { type: "batch"; calls: Call[]; manualClock: boolean }
   // From the watchdog.
   | { type: "ping" }
-  // The page has painted `count` engine responses and wants background updates at most every `interval` ms.
-  | { type: "acknowledge"; count: number; interval: number };
+  // The page has painted `count` engine responses and wants background updates at this pace.
+  | { type: "acknowledge"; count: number; pace: Pace };
+
+// The least time between background updates, in ms: while a command runs or the revision changes, and otherwise.
+export interface Pace {
+  active: number;
+  idle: number;
+}
 
 // Sent by the cluster's worker, in arrays that the page renders as a whole.
 export type FromWorker =

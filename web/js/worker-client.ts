@@ -1,14 +1,22 @@
 // The page's end of the connection to the worker. It batches requests and paces the delivery of messages.
 
-import type { Call, ClusterRequest, FromWorker, Message, StartOptions, ToWorker } from "./messages";
+import type { Call, ClusterRequest, FromWorker, Message, Pace, StartOptions, ToWorker } from "./messages";
 import { nextFrame, setPending } from "./pending";
 import { Tabs } from "./tabs";
 import { forgetToken } from "./token";
 import { Watchdog } from "./watchdog";
 
-// The interval between background updates, in ms, is longer for a hidden page or with reduced motion.
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
-const updateInterval = () => (document.hidden ? 1000 : reducedMotion.matches ? 250 : 0);
+
+// Returns how often the page needs background updates. An element with `data-live` draws the passing of time itself,
+// such as Raft's timers. Without one, a hidden page gets only terminal output.
+function pace(): Pace {
+  const isLive = document.querySelector("[data-live]") !== null;
+  const visible = reducedMotion.matches ? 250 : 0;
+  const hidden = isLive ? 1000 : Number.POSITIVE_INFINITY;
+  const active = document.hidden ? hidden : visible;
+  return { active, idle: isLive ? active : Math.max(active, 500) };
+}
 
 // Requests that always replace the cluster.
 const SWITCHES: ClusterRequest["type"][] = ["reset", "import-cluster", "leave-guest"];
@@ -42,6 +50,7 @@ export class WorkerClient {
     onTimeout: () => void,
   ) {
     this.worker = new Worker(url);
+    document.addEventListener("visibilitychange", () => this.acknowledge(0));
     const watchdog = new Watchdog(
       () => this.worker.postMessage({ type: "ping" } satisfies ToWorker),
       () => {
@@ -113,6 +122,10 @@ export class WorkerClient {
     if (calls.some(({ request }) => SWITCHES.includes(request.type))) this.receive({ type: "switching" });
   }
 
+  private acknowledge(count: number) {
+    this.worker.postMessage({ type: "acknowledge", count, pace: pace() } satisfies ToWorker);
+  }
+
   private reportPending() {
     const hasNotice = this.messages.some((message) => message.type === "notice");
     setPending(this, hasNotice || (this.unanswered.size > 0 && !this.stalled));
@@ -134,8 +147,7 @@ export class WorkerClient {
     this.reportPending();
     void nextFrame().then(() => {
       this.painting = false;
-      const acknowledgement: ToWorker = { type: "acknowledge", count, interval: updateInterval() };
-      if (count > 0) this.worker.postMessage(acknowledgement);
+      if (count > 0) this.acknowledge(count);
       this.deliver();
     });
   }

@@ -38,7 +38,7 @@ self.onmessage = ({ data: message }: MessageEvent<ToWorker | JobRequest | Sizing
     case "ping":
       return outbox.post({ type: "pong" });
     case "acknowledge":
-      return outbox.acknowledge(message.count, message.interval);
+      return outbox.acknowledge(message.count, message.pace);
     case "batch":
       dispatcher ??= new Dispatcher(outbox, message.manualClock ? manualClock : systemClock(), {
         downloadEngine,

@@ -1,6 +1,6 @@
 // Sends messages to the page in order, and tracks how far the page is behind.
 
-import type { Bytes, Cause, FromWorker, NoticeKind } from "../messages";
+import type { Bytes, Cause, FromWorker, NoticeKind, Pace } from "../messages";
 
 export class Outbox {
   // The number of the last response. The page uses these numbers to restore its terminals at a checkpoint.
@@ -9,8 +9,8 @@ export class Outbox {
   unacknowledged = 0;
   // The number of clusters that have started.
   clusters = 0;
-  // The minimum time between background updates that the page requested, in ms.
-  interval = 0;
+  // How often the page wants background updates.
+  pace: Pace = { active: 0, idle: 0 };
   // The messages of the batch in progress.
   private batched: FromWorker[] | undefined;
   // The tail of the queue of delayed messages.
@@ -42,9 +42,9 @@ export class Outbox {
     this.post({ type: "response", bytes, cause, newest: Number(newest), sequence, replayedAt });
   }
 
-  acknowledge(count: number, interval: number) {
+  acknowledge(count: number, pace: Pace) {
     this.unacknowledged -= count;
-    this.interval = interval;
+    this.pace = pace;
   }
 
   // Runs `work`, and sends its messages together, so that the page never acts on a state that it only passes through.

@@ -17,6 +17,8 @@ const BUSY_UPDATE_MS = 125;
 // The shortest sleep between slices, and the same while a real program may be waiting for its response.
 const SLEEP_MS = 16;
 const CONNECTED_SLEEP_MS = 2;
+// How long after a command its effects, such as an election, are still shown at once.
+const ATTENTION_MS = 3000;
 const CHECKPOINT_MS = 250;
 // If the simulation falls further behind the wall clock than this, the backlog is dropped.
 const MAX_LAG_MS = 250;
@@ -40,6 +42,8 @@ export class Runner {
   private workSinceCheckpointMs = 0;
   private checkpointCostMs = 0;
   private lastResponseAt = 0;
+  private lastCommandAt = 0;
+  private sentRevision = 0n;
   // The next slice. A timer whose slice has been replaced does nothing.
   private scheduled: { delayMs: number } | undefined;
   // Whether the backlog is intended, and must not be dropped.
@@ -72,6 +76,7 @@ export class Runner {
     const { timeline } = this.cluster;
     const { kind, isInput, isTerminalInput } = timeline.describe(command);
     this.saver.saveBeforeOutput();
+    this.lastCommandAt = this.clock.now();
     const before = this.head;
     const response = timeline.execute(command);
     if (kind === CommandKind.LessonAction) this.saver.saveFirstTry();
@@ -176,6 +181,7 @@ export class Runner {
 
   private send(response: Bytes) {
     this.lastResponseAt = this.clock.now();
+    this.sentRevision = this.head.revision;
     this.cluster.timeline.send(response);
   }
 
@@ -253,13 +259,21 @@ export class Runner {
 
   // An update waits until the page has painted the previous one. Updates take at most 20% of the time.
   private isUpdateDue(busy: boolean): boolean {
-    const { unacknowledged, interval } = this.outbox;
+    const { unacknowledged, pace } = this.outbox;
+    const interval = this.isIdle() ? pace.idle : pace.active;
     const minimumMs = Math.max(
       busy ? BUSY_UPDATE_MS : UPDATE_MS,
       this.head.pendingOutput ? 0 : interval,
       4 * this.updateCostMs,
     );
     return unacknowledged <= 0 && this.clock.now() - this.lastResponseAt >= minimumMs;
+  }
+
+  // Reports whether little but the clock can have changed since the last update.
+  private isIdle(): boolean {
+    const { mode, commandRunning, revision } = this.head;
+    const isUnattended = this.clock.now() - this.lastCommandAt > ATTENTION_MS;
+    return mode === "real-time" && !commandRunning && revision === this.sentRevision && isUnattended;
   }
 
   private sendUpdate() {
