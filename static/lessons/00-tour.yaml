@@ -71,19 +71,19 @@ steps:
   text:
     en: >-
       Not your YAML, but {key("/registry/configmaps/default/hello").size} bytes in a compact format.
-      Each byte is shown twice: as a two-digit number, and as a letter if it is one.
+      Each row stands for a few of them, and says what they mean.
     ko: >-
       YAML이 아니라 간결한 형식의 {key("/registry/configmaps/default/hello").size}바이트가 저장됩니다.
-      각 바이트는 두 자리 숫자로 표시되고, 글자에 해당하면 옆에 글자로도 표시됩니다.
+      각 행은 그중 일부와 그 의미를 보여 줍니다.
     ja: >-
-      保存されるのはYAMLではなく、コンパクトな形式の{key("/registry/configmaps/default/hello").size}バイトです。各バイトは2桁の数で表示され、文字に当たるものは横に文字でも表示されます。
+      保存されるのはYAMLではなく、コンパクトな形式の{key("/registry/configmaps/default/hello").size}バイトです。各行は、その一部と意味を示します。
   stage: {view: bytes, key: /registry/configmaps/default/hello}
   actions:
   - find: {field: data.color}
     text:
-      en: Your setting `color` is in the last few bytes. Scroll down to it, and select it.
-      ko: "`color` 설정은 마지막 몇 바이트에 있습니다. 아래로 스크롤해서 선택하세요."
-      ja: 設定`color`は末尾の数バイトにあります。下にスクロールして選択してください。
+      en: Select the row that has your setting `color`
+      ko: "`color` 설정이 있는 행을 선택하세요"
+      ja: 設定`color`がある行を選択してください
     hints:
     - en: Your own values are underlined in color.
       ko: 직접 쓴 값에는 색깔 밑줄이 그어져 있습니다.
@@ -129,13 +129,13 @@ steps:
       ja: プラスかマイナスの記号で始まる行です。
   - find: {key: /registry/configmaps/default/hello, revision: '{key("/registry/configmaps/default/hello").create_revision}'}
     text:
-      en: In the table of revisions, select the older one
-      ko: 리비전 표에서 더 오래된 쪽을 선택하세요
-      ja: リビジョンの表から、古いほうを選択してください
+      en: Select the older version of `hello`
+      ko: "`hello`의 이전 버전을 선택하세요"
+      ja: "`hello`の古いほうのバージョンを選択してください"
     hints:
-    - en: It is the row that says “created”.
-      ko: ‘생성’이라고 표시된 행입니다.
-      ja: 「作成」と表示された行です。
+    - en: It is version 1.
+      ko: 버전 1입니다.
+      ja: バージョン1です。
   evidence:
     key: /registry/configmaps/default/hello
     revision: '{selected.revision}'

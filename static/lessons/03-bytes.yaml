@@ -49,38 +49,38 @@ steps:
     en: The first four bytes, `k8s` and a zero, announce protobuf. To decode the rest, kube-apiserver must also know what type of object it is.
     ko: 처음 4바이트(`k8s` 글자와 0)는 protobuf 형식이라는 표시입니다. 나머지를 디코딩하려면 kube-apiserver가 오브젝트의 종류도 알아야 합니다.
     ja: 先頭の4バイト(`k8s`とゼロ)は、protobufであることを示します。残りをデコードするには、kube-apiserverはオブジェクトの種類も知る必要があります。
-  stage: {view: bytes, key: /registry/configmaps/default/hello}
+  stage: {view: bytes, tab: explained, key: /registry/configmaps/default/hello}
   actions:
   - find: {bytes: {from: 6, to: 20}}
     text:
-      en: Select one of the bytes that name the type
-      ko: 종류를 알려 주는 바이트 중 하나를 선택하세요
-      ja: 種類を示すバイトを1つ選択してください
+      en: Select the row that names the type, and then its value in the panel
+      ko: 타입을 나타내는 행을 선택한 뒤, 패널에서 그 값을 선택하세요
+      ja: 型を示す行を選択し、パネルでその値を選択してください
     hints:
-    - en: Read the letters beside the first two rows.
-      ko: 처음 두 행 옆의 글자를 읽어 보세요.
-      ja: 最初の2行の横にある文字を読んでください。
+    - en: It follows the prefix.
+      ko: 접두사 바로 다음에 있습니다.
+      ja: プレフィックスの直後にあります。
   evidence: {bytes: {from: 6, to: 20}}
   after:
-    en: An *envelope* records the API version and the kind, `v1` and `ConfigMap`. The object itself is inside it, in the field `raw`.
-    ko: "*엔벨로프*에 API 버전과 종류인 `v1`, `ConfigMap` 값이 기록됩니다. 오브젝트 자체는 그 안의 `raw` 필드에 들어 있습니다."
-    ja: "*エンベロープ*が、APIバージョンと種類(`v1`と`ConfigMap`)を記録します。オブジェクト本体は、その中の`raw`フィールドに入っています。"
+    en: An *envelope* records the API version and the kind, `v1` and `ConfigMap`. The object itself follows, inside it.
+    ko: *엔벨로프*에 API 버전과 kind(`v1`, `ConfigMap`)가 기록됩니다. 오브젝트 자체는 그 안에 이어서 들어 있습니다.
+    ja: *エンベロープ*には、APIバージョンとkind(`v1`と`ConfigMap`)が記録されます。オブジェクト本体は、その中に続きます。
 - title: {en: "Where are the field names?", ko: "필드 이름은 어디에 있을까요?", ja: フィールド名のありか}
   text:
     en: "Protobuf stores a text as a tag, a length and the letters. The tag numbers the field. `name: hello` is the tag `0a`, the length `05`, and five letters."
     ko: "protobuf는 문자열을 태그, 길이, 글자 순으로 저장합니다. 태그에는 필드 번호가 들어 있습니다. `name: hello` 필드는 태그 `0a`, 길이 `05`, 글자 5개입니다."
     ja: "protobufは、文字列をタグ、長さ、文字の順に保存します。タグにはフィールドの番号が入ります。`name: hello`は、タグ`0a`、長さ`05`、文字5個です。"
-  stage: {view: bytes, key: /registry/configmaps/default/hello, field: metadata.name}
+  stage: {view: bytes, tab: explained, key: /registry/configmaps/default/hello, field: metadata.name}
   actions:
   - find: {bytes: {from: 37, to: 37}}
     text:
-      en: Select the byte that gives the length of the namespace, `default`
-      ko: 네임스페이스인 `default`의 길이를 나타내는 바이트를 선택하세요
-      ja: 名前空間`default`の長さを表すバイトを選択してください
+      en: Select the row of the namespace, and then the byte that gives its length
+      ko: 네임스페이스 행을 선택한 뒤, 길이를 나타내는 바이트를 선택하세요
+      ja: 名前空間の行を選択し、その長さを示すバイトを選択してください
     hints:
-    - en: The word has seven letters, and is in the third row.
-      ko: 일곱 글자이고, 셋째 행에 있습니다.
-      ja: 7文字で、3行目にあります。
+    - en: Open the folded fields after `name`. The word `default` has seven letters.
+      ko: "`name` 다음의 접힌 필드를 펼치세요. `default` 값은 일곱 글자입니다."
+      ja: "`name`の次の折りたたまれたフィールドを開いてください。`default`は7文字です。"
   evidence: {field: metadata.namespace}
   after:
     en: The word `namespace` is not stored. The tag `1a` stands for field 3, and only a program that has the type's definition knows its name.
@@ -91,18 +91,18 @@ steps:
     en: "An empty text takes just two bytes: a tag and a length of zero."
     ko: 빈 문자열은 태그와 길이 `00`, 이렇게 2바이트만 차지합니다.
     ja: 空の文字列は、タグと長さ`00`の2バイトだけです。
-  stage: {view: bytes, key: /registry/configmaps/default/hello}
+  stage: {view: bytes, tab: explained, key: /registry/configmaps/default/hello}
   actions:
   - run: kubectl get configmap hello -o yaml | tail -n 3
   - find: {field: metadata.resourceVersion}
     text:
-      en: One of these three fields is empty in etcd. Select it in the tree of fields.
-      ko: 이 세 필드 중 하나는 etcd에서 비어 있습니다. 필드 트리에서 그 필드를 선택하세요.
-      ja: この3つのうち1つは、etcdでは空です。フィールドのツリーから、それを選択してください。
+      en: One of these three fields is empty in etcd. Select its row.
+      ko: 이 세 필드 중 하나는 etcd에서 비어 있습니다. 그 행을 선택하세요.
+      ja: この3つのフィールドのうち1つは、etcdでは空です。その行を選択してください。
     hints:
-    - en: Open `metadata`, and compare the lengths of the three.
-      ko: "`metadata` 필드를 열고 세 필드의 길이를 비교하세요."
-      ja: "`metadata`を開き、3つの長さを比べてください。"
+    - en: Open the folded fields in `metadata`.
+      ko: "`metadata` 안의 접힌 필드를 펼치세요."
+      ja: "`metadata`内の折りたたまれたフィールドを開いてください。"
   after:
     en: >-
       kube-apiserver clears *resourceVersion* before it stores an object.
@@ -114,7 +114,7 @@ steps:
     en: "Bypass kube-apiserver, and write the same bytes back. Never do this in a real cluster: etcd does not check values."
     ko: kube-apiserver를 거치지 않고 같은 바이트를 다시 써 봅니다. etcd는 값을 검사하지 않으므로 실제 클러스터에서는 절대 하지 마세요.
     ja: kube-apiserverを通さずに、同じバイト列を書き戻します。etcdは値を検査しないため、実際のクラスターでは絶対に行わないでください。
-  stage: {view: bytes, key: /registry/configmaps/default/hello}
+  stage: {view: bytes, tab: explained, key: /registry/configmaps/default/hello}
   remember: {before: key("/registry/configmaps/default/hello").mod_revision}
   predict:
     question:

@@ -64,9 +64,9 @@ steps:
       ko: 이력에서 리비전 {was.then} 시점의 `/color` 값을 선택하세요
       ja: 履歴から、リビジョン{was.then}の時点の`/color`の値を選択してください
     hints:
-    - en: A value stays until the key's next write. Click its revision number.
-      ko: 값은 그 키의 다음 쓰기까지 유지됩니다. 그 값의 리비전 번호를 클릭하세요.
-      ja: 値は、そのキーの次の書き込みまで有効です。そのリビジョン番号をクリックしてください。
+    - en: A value stays until the key's next write.
+      ko: 값은 그 키를 다음에 쓸 때까지 유지됩니다.
+      ja: 値は、そのキーへの次の書き込みまで残ります。
   - goal: new_commands.exists(c, c.line.contains("--rev") && c.output.contains(was.old.text) && c.status == 0)
     text:
       en: "Check it: read `/color` at revision {was.then} with etcdctl"

@@ -52,9 +52,9 @@ steps:
       ko: 요청한 시각을 찾아 선택하세요
       ja: リクエストした時刻を探して選択してください
     hints:
-    - en: Look at the green lines, to the right of the key's history.
-      ko: 키 이력의 오른쪽에 있는 초록색 줄을 보세요.
-      ja: キーの履歴の右にある、緑の行を見てください。
+    - en: Look at the green lines of the decoded value.
+      ko: 디코딩한 값의 초록색 줄을 보세요.
+      ja: デコード後の値にある緑の行を見てください。
 - title: {en: What removes the key?, ko: 키는 언제 없어질까요?, ja: キーが消えるとき}
   text:
     en: The controller would now archive `report`, and then remove its finalizer. This cluster has no such controller, so take its place.
@@ -82,9 +82,9 @@ steps:
       ko: 이력에서 값이 들어 있는 마지막 리비전을 선택하세요
       ja: 履歴から、値がある最後のリビジョンを選択してください
     hints:
-    - en: Compare their sizes in bytes.
-      ko: 각 리비전의 바이트 수를 비교하세요.
-      ja: 各リビジョンのバイト数を比べてください。
+    - en: A tombstone has none.
+      ko: 툼스톤에는 값이 없습니다.
+      ja: トゥームストーンには値がありません。
   remember:
     marked: key("/registry/configmaps/default/report").mod_revision
   evidence: {key: /registry/configmaps/default/report, part: history}

@@ -107,9 +107,9 @@ steps:
       ko: 키에는 버전이 없습니다. 버전이 기록된 바이트를 선택하세요.
       ja: キーにバージョンはありません。それを記録しているバイト列を選択してください。
     hints:
-    - en: Read the letters beside the bytes, and look for the first `v1`.
-      ko: 바이트 옆의 글자에서 첫 번째 `v1` 부분을 찾으세요.
-      ja: バイトの横の文字から、最初の`v1`を探してください。
+    - en: Look for `v1` in the column Meaning.
+      ko: 의미 열에서 `v1` 부분을 찾으세요.
+      ja: 「意味」の列で`v1`を探してください。
   after:
     en: By default, a custom resource is stored as plain JSON, with every field name spelled out. Its version is part of the value.
     ko: 사용자 정의 리소스는 기본적으로 필드 이름을 모두 적은 일반 JSON으로 저장됩니다. 버전은 값에 들어 있습니다.

@@ -140,7 +140,7 @@ steps:
     en: Watch the stored bytes of `hello`.
     ko: "`hello` 컨피그맵의 저장된 바이트를 지켜보세요."
     ja: "`hello`の保存されたバイト列に注目してください。"
-  stage: {view: bytes, key: /registry/configmaps/default/hello}
+  stage: {view: bytes, tab: explained, key: /registry/configmaps/default/hello}
   remember:
     uid: object("configmaps", "default", "hello").metadata.uid
     size: key("/registry/configmaps/default/hello", key("/registry/configmaps/default/hello").create_revision).size
@@ -165,9 +165,9 @@ steps:
     - kubectl get configmap hello -o json | kubectl replace -f -
   - find: {bytes: {from: 0, to: 0}}
     text:
-      en: Select the byte that tells a reader that this is JSON
-      ko: 이 값이 JSON임을 알려 주는 바이트를 선택하세요
-      ja: この値がJSONであることを示すバイトを選択してください
+      en: Select the row that tells a reader that this is JSON, and then its bytes in the panel
+      ko: JSON임을 알려 주는 행을 선택한 뒤, 패널에서 그 바이트를 선택하세요
+      ja: JSONであることを示す行を選択し、パネルでそのバイト列を選択してください
     hints:
     - en: Look where protobuf had `k8s`.
       ko: protobuf에서 `k8s` 글자가 있던 자리를 보세요.
@@ -184,7 +184,7 @@ steps:
     en: Custom resources can be stored in CBOR, a binary format, instead of JSON. This is alpha in Kubernetes 1.36.
     ko: 사용자 정의 리소스는 JSON 대신 바이너리 형식인 CBOR로도 저장할 수 있습니다. 쿠버네티스 1.36에서는 알파 기능입니다.
     ja: カスタムリソースは、JSONの代わりにバイナリ形式のCBORでも保存できます。Kubernetes 1.36ではアルファ機能です。
-  stage: {view: bytes, key: /registry/example.com/toys/default/bear, open: ~/bear.yaml}
+  stage: {view: bytes, tab: explained, key: /registry/example.com/toys/default/bear, open: ~/bear.yaml}
   predict:
     question:
       en: How does CBOR identify a field?
@@ -217,9 +217,9 @@ steps:
       ko: 곰의 색이 저장된 바이트를 선택하세요
       ja: クマの色が保存されているバイト列を選択してください
     hints:
-    - en: Look for `brown` in the text beside the bytes.
-      ko: 바이트 옆의 글자에서 `brown` 값을 찾으세요.
-      ja: バイト列の横の文字から`brown`を探してください。
+    - en: Look for `brown` in the column Meaning.
+      ko: 의미 열에서 `brown` 값을 찾으세요.
+      ja: 「意味」の列で`brown`を探してください。
   after:
     en: The first bytes, `d9 d9 f7`, mark a value as CBOR.
     ko: 맨 앞의 `d9 d9 f7` 바이트가 CBOR 값임을 나타냅니다.

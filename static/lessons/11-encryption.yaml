@@ -50,9 +50,9 @@ steps:
       ko: 비밀번호가 들어 있는 바이트를 선택하세요
       ja: パスワードが入っているバイト列を選択してください
     hints:
-    - en: Read the text beside the bytes, near the end.
-      ko: 끝부분에서 바이트 옆의 글자를 읽어 보세요.
-      ja: 末尾の近くで、バイト列の横の文字を読んでください。
+    - en: Read the column Meaning, near the end.
+      ko: 의미 열의 끝부분을 읽어 보세요.
+      ja: 「意味」の列の終わり近くを読んでください。
 - title:
     en: What does encryption change?
     ko: 암호화를 켜면 무엇이 바뀔까요?

@@ -125,9 +125,9 @@ steps:
       ko: "`carol` 값이 대체한 리비전을 선택하세요"
       ja: "`carol`に置き換えられたリビジョンを選択してください"
     hints:
-    - en: It is the row before the latest.
-      ko: 최신 리비전 바로 앞의 행입니다.
-      ja: 最新の1つ前の行です。
+    - en: It is the version before the latest.
+      ko: 최신 버전의 바로 앞 버전입니다.
+      ja: 最新の1つ前のバージョンです。
   evidence: {key: /owner, revision: '{key("/owner").mod_revision}', part: diff}
   after:
     en: "`carol` directly follows `alice`. Only committed entries get a revision, so nobody could read `bob`. It never got an `OK`, so no acknowledged write was lost."

@@ -46,7 +46,7 @@ steps:
     en: kubectl cannot list them, but this view reads etcd directly.
     ko: kubectl로는 목록을 볼 수 없지만 이 보기는 etcd를 직접 읽습니다.
     ja: kubectlではリストを取得できませんが、このビューはetcdから直接読み込みます。
-  stage: {view: keys, key: /registry/configmaps/<<namespace>>/cart}
+  stage: {view: keys, tab: table, key: /registry/configmaps/<<namespace>>/cart}
   actions:
   - find: {key: /registry/configmaps/<<namespace>>/payments}
     text:
@@ -69,7 +69,7 @@ steps:
     en: The team has no manifest for `payments`, and needs the settings that it last gave it.
     ko: 담당 팀에는 `payments` 매니페스트가 없고, 마지막으로 지정한 설정이 필요합니다.
     ja: 担当チームは`payments`のマニフェストを持っておらず、最後に指定した設定を必要としています。
-  stage: {view: keys, key: /registry/configmaps/<<namespace>>/payments}
+  stage: {view: keys, tab: table, key: /registry/configmaps/<<namespace>>/payments}
   remember:
     good: key("/registry/configmaps/<<namespace>>/search").create_revision - 1
   actions:
@@ -88,7 +88,7 @@ steps:
     en: A normal `kubectl delete` fails too, because kube-apiserver decodes the object first. Use etcdctl.
     ko: kube-apiserver가 오브젝트를 먼저 디코딩하므로 일반적인 `kubectl delete` 명령도 실패합니다. etcdctl을 사용하세요.
     ja: kube-apiserverが先にオブジェクトをデコードするため、通常の`kubectl delete`も失敗します。etcdctlを使ってください。
-  stage: {view: keys, key: /registry/configmaps/<<namespace>>/payments}
+  stage: {view: keys, tab: table, key: /registry/configmaps/<<namespace>>/payments}
   remember:
     good: key("/registry/configmaps/<<namespace>>/search").create_revision - 1
   actions:

@@ -40,7 +40,7 @@ steps:
     en: The quota here is only {format_size(members[0].quota)}, but that is far more than all current objects together.
     ko: 여기서는 쿼터가 {format_size(members[0].quota)}에 불과하지만, 현재 오브젝트를 모두 합친 것보다는 훨씬 큽니다.
     ja: ここでのクォータはわずか{format_size(members[0].quota)}ですが、それでも現在の全オブジェクトの合計よりはるかに大きい値です。
-  stage: {view: keys, key: /registry/configmaps/default/orders}
+  stage: {view: keys, tab: table, key: /registry/configmaps/default/orders}
   actions:
   - find: {key: /registry/configmaps/default/report}
     text:

@@ -131,7 +131,7 @@ steps:
       ko: "`-A` 플래그는 모든 네임스페이스를 조회합니다."
       ja: "`-A`で、すべての名前空間が対象になります。"
     solution: [kubectl get deployments -A]
-  evidence: {view: keys, key: /registry/deployments/<<namespace>>/db-controller, part: history}
+  evidence: {view: keys, tab: table, key: /registry/deployments/<<namespace>>/db-controller, part: history}
   after:
     en: The history of its key ends in a tombstone. The controller was in `<<namespace>>` too, and was deleted with it. Nothing is left to remove the finalizer. Next time, delete such objects before their controller.
     ko: 키의 이력이 툼스톤으로 끝납니다. 컨트롤러도 `<<namespace>>`에 있어서 함께 삭제되었습니다. 파이널라이저를 제거할 주체가 없습니다. 다음에는 이런 오브젝트를 컨트롤러보다 먼저 삭제하세요.

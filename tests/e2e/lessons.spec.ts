@@ -69,7 +69,7 @@ test("a step says what is missing, survives a reload, and restarts", async ({ op
   await app.run("kubectl aply -f hello.yaml");
   await app.expectText(`${CURRENT} .miss`, "Your last command was: kubectl aply -f hello.yaml");
   await app.click('[data-offer="run"]');
-  await app.fill(".ks input.prefix", "/registry/namespaces/default");
+  await app.fill(".keys-view .prefix", "/registry/namespaces/default");
   await app.press("Home", '.ks [role="grid"]');
   const miss = "Not that one. You selected the key /registry/namespaces/default.";
   await app.expectText(`${CURRENT} .miss`, miss);

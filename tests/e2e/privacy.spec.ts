@@ -150,7 +150,7 @@ async function decrypt(app: App, way: Way) {
   await app.showView("storage");
   await way.snapshot(app);
   await app.showView("keys");
-  await app.fill(".ks .prefix", PRIVATE.secretKey);
+  await app.fill(".keys-view .prefix", PRIVATE.secretKey);
   await app.click(app.locator(".kr", PRIVATE.secretKey));
   await app.do("snapshot-decrypt");
   await way.snapshotConfig(app);

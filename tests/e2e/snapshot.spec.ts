@@ -17,7 +17,7 @@ test("a snapshot is shown read-only, and its values can be decrypted and exporte
   await app.expectText(".snapshot-bar", "Read-only");
 
   await app.showView("keys");
-  await app.fill(".ks .prefix", SECRET);
+  await app.fill(".keys-view .prefix", SECRET);
   await app.click(app.locator(".kr", SECRET));
   await app.expectText('[data-cell="snapshot-encrypted"]', "This value is encrypted");
   await app.do("snapshot-decrypt");
@@ -34,7 +34,7 @@ test("a snapshot is shown read-only, and its values can be decrypted and exporte
   await app.expectText(".snapshot-bar", "shows the simulated cluster, not backup.db");
   await app.do("snapshot-close");
   await app.showView("keys");
-  await app.fill(".ks .prefix", "/shop/");
+  await app.fill(".keys-view .prefix", "/shop/");
   await app.expectText(".answer-line", /(?<!\d)0 keys match, at revision [1-9]/);
 });
 

@@ -23,9 +23,16 @@ export async function select(app: App, selection: Selection, byKeyboard = false)
   } else if ("Key" in selection) {
     await selectKey(app, selection.Key, byKeyboard);
   } else if ("Revision" in selection) {
-    await activate(`.hist td:first-child button:text-is("${selection.Revision.revision}")`);
+    const { revision } = selection.Revision;
+    await activate(
+      `.hist td:first-child button:text-is("${revision}"), [data-part=history] [data-revision="${revision}"]`,
+    );
   } else if ("Field" in selection) {
     await selectField(app, selection.Field, byKeyboard);
+  } else if ("Bytes" in selection && (await app.has(".byte-rows"))) {
+    const segment = `.segments [data-offset="${selection.Bytes.from}"]`;
+    await walkRows(app, segment);
+    await activate(segment);
   } else if ("Bytes" in selection) {
     const { from } = selection.Bytes;
     const columns = Number(await app.element(".blocks").evaluate((e) => e.style.getPropertyValue("--bytes")));
@@ -44,9 +51,18 @@ export async function select(app: App, selection: Selection, byKeyboard = false)
 async function selectKey(app: App, key: string, byKeyboard: boolean) {
   const row = `.kr:not(.group):has([title="${key}"])`;
   if (!byKeyboard && (await app.has(row))) return app.click(row);
-  await app.fill(".ks input.prefix", key);
+  await app.fill(".keys-view .prefix", key);
   await app.press("Home", '.ks [role="grid"]');
-  await app.fill(".ks input.prefix", "");
+  await app.fill(".keys-view .prefix", "");
+}
+
+/** Moves down the rows of Bytes, and opens each, until an element matches. */
+async function walkRows(app: App, wanted: string) {
+  await app.press("Home", ".byte-rows");
+  for (let rows = 0; !(await app.has(wanted)); rows++) {
+    if (rows > 400) throw new Error(`no row leads to ${wanted}`);
+    await app.press((await app.has('#selected-node[aria-expanded="false"]')) ? "ArrowRight" : "ArrowDown");
+  }
 }
 
 /** Selects a line of a diff or a text, or else moves down the tree until it has the field. */
@@ -54,6 +70,11 @@ async function selectField(app: App, path: string, byKeyboard: boolean) {
   const [tree, quoted] = ['[role="tree"]', (text: string) => JSON.stringify(text)];
   const inside = `[data-f=${quoted(path)}], [data-f^=${quoted(`${path}.`)}], [data-f^=${quoted(`${path}[`)}]`;
   const leaf = `:is(${inside}):not([aria-expanded]):visible`;
+  if (await app.has(".byte-rows")) {
+    if (!byKeyboard && (await app.has(`.byte-row${leaf}`))) return app.click(`.byte-row${leaf}`);
+    await walkRows(app, `#selected-node${leaf}`);
+    return app.press("Enter");
+  }
   if (!(await app.has(`.main ${leaf}`)) && (await app.has('[data-do="expand-diff"]'))) await app.do("expand-diff");
   if (await app.has(`.main button${leaf}`))
     return byKeyboard ? app.press("Enter", `.main button${leaf}`) : app.click(`.main button${leaf}`);

@@ -109,8 +109,11 @@ pub fn keys_view(props: &Props) -> Html {
     let has_diagram =
         !table && (selection.key.is_some() || !versions.prefix.is_empty() || versions.hidden_rows == [0; 2]);
     let is_list = table && selection.key.is_none();
+    // Exercises ask for a key by its last write.
+    let list_columns =
+        is_list.then_some("only-list").or((table || is_search || ui.in_lesson()).then_some("with-mod"));
     html! {
-        <div class={classes!("keys-view", is_search.then_some("searching"), is_list.then_some("only-list"))}>
+        <div class={classes!("keys-view", is_search.then_some("searching"), list_columns)}>
             <div class="ph">
                 <input
                     class="prefix mono"

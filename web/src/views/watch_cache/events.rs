@@ -126,7 +126,13 @@ pub fn events(props: &Props, c: &Cache) -> Html {
                     </tr>
                     <tr>
                         <th scope="row">{ t.s(msg::CACHE_EVENTS_TITLE) }</th>
-                        <td class="too-old">{ say!(t, msg::CACHE_ZONE_OLD_TEXT, revision = c.oldest) }</td>
+                        <td class="too-old">
+                            if c.oldest > 1 {
+                                { say!(t, msg::CACHE_ZONE_OLD_TEXT, revision = c.oldest) }
+                            } else {
+                                { t.s(msg::TRY_UNSET) }
+                            }
+                        </td>
                         for (index, event) in (c.first_index()..).zip(&c.events) {
                             <th scope="col">
                                 { props.opener(CachePanel::Event(index), classes!("event-card"), card(event)) }

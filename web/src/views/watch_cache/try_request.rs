@@ -19,6 +19,7 @@ pub fn try_request(props: &Props, c: &Cache) -> Html {
     let offered = CacheRequest::all(c, wanted.is_watch);
     let position = |version| offered.iter().position(|request| request.version == version);
     let chosen = position(wanted.version).or(position(Version::Recent)).unwrap_or(0);
+    let lacks_old = wanted.is_watch && c.ready && position(Version::Old).is_none();
     let (request, view) = (offered[chosen], props.ui.view.clone());
     let set = Callback::from(move |request| view.dispatch(ViewAction::Cache(CacheAction::Request(request))));
     let options: Vec<AttrValue> =
@@ -66,6 +67,7 @@ pub fn try_request(props: &Props, c: &Cache) -> Html {
                 { t.join(&[&rest, if is_at_risk { t.s(msg::TRY_FAULT) } else { "" }]) }
             </p>
             <code class="ink2" lang="en">{ text }</code>
+            if lacks_old { <p class="lab">{ t.s(msg::TRY_NONE_TOO_OLD) }</p> }
         </div>
     }
 }
