@@ -76,10 +76,10 @@ function middle(locator: Locator) {
 
 // For each view, a selector that matches once its data has arrived.
 const VIEWS = {
-  bytes: ".blocks .b",
+  bytes: ".byte-row code",
   keys: ".kr[role=row]",
   raft: ".raft .le",
-  cache: ".wc svg",
+  cache: ".event-card",
   encryption: ".enc table",
   metrics: ".metric canvas",
   overview: ".summary-body .value-parts",
@@ -127,10 +127,11 @@ test("interaction", async ({ app, page }) => {
   await point("Stages", ".cm-content .u", [".cm-content .highlighted", ".b.highlighted"]);
   await app.click(panelTab("summary"));
   await page.click("[data-view=bytes]");
-  await page.locator(".by > .ph .seg button").nth(1).click();
+  await page.click('.by .seg button:text("Hex")');
   await page.click('.inspector .seg button:text("Text")');
   await page.waitForSelector('.inspector [data-f$="containerPort"]');
   await point("Bytes", ".inspector .yl .u", [".yl.highlighted", ".b.highlighted"]);
+  await page.click('.by .seg button:text("Explained")');
 
   await page.click("[data-view=overview]");
   const times = [];
@@ -142,6 +143,46 @@ test("interaction", async ({ app, page }) => {
     );
   }
   row("switching views, slowest of 7, ms", Math.max(...times), 100);
+});
+
+/** Measures ms until a view that is opened from Overview shows the `wanted` element. */
+async function reopen(page: Page, view: string, wanted: string) {
+  await page.click("[data-view=overview]");
+  await page.waitForTimeout(2000);
+  const place = await middle(page.locator(`[data-view=${view}]`));
+  return shown(page, "click", [wanted], () => page.mouse.click(...place));
+}
+
+test("large subjects", async ({ open }) => {
+  const app = await open();
+  const { page } = app;
+  async function moveCursor() {
+    const times = [];
+    for (let i = 0; i < 4; i++) {
+      const previous = await app.attribute('.column:has(+ [aria-pressed="true"])', "title");
+      await page.focus('[data-do="cursor-left"]');
+      times.push(
+        await shown(page, "keydown", [`.column[title="${previous}"][aria-pressed="true"]`], () =>
+          app.press("ArrowLeft"),
+        ),
+      );
+    }
+    return median(times);
+  }
+  await app.run("kubectl apply -f dnsutils.yaml; sleep 5");
+  await app.showView("keys");
+  row("Keys: the cursor moves over a Pod, median, ms", await moveCursor(), 50);
+  await app.do("latest");
+  await app.run("for i in $(seq 5000); do etcdctl put /v/a $i; done >/dev/null");
+  row("Keys opens on a key with 5,000 versions, ms", await reopen(page, "keys", ".stored-bytes"), 300);
+  row("  the cursor moves over it, median, ms", await moveCursor(), 50);
+  await app.do("latest");
+  await app.run("yes etcdscope | head -c 1000000 >big; kubectl create configmap big --from-file=big");
+  row("Keys opens on a 1 MB value, ms", await reopen(page, "keys", ".stored-bytes"), 300);
+  row("Bytes opens on a 1 MB value, ms", await reopen(page, "bytes", '.byte-row[data-f="data.big"]'), 300);
+  await app.run("for i in $(seq 1000); do kubectl get --raw '/api/v1/pods?watch=1' >/dev/null & done; sleep 5");
+  row("Watch cache opens on 1,000 watchers, ms", await reopen(page, "cache", ".watcher"), 300);
+  await app.expectText(".cache-path", /1,0\d\d watches/);
 });
 
 // Opens Changes on the writes of a large rollout.
@@ -248,6 +289,8 @@ test("scrolling", async ({ app, page }) => {
     }
   };
   await tasks(page, "while 50,000 keys scroll", () => grid.evaluate(scroll));
+  await page.fill("input.prefix", "");
+  row("Keys opens on a folder of 50,000 keys, ms", await reopen(page, "keys", ".version-row"), 300);
 });
 
 // Measures the renderer's resident memory, including the engine. Linux only.
