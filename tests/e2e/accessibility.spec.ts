@@ -28,7 +28,7 @@ for (const dark of [false, true]) {
     await scan("key tree", ".main");
     await app.fill(".prefix", "/registry/pods/default/");
     await app.click(".kr[role=row]");
-    await app.expectVisible(".hist");
+    await app.expectVisible(".versions");
     await scan("keys");
     await app.showView("raft");
     await scan("raft");

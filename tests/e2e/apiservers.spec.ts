@@ -51,6 +51,7 @@ test("a lagging watch cache is flagged", async ({ app }) => {
   await app.run("kubectl create secret generic a");
   await app.advanceTo('[data-cell="cache-lags"]');
   await app.select(".wc .pick", "secrets");
+  await app.click(".cache-parts button");
   await app.expectText(".cache-replicas", /kube-apiserver\s+1\s+\d+\s+kube-apiserver-2\s+0\s+behind/);
   await app.expectAccessible();
   await app.do("hold-reflector");

@@ -14,11 +14,12 @@ const VALUE = Buffer.concat([
   field(1, field(1, "v1"), field(2, "ConfigMap")),
   field(2, field(1, field(1, "a")), field(2, field(1, "color"), field(2, "teal"))),
 ]);
+const HEX = '.by .seg button:text("Hex")';
 const PASTE = '[data-do="paste"]';
 
 async function showDecoder(app: App) {
   await app.showView("bytes");
-  await app.click(app.locator(".by .seg button").nth(2));
+  await app.click("[data-source=own]");
 }
 
 test("a pasted value is decoded stage by stage, up to the stage that fails", JOURNEY, async ({ app }) => {
@@ -26,6 +27,8 @@ test("a pasted value is decoded stage by stage, up to the stage that fails", JOU
   await app.fill(PASTE, VALUE.toString("hex"));
   await app.expectText('[data-step="decode"]', "v1 ConfigMap");
   await app.expectText('[data-step="input"]', new RegExp(`hex\\s+${VALUE.length} bytes`));
+  await app.expectText("#selected-node", /data.color.*teal/s);
+  await app.click(HEX);
   // The field's bytes light up in the grid when its row in the tree is chosen.
   await app.click(app.locator('.inspector [data-f="data.color"]').last());
   expect((await highlighted(app, ".blocks")).text).toBe("teal");
@@ -43,14 +46,21 @@ test("a pasted value is decoded stage by stage, up to the stage that fails", JOU
   await app.expectText('[data-step="transformer"].bad', "identity transformer tried to read encrypted data");
 });
 
-test("the last write is shown at each stage", JOURNEY, async ({ app }) => {
-  await app.run("kubectl create configmap color --from-literal=color=teal");
+test("the last write is explained row by row, linked to the editor, and at each stage", JOURNEY, async ({ open }) => {
+  const app = await open({ path: "#open=db-password.yaml" });
+  await app.run("kubectl apply -f db-password.yaml");
   await app.showView("bytes");
-  await app.advanceTo(".placement", /Page \d+/);
-  await app.expectText(".icicle", /^mvccpb\.KeyValue/);
-  await app.select('[data-do="stage"]', { label: "codec" });
-  await app.expectText(".icicle", /^v1\.ConfigMap/);
+  await app.expectText("#node-title", "data.password The bytes as they are, not base64");
+  await app.expectText(".segments", /12\s+Tag\s+field 2 × 8 \+ type 2.*28\s+Length\s+40 bytes/s);
+  await app.press("Enter", ".byte-rows");
+  await app.expectText(".cm-content .u.highlighted", "correct horse battery staple");
+  await app.expectAccessible(".main");
+  await app.advanceTo(".layer-bar", /Page\s+\d+/);
+  await app.click(app.locator(".layer-bar button", "Row"));
+  await app.expectText(".byte-row", /key.*\/registry\/secrets\/default\/db-password/s);
   await app.select('[data-do="stage"]', { label: "client txn" });
+  await app.expectText(".byte-row", "request_put");
+  await app.click(HEX);
   await app.expectText(".icicle", "TxnRequest");
 });
 
@@ -73,7 +83,8 @@ test("the page survives a 5 MB paste", async ({ app }) => {
 test("the fields of a stored key and its bytes lead to each other", async ({ app }) => {
   await app.run("kubectl run dnsutils --image=agnhost");
   await app.showView("bytes");
-  await app.click(".by > .ph .seg button");
+  await app.click("[data-source=stored]");
+  await app.click(HEX);
   await app.fill(".by input.prefix", "/registry/pods/d");
   await expect(app.locator("#suggestions option")).toHaveJSProperty("value", "/registry/pods/default/dnsutils");
   await app.fill(".by input.prefix", "/registry/pods/default/dnsutils");

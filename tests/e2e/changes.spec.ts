@@ -31,7 +31,7 @@ test("a command leads to its writes, and a write to its request and its key", JO
   await app.expectText(TITLE, new RegExp(`Revision ${revision}`));
 
   await app.do("open-history");
-  await app.expectText(".hist .selr", /kube-scheduler/);
+  await app.expectText("#version-title", /kube-scheduler/);
   await app.expectText(".key-diff .added", /nodeName: node-1/);
 });
 
@@ -70,7 +70,10 @@ test("Keys compares any two revisions", async ({ open }) => {
   await app.run("for value in one two three; do etcdctl put /a $value; done");
   await app.do("show-changes");
   await app.do("open-history");
-  await app.select(app.locator("[data-do=compare-base]"), await app.text(".hist tr:last-child .mono"));
+  await app.select(
+    app.locator("[data-do=compare-base]"),
+    await app.attribute("[data-part=history] .current", "data-revision"),
+  );
   await expect(app.locator(".key-diff code")).toHaveText(["one", "three"]);
 });
 

@@ -1,47 +1,53 @@
-// The Keys view and its revision slider, which reads the past and rewinds the whole cluster.
+// The Keys view and its cursor, which reads the past and can rewind the whole cluster.
 
 import { type App, PRIMARY, STATUS } from "./support/app";
 import { JOURNEY, test as base, expect } from "./support/fixtures";
 
 const test = base.extend({ app: async ({ open }, use) => use(await open({ view: "keys" })) });
 
+const RESULT = "[data-part=history] .result";
 const ROW = ".kr[role=row]";
 
-/** Drags the slider to a revision and releases it. */
-const slide = (app: App, revision: number) => app.fill("#revision", String(revision));
+async function readAt(app: App, revision: number) {
+  await app.fill("#revision", String(revision));
+  await app.press("Enter");
+}
 
-test("the slider reads the past", JOURNEY, async ({ app }) => {
-  await app.run("etcdctl put /demo one; etcdctl put /demo three");
-  await app.fill(".prefix", "/demo");
-  // Beside a history, the list has only the mod revision.
-  await app.expectText(".hist .selr", /^\s*\d+\s+2\s+etcdctl\s.*\s5$/s);
-  const newest = Number(await app.text(".hist .selr .mono"));
-  const latest = new RegExp(`^/demo\\s+${newest}$`);
-  await app.expectText(ROW, latest);
-  const first = Number(await app.text(".hist .mono"));
-  await slide(app, newest - 1);
-  await app.expectText(ROW, new RegExp(`^/demo\\s+${first}$`));
-  await app.click(app.locator(".axis button", "Return to now"));
-  await app.expectText(ROW, latest);
-  await app.resume();
-  // A compacted revision shows upstream's error until the slider is released and the cluster rewinds.
-  await app.click(ROW);
-  expect(await app.run(`etcdctl compaction ${newest}`)).toBe(`compacted revision ${newest}`);
-  await app.locator("#revision").evaluate((slider: HTMLInputElement) => (slider.value = "2"));
-  await app.act(app.locator("#revision").dispatchEvent("input"));
-  await app.expectText(".detail", "etcdserver: mvcc: required revision has been compacted");
-  await app.press("Escape", "#revision");
-  await app.expectText(ROW, latest);
+async function rewind(app: App, revision: number) {
+  await readAt(app, revision);
+  await app.do("rewind");
+}
+
+test("the cursor reads the past, and a compaction drops what it marks", JOURNEY, async ({ app }) => {
+  await app.run("etcdctl put /demo one; etcdctl put /demo two; etcdctl del /demo");
+  await app.expectText(RESULT, "nothing: deleted");
+  await app.expectAbsent(PRIMARY);
+  await app.press("ArrowLeft", '[data-do="cursor-left"]');
+  await app.expectText(RESULT, "version 2");
+  await app.expectText(ROW, "demo");
+  await app.expectText(".stored-bytes", /74\s*77\s*6f\s+two/);
+  await app.do("read-version");
+  expect(await app.finish()).toBe("/demo\ntwo");
+
+  await app.hover('[data-do="compact"]');
+  await expect(app.locator(".droppable code")).toHaveText(["one"]);
+  await app.expectAccessible(".main");
+  await app.do("compact");
+  await app.advance(1000);
+  await expect(app.locator(".version code")).toHaveText(["two"]);
+  await readAt(app, 2);
+  await app.expectText(".version-panel", "etcdserver: mvcc: required revision has been compacted");
+  await app.press("Escape");
+  await app.expectText(RESULT, "nothing: deleted");
 });
 
 test("every view shows the past, and an abandoned timeline can be reopened", JOURNEY, async ({ app }) => {
   const before = await app.state("revision");
   await app.run("kubectl create cm first; kubectl create cm second");
   const now = await app.state("revision");
-  await slide(app, before);
+  await rewind(app, before);
   expect(await app.state("revision")).toBe(before);
   await app.expectText(`${STATUS} b`, "Looking back");
-  expect(Number(await app.attribute("#revision", "max"))).toBe(now);
   await app.showView("raft");
   await app.click('.mem[data-role="leader"] .disc');
   await app.expectText('[data-cell="member-revision"]', new RegExp(`\\b${before}\\b`));
@@ -50,7 +56,7 @@ test("every view shows the past, and an abandoned timeline can be reopened", JOU
 
   // Fork the timeline before the two writes.
   await app.showView("keys");
-  await slide(app, before);
+  await rewind(app, before);
   expect(await app.state("revision")).toBe(before);
   await app.enter("kubectl create cm other");
   await app.resume();

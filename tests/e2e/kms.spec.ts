@@ -54,12 +54,12 @@ test("a key is rotated, and writes outlast the plugin by at most three minutes",
 test("a tampered value fails at Decrypt until it is restored", async ({ app }) => {
   const showStoredKey = async () => {
     await app.showView("bytes");
-    await app.click('.by .seg button:text("Stored key")');
+    if (await app.has("[data-source=stored]")) await app.click("[data-source=stored]");
   };
   await showStoredKey();
   await app.fill(".by .prefix", "/registry/secrets/default/db");
   await app.press("Enter");
-  await app.expectVisible('.blocks .parts :text("keyID") + code:text-is("key-1")');
+  await app.expectText(".byte-row", /keyID.*key-1/s);
   await app.do("tamper");
   await app.expectAccessible();
   const offset = await app.locator('[data-do="tamper-offset"]').inputValue();
@@ -77,5 +77,5 @@ test("a tampered value fails at Decrypt until it is restored", async ({ app }) =
 
   await showStoredKey();
   await app.do("tamper-restore");
-  await app.advanceTo('[data-step="decode"]', /v1 Secret/);
+  await app.advanceTo(".layer-bar", /Decrypted/);
 });

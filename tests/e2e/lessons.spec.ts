@@ -105,6 +105,7 @@ test("a terminal that shrinks beside a second one stays at its prompt", async ({
 test("the bytes stay where the learner has scrolled after a wrong selection", async ({ open }) => {
   const app = await open({ ...LAPTOP, path: "#lesson=tour" });
   await new Learner(app, "tour").solve(1);
+  await app.click('.by .seg button:text("Hex")');
   await select(app, { Bytes: { from: 8 } });
   const grid = app.element('.blocks [role="grid"]');
   await app.act(grid.evaluate((element) => element.scrollTo(0, 200)));

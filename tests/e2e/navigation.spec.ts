@@ -37,6 +37,7 @@ test("the palette finds and runs an action", JOURNEY, async ({ app }) => {
 
 test("a term opens its glossary entry in the current language", async ({ open }) => {
   const app = await open({ view: "cache", locale: "ko-KR" });
+  await app.click(".cache-parts button + button");
   await app.click(".wc .term");
   await app.expectText(".words .on", /\p{Script=Hangul}/u);
   await app.expectAccessible();
@@ -113,7 +114,7 @@ test("a choice does not carry over to another view, object or cluster", async ({
   await app.press("t");
   await app.expectVisible(chosen("Table"));
   await app.showView("cache");
-  await app.expectVisible(".ring");
+  await app.expectVisible(".event-grid");
   await app.expectAbsent(chosen("Table"));
 
   await app.showView("encryption");

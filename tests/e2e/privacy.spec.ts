@@ -158,7 +158,7 @@ async function decrypt(app: App, way: Way) {
   await write(app);
 
   await app.showView("bytes");
-  await app.click(app.locator(".by .seg button").nth(2));
+  await app.click("[data-source=own]");
   for (const supply of [way.value, way.key, way.config]) await supply(app);
   await app.expectText('[data-step="decode"]', "v1 ConfigMap");
   await write(app);
@@ -180,7 +180,7 @@ for (const [name, way] of Object.entries(WAYS)) {
 
 test("the hint over a control says where a dragged file will go", async ({ open }) => {
   const app = await open({ view: "bytes" });
-  await app.click(app.locator(".by .seg button").nth(2));
+  await app.click("[data-source=own]");
   const dataTransfer = await app.page.evaluateHandle(() => {
     const transfer = new DataTransfer();
     transfer.items.add(new File([], "keys.yaml"));

@@ -15,25 +15,41 @@ const wanted = (name: string) => process.env.ONLY?.split(",").includes(name) ?? 
 
 test.beforeAll(() => mkdir(DIR, { recursive: true }));
 
-// Records the first walk as a GIF: one frame per phase of the write and of the read.
+// Records the first walk as a GIF: each phase of the write and of the read, after the token's way there.
 test("walkthrough", async ({ open }) => {
   test.skip(!wanted("walkthrough"));
-  const app = await open({ ...LAPTOP, realTime: true });
+  const app = await open({ ...LAPTOP, motion: true });
+  await app.page.addStyleTag({
+    content: ".token { animation-play-state: paused !important } * { transition: none !important }",
+  });
   const gif = gifenc.GIFEncoder();
   let previous: Buffer | undefined;
+  async function record(delay: number) {
+    const { data, width, height } = PNG.sync.read(await app.page.screenshot());
+    const colours = gifenc.quantize(data, 63);
+    // Pixels that have not changed are transparent, which halves the file.
+    const transparentIndex = colours.length;
+    const unchanged = (i: number) => previous?.readUInt32LE(4 * i) === data.readUInt32LE(4 * i);
+    const indexed: Uint8Array = gifenc.applyPalette(data, colours);
+    const pixels = indexed.map((colour, i) => (unchanged(i) ? transparentIndex : colour));
+    const palette = [...colours, [0, 0, 0]];
+    gif.writeFrame(pixels, width, height, { palette, transparent: true, transparentIndex, dispose: 1, delay });
+    previous = data;
+  }
+  const seek = (fraction: number) => {
+    for (const animation of document.getAnimations())
+      animation.currentTime = fraction * Number(animation.effect!.getTiming().duration);
+  };
   for (const last of ["disk", "respond"]) {
     do {
       await step(app);
-      const { data, width, height } = PNG.sync.read(await app.page.screenshot());
-      const colours = gifenc.quantize(data, 63);
-      // Pixels that have not changed are transparent, which halves the file.
-      const transparentIndex = colours.length;
-      const unchanged = (i: number) => previous?.readUInt32LE(4 * i) === data.readUInt32LE(4 * i);
-      const indexed: Uint8Array = gifenc.applyPalette(data, colours);
-      const pixels = indexed.map((colour, i) => (unchanged(i) ? transparentIndex : colour));
-      const palette = [...colours, [0, 0, 0]];
-      gif.writeFrame(pixels, width, height, { palette, transparent: true, transparentIndex, dispose: 1, delay: 2000 });
-      previous = data;
+      while (await app.has(".moving")) {
+        for (const fraction of [0.2, 0.4, 0.6, 0.8, 1]) {
+          await record(70);
+          await app.act(app.page.evaluate(seek, fraction));
+        }
+      }
+      await record(1800);
     } while ((await currentScreen(app)) !== last);
   }
   gif.finish();

@@ -25,6 +25,7 @@ test("the single file steps through a write, and keeps the cluster and the view"
   await app.act(app.page.goBack());
   await app.reload();
   expect(await app.run("kubectl get configmap kept -o name")).toBe("configmap/kept");
+  await app.click(".cache-parts button + button");
   await app.click(".wc .term");
   await app.expectVisible(".words .on");
 });

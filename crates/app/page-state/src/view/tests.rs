@@ -47,7 +47,7 @@ fn unsaved_text_is_kept_until_it_is_written() {
 
 #[test]
 fn a_command_that_waits_for_a_document_shows_the_editor() {
-    let waiting = edit(&start().reduce(ViewAction::Show(ViewKind::Keys)), [command(1)]);
+    let waiting = edit(&start().reduce(ViewAction::Show(ViewKind::Raft)), [command(1)]);
     let frame = &waiting.frame;
     assert_eq!((frame.drawer_open, frame.side_tab, frame.drawer_tab), (true, Tab::Editor, Tab::Editor));
     let done = edit(&waiting, [DocumentAction::EffectDone]);

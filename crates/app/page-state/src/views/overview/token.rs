@@ -160,7 +160,8 @@ impl Tokens<'_> {
 
     /// Returns a message that contains the stored value.
     fn carrying(self, text: String) -> Token {
-        let is_encrypted = matches!(self.explanation.summary(Phase::Encrypt), Some(Summary::Encrypt(value)) if value.provider.is_some());
+        let summary = self.explanation.summary(Phase::Encrypt);
+        let is_encrypted = matches!(summary, Some(Summary::Encrypt(value)) if value.provider.is_some());
         Token { text, kind: if is_encrypted { TokenKind::Encrypted } else { TokenKind::Plain } }
     }
 
