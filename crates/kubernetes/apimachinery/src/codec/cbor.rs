@@ -110,10 +110,16 @@ pub fn spans(data: &[u8]) -> Result<Vec<FieldSpan>, CborError> {
 
 /// See [`super::spans::readable_spans`].
 pub(super) fn readable_spans(data: &[u8]) -> (Vec<FieldSpan>, Option<Damage>) {
-    let (spans, result) = parse_spans(data);
+    let (mut spans, result) = parse_spans(data);
+    // If damage has made a key of a map or an array, its entry follows the spans of its items.
+    let bad_key = spans.windows(2).position(|pair| pair[1].tag.start < pair[0].tag.start);
+    let bad_key = bad_key.map(|index| spans.split_off(index + 1)[0].tag.start);
     // A span has neither a header nor content until its value has been parsed.
     let offset = spans.last().map_or(0, |s| if s.value.end == s.tag.end { s.tag.start } else { s.value.end });
-    (spans, result.err().map(|error| Damage { offset, message: error.to_string() }))
+    (
+        spans,
+        result.err().map(|error| Damage { offset: bad_key.unwrap_or(offset), message: error.to_string() }),
+    )
 }
 
 fn parse_spans(data: &[u8]) -> (Vec<FieldSpan>, Result<Json, CborError>) {
