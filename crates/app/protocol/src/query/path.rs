@@ -158,7 +158,7 @@ pub struct Path {
     pub steps: Steps,
     /// The outcome, and what each phase did.
     pub explanation: Explanation,
-    /// The sender and receiver of each lost Raft message that had its entry, while the network log keeps that.
+    /// The sender and receiver of each lost Raft message with its entry or its read, while the network log keeps that.
     pub lost: Vec<(String, String)>,
     /// For a watch: the latest events that it received, oldest first.
     pub watch_events: Vec<WatchEvent>,

@@ -77,24 +77,30 @@ pub(super) fn newest_per_link(world: &World) -> Vec<Message> {
     newest.map(|m| message(m.id, &m.from, &m.to, m.kind, m.sent, m.status, &m.body)).collect()
 }
 
-/// Returns the links on which a message with a request's last proposal was lost.
+/// Returns the links on which a message with a request's last proposal, or a heartbeat for its read, was lost.
 pub(super) fn lost(world: &World, t: &TraceRecord) -> Vec<(String, String)> {
-    let Some(data) = t.spans_of(Stage::Propose).next_back().and_then(|span| span.output()) else {
-        return Vec::new();
-    };
+    let last = |stage| t.spans_of(stage).next_back();
+    let data = last(Stage::Propose).and_then(|span| span.output());
     // A leader repeats the entry to a silent follower. Only the first attempts belong to the request's steps.
-    let end = t.spans_of(Stage::Quorum).next_back().and_then(|span| span.end).unwrap_or(world.sim().now());
+    let (start, end) = match (data, last(Stage::ReadIndex)) {
+        (Some(_), _) => (t.start, last(Stage::Quorum).and_then(|span| span.end)),
+        (None, Some(read)) => (read.start, read.end),
+        (None, None) => return Vec::new(),
+    };
+    let period = start..=end.unwrap_or(world.sim().now());
     let candidates = world.sim().net().message_log(usize::MAX, |m| {
         matches!(m.status, DeliveryStatus::Lost | DeliveryStatus::Dropped)
-            && (t.start..=end).contains(&m.sent)
-            && m.body.len() > data.len()
+            && period.contains(&m.sent)
+            && data.map_or(m.kind == "MsgHeartbeat", |data| m.body.len() > data.len())
     });
-    let has_entry = |m: &&sim::MessageRecord| {
-        wire::raftpb::Message::decode(m.body.clone())
-            .is_ok_and(|m| m.entries.iter().any(|entry| entry.data.as_ref() == Some(data)))
+    let is_for_request = |m: &&sim::MessageRecord| {
+        wire::raftpb::Message::decode(m.body.clone()).is_ok_and(|m| match data {
+            Some(_) => m.entries.iter().any(|entry| entry.data.as_ref() == data),
+            None => m.context.is_some_and(|context| !context.is_empty()),
+        })
     };
     let links: BTreeSet<_> =
-        candidates.iter().filter(has_entry).map(|m| (m.from.to_string(), m.to.to_string())).collect();
+        candidates.iter().filter(is_for_request).map(|m| (m.from.to_string(), m.to.to_string())).collect();
     links.into_iter().collect()
 }
 

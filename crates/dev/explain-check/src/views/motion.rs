@@ -60,7 +60,7 @@ fn is_recorded(t: &TraceRecord, path: &Path, frame: &Frame, hop: Hop) -> bool {
         Hop::Apply(row) => ran(&[Mvcc, Range], Some(row)),
         Hop::Reply(MessageKind::ReadIndexResponse, _, to) => ran(&[ReadIndex], Some(to)),
         Hop::Reply(_, from, _) => acknowledged(from),
-        Hop::Lost(Wire::Broadcast(from, _)) => ran(&[Append], Some(from)),
+        Hop::Lost(Wire::Broadcast(from, _)) if ran(&[Append], Some(from)) => true,
         Hop::Along(wire) | Hop::Lost(wire) => match wire {
             Wire::Enter => ran(&[Kubectl, Http], None),
             // A request passes through the phases that it skips.

@@ -113,7 +113,7 @@ fn picture(props: &Props, highlight: &FieldHighlight, report: &PhaseReport) -> H
         },
         Summary::Key(key) => html! { <>{ key::key(ui, highlight, key) }{ error }</> },
         Summary::Encode(codec) | Summary::Decode(codec) => {
-            html! { <>{ value::codec(ui, highlight, codec) }{ error }</> }
+            html! { <>{ value::codec(scene, highlight, codec) }{ error }</> }
         }
         Summary::Encrypt(cipher) | Summary::Decrypt(cipher) => {
             value::cipher(scene, highlight, cipher, message)

@@ -8,7 +8,9 @@ use yew::prelude::*;
 use super::super::{Scene, envelope};
 use super::parts::{Part, bar, card, error, hex, parts, printable};
 use crate::components::turn_on_encryption::TurnOnEncryption;
+use crate::state::highlight::related;
 use crate::state::highlight::{FieldHighlight, HighlightAction};
+use crate::state::views::overview::token::default_field;
 use crate::ui::Ui;
 use i18n::explain::provider;
 use i18n::{T, msg, num, say};
@@ -22,8 +24,8 @@ fn size(t: T, bytes: usize) -> String {
     say!(t, msg::BYTES, n = num(bytes as u64))
 }
 
-pub fn codec(ui: &Ui, highlight: &FieldHighlight, codec: &CodecSummary) -> Html {
-    let t = ui.t;
+pub fn codec(scene: &Scene, highlight: &FieldHighlight, codec: &CodecSummary) -> Html {
+    let (ui, t) = (&scene.ui, scene.ui.t);
     let share = |(share, bytes): &(Share, usize)| {
         let (class, key) = match share {
             Share::Framing => ("framing", msg::SHARE_FRAMING),
@@ -35,7 +37,10 @@ pub fn codec(ui: &Ui, highlight: &FieldHighlight, codec: &CodecSummary) -> Html 
         };
         (class, t.s(key), *bytes)
     };
-    let field = codec.fields.iter().find(|field| highlight.is(&field.path)).or(codec.fields.first());
+    let carried = default_field(&scene.path.explanation)
+        .and_then(|path| codec.fields.iter().find(|field| related(path, &field.path)));
+    let field =
+        codec.fields.iter().find(|field| highlight.is(&field.path)).or(carried).or(codec.fields.first());
     html! {
         <>
             { bar(codec.shares.iter().map(share)) }

@@ -25,7 +25,7 @@ pub struct Diagram {
     pub wires: Vec<(Wire, bool)>,
     /// The responses between members so far, with the rows of their senders and receivers. They have no arrows.
     pub replies: Vec<(MessageKind, usize, usize)>,
-    /// The arrows between members on which the entry was lost, and has not arrived since.
+    /// The arrows between members on which the entry or the heartbeat was lost, and has not arrived since.
     pub lost: Vec<Wire>,
 }
 
@@ -288,8 +288,14 @@ impl Builder<'_> {
         let wire = |(from, to): &(String, String)| match (row(from)?, row(to)?) {
             (_, to) if rows[to].appended => None,
             (from, to) if rows[from].appended => Some(Wire::Broadcast(from, to)),
+            (from, to) if self.replies(rows).contains(&(MessageKind::HeartbeatAck, to, from)) => None,
             (from, to) => {
-                Some(Wire::Forward(from, to)).filter(|wire| self.raft_wires(rows).contains(&(*wire, true)))
+                let wire = if self.reached(Phase::ReadIndex) {
+                    Wire::Broadcast(from, to)
+                } else {
+                    Wire::Forward(from, to)
+                };
+                Some(wire).filter(|wire| self.raft_wires(rows).contains(&(*wire, true)))
             }
         };
         self.path.lost.iter().filter_map(wire).collect()

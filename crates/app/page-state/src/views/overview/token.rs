@@ -51,6 +51,11 @@ pub fn last_hop(diagram: &Diagram, phase: Phase) -> Option<Wire> {
     onward.iter().copied().find(|wire| diagram.wires.contains(&(*wire, true)))
 }
 
+/// Returns the path of the field that the token shows while none is selected.
+pub fn default_field(explanation: &Explanation) -> Option<&str> {
+    explanation.samples.iter().find_map(|(_, samples)| samples.first()).map(|sample| &*sample.path)
+}
+
 fn plain(text: impl Into<String>) -> Token {
     Token { text: text.into(), kind: TokenKind::Plain }
 }
@@ -69,10 +74,15 @@ impl Tokens<'_> {
     pub fn resting(self, diagram: &Diagram, phase: Phase) -> Token {
         let token =
             last_hop(diagram, phase).map_or_else(|| self.leaving(phase), |wire| self.on(Hop::Along(wire)));
-        match self.explanation.phase(phase).and_then(|report| report.failure.as_ref()) {
-            Some(_) => Token { text: format!("✕ {}", token.text), kind: TokenKind::Error },
-            None => token,
+        if self.has_failed(phase) {
+            Token { text: format!("✕ {}", token.text), kind: TokenKind::Error }
+        } else {
+            token
         }
+    }
+
+    fn has_failed(self, phase: Phase) -> bool {
+        self.explanation.phase(phase).is_some_and(|report| report.failure.is_some())
     }
 
     /// Returns the token that makes a hop. It changes its form only on arrival.
@@ -85,12 +95,18 @@ impl Tokens<'_> {
             Hop::Apply(_) if is_read => return plain("Range"),
             Hop::Apply(_) => return self.leaving(Phase::Replicate),
         };
+        let failure = || Token { text: "✕".into(), kind: TokenKind::Error };
         match wire {
             Wire::Enter => self.leaving(Phase::Request),
             Wire::Next(_, Phase::Respond) | Wire::FromEtcd(_, Phase::Respond)
                 if self.explanation.outcome.is_failure() =>
             {
-                Token { text: "✕".into(), kind: TokenKind::Error }
+                failure()
+            }
+            Wire::Next(Phase::Decrypt, _)
+                if self.has_failed(Phase::Range) || self.has_failed(Phase::Decrypt) =>
+            {
+                failure()
             }
             Wire::ToEtcd(Phase::Route, _) => plain("Range"),
             Wire::Next(from, _) | Wire::ToEtcd(from, _) => self.leaving(from),
@@ -128,6 +144,7 @@ impl Tokens<'_> {
             (Range, _) => {
                 self.sample(&[Range]).or_else(|| Some(plain(format!("revision {}", self.revision()?))))
             }
+            (Decrypt | Decode, _) => self.sample(&[phase]).or_else(|| Some(self.leaving(Range))),
             _ => self.sample(&[phase]),
         };
         found.unwrap_or_else(|| self.request())
@@ -143,8 +160,7 @@ impl Tokens<'_> {
             return None;
         }
         let (_, samples) = phases.iter().find_map(|wanted| all.iter().find(|(phase, _)| phase == wanted))?;
-        let first = all.iter().find_map(|(_, samples)| samples.first()).map(|sample| &*sample.path);
-        let sample = [self.field, first]
+        let sample = [self.field, default_field(self.explanation)]
             .into_iter()
             .flatten()
             .find_map(|path| samples.iter().find(|s| related(path, &s.path)));
