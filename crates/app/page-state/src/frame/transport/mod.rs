@@ -14,10 +14,17 @@ use crate::view::View;
 /// Reports whether Back, Play and Next are shown: in the views that they move through, and elsewhere while something is
 /// being stepped, held or rewound.
 pub fn has_steps(session: &Session, view: &View) -> bool {
-    let has_moved = matches!(view.stepper.position(&session.path), Position::Move(1.., _));
-    let in_request = session.trace().is_some() && (!session.path.steps.finished || has_moved);
+    let steps = &session.path.steps;
+    let (has_moved, is_midway) = match view.stepper.position(&session.path) {
+        Position::Move(step @ 1.., stride) => {
+            (true, steps.landing(step, stride).is_some_and(|at| at + 1 < steps.passed.len()))
+        }
+        _ => (false, false),
+    };
+    let in_request = session.trace().is_some() && (!steps.finished || has_moved);
     matches!(view.view_kind, ViewKind::Overview | ViewKind::Changes | ViewKind::Raft)
         || !session.in_real_time() && (in_request || session.pending_command().is_some())
+        || is_midway
         || session.held().is_some()
         || session.is_rewound()
         || view.stepper.playing
