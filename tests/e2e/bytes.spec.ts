@@ -51,7 +51,7 @@ test("the last write is explained row by row, linked to the editor, and at each 
   await app.run("kubectl apply -f db-password.yaml");
   await app.showView("bytes");
   await app.expectText("#node-title", "data.password The bytes as they are, not base64");
-  await app.expectText(".segments", /12\s+Tag\s+field 2 × 8 \+ type 2.*28\s+Length\s+40 bytes/s);
+  await app.expectText(".segments", /12\s+Tag\s+field 2 × 8 \+ type 2.*28\s+Length\s+0x28 = 40 bytes/s);
   await app.press("Enter", ".byte-rows");
   await app.expectText(".cm-content .u.highlighted", "correct horse battery staple");
   await app.expectAccessible(".main");

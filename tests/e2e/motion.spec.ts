@@ -80,6 +80,8 @@ test("an event reaches the ring buffer, and then its watcher", async ({ app }) =
 
 test("a Raft log changes only when the message arrives", async ({ app }) => {
   await app.showView("raft");
+  // The controllers finish their first writes.
+  await app.advance(500);
   await app.pause();
   await app.enter("etcdctl put /a hello");
   const copies = () => app.locator(".raft-logs .le", "hello").count();

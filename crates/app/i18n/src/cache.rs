@@ -103,7 +103,11 @@ pub fn prediction(t: T, cache: &Cache, request: CacheRequest) -> (String, String
         Prediction::Unreliable => plain(msg::TRY_UNRELIABLE, msg::LINE_STALE_SEPARATE),
         Prediction::FromStore => {
             let lead = if request.is_watch { msg::TRY_STORE_WATCH } else { msg::TRY_STORE };
-            let rule = if request.revision(cache) > Some(0) { t.s(msg::TRY_AT_LEAST) } else { "" };
+            let rule = match request.revision(cache) {
+                Some(0) => t.s(msg::TRY_ANY),
+                Some(_) => t.s(msg::TRY_AT_LEAST),
+                None => "",
+            };
             (
                 say!(t, lead, n = num(cache.objects), revision = cache.revision),
                 t.join(&[&differences(t, cache), rule]),
@@ -124,7 +128,12 @@ pub fn prediction(t: T, cache: &Cache, request: CacheRequest) -> (String, String
             (t.s(msg::TRY_TIMEOUT).into(), say!(t, msg::TRY_TIMEOUT_REST, revision))
         }
         Prediction::Replay(n) => (say!(t, msg::TRY_REPLAY, n = num(n)), t.s(msg::TRY_REPLAY_REST).into()),
-        Prediction::TooOld => (t.s(msg::TRY_GONE).into(), say!(t, msg::TRY_TOO_OLD, revision = cache.oldest)),
+        Prediction::TooOld => {
+            let cause =
+                if cache.oldest == cache.loaded { msg::TRY_TOO_OLD_LOADED } else { msg::TRY_TOO_OLD_DROPPED };
+            let effect = say!(t, msg::TRY_TOO_OLD, revision = request.revision(cache).unwrap_or(0));
+            (t.s(msg::TRY_GONE).into(), t.join(&[&say!(t, cause, revision = cache.oldest), &effect]))
+        }
         Prediction::Silent => plain(msg::TRY_SILENT, msg::TRY_SILENT_REST),
     }
 }

@@ -122,6 +122,7 @@ pub fn segment(t: T, node: &Node, segment: &Segment) -> (&'static str, String) {
         SegmentKind::Length(n) if let [low, high] = segment.head[..] => {
             (msg::TREE_LENGTH, format!("{} + {high} × 128 = {}", low & 0x7f, size(*n)))
         }
+        SegmentKind::Length(n @ 10..128) => (msg::TREE_LENGTH, format!("0x{n:02x} = {}", size(*n))),
         SegmentKind::Length(n) => (msg::TREE_LENGTH, size(*n)),
         SegmentKind::Header => (msg::SEGMENT_HEADER, String::new()),
         SegmentKind::Key(key) => (msg::SEGMENT_KEY, key.clone()),

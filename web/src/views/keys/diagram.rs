@@ -140,6 +140,7 @@ fn row(ui: &Ui, v: &Versions, index: usize, row: &KeyVersions, marks: Marks) -> 
         let class = classes!(
             if bar.version == 0 { "tombstone" } else { "version" },
             bar.is_current.then_some("current"),
+            bar.is_recreation.then_some("recreated"),
             (bar.revision < v.columns[0]).then_some("continued"),
             (marks.previews && bar.is_droppable).then_some("droppable")
         );
@@ -147,22 +148,24 @@ fn row(ui: &Ui, v: &Versions, index: usize, row: &KeyVersions, marks: Marks) -> 
             <button
                 {class}
                 style={span(bar.columns.start.into()..bar.columns.end.into())}
-                aria-label={title.clone()}
-                {title}
+                title={title.clone()}
                 aria-pressed={pressed.to_string()}
                 tabindex={(!is_selected).then_some("-1")}
                 data-revision={bar.revision.to_string()}
                 data-part={pressed.then(|| Item::Revision.name())}
                 onclick={choose(Some(bar.revision))}
             >
-                if bar.version == 0 {
-                    { "✕" }
-                } else {
-                    <span class="long">{ label }</span>
-                    <span class="short">{ format!("v{}", bar.version) }</span>
-                    { " " }
-                    <code lang="en">{ &bar.preview }</code>
-                }
+                <span class="vh">{ title }</span>
+                <span aria-hidden="true">
+                    if bar.version == 0 {
+                        { "✕" }
+                    } else {
+                        <span class="long">{ label }</span>
+                        <span class="short">{ format!("v{}", bar.version) }</span>
+                        { " " }
+                        <code lang="en">{ &bar.preview }</code>
+                    }
+                </span>
             </button>
         }
     };

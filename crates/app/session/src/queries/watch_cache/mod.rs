@@ -95,7 +95,7 @@ pub(super) fn cache(
     let (shown, later) = c.events.split_at(c.events.len() - later);
 
     let mut watchers: Vec<_> = c.watchers.iter().chain(&c.closed_watchers).collect();
-    watchers.sort_by_cached_key(|w| !Client::from_process(&w.client).is_user());
+    watchers.sort_by_cached_key(|w| (!Client::from_process(&w.client).is_user(), w.client.clone()));
     let total = watchers.len() as u32;
     let first = window.first_watcher.min(total.saturating_sub(1) / WATCHERS * WATCHERS);
     let watchers = watchers.iter().skip(first as usize).take(WATCHERS as usize);
