@@ -75,7 +75,7 @@ fn delivery(t: T, delivery: Delivery, change: Change) -> Html {
         Delivery::Sent(_) => html! { <td class="watched"><b class="tick">{ text }</b></td> },
         Delivery::Waiting => html! { <td class="watched"><span class="warn">{ text }</span></td> },
         Delivery::Filtered => html! { <td class="watched"><span>{ text }</span></td> },
-        Delivery::NotWatching => html! { <td title={text.clone()}><span class="vh">{ text }</span></td> },
+        Delivery::NotWatching => html! { <td><span class="lab">{ text }</span></td> },
     }
 }
 
@@ -142,6 +142,7 @@ pub fn events(props: &Props, c: &Cache) -> Html {
                         <td class={zone.clone()}>
                             <div class="row">
                                 for event in pending { <span class="event-card">{ card(event) }</span> }
+                                if ahead as usize > pending.len() { <span>{ "…" }</span> }
                             </div>
                             if ahead == 0 {
                                 { t.s(if c.differing == Some(0) { msg::TRY_UNSET } else { msg::CACHE_ZONE_UNKNOWN }) }

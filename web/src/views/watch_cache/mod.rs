@@ -86,7 +86,7 @@ pub fn cache_view(props: &Props) -> Html {
         QueryState::Found(c) if c.name == selection.resource => c,
         QueryState::Loading | QueryState::Found(_) => return Html::default(),
         QueryState::Unavailable => return server_down(props),
-        QueryState::NotFound(_) => return uncached(props),
+        QueryState::NotFound(error) => return uncached(props, error),
     };
     let drawn = moving.as_ref().map_or(&**c, |moving| &moving.frame().1);
     let token = moving.as_ref().map(|moving| moving.stage(path::token(props, c, moving.frame().0)));
@@ -156,8 +156,8 @@ fn server_down(Props { ui, paused, .. }: &Props) -> Html {
     }
 }
 
-/// Says that the resource has no cache. Its definition may have been deleted, so another is offered.
-fn uncached(props: &Props) -> Html {
+/// Says that the resource has no cache. With an `error`, it is not served at all.
+fn uncached(props: &Props, error: &str) -> Html {
     let (t, name) = (props.ui.t, &props.selection.resource);
     if props.cluster.apiservers.is_empty() {
         return html! { <p class="pad"><b>{ t.s(msg::LINE_NO_API_SERVER) }</b></p> };
@@ -168,7 +168,7 @@ fn uncached(props: &Props) -> Html {
                 <p>
                     <b>{ say!(t, msg::CACHE_UNCACHED, name = props.ui.server.name, resource = name) }</b>
                     { " " }
-                    { t.s(msg::CACHE_OFF_TEXT) }
+                    if error.is_empty() { { t.s(msg::CACHE_OFF_TEXT) } }
                 </p>
                 if name != "pods" {
                     <button class="btn sm" onclick={props.on_click(CacheAction::Resource("pods".into()))}>
@@ -176,7 +176,11 @@ fn uncached(props: &Props) -> Html {
                     </button>
                 }
             </div>
-            { path::without_cache(props) }
+            if error.is_empty() {
+                { path::without_cache(props) }
+            } else {
+                <p class="err"><code lang="en">{ error }</code></p>
+            }
         </div>
     }
 }

@@ -75,8 +75,11 @@ pub fn token(props: &Props, c: &Cache, hop: Hop) -> Html {
 
 fn frame(props: &Props, from_etcd: Html, inside: Html, to_watchers: Html) -> Html {
     let (t, copy) = (props.ui.t, props.cluster.source.copy());
-    let etcd =
-        copy.map_or(t.s(msg::PROCESS_STOPPED).into(), |copy| say!(t, msg::LABEL_REVISION, n = copy.revision));
+    let etcd = match copy {
+        Some(copy) if props.cluster.source.is_current() => say!(t, msg::LABEL_REVISION, n = copy.revision),
+        Some(_) => t.s(msg::CACHE_ZONE_UNKNOWN).into(),
+        None => t.s(msg::PROCESS_STOPPED).into(),
+    };
     html! {
         <div class="cache-path">
             <span class={classes!("path-box", copy.is_none().then_some("absent"))}>

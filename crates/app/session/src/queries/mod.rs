@@ -194,6 +194,11 @@ impl QueryContext<'_> {
             AnyQuery::Cache(_) if server.is_some_and(|server| server.with_server(|_| ()).is_none()) => {
                 QueryResult::UNAVAILABLE
             }
+            AnyQuery::Cache(q)
+                if let Some(error) = server.and_then(|server| watch_cache::unserved(server, &q.name)) =>
+            {
+                QueryResult::not_found(error)
+            }
             AnyQuery::Cache(q) => {
                 q.found_if_some(server.and_then(|server| watch_cache::cache(world, server, q)))
             }

@@ -75,6 +75,14 @@ fn watcher(w: &WatcherView, prefix: &str, deliveries: Vec<Delivery>) -> CacheWat
     }
 }
 
+/// Returns the server's error for a resource that it does not serve, such as one whose definition was deleted.
+pub(super) fn unserved(server: &ApiServerSupervisor, name: &str) -> Option<&'static str> {
+    let (resource, group) = name.split_once('.').unwrap_or((name, ""));
+    let registry = server.with_server(|s| s.registry(group, resource))?;
+    let is_served = registry.is_some_and(|registry| registry.served_version().is_some());
+    (!is_served).then_some("the server could not find the requested resource")
+}
+
 /// Returns `None` if the server is down or has no such cache.
 pub(super) fn cache(
     world: &World,
@@ -86,7 +94,7 @@ pub(super) fn cache(
         Some((s.watch_caches(), s.registry(group, resource)?, s.flags().feature_gates.watch_list))
     })??;
     let (cacher, storage, version) =
-        (registry.storage.cacher.as_ref()?, &registry.storage.store, &registry.info.hub.version);
+        (registry.storage.cacher.as_ref()?, &registry.storage.store, registry.served_version()?);
 
     let ring = all.iter().find(|c| (&*c.group, &*c.resource) == (group, resource))?;
     let later = window.end.map_or(0, |end| (ring.start_index + ring.count).saturating_sub(end));
@@ -95,7 +103,15 @@ pub(super) fn cache(
     let (shown, later) = c.events.split_at(c.events.len() - later);
 
     let mut watchers: Vec<_> = c.watchers.iter().chain(&c.closed_watchers).collect();
-    watchers.sort_by_cached_key(|w| (!Client::from_process(&w.client).is_user(), w.client.clone()));
+    // The user's come first, but for those that have ended without an event.
+    watchers.sort_by_cached_key(|w| {
+        (
+            w.closed.is_some() && w.sent == 0,
+            !Client::from_process(&w.client).is_user(),
+            w.closed.is_some(),
+            w.client.clone(),
+        )
+    });
     let total = watchers.len() as u32;
     let first = window.first_watcher.min(total.saturating_sub(1) / WATCHERS * WATCHERS);
     let watchers = watchers.iter().skip(first as usize).take(WATCHERS as usize);
