@@ -63,3 +63,17 @@ fn an_unreadable_value_stops_the_reflector_and_then_the_cache() {
         (Prediction::NotReady, Reflector::Listing)
     );
 }
+
+#[test]
+fn a_request_for_a_custom_resource_uses_a_served_version() {
+    let page = &mut Page::bare(1, 1);
+    let definition = "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, \
+        metadata: {name: ws.x.io}, spec: {group: x.io, scope: Cluster, names: {plural: ws, kind: W}, versions: [\
+        {name: v1, served: false, storage: true, schema: {openAPIV3Schema: {type: object}}}, \
+        {name: v2, served: true, storage: false, schema: {openAPIV3Schema: {type: object}}}]}}";
+    page.enter(1, &format!("echo '{definition}' | kubectl apply -f -"));
+    page.enter(1, "sleep 6; kubectl get ws; sleep 1");
+    let cache = page.query(CacheQuery { name: "ws.x.io".into(), window: Window::default() });
+    let request = CacheRequest { is_watch: false, version: Version::Zero };
+    assert_eq!((&*cache.path, &*page.enter(1, &request.command(&cache))), ("/apis/x.io/v2/ws", "[]\n"));
+}

@@ -18,7 +18,8 @@ pub fn parse_watch_version(text: &str) -> Result<Option<u64>, ApiError> {
 }
 
 impl Registry {
-    /// Returns a version in which clients can read the resource. A custom resource need not serve its storage version, or any.
+    /// Returns a version in which clients can read the resource.
+    /// A custom resource need not serve its storage version, or any.
     pub fn served_version(&self) -> Option<&str> {
         let hub = &*self.info.hub.version;
         let Some(crd) = &self.crd else { return Some(hub) };
