@@ -31,6 +31,14 @@ test("a stale list and a 410 are predicted, and then happen", JOURNEY, async ({ 
   await app.click('.cache-panel .seg :text("Try a request")');
   await app.click('.try-request .seg :text("Watch")');
   await app.press("ArrowRight", '.try-request .seg :text-is("0")');
-  const [, oldest] = (await app.text(".prediction")).match(/error 410\. .* events after (\d+)/)!;
+  const [, oldest] = (await app.text(".prediction")).match(/error 410\. The cache started at revision (\d+)/)!;
   expect(await send()).toBe(`["ERROR","too old resource version: ${Number(oldest) - 1} (${oldest})"]`);
+});
+
+test("Send opens another terminal while both are watching", async ({ open }) => {
+  const app = await open({ view: "cache" });
+  await app.select(".wc select.pick", "secrets");
+  for (const terminal of [1, 2]) await app.enter("kubectl get secrets -w", terminal);
+  await app.do("send");
+  await app.advanceTo('[data-do="last-read"]', /200/);
 });

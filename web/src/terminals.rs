@@ -9,8 +9,6 @@ use wasm_bindgen::prelude::*;
 use yew::Callback;
 
 use crate::host::{self, Term};
-use crate::state::frame::FrameAction;
-use crate::ui::Ui;
 
 type BeforeCommand = yew::Callback<(TermId, String), Option<Run>>;
 
@@ -18,6 +16,7 @@ thread_local! {
     static BEFORE_COMMAND: RefCell<Option<BeforeCommand>> = RefCell::default();
     static STARTED: Cell<bool> = const { Cell::new(false) };
     static ON_COMMAND: RefCell<Callback<TermId>> = RefCell::default();
+    static ON_ALL_BUSY: RefCell<Callback<()>> = RefCell::default();
     static COMPLETING: Cell<TermId> = const { Cell::new(1) };
     static TERMS: RefCell<BTreeMap<TermId, Slot>> = const { RefCell::new(BTreeMap::new()) };
 }
@@ -140,6 +139,11 @@ pub fn on_command(listener: impl Fn(TermId) + 'static) {
     ON_COMMAND.set(listener.into());
 }
 
+/// Sets the function that opens another terminal for [`free`].
+pub fn on_all_busy(listener: impl Fn(()) + 'static) {
+    ON_ALL_BUSY.set(listener.into());
+}
+
 /// Sets the function to call before a line is entered in a terminal. It may return a run to start afterwards.
 pub fn before_command(listener: impl Fn((TermId, String)) -> Option<Run> + 'static) {
     BEFORE_COMMAND.set(Some(listener.into()));
@@ -161,7 +165,7 @@ pub fn complete(term: TermId, line: String, at: u32) {
 }
 
 /// Returns an idle terminal, opening another if all are busy.
-pub fn free(ui: &Ui) -> TermId {
+pub fn free() -> TermId {
     let busy = |slot: &Slot| !slot.ready && !slot.record.is_empty();
     let open: Vec<(TermId, bool)> = TERMS.with(|terms| {
         let terms = terms.borrow();
@@ -169,7 +173,7 @@ pub fn free(ui: &Ui) -> TermId {
     });
     match (open.iter().find(|(_, busy)| !busy), open.last()) {
         (None, Some((last, _))) => {
-            ui.frame(FrameAction::NewTerminal);
+            ON_ALL_BUSY.with(|listener| listener.borrow().clone()).emit(());
             last + 1
         }
         (free, _) => free.map_or(1, |(id, _)| *id),

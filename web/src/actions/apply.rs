@@ -18,7 +18,7 @@ fn command(doc: &Doc) -> String {
 /// Applies the editor's text without following it. A paused cluster runs until the command ends.
 pub fn apply(ui: &Ui, doc: &Doc, paused: bool) {
     edit::write(ui, doc);
-    command::run_in(terminals::free(ui), &ui.server.address(&command(doc)), paused);
+    command::run(&ui.server.address(&command(doc)), paused);
 }
 
 /// Applies the editor's text and pauses at the start of the write.
@@ -34,7 +34,7 @@ pub fn run_and_follow(ui: &Ui, session: &Session, view: &View, command: &str) {
 
 /// Like [`run_and_follow`], for a component without access to the session. `running` is whether the cluster is.
 pub fn step_through(ui: &Ui, command: &str, running: bool, stride: Stride) {
-    let (term, line) = (terminals::free(ui), format!("{}\n", ui.server.address(command)));
+    let (term, line) = (terminals::free(), format!("{}\n", ui.server.address(command)));
     let ui = ui.clone();
     terminals::at_prompt(term, move |screen| {
         let run = pause_for_command(&ui, term, stride, running);
@@ -45,7 +45,7 @@ pub fn step_through(ui: &Ui, command: &str, running: bool, stride: Stride) {
 
 /// Types `sleep 60` and runs it at full speed. The cluster then resumes if it was `running`.
 pub fn skip_minute(ui: &Ui, running: bool) {
-    let (term, ui) = (terminals::free(ui), ui.clone());
+    let (term, ui) = (terminals::free(), ui.clone());
     terminals::at_prompt(term, move |screen| {
         host::run(Run::Pause);
         ui.session.dispatch(SessionAction::Await(running.then_some((term, false))));

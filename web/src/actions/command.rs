@@ -1,24 +1,17 @@
 //! Runs the commands behind buttons, by typing them into a terminal.
 
-use protocol::{Fault, Input, Run, TermId};
+use protocol::{Fault, Input, Run};
 
 use crate::host;
 use crate::state::components::api_server::SelectedServer;
 use crate::terminals;
 
-/// The terminal that the command is typed into.
-const TERMINAL: u32 = 1;
 /// How long a paused cluster runs for a command, in virtual ns. It exceeds the API server's wait for a revision.
 const RUN_LIMIT: u64 = 8_000_000_000;
 
-/// Types a command. A paused cluster runs until it ends.
+/// Types a command into an idle terminal. A paused cluster runs until it ends.
 pub fn run(command: &str, paused: bool) {
-    run_in(TERMINAL, command, paused);
-}
-
-/// Like [`run`], in any terminal.
-pub fn run_in(term: TermId, command: &str, paused: bool) {
-    terminals::run_line(term, command, paused.then_some(Run::UntilIdle { limit: RUN_LIMIT }));
+    terminals::run_line(terminals::free(), command, paused.then_some(Run::UntilIdle { limit: RUN_LIMIT }));
 }
 
 /// Restarts the API server, which reloads its watch caches.

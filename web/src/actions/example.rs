@@ -25,7 +25,7 @@ pub fn start(ui: &Ui, session: &Session, example: Example) {
     }
     ui.view.dispatch(ViewAction::Overview(OverviewAction::Example(Some(Progress::new(
         example,
-        terminals::free(ui),
+        terminals::free(),
     )))));
 }
 

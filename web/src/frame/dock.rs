@@ -56,8 +56,11 @@ pub fn dock(props: &Props) -> Html {
     };
 
     use_effect_with((), {
-        let ui = ui.clone();
-        move |()| terminals::on_command(move |id| ui.frame(FrameAction::Select(Tab::Terminal(id))))
+        let (ui, opener) = (ui.clone(), ui.clone());
+        move |()| {
+            terminals::on_command(move |id| ui.frame(FrameAction::Select(Tab::Terminal(id))));
+            terminals::on_all_busy(move |()| opener.frame(FrameAction::NewTerminal));
+        }
     });
     // The focus follows `vi` or `kubectl edit` to the editor and back. In the drawer, the two swap places.
     let editing = use_mut_ref(|| None);
