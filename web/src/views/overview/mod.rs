@@ -112,6 +112,7 @@ pub fn overview(props: &Props) -> Html {
     let kms = scene.cluster.encryption.iter().any(|(_, prefix)| matches!(provider(prefix), Some(("kms", _))));
     let diagram = Diagram::of(&scene.path, &scene.cluster, cursor, kms);
     let has_token = is_shown(&scene.path, &scene.stepper, props.is_stopped);
+    let diagram = if has_token { motion::without_later_failures(diagram) } else { diagram };
     let at = (scene.path.request.trace, cursor.step, has_token);
     let moving = use_motion(at, (at, diagram.clone()), |((trace, step, had_token), before), _| {
         let is_first = cursor.screen == Screen::Phase(trace::Phase::Request);

@@ -9,7 +9,7 @@
 //! WALs    · · ·    · · ·     · · ·                   ✓ ✓ ✓       ✓ ✓ ✓
 //! ```
 
-use protocol::explanation::MessageKind;
+use protocol::explanation::{MessageKind, PhaseState};
 use trace::Phase;
 
 use super::diagram::{Diagram, Wire};
@@ -116,6 +116,13 @@ fn hops(diagram: &Diagram) -> Vec<Hop> {
         .chain(replies)
         .chain(applied.iter().copied())
         .collect()
+}
+
+/// Hides the failures of a finished request in the phases that its token has yet to reach.
+pub fn without_later_failures(mut diagram: Diagram) -> Diagram {
+    let later = diagram.boxes.iter_mut().skip_while(|phase| !phase.current).skip(1);
+    later.filter(|phase| phase.report.failure.is_some()).for_each(|phase| phase.state = PhaseState::Pending);
+    diagram
 }
 
 /// Returns the frames between two diagrams of one request. There are none if its members have changed.

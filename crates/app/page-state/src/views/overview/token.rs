@@ -1,6 +1,8 @@
 //! What the token in Overview says: the user's value in the form that it has there, or else the message that it is.
 
-use protocol::explanation::{Action, Effect, Explanation, MessageKind, SampleValue, Subject, Summary};
+use protocol::explanation::{
+    Action, Effect, Explanation, MessageKind, Outcome, SampleValue, Subject, Summary,
+};
 use protocol::query::Path;
 use trace::Phase;
 
@@ -74,7 +76,10 @@ impl Tokens<'_> {
     pub fn resting(self, diagram: &Diagram, phase: Phase) -> Token {
         let token =
             last_hop(diagram, phase).map_or_else(|| self.leaving(phase), |wire| self.on(Hop::Along(wire)));
-        if self.has_failed(phase) {
+        // An entry whose outcome is unknown is not lost.
+        let may_commit =
+            phase == Phase::Replicate && matches!(self.explanation.outcome, Outcome::Unknown { .. });
+        if self.has_failed(phase) && !may_commit {
             Token { text: format!("✕ {}", token.text), kind: TokenKind::Error }
         } else {
             token
