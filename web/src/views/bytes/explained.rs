@@ -195,6 +195,7 @@ fn row_view(props: &RowProps) -> Html {
         let skipped = if segment.range.start > after_header { "… " } else { "" };
         format!("{skipped}{}", segment_hex(segment, row.bytes.end))
     });
+    let following = node.declared_length().unwrap_or((node.range.end - row.bytes.end).into());
     let is_added = !matches!(node.origin, Origin::User | Origin::Unknown | Origin::Envelope);
     let is_prefix = matches!(node.kind, NodeKind::Prefix(_) | NodeKind::Iv | NodeKind::Nonce);
     let (link, path) = (props.ui.highlight.clone(), field(node).filter(|_| !is_open));
@@ -235,7 +236,7 @@ fn row_view(props: &RowProps) -> Html {
             <span role="gridcell" class="meaning">
                 if props.flipped { <b class="tag bad">{ t.s(msg::NODE_FLIPPED) }</b>{ " " } }
                 if is_open {
-                    { say!(t, msg::NODE_FOLLOW, n = num(node.range.end - row.bytes.end)) }
+                    { say!(t, msg::NODE_FOLLOW, n = num(following)) }
                 } else {
                     <code
                         class="u"

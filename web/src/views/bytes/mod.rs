@@ -14,7 +14,7 @@ use std::rc::Rc;
 use protocol::ViewKind;
 use protocol::lesson::BytesTab;
 use protocol::query::{
-    ClientFilter, Cluster, DecodeStage, Form, KeyQuery, Path, Request, Step, StoredRow, Stride, Value,
+    ClientFilter, Cluster, DecodeStage, Form, Key, KeyQuery, Path, Request, Step, StoredRow, Stride, Value,
 };
 use yew::prelude::*;
 
@@ -177,6 +177,7 @@ pub fn bytes_view(props: &Props) -> Html {
                     ui={props.ui.clone()}
                     key_name={key_name.clone()}
                     {value}
+                    hex={props.hex}
                     paused={props.paused}
                     stride={props.stride}
                 />
@@ -202,12 +203,26 @@ pub fn bytes_view(props: &Props) -> Html {
             } else if let Some(why) = props.not_found.as_ref().filter(|why| !why.is_empty()) {
                 <p class="err"><code lang="en">{ why }</code></p>
             } else if props.not_found.is_some() && props.subject == Subject::Stored {
-                <p class="pad ink2">{ absent(t, source, props.revision) }</p>
+                <p class="pad ink2">
+                    { absent(t, source, props.revision) }
+                    { " " }
+                    { history.and_then(|key| tombstone_link(props, &key)) }
+                </p>
             } else if props.subject != Subject::Pasted && !is_unavailable {
                 { empty_state(props) }
             }
         </div>
     }
+}
+
+/// Renders a link to the tombstone that makes a key absent.
+fn tombstone_link(props: &Props, key: &Key) -> Option<Html> {
+    let row = key.history.iter().rfind(|row| props.revision.is_none_or(|at| row.mod_revision <= at))?;
+    let (view, revision) = (props.ui.view.clone(), (row.version == 0).then_some(row.mod_revision)?);
+    let onclick = move |_| view.dispatch(ViewAction::Keys(KeysAction::Revision(Some(revision))));
+    Some(html! {
+        <button class="l" {onclick}>{ say!(props.ui.t, msg::BYTES_SHOW_TOMBSTONE, revision) }</button>
+    })
 }
 
 /// Renders the layers, and the rows of the selected one.

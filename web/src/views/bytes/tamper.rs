@@ -17,6 +17,8 @@ pub struct Props {
     pub ui: Ui,
     pub key_name: Rc<[u8]>,
     pub value: Ptr<Value>,
+    /// Whether the offsets on screen are hexadecimal.
+    pub hex: bool,
     pub paused: bool,
     pub stride: Stride,
 }
@@ -32,11 +34,21 @@ fn suggested_offset(value: &Value, layer: &Layer) -> u32 {
     data.map_or(layer.total / 2, |mark| mark.start)
 }
 
+fn format_offset(offset: u32, hex: bool) -> String {
+    if hex { format!("0x{offset:04x}") } else { offset.to_string() }
+}
+
+/// Parses an offset in the base of those on screen, or in hexadecimal after `0x`.
+fn parse_offset(text: &str, hex: bool) -> Option<u32> {
+    let digits = text.strip_prefix("0x");
+    u32::from_str_radix(digits.unwrap_or(text), if hex || digits.is_some() { 16 } else { 10 }).ok()
+}
+
 /// Names the changed byte, and its block if the cipher has blocks.
-fn location(t: T, layer: &Layer, offset: u32) -> String {
+fn location(t: T, layer: &Layer, offset: u32, hex: bool) -> String {
     let ciphertext =
         layer.parts.iter().find(|p| p.name == "ciphertext" && (p.start..p.end).contains(&offset));
-    let at = format!("{offset:04x}");
+    let at = format_offset(offset, hex);
     match ciphertext.and_then(|part| (offset - part.start).checked_div(layer.block.into())) {
         Some(block) => say!(t, msg::TAMPER_DONE_BLOCK, block, offset = at),
         None => say!(t, msg::TAMPER_DONE_BYTE, offset = at),
@@ -74,8 +86,9 @@ pub fn tamper_panel(props: &Props) -> Html {
                 apply::step_through(&ui, &command, !paused, stride);
             }
         });
-        let done =
-            value.flipped.map_or_else(|| t.s(msg::TAMPER_DONE).into(), |offset| location(t, layer, offset));
+        let done = value
+            .flipped
+            .map_or_else(|| t.s(msg::TAMPER_DONE).into(), |offset| location(t, layer, offset, props.hex));
         return html! {
             <div class="tamper" role="status">
                 <p data-cell="tamper-effect"><b>{ done }</b>{ " " }{ t.s(explanation(effect)) }</p>
@@ -98,10 +111,8 @@ pub fn tamper_panel(props: &Props) -> Html {
     }
     let key = props.key_name.to_vec();
     let offset_text =
-        (*typed_offset).clone().unwrap_or_else(|| format!("{:04x}", suggested_offset(value, layer)));
-    let offset = u32::from_str_radix(offset_text.trim().trim_start_matches("0x"), 16)
-        .ok()
-        .filter(|at| *at < layer.total);
+        (*typed_offset).clone().unwrap_or_else(|| format_offset(suggested_offset(value, layer), props.hex));
+    let offset = parse_offset(offset_text.trim(), props.hex).filter(|at| *at < layer.total);
     let part = offset.and_then(|at| layer.parts.iter().find(|part| (part.start..part.end).contains(&at)));
     let siblings = || value.siblings.iter().map(|other| key_text(other));
     let other = (*typed_other).clone().or_else(|| siblings().next()).unwrap_or_default();
@@ -113,10 +124,10 @@ pub fn tamper_panel(props: &Props) -> Html {
             <p class="ink2">{ t.s(msg::TAMPER_INTRO) }</p>
             <div class="row wrap">
                 <label class="row">
-                    { t.s(msg::TAMPER_OFFSET) }
+                    { t.s(if props.hex { msg::TAMPER_OFFSET } else { msg::BYTES_OFFSET }) }
                     <input
                         class="mono"
-                        size="5"
+                        size="7"
                         data-do="tamper-offset"
                         value={offset_text}
                         aria-invalid={offset.is_none().to_string()}
@@ -133,7 +144,7 @@ pub fn tamper_panel(props: &Props) -> Html {
                 </button>
                 if offset.is_none() {
                     <span class="lab bad">
-                        { say!(t, msg::TAMPER_RANGE, last = format!("{:04x}", layer.total.saturating_sub(1))) }
+                        { say!(t, msg::TAMPER_RANGE, last = format_offset(layer.total.saturating_sub(1), props.hex)) }
                     </span>
                 }
                 if let Some(part) = part {

@@ -76,7 +76,9 @@ pub fn add(value: &mut Value) {
 fn drafts(value: &Value, layer: &Layer) -> Vec<Draft> {
     let data = &layer.data[..];
     let body = |start: usize| {
-        let mut drafts = match object_form(&data[start..]) {
+        // Any text can start with a brace.
+        let is_object = |form: &Form| *form != Form::Json || data[start..].contains(&b'"');
+        let mut drafts = match object_form(&data[start..]).filter(is_object) {
             Some(form) => object::drafts(&data[start..], form, &value.fields),
             None => Vec::from_iter((start < data.len()).then(|| Draft::raw("", 0, &data[start..]))),
         };

@@ -97,3 +97,16 @@ fn a_long_list_is_folded_and_cut() {
     assert_eq!(nodes.iter().filter(|node| node.depth == 2 && node.open == Some(false)).count(), 40);
     assert_eq!(nodes.last().unwrap().kind, NodeKind::Omitted);
 }
+
+#[test]
+fn a_text_that_starts_with_a_brace_is_not_damaged_json() {
+    assert_eq!(outline(b"{hello}")[0].text, "{hello}");
+}
+
+#[test]
+fn a_message_keeps_its_length_when_its_content_is_cut() {
+    let (whole, length) = (protobuf(), |data: &[u8]| {
+        outline(data).iter().find(|node| node.kind == NodeKind::Object).unwrap().declared_length().unwrap()
+    });
+    assert_eq!(length(&whole[..whole.len() - 9]), length(&whole));
+}

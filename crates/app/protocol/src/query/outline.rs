@@ -124,6 +124,14 @@ pub enum SegmentKind {
 }
 
 impl Node {
+    /// Returns the length that protobuf gives its content. The node is shorter if that is damaged.
+    pub fn declared_length(&self) -> Option<u64> {
+        self.segments.iter().rev().find_map(|segment| match segment.kind {
+            SegmentKind::Length(n) => Some(n),
+            _ => None,
+        })
+    }
+
     /// Returns its content, unless that is empty.
     pub fn value(&self) -> Option<&Segment> {
         self.segments.iter().find(|segment| segment.kind == SegmentKind::Value)
