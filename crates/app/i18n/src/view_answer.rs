@@ -208,10 +208,14 @@ pub fn decoded(t: T, value: &Value) -> Option<String> {
 
 /// Reports whether a value is a Secret whose data can be read in the stored bytes, without even base64.
 pub fn has_raw_secret(value: &Value) -> bool {
+    is_protobuf_secret(value) && value.layers.iter().all(|layer| layer.form != Form::Stored)
+}
+
+/// Reports whether a value, once decrypted, is a Secret whose data is not base64.
+pub fn is_protobuf_secret(value: &Value) -> bool {
     let is_secret =
         value.fields.iter().any(|field| field.path == "kind" && field.value.trim_matches('"') == "Secret");
-    let has = |form| value.layers.iter().any(|layer| layer.form == form);
-    is_secret && has(Form::Protobuf) && !has(Form::Stored)
+    is_secret && value.layers.iter().any(|layer| layer.form == Form::Protobuf)
 }
 
 /// Answers who votes, and whether they can commit.

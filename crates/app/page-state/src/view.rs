@@ -247,15 +247,18 @@ impl View {
         self.select_latest_write();
     }
 
-    /// In Keys, selects the key of the user's latest write if it has not been shown yet.
+    /// Selects the key of the user's latest write if it has not been shown yet:
+    /// in Keys, and in Bytes unless one was chosen.
     fn select_latest_write(&mut self) {
-        let shows_cluster = self.view_kind == ViewKind::Keys && self.snapshot.file().is_none();
+        let follows =
+            self.view_kind == ViewKind::Keys || self.view_kind == ViewKind::Bytes && self.keys.follows_writes;
+        let shows_cluster = follows && self.snapshot.file().is_none();
         // Finding the key can be the task of a lesson.
         self.keys.list.latest.take_if(|_| self.frame.lesson.needs.finds_key);
         if let Some(key) = self.keys.list.latest.take_if(|_| shows_cluster) {
-            let follows_writes = self.keys.follows_writes;
             self.keys.apply(KeysAction::Select(Some(key.into())));
-            self.keys.follows_writes = follows_writes;
+            // The user did not choose this key, so the next write replaces it.
+            self.keys.follows_writes = true;
         }
     }
 

@@ -104,6 +104,9 @@ pub fn keys_view(props: &Props) -> Html {
         history.as_ref().filter(|key| !selection.is_compacted(key)).and_then(|key| selection.entry(key));
     let selected = entry.map(|(row, _)| row.mod_revision);
     let (searcher, rewinder) = (ui.clone(), ui.clone());
+    // The button disappears.
+    let to_latest = cursor::move_to(ui, &versions, versions.latest)
+        .reform(|_| crate::dom::focus("[data-do=cursor-left]"));
     let marks = diagram::Marks { key: selection.key.as_deref(), selected, previews };
     // The first few of a whole cluster's keys say nothing.
     let has_diagram =
@@ -131,11 +134,7 @@ pub fn keys_view(props: &Props) -> Html {
                 }
                 if !has_diagram { { cursor::handle(ui, &versions) } }
                 if selection.at.is_some() {
-                    <button
-                        class="tool"
-                        data-do="latest"
-                        onclick={cursor::move_to(ui, &versions, versions.latest)}
-                    >
+                    <button class="tool" data-do="latest" onclick={to_latest}>
                         { t.s(msg::VERSIONS_LATEST) }
                     </button>
                     if !props.read_only {

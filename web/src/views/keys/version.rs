@@ -4,7 +4,7 @@ use i18n::{T, msg, view_answer};
 use protocol::ViewKind;
 use protocol::explanation::{Comparison, LineKind};
 use protocol::lesson::Part;
-use protocol::query::{CompareQuery, Key, KeyRow, Value};
+use protocol::query::{CompareQuery, Form, Key, KeyRow, Value};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -61,12 +61,17 @@ pub fn version_panel(Props { view, history: key }: &Props) -> Html {
         Some(Comparison::Diff(diff)) => &diff.lines[..],
         _ => &[],
     };
-    let is_decrypted = !lines.is_empty() && pair.is_some_and(|(from, to)| compares_ciphertext(key, from, to));
+
     let changed = lines
         .iter()
         .find(|line| line.kind == LineKind::Added && row.version > 1)
         .map(|line| line.path.clone());
     let value = view.value.clone().filter(|value| value.revision == Some(revision) && row.version > 0);
+    // The version before it can be gone while this one is intact.
+    let has_no_base = matches!(difference.as_deref(), Some(Comparison::Compacted(_)));
+    let whole = value.as_deref().filter(|_| has_no_base).and_then(decoded_text);
+    let is_decrypted = (!lines.is_empty() || whole.is_some())
+        && pair.is_some_and(|(from, to)| compares_ciphertext(key, from, to));
     let stored =
         value.as_ref().and_then(|value| view_answer::bytes(t, None, value, None)).map(|line| line.lead);
     let name = key_text(super::tree::last_segment(&key.key));
@@ -128,13 +133,25 @@ pub fn version_panel(Props { view, history: key }: &Props) -> Html {
                             </button>
                         }
                     </p>
-                    { difference.map(|difference| comparison(ui, &difference, DIFF_ROWS, Some(Part::Diff.name()))) }
+                    if let Some(text) = whole {
+                        <pre class="whole-value" lang="en" data-part={Part::Diff.name()}>{ text }</pre>
+                    } else {
+                        { difference.map(|difference| comparison(ui, &difference, DIFF_ROWS, Some(Part::Diff.name()))) }
+                    }
                 </div>
             </div>
             if row.version > 0 { { facts(t, row) } }
             { read_command(view, key, selection.revision.map(|at| at.max(key.compacted).min(key.revision))) }
         </section>
     }
+}
+
+/// Returns the first lines of a value as YAML, or as it is if it is no object.
+fn decoded_text(value: &Value) -> Option<String> {
+    let layer = value.layers.iter().find(|layer| matches!(layer.form, Form::Yaml | Form::Text))?;
+    let text = String::from_utf8_lossy(&layer.data);
+    let head: String = text.split_inclusive('\n').take(DIFF_ROWS).collect();
+    Some(if head.len() < layer.total as usize { head + "…" } else { head })
 }
 
 fn open_in_bytes(ui: &Ui, row: &KeyRow) -> Callback<MouseEvent> {
@@ -163,6 +180,7 @@ fn base_select(ui: &Ui, others: &[i64], base: Option<i64>) -> Html {
     };
     html! {
         <label class="lab">
+            { "· " }
             { t.s(msg::COMPARE_WITH) }
             { " " }
             <select data-do="compare-base" {onchange}>
@@ -213,7 +231,11 @@ fn stored_bytes(BytesProps { t, value, changed }: &BytesProps) -> Html {
                     }
                 }
             </div>
-            if view_answer::has_raw_secret(value) { <p class="lab">{ t.s(msg::NODE_BYTES) }</p> }
+            if view_answer::has_raw_secret(value) {
+                <p class="lab">{ t.s(msg::NODE_BYTES) }</p>
+            } else if view_answer::is_protobuf_secret(value) {
+                <p class="lab">{ t.s(msg::VERSIONS_BASE64) }</p>
+            }
         </>
     }
 }

@@ -111,3 +111,14 @@ fn keys_can_follow_writes_until_a_key_is_selected() {
     let view = view.reduce(ViewAction::Keys(KeysAction::Select(Some(b"/a"[..].into())))).reduce(write(b"/c"));
     assert_eq!(view.keys.key.as_deref(), Some(&b"/a"[..]));
 }
+
+#[test]
+fn bytes_leaves_a_key_for_a_later_write_unless_the_user_chose_it() {
+    let write = |key: &[u8]| ViewAction::Keys(KeysAction::List(KeyListAction::Written(key.to_vec())));
+    let seen = start().reduce(write(b"/a")).reduce(ViewAction::Show(ViewKind::Keys));
+    let chosen = seen.clone().reduce(ViewAction::Keys(KeysAction::Select(Some(b"/a"[..].into()))));
+    for (view, expected) in [(seen, b"/b"), (chosen, b"/a")] {
+        let view = view.reduce(ViewAction::Show(ViewKind::Raft)).reduce(write(b"/b"));
+        assert_eq!(view.reduce(ViewAction::Show(ViewKind::Bytes)).keys.key.as_deref(), Some(&expected[..]));
+    }
+}
