@@ -63,8 +63,8 @@ steps:
   evidence: {bytes: {from: 6, to: 20}}
   after:
     en: An *envelope* records the API version and the kind, `v1` and `ConfigMap`. The object itself follows, inside it.
-    ko: *엔벨로프*에 API 버전과 kind(`v1`, `ConfigMap`)가 기록됩니다. 오브젝트 자체는 그 안에 이어서 들어 있습니다.
-    ja: *エンベロープ*には、APIバージョンとkind(`v1`と`ConfigMap`)が記録されます。オブジェクト本体は、その中に続きます。
+    ko: "*엔벨로프*에 API 버전과 kind(`v1`, `ConfigMap`)가 기록됩니다. 오브젝트 자체는 그 안에 이어서 들어 있습니다."
+    ja: "*エンベロープ*には、APIバージョンとkind(`v1`と`ConfigMap`)が記録されます。オブジェクト本体は、その中に続きます。"
 - title: {en: "Where are the field names?", ko: "필드 이름은 어디에 있을까요?", ja: フィールド名のありか}
   text:
     en: "Protobuf stores a text as a tag, a length and the letters. The tag numbers the field. `name: hello` is the tag `0a`, the length `05`, and five letters."
