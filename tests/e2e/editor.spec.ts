@@ -50,7 +50,7 @@ test("the simulation keeps running after invalid YAML and after a plain apply", 
 
 for (const size of [{ width: 1440 }, PHONE]) {
   test(`vi opens the editor beside an open panel, ${size.width} px`, async ({ open }) => {
-    const app = await open({ ...size, view: "bytes" });
+    const app = await open({ ...size, view: "raft" });
     await app.press("l", "body");
     await app.expectVisible("[data-lesson]");
     // On a phone the panel covers the dock.

@@ -20,7 +20,7 @@ test("on a laptop the terminal wraps until it is widened, and the splitters are 
   expect(await app.box(".main")).toEqual({ x: 0, y: 40, width: 950, height: 562 });
   await app.run("printf '%080d\\n' 7");
   await expect(app.locator(ROWS, /^0{79}7\s*$/)).toHaveCount(0);
-  expect(await scrollsSideways(app, ".terminal-scroll")).toBe(false);
+  await expectInside(app, ".xterm-screen", ".terminal-scroll");
   expect(await app.locator(ROWS).count()).toBeGreaterThanOrEqual(12);
   // Both the output and a line that is being typed are wrapped again.
   await app.paste(`echo ${"x".repeat(60)}`);

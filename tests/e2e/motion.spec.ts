@@ -32,7 +32,7 @@ test("a phase and a WAL change only when the token arrives", async ({ app }) => 
   await stepToScreen(app, "encode");
   // The summary does not wait.
   await app.expectVisible(".encoded-field");
-  await app.expectText(MOVING, '"password":"correct');
+  await app.expectText(MOVING, "password: correct");
   await app.expectVisible(".phase.pending[data-phase=encode]");
   const [token, encode] = [await app.box(MOVING), await app.box(".phase[data-phase=encode]")];
   expect(Math.abs(token.x + token.width / 2 - encode.x)).toBeLessThan(10);

@@ -48,6 +48,7 @@ pub fn diagram_view(props: &Props) -> Html {
         .filter(|p| !p.alive || p.paused)
         .map(|p| if p.alive { msg::PROCESS_PAUSED } else { msg::PROCESS_STOPPED });
     let mut wires = diagram.wires.clone();
+    wires.retain(|(wire, _)| !diagram.lost.contains(wire));
     wires.extend(diagram.lost.iter().map(|wire| (*wire, false)));
     wires.sort_by_key(|(_, travelled)| *travelled);
     let wire = |(wire, travelled): &(Wire, bool)| {

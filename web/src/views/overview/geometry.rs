@@ -118,6 +118,10 @@ impl Layout {
         let (rest, middle) = (|phase| self.rest(phase, None), |row| self.member(row).left().1);
         let wire = match hop {
             Hop::Along(wire) => wire,
+            // It stops at its own member, because the line is shared with the others.
+            Hop::Lost(Wire::Broadcast(from, to)) => {
+                return vec![(BROADCAST, middle(from)), (BROADCAST, middle(to)), (WAL - 3.0, middle(to))];
+            }
             Hop::Lost(wire) => {
                 let points = self.wire(wire);
                 let (from, to) = (points[0], points[points.len() - 1]);

@@ -118,9 +118,12 @@ pub fn overview(props: &Props) -> Html {
         let is_first = cursor.screen == Screen::Phase(trace::Phase::Request);
         match () {
             () if !has_token || position.is_some() || vertical || compact && *show_panel => Vec::new(),
-            () if *trace == at.0 && *step < cursor.step => motion::frames(before, &diagram),
+            () if *trace == at.0 && *step < cursor.step => {
+                motion::frames(&motion::without_later_failures(before.clone()), &diagram)
+            }
             () if is_first && (*trace != at.0 || !had_token) => {
-                motion::frames(&Diagram::of(&scene.path, &scene.cluster, Cursor::default(), kms), &diagram)
+                let start = Diagram::of(&scene.path, &scene.cluster, Cursor::default(), kms);
+                motion::frames(&motion::without_later_failures(start), &diagram)
             }
             () => Vec::new(),
         }

@@ -15,7 +15,7 @@ const MAX_CHARS: usize = 22;
 /// Returns the samples of each phase that has the object, given the summaries in `e`. Those of Range are as stored.
 pub(crate) fn of(walk: &Walk, e: &Explanation) -> Vec<(Phase, Vec<Sample>)> {
     let output = |phase, stage| fields(walk.last(phase, stage)?.output()?, false);
-    let is_secret = matches!(&e.subject, Subject::Object(_, object) if object.plural == "secrets");
+    let is_secret = matches!(&e.subject, Subject::Object(_, object) if object.kind == "Secret");
     let in_memory = |phase, stage| fields(walk.last(phase, stage)?.output()?, is_secret);
     let ciphertext = |phase| match e.summary(phase)? {
         Summary::Encrypt(cipher) | Summary::Decrypt(cipher) if cipher.provider.is_some() => {
@@ -42,10 +42,10 @@ pub(crate) fn of(walk: &Walk, e: &Explanation) -> Vec<(Phase, Vec<Sample>)> {
 }
 
 /// Returns a Secret's entry as the server holds it. The base64 belongs to the JSON in which the trace has the object.
-fn secret_entry(json: &[u8]) -> Option<String> {
+fn secret_entry(json: &[u8]) -> Option<SampleValue> {
     let (key, value) = str::from_utf8(json).ok()?.rsplit_once(':')?;
     let bytes = BASE64_STANDARD.decode(value.trim().trim_matches('"')).ok()?;
-    Some(format!("{key}:{:?}", String::from_utf8_lossy(&bytes)))
+    Some(SampleValue::SecretEntry(key.trim_matches('"').into(), bytes.into_iter().take(MAX_CHARS).collect()))
 }
 
 fn fields(encoded: &Bytes, holds_bytes: bool) -> Option<Vec<Sample>> {
@@ -61,7 +61,7 @@ fn fields(encoded: &Bytes, holds_bytes: bool) -> Option<Vec<Sample>> {
                 && span.path.starts_with("data")
                 && let Some(entry) = secret_entry(&encoded[span.whole()]) =>
             {
-                SampleValue::Json(shorten(&entry, MAX_CHARS))
+                entry
             }
             b'{' => SampleValue::Json(shorten(&String::from_utf8_lossy(&encoded[span.whole()]), MAX_CHARS)),
             _ => SampleValue::Encoded(head(&encoded[span.whole()])),

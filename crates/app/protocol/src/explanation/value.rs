@@ -144,6 +144,8 @@ pub struct Sample {
 pub enum SampleValue {
     /// A member of a JSON object, with its name. An object in memory is shown as JSON.
     Json(String),
+    /// The name of a Secret's entry and the start of its bytes, which are not base64 in memory.
+    SecretEntry(String, Vec<u8>),
     /// Protobuf or CBOR.
     Encoded(Vec<u8>),
     /// The ciphertext at its position.

@@ -2,6 +2,7 @@
 
 use super::{Evidence, Screens};
 use crate::Verdict;
+use base64::prelude::{BASE64_STANDARD_NO_PAD, Engine};
 use page_state::stepper::{Cursor, Screen};
 use page_state::views::overview::diagram::{Diagram, Wire};
 use page_state::views::overview::motion::{Frame, Hop, frames};
@@ -29,7 +30,13 @@ pub fn check(evidence: &Evidence, screens: &Screens) -> Verdict {
     }
     let payloads = || t.spans.iter().flat_map(|span| span.input().into_iter().chain(span.output()));
     for sample in path.explanation.samples.iter().filter_map(|(_, samples)| samples.first()) {
+        let json;
         let bytes = match &sample.value {
+            SampleValue::SecretEntry(name, bytes) => {
+                // The last digit can depend on a byte that the sample lacks.
+                json = format!(r#""{name}":"{}"#, BASE64_STANDARD_NO_PAD.encode(bytes));
+                &json.as_bytes()[..json.len() - 1]
+            }
             SampleValue::Json(text) => text.trim_end_matches('…').as_bytes(),
             SampleValue::Encoded(bytes) | SampleValue::Encrypted(bytes) => bytes,
         };

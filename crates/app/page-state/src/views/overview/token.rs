@@ -174,6 +174,9 @@ impl Tokens<'_> {
         };
         Some(match &sample.or(samples.first())?.value {
             SampleValue::Json(text) => plain(text),
+            SampleValue::SecretEntry(name, bytes) => {
+                plain(format!("{name}: {}", String::from_utf8_lossy(bytes).escape_debug()))
+            }
             SampleValue::Encoded(bytes) => plain(hex(bytes)),
             SampleValue::Encrypted(bytes) => Token { text: hex(bytes), kind: TokenKind::Encrypted },
         })
