@@ -109,3 +109,9 @@ test("the fields of a stored key and its bytes lead to each other", async ({ app
   await app.act(app.page.mouse.click(letters.x + letters.width - 3, letters.y + 5));
   await app.expectVisible('.b.cur:text-is("74")');
 });
+
+test("Bytes leaves a component's write for the user's first", async ({ app }) => {
+  await app.showView("bytes");
+  await app.run("kubectl apply -f db-password.yaml");
+  await app.expectText("#node-title", "data.password");
+});

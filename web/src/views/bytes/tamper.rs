@@ -76,7 +76,11 @@ pub fn tamper_panel(props: &Props) -> Html {
     // The last layer is the backend row, which contains the stored value.
     let Some(layer) = value.layers.iter().nth_back(1) else { return Html::default() };
     let send = |tamper: Option<Tamper>| {
-        move |_| tamper.clone().into_iter().for_each(|tamper| encrypt::tamper(tamper, paused))
+        move |_| {
+            // The button is about to disappear.
+            crate::dom::focus("#region-main");
+            tamper.clone().into_iter().for_each(|tamper| encrypt::tamper(tamper, paused));
+        }
     };
     if let Some(effect) = value.tampered {
         let (ui, stride) = (props.ui.clone(), props.stride);

@@ -8,7 +8,7 @@ use protocol::query::outline::{NodeKind, SegmentKind};
 /// `plain` is the size of the decrypted value, if it is known.
 pub(super) fn drafts(data: &[u8], plain: Option<u32>) -> Vec<Draft> {
     let layout = encryption::layout(data);
-    let (mut drafts, mut framing) = (Vec::new(), None);
+    let (mut drafts, mut framing, mut depth) = (Vec::new(), None, 0);
     for part in &layout.parts {
         let (start, bytes) = (part.range.start, &data[part.range.clone()]);
         let binary = |kind| Draft::new(kind, start, String::new());
@@ -40,6 +40,17 @@ pub(super) fn drafts(data: &[u8], plain: Option<u32>) -> Vec<Draft> {
             }
             PartKind::Plain | PartKind::Opaque => binary(NodeKind::Damaged),
         };
+        // In a KMS value, one field has the info, the nonce, the ciphertext and the tag.
+        if matches!(part.kind, PartKind::Info | PartKind::Nonce | PartKind::Ciphertext | PartKind::Tag) {
+            if let Some(header) = framing.take() {
+                let mut field = Draft::new(NodeKind::Nested, start, String::new());
+                field.node.name = "encryptedData".into();
+                field.cuts.insert(0, (SegmentKind::Header, header));
+                drafts.push(field);
+                depth = 1;
+            }
+            draft.node.depth = depth;
+        }
         draft.cuts.splice(..0, framing.take().map(|start| (SegmentKind::Header, start)));
         drafts.push(draft);
     }

@@ -110,3 +110,10 @@ fn a_message_keeps_its_length_when_its_content_is_cut() {
     });
     assert_eq!(length(&whole[..whole.len() - 9]), length(&whole));
 }
+
+#[test]
+fn the_length_before_a_kms_ciphertext_belongs_to_encrypted_data() {
+    let data = [&b"k8s:enc:kms:v2:p:\x0a\x40"[..], &[7; 64], b"\x12\x01k\x1a\x01d\x28\x01"].concat();
+    let rows: Vec<_> = outline(&data)[1..7].iter().map(|node| (node.depth, node.range.len())).collect();
+    assert_eq!(rows, [(0, 66), (1, 32), (1, 12), (1, 4), (1, 16), (0, 3)]);
+}

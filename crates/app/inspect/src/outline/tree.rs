@@ -74,7 +74,8 @@ fn is_empty(tree: &Tree) -> bool {
 /// Lists the names of the fields that have a value, or else of all.
 fn names(trees: &[Tree]) -> String {
     let all_empty = trees.iter().all(is_empty);
-    let named = trees.iter().filter(|tree| all_empty || !is_empty(tree)).take(MAX_SIBLINGS);
+    let named = trees.iter().filter(|tree| all_empty || !is_empty(tree));
+    let named = named.filter(|tree| !tree.draft.node.name.is_empty()).take(MAX_SIBLINGS);
     escaped(named.map(|tree| &*tree.draft.node.name).collect::<Vec<_>>().join(", ").as_bytes())
 }
 
