@@ -9,6 +9,7 @@ use wasm_bindgen::prelude::*;
 use yew::Callback;
 
 use crate::host::{self, Term};
+use crate::state::frame::MAX_TERMINALS;
 
 type BeforeCommand = yew::Callback<(TermId, String), Option<Run>>;
 
@@ -16,7 +17,7 @@ thread_local! {
     static BEFORE_COMMAND: RefCell<Option<BeforeCommand>> = RefCell::default();
     static STARTED: Cell<bool> = const { Cell::new(false) };
     static ON_COMMAND: RefCell<Callback<TermId>> = RefCell::default();
-    static ON_ALL_BUSY: RefCell<Callback<()>> = RefCell::default();
+    static ON_ALL_BUSY: RefCell<Callback<bool>> = RefCell::default();
     static COMPLETING: Cell<TermId> = const { Cell::new(1) };
     static TERMS: RefCell<BTreeMap<TermId, Slot>> = const { RefCell::new(BTreeMap::new()) };
 }
@@ -139,8 +140,8 @@ pub fn on_command(listener: impl Fn(TermId) + 'static) {
     ON_COMMAND.set(listener.into());
 }
 
-/// Sets the function that opens another terminal for [`free`].
-pub fn on_all_busy(listener: impl Fn(()) + 'static) {
+/// Sets the function that opens another terminal for [`free`] if there is room, or else tells the user.
+pub fn on_all_busy(listener: impl Fn(bool) + 'static) {
     ON_ALL_BUSY.set(listener.into());
 }
 
@@ -164,8 +165,8 @@ pub fn complete(term: TermId, line: String, at: u32) {
     host::view(View::Complete { request_id: term, term, line, at });
 }
 
-/// Returns an idle terminal, opening another if all are busy.
-pub fn free() -> TermId {
+/// Returns an idle terminal, opening another if all are busy and the limit allows it.
+pub fn free() -> Option<TermId> {
     let busy = |slot: &Slot| !slot.ready && !slot.record.is_empty();
     let open: Vec<(TermId, bool)> = TERMS.with(|terms| {
         let terms = terms.borrow();
@@ -173,10 +174,11 @@ pub fn free() -> TermId {
     });
     match (open.iter().find(|(_, busy)| !busy), open.last()) {
         (None, Some((last, _))) => {
-            ON_ALL_BUSY.with(|listener| listener.borrow().clone()).emit(());
-            last + 1
+            let has_room = open.len() < MAX_TERMINALS;
+            ON_ALL_BUSY.with(|listener| listener.borrow().clone()).emit(has_room);
+            has_room.then_some(last + 1)
         }
-        (free, _) => free.map_or(1, |(id, _)| *id),
+        (free, _) => Some(free.map_or(1, |(id, _)| *id)),
     }
 }
 

@@ -34,7 +34,8 @@ pub fn run_and_follow(ui: &Ui, session: &Session, view: &View, command: &str) {
 
 /// Like [`run_and_follow`], for a component without access to the session. `running` is whether the cluster is.
 pub fn step_through(ui: &Ui, command: &str, running: bool, stride: Stride) {
-    let (term, line) = (terminals::free(), format!("{}\n", ui.server.address(command)));
+    let Some(term) = terminals::free() else { return };
+    let line = format!("{}\n", ui.server.address(command));
     let ui = ui.clone();
     terminals::at_prompt(term, move |screen| {
         let run = pause_for_command(&ui, term, stride, running);
@@ -45,7 +46,8 @@ pub fn step_through(ui: &Ui, command: &str, running: bool, stride: Stride) {
 
 /// Types `sleep 60` and runs it at full speed. The cluster then resumes if it was `running`.
 pub fn skip_minute(ui: &Ui, running: bool) {
-    let (term, ui) = (terminals::free(), ui.clone());
+    let Some(term) = terminals::free() else { return };
+    let ui = ui.clone();
     terminals::at_prompt(term, move |screen| {
         host::run(Run::Pause);
         ui.session.dispatch(SessionAction::Await(running.then_some((term, false))));

@@ -11,7 +11,8 @@ const RUN_LIMIT: u64 = 8_000_000_000;
 
 /// Types a command into an idle terminal. A paused cluster runs until it ends.
 pub fn run(command: &str, paused: bool) {
-    terminals::run_line(terminals::free(), command, paused.then_some(Run::UntilIdle { limit: RUN_LIMIT }));
+    let Some(term) = terminals::free() else { return };
+    terminals::run_line(term, command, paused.then_some(Run::UntilIdle { limit: RUN_LIMIT }));
 }
 
 /// Restarts the API server, which reloads its watch caches.

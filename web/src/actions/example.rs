@@ -5,9 +5,7 @@ use protocol::query::network::Network;
 use protocol::{Fault, Run, TermId};
 
 use super::{cluster, encrypt, hold, scenario, step};
-use crate::state::components::notice::Topic;
-use crate::state::frame::MAX_TERMINALS;
-use crate::state::session::{Session, SessionAction};
+use crate::state::session::Session;
 use crate::state::view::ViewAction;
 use crate::state::views::overview::OverviewAction;
 use crate::state::views::overview::example::{Action, Example, Observed, Progress};
@@ -17,16 +15,11 @@ use crate::ui::Ui;
 
 /// Starts an example in the present. [`crate::effects::example`] takes its steps.
 pub fn start(ui: &Ui, session: &Session, example: Example) {
-    if session.terminals.running.len() >= MAX_TERMINALS {
-        return ui.session.dispatch(SessionAction::Notify(Topic::TerminalsBusy, String::new()));
-    }
+    let Some(terminal) = terminals::free() else { return };
     if session.is_rewound() {
         step::return_to_now(ui, session);
     }
-    ui.view.dispatch(ViewAction::Overview(OverviewAction::Example(Some(Progress::new(
-        example,
-        terminals::free(),
-    )))));
+    ui.view.dispatch(ViewAction::Overview(OverviewAction::Example(Some(Progress::new(example, terminal)))));
 }
 
 /// Performs the action of a step. `messages` has the rules that hold Raft messages.

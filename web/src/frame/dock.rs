@@ -13,8 +13,10 @@ use crate::components::files::FileButtons;
 use crate::components::splitter::Splitter;
 use crate::components::tabs::{TabItem, TabList};
 use crate::components::terminal_pane::TerminalPane;
+use crate::state::components::notice::Topic;
 use crate::state::frame::{FrameAction, MAX_TERMINALS, Tab};
 use crate::state::inspected::Inspected;
+use crate::state::session::SessionAction;
 use crate::state::session::{Lifecycle, Session};
 use crate::state::view::View;
 use crate::ui::{Ui, icon};
@@ -59,7 +61,10 @@ pub fn dock(props: &Props) -> Html {
         let (ui, opener) = (ui.clone(), ui.clone());
         move |()| {
             terminals::on_command(move |id| ui.frame(FrameAction::Select(Tab::Terminal(id))));
-            terminals::on_all_busy(move |()| opener.frame(FrameAction::NewTerminal));
+            terminals::on_all_busy(move |has_room| match has_room {
+                true => opener.frame(FrameAction::NewTerminal),
+                false => opener.session.dispatch(SessionAction::Notify(Topic::TerminalsBusy, String::new())),
+            });
         }
     });
     // The focus follows `vi` or `kubectl edit` to the editor and back. In the drawer, the two swap places.

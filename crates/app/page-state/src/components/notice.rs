@@ -29,7 +29,7 @@ pub enum Topic {
     ExportFailed,
     /// An example of the start screen was abandoned.
     ExampleFailed,
-    /// An example needs a terminal, and all are running a command.
+    /// A button needs a terminal, and all are running a command.
     TerminalsBusy,
 }
 
