@@ -20,7 +20,8 @@ test("a key is rotated, and writes outlast the plugin by at most three minutes",
     await app.do("kms-wait");
     expect((await app.state("now")) - before).toBeGreaterThanOrEqual(60e9);
     expect(await app.terminal()).toMatch(/sleep 60\n~ \$$/);
-    await app.expectVisible(`.app:has([data-do="pause"]) ${PRIMARY}[aria-disabled="false"]`);
+    await app.expectVisible('[data-do="pause"]');
+    await app.expectAbsent(PRIMARY);
   };
   await app.do("kms-rotate");
   await app.expectText('[data-kek="key-1"]', "1 value is lost");

@@ -104,7 +104,11 @@ pub fn keys_view(props: &Props) -> Html {
         history.as_ref().filter(|key| !selection.is_compacted(key)).and_then(|key| selection.entry(key));
     let selected = entry.map(|(row, _)| row.mod_revision);
     let (searcher, rewinder) = (ui.clone(), ui.clone());
-    // The button disappears.
+    // These buttons disappear.
+    let rewind = move |_| {
+        crate::dom::focus("#region-main");
+        step::to_revision(&rewinder, cursor);
+    };
     let to_latest = cursor::move_to(ui, &versions, versions.latest)
         .reform(|_| crate::dom::focus("[data-do=cursor-left]"));
     let marks = diagram::Marks { key: selection.key.as_deref(), selected, previews };
@@ -142,7 +146,7 @@ pub fn keys_view(props: &Props) -> Html {
                             class="tool"
                             data-do="rewind"
                             title={t.s(msg::VERSIONS_REWIND_ABOUT)}
-                            onclick={move |_| step::to_revision(&rewinder, cursor)}
+                            onclick={rewind}
                         >
                             { t.s(msg::VERSIONS_REWIND) }
                         </button>

@@ -146,9 +146,11 @@ pub fn version_panel(Props { view, history: key }: &Props) -> Html {
     }
 }
 
-/// Returns the first lines of a value as YAML, or as it is if it is no object.
+/// Returns the first lines of a value as YAML, or as it is if it is plain text.
 fn decoded_text(value: &Value) -> Option<String> {
-    let layer = value.layers.iter().find(|layer| matches!(layer.form, Form::Yaml | Form::Text))?;
+    let plain = layers::stored(value)
+        .filter(|layer| layer.form != Form::Stored && str::from_utf8(&layer.data).is_ok());
+    let layer = value.layers.iter().find(|layer| layer.form == Form::Yaml).or(plain)?;
     let text = String::from_utf8_lossy(&layer.data);
     let head: String = text.split_inclusive('\n').take(DIFF_ROWS).collect();
     Some(if head.len() < layer.total as usize { head + "…" } else { head })

@@ -18,6 +18,14 @@ pub fn capacity(size: Size) -> u16 {
     ((f64::from(size.width) / f64::from(size.font.max(1)) - 34.0) / 6.6).max(3.0) as u16
 }
 
+/// Returns the handler of a button that may disappear once it has scrolled.
+fn scroll(props: &Props, action: CacheAction) -> Callback<MouseEvent> {
+    props.on_click(action).reform(|event| {
+        crate::dom::focus(".cache-events");
+        event
+    })
+}
+
 /// Renders the buttons that scroll to older and to newer events.
 pub fn pagers(props: &Props, c: &Cache) -> [Html; 2] {
     let (t, [older, newer], shown) = (props.ui.t, c.hidden_events, c.events.len() as u64);
@@ -26,7 +34,7 @@ pub fn pagers(props: &Props, c: &Cache) -> [Html; 2] {
         |(n, text, end)| {
             html! {
                 if n > 0 {
-                    <button class="l" onclick={props.on_click(CacheAction::End(end))}>
+                    <button class="l" onclick={scroll(props, CacheAction::End(end))}>
                         { say!(t, text, n = num(n)) }
                     </button>
                 }
@@ -43,7 +51,7 @@ pub fn more_watchers(props: &Props, c: &Cache) -> Html {
         <p class="legend">
             if c.watchers.is_empty() { { t.s(msg::CACHE_UNWATCHED) } }
             for (arrow, n, first) in pages.into_iter().filter(|(_, n, _)| *n > 0) {
-                <button class="l" onclick={props.on_click(CacheAction::FirstWatcher(first))}>
+                <button class="l" onclick={scroll(props, CacheAction::FirstWatcher(first))}>
                     { arrow }
                     { say!(t, msg::CACHE_WATCHING_COUNT, n = num(n)) }
                 </button>
