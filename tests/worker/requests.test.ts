@@ -113,7 +113,7 @@ test("in real time, the cluster follows the clock at its speed, and an update wa
   const [start, count] = [tab.head.now, tab.all("response").length];
   clock.advance(1000);
   assert.equal(tab.all("response").length, count);
-  tab.outbox.acknowledge(count, 0);
+  tab.outbox.acknowledge(count, tab.outbox.pace);
   clock.advance(50);
   assert.equal(tab.all("response").length, count + 1);
   assert.ok(Math.abs(elapsedMs(tab, start) - 2000) <= 100, String(elapsedMs(tab, start)));
@@ -122,4 +122,20 @@ test("in real time, the cluster follows the clock at its speed, and an update wa
   await new Promise(setImmediate);
   clock.advance(50);
   assert.deepEqual([/OK/.test(await step), tab.messages.at(-1)!.type], [true, "done"]);
+});
+
+test("a hidden page gets no updates, and an idle one two a second", async () => {
+  const clock = new FakeClock();
+  const tab = await new Tab({ clock }).load({ ownerIsOpen: true });
+  await tab.send(go());
+  const updates = (active: number, idle: number) => {
+    const before = tab.all("response").length;
+    for (let ms = 0; ms < 4000; ms += 20) {
+      tab.outbox.acknowledge(tab.outbox.unacknowledged, { active, idle });
+      clock.advance(20);
+    }
+    return tab.all("response").length - before;
+  };
+  assert.equal(updates(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY), 0);
+  assert.equal(updates(0, 500), 8);
 });

@@ -21,7 +21,7 @@ test("in real time, saves are throttled, but output waits for one", async () => 
     ["saved", "done"],
   );
   await tab.send(line("etcdctl put /a 1"));
-  tab.outbox.acknowledge(tab.outbox.unacknowledged, 0);
+  tab.outbox.acknowledge(tab.outbox.unacknowledged, tab.outbox.pace);
   clock.advance(100);
   assert.doesNotMatch(tab.output(), /OK/);
   await tab.next(() => /OK/.test(tab.output()));

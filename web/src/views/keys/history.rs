@@ -43,7 +43,13 @@ pub fn history(Props { ui, history: key, selected }: &Props) -> Html {
         }
     };
     html! {
-        <div class="key-history scroll" tabindex="0" role="group" aria-label={t.s(msg::HISTORY_LABEL)}>
+        <div
+            class="key-history scroll"
+            tabindex="0"
+            role="group"
+            aria-label={t.s(msg::HISTORY_LABEL)}
+            data-part={Part::History.name()}
+        >
             if key.compacted > 0 {
                 <p class="lab padx">
                     { say!(t, msg::HISTORY_COMPACTED, revision = num(key.compacted as u64)) }
@@ -61,7 +67,7 @@ pub fn history(Props { ui, history: key, selected }: &Props) -> Html {
                         <th class="r">{ t.s(msg::TREE_BYTES) }</th>
                     </tr>
                 </thead>
-                <tbody data-part={Part::History.name()}>{ for rows }</tbody>
+                <tbody>{ for rows }</tbody>
             </table>
             { more(key.omitted[1], key.history.last()) }
         </div>
