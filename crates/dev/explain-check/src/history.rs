@@ -74,10 +74,11 @@ impl History {
                 (*starts, *revision, *index) = (etcd.process(slot).starts(), 0, 0);
             }
             for entry in (*index + 1..=applied).filter_map(|index| etcd.log_entry(slot, index)) {
-                self.entries
-                    .entry(entry.index)
-                    .or_default()
-                    .push((etcd.cluster_id(slot), entry.data.unwrap_or_default()));
+                let copies = self.entries.entry(entry.index).or_default();
+                let (cluster, data) = (etcd.cluster_id(slot), entry.data.unwrap_or_default());
+                // The other members can exit as soon as the forced one starts, so the two sides need not be seen together.
+                self.is_forked |= copies.iter().any(|(id, other)| *id == cluster && *other != data);
+                copies.push((cluster, data));
             }
             *index = applied;
             if *revision == 0 && !is_first {

@@ -1,8 +1,8 @@
 use crate::{Advice, Reached, Scenario, Step, run, scripts};
 use protocol::{Config, Fault, Profile};
 
-/// Together, these reach every kind of state, and follow every kind of advice.
-const SEEDS: [u64; 5] = [22, 24, 30, 32, 43];
+/// Together, these reach every kind of state, and follow every kind of advice but the rarest, which has its own test.
+const SEEDS: [u64; 5] = [40036, 40053, 40095, 40118, 40147];
 
 #[test]
 fn every_view_is_true_on_a_few_walks() {
@@ -10,7 +10,8 @@ fn every_view_is_true_on_a_few_walks() {
     for (seed, report) in SEEDS.iter().zip(&reports) {
         assert_eq!(report.violation, None, "cargo xtask soak --workload page --seed {seed}");
     }
-    for (index, kind) in Advice::KINDS.iter().enumerate() {
+    let rarest = Advice::RestartAfterRestore.kind();
+    for (index, kind) in Advice::KINDS.iter().enumerate().filter(|(index, _)| *index != rarest) {
         assert!(reports.iter().any(|report| report.predictions[index] > 0), "no seed {kind}");
     }
     for (index, state) in Reached::ALL.iter().enumerate() {
@@ -62,4 +63,16 @@ fn damage_within_managed_fields_makes_a_secret_unreadable() {
         Step::Follow(Advice::ReadSecret),
     ];
     assert_predicted(323, 1, true, steps, "an undecryptable value");
+}
+
+#[test]
+fn a_restart_reloads_the_caches_that_have_missed_a_restore() {
+    let steps = vec![
+        Step::Command(scripts::BACK_UP.into(), 12),
+        Step::Command("for n in $(seq 20); do kubectl create configmap c$n; done".into(), 12),
+        Step::Restore(scripts::restore(1, "restored", false)),
+        Step::Wait(6000),
+        Step::Follow(Advice::RestartAfterRestore),
+    ];
+    assert_predicted(1, 1, true, steps, "a cache that differs from etcd");
 }
