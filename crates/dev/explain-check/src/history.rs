@@ -76,7 +76,7 @@ impl History {
             for entry in (*index + 1..=applied).filter_map(|index| etcd.log_entry(slot, index)) {
                 let copies = self.entries.entry(entry.index).or_default();
                 let (cluster, data) = (etcd.cluster_id(slot), entry.data.unwrap_or_default());
-                // The other members can exit as soon as the forced one starts, so the two sides need not be seen together.
+                // The two sides need not run together: the others can exit as soon as the forced member starts.
                 self.is_forked |= copies.iter().any(|(id, other)| *id == cluster && *other != data);
                 copies.push((cluster, data));
             }
