@@ -31,11 +31,11 @@ function visiblePart({ left, top, right, bottom }: DOMRect, element: Element): D
   return new DOMRect(left, top, Math.max(0, right - left), Math.max(0, bottom - top));
 }
 
-// Reports whether the top of a rectangle is behind a sticky header that the element is not part of.
+// Reports whether the top of a rectangle is behind a sticky header that is neither around the element nor inside it.
 function isUnderHeader({ left, top, width }: DOMRect, element: Element): boolean {
   let found = document.elementFromPoint(left + width / 2, top + 2);
   for (; found && !found.contains(element); found = found.parentElement) {
-    if (getComputedStyle(found).position === "sticky") return true;
+    if (getComputedStyle(found).position === "sticky") return !element.contains(found);
   }
   return false;
 }
