@@ -25,7 +25,6 @@ use crate::views::changes::{ChangesAction, ChangesSelection};
 use crate::views::encryption::{EncryptionAction, EncryptionSelection};
 use crate::views::keys::KeySelection;
 pub use crate::views::keys::KeysAction;
-use crate::views::keys::list::KeyListAction;
 use crate::views::metrics::{MetricsAction, MetricsSelection};
 use crate::views::overview::{OverviewAction, OverviewState};
 use crate::views::presentation::Presentation;
@@ -332,12 +331,6 @@ impl Reducible for View {
                 // The editor has nothing to do with an opened file.
                 if matches!(action, KeysAction::Select(_)) && v.snapshot.file().is_some() {
                     v.frame.side_tab = Tab::Detail;
-                }
-                // Bytes returns to the followed request for each of the user's writes.
-                if matches!(action, KeysAction::List(KeyListAction::Written(_)))
-                    && v.bytes.request.trace.is_some()
-                {
-                    v.bytes.request = RequestSelection::default();
                 }
                 let changes_list = matches!(action, KeysAction::List(_));
                 v.keys.apply(action);

@@ -87,7 +87,7 @@ pub fn bytes_view(props: &Props) -> Html {
     let history = use_query(key.map(|key| KeyQuery { key: key.to_vec(), around: props.revision })).found();
     let suggestions =
         use_query(props.typing.as_deref().map(|search| query::key_suggestions(search, props.at)));
-    // If no request is followed, select the user's latest write, or else a component's. Later writes are ignored.
+    // If no request is followed, select the user's latest write, or else a component's.
     let shown = props.path.request.trace;
     let nothing = props.subject == Subject::Request
         && props.value.is_none()
@@ -101,6 +101,13 @@ pub fn bytes_view(props: &Props) -> Html {
                 trace: *trace,
                 span: None,
             })));
+        }
+    });
+    // A component's write gives way to the user's next.
+    let (view, is_foreign) = (props.ui.view.clone(), !props.path.request.client.is_user());
+    use_effect_with(requests.iter().find(|r| r.client.is_user()).map(|r| r.trace), move |newest| {
+        if is_foreign && shown > 0 && *newest > Some(shown) {
+            view.dispatch(ViewAction::Bytes(BytesAction::Request(RequestSelection::default())));
         }
     });
     // A short main area shows either the hex or the layers.
