@@ -60,7 +60,10 @@ fn the_schema_has_the_fields_and_values_of_the_format() {
     let others = ["control", "step", "find", "wait", "goal", "solution"];
     assert_same("/$defs/action/properties", "steps: [{actions: [{run: a, bogus: 1}]}]", &others);
     // The schema lists the tabs of all views.
-    let tabs: [(&str, &[&str]); 5] = [
+    let tabs: [(&str, &[&str]); 8] = [
+        ("keys", &["diagram", "table"]),
+        ("bytes", &["explained", "hex"]),
+        ("cache", &["request", "reads", "reflector", "store", "ring"]),
         ("raft", &["topology", "sequence", "guarantees"]),
         ("encryption", &["values", "providers", "rotation", "kms"]),
         ("storage", &["pages", "space", "maintenance"]),
