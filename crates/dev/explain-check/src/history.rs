@@ -39,6 +39,8 @@ pub struct History {
     newest: i64,
     /// Whether `--force-new-cluster` has made two histories with one cluster ID. Either lacks the other's writes.
     pub is_forked: bool,
+    /// Whether a member has started with that flag.
+    was_forced: bool,
     /// See [`crate::Checker::allow_gaps`].
     pub allows_gaps: bool,
     /// Each member's number of starts, revision and applied index.
@@ -55,6 +57,8 @@ impl History {
     }
 
     pub fn observe(&mut self, context: Context) {
+        let mut configs = (0..context.etcd.len()).filter_map(|slot| context.etcd.config(slot));
+        self.was_forced |= self.allows_gaps && configs.any(|config| config.flags.on("force-new-cluster"));
         // Most events are timers and heartbeats.
         let completions = context.sim.trace().completions();
         if std::mem::replace(&mut self.completions, completions) != completions {
@@ -77,7 +81,8 @@ impl History {
                 let copies = self.entries.entry(entry.index).or_default();
                 let (cluster, data) = (etcd.cluster_id(slot), entry.data.unwrap_or_default());
                 // The two sides need not run together: the others can exit as soon as the forced member starts.
-                self.is_forked |= copies.iter().any(|(id, other)| *id == cluster && *other != data);
+                self.is_forked |=
+                    self.was_forced && copies.iter().any(|(id, other)| *id == cluster && *other != data);
                 copies.push((cluster, data));
             }
             *index = applied;
