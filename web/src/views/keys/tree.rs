@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::evidence::Item;
 use crate::state::Ptr;
 use crate::state::view::{KeysAction, ViewAction};
-use crate::state::views::keys::list::KeyListAction;
+use crate::state::views::keys::list::{KeyListAction, last_segment};
 use crate::ui::{Ui, key_text};
 
 /// Height of a row, px.
@@ -198,13 +198,6 @@ fn key_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u32
             <span class="r" role="gridcell">{ num(row.size) }</span>
         </div>
     }
-}
-
-/// Returns the last path segment of a key or group.
-pub fn last_segment(key: &[u8]) -> &[u8] {
-    let end = key.len().saturating_sub(1);
-    let from = key[..end].iter().rposition(|b| *b == b'/').map_or(0, |i| i + 1);
-    &key[from..]
 }
 
 fn indent(props: &GridProps, row: &KeyRow) -> Option<String> {

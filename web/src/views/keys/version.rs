@@ -4,7 +4,7 @@ use i18n::{T, msg, view_answer};
 use protocol::ViewKind;
 use protocol::explanation::{Comparison, LineKind};
 use protocol::lesson::Part;
-use protocol::query::{CompareQuery, Form, Key, KeyRow, Value};
+use protocol::query::{CompareQuery, Key, KeyRow, Value};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -20,7 +20,8 @@ use crate::state::view::{KeysAction, Subject, ViewAction};
 use crate::state::views::bytes::{BytesAction, layers};
 use crate::state::views::changes::ChangesAction;
 use crate::state::views::keys::compares_ciphertext;
-use crate::state::views::keys::excerpt::{Excerpt, LINE, excerpt};
+use crate::state::views::keys::excerpt::{Excerpt, LINE, decoded_text, excerpt};
+use crate::state::views::keys::list::last_segment;
 use crate::ui::{Ui, key_text};
 
 /// The lines of a difference that are shown until the user asks for all.
@@ -69,12 +70,12 @@ pub fn version_panel(Props { view, history: key }: &Props) -> Html {
     let value = view.value.clone().filter(|value| value.revision == Some(revision) && row.version > 0);
     // The version before it can be gone while this one is intact.
     let has_no_base = matches!(difference.as_deref(), Some(Comparison::Compacted(_)));
-    let whole = value.as_deref().filter(|_| has_no_base).and_then(decoded_text);
+    let whole = value.as_deref().filter(|_| has_no_base).and_then(|value| decoded_text(value, DIFF_ROWS));
     let is_decrypted = (!lines.is_empty() || whole.is_some())
         && pair.is_some_and(|(from, to)| compares_ciphertext(key, from, to));
     let stored =
         value.as_ref().and_then(|value| view_answer::bytes(t, None, value, None)).map(|line| line.lead);
-    let name = key_text(super::tree::last_segment(&key.key));
+    let name = key_text(last_segment(&key.key));
     html! {
         <section class="phase-panel version-panel" aria-labelledby="version-title">
             <header>
@@ -144,16 +145,6 @@ pub fn version_panel(Props { view, history: key }: &Props) -> Html {
             { read_command(view, key, selection.revision.map(|at| at.max(key.compacted).min(key.revision))) }
         </section>
     }
-}
-
-/// Returns the first lines of a value as YAML, or as it is if it is plain text.
-fn decoded_text(value: &Value) -> Option<String> {
-    let plain = layers::stored(value)
-        .filter(|layer| layer.form != Form::Stored && str::from_utf8(&layer.data).is_ok());
-    let layer = value.layers.iter().find(|layer| layer.form == Form::Yaml).or(plain)?;
-    let text = String::from_utf8_lossy(&layer.data);
-    let head: String = text.split_inclusive('\n').take(DIFF_ROWS).collect();
-    Some(if head.len() < layer.total as usize { head + "…" } else { head })
 }
 
 fn open_in_bytes(ui: &Ui, row: &KeyRow) -> Callback<MouseEvent> {

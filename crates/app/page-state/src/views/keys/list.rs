@@ -66,9 +66,23 @@ impl KeyList {
     }
 }
 
+/// Returns the name of a key or a group in the tree. A slash that ends no group is part of it, so `/z` is not `z`.
+pub fn last_segment(mut key: &[u8]) -> &[u8] {
+    while let Some(slash) = (1..key.len().saturating_sub(1)).find(|at| key[*at] == b'/') {
+        key = &key[slash + 1..];
+    }
+    key
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn keys_of_one_group_have_different_names() {
+        let names = ["z", "/z", "/a/z", "/a//z", "/a/z/"].map(|key| last_segment(key.as_bytes()));
+        assert_eq!(names, ["z", "/z", "z", "/z", "z/"].map(str::as_bytes));
+    }
 
     #[test]
     fn revealing_a_key_expands_its_groups_and_keeps_a_matching_search() {
