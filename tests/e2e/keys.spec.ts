@@ -36,6 +36,8 @@ test("the cursor reads the past, and a compaction drops what it marks", JOURNEY,
   await app.advance(1000);
   await expect(app.locator(".version code")).toHaveText(["two"]);
   await app.expectText(".whole-value", "two");
+  await readAt(app, 99999);
+  await app.expectText(".revision-error", "required revision is a future revision");
   await readAt(app, 2);
   await app.expectText(".version-panel", "etcdserver: mvcc: required revision has been compacted");
   await app.press("Escape");

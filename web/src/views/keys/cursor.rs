@@ -1,12 +1,15 @@
 //! The handle that moves the revision at which all keys are read.
 
-use i18n::msg;
+use i18n::{T, msg, say};
 use protocol::query::versions::Versions;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::state::view::KeysAction;
+use crate::state::views::keys::{RevisionError, parse_revision};
 use crate::ui::{Ui, icon};
+
+/// etcd's error for a read after its newest revision.
+const FUTURE: &str = "etcdserver: mvcc: required revision is a future revision";
 
 /// Returns a callback that moves the cursor. At the latest revision, it follows new writes.
 fn mover(ui: &Ui, versions: &Versions) -> Callback<i64> {
@@ -51,7 +54,8 @@ pub fn handle(ui: &Ui, versions: &Versions) -> Html {
     html! {
         <span class="cursor-handle">
             { button("left", msg::VERSIONS_PREVIOUS, previous) }
-            <label>{ t.s(msg::VERSIONS_CURSOR) }{ " " }<RevisionField {cursor} {go} /></label>
+            <span id="revision-label">{ t.s(msg::VERSIONS_CURSOR) }</span>
+            <RevisionField {t} {cursor} latest={versions.latest} {go} />
             { button("right", msg::VERSIONS_NEXT, next) }
         </span>
     }
@@ -59,36 +63,46 @@ pub fn handle(ui: &Ui, versions: &Versions) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct FieldProps {
+    t: T,
     cursor: i64,
+    latest: i64,
     go: Callback<i64>,
 }
 
 /// Keeps what is being typed while other writes move the latest revision.
 #[component(RevisionField)]
-fn revision_field(FieldProps { cursor, go }: &FieldProps) -> Html {
+fn revision_field(FieldProps { t, cursor, latest, go }: &FieldProps) -> Html {
     let draft = use_state(|| None::<String>);
     let value = (*draft).clone().unwrap_or_else(|| cursor.to_string());
-    let (go, setter) = (go.clone(), draft.setter());
+    let parsed = draft.as_ref().filter(|text| !text.is_empty()).map(|text| parse_revision(text, *latest));
+    let (go, setter, newest) = (go.clone(), draft.setter(), *latest);
     let onchange = move |e: Event| {
-        setter.set(None);
-        e.target_unchecked_into::<HtmlInputElement>()
-            .value()
-            .trim()
-            .parse()
-            .into_iter()
-            .for_each(|to| go.emit(to));
+        let text = e.target_unchecked_into::<web_sys::HtmlInputElement>().value();
+        if let Ok(revision) = parse_revision(&text, newest) {
+            setter.set(None);
+            go.emit(revision);
+        }
     };
     let (style, leave) = (format!("width:{}ch", value.len().clamp(2, 19) + 1), draft.setter());
     html! {
-        <input
-            id="revision"
-            inputmode="numeric"
-            autocomplete="off"
-            {style}
-            {value}
-            {onchange}
-            onblur={move |_| leave.set(None)}
-            oninput={move |e| draft.set(Some(crate::ui::typed(&e)))}
-        />
+        <>
+            <input
+                id="revision"
+                inputmode="numeric"
+                autocomplete="off"
+                aria-labelledby="revision-label"
+                {style}
+                {value}
+                {onchange}
+                onblur={move |_| leave.set(None)}
+                oninput={move |e| draft.set(Some(crate::ui::typed(&e)))}
+            />
+            if let Some(Err(error)) = parsed {
+                <span class="revision-error" role="alert">
+                    if error == RevisionError::Future { <code lang="en">{ FUTURE }</code> }
+                    { say!(t, msg::VERSIONS_RANGE, revision = latest) }
+                </span>
+            }
+        </>
     }
 }

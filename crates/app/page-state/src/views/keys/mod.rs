@@ -97,6 +97,28 @@ impl KeySelection {
     }
 }
 
+/// Why the cursor cannot move to what was typed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RevisionError {
+    /// It is not a revision number.
+    Invalid,
+    /// The store has not reached it.
+    Future,
+}
+
+/// Parses a typed revision. As in a range request, 0 is the `latest`.
+///
+/// # Errors
+/// Why no read can be made at it. A compacted revision is accepted, because the diagram has a place for it.
+pub fn parse_revision(text: &str, latest: i64) -> Result<i64, RevisionError> {
+    match text.trim().replace(',', "").parse() {
+        Err(_) | Ok(..0) => Err(RevisionError::Invalid),
+        Ok(0) => Ok(latest),
+        Ok(revision) if revision > latest => Err(RevisionError::Future),
+        Ok(revision) => Ok(revision),
+    }
+}
+
 /// Reports whether either side of a comparison is stored encrypted. `from` is by default the revision before `to`.
 pub fn compares_ciphertext(key: &Key, from: Option<i64>, to: i64) -> bool {
     let row_at = |revision| key.history.iter().rfind(|row| row.mod_revision <= revision);
@@ -108,6 +130,13 @@ pub fn compares_ciphertext(key: &Key, from: Option<i64>, to: i64) -> bool {
 mod tests {
     use super::*;
     use protocol::query::KeyRow;
+
+    #[test]
+    fn a_future_revision_is_not_the_latest() {
+        use RevisionError::*;
+        let parsed = [" 7", "1,200", "0", "1201", "-1", "x"].map(|text| parse_revision(text, 1200));
+        assert_eq!(parsed, [Ok(7), Ok(1200), Ok(1200), Err(Future), Err(Invalid), Err(Invalid)]);
+    }
 
     #[test]
     fn either_side_of_a_comparison_can_be_encrypted() {
