@@ -185,7 +185,11 @@ fn row(ui: &Ui, v: &Versions, index: usize, row: &KeyVersions, marks: Marks) -> 
                 <bdi>{ &name }</bdi>
             </button>
             { for row.bars.iter().map(bar) }
-            <span class="result">{ words::read(t, row.read) }</span>
+            <span class="result">
+                { words::read(t, row.read) }
+                { " " }
+                <code lang="en">{ &row.read_preview }</code>
+            </span>
         </div>
     }
 }

@@ -74,6 +74,8 @@ pub struct KeyVersions {
     pub bars: Vec<Bar>,
     /// What a read at the cursor returns.
     pub read: ReadResult,
+    /// The [`Bar::preview`] of the version that it returns.
+    pub read_preview: String,
 }
 
 /// A version, from the revision that wrote it until the one that replaced it, or a tombstone.
@@ -91,7 +93,7 @@ pub struct Bar {
     pub is_recreation: bool,
     /// Whether a compaction to the cursor would drop it.
     pub is_droppable: bool,
-    /// As [`super::KeyRow::prefix`]; empty for an unencrypted object.
+    /// As [`super::KeyRow::prefix`], with `…` if the value is longer; empty for an unencrypted object.
     pub preview: String,
 }
 

@@ -141,6 +141,14 @@ pub(crate) fn of_keys(
     }
 }
 
+fn preview(put: KeyRow) -> String {
+    match put.prefix {
+        _ if put.is_object => String::new(),
+        start if start.len() < put.size as usize => start + "…",
+        whole => whole,
+    }
+}
+
 fn key_versions(history: &impl History, columns: &[i64], cursor: i64, compacted: i64) -> KeyVersions {
     let column = |revision| columns.partition_point(|column| *column < revision) as u16;
     let bar = |(index, row): (usize, Lifetime)| {
@@ -155,7 +163,7 @@ fn key_versions(history: &impl History, columns: &[i64], cursor: i64, compacted:
             is_current: !row.is_tombstone && row.next.is_none(),
             is_recreation: put.version == 1 && index > 0,
             is_droppable: row.is_dropped_by(cursor),
-            preview: if put.is_object { String::new() } else { put.prefix },
+            preview: preview(put),
         })
     };
     let read = match history.put(cursor) {
@@ -168,5 +176,6 @@ fn key_versions(history: &impl History, columns: &[i64], cursor: i64, compacted:
         key: history.key().to_vec(),
         bars: Lifetime::all(history).enumerate().filter_map(bar).collect(),
         read,
+        read_preview: history.put(cursor).filter(|_| cursor >= compacted).map(preview).unwrap_or_default(),
     }
 }

@@ -32,6 +32,7 @@ fn the_cursor_reads_the_past() {
         [ReadResult::Version { version: 2, revision: base + 3 }, ReadResult::Deleted, ReadResult::NotYet]
     );
     assert_eq!(page.enter(1, &format!("etcdctl get --prefix /f/ --rev {}", base + 4)), "/f/a\n2\n");
+    assert!(past.rows.iter().map(|row| &row.read_preview).eq(["2", "", ""]));
     let bars: Vec<_> =
         past.rows[1].bars.iter().map(|bar| (bar.version, bar.columns.clone(), bar.is_recreation)).collect();
     assert_eq!(bars, [(1, 1..3, false), (0, 3..4, false), (1, 5..7, true)]);
@@ -69,4 +70,11 @@ fn long_histories_and_large_folders_are_windowed_around_the_selection() {
     let window = versions(page, "/f/20", Some(created + 100));
     assert_eq!((window.hidden_rows, window.columns.len()), ([9, 8], 12));
     assert!(window.columns.contains(&window.cursor) && window.beyond.iter().all(Option::is_some));
+}
+
+#[test]
+fn the_start_of_a_value_is_not_shown_as_all_of_it() {
+    let page = &mut Page::bare(1, 1);
+    page.enter(1, r"printf 'one\ntwo' | etcdctl put /f/a");
+    assert_eq!(versions(page, "/f/a", None).rows[0].read_preview, "one…");
 }
