@@ -14,7 +14,7 @@ use std::rc::Rc;
 use protocol::ViewKind;
 use protocol::lesson::BytesTab;
 use protocol::query::{
-    ClientFilter, Cluster, DecodeStage, Form, Key, KeyQuery, Path, Request, Step, StoredRow, Stride, Value,
+    ClientFilter, Cluster, DecodeStage, Form, Key, KeyQuery, Path, Step, StoredRow, Stride, Value,
 };
 use yew::prelude::*;
 
@@ -31,8 +31,8 @@ use crate::components::size::Size;
 use crate::query::{self, use_query};
 use crate::state::Ptr;
 use crate::state::view::{DecoderInput, KeysAction, RequestSelection, Subject, ViewAction};
-use crate::state::views::bytes::BytesAction;
 use crate::state::views::bytes::layers::{self, Level};
+use crate::state::views::bytes::{BytesAction, choice};
 use crate::ui::{Seg, Ui, key_text};
 use i18n::{msg, num, say, view_answer};
 
@@ -87,26 +87,17 @@ pub fn bytes_view(props: &Props) -> Html {
     let history = use_query(key.map(|key| KeyQuery { key: key.to_vec(), around: props.revision })).found();
     let suggestions =
         use_query(props.typing.as_deref().map(|search| query::key_suggestions(search, props.at)));
-    // If no request is followed, select the user's latest write, or else a component's.
-    let shown = props.path.request.trace;
-    let nothing = props.subject == Subject::Request
-        && props.value.is_none()
-        && (shown == 0 || props.not_found.is_some());
-    let by_user = |r: &&Request| r.client == trace::Client::Kubectl;
-    let last = requests.iter().find(by_user).or(requests.first()).map(|r| r.trace);
-    let view = props.ui.view.clone();
-    use_effect_with(last.filter(|trace| nothing && *trace != shown), move |trace| {
-        if trace.is_some() {
-            view.dispatch(ViewAction::Bytes(BytesAction::Request(RequestSelection {
-                trace: *trace,
-                span: None,
-            })));
-        }
+    let (view, shown) = (props.ui.view.clone(), props.path.request.trace);
+    let is_blank = props.value.is_none() && (shown == 0 || props.not_found.is_some());
+    use_effect_with(choice::fallback(&requests, shown).filter(|_| is_blank), move |selection| {
+        selection
+            .iter()
+            .for_each(|selection| view.dispatch(ViewAction::Bytes(BytesAction::Request(*selection))));
     });
-    // A component's write gives way to the user's next.
-    let (view, is_foreign) = (props.ui.view.clone(), !props.path.request.client.is_user());
-    use_effect_with(requests.iter().find(|r| r.client.is_user()).map(|r| r.trace), move |newest| {
-        if is_foreign && shown > 0 && *newest > Some(shown) {
+    // Only a new write does this, so that a component's earlier one can be chosen.
+    let (view, gives_way) = (props.ui.view.clone(), choice::gives_way(&props.path.request, &requests));
+    use_effect_with(choice::newest_own(&requests), move |_| {
+        if gives_way {
             view.dispatch(ViewAction::Bytes(BytesAction::Request(RequestSelection::default())));
         }
     });

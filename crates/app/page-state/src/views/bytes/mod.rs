@@ -1,5 +1,6 @@
 //! The source of the Bytes view: a stored key, a request, or bytes supplied by the user.
 
+pub mod choice;
 pub mod layers;
 pub mod rows;
 
