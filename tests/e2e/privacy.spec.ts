@@ -160,7 +160,8 @@ async function decrypt(app: App, way: Way) {
   await app.showView("bytes");
   await app.click("[data-source=own]");
   for (const supply of [way.value, way.key, way.config]) await supply(app);
-  await app.expectText('[data-step="decode"]', "v1 ConfigMap");
+  // A lesson has the decoding steps in place of the answer.
+  await app.expectText('.answer-line, [data-step="decode"]', "v1 ConfigMap");
   await write(app);
 }
 

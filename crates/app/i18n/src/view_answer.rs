@@ -176,6 +176,24 @@ pub fn bytes(
     Some(line)
 }
 
+/// Answers what pasted bytes are, if they decode to an object.
+pub fn pasted(t: T, value: &Value) -> Option<AnswerLine> {
+    let ([input, transformer, _, object], None) = (&value.steps[..], &value.error) else { return None };
+    let n = num(input.after);
+    let lead = match crate::explain::provider(&transformer.found) {
+        Some((provider, key)) => say!(t, msg::LINE_BYTES_ENCRYPTED, n, provider, key),
+        None => say!(t, msg::LINE_BYTES_ENCODED, n, format = encoding(value)?),
+    };
+    let kind = Some(object.found.trim()).filter(|kind| !kind.is_empty());
+    let rest = kind.map(|name| say!(t, msg::LINE_BYTES_PASTED, name)).unwrap_or_default();
+    Some(AnswerLine {
+        tone: Tone::Plain,
+        lead,
+        rest,
+        source: say!(t, msg::LINE_SOURCE_INPUT, format = input.found),
+    })
+}
+
 /// Names the format of a value that can be decoded.
 fn encoding(value: &Value) -> Option<&'static str> {
     let layer =

@@ -126,8 +126,12 @@ pub fn bytes_view(props: &Props) -> Html {
         (Subject::Request, Some(value)) if shown > 0 => {
             view_answer::bytes(t, Some(&props.cluster.source), value, Some(&props.path.explanation))
         }
+        (Subject::Pasted, Some(value)) if !props.hex && !props.ui.in_lesson() => {
+            view_answer::pasted(t, value)
+        }
         (Subject::Request | Subject::Pasted, _) => None,
     };
+    let needs_steps = props.subject == Subject::Pasted && answer.is_none();
     let is_unavailable =
         props.subject == Subject::Stored && source.is_some_and(|source| source.copy().is_none());
     let selectors = match props.subject {
@@ -184,7 +188,7 @@ pub fn bytes_view(props: &Props) -> Html {
                 <DecoderForm ui={props.ui.clone()} own={props.own.clone()} small={props.value.is_some()} />
             }
             if let Some(value) = props.value.as_ref().filter(|_| !props.hex) {
-                if props.subject == Subject::Pasted {
+                if needs_steps {
                     { steps(props, value) }
                 } else if let Some(error) = &value.error {
                     <p class="err"><code lang="en">{ error }</code></p>
@@ -302,6 +306,7 @@ fn steps(props: &Props, value: &Value) -> Html {
             DecodeStage::Codec => ("codec", t.s(msg::STEP_CODEC)),
             DecodeStage::Decode => ("decode", t.s(msg::STEP_DECODE)),
         };
+        let size = if s.stage == DecodeStage::Decode { msg::STEP_AS_JSON } else { msg::BYTES };
         html! {
             <li class={s.error.as_ref().map(|_| "bad")} data-step={id}>
                 <span class="lab">{ if s.error.is_some() { "✕ " } else { "✓ " } }{ name }</span>
@@ -309,7 +314,7 @@ fn steps(props: &Props, value: &Value) -> Html {
                 if let Some(why) = &s.error {
                     <code lang="en">{ why }</code>
                 } else {
-                    <span class="lab">{ say!(t, msg::BYTES, n = num(s.after)) }</span>
+                    <span class="lab">{ say!(t, size, n = num(s.after)) }</span>
                 }
             </li>
         }
