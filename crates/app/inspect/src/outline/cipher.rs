@@ -34,7 +34,12 @@ pub(super) fn drafts(data: &[u8], plain: Option<u32>) -> Vec<Draft> {
             PartKind::EncryptedDekSource => binary(NodeKind::EncryptedDek),
             PartKind::Annotation => Draft::raw("annotations", start, bytes),
             PartKind::DekSourceType => {
-                let mut draft = Draft::new(NodeKind::Varint, start, bytes[0].to_string());
+                let name = match bytes {
+                    [0] => "AES_GCM_KEY".into(),
+                    [1] => "HKDF_SHA256_XNONCE_AES_GCM_SEED".into(),
+                    _ => super::object::varint(bytes).to_string(),
+                };
+                let mut draft = Draft::new(NodeKind::Varint, start, name);
                 draft.node.name = "encryptedDEKSourceType".into();
                 draft
             }

@@ -52,6 +52,14 @@ pub(super) fn drafts(data: &[u8], form: Form, fields: &[Field]) -> Vec<Draft> {
                 drafts.push(draft);
                 rest = after;
             }
+            // The entry's path has only the start of its key.
+            [key] if span.content == Content::MapEntry && object.is_cut(key) => {
+                for mut draft in [span, key].map(|span| object.field(span)) {
+                    draft.node.path.push('…');
+                    drafts.push(draft);
+                }
+                break;
+            }
             _ => drafts.push(object.field(span)),
         }
     }
@@ -78,7 +86,7 @@ fn parse(data: &[u8]) -> (Vec<FieldSpan>, Option<Draft>) {
     (spans, damaged.or(cut))
 }
 
-fn varint(bytes: &[u8]) -> u64 {
+pub(super) fn varint(bytes: &[u8]) -> u64 {
     bytes.iter().rev().fold(0, |sum, byte| sum << 7 | u64::from(byte & 0x7f))
 }
 
@@ -95,6 +103,11 @@ impl Object<'_> {
             _ => (key(), SegmentKind::Punctuation),
         };
         [(first, span.tag.start), (second, span.tag.end)]
+    }
+
+    /// Reports whether the data ends inside a field's content.
+    fn is_cut(&self, span: &FieldSpan) -> bool {
+        self.form == Form::Protobuf && varint(&self.data[span.len.clone()]) > span.value.len() as u64
     }
 
     fn field(&self, span: &FieldSpan) -> Draft {
@@ -135,6 +148,10 @@ impl Object<'_> {
             (Form::Json, _) => self.base64(span, bytes).or_else(as_text),
             (Form::Cbor, _) if is_string() => as_text(),
             (Form::Cbor, _) => decoded(),
+            (_, Content::Text | Content::Bytes) if self.is_cut(span) => {
+                Some((NodeKind::Text, format!("{}…", escaped(bytes).trim_end_matches('…'))))
+            }
+            _ if self.is_cut(span) => None,
             _ if bytes.is_empty() => Some((NodeKind::Empty, String::new())),
             (_, Content::Bool) => Some((NodeKind::Varint, (varint(bytes) != 0).to_string())),
             _ if span.wire == 0 => Some((NodeKind::Varint, (varint(bytes) as i64).to_string())),

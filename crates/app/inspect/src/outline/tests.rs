@@ -117,3 +117,11 @@ fn the_length_before_a_kms_ciphertext_belongs_to_encrypted_data() {
     let rows: Vec<_> = outline(&data)[1..7].iter().map(|node| (node.depth, node.range.len())).collect();
     assert_eq!(rows, [(0, 66), (1, 32), (1, 12), (1, 4), (1, 16), (0, 3)]);
 }
+
+#[test]
+fn a_cut_key_or_value_is_not_shown_as_complete() {
+    let data = protobuf();
+    let value = password(&data).value().unwrap().range.start as usize;
+    assert_eq!([0, 4].map(|kept| password(&data[..value + kept]).text), ["…", "hunt…"]);
+    assert!(outline(&data[..value - 6]).iter().any(|node| node.name == "data.pass…"));
+}
