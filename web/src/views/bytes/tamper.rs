@@ -9,6 +9,7 @@ use yew::prelude::*;
 use crate::actions::{apply, encrypt};
 use crate::state::Ptr;
 use crate::state::view::ViewAction;
+use crate::state::views::bytes::rows::node_at;
 use crate::ui::{Ui, key_text, typed};
 use i18n::{Msg, T, msg, say};
 
@@ -117,7 +118,7 @@ pub fn tamper_panel(props: &Props) -> Html {
     let offset_text =
         (*typed_offset).clone().unwrap_or_else(|| format_offset(suggested_offset(value, layer), props.hex));
     let offset = parse_offset(offset_text.trim(), props.hex).filter(|at| *at < layer.total);
-    let part = offset.and_then(|at| layer.parts.iter().find(|part| (part.start..part.end).contains(&at)));
+    let node = offset.and_then(|at| node_at(&layer.outline, at, at)).map(|index| &layer.outline[index]);
     let siblings = || value.siblings.iter().map(|other| key_text(other));
     let other = (*typed_other).clone().or_else(|| siblings().next()).unwrap_or_default();
     let swap =
@@ -151,8 +152,8 @@ pub fn tamper_panel(props: &Props) -> Html {
                         { say!(t, msg::TAMPER_RANGE, last = format_offset(layer.total.saturating_sub(1), props.hex)) }
                     </span>
                 }
-                if let Some(part) = part {
-                    <code class="lab" lang="en">{ &part.name }</code>
+                if let Some(node) = node {
+                    <span class="lab">{ i18n::outline::name(t, node) }</span>
                 }
             </div>
             <div class="row wrap">
