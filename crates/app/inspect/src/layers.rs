@@ -367,6 +367,10 @@ pub fn yaml(text: &str, fields: &Fields) -> Layer {
         parts: vec![Part { name: "YAML".to_owned(), start: 0, end: text.len() as u32 }],
         ..Layer::default()
     };
+    // A very large object has no fields to look for.
+    if fields.list.is_empty() {
+        return l;
+    }
     for p in apimachinery::yaml::positions(text.as_bytes()).unwrap_or_default() {
         if let Some(field) = fields.find(&p.path).filter(|_| !p.path.is_empty()) {
             mark(&mut l, field, p.key.clone(), Role::Tag);
