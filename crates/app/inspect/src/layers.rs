@@ -400,7 +400,7 @@ pub fn object_layer(b: &Bytes, fields: &mut Fields, from: &Provenance) -> Layer 
     Layer { total: b.len() as u32, ..yaml(&text, fields) }
 }
 
-/// Sums a payload's bytes by origin. A leaf includes its tag; all other framing counts as envelope.
+/// Sums a payload's bytes by origin. A leaf and `managedFields` include their tags; other framing is the envelope.
 pub fn size_breakdown(b: &Bytes, from: &Provenance) -> Vec<(Origin, u32)> {
     if !is_object(b) || b.len() > MAX_MARKED_BYTES || is_status(b) {
         return Vec::new();
@@ -410,7 +410,7 @@ pub fn size_breakdown(b: &Bytes, from: &Provenance) -> Vec<(Origin, u32)> {
     let mut rest = b.len() as u32;
     for p in field_ranges(b, &mut fields, from) {
         let field = &fields.list[p.field as usize];
-        if field.leaf {
+        if field.leaf || p.role == Role::Tag && field.origin == Origin::ManagedFields {
             let n = (p.range.len() as u32).min(rest);
             rest -= n;
             *sums.entry(field.origin).or_default() += n;

@@ -1,5 +1,6 @@
 //! Encode, Encrypt, Decrypt and Decode: one value on its way between an object and its stored bytes.
 
+use crate::compare::printable;
 use crate::diff::shorten;
 use crate::request_trace::info;
 use crate::walk::Walk;
@@ -77,10 +78,13 @@ fn codec(walk: &Walk, form: Form, encoded: Option<&Bytes>) -> CodecSummary {
     let texts = leaves(&json);
     let field = |span: FieldSpan| EncodedField {
         name: last_part(&span.path).to_owned(),
-        text: texts
-            .get(&span.path)
-            .map(|text| shorten(&display_text(text), MAX_TEXT_CHARS))
-            .unwrap_or_default(),
+        text: match texts.get(&span.path) {
+            // Only JSON has these as base64.
+            _ if span.content == spans::Content::Bytes => {
+                printable(&encoded[span.value.clone()], MAX_TEXT_CHARS)
+            }
+            text => text.map(|text| shorten(&display_text(text), MAX_TEXT_CHARS)).unwrap_or_default(),
+        },
         offset: span.tag.start,
         number: span.number,
         tag: encoded[span.tag.start..if span.len.is_empty() { span.value.start } else { span.len.start }]

@@ -54,3 +54,19 @@ fn motion_of_a_lost_message_and_of_refusals() {
     let commands = ["etcdctl put /a b", "kubectl create configmap A_", "kubectl get configmap missing"];
     assert_explains!(commands.map(|command| play(scene, command)).join("\n"));
 }
+
+#[test]
+fn encode_agrees_with_the_rows_of_bytes() {
+    use protocol::explanation::Share;
+    use protocol::query::{Source, ValueQuery};
+
+    let scene = &mut Scene::new(bare());
+    let id = scene.run("kubectl create secret generic a --from-literal=pin=abc");
+    let e = scene.explanation(id);
+    let Some(Summary::Encode(codec)) = e.summary(trace::Phase::Encode) else { panic!("{e:?}") };
+    assert_eq!(codec.fields.iter().find(|field| field.path == "data.pin").unwrap().text, "abc");
+    let source = Source::Stored { key: "/registry/secrets/default/a".into(), revision: None };
+    let value = scene.page.query(ValueQuery { source, len: 0, outline: true });
+    let row = value.layers[1].outline.iter().find(|node| node.path == "metadata.managedFields[0]").unwrap();
+    assert!(codec.shares.contains(&(Share::ManagedFields, row.range.len())), "{:?}", codec.shares);
+}
