@@ -44,7 +44,7 @@ pub const WATCHERS: Rect = Rect(10.0, 176.0, 80.0, 44.0);
 pub const WATCH_CACHE: Rect = Rect(230.0, 181.0, 130.0, 34.0);
 
 /// The top edges of the three rows of phases.
-const ROWS: [f64; 3] = [44.0, 110.0, 176.0];
+const ROWS: [f64; 3] = [44.0, 117.0, 176.0];
 /// The left edge of a member's WAL, and the positions of the lines between members.
 const WAL: f64 = 762.0;
 const FORWARD: f64 = 733.0;
@@ -59,7 +59,7 @@ pub struct Layout {
 
 impl Layout {
     pub fn client(self) -> Rect {
-        if self.pipeline.is_direct() { Rect(10.0, 8.0, 206.0, 156.0) } else { Rect(10.0, 44.0, 80.0, 110.0) }
+        if self.pipeline.is_direct() { Rect(10.0, 8.0, 206.0, 160.0) } else { Rect(10.0, 44.0, 80.0, 117.0) }
     }
 
     pub fn phase(self, phase: Phase) -> Rect {

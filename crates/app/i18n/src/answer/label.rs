@@ -18,6 +18,8 @@ pub fn label(t: T, report: &PhaseReport) -> String {
             Some(t.s(msg::LABEL_NO_QUORUM).into())
         }
         (_, Some(_), Some(Summary::ReadIndex(_))) => Some(t.s(msg::LABEL_NO_QUORUM).into()),
+        // etcd has no error for a missing key. The 404 is kube-apiserver's.
+        (_, Some(Failure::Status { code: 404, .. }), Some(range @ Summary::Range(_))) => result(t, range),
         (_, Some(Failure::Status { code: code @ 1.., .. }), _) => Some(say!(t, msg::LABEL_ERROR, code)),
         (_, Some(_), _) => Some(t.s(msg::STATE_FAILED).into()),
         (_, None, summary) => summary.as_ref().and_then(|summary| result(t, summary)),

@@ -30,6 +30,11 @@ pub struct Sequence {
 }
 
 impl Sequence {
+    /// Reports whether a message is known to have arrived.
+    pub fn has_arrived(&self, exchange: &Exchange) -> bool {
+        !matches!(self.nodes[exchange.to].kind, NodeKind::Uncounted | NodeKind::Unreached)
+    }
+
     /// Returns the role that a lane's member has in the sequence; `None` if the sequence does not show one.
     pub fn role(&self, lane: usize) -> Option<LaneRole> {
         let mut own = self.nodes.iter().filter(|node| node.lane == lane).peekable();

@@ -79,7 +79,11 @@ pub fn sequence(t: T, sequence: &Sequence, vertical: bool) -> Html {
         matches!(kind, MessageKind::Proposal | MessageKind::ReadIndexRequest | MessageKind::ReadIndexResponse)
     };
     let line = |exchange: &Exchange| {
-        arrow(&ends(exchange), classes!("travelled", to_leader(exchange.kind).then_some("forward")))
+        let class = match sequence.has_arrived(exchange) {
+            true => classes!("travelled", to_leader(exchange.kind).then_some("forward")),
+            false => classes!("unanswered"),
+        };
+        arrow(&ends(exchange), class)
     };
     // Each type of message is named once, on its shortest arrow.
     let distance = |e: &&Exchange| sequence.nodes[e.from].lane.abs_diff(sequence.nodes[e.to].lane);

@@ -190,17 +190,20 @@ impl Tokens<'_> {
     }
 
     fn request(self) -> Token {
-        let method = match self.explanation.summary(Phase::Request) {
-            Some(Summary::Request(request)) => &request.method,
-            Some(Summary::Rpc(rpc)) => &rpc.method,
-            _ => "",
+        let (method, fields) = match self.explanation.summary(Phase::Request) {
+            Some(Summary::Request(request)) => (&*request.method, &[][..]),
+            Some(Summary::Rpc(rpc)) => (&*rpc.method, &rpc.fields[..]),
+            _ => Default::default(),
         };
         let name = match &self.explanation.subject {
             Subject::Object(_, object) if object.name.is_empty() => &object.plural,
             Subject::Object(_, object) => &object.name,
             Subject::Etcd { key: name, .. } | Subject::Url(name) => name,
         };
-        plain(format!("{method} {name}").trim())
+        match fields.iter().find(|(field, _)| field == "value") {
+            Some((_, value)) => plain(format!("{method} {name} = {value}")),
+            None => plain(format!("{method} {name}").trim()),
+        }
     }
 
     fn revision(self) -> Option<i64> {
