@@ -63,12 +63,7 @@ pub fn more_watchers(props: &Props, c: &Cache) -> Html {
 /// Renders a watcher's name and what it selects, as a button for its detail.
 pub fn watcher(props: &Props, w: &CacheWatcher) -> Html {
     let about = words::closed(props.ui.t, w, props.now).unwrap_or_else(|| words::scope(props.ui.t, w));
-    let content = html! {
-        <>
-            <b class="cut" lang="en">{ w.name() }</b>
-            <span class="lab cut" title={about.clone()}>{ about }</span>
-        </>
-    };
+    let content = html! { <><b lang="en">{ w.name() }</b><span class="lab">{ about }</span></> };
     props.opener(CachePanel::Watcher(w.id), classes!("watcher", w.closed.map(|_| "gone")), content)
 }
 
@@ -114,6 +109,11 @@ pub fn events(props: &Props, c: &Cache) -> Html {
             }
         }
     };
+    let tried = props.selection.tried_watch(c);
+    let card_class = |event: &CacheEvent| {
+        let is_replayed = tried.is_some_and(|from| (c.oldest..event.revision).contains(&from));
+        classes!("event-card", is_replayed.then_some("tried"))
+    };
     let zone = classes!("not-yet", (ahead > 0).then_some("behind"));
     html! {
         <>
@@ -140,10 +140,13 @@ pub fn events(props: &Props, c: &Cache) -> Html {
                             } else {
                                 { t.s(msg::TRY_UNSET) }
                             }
+                            if let Some(revision) = tried.filter(|from| *from < c.oldest) {
+                                <b class="tried">{ say!(t, msg::CACHE_ZONE_TRIED, revision) }</b>
+                            }
                         </td>
                         for (index, event) in (c.first_index()..).zip(&c.events) {
                             <th scope="col">
-                                { props.opener(CachePanel::Event(index), classes!("event-card"), card(event)) }
+                                { props.opener(CachePanel::Event(index), card_class(event), card(event)) }
                             </th>
                         }
                         { spare(if is_empty { t.s(msg::CACHE_ZONE_EMPTY) } else { "" }) }

@@ -1,6 +1,6 @@
 //! *Try a request*: a list or a watch, what it would return, and the command that sends it.
 
-use i18n::{cache as words, msg};
+use i18n::{cache as words, duration, msg, say};
 use protocol::query::cache::Cache;
 use protocol::query::cache_request::{CacheRequest, Version};
 use protocol::query::network::Network;
@@ -18,7 +18,7 @@ pub fn try_request(props: &Props, c: &Cache) -> Html {
     let (t, wanted, paused) = (props.ui.t, props.selection.request, props.paused);
     let offered = CacheRequest::all(c, wanted.is_watch);
     let position = |version| offered.iter().position(|request| request.version == version);
-    let chosen = position(wanted.version).or(position(Version::Recent)).unwrap_or(0);
+    let chosen = position(wanted.or_nearest(c).version).unwrap_or(0);
     let lacks_old = wanted.is_watch && c.ready && position(Version::Old).is_none();
     let (request, view) = (offered[chosen], props.ui.view.clone());
     let set = Callback::from(move |request| view.dispatch(ViewAction::Cache(CacheAction::Request(request))));
@@ -48,7 +48,7 @@ pub fn try_request(props: &Props, c: &Cache) -> Html {
                 <span class="sp" />
                 if let Some(read) = c.reads.first().filter(|read| read.target == target && read.code > 0) {
                     <button class="l" data-do="last-read" onclick={props.on_click(CacheAction::Read(None))}>
-                        { t.s(msg::READS_GOT) }
+                        { say!(t, msg::READS_GOT, ago = duration(props.now.saturating_sub(read.start))) }
                         { ": " }
                         { read.status() }
                     </button>

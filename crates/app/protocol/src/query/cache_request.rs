@@ -80,6 +80,13 @@ impl CacheRequest {
         all.into_iter().filter(exists).collect()
     }
 
+    /// Returns this request if it is on offer, or else the nearest that is.
+    pub fn or_nearest(self, cache: &Cache) -> CacheRequest {
+        let offered = CacheRequest::all(cache, self.is_watch);
+        let candidates = [self, CacheRequest { version: Version::Recent, ..self }];
+        candidates.into_iter().find(|request| offered.contains(request)).unwrap_or(offered[0])
+    }
+
     /// Returns the value of `resourceVersion`.
     pub fn revision(self, cache: &Cache) -> Option<u64> {
         Some(match self.version {

@@ -4,6 +4,7 @@ pub mod motion;
 
 use protocol::TraceId;
 use protocol::lesson::CacheTab;
+use protocol::query::cache::Cache;
 use protocol::query::cache_request::CacheRequest;
 
 /// What is selected in the Watch cache view.
@@ -65,6 +66,12 @@ pub enum CacheAction {
 }
 
 impl CacheSelection {
+    /// Returns the revision after which the watch in *Try a request* would start, if it names one.
+    pub fn tried_watch(&self, cache: &Cache) -> Option<u64> {
+        let is_shown = self.panel == CachePanel::Tab(CacheTab::Request) && self.request.is_watch;
+        self.request.or_nearest(cache).revision(cache).filter(|revision| is_shown && *revision > 0)
+    }
+
     /// Applies an action.
     pub fn apply(&mut self, action: CacheAction) {
         match action {
