@@ -9,11 +9,11 @@ import { Watchdog } from "./watchdog";
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
 // Returns how often the page needs background updates. An element with `data-live` draws the passing of time itself,
-// such as Raft's timers. Without one, a hidden page gets only terminal output.
+// such as Raft's timers. A hidden page gets only terminal output, unless it has to pause a scenario or an example.
 function pace(): Pace {
   const isLive = document.querySelector("[data-live]") !== null;
   const visible = reducedMotion.matches ? 250 : 0;
-  const hidden = isLive ? 1000 : Number.POSITIVE_INFINITY;
+  const hidden = document.querySelector("[data-live=always]") ? 1000 : Number.POSITIVE_INFINITY;
   const active = document.hidden ? hidden : visible;
   return { active, idle: isLive ? active : Math.max(active, 500) };
 }

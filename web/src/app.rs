@@ -135,10 +135,10 @@ fn frame(props: &Props) -> Html {
     };
     let course = (replay.is_none() && view.teach.is_none() && !preview).then(|| session.course.clone());
     // These follow the clock, so they need updates from an idle cluster too (web/js/worker-client.ts).
-    let is_live = view.view_kind == protocol::ViewKind::Raft
-        || view.raft.active_scenario().is_some()
-        || view.overview.example.is_some()
-        || view.frame.timeline;
+    let live = match view.raft.active_scenario().is_some() || view.overview.example.is_some() {
+        true => Some("always"),
+        false => (view.view_kind == protocol::ViewKind::Raft || view.frame.timeline).then_some("visible"),
+    };
     let class = classes!(
         "app",
         layout.classes(),
@@ -155,7 +155,7 @@ fn frame(props: &Props) -> Html {
                     data-drop={upload::hint(&ui, &Target::Editor)}
                     ondrop={upload::on_drop(&ui, Target::Editor)}
                     data-selects={view.frame.lesson.needs.selects.map(|kind| kind.name())}
-                    data-live={is_live.then_some("")}
+                    data-live={live}
                     data-now={session.progress.now.to_string()}
                     data-event={session.progress.event.to_string()}
                     data-ready={session.has_cluster().to_string()}
