@@ -105,7 +105,8 @@ queries! {
         open: Option<Vec<Vec<u8>>>,
     }) -> Keys;
     /// The history of a key. Of a long one, it has the part around a revision, by default the latest.
-    Key(KeyQuery { key: Vec<u8>, around: Option<i64> }) -> Key;
+    /// `with_fields` fills in [`Write::fields`], which decodes several versions.
+    Key(KeyQuery { key: Vec<u8>, around: Option<i64>, with_fields: bool }) -> Key;
     /// The difference of a key between two revisions. By default, `from` is the one before `to`.
     Compare(CompareQuery { key: Vec<u8>, from: Option<i64>, to: i64 }) -> Comparison;
     /// The writes that a command caused, or all writes.

@@ -166,7 +166,7 @@ impl OpenFile {
         })
     }
 
-    fn key(&self, KeyQuery { key, around }: &KeyQuery) -> Result<Key, Missing> {
+    fn key(&self, KeyQuery { key, around, with_fields }: &KeyQuery) -> Result<Key, Missing> {
         let summary = &self.snapshot.summary;
         let mut result = Key {
             key: key.to_vec(),
@@ -178,17 +178,17 @@ impl OpenFile {
         };
         let Some(history) = self.snapshot.model.index().history(key) else { return Ok(result) };
         let (revisions, max_size) = keys::DIFF_LIMITS;
-        let is_small = |row: &Row| !row.is_tombstone() && row.size <= max_size;
+        let is_compared = |row: &Row| *with_fields && !row.is_tombstone() && row.size <= max_size;
         let [older, newer] = keys::omitted(history.rows().map(|row| row.revision), *around);
         let listed = || history.rows().take(history.rows().len() - newer).skip(older);
         // Read every row before decoding any, because each missing one restarts the request.
         let newest = || listed().rev();
         newest()
             .take(revisions + 1)
-            .filter(|row| is_small(row))
+            .filter(|row| is_compared(row))
             .try_for_each(|row| self.read(row).map(drop))?;
         for row in newest().take(revisions) {
-            let comparable = is_small(row) && history.previous(row).is_some_and(is_small);
+            let comparable = is_compared(row) && history.previous(row).is_some_and(is_compared);
             let values =
                 if comparable { self.values([history.previous(row), Some(row)])?.ok() } else { None };
             let fields = values.map(|values| values.summary()).unwrap_or_default();

@@ -128,7 +128,7 @@ fn browse(file: &Bytes) -> Result<(), String> {
     for row in keys.rows {
         let source = Source::Stored { key: row.key.clone(), revision: None };
         send(query(ValueQuery { source, outline: true, len: 64 }.into()));
-        send(query(KeyQuery { key: row.key.clone(), around: None }.into()));
+        send(query(KeyQuery { key: row.key.clone(), around: None, with_fields: true }.into()));
         send(Request::Export { key: row.key, revision: row.mod_revision });
     }
     Ok(())

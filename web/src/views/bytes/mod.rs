@@ -84,7 +84,9 @@ pub fn bytes_view(props: &Props) -> Html {
     let writes = (props.subject == Subject::Request).then(|| query::writes(12, ClientFilter::All));
     let requests = use_query(writes).found().unwrap_or_default();
     let key = props.key_name.as_deref().filter(|_| props.subject == Subject::Stored);
-    let history = use_query(key.map(|key| KeyQuery { key: key.to_vec(), around: props.revision })).found();
+    let history =
+        use_query(key.map(|key| KeyQuery { key: key.to_vec(), around: props.revision, with_fields: false }))
+            .found();
     let suggestions =
         use_query(props.typing.as_deref().map(|search| query::key_suggestions(search, props.at)));
     let (view, shown) = (props.ui.view.clone(), props.path.request.trace);

@@ -78,9 +78,11 @@ pub fn keys_view(props: &Props) -> Html {
         rows: if table && selection.key.is_some() { 1 } else { rows },
         columns,
     }));
-    let history = use_query(
-        selection.key.as_ref().map(|key| KeyQuery { key: key.to_vec(), around: selection.revision }),
-    );
+    let history = use_query(selection.key.as_ref().map(|key| KeyQuery {
+        key: key.to_vec(),
+        around: selection.revision,
+        with_fields: table,
+    }));
     let history = history.found().filter(|key| selection.key.as_deref() == Some(&key.key));
     let points_at_compact = use_state_eq(|| false);
     let Some((keys, versions)) = keys.zip(versions.found()) else {

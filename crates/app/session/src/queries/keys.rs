@@ -143,7 +143,7 @@ pub(crate) fn list<'a>(
 pub(super) fn key(
     world: &World,
     server: Option<&ApiServerSupervisor>,
-    KeyQuery { key, around }: &KeyQuery,
+    KeyQuery { key, around, with_fields }: &KeyQuery,
 ) -> Option<Key> {
     let look = |s: &Store| {
         let revs =
@@ -169,7 +169,8 @@ pub(super) fn key(
     };
     let mut result = world.with_store(look)?;
     let newest = result.history.iter().rev().enumerate();
-    result.writes = newest.map(|(age, row)| write_of(world, server, row, age < DIFF_LIMITS.0)).collect();
+    result.writes =
+        newest.map(|(age, row)| write_of(world, server, row, *with_fields && age < DIFF_LIMITS.0)).collect();
     Some(result)
 }
 

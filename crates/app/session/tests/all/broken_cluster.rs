@@ -69,7 +69,10 @@ fn one_member_is_not_the_cluster_and_none_is_not_an_empty_one() {
     crash(page, &["m3"]);
     assert_eq!(doubt(page).unwrap(), "Unknown: no etcd member is running. The data is still on their disks.");
     assert_eq!(page.try_query(stored("/acked")), Err(Missing::Unavailable));
-    assert_eq!(page.try_query(KeyQuery { key: "/acked".into(), around: None }), Err(Missing::Unavailable));
+    assert_eq!(
+        page.try_query(KeyQuery { key: "/acked".into(), around: None, with_fields: true }),
+        Err(Missing::Unavailable)
+    );
     page.enter(1, "rm -rf /var/lib/etcd*");
     assert_eq!(doubt(page).unwrap(), "Unknown: no etcd member is running.");
 }

@@ -362,7 +362,7 @@ fn revisions_list_changed_fields() {
         1,
         "kubectl label cm color example.com/tier=a b=c; etcdctl del /registry/configmaps/default/color",
     );
-    let key = page.query(KeyQuery { key: color.into(), around: None });
+    let key = page.query(KeyQuery { key: color.into(), around: None, with_fields: true });
     let reported: Vec<_> =
         key.writes.iter().map(|w| (w.writer.as_ref().unwrap().0.as_str(), w.fields.as_str())).collect();
     assert_eq!(

@@ -75,7 +75,7 @@ fn lists_keys_histories_and_pages() {
     let keys = worker.query(all);
     assert_eq!((keys.keys, keys.rows.len()), (400, 5));
 
-    let key = worker.query(KeyQuery { key: BIG.to_vec(), around: None });
+    let key = worker.query(KeyQuery { key: BIG.to_vec(), around: None, with_fields: true });
     assert_eq!(key.history.iter().map(|row| row.version).collect::<Vec<_>>(), (1..=31).collect::<Vec<_>>());
     assert_eq!(key.writes[0].fields, "metadata.labels");
 
@@ -167,7 +167,7 @@ fn a_listed_key_leads_to_the_value_that_it_is_listed_for() {
 #[test]
 fn compares_revisions_of_the_file() {
     let (mut worker, _) = Worker::open(recording()).unwrap();
-    let key = worker.query(KeyQuery { key: BIG.to_vec(), around: None });
+    let key = worker.query(KeyQuery { key: BIG.to_vec(), around: None, with_fields: true });
     let query = CompareQuery { key: BIG.to_vec(), from: None, to: key.history[1].mod_revision };
     let comparison = worker.query(query);
     assert!(format!("{comparison:?}").contains("labels"), "{comparison:?}");

@@ -18,7 +18,7 @@ fn versions(page: &mut Page, key: &str, at: Option<i64>) -> Versions {
 /// Makes seven writes, and returns the revision before them.
 fn write(page: &mut Page) -> i64 {
     page.enter(1, "for op in 'put /f/a 1' 'put /f/b 1' 'put /f/a 2' 'del /f/b' 'put /f/c 1' 'put /f/b 2' 'put /f/d/e 1'; do etcdctl $op; done");
-    page.query(KeyQuery { key: "/f/a".into(), around: None }).history[0].mod_revision - 1
+    page.query(KeyQuery { key: "/f/a".into(), around: None, with_fields: true }).history[0].mod_revision - 1
 }
 
 #[test]
@@ -63,9 +63,9 @@ fn a_compaction_drops_exactly_the_marked_versions() {
 fn long_histories_and_large_folders_are_windowed_around_the_selection() {
     let page = &mut Page::bare(1, 1);
     page.enter(1, "for i in $(seq 10 29); do etcdctl put /f/$i v; done; for i in $(seq 399); do etcdctl put /f/20 $i; done");
-    let newest = page.query(KeyQuery { key: "/f/20".into(), around: None });
+    let newest = page.query(KeyQuery { key: "/f/20".into(), around: None, with_fields: true });
     let created = newest.history[0].create_revision;
-    let oldest = page.query(KeyQuery { key: "/f/20".into(), around: Some(created) });
+    let oldest = page.query(KeyQuery { key: "/f/20".into(), around: Some(created), with_fields: true });
     assert_eq!([newest.omitted, oldest.omitted], [[200, 0], [0, 300]]);
     let window = versions(page, "/f/20", Some(created + 100));
     assert_eq!((window.hidden_rows, window.columns.len()), ([9, 8], 12));

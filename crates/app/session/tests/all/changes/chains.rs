@@ -165,7 +165,7 @@ fn overview_and_keys_lead_to_the_same_writes() {
     let scheduler = notify.receivers.iter().find(|receiver| receiver.client == "kube-scheduler");
     assert_eq!(scheduler.unwrap().effect.as_ref(), Some(&binding.write));
 
-    let key = page.query(KeyQuery { key: pod.key, around: None });
+    let key = page.query(KeyQuery { key: pod.key, around: None, with_fields: true });
     let writers: Vec<_> = key.writes.into_iter().rev().map(|write| write.writer.unwrap()).collect();
     assert_eq!(writers[1], ("kube-scheduler".into(), binding.write.id));
     assert_eq!(writers.len(), 5);
