@@ -7,8 +7,8 @@ use crate::{CBOR_PREFIX, ENCRYPTED_PREFIX, PROTOBUF_PREFIX};
 use apimachinery::codec;
 use apimachinery::json::Json;
 use bytes::Bytes;
-use encryption::{EncryptionConfiguration, Transformer, TransformerMap};
-use protocol::query::{DecodeStage, Form, Layer, Step, Value};
+use encryption::{EncryptionConfiguration, PartKind, Transformer, TransformerMap};
+use protocol::query::{DecodeStage, DecryptHint, Form, Layer, Step, Value};
 
 fn step(stage: DecodeStage, found: impl Into<String>, after: usize) -> Step {
     Step { stage, found: found.into(), after: after as u32, ..Step::default() }
@@ -23,11 +23,25 @@ fn encryption_prefix(stored: &[u8]) -> String {
     if stored.starts_with(ENCRYPTED_PREFIX) { value_prefix(stored) } else { "identity".to_owned() }
 }
 
-/// Reports whether AES-CBC ciphertext ends within a block, ignoring a newline appended by etcdctl.
-fn has_partial_block(stored: &[u8]) -> bool {
-    let ciphertext =
-        stored.strip_prefix(b"k8s:enc:aescbc:v1:").and_then(|v| v.splitn(2, |b| *b == b':').nth(1));
-    ciphertext.is_some_and(|bytes| !matches!(bytes.chunks_exact(16).remainder(), b"" | b"\n"))
+/// Returns the number of bytes after the last whole block of AES-CBC, ignoring a newline appended by etcdctl.
+pub(crate) fn partial_block(stored: &[u8]) -> Option<usize> {
+    let blocks = stored.strip_prefix(b"k8s:enc:aescbc:v1:")?.splitn(2, |b| *b == b':').nth(1)?;
+    Some(blocks.chunks_exact(16).remainder()).filter(|rest| rest != b"\n").map(<[u8]>::len)
+}
+
+/// Returns what the form of a value says about a failure to decrypt it.
+fn decrypt_hint(stored: &[u8]) -> DecryptHint {
+    let layout = encryption::layout(stored);
+    let has = |kind| layout.range_of(kind).is_some();
+    match &*layout.provider {
+        "identity" => DecryptHint::EncryptionKey,
+        _ if has(PartKind::Opaque) || !has(PartKind::Ciphertext) || partial_block(stored) > Some(0) => {
+            DecryptHint::Malformed
+        }
+        "kms" if !has(PartKind::EncryptedDekSource) => DecryptHint::Malformed,
+        "kms" | "aesgcm" => DecryptHint::BothKeys,
+        _ => DecryptHint::EncryptionKey,
+    }
 }
 
 /// Returns the decoding steps for a stored value, given the result of decrypting it.
@@ -37,7 +51,7 @@ pub fn steps(stored: &[u8], decrypted: &Result<Bytes, String>) -> Vec<Step> {
         Ok(plain) => plain,
         Err(error) => {
             let step = failed(DecodeStage::Transformer, encryption_prefix(stored), error);
-            out.push(Step { partial_block: has_partial_block(stored), ..step });
+            out.push(Step { hint: decrypt_hint(stored), ..step });
             return out;
         }
     };
@@ -73,6 +87,9 @@ pub fn steps(stored: &[u8], decrypted: &Result<Bytes, String>) -> Vec<Step> {
             out.push(step(DecodeStage::Codec, "JSON", plain.len()));
             let kind = format!("{} {}", json.str_at("apiVersion"), json.str_at("kind"));
             out.push(step(DecodeStage::Decode, kind, plain.len()));
+        }
+        Err(e) if plain.starts_with(b"{") && plain.contains(&b'"') => {
+            out.push(failed(DecodeStage::Codec, "JSON", e.message))
         }
         // Not written by Kubernetes.
         _ if core::str::from_utf8(plain).is_ok_and(|t| !t.contains('\0')) => {
@@ -282,6 +299,18 @@ pub fn decode_manifest(text: &str) -> Value {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_cut_value_is_not_blamed_on_a_key() {
+        let hint = |data: &[u8]| steps(data, &Err(String::new()))[0].hint;
+        let kms = [&b"k8s:enc:kms:v2:p:\x0a\x40"[..], &[7; 64], b"\x12\x01k\x1a\x01d"].concat();
+        assert_eq!(hint(&kms), DecryptHint::BothKeys);
+        assert!((8..kms.len()).all(|end| hint(&kms[..end]) == DecryptHint::Malformed));
+        let cbc = |n| hint(&[&b"k8s:enc:aescbc:v1:k:"[..], &vec![7; n]].concat());
+        assert_eq!([32, 33].map(cbc), [DecryptHint::EncryptionKey, DecryptHint::Malformed]);
+        let json = Bytes::from(r#"{"kind":"#);
+        assert_eq!(steps(&json, &Ok(json.clone()))[1].error.as_deref(), Some("unexpected end of JSON input"));
+    }
 
     #[test]
     fn only_an_unencrypted_object_has_an_object_prefix() {

@@ -34,8 +34,8 @@ pub use path::{
 pub use result::{Missing, Query, QueryResult};
 pub use steps::{Pipeline, RequestStep, Steps, Stride};
 pub use value::{
-    Change, DecodeStage, Encoding, Field, Form, Layer, Mark, Origin, Part, Placement, Role, Step,
-    StorageSupport, StoredRow, TamperEffect, Value,
+    Change, DecodeStage, DecryptHint, Encoding, Field, Form, Layer, Mark, Origin, Part, Placement, Role,
+    Step, StorageSupport, StoredRow, TamperEffect, Value,
 };
 
 use serde::{Deserialize, Serialize};

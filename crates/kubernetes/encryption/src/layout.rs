@@ -130,10 +130,15 @@ pub fn layout(stored: &[u8]) -> Layout {
             let payload = &stored[key_end..];
             let ends = match &stored[version_at..prefix_end] {
                 b"v1:" => kms_v1_parts(payload),
-                b"v2:" => EncryptedObject::decode(payload).ok().and_then(|object| {
-                    key_id = Some(object.key_id);
-                    kms_v2_parts(payload, object.encrypted_dek_source_type == SEED_SOURCE)
-                }),
+                b"v2:" => {
+                    let object = EncryptedObject::decode(payload).ok();
+                    // The type is the last field. If it is lost, assume the only one that is still written.
+                    let complete = object.as_ref().filter(|object| !object.encrypted_dek_source.is_empty());
+                    let has_info =
+                        complete.is_none_or(|object| object.encrypted_dek_source_type == SEED_SOURCE);
+                    key_id = object.map(|object| object.key_id);
+                    Some(kms_v2_parts(payload, has_info))
+                }
                 _ => None,
             };
             ends.into_iter().flatten().for_each(|(kind, to)| push(kind, key_end + to));
@@ -165,19 +170,10 @@ fn kms_v1_parts(payload: &[u8]) -> Option<PartEnds> {
     (dek_end <= payload.len()).then(|| [head, gcm_parts(dek_end..payload.len())].concat())
 }
 
-/// Splits an encoded [`EncryptedObject`].
-fn kms_v2_parts(payload: &[u8], has_info: bool) -> Option<PartEnds> {
-    let (mut rest, mut ends) = (payload, Vec::new());
-    while !rest.is_empty() {
-        let (field, wire_type) = decode_key(&mut rest).ok()?;
-        let mut after = rest;
-        let number = decode_varint(&mut after).ok()?;
-        match wire_type {
-            WireType::Varint => {}
-            WireType::LengthDelimited => (rest, after) = (after, after.get(usize::try_from(number).ok()?..)?),
-            _ => return None,
-        }
-        let (start, end) = (payload.len() - rest.len(), payload.len() - after.len());
+/// Splits an encoded [`EncryptedObject`], up to any damage.
+fn kms_v2_parts(payload: &[u8], has_info: bool) -> PartEnds {
+    let (mut at, mut ends) = (0, Vec::new());
+    while let Some((field, Range { start, end })) = kms_v2_field(payload, at) {
         ends.push((PartKind::Framing, start));
         match field {
             1 => {
@@ -191,9 +187,24 @@ fn kms_v2_parts(payload: &[u8], has_info: bool) -> Option<PartEnds> {
             5 => ends.push((PartKind::DekSourceType, end)),
             _ => ends.push((PartKind::Opaque, end)),
         }
-        rest = after;
+        at = end;
     }
-    Some(ends)
+    ends
+}
+
+/// Returns the number and the content of the field at an offset, unless it is damaged.
+fn kms_v2_field(payload: &[u8], at: usize) -> Option<(u32, Range<usize>)> {
+    let mut rest = &payload[at..];
+    let (field, wire_type) = decode_key(&mut rest).ok()?;
+    let mut after = rest;
+    let number = decode_varint(&mut after).ok()?;
+    match wire_type {
+        WireType::Varint => {}
+        WireType::LengthDelimited => (rest, after) = (after, after.get(usize::try_from(number).ok()?..)?),
+        _ => return None,
+    }
+    let end = payload.len() - after.len();
+    EncryptedObject::decode(&payload[at..end]).is_ok().then_some((field, payload.len() - rest.len()..end))
 }
 
 impl Layout {

@@ -14,7 +14,8 @@ use std::rc::Rc;
 use protocol::ViewKind;
 use protocol::lesson::BytesTab;
 use protocol::query::{
-    ClientFilter, Cluster, DecodeStage, Form, Key, KeyQuery, Path, Step, StoredRow, Stride, Value,
+    ClientFilter, Cluster, DecodeStage, DecryptHint, Form, Key, KeyQuery, Path, Step, StoredRow, Stride,
+    Value,
 };
 use yew::prelude::*;
 
@@ -325,10 +326,11 @@ fn steps(props: &Props, value: &Value) -> Html {
     let hint = failed.and_then(|s| match s.stage {
         _ if value.tampered.is_some() => None,
         _ if s.missing > 0 => Some(say!(t, msg::HINT_CUT, n = num(s.missing))),
-        DecodeStage::Transformer if s.partial_block => {
-            (props.subject == Subject::Pasted).then(|| t.s(msg::HINT_BLOCKS).into())
-        }
-        DecodeStage::Transformer => Some(t.s(msg::HINT_TRANSFORMER).into()),
+        DecodeStage::Transformer => match (s.hint, props.subject == Subject::Pasted) {
+            (DecryptHint::Malformed, is_pasted) => is_pasted.then(|| t.s(msg::HINT_MALFORMED).into()),
+            (DecryptHint::BothKeys, true) => Some(t.s(msg::HINT_BOTH_KEYS).into()),
+            _ => Some(t.s(msg::HINT_TRANSFORMER).into()),
+        },
         DecodeStage::Codec => Some(t.s(msg::HINT_CODEC).into()),
         DecodeStage::Input => Some(t.s(msg::HINT_INPUT).into()),
         DecodeStage::Decode => None,

@@ -59,5 +59,10 @@ pub(super) fn drafts(data: &[u8], plain: Option<u32>) -> Vec<Draft> {
         draft.cuts.splice(..0, framing.take().map(|start| (SegmentKind::Header, start)));
         drafts.push(draft);
     }
+    if let Some(partial @ 1..) = crate::decode::partial_block(data) {
+        // The partial block can be the only one.
+        drafts.pop_if(|draft| draft.start() == data.len() - partial);
+        drafts.push(Draft::new(NodeKind::Damaged, data.len() - partial, String::new()));
+    }
     drafts
 }

@@ -125,3 +125,11 @@ fn a_cut_key_or_value_is_not_shown_as_complete() {
     assert_eq!([0, 4].map(|kept| password(&data[..value + kept]).text), ["…", "hunt…"]);
     assert!(outline(&data[..value - 6]).iter().any(|node| node.name == "data.pass…"));
 }
+
+#[test]
+fn an_encrypted_value_is_explained_up_to_the_cut() {
+    let damage =
+        |parts: &[&[u8]]| outline(&parts.concat()).pop().filter(Node::is_damage).unwrap().range.len();
+    assert_eq!(damage(&[b"k8s:enc:kms:v2:p:\x0a\x40", &[7; 64], b"\x12\x01k\x1a\x09d"]), 3);
+    assert_eq!([5, 21, 37].map(|n| damage(&[b"k8s:enc:aescbc:v1:k:", &vec![7; n]])), [5; 3]);
+}

@@ -255,10 +255,22 @@ pub struct Step {
     pub after: u32,
     /// Bytes missing from a truncated object.
     pub missing: u32,
-    /// Whether AES-CBC ciphertext ends in the middle of a block.
-    pub partial_block: bool,
+    /// What to check if decryption failed.
+    pub hint: DecryptHint,
     /// Upstream's error message, if the stage failed.
     pub error: Option<String>,
+}
+
+/// What the form of an encrypted value says about a failure to decrypt it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DecryptHint {
+    /// It needs the key that encrypted it.
+    #[default]
+    EncryptionKey,
+    /// It also needs its etcd key, which is the authenticated data.
+    BothKeys,
+    /// It is truncated or damaged, so no key helps.
+    Malformed,
 }
 
 /// A stage of the value decoder.
