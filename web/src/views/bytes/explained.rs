@@ -9,6 +9,7 @@ use protocol::query::{Form, Origin, Value};
 use yew::prelude::*;
 
 use super::node_panel::{node_panel, segment_hex};
+use crate::components::size::use_size;
 use crate::dom;
 use crate::state::Ptr;
 use crate::state::highlight::{HighlightAction, use_highlight};
@@ -68,7 +69,9 @@ pub fn explained(props: &Props) -> Html {
     let rows = folding.rows(nodes);
     // In a lesson, finding the row can be the task.
     let selected = folding.selected(nodes).or_else(|| featured(nodes, &rows).filter(|_| !ui.in_lesson()));
-    use_effect_with(selected.map(|index| nodes[index].id.clone()), |_| {
+    let pane = use_node_ref();
+    let size = use_size(&pane);
+    use_effect_with((selected.map(|index| nodes[index].id.clone()), size), |_| {
         dom::reveal_in_pane("#selected-node", HEADER)
     });
     let (link, setter) = (ui.highlight.clone(), folding.setter());
@@ -110,6 +113,7 @@ pub fn explained(props: &Props) -> Html {
         <>
             <div
                 class={classes!("byte-rows", "scroll", (!has_headers).then_some("untagged"))}
+                ref={pane}
                 role="treegrid"
                 tabindex="0"
                 aria-label={t.s(msg::BYTES_EXPLAINED)}

@@ -61,7 +61,7 @@ pub fn key_grid(props: &GridProps) -> Html {
         let (node, cursor) = (node.clone(), cursor.clone());
         // Its position changes when a search begins or ends.
         let is_tree = keys.rows.iter().any(|row| row.depth > 0);
-        use_effect_with((found.as_ref().map(|(key, _)| key.clone()), is_tree), move |_| {
+        use_effect_with((found.as_ref().map(|(key, _)| key.clone()), is_tree, props.rows), move |_| {
             if let (Some((_, index)), Some(element)) = (found, node.cast::<web_sys::Element>()) {
                 let (y, top, height) = (index as i32 * ROW, element.scroll_top(), element.client_height());
                 if y < top || y + ROW > top + height {
