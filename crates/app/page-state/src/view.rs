@@ -342,6 +342,10 @@ impl Reducible for View {
                 if let BytesAction::Tab(tab) = action {
                     v.frame.side_tab = if tab == BytesTab::Hex { Tab::Detail } else { Tab::Editor };
                 }
+                if matches!(action, BytesAction::Subject(Subject::Stored)) && v.keys.key.is_none() {
+                    v.keys.follows_writes = true;
+                    v.select_latest_write();
+                }
                 v.bytes.apply(action);
             }
             ViewAction::Raft(action) => {

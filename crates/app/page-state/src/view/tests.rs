@@ -122,3 +122,12 @@ fn bytes_leaves_a_key_for_a_later_write_unless_the_user_chose_it() {
         assert_eq!(view.reduce(ViewAction::Show(ViewKind::Bytes)).keys.key.as_deref(), Some(&expected[..]));
     }
 }
+
+#[test]
+fn the_stored_key_is_at_first_that_of_the_last_write() {
+    let view = start()
+        .reduce(ViewAction::Keys(KeysAction::List(KeyListAction::Written(b"/a".into()))))
+        .reduce(ViewAction::Show(ViewKind::Bytes))
+        .reduce(ViewAction::Bytes(BytesAction::Subject(Subject::Stored)));
+    assert_eq!(view.keys.key.as_deref(), Some(&b"/a"[..]));
+}
