@@ -93,10 +93,11 @@ pub fn keys_view(props: &Props) -> Html {
     let can_compact = compact.is_some();
     let previews = *points_at_compact && can_compact;
     let run_compaction = move |_| compact.iter().for_each(|line| command::run(line, paused));
-    let answer = match !previews && (is_search || table || versions.prefix.is_empty()) {
-        true => view_answer::keys(t, source, &keys, is_search),
-        false => view_answer::folder(t, source, &versions, previews),
-    };
+    let answer =
+        match !previews && (is_search || table || versions.prefix.is_empty() && !versions.has_subfolders) {
+            true => view_answer::keys(t, source, &keys, is_search),
+            false => view_answer::folder(t, source, &versions, previews),
+        };
     let point = |on| {
         let setter = points_at_compact.setter();
         Callback::from(move |()| setter.set(on))
@@ -117,6 +118,7 @@ pub fn keys_view(props: &Props) -> Html {
     // The first few of a whole cluster's keys say nothing.
     let has_diagram =
         !table && (selection.key.is_some() || !versions.prefix.is_empty() || versions.hidden_rows == [0; 2]);
+    let all_keys = if versions.has_subfolders { msg::VERSIONS_TOP_LEVEL } else { msg::VERSIONS_ALL };
     let is_list = table && selection.key.is_none();
     // Exercises ask for a key by its last write.
     let list_columns =
@@ -134,7 +136,7 @@ pub fn keys_view(props: &Props) -> Html {
                     oninput={move |e| select(&searcher, KeysAction::List(KeyListAction::Search(typed(&e))))}
                 />
                 if title.is_empty() || is_list {
-                    <span class="sp folder">if has_diagram { { t.s(msg::VERSIONS_ALL) } }</span>
+                    <span class="sp folder">if has_diagram { { t.s(all_keys) } }</span>
                 } else {
                     <code class="sp folder cut" lang="en" title={title.clone()}><bdi>{ title }</bdi></code>
                 }

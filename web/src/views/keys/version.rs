@@ -1,6 +1,6 @@
 //! The selected version of a key: who wrote it, and its stored bytes beside its decoded difference.
 
-use i18n::{T, msg, view_answer};
+use i18n::{Msg, T, msg, view_answer};
 use protocol::ViewKind;
 use protocol::explanation::{Comparison, LineKind};
 use protocol::lesson::Part;
@@ -71,6 +71,8 @@ pub fn version_panel(Props { view, history: key }: &Props) -> Html {
     // The version before it can be gone while this one is intact.
     let has_no_base = matches!(difference.as_deref(), Some(Comparison::Compacted(_)));
     let whole = value.as_deref().filter(|_| has_no_base).and_then(|value| decoded_text(value, DIFF_ROWS));
+    let is_oldest = key.history[0].mod_revision == revision && key.omitted[0] == 0;
+    let no_base = if is_oldest || row.version == 1 { msg::COMPARE_NOTHING } else { msg::COMPARE_PREVIOUS };
     let is_decrypted = (!lines.is_empty() || whole.is_some())
         && pair.is_some_and(|(from, to)| compares_ciphertext(key, from, to));
     let stored =
@@ -123,7 +125,7 @@ pub fn version_panel(Props { view, history: key }: &Props) -> Html {
                         } else if row.is_object {
                             <span class="lab">{ t.s(msg::VERSIONS_DECODED_FORM) }</span>
                         }
-                        if !others.is_empty() { { base_select(ui, &others, base) } }
+                        if !others.is_empty() { { base_select(ui, &others, base, no_base) } }
                         if row.version > 0 {
                             <button
                                 class="l lab"
@@ -159,7 +161,7 @@ fn open_in_bytes(ui: &Ui, row: &KeyRow) -> Callback<MouseEvent> {
     })
 }
 
-fn base_select(ui: &Ui, others: &[i64], base: Option<i64>) -> Html {
+fn base_select(ui: &Ui, others: &[i64], base: Option<i64>, no_base: Msg) -> Html {
     let (t, ui) = (ui.t, ui.clone());
     let onchange = move |e: Event| {
         select(&ui, KeysAction::Base(e.target_unchecked_into::<HtmlSelectElement>().value().parse().ok()))
@@ -167,7 +169,7 @@ fn base_select(ui: &Ui, others: &[i64], base: Option<i64>) -> Html {
     // A browser ignores `selected` on an option that the user has picked, so the key replaces the element.
     let option = |revision: Option<i64>| {
         let (value, selected) = (revision.map(|r| r.to_string()).unwrap_or_default(), revision == base);
-        let text = if revision.is_some() { value.clone() } else { t.s(msg::COMPARE_PREVIOUS).into() };
+        let text = if revision.is_some() { value.clone() } else { t.s(no_base).into() };
         let key = format!("{value}-{selected}");
         html! { <option {key} {value} {selected}>{ text }</option> }
     };
@@ -225,7 +227,7 @@ fn stored_bytes(BytesProps { t, value, changed }: &BytesProps) -> Html {
                 }
             </div>
             if view_answer::has_raw_secret(value) {
-                <p class="lab">{ t.s(msg::NODE_BYTES) }</p>
+                <p class="lab">{ t.s(msg::VERSIONS_RAW_SECRET) }</p>
             } else if view_answer::is_protobuf_secret(value) {
                 <p class="lab">{ t.s(msg::VERSIONS_BASE64) }</p>
             }
