@@ -30,6 +30,20 @@ pub fn scope(t: T, watcher: &CacheWatcher) -> String {
     }
 }
 
+/// Like [`scope`], but puts the selectors of the scheduler and the kubelets into words.
+pub fn plain_scope(t: T, watcher: &CacheWatcher) -> String {
+    let terms: Vec<_> = watcher.selectors.split(',').collect();
+    match (&*watcher.scope, &terms[..]) {
+        ("", ["status.phase!=Failed", "status.phase!=Succeeded"]) => t.s(msg::CACHE_SCOPE_NOT_ENDED).into(),
+        ("", [term])
+            if let Some(name) = term.strip_prefix("spec.nodeName=").filter(|name| !name.is_empty()) =>
+        {
+            say!(t, msg::CACHE_SCOPE_NODE, name)
+        }
+        _ => scope(t, watcher),
+    }
+}
+
 /// Says why and how long before `now` a watcher was closed, if it was.
 pub fn closed(t: T, watcher: &CacheWatcher, now: u64) -> Option<String> {
     let (why, at) = watcher.closed?;
@@ -49,6 +63,7 @@ pub fn delivery(t: T, delivery: Delivery, change: Change) -> String {
         Delivery::Sent(_) => msg::DELIVERY_SENT,
         Delivery::Waiting => msg::DELIVERY_WAITING,
         Delivery::Filtered => msg::DELIVERY_FILTERED,
+        Delivery::BeforeStart => msg::DELIVERY_BEFORE_START,
         Delivery::NotWatching => msg::DELIVERY_NOT_WATCHING,
     })
     .into()

@@ -62,7 +62,7 @@ pub fn more_watchers(props: &Props, c: &Cache) -> Html {
 
 /// Renders a watcher's name and what it selects, as a button for its detail.
 pub fn watcher(props: &Props, w: &CacheWatcher) -> Html {
-    let about = words::closed(props.ui.t, w, props.now).unwrap_or_else(|| words::scope(props.ui.t, w));
+    let about = words::closed(props.ui.t, w, props.now).unwrap_or_else(|| words::plain_scope(props.ui.t, w));
     let content = html! { <><b lang="en">{ w.name() }</b><span class="lab">{ about }</span></> };
     props.opener(CachePanel::Watcher(w.id), classes!("watcher", w.closed.map(|_| "gone")), content)
 }
@@ -78,7 +78,7 @@ fn delivery(t: T, delivery: Delivery, change: Change) -> Html {
         Delivery::Sent(_) => html! { <td class="watched"><b class="tick">{ text }</b></td> },
         Delivery::Waiting => html! { <td class="watched"><span class="warn">{ text }</span></td> },
         Delivery::Filtered => html! { <td class="watched"><span>{ text }</span></td> },
-        Delivery::NotWatching => html! { <td><span class="lab">{ text }</span></td> },
+        Delivery::BeforeStart | Delivery::NotWatching => html! { <td><span class="lab">{ text }</span></td> },
     }
 }
 

@@ -163,7 +163,9 @@ pub enum Delivery {
     Waiting,
     /// The watcher's key or selectors exclude it.
     Filtered,
-    /// The watch starts after it, or was closed without it.
+    /// The watch starts after it.
+    BeforeStart,
+    /// The watch was closed without it.
     NotWatching,
 }
 

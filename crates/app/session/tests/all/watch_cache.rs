@@ -20,7 +20,7 @@ fn ticks_are_the_events_that_a_selector_lets_through() {
     assert!(printed.contains("labeled\nADDED\nMODIFIED\nDELETED\n"), "{printed}");
     let [added, modified, deleted] = [Change::Added, Change::Modified, Change::Deleted].map(Delivery::Sent);
     let expected =
-        [Delivery::NotWatching, Delivery::Filtered, added, modified, deleted, Delivery::NotWatching];
+        [Delivery::BeforeStart, Delivery::Filtered, added, modified, deleted, Delivery::NotWatching];
     assert_eq!(secrets(page, Window::default()).watchers[0].deliveries, expected);
     let middle = secrets(page, Window { events: 2, end: Some(3), first_watcher: 0 });
     assert_eq!((&middle.watchers[0].deliveries[..], middle.hidden_events), (&expected[1..3], [1, 3]));

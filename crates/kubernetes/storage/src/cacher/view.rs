@@ -93,7 +93,9 @@ pub enum Delivery {
     Waiting,
     /// The watcher's key or selectors exclude it.
     Filtered,
-    /// The watch starts after it, or was closed without it.
+    /// The watch starts after it.
+    BeforeStart,
+    /// The watch was closed without it.
     NotWatching,
 }
 
@@ -107,7 +109,10 @@ impl Cacher {
         // Events are sent in order. Those of one transaction share a revision, so they are counted.
         let mut position = (0, 0);
         let delivery = |e: &Rc<RingEvent>| {
-            if e.revision <= w.start || w.closed.get().is_some_and(|(_, at)| at < e.time) {
+            if e.revision <= w.start {
+                return Delivery::BeforeStart;
+            }
+            if w.closed.get().is_some_and(|(_, at)| at < e.time) {
                 return Delivery::NotWatching;
             }
             let Some(kind) = selected_type(e, &w.predicate).filter(|_| w.is_in_scope(e)) else {

@@ -47,6 +47,7 @@ fn deliveries(
         cacher::Delivery::Sent(kind) => Delivery::Sent(change(*kind)),
         cacher::Delivery::Waiting => Delivery::Waiting,
         cacher::Delivery::Filtered => Delivery::Filtered,
+        cacher::Delivery::BeforeStart => Delivery::BeforeStart,
         cacher::Delivery::NotWatching => Delivery::NotWatching,
     };
     all[end.saturating_sub(shown.len())..end].iter().map(convert).collect()
