@@ -1,7 +1,7 @@
 //! What the token in Overview says: the user's value in the form that it has there, or else the message that it is.
 
 use protocol::explanation::{
-    Action, Effect, Explanation, MessageKind, Outcome, SampleValue, Subject, Summary,
+    Action, Effect, Explanation, Failure, MessageKind, Outcome, SampleValue, Subject, Summary,
 };
 use protocol::query::Path;
 use trace::Phase;
@@ -87,7 +87,11 @@ impl Tokens<'_> {
     }
 
     fn has_failed(self, phase: Phase) -> bool {
-        self.explanation.phase(phase).is_some_and(|report| report.failure.is_some())
+        self.failure(phase).is_some()
+    }
+
+    fn failure(&self, phase: Phase) -> Option<&Failure> {
+        self.explanation.phase(phase)?.failure.as_ref()
     }
 
     /// Returns the token that makes a hop. It changes its form only on arrival.
@@ -146,6 +150,9 @@ impl Tokens<'_> {
                 self.sample(&[Encrypt, Encode]).or_else(|| Some(self.event(false)))
             }
             (ReadIndex, _) => Some(plain("Range")),
+            (Range, _) if matches!(self.failure(Range), Some(Failure::Status { code: 404, .. })) => {
+                Some(plain("count: 0"))
+            }
             (Range, _) => {
                 self.sample(&[Range]).or_else(|| Some(plain(format!("revision {}", self.revision()?))))
             }
