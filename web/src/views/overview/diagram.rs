@@ -30,7 +30,7 @@ pub fn arrow(points: &[Point], class: Classes) -> Html {
 pub fn diagram_view(props: &Props) -> Html {
     let (scene, diagram) = (&props.scene, &props.diagram);
     let (t, cluster, explanation) = (scene.ui.t, &scene.cluster, &scene.path.explanation);
-    let layout = Layout { pipeline: diagram.pipeline, members: diagram.rows.len() };
+    let layout = Layout::of(diagram);
     let show_hosts = use_state(|| false);
     let direct = diagram.pipeline.is_direct();
     let client = match explanation.client.as_str() {
@@ -118,7 +118,7 @@ pub fn diagram_view(props: &Props) -> Html {
                     <b>{ t.s(msg::OVERVIEW_WATCHERS) }</b>
                 </div>
             }
-            if diagram.pipeline == Pipeline::Write {
+            if diagram.has_cache() {
                 <div class="cache-box" style={geometry::WATCH_CACHE.style()}>{ t.s(msg::VIEW_CACHE) }</div>
             }
             if let Some((phase, plugin)) = plugin {

@@ -3,7 +3,7 @@
 use protocol::query::Pipeline;
 use trace::Phase;
 
-use crate::state::views::overview::diagram::Wire;
+use crate::state::views::overview::diagram::{Diagram, Wire};
 use crate::state::views::overview::motion::Hop;
 
 pub const WIDTH: f64 = 950.0;
@@ -53,11 +53,16 @@ const BROADCAST: f64 = 745.0;
 /// The diagram of one pipeline with a number of members.
 #[derive(Clone, Copy)]
 pub struct Layout {
-    pub pipeline: Pipeline,
-    pub members: usize,
+    pipeline: Pipeline,
+    members: usize,
+    has_cache: bool,
 }
 
 impl Layout {
+    pub fn of(diagram: &Diagram) -> Layout {
+        Layout { pipeline: diagram.pipeline, members: diagram.rows.len(), has_cache: diagram.has_cache() }
+    }
+
     pub fn client(self) -> Rect {
         if self.pipeline.is_direct() { Rect(10.0, 8.0, 206.0, 160.0) } else { Rect(10.0, 44.0, 80.0, 117.0) }
     }
@@ -186,7 +191,7 @@ impl Layout {
             }
             Wire::Event(row) => from_etcd(row, 1.0, 606.0, notify.right()),
             Wire::ToCache => vec![notify.left(), WATCH_CACHE.right()],
-            Wire::ToWatchers if self.pipeline.is_direct() => vec![notify.left(), WATCHERS.right()],
+            Wire::ToWatchers if !self.has_cache => vec![notify.left(), WATCHERS.right()],
             Wire::ToWatchers => vec![WATCH_CACHE.left(), WATCHERS.right()],
             Wire::Kms(phase @ Phase::Encrypt) => {
                 vec![self.phase(phase).top(), self.kms_plugin(phase).bottom()]

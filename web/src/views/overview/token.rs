@@ -25,7 +25,7 @@ pub fn token_layer(Props { path, diagram, hops }: &Props) -> Html {
     let highlight = use_highlight();
     let tokens =
         Tokens { explanation: &path.explanation, field: highlight.state.active().map(|path| &**path) };
-    let layout = Layout { pipeline: diagram.pipeline, members: diagram.rows.len() };
+    let layout = Layout::of(diagram);
     let current =
         diagram.boxes.iter().find(|phase| phase.current && hops.is_empty()).map(|phase| phase.report.phase);
     let resting = current.map(|phase| {

@@ -94,6 +94,11 @@ struct Builder<'a> {
 }
 
 impl Diagram {
+    /// Reports whether a watch cache is between Notify and the watchers.
+    pub fn has_cache(&self) -> bool {
+        self.wires.iter().any(|(wire, _)| *wire == Wire::ToCache)
+    }
+
     /// Returns the diagram of `path` at `cursor`. `kms` is whether the cluster has a KMS provider configured.
     pub fn of(path: &Path, cluster: &Cluster, cursor: Cursor, kms: bool) -> Diagram {
         let b = Builder { path, e: &path.explanation, count: cursor.step.map_or(0, |step| step + 1) };
@@ -260,7 +265,14 @@ impl Builder<'_> {
             let (_, watched) = self.message(rows, MessageKind::WatchEvent, |_, to| *to == Endpoint::Watchers);
             let stage = |stage| self.path.steps.passed[..self.count].iter().any(|step| step.stage == stage);
             wires.extend([(Wire::Event(source), notified), (Wire::ToWatchers, watched)]);
-            wires.extend((pipeline == Pipeline::Write).then_some((Wire::ToCache, stage(Stage::WatchCache))));
+            let is_uncached = matches!(
+            self.e.summary(Notify),
+            Some(Summary::Notify(notify)) if notify.caches == 0 && !notify.receivers.is_empty()
+            );
+            wires.extend(
+                (pipeline == Pipeline::Write && !is_uncached)
+                    .then_some((Wire::ToCache, stage(Stage::WatchCache))),
+            );
         }
         let cipher = if pipeline == Pipeline::Write { Encrypt } else { Decrypt };
         let enveloped = match self.e.summary(cipher) {

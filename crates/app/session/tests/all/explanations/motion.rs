@@ -70,3 +70,15 @@ fn encode_agrees_with_the_rows_of_bytes() {
     let row = value.layers[1].outline.iter().find(|node| node.path == "metadata.managedFields[0]").unwrap();
     assert!(codec.shares.contains(&(Share::ManagedFields, row.range.len())), "{:?}", codec.shares);
 }
+
+#[test]
+fn an_event_does_not_pass_through_a_cache_that_is_off() {
+    for is_on in [true, false] {
+        let scene = &mut Scene::new(Config { apiserver_flags: format!("--watch-cache={is_on}"), ..bare() });
+        scene.page.type_line(2, "kubectl get secrets -w");
+        scene.page.pass(1);
+        let id = scene.run("kubectl create secret generic a");
+        let (path, cluster) = (scene.page.path(Some(id.0)), scene.page.query(ClusterQuery {}));
+        assert_eq!(Diagram::of(&path, &cluster, Cursor::default(), false).has_cache(), is_on);
+    }
+}
