@@ -42,3 +42,12 @@ test("Send opens another terminal while both are watching", async ({ open }) => 
   await app.do("send");
   await app.advanceTo('[data-do="last-read"]', /200/);
 });
+
+test("the arrow keys move through the resources", async ({ open }) => {
+  const app = await open({ view: "cache" });
+  await app.press("ArrowDown", ".wc select.pick");
+  await app.expectText(".try-request code", "/podtemplates?");
+  await app.press("ArrowUp");
+  await app.expectText(".try-request code", "/pods?");
+  await expect(app.locator(".wc select.pick")).toHaveValue("pods");
+});

@@ -83,8 +83,8 @@ pub fn cache_view(props: &Props) -> Html {
         both.map(|(before, after)| motion::frames(before, after)).unwrap_or_default()
     });
     let c = match &cache {
-        QueryState::Found(c) if c.name == selection.resource => c,
-        QueryState::Loading | QueryState::Found(_) => return Html::default(),
+        QueryState::Found(c) => c,
+        QueryState::Loading => return Html::default(),
         QueryState::Unavailable => return server_down(props),
         QueryState::NotFound(error) => return uncached(props, error),
     };
@@ -111,7 +111,12 @@ pub fn cache_view(props: &Props) -> Html {
             <div class="ph">
                 <select class="pick mono" lang="en" aria-label={t.s(msg::CACHE_RESOURCE)} onchange={pick}>
                     for r in &c.all {
-                        <option value={r.name.clone()} selected={r.name == c.name}>
+                        // A browser ignores `selected` on an option that was picked, so the key replaces it.
+                        <option
+                            key={format!("{} {}", r.name, r.name == selection.resource)}
+                            value={r.name.clone()}
+                            selected={r.name == selection.resource}
+                        >
                             { format!("{} ({})", r.name, r.objects) }
                         </option>
                     }
