@@ -96,7 +96,11 @@ impl Object<'_> {
         let key = || SegmentKind::Key(super::tree::last_name(&span.path).to_owned());
         let (first, second) = match self.form {
             Form::Protobuf => (
-                SegmentKind::Tag { number: span.number, wire: span.wire },
+                // The decoder keeps only the low bits of a number that damage has made too large.
+                match varint(&self.data[span.tag.clone()]) >> 3 == u64::from(span.number) {
+                    true => SegmentKind::Tag { number: span.number, wire: span.wire },
+                    false => SegmentKind::Header,
+                },
                 SegmentKind::Length(varint(&self.data[span.len.clone()])),
             ),
             Form::Cbor => (key(), SegmentKind::Header),

@@ -133,3 +133,9 @@ fn an_encrypted_value_is_explained_up_to_the_cut() {
     assert_eq!(damage(&[b"k8s:enc:kms:v2:p:\x0a\x40", &[7; 64], b"\x12\x01k\x1a\x09d"]), 3);
     assert_eq!([5, 21, 37].map(|n| damage(&[b"k8s:enc:aescbc:v1:k:", &vec![7; n]])), [5; 3]);
 }
+
+#[test]
+fn a_tag_that_overflows_gets_no_formula() {
+    let data = [&protobuf()[..], b"\xb8\xf0\xdd\xa9\xb9\xce\xb2\x2d\x01"].concat();
+    assert_eq!(outline(&data).pop().unwrap().segments[0].kind, SegmentKind::Header);
+}
