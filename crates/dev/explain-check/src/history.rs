@@ -45,8 +45,8 @@ pub struct History {
     pub allows_gaps: bool,
     /// Each member's number of starts, revision and applied index.
     copied: Vec<(u32, i64, u64)>,
-    /// The number of stages that all requests had passed at the last observation.
-    completions: u64,
+    /// The number of stages that all requests had passed at the last observation, and that of the journal's restores.
+    observed: (u64, usize),
 }
 
 impl History {
@@ -59,9 +59,9 @@ impl History {
     pub fn observe(&mut self, context: Context) {
         let mut configs = (0..context.etcd.len()).filter_map(|slot| context.etcd.config(slot));
         self.was_forced |= self.allows_gaps && configs.any(|config| config.flags.on("force-new-cluster"));
-        // Most events are timers and heartbeats.
-        let completions = context.sim.trace().completions();
-        if std::mem::replace(&mut self.completions, completions) != completions {
+        // Most events are timers and heartbeats. But members can apply another history and exit between two requests.
+        let now = (context.sim.trace().completions(), context.sim.journal().records().restores().len());
+        if std::mem::replace(&mut self.observed, now) != now {
             self.copy(context);
         }
     }
