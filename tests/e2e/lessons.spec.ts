@@ -160,3 +160,16 @@ test("restarting a completed step shows its own view, and not its evidence", asy
   await app.expectVisible(".lesson .opt:enabled");
   await app.expectAbsent(".sz-headline, .sizing progress, .evidence");
 });
+
+test("the evidence returns into view when a search is cleared", async ({ open }) => {
+  const app = await open({ ...PHONE, path: "#lesson=sizing" });
+  async function observe(_: string, isComplete: boolean) {
+    if (!isComplete) return;
+    // The matches push the history down, and the pane scrolls to it.
+    await app.fill("input.prefix", "node-1");
+    await app.act(app.element(".ks").evaluate((pane) => pane.scrollTo(0, 20)));
+    await app.fill("input.prefix", "");
+    expect(await obstacles(app, ".evidence", ".main")).toEqual([]);
+  }
+  await new Learner(app, "sizing", { observe }).solve(1);
+});

@@ -76,8 +76,11 @@ function follow(find: Finder, margin = MARGIN): () => void {
   }
   const options = { capture: true, passive: true, signal: listeners.signal };
   for (const type of ["scroll", "resize"]) addEventListener(type, schedule, options);
+  // Typing in a field scrolls nothing, but it can move the evidence, as a search does.
+  const mayScroll = ({ type, target }: Event) =>
+    !(type === "keydown" && target instanceof HTMLInputElement) && (target as Element).closest?.(".main, .dock");
   for (const type of ["wheel", "pointerdown", "keydown"]) {
-    addEventListener(type, (e) => (scrolls &&= !(e.target as Element).closest?.(".main, .dock")), options);
+    addEventListener(type, (e) => (scrolls &&= !mayScroll(e)), options);
   }
   const changes = new MutationObserver(schedule);
   changes.observe(document.querySelector(".app")!, { subtree: true, childList: true, attributes: true });
