@@ -185,7 +185,8 @@ pub fn decode_input(
     if !readable(&decrypted) && stored.last() == Some(&b'\n') {
         let shorter = stored.slice(..stored.len() - 1);
         let again = decrypt(&map, &key, &shorter);
-        if readable(&again) {
+        let is_malformed = |value: &[u8]| decrypt_hint(value) == DecryptHint::Malformed;
+        if readable(&again) || is_malformed(&stored) && !is_malformed(&shorter) {
             (stored, decrypted) = (shorter, again);
             if let Some(input) = out.steps.first_mut() {
                 input.after -= 1;
@@ -306,6 +307,8 @@ mod tests {
         let kms = [&b"k8s:enc:kms:v2:p:\x0a\x40"[..], &[7; 64], b"\x12\x01k\x1a\x01d"].concat();
         assert_eq!(hint(&kms), DecryptHint::BothKeys);
         assert!((8..kms.len()).all(|end| hint(&kms[..end]) == DecryptHint::Malformed));
+        let printed = decode_input(&[&kms[..], b"\n"].concat(), "", "", None, (0, 0)).unwrap();
+        assert_eq!(printed.steps[1].hint, DecryptHint::BothKeys);
         let cbc = |n| hint(&[&b"k8s:enc:aescbc:v1:k:"[..], &vec![7; n]].concat());
         assert_eq!([32, 33].map(cbc), [DecryptHint::EncryptionKey, DecryptHint::Malformed]);
         let json = Bytes::from(r#"{"kind":"#);
