@@ -295,7 +295,8 @@ async fn program(
         }
     }
     let prelude = jaq_core::load::parse(include_str!("prelude.jq"), |p| p.defs()).expect("our definitions");
-    let defs = jaq_core::defs().chain(jaq_std::defs()).chain(prelude);
+    // A definition hides a native function, and jaq's `delpaths` creates the missing parents of a path.
+    let defs = jaq_core::defs().chain(jaq_std::defs()).filter(|def| def.name != "delpaths").chain(prelude);
     let arena = Arena::default();
     let code = if args.program.trim().is_empty() { "." } else { &args.program };
     let modules = match Loader::new(defs).load(&arena, File { code, path: () }) {

@@ -252,10 +252,13 @@ impl Val {
 
     /// Implements `delpaths`, in reverse order so that indices remain valid.
     pub(super) fn delete_paths(self, paths: Val) -> R {
-        let Ok(mut paths) = paths.array() else {
+        let Ok(paths) = paths.array() else {
             return fail("Paths must be specified as an array".to_owned());
         };
+        let mut paths: Vec<Val> =
+            paths.into_iter().flat_map(|path| self.elements_at(&path).unwrap_or(vec![path])).collect();
         paths.sort();
+        paths.dedup();
         let mut v = self;
         for p in paths.into_iter().rev() {
             match p.array() {
@@ -267,6 +270,19 @@ impl Val {
             }
         }
         Ok(v)
+    }
+
+    /// Returns a path for each array element that `path` selects, which resolves a negative index or a slice.
+    fn elements_at(&self, path: &Val) -> Option<Vec<Val>> {
+        let Val::Arr(path) = path else { return None };
+        let (last, parent) = path.split_last()?;
+        let Val::Arr(array) = parent.iter().try_fold(self.clone(), Val::index_by).ok()? else { return None };
+        let (from, to) = match last {
+            Val::Obj(slice) => Val::bounds(array.len(), slice.get("start"), slice.get("end")).ok()?,
+            Val::Int(index @ ..0) => usize::try_from(array.len() as i64 + index).map(|i| (i, i + 1)).ok()?,
+            _ => return None,
+        };
+        Some((from..to).map(|i| parent.iter().cloned().chain([Val::Int(i as i64)]).collect()).collect())
     }
 
     fn delete(self, path: &[Val]) -> R {
