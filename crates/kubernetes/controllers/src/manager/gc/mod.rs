@@ -192,9 +192,6 @@ impl Collector {
         let Some(resource) = self.kinds.borrow().get(&kind).cloned() else {
             return Err(failure(format!("unable to get REST mapping for {}/{}.", kind.0, kind.1)));
         };
-        if resource.namespaced && item.namespace.is_empty() {
-            return Ok(Some(false)); // such a reference is invalid, and no reason to delete
-        }
         let (name, owner_uid) = (reference.name(), reference.uid());
         let elsewhere = self
             .graph
@@ -214,6 +211,9 @@ impl Collector {
             );
             let text = format!("ownerRef {who} does not exist in namespace \"{}\"", item.namespace);
             events.event(about, false, "OwnerRefInvalidNamespace", &text);
+        }
+        if resource.namespaced && item.namespace.is_empty() {
+            return Ok(Some(false)); // such a reference is invalid, and no reason to delete
         }
         let ns = if resource.namespaced { item.namespace.as_str() } else { "" };
         if self.absent.borrow().iter().any(|(namespace, r)| namespace == ns && r == reference) {
