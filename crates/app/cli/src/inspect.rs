@@ -90,6 +90,10 @@ fn output(options: &Options) -> Result<(String, Checksum), Failure> {
         scan.feed(&file.read(range).map_err(unreadable)?.into()).map_err(damaged)?;
     }
     let snapshot = scan.finish().map_err(damaged)?;
+    if let [first, others @ ..] = &snapshot.freelist_errors[..] {
+        let more = if others.is_empty() { String::new() } else { format!(", and {} more", others.len()) };
+        eprintln!("etcdscope: {path}: warning: the freelist fails etcdutl's integrity check: {first}{more}");
+    }
     let checksum = snapshot.info.checksum;
     let Some(key) = &options.key else { return Ok((format_summary(&snapshot, options.format), checksum)) };
 

@@ -10,15 +10,22 @@ use wire::mvccpb::KeyValue;
 /// How much bbolt reads before it looks at the first meta page.
 const META_PAGE_BYTES: usize = 4096;
 
-/// An error hashing a database file.
+/// An error hashing or summarizing a database file.
 #[derive(Debug, thiserror::Error)]
 pub enum SnapshotError {
     /// The file is not a valid etcd database.
     #[error(transparent)]
     Open(#[from] OpenError),
+    /// The stored freelist does not match the pages in use.
+    #[error("snapshot file integrity check failed. {} errors found.{}", .0.len(), lines(.0))]
+    Integrity(Vec<bolt::read::FreelistError>),
     /// The requested revision is compacted or in the future.
     #[error("{}", .0.message.trim_start_matches("etcdserver: "))]
     Revision(wire::rpc::Status),
+}
+
+fn lines(errors: &[bolt::read::FreelistError]) -> String {
+    errors.iter().map(|error| format!("\n{error}")).collect()
 }
 
 /// Computes the key-value hash of a database file up to `rev`, or up to the latest revision if `rev` is 0.
@@ -44,11 +51,16 @@ pub struct SnapshotStatus {
 
 impl SnapshotStatus {
     /// Summarizes a snapshot file, including the buckets that etcd does not use.
-    pub fn read(file: &Bytes) -> Result<SnapshotStatus, OpenError> {
+    pub fn read(file: &Bytes) -> Result<SnapshotStatus, SnapshotError> {
         if file.len() < META_PAGE_BYTES {
-            return Err(bolt::read::Error::Invalid.into());
+            return Err(OpenError::Bolt(bolt::read::Error::Invalid).into());
         }
-        let db = bolt::read::layout(file, |_, _, value| Ok::<_, OpenError>(value.clone()))?;
+        let reader = bolt::read::Reader::of_file(file, |_, _, value| Ok::<_, OpenError>(value.clone()))?;
+        let errors = reader.freelist_errors();
+        if !errors.is_empty() {
+            return Err(SnapshotError::Integrity(errors));
+        }
+        let db = reader.finish().map_err(OpenError::Bolt)?;
         let mut status = SnapshotStatus { total_size: db.size(), ..SnapshotStatus::default() };
         for name in db.buckets() {
             let parts = db.rows(name).flat_map(|row| [&row.key[..], &row.value[..]]);

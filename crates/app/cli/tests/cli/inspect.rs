@@ -208,3 +208,28 @@ fn reports_bad_archives() {
         );
     }
 }
+
+#[test]
+fn a_wrong_freelist_is_only_a_warning() {
+    use base64::prelude::*;
+    let script = text("../etcd/freelist_names_a_used_page.golden");
+    let files = script.lines().filter_map(|line| line.strip_prefix("$ echo ")?.split(' ').next());
+    let run = |file| {
+        let directory = Path::new(env!("CARGO_TARGET_TMPDIR"));
+        std::fs::write(directory.join("freelist.gz"), BASE64_STANDARD.decode(file).unwrap()).unwrap();
+        Command::new(env!("CARGO_BIN_EXE_etcdscope"))
+            .current_dir(directory)
+            .args(["inspect", "freelist.gz"])
+            .output()
+            .unwrap()
+    };
+    let outputs: Vec<Output> = files.map(run).collect();
+    assert!(outputs.iter().all(|output| output.status.success() && output.stdout == outputs[0].stdout));
+    let warning = |text| {
+        format!("etcdscope: freelist.gz: warning: the freelist fails etcdutl's integrity check: {text}\n")
+    };
+    assert_eq!(
+        outputs.iter().map(|output| String::from_utf8_lossy(&output.stderr)).collect::<Vec<_>>(),
+        [String::new(), warning("page 2: reachable freed"), warning("page 2: already freed, and 3 more")]
+    );
+}

@@ -26,6 +26,8 @@ pub struct Snapshot {
     pub model: Model<u32>,
     /// The result of [`Model::summary`].
     pub summary: Database,
+    /// Why `etcdutl snapshot status` rejects the file, although it can be read.
+    pub freelist_errors: Vec<bolt::read::FreelistError>,
 }
 
 /// Why a key has no value at a revision.

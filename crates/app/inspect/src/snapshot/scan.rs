@@ -106,6 +106,7 @@ impl Scan {
     /// # Errors
     /// If the pages do not form a valid tree, or the database is not etcd's.
     pub fn finish(self) -> Result<Snapshot, OpenError> {
+        let freelist_errors = self.reader.freelist_errors();
         let tree = self.reader.finish()?;
         let is_missing = |name: &&str| !tree.buckets().any(|bucket| **bucket == *name.as_bytes());
         if let Some(name) = [Bucket::Key.name(), Bucket::Meta.name()].into_iter().find(is_missing) {
@@ -117,6 +118,6 @@ impl Scan {
             checksum: self.checksum.unwrap_or_default(),
             version: model.cluster_version().to_owned(),
         };
-        Ok(Snapshot { info, summary: model.summary(), model })
+        Ok(Snapshot { info, summary: model.summary(), model, freelist_errors })
     }
 }

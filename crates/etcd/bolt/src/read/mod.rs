@@ -3,12 +3,14 @@
 //! [`layout`] reads a file that is in memory. A [`Reader`] does no I/O, and requests a large file in slices.
 //! Whatever follows the last page, such as the SHA-256 of a snapshot, is ignored.
 
+mod check;
 mod error;
 mod parse;
 mod schedule;
 #[cfg(test)]
 mod tests;
 
+pub use check::FreelistError;
 pub use error::{Error, Problem};
 
 use crate::format::{BRANCH, FREELIST, LEAF};
@@ -25,13 +27,9 @@ use std::ops::Range;
 /// An [`Error`] if the file is not a valid database, or else the first error of `value`.
 pub fn layout<V: Value, E: From<Error>>(
     file: &Bytes,
-    mut value: impl FnMut(&[u8], &[u8], &Bytes) -> Result<V, E>,
+    value: impl FnMut(&[u8], &[u8], &Bytes) -> Result<V, E>,
 ) -> Result<Database<V>, E> {
-    let mut reader = Reader::new(file.len() as u64);
-    while let Some(range) = reader.wanted() {
-        reader.feed(&file.slice(range.start as usize..range.end as usize), &mut value)?;
-    }
-    Ok(reader.finish()?)
+    Ok(Reader::of_file(file, value)?.finish()?)
 }
 
 /// Reads a file in slices. Call [`Reader::feed`] with the bytes at [`Reader::wanted`] until there are none.
@@ -45,6 +43,18 @@ impl<V: Value> Reader<V> {
     /// Starts to read a file of `file_size` bytes.
     pub fn new(file_size: u64) -> Reader<V> {
         Reader { file_size, walk: None }
+    }
+
+    /// Reads all pages of a file that is in memory. See [`Reader::feed`] for `value` and the errors.
+    pub fn of_file<E: From<Error>>(
+        file: &Bytes,
+        mut value: impl FnMut(&[u8], &[u8], &Bytes) -> Result<V, E>,
+    ) -> Result<Reader<V>, E> {
+        let mut reader = Reader::new(file.len() as u64);
+        while let Some(range) = reader.wanted() {
+            reader.feed(&file.slice(range.start as usize..range.end as usize), &mut value)?;
+        }
+        Ok(reader)
     }
 
     /// Returns the byte range to supply next, or `None` when every page in use has been read.
@@ -77,6 +87,14 @@ impl<V: Value> Reader<V> {
         Ok(())
     }
 
+    /// Returns what bbolt's integrity check reports about a stored freelist, once every page has been read.
+    pub fn freelist_errors(&self) -> Vec<FreelistError> {
+        let Some(Walk { freelist: Some(stored), nodes, schedule, .. }) = &self.walk else {
+            return Vec::new();
+        };
+        check::freelist(stored, nodes, schedule.unclaimed())
+    }
+
     /// Links the pages into a database.
     ///
     /// # Errors
@@ -99,6 +117,10 @@ struct Walk<V> {
     head: MetaPage,
     schedule: Schedule,
     layout: Layout<V>,
+    /// The stored freelist, once it has been read.
+    freelist: Option<Vec<PageId>>,
+    /// The branches and leaves read so far.
+    nodes: Vec<PageId>,
 }
 
 impl<V: Value> Walk<V> {
@@ -113,7 +135,7 @@ impl<V: Value> Walk<V> {
             .chain([head.meta.root])
             .try_for_each(|id| schedule.add(head.id, id, None))?;
         schedule.advance();
-        Ok(Walk { head, schedule, layout: Layout::new(head.meta) })
+        Ok(Walk { head, schedule, layout: Layout::new(head.meta), freelist: None, nodes: Vec::new() })
     }
 
     fn visit<E: From<Error>>(
@@ -124,9 +146,15 @@ impl<V: Value> Walk<V> {
         let (id, overflow) = (header.id, header.overflow);
         let entries =
             || parse::leaf(&bytes, header).map(|(entries, _)| entries).map_err(|problem| problem.at(id));
+        if header.flags != FREELIST {
+            self.nodes.push(id);
+        }
         match (header.flags, self.head.freelist == Some(id), bucket) {
-            // Its contents are not needed: a page is free if nothing refers to it.
-            (FREELIST, true, _) => self.layout.freelist(id, overflow),
+            // Its contents are only checked: a page is free if nothing refers to it.
+            (FREELIST, true, _) => {
+                self.layout.freelist(id, overflow);
+                self.freelist = Some(parse::freelist(&bytes, header));
+            }
             (BRANCH, false, bucket) => {
                 let children = parse::branch(&bytes, header).map_err(|problem| problem.at(id))?;
                 children.iter().try_for_each(|(_, child)| self.schedule.add(id, *child, bucket.clone()))?;

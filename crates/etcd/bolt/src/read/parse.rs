@@ -122,6 +122,13 @@ pub(super) fn branch(page: &Bytes, header: Header) -> Result<Vec<(Key, PageId)>,
     Ok(elements(page, header, |cursor, at| Some((cursor.key(at, at)?, u64_at(page, at + 8)?)))?.0)
 }
 
+/// Returns the page IDs of a freelist, as far as the page has them. A count of 0xFFFF or more precedes them.
+pub(super) fn freelist(page: &[u8], header: Header) -> Vec<PageId> {
+    let mut ids = (PAGE_HEADER..).step_by(size_of::<PageId>()).map_while(|at| u64_at(page, at));
+    let count = if header.count == u16::MAX { ids.next().unwrap_or(0) } else { header.count.into() };
+    ids.take(count.try_into().unwrap_or(usize::MAX)).collect()
+}
+
 /// An element of a leaf.
 pub(super) struct Entry {
     pub is_bucket: bool,

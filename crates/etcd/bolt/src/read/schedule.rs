@@ -69,6 +69,11 @@ impl Schedule {
         Ok(())
     }
 
+    /// Returns the pages that nothing has referred to so far.
+    pub fn unclaimed(&self) -> impl Iterator<Item = PageId> {
+        (META_PAGES..self.claimed.len() as u64).filter(|id| !self.claimed[*id as usize])
+    }
+
     /// Starts the next level if the current one is finished.
     pub fn advance(&mut self) {
         if self.level.is_empty() {

@@ -1,0 +1,34 @@
+//! Compares a stored freelist with the pages that the trees use, as bbolt's `Tx.Check` does.
+//!
+//! Reading does not need the freelist. A writer that trusts a wrong one overwrites live pages, or never reuses others.
+
+use crate::PageId;
+use std::collections::BTreeSet;
+
+/// A page about which the stored freelist is wrong. The messages are bbolt's.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum FreelistError {
+    /// The freelist names the page again.
+    #[error("page {0}: already freed")]
+    AlreadyFreed(PageId),
+    /// The freelist names a page that is in use.
+    #[error("page {0}: reachable freed")]
+    ReachableFreed(PageId),
+    /// The page is neither in use nor free.
+    #[error("page {0}: unreachable unfreed")]
+    UnreachableUnfreed(PageId),
+}
+
+/// Checks the `stored` freelist. `nodes` has the first page of each node, and `unreachable` every page without a use.
+pub(super) fn freelist(
+    stored: &[PageId],
+    nodes: &[PageId],
+    unreachable: impl Iterator<Item = PageId>,
+) -> Vec<FreelistError> {
+    let mut freed = BTreeSet::new();
+    let mut errors: Vec<_> =
+        stored.iter().copied().filter(|id| !freed.insert(*id)).map(FreelistError::AlreadyFreed).collect();
+    errors.extend(nodes.iter().copied().filter(|id| freed.contains(id)).map(FreelistError::ReachableFreed));
+    errors.extend(unreachable.filter(|id| !freed.contains(id)).map(FreelistError::UnreachableUnfreed));
+    errors
+}
