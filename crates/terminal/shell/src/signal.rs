@@ -80,6 +80,13 @@ impl Group {
         self.0.sent.get()
     }
 
+    /// Lets [`Group::run`] end the group's other commands, if the last handler of a signal has exited.
+    pub(crate) async fn yield_if_signalled(&self) {
+        if self.signalled() && !self.listened() {
+            core::future::pending().await
+        }
+    }
+
     /// Sends a signal. Returns false if there is no handler, in which case the group may be dropped.
     pub fn send(&self, signal: i32) -> bool {
         self.0.sent.set(true);

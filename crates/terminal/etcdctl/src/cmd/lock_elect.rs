@@ -2,19 +2,25 @@
 //! (clientv3 `concurrency`, etcdctl `lock_command.go`, `elect_command.go`).
 
 use super::get;
-use crate::{BAD_ARGS, Call, ExitError, GENERIC, RunResult, error_text};
+use crate::{BAD_ARGS, Call, ExitError, GENERIC, RunResult};
 use bytes::Bytes;
 use etcd_client::WatchOptions;
+use futures::channel::oneshot;
+use futures::future::{pending, select};
 use gocompat::strconv::quote_bytes;
 use shell::Signals;
+use std::pin::pin;
+use std::rc::Rc;
 use wire::etcdserverpb::compare::{CompareResult, CompareTarget, TargetUnion};
 use wire::etcdserverpb::range_request::{SortOrder, SortTarget};
 use wire::etcdserverpb::*;
 use wire::mvccpb::KeyValue;
 use wire::rpc::Status;
 
-/// TTL of a candidate's lease, in seconds.
-const ELECT_TTL: i64 = 60;
+/// TTL of a session's lease, in seconds.
+const DEFAULT_TTL: i64 = 60;
+const CANCELED: &str = "context canceled";
+const SIGINT: i32 = 2;
 const DELETE: i32 = 1;
 
 /// A key under the lock or election prefix, attached to the session's lease.
@@ -38,47 +44,59 @@ fn by_age(prefix: &Bytes, order: SortOrder, upto: i64) -> RangeRequest {
     }
 }
 
+fn op(request: request_op::Request) -> RequestOp {
+    RequestOp { request: Some(request) }
+}
+
+fn created_at(key: &Bytes, revision: i64) -> Compare {
+    Compare {
+        result: CompareResult::Equal as i32,
+        target: CompareTarget::Create as i32,
+        key: key.clone(),
+        target_union: Some(TargetUnion::CreateRevision(revision)),
+        ..Compare::default()
+    }
+}
+
+fn failure(text: &str) -> ExitError {
+    ExitError(GENERIC, text.to_owned())
+}
+
 impl<'a> QueuedKey<'a> {
-    /// Joins the queue under `prefix` and waits until this key is first. Leaves the queue on a signal.
-    async fn acquire(
+    /// Joins the queue under `prefix`. The same transaction runs `read`, whose first key is returned.
+    async fn join(
         call: &'a Call,
-        signals: &Signals,
         lease: i64,
         prefix: &Bytes,
         value: &str,
-    ) -> Result<QueuedKey<'a>, ExitError> {
+        read: Option<RangeRequest>,
+    ) -> Result<(QueuedKey<'a>, Option<KeyValue>), Status> {
+        use request_op::Request::{RequestPut, RequestRange};
         let key: Bytes = [prefix, format!("{lease:x}").as_bytes()].concat().into();
-        let op = |request| RequestOp { request: Some(request) };
         let get = RangeRequest { key: key.clone(), ..RangeRequest::default() };
         let put =
             PutRequest { key: key.clone(), value: value.to_owned().into(), lease, ..Default::default() };
-        let new = Compare {
-            result: CompareResult::Equal as i32,
-            target: CompareTarget::Create as i32,
-            key: key.clone(),
-            target_union: Some(TargetUnion::CreateRevision(0)),
-            ..Compare::default()
-        };
+        let branch = |first| [first].into_iter().chain(read.clone().map(RequestRange)).map(op).collect();
         let txn = TxnRequest {
-            compare: vec![new],
-            success: vec![op(request_op::Request::RequestPut(put))],
-            failure: vec![op(request_op::Request::RequestRange(get))],
+            compare: vec![created_at(&key, 0)],
+            success: branch(RequestPut(put)),
+            failure: branch(RequestRange(get)),
         };
         let r = call.client.txn(call.ctx, txn).await?;
-        let created = r.header.map_or(0, |h| h.revision);
-        let held = QueuedKey { call, key, created };
-        let first = async {
-            while let Some((last, revision)) = held.before(prefix).await? {
-                held.wait_for_deletion(last, revision).await;
-            }
-            Ok::<(), Status>(())
+        let first_key = |i: usize| match r.responses.get(i)?.response.as_ref()? {
+            response_op::Response::ResponseRange(range) => range.kvs.first().cloned(),
+            _ => None,
         };
-        let Some(first) = signals.or(first).await else {
-            held.release().await?;
-            return Err(ExitError(GENERIC, "context canceled".to_owned()));
-        };
-        first?;
-        Ok(held)
+        let created = first_key(0).map_or(r.header.map_or(0, |h| h.revision), |own| own.create_revision);
+        Ok((QueuedKey { call, key, created }, first_key(1)))
+    }
+
+    /// Waits until all older keys are deleted (`waitDeletes`). This key may be gone too by then.
+    async fn wait_for_turn(&self, prefix: &Bytes) -> Result<(), ExitError> {
+        while let Some((last, revision)) = self.before(prefix).await? {
+            self.wait_for_deletion(last, revision).await?;
+        }
+        Ok(())
     }
 
     /// Returns the preceding key in the queue and the revision of the read.
@@ -89,41 +107,91 @@ impl<'a> QueuedKey<'a> {
         Ok(r.kvs.first().map(|kv| (kv.key.clone(), revision)))
     }
 
-    async fn wait_for_deletion(&self, key: Bytes, revision: i64) {
+    async fn wait_for_deletion(&self, key: Bytes, revision: i64) -> Result<(), ExitError> {
         let options = WatchOptions { key, start_revision: revision, ..WatchOptions::default() };
         let mut watcher = self.call.client.watcher(self.call.ctx, options);
-        while let Some(Ok(r)) = watcher.recv().await {
+        while let Some(r) = watcher.recv().await.transpose()? {
+            if r.compact_revision != 0 {
+                return Err(failure(wire::rpc::errors::COMPACTED.text));
+            }
             if r.events.iter().any(|e| e.r#type == DELETE) {
-                return;
+                return Ok(());
             }
         }
+        Err(failure("lost watcher waiting for delete"))
     }
 
-    async fn release(self) -> Result<(), Status> {
-        let del = DeleteRangeRequest { key: self.key, ..Default::default() };
-        self.call.client.delete_range(self.call.ctx, del).await.map(drop)
+    async fn get(&self) -> Result<RangeResponse, Status> {
+        self.call
+            .client
+            .range(self.call.ctx, RangeRequest { key: self.key.clone(), ..RangeRequest::default() })
+            .await
     }
 
-    /// Prints the key as `get` does.
-    async fn show(&self) -> Result<(), ExitError> {
-        let get = RangeRequest { key: self.key.clone(), ..RangeRequest::default() };
-        let r = self.call.client.range(self.call.ctx, get).await?;
-        if r.kvs.is_empty() {
-            return Err(ExitError(GENERIC, "lock lost on init".to_owned()));
-        }
-        self.call.print(get::get_text(self.call, &r, false)?).await
+    async fn unlock(self) -> Result<(), Status> {
+        let delete = DeleteRangeRequest { key: self.key, ..Default::default() };
+        self.call.client.delete_range(self.call.ctx, delete).await.map(drop)
+    }
+
+    /// Deletes the key, unless someone has created it again.
+    async fn resign(self) -> Result<(), Status> {
+        let compare = vec![created_at(&self.key, self.created)];
+        let delete = DeleteRangeRequest { key: self.key, ..Default::default() };
+        let success = vec![op(request_op::Request::RequestDeleteRange(delete))];
+        self.call.client.txn(self.call.ctx, TxnRequest { compare, success, failure: vec![] }).await.map(drop)
     }
 }
 
-/// Grants a lease. The returned future keeps it alive and completes when it expires.
-async fn session(call: &Call, ttl: i64) -> Result<(i64, impl Future<Output = ()>), ExitError> {
-    let r = call.client.lease_grant(call.ctx, LeaseGrantRequest { ttl, id: 0 }).await?;
-    let mut beats = call.client.lease_keep_alive(call.ctx, r.id);
-    Ok((r.id, async move { while beats.recv().await.is_some() {} }))
+/// A lease that is kept alive. Its end interrupts nothing: only a holder that waits for a signal notices it.
+struct Session {
+    lease: i64,
+    expired: oneshot::Receiver<()>,
+    signals: Rc<Signals>,
+}
+
+/// Runs `work` in a new session whose lease lasts `ttl` seconds.
+async fn in_session(call: &Call, ttl: i64, work: impl AsyncFnOnce(Session) -> RunResult) -> RunResult {
+    let lease = call.client.lease_grant(call.ctx, LeaseGrantRequest { ttl, id: 0 }).await?.id;
+    let (alive, expired) = oneshot::channel();
+    let mut responses = call.client.lease_keep_alive(call.ctx, lease);
+    let keep_alive = async {
+        while responses.recv().await.is_some() {}
+        drop(alive);
+        pending().await
+    };
+    let work = work(Session { lease, expired, signals: call.cmd.signals() });
+    select(pin!(work), pin!(keep_alive)).await.factor_first().0
 }
 
 fn prefix(name: &str) -> Bytes {
     format!("{name}/").into()
+}
+
+/// Waits for the lock, and returns the revision at which it was known to be held (`Mutex.Lock`).
+async fn acquire<'a>(
+    call: &'a Call,
+    session: &Session,
+    prefix: &Bytes,
+) -> Result<(QueuedKey<'a>, i64), ExitError> {
+    let oldest = by_age(prefix, SortOrder::Ascend, 0);
+    let (queued, owner) = QueuedKey::join(call, session.lease, prefix, "", Some(oldest)).await?;
+    let created = queued.created;
+    if owner.is_none_or(|owner| owner.create_revision == created) {
+        return Ok((queued, created));
+    }
+    let wait = async {
+        queued.wait_for_turn(prefix).await?;
+        Ok(queued.get().await?)
+    };
+    let waited = session.signals.or(wait).await.unwrap_or_else(|| Err(failure(CANCELED)));
+    match waited {
+        Ok(own) if own.kvs.is_empty() => Err(failure("mutex: session is expired")),
+        Ok(own) => Ok((queued, own.header.map_or(0, |h| h.revision))),
+        Err(error) => {
+            let _ = queued.unlock().await; // The first error is reported.
+            Err(error)
+        }
+    }
 }
 
 pub(crate) async fn lock(call: &Call) -> RunResult {
@@ -131,46 +199,44 @@ pub(crate) async fn lock(call: &Call) -> RunResult {
         let text = "lock takes a lock name argument and an optional command to execute";
         return Err(ExitError(BAD_ARGS, text.to_owned()));
     };
-    let (lease, alive) = session(call, call.flags.int("ttl")).await?;
-    let signals = call.cmd.signals();
-    let work = async {
-        let held = QueuedKey::acquire(call, &signals, lease, &prefix(name), "").await?;
-        let Some((program, args)) = command.split_first() else {
-            held.show().await?;
-            signals.arrive().await;
-            held.release().await?;
+    let ttl = Some(call.flags.int("ttl")).filter(|ttl| *ttl > 0).unwrap_or(DEFAULT_TTL);
+    let work = async |session: Session| {
+        let (held, revision) = acquire(call, &session, &prefix(name)).await?;
+        if let Some((program, args)) = command.split_first() {
+            call.cmd.shell.export("ETCD_LOCK_KEY", &String::from_utf8_lossy(&held.key));
+            call.cmd.shell.export("ETCD_LOCK_REV", &revision.to_string());
+            let ran = run(call, &session.signals, program, args).await;
+            let unlocked = held.unlock().await;
+            ran?;
+            unlocked?;
             return Ok(0);
-        };
-        if !call.cmd.exists(program) {
-            held.release().await?;
-            let program = quote_bytes(program.as_bytes());
-            return Err(ExitError(GENERIC, format!("exec: {program}: executable file not found in $PATH")));
         }
-        let shell = &call.cmd.shell;
-        shell.export("ETCD_LOCK_KEY", &String::from_utf8_lossy(&held.key));
-        shell.export("ETCD_LOCK_REV", &held.created.to_string());
-        let io = shell::Io { stdin: shell::Input::empty(), ..call.cmd.io.clone() };
-        let status = signals.or(call.cmd.run(program, args.to_vec(), &io)).await;
-        held.release().await?;
-        match status {
-            Some(0) => Ok(0),
-            Some(status) => Err(ExitError(status, format!("exit status {status}"))),
-            None => Err(ExitError(255, "signal: terminated".to_owned())),
+        let own = held.get().await?;
+        if own.kvs.is_empty() {
+            return Err(failure("lock lost on init"));
         }
+        call.print(get::get_text(call, &own, false)?).await?;
+        if session.signals.or(session.expired).await.is_some() {
+            return Err(failure("session expired"));
+        }
+        held.unlock().await?;
+        Ok(0)
     };
-    race(work, alive, "session expired").await
+    in_session(call, ttl, work).await
 }
 
-/// Runs `work` until it finishes or the session ends.
-async fn race(
-    work: impl Future<Output = RunResult>,
-    session: impl Future<Output = ()>,
-    lost: &str,
-) -> RunResult {
-    futures::pin_mut!(work, session);
-    match futures::future::select(work, session).await {
-        futures::future::Either::Left((r, _)) => r,
-        futures::future::Either::Right(_) => Err(ExitError(GENERIC, lost.to_owned())),
+/// Runs the command of `lock`. A signal ends it, because the shell signals whole process groups.
+async fn run(call: &Call, signals: &Signals, program: &str, args: &[String]) -> Result<(), ExitError> {
+    if !call.cmd.exists(program) {
+        let program = quote_bytes(program.as_bytes());
+        return Err(failure(&format!("exec: {program}: executable file not found in $PATH")));
+    }
+    let io = shell::Io { stdin: shell::Input::empty(), ..call.cmd.io.clone() };
+    match signals.or(call.cmd.run(program, args.to_vec(), &io)).await {
+        Some(0) => Ok(()),
+        Some(status) => Err(ExitError(status, format!("exit status {status}"))),
+        None if signals.take() == Some(SIGINT) => Err(ExitError(255, "signal: interrupt".to_owned())),
+        None => Err(ExitError(255, "signal: terminated".to_owned())),
     }
 }
 
@@ -180,56 +246,70 @@ pub(crate) async fn elect(call: &Call) -> RunResult {
     match call.args() {
         [_] if !listen => bad("no proposal argument but -l not set"),
         [_, _] if listen => bad("proposal given but -l is set"),
-        [name] => observe(call, &prefix(name)).await,
-        [name, proposal] => {
-            let (lease, alive) = session(call, ELECT_TTL).await?;
-            let signals = call.cmd.signals();
-            let work = async {
-                let held = QueuedKey::acquire(call, &signals, lease, &prefix(name), proposal).await?;
-                held.show().await?;
-                signals.arrive().await;
-                held.release().await?;
-                Ok(0)
+        [name] => {
+            let work = async |session: Session| {
+                session.signals.or(observe(call, &prefix(name))).await.unwrap_or(Ok(0))
             };
-            race(work, alive, "elect: session expired").await
+            in_session(call, DEFAULT_TTL, work).await
+        }
+        [name, proposal] => {
+            in_session(call, DEFAULT_TTL, async |session| {
+                campaign(call, session, &prefix(name), proposal).await
+            })
+            .await
         }
         _ => bad("elect takes one election name argument and an optional proposal argument"),
     }
 }
 
+/// Waits to become the leader, and resigns on a signal. Unlike a lock, it does not check that its key still exists.
+async fn campaign(call: &Call, session: Session, prefix: &Bytes, proposal: &str) -> RunResult {
+    let (queued, _) = QueuedKey::join(call, session.lease, prefix, proposal, None).await?;
+    if session.signals.or(queued.wait_for_turn(prefix)).await.transpose()?.is_none() {
+        let _ = queued.resign().await; // The cancellation is reported.
+        return Err(failure(CANCELED));
+    }
+    call.print(get::get_text(call, &queued.get().await?, false)?).await?;
+    if session.signals.or(session.expired).await.is_some() {
+        return Err(failure("elect: session expired"));
+    }
+    queued.resign().await?;
+    Ok(0)
+}
+
 /// Prints each leader and its proposals.
 async fn observe(call: &Call, prefix: &Bytes) -> RunResult {
-    let lost = || ExitError(GENERIC, "elect: observer lost".to_owned());
+    let lost = || failure("elect: observer lost");
     loop {
-        let r = call.client.range(call.ctx, by_age(prefix, SortOrder::Ascend, 0)).await;
-        let r = r.map_err(|_| lost())?;
-        let header = r.header;
-        let revision = header.map_or(0, |h| h.revision);
-        let leader = match r.kvs.into_iter().next() {
-            Some(kv) => (kv, revision + 1),
+        let oldest =
+            call.client.range(call.ctx, by_age(prefix, SortOrder::Ascend, 0)).await.map_err(|_| lost())?;
+        let mut header = oldest.header.unwrap_or_default();
+        let leader = match oldest.kvs.first() {
+            Some(kv) => kv.clone(),
             None => {
                 let range_end = wire::prefix_end(prefix);
-                let first = first_put(call, prefix.clone(), range_end, revision).await.ok_or_else(lost)?;
-                let from = first.mod_revision + 1;
-                (first, from)
+                let first =
+                    first_put(call, prefix.clone(), range_end, header.revision).await.ok_or_else(lost)?;
+                header.revision = first.mod_revision;
+                first
             }
         };
-        let show = |kv: KeyValue| {
-            let r = RangeResponse { header, kvs: vec![kv], ..RangeResponse::default() };
-            get::get_text(call, &r, false)
+        let options = WatchOptions {
+            key: leader.key.clone(),
+            start_revision: header.revision + 1,
+            ..WatchOptions::default()
         };
-        let options =
-            WatchOptions { key: leader.0.key.clone(), start_revision: leader.1, ..WatchOptions::default() };
-        call.print(show(leader.0)?).await?;
+        let elected = RangeResponse { header: Some(header), kvs: vec![leader], ..RangeResponse::default() };
+        call.print(get::get_text(call, &elected, false)?).await?;
         let mut watcher = call.client.watcher(call.ctx, options);
         'leads: loop {
-            let r = watcher.recv().await.ok_or_else(lost)?;
-            let r = r.map_err(|e| ExitError(GENERIC, error_text(&e)))?;
+            let r = watcher.recv().await.and_then(Result::ok).ok_or_else(lost)?;
             for e in r.events {
                 if e.r#type == DELETE {
                     break 'leads;
                 }
-                call.print(show(e.kv.unwrap_or_default())?).await?;
+                let proposed = RangeResponse { header: r.header, kvs: e.kv.into_iter().collect(), ..oldest };
+                call.print(get::get_text(call, &proposed, false)?).await?;
             }
         }
     }

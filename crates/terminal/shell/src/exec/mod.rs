@@ -203,8 +203,14 @@ impl Shell {
                     let io =
                         Io { stdin: core::mem::replace(&mut stdin, next), stdout, stderr: io.stderr.clone() };
                     let sub = self.fork();
-                    running
-                        .push(async move { sub.command(c, &io, tested).await.unwrap_or_else(Flow::status) });
+                    running.push(async move {
+                        let status = sub.command(c, &io, tested).await.unwrap_or_else(Flow::status);
+                        // The next command got the signal too, and must not see the end of its input instead.
+                        if i + 1 < many.len() {
+                            sub.group.yield_if_signalled().await;
+                        }
+                        status
+                    });
                 }
                 drop(stdin);
                 let all = join_all(running).await;
